@@ -40,7 +40,7 @@ from bot.turns.uploads import Uploads
 from handlers.screen import TOAST_LIMIT
 from models.people.actions.group import barred, migrate
 from models.people.actions.joining import lost
-from models.people.queries import Bar
+from models.people.queries.reach import Bar
 from models.people.tables import BellKind
 
 STOP_WITHIN = 8.0

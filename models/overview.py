@@ -8,7 +8,7 @@ from typing import Any
 from sqlalchemy import Executable, func
 from sqlmodel import Session, col
 
-from models.people.queries import codes_out
+from models.people.queries.ways import codes_out
 from models.people.tables import Account, Cluster, Mandate, Membership, has_account, valid_on
 from models.shared.days import local_date
 from models.shared.post import Card, Inbox, Letter, LetterState, Ring

@@ -11,7 +11,8 @@ from typing import Any
 from sqlalchemy import String, Table, cast, delete, func, or_, update
 from sqlmodel import Session, SQLModel, col, select
 
-from models.people.queries import codes_out, unit_names
+from models.people.queries.members import unit_names
+from models.people.queries.ways import codes_out
 from models.people.refusals import StillSpeaks
 from models.people.tables import (
     Account,

@@ -1,6 +1,6 @@
 """The names under which the first released version had its modules: scripts go on importing them.
 
-`from models.queries.people import speakers` gives what stands in `models/people/queries.py` today.
+`from models.queries.people import speakers` gives what stands in `models/people/queries` today.
 Nothing of ours imports the old names. Who moves something on adds its new place to the row.
 """
 
@@ -82,7 +82,7 @@ queries.criteria -> criteria.queries
 queries.criteria_versions -> criteria.queries scoring.queries.period
 queries.cross queries.cross_tasks -> scoring.queries.cross
 queries.cross_results queries.crossing -> scoring.queries.crossing
-queries.delivery -> year.queries.announcement people.queries
+queries.delivery -> year.queries.announcement people.queries.reach
 queries.due_votes queries.voting -> voting.queries.running
 queries.duties queries.my_duties queries.reminding -> reminders.queries
 queries.election -> voting.queries.election people.tables
@@ -91,8 +91,8 @@ queries.handover -> voting.queries.election
 queries.history queries.sheet -> scoring.queries.sheet
 queries.invited queries.meeting -> year.queries.meeting
 queries.manifest queries.votable -> voting.queries.motion
-queries.motions -> voting.queries.motion people.queries
-queries.movement queries.movement_card -> year.queries.movement people.queries
+queries.motions -> voting.queries.motion people.queries.members
+queries.movement queries.movement_card -> year.queries.movement people.queries.members
 queries.objections queries.ranking queries.snapshot -> scoring.queries.ranking
 queries.owed_appraisal -> reminders.owed.appraisal year.rules.steps
 queries.owed_ballots -> reminders.owed.ballots
@@ -101,7 +101,9 @@ queries.owed_meetings -> reminders.owed.meetings
 queries.owed_movements -> reminders.owed.movements
 queries.owed_scoring -> reminders.owed.scoring
 queries.paper_counts queries.telling -> voting.queries.tellers
-queries.people queries.rest queries.roster -> people.queries
+queries.people -> people.queries.members people.queries.ways
+queries.rest -> people.queries.reach
+queries.roster -> people.queries.roster
 queries.period -> scoring.queries.period
 queries.period_sheets -> scoring.queries.board
 queries.record -> voting.queries.record

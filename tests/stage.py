@@ -23,7 +23,7 @@ from bot.telegram.channel import Telegram
 from bot.timing.upkeep import SWEEP_EVERY
 from models.people import access
 from models.people.actions import joining
-from models.people.queries import member_units, speakers
+from models.people.queries.members import member_units, speakers
 from models.people.tables import Cluster, Role
 from models.reminders.queries import books
 from models.scoring.actions import period as period_act

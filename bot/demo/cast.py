@@ -11,7 +11,7 @@ from bot.playground.state import World
 from models.people import access
 from models.people.access import Actor
 from models.people.actions import joining
-from models.people.queries import MemberUnit, Speaker, member_units, speakers
+from models.people.queries.members import MemberUnit, Speaker, member_units, speakers
 from models.people.tables import (
     PAGE_NUMBERS,
     BellKind,

@@ -19,7 +19,7 @@ from bot.playground.state import World
 from handlers.scoring.sheets.evidence import given
 from models.criteria.rules.answers import Answer
 from models.people.access import Actor
-from models.people.queries import MemberUnit, member_units
+from models.people.queries.members import MemberUnit, member_units
 from models.people.tables import Role
 from models.scoring import access
 from models.scoring.actions import evidence, submission

@@ -28,7 +28,7 @@ from models.criteria.rules.numbering import numbered
 from models.criteria.tables import CriteriaSet
 from models.people.actions.roster import take_roster
 from models.people.actions.roster_units import KnownUnit, known_units
-from models.people.queries import roster_of
+from models.people.queries.roster import roster_of
 from models.people.rules.roster import read_roster
 from models.people.rules.roster_check import check_roster
 from models.people.tables import Cluster

@@ -24,7 +24,7 @@ from handlers.i18n import Translator, translator
 from handlers.route import unpack
 from models.people import access
 from models.people.actions import bells, devices, joining, pins, ways
-from models.people.queries import SHOWN, browsers_of, chats_of, invitation_state
+from models.people.queries.ways import SHOWN, browsers_of, chats_of, invitation_state
 from models.people.refusals import WrongPin
 from models.people.rules.pin import fits, hashed, new_pin, read_pin
 from models.shared.days import local_date

@@ -7,7 +7,7 @@ from markupsafe import Markup
 
 from bot.page.drawing import of_its_own
 from handlers.i18n import Translator
-from models.people.queries import Way
+from models.people.queries.ways import Way
 
 NONE = Markup()
 _DIGITS = Markup(

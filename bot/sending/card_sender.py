@@ -10,7 +10,7 @@ from bot.clock import Clock
 from bot.logs import log_trouble
 from bot.sending.batch import Batch
 from bot.sending.cards import HOLD, Showing, Shown
-from models.people.queries import Bar
+from models.people.queries.reach import Bar
 from models.people.tables import channel_of
 
 FIRST_PAUSE = timedelta(seconds=1)

@@ -28,7 +28,7 @@ from models.criteria.rules.check import check_table
 from models.criteria.tables import CriteriaSet, SetState
 from models.people import access
 from models.people.access import Right
-from models.people.queries import others
+from models.people.queries.members import others
 from models.people.refusals import NotYourCluster
 from models.scoring.queries.period import open_by
 from models.shared.documents import Fault, fault

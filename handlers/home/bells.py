@@ -4,7 +4,7 @@ from handlers.home import bells_view as view
 from handlers.screen import Screen
 from handlers.turn import Turn
 from models.people.actions import bells as act
-from models.people.queries import bells_of
+from models.people.queries.reach import bells_of
 from models.people.tables import BellKind
 from models.shared.refusals import UnknownButton
 

@@ -7,7 +7,7 @@ from markupsafe import Markup
 from handlers.i18n import Translator
 from handlers.screen import Button, Screen, blocks, button, lines, plain
 from handlers.words import bold, small
-from models.people.queries import BellState
+from models.people.queries.reach import BellState
 from models.people.tables import BellKind, BellTrouble
 
 

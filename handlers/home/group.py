@@ -10,7 +10,7 @@ from handlers.screen import Screen
 from handlers.turn import Turn
 from models.people.access import Right, has
 from models.people.actions import group as act
-from models.people.queries import bar_in
+from models.people.queries.reach import bar_in
 from models.people.refusals import NotForYou
 from models.people.tables import Cluster
 from models.scoring.queries.board import board, cluster_of_group, latest_period

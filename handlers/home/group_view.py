@@ -11,7 +11,7 @@ from handlers.scoring.board_view import heading
 from handlers.screen import NAMES_SHOWN, Button, Screen, blocks, button, lines, sharing
 from handlers.voting.words import form_words, titled, until_words, voted_line
 from handlers.words import bold, bot_button, small
-from models.people.queries import Bar
+from models.people.queries.reach import Bar
 from models.scoring.queries.board import Board, Standing
 from models.voting.queries.running import OnRoll, Progress
 from models.voting.rules.motion import Form

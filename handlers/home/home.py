@@ -15,7 +15,7 @@ from models.criteria.queries import find_current
 from models.people import access as people_access
 from models.people.access import Right, Seat, has
 from models.people.actions import joining, ways
-from models.people.queries import speakers, unit_names
+from models.people.queries.members import speakers, unit_names
 from models.people.refusals import InvitationOver, Stranger
 from models.people.tables import Cluster
 from models.reminders.queries import first_of_all, names_in, own_duties

@@ -10,7 +10,7 @@ from handlers.turn import Turn
 from models.people import access
 from models.people.actions import joining as act
 from models.people.actions.naming import call_me
-from models.people.queries import rest_of
+from models.people.queries.reach import rest_of
 from models.people.refusals import Stranger
 from models.shared.days import ZONE as HOME_ZONE
 

@@ -10,7 +10,7 @@ from handlers.i18n import Translator
 from handlers.screen import Button, Screen, blocks, button, lines
 from handlers.words import bold, home_button, role_name, small
 from models.people.access import Actor
-from models.people.queries import Rest
+from models.people.queries.reach import Rest
 from models.people.rules.rest import QUIET_HOURS
 from models.shared.days import ZONE
 

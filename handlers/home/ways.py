@@ -9,7 +9,8 @@ from handlers.screen import Screen
 from handlers.turn import Turn
 from models.people.actions import pins, ways
 from models.people.actions.devices import code_for_another
-from models.people.queries import browsers_of, mandate_place, ways_of
+from models.people.queries.members import mandate_place
+from models.people.queries.ways import browsers_of, ways_of
 from models.people.tables import Person
 
 

@@ -9,7 +9,7 @@ from markupsafe import Markup
 from handlers.i18n import Translator
 from handlers.screen import Screen, blocks, button, lines, plain
 from handlers.words import bold, home_button, small
-from models.people.queries import Way
+from models.people.queries.ways import Way
 
 
 def ways(found: Collection[str], t: Translator, *, may_forget: bool) -> Screen:

@@ -6,7 +6,7 @@ from handlers.i18n import Translator
 from handlers.screen import Screen, blocks, button, lines
 from handlers.words import bold, comrade, home_button, role_name
 from models.people.access import Seat
-from models.people.queries import InvitationState, Offer
+from models.people.queries.ways import InvitationState, Offer
 from models.people.tables import Office
 
 # -- commands -------------------------------------------------------------------------------------

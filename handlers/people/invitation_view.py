@@ -8,7 +8,7 @@ from markupsafe import Markup
 from handlers.i18n import Translator
 from handlers.screen import blocks, lines
 from handlers.words import comrade, role_name, small
-from models.people.queries import Speaker
+from models.people.queries.members import Speaker
 from models.people.rules.invitation import last_day
 
 

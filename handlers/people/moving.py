@@ -9,7 +9,7 @@ from handlers.screen import Screen
 from handlers.turn import Turn
 from models.people.actions import moving as act
 from models.people.actions.naming import correct_name, read_name
-from models.people.queries import MemberUnit, mandate_place, member_units
+from models.people.queries.members import MemberUnit, mandate_place, member_units
 from models.people.refusals import NotYourCluster
 from models.shared.refusals import UnknownButton
 

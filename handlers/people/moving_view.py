@@ -10,7 +10,7 @@ from handlers.people.people_view import topic
 from handlers.route import pack
 from handlers.screen import Button, Screen, blocks, button, grid, lines
 from handlers.words import bold, comrade, home_button, role_name, small
-from models.people.queries import MemberUnit, Speaker
+from models.people.queries.members import MemberUnit, Speaker
 
 PER_PAGE = 16
 

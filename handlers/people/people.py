@@ -14,16 +14,15 @@ from models.people import access
 from models.people.access import Right
 from models.people.actions import joining as act
 from models.people.actions.naming import read_name
-from models.people.queries import (
+from models.people.queries.members import (
     MemberUnit,
     Speaker,
-    codes_out,
     mandate_place,
     member_units,
     speakers,
     unit_names,
-    unrepresented,
 )
+from models.people.queries.ways import codes_out, unrepresented
 from models.people.refusals import MandateOver, NotYourCluster
 from models.people.rules.invitation import VALID_FOR
 from models.people.tables import Cluster, Role

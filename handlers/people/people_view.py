@@ -11,7 +11,8 @@ from handlers.paging import paged
 from handlers.route import pack
 from handlers.screen import Button, Row, Screen, Table, blocks, button, grid, lines, plain
 from handlers.words import bold, comrade, home_button, office_name, role_name, small
-from models.people.queries import MemberUnit, Speaker, Unrepresented
+from models.people.queries.members import MemberUnit, Speaker
+from models.people.queries.ways import Unrepresented
 from models.people.rules.invitation import last_day
 from models.people.tables import NAME_AT_MOST, ClusterKind, Role
 

@@ -13,7 +13,7 @@ from handlers.turn import Turn
 from handlers.words import was_sent
 from models.people import access
 from models.people.access import Right
-from models.people.queries import speakers
+from models.people.queries.members import speakers
 from models.reminders.actions import ladders as act
 from models.reminders.actions.ladders import Snooze, snooze
 from models.reminders.plan import desk, ladder_of, own_ladders, plan_state, slot_state, week_state

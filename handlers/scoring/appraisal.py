@@ -11,7 +11,7 @@ from handlers.screen import Screen
 from handlers.turn import Turn
 from models.criteria.rules.settings import Layer
 from models.people.access import Right, may
-from models.people.queries import member_units
+from models.people.queries.members import member_units
 from models.people.refusals import NotForYou
 from models.people.tables import Office
 from models.scoring import access as scoring_access

@@ -22,7 +22,7 @@ from handlers.words import (
     standard,
     with_code,
 )
-from models.people.queries import MemberUnit
+from models.people.queries.members import MemberUnit
 from models.scoring.queries.appraisal import AppraisalView, AppraisedItem, Mark
 from models.scoring.queries.appraising import BodyProgress, Overview, UnitAppraisal
 from models.scoring.rules.stages import Stage

@@ -13,7 +13,7 @@ from handlers.scoring.sheets.item_view import answer_words
 from handlers.scoring.sheets.submission_view import late_line, receipt_lines
 from handlers.screen import Button, Row, Rows, Screen, Table, blocks, button, grid, lines, plain
 from handlers.words import bar, bold, deadline, home_button, period_of, small, standard
-from models.people.queries import Speaker
+from models.people.queries.members import Speaker
 from models.scoring.queries.board import Board, Standing, UnitRow
 from models.scoring.queries.sheet import ItemState, SheetView
 from models.scoring.rules.stages import Stage

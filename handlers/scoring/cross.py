@@ -10,7 +10,7 @@ from handlers.screen import Screen
 from handlers.turn import Turn
 from models.criteria.rules.settings import Layer
 from models.people import access as people_access
-from models.people.queries import unit_names
+from models.people.queries.members import unit_names
 from models.people.refusals import NotForYou
 from models.scoring import access
 from models.scoring.access import crossed_task

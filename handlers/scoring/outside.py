@@ -11,7 +11,7 @@ from handlers.turn import Turn
 from models.people.access import Seat
 from models.people.actions import outside as people_act
 from models.people.actions.joining import add_speaker
-from models.people.queries import unit_names
+from models.people.queries.members import unit_names
 from models.people.tables import Role
 from models.scoring import access
 from models.scoring.actions import outside as act

@@ -12,7 +12,7 @@ from handlers.words import bold, comrade, home_button, period_of, role_name, sma
 from models.criteria.rules.parts import items_under
 from models.criteria.rules.table import Group
 from models.people.access import Actor, Seat
-from models.people.queries import Speaker
+from models.people.queries.members import Speaker
 from models.scoring.queries.appraising import Overview
 from models.scoring.queries.outside import Known, Outside
 from models.scoring.rules.stages import Stage

@@ -15,7 +15,7 @@ from models.criteria.queries import current_set, find_current, table_of
 from models.criteria.rules.points import closes_at
 from models.people import access
 from models.people.access import Right
-from models.people.queries import joined_people, member_units, speakers
+from models.people.queries.members import joined_people, member_units, speakers
 from models.scoring import access as scoring_access
 from models.scoring.actions import period as act
 from models.scoring.actions.of_periods import add_up as act_add_up

@@ -9,7 +9,7 @@ from handlers.voting.motion_rules_view import PARTS
 from handlers.voting.words import Wording, wording
 from models.criteria.rules.settings import Honour
 from models.people.access import Right
-from models.people.queries import member_units
+from models.people.queries.members import member_units
 from models.people.tables import Cluster
 from models.shared.refusals import FileNotExpected, UnknownButton
 from models.shared.text import fold

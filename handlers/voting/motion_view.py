@@ -25,7 +25,7 @@ from handlers.voting.words import (
 from handlers.words import bold, home_button, small
 from handlers.year.meetings.meeting_view import to_session
 from models.criteria.rules.settings import Honour
-from models.people.queries import MemberUnit
+from models.people.queries.members import MemberUnit
 from models.people.tables import ClusterKind
 from models.voting.queries.agenda import Agenda, MotionItem
 from models.voting.refusals import OptionsNeeded, SeatsBeyond, ShareNeeded

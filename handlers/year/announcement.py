@@ -10,7 +10,7 @@ from handlers.year import announcement_view as view
 from handlers.year.announcement_view import AnnouncementDraft
 from models.people import access
 from models.people.access import Right, may, units_of
-from models.people.queries import member_units
+from models.people.queries.members import member_units
 from models.people.tables import Cluster
 from models.scoring.actions.evidence import Given
 from models.scoring.tables import EvidenceKind

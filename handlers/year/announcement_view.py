@@ -12,7 +12,7 @@ from handlers.paging import paged
 from handlers.route import pack
 from handlers.screen import Button, File, Rows, Screen, blocks, button, grid, lines, plain
 from handlers.words import bar, bold, comrade, home_button, office_name, quote, small
-from models.people.queries import MemberUnit
+from models.people.queries.members import MemberUnit
 from models.people.tables import Office
 from models.year.queries.announcement import (
     Announced,

@@ -15,7 +15,7 @@ from handlers.year import calendar_view as view
 from handlers.year.pledges import registration
 from models.people import access
 from models.people.access import Right, has
-from models.people.queries import joined_people
+from models.people.queries.members import joined_people
 from models.shared.days import end_of_day, local_date, working_day_by
 from models.shared.refusals import UnknownButton
 from models.year.actions import calendar as act

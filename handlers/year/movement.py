@@ -14,7 +14,7 @@ from handlers.year import movement_view as view
 from handlers.year.movement_form import MOVEMENT, MovementDraft
 from models.people import access
 from models.people.access import Right, may, units_of
-from models.people.queries import others, unit_names
+from models.people.queries.members import others, unit_names
 from models.scoring.queries.board import theme_of
 from models.shared.refusals import UnknownButton
 from models.shared.text import checked_reason, many_lines

@@ -16,7 +16,7 @@ from handlers.year import practice_view as view
 from handlers.year.practice_form import PRACTICE, PracticeDraft
 from models.people import access
 from models.people.access import Right, draft_key, may, units_of
-from models.people.queries import unit_names
+from models.people.queries.members import unit_names
 from models.shared.refusals import FileNotExpected, UnknownButton
 from models.year.actions import practice as act
 from models.year.actions.commenting import unit_for

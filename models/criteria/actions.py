@@ -26,7 +26,7 @@ from models.people import access
 from models.people.access import Actor, Right
 from models.people.actions.outside import name_body, put_charge
 from models.people.outbox import mark, owe_by_day
-from models.people.queries import others
+from models.people.queries.members import others
 from models.people.refusals import MemberAlready, NotYourCluster
 from models.shared.audit import note
 from models.shared.days import local_date

@@ -8,7 +8,7 @@ from sqlalchemy import bindparam, case, update
 from sqlmodel import Session, col
 from sqlmodel.sql.sqltypes import UTCDateTime
 
-from models.people.queries import awake
+from models.people.queries.reach import awake
 from models.shared.post import Alarm, Letter, LetterState, Mark
 from models.shared.tables import insert_all_new, insert_new, new_row, write
 

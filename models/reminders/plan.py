@@ -8,7 +8,7 @@ from sqlmodel import Session
 
 from models.people import access
 from models.people.access import Actor, Right, may
-from models.people.queries import unit_names
+from models.people.queries.members import unit_names
 from models.people.tables import ClusterKind
 from models.reminders.queries import books, ladders_of
 from models.reminders.refusals import ReminderGone

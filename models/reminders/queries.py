@@ -11,7 +11,7 @@ from sqlmodel import Session, col, select
 from sqlmodel.sql.sqltypes import UTCDateTime
 
 from models.people.access import Actor
-from models.people.queries import unit_names
+from models.people.queries.members import unit_names
 from models.people.tables import (
     Account,
     Charge,

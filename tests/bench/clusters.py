@@ -16,7 +16,7 @@ from bot.files.imports import SAMPLES, import_cluster, import_criteria, read_cri
 from handlers.i18n import translator
 from models.people import access
 from models.people.actions import joining as invitation_act
-from models.people.queries import member_units, speakers
+from models.people.queries.members import member_units, speakers
 from models.people.tables import Cluster
 from models.scoring.actions import period as period_act
 from models.scoring.tables import PeriodCode

@@ -106,7 +106,7 @@ def sample_document(items):
 
 def _head(session, now):
     from models.people import access as people_access
-    from models.people.queries import speakers
+    from models.people.queries.members import speakers
     from models.shared.days import local_date
 
     for speaker in speakers(session, 1, local_date(now)):

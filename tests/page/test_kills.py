@@ -8,7 +8,7 @@ from sqlmodel import select
 from bot.clock import system_clock
 from bot.page.visits import cookie_here
 from models.people.actions import devices
-from models.people.queries import member_units
+from models.people.queries.members import member_units
 from models.people.tables import Cluster, Role
 from models.scoring.tables import Sheet
 from models.shared.audit import Audit

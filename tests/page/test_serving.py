@@ -14,7 +14,7 @@ from bot.clock import system_clock
 from bot.database import Database
 from bot.playground.mailbox import MailServer
 from models.people.actions import joining
-from models.people.queries import speakers
+from models.people.queries.members import speakers
 from models.people.tables import Cluster
 from models.shared.days import local_date
 from tests.bench import programs

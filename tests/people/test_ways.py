@@ -5,7 +5,7 @@ import re
 import pytest
 from sqlmodel import select
 
-from models.people.queries import joined_people, speakers
+from models.people.queries.members import joined_people, speakers
 from models.people.tables import PAGE_NUMBERS, Account, Device, Person, WrongCode
 from models.reminders.queries import books
 from models.shared.days import local_date

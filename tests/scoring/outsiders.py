@@ -3,7 +3,7 @@
 from models.people import access
 from models.people.actions import joining
 from models.people.actions.outside import name_body, put_charge
-from models.people.queries import speakers
+from models.people.queries.members import speakers
 from models.people.tables import Role
 from models.shared.days import local_date
 

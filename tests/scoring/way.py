@@ -4,7 +4,7 @@ from sqlmodel import select
 
 from handlers.documents.sheetbook.layout import sheet_stamp
 from models.people import access
-from models.people.queries import member_units, speakers
+from models.people.queries.members import member_units, speakers
 from models.people.tables import Cluster
 from models.scoring import access as scoring_access
 from models.scoring.actions import cross, crossing, submission

@@ -15,7 +15,7 @@ from sqlmodel import select
 from bot.files.imports import SAMPLES, import_cluster, import_criteria, read_cluster, read_criteria
 from handlers.i18n import translator
 from models.criteria.rules.answers import Answer
-from models.people.queries import member_units
+from models.people.queries.members import member_units
 from models.people.tables import Cluster, OfficeTerm, UnitName
 from models.shared.days import local_date
 from models.voting.tables import HonourProposal, HonourState, Motion, MotionState, ReviewSession

@@ -6,7 +6,7 @@ from sqlmodel import Session, col, select
 
 from bot.timing.counting import Counting
 from models.people import access
-from models.people.queries import member_units, speakers
+from models.people.queries.members import member_units, speakers
 from models.people.tables import Account, Cluster, Mandate, Person, Role
 from models.shared.days import local_date
 from models.voting.actions import casting, counting, opening

@@ -4,7 +4,7 @@ import pytest
 
 from handlers.i18n import translator
 from handlers.voting import motion_view as options_view
-from models.people.queries import MemberUnit
+from models.people.queries.members import MemberUnit
 from models.people.refusals import NotForYou, NotYourCluster
 from models.people.tables import ClusterKind
 from models.shared.refusals import (

@@ -13,7 +13,7 @@ from models.criteria.rules.settings import Layer
 from models.people import access
 from models.people.access import Right
 from models.people.actions.roster import take_roster
-from models.people.queries import member_units
+from models.people.queries.members import member_units
 from models.people.refusals import NotForYou, NotYourCluster
 from models.people.rules.roster import read_roster
 from models.people.tables import Cluster, Office, OfficeTerm

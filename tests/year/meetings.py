@@ -5,7 +5,7 @@ from datetime import UTC, datetime
 from sqlmodel import select
 
 from models.people import access
-from models.people.queries import member_units, speakers
+from models.people.queries.members import member_units, speakers
 from models.people.tables import Cluster, Mandate, Membership, Person, Role
 from models.reminders.owed.meetings import owed
 from models.shared.days import local_date

@@ -6,7 +6,7 @@ import pytest
 from sqlmodel import select
 
 from handlers.year.pledges.agreement_view import content_line
-from models.people.queries import member_units
+from models.people.queries.members import member_units
 from models.people.tables import Cluster, Membership, Role
 from models.reminders.owed import agreements
 from models.shared.days import end_of_day, local_date

@@ -8,7 +8,7 @@ from sqlmodel import select
 from handlers.i18n import translator
 from handlers.year.announcement_view import AnnouncementDraft, choose, preview, progress, read_draft
 from models.people.actions import joining
-from models.people.queries import MemberUnit, member_units
+from models.people.queries.members import MemberUnit, member_units
 from models.people.tables import Account, ClusterKind, Mandate, Membership, Person, Role
 from models.schema import known_files
 from models.shared.days import local_date

@@ -8,7 +8,7 @@ from sqlalchemy import event
 from sqlmodel import select
 
 from models.people import access
-from models.people.queries import member_units, speakers
+from models.people.queries.members import member_units, speakers
 from models.people.refusals import NotForYou, NotYourCluster
 from models.people.tables import Cluster, EmulationYear, Office, Role
 from models.reminders.owed.calendar import owed

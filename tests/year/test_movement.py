@@ -9,7 +9,7 @@ from sqlmodel import select
 from handlers.i18n import translator
 from handlers.year.movement_view import board, show, unit_card
 from models.people.access import actor
-from models.people.queries import member_units
+from models.people.queries.members import member_units
 from models.people.refusals import NotYourCluster
 from models.people.tables import Membership, Role
 from models.reminders.owed.movements import owed

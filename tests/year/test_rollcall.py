@@ -9,7 +9,7 @@ from handlers.documents.minutes import _people
 from handlers.i18n import translator
 from handlers.year.meetings import rollcall_view as view
 from models.people import access
-from models.people.queries import member_units, speakers
+from models.people.queries.members import member_units, speakers
 from models.people.refusals import NotForYou, NotYourCluster
 from models.people.tables import Cluster, Mandate, Office, OfficeTerm, Role
 from models.reminders.queries import duties

@@ -28,7 +28,7 @@ from handlers.year.meetings.meeting_letters_view import (
     paper_rows,
     topic_of,
 )
-from models.people.queries import Speaker
+from models.people.queries.members import Speaker
 from models.year.queries.meeting import Invited, MeetingState
 from models.year.tables import Reply
 

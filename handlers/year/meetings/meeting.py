@@ -19,7 +19,7 @@ from handlers.year.meetings.meeting_letters_view import files_of, proposed_title
 from handlers.year.meetings.meeting_view import with_agenda
 from models.people import access
 from models.people.access import Right, may
-from models.people.queries import member_units
+from models.people.queries.members import member_units
 from models.scoring.actions.evidence import Given
 from models.scoring.tables import EvidenceKind
 from models.shared.refusals import UnknownButton

@@ -21,7 +21,7 @@ from handlers.year.meetings.meeting_letters_view import (
     shortened,
     topic_of,
 )
-from models.people.queries import MemberUnit
+from models.people.queries.members import MemberUnit
 from models.year.queries.meeting import MeetingState
 from models.year.rules.meeting import (
     PAPERS_AT_MOST,

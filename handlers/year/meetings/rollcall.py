@@ -15,7 +15,7 @@ from handlers.turn import Turn
 from handlers.year.meetings import rollcall_view as view
 from models.people import access
 from models.people.access import Right
-from models.people.queries import Speaker, speakers
+from models.people.queries.members import Speaker, speakers
 from models.scoring.queries.scores import ScoreTable
 from models.scoring.tables import PeriodCode
 from models.shared.refusals import UnknownButton

@@ -9,7 +9,7 @@ from handlers.paging import Page, paged
 from handlers.route import pack
 from handlers.screen import Button, Rows, Screen, blocks, button, grid, lines, plain
 from handlers.words import bar, bold, home_button, small
-from models.people.queries import Speaker
+from models.people.queries.members import Speaker
 from models.shared.days import local_date
 from models.year.queries.rollcall import Roll, RollUnit, Stay
 from models.year.rules.meeting import guests, roll_from

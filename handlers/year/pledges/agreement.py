@@ -15,7 +15,7 @@ from handlers.year.pledges import agreement_view as view
 from handlers.year.pledges.agreement_view import AgreementDraft
 from models.people import access
 from models.people.access import Right, may, units_of
-from models.people.queries import member_units
+from models.people.queries.members import member_units
 from models.shared.days import end_of_day, local_date, parse_moment, working_day_from
 from models.shared.refusals import DateInPast, FileNotExpected, UnknownButton
 from models.shared.text import checked_reason, many_lines

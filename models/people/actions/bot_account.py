@@ -6,7 +6,8 @@ from sqlalchemy import delete, update
 from sqlmodel import Session, col, select
 
 from models.people.outbox import mark, owe
-from models.people.queries import bot_account, office_people
+from models.people.queries.members import office_people
+from models.people.queries.reach import bot_account
 from models.people.tables import PAGE_NUMBERS, Account, Cluster
 from models.shared.audit import note
 from models.shared.days import local_date

@@ -8,7 +8,7 @@ from sqlalchemy import delete
 from sqlmodel import Session, col
 
 from models.people.actions.joining import CODE_LETTERS, hash_of
-from models.people.queries import SHOWN
+from models.people.queries.ways import SHOWN
 from models.people.tables import PAGE_NUMBERS, Device
 
 LASTS = timedelta(days=180)

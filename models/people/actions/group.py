@@ -8,7 +8,8 @@ from sqlmodel import Session, col, select
 from models.people import access
 from models.people.access import Actor, Right
 from models.people.outbox import mark, owe
-from models.people.queries import Bar, bar_in, office_people
+from models.people.queries.members import office_people
+from models.people.queries.reach import Bar, bar_in
 from models.people.refusals import GroupTaken
 from models.people.tables import Account, Cluster
 from models.shared.audit import note

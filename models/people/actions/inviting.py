@@ -7,14 +7,8 @@ from random import Random
 from sqlmodel import Session
 
 from models.people.actions.joining import invite, revoke
-from models.people.queries import (
-    MemberUnit,
-    Speaker,
-    codes_out,
-    member_units,
-    speakers,
-    unit_names,
-)
+from models.people.queries.members import MemberUnit, Speaker, member_units, speakers, unit_names
+from models.people.queries.ways import codes_out
 from models.people.rules.invitation import VALID_FOR
 from models.people.tables import Cluster, Office, Role
 from models.shared.days import local_date

@@ -13,13 +13,8 @@ from models.people import access
 from models.people.access import Actor, Right
 from models.people.actions.bot_account import tell_who_is_missing
 from models.people.outbox import mark, owe, wake
-from models.people.queries import (
-    InvitationState,
-    MemberUnit,
-    invitation_state,
-    office_people,
-    unrepresented,
-)
+from models.people.queries.members import MemberUnit, office_people
+from models.people.queries.ways import InvitationState, invitation_state, unrepresented
 from models.people.refusals import (
     InvitationOver,
     NotYourCluster,

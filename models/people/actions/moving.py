@@ -8,7 +8,7 @@ from models.people import access
 from models.people.access import Actor, Right
 from models.people.actions.joining import add_speaker, cease, end_mandate, revoke
 from models.people.outbox import mark, owe, wake
-from models.people.queries import member_units
+from models.people.queries.members import member_units
 from models.people.refusals import MandateOver, NotYourCluster, SameUnit
 from models.people.tables import Mandate, Person, Role
 from models.shared.audit import note

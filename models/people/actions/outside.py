@@ -9,7 +9,7 @@ from sqlmodel import Session, col, select
 from models.people.access import Actor, Right, require
 from models.people.actions.joining import cease, revoke
 from models.people.outbox import mark, wake
-from models.people.queries import member_units, seated_bodies, unit_names
+from models.people.queries.members import member_units, seated_bodies, unit_names
 from models.people.refusals import MemberAlready
 from models.people.tables import Charge, Cluster, Mandate, Role, Unit, UnitName, valid_on
 from models.shared.audit import note

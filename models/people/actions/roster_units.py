@@ -5,7 +5,7 @@ from datetime import date
 
 from sqlmodel import Session, col, select
 
-from models.people.queries import codes_of, member_units
+from models.people.queries.members import codes_of, member_units
 from models.people.rules.roster import Roster, UnitEntry
 from models.people.tables import Cluster, Membership, Unit, UnitName
 

@@ -13,7 +13,7 @@ from models.people.access import Actor
 from models.people.actions.devices import end, hash_of_token, new_number, take_code
 from models.people.actions.joining import CODE_LETTERS, hash_of, not_guessing
 from models.people.outbox import mark, owe
-from models.people.queries import SHOWN, Offer, offer_of
+from models.people.queries.ways import SHOWN, Offer, offer_of
 from models.people.refusals import SomebodyElse, WrongInvitation
 from models.people.tables import PAGE_NUMBERS, Account, Device, channel_of
 from models.shared.audit import note

@@ -7,7 +7,7 @@ from sqlmodel import Session, col, select
 
 from models.people import access
 from models.people.outbox import owe_at
-from models.people.queries import awake
+from models.people.queries.reach import awake
 from models.people.tables import Bell
 from models.reminders.queries import books
 from models.reminders.rules.plan import Book, Recipient

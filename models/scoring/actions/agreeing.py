@@ -13,7 +13,7 @@ from models.criteria.rules.settings import Layer
 from models.criteria.rules.table import Item
 from models.people.access import Actor
 from models.people.outbox import mark, owe, wake
-from models.people.queries import joined_people, office_people
+from models.people.queries.members import joined_people, office_people
 from models.people.refusals import NotYourCluster
 from models.people.tables import Office, Role
 from models.scoring import access

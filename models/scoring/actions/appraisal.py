@@ -13,7 +13,7 @@ from models.criteria.rules.answers import to_json, with_target
 from models.criteria.rules.items import given_points, parse_answer
 from models.people.access import Actor
 from models.people.outbox import mark, owe, wake
-from models.people.queries import joined_people, member_units
+from models.people.queries.members import joined_people, member_units
 from models.people.refusals import NotForYou, NotYourCluster
 from models.people.tables import Office
 from models.scoring import access

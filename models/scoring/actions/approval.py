@@ -6,7 +6,7 @@ from sqlmodel import Session
 
 from models.people.access import Actor, Right, cluster_for
 from models.people.outbox import mark, owe
-from models.people.queries import Speaker, speakers
+from models.people.queries.members import Speaker, speakers
 from models.people.tables import Cluster, Role
 from models.scoring.access import OpenSheet
 from models.scoring.actions.sheet import Desk, open_desk, sum_up

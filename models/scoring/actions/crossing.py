@@ -8,7 +8,7 @@ from sqlmodel import Session, col
 
 from models.people.access import Actor, Right
 from models.people.outbox import mark, owe, wake
-from models.people.queries import joined_people
+from models.people.queries.members import joined_people
 from models.people.refusals import NotYourCluster
 from models.scoring import access
 from models.scoring.queries.crossing import set_up, tasks_of

@@ -6,7 +6,7 @@ from sqlmodel import Session, col, select
 
 from models.people.access import Actor
 from models.people.outbox import owe, wake
-from models.people.queries import joined_people, office_people
+from models.people.queries.members import joined_people, office_people
 from models.people.refusals import NotYourCluster
 from models.people.tables import Charge, Office
 from models.scoring import access

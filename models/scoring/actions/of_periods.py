@@ -16,7 +16,7 @@ from models.criteria.tables import CriteriaSet, SetState
 from models.people import access
 from models.people.access import Actor, Right
 from models.people.outbox import mark, wake
-from models.people.queries import member_units
+from models.people.queries.members import member_units
 from models.scoring.queries.board import period_sheets
 from models.scoring.queries.of_periods import PeriodParts, parts_of
 from models.scoring.queries.period import find_period

@@ -10,7 +10,7 @@ from models.criteria.rules.parts import items_under
 from models.people.access import Actor, Right, require
 from models.people.actions.outside import put_charge
 from models.people.outbox import mark, owe
-from models.people.queries import joined_people
+from models.people.queries.members import joined_people
 from models.people.refusals import NotYourCluster
 from models.people.tables import Charge
 from models.scoring.refusals import UnknownItem

@@ -10,7 +10,7 @@ from models.criteria.rules.points import late_rule
 from models.people import access
 from models.people.access import Actor, Right
 from models.people.outbox import mark, owe, wake
-from models.people.queries import joined_people, member_units
+from models.people.queries.members import joined_people, member_units
 from models.scoring import access as scoring_access
 from models.scoring.actions.evidence import take_in
 from models.scoring.queries.period import is_of_periods, periods_in, sheet_due, sheet_over

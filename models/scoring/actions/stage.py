@@ -11,7 +11,7 @@ from models.criteria.rules.points import closes_at
 from models.people import access as people_access
 from models.people.access import Actor, Right
 from models.people.outbox import mark, owe, wake
-from models.people.queries import codes_of, joined_people, office_people, others
+from models.people.queries.members import codes_of, joined_people, office_people, others
 from models.people.refusals import NotForYou
 from models.record.actions import append
 from models.record.rules import digest

@@ -13,7 +13,7 @@ from models.criteria.rules.table import Item
 from models.criteria.tables import CriteriaSet, SetState
 from models.people.access import Actor
 from models.people.outbox import mark, owe, wake
-from models.people.queries import joined_people
+from models.people.queries.members import joined_people
 from models.scoring import access
 from models.scoring.actions.approval import require_approval
 from models.scoring.actions.evidence import take_in

@@ -8,7 +8,7 @@ from decimal import Decimal
 from sqlmodel import Session, col
 
 from models.people.access import Actor, Right, has
-from models.people.queries import MemberUnit, member_units, speakers, unit_names
+from models.people.queries.members import MemberUnit, member_units, speakers, unit_names
 from models.people.tables import Cluster, Office
 from models.scoring.access import OpenSheet
 from models.scoring.queries.appraisal import accepted_by_units, appraisal_view, exchanges_of

@@ -15,7 +15,7 @@ from models.criteria.rules.points import Totals, late_points
 from models.criteria.rules.settings import Layer
 from models.criteria.tables import CriteriaSet
 from models.people.access import Actor, Right, has
-from models.people.queries import unit_names
+from models.people.queries.members import unit_names
 from models.people.tables import (
     Account,
     Cluster,

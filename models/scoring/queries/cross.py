@@ -12,7 +12,7 @@ from sqlmodel import Session, col
 from models.criteria.queries import Loaded
 from models.criteria.rules.kinds.rule import Working
 from models.people.access import Actor, Right, may, units_of
-from models.people.queries import unit_names
+from models.people.queries.members import unit_names
 from models.people.tables import Person
 from models.scoring.access import OpenTask, crossed_task
 from models.scoring.queries.board import table_for

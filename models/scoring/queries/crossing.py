@@ -12,7 +12,7 @@ from models.criteria.queries import Loaded
 from models.criteria.rules.settings import Layer
 from models.criteria.rules.table import Item
 from models.people.access import Actor
-from models.people.queries import unit_names
+from models.people.queries.members import unit_names
 from models.people.tables import Cluster
 from models.scoring import access
 from models.scoring.access import OpenSheet

@@ -10,7 +10,7 @@ from sqlmodel import Session, col
 
 from models.criteria.queries import Loaded
 from models.people.access import Actor
-from models.people.queries import unit_names
+from models.people.queries.members import unit_names
 from models.people.tables import Person
 from models.scoring.access import OpenSheet
 from models.scoring.reader import Reader, reader_of

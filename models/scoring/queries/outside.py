@@ -11,7 +11,8 @@ from sqlmodel import Session, col
 from models.criteria.queries import Loaded, find_current, table_of
 from models.criteria.rules.parts import items_under
 from models.people.access import Actor, Right, cluster_for
-from models.people.queries import Speaker, codes_out, seated_bodies, speakers, unit_names
+from models.people.queries.members import Speaker, seated_bodies, speakers, unit_names
+from models.people.queries.ways import codes_out
 from models.people.refusals import NotYourCluster
 from models.people.tables import Charge
 from models.scoring.tables import Appraisal, Entry, Sheet

@@ -11,7 +11,7 @@ from sqlmodel import Session, col
 
 from models.criteria.rules.settings import Layer
 from models.criteria.rules.table import CriteriaTable
-from models.people.queries import unit_names
+from models.people.queries.members import unit_names
 from models.people.tables import Cluster, Person
 from models.scoring.queries.period import period_state
 from models.scoring.queries.scores import (

@@ -9,7 +9,7 @@ from models.criteria.rules.settings import Honour
 from models.people import access
 from models.people.access import Actor, Right, draft_key, may
 from models.people.outbox import mark, owe
-from models.people.queries import member_units
+from models.people.queries.members import member_units
 from models.people.refusals import NotForYou
 from models.people.tables import Role
 from models.shared.audit import note

@@ -10,7 +10,7 @@ from sqlmodel import Session, SQLModel, col, select
 
 from models.people.access import Actor, Right
 from models.people.outbox import mark
-from models.people.queries import codes_of
+from models.people.queries.members import codes_of
 from models.people.tables import Cluster
 from models.record.actions import append
 from models.record.rules import digest

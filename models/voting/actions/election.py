@@ -7,7 +7,7 @@ from sqlmodel import Session, col, select
 
 from models.people.access import Actor, Right, speaks_for
 from models.people.outbox import mark, owe, wake
-from models.people.queries import codes_of, joined_people, member_units, others
+from models.people.queries.members import codes_of, joined_people, member_units, others
 from models.people.refusals import NotForYou
 from models.people.tables import Cluster, Office, OfficeTerm
 from models.record.actions import append

@@ -14,7 +14,7 @@ from models.criteria.rules.settings import Honour
 from models.people import access
 from models.people.access import Actor, Right
 from models.people.outbox import mark, owe
-from models.people.queries import codes_of, joined_people
+from models.people.queries.members import codes_of, joined_people
 from models.people.tables import Cluster
 from models.record.actions import append
 from models.scoring.rules.evidence import Decision

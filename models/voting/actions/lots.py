@@ -8,7 +8,7 @@ from sqlmodel import Session
 
 from models.people.access import Actor, Right, seat_in, units_of
 from models.people.outbox import owe, owe_group
-from models.people.queries import member_units, speakers
+from models.people.queries.members import member_units, speakers
 from models.people.refusals import NotForYou
 from models.people.tables import Office
 from models.record.actions import append

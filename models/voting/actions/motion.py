@@ -8,7 +8,7 @@ from sqlmodel import Session
 
 from models.people.access import Actor, Right
 from models.people.outbox import mark
-from models.people.queries import member_units, unit_names
+from models.people.queries.members import member_units, unit_names
 from models.scoring.rules.evidence import shown_name
 from models.shared.audit import note
 from models.shared.days import local_date

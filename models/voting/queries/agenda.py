@@ -9,7 +9,7 @@ from sqlalchemy import case, func
 from sqlmodel import Session, col, select
 
 from models.people.access import Actor, Right, draft_key, may
-from models.people.queries import speakers
+from models.people.queries.members import speakers
 from models.people.tables import Cluster, ClusterKind, Role
 from models.shared.refusals import Refusal
 from models.shared.tables import columns, same_fields

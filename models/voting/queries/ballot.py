@@ -10,7 +10,7 @@ from sqlmodel import Session, col
 
 from models.people import access
 from models.people.access import Actor, units_of
-from models.people.queries import unit_names
+from models.people.queries.members import unit_names
 from models.people.refusals import NotYourCluster
 from models.shared.days import local_date
 from models.shared.tables import columns, fetch, same_fields

@@ -7,7 +7,7 @@ from sqlalchemy import func
 from sqlmodel import Session, col
 
 from models.people.access import Actor
-from models.people.queries import member_units
+from models.people.queries.members import member_units
 from models.people.tables import EmulationYear
 from models.scoring.tables import PeriodCode
 from models.shared.days import local_date

@@ -9,7 +9,7 @@ from sqlmodel import Session, col, select
 
 from models.people import access
 from models.people.access import Actor, Right, may, speaks_for
-from models.people.queries import unit_names
+from models.people.queries.members import unit_names
 from models.people.tables import RIVALS, Cluster, ClusterKind, Office, OfficeTerm, holds
 from models.shared.days import local_date
 from models.shared.tables import same_fields

@@ -14,7 +14,7 @@ from models.criteria.rules.table import CriteriaTable
 from models.criteria.tables import CriteriaSet
 from models.people import access
 from models.people.access import Actor, Right, has
-from models.people.queries import unit_names
+from models.people.queries.members import unit_names
 from models.people.refusals import NotYourCluster
 from models.people.tables import Cluster, Membership
 from models.scoring.queries.period import agreed_version

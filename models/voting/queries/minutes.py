@@ -8,7 +8,7 @@ from sqlmodel import Session, col, select
 
 from models.people import access
 from models.people.access import Actor
-from models.people.queries import MemberUnit, Speaker, member_units, speakers, unit_names
+from models.people.queries.members import MemberUnit, Speaker, member_units, speakers, unit_names
 from models.people.refusals import NotYourCluster
 from models.people.tables import Cluster, ClusterKind, Mandate, Office, Person, Role
 from models.record.tables import IssuedPaper, RecordEntry

@@ -9,7 +9,8 @@ from sqlmodel import Session, col, select
 
 from models.people import access
 from models.people.access import Actor, Right, speaks_for
-from models.people.queries import codes_of, is_unproved, member_units
+from models.people.queries.members import codes_of, member_units
+from models.people.queries.ways import is_unproved
 from models.people.refusals import NotYourCluster
 from models.people.tables import Cluster, Mandate, Person, Role, has_account, valid_on
 from models.record.rules import digest

@@ -13,7 +13,7 @@ from models.criteria.queries import find_current, table_of
 from models.criteria.rules.settings import Ballot, Honour
 from models.people import access
 from models.people.access import Actor, Right
-from models.people.queries import member_units, unit_names
+from models.people.queries.members import member_units, unit_names
 from models.people.tables import Office, OfficeTerm
 from models.scoring.queries.period import agreed_version
 from models.scoring.queries.ranking import whole_table

@@ -9,7 +9,7 @@ from sqlmodel import Session, col, select
 from models.criteria.queries import find_current, table_of
 from models.criteria.rules.settings import Honour
 from models.people.access import Actor
-from models.people.queries import unit_names
+from models.people.queries.members import unit_names
 from models.people.tables import Cluster, ClusterKind
 from models.shared.days import local_date
 from models.shared.tables import columns, same_fields

@@ -10,7 +10,7 @@ from sqlmodel import Session, col, select
 
 from models.people import access
 from models.people.access import Actor, Right, may
-from models.people.queries import unit_names
+from models.people.queries.members import unit_names
 from models.people.tables import Person
 from models.shared.days import local_date
 from models.shared.post import Inbox

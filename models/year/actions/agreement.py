@@ -9,7 +9,7 @@ from sqlmodel import Session, col
 from models.people import access
 from models.people.access import Actor, Right
 from models.people.outbox import mark, owe_by_day, wake
-from models.people.queries import others
+from models.people.queries.members import others
 from models.people.tables import Cluster, EmulationYear, Role
 from models.record.rules import digest
 from models.shared.audit import note

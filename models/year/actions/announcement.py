@@ -10,7 +10,7 @@ from sqlmodel import Session, col, select
 from models.people import access
 from models.people.access import Actor, Right, draft_key, units_of
 from models.people.outbox import mark, owe_by_day, wake
-from models.people.queries import member_units
+from models.people.queries.members import member_units
 from models.scoring.actions.evidence import Given
 from models.scoring.rules.evidence import shown_name
 from models.shared.audit import note

@@ -8,7 +8,7 @@ from sqlmodel import Session, col, delete
 from models.people import access
 from models.people.access import Actor, Right, Seat
 from models.people.outbox import mark, owe, wake
-from models.people.queries import joined_people, office_people, others
+from models.people.queries.members import joined_people, office_people, others
 from models.people.refusals import NotForYou
 from models.people.tables import EmulationYear
 from models.scoring.actions import crossing

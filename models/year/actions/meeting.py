@@ -11,7 +11,7 @@ from models.criteria.refusals import NoCriteria
 from models.people import access
 from models.people.access import Actor, Right
 from models.people.outbox import mark, owe, owe_at, wake
-from models.people.queries import member_units, speakers
+from models.people.queries.members import member_units, speakers
 from models.people.tables import Cluster, Role
 from models.scoring.actions.evidence import Given
 from models.scoring.rules.evidence import shown_name

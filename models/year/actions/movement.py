@@ -8,7 +8,7 @@ from sqlmodel import Session, select
 from models.people import access
 from models.people.access import Actor, Right, draft_key, units_of
 from models.people.outbox import mark, owe_by_day, wake
-from models.people.queries import office_people, others
+from models.people.queries.members import office_people, others
 from models.shared.audit import note
 from models.shared.days import end_of_day, local_date
 from models.shared.refusals import DateInPast

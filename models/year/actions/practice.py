@@ -9,7 +9,7 @@ from sqlmodel import Session, col
 from models.people import access
 from models.people.access import Actor, Right, draft_key, units_of
 from models.people.outbox import mark, owe_by_day
-from models.people.queries import others
+from models.people.queries.members import others
 from models.scoring.rules.evidence import shown_name
 from models.shared.audit import note
 from models.shared.days import local_date

@@ -6,7 +6,7 @@ from datetime import datetime
 from sqlmodel import Session
 
 from models.people.access import Actor, Right
-from models.people.queries import member_units
+from models.people.queries.members import member_units
 from models.shared.days import local_date
 from models.year.actions import meeting as act
 from models.year.queries.meeting import invited_ids, meeting_for

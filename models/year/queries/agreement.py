@@ -7,7 +7,7 @@ from sqlmodel import Session, col, select
 
 from models.people import access
 from models.people.access import Actor
-from models.people.queries import member_units, unit_names
+from models.people.queries.members import member_units, unit_names
 from models.people.refusals import NotYourCluster
 from models.people.tables import Cluster, Person
 from models.shared.refusals import Refusal

@@ -12,7 +12,8 @@ from sqlmodel import Session, col
 
 from models.people import access
 from models.people.access import Actor, draft_key
-from models.people.queries import MemberUnit, Speaker, awake, member_units, speakers, unit_names
+from models.people.queries.members import MemberUnit, Speaker, member_units, speakers, unit_names
+from models.people.queries.reach import awake
 from models.people.refusals import NotYourCluster
 from models.people.tables import Cluster, ClusterKind, Person
 from models.shared.post import Letter, LetterState

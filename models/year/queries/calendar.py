@@ -10,7 +10,7 @@ from typing import Any
 from sqlalchemy import Row, bindparam
 from sqlmodel import Session, col
 
-from models.people.queries import member_units
+from models.people.queries.members import member_units
 from models.people.tables import Cluster, ClusterKind, EmulationYear, Office
 from models.scoring.rules.periods import end_of_week, usual_due
 from models.scoring.rules.stages import Stage

@@ -9,7 +9,7 @@ from sqlmodel import Session, col, select
 
 from models.people import access
 from models.people.access import Actor
-from models.people.queries import MemberUnit, member_units, unit_names
+from models.people.queries.members import MemberUnit, member_units, unit_names
 from models.people.refusals import NotYourCluster
 from models.people.tables import Cluster, Person
 from models.shared.refusals import UnknownButton

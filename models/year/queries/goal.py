@@ -9,7 +9,7 @@ from sqlmodel import Session, col, select
 
 from models.people import access
 from models.people.access import Actor, units_of
-from models.people.queries import member_units
+from models.people.queries.members import member_units
 from models.people.refusals import NotYourCluster
 from models.people.tables import Person
 from models.shared.days import local_date

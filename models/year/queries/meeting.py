@@ -9,7 +9,7 @@ from sqlmodel import Session, col, select
 
 from models.people import access
 from models.people.access import Actor, Right
-from models.people.queries import Speaker, speakers, unit_names
+from models.people.queries.members import Speaker, speakers, unit_names
 from models.people.tables import Cluster, ClusterKind, Membership, Person, valid_on
 from models.shared.days import local, local_date
 from models.shared.tables import columns, same_fields

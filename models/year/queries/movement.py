@@ -11,7 +11,7 @@ from sqlmodel import Session, col
 
 from models.people import access
 from models.people.access import Actor, Right, draft_key, may, units_of
-from models.people.queries import MemberUnit, member_units
+from models.people.queries.members import MemberUnit, member_units
 from models.people.refusals import NotYourCluster
 from models.people.tables import Cluster, Person
 from models.shared.days import local_date

@@ -9,7 +9,7 @@ from sqlmodel import Session, col, select
 
 from models.people import access
 from models.people.access import Actor
-from models.people.queries import unit_names
+from models.people.queries.members import unit_names
 from models.people.refusals import NotYourCluster
 from models.people.tables import Cluster
 from models.shared.tables import columns, same_fields

@@ -8,7 +8,7 @@ from sqlmodel import Session, col, select
 
 from models.people import access
 from models.people.access import Actor
-from models.people.queries import member_units, speakers
+from models.people.queries.members import member_units, speakers
 from models.people.refusals import NotYourCluster
 from models.people.tables import Membership, Person, Role
 from models.shared.days import local_date

@@ -11,7 +11,7 @@ from sqlmodel import Session, col, select
 
 from models.people import access
 from models.people.access import Actor, Right, has, units_of
-from models.people.queries import MemberUnit, member_units
+from models.people.queries.members import MemberUnit, member_units
 from models.people.refusals import NotForYou, NotYourCluster
 from models.people.tables import Cluster, Person
 from models.scoring.tables import Period, PeriodCode, Sheet, SheetState

@@ -10,7 +10,7 @@ from sqlmodel import Session, col
 
 from models.people import access
 from models.people.access import Actor, Right, has
-from models.people.queries import Speaker, speakers, unit_names
+from models.people.queries.members import Speaker, speakers, unit_names
 from models.people.refusals import NotYourCluster
 from models.people.tables import Membership, Role, valid_on
 from models.shared.days import local_date

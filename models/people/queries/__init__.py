@@ -1,0 +1,1 @@
+"""Units and their people as frozen states."""

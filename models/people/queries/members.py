@@ -1,0 +1,218 @@
+"""Who speaks for whom, what units are called on a day, and who can be written to."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from datetime import date
+
+from sqlalchemy import Integer, bindparam, func
+from sqlmodel import Session, col
+
+from models.people.access import Actor
+from models.people.tables import (
+    Account,
+    Mandate,
+    Membership,
+    Office,
+    OfficeTerm,
+    Person,
+    Role,
+    Unit,
+    UnitName,
+    holds,
+    is_rung,
+    valid_on,
+)
+from models.shared.tables import TODAY, columns, fetch
+from models.shared.text import sort_key
+
+
+@dataclass(frozen=True, slots=True)
+class MemberUnit:
+    """A unit of a cluster as it is called on a day, with the offices that it holds."""
+
+    unit_id: int
+    name: str
+    short_name: str
+    offices: frozenset[Office]
+
+
+@dataclass(frozen=True, slots=True)
+class Speaker:
+    """A person with a mandate; `joined` once they have an account, `reachable` by letters."""
+
+    mandate_id: int
+    person_id: int
+    name: str
+    title: str
+    role: Role
+    unit_id: int | None
+    joined: bool
+    reachable: bool
+    has_bell: bool = False
+    """Something sounds when a letter comes; the page in a browser makes none."""
+
+
+_CLUSTER = bindparam("cluster_id", type_=Integer())
+_MEMBERS = (
+    columns(Membership.unit_id)
+    .where(col(Membership.cluster_id) == _CLUSTER, valid_on(Membership, TODAY))
+    .order_by(col(Membership.id))
+)
+_OFFICES = columns(OfficeTerm.unit_id, OfficeTerm.office).where(
+    col(OfficeTerm.cluster_id) == _CLUSTER, holds(TODAY)
+)
+_NAMES = (
+    columns(UnitName.unit_id, UnitName.name, UnitName.short_name)
+    .where(
+        col(UnitName.unit_id).in_(bindparam("units", expanding=True)),
+        col(UnitName.from_on) <= TODAY,
+    )
+    .order_by(col(UnitName.from_on))
+)
+_SPEAKERS = (
+    columns(
+        Mandate.id,
+        Mandate.person_id,
+        Person.name,
+        Mandate.title,
+        Mandate.role,
+        Mandate.unit_id,
+        func.count(col(Account.id)),
+        func.count(col(Account.unreachable_at)),
+        is_rung(Person.id),
+    )
+    .join(Person, col(Person.id) == Mandate.person_id)
+    .outerjoin(Account, col(Account.person_id) == Mandate.person_id)
+    .where(col(Mandate.cluster_id) == _CLUSTER, valid_on(Mandate, TODAY))
+    .group_by(col(Mandate.id), col(Person.id))
+    .order_by(col(Mandate.id))
+)
+_SPEAKERS_OF_ALL = _SPEAKERS.where(col(Mandate.role) != Role.APPRAISER)
+_SPEAKERS_OF_ONE = _SPEAKERS.where(col(Mandate.unit_id) == bindparam("unit_id", type_=Integer()))
+
+
+def member_units(session: Session, cluster_id: int, today: date) -> tuple[MemberUnit, ...]:
+    """The cluster's units on that day, in the order in which they became members."""
+    found = fetch(session, _MEMBERS, cluster_id=cluster_id, today=today)
+    units = [row.unit_id for row in found]
+    offices = _offices(session, cluster_id, today)
+    names = unit_names(session, units, today)
+    return tuple(
+        MemberUnit(unit_id, *names[unit_id], offices.get(unit_id, frozenset())) for unit_id in units
+    )
+
+
+def unit_names(
+    session: Session, unit_ids: Sequence[int], today: date
+) -> dict[int, tuple[str, str]]:
+    """Unit id -> (name, short name) as they are called on that day."""
+    rows = fetch(session, _NAMES, units=list(unit_ids), today=today)
+    return {row.unit_id: (row.name, row.short_name) for row in rows}
+
+
+def codes_of(session: Session, unit_ids: Sequence[int]) -> dict[int, str]:
+    """Unit id -> code: what a unit is called in the record."""
+    query = columns(Unit.id, Unit.code).where(col(Unit.id).in_(list(unit_ids)))
+    return {row.id: row.code for row in session.execute(query).all()}
+
+
+def _offices(session: Session, cluster_id: int, today: date) -> dict[int, frozenset[Office]]:
+    rows = fetch(session, _OFFICES, cluster_id=cluster_id, today=today)
+    held: dict[int, frozenset[Office]] = {}
+    for row in rows:
+        held[row.unit_id] = held.get(row.unit_id, frozenset()) | {row.office}
+    return held
+
+
+def speakers(
+    session: Session,
+    cluster_id: int,
+    today: date,
+    *,
+    unit_id: int | None = None,
+    outside: bool = False,
+) -> tuple[Speaker, ...]:
+    """Everyone with a mandate in the cluster (for one unit, if named).
+
+    Who comes of a body from outside is left out, unless that is named or `outside` is said: what
+    the cluster tells everybody is not for them. Leaders first; within a role by name, in the order
+    of the Vietnamese alphabet.
+    """
+    asked = {"cluster_id": cluster_id, "today": today}
+    if unit_id is None:
+        rows = fetch(session, _SPEAKERS if outside else _SPEAKERS_OF_ALL, **asked)
+    else:
+        rows = fetch(session, _SPEAKERS_OF_ONE, unit_id=unit_id, **asked)
+    found = [_speaker(*tuple(row)) for row in rows]
+    order = list(Role)
+    return tuple(sorted(found, key=lambda each: (order.index(each.role), sort_key(each.name))))
+
+
+def _speaker(
+    mandate_id: int,
+    person_id: int,
+    name: str,
+    title: str,
+    role: Role,
+    unit_id: int | None,
+    accounts: int,
+    unreachable: int,
+    has_bell: bool,
+) -> Speaker:
+    return Speaker(
+        mandate_id,
+        person_id,
+        name,
+        title,
+        role,
+        unit_id,
+        joined=accounts > 0,
+        reachable=accounts > unreachable,
+        has_bell=bool(has_bell),
+    )
+
+
+def joined_people(
+    session: Session, cluster_id: int, today: date, *, unit_id: int | None = None
+) -> list[int]:
+    """Ids of the people who can be written to, each once; observers only if no unit is named."""
+    found = speakers(session, cluster_id, today, unit_id=unit_id)
+    return list(dict.fromkeys(speaker.person_id for speaker in found if speaker.reachable))
+
+
+def others(session: Session, me: Actor, cluster_id: int, today: date) -> list[int]:
+    """Ids of the cluster's joined people but me: who is told of what I do."""
+    found = joined_people(session, cluster_id, today)
+    return [person for person in found if person != me.person_id]
+
+
+def office_people(
+    session: Session, cluster_id: int, today: date, office: Office = Office.HEAD
+) -> list[int]:
+    """Ids of the joined people of the unit that holds the office."""
+    units = [unit for unit in member_units(session, cluster_id, today) if office in unit.offices]
+    found = [joined_people(session, cluster_id, today, unit_id=unit.unit_id) for unit in units]
+    return [person for people in found for person in people]
+
+
+def mandate_place(session: Session, mandate_id: int, today: date) -> tuple[int, str] | None:
+    """The cluster of a mandate, and its unit's name today (empty for an observer)."""
+    row = session.execute(
+        columns(Mandate.cluster_id, Mandate.unit_id).where(col(Mandate.id) == mandate_id)
+    ).first()
+    if row is None:
+        return None
+    names = unit_names(session, [row.unit_id], today) if row.unit_id else {}
+    return row.cluster_id, names.get(row.unit_id, ("", ""))[0]
+
+
+def seated_bodies(session: Session, cluster_id: int, day: date | None = None) -> frozenset[int]:
+    """Ids of the bodies from outside of which somebody has a seat on that day; or ever had one."""
+    query = columns(Mandate.unit_id).where(
+        col(Mandate.cluster_id) == cluster_id,
+        col(Mandate.role) == Role.APPRAISER,
+        col(Mandate.unit_id).is_not(None),
+    )
+    if day is not None:
+        query = query.where(valid_on(Mandate, day))
+    return frozenset(session.scalars(query).all())

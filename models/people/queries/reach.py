@@ -1,0 +1,115 @@
+"""When and how a message reaches somebody: quiet hours, bells, a group's bars, our own account."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from datetime import datetime
+from typing import Literal
+
+from sqlalchemy import BindParameter, bindparam
+from sqlmodel import Session, col, select
+
+from models.people.rules.rest import allowed
+from models.people.tables import (
+    Bell,
+    BellKind,
+    BellTrouble,
+    Person,
+)
+from models.shared.audit import Audit
+from models.shared.tables import columns, fetch, same_fields
+
+_REST = columns(Person.zone, Person.quiet_from, Person.quiet_to).where(
+    col(Person.id) == bindparam("person_id")
+)
+_PEOPLE: BindParameter[Sequence[int]] = bindparam("people", expanding=True)
+_MANNERS = columns(Person.id, Person.zone, Person.quiet_from, Person.quiet_to).where(
+    col(Person.id).in_(_PEOPLE)
+)
+
+
+@dataclass(frozen=True, slots=True)
+class Rest:
+    """Quiet hours by the clocks of a zone; equal hours mean none."""
+
+    zone: str
+    quiet_from: int
+    quiet_to: int
+
+    @property
+    def hours(self) -> tuple[int, int]:
+        """From when until when."""
+        return self.quiet_from, self.quiet_to
+
+
+def rest_of(session: Session, person_id: int) -> Rest:
+    """The person's own."""
+    row = fetch(session, _REST, person_id=person_id)[0]
+    return Rest(row.zone, row.quiet_from, row.quiet_to)
+
+
+def awake(session: Session, people: Sequence[int], now: datetime) -> dict[int, datetime]:
+    """Person id -> the first moment from `now` on that is not in their quiet hours."""
+    rows = fetch(session, _MANNERS, people=list(people))
+    return {row.id: allowed(now, row.zone, row.quiet_from, row.quiet_to) for row in rows}
+
+
+@dataclass(frozen=True, slots=True)
+class BellState:
+    """A bell as its person sees it. `asked`: the address that a code is to confirm."""
+
+    kind: BellKind
+    address: str
+    trouble: BellTrouble | None
+    rang_at: datetime | None
+    asked: str
+    undelivered: bool
+    """The code could not be sent there."""
+    on_its_way: bool
+
+
+def bells_of(session: Session, person_id: int) -> tuple[BellState, ...]:
+    """The person's own, and addresses still to be confirmed."""
+    order = list(BellKind)
+    rows = session.exec(select(Bell).where(Bell.person_id == person_id)).all()
+    return tuple(
+        BellState(
+            **same_fields(BellState, bell),
+            undelivered=bool(bell.asked) and bell.due_at is None and bell.code_until is None,
+            on_its_way=bell.due_at is not None and not bell.asked,
+        )
+        for bell in sorted(rows, key=lambda bell: order.index(bell.kind))
+        if bell.address or bell.asked
+    )
+
+
+Bar = Literal["", "pin", "write"]
+
+
+def bar_in(session: Session, chat_id: int) -> Bar:
+    """What only an appointed bot might do in this group; empty where nothing is known of that."""
+    found: Bar | None = session.scalars(
+        columns(Audit.new)
+        .where(col(Audit.thing) == f"chat:{chat_id}", col(Audit.verb) == "barred")
+        .order_by(col(Audit.id).desc())
+        .limit(1)
+    ).first()
+    return found or ""
+
+
+@dataclass(frozen=True, slots=True)
+class BotAccount:
+    """The number of our account at Telegram, and of the one before; none, if this is the first."""
+
+    number: int
+    before: int | None
+
+
+def bot_account(session: Session) -> BotAccount | None:
+    """As it was last noted."""
+    found = session.execute(
+        columns(Audit.new, Audit.old)
+        .where(col(Audit.thing) == "bot")
+        .order_by(col(Audit.id).desc())
+        .limit(1)
+    ).first()
+    return BotAccount(found.new, found.old) if found else None

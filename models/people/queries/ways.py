@@ -1,0 +1,199 @@
+"""How people come in: by an invitation first, then by each browser and account of theirs."""
+
+from dataclasses import dataclass, field
+from datetime import date, datetime
+
+from sqlalchemy import bindparam, func
+from sqlmodel import Session, col
+from sqlmodel.sql.sqltypes import UTCDateTime
+
+from models.people.access import Actor
+from models.people.queries.members import (
+    MemberUnit,
+    Speaker,
+    member_units,
+    speakers,
+    unit_names,
+)
+from models.people.tables import (
+    Account,
+    Cluster,
+    Device,
+    Invitation,
+    Mandate,
+    Person,
+    Pin,
+    Role,
+)
+from models.shared.tables import columns, fetch
+
+
+@dataclass(frozen=True, slots=True)
+class InvitationState:
+    """What the holder of a code is being asked to confirm."""
+
+    invitation_id: int
+    person_name: str
+    role: Role
+    unit_name: str
+    cluster_name: str
+
+
+def invitation_state(
+    session: Session, code_hash: str, now: datetime, today: date
+) -> tuple[InvitationState, bool] | None:
+    """What the code invites to, and whether it is still good; none for an unknown code."""
+    row = session.execute(
+        columns(
+            Invitation.id,
+            Invitation.used_at,
+            Invitation.revoked_at,
+            Invitation.expires_at,
+            Person.name,
+            Mandate.role,
+            Mandate.unit_id,
+            Cluster.name,
+        )
+        .join(Mandate, col(Mandate.id) == Invitation.mandate_id)
+        .join(Person, col(Person.id) == Mandate.person_id)
+        .join(Cluster, col(Cluster.id) == Mandate.cluster_id)
+        .where(col(Invitation.code_hash) == code_hash)
+    ).first()
+    if row is None:
+        return None
+    invitation_id, used, revoked, expires, name, role, unit_id, cluster = row
+    names = unit_names(session, [unit_id], today) if unit_id else {}
+    unit = names.get(unit_id, ("", ""))[0]
+    good = used is None and revoked is None and now < expires
+    return InvitationState(invitation_id, name, role, unit, cluster), good
+
+
+@dataclass(frozen=True, slots=True)
+class Unrepresented:
+    """A unit of which nobody has joined. `speaker`: who would be invited, if anybody is named."""
+
+    unit: MemberUnit
+    speaker: Speaker | None
+    invited: bool
+    """Somebody of it holds a code that is still good."""
+
+
+def unrepresented(
+    session: Session, cluster_id: int, now: datetime, today: date
+) -> tuple[Unrepresented, ...]:
+    """The units of which nobody has joined, in the roster's order."""
+    people: dict[int | None, list[Speaker]] = {}
+    for speaker in speakers(session, cluster_id, today):
+        people.setdefault(speaker.unit_id, []).append(speaker)
+    invited = codes_out(session, cluster_id, now)
+    return tuple(
+        Unrepresented(
+            unit,
+            next(iter(people.get(unit.unit_id, ())), None),
+            any(each.mandate_id in invited for each in people.get(unit.unit_id, ())),
+        )
+        for unit in member_units(session, cluster_id, today)
+        if not any(each.joined for each in people.get(unit.unit_id, ()))
+    )
+
+
+def codes_out(session: Session, cluster_id: int | None, now: datetime) -> dict[int, datetime]:
+    """Mandate id -> until when the last of its codes is good that nobody has used.
+
+    Of one cluster, or of all of them.
+    """
+    here = [col(Mandate.cluster_id) == cluster_id] if cluster_id is not None else []
+    rows = session.execute(
+        columns(Invitation.mandate_id, func.max(Invitation.expires_at).label("until"))
+        .join(Mandate, col(Mandate.id) == Invitation.mandate_id)
+        .where(
+            *here,
+            col(Invitation.used_at).is_(None),
+            col(Invitation.revoked_at).is_(None),
+            col(Invitation.expires_at) > now,
+        )
+        .group_by(col(Invitation.mandate_id))
+    ).all()
+    return {row.mandate_id: row.until for row in rows}
+
+
+@dataclass(frozen=True, slots=True)
+class Offer:
+    """What the holder of a code is being asked to confirm: to be this person here, too."""
+
+    code_hash: str = field(repr=False)
+    person_id: int
+    name: str
+    former: str = ""
+    """Who this account was until now, without a seat any more."""
+
+
+def offer_of(session: Session, code_hash: str, now: datetime) -> Offer | None:
+    """Whose code for one more way this is, while it is good."""
+    row = session.execute(
+        columns(Account.person_id, Person.name)
+        .join(Person, col(Person.id) == Account.person_id)
+        .join(Device, col(Device.user_id) == Account.user_id)
+        .where(col(Device.token_hash) == code_hash, col(Device.until) > now)
+    ).first()
+    return Offer(code_hash, row.person_id, row.name) if row else None
+
+
+SHOWN = 16
+"""Digits of a token's hash by which a browser is named: enough to tell it, no use to get in."""
+
+
+@dataclass(frozen=True, slots=True)
+class Way:
+    """A browser in which a person's page is open, or their Telegram."""
+
+    id: str
+    kind: str
+    seen_at: datetime | None
+    """When a browser was last used; of Telegram nothing is kept."""
+
+
+def browsers_of(session: Session, user_id: int) -> tuple[Way, ...]:
+    """Where this page is open, the one used last first."""
+    rows = session.execute(
+        columns(Device.token_hash, Device.kind, Device.seen_at)
+        .where(col(Device.user_id) == user_id, col(Device.until).is_(None))
+        .order_by(col(Device.seen_at).desc(), col(Device.token_hash))
+    ).all()
+    return tuple(Way(row.token_hash[:SHOWN], row.kind, row.seen_at) for row in rows)
+
+
+def chats_of(session: Session, user_id: int) -> tuple[Way, ...]:
+    """The accounts beside the page that belong to the same person."""
+    mine = columns(Account.person_id).where(col(Account.user_id) == user_id).scalar_subquery()
+    rows = session.execute(
+        columns(Account.id)
+        .where(col(Account.person_id) == mine, col(Account.channel) != "page")
+        .order_by(col(Account.id))
+    ).all()
+    return tuple(Way(str(row.id), "Telegram", None) for row in rows)
+
+
+def ways_of(session: Session, person_id: int) -> frozenset[str]:
+    """By which channels a person comes in."""
+    found = columns(Account.channel).where(col(Account.person_id) == person_id)
+    return frozenset(session.scalars(found).all())
+
+
+_CAME_AFTER = (
+    columns(Account.id)
+    .join(Pin, col(Pin.person_id) == Account.person_id)
+    .where(
+        col(Account.user_id) == bindparam("chat"),
+        col(Account.channel) == "telegram",  # an index begins with it
+        col(Account.made_at) >= bindparam("moment", type_=UTCDateTime()),
+    )
+)
+
+
+def is_unproved(session: Session, me: Actor, since: datetime) -> bool:
+    """Whether I have a PIN and act by an account added after `since`, where it cannot be asked.
+
+    The page asks for it itself, in each browser.
+    """
+    return bool(me.chat and fetch(session, _CAME_AFTER, chat=me.chat, moment=since))
