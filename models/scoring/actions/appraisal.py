@@ -4,10 +4,11 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import datetime
 from decimal import Decimal
+from functools import cached_property
 from itertools import chain
 from typing import Any
 
-from sqlmodel import Session
+from sqlmodel import Session, select
 
 from models.criteria.rules.answers import to_json, with_target
 from models.criteria.rules.items import given_points, parse_answer
@@ -60,7 +61,7 @@ class Recognition:
     """From what the unit has declared: then it needs a reason."""
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True)
 class AppraisalDesk:
     """A handed-in sheet before its appraiser, its row locked."""
 
@@ -75,7 +76,7 @@ class AppraisalDesk:
         """The sheet's id."""
         return self.found.sheet.id or 0
 
-    @property
+    @cached_property
     def my_unit(self) -> int:
         """The unit for which I act here: of several, the one that appraises."""
         period = self.found.period
@@ -167,8 +168,12 @@ def agree_rest(session: Session, me: Actor, sheet_id: int, part: str, now: datet
     """
     desk = open_appraisal(session, me, sheet_id, now)
     waiting = desk.view.to_agree(part)
+    there = session.exec(select(Appraisal).where(Appraisal.sheet_id == sheet_id))
+    rows = {row.code: row for row in there}
     for item in waiting:
-        judge(desk, item, _as_declared(item), "", None)
+        _write(desk, item.code, rows.get(item.code), _as_declared(item), "")
+    if waiting:
+        _mark_cards(desk)
     _wake_head(desk)
     return len(waiting)
 
@@ -227,11 +232,19 @@ def judge(
     if row is not None and not item.stale and (row.points, row.answer, row.reason) == stored:
         return
     access.check_seen(desk.session, desk.me, row, seen)
+    _write(desk, item.code, row, given, reason)
+    _mark_cards(desk)
+
+
+def _write(
+    desk: AppraisalDesk, code: str, row: Appraisal | None, given: Recognition, reason: str
+) -> None:
+    """The next version of an item's row, or its first, and its line in the audit log."""
     old = _kept(row) if row is not None else None
     if row is None:
         row = Appraisal(
             sheet_id=desk.sheet_id,
-            code=item.code,
+            code=code,
             version=0,
             by=desk.me.person_id,
             unit_id=desk.my_unit,
@@ -241,7 +254,7 @@ def judge(
     row.points, row.reason, row.version = given.points, reason, row.version + 1
     row.answer = dict(given.answer) if given.answer is not None else None
     row.by, row.unit_id, row.at = desk.me.person_id, desk.my_unit, desk.now
-    note_appraisal(desk, "appraised", item.code, old=old, new=_kept(row), why=reason)
+    _audit(desk, "appraised", code, old=old, new=_kept(row), why=reason)
 
 
 def _kept(row: Appraisal) -> dict[str, Any]:
@@ -254,14 +267,23 @@ def note_appraisal(desk: AppraisalDesk, verb: str, code: str, **facts: Any) -> N
 
     When: an appraisal changed. Does: adds a line and marks.
     """
+    _audit(desk, verb, code, **facts)
+    _mark_cards(desk)
+
+
+def _audit(desk: AppraisalDesk, verb: str, code: str, **facts: Any) -> None:
     sheet, period = desk.found.sheet, desk.found.period
     who = {"person_id": desk.me.person_id, "unit_id": sheet.unit_id}
     thing = f"sheet:{sheet.id}"
     note(
         desk.session, desk.now, verb, thing, part=code, cluster_id=period.cluster_id, **who, **facts
     )
-    topics = (f"appraisal:{period.id}", f"cluster:{period.cluster_id}")
-    mark(desk.session, thing, *topics, but=desk.me.chat)
+
+
+def _mark_cards(desk: AppraisalDesk) -> None:
+    period = desk.found.period
+    topics = (f"sheet:{desk.sheet_id}", f"appraisal:{period.id}", f"cluster:{period.cluster_id}")
+    mark(desk.session, *topics, but=desk.me.chat)
 
 
 # -- telling the unit -------------------------------------------------------------------------

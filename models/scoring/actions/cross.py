@@ -5,7 +5,7 @@ from datetime import datetime
 from decimal import Decimal
 from typing import Any
 
-from sqlmodel import Session, col, delete
+from sqlmodel import Session, col, delete, select
 
 from models.criteria.rules.items import given_points
 from models.people.access import Actor
@@ -127,8 +127,12 @@ def agree_rest(session: Session, me: Actor, task_id: int, now: datetime) -> int:
     """
     desk = _to_score(session, me, task_id, now)
     waiting = desk.view.missing
+    there = session.exec(select(CrossScore).where(CrossScore.task_id == task_id))
+    rows = {row.code: row for row in there}
     for item in waiting:
-        _put(desk, item, item.declared, "", None)
+        _write(desk, item.code, rows.get(item.code), item.declared, "")
+    if waiting:
+        _mark_cards(desk)
     return len(waiting)
 
 
@@ -154,11 +158,19 @@ def _put(desk: CrossDesk, item: CrossItem, points: Decimal, comment: str, seen: 
     if row is not None and not item.stale and (row.points, row.comment) == (points, comment):
         return
     check_seen(desk.session, desk.me, row, seen)
+    _write(desk, item.code, row, points, comment)
+    _mark_cards(desk)
+
+
+def _write(
+    desk: CrossDesk, code: str, row: CrossScore | None, points: Decimal, comment: str
+) -> None:
+    """The next version of an item's row, or its first, and its line in the audit log."""
     old = _kept(row) if row is not None else None
     if row is None:
         row = CrossScore(
             task_id=desk.task.id or 0,
-            code=item.code,
+            code=code,
             points=points,
             version=0,
             by=desk.me.person_id,
@@ -167,7 +179,7 @@ def _put(desk: CrossDesk, item: CrossItem, points: Decimal, comment: str, seen: 
         desk.session.add(row)
     row.points, row.comment, row.version = points, comment, row.version + 1
     row.by, row.at = desk.me.person_id, desk.now
-    _note(desk, "cross-scored", item.code, old=old, new=_kept(row), why=comment)
+    _audit(desk, "cross-scored", code, old=old, new=_kept(row), why=comment)
 
 
 def _kept(row: CrossScore) -> dict[str, Any]:
@@ -210,9 +222,18 @@ def withdraw(session: Session, me: Actor, task_id: int, now: datetime) -> None:
 
 def _note(desk: CrossDesk, verb: str, code: str, **facts: Any) -> None:
     """A line of the audit log, and every card that shows how far the task is."""
+    _audit(desk, verb, code, **facts)
+    _mark_cards(desk)
+
+
+def _audit(desk: CrossDesk, verb: str, code: str, **facts: Any) -> None:
     task, me = desk.task, desk.me.person_id
     who = {"person_id": me, "unit_id": task.rater_unit_id, "cluster_id": desk.cluster_id}
     note(desk.session, desk.now, verb, f"cross:{task.id}", part=code, **who, **facts)
+
+
+def _mark_cards(desk: CrossDesk) -> None:
+    task = desk.task
     topics = (f"cross:{task.period_id}", f"cross-task:{task.id}", f"cluster:{desk.cluster_id}")
     mark(desk.session, *topics, but=desk.me.chat)
 
