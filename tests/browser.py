@@ -6,16 +6,22 @@ import functools
 import os
 import re
 import shutil
+import signal
 import subprocess
 import tempfile
 import threading
 from collections.abc import AsyncIterator
-from pathlib import Path
 
 import pytest
 from playwright.async_api import Browser, ConsoleMessage, Page, async_playwright, expect
 
-NAMES = ("chromium", "chromium-browser", "google-chrome", "google-chrome-stable")
+NAMES = (
+    "chromium-headless-shell",  # the same engine, without a window to be built for each page
+    "chromium",
+    "chromium-browser",
+    "google-chrome",
+    "google-chrome-stable",
+)
 # It runs in containers, and calls nobody but the page under test.
 ARGS = (
     "--no-sandbox",
@@ -33,9 +39,6 @@ expect.set_options(timeout=SEEN_WITHIN)
 
 def find_chromium() -> str | None:
     """The browser of this machine, if it has one."""
-    usual = Path("/usr/bin/chromium")
-    if usual.exists():
-        return str(usual)
     return next(filter(None, map(shutil.which, NAMES)), None)
 
 
@@ -55,7 +58,10 @@ def _endpoint() -> str:
     folder = tempfile.mkdtemp(prefix="thidua-chromium-")
     port = ("--headless=new", "--remote-debugging-port=0", f"--user-data-dir={folder}")
     process = subprocess.Popen(
-        [need_chromium(), *port, *ARGS, "about:blank"], stderr=subprocess.PIPE, text=True
+        [need_chromium(), *port, *ARGS, "about:blank"],
+        stderr=subprocess.PIPE,
+        text=True,
+        process_group=0,
     )
     atexit.register(_stop, process, folder)
     assert process.stderr is not None
@@ -67,7 +73,7 @@ def _endpoint() -> str:
 
 
 def _stop(process: "subprocess.Popen[str]", folder: str) -> None:
-    process.kill()
+    os.killpg(process.pid, signal.SIGKILL)  # what was started may be only the browser's script
     process.wait()
     shutil.rmtree(folder, ignore_errors=True)
 

@@ -5,6 +5,7 @@ from datetime import UTC, datetime
 from types import SimpleNamespace
 
 import pytest
+import pytest_asyncio
 from playwright.async_api import expect
 from telegram import InlineKeyboardButton, InlineKeyboardMarkup
 from telegram.ext import (
@@ -19,6 +20,8 @@ from bot.clock import MovableClock
 from bot.playground.server import serve
 from bot.playground.state import DEFAULT_TOKEN, World
 from tests.browser import open_browser, script_errors
+
+pytestmark = pytest.mark.asyncio(loop_scope="module")  # what drives the browser starts once
 
 SATURDAY = datetime(2026, 11, 21, 2, 41, tzinfo=UTC)
 DEADLINE = datetime(2026, 11, 27, 10, 0, tzinfo=UTC)
@@ -77,8 +80,14 @@ async def small_bot(url):
             await app.stop()
 
 
-@pytest.fixture
-async def stage():
+@pytest_asyncio.fixture(scope="module", loop_scope="module")
+async def browser():
+    async with open_browser() as each:
+        yield each
+
+
+@pytest_asyncio.fixture(loop_scope="module")
+async def stage(browser):
     """The playground, a small bot in it, and the page open before two people."""
     clock = MovableClock(lambda: SATURDAY)
     world = World(clock)
@@ -86,7 +95,7 @@ async def stage():
     hung = world.add_person(SCRIPT, note="Cục Thuế Thanh Hóa · cụm trưởng")
     world.next_deadline = lambda: DEADLINE if clock() < DEADLINE else None
     world.next_reminder = lambda: REMINDER if clock() < REMINDER else None
-    async with open_browser() as browser, serve(world) as url, small_bot(url) as bot:
+    async with serve(world) as url, small_bot(url) as bot:
         page = await browser.new_page(viewport={"width": 1280, "height": 800})
         errors = script_errors(page)
         await page.goto(url)
