@@ -109,6 +109,7 @@ class PostgresTemplate:
         self.name = f"thidua_{uuid.uuid4().hex[:8]}"
         self._free = []
         self._made = [self.name]
+        self._keepers = {}
         self._admin(f"CREATE DATABASE {self.name}")
         database = Database(self._url(self.name))
         database.upgrade()
@@ -155,17 +156,19 @@ class PostgresTemplate:
             "SELECT sequencename, coalesce(last_value, 1), last_value IS NOT NULL"
             " FROM pg_sequences WHERE schemaname = 'public'"
         )
-        self._again = [
+        again = [
             sql.SQL("SET LOCAL session_replication_role = replica"),  # no foreign keys meanwhile
             *(sql.SQL("DELETE FROM {}").format(here[name]) for name in names),
             *(sql.SQL("INSERT INTO {} TABLE {}").format(here[name], kept[name]) for name in names),
             *(
-                sql.SQL("SELECT setval({}, {}, {})").format(
+                sql.SQL("PERFORM setval({}, {}, {})").format(
                     sql.Literal(f'public."{name}"'), value, called
                 )
                 for name, value, called in sequences
             ),
         ]
+        make = "CREATE FUNCTION keep.again() RETURNS void LANGUAGE plpgsql AS $$BEGIN {}; END$$"
+        connection.execute(sql.SQL(make).format(sql.SQL("; ").join(again)))
 
     def copy(self, _folder: Path) -> str:
         """The address of a fresh copy."""
@@ -177,28 +180,28 @@ class PostgresTemplate:
         self._made.append(name)
         self._admin(f"CREATE DATABASE {name} TEMPLATE {self.name}")
         self._admin(f"ALTER DATABASE {name} SET synchronous_commit TO off")
+        self._keepers[name] = self._connect(name)  # stays open: it knows the tables, and its plans
         return self._url(name)
 
     def _is_made_again(self, name):
-        with self._connect(name) as connection:
-            if self._tables(connection) != self._schema:
-                return False
-            with connection.transaction():
-                connection.execute(sql.SQL("; ").join(self._again))
+        connection = self._keepers[name]
+        if self._tables(connection) != self._schema:
+            return False
+        connection.execute("SELECT keep.again()")
         return True
 
     def drop(self, url: str):
         """Throw out whoever is still connected; the next test may have it."""
         name = url.rpartition("/")[2]
-        with psycopg.connect(POSTGRES, autocommit=True) as connection:
-            connection.execute(
-                "SELECT pg_terminate_backend(pid) FROM pg_stat_activity"
-                " WHERE datname = %s AND pid <> pg_backend_pid()",
-                [name],
-            )
+        self._keepers[name].execute(
+            "SELECT pg_terminate_backend(pid) FROM pg_stat_activity"
+            " WHERE datname = current_database() AND pid <> pg_backend_pid()"
+        )
         self._free.append(name)
 
     def close(self):
         """Remove them all."""
+        for connection in self._keepers.values():
+            connection.close()
         for name in reversed(self._made):
             self._admin(f"DROP DATABASE IF EXISTS {name} WITH (FORCE)")
