@@ -15,6 +15,12 @@ from tests.voting.sessions import Sitting
 PIN = "395712"
 
 
+@pytest.fixture(autouse=True)
+def quick_hashes(monkeypatch):
+    """What a hash costs is held by `test_pin.py`; here only what follows from it counts."""
+    monkeypatch.setattr("models.people.rules.pin._COST", {"n": 2, "r": 8, "p": 1})
+
+
 @pytest.fixture
 async def url(stage):
     async with served(stage) as each:

@@ -44,3 +44,10 @@ def test_only_a_salted_hash_rests():
     assert one != other
     assert fits("395712", one)
     assert not fits("395713", one)
+
+
+def test_a_stored_pin_goes_on_fitting():
+    """scrypt with N = 32,768, r = 8, p = 1. The cost is not stored: another would lock all out."""
+    key = "b7924c3e6e8ab0f2e3fa791795e8da69eebf8715edb54610c9463a8485e4d40c"
+
+    assert fits("395712", f"{'31' * 16}:{key}")
