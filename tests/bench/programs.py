@@ -5,7 +5,6 @@ import signal
 import socket
 import subprocess
 import sys
-import tempfile
 import time
 from pathlib import Path
 
@@ -13,7 +12,6 @@ from tests.bench.wire import reach
 
 ROOT = Path(__file__).parents[2]
 TOKEN = "424242:playground-token"
-BYTECODE = Path(tempfile.gettempdir()) / f"thidua-bytecode-{os.getuid()}"
 TICKS = os.sysconf("SC_CLK_TCK")
 
 
@@ -34,7 +32,7 @@ class Program:
             [sys.executable, *arguments],
             cwd=folder,  # no .env of the project is read
             env=kept
-            | {"PYTHONPATH": str(ROOT), "PYTHONPYCACHEPREFIX": str(BYTECODE)}
+            | {"PYTHONPATH": str(ROOT)}
             | {"MONITOR_LISTEN": ""}  # several run side by side
             | environment,
             stdout=self.log,

@@ -5,7 +5,7 @@ import pstats
 import time
 from collections import Counter
 from datetime import timedelta
-from functools import partial
+from functools import cache, partial
 from random import Random
 from statistics import median, quantiles
 
@@ -104,6 +104,7 @@ class Desk:
         self.database.do(work)
 
 
+@cache
 def offline_bot():
     """A bot that knows its name without asking Telegram."""
     bot = Bot(TOKEN)

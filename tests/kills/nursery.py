@@ -57,7 +57,7 @@ class _Process:
 
 def _live(folder, log, arguments, environment):
     os.chdir(folder)  # no .env of the project is read
-    os.environ.update(environment)
+    os.environ.update({"MONITOR_LISTEN": ""} | environment)  # several run side by side
     with Path(log).open("ab") as file:
         os.dup2(file.fileno(), 1)
         os.dup2(file.fileno(), 2)

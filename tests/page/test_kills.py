@@ -15,6 +15,8 @@ from models.shared.audit import Audit
 from models.shared.days import local_date
 from tests.bench import programs
 from tests.databases import CLUSTER
+from tests.kills.nursery import Forked
+from tests.page.visitor import plain_client
 from tests.stage import Stage
 
 ANSWERS = 8
@@ -50,7 +52,7 @@ async def persistent(wire, path, **content):
 
 async def at_work(url, sheet, token):
     """One answer after the other, each by a form of its own."""
-    async with httpx.AsyncClient(
+    async with plain_client(
         base_url=url,
         headers={"Origin": url},
         cookies={cookie_here(httpx.URL(url).port): token},
@@ -74,7 +76,7 @@ async def test_what_was_sent_is_done_once_though_the_program_is_killed(sqlite_ur
     port = programs.free_port()
 
     def launch():
-        return programs.Program(
+        return Forked(
             tmp_path, "bot", "-m", "bot", "run",
             DATABASE_URL=sqlite_url, WEB_LISTEN=f"127.0.0.1:{port}", READING_SECONDS="0",
         )  # fmt: skip

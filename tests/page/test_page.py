@@ -4,7 +4,6 @@ import re
 from datetime import timedelta
 from functools import partial
 
-import httpx
 import pytest
 from sqlmodel import select
 
@@ -15,7 +14,7 @@ from models.shared.audit import Audit
 from models.shared.post import Inbox
 from tests import sample_files as sample
 from tests.databases import CLUSTER
-from tests.page.visitor import Visitor, served
+from tests.page.visitor import Visitor, plain_client, served
 from tests.stage import MONDAY, Stage
 
 
@@ -227,7 +226,7 @@ async def test_files_go_both_ways(stage, url, visitor):
     label = next(each for each in visitor.buttons if "Excel" in each)
     await visitor.tap(label)
     (address,) = visitor.files
-    async with httpx.AsyncClient() as nobody:  # a download leaves the browser without its cookie
+    async with plain_client() as nobody:  # a download leaves the browser without its cookie
         got = await nobody.get(url + address)
         unknown = await nobody.get(f"{url}/f/{'x' * 22}/a.xlsx")
 
@@ -240,7 +239,7 @@ async def test_files_go_both_ways(stage, url, visitor):
     assert "không có nội dung nào khác" in visitor.card  # it has been read
 
     stage.clock.advance(timedelta(hours=2))
-    async with httpx.AsyncClient() as nobody:
+    async with plain_client() as nobody:
         assert (await nobody.get(url + address)).status_code == 404
 
 
@@ -257,7 +256,7 @@ async def test_a_file_that_is_too_large_is_refused_with_a_sentence(visitor):
 async def test_opening_a_link_uses_nothing_up_and_a_pressed_button_does(stage, url):
     code = stage.code_for("Kho bạc")
     for _preview in range(3):
-        async with httpx.AsyncClient() as scanner:
+        async with plain_client() as scanner:
             assert (await scanner.get(f"{url}/vao#{code}")).status_code == 200
     first, late = Visitor(stage, url), Visitor(stage, url)
     await first.enter(code)
@@ -309,7 +308,7 @@ async def test_of_a_token_only_the_hash_rests_and_the_cookie_is_closed(stage, ur
 
     assert token not in str([vars(each) for each in stage.rows(Device)])
 
-    async with httpx.AsyncClient() as other:
+    async with plain_client() as other:
         sent = {"Host": "thidua.example.vn", "Origin": "https://thidua.example.vn"}
         code = stage.code_for("Kho bạc", role=Role.OFFICER)
         answer = await other.post(f"{url}/vao", data={"code": code}, headers=sent)

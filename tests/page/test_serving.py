@@ -6,7 +6,6 @@ from pathlib import Path
 from random import SystemRandom
 from types import SimpleNamespace
 
-import httpx
 import pytest
 from sqlmodel import select
 
@@ -18,7 +17,8 @@ from models.people.queries.members import speakers
 from models.people.tables import Cluster
 from models.shared.days import local_date
 from tests.bench import programs
-from tests.page.visitor import Visitor
+from tests.kills.nursery import Forked
+from tests.page.visitor import Visitor, plain_client
 
 
 @pytest.fixture
@@ -40,7 +40,7 @@ def installation(sqlite_url, tmp_path):
 async def joined(port, code):
     """Come in by the page, as a person does; what is shown then."""
     url = f"http://127.0.0.1:{port}"
-    async with httpx.AsyncClient(
+    async with plain_client(
         base_url=url, headers={"Origin": url}, follow_redirects=True, timeout=30
     ) as wire:
         shown = (await wire.post("/vao", data={"code": code})).text
@@ -55,7 +55,7 @@ async def test_people_come_in_and_are_served_without_telegram(installation, tmp_
     port = programs.free_port()
     nobody = f"http://127.0.0.1:{programs.free_port()}"
     token = {} if telegram == "none" else {"TELEGRAM_TOKEN": programs.TOKEN}
-    program = programs.Program(
+    program = programs.Program(  # not forked: it has to import all that it needs by itself
         tmp_path, "bot", "-m", "bot", "run",
         DATABASE_URL=url, WEB_LISTEN=f"127.0.0.1:{port}", TELEGRAM_API_URL=nobody,
         READING_SECONDS="0", **token,
@@ -74,7 +74,7 @@ async def test_people_come_in_and_are_served_without_telegram(installation, tmp_
 async def test_telegram_that_answers_later_is_taken_up(installation, tmp_path):
     url, _code = installation
     port, telegram = programs.free_port(), programs.free_port()
-    program = programs.Program(
+    program = Forked(
         tmp_path, "bot", "-m", "bot", "run",
         DATABASE_URL=url, WEB_LISTEN=f"127.0.0.1:{port}", TELEGRAM_TOKEN=programs.TOKEN,
         TELEGRAM_API_URL=f"http://127.0.0.1:{telegram}",
@@ -82,9 +82,7 @@ async def test_telegram_that_answers_later_is_taken_up(installation, tmp_path):
     ground = None
     try:
         programs.wait_for(port, "/live", program)
-        ground = programs.Program(
-            tmp_path, "playground", "-m", "bot", "playground", "--port", str(telegram)
-        )
+        ground = Forked(tmp_path, "playground", "-m", "bot", "playground", "--port", str(telegram))
         programs.wait_for(telegram, "/playground/clock", ground)
         await said(program, "polling as @")
     finally:
@@ -97,7 +95,7 @@ async def test_who_has_only_the_page_sets_up_e_mail_in_the_running_program(insta
     url, code = installation
     port, server = programs.free_port(), MailServer(system_clock)
     async with server.listening() as mail:
-        program = programs.Program(
+        program = Forked(
             tmp_path, "bot", "-m", "bot", "run",
             DATABASE_URL=url, WEB_LISTEN=f"127.0.0.1:{port}", SMTP_HOST="127.0.0.1",
             SMTP_PORT=f"{mail}", SMTP_SECURITY="none", SMTP_SENDER="thidua@tinh.gov.vn",

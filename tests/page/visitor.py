@@ -1,6 +1,7 @@
 """Somebody with a browser and nothing else: reads the page's forms, and sends them."""
 
 import contextlib
+import ssl
 
 import httpx
 from lxml import html
@@ -8,6 +9,11 @@ from lxml import html
 from bot.page.service import listening
 from bot.page.site import Site
 from models.people.tables import BellKind
+
+
+def plain_client(**options):
+    """A client for plain HTTP. It trusts no certificate: reading them takes longer than a talk."""
+    return httpx.AsyncClient(verify=ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT), **options)
 
 
 @contextlib.asynccontextmanager
@@ -39,7 +45,7 @@ class Visitor:
 
     def __init__(self, stage, url):
         self.stage, self.url = stage, url
-        self.wire = httpx.AsyncClient(
+        self.wire = plain_client(
             base_url=url, headers={"Origin": url}, follow_redirects=True, timeout=30
         )
         stage.wires.append(self.wire)
