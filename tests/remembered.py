@@ -8,10 +8,11 @@ the step's arguments, which together are the key. SQLite only: there its content
 import functools
 import hashlib
 import sqlite3
+from collections import OrderedDict
 
 MOST = 120
-"""Databases kept, of about a megabyte each."""
-_AFTER = {}
+"""Databases kept, of about a megabyte each: those that were wanted last."""
+_AFTER = OrderedDict()
 
 
 def remembered(step):
@@ -29,11 +30,13 @@ def remembered(step):
         finally:
             connection.close()
         if key in _AFTER:
+            _AFTER.move_to_end(key)
             _restore(stage, *_AFTER[key])
             return
         step(self, *args, **options)
-        if len(_AFTER) < MOST:
-            _AFTER[key] = _keep(stage)
+        _AFTER[key] = _keep(stage)
+        if len(_AFTER) > MOST:
+            _AFTER.popitem(last=False)
 
     return played
 

@@ -5,6 +5,7 @@ import re
 from dataclasses import fields, is_dataclass
 from datetime import UTC, date, datetime
 from decimal import Decimal
+from functools import cache
 from graphlib import TopologicalSorter
 from pathlib import Path
 from typing import get_type_hints
@@ -39,11 +40,16 @@ CODES = {"earlier": "plan", "later": "signing", "what": "issued"}
 """Fields of refusals that hold one of few words."""
 
 
+@cache
+def tree_of(path):
+    return ast.parse(path.read_text("utf-8"))
+
+
 def sources(*rooms):
     for room in rooms:
         for path in sorted((ROOT / room).rglob("*.py")):
             if "versions" not in path.parts and "playground" not in path.parts:
-                yield path, ast.parse(path.read_text("utf-8"))
+                yield path, tree_of(path)
 
 
 def all_refusals(base=Refusal):

@@ -3,6 +3,7 @@
 import json
 import os
 import re
+import shutil
 import socket
 import sqlite3
 import subprocess
@@ -92,10 +93,15 @@ def edited(place, source, *changes):
 
 
 @pytest.fixture
-def filled(place):
-    """A cluster with its adopted table."""
-    assert run("cluster", "import", ROSTER).exit_code == 0
-    assert run("criteria", "import", TABLE, "--cluster", CLUSTER, "--adopt").exit_code == 0
+def filled(place, tmp_path_factory):
+    """A cluster with its adopted table: imported for the first test, copied for the others."""
+    kept = tmp_path_factory.getbasetemp() / "imported"
+    if kept.exists():
+        shutil.copytree(kept, place, dirs_exist_ok=True)
+    else:
+        assert run("cluster", "import", ROSTER).exit_code == 0
+        assert run("criteria", "import", TABLE, "--cluster", CLUSTER, "--adopt").exit_code == 0
+        shutil.copytree(place, kept)
     return place
 
 

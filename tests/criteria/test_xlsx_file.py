@@ -4,7 +4,7 @@ import io
 import random
 import zipfile
 from datetime import date, datetime
-from functools import cache
+from functools import cache, lru_cache
 
 import pytest
 from hypothesis import HealthCheck, Phase, given, settings
@@ -84,14 +84,20 @@ def at(code, heading, value, sheet=ITEMS.title):
     return (sheet, cell(code, heading, sheet), value)
 
 
+@lru_cache(maxsize=4)
+def _document(content, read):
+    """Read once for its faults and for their sentences."""
+    return read(content)
+
+
 def found(content, read=read_criteria_workbook, check=check_table):
     """Every fault as (cell, code)."""
-    document = read(content)
+    document = _document(content, read)
     return [(document.line(each.path), each.code) for each in document.every_fault(check)]
 
 
 def said(content, read=read_criteria_workbook, check=check_table, locale="vi"):
-    document = read(content)
+    document = _document(content, read)
     t = translator(locale)
     return [
         str(cell_fault(document.line(each.path), each, t).striptags())
@@ -461,9 +467,10 @@ def test_mistakes_of_a_roster_are_named_with_their_cells():
 def test_a_sheet_that_was_renamed_is_one_fault(sheet):
     book = load_workbook(io.BytesIO(WRITTEN))
     book[sheet].title = "Trang 1"
+    renamed = bytes_of(book)
 
-    assert [code for _, code in found(bytes_of(book))] == ["xlsx_sheet_missing"]
-    assert f"“{sheet}”" in said(bytes_of(book))[0]
+    assert [code for _, code in found(renamed)] == ["xlsx_sheet_missing"]
+    assert f"“{sheet}”" in said(renamed)[0]
 
 
 def test_a_column_that_was_renamed_or_repeated_is_one_fault():

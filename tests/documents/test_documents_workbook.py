@@ -108,11 +108,9 @@ def test_libreoffice_comes_to_the_same_with_lateness_and_full_marks(exceed, tmp_
         for row in table.rows
     ]
     content = score_table_workbook(replace(table, rows=tuple(late)), VI, NOW)
+    book = opened(content)
 
-    assert all(
-        str(summary_row(opened(content), row.name)["Điểm cuối cùng"]).startswith("=")
-        for row in late
-    )
+    assert all(str(summary_row(book, row.name)["Điểm cuối cùng"]).startswith("=") for row in late)
     assert not differing(content, tmp_path)
 
 

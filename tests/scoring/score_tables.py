@@ -3,25 +3,22 @@
 from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 from decimal import Decimal
-from pathlib import Path
 from random import Random
-
-import yaml
 
 from models.criteria.queries import Loaded
 from models.criteria.rules.answers import Answer
 from models.criteria.rules.kinds import RuleKind
 from models.criteria.rules.points import sum_points, total
 from models.criteria.rules.settings import Layer
-from models.criteria.rules.table import Group, read_table
+from models.criteria.rules.table import Group
 from models.scoring.queries.period import PeriodState
 from models.scoring.queries.scores import ScoreTable, TableItem, TableRow
 from models.scoring.queries.sheet import ItemState, Receipt, SheetStatus, SheetView
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import PeriodCode, SheetState
 from models.shared.points import ZERO
+from tests.criteria.rules import criteria_tables
 
-CRITERIA = Path(__file__).parents[2] / "bot/samples/criteria/co-quan-trung-uong.yaml"
 NOW = datetime(2026, 11, 28, 9, 30, tzinfo=UTC)
 DUE = datetime(2026, 11, 15, 16, 59, 59, tzinfo=UTC)
 UNITS = (
@@ -39,7 +36,7 @@ HONOURS = ("CTD_CP", "CTD_TINH", "BK_CTUBND", "BK_CTUBND")
 
 def sample_table(items=0):
     """The sample criteria; part II grows until there are at least `items` items."""
-    table = read_table(yaml.safe_load(CRITERIA.read_text("utf-8")))
+    table = criteria_tables.sample_table()
     missing = items - len(table.items)
     if missing <= 0:
         return table

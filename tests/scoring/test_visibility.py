@@ -3,6 +3,7 @@
 import io
 import zipfile
 from decimal import Decimal
+from functools import lru_cache
 
 import pytest
 from pypdf import PdfReader
@@ -47,6 +48,7 @@ def expected(role, step):
     return dict(each.split(":") for each in SEES[role].split())[step]
 
 
+@lru_cache(maxsize=16)  # several roles are sent the very same file
 def words_of(name, content):
     """What a person can read in a file that the bot has sent."""
     if name.endswith(".pdf"):
