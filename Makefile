@@ -21,6 +21,14 @@ main()' "$$@"
 endef
 export THIDUA
 
+ifeq ($(UV),)
+INSTALL = $(BIN)/python -m pip install -q --disable-pip-version-check --require-hashes $(COMPILE)
+else
+INSTALL = uv pip install -q --python $(BIN)/python --require-hashes
+endif
+# Tests compile the few modules that they import; a service may not write beside its libraries.
+$(VENV)/.dev: COMPILE = --no-compile
+
 FETCHED = || { echo "The libraries could not be fetched: check the network, then run make again."; exit 1; }
 
 TALKS := $(addprefix tests/,home people criteria scoring year voting reminders record)
@@ -76,20 +84,12 @@ else
 endif
 
 $(VENV)/.run: requirements.lock | $(VENV)/bin/python
-ifeq ($(UV),)
-	$(BIN)/python -m pip install -q --disable-pip-version-check --require-hashes -r requirements.lock $(FETCHED)
-else
-	uv pip install -q --python $(BIN)/python --require-hashes -r requirements.lock $(FETCHED)
-endif
+	$(INSTALL) -r requirements.lock $(FETCHED)
 	@touch $@
 
 $(BIN)/thidua: Makefile | $(VENV)/.run
 	@printf '%s\n' "$$THIDUA" > $@ && chmod +x $@
 
 $(VENV)/.dev: tests/requirements.lock $(BIN)/thidua
-ifeq ($(UV),)
-	$(BIN)/python -m pip install -q --disable-pip-version-check --require-hashes -r tests/requirements.lock $(FETCHED)
-else
-	uv pip install -q --python $(BIN)/python --require-hashes -r tests/requirements.lock $(FETCHED)
-endif
+	$(INSTALL) -r tests/requirements.lock $(FETCHED)
 	@touch $@
