@@ -6,6 +6,7 @@ from typing import Any, Literal, NamedTuple, TypeVar
 
 from markupsafe import Markup
 
+from handlers.layout import Layout, Status
 from handlers.route import pack
 
 LABEL_LIMIT = 60
@@ -14,6 +15,9 @@ TOAST_LIMIT = 200
 """Characters of the answer to a press."""
 NO_WORDS = Markup()
 T = TypeVar("T")
+Role = Literal["", "choice", "option", "link", "menu", "earlier", "notice", "back"]
+"""How the page draws a button: a quick answer, a ballot's option, a light secondary action, a
+line of a menu below the card or above it (`earlier`), a link in the notice, the header's arrow."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -24,6 +28,13 @@ class Button:
     to: str = ""
     url: str = ""
     style: Literal["", "primary", "danger"] = ""
+    role: Role = ""
+    selected: bool = False
+    """The page marks it. For a chat the label carries a leading sign, which the page drops."""
+    badge: Status | None = None
+    """Shown at the end of a menu's line, on the page only."""
+    full_label: str = ""
+    """The uncut label, where a chat's is cut: the page wraps it."""
 
 
 Rows = tuple[tuple[Button, ...], ...]
@@ -131,21 +142,41 @@ class Screen:
     """The part of the text that lists the same."""
     fills: str = ""
     """What these fields mean once they are filled in."""
+    layout: Layout | None = None
+    """The structure from which `text` was made; see `compose`."""
+    notice: Markup = NO_WORDS
+    """The beginning of `text` that says what has just happened."""
 
     def noticing(self, notice: Markup) -> "Screen":
         """The same screen with what has just happened on top; it answers the press, too."""
         text = notice + Markup("\n\n") + self.text
         secretly = self.secretly and (self.secretly[0], self.secretly[1].noticing(notice))
-        return replace(self, text=text, secretly=secretly, toast=plain(notice, TOAST_LIMIT))
+        toast, notices = plain(notice, TOAST_LIMIT), blocks(notice, self.notice)
+        return replace(self, text=text, secretly=secretly, toast=toast, notice=notices)
 
     def sending(self, *files: File) -> "Screen":
         """The same screen, below these files."""
         return replace(self, files=(*self.files, *files))
 
 
-def button(label: str | Markup, name: str, *args: object, style: Any = "") -> Button:
+def compose(layout: Layout, rows: Rows = (), **fields: Any) -> Screen:
+    """Return a structured screen; `fields` are the other fields of `Screen`."""
+    return Screen(layout.to_text(), rows, layout=layout, **fields)
+
+
+def button(
+    label: str | Markup,
+    name: str,
+    *args: object,
+    style: Any = "",
+    role: Role = "",
+    selected: bool = False,
+    badge: Status | None = None,
+) -> Button:
     """A button to a route."""
-    return Button(plain(label), pack(name, *args), style=style)
+    short, whole = plain(label), plain(label, len(label))
+    full_label = whole if whole != short else ""
+    return Button(short, pack(name, *args), "", style, role, selected, badge, full_label)
 
 
 def plain(words: str | Markup, limit: int = LABEL_LIMIT) -> str:

@@ -9,7 +9,8 @@ from pathlib import Path
 
 TESTS = Path(__file__).parent
 QUICK = {
-    ".": "architecture arguments catalogs docs forms i18n late_starter released_names style tiers",
+    ".": "architecture arguments catalogs docs forms i18n late_starter layout released_names"
+    " style tiers",
     "*/rules": "*",
     "shared": "*",
     "bells": "setting_up",

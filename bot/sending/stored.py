@@ -3,10 +3,11 @@
 import base64
 import json
 from collections.abc import Mapping
-from dataclasses import asdict
+from dataclasses import asdict, fields, is_dataclass
+from datetime import datetime
 from typing import Any
 
-from markupsafe import Markup
+from markupsafe import Markup, escape
 
 from handlers.screen import Screen
 from models.voting.keys import KeyLost, Keys, StoreAway
@@ -26,6 +27,10 @@ def to_stored(screen: Screen) -> dict[str, Any]:
                         ("to", each.to),
                         ("url", each.url),
                         ("style", each.style),
+                        ("role", each.role),
+                        ("selected", each.selected),
+                        ("badge", _serialize(each.badge)),
+                        ("full_label", each.full_label),
                     )
                     if value
                 }
@@ -39,6 +44,15 @@ def to_stored(screen: Screen) -> dict[str, Any]:
 def _for_pages(screen: Screen) -> dict[str, Any]:
     """What only a page draws: fields, a picker, a table; as JSON gives it back."""
     found: dict[str, Any] = {}
+    body = screen.text
+    if screen.notice and body.startswith(screen.notice):
+        found["notice"], body = screen.notice, body[len(screen.notice) :]
+    if screen.layout:
+        # Handlers may add paragraphs around a composed screen; the page must show those too.
+        before, composed, after = body.partition(screen.layout.to_text())
+        if composed:
+            added = {"before": before.strip(), "after": after.strip()}
+            found["layout"] = _serialize(screen.layout) | added
     if screen.expects:
         found["expects"] = screen.expects
     if screen.fields:
@@ -49,6 +63,20 @@ def _for_pages(screen: Screen) -> dict[str, Any]:
     if screen.table:
         found["table"], found["listed"] = asdict(screen.table), screen.listed
     return json.loads(json.dumps(found)) if found else found
+
+
+def _serialize(part: Any) -> Any:
+    """Convert a part of a layout to JSON values, with every string as escaped HTML."""
+    if isinstance(part, str):
+        return str(escape(part))
+    if isinstance(part, tuple):
+        return [_serialize(each) for each in part]
+    if isinstance(part, datetime):
+        return part.isoformat()
+    if is_dataclass(part):
+        values = ((each.name, getattr(part, each.name)) for each in fields(part))
+        return {name: _serialize(value) for name, value in values if value not in (None, "", ())}
+    return part
 
 
 VEILED = 16_000

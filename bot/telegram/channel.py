@@ -58,7 +58,10 @@ def make_bot(token: str, api_url: str) -> Bot:
 
 def plain(shown: Shown) -> dict[str, Any]:
     """A stored screen's text and buttons as the Bot API takes them."""
-    rows = [[{_NAMES[key]: each[key] for key in each} for each in row] for row in shown["rows"]]
+    rows = [
+        [{_NAMES[key]: each[key] for key in each if key in _NAMES} for each in row]
+        for row in shown["rows"]
+    ]
     buttons = {"reply_markup": {"inline_keyboard": rows}} if rows else {}
     return {
         "text": shown["text"],

@@ -1,0 +1,131 @@
+"""The parts of a structured screen. The page draws them as components, a chat as text."""
+
+from dataclasses import dataclass
+from datetime import datetime
+from typing import Literal
+
+from markupsafe import Markup, escape
+
+Tone = Literal["neutral", "good", "waiting", "bad"]
+_SIGNS: dict[Tone, str] = {"neutral": "", "good": "✅ ", "waiting": "⏳ ", "bad": "⚠️ "}
+
+
+@dataclass(frozen=True, slots=True)
+class Status:
+    """A state in a word or two. Its tone gives the colour."""
+
+    label: str
+    tone: Tone = "neutral"
+
+    def to_text(self) -> Markup:
+        """Return the label behind a sign that stands for the colour."""
+        return Markup("{}{}").format(_SIGNS[self.tone], self.label)
+
+
+@dataclass(frozen=True, slots=True)
+class Figure:
+    """The one large number of a screen, and the words after it: `12` and `/32 mục`."""
+
+    value: str
+    caption: str = ""
+
+    def to_text(self) -> Markup:
+        """Return the number in bold with its caption."""
+        space = " " if self.caption and not self.caption.startswith("/") else ""
+        return Markup("<b>{}</b>{}{}").format(self.value, space, self.caption)
+
+
+@dataclass(frozen=True, slots=True)
+class Progress:
+    """A bar on the page. A chat omits it, so the screen also says the numbers in words."""
+
+    done: int
+    total: int
+
+
+@dataclass(frozen=True, slots=True)
+class Entry:
+    """A line of a list: a unit on the board, a rank, an option with its votes."""
+
+    label: str
+    value: str = ""
+    status: Status | None = None
+    note: str = ""
+    progress: Progress | None = None
+    to: str = ""
+    """The route of one of the screen's buttons; on the page the line replaces that button."""
+
+    def to_text(self) -> Markup:
+        """Return the entry as one line."""
+        named = _join(": ", self.label, self.value and _bold(self.value))
+        return _join(" · ", named, self.status and self.status.to_text(), self.note)
+
+
+@dataclass(frozen=True, slots=True)
+class Details:
+    """An explanation that is folded behind its label."""
+
+    label: str
+    text: str
+
+
+@dataclass(frozen=True, slots=True)
+class Attachment:
+    """A stored file that the reader may see."""
+
+    name: str
+    stored: str
+    """Its hash in the file store."""
+    kind: Literal["picture", "pdf", "other"] = "other"
+
+
+@dataclass(frozen=True, slots=True)
+class Layout:
+    """What a screen says, by role. Plain strings are escaped; Markup keeps its formatting."""
+
+    title: str
+    context: str = ""
+    """A light line beside the title: `I.3.2 · tối đa 30 điểm`."""
+    status: Status | None = None
+    due: str = ""
+    """Beside the status: `còn 6 ngày`."""
+    figure: Figure | None = None
+    progress: Progress | None = None
+    body: str = ""
+    entries: tuple[Entry, ...] = ()
+    question: str = ""
+    """Stands directly above the choices."""
+    footnote: str = ""
+    """Stands below the buttons on the page."""
+    details: Details | None = None
+    attachments: tuple[Attachment, ...] = ()
+    kind: Literal["card", "question", "ballot", "success"] = "card"
+    section: str = ""
+    """The title of the page's header bar."""
+    placeholder: str = ""
+    """The hint in the page's composer."""
+    ends_at: datetime | None = None
+    """The page counts down to it during the last hour."""
+
+    def to_text(self) -> Markup:
+        """Return the screen as a chat message; the question comes last, next to the buttons."""
+        state = _join(" · ", self.status and self.status.to_text(), self.due)
+        figure = self.figure and self.figure.to_text()
+        folded = Markup("<blockquote expandable>{}</blockquote>")
+        return _join(
+            "\n\n",
+            _join("\n", self.title and _bold(self.title), self.context, state, figure),
+            self.body,
+            _join("\n", *(entry.to_text() for entry in self.entries)),
+            self.details and self.details.text and folded.format(self.details.text),
+            self.footnote,
+            self.question,
+        )
+
+
+def _bold(text: str) -> Markup:
+    return Markup("<b>{}</b>").format(text)
+
+
+def _join(separator: str, *parts: object) -> Markup:
+    return escape(separator).join(part for part in parts if isinstance(part, str) and part)

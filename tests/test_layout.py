@@ -1,0 +1,55 @@
+"""A structured screen as chat text, and as the page receives it."""
+
+from dataclasses import replace
+
+from markupsafe import Markup
+
+from bot.sending.stored import to_stored
+from handlers.layout import Entry, Figure, Layout, Progress, Status
+from handlers.screen import blocks, button, compose
+
+SHEET = Layout(
+    "Sở <A> & B",
+    status=Status("Chưa nộp", "waiting"),
+    due="còn 6 ngày",
+    figure=Figure("0", "/32 mục"),
+    progress=Progress(0, 32),
+    entries=(Entry("Phần I", "412"),),
+    question=Markup("Chấm <b>tiếp</b>?"),
+)
+
+
+def test_a_chat_gets_the_parts_as_text():
+    assert compose(SHEET).text == (
+        "<b>Sở &lt;A&gt; &amp; B</b>\n⏳ Chưa nộp · còn 6 ngày\n<b>0</b>/32 mục\n\n"
+        "Phần I: <b>412</b>\n\nChấm <b>tiếp</b>?"
+    )
+
+
+def test_the_page_gets_the_parts_with_names_escaped():
+    stored = to_stored(compose(SHEET))["layout"]
+
+    assert stored["title"] == "Sở &lt;A&gt; &amp; B"
+    assert stored["question"] == "Chấm <b>tiếp</b>?"
+    assert stored["progress"] == {"done": 0, "total": 32}
+
+
+def test_a_notice_and_added_paragraphs_reach_the_page():
+    screen = compose(SHEET)
+    screen = replace(screen, text=blocks("Trước", screen.text, "Sau")).noticing(Markup("Đã lưu"))
+
+    stored = to_stored(screen)
+
+    assert stored["notice"] == "Đã lưu"
+    assert (stored["layout"]["before"], stored["layout"]["after"]) == ("Trước", "Sau")
+
+
+def test_a_replaced_text_is_not_hidden_by_its_old_layout():
+    assert "layout" not in to_stored(replace(compose(SHEET), text=Markup("Khác")))
+
+
+def test_the_page_gets_a_long_label_whole():
+    name = "Trung tâm Kiểm soát bệnh tật " * 3 + "tỉnh"
+
+    assert button(name, "home.show").full_label == name
+    assert not button("Ngắn", "home.show").full_label
