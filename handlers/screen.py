@@ -146,6 +146,8 @@ class Screen:
     """The structure from which `text` was made; see `compose`."""
     notice: Markup = NO_WORDS
     """The beginning of `text` that says what has just happened."""
+    grid: str = ""
+    """The route of the worksheet that a wide page opens in place of this screen."""
 
     def noticing(self, notice: Markup) -> "Screen":
         """The same screen with what has just happened on top; it answers the press, too."""

@@ -53,6 +53,8 @@ def _for_pages(screen: Screen) -> dict[str, Any]:
         if composed:
             added = {"before": before.strip(), "after": after.strip()}
             found["layout"] = _serialize(screen.layout) | added
+    if screen.grid:
+        found["grid"] = screen.grid
     if screen.expects:
         found["expects"] = screen.expects
     if screen.fields:
