@@ -20,12 +20,14 @@ from pathlib import Path
 
 from babel.messages.catalog import Catalog, Message
 from babel.messages.pofile import read_po, write_po
+from jinja2 import Environment, nodes
 
 from handlers.i18n import LOCALES
 
 ROOT = Path(__file__).parent.parent
 PLACES = ("handlers", "bot", "models")
 ELSEWHERE = ("bot/playground",)
+TEMPLATES = "bot/page/templates"
 HEADER = """\
 msgid ""
 msgstr ""
@@ -55,6 +57,21 @@ def in_the_code(root: Path = ROOT) -> list[Finding]:
         file = path.relative_to(root).as_posix()
         if not file.startswith(ELSEWHERE):
             findings += in_source(path.read_text("utf-8"), file)
+    for path in sorted((root / TEMPLATES).rglob("*.html")):
+        findings += in_template(path.read_text("utf-8"), path.relative_to(root).as_posix())
+    return findings
+
+
+def in_template(source: str, file: str) -> list[Finding]:
+    """Find the messages of a Jinja template, where they must be written out as literals."""
+    findings = []
+    for call in Environment(autoescape=True).parse(source).find_all(nodes.Call):
+        texts = [each.value if isinstance(each, nodes.Const) else None for each in call.args[:2]]
+        match call.node:
+            case nodes.Name(name="t"):
+                findings.append(Finding(texts[0], file, call.lineno))
+            case nodes.Getattr(node=nodes.Name(name="t"), attr="n"):
+                findings.append(Finding(tuple(texts) if all(texts) else None, file, call.lineno))
     return findings
 
 

@@ -12,6 +12,7 @@ from markupsafe import Markup, escape
 
 from bot.page import fields, tables
 from bot.page.channel import Aside, Handed
+from bot.page.templating import render
 from handlers.i18n import Translator
 
 FEW = 3
@@ -306,16 +307,6 @@ def _composer(view: View, aside: Aside, form: str, t: Translator) -> Markup:
     )
 
 
-def of_its_own(title: Markup, body: Markup, t: Translator) -> str:
-    """A page beside the talk, with one thing to do."""
-    whole = Markup('{}<main class="entry"><h1>{}</h1>{}</main>').format(_header(t), title, body)
-    return page(str(title.striptags()), whole, t)
-
-
 def plain_notice(words: Markup, t: Translator) -> str:
-    """A sentence, and the way back."""
-    body = Markup(
-        '{}<main class="entry"><p role="alert">{}</p><p><a class="key key-primary" href="/">{}</a>'
-        "</p></main>"
-    ).format(_header(t), words, t("◀️ Back"))
-    return page(str(t("Emulation cluster").striptags()), body, t)
+    """Render an error page: a sentence, and the way back."""
+    return render("notice.html", t, words=words)

@@ -1,0 +1,23 @@
+"""The Jinja2 environment in which all of the page's HTML is rendered."""
+
+from pathlib import Path
+
+from jinja2 import Environment, FileSystemLoader, StrictUndefined
+from markupsafe import Markup
+
+from handlers.i18n import Translator
+
+TEMPLATES = Path(__file__).with_name("templates")
+ENVIRONMENT = Environment(
+    loader=FileSystemLoader(TEMPLATES),
+    autoescape=True,
+    undefined=StrictUndefined,
+    trim_blocks=True,
+    lstrip_blocks=True,
+    auto_reload=False,
+)
+
+
+def render(template: str, t: Translator, /, **values: object) -> Markup:
+    """Render a template in the reader's language."""
+    return Markup(ENVIRONMENT.get_template(template).render(values, t=t))  # noqa: S704 - autoescaped
