@@ -128,6 +128,6 @@ if (talk()) {
   if (!location.hash) document.getElementById("card").scrollIntoView({ block: "start", behavior: "instant" });
   // After a press one goes on here, not at the top of the page; on a phone the keyboard would cover it.
   document.getElementById("card").focus({ preventScroll: true });
-  if (asked?.checkVisibility() && matchMedia("(pointer: fine)").matches) asked.focus();
+  if (asked?.offsetParent && matchMedia("(pointer: fine)").matches) asked.focus();
   listen();
 }

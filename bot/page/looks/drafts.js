@@ -1,0 +1,42 @@
+// Keeps what is typed into a field with `data-draft="key"` until it is sent.
+
+import * as storage from "./storage.js";
+
+const FOLDER = "draft/";
+const FIELDS = "input[data-draft], textarea[data-draft], select[data-draft]";
+const KEPT_MS = 30 * 24 * 3600 * 1000;
+
+/** Drafts for which the storage had no room. They last as long as the tab. */
+const unstored = new Map();
+
+const nameOf = (field) => FOLDER + field.dataset.draft;
+
+export function dropDraft(field) {
+  unstored.delete(nameOf(field));
+  storage.remove(nameOf(field));
+  field.removeAttribute("data-unsaved");
+}
+
+export function keepDraft(field) {
+  dropDraft(field);
+  if (!field.dataset.draft || field.value === field.defaultValue) return;
+  const draft = { text: field.value, at: Date.now() };
+  if (!storage.write(nameOf(field), draft)) unstored.set(nameOf(field), draft);
+  field.setAttribute("data-unsaved", "");
+}
+
+export function restoreDrafts(root) {
+  for (const field of root.querySelectorAll(FIELDS)) {
+    const draft = unstored.get(nameOf(field)) ?? storage.read(nameOf(field));
+    if (!draft) continue;
+    if (field.value !== draft.text) field.value = draft.text;
+    field.setAttribute("data-unsaved", "");
+    field.closest("details")?.setAttribute("open", "");
+  }
+}
+
+document.addEventListener("input", ({ target }) => target.matches(FIELDS) && keepDraft(target));
+
+for (const name of storage.list(FOLDER)) {
+  if (Date.now() - storage.read(name)?.at > KEPT_MS) storage.remove(name);
+}
