@@ -88,6 +88,13 @@ class Meeting(Table, table=True):
         default_factory=list, sa_column=Column(JSON, nullable=False, server_default="[]")
     )
     """What was said, note by note, for the minutes."""
+    step_order: list[str] = Field(
+        default_factory=list, sa_column=Column(JSON, nullable=False, server_default="[]")
+    )
+    """The steps as the chair has ordered them; empty for the usual order."""
+    skipped_steps: list[str] = Field(
+        default_factory=list, sa_column=Column(JSON, nullable=False, server_default="[]")
+    )
 
 
 class MeetingPaper(Table, table=True):

@@ -19,23 +19,16 @@ from models.people import access
 from models.people.access import Right
 from models.people.queries.members import Speaker, speakers
 from models.scoring.queries.scores import ScoreTable
-from models.scoring.tables import PeriodCode
 from models.shared.refusals import UnknownButton
+from models.voting.queries.conference import REVIEWED
 from models.voting.queries.minutes import minutes_of
 from models.year.actions import rollcall as act
 from models.year.actions.rollcall import Noted
 from models.year.queries.rollcall import Roll, RollUnit, Stay, roll
 from models.year.refusals import NotInvited, NotKeepingRoll, RollNotOpened, RollTooEarly
 from models.year.rules.meeting import roll_from, roll_to
-from models.year.tables import MeetingKind
 
 MINUTES = (15, 30, 60)
-REVIEWED = {
-    MeetingKind.MID_YEAR: PeriodCode.MID_YEAR,
-    MeetingKind.PREPARATORY: PeriodCode.YEAR_END,
-    MeetingKind.YEAR_END: PeriodCode.YEAR_END,
-}
-"""The period whose points a meeting is about."""
 
 
 def _roll(turn: Turn) -> Roll:

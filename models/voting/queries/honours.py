@@ -319,6 +319,24 @@ def year_honours(
     )
 
 
+def list_proposable(session: Session, cluster_id: int, year: int) -> list[tuple[int, Honour]]:
+    """List the units that can be proposed now, each with its honour; none that was withdrawn."""
+    ground = _ground(session, cluster_id, year)
+    if ground is None:
+        return []
+    rows, found = proposals_of(session, cluster_id, year), []
+    for honour in ground.table.honours:
+        states = {each.unit_id: each.state for each in rows if each.code == honour.code}
+        proposed = frozenset(unit_id for unit_id, state in states.items() if state is not GONE)
+        quota, passed = ground.quota(honour), ground.passed(honour.code)
+        found += [
+            (each.unit_id, honour)
+            for each in verdicts(ground.table, honour, quota, ground.contenders, passed, proposed)
+            if each.why is None and each.unit_id not in states
+        ]
+    return found
+
+
 def _ground(session: Session, cluster_id: int, year: int) -> Ground | None:
     try:
         return ground_of(session, cluster_id, year)

@@ -173,8 +173,7 @@ def roll(session: Session, me: Actor, meeting_id: int, today: date) -> Roll:
     runs = any(has(seat, Right.RUN) for seat in seats)
     if meeting.called_at is None and not runs:
         raise MeetingNotCalled
-    called = meeting.roll_opened_at is not None and is_of(meeting.roll_opened_at, meeting.starts_at)
-    units = _units(session, meeting, today, called=called)
+    called, units = _is_called(meeting), list_roll_units(session, meeting, today)
     own = {seat.unit_id for seat in seats if seat.role != Role.OBSERVER}
     return Roll(
         **same_fields(Roll, meeting),
@@ -192,10 +191,13 @@ def roll(session: Session, me: Actor, meeting_id: int, today: date) -> Roll:
     )
 
 
-def _units(
-    session: Session, meeting: Meeting, today: date, *, called: bool
-) -> tuple[RollUnit, ...]:
-    held_on = local_date(meeting.starts_at)
+def _is_called(meeting: Meeting) -> bool:
+    return meeting.roll_opened_at is not None and is_of(meeting.roll_opened_at, meeting.starts_at)
+
+
+def list_roll_units(session: Session, meeting: Meeting, today: date) -> tuple[RollUnit, ...]:
+    """List the invited units with their stays, without checking who asks."""
+    held_on, called = local_date(meeting.starts_at), _is_called(meeting)
     # Who has left the cluster before the meeting does not count for its quorum.
     day = min(today, held_on)
     given = {"meeting": meeting.id, "day": day}

@@ -1,0 +1,227 @@
+"""Where a meeting stands. Only order and skipping are stored; the rest is read from the work done.
+
+Nothing here checks rights, and the motions include drafts, which only the office may see.
+"""
+
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass, replace
+from datetime import datetime
+
+from sqlmodel import Session, col, select
+
+from models.people.tables import Cluster
+from models.scoring.queries.period import find_period
+from models.scoring.rules.stages import TableApproval
+from models.scoring.tables import Period, PeriodCode
+from models.shared.days import local_date
+from models.voting.queries.election import OFFICE_OF, term_given
+from models.voting.queries.honours import list_proposable, proposals_of, votes_of_year
+from models.voting.queries.motion import repeats
+from models.voting.queries.table_votes import find_approval, find_voted_version, list_table_motions
+from models.voting.rules.conference import StepKind, StepState, classify_motion, order_steps
+from models.voting.rules.motion import MotionKind
+from models.voting.rules.tally import read_count
+from models.voting.tables import Motion, MotionState, ReviewSession
+from models.year.queries.agreement import AgreementState, agreement_state, present_agreement
+from models.year.queries.rollcall import RollUnit, list_roll_units
+from models.year.rules.meeting import Quorum
+from models.year.tables import Agreement, Meeting, MeetingKind
+
+REVIEWED = {
+    MeetingKind.MID_YEAR: PeriodCode.MID_YEAR,
+    MeetingKind.PREPARATORY: PeriodCode.YEAR_END,
+    MeetingKind.YEAR_END: PeriodCode.YEAR_END,
+}
+"""The period whose points a meeting is about."""
+
+_SCORED = {StepKind.TABLE, StepKind.APPROVAL, StepKind.HONOURS}
+"""Steps that need a period that was scored here."""
+_USUAL_STEPS = {
+    MeetingKind.SIGNING: {StepKind.AGREEMENT},
+    MeetingKind.MID_YEAR: {StepKind.TABLE, StepKind.APPROVAL},
+    MeetingKind.PREPARATORY: {*_SCORED, StepKind.ELECTION},
+    MeetingKind.YEAR_END: {*_SCORED, StepKind.ELECTION, StepKind.AGREEMENT},
+    MeetingKind.THEMATIC: set(),
+}
+
+
+@dataclass(frozen=True, slots=True)
+class Step:
+    """A step of a meeting and its motions, in the order of the agenda."""
+
+    kind: StepKind
+    number: int
+    state: StepState
+    motions: tuple[Motion, ...]
+
+    @property
+    def open_motions(self) -> list[Motion]:
+        """The motions that are being voted on or counted."""
+        return [each for each in self.motions if each.state is MotionState.OPEN]
+
+    @property
+    def drafts(self) -> list[Motion]:
+        """The motions that wait to be opened."""
+        return [each for each in self.motions if each.state is MotionState.DRAFT]
+
+    @property
+    def undecided(self) -> list[Motion]:
+        """The ended motions that still need a repetition, a further round or a lot."""
+        return [each for each in self.motions if _is_undecided(each, self.motions)]
+
+
+@dataclass(frozen=True, slots=True)
+class Conference:
+    """A meeting with its steps in order. Its rows are valid within the transaction only."""
+
+    meeting: Meeting
+    cluster: Cluster
+    units: tuple[RollUnit, ...]
+    period: Period | None
+    agreement_year: int
+    agreement: AgreementState | None
+    steps: tuple[Step, ...] = ()
+
+    @property
+    def meeting_id(self) -> int:
+        """The meeting's id."""
+        return self.meeting.id or 0
+
+    @property
+    def quorum(self) -> Quorum:
+        """How many of the invited units are present."""
+        present = sum(unit.here is not None for unit in self.units)
+        return Quorum(self.meeting.quorum, len(self.units), present)
+
+    @property
+    def current(self) -> Step:
+        """The step of the vote opened last, else the first pending one; at the end, closing."""
+        if self.meeting.closed_at is not None:
+            return self.steps[-1]
+        votes = [(each, step) for step in self.steps for each in step.open_motions]
+        if votes:
+            return max(votes, key=lambda vote: (vote[0].opened_at, vote[0].opening))[1]
+        return next(step for step in self.steps if step.state is StepState.PENDING)
+
+    @property
+    def motions(self) -> list[Motion]:
+        """The motions of all steps."""
+        return [motion for step in self.steps for motion in step.motions]
+
+    def find_step(self, kind: str) -> Step | None:
+        """Return the step of this kind, if the meeting has one."""
+        return next((step for step in self.steps if step.kind == kind), None)
+
+
+def load_conference(session: Session, meeting: Meeting, now: datetime) -> Conference:
+    """Read a meeting's steps and how far each has come."""
+    today, code = local_date(now), REVIEWED.get(meeting.kind)
+    year = meeting.year + (meeting.kind is MeetingKind.YEAR_END)
+    agreement_id = present_agreement(session, meeting.cluster_id, year)
+    agreement = session.get(Agreement, agreement_id) if agreement_id else None
+    conference = Conference(
+        meeting,
+        session.get_one(Cluster, meeting.cluster_id),
+        list_roll_units(session, meeting, today),
+        find_period(session, meeting.cluster_id, meeting.year, code) if code else None,
+        year,
+        agreement_state(session, agreement, today) if agreement else None,
+    )
+    return replace(conference, steps=tuple(_list_steps(session, conference)))
+
+
+def list_filled_offices(session: Session, meeting: Meeting) -> set[MotionKind]:
+    """Return the year's elections whose term is recorded, at whichever meeting they were held."""
+    motions = _list_motions(session, cluster_id=meeting.cluster_id, year=meeting.year)
+    return {
+        each.kind
+        for each in motions
+        if each.kind in OFFICE_OF and term_given(session, each.id or 0)
+    }
+
+
+def _list_motions(session: Session, **of_sessions: int) -> Sequence[Motion]:
+    query = select(Motion).join(ReviewSession).filter_by(dropped_at=None, **of_sessions)
+    return session.exec(query.order_by(col(Motion.session_id), col(Motion.place))).all()
+
+
+def _list_steps(session: Session, conference: Conference) -> list[Step]:
+    meeting = conference.meeting
+    usual = _USUAL_STEPS[meeting.kind] - (set() if conference.period else _SCORED)
+    motions: dict[StepKind, list[Motion]] = {}
+    for motion in _list_motions(session, meeting_id=conference.meeting_id):
+        kind = classify_motion(motion.kind, motion.subject)
+        motions.setdefault(kind if kind in usual else StepKind.OTHER, []).append(motion)
+    steps = [
+        Step(kind, number, StepState.PENDING, tuple(motions.get(kind, ())))
+        for number, kind in enumerate(order_steps({*usual, *motions}, meeting.step_order), 1)
+    ]
+    return [replace(step, state=_find_state(session, conference, step)) for step in steps]
+
+
+def _find_state(session: Session, conference: Conference, step: Step) -> StepState:
+    if step.open_motions:
+        return StepState.PENDING
+    if _IS_DONE[step.kind](session, conference, step):
+        return StepState.DONE
+    meeting = conference.meeting
+    is_skipped = step.kind in meeting.skipped_steps or meeting.closed_at is not None
+    return StepState.SKIPPED if is_skipped else StepState.PENDING
+
+
+def _is_undecided(motion: Motion, among: Sequence[Motion]) -> bool:
+    if motion.state is MotionState.VOID:
+        return repeats(among, motion) is None
+    if motion.state is not MotionState.CLOSED or not read_count(motion.result).further:
+        return False
+    return all(each.follows_id != motion.id for each in among)
+
+
+def _had_quorum(_session: Session, conference: Conference, _step: Step) -> bool:
+    came = sum(bool(unit.stays) for unit in conference.units)
+    return came >= max(conference.quorum.needed, 1)
+
+
+def _is_table_discussed(session: Session, conference: Conference, _step: Step) -> bool:
+    period = conference.period
+    if period is None or period.stage.is_fixed:
+        return True
+    return period.stage.is_open and any(
+        each.opening and find_voted_version(session, each) == period.version
+        for each in list_table_motions(session, period)
+    )
+
+
+def _is_table_approved(session: Session, conference: Conference, _step: Step) -> bool:
+    period = conference.period
+    if period is None or not period.stage.is_fixed:
+        return False
+    return find_approval(session, period) is TableApproval.APPROVED
+
+
+def _are_honours_proposed(session: Session, conference: Conference, step: Step) -> bool:
+    key = (session, conference.meeting.cluster_id, conference.meeting.year)
+    if step.drafts or step.undecided or not (proposals_of(*key) or votes_of_year(*key)):
+        return False
+    return not list_proposable(*key)
+
+
+def _are_offices_filled(session: Session, conference: Conference, _step: Step) -> bool:
+    return list_filled_offices(session, conference.meeting) == set(OFFICE_OF)
+
+
+def _has_every_unit_answered(_session: Session, conference: Conference, _step: Step) -> bool:
+    agreement = conference.agreement
+    return agreement is not None and all(unit.signed is not None for unit in agreement.units)
+
+
+_IS_DONE: dict[StepKind, Callable[[Session, Conference, Step], bool]] = {
+    StepKind.ROLL: _had_quorum,
+    StepKind.TABLE: _is_table_discussed,
+    StepKind.APPROVAL: _is_table_approved,
+    StepKind.HONOURS: _are_honours_proposed,
+    StepKind.ELECTION: _are_offices_filled,
+    StepKind.AGREEMENT: _has_every_unit_answered,
+    StepKind.OTHER: lambda _session, _conference, step: not (step.drafts or step.undecided),
+    StepKind.CLOSE: lambda _session, conference, _step: conference.meeting.closed_at is not None,
+}

@@ -1,0 +1,54 @@
+"""The steps of a meeting: which it has, in which order, and to which of them a motion belongs."""
+
+from collections.abc import Mapping, Sequence
+from enum import StrEnum
+from typing import Any
+
+from models.voting.rules.motion import MotionKind
+
+
+class StepKind(StrEnum):
+    """What a meeting does, in the usual order."""
+
+    ROLL = "roll"
+    TABLE = "table"
+    APPROVAL = "approval"
+    HONOURS = "honours"
+    ELECTION = "election"
+    AGREEMENT = "agreement"
+    OTHER = "other"
+    """Quick votes, and motions that belong to no other step."""
+    CLOSE = "close"
+
+    @property
+    def is_movable(self) -> bool:
+        """Whether it can be skipped or moved: roll call always comes first, and closing last."""
+        return self not in (StepKind.ROLL, StepKind.CLOSE)
+
+
+class StepState(StrEnum):
+    """How far a step has come."""
+
+    PENDING = "pending"
+    DONE = "done"
+    SKIPPED = "skipped"
+
+
+_STEP_OF = {
+    MotionKind.SCORE_TABLE: StepKind.APPROVAL,
+    MotionKind.HONOUR: StepKind.HONOURS,
+    MotionKind.HEAD: StepKind.ELECTION,
+    MotionKind.DEPUTY: StepKind.ELECTION,
+}
+
+
+def classify_motion(kind: MotionKind, subject: Mapping[str, Any]) -> StepKind:
+    """Return the step in which a motion is voted on."""
+    return StepKind.HONOURS if "honour" in subject else _STEP_OF.get(kind, StepKind.OTHER)
+
+
+def order_steps(kinds: set[StepKind], chosen: Sequence[str]) -> list[StepKind]:
+    """Put steps in the chair's order; those that she has not placed follow in the usual one."""
+    ordered = dict.fromkeys([*map(StepKind, chosen), *StepKind])
+    between = [kind for kind in ordered if kind in kinds and kind.is_movable]
+    return [StepKind.ROLL, *between, StepKind.CLOSE]
