@@ -8,7 +8,6 @@ from collections.abc import Awaitable, Callable, Iterable, Mapping
 from contextlib import suppress
 from datetime import UTC, datetime
 from functools import partial
-from pathlib import Path
 from typing import Any
 from urllib.parse import quote, urlsplit
 
@@ -24,6 +23,7 @@ from bot.channel import LARGEST_FILE
 from bot.clock import Clock
 from bot.database import Database
 from bot.page import drawing, ways_in
+from bot.page.assets import serve_asset
 from bot.page.channel import CARD, Page, now_shown, version_of
 from bot.page.door import Door
 from bot.page.drawing import Letter, View
@@ -37,16 +37,6 @@ from models.shared.post import Card, Inbox, PageLetter
 from models.shared.refusals import FileTooLarge, TextTooLong
 from models.voting.keys import Keys
 
-LOOKS = Path(__file__).with_name("looks")
-GROUND = Path(__file__).parent.parent / "playground" / "page" / "ground.css"
-"""Colours and letters, the same as in the playground's page."""
-KINDS = {
-    ".css": "text/css",
-    ".html": "text/html",
-    ".js": "text/javascript",
-    ".png": "image/png",
-    ".svg": "image/svg+xml",
-}
 SERVED_WITHIN = 8.0
 LOOK_AGAIN = 0.1
 WRITTEN_AFTER = 0.02
@@ -145,7 +135,8 @@ class Site:
             Route("/gui", self.say, methods=["POST"]),
             Route("/moi", self.news),
             Route("/f/{key}/{name}", self.file),
-            Route("/look/{name}", self.look),
+            Route("/look/{name}", serve_asset),
+            Route("/look/{hash}/{name}", serve_asset),
             Route("/live", self.live),
         ]
         app = Starlette(routes=routes, exception_handlers={400: self._refuse_form})
@@ -246,17 +237,6 @@ class Site:
         name = quote(request.path_params["name"], safe="")
         headers = {"Content-Disposition": f"attachment; filename*=UTF-8''{name}"}
         return Response(content, media_type=kind, headers=headers)
-
-    async def look(self, request: Request) -> Response:
-        """Style, script and icon."""
-        name = request.path_params["name"]
-        path = GROUND if name == GROUND.name else LOOKS / name
-        if path.parent not in (LOOKS, GROUND.parent) or not path.is_file():
-            return PlainTextResponse("", 404)
-        kind = KINDS.get(path.suffix, "application/manifest+json")
-        # `offline.js` may answer for the whole page, where there is no connection.
-        headers = {"Cache-Control": "max-age=3600", "Service-Worker-Allowed": "/"}
-        return Response(path.read_bytes(), media_type=kind, headers=headers)
 
     async def live(self, _request: Request) -> Response:
         """For a supervisor."""

@@ -1,0 +1,97 @@
+"""Everything that the templates need to draw one tab."""
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
+from datetime import datetime
+from typing import Any
+from urllib.parse import quote
+
+
+def url_of(route: str) -> str:
+    """Return the path at which a screen can be opened."""
+    return f"/s/{quote(route, safe=':')}" if route else "/"
+
+
+@dataclass(frozen=True, slots=True)
+class Letter:
+    """A message that the bot sent by itself."""
+
+    id: int
+    screen: Mapping[str, Any] = field(repr=False)
+    at: datetime
+    unread: bool = False
+
+
+@dataclass(frozen=True, slots=True, repr=False)
+class Download:
+    """A file that the bot sent. Its caption is HTML."""
+
+    url: str
+    name: str
+    size: int
+    photo: bool
+    caption: str
+
+
+@dataclass(frozen=True, slots=True, repr=False)
+class Bubble:
+    """A recent line of the chat: the person's answer or the bot's confirmation, as plain text."""
+
+    text: str
+    mine: bool
+
+
+@dataclass(frozen=True, slots=True, repr=False)
+class View:
+    """One tab: its screen, the chat above it, and what its forms send back."""
+
+    screen: Mapping[str, Any]
+    """In the form of `bot.sending.stored.to_stored`."""
+    route: str
+    hidden: Mapping[str, str]
+    """The hidden fields of the screen's forms."""
+    version: str = ""
+    """What the browser passes to `/moi` to wait for a change."""
+    cluster: str = ""
+    unit: str = ""
+    asks: str = ""
+    """The route that takes a typed answer."""
+    takes: bool = False
+    """The screen asks for a file."""
+    veiled: bool = False
+    """The screen is the paper of a secret ballot."""
+    letters: Sequence[Letter] = ()
+    bubbles: Sequence[Bubble] = ()
+    """Oldest first. The screen's own notice follows them."""
+    files: Sequence[Download] = ()
+    secrets: Sequence[str] = ()
+    """Messages with one-time codes, as HTML."""
+    toast: str = ""
+    """The answer to the last press, unless the screen says it already."""
+    loud: bool = False
+    typed: str = ""
+    """Refused text, which comes back in its field."""
+    filled: Mapping[str, str] = field(default_factory=dict)
+    offers_pin: bool = False
+    warns_of_zalo: bool = False
+    follow: str = ""
+    """The URL of a ballot that has just opened."""
+
+    @property
+    def url(self) -> str:
+        """The tab's address."""
+        return url_of(self.route)
+
+    @property
+    def private(self) -> bool:
+        """Whether the browser must keep nothing of this screen."""
+        return self.veiled or self.route.startswith("ballot.")
+
+    @property
+    def draft_key(self) -> str:
+        """The key under which the browser keeps unsent text; empty where it must keep none."""
+        if self.private:
+            return ""
+        # Without the question's numbers: a colleague's change raises the version among them.
+        words = [each for each in self.asks.split(":") if not each.isdecimal()]
+        return " ".join([self.route, *words])
