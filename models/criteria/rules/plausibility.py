@@ -1,0 +1,58 @@
+"""Recognise typed answers that are valid but probably a slip, so that they are read back first."""
+
+import re
+from dataclasses import dataclass
+from decimal import Decimal
+
+from models.criteria.rules.answers import PERCENT, Answer, target_for
+from models.criteria.rules.items import parse_answer
+from models.criteria.rules.table import Item
+from models.shared.points import rounded
+from models.shared.refusals import Refusal
+from models.shared.text import fold
+
+HIGHEST_LIKELY_RATE = 3
+"""A percentage above this multiple of its target has probably lost its decimal comma."""
+_DAY_AND_MONTH = re.compile(r"(0?[1-9]|[12][0-9]|3[01])/(0?[1-9]|1[0-2])")
+_YES_OR_NO = frozenset({"khong", "khong co", "chua", "chua co", "dat", "duoc", "dung", "not"})
+
+
+@dataclass(frozen=True, slots=True)
+class Doubt:
+    """How a doubtful text was read, and the result that was more probably meant, if any."""
+
+    answer: Answer
+    likely: Decimal | None = None
+
+
+def find_doubt(item: Item, typed: str, assigned_target: Decimal | None = None) -> Doubt | None:
+    """Return a doubt about `typed`; None if it is plausible, or no valid answer at all."""
+    try:
+        answer = parse_answer(item, typed, assigned_target)
+    except Refusal:
+        return None
+    if answer.tier is not None:
+        tier = item.tiers[answer.tier - 1]
+        is_vague = fold(typed) in _YES_OR_NO - {fold(tier.vi), fold(tier.en)}
+        return Doubt(answer) if is_vague else None
+    target = target_for(item, answer, assigned_target)
+    if item.unit != PERCENT or not answer.actual or not target:
+        return None
+    if _DAY_AND_MONTH.fullmatch(typed.strip()):
+        return Doubt(answer)
+    likely = _shift_comma(answer.actual, target)
+    return None if likely is None else Doubt(answer, likely)
+
+
+def _shift_comma(percent: Decimal, target: Decimal) -> Decimal | None:
+    """Return 95 for 950 and for 0.95; None for a percentage of the target's magnitude."""
+    if percent > target * HIGHEST_LIKELY_RATE:
+        return rounded(percent / 10)
+    if percent <= 1 and percent * 100 <= target * HIGHEST_LIKELY_RATE:
+        return percent * 100
+    return None
+
+
+def replace_result(typed: str, result: Decimal) -> str:
+    """Return `typed` with another result; a target and deductions after it are kept."""
+    return re.sub(r"^[^/;]*", format(result.normalize(), "f"), typed)
