@@ -278,7 +278,8 @@ def stale(session: Session, now: datetime, most: int = 1000) -> Stale | None:
         )
     ).all()
     chats, postponed = [], set()
-    for chat_id, topic, drawn_at in [*cards, *_homes(session, marks), *_own(session, marks)]:
+    others = [*_homes(session, marks), *_own(session, marks), *_list_chairs(session, marks)]
+    for chat_id, topic, drawn_at in [*cards, *others]:
         if by[topic] == {chat_id}:
             continue  # it was changed only here, and the turn drew it
         if chat_id < 0 and drawn_at is not None and drawn_at <= now < drawn_at + GROUP_PAUSE:
@@ -286,6 +287,28 @@ def stale(session: Session, now: datetime, most: int = 1000) -> Stale | None:
         else:
             chats.append(chat_id)
     return Stale(marks, chats, frozenset(postponed))
+
+
+def _list_chairs(session: Session, topics: Iterable[str]) -> list[tuple[int, str, datetime | None]]:
+    """List the chair's screens of these clusters: they follow all that home and the group do."""
+    followed = {
+        topic: f"chair:{topic.partition(':')[2]}"
+        for topic in topics
+        if topic.startswith(("cluster:", "group:"))
+    }
+    if not followed:
+        return []
+    cards = session.exec(
+        select(Card.chat_id, Card.topic, Card.drawn_at).where(
+            col(Card.topic).in_(list(followed.values())), col(Card.dead).is_(False)
+        )
+    )
+    return [
+        (chat, topic, drawn)
+        for chat, shown, drawn in cards
+        for topic, follower in followed.items()
+        if follower == shown
+    ]
 
 
 def _own(session: Session, topics: Iterable[str]) -> list[tuple[int, str, datetime | None]]:

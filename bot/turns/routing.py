@@ -12,6 +12,7 @@ from handlers.scoring.sheets import filing, workbook
 from handlers.screen import Screen
 from handlers.tables import ACTS, ANSWERS, COMMANDS, FILES, FORMS, GROUP_ROUTES, NODS, ROUTES
 from handlers.turn import Turn
+from handlers.voting.conference.way_back import hide_way_back, keep_way_back
 from models.shared.post import Card
 from models.shared.refusals import (
     FileNotExpected,
@@ -46,9 +47,9 @@ class Result:
 
 def handle(turn: Turn, event: Event, card: Card) -> Result:
     """What the event leads to. Raises Refusal, or FileWanted for a file not fetched yet."""
-    drafts = Drafts(turn, card, event.text if event.kind == "tap" else "")
+    drafts = Drafts(hide_way_back(turn), card, event.text if event.kind == "tap" else "")
     result = _route(drafts.turn, event, card)
-    return replace(result, screen=drafts.save(result.screen))
+    return replace(result, screen=keep_way_back(turn, drafts.save(result.screen)))
 
 
 def _route(turn: Turn, event: Event, card: Card) -> Result:
@@ -71,7 +72,8 @@ def drawn_again(turn: Turn, card: Card) -> Screen:
         return home.home(turn)
     try:
         name, args = unpack(card.route)
-        return ROUTES.get(name, home.home)(replace(turn, args=args, kept=card.kept))
+        shown = replace(turn, args=args, kept=card.kept)
+        return keep_way_back(shown, ROUTES.get(name, home.home)(hide_way_back(shown)))
     except Refusal:
         return home.home(turn)
 

@@ -1,0 +1,34 @@
+"""Lead back to the chair's screen from whatever was opened from it, however deep.
+
+The card remembers the meeting until the person goes home or the day ends, so that the screens on
+the way need not know who opened them.
+"""
+
+from dataclasses import replace
+
+from handlers.screen import Screen, button
+from handlers.turn import Turn
+
+_KEY = "chair"
+
+
+def remember_meeting(turn: Turn, screen: Screen, meeting_id: int) -> Screen:
+    """Make the screens that follow this one lead back to a meeting."""
+    return replace(screen, kept={**screen.kept, _KEY: [meeting_id, turn.today.isoformat()]})
+
+
+def hide_way_back(turn: Turn) -> Turn:
+    """Return the turn as a handler sees it, with only what handlers have kept."""
+    return replace(turn, kept={key: each for key, each in turn.kept.items() if key != _KEY})
+
+
+def keep_way_back(turn: Turn, screen: Screen) -> Screen:
+    """Add the button to the chair's screen, if the card came from there."""
+    meeting_id, day = turn.kept.get(_KEY, (0, ""))
+    if day != turn.today.isoformat() or _KEY in screen.kept or screen.route.startswith("home."):
+        return screen
+    back = button(turn.t("Back to the conference"), "chair.show", meeting_id, role="link")
+    if all(each.to != back.to for row in screen.rows for each in row):
+        secretly = screen.secretly and (screen.secretly[0], keep_way_back(turn, screen.secretly[1]))
+        screen = replace(screen, rows=(*screen.rows, (back,)), secretly=secretly)
+    return remember_meeting(turn, screen, meeting_id)
