@@ -34,7 +34,7 @@ from models.voting.queries.ballot import (
     session_ballots,
     votes_to_cast,
 )
-from models.voting.queries.motion import has_read, may_cast, votable
+from models.voting.queries.motion import may_cast, votable
 from models.voting.queries.voters import find_opening_notes
 from models.voting.refusals import NotAnElector, PaperOnly
 from models.voting.rules.motion import Form, Method, read_terms
@@ -119,14 +119,7 @@ def _mine(turn: Turn, state: BallotState) -> Line:
 
 
 def _shown(turn: Turn, state: BallotState, line: Line) -> Screen:
-    return _recorded(turn, state, line) if line.voted else _choosing(turn, state, line, NOTHING)
-
-
-def _choosing(turn: Turn, state: BallotState, line: Line, uncast: Uncast) -> Screen:
-    """The ballot paper; before the first secret one, what secrecy means here."""
-    if state.secret and not has_read(turn.session, turn.me):
-        return view.about(state, line.unit_id, turn.t, first=True, whole=False)
-    return Paper(turn, state, line).choosing(uncast)
+    return _recorded(turn, state, line) if line.voted else Paper(turn, state, line).choosing()
 
 
 def _recorded(turn: Turn, state: BallotState, line: Line) -> Screen:
@@ -150,20 +143,12 @@ def _of_motion(states: Sequence[BallotState], motion_id: int) -> BallotState:
 
 
 def about(turn: Turn) -> Screen:
-    """What a secret ballot means here; in short before the first one, unless details are wanted."""
-    first, asked = not has_read(turn.session, turn.me), len(turn.args) > len(("motion", "unit"))
-    return view.about(
-        _state(turn),
-        turn.number(1),
-        turn.t,
-        first=first,
-        whole=asked or not first,
-        by_page=turn.by_page,
-    )
+    """Explain what a secret ballot means here."""
+    return view.about(_state(turn), turn.number(1), turn.t, by_page=turn.by_page)
 
 
 def read(turn: Turn) -> Screen:
-    """I have read and understood it."""
+    """Open the ballot from the explanation that released versions showed before the first one."""
     act.acknowledge(turn.session, turn.me, turn.now)
     return show(turn)
 
@@ -179,8 +164,8 @@ def vote(turn: Turn) -> Screen:
     line = _mine(turn, state)
     if _is_overtaken(turn, state, line):
         return _recorded(turn, state, line)
-    so_far = Paper(turn, state, line).so_far() or NOTHING
-    return _choosing(turn, state, line, replace(so_far, nonce=""))
+    paper = Paper(turn, state, line)
+    return paper.choosing(replace(paper.so_far() or NOTHING, nonce=""))
 
 
 def _is_overtaken(turn: Turn, state: BallotState, line: Line) -> bool:
@@ -289,6 +274,8 @@ def cast(turn: Turn) -> Screen:
         act.answer(*args, uncast.said, turn.now)
         _, states = session_ballots(turn.session, turn.me, agenda, turn.now)
     else:
+        if state.secret:  # the ballot itself says what secrecy means
+            act.acknowledge(turn.session, turn.me, turn.now)
         mark = act.cast(*args, uncast.marks, turn.now, turn.chance)
         told = state.once_cast(unit_id, mark, uncast.marks)
         states = tuple(told if each is state else each for each in states)

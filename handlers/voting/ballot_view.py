@@ -1,14 +1,16 @@
 """A voter's cards: the motions, one of them, what a secret ballot promises."""
 
 from collections.abc import Mapping, Sequence
+from dataclasses import replace
 from datetime import datetime
 
 from markupsafe import Markup
 
 from handlers.i18n import Translator
+from handlers.layout import Layout, Status
 from handlers.paging import paged
 from handlers.route import pack
-from handlers.screen import Button, Screen, blocks, button, lines, plain
+from handlers.screen import Button, Screen, blocks, button, compose, lines, plain
 from handlers.voting.words import titled
 from handlers.words import bold, home_button, small
 from models.voting.queries.ballot import BallotState, Line, Vote
@@ -41,21 +43,26 @@ def form_words(form: Form, t: Translator) -> Markup:
     }[form]
 
 
-def heading(state: BallotState, t: Translator) -> Markup:
-    """What is voted on, and how."""
-    return lines(
-        bold(t("🗳 %(place)s. %(title)s", place=state.place, title=state.title)),
-        state.round > 1 and small(t("Round %(round)s", round=state.round)),
-        small(form_words(state.form, t)),
+def describe_motion(state: BallotState, t: Translator) -> Layout:
+    """Return what every screen of a motion begins with: its title, and how it is voted on."""
+    section = t("Named vote") if state.form is Form.OPEN else form_words(state.form, t)
+    return Layout(titled(state.title, state.round, t, len(state.title)), section=section)
+
+
+def describe_ballot(state: BallotState, line: Line, t: Translator) -> Layout:
+    """Return a ballot without its options: whose it is, who can see it, and until when."""
+    privacy = (
+        t("Secret ballot: the head and the other units cannot see this choice.")
+        if state.secret
+        else t("A named vote: the choice is recorded with the unit's name.")
     )
-
-
-def standing(state: BallotState, line: Line, t: Translator) -> Markup:
-    """For which unit, and until when."""
-    when = t.moment(state.closes_at) if state.closes_at else ""
-    return lines(
-        t("Voting for: <b>%(unit)s</b>", unit=line.name),
-        when and t("Votes are taken until %(when)s.", when=when),
+    until = state.closes_at and t("Votes are taken until %(when)s.", when=t.moment(state.closes_at))
+    return replace(
+        describe_motion(state, t),
+        kind="ballot",
+        context=t("Ballot of %(unit)s", unit=line.name),
+        footnote=lines(privacy, until),
+        ends_at=state.closes_at,
     )
 
 
@@ -72,7 +79,7 @@ def marks_words(state: BallotState, marks: Sequence[str], t: Translator) -> Mark
     room = NAMES // max(len(marks), 1)
     names = [bold(plain(option_name(state, key, t), room)) for key in marks]
     if not names:
-        return bold(t("None of them (no opinion)"))
+        return bold(t("Blank ballot (no opinion)"))
     if state.method is Method.RANK:
         return lines(*(Markup("{}. {}").format(*each) for each in enumerate(names, start=1)))
     if len(names) == 1:
@@ -81,25 +88,24 @@ def marks_words(state: BallotState, marks: Sequence[str], t: Translator) -> Mark
 
 
 def ways(state: BallotState, t: Translator, line: Line | None = None) -> Rows:
-    """What secrecy means, the other motions, home."""
-    told: Rows = ()
-    if state.secret and line is not None:
-        label = t("ℹ️ What a secret ballot means")
-        told = ((button(label, "ballot.about", state.motion_id, line.unit_id),),)
-    listed = button(t("◀️ All motions"), "ballot.list", state.session_id)
-    if state.sha256:
-        where = (state.motion_id, *((line.unit_id,) if line else ()))
-        told = ((button(t("📎 See the paper"), "ballot.paper", *where),), *told)
+    """Return the secondary actions: what is voted on, what secrecy means, other motions, home."""
+    where = (state.motion_id, *((line.unit_id,) if line else ()))
+    links = []
     if state.comment_id:
-        told = ((button(t("💬 Read the comment"), "consult.comment", state.comment_id),), *told)
-    return (*told, (listed, home_button(t)))
+        links.append(button(t("💬 Read the comment"), "consult.comment", state.comment_id))
+    if state.sha256:
+        links.append(button(t("📎 See the paper"), "ballot.paper", *where))
+    if state.secret and line is not None:
+        links.append(button(t("ℹ️ What a secret ballot means"), "ballot.about", *where))
+    back = button(t("◀️ All motions"), "ballot.list", state.session_id, role="back")
+    return (*((replace(each, role="link"),) for each in links), (back, home_button(t)))
 
 
 def public(state: BallotState, line: Line, t: Translator) -> Screen:
     """All that is stored of a screen on which somebody is choosing: nothing of the choice."""
     again = button(t("↩️ Open the ballot"), "ballot.show", state.motion_id, line.unit_id)
-    text = blocks(heading(state, t), standing(state, line, t), t("Choosing …"))
-    return Screen(text, ((again,), *ways(state, t)))
+    layout = replace(describe_ballot(state, line, t), body=t("Choosing …"))
+    return compose(layout, ((again,), *ways(state, t)))
 
 
 def count_words(done: int, whole: int, t: Translator) -> Markup:
@@ -121,18 +127,23 @@ def recorded(
 ) -> Screen:
     """A vote is in. The same card after a secret vote was cast anew: nothing shows that it was."""
     done = sum(each.voted for _, each in votes)
-    text = blocks(
-        _recorded_words(state, line, t),
-        heading(state, t),
-        _mark(state, line, t),
-        lines(_again_words(state, line, t), count_words(done, len(votes), t)),
+    layout = replace(
+        describe_motion(state, t),
+        kind="success",
+        status=Status(t("Vote cast"), "good"),
+        body=lines(
+            _recorded_words(state, line, t),
+            _mark(state, line, t),
+            len(votes) > 1 and count_words(done, len(votes), t),
+        ),
+        footnote=_again_words(state, line, t),
     )
     rows = [*_next_row(state, line, votes, done, t)]
     if not line.written and state.takes(now):
         anew = t("↩️ Vote again")
-        rows.append((button(anew, "ballot.vote", state.motion_id, line.unit_id),))
-    return Screen(
-        text,
+        rows.append((button(anew, "ballot.vote", state.motion_id, line.unit_id, role="link"),))
+    return compose(
+        layout,
         (*rows, *ways(state, t, line)),
         route=pack("ballot.show", state.motion_id, line.unit_id),
         topic=topic_of(state),
@@ -141,10 +152,10 @@ def recorded(
 
 def _recorded_words(state: BallotState, line: Line, t: Translator) -> Markup:
     if state.secret:
-        return bold(t("✅ The ballot of %(unit)s has been recorded.", unit=line.name))
+        return t("The ballot of %(unit)s has been recorded.", unit=line.name)
     if line.written:
-        return bold(t("✅ The written opinion of %(unit)s has been recorded.", unit=line.name))
-    return bold(t("✅ The vote of %(unit)s has been recorded.", unit=line.name))
+        return t("The written opinion of %(unit)s has been recorded.", unit=line.name)
+    return t("The vote of %(unit)s has been recorded.", unit=line.name)
 
 
 def _mark(state: BallotState, line: Line, t: Translator) -> Markup:
@@ -159,9 +170,8 @@ def _mark(state: BallotState, line: Line, t: Translator) -> Markup:
 def _print_words(state: BallotState, line: Line, t: Translator) -> Markup:
     if state.receipt is Receipt.NOTHING or not line.fingerprint:
         return Markup("")
-    return lines(
-        t("Check code: <code>%(code)s</code>", code=line.fingerprint),
-        small(t("The code says nothing of the choice. It is listed in the minutes.")),
+    return t(
+        "Check code: <code>%(code)s</code> (it does not reveal the choice)", code=line.fingerprint
     )
 
 
@@ -206,9 +216,9 @@ def which_unit(state: BallotState, votes: Sequence[Line], t: Translator) -> Scre
         )
         for each in votes
     )
-    text = blocks(heading(state, t), t("Each unit has a vote of its own. Please choose the unit."))
-    return Screen(
-        text,
+    question = t("Each unit has a vote of its own. Please choose the unit.")
+    return compose(
+        replace(describe_motion(state, t), question=question),
         (*rows, *_counting(state, t), *ways(state, t)),
         route=pack("ballot.show", state.motion_id),
         topic=topic_of(state),
@@ -224,8 +234,8 @@ def _counting(state: BallotState, t: Translator) -> Rows:
 
 def not_mine(state: BallotState, why: Sequence[Markup], t: Translator) -> Screen:
     """Nothing for this reader to cast here, and why, for each of their units."""
-    return Screen(
-        blocks(heading(state, t), *why),
+    return compose(
+        replace(describe_motion(state, t), body=blocks(*why)),
         (*_counting(state, t), *ways(state, t)),
         route=pack("ballot.show", state.motion_id),
         topic=topic_of(state),
@@ -238,11 +248,9 @@ def ended(state: BallotState, t: Translator) -> Screen:
     if state.state is not MotionState.OPEN:
         label = t("📊 See the result")
         rows.append((button(label, "results.show", state.motion_id, style="primary"),))
-    text = blocks(
-        heading(state, t), _ended_words(state, t), *(_own(state, each, t) for each in state.lines)
-    )
-    return Screen(
-        text,
+    body = blocks(_ended_words(state, t), *(_own(state, each, t) for each in state.lines))
+    return compose(
+        replace(describe_motion(state, t), status=Status(t("Voting has ended")), body=body),
         (*rows, *ways(state, t)),
         route=pack("ballot.show", state.motion_id),
         topic=topic_of(state),
@@ -274,48 +282,20 @@ def _own(state: BallotState, line: Line, t: Translator) -> Markup:
 # What a secret ballot here promises, and what it does not.
 
 
-def about(
-    state: BallotState,
-    unit_id: int,
-    t: Translator,
-    *,
-    first: bool,
-    whole: bool = True,
-    by_page: bool = False,
-) -> Screen:
-    """What a secret ballot here promises, and what it does not; read before the first one.
-
-    Its one sentence comes first; what is behind it, and the limits, unless it is shown `whole`,
-    wait behind a button.
-    """
+def about(state: BallotState, unit_id: int, t: Translator, *, by_page: bool = False) -> Screen:
+    """Explain what a secret ballot promises, and what it does not."""
     args = (state.motion_id, unit_id)
-    more = (button(t("ℹ️ Details and limits"), "ballot.about", *args, 1),)
-    text = blocks(
-        bold(
-            t(
-                "🔒 The other units, the head of the cluster and the secretary cannot see what a "
-                "unit has chosen."
-            )
-        ),
-        *((*_promises(t), *_limits(t, by_page=by_page)) if whole else (_short(t),)),
+    promise = t(
+        "🔒 The other units, the head of the cluster and the secretary cannot see what a "
+        "unit has chosen."
     )
-    if first:
-        read = t("I have read and understood")
-        row = (button(read, "ballot.read", *args, style="primary"),)
-    else:
-        row = (button(t("◀️ Back to the ballot"), "ballot.show", *args, style="primary"),)
-    return Screen(
-        text,
-        (row, *(() if whole else (more,)), *ways(state, t)),
-        route=pack("ballot.about", *args, *((1,) if whole else ())),
+    body = blocks(promise, *_promises(t), *_limits(t, by_page=by_page))
+    back = button(t("Back to the ballot"), "ballot.show", *args, style="primary")
+    return compose(
+        Layout(t("Secret ballot"), body=body),
+        ((back,), *ways(state, t)),
+        route=pack("ballot.about", *args),
         topic=topic_of(state),
-    )
-
-
-def _short(t: Translator) -> Markup:
-    return t(
-        "The ballot is sealed and opened only for the count. With few units the result may still "
-        "let choices be inferred; the details name this and other limits."
     )
 
 
@@ -443,27 +423,27 @@ def opened(
     """Votes have been opened: which, until when, and the way to cast them."""
     ends = min(state.closes_at for state in states if state.closes_at)
     done = sum(line.voted for _, line in votes)
-    text = blocks(
-        t("Voting has been opened: <b>%(title)s</b>.", title=title),
+    body = lines(
         lines(*(_opened_line(each, t) for each in states[:ON_A_PAGE])),
         len(states) > ON_A_PAGE
         and t.n(
             "And %(count)s more motion.", "And %(count)s more motions.", len(states) - ON_A_PAGE
         ),
-        lines(
-            t("Votes are taken until %(when)s.", when=t.moment(ends)),
-            count_words(done, len(votes), t),
-        ),
     )
-    return Screen(
-        text,
+    until = t("Votes are taken until %(when)s.", when=t.moment(ends))
+    return compose(
+        Layout(
+            t("Voting has been opened: %(title)s", title=title),
+            body=body,
+            footnote=lines(until, count_words(done, len(votes), t)),
+        ),
         ((_way(states, done == len(votes), t),),),
         tells=tuple(tells.items()),
     )
 
 
 def _opened_line(state: BallotState, t: Translator) -> Markup:
-    secret = Markup(" – {}").format(small(form_words(state.form, t))) if state.secret else ""
+    secret = Markup(" – {}").format(form_words(state.form, t)) if state.secret else ""
     return Markup("{}. {}{}").format(state.place, titled(state.title, state.round, t), secret)
 
 

@@ -137,7 +137,7 @@ class Paper:
 
     def _screen(self, shown: Screen, uncast: Uncast, route: str, asks: str = "") -> Screen:
         """The screen as it is; of a secret ballot only its public form is stored readably."""
-        open_ = shown
+        open_ = shown = shown if self.turn.by_page else view.list_cut_names(shown)
         if self.state.secret:
             open_ = replace(
                 public(self.state, self.line, self.turn.t), secretly=(self.state.seal, shown)
@@ -178,7 +178,12 @@ class Paper:
             nonce = f"{self.turn.chance.getrandbits(NONCE_BITS):016x}"
             uncast = replace(uncast, nonce=nonce)
         word = self.words(*self._cast_word(uncast))[_whole(uncast)]
-        shown = view.confirming(self.state, self.line, uncast.marks, uncast.said, word, self.turn.t)
+        state, line, t = self.state, self.line, self.turn.t
+        if is_single(state) and view.fits_one_screen(state):
+            words = self.words("pick", pick_choices(state))
+            shown = view.mark_choice(state, line, words, uncast.marks, word, t)
+        else:
+            shown = view.confirming(state, line, uncast.marks, uncast.said, word, t)
         args = (self.state.motion_id, self.line.unit_id)
         asks = pack("ballot.said", *args) if self.state.method is Method.COMMENT else ""
         return self._screen(shown, uncast, pack("ballot.sure", *args), asks)

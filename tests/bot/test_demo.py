@@ -310,7 +310,6 @@ async def the_provinces_end_a_vote(stage):
 
     await press(member, "Bỏ phiếu")
     await press(member, "⬜ 4")
-    await press(member, "Tôi đã đọc và hiểu")
     for label in (
         "Không đồng ý",
         "Xác nhận",

@@ -21,7 +21,6 @@ async def voter(stage):
         await stage.later(seconds=2)
         await visitor.look()
         await visitor.tap("🗳 Bỏ phiếu")
-        await visitor.tap("Tôi đã đọc và hiểu")
         yield visitor
 
 
@@ -33,14 +32,13 @@ async def test_pages_with_an_uncast_choice_have_one_length(stage, voter):
     lengths, pressed = set(), set()
     for choice in CHOICES:
         await voter.tap(choice)
-        assert f"{choice}" in voter.card
+        assert f"Xác nhận: {choice}" in voter.buttons
         assert choice not in voter.answer.request.url.query.decode()
         assert voter.answer.headers["Cache-Control"] == "no-store"
         assert voter.tree.xpath("//main/@data-draft") == [""]
         lengths.add(len(voter.answer.content))
         pressed.add(sum(map(len, voter.sent.values())))
-        assert "Lựa chọn của Quý đơn vị: " not in stored(stage)
-        await voter.tap("Chọn lại")
+        assert choice not in stored(stage)
 
     assert len(lengths) == 1
     assert len(pressed) == 1
@@ -69,7 +67,7 @@ async def test_who_else_could_know_is_told_for_this_way(stage):
         await stage.later(seconds=2)
         await visitor.look()
         await visitor.tap("🗳 Bỏ phiếu")
-        await visitor.tap("Chi tiết và giới hạn")
+        await visitor.tap("Phiếu kín nghĩa là gì")
 
     assert "Telegram" not in visitor.card
     assert "Zalo cũng có thể đọc" in visitor.card
@@ -87,7 +85,7 @@ async def test_an_uncast_choice_shows_only_in_the_browser_where_it_was_made(stag
     assert "Không đồng ý" not in office.answer.text
 
     await voter.look()
-    assert "Không đồng ý" in voter.card
+    assert "Xác nhận: Không đồng ý" in voter.buttons
     await voter.tap("Xác nhận")
     assert len(voter.sitting.envelopes(voter.motion)) == 1
 
@@ -103,7 +101,7 @@ async def test_another_browser_can_neither_call_up_nor_cast_the_choice(voter, ro
     await office.wire.post("/bam", data={"to": cast.replace("ballot.cast", route)})
     await office.look()
 
-    assert "Không đồng ý" not in office.card
+    assert "Xác nhận: " not in office.answer.text
     assert not voter.sitting.envelopes(voter.motion)
 
 

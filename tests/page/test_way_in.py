@@ -283,7 +283,6 @@ async def test_a_browser_newer_than_a_secret_vote_asks_for_the_pin_once(stage, u
     assert "không đúng" in new.words
 
     await new.press("Tiếp tục", pin=PIN)
-    await new.tap("Tôi đã đọc và hiểu")
     await new.tap("Không đồng ý")
     await new.tap("Xác nhận")
 
@@ -452,13 +451,11 @@ async def test_inside_zalo_a_secret_ballot_says_who_could_read_it(stage, url):
     await voter.say("/start")
     await voter.tap("Bỏ phiếu")
     await voter.tap("⬜ 1.")
-    await voter.tap("Tôi đã đọc và hiểu")
     lengths = set()
     for choice in ("Đồng ý", "Không đồng ý"):
         await voter.tap(choice)
         (said,) = voter.tree.xpath("//*[@id='zalo']")
         lengths.add(len(voter.answer.content))
-        await voter.tap("Chọn lại")
 
     assert "Zalo có thể đọc" in said.text_content()
     assert len(lengths) == 1

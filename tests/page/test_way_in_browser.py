@@ -52,7 +52,6 @@ async def test_a_pin_a_second_browser_and_a_ballot_there(stage, scripts):
             await fits(new)
             await new.get_by_role("textbox").fill("395712")
             await new.get_by_role("button", name="Tiếp tục").click()
-            await card.get_by_role("button", name="Tôi đã đọc và hiểu").click()
 
             await expect(card).to_contain_text("Đồng ý")
 

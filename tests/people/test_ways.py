@@ -94,7 +94,6 @@ async def test_a_ballot_cast_here_can_be_changed_there_and_the_last_counts(eithe
     await phone.send("/start")
     await phone.tap("Bỏ phiếu")
     await phone.tap("⬜ 1.")
-    await phone.tap("Tôi đã đọc và hiểu")
     await phone.tap("Đồng ý")  # not cast yet
     await visitor.say("/start")
     await visitor.tap("Bỏ phiếu")

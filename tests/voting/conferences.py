@@ -18,6 +18,7 @@ from models.criteria.rules.answers import Answer
 from models.people.queries.members import member_units
 from models.people.tables import Cluster, OfficeTerm, UnitName
 from models.shared.days import local_date
+from models.shared.post import Card
 from models.voting.tables import HonourProposal, HonourState, Motion, MotionState, ReviewSession
 from models.year.actions import meeting as meeting_act
 from models.year.tables import MeetingKind
@@ -186,13 +187,12 @@ class Hall:
             await self._cast(phone, choices)
 
     async def _cast(self, phone, choices):
-        """The paper that is on the card: read what is secret, choose, confirm."""
-        if self.leads(phone, "ballot.read"):
-            await self.tap(phone, "ballot.read")
-        place = int(phone.card.partition("🗳 ")[2].partition(".")[0])
+        """The paper that is on the card: choose, confirm."""
+        (card,) = self.stage.rows(Card, chat_id=phone.user_id)
+        place = self.stage.rows(Motion, id=int(card.route.split(":")[1]))[0].place
         await self.tap(phone, "ballot.pick", choices.get(place, "Đồng ý"))
         await self.tap(phone, "ballot.cast")
-        assert phone.card.startswith("✅ Đã ghi nhận"), phone.card
+        assert "✅ Đã bỏ phiếu" in phone.card, phone.card
 
     def leads(self, phone, route):
         """Whether the one obvious next step of the card leads there."""

@@ -28,7 +28,6 @@ from tests.voting.sessions import Sitting
 from tests.year.meetings import OTHER_HEAD, Gathering, living
 
 VOTER = "Hải quan"
-READ = "Tôi đã đọc và hiểu"
 OTHERS = ("Cục Thuế", "Kho bạc", "Quản lý thị trường", "Thống kê", "Ngân hàng", "Dự trữ")
 SEVENTY = (PRESETS["70"].threshold,)
 
@@ -59,35 +58,31 @@ def stored(stage):
 # -- the way of a secret ballot -------------------------------------------------------------------
 
 
-async def test_a_secret_ballot_is_read_about_chosen_confirmed_and_cast_anew(either_stage):
+async def test_a_secret_ballot_takes_two_taps_and_can_be_cast_again(either_stage):
     phone, sitting = await ready(either_stage, read=False)
     motion = sitting.add(title="Đề nghị tặng Cờ thi đua cho Kho bạc")
     await opened(either_stage, phone, sitting)
 
     assert "Đã mở bỏ phiếu" in phone.text
     await phone.tap("🗳 Bỏ phiếu")
-    assert phone.card.startswith("🔒 Các đơn vị khác, Cụm trưởng")
-    assert len(phone.card) < 350, "one sentence, and what may still tell"
-    assert "suy đoán lựa chọn" in phone.card
-    assert phone.buttons[0] == READ
-    await phone.tap("Chi tiết và giới hạn")
-    assert "Người có toàn quyền đối với máy chủ" in phone.card
-    assert phone.buttons[0] == READ
-    await phone.tap(READ)
-
-    assert len(either_stage.rows(Acknowledgement)) == 1
+    assert "các đơn vị khác không thấy lựa chọn này" in phone.card
     assert phone.buttons[:3] == ["Đồng ý", "Không đồng ý", "Không có ý kiến"]
     assert "Bỏ phiếu kín" in phone.card
     await phone.tap("Không đồng ý")
     assert "Phiếu chưa được gửi" in phone.card
-    assert "Không đồng ý" in phone.card
+    assert phone.buttons[:4] == [
+        "Đồng ý",
+        "☑️ Không đồng ý",
+        "Không có ý kiến",
+        "Xác nhận: Không đồng ý",
+    ]
     assert not sitting.envelopes(motion)
     await phone.tap("Xác nhận")
 
     first = sitting.envelopes(motion)[0].sealed
     receipt = phone.card
     assert "Đã ghi nhận phiếu của Cục Hải quan Thanh Hóa" in receipt
-    assert "Đã bỏ phiếu 1/1 nội dung" in receipt
+    assert receipt.splitlines()[1] == "✅ Đã bỏ phiếu"
     assert "ồng ý" not in receipt
     code = keys.fingerprint(first)[:10]
     assert code in receipt
@@ -138,7 +133,7 @@ async def test_a_named_vote_shows_the_present_choice(stage):
     await opened(stage, phone, sitting)
 
     await phone.tap("🗳 Bỏ phiếu")
-    assert "Biểu quyết công khai, có ghi tên đơn vị" in phone.card
+    assert "Biểu quyết công khai: lựa chọn được ghi cùng tên đơn vị" in phone.card
     await phone.tap("Đồng ý")
     await phone.tap("Xác nhận")
     assert "Đã ghi nhận biểu quyết của Cục Hải quan" in phone.card
@@ -187,7 +182,7 @@ async def test_what_is_stored_is_as_long_whatever_is_chosen(stage):
     await opened(stage, phone, sitting)
     await phone.tap("🗳 Bỏ phiếu")
     lengths = set()
-    for label in ("1. A", "2. Một", "Không chọn ai"):
+    for label in ("1. A", "2. Một", "Phiếu trắng"):
         await phone.tap(label)
         row = stage.rows(Card, chat_id=phone.user_id)[0]
         lengths.add((len(row.kept["veiled"]), len(json.dumps(row.screen))))
@@ -225,7 +220,7 @@ async def test_a_second_tap_does_not_confirm_the_choice_just_made(stage, form):
     stage.mind_reading()
     await phone.tap("Không đồng ý")
     stage.clock.advance(timedelta(milliseconds=400))
-    await phone.tap("✅ Xác nhận")
+    await phone.tap("Xác nhận")
 
     assert "chưa được gửi" in phone.card
     assert "vừa hiện ra" in phone.toast
@@ -233,7 +228,7 @@ async def test_a_second_tap_does_not_confirm_the_choice_just_made(stage, form):
     assert not sitting.open_votes(motion)
 
     stage.clock.advance(timedelta(milliseconds=200))
-    await phone.tap("✅ Xác nhận")
+    await phone.tap("Xác nhận")
 
     assert sitting.envelopes(motion) or sitting.open_votes(motion)
 
@@ -246,7 +241,7 @@ async def test_the_bot_dies_between_choosing_and_confirming(stage):
     await phone.tap("Không có ý kiến")
 
     await stage.restart()
-    assert "Không có ý kiến" in phone.card
+    assert "Xác nhận: Không có ý kiến" in phone.buttons
     await phone.tap("Xác nhận")
 
     assert "Đã ghi nhận phiếu" in phone.card
@@ -264,7 +259,7 @@ async def test_a_card_that_could_not_be_shown_is_shown_after_a_restart(stage):
     await phone.send("gì đó")
 
     assert phone.card.startswith("⚠️")
-    assert "Lựa chọn:\nKhông có ý kiến" in phone.card
+    assert "Xác nhận: Không có ý kiến" in phone.buttons
 
 
 async def test_forged_words_are_refused(stage):
@@ -308,7 +303,7 @@ async def test_a_confirmation_casts_only_what_was_read_back(stage):
     await phone.tap("🗳 Bỏ phiếu")
     await phone.tap("Không đồng ý")
     confirm = phone.data("Xác nhận")
-    await phone.tap("Chọn lại")
+    await phone.tap_data(f"ballot.vote:{motion}:{sitting.unit(VOTER)}")
     await phone.tap_data(confirm)
     assert "thuộc màn hình khác" in phone.card
     await phone.tap("Đồng ý")
@@ -328,7 +323,7 @@ async def test_another_ballots_words_and_choice_are_of_no_use(stage):
     confirm = phone.data("Xác nhận")
     unit = sitting.unit(VOTER)
     await phone.tap_data(f"ballot.sure:{second}:{unit}")
-    assert "2. Nội dung 2" in phone.card
+    assert phone.card.startswith("Nội dung 2")
     assert "Đồng ý" in phone.buttons
     await phone.tap_data(confirm.replace(f":{first}:", f":{second}:"))
 
@@ -347,7 +342,7 @@ async def test_a_vote_that_ends_between_choice_and_confirmation(stage):
 
     assert phone.card.startswith("⚠️")
     assert "Đã hết thời gian nhận phiếu" in phone.card
-    assert "Không đồng ý" not in phone.card
+    assert "Không đồng ý" not in f"{phone.card}{phone.buttons}"
     assert not sitting.envelopes(motion)
 
 
@@ -365,13 +360,13 @@ async def test_a_card_follows_more_time_and_the_end(either_stage):
     await either_stage.later(seconds=2)
     t = translator("vi")
     assert f"Nhận phiếu đến {t.moment(later)}" in living(phone)
-    assert "Không đồng ý" in living(phone)
+    assert phone.data("Xác nhận: Không đồng ý")
 
     sitting.by(run.void, motion, "Nhầm danh sách đơn vị")
     await either_stage.later(seconds=2)
 
     assert "không có kết quả" in living(phone)
-    assert "Không đồng ý" not in living(phone)
+    assert "Không đồng ý" not in str([post.data for post in phone.posts])
 
 
 async def test_a_ballot_without_receipt_shows_no_code(stage):
@@ -392,19 +387,18 @@ async def test_the_explanation_can_always_be_read_again(stage):
     await phone.tap("🗳 Bỏ phiếu")
     await phone.tap("Phiếu kín nghĩa là gì")
     assert "Những giới hạn cần biết" in phone.card
-    assert READ not in phone.buttons
+    assert "Người có toàn quyền đối với máy chủ" in phone.card
     await phone.tap("Trở lại phiếu")
 
     assert phone.buttons[0] == "Đồng ý"
 
 
-async def test_reading_twice_is_reading_once(stage):
+async def test_the_released_button_below_the_explanation_opens_the_ballot(stage):
     phone, sitting = await ready(stage, read=False)
-    sitting.add()
+    motion = sitting.add()
     await opened(stage, phone, sitting)
-    await phone.tap("🗳 Bỏ phiếu")
-    await phone.tap(READ, settle=False)
-    await phone.tap(READ)
+    for _ in range(2):
+        await phone.tap_data(f"ballot.read:{motion}:{sitting.unit(VOTER)}")
 
     assert len(stage.rows(Acknowledgement)) == 1
     assert phone.buttons[0] == "Đồng ý"
@@ -451,12 +445,12 @@ async def test_who_votes_for_two_units_votes_for_each(stage):
 
     assert phone.buttons[:2] == ["⬜ Cục Hải quan Thanh Hóa", "⬜ Cục Dự trữ Nhà nước khu vực…"]
     await phone.tap("Cục Dự trữ")
-    assert "Đơn vị bỏ phiếu: Cục Dự trữ" in phone.card
+    assert "Phiếu của Cục Dự trữ" in phone.card
     await phone.tap("Đồng ý")
     await phone.tap("Xác nhận")
     assert "Đã bỏ phiếu 1/2 nội dung" in phone.card
     await phone.tap("Nội dung tiếp theo (2/2)")
-    assert "Đơn vị bỏ phiếu: Cục Hải quan" in phone.card
+    assert "Phiếu của Cục Hải quan" in phone.card
     await phone.tap("Không đồng ý")
     await phone.tap("Xác nhận")
 
@@ -610,4 +604,4 @@ async def test_a_further_round_says_so(stage):
     await opened(stage, phone, sitting)
     await phone.tap("🗳 Bỏ phiếu")
 
-    assert "Vòng 2" in phone.card
+    assert "(vòng 2)" in phone.card

@@ -46,9 +46,8 @@ async def test_one_of_several_is_one_press_and_a_confirmation(stage):
     phone, sitting, motion = await at_the_paper(
         stage, MotionKind.HEAD, options=several(3), terms=seats(1)
     )
-    assert phone.buttons[:4] == ["1. Đơn vị A", "2. Đơn vị B", "3. Đơn vị C", "Không chọn ai"]
+    assert phone.buttons[:4] == ["1. Đơn vị A", "2. Đơn vị B", "3. Đơn vị C", "Phiếu trắng"]
     await phone.tap("2. Đơn vị B")
-    await phone.tap("Chọn lại")
     await phone.tap("3. Đơn vị C")
     await phone.tap("Xác nhận")
 
@@ -99,8 +98,8 @@ async def test_a_toggle_that_comes_twice_changes_nothing_twice(stage):
 
 async def test_choosing_nobody_is_a_vote(stage):
     phone, sitting, motion = await at_the_paper(stage, options=several(4), terms=seats(2))
-    await phone.tap("Không chọn ai")
-    assert "Không chọn ai (không có ý kiến)" in phone.card
+    await phone.tap("Phiếu trắng")
+    assert "Phiếu trắng (không có ý kiến)" in phone.card
     await phone.tap("Xác nhận")
 
     assert inside(stage, sitting, motion) == []
@@ -192,7 +191,7 @@ async def test_half_an_order_cannot_be_cast(stage):
 
 async def test_an_open_question_is_answered_in_words(either_stage):
     phone, sitting, motion = await at_the_paper(either_stage, MotionKind.QUESTION, Form.OPEN)
-    assert "Đề nghị nhập ý kiến" in phone.card
+    assert "Ý kiến của đơn vị là gì" in phone.card
     await phone.send("x" * 1001)
     assert "⚠️" in phone.card
     await phone.send("Đề nghị họp <sớm> & gọn")

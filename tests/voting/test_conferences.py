@@ -94,7 +94,7 @@ async def test_cluster_ten_agrees_its_points_and_adopts_the_next_agreement(stage
     await hall.add("document", "Thông qua bản giao ước thi đua năm 2027")
     await hall.open()
     everybody = {head: "Cục Thuế", deputy: "Cục Quản lý thị trường"}
-    await hall.vote_all({"": everybody, "Cục Hải quan": {head: "Không chọn ai"}}, but=away)
+    await hall.vote_all({"": everybody, "Cục Hải quan": {head: "Phiếu trắng"}}, but=away)
     await hall.wait()
 
     assert hall.votes(agreement) == {"yes": 7, "no": 0, "abstain": 0}

@@ -76,7 +76,7 @@ async def test_of_the_card_that_is_pressed_nothing_is_written_down(stage):
     await opened(stage, phone, sitting)
     await phone.tap_data(f"ballot.show:{motion}")
     await phone.tap("Không đồng ý")
-    assert "Không đồng ý" in phone.card
+    assert "Xác nhận: Không đồng ý" in phone.buttons
     await phone.tap("Xác nhận", settle=False)
     raws = await stage.pull()
     assert "Không đồng ý" in json.dumps(raws, ensure_ascii=False)  # so it comes from Telegram
@@ -89,24 +89,31 @@ async def test_of_the_card_that_is_pressed_nothing_is_written_down(stage):
     assert "reply_markup" not in body
 
 
-async def test_a_card_that_is_left_behind_shows_no_choice(stage):
+def count_shown_choices(phone):
+    return sum(
+        "Xác nhận: " in str(post.data) or "Lựa chọn:" in str(post.data) for post in phone.posts
+    )
+
+
+@pytest.mark.parametrize("title", ["Ngắn", "Nội dung dài " * 9], ids=["marked", "read back"])
+async def test_a_card_that_is_left_behind_shows_no_choice(stage, title):
     """Something is typed, or a letter's button pressed: the choice does not stay in the chat."""
     phone, sitting = await ready(stage)
-    motion = sitting.add()
+    motion = sitting.add(title=title)
     await opened(stage, phone, sitting)
     letter = max(phone.chat.posts)
     way = phone.data("🗳 Bỏ phiếu")
     await phone.tap("🗳 Bỏ phiếu")
     await phone.tap("Không có ý kiến")
-    assert "Lựa chọn" in phone.card
+    assert count_shown_choices(phone) == 1
     await phone.send("gì đó")
-    assert sum("Lựa chọn" in text for text in phone.texts) == 1
+    assert count_shown_choices(phone) == 1
     await phone.tap_data(way, letter)
-    assert not any("Lựa chọn" in text for text in phone.texts)
+    assert not count_shown_choices(phone)
 
     await phone.tap("Không có ý kiến")
     await phone.send("/start")
-    assert not any("Lựa chọn" in text for text in phone.texts)
+    assert not count_shown_choices(phone)
     assert not sitting.envelopes(motion)
 
 

@@ -345,8 +345,6 @@ async def test_the_document_itself_lies_beside_the_vote(stage, form):
 
     sitting.open(number)
     await goes(unit, f"ballot.show:{number}")
-    if form is Form.SECRET:
-        await goes(unit, f"ballot.read:{number}:{sitting.unit('Cục Hải quan')}")
     await unit.tap("Xem văn bản")
 
     assert unit.files == [("quy-che.pdf", pdf())]

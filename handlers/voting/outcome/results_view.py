@@ -1,18 +1,19 @@
 """Results: one vote, a whole session, and how they are told."""
 
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Any
 
 from markupsafe import Markup
 
 from handlers.i18n import Translator
+from handlers.layout import Details, Entry, Layout, Progress, Status
 from handlers.paging import Page, paged
 from handlers.route import pack
-from handlers.screen import Button, Rows, Screen, blocks, button, grid, lines, plain
+from handlers.screen import Button, Rows, Screen, blocks, button, compose, grid, lines, plain
 from handlers.voting.outcome import results_words
 from handlers.voting.outcome.lots_view import confirm_button, drawn_line
-from handlers.words import bar, bold, bot_button, home_button, quote, small
+from handlers.words import bold, bot_button, home_button, quote, small
 from models.voting.queries.minutes import NumberedPaper
 from models.voting.queries.results import Named, NamedVote, Result, SessionResults
 from models.voting.rules.motion import Form, Method, MotionKind, Receipt
@@ -153,38 +154,51 @@ PRINT = 10
 
 def show(result: Result, reader: Reader, t: Translator) -> Screen:
     """A result: the outcome first, then the numbers, then the next step."""
-    text = blocks(
-        lines(
-            bold(t("Result: %(title)s", title=results_words.title_of(result, t))),
-            small(results_words.form_name(result.form, t)),
-        ),
-        bold(_short(results_words.outcome(result, t))),
-        *_basis(result, t),
+    details = blocks(
+        result.count and _counted(result, t),
+        result.count and _declared(result, t),
         _has_marks(result) and _own_prints(reader, t),
-        result.closed_at and small(t("Ended at %(when)s", when=t.moment(result.closed_at))),
+        result.closed_at and t("Ended at %(when)s", when=t.moment(result.closed_at)),
     )
-    return Screen(
-        text,
+    return compose(
+        replace(summarize(result, t), details=Details(t("Details of the count"), details)),
         _rows(result, reader, t),
         route=pack("results.show", result.motion_id),
         topic=f"ballot:{result.motion_id}",
     )
 
 
+def summarize(result: Result, t: Translator) -> Layout:
+    """Return what every member may read of a result: the verdict, and a bar for each option."""
+    withheld = result.few and t(
+        "Fewer than five valid ballots: the votes are not shown, so that nobody can tell "
+        "who chose what."
+    )
+    return Layout(
+        results_words.title_of(result, t),
+        status=_name_verdict(result, t),
+        due=results_words.form_name(result.form, t),
+        body=blocks(_short(results_words.outcome(result, t)), withheld),
+        entries=_list_votes(result, t),
+        section=t("Result of the vote"),
+    )
+
+
+def _name_verdict(result: Result, t: Translator) -> Status:
+    if result.count is None:
+        return Status(t("Without a result"), "bad")
+    if result.count.further:
+        return Status(t("Not decided in this round"), "waiting")
+    if result.method is Method.APPROVE:
+        return Status(t("Passed"), "good") if result.passed else Status(t("Not passed"), "bad")
+    if result.passed or result.method is Method.COMMENT:
+        return Status(t("The result is in"), "good")
+    return Status(t("Nothing chosen"), "bad")
+
+
 def _short(outcome: Markup) -> Markup | str:
     """Thirty long names must not push the numbers off the screen."""
     return outcome if len(outcome.striptags()) <= OUTCOME else plain(outcome, OUTCOME)
-
-
-def _basis(result: Result, t: Translator) -> tuple[Markup | bool, ...]:
-    count = result.count
-    if count is None:
-        return ()
-    return (
-        _counted(result, t),
-        _votes(result, count, t),
-        _declared(result, t),
-    )
 
 
 def _counted(result: Result, t: Translator) -> Markup:
@@ -195,38 +209,26 @@ def _counted(result: Result, t: Translator) -> Markup:
     return lines(*(Markup(" · ").join(row) for row in (*rows, rest)))
 
 
-def _votes(result: Result, count: Count, t: Translator) -> Markup | bool:
-    if result.method is Method.COMMENT:
-        return False
-    if result.few:
-        return small(
-            t(
-                "Fewer than five valid ballots: the votes are not shown, so that nobody can tell "
-                "who chose what."
-            )
-        )
-    size = results_words.base_size(result)
-    return lines(
-        *(_vote_line(result, count, key, size, t) for key in results_words.listed_keys(result))
-    )
+def _list_votes(result: Result, t: Translator) -> tuple[Entry, ...]:
+    if result.count is None or result.few or result.method is Method.COMMENT:
+        return ()
+    keys = results_words.listed_keys(result)
+    return tuple(_describe_option(result, result.count, key, t) for key in keys)
 
 
-def _vote_line(result: Result, count: Count, key: str, size: int, t: Translator) -> Markup:
-    votes = count.votes.get(key, 0)
+def _describe_option(result: Result, count: Count, key: str, t: Translator) -> Entry:
+    votes, size = count.votes.get(key, 0), results_words.base_size(result)
     room = NAME if len(result.options) <= MANY else NAME // 2
     name = plain(results_words.choice_name(result, key, t, short=True), room)
     if result.method is Method.RANK:
-        place = count.places.get(key, "–")
-        return t("%(place)s. %(name)s: %(count)s points", place=place, name=name, count=votes)
+        return Entry(
+            f"{count.places.get(key, '–')}. {name}",
+            t("%(points)s points", points=votes),
+            progress=Progress(votes, max(count.votes.values(), default=0)),
+        )
     chosen = "✔ " if key in result.elected or key in count.elected else ""
-    return t(
-        "%(bar)s %(mark)s%(name)s: <b>%(votes)s</b> · %(share)s",
-        bar=bar(votes, size),
-        mark=chosen,
-        name=name,
-        votes=votes,
-        share=results_words.share(votes, size, t),
-    )
+    share = results_words.share(votes, size, t)
+    return Entry(f"{chosen}{name}", f"{votes} · {share}", progress=Progress(votes, size))
 
 
 def _declared(result: Result, t: Translator) -> Markup:
@@ -262,14 +264,22 @@ def _rows(result: Result, reader: Reader, t: Translator) -> Rows:
     if result.count and result.form is Form.OPEN:
         comment = result.method is Method.COMMENT
         label = t("💬 Opinions by unit") if comment else t("👥 Who voted how")
-        rows.append((button(label, "results.votes", result.motion_id, 0),))
+        rows.append((button(label, "results.votes", result.motion_id, 0, role="menu"),))
     if result.count and result.form is Form.SECRET and _has_marks(result):
         rows.append(
-            (button(t("🔎 Check marks of all units"), "results.prints", result.motion_id, 0),)
+            (
+                button(
+                    t("🔎 Check marks of all units"),
+                    "results.prints",
+                    result.motion_id,
+                    0,
+                    role="menu",
+                ),
+            )
         )
     rows.append(
         (
-            button(t("📊 All results"), "results.list", result.session_id, 0),
+            button(t("📊 All results"), "results.list", result.session_id, 0, role="back"),
             home_button(t),
         )
     )
