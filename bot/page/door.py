@@ -3,15 +3,16 @@
 import asyncio
 import re
 import secrets
-from collections import defaultdict
 from collections.abc import Awaitable, Callable, Mapping
-from datetime import datetime, timedelta
+from datetime import datetime
 from functools import partial
+from http import HTTPStatus
 from random import SystemRandom
 from typing import Any
 
 from sqlmodel import Session
 from starlette.background import BackgroundTask
+from starlette.datastructures import URL
 from starlette.requests import Request
 from starlette.responses import RedirectResponse, Response
 from starlette.routing import Route
@@ -19,12 +20,20 @@ from starlette.routing import Route
 from bot.clock import Clock
 from bot.database import Database
 from bot.page import ways_in as drawing
+from bot.page.arrival import Arrival, keep_local
 from bot.page.visits import Visits, address_of, html, in_zalo, kind_of
+from bot.page.wrong_tries import WrongTries
 from handlers.i18n import Translator, translator
 from handlers.route import unpack
 from models.people import access
 from models.people.actions import bells, devices, joining, pins, ways
-from models.people.queries.ways import SHOWN, browsers_of, chats_of, invitation_state
+from models.people.queries.ways import (
+    SHOWN,
+    browsers_of,
+    chats_of,
+    invitation_state,
+    is_own_invitation,
+)
 from models.people.refusals import WrongPin
 from models.people.rules.pin import fits, hashed, new_pin, read_pin
 from models.shared.days import local_date
@@ -44,40 +53,6 @@ CARRIED = ("to", "message", "seen", "form")
 """What a press consists of, while a PIN is asked before it."""
 
 
-class WrongTries:
-    """Answers wrong codes and PINs slowly, by where they come from. A right one never waits."""
-
-    LONGEST = 10.0
-    WINDOW = timedelta(hours=1)
-    AT_ONCE = 20
-    KNOWN = 10_000
-
-    def __init__(self, clock: Clock, sleep: Callable[[float], Awaitable[None]]) -> None:
-        self._clock, self._sleep = clock, sleep
-        self._tries: dict[str, tuple[datetime, int]] = {}
-        self._asleep: dict[str, int] = defaultdict(int)
-
-    async def wrong(self, address: str) -> bool:
-        """Wait as long as this address has deserved; False if too many of its tries wait."""
-        now = self._clock()
-        since, tries = self._tries.get(address, (now, 0))
-        if now - since > self.WINDOW:
-            since, tries = now, 0
-        if len(self._tries) > self.KNOWN:
-            self._tries.clear()
-        self._tries[address] = (since, tries + 1)
-        if self._asleep[address] >= self.AT_ONCE:
-            return False
-        self._asleep[address] += 1
-        try:
-            await self._sleep(min(0.5 * tries, self.LONGEST))
-        finally:
-            self._asleep[address] -= 1
-            if not self._asleep[address]:
-                del self._asleep[address]
-        return True
-
-
 class Door:
     """Lets people in, and shows them by which ways they are."""
 
@@ -93,13 +68,14 @@ class Door:
     ) -> None:
         self._database, self._clock, self._say, self._press = database, clock, say, press
         self._visits, self._mails = Visits(database, clock), mails
-        self._chance, self._tries = SystemRandom(), WrongTries(clock, sleep)
+        self._chance, self._tries = SystemRandom(), WrongTries(database, clock, sleep)
 
     def routes(self) -> list[Route]:
         """Where it stands."""
         return [
             Route("/vao", self.entry),
             Route("/vao", self.enter, methods=["POST"]),
+            Route("/vao/xong", self.check_cookie),
             Route("/mat", self.lost, methods=["POST"]),
             Route("/may", self.devices),
             Route("/may", self.change_devices, methods=["POST"]),
@@ -111,7 +87,35 @@ class Door:
 
     async def entry(self, request: Request) -> Response:
         """Opening this changes nothing, however often and by whomever it is done."""
-        return html(drawing.entry(self._visits.words(request), mails=self._mails))
+        return await self._show_entry(request)
+
+    async def _show_entry(self, request: Request, typed: str = "", status: int = 200) -> Response:
+        page = drawing.entry(
+            self._visits.words(request),
+            Arrival.read(request),
+            mails=self._mails,
+            signed_in=await self._visits.who(request) is not None,
+            wrong=status != HTTPStatus.OK,
+            typed=typed,
+        )
+        return html(page, status)
+
+    def _admit(self, request: Request, token: str, arrival: Arrival) -> Response:
+        """Hand out the cookie, and send the browser to where it has to show it."""
+        url = URL(arrival.link("/vao/xong"))
+        if self._visits.is_insecure(request):
+            url = url.include_query_params(http=1)
+        response = RedirectResponse(url, 303)
+        self._visits.hand(request, response, token)
+        return response
+
+    async def check_cookie(self, request: Request) -> Response:
+        """Lead on after signing in, or explain why the cookie has not come back."""
+        arrival = Arrival.read(request)
+        if self._visits.token(request):
+            return RedirectResponse(arrival.destination, 303)
+        insecure = "http" in request.query_params
+        return html(drawing.no_cookie(self._visits.words(request), arrival, insecure=insecure))
 
     async def enter(self, request: Request) -> Response:
         """A code was sent: an invitation's, or another device's."""
@@ -129,16 +133,16 @@ class Door:
         found = await self._database.run(work)
         if found is None:
             waited = await self._tries.wrong(address_of(request))
-            return html(
-                drawing.entry(t, mails=self._mails, wrong=True, typed=typed), 422 if waited else 429
-            )
+            return await self._show_entry(request, typed, 422 if waited else 429)
         number, opens, fresh = found
         if opens:
             await self._say(number, opens)
-        response = RedirectResponse("/", 303)
+        arrival = Arrival.read(request)
+        if code and opens:  # the invitation has to be confirmed first
+            arrival = Arrival(language=arrival.language)
         if fresh:
-            self._visits.hand(request, response, token)
-        return response
+            return self._admit(request, token, arrival)
+        return RedirectResponse(arrival.destination, 303)
 
     def _open(
         self, session: Session, typed: str, token: str, known: int | None, kind: str
@@ -152,6 +156,8 @@ class Door:
         if code:
             state = invitation_state(session, joining.hash_of(code), now, local_date(now))
             if state is None or not state[1]:
+                if known and is_own_invitation(session, joining.hash_of(code), known):
+                    return known, "", False
                 return None
             if known is not None:
                 return known, f"/start {code}", False
@@ -177,7 +183,7 @@ class Door:
         if not former:
             return None
         if not pin:
-            return html(drawing.came_before(code, t))
+            return html(drawing.came_before(code, Arrival.read(request), t))
         return await self._come_back(request, code, pin, t)
 
     async def _come_back(self, request: Request, code: str, pin: str, t: Translator) -> Response:
@@ -191,7 +197,7 @@ class Door:
                 await self._tries.wrong(address_of(request))
                 raise WrongPin
         except Refusal as refusal:
-            return html(drawing.came_before(code, t, refusal.said(t)), 422)
+            return html(drawing.came_before(code, Arrival.read(request), t, refusal.said(t)), 422)
         token, kind = secrets.token_urlsafe(32), kind_of(request.headers.get("user-agent", ""))
 
         def work(session: Session) -> int:
@@ -204,11 +210,9 @@ class Door:
         try:
             number = await self._database.run(work)
         except Refusal:  # used meanwhile
-            return html(drawing.entry(t, mails=self._mails, wrong=True, typed=code), 422)
+            return await self._show_entry(request, code, 422)
         await self._say(number, "/start")
-        response = RedirectResponse("/", 303)
-        self._visits.hand(request, response, token)
-        return response
+        return self._admit(request, token, Arrival.read(request))
 
     async def lost(self, request: Request) -> Response:
         """A code to somebody's own address; the answer is the same whether there is one."""
@@ -216,7 +220,7 @@ class Door:
             typed = str(form.get("address", ""))[:254]
         await self._tries.wrong(f"mail {address_of(request)}")
         work = partial(bells.ask_way_back, typed=typed, now=self._clock())
-        response = html(drawing.sent(self._visits.words(request)))
+        response = html(drawing.sent(self._visits.words(request), Arrival.read(request)))
         # Only after the answer, which comes as fast for every address.
         response.background = BackgroundTask(self._database.run, work)
         return response
@@ -314,7 +318,7 @@ class Door:
             await self._press(who, {**onward, "device": self._visits.device(request)})
             return RedirectResponse("/#card", 303)
         following = onward.get("next", "")
-        return RedirectResponse(following if following in ("/pin", "/may") else "/", 303)
+        return RedirectResponse(keep_local(following), 303)
 
     # -- devices ------------------------------------------------------------------------------
 
@@ -329,7 +333,8 @@ class Door:
         found = await self._database.run(partial(browsers_of, user_id=who))
         chats = await self._database.run(partial(chats_of, user_id=who))
         here = devices.hash_of_token(self._visits.token(request))[:SHOWN]
-        place = request.headers.get("host", "")
+        # A code is made by a form, whose origin is the address as the browser knows it.
+        place = request.headers.get("origin", "")
         shown = drawing.Devices(found, chats, here, code, place, in_zalo=in_zalo(request))
         return html(drawing.devices(shown, await self._t(request)))
 

@@ -8,6 +8,7 @@ from starlette.responses import Response
 
 from bot.clock import Clock
 from bot.database import Database
+from bot.page.arrival import Arrival
 from handlers.i18n import Translator, translator
 from models.people.actions import devices
 from models.people.queries.ways import SHOWN
@@ -85,6 +86,14 @@ class Visits:
         lasts = int(devices.LASTS.total_seconds())
         response.set_cookie(name, token, lasts, secure=secure, httponly=True, samesite="lax")
 
+    def renew(self, request: Request, response: Response) -> None:
+        """Start the cookie's lifetime anew, so that only an unused browser is signed out."""
+        self.hand(request, response, self.token(request))
+
+    def is_insecure(self, request: Request) -> bool:
+        """Tell whether a form came over plain HTTP, where the browser will drop the cookie."""
+        return self._cookie(request)[1] and request.headers.get("origin", "").startswith("http:")
+
     async def who(self, request: Request) -> int | None:
         """Whose page is open there."""
         token = self.token(request)
@@ -93,8 +102,8 @@ class Visits:
         return await self._database.run(partial(devices.who_has, token=token, now=self._clock()))
 
     def words(self, request: Request) -> Translator:
-        """A stranger reads Vietnamese unless their browser asks for English first."""
-        wanted = request.headers.get("accept-language", "")
+        """A stranger reads Vietnamese unless they, or else their browser, ask for English."""
+        wanted = Arrival.read(request).language or request.headers.get("accept-language", "")
         return translator("en" if wanted.lower().startswith("en") else "vi")
 
 

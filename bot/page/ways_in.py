@@ -3,14 +3,24 @@
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 
+import segno
 from markupsafe import Markup
 
+from bot.page.arrival import Arrival
 from bot.page.templating import render
 from handlers.i18n import Translator
 from models.people.queries.ways import Way
 
 
-def entry(t: Translator, *, mails: bool, wrong: bool = False, typed: str = "") -> str:
+def entry(
+    t: Translator,
+    arrival: Arrival,
+    *,
+    mails: bool,
+    signed_in: bool,
+    wrong: bool = False,
+    typed: str = "",
+) -> str:
     """Where somebody comes in. It says nothing of who or what is behind it.
 
     `mails`: codes can be sent by e-mail.
@@ -19,12 +29,25 @@ def entry(t: Translator, *, mails: bool, wrong: bool = False, typed: str = "") -
         "This code does not open anything. Please compare it letter by letter, or ask whoever "
         "gave it to you for a new one."
     )
-    return render("door/entry.html", t, mails=mails, trouble=trouble, typed=typed)
+    return render(
+        "door/entry.html",
+        t,
+        arrival=arrival,
+        mails=mails,
+        signed_in=signed_in,
+        trouble=trouble,
+        typed=typed,
+    )
 
 
-def sent(t: Translator) -> str:
+def no_cookie(t: Translator, arrival: Arrival, *, insecure: bool) -> str:
+    """Explain why a right code has not signed the browser in."""
+    return render("door/no_cookie.html", t, arrival=arrival, insecure=insecure)
+
+
+def sent(t: Translator, arrival: Arrival) -> str:
     """Whatever was typed, and whoever has that address."""
-    return render("door/mail_sent.html", t)
+    return render("door/mail_sent.html", t, arrival=arrival)
 
 
 def whose(code: str, here: str, invited: str, t: Translator) -> str:
@@ -32,9 +55,9 @@ def whose(code: str, here: str, invited: str, t: Translator) -> str:
     return render("door/whose.html", t, code=code, here=here, invited=invited)
 
 
-def came_before(code: str, t: Translator, trouble: Markup | str = "") -> str:
+def came_before(code: str, arrival: Arrival, t: Translator, trouble: Markup | str = "") -> str:
     """Somebody has held this seat and has a PIN: it makes them who they were."""
-    return render("door/came_before.html", t, code=code, trouble=trouble)
+    return render("door/came_before.html", t, code=code, arrival=arrival, trouble=trouble)
 
 
 def choosing(t: Translator, trouble: Markup | str = "", *, has_one: bool) -> str:
@@ -70,6 +93,11 @@ class Devices:
     place: str
     """The page's own address."""
     in_zalo: bool
+
+    def draw_qr(self) -> Markup:
+        """Draw the link for the other device. The code is its fragment, which no log sees."""
+        qr = segno.make_qr(f"{self.place}/vao#{self.code}", error="m")
+        return Markup(qr.svg_inline(light="white", omitsize=True))  # noqa: S704 - only paths
 
 
 def devices(shown: Devices, t: Translator) -> str:

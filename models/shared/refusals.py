@@ -244,6 +244,11 @@ class FileKindUnknown(Refusal):
 
     def said(self, t: Language) -> Markup:
         """With its kind, if that is known."""
+        if self.found == ".heic":
+            return t(
+                "This photo is in the HEIC format, which cannot be read here. Send it as JPEG, "
+                "or send a screenshot of it."
+            )
         if not self.found:
             return t(
                 "The content of this file is not recognised. Please send a PDF, a Word document "

@@ -68,6 +68,17 @@ def invitation_state(
     return InvitationState(invitation_id, name, role, unit, cluster), good
 
 
+def is_own_invitation(session: Session, code_hash: str, user_id: int) -> bool:
+    """Tell whether a code, good or not, was made for a seat of this account's person."""
+    found = session.execute(
+        columns(Invitation.id)
+        .join(Mandate, col(Mandate.id) == Invitation.mandate_id)
+        .join(Account, col(Account.person_id) == Mandate.person_id)
+        .where(col(Invitation.code_hash) == code_hash, col(Account.user_id) == user_id)
+    )
+    return found.first() is not None
+
+
 @dataclass(frozen=True, slots=True)
 class Unrepresented:
     """A unit of which nobody has joined. `speaker`: who would be invited, if anybody is named."""

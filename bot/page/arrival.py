@@ -1,0 +1,44 @@
+"""What a visitor came for, carried through signing in by the query string."""
+
+import re
+from dataclasses import dataclass
+from typing import Self
+from urllib.parse import urlencode
+
+from starlette.requests import Request
+
+from handlers.i18n import LOCALES
+
+HOME = "/"
+DOOR = ("/vao", "/vao/xong", "/mat")
+# Browsers read `//host` and `/\host` as another site, and drop tabs and line breaks first.
+_LOCAL_PATH = re.compile(r"/(?!/)[\w.~:/?&=%+,@!*-]{0,500}", re.ASCII)
+
+
+def keep_local(path: str) -> str:
+    """Return the path if it stays on this site, and the home page otherwise."""
+    return path if _LOCAL_PATH.fullmatch(path) else HOME
+
+
+@dataclass(frozen=True, slots=True)
+class Arrival:
+    """The page that a visitor asked for, and the language that they chose, if any."""
+
+    destination: str = HOME
+    language: str = ""
+
+    @classmethod
+    def read(cls, request: Request) -> Self:
+        """Take both from a request to the door, or to any page while signed out."""
+        url, query = request.url, request.query_params
+        wanted = f"{url.path}?{url.query}".removesuffix("?")
+        if url.path in DOOR:
+            wanted = query.get("next", HOME)
+        language = query.get("lang", "")
+        return cls(keep_local(wanted), language if language in LOCALES else "")
+
+    def link(self, path: str, language: str = "") -> str:
+        """Build the URL of a step of signing in that passes both on."""
+        carried = {"next": self.destination, "lang": language or self.language}
+        query = urlencode({key: value for key, value in carried.items() if value not in ("", HOME)})
+        return f"{path}?{query}" if query else path
