@@ -2,7 +2,7 @@
 
 const SILENCE_MS = 30000;
 
-/** Resolve to `{status, text, url}`. The status is 0 if the connection failed or fell silent. */
+/** Resolve to the reply. Its status is 0 if the connection failed or fell silent. */
 export function request(url, body = null, onProgress = () => {}) {
   return new Promise((resolve) => {
     const xhr = new XMLHttpRequest();
@@ -18,17 +18,23 @@ export function request(url, body = null, onProgress = () => {}) {
     xhr.onprogress = restartTimer;
     xhr.onloadend = () => {
       clearTimeout(timer);
-      resolve({ status: xhr.status, text: xhr.responseText, url: xhr.responseURL });
+      resolve({
+        status: xhr.status,
+        text: xhr.responseText,
+        outcome: xhr.getResponseHeader("X-Outcome"),
+        isFragment: xhr.status === 200 && xhr.getResponseHeader("X-Fragment") !== null,
+      });
     };
     xhr.open(body ? "POST" : "GET", url);
-    xhr.setRequestHeader("X-Requested-With", "page");
+    xhr.setRequestHeader("X-Fragment", "1");
     xhr.send(body);
     restartTimer();
   });
 }
 
 /** Whether the same request may succeed later: no network, a restart, a full disk. */
-export const isTemporary = ({ status }) => [0, 408, 429].includes(status) || status >= 500;
+export const isTemporary = ({ status, outcome }) =>
+  outcome ? outcome === "retry" : [0, 408, 429].includes(status) || status >= 500;
 
 /** Wait, but no longer than until the network or the reader comes back. */
 export function pause(milliseconds) {

@@ -8,7 +8,7 @@ import * as storage from "./storage.js";
 
 const FOLDER = "outbox/";
 /** Not an HTTP reply: the entry's file could no longer be read. */
-export const FILE_LOST = { status: -1, text: "", url: "" };
+export const FILE_LOST = { status: -1, text: "", outcome: "refused" };
 
 const queue = new Map();
 const watchers = new Set();
@@ -96,8 +96,9 @@ async function post(entry) {
 }
 
 function settle(entry, reply) {
-  if (reply === FILE_LOST || reply?.status >= 400) {
-    update(entry, { state: "refused", reply });
+  if (reply?.outcome === "refused" || reply?.status >= 400) {
+    // A screen may show a one-time code, so it is not kept.
+    update(entry, { state: "refused", reply: reply.isFragment ? { ...reply, text: "" } : reply });
     // A missing file is not recorded: the tab that chose it may still be shrinking it.
     if (reply !== FILE_LOST && queue.has(entry.id)) save(entry);
   } else {
