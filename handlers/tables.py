@@ -29,10 +29,12 @@ from handlers.voting import (
     consulted,
     dossier,
     election,
+    hands,
     honours,
     motion,
     opening,
     paper_ballots,
+    quick,
     table_votes,
 )
 from handlers.voting.outcome import results, sharing, tellers
@@ -110,6 +112,8 @@ FEATURES: tuple[Any, ...] = (
     seats,
     sharing,
     paper_ballots,
+    hands,
+    quick,
     drafts,
     table_votes,
     record,

@@ -177,7 +177,8 @@ def _message(message: Json) -> Event | None:
     if text is None:
         return _wordless(message, place, seen)
     if text.startswith("/"):
-        word, _, rest = text.partition(" ")
+        word = text.split(maxsplit=1)[0]
+        rest = text.removeprefix(word)
         command, _, mention = word[1:].partition("@")
         return _event(
             "command", *place, text=rest.strip(), command=command.lower(), mention=mention

@@ -7,7 +7,7 @@ from handlers.documents.paper.letterhead import BLANK, Letterhead, head_of_paper
 from handlers.documents.word import Column, Official, as_docx, as_pdf, said
 from handlers.i18n import Translator
 from handlers.voting.outcome import results_words
-from handlers.voting.voters_view import describe_voters
+from handlers.voting.voters_view import describe_hands, describe_voters
 from models.record.rules import SHORT
 from models.shared.days import local_date
 from models.voting.queries.minutes import Checkpoint, CountMinutes, Member
@@ -21,10 +21,7 @@ from models.voting.rules.motion import Form, Method
 def resolution(paper: Official, results: Sequence[Result], t: Translator) -> None:
     """What a meeting has resolved, question by question: the outcome, the votes in a sentence."""
     for number, votes in enumerate(questions(results), start=1):
-        told = [
-            f"{said(results_words.outcome(each, t))} {_in_a_sentence(each, t)}".strip()
-            for each in votes
-        ]
+        told = [_summarise(each, t) for each in votes]
         if len(votes) > 1:
             labels = [_which_vote(votes, at, t) for at in range(len(votes))]
             told = [f"{label}: {each}" for label, each in zip(labels, told, strict=True)]
@@ -32,6 +29,12 @@ def resolution(paper: Official, results: Sequence[Result], t: Translator) -> Non
             said(s) for each in votes for s in describe_voters(each.voter_notes, t)
         )
         paper.point(_headline(number, votes[0], t), "\n".join(told))
+
+
+def _summarise(result: Result, t: Translator) -> str:
+    outcome = said(results_words.outcome(result, t))
+    hands = map(said, describe_hands(result.hands, t))
+    return " ".join([outcome, _in_a_sentence(result, t), *hands]).strip()
 
 
 def questions(results: Sequence[Result]) -> list[list[Result]]:
@@ -113,7 +116,7 @@ def _counted(paper: Official, result: Result, t: Translator) -> None:
         _table(paper, result, t)
         for title, value in _declared(result, t):
             paper.point(title, value)
-    for sentence in describe_voters(result.voter_notes, t):
+    for sentence in (*describe_hands(result.hands, t), *describe_voters(result.voter_notes, t)):
         paper.say(said(sentence))
     paper.point(said(t("Conclusion:")), said(results_words.outcome(result, t)))
 

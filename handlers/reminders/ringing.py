@@ -120,6 +120,7 @@ ABOUT = {
     "voter-released": _VOTING,
     "ballot-remind": _VOTING,
     "ballot-open": _VOTING,
+    "hand-entered": _VOTING,
     "tellers-called": _VOTING,
     "ballot-results": _VOTING,
     "lot-drawn": _VOTING,

@@ -20,6 +20,7 @@ from models.voting.actions import motion
 from models.voting.queries.agenda import (
     Agenda,
     agenda,
+    find_free_title,
     made_before,
     session_of_meeting,
     sessions_of,
@@ -89,6 +90,7 @@ def make(turn: Turn) -> Screen:
     meeting = _meeting(turn, meeting_id)
     locale = turn.session.get_one(Cluster, cluster_id).locale
     title = session_title(locale, meeting.year if meeting else review_year(turn.today))
+    title = find_free_title(turn.session, cluster_id, title)
     made = act.new(turn.session, turn.me, cluster_id, meeting_id or None, title, stamp, turn.now)
     if not turn.number(2):
         return _show(turn, made)

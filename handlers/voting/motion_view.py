@@ -33,6 +33,7 @@ from models.voting.rules.motion import MOST_OPTIONS, Method, MotionKind
 from models.voting.tables import MotionState
 
 OPTIONS_SHOWN = 10
+_PREPARED = tuple(kind for kind in MotionKind if kind is not MotionKind.QUICK)
 WITH_OPTIONS = frozenset(
     {MotionKind.CHOICE, MotionKind.RANKING, MotionKind.HEAD, MotionKind.DEPUTY}
 )
@@ -48,13 +49,13 @@ def kinds(found: Agenda, t: Translator) -> Screen:
         lines(
             *(
                 Markup("• {}: {}").format(kind_label(kind, cluster, t), kind_name(kind, cluster, t))
-                for kind in MotionKind
+                for kind in _PREPARED
             )
         ),
     )
     buttons = [
         button(kind_label(kind, cluster, t), "agenda.add", number, kind.value, after)
-        for kind in MotionKind
+        for kind in _PREPARED
     ]
     fill = button(t("📋 Take the usual items"), "agenda.fill", number)
     return Screen(

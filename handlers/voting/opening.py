@@ -1,14 +1,16 @@
 """The head opens votes, follows them, gives them more time, ends them."""
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from datetime import datetime, timedelta
 from typing import Any
 
+from handlers.arguments import with_args
 from handlers.screen import Screen
 from handlers.turn import Turn
 from handlers.voting import opening_view as view
 from handlers.voting import running_view
+from handlers.voting.following import follow_vote
 from handlers.voting.opening_view import Plan
 from handlers.voting.voters_view import add_voter_lines
 from models.people import access
@@ -32,6 +34,7 @@ from models.voting.queries.running import (
 )
 from models.voting.queries.voters import find_opening_notes
 from models.voting.refusals import MotionChanged, NoSooner, NothingToOpen, VotesMissing
+from models.voting.rules.motion import Form
 from models.voting.tables import ReviewSession
 
 # -- voting ---------------------------------------------------------------------------------------
@@ -144,9 +147,28 @@ def voters(turn: Turn) -> Screen:
     return view.voters(state, _plan(turn, state), turn.page_at(1), turn.t)
 
 
-def opened(turn: Turn) -> Screen:
+def open_or_warn(
+    turn: Turn, session_id: int, motion_ids: Sequence[int], minutes: int = AT_MEETING
+) -> Screen | None:
+    """Open those of these motions that are drafts; or return the warning, and open none."""
+    state = opening_of(turn.session, turn.me, session_id, turn.now)
+    versions = {x.motion_id: x.version for x in state.drafts if x.motion_id in motion_ids}
+    return open_plan(turn, state, Plan(session_id, versions, minutes)) if versions else None
+
+
+def open_plan(turn: Turn, state: Opening, plan: Plan, *, is_warned: bool = False) -> Screen | None:
+    """Open the planned motions, or return the warning. Every screen opens votes through here."""
+    chosen = plan.list_chosen(state)
+    if not is_warned and (view.needs_roll(state, chosen) or any(map(state.is_short, chosen))):
+        return _preview(turn, state, plan)
+    what = state.session_id, dict(plan.versions), plan.closes_at(turn.now)
+    act.open_motions(turn.session, turn.keys, turn.me, *what, turn.now, turn.chance)
+    return None
+
+
+@with_args
+def opened(turn: Turn, session_id: int, before: int, stamp: str, is_warned: bool = False) -> Screen:
     """Open what is on screen; pressed again, what was opened."""
-    session_id, before, stamp = turn.number(0), turn.number(1), turn.word(2)
     state = _opening(turn)
     plan = view.read_plan(turn.kept, session_id)
     if plan is None or plan.stamp != stamp:
@@ -155,16 +177,8 @@ def opened(turn: Turn) -> Screen:
         raise MotionChanged
     if not plan.versions:
         raise NothingToOpen
-    act.open_motions(
-        turn.session,
-        turn.keys,
-        turn.me,
-        session_id,
-        dict(plan.versions),
-        plan.closes_at(turn.now),
-        turn.now,
-        turn.chance,
-    )
+    if warning := open_plan(turn, state, plan, is_warned=is_warned):
+        return warning
     done = turn.t.n(
         "✅ Voting on %(count)s motion is open; the units are being told.",
         "✅ Voting on %(count)s motions is open; the units are being told.",
@@ -236,9 +250,7 @@ def _board(turn: Turn) -> Board:
 
 def show_running(turn: Turn) -> Screen:
     """Who has voted and who has not; what came of it once it has ended."""
-    state = _board(turn)
-    screen = running_view.board(state, turn.now, turn.t)
-    return replace(screen, table=running_view.as_table(state, turn.t)) if turn.by_page else screen
+    return follow_vote(turn, turn.number(0))
 
 
 def _mine(turn: Turn) -> Board | None:
@@ -308,13 +320,16 @@ def ending(turn: Turn) -> Screen:
     return running_view.ending(state, turn.t)
 
 
-def end(turn: Turn) -> Screen:
-    """Count now: everybody has voted, or its time is over and the clock could not."""
+@with_args
+def end(turn: Turn, motion_id: int, is_warned: bool = False) -> Screen:
+    """Count now; ask first if that would make the vote void or leave out a unit in the room."""
     state = _mine(turn)
     if state is not None and running_view.is_late(state.progress, turn.now):
-        counting.close_due(turn.session, turn.keys, turn.number(0), turn.now)
+        counting.close_due(turn.session, turn.keys, motion_id, turn.now)
+    elif state and state.progress.form is not Form.PAPER and not (state.can_end or is_warned):
+        return ending(turn)
     else:
-        counting.close_early(turn.session, turn.keys, turn.me, turn.number(0), turn.now)
+        counting.close_early(turn.session, turn.keys, turn.me, motion_id, turn.now)
     return show_running(turn)
 
 
@@ -332,6 +347,9 @@ def ending_all(turn: Turn) -> Screen:
 def end_all(turn: Turn) -> Screen:
     """Count the votes that were named on screen, all or none; pressed again nothing changes."""
     named = [int(each) for each in turn.kept.get("ending", ())]
+    boards = [board_of(turn.session, turn.me, each, turn.now) for each in named]
+    if any(each.progress.is_open and not each.can_end for each in boards):
+        return ending_all(turn)
     for motion_id in named:
         counting.close_early(turn.session, turn.keys, turn.me, motion_id, turn.now)
     shown = _run(turn, turn.number(0), 0)
@@ -389,6 +407,7 @@ ROUTES = {
     "voting.voters": voters,
     "voting.run": run,
     "voting.show": show_running,
+    "voting.follow": show_running,
     "voting.more": more,
     "voting.later": later,
     "voting.ending": ending,

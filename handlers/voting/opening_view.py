@@ -199,6 +199,10 @@ class Plan:
         said = repr((sorted(self.versions.items()), self.minutes, self.until))
         return f"{crc32(said.encode()):08x}"
 
+    def list_chosen(self, state: Opening) -> list[MotionToOpen]:
+        """List the drafts that this plan opens."""
+        return [each for each in state.drafts if each.motion_id in self.versions]
+
     def closes_at(self, now: datetime) -> datetime:
         """When it would close if it were opened now: a whole minute, as it is shown."""
         if self.until is not None:
@@ -344,7 +348,7 @@ def _opening(state: Opening, plan: Plan, chosen: Sequence[MotionToOpen], t: Tran
     if not chosen:
         return ()
     label = t.n("🗳 Open voting: %(count)s motion", "🗳 Open voting: %(count)s motions", len(chosen))
-    args = (state.session_id, state.openings, plan.stamp)
+    args = (state.session_id, state.openings, plan.stamp, int(any(map(state.is_short, chosen))))
     if any(map(state.needs_paper, chosen)):
         paper = button(t("📝 Change to paper"), "voting.paper", state.session_id, style="primary")
         return ((paper,), (button(label, "voting.opened", *args),))

@@ -1,16 +1,33 @@
 """A running vote: who has not voted, more time, an early end; and the letters about it."""
 
 from collections.abc import Sequence
+from dataclasses import replace
 from datetime import datetime, timedelta
 
 from markupsafe import Markup
 
+from handlers import layout as parts
 from handlers.i18n import Translator
+from handlers.layout import Details, Figure, Layout, Status
 from handlers.paging import paged
 from handlers.route import pack
-from handlers.screen import NO_WORDS, Button, Row, Rows, Screen, Table, blocks, button, lines, plain
+from handlers.screen import (
+    NO_WORDS,
+    Button,
+    Row,
+    Rows,
+    Screen,
+    Table,
+    blocks,
+    button,
+    compose,
+    grid,
+    lines,
+    plain,
+)
 from handlers.voting.opening_view import next_minute
 from handlers.voting.words import (
+    form_name,
     form_words,
     need_words,
     quorum_so_far,
@@ -21,7 +38,8 @@ from handlers.voting.words import (
 )
 from handlers.words import bold, bot_button, home_button, small
 from models.voting.queries.running import Board, OnRoll, Progress
-from models.voting.rules.motion import Absent, Form
+from models.voting.rules.motion import Absent, Form, Method
+from models.voting.rules.turnout import allows_hands
 from models.voting.tables import MotionState
 
 # -- voting board ---------------------------------------------------------------------------------
@@ -48,28 +66,43 @@ def board(state: Board, now: datetime, t: Translator) -> Screen:
     progress = state.progress
     if not progress.is_open:
         return ended(state, t)
-    is_paper = progress.form is Form.PAPER
+    is_paper, entitled = progress.form is Form.PAPER, len(progress.roll)
     listed = NO_WORDS if is_paper else _units(state, t)
-    text = blocks(
-        heading(state, t),
-        not is_paper and voted_line(progress, t),
-        lines(
-            _until(progress, now, t),
-            quorum_so_far(progress, state.present, t),
-        ),
+    rules = lines(
+        quorum_so_far(progress, state.present, t),
+        need_words(progress.method, progress.terms, entitled, t),
         t("The ballots are counted at the meeting by two tellers of two different units.")
         if is_paper
-        else listed,
-        not is_paper
-        and small(t("Nobody sees how anybody votes, nor any numbers, before the end.")),
+        else t("Nobody sees how anybody votes, nor any numbers, before the end."),
     )
-    rows = (
-        *_next_step(state, now, t),
-        *_further(state, now, t),
-        _ways_out(progress, t),
+    layout = replace(
+        _lay_out(state, t),
+        body=lines(_until(progress, now, t), listed),
+        details=Details(t("Voting rules"), rules),
     )
+    rows = (*list_next_steps(state, now, t), *_further(state, now, t), _ways_out(progress, t))
     route = pack("voting.show", progress.motion_id)
-    return Screen(text, rows, route=route, topic=topic(progress.motion_id), listed=listed)
+    return compose(layout, rows, route=route, topic=topic(progress.motion_id), listed=listed)
+
+
+def _lay_out(state: Board, t: Translator) -> Layout:
+    """Return the motion's title and, while votes come in, its turnout."""
+    progress, entitled = state.progress, len(state.progress.roll)
+    title = titled(progress.title, progress.round, t)
+    layout = Layout(title, context=form_name(progress.form, t), section=state.session_title)
+    if progress.form is Form.PAPER or not progress.is_open:
+        return layout
+    return replace(
+        layout,
+        status=Status(t("Ready to count"), "good")
+        if state.can_end
+        else Status(t("Voting is open"), "waiting")
+        if state.missing or state.hands_missing
+        else Status(t("Too few votes"), "bad"),
+        figure=Figure(str(progress.voted), t("/%(all)s units have voted", all=entitled)),
+        progress=parts.Progress(progress.voted, entitled),
+        ends_at=progress.closes_at,
+    )
 
 
 def as_table(state: Board, t: Translator) -> Table | None:
@@ -85,6 +118,8 @@ def _whether(unit: OnRoll, state: Board, t: Translator) -> Markup:
         return t("✅ has voted")
     if unit.excluded:
         return t("– not on its own matter")
+    if unit in state.hands_missing:
+        return t("⬜ not voted yet")
     if not unit.voter:
         return t("🚫 nobody votes for it")
     return t("⬜ not voted yet") if unit in state.missing else t("– not at the meeting")
@@ -128,7 +163,9 @@ def _late_words(t: Translator) -> Markup:
 
 def _units(state: Board, t: Translator) -> Markup:
     """Which units have not voted, and why some cannot."""
-    progress, missing = state.progress, state.missing
+    progress = state.progress
+    missing = [each for each in progress.roll if each in (*state.missing, *state.hands_missing)]
+    silent = [each for each in progress.silent if each not in missing]
     absent = [each for each in progress.waiting if each not in missing]
     excluded = [each for each in progress.roll if each.excluded]
     return lines(
@@ -136,39 +173,59 @@ def _units(state: Board, t: Translator) -> Markup:
         if missing
         else t("All units that can vote have voted."),
         absent and t("Not at the meeting: %(units)s", units=unit_list(absent, t)),
-        progress.silent and t("Nobody votes for: %(units)s", units=unit_list(progress.silent, t)),
+        silent and t("Nobody votes for: %(units)s", units=unit_list(silent, t)),
         excluded and t("Not voting on its own matter: %(units)s", units=unit_list(excluded, t)),
     )
 
 
-def _next_step(state: Board, now: datetime, t: Translator) -> Rows:
-    progress, rows = state.progress, list[tuple[Button, ...]]()
+def list_next_steps(state: Board, now: datetime, t: Translator) -> Rows:
+    """List what brings an open vote forward, the likeliest first."""
+    progress, motion_id = state.progress, state.progress.motion_id
     if progress.form is Form.PAPER:
         label = t("🧮 Counts of the tellers")
-        return ((button(label, "tellers.show", progress.motion_id, style="primary"),),)
-    if state.may_run and (not state.missing or is_late(progress, now)):
-        label = t("⏹ End and count")
-        rows.append((button(label, "voting.ending", progress.motion_id, style="primary"),))
-    if state.may_remind and state.missing and progress.takes_votes(now):
-        label = t("🔔 Remind who has not voted")
-        style = "" if rows else "primary"
-        rows.append((button(label, "voting.remind", progress.motion_id, style=style),))
-    return tuple(rows)
+        return ((button(label, "tellers.show", motion_id, style="primary"),),)
+    steps = []
+    if state.may_run and (state.can_end or is_late(progress, now)):
+        # At a meeting everybody has watched the vote, so there is nothing to confirm.
+        route = "voting.end" if state.at_meeting else "voting.ending"
+        steps.append(button(t("⏹ End and count"), route, motion_id))
+    if progress.takes_votes(now):
+        steps += _list_hand_steps(state, t)
+        if state.may_remind and state.missing:
+            steps.append(button(t("🔔 Remind who has not voted"), "voting.remind", motion_id))
+    first = [replace(each, style="primary") for each in steps[:1]]
+    return (*grid(first, 1), *grid([replace(each, role="link") for each in steps[1:]], 2))
+
+
+def _list_hand_steps(state: Board, t: Translator) -> list[Button]:
+    progress, remaining = state.progress, len(state.hands_missing)
+    if not (
+        state.may_prepare and state.at_meeting and allows_hands(progress.form, progress.method)
+    ):
+        return []
+    by_unit = button(t("Enter hands"), "hands.show", progress.motion_id)
+    if not remaining or progress.method is not Method.APPROVE:
+        return [by_unit]
+    label = (
+        t("The other %(count)s agree by hand", count=remaining)
+        if progress.voted
+        else t("All %(count)s agree by hand", count=remaining)
+    )
+    return [button(label, "hands.all", progress.motion_id), by_unit]
 
 
 def _further(state: Board, now: datetime, t: Translator) -> Rows:
     """More time, void, written opinions."""
-    progress, rows = state.progress, list[tuple[Button, ...]]()
+    progress, links = state.progress, dict[str, str]()
     if state.may_prepare and progress.form is Form.OPEN and _takes_written(progress):
-        label = t("📄 Written opinions")
-        rows.append((button(label, "tellers.written", progress.motion_id),))
-    if not state.may_run:
-        return tuple(rows)
-    void = button(t("✖️ Declare void"), "voting.voiding", progress.motion_id)
-    more = button(t("⏰ More time"), "voting.more", progress.motion_id)
-    has_time = progress.takes_votes(now) and progress.form is not Form.PAPER
-    rows.append((more, void) if has_time else (void,))
-    return tuple(rows)
+        links["tellers.written"] = t("📄 Written opinions")
+    if state.may_run and progress.takes_votes(now) and progress.form is not Form.PAPER:
+        links["voting.more"] = t("⏰ More time")
+        if not state.missing and not state.can_end:
+            links["voting.ending"] = t("End early")
+    if state.may_run:
+        links["voting.voiding"] = t("✖️ Declare void")
+    return grid([button(x, to, progress.motion_id, role="link") for to, x in links.items()], 2)
 
 
 def _takes_written(progress: Progress) -> bool:
@@ -176,8 +233,8 @@ def _takes_written(progress: Progress) -> bool:
 
 
 def _ways_out(progress: Progress, t: Translator) -> tuple[Button, ...]:
-    back = button(t("◀️ All votes"), "voting.run", progress.session_id)
-    return (back, home_button(t))
+    back = button(t("◀️ All votes"), "voting.run", progress.session_id, role="back")
+    return (back,)
 
 
 def ended(state: Board, t: Translator) -> Screen:
@@ -192,7 +249,7 @@ def ended(state: Board, t: Translator) -> Screen:
     result = button(t("📊 Result"), "results.show", progress.motion_id, style="primary")
     rows = ((result,), _ways_out(progress, t))
     route = pack("voting.show", progress.motion_id)
-    return Screen(blocks(heading(state, t), said), rows, route=route)
+    return compose(replace(_lay_out(state, t), body=said), rows, route=route)
 
 
 # -- all of a session -----------------------------------------------------------------------------
@@ -276,6 +333,7 @@ def more(state: Board, now: datetime, t: Translator) -> Screen:
     """How much more time; everybody sees it in the group."""
     progress = state.progress
     offers = [
+        (t("+5 minutes"), next_minute(progress.closes_at + timedelta(minutes=5))),
         (t("+15 minutes"), next_minute(progress.closes_at + timedelta(minutes=15))),
         (t("+1 hour"), next_minute(progress.closes_at + timedelta(hours=1))),
     ]
@@ -298,9 +356,9 @@ def more(state: Board, now: datetime, t: Translator) -> Screen:
                 "voting.extend",
                 *args,
                 at,
-                style="primary" if not place else "",
+                role="choice",
             )
-            for place, (words, at) in enumerate(offers)
+            for words, at in offers
         ),
         _back(progress, t),
     )
@@ -310,8 +368,8 @@ def more(state: Board, now: datetime, t: Translator) -> Screen:
 
 
 def _back(progress: Progress, t: Translator) -> tuple[Button, ...]:
-    back = button(t("◀️ Back"), "voting.show", progress.motion_id)
-    return (back, home_button(t))
+    back = button(t("◀️ Back"), "voting.show", progress.motion_id, role="back")
+    return (back,)
 
 
 def confirm_more(state: Board, closes_at: datetime, t: Translator) -> Screen:
@@ -334,15 +392,23 @@ def confirm_more(state: Board, closes_at: datetime, t: Translator) -> Screen:
 def ending(state: Board, t: Translator) -> Screen:
     """Before everything is opened and counted."""
     progress = state.progress
-    text = blocks(
-        heading(state, t),
-        voted_line(progress, t),
-        bold(t("End the vote now and count?")),
-        t("All ballots are opened at once; after that nobody can vote or change a vote."),
+    left_out = unit_list(state.hands_missing, t)
+    body = lines(
+        left_out and t("⚠️ Present, but no hand entered: %(units)s.", units=left_out),
+        t("All ballots are opened at once; after that nobody can vote or change a vote.")
+        if state.has_quorum
+        else t("⚠️ Too few units have taken part. Ended now, the vote has no result."),
     )
-    end = button(t("⏹ End and count"), "voting.end", progress.motion_id, style="primary")
-    route = pack("voting.ending", progress.motion_id)
-    return Screen(text, ((end,), _back(progress, t)), route=route, topic=topic(progress.motion_id))
+    question = t("End the vote now and count?") if state.has_quorum else ""
+    label = t("⏹ End and count") if state.has_quorum else t("End without a result")
+    args = (progress.motion_id, int(not state.can_end))
+    end = button(label, "voting.end", *args, style="primary" if state.can_end else "danger")
+    return compose(
+        replace(_lay_out(state, t), body=body, question=question),
+        ((end,), _back(progress, t)),
+        route=pack("voting.ending", progress.motion_id),
+        topic=topic(progress.motion_id),
+    )
 
 
 def ending_all(session_id: int, title: str, votes: Sequence[Progress], t: Translator) -> Screen:

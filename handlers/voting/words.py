@@ -7,7 +7,7 @@ from fractions import Fraction
 from markupsafe import Markup
 
 from handlers.i18n import Translator, translator
-from handlers.screen import lines, plain
+from handlers.screen import Button, button, lines, plain
 from handlers.words import bar, bold, office_name
 from models.people.tables import ClusterKind, Office
 from models.shared.days import local_date
@@ -54,6 +54,7 @@ def kind_name(kind: MotionKind, cluster: ClusterKind, t: Translator) -> Markup:
         MotionKind.DEPUTY: t("Elect: %(office)s", office=office_name(Office.DEPUTY, cluster, t)),
         MotionKind.DOCUMENT: t("Adopt a document"),
         MotionKind.QUESTION: t("Ask for opinions in words"),
+        MotionKind.QUICK: t("Quick vote"),
     }[kind]
 
 
@@ -68,6 +69,7 @@ def kind_label(kind: MotionKind, cluster: ClusterKind, t: Translator) -> Markup:
         MotionKind.DEPUTY: office_name(Office.DEPUTY, cluster, t),
         MotionKind.DOCUMENT: t("Document"),
         MotionKind.QUESTION: t("Ask for opinions"),
+        MotionKind.QUICK: t("Quick vote"),
     }[kind]
 
 
@@ -119,6 +121,7 @@ def _titled(draft: MotionDraft, cluster: ClusterKind, year: int, t: Translator) 
         MotionKind.RANKING: t("Order of the units of %(year)s", year=year),
         MotionKind.DOCUMENT: t("Adoption of the cluster's document of %(year)s", year=year + 1),
         MotionKind.QUESTION: t("Opinions on the work of %(year)s", year=year + 1),
+        MotionKind.QUICK: Markup(),
     }[draft.kind]
 
 
@@ -397,6 +400,20 @@ def until_words(closes_at: datetime, now: datetime, t: Translator) -> Markup:
     if local_date(closes_at) == local_date(now):
         return t("until %(when)s today", when=t.time(closes_at))
     return t("until %(when)s", when=t.moment(closes_at))
+
+
+def describe_span(minutes: int, t: Translator) -> Markup:
+    """Say how long a vote is open, in the largest unit that fits."""
+    if minutes % (24 * 60) == 0:
+        return t.n("%(count)s day", "%(count)s days", minutes // (24 * 60))
+    if minutes % 60 == 0:
+        return t.n("%(count)s hour", "%(count)s hours", minutes // 60)
+    return t.n("%(count)s min", "%(count)s min", minutes)
+
+
+def draw_choice(label: str, name: str, *args: object, selected: bool) -> Button:
+    """Return one of a row of choices, ticked if it is the chosen one."""
+    return button("✅ " * selected + label, name, *args, role="choice", selected=selected)
 
 
 def unit_list(units: Sequence[OnRoll], t: Translator) -> str:

@@ -435,6 +435,25 @@ class NotWritten(Refusal):
     )
 
 
+class NoHands(Refusal):
+    words = "Hands are entered only in a named vote for or against, or between options."
+
+
+class HandOfAbsent(Refusal):
+    words = "This unit is not marked as present. Add it to the roll call first."
+
+
+class OwnVoteStands(Refusal):
+    words = "This unit has voted itself. Its own vote stands."
+
+
+class SingleOption(Refusal):
+    words = (
+        "There is only one option. Type the question on one line for a yes or no vote, or add at "
+        "least two options on the lines below it."
+    )
+
+
 # -- lots ------------------------------------------------------------------------------------------
 
 

@@ -159,6 +159,8 @@ class OpenVote(Table, table=True):
     written: str = Field(default="", max_length=64)
     """The hash of the paper, if it is an absent unit's written opinion that the office entered."""
     written_name: str = Field(default="", max_length=100)
+    hand: dict[str, Any] | None = Field(default=None, sa_column=Column(JSON(none_as_null=True)))
+    """Set if `person_id` entered the unit's raised hand: what the record will say about that."""
 
 
 class Envelope(Table, table=True):

@@ -121,8 +121,8 @@ async def test_the_head_opens_everything_by_one_press_and_follows_it(either_stag
 
     await head.tap("Đề nghị tặng Bằng khen")
 
-    assert "bỏ phiếu kín" in living(head)
-    assert "Đã bỏ phiếu 0/8 đơn vị" in living(head)
+    assert "Bỏ phiếu kín" in living(head)
+    assert "0/8 đơn vị đã bỏ phiếu" in living(head)
     assert "Chưa bỏ phiếu (8)" in living(head)
     assert "Chưa đủ điều kiện kiểm phiếu (tối thiểu 2/3 = 6 đơn vị)" in living(head)
     assert "đến 09:00 hôm nay" in living(head)
@@ -131,7 +131,7 @@ async def test_the_head_opens_everything_by_one_press_and_follows_it(either_stag
     await stage.later(seconds=2)
 
     assert "▰▰▰▰▰▰▱▱▱▱" in living(head)
-    assert "Đã bỏ phiếu 5/8 đơn vị" in living(head), "it follows by itself"
+    assert "5/8 đơn vị đã bỏ phiếu" in living(head), "it follows by itself"
     assert "Chưa bỏ phiếu (3)" in living(head)
     assert "không đồng ý" not in living(head).lower()
 
@@ -964,7 +964,7 @@ async def test_the_deputy_reads_the_board_and_changes_nothing(stage):
     await stage.later(seconds=2)
     await deputy.tap_data(f"voting.show:{motion}")
 
-    assert "Đã bỏ phiếu 0/8 đơn vị" in living(deputy)
+    assert "0/8 đơn vị đã bỏ phiếu" in living(deputy)
     assert buttons(deputy) == ["◀️ Các nội dung", "🏠 Trang chính"]
 
     await deputy.tap("◀️ Các nội dung")

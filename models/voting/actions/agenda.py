@@ -19,7 +19,7 @@ from models.shared.audit import note
 from models.shared.days import local_date
 from models.shared.tables import insert_new
 from models.shared.text import one_line
-from models.voting.queries.agenda import made_before, voters_of
+from models.voting.queries.agenda import find_free_title, made_before, session_of_meeting, voters_of
 from models.voting.queries.honours import votes_of_year
 from models.voting.queries.motion import find_voting_leader, last_place, motions_of, session_for
 from models.voting.queries.opening import agreed_of, ballot_of, elected_heads, roster
@@ -90,6 +90,21 @@ def new(
         _note(session, me, found, cluster_id, "session-made", now, new=title)
         mark(session, f"cluster:{cluster_id}", but=me.chat)
     return found
+
+
+def ensure_session(session: Session, me: Actor, meeting: Meeting, title: str, now: datetime) -> int:
+    """Return the id of a meeting's session.
+
+    Who: the cluster's head or secretary. When: always. Does: makes an empty one if there is none.
+    Refuses: as `new`.
+    """
+    access.row_for(session, me, Meeting, meeting.id or 0, Right.PREPARE, lock=True)
+    if found := session_of_meeting(session, meeting.id or 0):
+        return found.id or 0
+    dropped = session.exec(select(ReviewSession.id).filter_by(meeting_id=meeting.id)).all()
+    stamp = f"meeting:{meeting.id}:{len(dropped)}"
+    title = find_free_title(session, meeting.cluster_id, title[: TITLE_LIMIT - len(" (99)")])
+    return new(session, me, meeting.cluster_id, meeting.id, title, stamp, now)
 
 
 def _meeting(

@@ -114,6 +114,7 @@ def _put_open(
         at=now,
         written="",
         written_name="",
+        hand=None,
     )
 
 

@@ -228,6 +228,7 @@ def _read_open(session: Session, _keys: Keys, motion: Motion, facts: dict[str, A
             if comments
             else {"marks": list(each.marks), "written": bool(each.written)}
         )
+        | ({"hand": each.hand} if each.hand else {})
         for each in votes
     }
     return [tuple(each.marks) for each in votes]

@@ -30,7 +30,7 @@ from models.voting.queries.motion import (
     repeats,
     session_for,
 )
-from models.voting.queries.opening import check_draft
+from models.voting.queries.opening import check_draft, find_excluded
 from models.voting.queries.voters import note_voters
 from models.voting.refusals import (
     ClosingTooLate,
@@ -48,8 +48,6 @@ from models.voting.refusals import (
 from models.voting.rules.motion import (
     Absent,
     Form,
-    MotionKind,
-    OwnUnit,
     QuorumOn,
     Terms,
     read_terms,
@@ -135,7 +133,7 @@ def _open(
 ) -> None:
     terms = read_terms(motion.terms)
     check_draft(session, motion)
-    electors = [_elector(motion, terms, each) for each in units]
+    electors = [_elector(motion, each) for each in units]
     _check_quorum(session, found, terms, electors)
     if not any(_may_cast(terms, each) for each in electors) and motion.form is not Form.PAPER:
         raise NobodyVotes
@@ -165,13 +163,12 @@ def _new_key(session: Session, keys: Keys, seal: str) -> str:
         raise KeyStoreFailed from None
 
 
-def _elector(motion: Motion, terms: Terms, unit: RollUnit) -> Elector:
-    own = motion.kind is MotionKind.HONOUR and motion.subject.get("unit") == unit.unit_id
+def _elector(motion: Motion, unit: RollUnit) -> Elector:
     return Elector(
         motion_id=motion.id or 0,
         unit_id=unit.unit_id,
         person_id=unit.person_id,
-        excluded=own and terms.own_unit is OwnUnit.EXCLUDED,
+        excluded=unit.unit_id == find_excluded(motion),
         present=unit.present,
     )
 

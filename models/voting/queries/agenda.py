@@ -13,7 +13,7 @@ from models.people.queries.members import speakers
 from models.people.tables import Cluster, ClusterKind, Role
 from models.shared.refusals import Refusal
 from models.shared.tables import columns, same_fields
-from models.voting.queries.motion import RollUnit, electorate, motions_of
+from models.voting.queries.motion import RollUnit, electorate, has_roll, motions_of
 from models.voting.refusals import SubjectNeeded
 from models.voting.rules.motion import (
     FEW,
@@ -31,6 +31,7 @@ from models.voting.rules.motion import (
     read_terms,
 )
 from models.voting.tables import Motion, MotionState, ReviewSession
+from models.year.rules.meeting import roll_to
 from models.year.tables import Meeting
 
 
@@ -157,6 +158,30 @@ def session_of_meeting(session: Session, meeting_id: int) -> ReviewSession | Non
         .where(ReviewSession.meeting_id == meeting_id, col(ReviewSession.dropped_at).is_(None))
         .order_by(col(ReviewSession.id).desc())
     ).first()
+
+
+def is_running(meeting: Meeting, now: datetime) -> bool:
+    """Say whether roll was called and the meeting is neither closed nor past its last day."""
+    is_over = meeting.closed_at is not None or meeting.cancelled_at is not None
+    return has_roll(meeting) and not is_over and now <= roll_to(meeting.starts_at, meeting.ends_at)
+
+
+def find_running_meeting(session: Session, cluster_id: int, now: datetime) -> Meeting | None:
+    """Find the meeting that is being held; of several, the one whose roll was called last."""
+    query = select(Meeting).where(
+        Meeting.cluster_id == cluster_id,
+        col(Meeting.roll_opened_at).is_not(None),
+        col(Meeting.closed_at).is_(None),
+    )
+    meetings = session.exec(query.order_by(col(Meeting.roll_opened_at).desc())).all()
+    return next((each for each in meetings if is_running(each, now)), None)
+
+
+def find_free_title(session: Session, cluster_id: int, title: str) -> str:
+    """Return the title, numbered if another session of the cluster has it already."""
+    taken = {each.title for each in sessions_of(session, cluster_id)}
+    numbered = (f"{title} ({number})" for number in range(2, len(taken) + 2))
+    return next(each for each in (title, *numbered) if each not in taken)
 
 
 def is_linked(session: Session, me: Actor, meeting: Meeting) -> bool:

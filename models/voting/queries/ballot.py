@@ -58,6 +58,8 @@ class Line:
     said: str = ""
     written: bool = False
     """The office has entered its written opinion."""
+    by_hand: bool = False
+    """The office has entered its raised hand; a vote of its own replaces that."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -210,7 +212,12 @@ _SEALED, _OPENED = (
     for table, value in ((Envelope, Envelope.sealed), (Turnout, Turnout.fingerprint))
 )
 _NAMED = columns(
-    OpenVote.motion_id, OpenVote.unit_id, OpenVote.marks, OpenVote.said, OpenVote.written
+    OpenVote.motion_id,
+    OpenVote.unit_id,
+    OpenVote.marks,
+    OpenVote.said,
+    OpenVote.written,
+    OpenVote.hand,
 ).where(col(OpenVote.motion_id).in_(_MOTIONS), col(OpenVote.unit_id).in_(_UNITS))
 
 
@@ -230,7 +237,12 @@ def _cast(
     for row in fetch(session, _NAMED, **of):
         key, marks = (row.motion_id, row.unit_id), tuple(row.marks)
         found[key] = replace(
-            lines[key], voted=True, marks=marks, said=row.said, written=bool(row.written)
+            lines[key],
+            voted=True,
+            marks=marks,
+            said=row.said,
+            written=bool(row.written),
+            by_hand=bool(row.hand),
         )
     return found
 

@@ -2,7 +2,7 @@
 
 import json
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date, datetime
 from typing import Any
 
@@ -24,15 +24,19 @@ from models.scoring.tables import Period, TableVersion
 from models.shared.days import local_date
 from models.shared.refusals import Refusal
 from models.shared.tables import columns, same_fields
+from models.voting.queries.agenda import is_running
 from models.voting.queries.motion import RollUnit, electorate, has_roll, motions_of, session_for
+from models.voting.queries.tellers import TELLERS
 from models.voting.queries.voters import note_voters
 from models.voting.refusals import NoAgreedTable, SameUnitTwice, SubjectNeeded
 from models.voting.rules.motion import (
     USUAL_BALLOT,
+    Absent,
     Form,
     Method,
     MotionKind,
     Option,
+    OwnUnit,
     Terms,
     check_motion,
     method_of,
@@ -42,7 +46,7 @@ from models.voting.rules.motion import (
 from models.voting.rules.paper import is_counted_by_hand
 from models.voting.rules.tally import read_count
 from models.voting.rules.templates import Agreed, Member, Ranked, merits
-from models.voting.rules.turnout import count_voters_needed
+from models.voting.rules.turnout import allows_hands, count_voters_needed
 from models.voting.rules.voters import VoterNote
 from models.voting.tables import Motion, MotionState
 from models.year.tables import Meeting
@@ -180,6 +184,8 @@ class MotionToOpen:
     kind: MotionKind
     units: frozenset[int]
     """The units among its options."""
+    excluded_id: int | None = None
+    """The unit that does not vote because the motion is about it."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -197,6 +203,8 @@ class Opening:
     drafts: tuple[MotionToOpen, ...]
     units: tuple[RollUnit, ...]
     voter_notes: tuple[VoterNote, ...] = ()
+    at_meeting: bool = False
+    """The session's meeting is being held."""
 
     @property
     def present(self) -> int:
@@ -208,16 +216,48 @@ class Opening:
         """How many of the units have somebody who can vote in the bot."""
         return sum(unit.person_id is not None for unit in self.units)
 
-    def count_missing_voters(self, draft: MotionToOpen) -> int:
-        """Count the units that would have to join before this motion could succeed."""
+    def can_vote(self, draft: MotionToOpen, unit: RollUnit) -> bool:
+        """Say whether the unit has a way to vote: by phone, by hand, on paper or in writing."""
+        absent = draft.terms.absent
+        if unit.unit_id == draft.excluded_id:
+            return False
+        if absent is Absent.WRITTEN and not unit.present:
+            return draft.form is not Form.SECRET
         if draft.form is Form.PAPER:
-            return 0
+            return unit.present or not self.at_meeting
+        if unit.present and allows_hands(draft.form, draft.method):
+            return True
+        return unit.person_id is not None and (unit.present or absent is Absent.CAST)
+
+    def count_able(self, draft: MotionToOpen) -> int:
+        """Count the units that have a way to vote on this motion."""
+        return sum(self.can_vote(draft, unit) for unit in self.units)
+
+    def count_missing_voters(self, draft: MotionToOpen) -> int:
+        """Count how many more units would have to be able to vote for this motion to succeed."""
         needed = count_voters_needed(draft.method, draft.terms, len(self.units), self.present)
-        return max(min(needed, len(self.units)) - self.voters, 0)
+        return max(min(needed, len(self.units)) - self.count_able(draft), 0)
+
+    def is_short(self, draft: MotionToOpen) -> bool:
+        """Say whether the motion cannot succeed, or a unit at the meeting cannot vote on it."""
+        present = (x for x in self.units if x.present and x.unit_id != draft.excluded_id)
+        leaves_out = not all(self.can_vote(draft, unit) for unit in present)
+        uncountable = draft.form is Form.PAPER and self.lacks_tellers
+        return leaves_out or uncountable or self.count_missing_voters(draft) > 0
 
     def needs_paper(self, draft: MotionToOpen) -> bool:
-        """Whether the motion lacks voters in the bot and can be counted by hand instead."""
-        return self.count_missing_voters(draft) > 0 and is_counted_by_hand(Form.PAPER, draft.method)
+        """Say whether the motion is short of voters and paper ballots would help."""
+        on_paper = replace(draft, form=Form.PAPER)
+        return (
+            self.is_short(draft)
+            and is_counted_by_hand(Form.PAPER, draft.method)
+            and not self.is_short(on_paper)
+        )
+
+    @property
+    def lacks_tellers(self) -> bool:
+        """Whether too few units have joined for a paper count to be entered twice."""
+        return self.voters < TELLERS
 
 
 def opening_of(session: Session, me: Actor, session_id: int, now: datetime) -> Opening:
@@ -235,6 +275,7 @@ def opening_of(session: Session, me: Actor, session_id: int, now: datetime) -> O
         drafts=tuple(_draft(session, each) for each in drafts),
         units=units,
         voter_notes=note_voters(session, found, units, now),
+        at_meeting=meeting is not None and is_running(meeting, now),
     )
 
 
@@ -247,7 +288,14 @@ def _draft(session: Session, motion: Motion) -> MotionToOpen:
         terms=terms,
         missing=_missing(session, motion),
         units=frozenset(each.unit_id for each in options if each.unit_id is not None),
+        excluded_id=find_excluded(motion),
     )
+
+
+def find_excluded(motion: Motion) -> int | None:
+    """Find the unit that may not vote on its own honour."""
+    excludes = read_terms(motion.terms).own_unit is OwnUnit.EXCLUDED
+    return motion.subject.get("unit") if excludes and motion.kind is MotionKind.HONOUR else None
 
 
 def check_draft(session: Session, motion: Motion) -> None:

@@ -13,6 +13,7 @@ from models.people.queries.members import unit_names
 from models.people.tables import Cluster, ClusterKind
 from models.shared.days import local_date
 from models.shared.tables import columns, same_fields
+from models.voting.queries.hands import Hand, load_hands
 from models.voting.queries.motion import motion_for, motions_of, repeats, session_for
 from models.voting.queries.table_votes import find_voted_version
 from models.voting.queries.voters import read_notes
@@ -118,6 +119,8 @@ class Result:
     voter_notes: tuple[VoterNote, ...] = ()
     table_version: int = 0
     """The version of the score table that was voted on; 0 for anything else."""
+    hands: tuple[tuple[str, str], ...] = ()
+    """For each counted hand: the unit's name, and the name of who entered it."""
 
     @property
     def passed(self) -> bool:
@@ -167,6 +170,8 @@ class NamedVote:
     marks: tuple[str, ...]
     said: str
     written: bool
+    hand_by: str = ""
+    """Who entered the unit's raised hand; empty for any other vote."""
 
 
 def named_votes(session: Session, result: Result) -> tuple[NamedVote, ...]:
@@ -175,8 +180,15 @@ def named_votes(session: Session, result: Result) -> tuple[NamedVote, ...]:
         return ()
     rows = session.exec(select(OpenVote).where(OpenVote.motion_id == result.motion_id)).all()
     names = unit_names(session, [row.unit_id for row in rows], local_date(result.closed_at))
+    hands = load_hands(session, [result.motion_id])[result.motion_id]
     found = [
-        NamedVote(Named(*names[row.unit_id]), tuple(row.marks), row.said, bool(row.written))
+        NamedVote(
+            Named(*names[row.unit_id]),
+            tuple(row.marks),
+            row.said,
+            bool(row.written),
+            hands[row.unit_id].entered_by if row.hand else "",
+        )
         for row in rows
     ]
     return tuple(sorted(found, key=lambda each: each.unit.name))
@@ -264,7 +276,8 @@ class _Around:
         self.clusters = {
             key: session.get_one(Cluster, key) for key in {each.cluster_id for each in motions}
         }
-        self.names = _names(session, motions)
+        self.hands = load_hands(session, [each.id or 0 for each in motions if each.result])
+        self.names = _names(session, motions, self.hands)
         self.honours = {
             (key, found.year): _honours(session, key, found.year)
             for key in self.clusters
@@ -292,12 +305,15 @@ def _repeated(
     return {key: (again.id or 0, again.state) for key, again in found if again is not None}
 
 
-def _names(session: Session, motions: Sequence[Motion]) -> dict[int, dict[int, Named]]:
+def _names(
+    session: Session, motions: Sequence[Motion], hands: Mapping[int, Mapping[int, Hand]]
+) -> dict[int, dict[int, Named]]:
     """Motion id -> unit id -> its names on the day on which the vote ended."""
     units = {
         each.id or 0: {
             *(option.unit_id for option in read_options(each.options) if option.unit_id),
             *([each.subject["unit"]] if each.subject.get("unit") else []),
+            *hands[each.id or 0],
         }
         for each in motions
     }
@@ -373,6 +389,7 @@ def _result(motion: Motion, around: _Around) -> Result:
         closed_at=_ended(motion),
         seal=motion.seal,
         voter_notes=read_notes(motion),
+        hands=tuple((units[key].name, x.entered_by) for key, x in around.hands[motion_id].items()),
         options=options,
         names={each.key: _named(each, units) for each in options},
         terms=read_terms(motion.terms),

@@ -29,11 +29,14 @@ from models.voting.rules.motion import (
     Absent,
     Form,
     Method,
+    QuorumOn,
     Terms,
     method_of,
     read_options,
     read_terms,
 )
+from models.voting.rules.tally import quorum_met
+from models.voting.rules.turnout import allows_hands
 from models.voting.tables import Elector, Motion, MotionState, ReviewSession
 
 # -- voting ---------------------------------------------------------------------------------------
@@ -118,6 +121,19 @@ class Board:
     may_run: bool
     may_prepare: bool
     may_remind: bool
+    hands_missing: tuple[OnRoll, ...] = ()
+    """Units at the meeting, joined or not, that have no vote yet and could raise a hand."""
+    at_meeting: bool = False
+
+    @property
+    def has_quorum(self) -> bool:
+        """Whether a count now would be valid."""
+        return _has_quorum(self.progress, self.present)
+
+    @property
+    def can_end(self) -> bool:
+        """Whether a count now would be valid and leave out nobody who can still vote."""
+        return self.has_quorum and not self.missing and not self.hands_missing
 
 
 def board_of(session: Session, me: Actor, motion_id: int, now: datetime) -> Board:
@@ -138,7 +154,20 @@ def board_of(session: Session, me: Actor, motion_id: int, now: datetime) -> Boar
         may_run=may(me, motion.cluster_id, Right.RUN),
         may_prepare=may(me, motion.cluster_id, Right.PREPARE),
         may_remind=may(me, motion.cluster_id, Right.REMIND),
+        hands_missing=_list_missing_hands(progress, there),
+        at_meeting=bool(there),
     )
+
+
+def _has_quorum(progress: Progress, present: int) -> bool:
+    measured = present if progress.terms.quorum_on is QuorumOn.PRESENCE else progress.voted
+    return quorum_met(progress.terms.quorum, len(progress.roll), measured)
+
+
+def _list_missing_hands(progress: Progress, there: frozenset[int]) -> tuple[OnRoll, ...]:
+    if not allows_hands(progress.form, progress.method):
+        return ()
+    return tuple(x for x in progress.roll if x.unit_id in there and not (x.voted or x.excluded))
 
 
 def _present(progress: Progress, there: frozenset[int]) -> int:
@@ -211,12 +240,19 @@ def run_of(session: Session, me: Actor, session_id: int, now: datetime) -> list[
 
 
 def finished(session: Session, votes: Sequence[Progress], now: datetime) -> tuple[Progress, ...]:
-    """Of a session's votes those that the head can end now: everybody who could has voted."""
+    """List a session's votes that have their quorum and in which everybody who can has voted."""
     ready = [each for each in votes if each.is_open and each.form is not Form.PAPER and each.voted]
     if not ready:
         return ()
-    there = there_now(session, session.get_one(ReviewSession, ready[0].session_id), now)
-    return tuple(each for each in ready if not able(each, there))
+    found = session.get_one(ReviewSession, ready[0].session_id)
+    there = there_now(session, found, now)
+    return tuple(
+        each
+        for each in ready
+        if not able(each, there)
+        and not _list_missing_hands(each, there)
+        and _has_quorum(each, _present(each, there_at_end(session, found, each.opened_at, now)))
+    )
 
 
 def opened_together(

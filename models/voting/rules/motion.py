@@ -45,6 +45,8 @@ class MotionKind(StrEnum):
     """Adopt a document."""
     QUESTION = "question"
     """An open question, answered in words."""
+    QUICK = "quick"
+    """A question put on the spot: yes or no, or one of its options."""
 
 
 class Form(StrEnum):
@@ -258,7 +260,7 @@ def method_of(kind: MotionKind, options: Sequence[Option]) -> Method:
         return Method.COMMENT
     if kind is MotionKind.RANKING:
         return Method.RANK
-    if kind in (MotionKind.CHOICE, MotionKind.HEAD, MotionKind.DEPUTY) and len(options) > 1:
+    if kind in (MotionKind.CHOICE, MotionKind.QUICK, *_OFFICES) and len(options) > 1:
         return Method.CHOOSE
     return Method.APPROVE
 

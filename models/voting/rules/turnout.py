@@ -1,6 +1,6 @@
 """How many units must take part before a motion can succeed."""
 
-from models.voting.rules.motion import Base, Method, QuorumOn, Terms
+from models.voting.rules.motion import Base, Form, Method, QuorumOn, Terms
 from models.voting.rules.tally import quorum_needed
 
 
@@ -12,3 +12,8 @@ def count_voters_needed(method: Method, terms: Terms, entitled: int, present: in
         needed += [each.needed(bases[each.base]) for each in terms.thresholds if each.base in bases]
         needed.append(terms.min_yes)
     return max(needed)
+
+
+def allows_hands(form: Form, method: Method) -> bool:
+    """Say whether units can vote on such a motion by raising a hand."""
+    return form is Form.OPEN and method in (Method.APPROVE, Method.CHOOSE)

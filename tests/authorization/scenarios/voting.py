@@ -153,6 +153,15 @@ def play_tellers(play):
     head.press("voting.all:1:1", "voting.paper:1")
 
 
+def play_hands(play):
+    head = play.head
+    with play.preparing():
+        open_roll(play)
+        head.press(*(f"rollcall.in:1:{unit}:0" for unit in play.leaders))
+    head.type("quick.typed:1", "Nghỉ giải lao?")
+    head.press("quick.open:*", "hands.set:1:no:2:1", "hands.all:1")
+
+
 def play_tie(play):
     head = play.head
     head.press("agenda.make:1:0:0:1")

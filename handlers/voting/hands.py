@@ -1,0 +1,78 @@
+"""The head or the secretary enters a show of hands: first the answer, then the units."""
+
+from collections.abc import Mapping
+from typing import Any
+
+from handlers.arguments import with_args
+from handlers.screen import Screen
+from handlers.turn import Turn
+from handlers.voting import hands_view as view
+from handlers.voting.following import follow_vote
+from models.shared.refusals import UnknownButton
+from models.voting.actions.hands import enter_hand, enter_remaining_hands
+from models.voting.queries.hands import ShowOfHands, load_show_of_hands
+from models.voting.queries.motion import motion_for
+from models.voting.rules.motion import YES, Method, method_of, read_options
+from models.voting.tables import MotionState, OpenVote
+
+
+@with_args
+def show(turn: Turn, motion_id: int, answer: str = "") -> Screen:
+    """Ask which units raise their hands for one answer."""
+    state = load_show_of_hands(turn.session, turn.me, motion_id, turn.now)
+    if not state.board.progress.takes_votes(turn.now):
+        return follow_vote(turn, motion_id)
+    answers = view.name_answers(state.board.progress.method, state.options, turn.t)
+    if answer and answer not in answers:
+        raise UnknownButton
+    return view.draw_hands(state, answers, answer or next(iter(answers)), turn.t)
+
+
+@with_args
+def set_hand(turn: Turn, motion_id: int, answer: str, unit_id: int, is_raised: bool) -> Screen:
+    """Raise or lower one unit's hand for an answer."""
+    state = load_show_of_hands(turn.session, turn.me, motion_id, turn.now)
+    marks = _change_marks(state, unit_id, answer, is_raised=is_raised)
+    enter_hand(turn.session, turn.me, motion_id, unit_id, marks, turn.now)
+    return show(turn)
+
+
+def _change_marks(
+    state: ShowOfHands, unit_id: int, answer: str, *, is_raised: bool
+) -> list[str] | None:
+    hand, progress = state.hands.get(unit_id), state.board.progress
+    others = [each for each in hand.marks if each != answer] if hand else []
+    if not is_raised:
+        return others or None
+    if answer == view.NO_OPTION:
+        return []
+    has_several = progress.method is Method.CHOOSE and progress.terms.seats > 1
+    return sorted([*others, answer]) if has_several else [answer]
+
+
+@with_args
+def set_remaining(turn: Turn, motion_id: int, answer: str = YES) -> Screen:
+    """Enter one answer for every unit that is present and has no vote yet."""
+    marks = [] if answer == view.NO_OPTION else [answer]
+    count = enter_remaining_hands(turn.session, turn.me, motion_id, marks, turn.now)
+    screen = follow_vote(turn, motion_id)
+    done = turn.t.n("%(count)s hand entered.", "%(count)s hands entered.", count)
+    return screen.noticing(done) if count else screen
+
+
+def write_hand_notice(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
+    """Tell a unit what was entered for it, unless that has been replaced since."""
+    motion = motion_for(turn.session, turn.me, params["motion"])
+    vote = turn.session.get(OpenVote, (motion.id, params["unit"]))
+    is_replaced = (vote and not vote.hand) or params["marks"] != (vote.marks if vote else None)
+    if is_replaced or motion.state is MotionState.VOID:
+        return None
+    options = read_options(motion.options)
+    answers = view.name_answers(method_of(motion.kind, options), options, turn.t)
+    entered = view.describe_marks(vote.marks, answers) if vote else ""
+    return view.draw_notice(params["motion"], motion.title, entered, turn.t)
+
+
+ROUTES = {"hands.show": show}
+ACTS = {"hands.set": set_hand, "hands.all": set_remaining}
+LETTERS = {"hand-entered": write_hand_notice}

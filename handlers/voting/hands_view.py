@@ -1,0 +1,87 @@
+"""The screen for a show of hands, and the notice to a unit whose hand was entered."""
+
+from collections.abc import Mapping, Sequence
+
+from handlers.i18n import Translator
+from handlers.layout import Layout
+from handlers.route import pack
+from handlers.screen import Button, Screen, button, compose, grid, plain
+from handlers.voting.words import titled
+from models.voting.queries.hands import ShowOfHands
+from models.voting.queries.running import OnRoll
+from models.voting.rules.motion import ABSTAIN, NO, YES, Method, Option
+
+NO_OPTION = "-"
+"""Stands for abstaining in a choice between options, which is a vote without marks."""
+_ANSWER_SHOWN = 30
+
+
+def name_answers(method: Method, options: Sequence[Option], t: Translator) -> dict[str, str]:
+    """Map everything that a hand can be raised for to its words."""
+    abstain = plain(t("No opinion"))
+    if method is Method.APPROVE:
+        return {YES: plain(t("Agree")), NO: plain(t("Disagree")), ABSTAIN: abstain}
+    return {each.key: each.label for each in options} | {NO_OPTION: abstain}
+
+
+def describe_marks(marks: Sequence[str], answers: Mapping[str, str]) -> str:
+    """Return a hand in words."""
+    return "; ".join(answers[each] for each in marks or [NO_OPTION])
+
+
+def draw_hands(
+    state: ShowOfHands, answers: Mapping[str, str], answer: str, t: Translator
+) -> Screen:
+    """Draw the answers, and below them the units to mark for the chosen one."""
+    progress, words = state.board.progress, answers[answer]
+    motion_id, remaining = progress.motion_id, len(state.board.hands_missing)
+    counts = {"hands": len(state.hands), "own": progress.voted - len(state.hands)}
+    layout = Layout(
+        titled(progress.title, progress.round, t),
+        context=t("%(hands)s by hand · %(own)s voted themselves", **counts),
+        question=t("Press the units that raise a hand for “%(answer)s”.", answer=words)
+        if state.units
+        else t("No unit in the roll call is left to enter."),
+        footnote=t("Press again to remove a hand. A unit's own vote replaces its hand."),
+        section=t("Show of hands"),
+        ends_at=progress.closes_at,
+    )
+    switches = [
+        button(label, "hands.show", motion_id, key, role="link")
+        for key, label in answers.items()
+        if key != answer and state.units
+    ]
+    units = [_draw_unit(state, each, answers, answer) for each in state.units]
+    label = t("The other %(count)s: %(answer)s", count=remaining, answer=words)
+    finish = (
+        button(label, "hands.all", motion_id, answer, style="primary")
+        if remaining
+        else button(t("Done"), "voting.follow", motion_id, style="primary")
+    )
+    back = button(t("◀️ Back"), "voting.follow", motion_id, role="back")
+    rows = (*grid(switches, 2), *grid(units, 2), (finish,), (back,))
+    route = pack("hands.show", motion_id, answer)
+    return compose(layout, rows, route=route, topic=f"votes:{motion_id}")
+
+
+def _draw_unit(state: ShowOfHands, unit: OnRoll, answers: Mapping[str, str], answer: str) -> Button:
+    hand, label = state.hands.get(unit.unit_id), unit.short_name
+    is_raised = hand is not None and answer in (hand.marks or [NO_OPTION])
+    if is_raised:
+        label = f"✅ {label}"
+    elif hand:
+        label = f"{label}: {plain(describe_marks(hand.marks, answers), _ANSWER_SHOWN)}"
+    args = (state.board.progress.motion_id, answer, unit.unit_id, int(not is_raised))
+    return button(label, "hands.set", *args, role="choice", selected=is_raised)
+
+
+def draw_notice(motion_id: int, title: str, entered: str, t: Translator) -> Screen:
+    """Draw the notice about a hand; `entered` is empty if it was removed."""
+    layout = Layout(
+        title,
+        body=t("Your unit's raised hand was entered: <b>%(answer)s</b>.", answer=entered)
+        if entered
+        else t("The hand entered for your unit was removed."),
+        footnote=t("If that is wrong, tell the chair, or vote yourself before the count."),
+    )
+    return compose(layout, ((button(t("See the vote"), "ballot.show", motion_id),),))

@@ -1,0 +1,81 @@
+"""Quick vote (*biểu quyết nhanh*): type a question, read it back, open it."""
+
+from dataclasses import replace
+
+from handlers.arguments import with_args
+from handlers.documents.editions import in_cluster_language
+from handlers.screen import Screen
+from handlers.turn import Turn
+from handlers.voting import quick_view as view
+from handlers.voting.following import follow_vote
+from handlers.voting.opening import open_or_warn
+from handlers.voting.quick_view import Question
+from models.people import access
+from models.people.access import Right
+from models.shared.refusals import StaleCard, UnknownButton
+from models.voting.actions.quick import add_quick_vote
+from models.voting.queries.agenda import find_running_meeting
+from models.voting.queries.quick import find_quick_vote, read_question
+from models.voting.rules.motion import Form
+from models.year.rules.meeting import review_year
+
+
+def begin(turn: Turn) -> Screen:
+    """Answer `/bieuquyet`, with or without the question behind it."""
+    turn = replace(turn, args=(str(turn.seat.cluster_id),), kept={})
+    return take_question(turn) if turn.text else show(turn)
+
+
+@with_args
+def show(turn: Turn, cluster_id: int, minutes: int = 0) -> Screen:
+    """Ask for the question, or read back the one that was typed."""
+    access.require(turn.me, cluster_id, Right.RUN)
+    question = _find_question(turn, cluster_id)
+    if question is None:
+        return view.draw_prompt(cluster_id, turn.t)
+    return _preview(turn, question, minutes)
+
+
+@with_args
+def take_question(turn: Turn, cluster_id: int, minutes: int = 0) -> Screen:
+    """Read back a typed question."""
+    access.require(turn.me, cluster_id, Right.RUN)
+    stamp = f"{turn.chance.getrandbits(48):x}"
+    return _preview(turn, Question(cluster_id, turn.text, stamp), minutes)
+
+
+def _find_question(turn: Turn, cluster_id: int) -> Question | None:
+    question = Question(*turn.kept["quick"]) if "quick" in turn.kept else None
+    return question if question and question.cluster_id == cluster_id else None
+
+
+def _preview(turn: Turn, question: Question, minutes: int) -> Screen:
+    content = read_question(turn.session, question.cluster_id, question.text, Form.OPEN, turn.now)
+    meeting = find_running_meeting(turn.session, question.cluster_id, turn.now)
+    return view.draw_preview(question, content, meeting.title if meeting else "", minutes, turn.t)
+
+
+@with_args
+def open_vote(turn: Turn, cluster_id: int, stamp: str, minutes: int, is_secret: bool) -> Screen:
+    """Open the question on screen; a second press shows the same vote."""
+    access.require(turn.me, cluster_id, Right.RUN)
+    if minutes not in (*view.AT_MEETING, *view.REMOTE):
+        raise UnknownButton
+    motion = find_quick_vote(turn.session, turn.me, cluster_id, stamp)
+    if motion is None:
+        question = _find_question(turn, cluster_id)
+        if question is None or question.stamp != stamp:
+            raise StaleCard
+        form = Form.SECRET if is_secret else Form.OPEN
+        content = read_question(turn.session, cluster_id, question.text, form, turn.now)
+        t = in_cluster_language(turn, cluster_id).t
+        title = t("Quick votes of %(year)s", year=review_year(turn.today)).unescape()
+        motion = add_quick_vote(turn.session, turn.me, cluster_id, content, title, stamp, turn.now)
+    warning = open_or_warn(turn, motion.session_id, [motion.id or 0], minutes)
+    return warning or follow_vote(turn, motion.id or 0)
+
+
+COMMANDS = {"bieuquyet": begin}
+ROUTES = {"quick.new": show}
+ACTS = {"quick.open": open_vote}
+ANSWERS = {"quick.typed": take_question}

@@ -1,0 +1,78 @@
+"""The two screens of a quick vote."""
+
+from typing import NamedTuple
+
+from handlers.i18n import Translator
+from handlers.layout import Details, Entry, Layout
+from handlers.route import pack
+from handlers.screen import Screen, button, compose, lines, sharing
+from handlers.voting.words import (
+    absent_name,
+    describe_span,
+    draw_choice,
+    share_text,
+    threshold_words,
+)
+from models.voting.rules.motion_edits import Content
+
+AT_MEETING = (5, 10, 30)
+REMOTE = (60, 24 * 60, 3 * 24 * 60)
+"""The minutes on offer; the middle one is preselected."""
+
+
+class Question(NamedTuple):
+    """A typed question. The stamp ties the opening buttons to this very text."""
+
+    cluster_id: int
+    text: str
+    stamp: str
+
+
+def draw_prompt(cluster_id: int, t: Translator) -> Screen:
+    """Ask for the question."""
+    layout = Layout(
+        t("What is to be voted on?"),
+        body=t("Type the question. For a choice, add each option on a line of its own."),
+        footnote=lines(t("For example: Where do we meet next?"), "Sầm Sơn", "Bỉm Sơn"),
+        kind="question",
+        section=t("Quick vote"),
+        placeholder=t("Type the question"),
+    )
+    rows = ((button(t("🏠 Home"), "home.show", role="back"),),)
+    route, asks = pack("quick.new", cluster_id), pack("quick.typed", cluster_id)
+    return compose(layout, rows, route=route, asks=asks, expects="text")
+
+
+def draw_preview(
+    question: Question, content: Content, meeting: str, minutes: int, t: Translator
+) -> Screen:
+    """Read the question back; one press opens it, by name or in secret."""
+    spans, cluster_id, terms = AT_MEETING if meeting else REMOTE, question.cluster_id, content.terms
+    minutes = minutes if minutes in spans else spans[1]
+    labels = sharing([each.label for each in content.options])
+    rules = lines(
+        t("Passes with %(majority)s", majority=threshold_words(terms.thresholds[0], t)),
+        t("At least %(share)s of the units must vote", share=share_text(*terms.quorum)),
+        absent_name(terms.absent, t) if meeting else "",
+    )
+    layout = Layout(
+        content.title,
+        context=meeting,
+        body="" if labels else " · ".join([t("Agree"), t("Disagree"), t("No opinion")]),
+        entries=tuple(Entry(f"{number}. {label}") for number, label in enumerate(labels, 1)),
+        details=Details(t("Voting rules"), rules),
+        section=t("Quick vote"),
+        placeholder=t("Type again to correct it"),
+    )
+    args = (cluster_id, question.stamp, minutes)
+    rows = (
+        tuple(
+            draw_choice(describe_span(x, t), "quick.new", cluster_id, x, selected=x == minutes)
+            for x in spans
+        ),
+        (button(t("Open a named vote"), "quick.open", *args, 0, style="primary"),),
+        (button(t("Open a secret ballot"), "quick.open", *args, 1),),
+        (button(t("🏠 Home"), "home.show", role="back"),),
+    )
+    route, asks = pack("quick.new", cluster_id, minutes), pack("quick.typed", cluster_id, minutes)
+    return compose(layout, rows, route=route, asks=asks, kept={"quick": list(question)})

@@ -1,0 +1,60 @@
+"""Put a typed question on the agenda of the running session."""
+
+from datetime import datetime
+
+from sqlmodel import Session
+
+from models.people import access
+from models.people.access import Actor, Right, draft_key
+from models.shared.days import local_date
+from models.voting.actions import agenda
+from models.voting.actions.motion import note_motion
+from models.voting.queries.agenda import find_free_title, find_running_meeting
+from models.voting.queries.motion import last_place
+from models.voting.queries.quick import QUICK_STAMP, find_quick_vote, find_remote_session
+from models.voting.rules.motion_edits import Content
+from models.voting.rules.templates import MotionDraft
+from models.voting.tables import Motion
+from models.year.rules.meeting import review_year
+
+
+def add_quick_vote(
+    session: Session,
+    me: Actor,
+    cluster_id: int,
+    content: Content,
+    session_title: str,
+    stamp: str,
+    now: datetime,
+) -> Motion:
+    """Add a quick vote as a draft; the same stamp finds the first one.
+
+    Who: the cluster's head. When: always. Does: appends it to the running meeting's session, or to
+    one without a meeting, which is called `session_title` if it has to be made. Refuses:
+    NotForYou, NotYourCluster.
+    """
+    access.require(me, cluster_id, Right.RUN)
+    session_id = _choose_session(session, me, cluster_id, session_title, stamp, now)
+    found = agenda.standing(session, me, session_id, Right.RUN)
+    if made := find_quick_vote(session, me, cluster_id, stamp):
+        return made
+    subject = {"draft": draft_key(me, stamp)}
+    draft = MotionDraft(
+        content.kind, content.form, content.terms, options=content.options, subject=subject
+    )
+    motion = agenda.motion_of(me, found, draft, last_place(session, session_id) + 1, content.title)
+    session.add(motion)
+    session.flush()  # its id
+    note_motion(session, me, motion, "motion-added", now, new=content.kind.value)
+    return motion
+
+
+def _choose_session(
+    session: Session, me: Actor, cluster_id: int, title: str, stamp: str, now: datetime
+) -> int:
+    if meeting := find_running_meeting(session, cluster_id, now):
+        return agenda.ensure_session(session, me, meeting, meeting.title, now)
+    if found := find_remote_session(session, cluster_id, review_year(local_date(now))):
+        return found
+    title = find_free_title(session, cluster_id, title)
+    return agenda.new(session, me, cluster_id, None, title, f"{QUICK_STAMP}:{stamp}", now)

@@ -1,0 +1,151 @@
+"""A show of hands, mixed with votes by phone."""
+
+from dataclasses import replace
+
+import pytest
+
+from models.voting.actions import casting
+from models.voting.actions.hands import enter_hand, enter_remaining_hands
+from models.voting.refusals import (
+    HandOfAbsent,
+    MarksInvalid,
+    NoHands,
+    NotAnElector,
+    OwnUnitExcluded,
+    OwnVoteStands,
+    VoteClosed,
+)
+from models.voting.rules.motion import Form, MotionKind, OwnUnit
+from models.voting.tables import MotionState
+from tests.documents.test_count_minutes import numbered, said_in
+from tests.record.test_record import checked
+from tests.record.test_record_votes import PLAIN
+from tests.scoring.test_one_moment import together
+from tests.voting.room import Room
+from tests.voting.sessions import USUAL
+from tests.year.meetings import living
+
+
+async def open_named(stage, *absent, **motion):
+    head, member = await stage.head(), await stage.joins("Kho bạc")
+    room = Room(stage, *absent)
+    motion_id = room.add(form=Form.OPEN, **motion)
+    room.open()
+    await stage.later(seconds=2)
+    return head, member, room, motion_id
+
+
+async def test_hands_and_phones_are_counted_together_and_told_apart(either_stage):
+    head, _, room, motion = await open_named(either_stage)
+    room.cast(motion, "Kho bạc", "abstain")
+    await head.tap_data(f"hands.show:{motion}")
+    assert "Kho bạc" not in head.card + "".join(head.buttons)
+
+    await head.tap("Không đồng ý")
+    await head.tap("Hải quan")
+    await head.tap_data(f"hands.all:{motion}")
+    await head.tap_data(f"hands.all:{motion}")
+    assert room.motion(motion).state is MotionState.OPEN
+    await head.tap("Kết thúc và kiểm phiếu")
+
+    assert room.motion(motion).result["votes"] == {"yes": 6, "no": 1, "abstain": 1}
+    assert "thư ký ghi: 7." in checked(either_stage)
+    by_hand = said_in(room, numbered(room)).split(f"{room.meeting.person('Cục Thuế')} ghi: ")[1]
+    assert "Hải quan" in by_hand
+    assert "Kho bạc" not in by_hand.partition("Kết luận")[0]
+
+
+async def test_a_unit_is_told_of_its_hand_and_its_own_vote_replaces_it(stage):
+    _, member, room, motion = await open_named(stage)
+    unit = room.unit("Kho bạc")
+    for marks, told in ((["yes"], "giơ tay: Đồng ý"), (None, "Đã xóa"), (["no"], "Không đồng ý")):
+        room.by(enter_hand, motion, unit, marks)
+        await stage.later(seconds=2)
+        assert told in member.text
+
+    room.cast(motion, "Kho bạc", "abstain")
+
+    for marks in (["yes"], None):
+        with pytest.raises(OwnVoteStands):
+            room.by(enter_hand, motion, unit, marks)
+    assert [(each.marks, each.hand) for each in room.open_votes(motion)] == [(["abstain"], None)]
+
+
+@pytest.mark.parametrize("hand_first", [True, False])
+async def test_an_own_vote_wins_a_race_with_all_agree(postgresql_stage, hand_first):
+    stage = postgresql_stage
+    _, _, room, motion = await open_named(stage)
+    unit, now = room.unit("Kho bạc"), stage.clock()
+
+    def raise_hands(session):
+        enter_remaining_hands(session, room.actor(session, room.head), motion, ["yes"], now)
+
+    def vote(session):
+        me = room.actor(session, "Kho bạc")
+        casting.cast(session, me, motion, unit, ["no"], now, stage.chance)
+
+    together(stage, *((raise_hands, vote) if hand_first else (vote, raise_hands)))
+
+    votes = room.open_votes(motion)
+    assert len(votes) == 8
+    assert [(each.unit_id, each.marks) for each in votes if not each.hand] == [(unit, ["no"])]
+
+
+async def test_only_units_in_the_room_have_a_hand_and_only_until_the_count(stage):
+    _, _, room, motion = await open_named(stage, "Hải quan")
+    late = room.unit("Hải quan")
+    assert room.by(enter_remaining_hands, motion, ["yes"]) == 7
+    with pytest.raises(HandOfAbsent):
+        room.by(enter_hand, motion, late, ["yes"])
+    with pytest.raises(NotAnElector):
+        room.by(enter_hand, motion, 9999, ["yes"])
+
+    room.admit("Hải quan")
+    with pytest.raises(MarksInvalid):
+        room.by(enter_hand, motion, late, ["yes", "no"])
+    room.by(enter_hand, motion, late, ["no"])
+    room.close_early(motion)
+
+    with pytest.raises(VoteClosed):
+        room.by(enter_hand, motion, late, ["yes"])
+    assert "đến sau khi mở biểu quyết: 1." in checked(stage)
+
+
+async def test_no_hand_enters_a_secret_ballot_or_a_units_own_honour(stage):
+    await stage.head()
+    room = Room(stage)
+    unit, terms = room.unit("Kho bạc"), replace(USUAL, own_unit=OwnUnit.EXCLUDED)
+    secret = room.add()
+    honour = room.add(MotionKind.HONOUR, Form.OPEN, terms=terms, subject={"unit": unit})
+    room.open()
+
+    with pytest.raises(NoHands):
+        room.by(enter_remaining_hands, secret, ["yes"])
+    with pytest.raises(OwnUnitExcluded):
+        room.by(enter_hand, honour, unit, ["yes"])
+    assert room.by(enter_remaining_hands, honour, ["yes"]) == 7
+
+
+async def test_a_unit_raises_its_hand_once_for_each_seat(stage):
+    choice = {"kind": MotionKind.CHOICE, "options": PLAIN, "terms": replace(USUAL, seats=2)}
+    head, _, room, motion = await open_named(stage, **choice)
+    unit = room.unit("Hải quan")
+    presses = [("a", 1, ["a"]), ("b", 1, ["a", "b"]), ("c", 1, ["a", "b"]), ("a", 0, ["b"])]
+    for answer, raised, marks in [*presses, ("-", 1, []), ("-", 0, None)]:
+        await head.tap_data(f"hands.set:{motion}:{answer}:{unit}:{raised}", head.card_id)
+        assert room.list_marks(motion).get(unit) == marks
+
+
+async def test_a_vote_without_its_quorum_is_not_called_complete_nor_ended_unasked(stage):
+    head, _, room, motion = await open_named(stage)
+    for unit in ("Cục Thuế", "Kho bạc"):
+        room.cast(motion, unit, "yes")
+    await head.tap_data(f"voting.run:{room.id}")
+    assert "đã đủ phiếu" not in "".join(head.buttons)
+
+    await head.tap_data(f"voting.end:{motion}")
+    assert "chưa ghi giơ tay" in living(head)
+    assert room.motion(motion).state is MotionState.OPEN
+
+    await head.tap("không có kết quả")
+    assert room.motion(motion).state is MotionState.VOID

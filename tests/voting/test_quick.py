@@ -1,0 +1,115 @@
+"""Quick votes: from a typed question to the record."""
+
+from datetime import timedelta
+from random import Random
+
+import pytest
+
+from models.shared.refusals import NothingTyped, Refusal, TextTooLong
+from models.voting.refusals import OptionsNeeded, OptionTwice, SingleOption
+from models.voting.rules.motion import USUAL_BALLOT, Form, MotionKind, check_motion
+from models.voting.rules.quick import parse_question
+from models.voting.tables import Motion, MotionState, ReviewSession
+from tests.record.test_record import checked
+from tests.voting.room import Room, call_roll
+from tests.voting.sessions import Sitting
+from tests.year.meetings import living
+
+
+def parse(text):
+    return parse_question(text, Form.OPEN, USUAL_BALLOT, at_meeting=False)
+
+
+def test_further_lines_are_options_without_their_bullets():
+    content = parse("\n Góp  bao nhiêu?\r\n\n- 1.000.000\n2) 2 triệu\n2.5 triệu")
+
+    assert content.title == "Góp bao nhiêu?"
+    assert [each.label for each in content.options] == ["1.000.000", "2 triệu", "2.5 triệu"]
+
+
+@pytest.mark.parametrize(
+    ("lines", "refusal"),
+    [
+        ([" "], NothingTyped),
+        (["x" * 301], TextTooLong),
+        (["Ở đâu?", "Huế"], SingleOption),
+        (["Ở đâu?", "Huế", "- huế"], OptionTwice),
+        ([f"Nơi {number}" for number in range(32)], OptionsNeeded),
+    ],
+)
+def test_a_question_that_cannot_be_voted_on_is_refused(lines, refusal):
+    with pytest.raises(refusal):
+        parse("\n".join(lines))
+
+
+def test_any_text_is_refused_or_can_be_opened():
+    chance, opened = Random(1), 0  # noqa: S311 - seeded
+    pieces = ["\n", "\n", " ", "- ", "1. ", "Huế", "a", "<b>", "\u202e", "e\u0301", "?"]
+    for _ in range(500):
+        try:
+            found = parse("".join(chance.choices(pieces, k=chance.randrange(14))))
+        except Refusal:
+            continue
+        check_motion(found.kind, found.form, found.title, found.options, found.terms)
+        opened += 1
+    assert opened > 50
+
+
+async def test_at_a_meeting_it_joins_the_session_once_and_runs_for_minutes(either_stage):
+    stage = either_stage
+    head, _ = await stage.head(), await stage.joins("Kho bạc")
+    room = Room(stage, "Kho bạc")
+    await head.tap_data(f"quick.new:{room.cluster_id}")
+    await head.send("Nghỉ <15> phút?")
+    press = head.data("công khai")
+    await head.tap_data(press)
+    await head.tap_data(press)
+
+    [motion] = stage.rows(Motion)
+    assert (motion.session_id, motion.kind) == (room.id, MotionKind.QUICK)
+    assert motion.closes_at - motion.opened_at <= timedelta(minutes=11)
+    assert "Nghỉ <15> phút?" in living(head)
+
+    await head.tap("Cả 7 đơn vị giơ tay đồng ý")
+    await head.tap("Kết thúc và kiểm phiếu")
+    assert room.motion(motion.id).result["elected"] == ["yes"]
+    assert "ĐẠT" in checked(stage)
+
+
+async def test_outside_a_meeting_a_years_quick_votes_share_one_session(either_stage):
+    stage = either_stage
+    head, sitting = await stage.head(), Sitting(stage)
+    for separator, form in ((" ", "bỏ phiếu kín"), ("\n", "công khai")):
+        await head.send(f"/bieuquyet{separator}Họp ở đâu?\nHuế\nVinh")
+        await head.tap(form)
+        motion = max(each.id for each in stage.rows(Motion))
+        sitting.cast_all(motion, *["o2"] * 5, *["o1"] * 3)
+        sitting.close_early(motion)
+        assert sitting.motion(motion).result["elected"] == ["o2"]
+
+    assert {each.form for each in stage.rows(Motion)} == {Form.SECRET, Form.OPEN}
+    assert len({each.session_id for each in stage.rows(Motion)}) == 1
+    assert "ĐẠT" in checked(stage)
+
+
+async def test_a_button_opens_only_the_question_that_it_was_shown_with(stage):
+    head, _ = await stage.head(), Sitting(stage)
+    await head.send("/bieuquyet Họp sáng?")
+    earlier = head.data("công khai")
+    await head.send("Họp chiều?")
+    await head.tap_data(earlier)
+    assert not stage.rows(Motion)
+
+    await head.tap("công khai")
+    assert [each.title for each in stage.rows(Motion)] == ["Họp chiều?"]
+
+
+async def test_in_an_empty_room_it_stays_a_draft_of_the_meetings_only_session(stage):
+    head, meeting = await stage.head(), call_roll(stage)
+    for question in ("Họp sáng?", "Họp chiều?"):
+        await head.send(f"/bieuquyet {question}")
+        await head.tap("công khai")
+
+    assert "không đủ phiếu" in head.card
+    assert {each.state for each in stage.rows(Motion)} == {MotionState.DRAFT}
+    assert [each.meeting_id for each in stage.rows(ReviewSession)] == [meeting.id]
