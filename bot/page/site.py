@@ -6,6 +6,7 @@ import re
 import secrets
 from collections.abc import Awaitable, Callable, Iterable, Mapping
 from contextlib import suppress
+from dataclasses import replace
 from datetime import UTC, datetime
 from functools import partial
 from typing import Any
@@ -22,11 +23,12 @@ from starlette.types import ASGIApp, Message, Receive, Scope, Send
 from bot.channel import LARGEST_FILE
 from bot.clock import Clock
 from bot.database import Database
-from bot.page import drawing, ways_in
+from bot.page import drawing
 from bot.page.assets import serve_asset
 from bot.page.channel import CARD, Page, now_shown, version_of
 from bot.page.door import Door
-from bot.page.drawing import Letter, View
+from bot.page.richtext import sanitize
+from bot.page.view import Download, Letter, View
 from bot.page.visits import Visits, html
 from bot.sending.stored import unveiled
 from handlers.i18n import Translator, translator
@@ -158,10 +160,29 @@ class Site:
             return await self._door.entry(request)
         who, view, t = found
         aside = self._page.asides[who]
-        above = ways_in.pin_offer(t) if aside.offers_pin else ""
-        if await self._door.warns(request, view.route):
-            above = ways_in.zalo_reads(t)
-        return html(drawing.talk(view, aside, self._new_form(), t, above))
+        said = " ".join(aside.toast.removesuffix("…").split())
+        view = replace(
+            view,
+            files=[
+                Download(
+                    f"/f/{each.key}/{quote(each.name or 'anh.jpg', safe='')}",
+                    each.name,
+                    each.size,
+                    each.photo,
+                    each.caption,
+                )
+                for each in aside.files
+            ],
+            secrets=aside.secrets,
+            toast="" if said in sanitize(view.screen["text"]).striptags() else aside.toast,
+            loud=aside.loud,
+            typed=aside.typed,
+            filled=aside.filled,
+            offers_pin=aside.offers_pin,
+            warns_of_zalo=await self._door.warns(request, view.route),
+        )
+        page = drawing.talk(view, t)
+        return html(page + " " * (-len(page.encode()) % 2**16 if view.veiled else 0))
 
     def _of(self, session: Session, token: str, device: str) -> tuple[int, View, Translator] | None:
         """Whose page it is, and what it shows: in one look."""
@@ -179,20 +200,18 @@ class Site:
         person = access.actor(session, chat, local_date(self._clock()))
         chosen_here = card.kept.get("device", device) == device
         shown = unveiled(card.screen, self._keys) if chosen_here else card.screen
-        letters = [Letter(each.id or 0, each.screen, each.made_at) for each in reversed(found)]
+        letters = [
+            Letter(each.id or 0, each.screen, each.made_at, each is found[0])
+            for each in reversed(found)
+        ]
         view = View(
-            shown["text"],
-            shown["rows"],
+            shown,
             card.route,
-            asks=bool(card.asks),
+            {"form": self._new_form(), "message": "0", "seen": card.route},
+            asks=card.asks or "",
             takes=bool(card.takes),
             veiled="veiled" in card.screen,
             letters=letters,
-            fields=shown.get("fields", ()),
-            expects=shown.get("expects", ""),
-            table=shown.get("table"),
-            question=card.asks or "",
-            listed=shown.get("listed", ""),
             version=version_of(card.wanted, letters[-1].id if letters else 0),
         )
         return view, translator(person.locale if person else "vi")
@@ -326,7 +345,7 @@ class Site:
                 who, {"message": said}, number, text, digest, *map(str, filled.items())
             )
             view, _ = await self._database.run(partial(self._view, chat=who))
-            if view.veiled or not view.text.startswith("⚠️"):
+            if view.veiled or not view.screen["text"].startswith("⚠️"):
                 aside.typed, aside.filled = "", {}  # it may name a choice, or it was understood
         return RedirectResponse("/#card", 303)
 

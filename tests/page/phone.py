@@ -1,12 +1,11 @@
 """Somebody with a browser in a talk: does and sees what a person with Telegram does and sees.
 
 The page is asked for, read and answered as HTML. What stands on it is laid out as a chat would have
-it: letters and the card in the order in which they came.
+it: letters and the card in the order in which they came, in a chat's wording, once it has been
+checked that all their words and buttons are in the HTML.
 """
 
 import asyncio
-import html
-import re
 import secrets
 from contextlib import ExitStack
 from types import MappingProxyType, SimpleNamespace
@@ -17,9 +16,8 @@ from lxml.html import fromstring
 
 from bot.page.channel import CARD
 from bot.page.visits import cookie_here
-from bot.sending.stored import unveiled
 from models.people.actions import devices
-from models.shared.post import Card
+from tests.page.reading import assert_shows, chat_text, hidden_fields, record_views
 from tests.phone import Phone
 
 HERE = "http://127.0.0.1"
@@ -27,7 +25,6 @@ COOKIE = cookie_here(None)
 BOT = -1
 FIRST_PLACE = 100_000
 """Above the numbers that letters have in their rows."""
-_TAG = re.compile(r"</?[a-z][^<>]*>")
 
 
 class PagePhone(Phone):
@@ -43,7 +40,7 @@ class PagePhone(Phone):
             headers={"Origin": HERE},
             follow_redirects=True,
         )
-        self.tree = None
+        self.tree, self._views = None, record_views()
         self._places, self._next, self._seen = {}, FIRST_PLACE, {}
         self._field = ""
         self._waiting = []
@@ -113,8 +110,7 @@ class PagePhone(Phone):
             await self.look()
         if (asked := self.tree.xpath("//form[@class='asked']")) and not file[1]:
             return await self._fill(asked[0], text)
-        form = self.tree.xpath("//form[contains(@class, 'composer')]")[0]
-        fields = _hidden(form) | {"text": text}
+        fields = hidden_fields(self.tree) | {"text": text}
         return await self.wire.post("/gui", data=fields, files={"file": file})
 
     async def _fill(self, form, text):
@@ -182,10 +178,10 @@ class PagePhone(Phone):
     async def _read(self, answer):
         self.tree = fromstring(answer.text)
         seen, shown = self.chat.posts, {}
-        for letter in self.tree.xpath("//article"):
-            form = letter.xpath("./form")
-            words = letter.xpath("./div[@class='words']")[0].text_content()
-            shown[letter.get("id")] = _post(words, form)
+        view = self._views.pop(hidden_fields(self.tree).get("form"), None)
+        for letter in view.letters if view else ():
+            name = f"letter-{letter.id}"
+            shown[name] = self._read_screen(name, letter.screen, f"reply-{letter.id}")
         for file in self.tree.xpath("//p[@class='file']"):
             (link,) = file.xpath("./a")
             words = file.text_content().removeprefix(link.text_content())
@@ -197,18 +193,17 @@ class PagePhone(Phone):
             name: seen[at] for name, at in self._places.items() if at in seen and seen[at].file
         }
         shown = downloaded | shown
-        for card in self.tree.xpath("//section[@id='card']"):
-            words = card.xpath("./div[@class='words']")[0].text_content()
-            shown[CARD] = _post(words, card.xpath("./form"))
-            self._compare(shown[CARD].data)
+        if self.tree.xpath("//section[@id='card']"):
+            shown[CARD] = self._read_screen("card", view.screen, "press")
+            assert len(self.tree.xpath("//h1")) == 1
         for secret in self.tree.xpath("//div[@class='secret']/div[@class='words']"):
-            shown[f"secret {secret.text_content()}"] = _post(secret.text_content(), [])
+            shown[f"secret {secret.text_content()}"] = _post(secret.text_content())
         for typed in self.tree.xpath("//textarea[@name='text'][normalize-space()]"):
             shown["typed"] = _seen(
                 sender=self.user_id, data={"text": typed.text.strip("\n")}, file=None, form={}
             )
         if not self.tree.xpath("//section[@id='card']"):
-            shown["entry"] = _post(self.tree.xpath("//main")[0].text_content(), [])
+            shown["entry"] = _post(self.tree.xpath("//main")[0].text_content())
         for name in shown:
             if name not in self._places:
                 self._places[name], self._next = self._next, self._next + 1
@@ -223,17 +218,9 @@ class PagePhone(Phone):
         file = SimpleNamespace(name=unquote(link.rpartition("/")[2]), content=answer.content)
         return _seen(sender=BOT, data={"caption": caption}, file=file, form={})
 
-    def _compare(self, shown):
-        """What Telegram would be given has the same words and the same buttons."""
-        card = self.stage.do(lambda session: session.get(Card, self.user_id))
-        if card is None:
-            return
-        given = unveiled(card.screen, self.stage.keys)
-        labels = [[each["label"] for each in row] for row in given["rows"]]
-        keys = shown.get("reply_markup", {}).get("inline_keyboard", [])
-
-        assert shown["text"] == html.unescape(_TAG.sub("", given["text"])).strip()
-        assert [[each["text"] for each in row] for row in keys] == labels
+    def _read_screen(self, element_id, screen, form):
+        assert_shows(self.tree.get_element_by_id(element_id), screen, form)
+        return _post(chat_text(screen), screen["rows"], hidden_fields(self.tree, form))
 
     @property
     def toast(self):
@@ -261,21 +248,16 @@ def _hidden(form):
     return {each.get("name"): each.get("value") for each in form.xpath(".//input[@type='hidden']")}
 
 
-def _post(words, forms):
-    data, fields = {"text": words.strip()}, {}
-    for form in forms:
-        fields = _hidden(form)
-        rows = [row.xpath("./*") for row in form.xpath("./div[contains(@class, 'row')]")]
+def _post(words, rows=(), form=None):
+    data = {"text": words.strip()}
+    if rows:
         data["reply_markup"] = {"inline_keyboard": [[_key(each) for each in row] for row in rows]}
-    return _seen(sender=BOT, data=data, file=None, form=fields)
+    return _seen(sender=BOT, data=data, file=None, form=form or {})
 
 
-def _key(element):
-    words = element.text_content()
-    _, _, style = element.get("class").partition("key-")
-    if element.tag == "a":
-        return {"text": words.removesuffix(" ↗"), "url": element.get("href"), "style": style}
-    return {"text": words, "callback_data": element.get("value"), "style": style}
+def _key(button):
+    target = {"url": button["url"]} if "url" in button else {"callback_data": button["to"]}
+    return {"text": button["label"], "style": button.get("style", ""), **target}
 
 
 async def all_go_on(phones):

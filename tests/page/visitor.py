@@ -9,6 +9,7 @@ from lxml import html
 from bot.page.service import listening
 from bot.page.site import Site
 from models.people.tables import BellKind
+from tests.page.reading import hidden_fields, label_of, prose_of, record_views
 
 
 def plain_client(**options):
@@ -45,6 +46,7 @@ class Visitor:
 
     def __init__(self, stage, url):
         self.stage, self.url = stage, url
+        self._views = record_views()
         self.wire = plain_client(
             base_url=url, headers={"Origin": url}, follow_redirects=True, timeout=30
         )
@@ -70,21 +72,28 @@ class Visitor:
         return self
 
     async def tap(self, label):
-        """Press the button that holds `label`; the card's first, else a letter's."""
-        for form in reversed(self.tree.xpath("//form[contains(@class, 'keys')]")):
-            for button in form.xpath(".//button[@name='to']"):
-                if label in button.text_content():
-                    fields = {
-                        each.get("name"): each.get("value") for each in form.xpath(".//input")
-                    }
-                    self.sent = fields | {"to": button.get("value")}
-                    return self._read(await self.wire.post("/bam", data=self.sent))
+        """Press the button that holds `label`, here or in a chat; the card's before a letter's."""
+        places = self.tree.xpath("//article") + self.tree.xpath("//header | //section[@id='card']")
+        for button in (each for at in reversed(places) for each in at.xpath(".//*[@name='to']")):
+            if any(label in each for each in [label_of(button), *self._chat_labels(button)]):
+                fields = hidden_fields(self.tree, button.get("form"))
+                self.sent = fields | {"to": button.get("value")}
+                return self._read(await self.wire.post("/bam", data=self.sent))
         raise LookupError(f"no button {label!r}; there are {self.buttons}\n{self.card}")
+
+    def _chat_labels(self, button):
+        view = self._views.get(hidden_fields(self.tree)["form"])
+        if view is None:  # another process serves the page
+            return []
+        screens = {f"reply-{each.id}": each.screen for each in view.letters}
+        rows = screens.get(button.get("form"), view.screen)["rows"]
+        return [
+            each["label"] for row in rows for each in row if each.get("to") == button.get("value")
+        ]
 
     async def say(self, text="", file=None):
         """Write, or send a file."""
-        form = self.tree.xpath("//form[contains(@class, 'composer')]")[0]
-        fields = {each.get("name"): each.get("value") for each in form.xpath(".//input[@value]")}
+        fields = hidden_fields(self.tree, "composer") or hidden_fields(self.tree)
         files = {"file": file or ("", b"")}
         answer = await self.wire.post("/gui", data=fields | {"text": text}, files=files)
         return self._read(answer)
@@ -135,7 +144,7 @@ class Visitor:
 
     @property
     def card(self):
-        return self._one("//section[@id='card']/div[@class='words']")
+        return "".join(map(prose_of, self.tree.xpath("//section[@id='card']")))
 
     @property
     def secret(self):
@@ -151,12 +160,12 @@ class Visitor:
 
     @property
     def letters(self):
-        return [each.text_content() for each in self.tree.xpath("//article/div[@class='words']")]
+        return [prose_of(each) for each in self.tree.xpath("//article")]
 
     @property
     def buttons(self):
-        keys = self.tree.xpath("//section[@id='card']//*[contains(@class, 'row')]/*")
-        return [each.text_content().removesuffix(" ↗") for each in keys]
+        keys = self.tree.xpath("//section[@id='card']//*[@name='to' or @target][not(parent::th)]")
+        return [label_of(each) for each in keys]
 
     @property
     def files(self):

@@ -1,0 +1,178 @@
+"""Arranges a screen's buttons for the page. A button without a role gets one by its label."""
+
+from collections import defaultdict
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from itertools import groupby
+from typing import Any
+
+from bot.page.richtext import sanitize, split_sign
+from handlers.i18n import Translator
+from handlers.layout import Status
+
+HOME = "home.show"
+_STATE_SIGNS = frozenset("✅☑✔✓⬜☐🔘⚪●○🟢🟡🔴⚠")
+_ARITHMETIC_SIGNS = frozenset("➕➖")
+_SHORTEST_LIST = 3
+_PAIR = 2
+
+
+@dataclass(frozen=True, slots=True)
+class Action:
+    """A `handlers.screen.Button` as the page shows it."""
+
+    label: str
+    to: str = ""
+    url: str = ""
+    style: str = ""
+    role: str = ""
+    selected: bool = False
+    badge: Status | None = None
+    sign: str = ""
+    """The emoji with which the label begins in a chat."""
+
+
+Row = list[Action]
+
+
+@dataclass(slots=True)
+class Buttons:
+    """A screen's buttons by their place on the page."""
+
+    back: Action | None = None
+    notice: Row = field(default_factory=list)
+    earlier: Row = field(default_factory=list)
+    rows: list[tuple[str, Row]] = field(default_factory=list)
+    """Inside the card, each with its role."""
+    menu: Row = field(default_factory=list)
+    below: list[tuple[str, Row]] = field(default_factory=list)
+    """The rows that follow the menu."""
+
+    @property
+    def leading(self) -> list[tuple[str, Row]]:
+        """The row with the filled button, if there is one."""
+        return [each for each in self.rows if any(one.style == "primary" for one in each[1])]
+
+    @property
+    def options(self) -> Row:
+        """The options of a ballot."""
+        return [each for role, row in self.rows if role == "option" for each in row]
+
+
+def arrange_card(screen: Mapping[str, Any], t: Translator) -> Buttons:
+    """Distribute the buttons of the current screen over header, notice, card and menus."""
+    rows = _read_rows(screen, t, may_fill=not has_main_form(screen))
+    buttons = Buttons(back=_find_back(rows))
+    rows = [[each for each in row if not _is_in_header(each, buttons.back, t)] for row in rows]
+    outside = {"notice": buttons.notice, "earlier": buttons.earlier, "menu": buttons.menu}
+    for role, row in _group(rows):
+        if role in outside:
+            outside[role].extend(row)
+        elif buttons.menu and all(each.style != "primary" for each in row):
+            buttons.below.append((role, row))
+        else:
+            buttons.rows.append((role, row))
+    return buttons
+
+
+def arrange_letter(screen: Mapping[str, Any], t: Translator) -> Buttons:
+    """Keep a letter's buttons inside it. None is filled: the next step is the card's."""
+    return Buttons(rows=list(_group(_read_rows(screen, t, may_fill=False))))
+
+
+def has_main_form(screen: Mapping[str, Any]) -> bool:
+    """Whether the next step is to fill in the screen's fields rather than to press a button."""
+    styles = (each.get("style") for row in screen["rows"] for each in row)
+    return bool(screen.get("fields")) and "primary" not in styles
+
+
+def _read_rows(screen: Mapping[str, Any], t: Translator, *, may_fill: bool) -> list[Row]:
+    """Read the stored buttons, except those that an entry of the layout replaces."""
+    stored = [each for row in screen["rows"] for each in row]
+    primary = next((each for each in stored if each.get("style") == "primary" and may_fill), None)
+    replaced = {each.get("to") for each in screen.get("layout", {}).get("entries", ())}
+    meaningful = () if "layout" in screen else _find_meaningful_signs(stored)
+    return [
+        [
+            _read_button(each, meaningful, t, filled=each is primary)
+            for each in row
+            if each is primary or each.get("to", "") not in replaced
+        ]
+        for row in screen["rows"]
+    ]
+
+
+def _find_meaningful_signs(stored: Sequence[Mapping[str, Any]]) -> set[str]:
+    """Return the signs that tell a state: ticks, and whatever differs along a numbered list."""
+    lists = defaultdict(set)
+    for each in stored:
+        name, _, arguments = each.get("to", "").partition(":")
+        if arguments.replace(":", "").isdecimal() and not each.get("style"):
+            lists[name].add(split_sign(each["label"])[0])
+    differing = {sign for signs in lists.values() if len(signs) > 1 for sign in signs}
+    return (differing | _STATE_SIGNS) - {"◀", "▶"}
+
+
+def _read_button(
+    stored: Mapping[str, Any], meaningful: Collection[str], t: Translator, *, filled: bool
+) -> Action:
+    whole = stored.get("full_label") or stored["label"]
+    role, style, url = stored.get("role", ""), stored.get("style", ""), stored.get("url", "")
+    sign, label = split_sign(whole)
+    if whole in ("◀️", "▶️"):
+        label = str(t("‹ Previous") if whole == "◀️" else t("Next ›"))
+    elif (sign in meaningful and not role and not style) or (
+        sign in _ARITHMETIC_SIGNS and role == "choice"
+    ):
+        label = whole
+    if role == "option" or (style == "primary" and not filled):
+        style = ""
+    if url and not url.startswith(("https://", "http://")):
+        url = "/"
+    selected, badge = stored.get("selected", False), stored.get("badge")
+    badge = badge and Status(sanitize(badge.get("label", "")), badge["tone"])
+    return Action(
+        label.replace(" ▶️", " ›"), stored.get("to", ""), url, style, role, selected, badge, sign
+    )
+
+
+def _find_back(rows: Sequence[Row]) -> Action | None:
+    """Return the way back. Only the last row is guessed at: arrows above it turn pages."""
+    declared = [each for row in rows for each in row if each.role == "back"]
+    last = [each for row in rows[-1:] for each in row if not each.role]
+    guessed = [each for sign in "◀🏠" for each in last if each.sign == sign]
+    return next(iter(declared + guessed), None)
+
+
+def _is_in_header(action: Action, back: Action | None, t: Translator) -> bool:
+    """Whether the header says all that the button does. “No, keep it” stays beside its “Yes”."""
+    if action.style == "primary":
+        return False
+    if action is back and (action.role or action.label == split_sign(t("◀️ Back"))[1]):
+        return True
+    return action.to == HOME and action.sign == "🏠" and action.role in ("", "back")
+
+
+def _group(rows: Sequence[Row]) -> Iterator[tuple[str, Row]]:
+    """Give each row its role, and merge a run of plain rows into one list."""
+    for role, run in groupby(filter(None, rows), _choose_role):
+        members = list(run)
+        merged = [each for row in members for each in row]
+        if role == "option" or (role == "list" and len(merged) >= _SHORTEST_LIST):
+            yield role, merged
+        else:
+            for row in members:
+                yield "" if role == "list" else role, [_restore_arrow(each) for each in row]
+
+
+def _choose_role(row: Row) -> str:
+    if row[0].role:
+        return "link" if row[0].role == "back" else row[0].role
+    if any(each.style == "primary" or each.sign == "◀" for each in row):
+        return ""
+    is_pair_of_commands = len(row) == _PAIR and all(each.sign for each in row)
+    return "list" if len(row) == 1 or is_pair_of_commands else ""
+
+
+def _restore_arrow(action: Action) -> Action:
+    return replace(action, label=f"‹ {action.label}") if action.sign == "◀" else action

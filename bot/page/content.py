@@ -1,0 +1,116 @@
+"""Reads a stored screen into what the templates show, whether or not it has a layout."""
+
+import re
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, replace
+from datetime import datetime
+from typing import Any
+
+from markupsafe import Markup
+
+from bot.page.richtext import Paragraph, is_long, sanitize, split_heading, split_paragraphs
+from handlers.layout import Attachment, Details, Entry, Figure, Layout, Progress, Status
+from handlers.screen import Field, Row
+
+_PARTS: dict[str, type] = {
+    "layout": Layout,
+    "status": Status,
+    "figure": Figure,
+    "progress": Progress,
+    "entries": Entry,
+    "details": Details,
+    "attachments": Attachment,
+}
+_REQUIRED = {
+    "layout": ("title",),
+    "status": ("label",),
+    "figure": ("value",),
+    "entries": ("label",),
+    "details": ("label", "text"),
+    "attachments": ("name",),
+}
+"""Texts without a default; they are not stored when they are empty."""
+_NUMBER = re.compile(r"[-+−–\d.,/% ]*")
+
+
+@dataclass(frozen=True, slots=True)
+class Column:
+    """A column of a table that has something in it."""
+
+    index: int
+    title: str
+    numeric: bool
+
+
+@dataclass(frozen=True, slots=True)
+class Content:
+    """What a card or a letter says."""
+
+    layout: Layout
+    notice: Sequence[Paragraph]
+    body: Sequence[Paragraph]
+    listed: Sequence[Paragraph]
+    """What the table replaces on a wide screen."""
+    after: Sequence[Paragraph]
+    columns: Sequence[Column]
+    rows: Sequence[Row]
+
+    @property
+    def folds_title(self) -> bool:
+        """Whether the title is cut after four lines. What is put to a vote never is."""
+        return self.layout.kind != "ballot" and is_long(sanitize(self.layout.title))
+
+    @property
+    def warns(self) -> bool:
+        """Whether the notice is a refusal or a warning."""
+        return any(each.html.startswith("⚠") for each in self.notice)
+
+
+def read_content(screen: Mapping[str, Any]) -> Content:
+    """Read the result of `bot.sending.stored.to_stored`."""
+    notice = screen.get("notice", "")
+    if "layout" in screen:
+        stored = dict(screen["layout"])
+        notice, closing = f"{notice}\n\n{stored.pop('before', '')}", stored.pop("after", "")
+        layout = _restore("layout", stored)
+        text = str(layout.body)
+    else:
+        title, text = split_heading(screen["text"].removeprefix(notice).strip())
+        layout, closing = Layout(sanitize(title)), ""
+    listing = screen.get("listed")
+    body, listed, after = text.partition(listing) if listing else (text, "", "")
+    table = screen.get("table") or {"columns": (), "rows": ()}
+    rows = [Row(*each) for each in table["rows"]]
+    return Content(
+        layout,
+        notice=split_paragraphs(notice),
+        body=split_paragraphs(body),
+        listed=split_paragraphs(listed),
+        after=split_paragraphs(f"{after}\n\n{closing}"),
+        columns=[
+            Column(index, title, all(_NUMBER.fullmatch(row.cells[index]) for row in rows))
+            for index, title in enumerate(table["columns"])
+            if any(row.cells[index] for row in rows)
+        ],
+        rows=rows,
+    )
+
+
+def _restore(name: str, stored: Any) -> Any:
+    """Rebuild a part of a layout from JSON."""
+    if name == "ends_at":
+        return datetime.fromisoformat(stored)
+    if isinstance(stored, list):
+        return tuple(_restore(name, each) for each in stored)
+    if isinstance(stored, dict):
+        values = {key: _restore(key, value) for key, value in stored.items()}
+        return _PARTS[name](**dict.fromkeys(_REQUIRED.get(name, ()), Markup()) | values)
+    return sanitize(stored) if isinstance(stored, str) else stored
+
+
+def read_fields(screen: Mapping[str, Any], unsaved: Mapping[str, str]) -> list[Field]:
+    """Return a form's fields, holding what was sent and not saved."""
+    fields = [Field(**{"title": "", **each}) for each in screen.get("fields", ())]
+    if any(each.wrong for each in fields):
+        unsaved = {}  # the refused values are in their fields, and all others were saved
+    return [replace(each, value=unsaved.get(each.key) or each.value) for each in fields]

@@ -1,0 +1,71 @@
+"""Reads the page's HTML for the test drivers, and checks it against the screen behind it."""
+
+import copy
+import functools
+import html
+import re
+
+from bot.page import drawing
+
+_TAG = re.compile(r"</?[a-z][^<>]*>")
+_WORD = re.compile(r"[^\W\u2139]+")
+
+
+@functools.cache
+def record_views():
+    """From now on keep each view that this process renders, under the number of its forms."""
+    views, talk = {}, drawing.talk
+
+    def record(view, *args, **options):
+        views[view.hidden["form"]] = view
+        return talk(view, *args, **options)
+
+    drawing.talk = record
+    return views
+
+
+def hidden_fields(tree, form="press"):
+    """Return the hidden fields of the form with this id."""
+    inputs = tree.xpath("//form[@id=$form]//input[@type='hidden']", form=form)
+    return {each.name: each.value for each in inputs}
+
+
+def chat_text(screen):
+    """Return a stored screen's text as a chat shows it."""
+    return html.unescape(_TAG.sub("", screen["text"])).strip()
+
+
+def label_of(button):
+    """Return a button's words, or the title of an icon."""
+    return " ".join(button.text_content().split()) or button.get("title", "")
+
+
+def prose_of(element):
+    """Return what a card or a letter says, line by line, without its controls."""
+    element = copy.deepcopy(element)
+    for each in element.xpath(
+        ".//button[not(parent::li)] | .//form | .//table | .//time | .//*[@id='offer']"
+        " | .//*[@class='secret' or @class='toast' or @class='file' or @class='visually-hidden']"
+    ):
+        each.drop_tree()
+    return "\n".join(filter(None, map(str.strip, element.text_content().splitlines())))
+
+
+def assert_shows(element, screen, form):
+    """Assert that every word of a screen is in the element, and that every button can be used."""
+    shown = set(_WORD.findall(element.text_content()))
+    assert set(_WORD.findall(chat_text(screen))) <= shown
+
+    controls = element.xpath("//button[@form=$form] | .//a | //nav/a", form=form)
+    replaced = {each.get("to") for each in screen.get("layout", {}).get("entries", ())}
+    for button in (each for row in screen["rows"] for each in row):
+        target = button.get("url") or button["to"]
+        labels = [
+            label_of(each)
+            for each in controls
+            if target == (each.get("value") or each.get("href", "").removeprefix("/s/"))
+        ]
+        assert labels, f"{button} is not on the page"
+        if target not in replaced:
+            wanted = _WORD.findall(button.get("full_label") or button["label"])
+            assert set(wanted) <= set(_WORD.findall(" ".join(labels)))
