@@ -55,14 +55,23 @@ def line(limit: int) -> Callable[[str, Any, datetime], str]:
 
 
 def written(answer: Any) -> str:
-    """An answer as it would be typed, or come from a picker: its reader reads it back."""
+    """An answer as it would be typed, a date with its day first: its reader reads it back."""
     match answer:
         case datetime():
-            return answer.astimezone(ZONE).strftime("%Y-%m-%dT%H:%M")
+            return answer.astimezone(ZONE).strftime("%H:%M %d/%m/%Y")
+        case date():
+            return f"{answer:%d/%m/%Y}"
         case tuple():
             return ", ".join(f"{each:%d/%m/%Y}" for each in answer)
         case _:
             return "" if answer is None else str(answer)
+
+
+def _format_for_picker(answer: Any) -> str | None:
+    """Return a date as a browser's picker sends it; None for any other answer."""
+    if isinstance(answer, datetime):
+        return answer.astimezone(ZONE).strftime("%Y-%m-%dT%H:%M")
+    return answer.isoformat() if isinstance(answer, date) else None
 
 
 class Form(Generic[Draft]):
@@ -99,7 +108,7 @@ class Form(Generic[Draft]):
         before, wrong = draft, dict[str, Refusal]()
         for name in self.fields:
             text, old = texts.get(name, ""), getattr(before, name)
-            if text == written(old):
+            if text in (written(old), _format_for_picker(old)):
                 continue
             if not text:
                 if name in empty:

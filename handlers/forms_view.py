@@ -1,6 +1,6 @@
 """Forms as chats draw them, by buttons for what is offered or can be changed; and as pages do."""
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from dataclasses import replace
 from datetime import date, datetime
 from typing import Any, Literal, get_args, get_origin, get_type_hints
@@ -19,7 +19,13 @@ PENCIL = "✏️ "
 """Says in a chat that a button changes something."""
 
 
-def offered(field: Field[Any], draft: Any, today: date, t: Translator) -> list[Offer]:
+def offered(
+    field: Field[Any],
+    draft: Any,
+    today: date,
+    t: Translator,
+    format_day: Callable[[date], str] = str,
+) -> list[Offer]:
     """What is likely today, as it is said, and what a button gives back as if it were typed."""
     found: list[Offer] = []
     for each in field.offers(draft, today):
@@ -27,7 +33,7 @@ def offered(field: Field[Any], draft: Any, today: date, t: Translator) -> list[O
             case Offer(label, text):
                 found.append(Offer(t(label), text))
             case date():
-                found.append(Offer(t.day(each, today), str(each)))
+                found.append(Offer(t.day(each, today), format_day(each)))
             case _:
                 found.append(Offer(each, each))
     return found
@@ -65,14 +71,16 @@ def _on_page(
         value=written(answer),
         offers=()
         if answer and not asked
-        else tuple((text, plain(words)) for words, text in offered(field, draft, today, t)),
+        else tuple(
+            (text, plain(words)) for words, text in offered(field, draft, today, t, written)
+        ),
         needed=field.needed,
         asked=asked,
     )
 
 
 def _kind(field: Field[Any], draft: Any) -> Literal["line", "lines", "date", "moment"]:
-    """What the draft's attribute holds says where a picker belongs."""
+    """What the draft's attribute holds says where a date belongs."""
     hint = get_type_hints(type(draft))[field.name]
     kinds = {hint, *(() if get_origin(hint) is tuple else get_args(hint))}
     if datetime in kinds:

@@ -14,6 +14,7 @@ from models.shared.audit import Audit
 from models.shared.post import Inbox
 from tests import sample_files as sample
 from tests.databases import CLUSTER
+from tests.page.reading import assert_shows
 from tests.page.visitor import Visitor, plain_client, served
 from tests.stage import MONDAY, Stage
 
@@ -51,8 +52,9 @@ async def test_a_talk_has_the_same_words_and_buttons_as_in_telegram(stage, visit
 
     async def alike():
         nonlocal compared
-        assert visitor.card == phone.card
-        assert visitor.buttons == phone.buttons
+        rows = [[{"label": each, "to": phone.data(each)} for each in phone.buttons]]
+        card = visitor.tree.get_element_by_id("card")
+        assert_shows(card, {"text": phone.card, "rows": rows}, "press")
         compared += 1
 
     async def both(label):
@@ -188,7 +190,8 @@ async def test_a_form_is_saved_together_and_each_wrong_line_is_named(stage, visi
     await head.tap("Phát động")
     kinds = {each.name.removeprefix("line."): each.get("type", each.tag) for each in head.asked()}
 
-    assert kinds == {"name": "text", "goal": "textarea", "starts": "date", "ends": "date"}
+    assert kinds == {"name": "text", "goal": "textarea", "starts": "text", "ends": "text"}
+    assert head.asked()[-1].get("placeholder") == "Ngày/tháng, ví dụ 15/11"
 
     goal = "100% hồ sơ đúng hạn\nKhông để tồn đọng"
     await head.fill_in(
@@ -197,7 +200,7 @@ async def test_a_form_is_saved_together_and_each_wrong_line_is_named(stage, visi
 
     assert "Ngày kết thúc: Phong trào bắt đầu ngày 16/11/2026" in head.card
     assert [each.name for each in head.asked() if each.get("aria-invalid")] == ["line.ends"]
-    assert [each.value.strip() for each in head.asked()][1:] == [goal, "2026-11-16", "2026-11-10"]
+    assert [each.value.strip() for each in head.asked()][1:] == [goal, "16/11/2026", "2026-11-10"]
 
     await head.fill_in(ends="2027-06-30")
 
