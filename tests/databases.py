@@ -10,10 +10,14 @@ from pathlib import Path
 import psycopg
 import pytest
 from psycopg import sql
+from sqlmodel import select
 
 from bot.database import Database
 from bot.files.imports import SAMPLES, import_cluster, import_criteria, read_cluster, read_criteria
 from handlers.i18n import translator
+from models.people.actions.features import set_features
+from models.people.rules.features import Feature
+from models.people.tables import Cluster
 
 POSTGRES = os.environ.get("THIDUA_TEST_POSTGRES", "postgresql://postgres@127.0.0.1:5432/postgres")
 CLUSTER = "cum-10-thanh-hoa"
@@ -71,8 +75,14 @@ def fill(database):
                 session, read_cluster(SAMPLES / "clusters" / f"{code}.yaml", t), SEEDED_AT
             )
             import_criteria(session, code, table, SEEDED_AT, adopted=True)
+        switch_everything_on(session)
 
     database.do(work)
+
+
+def switch_everything_on(session):
+    for cluster_id in session.exec(select(Cluster.id)).all():
+        set_features(session, cluster_id, *Feature)
 
 
 class SqliteTemplate:

@@ -11,7 +11,7 @@ from typing import Any
 
 from rich.console import Console
 from sqlalchemy import update
-from sqlmodel import Session, col
+from sqlmodel import Session, col, select
 
 from bot.app import App
 from bot.clock import MovableClock
@@ -39,6 +39,9 @@ from bot.telegram.channel import Telegram, make_bot
 from bot.telegram.service import greet, poll, set_commands
 from bot.turns.dispatch import READING
 from handlers.i18n import translator
+from models.people.actions.features import set_features
+from models.people.rules.features import Feature
+from models.people.tables import Cluster
 from models.reminders.actions.reminding import ring
 from models.reminders.queries import next_deadline, next_reminder
 from models.shared.post import Letter, LetterState
@@ -101,6 +104,8 @@ def _gather(session: Session, world: World, now: datetime, chance: Random) -> Ca
         code = import_cluster(session, read_cluster(path, t), begun).code
         fitting = shorter if code == PROVINCES else table
         import_criteria(session, code, fitting, begun, adopted=True)
+    for cluster in session.exec(select(Cluster)).all():
+        set_features(session, cluster.id or 0, *Feature)
     return let_join(session, world, begun, now, chance)
 
 

@@ -20,6 +20,7 @@ from handlers.year.calendar_words import (
     step_task,
     when,
 )
+from models.people.rules.features import Feature
 from models.shared.days import local_date
 from models.year.queries.calendar import MEETING_OF, PERIOD_OF, LinkKind, StepState, YearCalendar
 from models.year.rules.steps import Change, Way, YearStep
@@ -50,7 +51,7 @@ def step(
         _units_block(calendar, state, t),
     )
     rows = [*_done_rows(calendar, state, reader, t), *_link_rows(calendar, state, reader, t)]
-    if state.step is YearStep.PLAN:
+    if state.step is YearStep.PLAN and Feature.CONSULTATION in calendar.features:
         rows.insert(0, (button(t("💬 Comments on drafts"), "consult.list", calendar.cluster_id),))
     if state.step is YearStep.SIGNING:
         style = "" if state.done else "primary"
@@ -63,7 +64,7 @@ def step(
             0,
             (button(t("📝 Registration"), "registration.year", *key(calendar), style=style),),
         )
-    if state.step in PERIOD_OF:
+    if state.step in PERIOD_OF and Feature.REPORTS in calendar.features:
         code = PERIOD_OF[state.step].value
         words = t("👥 Reports of the units") if reader.may_run else t("📝 Report of the unit")
         rows.append((button(words, "report.year", *key(calendar), code),))

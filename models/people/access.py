@@ -14,6 +14,7 @@ from models.people.refusals import NotForYou, NotYourCluster
 from models.people.tables import (
     Account,
     Cluster,
+    ClusterKind,
     Mandate,
     Membership,
     Office,
@@ -48,6 +49,7 @@ class Seat:
     """How papers call the cluster in their numbers."""
     finishes: int | None = None
     """The last of `was_head`, if the unit led that year to its end: see `in_year`."""
+    cluster_kind: ClusterKind = ClusterKind.CUM
 
 
 @dataclass(frozen=True, slots=True)
@@ -140,6 +142,7 @@ _SEATS = (
         Mandate.cluster_id,
         col(Cluster.name).label("cluster_name"),
         col(Cluster.short_name).label("cluster_short"),
+        col(Cluster.kind).label("cluster_kind"),
         Mandate.unit_id,
         Mandate.role,
         OfficeTerm.office,
@@ -207,6 +210,7 @@ def _actor(rows: Sequence[Row[Any]], chat: int = 0) -> Actor | None:
                 row.unit_id,
                 row.role,
                 cluster_short=row.cluster_short,
+                cluster_kind=row.cluster_kind,
             )
             seats[row.mandate_id] = _with_term(before, row)
     first = rows[0]

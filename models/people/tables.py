@@ -68,6 +68,8 @@ class Cluster(Table, table=True):
     group_chat_id: int | None = Field(default=None, sa_type=BigInteger, index=True)
     leaders_approve: bool = Field(default=False, sa_column_kwargs={"server_default": text("false")})
     """A unit's leader approves its sheet before an officer's work is handed in."""
+    features: str = Field(default="", max_length=200, sa_column_kwargs={"server_default": ""})
+    """The optional features that are switched on; see `read_features`."""
 
 
 class EmulationYear(Table, table=True):

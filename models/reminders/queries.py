@@ -12,6 +12,7 @@ from sqlmodel.sql.sqltypes import UTCDateTime
 
 from models.people.access import Actor
 from models.people.queries.members import unit_names
+from models.people.rules.features import Feature
 from models.people.tables import (
     Account,
     Charge,
@@ -38,7 +39,8 @@ from models.reminders.owed import (
     reports,
     scoring,
 )
-from models.reminders.rules.ladder import Ladder, read_ladder
+from models.reminders.owed.survey import Survey
+from models.reminders.rules.ladder import LONGEST_AHEAD, Ladder, read_ladder
 from models.reminders.rules.plan import AT_LEAST, Book, Recipient, digest_after
 from models.reminders.tables import LadderSetting, ReminderHold
 from models.scoring.queries.period import sheet_over
@@ -49,6 +51,7 @@ from models.shared.duties import Duty, DutyKind
 from models.shared.post import Alarm, Letter, LetterState
 from models.shared.tables import CLUSTERS, TODAY, columns, fetch
 from models.voting.tables import Motion, MotionState
+from models.year.rules.steps import YearStep
 
 # -- duties ---------------------------------------------------------------------------------------
 # What is owed just now, in any number of clusters at once; home cards and reminders read it.
@@ -62,7 +65,7 @@ _MEMBERS = union_all(
     # What bodies from outside owe is theirs as long as they have a part to score.
     columns(Charge.cluster_id, Charge.unit_id).where(col(Charge.cluster_id).in_(CLUSTERS)),
 )
-SOURCES: tuple[Callable[[Session, Sequence[int], datetime], list[Duty]], ...] = (
+SOURCES: tuple[Callable[[Session, Sequence[int], datetime, Survey], list[Duty]], ...] = (
     scoring.owed,
     calendar.owed,
     leading.owed,
@@ -80,14 +83,33 @@ def duties(session: Session, cluster_ids: Sequence[int], now: datetime) -> tuple
 
     A unit that has left its cluster, or become part of another, owes nothing any more.
     """
-    found = [duty for source in SOURCES for duty in source(session, cluster_ids, now)]
+    found = _collect(Survey(session, cluster_ids, now))
     if not found:
         return ()
     facts = {"clusters": cluster_ids, "today": local_date(now)}
     members = {tuple(row) for row in fetch(session, _MEMBERS, **facts)}
-    theirs = (duty for duty in found if (duty.cluster_id, duty.unit_id) in members)
-    lasting = (duty for duty in theirs if duty.until is None or now <= duty.until)
-    return tuple(sorted(lasting, key=lambda duty: (duty.due_at, duty.key)))
+    return tuple(duty for duty in found if (duty.cluster_id, duty.unit_id) in members)
+
+
+def _collect(survey: Survey) -> list[Duty]:
+    session, cluster_ids, now = survey.session, survey.cluster_ids, survey.now
+    found = (duty for source in SOURCES for duty in source(session, cluster_ids, now, survey))
+    lasting = (duty for duty in found if duty.until is None or now <= duty.until)
+    return sorted(lasting, key=lambda duty: (duty.due_at, duty.key))
+
+
+def count_owing_units(session: Session, cluster_id: int, feature: Feature, now: datetime) -> int:
+    """Count the units that would lose a duty if the feature were switched off."""
+    found = duties(session, [cluster_id], now)
+    return len({duty.unit_id for duty in found if _find_feature(duty) is feature})
+
+
+def _find_feature(duty: Duty) -> Feature | None:
+    if duty.kind is DutyKind.MOVEMENT:
+        return Feature.MOVEMENTS
+    if "report" in duty.about:
+        return Feature.REPORTS
+    return Feature.REGISTRATION if duty.about.get("code") == YearStep.REGISTRATION else None
 
 
 _SHEET_KEY = re.compile(r"\d+/sheet:\d+/(\d+)/\d+")
@@ -97,18 +119,35 @@ _SHEET_KEY = re.compile(r"\d+/sheet:\d+/(\d+)/\d+")
 # What one person has to do, in all their clusters.
 
 
-def own_duties(session: Session, me: Actor, now: datetime) -> tuple[Duty, ...]:
+HORIZON = timedelta(days=LONGEST_AHEAD + 1)
+"""A step of the calendar is listed from the earliest day on which it can be reminded of."""
+
+
+def survey_for(session: Session, me: Actor, now: datetime) -> Survey:
+    """Prepare the reading of all clusters in which a person has a seat."""
+    return Survey(session, sorted({seat.cluster_id for seat in me.everywhere}), now, me)
+
+
+def own_duties(
+    session: Session, me: Actor, now: datetime, survey: Survey | None = None
+) -> tuple[Duty, ...]:
     """What the units owe for which I speak, unless another must do it; the nearest first."""
     units = {(seat.cluster_id, seat.unit_id) for seat in me.everywhere if seat.unit_id is not None}
-    clusters = sorted({cluster_id for cluster_id, _ in units})
-    if not clusters:
+    if not units:
         return ()
-    found = duties(session, clusters, now)
     return tuple(
         duty
-        for duty in found
-        if (duty.cluster_id, duty.unit_id) in units and duty.person_id in (None, me.person_id)
+        for duty in _collect(survey or survey_for(session, me, now))
+        if (duty.cluster_id, duty.unit_id) in units
+        and duty.person_id in (None, me.person_id)
+        and (duty.due_at <= now + HORIZON or not _is_only_planned(duty))
     )
+
+
+def _is_only_planned(duty: Duty) -> bool:
+    """Say whether only the calendar asks for it: nobody has opened or sent anything yet."""
+    to_begin = duty.about.get("begin") in (leading.Begin.PERIOD, leading.Begin.MEETING)
+    return to_begin or duty.thing.startswith("step:")
 
 
 def first_of_all(found: Iterable[Duty], now: datetime | None = None) -> tuple[Duty, ...]:
@@ -223,7 +262,7 @@ def is_due(now: datetime) -> ColumnElement[bool]:
 
 
 def books(session: Session, cluster_ids: Sequence[int], now: datetime) -> dict[int, Book]:
-    """The book of each of these clusters at `now`; the number of statements is always the same."""
+    """The book of each of these clusters at `now`; more clusters take no more statements."""
     owed = defaultdict(list)
     for duty in duties(session, cluster_ids, now):
         if duty.quiet_after is None or now <= duty.quiet_after:

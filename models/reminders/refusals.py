@@ -37,3 +37,11 @@ class StepRang(Refusal):
 
 class SnoozeOver(Refusal):
     words = "This reminder cannot be put off any more. Please open what it is about."
+
+
+class CrossScoringRunning(Refusal):
+    words = "Cross-scoring is under way. Please close it before switching it off."
+
+
+class ConsultationRunning(Refusal):
+    words = "A draft is out for comments. Please end the consultation before switching it off."

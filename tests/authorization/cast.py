@@ -12,7 +12,7 @@ from bot.files.imports import SAMPLES, import_cluster, import_criteria, read_clu
 from handlers.i18n import translator
 from models.people.tables import Account, Mandate, Office, OfficeTerm, Role
 from tests.criteria.rules.criteria_tables import sample_document
-from tests.databases import CLUSTER, OTHER_CLUSTER, SEEDED_AT
+from tests.databases import CLUSTER, OTHER_CLUSTER, SEEDED_AT, switch_everything_on
 
 ROLES = {
     "head": 1,
@@ -67,6 +67,7 @@ def seat_everybody(session):
     head = next(each["unit"] for each in theirs["offices"] if each["office"] == "head")
     theirs["people"].sort(key=lambda each: each.get("unit") != head)
     import_cluster(session, theirs, SEEDED_AT)
+    switch_everything_on(session)
     import_criteria(session, CLUSTER, make_criteria(), SEEDED_AT, adopted=True)
     # The removed person also spoke for the head's unit, so either seat would show if it lived on.
     ended = {"role": Role.OFFICER, "from_on": NEW_YEAR, "to_on": REMOVED_ON}

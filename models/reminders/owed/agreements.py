@@ -8,6 +8,7 @@ from sqlalchemy import Row
 from sqlmodel import Session, col
 
 from models.people.tables import Membership, valid_on
+from models.reminders.owed.survey import Survey
 from models.shared.days import local_date
 from models.shared.duties import Duty, DutyKind
 from models.shared.tables import CLUSTERS, TODAY, columns, fetch
@@ -42,8 +43,12 @@ _OPEN = (
 )
 
 
-def owed(session: Session, cluster_ids: Sequence[int], now: datetime) -> list[Duty]:
+def owed(
+    session: Session, cluster_ids: Sequence[int], now: datetime, survey: Survey | None = None
+) -> list[Duty]:
     """The signatures that are missing; of a unit that joined after the agreement's year, none."""
+    if survey and not survey.has.unsigned_agreement:
+        return []
     rows = fetch(session, _OPEN, clusters=cluster_ids, today=local_date(now))
     return [_duty(row) for row in rows if row.from_on.year <= row.year]
 

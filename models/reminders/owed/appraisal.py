@@ -16,10 +16,9 @@ from models.people.tables import (
     EmulationYear,
     Membership,
     Office,
-    OfficeTerm,
-    holds,
     valid_on,
 )
+from models.reminders.owed.survey import Survey
 from models.scoring.queries.outside import appraised_codes
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import (
@@ -35,7 +34,7 @@ from models.scoring.tables import (
 from models.shared.days import end_of_working_day, local_date
 from models.shared.duties import Duty, DutyKind
 from models.shared.tables import CLUSTERS, TODAY, columns, fetch
-from models.year.queries.schedule import Schedules, load_schedules
+from models.year.queries.schedule import Schedules, build_schedules
 from models.year.rules.schedule import Milestone
 from models.year.rules.steps import YearStep, appraisal_due
 from models.year.tables import CalendarStep
@@ -77,11 +76,6 @@ _UNTOLD = (
         col(Sheet.state) == SheetState.SUBMITTED,
         col(Sheet.appraised_at).is_(None),
     )
-)
-_OFFICES = columns(OfficeTerm.cluster_id, OfficeTerm.unit_id, OfficeTerm.office).where(
-    col(OfficeTerm.cluster_id).in_(CLUSTERS),
-    col(OfficeTerm.office).in_((Office.HEAD, Office.DEPUTY)),
-    holds(TODAY),
 )
 _NAMED = (
     columns(Appointment.period_id, Appointment.unit_id)
@@ -145,18 +139,22 @@ _WAITING = (
 )
 
 
-def owed(session: Session, cluster_ids: Sequence[int], now: datetime) -> list[Duty]:
+def owed(
+    session: Session, cluster_ids: Sequence[int], now: datetime, survey: Survey | None = None
+) -> list[Duty]:
     """Sheets to appraise; questions, explanations and objections to answer."""
-    untold = fetch(session, _UNTOLD, clusters=cluster_ids)
-    waiting = fetch(session, _WAITING, clusters=cluster_ids, today=local_date(now))
+    survey = survey or Survey(session, cluster_ids, now)
+    has, today = survey.has, local_date(now)
+    appraises = survey.concerns(Office.HEAD, Office.DEPUTY) or has.appointment or has.charge
+    untold = fetch(session, _UNTOLD, clusters=cluster_ids) if has.appraisal and appraises else ()
+    waiting = fetch(session, _WAITING, clusters=cluster_ids, today=today) if has.exchange else ()
     if not untold and not waiting:
         return []
-    offices = _Offices(session, cluster_ids, now)
-    bodies = _Bodies(session, cluster_ids, untold)
-    years = sorted({row.year for row in (*untold, *waiting)})
-    schedules = load_schedules(session, cluster_ids, years)
+    offices = _Offices(survey.records.offices)
+    bodies = _Bodies(survey, untold)
+    schedules = build_schedules(survey.records.dates, survey.records.meetings)
     return [
-        *_to_appraise(session, cluster_ids, untold, offices, bodies, schedules),
+        *_to_appraise(survey, untold, offices, bodies, schedules),
         *_to_answer(waiting, offices, bodies, schedules),
     ]
 
@@ -164,10 +162,9 @@ def owed(session: Session, cluster_ids: Sequence[int], now: datetime) -> list[Du
 class _Bodies:
     """The bodies from outside that score a part, and what of each sheet they still owe."""
 
-    def __init__(
-        self, session: Session, cluster_ids: Sequence[int], untold: Sequence[Row[Any]]
-    ) -> None:
-        charges = fetch(session, _CHARGES, clusters=cluster_ids)
+    def __init__(self, survey: Survey, untold: Sequence[Row[Any]]) -> None:
+        session = survey.session
+        charges = fetch(session, _CHARGES, clusters=survey.cluster_ids) if survey.has.charge else ()
         self.known = {(row.period_id, row.unit_id) for row in charges if row.codes}
         self._items: dict[int, dict[int, frozenset[str]]] = defaultdict(dict)
         """Period -> body -> the items that it scores."""
@@ -196,9 +193,8 @@ class _Bodies:
 class _Offices:
     """Which units hold the offices today, by cluster."""
 
-    def __init__(self, session: Session, cluster_ids: Sequence[int], now: datetime) -> None:
+    def __init__(self, rows: Sequence[Row[Any]]) -> None:
         self._held: dict[tuple[int, Office], list[int]] = defaultdict(list)
-        rows = fetch(session, _OFFICES, clusters=cluster_ids, today=local_date(now))
         for row in rows:
             self._held[row.cluster_id, row.office].append(row.unit_id)
 
@@ -209,8 +205,7 @@ class _Offices:
 
 
 def _to_appraise(
-    session: Session,
-    cluster_ids: Sequence[int],
+    survey: Survey,
     rows: Sequence[Row[Any]],
     offices: _Offices,
     bodies: _Bodies,
@@ -218,8 +213,9 @@ def _to_appraise(
 ) -> Iterator[Duty]:
     """One duty for each unit that appraises, with how many sheets wait for it."""
     named: dict[int, set[int]] = defaultdict(set)
-    for row in fetch(session, _NAMED, clusters=cluster_ids) if rows else ():
-        named[row.period_id].add(row.unit_id)
+    if rows and survey.has.appointment:
+        for row in fetch(survey.session, _NAMED, clusters=survey.cluster_ids):
+            named[row.period_id].add(row.unit_id)
     counts: dict[tuple[int, int], int] = defaultdict(int)
     for row in rows:
         whole = {*offices.judges(row.cluster_id, row.unit_id), *named[row.id]}

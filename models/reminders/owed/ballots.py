@@ -8,6 +8,7 @@ from sqlalchemy import Row, bindparam
 from sqlmodel import Session, col
 from sqlmodel.sql.sqltypes import UTCDateTime
 
+from models.reminders.owed.survey import Survey
 from models.shared.duties import Duty, DutyKind
 from models.shared.tables import CLUSTERS, columns, fetch
 from models.voting.rules.motion import Absent, Form
@@ -54,12 +55,16 @@ _ASKED = (
 )
 
 
-def owed(session: Session, cluster_ids: Sequence[int], now: datetime) -> list[Duty]:
+def owed(
+    session: Session, cluster_ids: Sequence[int], now: datetime, survey: Survey | None = None
+) -> list[Duty]:
     """For each unit and opening one duty, to whoever votes for it, until all is cast.
 
     It is due when the first vote ends that is not cast. Units that may vote only if they are there
     are asked only if they were there at opening: whoever comes later is in the room.
     """
+    if survey and not survey.has.open_vote:
+        return []
     found: dict[tuple[int, int, int], list[Row[Any]]] = {}
     for row in fetch(session, _ASKED, clusters=list(cluster_ids), now=now):
         if row.terms["absent"] == Absent.CAST or row.present:

@@ -9,13 +9,15 @@ from datetime import date, datetime, timedelta
 
 from sqlmodel import Session, col
 
-from models.people.tables import EmulationYear, Membership, Office, OfficeTerm, holds, valid_on
-from models.scoring.tables import NOT_CANCELLED, Period, PeriodCode
+from models.people.rules.features import Feature
+from models.people.tables import EmulationYear, Office, OfficeTerm, holds
+from models.reminders.owed.survey import Survey
+from models.scoring.tables import PeriodCode
 from models.shared.days import end_of_day, local_date
 from models.shared.duties import Duty, DutyKind
 from models.shared.tables import CLUSTERS, TODAY, YEARS, columns, fetch
 from models.voting.tables import Handover
-from models.year.queries.calendar import chosen_dates, units_done
+from models.year.queries.calendar import group_dates, group_done
 from models.year.rules.steps import USUAL, Who, YearStep, due_for, usual_moment
 
 ASKED_AFTER = timedelta(days=30)
@@ -25,20 +27,6 @@ PLANNED = columns(EmulationYear.cluster_id, EmulationYear.year, EmulationYear.pl
     col(EmulationYear.cluster_id).in_(CLUSTERS),
     col(EmulationYear.year).in_(YEARS),
     col(EmulationYear.planned_at).is_not(None),
-)
-_OPENED = columns(Period.cluster_id, Period.year).where(
-    col(Period.cluster_id).in_(CLUSTERS),
-    col(Period.year).in_(YEARS),
-    col(Period.code) == PeriodCode.YEAR_END,
-    NOT_CANCELLED,
-)
-_MEMBERS = (
-    columns(Membership.cluster_id, Membership.unit_id, Membership.from_on)
-    .where(
-        col(Membership.cluster_id).in_(CLUSTERS),
-        valid_on(Membership, TODAY),
-    )
-    .order_by(col(Membership.id))
 )
 _HEADS = columns(OfficeTerm.cluster_id, OfficeTerm.unit_id, OfficeTerm.from_on).where(
     col(OfficeTerm.cluster_id).in_(CLUSTERS),
@@ -67,15 +55,18 @@ class _Owing:
     year_ends: datetime
 
 
-def owed(session: Session, cluster_ids: Sequence[int], now: datetime) -> list[Duty]:
+def owed(
+    session: Session, cluster_ids: Sequence[int], now: datetime, survey: Survey | None = None
+) -> list[Duty]:
     """Steps that somebody is to do and has not done, of the calendars that are in force."""
-    found = list(_owing(session, cluster_ids, now))
+    survey = survey or Survey(session, cluster_ids, now)
+    if not survey.has.calendar:
+        return []
+    found = list(_owing(survey))
     if not found:
         return []
-    clusters = sorted({each.cluster_id for each in found})
-    today = local_date(now)
-    heads, units = heads_of(session, clusters, today), _units(session, clusters, today)
-    givers = _givers(session, found)
+    heads, units = survey.find_holders(Office.HEAD), _units(survey)
+    givers = _givers(session, found) if survey.has.handover else {}
 
     def asked(each: _Owing) -> Collection[int]:
         if USUAL[each.step].who is Who.UNITS:
@@ -114,20 +105,20 @@ def _givers(
     }
 
 
-def _owing(session: Session, cluster_ids: Sequence[int], now: datetime) -> Iterator[_Owing]:
-    this = local_date(now).year
-    where = {"clusters": cluster_ids, "years": [this - 1, this, this + 1]}
-    planned = fetch(session, PLANNED, **where)
-    if not planned:
-        return
-    chosen = chosen_dates(session, cluster_ids, where["years"])
-    done = units_done(session, cluster_ids, where["years"])
-    opened = {(row.cluster_id, row.year) for row in fetch(session, _OPENED, **where)}
-    for row in planned:
+def _owing(survey: Survey) -> Iterator[_Owing]:
+    records, now = survey.records, survey.now
+    chosen, done = group_dates(records.dates), group_done(records.done)
+    opened = {
+        (row.cluster_id, row.year) for row in records.periods if row.period is PeriodCode.YEAR_END
+    }
+    registering = survey.find_users(Feature.REGISTRATION)
+    for row in records.planned:
         key = (row.cluster_id, row.year)
         dates = {step: usual_moment(step, row.year) for step in _ASKED} | chosen.get(key, {})
         ends = dates[YearStep.HANDOVER]
         for step in _ASKED:
+            if step is YearStep.REGISTRATION and row.cluster_id not in registering:
+                continue
             at = dates[step]
             said = frozenset(done.get(key, {}).get(step, ()))
             met = step is YearStep.GUIDANCE and key in opened
@@ -136,10 +127,10 @@ def _owing(session: Session, cluster_ids: Sequence[int], now: datetime) -> Itera
                 yield _Owing(*key, step, at, said, row.planned_at, ends)
 
 
-def _units(session: Session, cluster_ids: Sequence[int], today: date) -> dict[int, dict[int, date]]:
+def _units(survey: Survey) -> dict[int, dict[int, date]]:
     """Cluster -> its units, and since when they have belonged to it."""
     found: dict[int, dict[int, date]] = {}
-    for row in fetch(session, _MEMBERS, clusters=cluster_ids, today=today):
+    for row in survey.records.members:
         found.setdefault(row.cluster_id, {})[row.unit_id] = row.from_on
     return found
 

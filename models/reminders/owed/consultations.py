@@ -10,6 +10,7 @@ from sqlmodel import Session, col
 
 from models.people.tables import Membership, valid_on
 from models.reminders.owed.calendar import heads_of
+from models.reminders.owed.survey import Survey
 from models.shared.days import end_of_working_day, local_date
 from models.shared.duties import Duty, DutyKind
 from models.shared.tables import CLUSTERS, TODAY, columns, fetch
@@ -56,8 +57,12 @@ _SILENT = (
 )
 
 
-def owed(session: Session, cluster_ids: Sequence[int], now: datetime) -> list[Duty]:
+def owed(
+    session: Session, cluster_ids: Sequence[int], now: datetime, survey: Survey | None = None
+) -> list[Duty]:
     """The units that have said nothing yet, until the deadline; after it the head's answers."""
+    if survey and not survey.has.consultation:
+        return []
     drafts = {row.draft_id: row for row in fetch(session, _OPEN, clusters=cluster_ids)}
     if not drafts:
         return []

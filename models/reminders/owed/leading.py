@@ -14,8 +14,9 @@ from sqlalchemy import Row, case, func
 from sqlmodel import Session, col
 
 from models.criteria.queries import table_of
-from models.criteria.tables import CriteriaSet, SetState
-from models.reminders.owed.calendar import ASKED_AFTER, PLANNED, Heads, heads_of, owners
+from models.people.tables import Office
+from models.reminders.owed.calendar import ASKED_AFTER, Heads, owners
+from models.reminders.owed.survey import Survey
 from models.scoring.queries.period import accepted_until, periods_in
 from models.scoring.rules.periods import A_WEEK, span, usual_due
 from models.scoring.rules.stages import Stage
@@ -33,11 +34,16 @@ from models.scoring.tables import (
 from models.shared.days import end_of_day, end_of_working_day, local_date, working_day_by
 from models.shared.duties import Duty, DutyKind
 from models.shared.tables import CLUSTERS, YEARS, columns, fetch
-from models.year.queries.calendar import MEETING_OF, PERIOD_OF, Key, chosen_dates
-from models.year.queries.schedule import Schedules, load_schedules
+from models.year.queries.calendar import (
+    MEETING_OF,
+    PERIOD_OF,
+    Key,
+    group_dates,
+)
+from models.year.queries.schedule import Schedules, build_schedules
 from models.year.rules.schedule import Milestone
 from models.year.rules.steps import YearStep, appraisal_due, usual_moment
-from models.year.tables import Meeting, MeetingKind
+from models.year.tables import MeetingKind
 
 UNITS_SCORE = timedelta(days=14)
 """So long units need to score themselves: a period is opened so many days before its deadline."""
@@ -58,12 +64,6 @@ class Begin(StrEnum):
     """The time for objections is over: the table is agreed."""
 
 
-_CALLED = columns(Meeting.cluster_id, Meeting.year, Meeting.kind, Meeting.starts_at).where(
-    col(Meeting.cluster_id).in_(CLUSTERS),
-    col(Meeting.year).in_(YEARS),
-    col(Meeting.called_at).is_not(None),
-    col(Meeting.cancelled_at).is_(None),
-)
 _HANDED_IN = col(Sheet.state) == SheetState.SUBMITTED
 _PERIODS = (
     columns(
@@ -100,17 +100,6 @@ _PERIODS = (
 )
 
 
-_TABLES = (
-    columns(CriteriaSet.cluster_id, CriteriaSet.year, CriteriaSet.id, CriteriaSet.content_hash)
-    .where(
-        col(CriteriaSet.cluster_id).in_(CLUSTERS),
-        col(CriteriaSet.year).in_(YEARS),
-        col(CriteriaSet.state).in_((SetState.ADOPTED, SetState.FROZEN)),
-    )
-    .order_by(col(CriteriaSet.version))
-)
-
-
 @dataclass(frozen=True, slots=True)
 class _Known:
     """What there is in some clusters, to see what is still missing."""
@@ -128,37 +117,41 @@ class _Known:
     schedules: Schedules
 
 
-def owed(session: Session, cluster_ids: Sequence[int], now: datetime) -> list[Duty]:
+def owed(
+    session: Session, cluster_ids: Sequence[int], now: datetime, survey: Survey | None = None
+) -> list[Duty]:
     """What the heads of these clusters are to begin and have not begun."""
-    this = local_date(now).year
-    where = {"clusters": cluster_ids, "years": [this - 1, this]}
-    planned = fetch(session, PLANNED, **where)
-    periods = fetch(session, _PERIODS, **where)
-    if not planned and not periods:
+    survey = survey or Survey(session, cluster_ids, now)
+    if not survey.concerns(Office.HEAD):
         return []
-    called = fetch(session, _CALLED, **where)
+    this = local_date(now).year
+    periods = fetch(session, _PERIODS, clusters=cluster_ids, years=[this - 1, this])
+    if not survey.has.calendar and not periods:
+        return []
+    records = survey.records
+    planned, called = [row for row in records.planned if row.year <= this], records.meetings
     known = _Known(
         frozenset((row.cluster_id, row.year) for row in planned),
-        chosen_dates(session, cluster_ids, where["years"]),
+        group_dates(records.dates),
         periods,
-        _scored(session, where) if planned else {},
+        _scored(session, records.criteria) if planned else {},
         frozenset((row.cluster_id, row.year, row.kind) for row in called),
         frozenset(
             (row.cluster_id, row.year)
             for row in called
             if row.kind is MeetingKind.YEAR_END and row.starts_at <= now
         ),
-        heads_of(session, cluster_ids, local_date(now)),
-        load_schedules(session, cluster_ids, where["years"]),
+        survey.find_holders(Office.HEAD),
+        build_schedules(records.dates, called),
     )
     begun = [duty for row in planned for duty in _of_year(row, known)]
     return [*begun, *(duty for row in periods for duty in _of_period(row, known, now))]
 
 
-def _scored(
-    session: Session, where: Mapping[str, Sequence[int]]
-) -> dict[Key, Sequence[PeriodCode]]:
-    newest = {(row.cluster_id, row.year): row for row in fetch(session, _TABLES, **where)}
+def _scored(session: Session, criteria: Sequence[Row[Any]]) -> dict[Key, Sequence[PeriodCode]]:
+    newest = {
+        (row.cluster_id, row.year): row for row in sorted(criteria, key=lambda row: row.version)
+    }
     return {
         key: periods_in(table_of(session, row.id, row.content_hash).table)
         for key, row in newest.items()

@@ -9,6 +9,7 @@ from sqlalchemy import Row, bindparam
 from sqlmodel import Session, col
 
 from models.people.tables import Membership, valid_on
+from models.reminders.owed.survey import Survey
 from models.shared.days import local_date
 from models.shared.duties import Duty, DutyKind
 from models.shared.tables import CLUSTERS, TODAY, columns, fetch
@@ -51,11 +52,15 @@ _INVITED = (
 )
 
 
-def owed(session: Session, cluster_ids: Sequence[int], now: datetime) -> list[Duty]:
+def owed(
+    session: Session, cluster_ids: Sequence[int], now: datetime, survey: Survey | None = None
+) -> list[Duty]:
     """Invitations without an answer (to the present time), and meetings that units come to.
 
     Who has come to the roll call already has answered by that.
     """
+    if survey and not survey.has.meeting:
+        return []
     today = local_date(now)
     rows = fetch(session, _INVITED, clusters=list(cluster_ids), now=now, today=today)
     return [duty for row in rows for duty in _duties(row)]

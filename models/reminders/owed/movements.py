@@ -8,7 +8,9 @@ from typing import Any
 from sqlalchemy import Date, Row, bindparam
 from sqlmodel import Session, col
 
+from models.people.rules.features import Feature
 from models.people.tables import Membership, valid_on
+from models.reminders.owed.survey import Survey
 from models.shared.days import end_of_day, local_date
 from models.shared.duties import Duty, DutyKind
 from models.shared.tables import CLUSTERS, TODAY, columns, fetch
@@ -54,10 +56,15 @@ _REPORTED = (
 )
 
 
-def owed(session: Session, cluster_ids: Sequence[int], now: datetime) -> list[Duty]:
+def owed(
+    session: Session, cluster_ids: Sequence[int], now: datetime, survey: Survey | None = None
+) -> list[Duty]:
     """Registrations of units that take no part yet; the report that is wanted from the others."""
+    survey = survey or Survey(session, cluster_ids, now)
+    if not survey.has.movement:
+        return []
     today = local_date(now)
-    facts = {"clusters": cluster_ids, "since": today - STILL_TAKEN}
+    facts = {"clusters": sorted(survey.find_users(Feature.MOVEMENTS)), "since": today - STILL_TAKEN}
     rows = fetch(session, _UNITS, today=today, **facts)
     if not rows:
         return []

@@ -1,42 +1,25 @@
 """What the calendar asks of units just now besides their sheets: the report on the year."""
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 
-from sqlmodel import Session, col
+from sqlmodel import Session
 
-from models.people.tables import Membership, valid_on
+from models.people.rules.features import Feature
 from models.reminders.owed.calendar import PLANNED
-from models.scoring.tables import NOT_CANCELLED, Period, PeriodCode
+from models.reminders.owed.survey import Survey
+from models.scoring.tables import PeriodCode
 from models.shared.days import end_of_day, local_date
 from models.shared.duties import Duty, DutyKind
-from models.shared.tables import CLUSTERS, TODAY, YEARS, columns, fetch
-from models.year.queries.calendar import PERIOD_OF, chosen_dates
+from models.shared.tables import fetch
+from models.year.queries.calendar import PERIOD_OF, group_dates
 from models.year.rules.steps import YearStep, usual_moment
-from models.year.tables import Dossier, UnitReport
 
 COMES_NEAR = timedelta(days=30)
 """So long before its day a report is first asked for."""
 STILL_ASKED = timedelta(days=45)
 """For so long after its day it still is, unless the dossier goes without it."""
-_OPENED = columns(Period.cluster_id, Period.year, Period.code, Period.due_at).where(
-    col(Period.cluster_id).in_(CLUSTERS), col(Period.year).in_(YEARS), NOT_CANCELLED
-)
-_SENT = columns(Dossier.cluster_id, Dossier.year).where(
-    col(Dossier.cluster_id).in_(CLUSTERS), col(Dossier.year).in_(YEARS)
-)
-_HANDED_IN = columns(
-    UnitReport.cluster_id, UnitReport.year, UnitReport.code, UnitReport.unit_id
-).where(
-    col(UnitReport.cluster_id).in_(CLUSTERS),
-    col(UnitReport.year).in_(YEARS),
-    col(UnitReport.handed_in_at).is_not(None),
-)
-_MEMBERS = columns(Membership.cluster_id, Membership.unit_id, Membership.from_on).where(
-    col(Membership.cluster_id).in_(CLUSTERS),
-    valid_on(Membership, TODAY),
-)
 
 
 @dataclass(frozen=True, slots=True)
@@ -65,24 +48,22 @@ def thing_of(year: int, code: PeriodCode) -> str:
     return f"unit-report:{year}:{code.value}"
 
 
-def owed(session: Session, cluster_ids: Sequence[int], now: datetime) -> list[Duty]:
+def owed(
+    session: Session, cluster_ids: Sequence[int], now: datetime, survey: Survey | None = None
+) -> list[Duty]:
     """The reports that are missing; one whose day lay before the calendar binds nobody."""
-    asked = [
-        each
-        for each in _asked(session, cluster_ids, now)
-        if each.near <= now <= each.due_at + STILL_ASKED
-    ]
-    if not asked:
+    survey = survey or Survey(session, cluster_ids, now)
+    if not survey.has.calendar:
         return []
-    where = _where(cluster_ids, now)
-    sent = {tuple(row) for row in fetch(session, _SENT, **where)}
-    given = {tuple(row) for row in fetch(session, _HANDED_IN, **where)}
-    members = fetch(session, _MEMBERS, clusters=cluster_ids, today=local_date(now))
+    asked = [each for each in _asked(survey) if each.near <= now <= each.due_at + STILL_ASKED]
+    records = survey.records
+    sent = {(row.cluster_id, row.year) for row in records.dossiers}
+    given = {(row.cluster_id, row.year, row.period, row.unit_id) for row in records.reports}
     return [
         _duty(each, row.unit_id)
         for each in asked
         if (each.cluster_id, each.year) not in sent
-        for row in members
+        for row in records.members
         if row.cluster_id == each.cluster_id
         and row.from_on <= local_date(each.due_at)
         and (each.cluster_id, each.year, each.code, row.unit_id) not in given
@@ -94,27 +75,22 @@ def next_to_come(
 ) -> dict[int, datetime]:
     """Cluster -> when its next report comes near: nobody does anything then, and it is owed."""
     found: dict[int, datetime] = {}
-    for each in _asked(session, cluster_ids, now):
+    survey = Survey(session, cluster_ids, now)
+    if not fetch(session, PLANNED, clusters=cluster_ids, years=survey.years):
+        return found
+    for each in _asked(survey):
         if each.near > now:
             found[each.cluster_id] = min(each.near, found.get(each.cluster_id, each.near))
     return found
 
 
-def _where(cluster_ids: Sequence[int], now: datetime) -> Mapping[str, Sequence[int]]:
-    this = local_date(now).year
-    return {"clusters": cluster_ids, "years": [this - 1, this]}
-
-
-def _asked(session: Session, cluster_ids: Sequence[int], now: datetime) -> Iterator[_Asked]:
-    where = _where(cluster_ids, now)
-    planned = fetch(session, PLANNED, **where)
-    if not planned:
-        return
-    chosen = chosen_dates(session, cluster_ids, where["years"])
-    opened = {
-        (row.cluster_id, row.year, row.code): row.due_at for row in fetch(session, _OPENED, **where)
-    }
-    for row in planned:
+def _asked(survey: Survey) -> Iterator[_Asked]:
+    records, reporting = survey.records, survey.find_users(Feature.REPORTS)
+    chosen = group_dates(records.dates)
+    opened = {(row.cluster_id, row.year, row.period): row.due_at for row in records.periods}
+    for row in records.planned:
+        if row.cluster_id not in reporting or row.year > local_date(survey.now).year:
+            continue
         key = (row.cluster_id, row.year)
         for step, code in PERIOD_OF.items():
             usual = chosen.get(key, {}).get(step) or usual_moment(step, row.year)

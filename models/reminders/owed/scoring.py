@@ -10,6 +10,7 @@ from sqlmodel import Session, col
 from models.criteria.queries import table_of
 from models.criteria.tables import CriteriaSet
 from models.reminders.owed import appraisal
+from models.reminders.owed.survey import Survey
 from models.scoring.queries.period import accepted_until, item_due
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import (
@@ -84,13 +85,14 @@ _TASKS = (
 )
 
 
-def owed(session: Session, cluster_ids: Sequence[int], now: datetime) -> list[Duty]:
+def owed(
+    session: Session, cluster_ids: Sequence[int], now: datetime, survey: Survey | None = None
+) -> list[Duty]:
     """Sheets to hand in, sheets to appraise, answers to give, peers to score."""
-    return [
-        *_sheets(session, cluster_ids, now),
-        *appraisal.owed(session, cluster_ids, now),
-        *(_task(row) for row in fetch(session, _TASKS, clusters=cluster_ids)),
-    ]
+    survey = survey or Survey(session, cluster_ids, now)
+    sheets = _sheets(session, cluster_ids, now) if survey.has.open_sheet else ()
+    tasks = fetch(session, _TASKS, clusters=cluster_ids) if survey.has.cross_round else ()
+    return [*sheets, *appraisal.owed(session, cluster_ids, now, survey), *map(_task, tasks)]
 
 
 def _sheets(session: Session, cluster_ids: Sequence[int], now: datetime) -> Iterator[Duty]:

@@ -7,9 +7,11 @@ from typing import Any
 from sqlmodel import Session, col
 
 from models.people.access import Actor, Right
+from models.people.actions.features import set_features
 from models.people.outbox import mark, owe, wake
 from models.people.queries.members import joined_people
 from models.people.refusals import NotYourCluster
+from models.people.rules.features import Feature
 from models.scoring import access
 from models.scoring.queries.crossing import set_up, tasks_of
 from models.scoring.queries.period import is_of_periods
@@ -94,6 +96,7 @@ def open_round(
     sound = pairs and fits(pairs, found.units, per_unit, found.barred)
     if not sound or not 1 <= per_unit <= found.most:
         raise AssignmentChanged
+    set_features(session, period.cluster_id, Feature.CROSS)
     session.add(
         CrossRound(
             period_id=period_id,

@@ -12,7 +12,9 @@ from sqlmodel import Session, col
 from models.criteria.queries import Loaded
 from models.criteria.rules.kinds.rule import Working
 from models.people.access import Actor, Right, may, units_of
+from models.people.queries.features import load_features
 from models.people.queries.members import unit_names
+from models.people.rules.features import Feature
 from models.people.tables import Person
 from models.scoring.access import OpenTask, crossed_task
 from models.scoring.queries.board import table_for
@@ -298,6 +300,8 @@ def crossing_of(
 ) -> Crossing | None:
     """Cross-scoring as it concerns me while sheets are appraised; none otherwise."""
     if period.stage is not Stage.APPRAISAL:
+        return None
+    if Feature.CROSS not in load_features(session, period.cluster_id):
         return None
     crossing = session.get(CrossRound, period.id)
     opened, closed = crossing is not None, crossing is not None and crossing.closed_at is not None

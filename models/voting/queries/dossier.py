@@ -8,7 +8,9 @@ from sqlmodel import Session, col, select
 
 from models.people import access
 from models.people.access import Actor, Right, may
+from models.people.queries.features import load_features
 from models.people.queries.members import codes_of
+from models.people.rules.features import Feature
 from models.people.tables import Cluster
 from models.scoring.queries.period import agreed_version, find_period
 from models.scoring.tables import PeriodCode
@@ -190,7 +192,8 @@ def _drafts(
     proposed = any(each.state is not GONE for each in proposals_of(session, cluster_id, year))
     half = Half(cluster_id, year, PeriodCode.YEAR_END)
     sent = session.get(Dossier, (cluster_id, year))
-    units = reports_of(session, half, local_date(sent.at if sent else now))
+    asked = Feature.REPORTS in load_features(session, cluster_id)
+    units = reports_of(session, half, local_date(sent.at if sent else now)) if asked else ()
     period = find_period(session, cluster_id, year, PeriodCode.YEAR_END)
     agreed = agreed_version(session, cluster_id, year) is not None
     meeting = _review(session, cluster_id, year, now)

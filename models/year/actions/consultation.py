@@ -8,8 +8,10 @@ from sqlmodel import Session, col, select
 
 from models.people import access
 from models.people.access import Actor, Right
+from models.people.actions.features import set_features
 from models.people.outbox import mark, owe_by_day, wake
 from models.people.queries.members import others
+from models.people.rules.features import Feature
 from models.scoring.rules.evidence import shown_name
 from models.shared.audit import note
 from models.shared.days import local_date
@@ -213,6 +215,7 @@ def _publish(session: Session, row: Consultation, draft: ConsultedDraft, now: da
         if each.at is not None and each.replaced_at is None:
             each.replaced_at = now
     draft.at = now
+    set_features(session, row.cluster_id, Feature.CONSULTATION)
 
 
 def noted(

@@ -7,8 +7,10 @@ from sqlmodel import Session, select
 
 from models.people import access
 from models.people.access import Actor, Right, draft_key, units_of
+from models.people.actions.features import set_features
 from models.people.outbox import mark, owe_by_day, wake
 from models.people.queries.members import office_people, others
+from models.people.rules.features import Feature
 from models.shared.audit import note
 from models.shared.days import end_of_day, local_date
 from models.shared.refusals import DateInPast
@@ -69,6 +71,7 @@ def launch(session: Session, me: Actor, cluster_id: int, plan: Plan, now: dateti
     new = _keep(session, me, cluster_id, key, plan, now)
     movement_id = session.exec(select(Movement.id).where(Movement.draft == key)).one() or 0
     if new:
+        set_features(session, cluster_id, Feature.MOVEMENTS)
         people = others(session, me, cluster_id, local_date(now))
         owe_by_day(session, now, "movement", str(movement_id), people, movement=movement_id)
         facts = {"name": plan.name, "ends_on": plan.ends_on.isoformat()}

@@ -7,18 +7,18 @@ from enum import StrEnum
 from types import MappingProxyType
 from typing import Any
 
-from sqlalchemy import Row, bindparam
+from sqlalchemy import Row
 from sqlmodel import Session, col
 
-from models.people.queries.members import member_units
-from models.people.tables import Cluster, ClusterKind, EmulationYear, Office
-from models.scoring.queries.period import find_period
+from models.people.rules.features import Feature, read_features
+from models.people.tables import ClusterKind, EmulationYear, Office
 from models.scoring.rules.periods import end_of_week, usual_due
 from models.scoring.rules.stages import Stage
-from models.scoring.tables import NOT_CANCELLED, CrossRound, Period, PeriodCode
+from models.scoring.tables import PeriodCode
 from models.shared.days import local_date
 from models.shared.tables import CLUSTERS, YEARS, columns, fetch
-from models.year.queries.schedule import REVIEW_OF, load_schedule
+from models.year.queries.records import Rows, YearRecords, load_records
+from models.year.queries.schedule import REVIEW_OF, build_schedules
 from models.year.rules.meeting import review_year
 from models.year.rules.schedule import Milestone
 from models.year.rules.steps import (
@@ -31,7 +31,7 @@ from models.year.rules.steps import (
     first_and_last_day,
     usual_moment,
 )
-from models.year.tables import CalendarStep, Meeting, MeetingKind, StepDone, UnitReport
+from models.year.tables import CalendarStep, MeetingKind, StepDone
 
 # -- calendar -------------------------------------------------------------------------------------
 # A cluster's year as it stands: each step's date, what it hangs on, who has done it.
@@ -50,6 +50,7 @@ PERIOD_OF: Mapping[YearStep, PeriodCode] = MappingProxyType(
 STEP_OF: Mapping[PeriodCode, YearStep] = MappingProxyType(
     {code: step for step, code in PERIOD_OF.items()}
 )
+_FEATURE_OF = {YearStep.REGISTRATION: Feature.REGISTRATION, YearStep.CROSS: Feature.CROSS}
 _STEP_CODES = frozenset(step.value for step in YearStep)
 _SCORED = (Stage.SCORING, Stage.APPRAISAL)
 _A_MEETING_LASTS = timedelta(hours=12)
@@ -129,6 +130,9 @@ class YearCalendar:
     """The units that are the cluster's head today."""
     scheduled: frozenset[YearStep] = frozenset()
     """The conferences from which deadlines were counted backwards."""
+    features: frozenset[Feature] = frozenset(Feature)
+    hidden: tuple[StepState, ...] = ()
+    """Steps of features that are switched off: they keep their dates, and bind nobody."""
 
     def is_optional(self, state: StepState) -> bool:
         """Whether the year-end schedule does without this step unless the head begins it."""
@@ -138,10 +142,11 @@ class YearCalendar:
     @property
     def unordered(self) -> frozenset[YearStep]:
         """Steps that are in no other's way. In a schedule the dossier follows the conference."""
+        free = self.done.union(each.step for each in self.hidden)
         if YearStep.YEAR_REVIEW not in self.scheduled:
-            return self.done
+            return free
         optional = (each.step for each in self.steps if self.is_optional(each))
-        return self.done | {YearStep.DOSSIER, *optional}
+        return free | {YearStep.DOSSIER, *optional}
 
     def passed(self, state: StepState, now: datetime) -> bool:
         """It is over, and nobody asks for it any more.
@@ -184,12 +189,12 @@ class YearCalendar:
 
     def state(self, step: YearStep) -> StepState:
         """One of its steps."""
-        return next(each for each in self.steps if each.step is step)
+        return next(each for each in (*self.steps, *self.hidden) if each.step is step)
 
     @property
     def plan(self) -> dict[YearStep, datetime]:
         """Each step's date."""
-        return {each.step: each.at for each in self.steps}
+        return {each.step: each.at for each in (*self.steps, *self.hidden)}
 
     @property
     def done(self) -> frozenset[YearStep]:
@@ -204,52 +209,10 @@ class YearCalendar:
         )
 
 
-_YEAR = (
-    columns(Cluster.name, Cluster.kind, EmulationYear.theme, EmulationYear.planned_at)
-    .select_from(Cluster)
-    .outerjoin(
-        EmulationYear,
-        (col(EmulationYear.cluster_id) == Cluster.id)
-        & (col(EmulationYear.year) == bindparam("year")),
-    )
-    .where(col(Cluster.id) == bindparam("cluster_id"))
-)
 _DATES = columns(CalendarStep.cluster_id, CalendarStep.year, CalendarStep.code, CalendarStep.at)
 _DATES = _DATES.where(col(CalendarStep.cluster_id).in_(CLUSTERS), col(CalendarStep.year).in_(YEARS))
 _DONE = columns(StepDone.cluster_id, StepDone.year, StepDone.code, StepDone.unit_id)
 _DONE = _DONE.where(col(StepDone.cluster_id).in_(CLUSTERS), col(StepDone.year).in_(YEARS))
-_PERIODS = (
-    columns(
-        Period.id,
-        Period.code,
-        Period.stage,
-        Period.due_at,
-        col(Period.closed_at).label("scored_at"),
-        CrossRound.closed_at,
-        col(CrossRound.due_at).label("cross_due"),
-    )
-    .outerjoin(CrossRound, col(CrossRound.period_id) == Period.id)
-    .where(
-        col(Period.cluster_id) == bindparam("cluster_id"),
-        col(Period.year) == bindparam("year"),
-        NOT_CANCELLED,
-    )
-)
-_REPORTED = columns(UnitReport.code, UnitReport.unit_id).where(
-    col(UnitReport.cluster_id) == bindparam("cluster_id"),
-    col(UnitReport.year) == bindparam("year"),
-    col(UnitReport.handed_in_at).is_not(None),
-)
-_MEETINGS = (
-    columns(Meeting.id, Meeting.kind, Meeting.starts_at, Meeting.closed_at)
-    .where(
-        col(Meeting.cluster_id) == bindparam("cluster_id"),
-        col(Meeting.year) == bindparam("year"),
-        col(Meeting.called_at).is_not(None),
-        col(Meeting.cancelled_at).is_(None),
-    )
-    .order_by(col(Meeting.id))
-)
 
 Key = tuple[int, int]
 """Cluster and year."""
@@ -259,8 +222,13 @@ def chosen_dates(
     session: Session, cluster_ids: Sequence[int], years: Sequence[int]
 ) -> dict[Key, dict[YearStep, datetime]]:
     """The dates that heads have chosen; a step that is missing has its usual one."""
+    return group_dates(fetch(session, _DATES, clusters=cluster_ids, years=years))
+
+
+def group_dates(rows: Rows) -> dict[Key, dict[YearStep, datetime]]:
+    """Group chosen dates by cluster and year."""
     found: dict[Key, dict[YearStep, datetime]] = {}
-    for row in fetch(session, _DATES, clusters=cluster_ids, years=years):
+    for row in rows:
         if row.code in _STEP_CODES:
             found.setdefault((row.cluster_id, row.year), {})[YearStep(row.code)] = row.at
     return found
@@ -270,8 +238,13 @@ def units_done(
     session: Session, cluster_ids: Sequence[int], years: Sequence[int]
 ) -> dict[Key, dict[YearStep, set[int]]]:
     """Which units have said that they have done a step."""
+    return group_done(fetch(session, _DONE, clusters=cluster_ids, years=years))
+
+
+def group_done(rows: Rows) -> dict[Key, dict[YearStep, set[int]]]:
+    """Group the units that have done a step by cluster and year."""
     found: dict[Key, dict[YearStep, set[int]]] = {}
-    for row in fetch(session, _DONE, clusters=cluster_ids, years=years):
+    for row in rows:
         steps = found.setdefault((row.cluster_id, row.year), {})
         steps.setdefault(YearStep(row.code), set()).add(row.unit_id)
     return found
@@ -279,49 +252,47 @@ def units_done(
 
 def year_calendar(session: Session, cluster_id: int, year: int, now: datetime) -> YearCalendar:
     """The year as it stands at `now`."""
-    row = fetch(session, _YEAR, cluster_id=cluster_id, year=year)[0]
-    members = member_units(session, cluster_id, local_date(now))
-    units = {unit.unit_id: unit.short_name for unit in members}
-    dates = {
-        each.code: each.at for each in fetch(session, _DATES, clusters=[cluster_id], years=[year])
-    }
-    steps = _steps(
-        session, cluster_id, year, frozenset(units), dates, now, planned=bool(row.planned_at)
-    )
+    records = load_records(session, [cluster_id], [year], local_date(now))
+    return build_calendar(records, cluster_id, year, now)
+
+
+def build_calendar(records: YearRecords, cluster_id: int, year: int, now: datetime) -> YearCalendar:
+    """Derive a cluster's calendar from records that include that year."""
+    records = records.narrow(cluster_id, year)
+    cluster, row = records.clusters[0], next(iter(records.years), None)
+    units = {each.unit_id: each.short_name for each in records.members}
+    heads = {each.unit_id for each in records.offices if each.office is Office.HEAD}
+    steps = sorted(_steps(records, cluster_id, year, now), key=lambda each: each.at)
+    features = read_features(cluster.features)
+    hidden = {step for step, feature in _FEATURE_OF.items() if feature not in features}
     return YearCalendar(
         cluster_id=cluster_id,
-        cluster_name=row.name,
-        kind=row.kind,
+        cluster_name=cluster.name,
+        kind=cluster.cluster_kind,
         year=year,
-        theme=row.theme or "",
-        planned_at=row.planned_at,
-        steps=tuple(sorted(steps, key=lambda each: (each.at, list(YearStep).index(each.step)))),
+        theme=(row.theme or "") if row else "",
+        planned_at=row.planned_at if row else None,
+        steps=tuple(each for each in steps if each.step not in hidden),
         units=units,
-        heads=frozenset(unit.unit_id for unit in members if Office.HEAD in unit.offices),
+        heads=frozenset(heads & units.keys()),
         scheduled=frozenset(
             review.conference
             for review in REVIEW_OF.values()
-            if review.get_code(Milestone.OBJECTIONS) in dates
+            if any(each.code == review.get_code(Milestone.OBJECTIONS) for each in records.dates)
         ),
+        features=features,
+        hidden=tuple(each for each in steps if each.step in hidden),
     )
 
 
-def _steps(
-    session: Session,
-    cluster_id: int,
-    year: int,
-    units: frozenset[int],
-    chosen: Mapping[str, datetime],
-    now: datetime,
-    *,
-    planned: bool,
-) -> list[StepState]:
-    key, where = (cluster_id, year), {"cluster_id": cluster_id, "year": year}
-    told = units_done(session, [cluster_id], [year]).get(key, {})
-    periods = {row.code: row for row in fetch(session, _PERIODS, **where)}
-    meetings = {row.kind: row for row in fetch(session, _MEETINGS, **where)}
-    for row in fetch(session, _REPORTED, **where):
-        told.setdefault(STEP_OF[row.code], set()).add(row.unit_id)
+def _steps(records: YearRecords, cluster_id: int, year: int, now: datetime) -> list[StepState]:
+    key, planned = (cluster_id, year), bool(records.planned)
+    units = frozenset(row.unit_id for row in records.members)
+    chosen, told = group_dates(records.dates).get(key, {}), group_done(records.done).get(key, {})
+    periods = {row.period: row for row in records.periods}
+    meetings = {row.kind: row for row in records.meetings}
+    for row in records.reports:
+        told.setdefault(STEP_OF[row.period], set()).add(row.unit_id)
     found = []
     for step in YearStep:
         link, at, over = _linked(step, periods, meetings, now)
@@ -334,7 +305,7 @@ def _steps(
         last = periods.get(PeriodCode.YEAR_END)
         if step is YearStep.APPRAISAL and last and last.scored_at:
             at = appraisal_due(last.scored_at, chosen.get(step), year if planned else None)
-            schedule = load_schedule(session, cluster_id, year, PeriodCode.YEAR_END)
+            schedule = build_schedules(records.dates, records.meetings)[*key, PeriodCode.YEAR_END]
             at = schedule.fit_deadline(Milestone.APPRAISAL, at, last.scored_at)
         found.append(StepState(step, at, usual_at, done, frozenset(said) & units, link))
     return found
@@ -399,22 +370,22 @@ def in_force(session: Session, cluster_id: int, year: int) -> bool:
 
 def year_at_hand(session: Session, cluster_id: int, today: date) -> int:
     """The year that the cluster works on: last year's until its review and last step are over."""
-    last = today.year - 1
-    if review_year(today) == last and _is_under_review(session, cluster_id, today):
-        return last
-    if not in_force(session, cluster_id, last):
-        return today.year
-    ends = _latest(chosen_dates(session, [cluster_id], [last]).get((cluster_id, last), {}), last)
-    return last if today <= ends else today.year
+    records = load_records(session, [cluster_id], [today.year - 1, today.year], today)
+    return find_year_at_hand(records, cluster_id, today)
 
 
-def _is_under_review(session: Session, cluster_id: int, today: date) -> bool:
-    """Whether last year's table is still to be agreed, or in January only last year is set up."""
-    period = find_period(session, cluster_id, today.year - 1, PeriodCode.YEAR_END)
-    if period is not None and not period.stage.is_fixed:
-        return True
-    last, this = (session.get(EmulationYear, (cluster_id, today.year - n)) for n in (1, 0))
-    return today.month == 1 and this is None and last is not None and last.planned_at is None
+def find_year_at_hand(records: YearRecords, cluster_id: int, today: date) -> int:
+    """Return `year_at_hand` from records of this year and the last."""
+    year = today.year - 1
+    last, this = records.narrow(cluster_id, year), records.narrow(cluster_id, today.year)
+    if review_year(today) == year and any(
+        row.period is PeriodCode.YEAR_END and not row.stage.is_fixed for row in last.periods
+    ):
+        return year
+    if not last.planned:
+        return year if today.month == 1 and last.years and not this.years else today.year
+    ends = _latest(group_dates(last.dates).get((cluster_id, year), {}), year)
+    return year if today <= ends else today.year
 
 
 def years_under_way(session: Session, cluster_id: int, today: date) -> tuple[int, ...]:

@@ -9,8 +9,10 @@ from sqlmodel import Session, col, select
 
 from models.people import access
 from models.people.access import Actor, units_of
+from models.people.queries.features import load_features
 from models.people.queries.members import member_units
 from models.people.refusals import NotYourCluster
+from models.people.rules.features import Feature
 from models.people.tables import Person
 from models.shared.days import local_date
 from models.shared.refusals import UnknownButton
@@ -160,6 +162,8 @@ def untold_by(
     unit_id: int | None = None,
 ) -> int:
     """Of how many targets my units (that one) have said nothing for the step that counts now."""
+    if Feature.REGISTRATION not in load_features(session, cluster_id):
+        return 0
     mine = units_of(me, cluster_id) if unit_id is None else frozenset({unit_id})
     own = registered_targets(session, cluster_id, year)
     if not (mine & own.keys() or agreed_contents(session, cluster_id, year)):

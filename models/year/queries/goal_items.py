@@ -12,6 +12,8 @@ from models.criteria.queries import find_current, table_of
 from models.criteria.rules.answers import NOTE_LIMIT
 from models.criteria.rules.table import Item
 from models.people.access import Actor
+from models.people.queries.features import load_features
+from models.people.rules.features import Feature
 from models.shared.refusals import UnknownButton
 from models.shared.tables import columns, fetch
 from models.year.queries.goal import Goal, GoalsState, Told, goals_of
@@ -148,9 +150,12 @@ def offer_for(
     """
     cluster_id, year, unit_id = place
     key = bound_to(session, cluster_id, year).get(item.code)
+    feature = Feature.PRACTICES if key in (PRACTICES, COMMENDED) else Feature.REGISTRATION
+    if key is None or feature not in load_features(session, cluster_id):
+        return None
     if key in (PRACTICES, COMMENDED) and asks_practices(item):
         return _of_practices(session, place, item, assigned, commended=key == COMMENDED)
-    if key is None or not takes_target(item):
+    if not takes_target(item):
         return None
     unit = goals_of(session, me, cluster_id, year, now).unit(unit_id)
     if key == CONTENTS:

@@ -8,8 +8,9 @@ from sqlmodel import Session, col
 
 from models.scoring.queries.period import accepted_until, find_period
 from models.scoring.rules.stages import Stage
-from models.scoring.tables import PeriodCode
+from models.scoring.tables import Period, PeriodCode
 from models.shared.tables import CLUSTERS, YEARS, columns, fetch
+from models.year.queries.records import Rows
 from models.year.rules.schedule import Milestone, Schedule
 from models.year.rules.steps import YearStep
 from models.year.tables import CalendarStep, Meeting, MeetingKind
@@ -72,8 +73,13 @@ Schedules = Mapping[tuple[int, int, PeriodCode], Schedule]
 def load_schedules(session: Session, cluster_ids: Sequence[int], years: Sequence[int]) -> Schedules:
     """Load the schedules of several clusters. A called meeting overrides the planned day."""
     where = {"clusters": cluster_ids, "years": years}
-    dates = {(row.cluster_id, row.year, row.code): row for row in fetch(session, _DATES, **where)}
-    called = {tuple(row[:3]): row.starts_at for row in fetch(session, _CALLED, **where)}
+    return build_schedules(fetch(session, _DATES, **where), fetch(session, _CALLED, **where))
+
+
+def build_schedules(steps: Rows, meetings: Rows) -> Schedules:
+    """Derive schedules from the calendars' chosen dates and the called meetings."""
+    dates = {(row.cluster_id, row.year, row.code): row for row in steps}
+    called = {(row.cluster_id, row.year, row.kind): row.starts_at for row in meetings}
     found: dict[tuple[int, int, PeriodCode], Schedule] = defaultdict(Schedule)
     for cluster_id, year in {key[:2] for key in (*dates, *called)}:
         for code, review in REVIEW_OF.items():
@@ -100,7 +106,11 @@ def load_current_schedule(
 ) -> Schedule:
     """Load a schedule as it stands: without finished stages, and with the period's own limits."""
     schedule = load_schedule(session, cluster_id, year, code)
-    period = find_period(session, cluster_id, year, code)
+    return apply_period(schedule, find_period(session, cluster_id, year, code))
+
+
+def apply_period(schedule: Schedule, period: Period | None) -> Schedule:
+    """Drop the stages that the period has finished, and put in its own deadlines."""
     if period is None:
         return schedule
     remaining = FIRST_OPEN[period.stage].onwards if period.stage in FIRST_OPEN else ()

@@ -1,0 +1,40 @@
+"""The head switches a feature on or off, and with it its duties and reminders."""
+
+from datetime import datetime
+
+from sqlmodel import Session
+
+from models.people.access import Actor, Right, require
+from models.people.actions.features import set_features
+from models.people.outbox import mark, wake
+from models.people.rules.features import Feature
+from models.reminders.owed.survey import Survey
+from models.reminders.refusals import ConsultationRunning, CrossScoringRunning
+from models.shared.audit import note
+
+
+def switch_feature(
+    session: Session, me: Actor, cluster_id: int, feature: Feature, now: datetime, *, on: bool
+) -> None:
+    """Show or hide a feature. Nothing is deleted, and the same request again changes nothing.
+
+    Who: the cluster's head. Refuses: NotForYou, NotYourCluster, and as `check_can_hide`.
+    """
+    require(me, cluster_id, Right.RUN)
+    if not set_features(session, cluster_id, feature, on=on):
+        return
+    if not on:
+        check_can_hide(session, cluster_id, feature, now)
+    topic, change = f"cluster:{cluster_id}", {feature.value: on}
+    note(session, now, "switched", topic, cluster_id=cluster_id, person_id=me.person_id, new=change)
+    mark(session, topic, but=me.chat)
+    wake(session, cluster_id, now)
+
+
+def check_can_hide(session: Session, cluster_id: int, feature: Feature, now: datetime) -> None:
+    """Refuse to hide running work that the score table or the agreement may be waiting for."""
+    running = Survey(session, [cluster_id], now).has
+    if feature is Feature.CROSS and running.cross_round:
+        raise CrossScoringRunning
+    if feature is Feature.CONSULTATION and running.consultation:
+        raise ConsultationRunning

@@ -1,0 +1,155 @@
+"""Find out with one statement which subjects have anything going on, so the rest are not read."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from datetime import date, datetime
+from functools import cached_property
+from typing import Any
+
+from sqlalchemy import Row, Select, bindparam
+from sqlmodel import Session, col
+
+from models.people.access import Actor
+from models.people.rules.consent import ConsentState
+from models.people.rules.features import Feature, read_features
+from models.people.tables import (
+    Charge,
+    Cluster,
+    ConsentRequest,
+    EmulationYear,
+    Membership,
+    Office,
+    valid_on,
+)
+from models.scoring.rules.stages import Stage
+from models.scoring.tables import (
+    Appointment,
+    CrossRound,
+    Exchange,
+    Period,
+    Sheet,
+    SheetState,
+)
+from models.shared.days import local_date
+from models.shared.tables import CLUSTERS, TODAY, YEARS, columns, fetch
+from models.voting.tables import Handover, Motion, MotionState
+from models.year.queries.meeting import ROLL_AFTER
+from models.year.queries.records import YearRecords, load_records
+from models.year.rules.movement import STILL_TAKEN
+from models.year.tables import (
+    Agreement,
+    AgreementWord,
+    Announcement,
+    Consultation,
+    ConsultedDraft,
+    Meeting,
+    Movement,
+)
+
+
+def _select(table: Any, *conditions: Any) -> Select[Any]:
+    return columns(table.cluster_id).where(table.cluster_id.in_(CLUSTERS), *conditions)
+
+
+def _select_in_periods(table: Any, *conditions: Any) -> Select[Any]:
+    return _select(Period, *conditions).join(table, table.period_id == Period.id)
+
+
+_APPRAISED = col(Period.stage) == Stage.APPRAISAL
+_ANSWERED = columns(AgreementWord.unit_id).where(
+    col(AgreementWord.agreement_id) == Agreement.id,
+    col(AgreementWord.unit_id) == Membership.unit_id,
+)
+# A probe may find more than the query that it guards, never less.
+_PROBES = {
+    "open_sheet": _select_in_periods(
+        Sheet,
+        col(Period.stage).in_((Stage.SCORING, Stage.APPRAISAL)),
+        col(Sheet.state) != SheetState.SUBMITTED,
+    ),
+    "appraisal": _select(Period, _APPRAISED),
+    "appointment": _select_in_periods(Appointment, _APPRAISED),
+    "charge": _select(Charge),
+    "exchange": _select_in_periods(Exchange, col(Exchange.answered_at).is_(None)),
+    "cross_round": _select_in_periods(
+        CrossRound, col(CrossRound.closed_at).is_(None), col(Period.stage) != Stage.CANCELLED
+    ),
+    "calendar": _select(
+        EmulationYear,
+        col(EmulationYear.year).in_(YEARS),
+        col(EmulationYear.planned_at).is_not(None),
+    ),
+    "handover": _select(Handover, col(Handover.year).in_(YEARS)),
+    "meeting": _select(
+        Meeting, col(Meeting.closed_at).is_(None), col(Meeting.starts_at) > bindparam("held_since")
+    ),
+    "movement": _select(
+        Movement,
+        col(Movement.ended_at).is_(None),
+        col(Movement.ends_on) >= bindparam("ended_since"),
+        col(Cluster.features).contains(Feature.MOVEMENTS.value),
+    ).join(Cluster, col(Cluster.id) == Movement.cluster_id),
+    "unsigned_agreement": _select(
+        Agreement,
+        col(Agreement.replaced_at).is_(None),
+        valid_on(Membership, TODAY),
+        ~_ANSWERED.exists(),
+    ).join(Membership, col(Membership.cluster_id) == Agreement.cluster_id),
+    "consultation": _select(
+        Consultation, col(Consultation.ended_at).is_(None), col(ConsultedDraft.at).is_not(None)
+    ).join(ConsultedDraft, col(ConsultedDraft.consultation_id) == Consultation.id),
+    "open_vote": _select(Motion, col(Motion.state) == MotionState.OPEN),
+    "announcement": _select(Announcement),
+    "seat_request": _select(ConsentRequest, col(ConsentRequest.state) == ConsentState.WAITING),
+}
+_PROBE = columns(*(query.exists().label(name) for name, query in _PROBES.items()))
+
+
+@dataclass(frozen=True)
+class Survey:
+    """What the sources of duties share. It serves one reading: make a new one after any change."""
+
+    session: Session
+    cluster_ids: Sequence[int]
+    now: datetime
+    reader: Actor | None = None
+    """With a reader, duties that cannot be theirs may be left out."""
+
+    @property
+    def years(self) -> list[int]:
+        """The years in which anything can be owed."""
+        this = local_date(self.now).year
+        return [this - 1, this, this + 1]
+
+    @cached_property
+    def has(self) -> Row[Any]:
+        """For each name in `_PROBES`, whether any of the clusters has such a thing."""
+        today = local_date(self.now)
+        since = {"held_since": self.now - ROLL_AFTER, "ended_since": today - STILL_TAKEN}
+        return fetch(
+            self.session, _PROBE, clusters=self.cluster_ids, years=self.years, today=today, **since
+        )[0]
+
+    @cached_property
+    def records(self) -> YearRecords:
+        """The rows behind the clusters' calendars."""
+        return load_records(self.session, self.cluster_ids, self.years, local_date(self.now))
+
+    def find_users(self, feature: Feature) -> set[int]:
+        """Return the clusters that have switched the feature on."""
+        clusters = self.records.clusters
+        return {row.cluster_id for row in clusters if feature in read_features(row.features)}
+
+    def find_holders(self, office: Office) -> dict[int, list[tuple[int, date]]]:
+        """Map each cluster to the units that hold the office, and since when."""
+        found: dict[int, list[tuple[int, date]]] = {}
+        for row in self.records.offices:
+            if row.office is office:
+                found.setdefault(row.cluster_id, []).append((row.unit_id, row.from_on))
+        return found
+
+    def concerns(self, *offices: Office) -> bool:
+        """Say whether the duties of these offices are wanted."""
+        return self.reader is None or any(
+            seat.offices.intersection(offices) for seat in self.reader.seats
+        )

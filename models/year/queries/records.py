@@ -1,0 +1,141 @@
+"""The few rows from which calendars, schedules and their duties are derived, in one statement."""
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+from datetime import date
+from typing import Any
+
+from sqlalchemy import CompoundSelect, Row, Select, cast, literal, null, union_all
+from sqlmodel import Session, col
+
+from models.criteria.tables import CriteriaSet, SetState
+from models.people.tables import (
+    Cluster,
+    EmulationYear,
+    Membership,
+    OfficeTerm,
+    UnitName,
+    holds,
+    valid_on,
+)
+from models.scoring.tables import NOT_CANCELLED, CrossRound, Period
+from models.shared.tables import CLUSTERS, TODAY, YEARS, columns, fetch
+from models.year.tables import CalendarStep, Dossier, Meeting, StepDone, UnitReport
+
+Rows = Sequence[Row[Any]]
+
+
+@dataclass(frozen=True, slots=True)
+class YearRecords:
+    """Rows of some clusters and years, in the order of their ids; `_PARTS` names their columns."""
+
+    clusters: Rows = ()
+    members: Rows = ()
+    offices: Rows = ()
+    years: Rows = ()
+    dates: Rows = ()
+    done: Rows = ()
+    periods: Rows = ()
+    meetings: Rows = ()
+    reports: Rows = ()
+    dossiers: Rows = ()
+    criteria: Rows = ()
+
+    @property
+    def planned(self) -> Rows:
+        """The years whose calendar is in force."""
+        return [row for row in self.years if row.planned_at]
+
+    def narrow(self, cluster_id: int, year: int) -> "YearRecords":
+        """Return the records of one cluster and year."""
+        keys = ((cluster_id, year), (cluster_id, None))
+        return YearRecords(
+            **{
+                part: [row for row in getattr(self, part) if (row.cluster_id, row.year) in keys]
+                for part in _PARTS
+            }
+        )
+
+
+def _select_yearly(table: Any, *wanted: Any) -> Select[Any]:
+    return columns(table.cluster_id, table.year, *wanted).where(
+        table.cluster_id.in_(CLUSTERS), table.year.in_(YEARS)
+    )
+
+
+def _unite(parts: Mapping[str, Select[Any]]) -> CompoundSelect[Any]:
+    """Stack queries, with NULL where one lacks a column. Columns of one name share one type."""
+    types = {
+        name: column.type
+        for query in parts.values()
+        for name, column in query.selected_columns.items()
+    }
+
+    def pad(part: str, query: Select[Any]) -> Select[Any]:
+        own = query.selected_columns
+        padded = (own.get(name, cast(null(), kind)).label(name) for name, kind in types.items())
+        return query.with_only_columns(
+            literal(part).label("part"), *padded, maintain_column_froms=True
+        )
+
+    return union_all(*(pad(*each) for each in parts.items()))
+
+
+_SHORT_NAME = (
+    columns(UnitName.short_name)
+    .where(col(UnitName.unit_id) == Membership.unit_id, col(UnitName.from_on) <= TODAY)
+    .order_by(col(UnitName.from_on).desc())
+    .limit(1)
+    .label("short_name")
+)
+_PARTS = {
+    "clusters": columns(
+        col(Cluster.id).label("cluster_id"),
+        Cluster.name,
+        col(Cluster.kind).label("cluster_kind"),
+        Cluster.features,
+    ).where(col(Cluster.id).in_(CLUSTERS)),
+    "members": columns(
+        Membership.cluster_id, Membership.id, Membership.unit_id, Membership.from_on, _SHORT_NAME
+    ).where(col(Membership.cluster_id).in_(CLUSTERS), valid_on(Membership, TODAY)),
+    "offices": columns(
+        OfficeTerm.cluster_id, OfficeTerm.unit_id, OfficeTerm.office, OfficeTerm.from_on
+    ).where(col(OfficeTerm.cluster_id).in_(CLUSTERS), holds(TODAY)),
+    "years": _select_yearly(EmulationYear, EmulationYear.theme, EmulationYear.planned_at),
+    "dates": _select_yearly(CalendarStep, CalendarStep.code, CalendarStep.at, CalendarStep.set_at),
+    "done": _select_yearly(StepDone, StepDone.code, StepDone.unit_id),
+    "periods": _select_yearly(
+        Period,
+        Period.id,
+        col(Period.code).label("period"),
+        Period.stage,
+        Period.due_at,
+        col(Period.closed_at).label("scored_at"),
+        CrossRound.closed_at,
+        col(CrossRound.due_at).label("cross_due"),
+    )
+    .outerjoin(CrossRound, col(CrossRound.period_id) == Period.id)
+    .where(NOT_CANCELLED),
+    "meetings": _select_yearly(
+        Meeting, Meeting.id, Meeting.kind, Meeting.starts_at, Meeting.closed_at
+    ).where(col(Meeting.called_at).is_not(None), col(Meeting.cancelled_at).is_(None)),
+    "reports": _select_yearly(
+        UnitReport, col(UnitReport.code).label("period"), UnitReport.unit_id
+    ).where(col(UnitReport.handed_in_at).is_not(None)),
+    "dossiers": _select_yearly(Dossier),
+    "criteria": _select_yearly(
+        CriteriaSet, CriteriaSet.id, CriteriaSet.version, CriteriaSet.content_hash
+    ).where(col(CriteriaSet.state).in_((SetState.ADOPTED, SetState.FROZEN))),
+}
+_RECORDS = _unite(_PARTS)
+
+
+def load_records(
+    session: Session, cluster_ids: Sequence[int], years: Sequence[int], today: date
+) -> YearRecords:
+    """Load the records of these years, with the members and offices of `today`."""
+    rows = fetch(session, _RECORDS, clusters=cluster_ids, years=years, today=today)
+    parts: dict[str, list[Row[Any]]] = {}
+    for row in sorted(rows, key=lambda row: row.id or 0):
+        parts.setdefault(row.part, []).append(row)
+    return YearRecords(**parts)
