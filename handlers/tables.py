@@ -37,6 +37,7 @@ from handlers.voting import (
     quick,
     table_votes,
 )
+from handlers.voting.conference import chair
 from handlers.voting.outcome import results, sharing, tellers
 from handlers.year import announcement, basis, calendar, movement, practice, report, schedule
 from handlers.year.consultation import answering, commenting, writing
@@ -118,6 +119,7 @@ FEATURES: tuple[Any, ...] = (
     table_votes,
     record,
     reminders,
+    chair,
 )
 
 

@@ -9,12 +9,12 @@ from bot.sealing import KeyStore
 from tests.authorization.cast import postpone_change_of_head, seat_everybody
 from tests.authorization.matrix import RULES, list_guarded_routes, list_tables
 from tests.authorization.play import Play
-from tests.authorization.scenarios import criteria, people, scoring, voting, year
+from tests.authorization.scenarios import conference, criteria, people, scoring, voting, year
 from tests.databases import share_statements
 
 SCENARIOS = {
     name.removeprefix("play_"): function
-    for module in (people, criteria, scoring, year, voting)
+    for module in (people, criteria, scoring, year, voting, conference)
     for name, function in vars(module).items()
     if name.startswith("play_")
 }

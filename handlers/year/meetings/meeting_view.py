@@ -10,7 +10,7 @@ from handlers.forms_view import field_rows
 from handlers.i18n import Translator
 from handlers.paging import paged
 from handlers.route import pack
-from handlers.screen import Button, Screen, blocks, button, grid, lines, plain
+from handlers.screen import Button, Rows, Screen, blocks, button, grid, lines, plain
 from handlers.words import bar, bold, home_button, quote, small
 from handlers.year.meetings.meeting_form import MEETING
 from handlers.year.meetings.meeting_letters_view import (
@@ -182,7 +182,7 @@ def ask_when(
     like = ((_like(last, t, style=""),),) if last else ()
     return Screen(
         text,
-        (*like, *rows, back),
+        (*like, *rows, (button(t("Meet right now"), "chair.new", *args),), back),
         route=pack("meeting.new", *args),
         asks=pack("meeting.when", *args),
         expects="moment",
@@ -270,7 +270,7 @@ def called(
         if came and state.started(now)
         else _progress(state, invited, t),
     )
-    rows: list[tuple[Button, ...]] = [_first_row(state, now, t)]
+    rows: list[tuple[Button, ...]] = [_first_row(state, now, t), *_offer_chair(state, now, t)]
     rows += _own_rows(state, own, now, t)
     if powers.runs and state.stands(now):
         rows.append(
@@ -332,8 +332,13 @@ def _first_row(state: MeetingState, now: datetime, t: Translator) -> tuple[Butto
     answers = button(t("📋 Answers"), "meeting.answers", number, style="primary" if ahead else "")
     if state.is_cancelled:
         return (answers,)
-    roll = button(t("📝 Roll call"), "rollcall.show", number, style="" if ahead else "primary")
-    return (answers, roll)
+    return (answers, button(t("📝 Roll call"), "rollcall.show", number))
+
+
+def _offer_chair(state: MeetingState, now: datetime, t: Translator) -> Rows:
+    style = "" if state.stands(now) else "primary"
+    chair = button(t("Chair the meeting"), "chair.show", state.meeting_id, style=style)
+    return () if state.is_cancelled else ((chair,),)
 
 
 def _own_rows(

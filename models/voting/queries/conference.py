@@ -10,14 +10,21 @@ from datetime import datetime
 from sqlmodel import Session, col, select
 
 from models.people.tables import Cluster
+from models.record.rules import digest
 from models.scoring.queries.period import find_period
 from models.scoring.rules.stages import TableApproval
-from models.scoring.tables import Period, PeriodCode
+from models.scoring.tables import Period, PeriodCode, TableVersion
 from models.shared.days import local_date
-from models.voting.queries.election import OFFICE_OF, term_given
-from models.voting.queries.honours import list_proposable, proposals_of, votes_of_year
+from models.voting.queries.election import OFFICE_OF, term_given, winner_of
+from models.voting.queries.honours import (
+    awaits_ballot,
+    list_proposable,
+    proposals_of,
+    votes_of_year,
+)
 from models.voting.queries.motion import repeats
 from models.voting.queries.table_votes import find_approval, find_voted_version, list_table_motions
+from models.voting.refusals import NotClosed
 from models.voting.rules.conference import StepKind, StepState, classify_motion, order_steps
 from models.voting.rules.motion import MotionKind
 from models.voting.rules.tally import read_count
@@ -108,6 +115,14 @@ class Conference:
         """The motions of all steps."""
         return [motion for step in self.steps for motion in step.motions]
 
+    @property
+    def fingerprint(self) -> str:
+        """A short hash that changes with each step taken, but not with each vote cast."""
+        steps = [f"{step.kind} {step.state}" for step in self.steps]
+        motions = [f"{each.id} {each.version} {each.state}" for each in self.motions]
+        table = f"{self.period.stage} {self.period.version}" if self.period else ""
+        return digest([self.meeting.version, table, steps, motions])[:8]
+
     def find_step(self, kind: str) -> Step | None:
         """Return the step of this kind, if the meeting has one."""
         return next((step for step in self.steps if step.kind == kind), None)
@@ -130,18 +145,31 @@ def load_conference(session: Session, meeting: Meeting, now: datetime) -> Confer
     return replace(conference, steps=tuple(_list_steps(session, conference)))
 
 
-def list_filled_offices(session: Session, meeting: Meeting) -> set[MotionKind]:
-    """Return the year's elections whose term is recorded, at whichever meeting they were held."""
-    motions = _list_motions(session, cluster_id=meeting.cluster_id, year=meeting.year)
-    return {
-        each.kind
-        for each in motions
-        if each.kind in OFFICE_OF and term_given(session, each.id or 0)
+def find_won_elections(session: Session, meeting: Meeting) -> dict[MotionKind, Motion]:
+    """Return the last vote that filled each office, head first, at any meeting of the year."""
+    won = {
+        each.kind: each
+        for each in _list_motions(session, cluster_id=meeting.cluster_id, year=meeting.year)
+        if _has_winner(each)
     }
+    return {kind: won[kind] for kind in OFFICE_OF if kind in won}
+
+
+def _has_winner(motion: Motion) -> bool:
+    try:
+        return motion.state is MotionState.CLOSED and bool(winner_of(motion))
+    except NotClosed:
+        return False
+
+
+def was_locked(session: Session, period: Period) -> bool:
+    """Return whether some version of a period's table has been agreed."""
+    return bool(session.exec(select(TableVersion.version).filter_by(period_id=period.id)).first())
 
 
 def _list_motions(session: Session, **of_sessions: int) -> Sequence[Motion]:
-    query = select(Motion).join(ReviewSession).filter_by(dropped_at=None, **of_sessions)
+    sessions = select(ReviewSession.id).filter_by(dropped_at=None, **of_sessions)
+    query = select(Motion).where(col(Motion.session_id).in_(sessions))
     return session.exec(query.order_by(col(Motion.session_id), col(Motion.place))).all()
 
 
@@ -203,11 +231,12 @@ def _are_honours_proposed(session: Session, conference: Conference, step: Step) 
     key = (session, conference.meeting.cluster_id, conference.meeting.year)
     if step.drafts or step.undecided or not (proposals_of(*key) or votes_of_year(*key)):
         return False
-    return not list_proposable(*key)
+    return not (list_proposable(*key) or awaits_ballot(*key))
 
 
 def _are_offices_filled(session: Session, conference: Conference, _step: Step) -> bool:
-    return list_filled_offices(session, conference.meeting) == set(OFFICE_OF)
+    won = find_won_elections(session, conference.meeting)
+    return all(kind in won and term_given(session, won[kind].id or 0) for kind in OFFICE_OF)
 
 
 def _has_every_unit_answered(_session: Session, conference: Conference, _step: Step) -> bool:

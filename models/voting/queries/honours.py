@@ -337,6 +337,17 @@ def list_proposable(session: Session, cluster_id: int, year: int) -> list[tuple[
     return found
 
 
+def awaits_ballot(session: Session, cluster_id: int, year: int) -> bool:
+    """Return whether the ranking names a unit for an honour that has not been voted on yet."""
+    ground = _ground(session, cluster_id, year)
+    return ground is None or any(
+        honour.needs_ballot and (each.unit_id, honour.code) not in ground.votes
+        for honour in ground.table.honours
+        for each in ground.contenders
+        if each.honour == honour.code
+    )
+
+
 def _ground(session: Session, cluster_id: int, year: int) -> Ground | None:
     try:
         return ground_of(session, cluster_id, year)

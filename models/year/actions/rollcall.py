@@ -193,7 +193,7 @@ def note_stay(
     """
     about = {"part": f"unit:{stay.unit_id}", "unit_id": stay.unit_id}
     record(session, me, meeting, verb, now, **about, **values)
-    mark(session, f"roll:{meeting.id}", but=me.chat)
+    mark(session, f"roll:{meeting.id}", f"chair:{meeting.cluster_id}", but=me.chat)
 
 
 # -- rollcall -------------------------------------------------------------------------------------

@@ -270,6 +270,21 @@ ROLL_BEFORE, ROLL_AFTER = timedelta(hours=2), timedelta(hours=12)
 """From so long before a meeting until so long after its beginning roll may be called."""
 
 
+def find_unfinished(
+    session: Session, cluster_id: int, kind: MeetingKind, year: int, now: datetime
+) -> int | None:
+    """Return the year's meeting of this kind that has not ended; a thematic one only of today."""
+    query = (
+        select(Meeting)
+        .filter_by(cluster_id=cluster_id, kind=kind, year=year, cancelled_at=None, closed_at=None)
+        .order_by(col(Meeting.called_at).desc().nulls_last(), col(Meeting.id).desc())
+    )
+    for meeting in session.exec(query).all():
+        if kind is not MeetingKind.THEMATIC or local_date(meeting.starts_at) == local_date(now):
+            return meeting.id
+    return None
+
+
 def held_now(session: Session, cluster_id: int, now: datetime) -> Meeting | None:
     """The meeting that is just being held, or about to begin; the one that begins first."""
     about = {"cluster": cluster_id, "soon": now + ROLL_BEFORE, "over": now - ROLL_AFTER}

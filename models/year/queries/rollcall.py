@@ -55,6 +55,11 @@ class RollUnit:
     """Whole minutes after the beginning at which it first came."""
 
     @property
+    def is_expected(self) -> bool:
+        """Whether it has neither come yet nor excused itself."""
+        return not self.stays and self.reply is not Reply.EXCUSED
+
+    @property
     def here(self) -> Stay | None:
         """The stay that has not ended; none if the unit is not there."""
         last = self.stays[-1] if self.stays else None
@@ -213,7 +218,8 @@ def list_roll_units(session: Session, meeting: Meeting, today: date) -> tuple[Ro
             names.get(each.unit_id, ("", "")),
             stays.get(each.unit_id, ()),
             people.get(each.unit_id, ()),
-            meeting.starts_at,
+            # Nobody is late for a roll call that has not begun.
+            max(meeting.starts_at, meeting.roll_opened_at or meeting.starts_at),
         )
         for each in invited.values()
     )

@@ -343,6 +343,11 @@ def is_of(opened_at: datetime, starts_at: datetime) -> bool:
     return starts_at - opened_at <= SAME_ROLL
 
 
+def is_roll_time(starts_at: datetime, ends_at: datetime | None, now: datetime) -> bool:
+    """Return whether roll can be called now without moving the meeting."""
+    return roll_from(starts_at) <= now < roll_to(starts_at, ends_at)
+
+
 def roll_to(starts_at: datetime, ends_at: datetime | None) -> datetime:
     """Until when people can report themselves at all: the end of the meeting's last day."""
     return end_of_day(local_date(max(starts_at, ends_at or starts_at)))

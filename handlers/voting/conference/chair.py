@@ -1,0 +1,214 @@
+"""What the buttons of the chair's screen do."""
+
+from collections.abc import Callable
+from dataclasses import replace
+
+from handlers.arguments import with_args
+from handlers.documents.editions import load_edition
+from handlers.layout import Layout
+from handlers.route import pack
+from handlers.screen import File, Screen, button, compose
+from handlers.turn import Turn
+from handlers.voting import agenda, motion
+from handlers.voting.conference.panel import StepContext
+from handlers.voting.conference.score_panels import get_period
+from handlers.voting.conference.screen import read_step, show_chair, show_step, show_steps
+from handlers.voting.conference.step_panels import list_elected
+from handlers.voting.conference.vote_panels import list_boards
+from handlers.voting.count_files import issue_count_minutes
+from handlers.voting.opening import open_or_warn
+from handlers.voting.words import session_title
+from handlers.words import home_button
+from handlers.year.meetings import rollcall
+from handlers.year.meetings.meeting_letters_view import proposed_title
+from models.people.access import Right, require
+from models.scoring.actions import stage
+from models.scoring.actions.timers import end_timer
+from models.scoring.queries.timers import Timer
+from models.shared.days import end_of_day
+from models.shared.refusals import UnknownButton
+from models.voting.actions import counting
+from models.voting.actions.agenda import ensure_session
+from models.voting.actions.conference import draft_votes, skip_step, take_step_next
+from models.voting.actions.election import elect
+from models.voting.actions.honours import propose
+from models.voting.queries.honours import list_proposable
+from models.voting.queries.minutes import papers_of
+from models.voting.queries.motion import has_roll
+from models.voting.refusals import NothingToOpen
+from models.voting.tables import Motion, ReviewSession
+from models.year.actions.meeting import year_of
+from models.year.actions.rollcall import end, meeting_going_on
+from models.year.actions.starting import start_meeting, start_unplanned, tick_all_in
+from models.year.queries.meeting import find_unfinished, meeting_for
+from models.year.refusals import RollNotOpened
+from models.year.tables import MeetingKind
+
+StepAct = Callable[[Turn, StepContext], Screen | None]
+
+
+def _guard(act: StepAct, right: Right = Right.RUN) -> Callable[[Turn], Screen]:
+    """Run an act only if the meeting stands as its button showed it; then show the next step."""
+
+    @with_args
+    def handle(turn: Turn, meeting_id: int, kind: str, fingerprint: str) -> Screen:
+        meeting_for(turn.session, turn.me, meeting_id, right, lock=True)
+        context = read_step(turn, meeting_id, kind)
+        if (kind, fingerprint) != (context.step.kind, context.conference.fingerprint):
+            moved_on = turn.t("The meeting has moved on. This is where it stands.")
+            return show_chair(turn, meeting_id).noticing(moved_on)
+        return act(turn, context) or show_chair(turn, meeting_id)
+
+    return handle
+
+
+def _read_kind(name: str) -> MeetingKind:
+    try:
+        return MeetingKind(name)
+    except ValueError:
+        raise UnknownButton from None
+
+
+@with_args
+def offer_start(turn: Turn, cluster_id: int, name: str) -> Screen:
+    """Ask before a meeting that was never scheduled begins; one that was is shown instead."""
+    require(turn.me, cluster_id, Right.RUN)
+    t, kind = turn.t, _read_kind(name)
+    year = year_of(kind, turn.now)
+    if meeting_id := find_unfinished(turn.session, cluster_id, kind, year, turn.now):
+        return show_chair(turn, meeting_id)
+    body = t("The meeting begins now, without invitations. All units are called to the roll.")
+    start = button(t("Start the meeting now"), "chair.begin", cluster_id, name, style="primary")
+    return compose(
+        Layout(proposed_title(kind, year, t), body=body, section=t("Chair the meeting")),
+        ((start,), (replace(home_button(t), role="back"),)),
+        route=pack("chair.new", cluster_id, name),
+    )
+
+
+@with_args
+def begin_unplanned(turn: Turn, cluster_id: int, name: str) -> Screen:
+    """Start a meeting that was never scheduled."""
+    kind = _read_kind(name)
+    title = proposed_title(kind, year_of(kind, turn.now), turn.t)
+    return show_chair(
+        turn, start_unplanned(turn.session, turn.me, cluster_id, kind, title, turn.now)
+    )
+
+
+def _start(turn: Turn, context: StepContext) -> None:
+    start_meeting(turn.session, turn.me, context.conference.meeting_id, turn.now)
+
+
+def _tick_all(turn: Turn, context: StepContext) -> None:
+    tick_all_in(turn.session, turn.me, context.conference.meeting_id, turn.now)
+
+
+def _tick_one_by_one(turn: Turn, context: StepContext) -> Screen:
+    if not has_roll(context.conference.meeting):
+        _start(turn, context)
+    return rollcall.tick(replace(turn, args=turn.args[:1]))
+
+
+def _skip(turn: Turn, context: StepContext) -> None:
+    skip_step(turn.session, turn.me, context.conference, context.step, turn.now)
+
+
+def _take(turn: Turn, context: StepContext) -> None:
+    take_step_next(turn.session, turn.me, context.conference, context.step, turn.now)
+
+
+def _present_table(turn: Turn, context: StepContext) -> None:
+    period_id = get_period(context).id or 0
+    stage.open_table(turn.session, turn.me, period_id, end_of_day(turn.today), turn.now)
+
+
+def _lock_table(turn: Turn, context: StepContext) -> None:
+    period_id = get_period(context).id or 0
+    end_timer(turn.session, turn.me, period_id, Timer.OBJECTIONS, turn.now)
+    stage.agree(turn.session, turn.me, period_id, turn.now)
+
+
+def _draft_votes(turn: Turn, context: StepContext) -> list[Motion]:
+    meeting = meeting_going_on(turn.session, turn.me, context.conference.meeting_id, Right.PREPARE)
+    if context.voting_step.open_motions or not context.next_votes.can_open:
+        raise NothingToOpen
+    title = session_title(context.conference.cluster.locale, meeting.year)
+    session_id = ensure_session(turn.session, turn.me, meeting, title, turn.now)
+    return draft_votes(
+        turn.session, turn.me, session_id, context.next_votes, context.word_title, turn.now
+    )
+
+
+def _open_votes(turn: Turn, context: StepContext) -> Screen | None:
+    drafts = _draft_votes(turn, context)
+    return open_or_warn(turn, drafts[0].session_id, [each.id or 0 for each in drafts])
+
+
+def _show_rules(turn: Turn, context: StepContext) -> Screen:
+    first, *others = _draft_votes(turn, context)
+    if others:
+        return agenda.show(replace(turn, args=(str(first.session_id),)))
+    return motion.show(replace(turn, args=(str(first.id),)))
+
+
+def _count_votes(turn: Turn, context: StepContext) -> None:
+    """Count every complete vote of the step; one that would be void is ended only by itself."""
+    for board in list_boards(context):
+        if board.can_end:
+            counting.close_early(
+                turn.session, turn.keys, turn.me, board.progress.motion_id, turn.now
+            )
+
+
+def _propose_honours(turn: Turn, context: StepContext) -> None:
+    key = (context.conference.meeting.cluster_id, context.conference.meeting.year)
+    picks = [(unit_id, honour.code) for unit_id, honour in list_proposable(turn.session, *key)]
+    propose(turn.session, turn.me, *key, picks, turn.now)
+
+
+def _record_terms(turn: Turn, context: StepContext) -> None:
+    for each in list_elected(context):
+        days = (each.from_on, each.to_on)
+        elect(turn.session, turn.me, each.motion_id, days, turn.now, shorten=bool(each.shortened))
+
+
+def _close(turn: Turn, context: StepContext) -> Screen:
+    conference = context.conference
+    if not has_roll(conference.meeting):
+        raise RollNotOpened
+    end(turn.session, turn.me, conference.meeting_id, turn.now)
+    return send_papers(turn)
+
+
+@with_args
+def send_papers(turn: Turn, meeting_id: int) -> Screen:
+    """Send the minutes and the count minutes, which get their number the first time."""
+    meeting_for(turn.session, turn.me, meeting_id, Right.PREPARE)
+    motions, counts = read_step(turn, meeting_id).conference.motions, list[File]()
+    for session_id in sorted({each.session_id for each in motions if each.opening}):
+        # This refuses while a vote is open, and takes the closing back with it.
+        counting.number_count_minutes(turn.session, turn.me, session_id, turn.now)
+        for paper in papers_of(turn.session, turn.session.get_one(ReviewSession, session_id)):
+            counts += load_edition(turn, issue_count_minutes(turn, paper.id or 0))
+    return show_chair(turn, meeting_id).sending(*rollcall.minutes(turn).files, *counts)
+
+
+ROUTES = {"chair.show": show_step, "chair.steps": show_steps, "chair.new": offer_start}
+ACTS = {
+    "chair.begin": begin_unplanned,
+    "chair.start": _guard(_start),
+    "chair.all": _guard(_tick_all, Right.REMIND),
+    "chair.tick": _guard(_tick_one_by_one, Right.REMIND),
+    "chair.skip": _guard(_skip),
+    "chair.take": _guard(_take),
+    "chair.present": _guard(_present_table),
+    "chair.lock": _guard(_lock_table),
+    "chair.rules": _guard(_show_rules, Right.PREPARE),
+    "chair.open": _guard(_open_votes),
+    "chair.count": _guard(_count_votes),
+    "chair.propose": _guard(_propose_honours),
+    "chair.elect": _guard(_record_terms),
+    "chair.close": _guard(_close),
+    "chair.papers": send_papers,
+}

@@ -1,0 +1,87 @@
+"""What the panel of a step is drawn from, and the buttons that it may offer its reader."""
+
+from dataclasses import dataclass, replace
+from functools import cached_property
+
+from markupsafe import Markup
+
+from handlers.i18n import translator
+from handlers.layout import Layout
+from handlers.screen import Button, Rows, button, grid
+from handlers.turn import Turn
+from handlers.voting.conference.words import name_step
+from handlers.voting.words import wording
+from models.people.access import Right, may
+from models.voting.queries.conference import Conference, Step
+from models.voting.queries.conference_plan import NextVotes, plan_votes
+from models.voting.rules.conference import StepKind
+from models.voting.rules.templates import MotionDraft
+from models.year.tables import MeetingKind
+
+
+@dataclass(frozen=True, slots=True)
+class Panel:
+    """A step's card: its one next action, and lighter ones. None stands for a withheld button."""
+
+    layout: Layout
+    action: Button | None = None
+    links: tuple[Button | None, ...] = ()
+
+    def list_rows(self) -> Rows:
+        """Return the action as the primary button, and the links two in a row."""
+        links = grid([replace(each, role="link", style="") for each in self.links if each], 2)
+        return ((replace(self.action, style="primary", role=""),), *links) if self.action else links
+
+
+@dataclass(frozen=True)
+class StepContext:
+    """A step of a meeting, as one person sees it in one turn."""
+
+    turn: Turn
+    conference: Conference
+    step: Step
+
+    @property
+    def title(self) -> Markup:
+        """The step's number and name."""
+        name = name_step(self.conference, self.step.kind, self.turn.t)
+        return Markup("{}. {}").format(self.step.number, name)
+
+    @property
+    def voting_step(self) -> Step:
+        """The step whose votes are opened here: discussing the table leads to its approval."""
+        approval = self.conference.find_step(StepKind.APPROVAL)
+        return approval if approval and self.step.kind is StepKind.TABLE else self.step
+
+    @cached_property
+    def next_votes(self) -> NextVotes:
+        """What would be put to the vote next."""
+        turn, cluster = self.turn, self.conference.cluster
+        _, source = wording(cluster.locale, cluster.kind, self.conference.meeting.year)
+        return plan_votes(turn.session, self.conference, self.voting_step, source, turn.now)
+
+    def word_title(self, draft: MotionDraft) -> str:
+        """Return a new motion's title in the cluster's language."""
+        cluster, meeting = self.conference.cluster, self.conference.meeting
+        if meeting.kind is MeetingKind.MID_YEAR:
+            t = translator(cluster.locale)
+            return t("Approve the mid-year scores of %(year)s", year=meeting.year).unescape()
+        return wording(cluster.locale, cluster.kind, meeting.year)[0](draft)
+
+    def may(self, right: Right) -> bool:
+        """Return whether the reader has this right in the meeting's cluster."""
+        return may(self.turn.me, self.conference.meeting.cluster_id, right)
+
+    def offer(
+        self, label: str, route: str, *args: object, right: Right = Right.RUN
+    ) -> Button | None:
+        """Return a button if the reader has the right to use it."""
+        return button(label, route, *args) if self.may(right) else None
+
+    def offer_act(self, label: str, route: str, right: Right = Right.RUN) -> Button | None:
+        """Return a button that acts on this step, and only while the meeting stands as shown."""
+        conference = self.conference
+        if conference.meeting.closed_at is not None:
+            return None
+        args = (conference.meeting_id, self.step.kind, conference.fingerprint)
+        return self.offer(label, route, *args, right=right)

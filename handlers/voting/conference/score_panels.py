@@ -1,0 +1,121 @@
+"""The panels of the score table: from missing sheets to the approved, locked table."""
+
+from dataclasses import replace
+
+from handlers.documents.paper.standing_words import points_of
+from handlers.layout import Entry, Figure, Layout, Progress, Status
+from handlers.screen import Button, button, lines, sharing
+from handlers.voting.conference.panel import Panel, StepContext
+from handlers.voting.conference.vote_panels import offer_rules
+from models.criteria.rules.settings import Layer
+from models.scoring.queries.board import board
+from models.scoring.queries.ranking import objections_in, score_table
+from models.scoring.queries.scores import ScoreTable
+from models.scoring.reader import reader_of
+from models.scoring.rules.stages import Stage
+from models.scoring.tables import Period
+from models.shared.refusals import UnknownButton
+from models.voting.queries.conference import was_locked
+from models.voting.rules.conference import StepKind, StepState
+from models.voting.tables import MotionState
+
+_LEADING_RANKS = 3
+
+
+def get_period(context: StepContext) -> Period:
+    """Return the period that the meeting reviews; UnknownButton if it has none."""
+    if context.conference.period is None:
+        raise UnknownButton
+    return context.conference.period
+
+
+def draw_scores(context: StepContext) -> Panel:
+    """Draw the discussion of the table or its approval, whichever stage the period is at."""
+    turn, t, period = context.turn, context.turn.t, get_period(context)
+    if not period.stage.is_open:
+        return _draw_unfinished(context, period)
+    whole = button(t("The whole table"), "ranking.show", period.id)
+    layout = Layout(context.title)
+    if context.step.kind is StepKind.TABLE:
+        rows = _read_table(context, period).rows
+        leading = [row for row in rows if row.rank and row.rank <= _LEADING_RANKS]
+        entries = (Entry(f"{x.rank}. {x.short_name}", points_of(x.final, t)) for x in leading)
+        layout = replace(layout, entries=tuple(entries), body=_name_unscored(context, period))
+    waiting = sum(each.waits for each in objections_in(turn.session, period.id or 0, turn.today))
+    if waiting:
+        answer = t.n("Answer %(count)s objection", "Answer %(count)s objections", waiting)
+        return Panel(layout, button(answer, "objections.objections", period.id), (whole,))
+    return _draw_decision(context, period, layout, whole)
+
+
+def _draw_decision(context: StepContext, period: Period, layout: Layout, whole: Button) -> Panel:
+    t, approval = context.turn.t, context.voting_step
+    needs_vote = context.next_votes.can_open and approval.state is not StepState.SKIPPED
+    # A table that was reopened is locked again before it is voted on.
+    if not period.stage.is_fixed and (not needs_vote or was_locked(context.turn.session, period)):
+        layout = replace(layout, footnote=t("Locking ends objections. No score changes after it."))
+        return Panel(layout, context.offer_act(t("Lock the scores"), "chair.lock"), (whole,))
+    if not needs_vote:
+        return Panel(layout, None, (whole,))
+    is_rejected = any(
+        each.state is MotionState.CLOSED and each.subject.get("version") == period.version
+        for each in approval.motions
+    )
+    if is_rejected:
+        again = context.offer_act(t("Vote once more"), "chair.open")
+        layout = replace(layout, status=Status(t("Not approved yet"), "bad"))
+        return Panel(layout, button(t("Review the scores"), "ranking.show", period.id), (again,))
+    vote = context.offer_act(t("Vote on the scores"), "chair.open")
+    return Panel(layout, vote, (whole, offer_rules(context)))
+
+
+def _draw_unfinished(context: StepContext, period: Period) -> Panel:
+    turn, t = context.turn, context.turn.t
+    sheets = board(turn.session, period, turn.me, turn.now, turn.today)
+    total, done = len(sheets.rows), len(sheets.rows) - len(sheets.owing)
+    layout = Layout(
+        context.title,
+        figure=Figure(str(done), t("/%(all)s units have scores", all=total)),
+        progress=Progress(done, total),
+        body=_name_unscored(context, period),
+    )
+    if period.stage is Stage.SCORING:
+        ways = [context.offer(t("End self-scoring"), "agreeing.close", period.id)]
+    elif sheets.awaited or not reader_of(turn.session, turn.me, period, turn.today).cross_closed:
+        ways = [context.offer(t("Present the scores"), "agreeing.next", period.id)]
+    else:
+        layout = replace(layout, footnote=_explain_presenting(context, period))
+        ways = [
+            context.offer_act(t("Present the scores"), "chair.present"),
+            button(t("Appraisal"), "appraisal.show", period.id),
+        ]
+    if any(row.may_enter for row in sheets.owing):
+        ways.insert(0, button(t("Enter the missing scores"), "proxy.units", period.id))
+    return Panel(layout, ways[0], tuple(ways[1:]))
+
+
+def _name_unscored(context: StepContext, period: Period) -> str:
+    turn, t = context.turn, context.turn.t
+    owing = board(turn.session, period, turn.me, turn.now, turn.today).owing
+    names = t.joined(sharing([row.short_name for row in owing]))
+    return t("No scores, so no rank: %(units)s", units=names) if owing else ""
+
+
+def _explain_presenting(context: StepContext, period: Period) -> str:
+    t = context.turn.t
+    names = [
+        row.short_name
+        for row in _read_table(context, period).rows
+        if row.submitted and not any(Layer.STANDING in item.layers for item in row.items.values())
+    ]
+    return lines(
+        t("Every unit will see all scores. Explanations end."),
+        names
+        and t("Not appraised, so that their own points count: %(units)s.", units=t.joined(names)),
+    )
+
+
+def _read_table(context: StepContext, period: Period) -> ScoreTable:
+    turn = context.turn
+    reader = reader_of(turn.session, turn.me, period, turn.today)
+    return score_table(turn.session, period, reader, turn.now, turn.today)

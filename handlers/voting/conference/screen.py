@@ -1,0 +1,153 @@
+"""The chair's screen: one step's panel between the steps before and after it."""
+
+from collections.abc import Callable, Iterable
+from dataclasses import replace
+
+from markupsafe import Markup
+
+from handlers.arguments import with_args
+from handlers.layout import Layout, Status
+from handlers.route import pack
+from handlers.screen import Role, Rows, Screen, button, compose, grid
+from handlers.turn import Turn
+from handlers.voting.conference import step_panels
+from handlers.voting.conference.panel import Panel, StepContext
+from handlers.voting.conference.score_panels import draw_scores
+from handlers.voting.conference.vote_panels import add_results, draw_running
+from handlers.voting.conference.way_back import remember_meeting
+from handlers.words import home_button
+from models.people.access import Right
+from models.voting.queries.conference import Step, load_conference
+from models.voting.queries.motion import has_roll
+from models.voting.rules.conference import StepKind, StepState
+from models.year.queries.meeting import meeting_for
+from models.year.refusals import MeetingCancelled
+
+_PANELS: dict[StepKind, Callable[[StepContext], Panel]] = {
+    StepKind.ROLL: step_panels.draw_roll,
+    StepKind.TABLE: draw_scores,
+    StepKind.APPROVAL: draw_scores,
+    StepKind.HONOURS: step_panels.draw_honours,
+    StepKind.ELECTION: step_panels.draw_election,
+    StepKind.AGREEMENT: step_panels.draw_agreement,
+    StepKind.OTHER: step_panels.draw_other,
+    StepKind.CLOSE: step_panels.draw_closing,
+}
+_STEPS_AHEAD = 2
+
+
+def read_step(turn: Turn, meeting_id: int, kind: str = "") -> StepContext:
+    """Read a step of a meeting that the reader may follow; without such a step, the current one."""
+    meeting = meeting_for(turn.session, turn.me, meeting_id, Right.SEE_BOARD)
+    if meeting.cancelled_at is not None:
+        raise MeetingCancelled
+    conference = load_conference(turn.session, meeting, turn.now)
+    return StepContext(turn, conference, conference.find_step(kind) or conference.current)
+
+
+def show_chair(turn: Turn, meeting_id: int) -> Screen:
+    """Show the current step after an act. Its buttons ignore the second tap of a double tap."""
+    return replace(_draw_step(read_step(turn, meeting_id)), unasked=True)
+
+
+@with_args
+def show_step(turn: Turn, meeting_id: int, kind: str = "") -> Screen:
+    """Show the current step, or look at another."""
+    return _draw_step(read_step(turn, meeting_id, kind))
+
+
+@with_args
+def show_steps(turn: Turn, meeting_id: int) -> Screen:
+    """List all steps, each leading to its panel."""
+    context, t = read_step(turn, meeting_id), turn.t
+    hint = t("Choose a step to look at it, take it first or leave it for later.")
+    panel = Panel(
+        Layout(context.conference.meeting.title, body=hint if context.may(Right.RUN) else ""),
+        links=(
+            button(t("All motions"), "agenda.of", meeting_id),
+            context.offer(
+                t("Note the discussion"), "rollcall.notes", meeting_id, right=Right.REMIND
+            ),
+            button(t("Back to the conference"), "chair.show", meeting_id),
+        ),
+    )
+    rows = (*_list_steps(context, context.conference.steps, "menu"), *panel.list_rows())
+    return _compose(context, panel.layout, rows, pack("chair.steps", meeting_id))
+
+
+def _draw_step(context: StepContext) -> Screen:
+    conference, step, t = context.conference, context.step, context.turn.t
+    if step.open_motions:
+        panel = draw_running(context)
+    else:
+        panel = add_results(context, _PANELS[step.kind](context))
+    if (skip := step_panels.offer_going_on(context)) != panel.action:
+        panel = replace(panel, links=(*panel.links, skip))
+    if step is not conference.current:
+        return _draw_aside(context, panel)
+    before, after = conference.steps[: step.number - 1], conference.steps[step.number :]
+    rows = (
+        *panel.list_rows(),
+        # Roll call stays in reach for late arrivals; more lines would push the action off a phone.
+        *_list_steps(context, (*before[:1], *before[1:][-1:]), "earlier"),
+        *_list_steps(context, after[:_STEPS_AHEAD], "menu"),
+        (button(t("The whole programme"), "chair.steps", conference.meeting_id, role="menu"),),
+        *_list_tools(context, panel),
+        (replace(home_button(t), role="back"),),
+    )
+    return _compose(context, panel.layout, rows, pack("chair.show", conference.meeting_id))
+
+
+def _draw_aside(context: StepContext, panel: Panel) -> Screen:
+    """Draw a step that is not the current one. An unfinished one is taken up before it is run."""
+    step, t, meeting_id = context.step, context.turn.t, context.conference.meeting_id
+    if step.kind.is_movable and step.state is not StepState.DONE and not step.open_motions:
+        take = context.offer_act(t("Take this step now"), "chair.take")
+        panel = Panel(replace(panel.layout, footnote=""), take, panel.links)
+    back = button(t("Back to the conference"), "chair.show", meeting_id, role="link")
+    layout = replace(panel.layout, status=panel.layout.status or _describe_state(context, step))
+    route = pack("chair.show", meeting_id, step.kind)
+    return _compose(context, layout, (*panel.list_rows(), (back,)), route)
+
+
+def _compose(context: StepContext, layout: Layout, rows: Rows, route: str) -> Screen:
+    turn, conference = context.turn, context.conference
+    layout = replace(layout, section=turn.t("Chair the meeting"))
+    screen = compose(layout, rows, route=route, topic=f"chair:{conference.meeting.cluster_id}")
+    return remember_meeting(turn, screen, conference.meeting_id)
+
+
+def _list_tools(context: StepContext, panel: Panel) -> Rows:
+    t, meeting = context.turn.t, context.conference.meeting
+    if meeting.closed_at is not None:
+        return ()
+    quick = context.offer(t("Quick vote"), "quick.new", meeting.cluster_id)
+    hall = context.offer(t("Hall screen"), "hall.link", meeting.id, right=Right.PREPARE)
+    tools = (quick if has_roll(meeting) else None, hall)
+    return grid([each for each in tools if each and each != panel.action], 2)
+
+
+def _list_steps(context: StepContext, steps: Iterable[Step], role: Role) -> Rows:
+    rows = []
+    for step in steps:
+        label, badge = replace(context, step=step).title, _describe_state(context, step)
+        if badge and not context.turn.by_page:
+            label = Markup("{} · {}").format(label, badge.label)
+        args = (context.conference.meeting_id, step.kind)
+        rows.append((button(label, "chair.show", *args, role=role, badge=badge),))
+    return tuple(rows)
+
+
+def _describe_state(context: StepContext, step: Step) -> Status | None:
+    t, quorum, agreement = context.turn.t, context.conference.quorum, context.conference.agreement
+    if step.kind is StepKind.ROLL:
+        return Status(f"{quorum.present}/{quorum.units}", "good" if quorum.met else "waiting")
+    if step.kind is StepKind.AGREEMENT and agreement:
+        signed = f"{agreement.signed}/{len(agreement.units)}"
+        return Status(signed, "good" if agreement.complete else "waiting")
+    if step.state is StepState.DONE:
+        return Status(t("Step done"), "good")
+    if step.state is StepState.SKIPPED:
+        return Status(t("Step skipped"))
+    is_running = step.open_motions or step is context.conference.current
+    return Status(t("Step running"), "waiting") if is_running else None

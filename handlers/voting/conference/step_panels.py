@@ -1,0 +1,211 @@
+"""The panels of roll call, honours, election, agreement and closing."""
+
+from dataclasses import replace
+
+from markupsafe import Markup
+
+from handlers.i18n import Translator
+from handlers.layout import Entry, Figure, Layout, Progress, Status
+from handlers.screen import Button, button, plain, sharing
+from handlers.voting.conference.panel import Panel, StepContext
+from handlers.voting.conference.score_panels import get_period
+from handlers.voting.conference.vote_panels import draw_next_votes
+from handlers.voting.conference.words import name_step
+from handlers.voting.outcome.results_words import honour_name
+from handlers.words import office_name
+from models.people.access import Right
+from models.people.queries.members import unit_names
+from models.scoring.rules.stages import Stage
+from models.scoring.tables import PeriodCode
+from models.voting.queries.conference import find_won_elections
+from models.voting.queries.election import Election, election
+from models.voting.queries.honours import list_proposable
+from models.voting.queries.motion import has_roll
+from models.voting.rules.conference import StepKind, StepState
+from models.year.actions.agreement import SIGNERS
+from models.year.rules.meeting import is_roll_time
+
+
+def draw_roll(context: StepContext) -> Panel:
+    """Count who is present, and offer to note everybody at once."""
+    t, conference = context.turn.t, context.conference
+    meeting, quorum = conference.meeting, conference.quorum
+    is_open = has_roll(meeting)
+    is_due = meeting.called_at and is_roll_time(
+        meeting.starts_at, meeting.ends_at, context.turn.now
+    )
+    if not (is_open or is_due):
+        return _draw_unstarted(context)
+    away = sharing([unit.short_name for unit in conference.units if unit.here is None])
+    needed = t("At least %(needed)s units needed", needed=quorum.needed)
+    layout = Layout(
+        context.title,
+        status=None if quorum.met else Status(needed, "waiting"),
+        figure=Figure(str(quorum.present), t("/%(all)s units present", all=quorum.units)),
+        progress=Progress(quorum.present, quorum.units),
+        body=t("Not here: %(units)s", units=t.joined(away)) if is_open and away else "",
+    )
+    expected = quorum.present + sum(unit.is_expected for unit in conference.units)
+    label = t("All %(count)s units are here", count=expected)
+    if expected < quorum.units:
+        label = t("%(count)s units are here", count=expected)
+        layout = replace(layout, footnote=t("Without the units that are excused or have left."))
+    right = Right.REMIND if is_open else Right.RUN
+    everybody = context.offer_act(label, "chair.all", right) if expected > quorum.present else None
+    one_by_one = context.offer_act(t("Unit by unit"), "chair.tick", right) if away else None
+    listed = button(t("Attendance list"), "rollcall.show", meeting.id) if is_open else None
+    return Panel(layout, everybody, (one_by_one, listed))
+
+
+def _draw_unstarted(context: StepContext) -> Panel:
+    t, meeting = context.turn.t, context.conference.meeting
+    layout = Layout(
+        meeting.title,
+        body=t("Planned for %(when)s.", when=t.moment(meeting.starts_at)),
+        footnote=t("Starting moves the meeting to now and calls the units to the roll."),
+    )
+    return Panel(layout, context.offer_act(t("Start the meeting now"), "chair.start"))
+
+
+def draw_honours(context: StepContext) -> Panel:
+    """Lead from the locked table through the votes to the recorded proposals."""
+    turn, t, period = context.turn, context.turn.t, get_period(context)
+    if not period.stage.is_fixed:
+        layout = Layout(context.title, body=t("The scores have to be locked first."))
+        args = (context.conference.meeting_id, StepKind.TABLE)
+        return Panel(layout, button(t("Review the scores"), "chair.show", *args))
+    listed = button(t("List of proposals"), "honours.show", period.cluster_id, period.year)
+    if votes := draw_next_votes(context):
+        return replace(votes, links=(*votes.links, listed)) if context.step.motions else votes
+    picks = list_proposable(turn.session, period.cluster_id, period.year)
+    if not picks:
+        body = t("Nobody is left to be proposed.")
+        return Panel(Layout(context.title, body=body), offer_going_on(context), (listed,))
+    names = unit_names(turn.session, [unit_id for unit_id, _ in picks], turn.today)
+    entries = tuple(Entry(names[unit][1], note=honour_name(honour, t)) for unit, honour in picks)
+    label = t.n("Record %(count)s proposal", "Record %(count)s proposals", len(picks))
+    return Panel(
+        Layout(context.title, entries=entries), context.offer_act(label, "chair.propose"), (listed,)
+    )
+
+
+def offer_going_on(context: StepContext) -> Button | None:
+    """Return the button that leaves a pending step unfinished."""
+    step = context.step
+    if not step.kind.is_movable or step.state is not StepState.PENDING or step.open_motions:
+        return None
+    return context.offer_act(context.turn.t("Leave for later"), "chair.skip")
+
+
+def list_elected(context: StepContext) -> list[Election]:
+    """List who has been elected for next year, the head first."""
+    turn = context.turn
+    won = find_won_elections(turn.session, context.conference.meeting)
+    return [election(turn.session, turn.me, each.id or 0, turn.now) for each in won.values()]
+
+
+def draw_election(context: StepContext) -> Panel:
+    """Elect the head, then the deputy, then record both terms."""
+    t, elected = context.turn.t, list_elected(context)
+    terms = tuple(
+        button(
+            t("Term of the %(office)s", office=office_name(x.office, x.kind, t)),
+            "election.show",
+            x.motion_id,
+        )
+        for x in elected
+    )
+    if votes := draw_next_votes(context):
+        return replace(votes, links=(*votes.links, *terms))
+    unrecorded = [each for each in elected if each.recorded is None]
+    shortens = any(each.shortened for each in unrecorded)
+    layout = Layout(
+        context.title,
+        entries=tuple(_describe_term(each, t) for each in elected),
+        footnote=t("The present terms end the day before.") if shortens else "",
+    )
+    record = context.offer_act(t("Record the terms"), "chair.elect") if unrecorded else None
+    return Panel(layout, record, terms)
+
+
+def _describe_term(elected: Election, t: Translator) -> Entry:
+    term, office = elected.recorded or elected, office_name(elected.office, elected.kind, t)
+    label = Markup("{}: {}").format(office, elected.unit_name)
+    return Entry(label, note=f"{t.date(term.from_on)} – {t.date(term.to_on)}")
+
+
+def draw_agreement(context: StepContext) -> Panel:
+    """Lead from the agreement's text to its signatures, in the bot or on paper."""
+    t, conference = context.turn.t, context.conference
+    agreement, cluster_id = conference.agreement, conference.meeting.cluster_id
+    if agreement is None:
+        write = context.offer(
+            t("Write the agreement"), "agreement.new", cluster_id, conference.agreement_year
+        )
+        return Panel(Layout(context.title, body=t("There is no text to sign yet.")), write)
+    silent = {unit.unit_id: unit.short_name for unit in agreement.units if unit.signed is None}
+    total = len(agreement.units)
+    layout = Layout(
+        context.title,
+        figure=Figure(str(agreement.signed), t("/%(all)s units have signed", all=total)),
+        progress=Progress(agreement.signed, total),
+        body=t("Still to sign: %(units)s", units=t.joined([*silent.values()])) if silent else "",
+    )
+    read = button(t("Read the agreement"), "agreement.show", agreement.agreement_id)
+    if not silent:
+        return Panel(layout, None, (read,))
+    paper = context.offer(t("They signed on paper"), "agreement.unit", agreement.agreement_id, 0)
+    for seat in context.turn.me.seats:
+        if seat.cluster_id == cluster_id and seat.unit_id in silent and seat.role in SIGNERS:
+            sign = button(
+                t("Sign for my unit"), "agreement.signing", agreement.agreement_id, seat.unit_id
+            )
+            return Panel(layout, sign, (read, paper))
+    return Panel(layout, paper, (read,))
+
+
+def draw_other(context: StepContext) -> Panel:
+    """Open the remaining motions one at a time."""
+    return draw_next_votes(context) or Panel(Layout(context.title))
+
+
+def draw_closing(context: StepContext) -> Panel:
+    """Name what is unfinished and offer to close; afterwards lead to the papers."""
+    t, conference = context.turn.t, context.conference
+    unfinished = [
+        plain(name_step(conference, step.kind, t))
+        for step in conference.steps[:-1]
+        if step.state is not StepState.DONE
+    ]
+    body = t("Not finished: %(steps)s.", steps="; ".join(unfinished)) if unfinished else ""
+    if conference.meeting.closed_at is not None:
+        return _draw_closed(context, body)
+    footnote = t("Closing fixes the attendance and cannot be undone.")
+    layout = Layout(context.title, body=body, footnote=footnote)
+    notes = context.offer(
+        t("Note the discussion"), "rollcall.notes", conference.meeting_id, right=Right.REMIND
+    )
+    close, meeting = (
+        context.offer_act(t("Close and get the minutes"), "chair.close"),
+        conference.meeting,
+    )
+    if not any(step.kind.is_movable for step in conference.steps):
+        # Such a meeting has only just begun when its roll call is done.
+        quick = context.offer(t("Quick vote"), "quick.new", meeting.cluster_id)
+        return Panel(replace(layout, title=meeting.title), quick, (notes, close))
+    return Panel(layout, close, (notes,))
+
+
+def _draw_closed(context: StepContext, body: str) -> Panel:
+    t, meeting, period = context.turn.t, context.conference.meeting, context.conference.period
+    ways = []
+    if period and period.code is PeriodCode.YEAR_END:
+        ways.append(
+            button(t("On to the dossier"), "dossier.show", meeting.cluster_id, meeting.year)
+        )
+    if period and period.stage is Stage.LOCKED and context.may(Right.RUN):
+        ways.append(button(t("Publish the result"), "agreeing.next", period.id))
+    if has_roll(meeting) and context.may(Right.PREPARE):
+        ways.append(button(t("Get the minutes"), "chair.papers", meeting.id))
+    layout = Layout(meeting.title, status=Status(t("Meeting closed"), "good"), body=body)
+    return Panel(layout, ways[0] if ways else None, tuple(ways[1:]))

@@ -1,0 +1,86 @@
+"""The chair orders and skips the steps of a meeting, and drafts each step's votes."""
+
+from datetime import datetime
+
+from sqlmodel import Session
+
+from models.people.access import Actor, Right
+from models.shared.refusals import UnknownButton
+from models.voting.actions.agenda import Wording, motion_of, standing
+from models.voting.actions.motion import choose_unit, note_motion
+from models.voting.actions.opening import repeat
+from models.voting.actions.running import further_round
+from models.voting.queries.conference import Conference, Step
+from models.voting.queries.conference_plan import NextVotes
+from models.voting.queries.motion import last_place, on_ballot
+from models.voting.refusals import StillOpen
+from models.voting.rules.conference import StepState
+from models.voting.tables import Motion, MotionState
+from models.year.actions.meeting import record, show_anew
+from models.year.actions.rollcall import meeting_going_on
+
+
+def skip_step(
+    session: Session, me: Actor, conference: Conference, step: Step, now: datetime
+) -> None:
+    """Go on without finishing a step. What was done in it stays.
+
+    Who: the head. Refuses: StillOpen while it has an open vote, UnknownButton for roll call and
+    closing, and what `meeting_going_on` refuses.
+    """
+    meeting = meeting_going_on(session, me, conference.meeting_id, Right.RUN)
+    if not step.kind.is_movable:
+        raise UnknownButton
+    if step.open_motions:
+        raise StillOpen
+    if step.state is StepState.PENDING:
+        meeting.skipped_steps = [*meeting.skipped_steps, step.kind.value]
+        record(session, me, meeting, "step-skipped", now, new=step.kind.value)
+        show_anew(session, me, meeting)
+
+
+def take_step_next(
+    session: Session, me: Actor, conference: Conference, step: Step, now: datetime
+) -> None:
+    """Put a later or skipped step before all that are pending.
+
+    Who: the head. Refuses: UnknownButton for roll call and closing, and what `meeting_going_on`
+    refuses.
+    """
+    meeting = meeting_going_on(session, me, conference.meeting_id, Right.RUN)
+    if not step.kind.is_movable:
+        raise UnknownButton
+    others = [each for each in conference.steps if each.kind is not step.kind]
+    behind = [each for each in others if each.state is not StepState.PENDING]
+    ahead = [each for each in others if each.state is StepState.PENDING]
+    meeting.step_order = [each.kind.value for each in (*behind, step, *ahead)]
+    meeting.skipped_steps = [each for each in meeting.skipped_steps if each != step.kind]
+    record(session, me, meeting, "step-moved", now, new=step.kind.value)
+    show_anew(session, me, meeting)
+
+
+def draft_votes(
+    session: Session, me: Actor, session_id: int, votes: NextVotes, words: Wording, now: datetime
+) -> list[Motion]:
+    """Put a step's next votes on the agenda as far as they are not on it; return the drafts.
+
+    Who: the head or the secretary; the head alone repeats a vote. Refuses: NotForYou,
+    NotYourCluster, SessionDropped.
+    """
+    agenda, drafts = standing(session, me, session_id), {each.id: each for each in votes.drafts}
+    for ended in votes.again:
+        if ended.state is MotionState.VOID:
+            motion_id = repeat(session, me, ended.id or 0, now)
+        else:
+            motion_id = further_round(session, me, ended.id or 0)
+        drafts[motion_id] = session.get_one(Motion, motion_id)
+    for place, draft in enumerate(votes.new, last_place(session, session_id) + 1):
+        motion = motion_of(me, agenda, draft, place, words(draft))
+        session.add(motion)
+        session.flush()  # the audit log needs its id
+        note_motion(session, me, motion, "motion-added", now, new=motion.kind.value)
+        drafts[motion.id] = motion
+    for motion in drafts.values():
+        for unit_id in on_ballot(motion) & votes.elected if motion.round == 1 else ():
+            choose_unit(session, me, motion.id or 0, motion.version, unit_id, now, wanted=False)
+    return list(drafts.values())

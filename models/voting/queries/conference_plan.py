@@ -1,0 +1,147 @@
+"""What a step of a meeting puts to the vote next."""
+
+from dataclasses import dataclass, replace
+from datetime import datetime
+
+from sqlmodel import Session
+
+from models.scoring.rules.stages import TableApproval
+from models.shared.days import local_date
+from models.voting.queries.conference import Conference, Step, find_won_elections
+from models.voting.queries.election import OFFICE_OF, winner_of
+from models.voting.queries.honours import votes_of_year
+from models.voting.queries.opening import agreed_of, ballot_of, roster
+from models.voting.queries.table_votes import find_approval
+from models.voting.rules.conference import StepKind
+from models.voting.rules.motion import Absent, Form, MotionKind, TieStep, read_terms, usual_terms
+from models.voting.rules.tally import read_count
+from models.voting.rules.templates import MotionDraft, settled, usual
+from models.voting.tables import Motion, MotionState
+
+
+@dataclass(frozen=True, slots=True)
+class NextVotes:
+    """What is opened together next. At most one of the first four is filled."""
+
+    drafts: tuple[Motion, ...] = ()
+    again: tuple[Motion, ...] = ()
+    """Ended motions that need a repetition or a further round."""
+    new: tuple[MotionDraft, ...] = ()
+    lot: Motion | None = None
+    """A tie that has to be drawn first."""
+    elected: frozenset[int] = frozenset()
+    """Units that have won one office, and do not stand for the other."""
+
+    @property
+    def can_open(self) -> bool:
+        """Whether there is anything to vote on now."""
+        return bool(self.drafts or self.again or self.new)
+
+
+def plan_votes(
+    session: Session, conference: Conference, step: Step, source: str, now: datetime
+) -> NextVotes:
+    """Find a step's next votes: what is undecided, then what is drafted, then the usual ones.
+
+    `source` names the criteria table, for the majorities that it states.
+    """
+    if step.kind is StepKind.ELECTION:
+        return _plan_election(session, conference, step, source, now)
+    if step.kind is StepKind.APPROVAL:
+        return _plan_approval(session, conference, step, source)
+    if step.kind is StepKind.HONOURS:
+        return _continue_votes(step) or _plan_honours(session, conference, step, source, now)
+    return _continue_votes(step, at_once=1) or NextVotes()
+
+
+def _continue_votes(step: Step, at_once: int | None = None) -> NextVotes | None:
+    for motion in step.undecided:
+        if motion.state is MotionState.CLOSED and read_count(motion.result).further == TieStep.LOT:
+            return NextVotes(lot=motion)
+    if step.undecided:
+        return NextVotes(again=_take(step.undecided, at_once))
+    return NextVotes(drafts=_take(step.drafts, at_once)) if step.drafts else None
+
+
+def _take(motions: list[Motion], at_once: int | None) -> tuple[Motion, ...]:
+    """Return the first motions; only those of one session can be opened together."""
+    return tuple(each for each in motions[:at_once] if each.session_id == motions[0].session_id)
+
+
+def _plan_approval(session: Session, conference: Conference, step: Step, source: str) -> NextVotes:
+    period = conference.period
+    if period is None or find_approval(session, period) is TableApproval.APPROVED:
+        return NextVotes()
+    if step.drafts:
+        return NextVotes(drafts=(step.drafts[0],))
+    ballot = ballot_of(session, period.cluster_id, period.year)
+    terms = usual_terms(MotionKind.SCORE_TABLE, ballot, source)
+    about = {"period": period.id, "version": period.version}
+    draft = MotionDraft(MotionKind.SCORE_TABLE, Form.OPEN, terms, subject=about)
+    return NextVotes(new=(_keep_rules(_fit_to_hall(draft, conference), step),))
+
+
+def _keep_rules(draft: MotionDraft, step: Step) -> MotionDraft:
+    """Put a question again under the rules of its last attempt."""
+    earlier = [each for each in step.motions if each.round == 1]
+    if not earlier:
+        return draft
+    return replace(draft, form=earlier[-1].form, terms=read_terms(earlier[-1].terms))
+
+
+def _plan_honours(
+    session: Session, conference: Conference, step: Step, source: str, now: datetime
+) -> NextVotes:
+    voted = votes_of_year(session, conference.meeting.cluster_id, conference.meeting.year)
+    asked = [each.subject for each in step.motions]
+    return NextVotes(
+        new=tuple(
+            draft
+            for draft in _list_usual(session, conference, source, now)
+            if "honour" in draft.subject
+            and draft.subject not in asked
+            and (draft.subject.get("unit"), draft.subject["honour"]) not in voted
+        )
+    )
+
+
+def _plan_election(
+    session: Session, conference: Conference, step: Step, source: str, now: datetime
+) -> NextVotes:
+    """Elect the head first, so that the winner is off the ballot for deputy."""
+    won = find_won_elections(session, conference.meeting)
+    kind = next((each for each in OFFICE_OF if each not in won), None)
+    if kind is None:
+        return NextVotes()
+    elected = frozenset(map(winner_of, won.values()))
+    step = replace(step, motions=tuple(each for each in step.motions if each.kind is kind))
+    if begun := _continue_votes(step, at_once=1):
+        return replace(begun, elected=elected)
+    draft = next(x for x in _list_usual(session, conference, source, now) if x.kind is kind)
+    return NextVotes(new=(_keep_rules(draft, step),), elected=elected)
+
+
+def _list_usual(
+    session: Session, conference: Conference, source: str, now: datetime
+) -> list[MotionDraft]:
+    """List the usual motions of the year, with what earlier votes have settled."""
+    cluster_id, year = conference.meeting.cluster_id, conference.meeting.year
+    agreed, votes = (
+        agreed_of(session, cluster_id, year, now),
+        votes_of_year(session, cluster_id, year),
+    )
+    if agreed is not None:
+        agreed = settled(agreed, [about for about, vote in votes.items() if vote.passed])
+    members = roster(session, cluster_id, local_date(now))
+    drafts = usual(
+        agreed, members, ballot_of(session, cluster_id, year), year, source=source
+    ).drafts
+    return [_fit_to_hall(each, conference) for each in drafts]
+
+
+def _fit_to_hall(draft: MotionDraft, conference: Conference) -> MotionDraft:
+    """Stay on paper once the meeting votes on paper, and let no count wait for an absent unit."""
+    if draft.form is Form.SECRET and any(each.form is Form.PAPER for each in conference.motions):
+        draft = replace(draft, form=Form.PAPER)
+    absent = Absent.WRITTEN if draft.form is Form.OPEN else Absent.NONE
+    return replace(draft, terms=replace(draft.terms, absent=absent))

@@ -1,0 +1,37 @@
+"""A conference that is run from the chair's screen."""
+
+from tests.authorization.scenarios import scoring
+from tests.authorization.scenarios.voting import cast_votes, list_motions
+
+
+def hold_vote(play):
+    with play.preparing():
+        play.head.press("chair.open:*")
+        for motion in list_motions(play):
+            if motion.state == "open":
+                cast_votes(play, motion.id)
+        play.head.press("chair.show:1", "chair.count:*")
+
+
+def play_chair(play):
+    head = play.head
+    scoring.open_period(play)
+    scoring.submit_sheets(play)
+    scoring.appraise_sheets(play)
+    play.attempt("chair.new:1:year_end", "chair.begin:1:year_end")
+    with play.preparing():
+        head.press("meeting.make:1:year_end:20261215T0100Z", "meeting.call:1")
+    head.press("chair.steps:1", "chair.show:1", "chair.start:*")
+    head.press("chair.tick:*", keep=False)
+    head.press("chair.all:*", "chair.present:*")
+    head.press("chair.rules:*", keep=False)
+    head.press("chair.open:*")
+    cast_votes(play, 1)
+    head.press("chair.show:1", "chair.count:*", "chair.lock:*")
+    hold_vote(play)
+    head.press("chair.propose:*", keep=False)
+    head.press("chair.show:1:election", "chair.take:*")
+    hold_vote(play)
+    hold_vote(play)
+    head.press("chair.elect:*", "chair.skip:*", "chair.show:1:close", "chair.close:*")
+    head.press("chair.papers:1")

@@ -1,0 +1,295 @@
+"""The chair's screen leads through a meeting, whatever happens in it."""
+
+from datetime import timedelta
+
+import pytest
+
+from models.people.tables import OfficeTerm
+from models.scoring.rules.stages import Stage
+from models.scoring.tables import Period, PeriodCode
+from models.shared.post import Card
+from models.voting.rules.motion import Form, MotionKind
+from models.voting.tables import HonourProposal, Motion, MotionState
+from models.year.actions.invited import Answer
+from models.year.tables import Meeting, MeetingKind, Presence, Reply
+from tests.scoring.way import Way
+from tests.voting.sessions import Sitting
+from tests.year.meetings import STARTS, Gathering, living
+
+BACK = "Về điều hành"
+
+
+class Hall:
+    """A called year-end conference of eight joined units, seen on the head's phone."""
+
+    def __init__(self, stage, phone):
+        self.stage, self.phone, self.meeting = stage, phone, Gathering(stage)
+        self.votes = Sitting(stage, meeting_id=self.meeting.id)
+        self.votes.everybody_joins()
+
+    @property
+    def card(self):
+        return self.stage.rows(Card, chat_id=self.phone.user_id)[0]
+
+    @property
+    def text(self):
+        return living(self.phone)
+
+    @property
+    def action(self):
+        """The label of the one primary button."""
+        rows = self.card.screen["rows"]
+        (label,) = [x["label"] for row in rows for x in row if x.get("style") == "primary"]
+        return label
+
+    @property
+    def open_motions(self):
+        return self.stage.rows(Motion, state=MotionState.OPEN)
+
+    async def show(self):
+        await self.phone.send("/start")
+        await self.phone.tap_data(f"chair.show:{self.meeting.id}", self.card.message_id)
+
+    async def arrive(self):
+        self.stage.clock.advance(STARTS + timedelta(minutes=10) - self.stage.clock())
+        await self.show()
+
+    async def tap(self, *labels):
+        for label in labels:
+            self.stage.clock.advance(timedelta(seconds=20))
+            await self.phone.tap(label, message_id=self.card.message_id)
+
+    async def follow(self, *labels):
+        """Press these buttons, each of which has to be the one next action."""
+        for label in labels:
+            assert label in self.action, self.text
+            await self.tap(self.action)
+
+    async def vote(self, *choices):
+        """Cast on every open motion, then count. A number is the place of an option."""
+        for motion in self.open_motions:
+            keys = dict(enumerate(option["key"] for option in motion.options))
+            self.votes.cast_all(motion.id, *(keys.get(each, each) for each in choices))
+        await self.stage.later(seconds=1)
+        await self.follow("Kiểm phiếu")
+
+
+@pytest.fixture
+async def hall(stage):
+    return Hall(stage, await stage.head())
+
+
+@pytest.fixture
+async def election(hall):
+    """Everybody is present. Nothing was scored, so the election comes next."""
+    await hall.arrive()
+    await hall.follow("Có mặt đủ 8")
+    return hall
+
+
+@pytest.fixture
+async def scored(stage):
+    """Everybody is present, and all eight units have the same points."""
+    way = Way(stage)
+    way.submit_all()
+    way.close()
+    hall = Hall(stage, await stage.head())
+    await hall.arrive()
+    await hall.follow("Có mặt đủ 8", "Trình bảng điểm")
+    return hall
+
+
+async def test_tied_honours_are_chosen_one_after_the_other(stage, scored):
+    await scored.follow("Biểu quyết thông qua")
+    await scored.vote(*["yes"] * 8)
+    await scored.follow("Khóa bảng điểm")
+    for choice in (0, 0):
+        await scored.follow("Mở bỏ phiếu")
+        await scored.vote(*[choice] * 8)
+    await scored.follow("Mở bỏ phiếu")
+    await scored.vote(*[tuple(x["key"] for x in scored.open_motions[0].options[:2])] * 8)
+    await scored.follow("Ghi nhận 4 đề nghị")
+    assert len({each.unit_id for each in stage.rows(HonourProposal)}) == 4
+    assert scored.text.startswith("5. Bầu")
+
+
+async def test_a_rejected_table_is_not_locked_and_can_be_put_again(stage, scored):
+    await scored.follow("Biểu quyết thông qua")
+    await scored.vote(*["no"] * 8)
+    assert "Chưa thông qua" in scored.text
+    await scored.follow("Xem lại bảng điểm")
+    await scored.tap(BACK, "Bỏ phiếu lại")
+    await scored.vote(*["yes"] * 8)
+    assert stage.period().stage is Stage.REVIEW
+    await scored.follow("Khóa bảng điểm")
+    assert stage.period().stage is Stage.LOCKED
+
+
+async def test_with_its_approval_skipped_the_table_is_locked_without_a_vote(stage, scored):
+    await scored.tap("3. Thông qua", "Bỏ qua bước")
+    await scored.follow("Khóa bảng điểm")
+    assert scored.text.startswith("4. Bình xét")
+    assert not stage.rows(Motion)
+
+
+async def test_a_mid_year_meeting_approves_its_own_table_and_elects_nobody(stage, scored):
+    def make_mid_year(session):
+        session.get_one(Meeting, scored.meeting.id).kind = MeetingKind.MID_YEAR
+        session.get_one(Period, 1).code = PeriodCode.MID_YEAR
+
+    stage.do(make_mid_year)
+    await scored.show()
+    await scored.follow("Biểu quyết thông qua")
+    assert "sơ kết" in scored.open_motions[0].title
+    await scored.vote(*["yes"] * 8)
+    await scored.follow("Khóa bảng điểm", "Bế mạc", "Công bố")
+
+
+async def test_missing_sheets_come_before_the_table(stage, hall):
+    Way(stage).submit_all(but=(6, 7))
+    await hall.arrive()
+    await hall.follow("Có mặt đủ 8")
+    assert "6/8 đơn vị có điểm" in hall.text
+    await hall.follow("Nhập thay")
+    await hall.tap("⬜", BACK, "Bỏ qua bước", "Bỏ qua bước")
+    assert "Cần khóa bảng điểm trước" in hall.text
+
+
+async def test_a_tie_leads_to_another_round_and_the_winner_does_not_stand_for_deputy(
+    stage, election
+):
+    await election.follow("Mở bỏ phiếu")
+    await election.vote(*[0, 1] * 4)
+    await election.follow("Mở vòng tiếp theo")
+    winner, _ = election.open_motions[0].options
+    await election.vote(*[0] * 8)
+    await election.follow("Mở bỏ phiếu")
+    (deputy,) = election.open_motions
+    assert deputy.kind is MotionKind.DEPUTY
+    assert winner not in deputy.options
+    await election.vote(*[0] * 8)
+    await election.follow("Ghi nhận nhiệm kỳ")
+    terms = {each.office: each.unit_id for each in stage.rows(OfficeTerm) if each.motion_id}
+    assert (terms["head"], terms["deputy"]) == (winner["unit_id"], deputy.options[0]["unit_id"])
+
+
+async def test_a_tie_that_needs_a_lot_leads_to_it(stage, election):
+    await election.tap("Thể lệ")
+    for part, value in (("share", "1/2"), ("ties", "lot")):
+        (draft,) = stage.rows(Motion)
+        payload = f"agenda.set:{draft.id}:{draft.version}:{part}:{value}"
+        await election.phone.tap_data(payload, election.card.message_id)
+    await election.tap(BACK)
+    await election.follow("Mở bỏ phiếu")
+    await election.vote(*[0, 1] * 4)
+    await election.follow("Bốc thăm")
+    assert election.card.route == f"lots.show:{draft.id}"
+
+
+async def test_the_screen_follows_a_vote_and_offers_a_void_one_again(stage, election):
+    await election.follow("Mở bỏ phiếu")
+    (motion,) = election.open_motions
+    assert motion.closes_at - motion.opened_at <= timedelta(minutes=31)
+    assert election.action == "Bỏ phiếu của đơn vị mình"
+    election.votes.cast(motion.id, "Kho bạc", motion.options[0]["key"])
+    await stage.later(seconds=1)
+    assert "1/8 đã bỏ phiếu" in election.text
+    assert "Kho bạc" not in election.text
+
+    for _ in range(2):
+        await election.votes.run_out(election.open_motions[0].id)
+        await stage.later(seconds=1)
+        await election.follow("Bỏ phiếu lại")
+    assert [each.state for each in stage.rows(Motion)] == ["void", "void", "open"]
+
+
+async def test_an_excused_unit_holds_up_no_count_and_votes_if_it_comes_late(stage, hall):
+    _, last = hall.votes.units()[-1]
+    hall.meeting.answer(last, Answer(Reply.EXCUSED, why="Đi công tác"))
+    await hall.arrive()
+    await hall.follow("Có mặt 7", "Mở bỏ phiếu")
+    await hall.vote(*[0] * 7)
+    await hall.follow("Mở bỏ phiếu")
+    await hall.tap("1. Điểm danh · 7/8", "từng đơn vị", "⬜", BACK)
+    await hall.vote(*[0] * 8)
+    assert [each.result["sizes"]["cast"] for each in stage.rows(Motion)] == [7, 8]
+
+
+async def test_order_and_skipping_outlast_a_restart(stage, election):
+    await election.tap("3. Ký giao ước", "Làm bước này")
+    assert election.text.startswith("2. Ký giao ước năm 2027")
+    await election.tap("Bỏ qua bước")
+    await stage.restart()
+    await election.show()
+    assert election.text.startswith("3. Bầu")
+    await election.tap("2. Ký giao ước năm 2027 · Bỏ qua", "Làm bước này")
+    assert election.action == "Soạn giao ước"
+
+
+async def test_neither_kind_of_double_tap_takes_the_following_step(stage, election):
+    repeated = election.phone.data("Bỏ qua bước")
+    stage.mind_reading()
+    await election.tap("Bỏ qua bước")
+    await election.phone.tap("Bỏ qua bước")  # the same place on the next screen
+    stage.clock.advance(timedelta(seconds=5))
+    await election.phone.tap_data(repeated, election.card.message_id)
+    assert election.meeting.row.skipped_steps == ["election"]
+
+
+async def test_a_repeated_opening_does_not_open_the_next_vote(stage, election):
+    repeated = election.phone.data("Mở bỏ phiếu")
+    await election.follow("Mở bỏ phiếu")
+    await election.vote(*[0] * 8)
+    await election.phone.tap_data(repeated, election.card.message_id)
+    assert len(stage.rows(Motion)) == 1
+
+
+async def test_a_vote_from_elsewhere_comes_first_and_holds_up_closing(stage, election):
+    election.votes.open(election.votes.add(form=Form.OPEN, title="Thông qua quy chế"))
+    await election.show()
+    assert election.text.startswith("Thông qua quy chế")
+    await election.tap("Cả chương trình", "Bế mạc", "Bế mạc và nhận")
+    assert election.meeting.row.closed_at is None
+    await election.tap(BACK)
+    await election.vote(*["yes"] * 8)
+    assert election.text.startswith("2. Bầu")
+    assert "Thông qua quy chế" in election.text
+
+
+async def test_a_meeting_can_start_days_early(stage, hall):
+    await hall.show()
+    await hall.follow("Bắt đầu họp ngay")
+    assert hall.meeting.row.starts_at == stage.clock()
+    await hall.follow("Có mặt đủ 8")
+    assert len(stage.rows(Presence)) == 8
+
+
+async def test_a_meeting_that_was_never_scheduled_starts_once(stage):
+    head = await stage.head()
+    await head.send("/start")
+    await head.tap_data("meeting.new:1:thematic")
+    await head.tap("Họp ngay")
+    start = head.data("Bắt đầu họp ngay")
+    await head.tap_data(start)
+    await head.tap_data(start)
+    await head.tap("Có mặt đủ 8")
+    assert len(stage.rows(Meeting)) == 1
+    assert head.buttons[0] == "Biểu quyết nhanh"
+
+
+async def test_the_deputy_follows_without_the_heads_buttons_and_a_member_cannot(stage, election):
+    deputy, member = await stage.joins("Quản lý thị trường"), await stage.joins("Kho bạc")
+    for phone in (deputy, member):
+        await phone.send("/start")
+        await phone.tap_data(f"chair.show:{election.meeting.id}")
+    assert deputy.card.startswith("2. Bầu")
+    assert not {"Mở bỏ phiếu", "Bỏ qua bước này"} & {*deputy.buttons}
+    assert "2. Bầu" not in member.card
+
+
+async def test_the_way_back_ends_at_home(election):
+    await election.tap("1. Điểm danh", "Danh sách có mặt")
+    assert BACK in election.phone.buttons[-1]
+    await election.phone.send("/start")
+    await election.phone.tap_data(f"rollcall.show:{election.meeting.id}")
+    assert BACK not in election.phone.buttons[-1]
