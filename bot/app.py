@@ -22,7 +22,7 @@ from bot.sealing import KeyStore
 from bot.sending import cards, letters
 from bot.sending.batch import GATHER_SECONDS, Batch
 from bot.sending.card_sender import CardSender
-from bot.sending.file_sender import FileSender
+from bot.sending.file_sender import FileSender, Ready
 from bot.sending.letter_sender import LetterSender, Pace
 from bot.sending.papers import store_paper
 from bot.sending.ring_sender import RingSender
@@ -34,6 +34,7 @@ from bot.timing.reminders import Reminders
 from bot.timing.scheduler import Scheduler
 from bot.timing.upkeep import Upkeep
 from bot.turns import inbox
+from bot.turns.browsers import Browsers
 from bot.turns.dispatch import READING, Dispatcher
 from bot.turns.events import lane_of
 from bot.turns.inbox import Lanes
@@ -46,6 +47,7 @@ from bot.turns.outcome import (
     TurnRefused,
     Wanted,
 )
+from bot.turns.replies import attach_files
 from bot.turns.uploads import Uploads
 from handlers.screen import TOAST_LIMIT
 from models.people.actions.group import barred, migrate
@@ -93,7 +95,7 @@ class App:
         gather: float = GATHER_SECONDS,
         holder: str = "",
         reading: timedelta = READING,
-        page: Channel | None = None,
+        page: Browsers | None = None,
         address: str = "",
         bells: Mapping[BellKind, Ringer] | None = None,
     ) -> None:
@@ -122,6 +124,9 @@ class App:
         self.ring_sender = RingSender(database, self.bells, clock, chance, self.holder, address)
         places = Places(self.bells)
         self.dispatcher = Dispatcher(ways, chance, self.holder, keys, reading, address, places)
+        self._page = page
+        if page is not None:
+            page.dispatcher = self.dispatcher
         self.uploads = Uploads(ways, store)
         self.file_sender = FileSender(
             ways, store, self._gone, self._migrated, partial(store_paper, database, store)
@@ -254,7 +259,12 @@ class App:
         if outcome is None:
             return False
         log_turn(outcome.kind, outcome.route, (time.perf_counter() - began) * 1000)
-        self._carry_out(outcome)
+        if not outcome.awaited or self._page is None:
+            self._carry_out(outcome)
+        elif outcome.files:
+            self._begin(self._shelve(self._page, outcome))
+        else:
+            self._page.finish(outcome.update_id)
         return True
 
     async def _fetch(self, lane: int, wanted: Wanted) -> None:
@@ -356,6 +366,28 @@ class App:
             return
         if showing is not None:
             self.card_sender.bring(showing)
+
+    async def _shelve(self, page: Browsers, effects: Effects) -> None:
+        """Make a reply's files ready for downloading; what fails is said on the card."""
+        chat_id, files = effects.chat_id, list[dict[str, Any]]()
+
+        async def keep(file: Ready) -> None:
+            about = {"name": file.name, "photo": file.as_photo, "caption": file.caption}
+            files.append(
+                {"key": await page.shelve(file.content), "size": len(file.content), **about}
+            )
+
+        try:
+            if notice := await self.file_sender.send(chat_id, effects.files, keep):
+                redraw = partial(self.dispatcher.redraw, chat_id=chat_id, now=self.clock())
+                if showing := await self.database.run(partial(redraw, notice=notice)):
+                    self.card_sender.bring(showing)
+            await self.database.run(
+                partial(attach_files, update_id=effects.update_id, chat_id=chat_id, files=files)
+            )
+        except Exception as error:  # noqa: BLE001 - the page says that the file has not come
+            log_trouble("files", error)
+        page.finish(effects.update_id)
 
     async def _tell(self, shown: asyncio.Task[None] | None, effects: Effects) -> None:
         """A secret stands below its card, and is told even if the card is not shown just now.

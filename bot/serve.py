@@ -73,6 +73,7 @@ async def serve(config: Config, webhook: str | None = None) -> None:
     stop = _stop_event()
     hook = Hook(webhook, bound(config.webhook_listen)) if webhook and token else None
     database, keys = Database(config.database_url), KeyStore(config.keys_dir)
+    store = Store(config.files_dir, config.files_most_gb * 10**9)
     page = Page(database, system_clock, config.files_dir / "page") if config.web_listen else None
     address = config.public_url or ("" if token else f"http://{config.web_listen}")
     bells = bells_of(config, database, system_clock)
@@ -80,7 +81,7 @@ async def serve(config: Config, webhook: str | None = None) -> None:
     app = App(
         database,
         None,
-        Store(config.files_dir, config.files_most_gb * 10**9),
+        store,
         keys,
         reading=timedelta(seconds=config.reading_seconds),
         page=page,
@@ -101,6 +102,7 @@ async def serve(config: Config, webhook: str | None = None) -> None:
                     system_clock,
                     config.public_url,
                     mails=BellKind.MAIL in bells,
+                    store=store,
                 )
                 try:
                     url = await stack.enter_async_context(

@@ -30,7 +30,7 @@ from models.people.tables import (
 from models.schema import METADATA
 from models.shared.audit import Audit, note
 from models.shared.days import local_date
-from models.shared.post import Card, Inbox, Letter, LetterState, PageLetter, Ring
+from models.shared.post import Card, Inbox, Letter, LetterState, PageLetter, PageReply, Ring
 from models.shared.tables import columns
 from models.shared.text import fold
 from models.voting.tables import Handover, PaperCount
@@ -247,6 +247,7 @@ def forget(session: Session, person_id: int, called: str, now: datetime) -> Doss
         (Device, Device.user_id),
         (WrongCode, WrongCode.user_id),
         (PageLetter, PageLetter.chat_id),
+        (PageReply, PageReply.chat_id),
         (Card, Card.chat_id),
     ):
         session.execute(delete(table).where(col(column).in_(numbers)))

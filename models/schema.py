@@ -63,6 +63,6 @@ def known_files(session: Session) -> frozenset[str]:
     found: set[str] = set()
     for hashes in _HASHES:
         found |= set(session.scalars(columns(hashes).where(col(hashes) != "").distinct()).all())
-    for kept, drafts in session.execute(columns(Card.kept, Card.drafts)):
-        found.update(_HASH.findall(dumps([kept, drafts])))
+    for unsent in session.execute(columns(Card.kept, Card.drafts, Card.parked)):
+        found.update(_HASH.findall(dumps(list(unsent))))
     return frozenset(found)

@@ -59,7 +59,7 @@ class Stage:
         self.store = Store(self._folder / "files")
         self.keys = KeyStore(self._folder / "keys")
         self.chance = Random(7)  # noqa: S311 - the same chances each time
-        self._lives = self._ticks = 0
+        self._lives = 0
         self.bells = {}
         self.address = ""
         self.app = self.new_app()
@@ -93,17 +93,14 @@ class Stage:
             bells=self.bells,
             address=self.address,
         )
-        self.site = Site(self.database, self.page, app.accept, self.keys, self._ticking).app()
+        self.site = Site(
+            self.database, self.page, app.accept, self.keys, self.clock, store=self.store
+        ).app()
         return app
 
     async def serve_page(self, *call):
         """The page of the process that runs just now."""
         await self.site(*call)
-
-    def _ticking(self):
-        """The moment, and a little more each time: no two pages are drawn at the same one."""
-        self._ticks += 1
-        return self.clock() + timedelta(milliseconds=self._ticks)
 
     def mind_reading(self):
         """From now on people need a second to read what comes up; what is there they have read."""

@@ -80,7 +80,7 @@ async def other_ways(
         for persona in cast.by_page():
             kind = BY_PAGE[persona.seat.key]
             framed = "http://127.0.0.1:* http://localhost:*"
-            site = Site(database, page, accept, keys, clock, frame=framed, mails=True)
+            site = Site(database, page, accept, keys, clock, frame=framed, mails=True, store=store)
             address = await stack.enter_async_context(listening(site.app(), page, "127.0.0.1:0"))
             window = _window(persona, kind, int(address.rpartition(":")[2]))
             bound = (

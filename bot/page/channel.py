@@ -4,70 +4,32 @@ import asyncio
 import os
 import re
 import secrets
-from collections import defaultdict
-from collections.abc import Iterator, Mapping, Sequence
-from contextlib import contextmanager
-from dataclasses import dataclass, field
+from collections.abc import Sequence
+from contextlib import suppress
 from datetime import datetime, timedelta
 from functools import partial
 from pathlib import Path
 from typing import Literal
+from weakref import WeakValueDictionary
 
 from markupsafe import Markup
-from sqlalchemy import func
 from sqlmodel import Session, col, select
 
 from bot.channel import Lost, Photo, Refused, Shown
 from bot.clock import Clock
 from bot.database import Database
 from bot.files.store import write_durably
-from models.shared.post import Card, PageLetter
+from bot.page.changes import Changes
+from bot.sending.cards import CARD
+from bot.turns.dispatch import Dispatcher
+from models.shared.post import PageLetter
 from models.shared.tables import insert_new
+from models.shared.topics import add_changes, chat_topic
 
-CARD = 0
-"""The number of the one living card; letters have numbers of their own."""
-FILE_LASTS = timedelta(hours=1)
+FILE_LASTS = timedelta(days=1)
 CAME_LASTS = timedelta(days=2)
 _KEY = re.compile(r"[A-Za-z0-9_-]{22}")
 _PRIVATE = 0o700
-
-
-@dataclass(frozen=True, slots=True)
-class Handed:
-    """A file that somebody may fetch for an hour by its key alone."""
-
-    key: str
-    name: str
-    size: int
-    photo: bool
-    caption: Markup
-    until: datetime
-
-
-@dataclass(slots=True)
-class Aside:
-    """What is shown beside somebody's card and is kept nowhere but here."""
-
-    toast: str = ""
-    loud: bool = False
-    secrets: list[Markup] = field(default_factory=list, repr=False)
-    files: list[Handed] = field(default_factory=list, repr=False)
-    typed: str = field(default="", repr=False)
-    """What was typed and not taken: it comes back in its field."""
-    filled: Mapping[str, str] = field(default_factory=dict, repr=False)
-    """The same for the fields of a form."""
-    offers_pin: bool = False
-    """They have just joined."""
-    form: str = ""
-    """The number of the last form that was sent."""
-
-    def reset(self, form: str, typed: str = "", filled: Mapping[str, str] | None = None) -> None:
-        """Drop what belonged to the last form, and keep this one's input until it is taken."""
-        self.toast, self.typed, self.filled, self.offers_pin = "", typed, filled or {}, False
-        if not form or form != self.form:  # a double press is served once, and brings nothing anew
-            self.secrets.clear()
-            self.files.clear()
-        self.form = form
 
 
 class Shelf:
@@ -80,18 +42,19 @@ class Shelf:
         """Keep it; its key. What is older than it may be is deleted."""
         self._folder.mkdir(_PRIVATE, parents=True, exist_ok=True)
         for path in self._folder.iterdir():
-            if path.stat().st_mtime < (now - self._lasts).timestamp():
-                path.unlink(missing_ok=True)
+            with suppress(FileNotFoundError):  # another request was quicker
+                if path.stat().st_mtime < (now - self._lasts).timestamp():
+                    path.unlink()
         key = secrets.token_urlsafe(16)
         write_durably(self._folder / key, content)
         os.utime(self._folder / key, (now.timestamp(), now.timestamp()))
         return key
 
-    def get(self, key: str, now: datetime) -> bytes | None:
+    def get(self, key: str, now: datetime, within: timedelta | None = None) -> bytes | None:
         """The content; none for an unknown key, or one whose time is over."""
-        path = self._folder / key
+        path, oldest = self._folder / key, now - (within or self._lasts)
         try:
-            if not _KEY.fullmatch(key) or path.stat().st_mtime < (now - self._lasts).timestamp():
+            if not _KEY.fullmatch(key) or path.stat().st_mtime < oldest.timestamp():
                 return None
             return path.read_bytes()
         except FileNotFoundError:
@@ -103,48 +66,27 @@ class Page:
 
     username = ""
     account = 0
+    dispatcher: Dispatcher
 
     def __init__(self, database: Database, clock: Clock, folder: Path) -> None:
         self._database, self._clock = database, clock
         self.out = Shelf(folder / "out", FILE_LASTS)
         self.came = Shelf(folder / "in", CAME_LASTS)
-        self.asides: dict[int, Aside] = defaultdict(Aside)
-        self._waiting: dict[int, dict[asyncio.Event, str]] = {}
-        """Who waits for news, and what each of their windows shows."""
-        self._stopped = False
-        self.rung = 0
-        """How often any bell would have rung: tells whether something was missed."""
+        self.changes = Changes(database)
+        self._expected: WeakValueDictionary[int, asyncio.Event] = WeakValueDictionary()
 
-    # -- who waits for news -------------------------------------------------------------------
+    def expect(self, update_id: int) -> asyncio.Event:
+        """Return an event that is set if this process finishes the update."""
+        return self._expected.setdefault(update_id, asyncio.Event())
 
-    @contextmanager
-    def listening(self, chat: int, seen: str = "") -> Iterator[asyncio.Event]:
-        """A bell that rings as soon as something is new in this chat, beyond what was `seen`."""
-        bell = asyncio.Event()
-        if self._stopped:
-            bell.set()
-        self._waiting.setdefault(chat, {})[bell] = seen
-        try:
-            yield bell
-        finally:
-            del self._waiting[chat][bell]
-            if not self._waiting[chat]:
-                del self._waiting[chat]
+    def finish(self, update_id: int) -> None:
+        """Wake the requests that wait for this update."""
+        if finished := self._expected.get(update_id):
+            finished.set()
 
-    def _ring(self, chat: int) -> None:
-        self.rung += 1
-        for bell in self._waiting.get(chat, ()):
-            bell.set()
-
-    async def follow(self) -> None:
-        """Ring for what another process has done: nobody tells this one."""
-        if self._database.is_sqlite or not self._waiting:
-            return
-        found = await self._database.run(partial(now_shown, chats=list(self._waiting)))
-        for chat, version in found.items():
-            for bell, seen in self._waiting.get(chat, {}).items():
-                if seen and seen != version:
-                    bell.set()
+    async def shelve(self, content: bytes) -> str:
+        """Keep a file for downloading, and return its key."""
+        return await asyncio.to_thread(self.out.put, content, self._clock())
 
     # -- the channel --------------------------------------------------------------------------
 
@@ -155,7 +97,6 @@ class Page:
         if letter:
             work = partial(_keep, chat=chat, letter=letter, shown=shown, now=self._clock())
             number = await self._database.run(work)
-        self._ring(chat)
         return number
 
     async def edit(self, chat: int, message: int, shown: Shown) -> None:
@@ -164,7 +105,6 @@ class Page:
             work = partial(_reword, chat=chat, message=message, shown=shown)
             if not await self._database.run(work):
                 raise Lost
-        self._ring(chat)
 
     async def disarm(self, chat: int, message: int) -> None:
         """There is no old card."""
@@ -173,42 +113,26 @@ class Page:
         """There are no groups."""
 
     async def remove(self, chat: int, message: int) -> None:
-        """What was typed has been taken."""
-        del message
-        self.asides[chat].typed = ""
+        """There is no typed message to delete."""
 
     async def say(self, chat: int, words: Markup) -> None:
-        """Shown until the person does something else."""
-        self.asides[chat].secrets.append(words)
-        self._ring(chat)
+        """Secrets reach a browser only in the reply to its request."""
 
     async def answer(self, chat: int, press: str, words: str, *, loud: bool) -> None:
-        """Stands above the card once."""
-        del press
-        self.asides[chat].toast, self.asides[chat].loud = words, loud
+        """A press is answered in the reply to its request."""
 
     async def announce(self, chat: int, kind: Literal["photo", "document"]) -> None:
         """The browser itself says that it waits."""
 
     async def document(self, chat: int, name: str, content: bytes, caption: Markup) -> None:
-        """A file to be fetched."""
-        await self._hand(chat, name, content, caption, photo=False)
+        """Refuse: files reach a browser only in the reply to its request."""
+        del chat, name, content, caption
+        raise Refused
 
     async def photos(self, chat: int, photos: Sequence[Photo]) -> None:
-        """Pictures to be looked at."""
-        for name, content, caption in photos:
-            await self._hand(chat, name, content, caption, photo=True)
-
-    async def _hand(
-        self, chat: int, name: str, content: bytes, caption: Markup, *, photo: bool
-    ) -> None:
-        now = self._clock()
-        key = await asyncio.to_thread(self.out.put, content, now)
-        mine = self.asides[chat]
-        mine.files = [each for each in mine.files if each.until > now][-9:]
-        until = now + FILE_LASTS
-        mine.files.append(Handed(key, name, len(content), photo, caption, until))
-        self._ring(chat)
+        """Refuse: pictures reach a browser only in the reply to its request."""
+        del chat, photos
+        raise Refused
 
     async def fetch(self, chat: int, file: str) -> bytes:
         """A file that came by the page."""
@@ -220,29 +144,12 @@ class Page:
 
     async def stop(self) -> None:
         """Nobody waits any longer."""
-        self._stopped = True
-        for chat in list(self._waiting):
-            self._ring(chat)
-
-
-def version_of(wanted: int, letter: int) -> str:
-    """What a window shows: its card as it was wanted, its newest letter."""
-    return f"{wanted:08}.{letter:010}"  # one length: see drawing.ONE_LENGTH
-
-
-def now_shown(session: Session, chats: Sequence[int]) -> dict[int, str]:
-    """What the windows of these chats would show now."""
-    cards = select(Card.chat_id, Card.wanted).where(col(Card.chat_id).in_(chats))
-    newest = select(PageLetter.chat_id, func.max(PageLetter.id)).where(
-        col(PageLetter.chat_id).in_(chats)
-    )
-    wanted = dict(session.exec(cards).all())
-    letters = dict(session.exec(newest.group_by(col(PageLetter.chat_id))).all())
-    return {chat: version_of(wanted.get(chat, 0), letters.get(chat) or 0) for chat in chats}
+        self.changes.stop()
 
 
 def _keep(session: Session, chat: int, letter: int, shown: Shown, now: datetime) -> int:
     insert_new(session, PageLetter, chat_id=chat, letter_id=letter, screen=dict(shown), made_at=now)
+    add_changes(session, [chat_topic(chat)])
     return session.exec(select(PageLetter.id).where(PageLetter.letter_id == letter)).one() or 0
 
 
@@ -252,4 +159,5 @@ def _reword(session: Session, chat: int, message: int, shown: Shown) -> bool:
     ).first()
     if row is not None:
         row.screen = dict(shown)
+        add_changes(session, [chat_topic(chat)])
     return row is not None

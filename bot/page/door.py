@@ -43,13 +43,13 @@ from models.voting.queries.motion import secret_since
 
 Say = Callable[[int, str], Awaitable[None]]
 """Says a text on somebody's page, as if it had been typed there."""
-Press = Callable[[int, Mapping[str, str]], Awaitable[None]]
+Press = Callable[[Request, int, Mapping[str, str]], Awaitable[Response]]
 PAPERS = re.compile(r"ballot\.(?:show|vote|pick|toggle|rank|page|sure|cast)")
 """Buttons that lead to a ballot paper, or are on it; a motion is their first argument."""
 PASTED = 2000
 """Characters: many copy the whole message in which their code came."""
 _ID = re.compile(r"[0-9]{1,9}")
-CARRIED = ("to", "message", "seen", "form")
+CARRIED = ("to", "message", "seen", "form", "asks", "state")
 """What a press consists of, while a PIN is asked before it."""
 
 
@@ -229,12 +229,17 @@ class Door:
 
     async def asks_pin(self, request: Request, sent: Mapping[str, str]) -> Response | None:
         """The question that comes before this press, in a browser that is new; else none."""
+        pressed = sent.get("to", "").partition(":")[0]
+        if pressed != "ways.code" and not PAPERS.fullmatch(pressed):
+            return None
         token = self._visits.token(request)
         work = partial(_is_to_prove, token=token, to=sent.get("to", ""), now=self._clock())
         if not await self._database.run(work):
             return None
         return html(
-            drawing.prove({name: sent.get(name, "") for name in CARRIED}, await self._t(request))
+            drawing.prove(
+                {name: sent[name] for name in CARRIED if name in sent}, await self._t(request)
+            )
         )
 
     async def warns(self, request: Request, route: str) -> bool:
@@ -315,8 +320,7 @@ class Door:
         await self._database.run(partial(pins.prove, token=token, now=now))
         who = await self._visits.who(request)
         if onward.get("to") and who is not None:
-            await self._press(who, {**onward, "device": self._visits.device(request)})
-            return RedirectResponse("/#card", 303)
+            return await self._press(request, who, onward)
         following = onward.get("next", "")
         return RedirectResponse(keep_local(following), 303)
 

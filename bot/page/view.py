@@ -52,6 +52,8 @@ class View:
     """The hidden fields of the screen's forms."""
     version: str = ""
     """What the browser passes to `/moi` to wait for a change."""
+    person: str = ""
+    """An opaque id of who is signed in."""
     cluster: str = ""
     unit: str = ""
     asks: str = ""

@@ -15,8 +15,11 @@ from models.people.tables import PAGE_NUMBERS, Account
 from models.scoring.queries.board import chats_of_sheets
 from models.shared.post import Card, Mark
 from models.shared.tables import write
+from models.shared.topics import add_changes
 from models.voting.keys import Keys
 
+CARD = 0
+"""The message id of a page's card; its letters have ids of their own."""
 HOLD = timedelta(seconds=20)
 """How long a process may take to show a card before another one may."""
 GROUP_PAUSE = timedelta(seconds=3)
@@ -90,6 +93,12 @@ def draw(
     if below:
         card.fresh_from, card.buried = card.wanted, False
     return claim(card, now, holder)
+
+
+def hand_to_browser(card: Card) -> None:
+    """Count a page's card as shown: the request that waits for the turn takes it along."""
+    card.shown = card.made = card.wanted
+    card.message_id, card.held_by, card.held_until = CARD, None, None
 
 
 def _reads_so(card: Card, stored: Mapping[str, Any]) -> bool:
@@ -348,5 +357,6 @@ def worked_off(session: Session, found: Stale) -> int:
         if topic not in found.postponed
         for each in of_topic
     ]
-    session.execute(delete(Mark).where(col(Mark.id).in_(ids)))
+    deleted = delete(Mark).where(col(Mark.id).in_(ids)).returning(col(Mark.topic))
+    add_changes(session, session.execute(deleted).scalars().all())
     return len(ids)

@@ -29,13 +29,16 @@ PATIENCE = 30.0
 
 
 @dataclass(frozen=True, slots=True)
-class _Ready:
+class Ready:
     """A file with its content."""
 
     name: str
     content: bytes = field(repr=False)
     as_photo: bool
     caption: Markup
+
+
+Keep = Callable[[Ready], Awaitable[None]]
 
 
 class FileSender:
@@ -57,13 +60,15 @@ class FileSender:
         # One sending at a time for a chat: who presses again and again takes nobody's slot.
         self._chats: WeakValueDictionary[int, asyncio.Lock] = WeakValueDictionary()
 
-    async def send(self, chat_id: int, files: Iterable[File]) -> Notice | None:
-        """None when everything was sent; else what the person is to be told."""
+    async def send(
+        self, chat_id: int, files: Iterable[File], keep: Keep | None = None
+    ) -> Notice | None:
+        """Send the files, or give them to `keep`; on failure, return what to tell the person."""
         chat = self._chats.setdefault(chat_id, asyncio.Lock())
         try:
             async with chat, self._slots:
                 for batch in _batches(files):
-                    await self._send_batch(chat_id, batch)
+                    await self._send_batch(chat_id, batch, keep)
         except Refusal as refusal:
             return refusal.said
         except Gone:
@@ -80,10 +85,14 @@ class FileSender:
             return None
         return words.file_not_sent
 
-    async def _send_batch(self, chat_id: int, batch: list[File]) -> None:
+    async def _send_batch(self, chat_id: int, batch: list[File], keep: Keep | None) -> None:
         await self._announce(chat_id, batch[0])
         batch = [await self._with_papers_stored(file) for file in batch]
         ready = [each for file in batch for each in await asyncio.to_thread(self._make, file)]
+        if keep:
+            for each in ready:
+                await keep(each)
+            return
         photos = [(each.name, each.content, each.caption) for each in ready if each.as_photo]
         if photos:
             await self._patiently(partial(self._channel.photos, chat_id, photos))
@@ -99,18 +108,18 @@ class FileSender:
             return replace(file, stored=await self._store_paper(file.paper_id), wording=None)
         return replace(file, parts=tuple([await self._with_papers_stored(x) for x in file.parts]))
 
-    def _make(self, file: File) -> list[_Ready]:
+    def _make(self, file: File) -> list[Ready]:
         if file.parts:
             return self._packed(file)
         content = self._content(file)
-        return [_Ready(file.name, content, _is_photo(file, content), file.caption)]
+        return [Ready(file.name, content, _is_photo(file, content), file.caption)]
 
     def _content(self, file: File) -> bytes:
         if file.wording:
             return render(file.wording, self._store.get)
         return file.make() if file.make else self._store.get(file.stored)
 
-    def _packed(self, file: File) -> list[_Ready]:
+    def _packed(self, file: File) -> list[Ready]:
         """The ZIP; where one would be too large to be sent, several, each with whole files."""
         packed, left = list[list[tuple[str, bytes]]](), 0
         for part in file.parts:
@@ -124,7 +133,7 @@ class FileSender:
         names = [f"{stem}_{n}.{suffix}" for n in range(1, len(packed) + 1)]
         names = names if packed[1:] else [file.name]
         return [
-            _Ready(name, pack_zip(each), as_photo=False, caption=file.caption)
+            Ready(name, pack_zip(each), as_photo=False, caption=file.caption)
             for name, each in zip(names, packed, strict=True)
         ]
 

@@ -2,6 +2,7 @@
 
 import base64
 import json
+import zlib
 from collections.abc import Mapping
 from dataclasses import asdict, fields, is_dataclass
 from datetime import datetime
@@ -79,6 +80,13 @@ def _serialize(part: Any) -> Any:
         values = ((each.name, getattr(part, each.name)) for each in fields(part))
         return {name: _serialize(value) for name, value in values if value not in (None, "", ())}
     return part
+
+
+def fingerprint(stored: Mapping[str, Any]) -> int:
+    """Return a checksum of what a screen says, apart from its notice and any secret choice."""
+    text = stored.get("text", "").removeprefix(stored.get("notice", "")).strip()
+    buttons = [x for row in stored.get("rows", ()) for x in row if x.get("role") != "notice"]
+    return zlib.crc32(json.dumps([text, buttons, stored.get("table")]).encode())
 
 
 VEILED = 16_000

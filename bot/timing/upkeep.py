@@ -17,7 +17,7 @@ from bot.sending.cards import Showing
 from bot.sending.file_sender import Notice
 from bot.sending.letters import REDRAWING, take_lease
 from bot.timing.processes import Process
-from bot.turns import inbox
+from bot.turns import inbox, replies
 from bot.turns.dispatch import Dispatcher
 from bot.turns.inbox import Lanes
 from handlers import words
@@ -117,7 +117,7 @@ class Upkeep:
         if self._rings % SWEEP_EVERY == 0:
             await self._sweep()
         if self._rings % FORGET_EVERY == 0:
-            for forget in (inbox.forget, letters.forget):
+            for forget in (inbox.forget, letters.forget, replies.forget):
                 await self._database.run(partial(forget, now=self._clock()))
 
     async def _sweep(self) -> None:

@@ -13,12 +13,15 @@ from sqlmodel import Session
 
 from bot.channel import Channel
 from bot.database import TRANSIENT
-from bot.sending.cards import Showing, card_for, draw
+from bot.sending.cards import Showing, card_for, draw, hand_to_browser
 from bot.sending.file_sender import Notice
+from bot.sending.stored import fingerprint
 from bot.turns import inbox
 from bot.turns.events import Event, parse, read
 from bot.turns.outcome import Effects, Fetched, TurnFailed, TurnRefused, Wanted
+from bot.turns.replies import describe_answer, record_reply
 from bot.turns.routing import drawn_again, handle
+from bot.turns.tabs import drop_overtaken, enter_tab
 from handlers import words
 from handlers.home import group, home
 from handlers.i18n import Translator, translator
@@ -33,6 +36,7 @@ from models.people.tables import PAGE_NUMBERS
 from models.shared.days import local_date
 from models.shared.post import Card
 from models.shared.refusals import Refusal, StaleCard, Unread
+from models.shared.topics import add_changes, chat_topic
 from models.voting.keys import Keys, NoKeys
 
 READING = timedelta(seconds=1)
@@ -103,6 +107,7 @@ class Dispatcher:
             count_wrong_code(session, event.user_id, now)
         moment = min(now, row.received_at)
         turn, card = self._turn_and_card(session, event, moment)
+        enter_tab(turn, event, card)
         sentence = refusal.said(turn.t)
         living = card.message_id in (None, event.message_id)
         screen = group.greet(turn)
@@ -110,6 +115,9 @@ class Dispatcher:
             screen = drawn_again(turn, card).noticing(Markup("⚠️ ") + sentence)
         below = event.kind != "tap" or (event.private and not living)
         showing = self._draw(card, screen, moment, now, below=below)
+        alert = not refusal.aside or bool(turn.person and turn.person.loud)
+        if event.update_id:
+            return _reply(turn, event, card, screen, loud=alert)
         return Effects(
             update_id,
             event.kind,
@@ -117,7 +125,7 @@ class Dispatcher:
             showing,
             event.callback_id,
             plain(sentence, 200),
-            alert=not refusal.aside or bool(turn.person and turn.person.loud),
+            alert=alert,
             chat_id=event.chat_id,
         )
 
@@ -139,6 +147,8 @@ class Dispatcher:
         sorry = words.bug(reference, turn.t)
         screen = Screen(sorry) if plainly else home.home(turn).noticing(sorry)
         showing = self._draw(card, screen, now, now, below=True)
+        if event.update_id:
+            return _reply(turn, event, card, screen, loud=True)
         return Effects(update_id, event.kind, "", showing, event.callback_id, chat_id=event.chat_id)
 
     def redraw(
@@ -161,9 +171,17 @@ class Dispatcher:
         screen = drawn_again(turn, card)
         if notice:
             screen = screen.noticing(notice(turn.t))
-        return draw(
+        before = card.screen
+        showing = draw(
             card, screen, now, self.holder, self.keys, below=below, only_if_changed=not below
         )
+        if turn.by_page and fingerprint(before) != fingerprint(card.screen):
+            add_changes(session, [chat_topic(chat_id)])
+        return showing
+
+    def reading_turn(self, session: Session, event: Event, now: datetime) -> Turn:
+        """Return a turn that only draws for the event's person; like a redrawing it has no user."""
+        return replace(self._turn(session, event, now), user_id=0)
 
     # -- one event ----------------------------------------------------------------------------
 
@@ -204,14 +222,19 @@ class Dispatcher:
         self, session: Session, event: Event, now: datetime, drawn: datetime, fetched: Fetched
     ) -> Effects:
         turn, card = self._turn_and_card(session, event, now)
-        event = _as_seen(event, card)
+        if not enter_tab(turn, event, card):
+            event = _as_outdated(event)
+        said = describe_answer(event, card)
         if event.kind == "tap" and self._is_unread(event, card, now):
             raise Unread
-        result = handle(replace(turn, parser=fetched.look_up), event, card)
+        result = handle(replace(turn, kept=card.kept, parser=fetched.look_up), event, card)
         if event.private and not (turn.person and turn.person.everywhere):
             self._know(turn, card)
         below = result.below or result.screen.below or (card.buried and event.kind != "tap")
         showing = self._draw(card, result.screen, now, drawn, below=below)
+        alert = bool(turn.person and turn.person.loud)
+        if event.update_id:
+            return _reply(turn, event, card, result.screen, said=said, loud=alert)
         return Effects(
             kind=event.kind,
             route=_name(event) if event.kind == "tap" else "",
@@ -219,7 +242,7 @@ class Dispatcher:
             callback_id=event.callback_id,
             chat_id=event.chat_id,
             toast=result.screen.toast,
-            alert=bool(turn.person and turn.person.loud),
+            alert=alert,
             remove=event.message_id if result.taken else 0,
             secrets=result.screen.secrets,
             files=result.screen.files,
@@ -326,13 +349,24 @@ def _is_forgotten(card: Card, now: datetime) -> bool:
     return in_telegram and card.used_at is not None and now - card.used_at > FORGOTTEN
 
 
-def _as_seen(event: Event, card: Card) -> Event:
-    """What was done on a page that shows something else by now was done on an old message."""
-    if not event.seen or event.seen == card.route:
-        return event
-    if event.kind != "tap":
+def _as_outdated(event: Event) -> Event:
+    """Treat what was done on an outdated screen as done on an old message."""
+    if event.kind not in ("tap", "command"):
         raise StaleCard  # an answer to another question
     return replace(event, message_id=-1)
+
+
+def _reply(
+    turn: Turn, event: Event, card: Card, screen: Screen, *, said: str = "", loud: bool
+) -> Effects:
+    """End a browser's turn: all but its files is stored, and nothing has to be sent."""
+    hand_to_browser(card)
+    drop_overtaken(card)
+    record_reply(turn.session, event, screen, turn.now, said=said, loud=loud)
+    route = _name(event) if event.kind == "tap" else ""
+    return Effects(
+        event.update_id, event.kind, route, chat_id=card.chat_id, files=screen.files, awaited=True
+    )
 
 
 def _with_file(event: Event | None, fetched: Fetched) -> Event | None:

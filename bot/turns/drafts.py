@@ -51,4 +51,8 @@ class Drafts:
             self._card.drafts = drafts
         if self._resumes and key == self._key:
             return offer_discard(screen, key, t, is_intact=not changed)
-        return offer_draft(screen, list(self._saved), t)
+        return self.offer(screen)
+
+    def offer(self, screen: Screen) -> Screen:
+        """Return the screen with its ways to the saved drafts."""
+        return offer_draft(screen, list(self._saved), self.turn.t)

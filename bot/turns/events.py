@@ -2,7 +2,7 @@
 
 import json
 from collections.abc import Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from typing import Any, Literal
 
 from handlers.turn import Upload
@@ -38,6 +38,14 @@ class FileRef:
 
 
 @dataclass(frozen=True, slots=True)
+class Tab:
+    """What a form says of its screen: the digest of its unconfirmed input, and its question."""
+
+    state: str
+    asks: str
+
+
+@dataclass(frozen=True, slots=True)
 class Event:
     """One thing that a person (or a channel) did. Ids are the channel's."""
 
@@ -65,7 +73,12 @@ class Event:
     upload: Upload | None = field(default=None, repr=False)
     """The file itself, once it has been fetched and looked into."""
     device: str = ""
-    """Which of the person's browsers pressed the button; empty for anything else."""
+    """Which of the person's browsers sent it; empty for anything else."""
+    tab: Tab | None = None
+    reply_key: str = ""
+    """The public key of that browser."""
+    update_id: int = 0
+    """Set only where a browser waits for the reply."""
 
 
 # -- updates --------------------------------------------------------------------------------------
@@ -126,6 +139,15 @@ def read(raw: Mapping[str, Any]) -> Event | None:
     Read by hand: of a press we need six fields, and building the whole tree of objects for them
     (message, keyboard, entities) costs more than the rest of the turn.
     """
+    event = _read_update(raw)
+    if event is None or "page" not in raw:
+        return event
+    page = raw["page"]
+    tab = Tab(**page["tab"]) if "tab" in page else None
+    return replace(event, **{**page, "tab": tab}, update_id=raw["update_id"])
+
+
+def _read_update(raw: Json) -> Event | None:
     if "callback_query" in raw:
         return _tap(raw["callback_query"])
     if "message" in raw:

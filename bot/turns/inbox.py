@@ -14,6 +14,7 @@ from sqlmodel import Session, col, select
 from bot.logs import log_trouble
 from bot.turns.events import kept_of, lane_of
 from bot.turns.outcome import Wanted
+from models.people.tables import channel_of
 from models.shared.post import Inbox
 from models.shared.tables import columns, fetch, write
 
@@ -62,7 +63,11 @@ def _row(raw: Mapping[str, Any], now: datetime) -> dict[str, Any]:
 _WAITING = columns(Inbox.update_id, Inbox.body, Inbox.received_at).where(
     col(Inbox.done_at).is_(None)
 )
-_NEXT = _WAITING.where(col(Inbox.lane) == bindparam("lane")).order_by(col(Inbox.update_id)).limit(1)
+_OF_LANE = _WAITING.where(col(Inbox.lane) == bindparam("lane")).limit(1)
+_NEXT = {
+    "telegram": _OF_LANE.order_by(col(Inbox.update_id)),
+    "page": _OF_LANE.order_by(col(Inbox.received_at), col(Inbox.update_id)),  # its ids are hashes
+}
 _ONE = _WAITING.where(col(Inbox.update_id) == bindparam("update_id")).with_for_update()
 _DONE = (
     update(Inbox)
@@ -85,7 +90,7 @@ def next_of(session: Session, lane: int) -> Waiting | None:
         free = session.execute(columns(func.pg_try_advisory_xact_lock(lane))).scalar_one()
         if not free:
             raise Busy
-    return next(iter(fetch(session, _NEXT, lane=lane)), None)
+    return next(iter(fetch(session, _NEXT[channel_of(lane)], lane=lane)), None)
 
 
 def waiting(session: Session, update_id: int) -> Waiting | None:

@@ -31,6 +31,8 @@ class Effects:
     secrets: tuple[Markup, ...] = field(default=(), repr=False)
     files: tuple[File, ...] = field(default=(), repr=False)
     """To be sent before the card, which is then shown below them."""
+    awaited: bool = False
+    """A browser's request waits for the turn."""
 
 
 MOST_JOBS = 12

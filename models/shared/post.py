@@ -80,6 +80,10 @@ class Card(Table, table=True):
         default=None, sa_column=Column(JSON(none_as_null=True))
     )
     """Unsent work, which outlives the screen that it was typed on."""
+    parked: list[dict[str, Any]] | None = Field(
+        default=None, sa_column=Column(JSON(none_as_null=True))
+    )
+    """The unconfirmed input of the person's other browser tabs, newest first."""
 
     __table_args__ = (
         Index(
@@ -104,6 +108,13 @@ class Mark(Table, table=True):
     topic: str = Field(max_length=40)
     by: int | None = Field(default=None, sa_type=BigInteger)
     """The chat in which it was changed: its card was drawn in the same turn."""
+
+
+class Topic(Table, table=True):
+    """How often a topic has changed, not counting the marks that still wait."""
+
+    name: str = Field(max_length=40, primary_key=True)
+    changes: int = Field(sa_type=BigInteger)
 
 
 class LetterState(StrEnum):
@@ -176,6 +187,28 @@ class PageLetter(Table, table=True):
     """Sent again after a crash, it is the same."""
     screen: dict[str, Any] = Field(default_factory=dict, sa_column=Column(JSON, nullable=False))
     made_at: datetime
+
+
+class PageReply(Table, table=True):
+    """What came of a browser's request."""
+
+    id: int | None = Field(default=None, sa_column=long_id())
+    update_id: int = Field(sa_type=BigInteger, index=True)
+    chat_id: int = Field(sa_type=BigInteger)
+    device: str = Field(max_length=64)
+    kind: str = Field(max_length=20)
+    origin: str = Field(max_length=80)
+    """The screen on which the request was made."""
+    route: str = Field(max_length=80)
+    """The screen to which it led."""
+    refused: bool
+    sealed: str = Field(sa_column=Column(Text, nullable=False))
+    """The answer, refused text and one-time codes, which only that browser can decrypt."""
+    files: list[dict[str, Any]] | None = Field(sa_column=Column(JSON(none_as_null=True)))
+    """None while they are being made."""
+    made_at: datetime = Field(index=True)
+
+    __table_args__ = (Index("ix_pagereply_browser", "chat_id", "device", "id"),)
 
 
 class Ring(Table, table=True):

@@ -7,7 +7,6 @@ checked that all their words and buttons are in the HTML.
 
 import asyncio
 import secrets
-from contextlib import ExitStack
 from types import MappingProxyType, SimpleNamespace
 from urllib.parse import unquote
 
@@ -17,6 +16,8 @@ from lxml.html import fromstring
 from bot.page.channel import CARD
 from bot.page.visits import cookie_here
 from models.people.actions import devices
+from models.shared.post import Card
+from models.shared.topics import chat_topic, count_changes
 from tests.page.reading import assert_shows, chat_text, hidden_fields, record_views
 from tests.phone import Phone
 
@@ -44,7 +45,7 @@ class PagePhone(Phone):
         self._places, self._next, self._seen = {}, FIRST_PLACE, {}
         self._field = ""
         self._waiting = []
-        self._bell, self._bells = None, ExitStack()
+        self._drawn = None
         stage.page_phones.append(self)
 
     def sign_in(self):
@@ -58,8 +59,7 @@ class PagePhone(Phone):
 
     def close(self):
         """The process that would ring is no more."""
-        self._bells.close()
-        self._bell = None
+        self._drawn = None
 
     # -- acts ---------------------------------------------------------------------------------
 
@@ -168,12 +168,13 @@ class PagePhone(Phone):
 
     async def look_if_rung(self):
         """As the page's script does."""
-        if self._bell is None and self.user_id:
-            self._bell = self._bells.enter_context(self.stage.page.listening(self.user_id))
-            self._bell.set()
-        if self._bell and self._bell.is_set():
-            self._bell.clear()
+        if self.user_id and (drawn := self.stage.do(self._count_drawings)) != self._drawn:
+            self._drawn = drawn
             await self.look()
+
+    def _count_drawings(self, session):
+        card = session.get(Card, self.user_id)
+        return card and card.wanted, count_changes(session, [chat_topic(self.user_id)])
 
     async def _read(self, answer):
         self.tree = fromstring(answer.text)

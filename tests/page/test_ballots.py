@@ -34,7 +34,7 @@ async def test_pages_with_an_uncast_choice_have_one_length(stage, voter):
         await voter.tap(choice)
         assert f"Xác nhận: {choice}" in voter.buttons
         assert choice not in voter.answer.request.url.query.decode()
-        assert voter.answer.headers["Cache-Control"] == "no-store"
+        assert voter.answer.headers["Cache-Control"] == "no-store, no-transform"
         assert voter.tree.xpath("//main/@data-draft") == [""]
         lengths.add(len(voter.answer.content))
         pressed.add(sum(map(len, voter.sent.values())))

@@ -2,7 +2,7 @@
 
 import pytest
 
-from bot.page.site import MAX_FIELDS, MAX_TEXT
+from bot.page.forms import MAX_FIELDS, MAX_TEXT
 from tests.page.visitor import Visitor, served
 
 

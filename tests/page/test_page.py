@@ -2,13 +2,10 @@
 
 import re
 from datetime import timedelta
-from functools import partial
 
 import pytest
 from sqlmodel import select
 
-from bot.database import Database
-from bot.page.channel import Page, now_shown
 from models.people.tables import PAGE_NUMBERS, Account, Device, Invitation, Role
 from models.shared.audit import Audit
 from models.shared.post import Inbox
@@ -16,7 +13,7 @@ from tests import sample_files as sample
 from tests.databases import CLUSTER
 from tests.page.reading import assert_shows
 from tests.page.visitor import Visitor, plain_client, served
-from tests.stage import MONDAY, Stage
+from tests.stage import Stage
 
 
 @pytest.fixture
@@ -393,22 +390,6 @@ async def test_the_head_passes_on_a_link_to_the_page(stage):
     assert "Kho bạc" in guest.card
     assert not stage.do(lambda s: [row for row in s.exec(select(Inbox)) if code in row.body])
     assert CLUSTER
-
-
-async def test_a_window_hears_of_what_another_process_has_done(postgresql_url, tmp_path):
-    database, chat = Database(postgresql_url, durable=False), PAGE_NUMBERS + 8
-    here, other = (Page(database, lambda: MONDAY, tmp_path / name) for name in "ab")
-    seen = database.do(partial(now_shown, chats=[chat]))[chat]
-    with here.listening(chat, seen) as bell:
-        await here.follow()
-
-        assert not bell.is_set()
-
-        await other.send(chat, {"text": "Có thông báo mới", "rows": []}, letter=1)
-        await here.follow()
-
-        assert bell.is_set()
-    database.close()
 
 
 async def test_a_file_stands_only_on_the_card_that_brought_it(visitor):

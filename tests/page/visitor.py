@@ -34,6 +34,7 @@ async def served(stage, address=""):
         address,
         at_once,
         mails=BellKind.MAIL in stage.bells,
+        store=stage.store,
     )
     async with listening(site.app(), stage.page, "127.0.0.1:0") as url:
         yield url

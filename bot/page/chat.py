@@ -1,0 +1,108 @@
+"""Gathers what stands around a tab's screen: letters, recent answers, files, refused text."""
+
+from collections.abc import Sequence
+from dataclasses import replace
+from datetime import datetime, timedelta
+from itertools import groupby, pairwise
+from typing import Any
+from urllib.parse import quote
+
+from markupsafe import Markup
+from sqlalchemy import Row, bindparam
+from sqlmodel import col
+
+from bot.browser_key import BrowserKey
+from bot.page.channel import FILE_LASTS
+from bot.page.forms import request_of
+from bot.page.view import Bubble, Download, Letter, View
+from handlers import words
+from handlers.turn import Turn
+from models.shared.post import PageLetter
+from models.shared.tables import columns, fetch
+
+LETTERS_SHOWN = 30
+EXCHANGES_SHOWN = 3
+FILE_MADE_WITHIN = timedelta(minutes=3)
+"""A file that takes longer was being made by a process that has died."""
+
+_LETTERS = (
+    columns(PageLetter.id, PageLetter.screen, PageLetter.made_at)
+    .where(col(PageLetter.chat_id) == bindparam("chat"))
+    .order_by(col(PageLetter.id).desc())
+    .limit(LETTERS_SHOWN)
+)
+
+Replies = Sequence[Row[Any]]
+
+
+def list_letters(turn: Turn, last_act: datetime | None) -> list[Letter]:
+    """Return the latest letters, oldest first; those since the person's last act are unread."""
+    return [
+        Letter(number, screen, at, unread=last_act is None or at > last_act)
+        for number, screen, at in reversed(fetch(turn.session, _LETTERS, chat=turn.chat_id))
+    ]
+
+
+def add_replies(turn: Turn, view: View, replies: Replies, key: BrowserKey) -> View:
+    """Add what came of the request that led to this screen; `replies` are newest first."""
+    recent = (each for each in replies if turn.now - each.made_at < FILE_LASTS)
+    requests = [list(parts) for _, parts in groupby(recent, lambda x: request_of(x.update_id))]
+    start = next((n for n, parts in enumerate(requests) if parts[0].route == view.route), None)
+    if start is None or view.veiled:
+        return view
+    parts = requests[start]
+    contents = [key.decrypt(each.sealed) for each in parts]
+    merged = {name: value for each in reversed(contents) for name, value in each.items()}
+    view = replace(
+        view,
+        files=[_to_download(file) for each in parts for file in each.files or ()],
+        typed=merged.get("typed", ""),
+        filled=merged.get("filled", {}),
+    )
+    if start:  # the browser has done something else since
+        return view
+    bubbles = _to_bubbles(contents)
+    if bubbles:
+        bubbles = _list_earlier(requests, key) + bubbles
+    return replace(
+        view,
+        bubbles=() if view.private else bubbles,
+        secrets=merged.get("secrets", ()),
+        toast=_word_toast(turn, view, parts[0], contents),
+        loud=merged.get("loud", False),
+        offers_pin=merged.get("joined", False),
+    )
+
+
+def _to_download(file: dict[str, Any]) -> Download:
+    url = f"/f/{file['key']}/{quote(file['name'] or 'anh.jpg', safe='')}"
+    return Download(url, file["name"], file["size"], file["photo"], file["caption"])
+
+
+def _to_bubbles(contents: list[dict[str, Any]]) -> list[Bubble]:
+    return [Bubble(each["said"], mine=True) for each in reversed(contents) if "said" in each]
+
+
+def _list_earlier(requests: Sequence[Replies], key: BrowserKey) -> list[Bubble]:
+    """Return the unbroken run of answers that led up to the first of these requests."""
+    bubbles: list[Bubble] = []
+    for later, parts in pairwise(requests[:EXCHANGES_SHOWN]):
+        contents = [key.decrypt(each.sealed) for each in parts]
+        if parts[0].route != later[0].origin or "said" not in contents[0]:
+            break
+        notices = [Bubble(each["notice"], mine=False) for each in contents[:1] if "notice" in each]
+        bubbles = _to_bubbles(contents) + notices + bubbles
+    return bubbles
+
+
+def _word_toast(turn: Turn, view: View, last: Row[Any], contents: list[dict[str, Any]]) -> str:
+    if last.files is None:
+        is_late = turn.now - last.made_at > FILE_MADE_WITHIN
+        waiting = turn.t("The file is being prepared…")
+        return (words.file_not_sent(turn.t) if is_late else waiting).striptags()
+    refused = [f"{each['file']}: {each.get('toast', '')}" for each in contents if "file" in each]
+    if refused and len(contents) > 1:
+        return "\n".join(reversed(refused))
+    toast: str = contents[0].get("toast", "")
+    said = " ".join(toast.removesuffix("…").split())
+    return toast if said and said not in Markup(view.screen["text"]).striptags() else ""  # noqa: S704

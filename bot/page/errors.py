@@ -1,0 +1,69 @@
+"""Turns whatever goes wrong with a request into one sentence and a way on."""
+
+from markupsafe import Markup
+from starlette.exceptions import HTTPException
+from starlette.requests import ClientDisconnect, Request
+from starlette.responses import PlainTextResponse, Response
+
+from bot.database import TRANSIENT
+from bot.logs import log_trouble, new_reference
+from bot.page import drawing
+from bot.page.visits import html
+from handlers.i18n import Translator, translator
+from models.shared.refusals import FileTooLarge, Refusal, UnknownButton
+
+FRAGMENT = "X-Fragment"
+OUTCOME = "X-Outcome"
+UNAVAILABLE = 503
+
+
+class SignedOutError(Exception):
+    """The request has no valid cookie, or was made for somebody else."""
+
+
+class SlowTurnError(Exception):
+    """The request is in the inbox, but its turn has not ended yet."""
+
+
+class ExpiredFileError(Exception):
+    """A download is unknown, or no longer kept."""
+
+
+def answer_error(request: Request, error: Exception) -> Response:
+    """Return the error's page, or its bare sentence for the page's script."""
+    # Not by Accept-Language: many officers' browsers are installed in English.
+    t = translator("vi")
+    status, sentence = _describe(error, t)
+    response: Response = PlainTextResponse(sentence.striptags(), status)
+    if FRAGMENT not in request.headers:
+        response = html(drawing.plain_notice(sentence, t), status)
+    response.headers[OUTCOME] = "retry" if status == UNAVAILABLE else "refused"
+    return response
+
+
+def _describe(error: Exception, t: Translator) -> tuple[int, Markup]:
+    match error:
+        case HTTPException(status_code=403):
+            found = 403, t("This did not come from our page, so nothing was saved.")
+        case HTTPException(status_code=404 | 405) | UnknownButton():
+            found = getattr(error, "status_code", 404), t("There is no such page.")
+        case HTTPException() | ClientDisconnect():
+            words = t("Nothing was saved: this is too much to send at once. Send it in parts.")
+            found = getattr(error, "status_code", 400), words
+        case ExpiredFileError():
+            found = 404, t("This link has expired; press the file's button once more.")
+        case SlowTurnError():
+            found = UNAVAILABLE, t("Received and still in progress; reload in a moment.")
+        case Refusal():
+            found = 413 if isinstance(error, FileTooLarge) else 403, error.said(t)
+        case _:
+            found = _report(error, t)
+    return found
+
+
+def _report(error: Exception, t: Translator) -> tuple[int, Markup]:
+    reference = new_reference()
+    log_trouble("page", error, reference)
+    if isinstance(error, TRANSIENT):
+        return UNAVAILABLE, t("The server cannot do this just now; reload in a few minutes.")
+    return 500, t("Something went wrong; give the administrator the code %(code)s.", code=reference)

@@ -1,0 +1,136 @@
+"""Reads a posted form, and turns it into updates for the inbox."""
+
+import hashlib
+import json
+import secrets
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass, field
+from typing import Any
+
+from starlette.datastructures import UploadFile
+from starlette.exceptions import HTTPException
+from starlette.requests import Request
+from starlette.types import Message
+
+from bot.channel import LARGEST_FILE
+from bot.sending.cards import CARD
+from handlers.route import LIMIT
+from models.shared.refusals import FileTooLarge, Refusal, TextTooLong
+
+MAX_TEXT = 200_000
+"""Characters of one message, or of all fields of one form. More is refused, never cut."""
+MAX_FIELDS = 5_000
+MAX_FILES = 20
+LARGEST_FORM = 3 * LARGEST_FILE
+_MARKS = ("form", "to", "message", "seen", "asks", "state", "person")
+_MARK_LIMIT = 200
+_PART_BITS = 5
+"""The low bits of an update's id count the parts of its form."""
+_FIRST_ID = 1 << 62
+
+
+@dataclass(frozen=True, slots=True, repr=False)
+class Posted:
+    """What a form holds."""
+
+    marks: Mapping[str, str]
+    """The hidden fields, and the button."""
+    text: str = ""
+    filled: Mapping[str, str] = field(default_factory=dict)
+    files: Sequence[tuple[str, bytes]] = ()
+
+    @property
+    def seen(self) -> str:
+        """The route of the screen that the form was on; empty if it does not say."""
+        return "".join(filter(str.isprintable, self.marks.get("seen", "")[:LIMIT]))
+
+    def find_excess(self) -> Refusal | None:
+        """Return why the form cannot be taken, if a part of it is too large."""
+        if len(self.text) + sum(map(len, self.filled.values())) > MAX_TEXT:
+            return TextTooLong(MAX_TEXT)
+        if any(len(content) > LARGEST_FILE for _, content in self.files):
+            return FileTooLarge(LARGEST_FILE >> 20)
+        return None
+
+
+async def read_form(request: Request) -> Posted:
+    """Parse the request's body. Raises HTTPException beyond the limits."""
+    received = 0
+
+    async def receive() -> Message:
+        nonlocal received
+        message = await request.receive()
+        received += len(message.get("body", b""))
+        if received > LARGEST_FORM:
+            raise HTTPException(413)
+        return message
+
+    async with Request(request.scope, receive).form(
+        max_files=MAX_FILES, max_fields=MAX_FIELDS, max_part_size=10 * MAX_TEXT
+    ) as form:
+        chosen = [each for each in form.getlist("file") if isinstance(each, UploadFile)]
+        return Posted(
+            {name: str(form[name])[:_MARK_LIMIT] for name in _MARKS if name in form},
+            _clean(form.get("text", "")),
+            _read_fields(form.multi_items()),
+            [(x.filename or "", await x.read()) for x in chosen if x.size or x.filename],
+        )
+
+
+def _clean(value: object) -> str:
+    return str(value).replace("\r\n", "\n").strip()
+
+
+def _read_fields(sent: Iterable[tuple[str, object]]) -> dict[str, str]:
+    """Return the fields by key; a pressed offer follows its field and replaces its value."""
+    found: dict[str, str] = {}
+    for name, value in sent:
+        key = name.removeprefix("line.")
+        if key != name:
+            found[key] = _clean(value) or found.get(key, "")
+    return found
+
+
+def to_updates(
+    posted: Posted, chat: int, browser: Mapping[str, str], file_keys: Sequence[str]
+) -> list[Mapping[str, Any]]:
+    """Return the form's parts in Telegram's shape. The same form always gets the same ids."""
+    marks = posted.marks
+    digests = [hashlib.sha256(content).hexdigest() for _, content in posted.files]
+    form = marks.get("form") or secrets.token_hex(8)
+    content = [chat, browser, form, sorted(marks.items()), posted.text, posted.filled, digests]
+    digest = hashlib.sha256(json.dumps(content).encode()).digest()
+    first_id = _FIRST_ID | int.from_bytes(digest[:7]) << _PART_BITS
+    page: dict[str, Any] = {**browser, "seen": posted.seen}
+    if posted.seen and "state" in marks:
+        page["tab"] = {"state": marks["state"], "asks": marks.get("asks", "")}
+    sender = {"from": {"id": chat, "first_name": "", "language_code": "vi"}}
+    number = marks.get("message", "")
+    place = {
+        "chat": {"id": chat, "type": "private"},
+        "message_id": int(number) if number.isdecimal() else CARD,
+    }
+    if "to" in marks:
+        query = {"id": "page", "data": marks["to"], "message": place, **sender}
+        return [{"update_id": first_id, "callback_query": query, "page": page}]
+    return [
+        {"update_id": first_id + index, "message": part | place | sender, "page": page}
+        for index, part in enumerate(_split(posted, file_keys, digests))
+    ]
+
+
+def _split(posted: Posted, keys: Sequence[str], digests: Sequence[str]) -> list[dict[str, Any]]:
+    """Return a message for the fields and one for each file; the text goes with the first file."""
+    parts: list[dict[str, Any]] = [{"filled": posted.filled}] if posted.filled else []
+    text = posted.text
+    for (name, content), key, digest in zip(posted.files, keys, digests, strict=True):
+        ids = {"file_id": key, "file_unique_id": digest}
+        document = ids | {"file_name": name, "file_size": len(content)}
+        parts.append({"document": document, "caption": text})
+        text = ""
+    return [*parts, {"text": text}] if text else parts
+
+
+def request_of(update_id: int) -> int:
+    """Return what the updates of one form have in common."""
+    return update_id >> _PART_BITS

@@ -1,0 +1,75 @@
+"""Adds the security headers to every answer, and refuses forms from other sites."""
+
+from urllib.parse import urlsplit
+
+from starlette.exceptions import HTTPException
+from starlette.requests import Request
+from starlette.types import ASGIApp, Message, Receive, Scope, Send
+
+from bot.page.errors import answer_error
+
+POLICY = (
+    "default-src 'none'; style-src 'self'; script-src 'self'; img-src 'self' blob:; "
+    "connect-src 'self'; manifest-src 'self'; worker-src 'self'; form-action 'self'; "
+    "frame-ancestors 'none'; base-uri 'none'"
+)
+HEADERS = {
+    "Cache-Control": "no-store",
+    "Content-Security-Policy": POLICY,
+    # Not `no-referrer`: a form's own Origin would become `null`.
+    "Referrer-Policy": "same-origin",
+    "X-Content-Type-Options": "nosniff",
+    "X-Frame-Options": "DENY",
+    "X-Robots-Tag": "noindex",
+}
+
+
+class Guarded:
+    """Every answer with its headers; every form only from this very page.
+
+    `frame`: the address of a page that may show this one inside itself; the demo's has one.
+    """
+
+    def __init__(self, app: ASGIApp, address: str, frame: str = "") -> None:
+        self._app, self._address = app, urlsplit(address).netloc
+        self._headers = dict(HEADERS)
+        if frame:
+            del self._headers["X-Frame-Options"]
+            policy = POLICY.replace("frame-ancestors 'none'", f"frame-ancestors {frame}")
+            self._headers["Content-Security-Policy"] = policy
+
+    async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
+        """Refuse what another site's page has sent, and answer every error with a sentence."""
+        if scope["type"] != "http":
+            await self._app(scope, receive, send)
+            return
+        request, started = Request(scope), False
+
+        async def answer(message: Message) -> None:
+            nonlocal started
+            if message["type"] == "http.response.start":
+                started = True
+                known = {name.lower() for name, _ in message["headers"]}
+                message["headers"] += [
+                    (name.lower().encode(), value.encode())
+                    for name, value in self._headers.items()
+                    if name.lower().encode() not in known
+                ]
+            await send(message)
+
+        try:
+            self._check_origin(request)
+            await self._app(scope, receive, answer)
+        except Exception as error:  # noqa: BLE001 - the web server would log what people typed
+            response = answer_error(request, error)
+            if not started:
+                await response(scope, receive, answer)
+
+    def _check_origin(self, request: Request) -> None:
+        headers = request.headers
+        # The browser's own word counts first: a proxy may have rewritten the host.
+        if request.method != "POST" or headers.get("sec-fetch-site") == "same-origin":
+            return
+        origin = headers.get("origin", "").partition("://")[2]
+        if not origin or origin not in (headers.get("host"), self._address):
+            raise HTTPException(403)

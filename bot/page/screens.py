@@ -1,0 +1,197 @@
+"""Builds the view of a tab, and tells whether what a tab shows is still true."""
+
+import hashlib
+import re
+import secrets
+import zlib
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, replace
+from typing import Any, NamedTuple
+
+from bot.browser_key import BrowserKey
+from bot.page.chat import Replies, add_replies, list_letters
+from bot.page.reading import rolled_back
+from bot.page.view import View, url_of
+from bot.sending.stored import fingerprint, to_veiled, unveiled
+from bot.turns.replies import list_replies
+from bot.turns.tabs import digest_kept, draw_route
+from handlers.i18n import Translator
+from handlers.route import pack
+from handlers.turn import Turn
+from models.shared.post import Card
+from models.shared.refusals import Refusal
+from models.shared.topics import chat_topic, count_by_topic
+from models.voting.queries.following import find_vote_to_follow, opening_topic
+
+HOME = "home.show"
+_UNDISTURBED = ("chair.", "ballot.vote:", "ballot.sure:", "ballot.about:")
+"""Screens over which no newly opened vote comes up."""
+_VERSION = re.compile(r"([0-9a-f]{8})" * 5 + r"\.(.*)")
+
+
+class Version(NamedTuple):
+    """What a tab shows: three counts of changes, two checksums, and its route."""
+
+    screen_changes: int
+    chat_changes: int
+    openings: int
+    screen_sum: int
+    chat_sum: int
+    route: str
+
+    @classmethod
+    def parse(cls, text: str) -> "Version | None":
+        """Read what `str` wrote; None for anything else."""
+        found = _VERSION.fullmatch(text)
+        return found and cls._make([*(int(each, 16) for each in found.groups()[:-1]), found[6]])
+
+    def __str__(self) -> str:
+        return "".join(f"{each:08x}" for each in self[:-1]) + f".{self.route}"
+
+    @property
+    def changes(self) -> int:
+        """The count over all of the tab's topics."""
+        return self.screen_changes + self.chat_changes + self.openings
+
+    def looks_like(self, other: "Version") -> bool:
+        """Say whether both show the same, whatever was counted between them."""
+        return self[3:] == other[3:]
+
+
+@dataclass(frozen=True, slots=True, repr=False)
+class Position:
+    """A drawn screen in its stored form, and what its forms need."""
+
+    stored: Mapping[str, Any]
+    route: str
+    topic: str
+    asks: str
+    takes: str
+    state: str
+    chosen_here: bool = True
+
+
+@dataclass(frozen=True, slots=True, repr=False)
+class Shown:
+    """A view, with what the server needs to send it."""
+
+    view: View
+    t: Translator
+    version: Version
+    public: Mapping[str, Any]
+    """The screen without any uncast secret choice."""
+    topics: set[str]
+
+
+def name_person(chat: int) -> str:
+    """Return the id by which a browser keeps two people's unsent text apart."""
+    return hashlib.sha256(f"person {chat}".encode()).hexdigest()[:16]
+
+
+def _widen(topic: str) -> list[str]:
+    """Return the topics that a screen follows: the chair's follows its whole cluster."""
+    kind, _, cluster = topic.partition(":")
+    return [topic, f"cluster:{cluster}", f"group:{cluster}"] if kind == "chair" else [topic]
+
+
+class Screens:
+    """A person's screens during one reading transaction."""
+
+    def __init__(self, turn: Turn, key: BrowserKey) -> None:
+        self._turn, self._key = turn, key
+        self._card = turn.session.get(Card, turn.chat_id) or Card(chat_id=turn.chat_id)
+
+    def open(self, route: str) -> Shown:
+        """Return the screen at an address, or the latest one. Raises Refusal."""
+        return self._show(self._read_card(route) or self._draw(route or HOME))
+
+    def resume(self, route: str, replies: Replies | None = None) -> Shown:
+        """Return a screen that the tab was led to; home if that is refused by now."""
+        return self._show(self._find(route), replies)
+
+    def list_topics(self, route: str) -> set[str]:
+        """Return the topics whose changes concern a tab."""
+        return set[str]().union(*self._group_topics(self._find(route)))
+
+    def refresh(self, seen: Version) -> Shown:
+        """Return a tab's screen after one of its topics has changed."""
+        shown = None
+        if stored := self._read_card(seen.route):
+            unchanged = self._count_changes(stored)[0] == seen.screen_changes
+            if unchanged and fingerprint(stored.stored) == seen.screen_sum:
+                shown = self._show(stored)  # only the chat has changed: the notice stays
+        shown = shown or self._show(self._draw_or_home(seen.route))
+        turn = self._turn
+        if shown.version.openings == seen.openings or shown.view.route.startswith(_UNDISTURBED):
+            return shown
+        motion_id = turn.person and find_vote_to_follow(turn.session, turn.person, turn.now)
+        follow = url_of(pack("ballot.show", motion_id)) if motion_id else ""
+        return replace(shown, view=replace(shown.view, follow=follow))
+
+    def is_secret_ballot(self, route: str) -> bool:
+        """Say whether this screen, or the latest one, is the paper of a secret ballot."""
+        is_ballot = (route or self._card.route).startswith("ballot.")
+        return is_ballot and "veiled" in self._find(route).stored
+
+    def _find(self, route: str) -> Position:
+        return self._read_card(route) or self._draw_or_home(route)
+
+    def _read_card(self, route: str) -> Position | None:
+        card, device = self._card, self._turn.device
+        if not card.screen or route not in ("", card.route):
+            return None
+        state, here = digest_kept(card.kept), card.kept.get("device", device) == device
+        return Position(card.screen, card.route, card.topic, card.asks, card.takes, state, here)
+
+    def _draw(self, route: str) -> Position:
+        with rolled_back(self._turn.session):
+            screen, state = draw_route(self._turn, self._card, route)
+        stored = to_veiled(screen, self._turn.keys)
+        return Position(stored, screen.route, screen.topic, screen.asks, screen.takes, state)
+
+    def _draw_or_home(self, route: str) -> Position:
+        try:
+            return self._draw(route)
+        except Refusal:
+            return self._draw(HOME)
+
+    def _group_topics(self, position: Position) -> Sequence[set[str]]:
+        person = self._turn.person
+        return (
+            {*_widen(position.topic), f"person:{person.person_id if person else 0}"},
+            {chat_topic(self._turn.chat_id)},
+            {opening_topic(seat.cluster_id) for seat in (person.seats if person else ())},
+        )
+
+    def _count_changes(self, position: Position) -> list[int]:
+        groups = self._group_topics(position)
+        counts = count_by_topic(self._turn.session, set[str]().union(*groups))
+        return [sum(counts[topic] for topic in group) for group in groups]
+
+    def _show(self, position: Position, replies: Replies | None = None) -> Shown:
+        turn, stored = self._turn, position.stored
+        changes = self._count_changes(position)
+        seat = turn.person.seat if turn.person else None
+        view = View(
+            unveiled(stored, turn.keys) if position.chosen_here else stored,
+            position.route,
+            {
+                "form": secrets.token_hex(12),
+                "seen": position.route,
+                "asks": position.asks,
+                "state": position.state,
+            },
+            person=name_person(turn.chat_id),
+            cluster=seat.cluster_name if seat else "",
+            asks=position.asks,
+            takes=bool(position.takes),
+            veiled="veiled" in stored,
+            letters=list_letters(turn, self._card.used_at),
+        )
+        replies = replies or list_replies(turn.session, turn.chat_id, turn.device)
+        view = add_replies(turn, view, replies, self._key)
+        chat = [each.screen["text"] for each in view.letters] + [each.url for each in view.files]
+        sums = fingerprint(stored), zlib.crc32("".join([*chat, position.state]).encode())
+        version = Version._make([*changes, *sums, position.route])
+        topics = set[str]().union(*self._group_topics(position))
+        return Shown(replace(view, version=str(version)), turn.t, version, stored, topics)

@@ -1,0 +1,193 @@
+"""The requests of a signed-in tab: open a screen, send a form, wait for news."""
+
+import asyncio
+from collections.abc import Awaitable, Callable, Mapping
+from contextlib import suppress
+from dataclasses import replace
+from functools import partial
+from typing import Any, TypeVar
+
+from starlette.requests import Request
+from starlette.responses import PlainTextResponse, RedirectResponse, Response
+
+from bot.browser_key import BrowserKey
+from bot.clock import Clock
+from bot.database import Database
+from bot.page import drawing
+from bot.page.changes import WAIT_SECONDS
+from bot.page.channel import Page
+from bot.page.chat import Replies
+from bot.page.door import Door
+from bot.page.errors import FRAGMENT, OUTCOME, SignedOutError, SlowTurnError
+from bot.page.forms import Posted, read_form, to_updates
+from bot.page.reading import Reader
+from bot.page.screens import Screens, Shown, Version, name_person
+from bot.page.view import url_of
+from bot.page.visits import Visits, html
+from bot.turns.replies import find_reply, list_replies
+from handlers.turn import Turn
+
+SERVED_WITHIN = 8.0
+LOOK_AGAIN = 0.1
+"""Seconds between looks for a turn that another process takes, or that was taken before."""
+BALLOT_BLOCK = 32 * 1024
+"""A ballot paper is padded to a multiple of these bytes: encryption hides words, not lengths."""
+
+Accept = Callable[[list[Mapping[str, Any]]], Awaitable[None]]
+T = TypeVar("T")
+
+
+class Talk:
+    """Keeps nothing between two requests."""
+
+    def __init__(
+        self, database: Database, page: Page, accept: Accept, clock: Clock, door: Door
+    ) -> None:
+        self._database, self._page, self._accept, self._clock = database, page, accept, clock
+        self._visits, self._reader = Visits(database, clock), Reader(database, page, clock)
+        self._door = door
+
+    async def show(self, request: Request) -> Response:
+        """Answer with the screen at this address."""
+        route = request.path_params.get("route", "")
+        shown = await self._read(request, lambda screens: screens.open(route))
+        if asked := await self._door.asks_pin(request, {"to": route}):
+            return asked
+        response = await self._respond(request, shown)
+        self._visits.renew(request, response)
+        return response
+
+    async def post(self, request: Request) -> Response:
+        """Take a button, a text, fields or files, and answer with what came of them."""
+        chat = await self._database.run(partial(self._reader.identify, request=request))
+        posted = await read_form(request)
+        if posted.marks.get("person", "") not in ("", name_person(chat)):
+            raise SignedOutError
+        if asked := await self._door.asks_pin(request, posted.marks):
+            return asked
+        if "to" in posted.marks:
+            return await self.submit(request, chat, Posted(posted.marks))
+        return await self._refuse_input(request, posted) or await self.submit(request, chat, posted)
+
+    async def _refuse_input(self, request: Request, posted: Posted) -> Response | None:
+        """Answer input that must not reach the inbox: none, too much, or any on a secret ballot."""
+        seen, excess = posted.seen, posted.find_excess()
+        may_be_ballot = not posted.text.startswith("/") and (not seen or seen.startswith("ballot."))
+        secret = may_be_ballot and await self._read(request, lambda x: x.is_secret_ballot(seen))
+        if not secret and not excess and (posted.text or posted.filled or posted.files):
+            return None
+        shown = await self._read(request, lambda screens: screens.resume(seen))
+        view, t = replace(shown.view, loud=True), shown.t
+        if secret:
+            view = replace(view, toast=t("On a secret ballot, use the buttons.").striptags())
+        elif excess:
+            toast = excess.said(t).striptags()
+            view = replace(view, toast=toast, typed=posted.text, filled=posted.filled)
+        response = await self._respond(request, replace(shown, view=view))
+        response.headers[OUTCOME] = "refused"
+        return response
+
+    async def submit(self, request: Request, chat: int, posted: Posted) -> Response:
+        """Pass a form through the inbox, and answer with the screen that it leads to."""
+        key = BrowserKey(self._visits.token(request))
+        browser = {"device": self._visits.device(request), "reply_key": key.public}
+        put = partial(self._page.came.put, now=self._clock())
+        file_keys = [await asyncio.to_thread(put, content) for _, content in posted.files]
+        updates = to_updates(posted, chat, browser, file_keys)
+        ids = [each["update_id"] for each in updates]
+
+        def read(turn: Turn) -> tuple[Replies, Shown | None]:
+            replies = _list_replies_from(turn, ids)
+            if not replies:
+                raise SlowTurnError
+            in_place = FRAGMENT in request.headers
+            shown = Screens(turn, key).resume(replies[0].route, replies) if in_place else None
+            return replies, shown
+
+        await self.take(updates)
+        replies, shown = await self._reader.run(request, read, chat)
+        if shown:
+            response = await self._respond(request, shown)
+        else:
+            response = RedirectResponse(f"{url_of(replies[0].route)}#card", 303)
+        refused = any(each.refused for each in replies if each.update_id in ids)
+        response.headers[OUTCOME] = "refused" if refused else "saved"
+        return response
+
+    async def take(self, updates: list[Mapping[str, Any]]) -> None:
+        """Write updates to the inbox, and wait a while for the last one's turn and files."""
+        last = updates[-1]["update_id"]
+        finished = self._page.expect(last)
+        await self._accept(updates)
+        for _ in range(round(SERVED_WITHIN / LOOK_AGAIN)):
+            with suppress(TimeoutError):
+                async with asyncio.timeout(LOOK_AGAIN):
+                    await finished.wait()
+                return
+            reply = await self._database.run(partial(find_reply, update_id=last))
+            if reply is not None and reply.files is not None:
+                return
+
+    async def news(self, request: Request) -> Response:
+        """Answer as soon as the tab would show something else, or after a while with nothing."""
+        seen = Version.parse(request.query_params.get("seen", ""))
+        now = asyncio.get_running_loop().time
+        until = now() + WAIT_SECONDS
+        if seen is None:
+            shown: Shown | None = await self._read(request, lambda screens: screens.resume(""))
+        else:
+            shown = await self._wait_for_change(request, seen, lambda: until - now())
+        if shown is None:
+            displaced = now() < until - 1
+            return Response(status_code=204, headers={"Retry-After": "3"} if displaced else {})
+        if FRAGMENT not in request.headers:
+            return PlainTextResponse("new")
+        return await self._respond(request, shown)
+
+    async def _wait_for_change(
+        self, request: Request, seen: Version, seconds_left: Callable[[], float]
+    ) -> Shown | None:
+        topics = await self._read(request, partial(Screens.list_topics, route=seen.route))
+        while await self._page.changes.wait(topics, seen.changes, request, seconds_left()):
+            shown = await self._read(request, partial(Screens.refresh, seen=seen))
+            if shown.view.follow or not shown.version.looks_like(seen):
+                return shown
+            seen, topics = shown.version, shown.topics
+        return None
+
+    async def _read(self, request: Request, work: Callable[[Screens], T]) -> T:
+        key = BrowserKey(self._visits.token(request))
+        return await self._reader.run(request, lambda turn: work(Screens(turn, key)))
+
+    async def _respond(self, request: Request, shown: Shown) -> Response:
+        view = replace(
+            shown.view,
+            offers_pin=shown.view.offers_pin and await self._door.offers_pin(request),
+            warns_of_zalo=await self._door.warns(request, shown.view.route),
+        )
+        in_place = FRAGMENT in request.headers
+        render = partial(drawing.talk, t=shown.t, fragment=in_place)
+        blank = render(replace(view, screen=shown.public)) if view.veiled else ""
+        response = html(_pad(render(view), blank) if blank else render(view))
+        if view.veiled or view.secrets:
+            # nginx ignores `no-transform`, but leaves alone whatever names an encoding.
+            response.headers["Content-Encoding"] = "identity"
+            response.headers["Cache-Control"] = "no-store, no-transform"
+        if in_place:
+            response.headers[FRAGMENT] = "1"
+        return response
+
+
+def _pad(page: str, blank: str) -> str:
+    """Pad what a ballot paper adds to the blank page, so that no letter moves a block's edge."""
+    paper = len(page.encode()) - len(blank.encode())
+    return page + " " * ((max(paper, 0) // BALLOT_BLOCK + 1) * BALLOT_BLOCK - paper)
+
+
+def _list_replies_from(turn: Turn, ids: list[int]) -> Replies:
+    """Return the replies to these updates and those before, newest first; none if one is open."""
+    recent = list_replies(turn.session, turn.chat_id, turn.device)
+    if recent and recent[0].update_id == ids[-1]:
+        return recent
+    found = [reply for each in reversed(ids) if (reply := find_reply(turn.session, each))]
+    return found if len(found) == len(ids) else []

@@ -1,0 +1,108 @@
+"""Records what came of a browser's request in the turn's transaction, for any process to show."""
+
+from collections.abc import Sequence
+from datetime import datetime
+from typing import Any
+
+from sqlalchemy import Row, bindparam, delete, update
+from sqlmodel import Session, col
+
+from bot.browser_key import encrypt_for
+from bot.turns.events import Event
+from bot.turns.inbox import KEEP_DONE
+from handlers.home.home import holds_code
+from handlers.screen import TOAST_LIMIT, Screen, plain
+from handlers.tables import ACTS
+from models.shared.post import Card, PageReply
+from models.shared.tables import columns, fetch, new_row, write
+from models.shared.topics import add_changes, chat_topic
+
+RECENT = 24
+"""Replies of a browser among which its tabs find theirs; more than the parts of any one form."""
+BUBBLE_LIMIT = 500
+
+_NEW = new_row(PageReply)
+_ALL = columns(*_NEW.table.columns)
+_ONE = _ALL.where(col(PageReply.update_id) == bindparam("update_id"))
+_RECENT = (
+    _ALL.where(col(PageReply.chat_id) == bindparam("chat"))
+    .where(col(PageReply.device) == bindparam("device"))
+    .order_by(col(PageReply.id).desc())
+    .limit(RECENT)
+)
+
+
+def describe_answer(event: Event, card: Card) -> str:
+    """Return the person's answer as a bubble; none for navigation, ballots, codes and PINs."""
+    if not event.reply_key or card.route.startswith("ballot."):
+        return ""
+    if event.file:
+        return plain(f"📎 {event.file.name}\n{event.file.caption}".strip(), BUBBLE_LIMIT)
+    if event.kind == "text":
+        may_be_pin = not card.asks and event.text.replace(" ", "").isdecimal()
+        return "" if may_be_pin or holds_code(event.text) else plain(event.text, BUBBLE_LIMIT)
+    if event.text.partition(":")[0] not in ACTS:
+        return ""
+    buttons = (each for row in card.screen.get("rows", ()) for each in row)
+    answers = (x for x in buttons if x.get("role") == "choice" or x.get("style") == "primary")
+    return next((each["label"] for each in answers if each.get("to") == event.text), "")
+
+
+def record_reply(
+    session: Session, event: Event, screen: Screen, now: datetime, *, said: str = "", loud: bool
+) -> None:
+    """Store the outcome of a page's event; all words are encrypted for its browser."""
+    # Handlers that take a part of what was typed do not raise: they warn on top of the screen.
+    refused = screen.text.startswith("⚠️") or any(each.wrong for each in screen.fields)
+    content: dict[str, Any] = {
+        "toast": screen.toast,
+        "loud": loud and bool(screen.toast),
+        "secrets": screen.secrets,
+        "joined": event.kind == "tap" and event.text.startswith("join.accept:"),
+    }
+    if refused:
+        typed = event.text if event.kind == "text" else event.file and event.file.caption
+        content |= {"typed": typed, "filled": event.filled, "file": event.file and event.file.name}
+    elif said:
+        content |= {"said": said, "notice": plain(screen.notice, TOAST_LIMIT)}
+    # On a secret ballot even the length of a ciphertext could tell something.
+    content = {key: value for key, value in content.items() if value and not screen.secretly}
+    write(
+        session,
+        _NEW,
+        update_id=event.update_id,
+        chat_id=event.chat_id,
+        device=event.device,
+        kind=event.kind,
+        origin=event.seen,
+        route=screen.route,
+        refused=refused,
+        sealed=encrypt_for(event.reply_key, content),
+        files=None if screen.files else [],
+        made_at=now,
+    )
+
+
+def attach_files(
+    session: Session, update_id: int, chat_id: int, files: list[dict[str, Any]]
+) -> None:
+    """Complete a reply with the files that were made after its turn."""
+    session.execute(
+        update(PageReply).where(col(PageReply.update_id) == update_id).values(files=files)
+    )
+    add_changes(session, [chat_topic(chat_id)])
+
+
+def list_replies(session: Session, chat_id: int, device: str) -> Sequence[Row[Any]]:
+    """Return a browser's recent replies, newest first."""
+    return fetch(session, _RECENT, chat=chat_id, device=device)
+
+
+def find_reply(session: Session, update_id: int) -> Row[Any] | None:
+    """Return the reply to an update; None until its turn has been committed."""
+    return next(iter(fetch(session, _ONE, update_id=update_id)), None)
+
+
+def forget(session: Session, now: datetime) -> None:
+    """Delete the replies to requests that the inbox no longer recognises."""
+    session.execute(delete(PageReply).where(col(PageReply.made_at) < now - KEEP_DONE))

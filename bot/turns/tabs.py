@@ -1,0 +1,140 @@
+"""Gives each browser tab its own position, though a person has one card.
+
+The card stands where the person acted last. A form names the screen that it was on; if the card
+is elsewhere, that screen is drawn again before the turn. Unconfirmed input (`kept`) never leaves
+the server: a form holds only its digest, and the input of other tabs is parked beside the card.
+"""
+
+import hashlib
+import json
+from collections.abc import Mapping
+from dataclasses import replace
+from datetime import date, timedelta
+from typing import Any
+
+from bot.sending.stored import to_stored
+from bot.turns.drafts import Drafts
+from bot.turns.events import Event
+from bot.turns.replies import list_replies
+from bot.turns.routing import drawn_again
+from handlers.home.drafts import identify_draft
+from handlers.route import unpack
+from handlers.screen import Screen
+from handlers.tables import ROUTES
+from handlers.turn import Turn
+from models.shared.post import Card
+from models.shared.refusals import UnknownButton
+
+PARKED_AT_MOST = 8
+PARKED_FOR = timedelta(days=2)
+_CHOICES = frozenset({"veiled", "uncast"})
+"""No digest is made of an uncast vote; the ballot's own button names what it confirms."""
+
+Kept = Mapping[str, Any]
+
+
+def digest_kept(kept: Kept) -> str:
+    """Return the name by which a form refers to unconfirmed input; empty if there is none."""
+    if not kept:
+        return ""
+    named = {key: key in _CHOICES or value for key, value in kept.items()}
+    return hashlib.sha256(json.dumps(named, sort_keys=True).encode()).hexdigest()[:16]
+
+
+def draw_route(turn: Turn, card: Card, route: str) -> tuple[Screen, str]:
+    """Return the screen at an address, and the digest of the input that it shows.
+
+    Raises Refusal. The caller rolls back whatever the handler writes.
+    """
+    name, args = unpack(route)
+    if name not in ROUTES:
+        raise UnknownButton
+    drafts = Drafts(replace(turn, kept=card.kept), card, route)
+    here = [kept for at, kept in _list_positions(turn, card) if at == route]
+    # Like a button of an earlier message, Back takes the present input along.
+    carried = drafts.turn.kept if _CHOICES.isdisjoint(drafts.turn.kept) else {}
+    kept = here[0] if here else carried
+    screen = drafts.offer(ROUTES[name](replace(turn, args=args, kept=kept)))
+    return screen, digest_kept(kept) if kept.keys() & screen.kept.keys() else ""
+
+
+def enter_tab(turn: Turn, event: Event, card: Card) -> bool:
+    """Move the card to the screen on which the event happened; False if that is outdated."""
+    if event.tab is None:  # Telegram, a letter's button, or a form of an earlier release
+        if event.device and event.message_id:
+            _park(turn, card, _list_parked(turn, card))
+        return event.seen in ("", card.route)
+    is_here = (event.seen, event.tab.state) == (card.route, digest_kept(card.kept))
+    if (is_here and _is_same_question(event, card)) or _continues_upload(turn, event, card):
+        return True
+    kept = _take_kept(turn, card, event.seen, event.tab.state)
+    if kept is None and event.seen == card.route:
+        return False
+    card.route, card.kept = event.seen, dict(kept or {})
+    screen = drawn_again(replace(turn, user_id=0), card)
+    card.route, card.asks, card.takes = screen.route, screen.asks, screen.takes
+    card.kept, card.screen = dict(screen.kept), to_stored(screen)
+    if kept is None or screen.route != event.seen:
+        return False
+    return _offers(screen, event.text) if event.kind == "tap" else _is_same_question(event, card)
+
+
+def drop_overtaken(card: Card) -> None:
+    """Forget parked input for the work that the card shows now: it cannot be confirmed twice."""
+    if card.parked:
+        work = _name_work(card.route, card.kept)
+        others = [each for each in card.parked if _name_work(each["route"], each["kept"]) != work]
+        card.parked = others or None
+
+
+def _name_work(route: str, kept: Kept) -> str:
+    return identify_draft(route, kept) or route
+
+
+def _is_same_question(event: Event, card: Card) -> bool:
+    return event.kind != "text" or (event.tab is not None and event.tab.asks == card.asks)
+
+
+def _offers(screen: Screen, pressed: str) -> bool:
+    shown = screen.secretly[1] if screen.secretly else screen
+    return any(each.to == pressed for row in shown.rows for each in row)
+
+
+def _continues_upload(turn: Turn, event: Event, card: Card) -> bool:
+    """Say whether the card is collecting files that were sent from this same screen."""
+    if event.kind != "file" or not card.kept:
+        return False
+    latest = list_replies(turn.session, event.chat_id, event.device)[:1]
+    return any((x.kind, x.origin, x.route) == ("file", event.seen, card.route) for x in latest)
+
+
+def _list_parked(turn: Turn, card: Card) -> list[dict[str, Any]]:
+    return [
+        each
+        for each in card.parked or ()
+        if each["person"] == card.person_id  # the chat may have been somebody else's
+        and turn.today - date.fromisoformat(each["on"]) <= PARKED_FOR
+    ]
+
+
+def _list_positions(turn: Turn, card: Card) -> list[tuple[str, Kept]]:
+    parked = [(each["route"], each["kept"]) for each in _list_parked(turn, card)]
+    return [(card.route, card.kept), *parked]
+
+
+def _take_kept(turn: Turn, card: Card, route: str, state: str) -> Kept | None:
+    """Hand over the input with this digest and park the card's; None if it is gone."""
+    draft = Drafts(turn, card, route).turn.kept
+    positions = [*_list_positions(turn, card), ("", draft), ("", {})]
+    usable = [kept for at, kept in positions if at == route or _CHOICES.isdisjoint(kept)]
+    found = next((kept for kept in usable if digest_kept(kept) == state), None)
+    if found is not card.kept:
+        _park(turn, card, [each for each in _list_parked(turn, card) if each["kept"] != found])
+    return found
+
+
+def _park(turn: Turn, card: Card, others: list[dict[str, Any]]) -> None:
+    if card.kept:
+        owner = {"person": card.person_id, "on": turn.today.isoformat()}
+        others = [{"route": card.route, "kept": card.kept, **owner}, *others]
+    card.parked = others[:PARKED_AT_MOST] or None

@@ -1,0 +1,53 @@
+"""Counts the changes of each topic, so that a browser can tell whether its screen is outdated.
+
+The count is the topic's row plus its waiting marks: turns only add marks, and share no lock.
+"""
+
+from collections import Counter
+from collections.abc import Collection, Iterable
+
+from sqlalchemy import bindparam, func, union_all, update
+from sqlmodel import Session, col
+
+from models.shared.post import Mark, Topic
+from models.shared.tables import columns, fetch, insert_new, write
+
+_COUNTS = union_all(
+    columns(Topic.name, Topic.changes).where(
+        col(Topic.name).in_(bindparam("names", expanding=True))
+    ),
+    columns(Mark.topic, func.count())
+    .where(col(Mark.topic).in_(bindparam("marked", expanding=True)))
+    .group_by(col(Mark.topic)),
+)
+_ADD = (
+    update(Topic)
+    .where(col(Topic.name) == bindparam("topic"))
+    .values(changes=col(Topic.changes) + bindparam("more"))
+)
+
+
+def count_by_topic(session: Session, topics: Collection[str]) -> Counter[str]:
+    """Return how often each topic has changed."""
+    counts: Counter[str] = Counter()
+    for row in fetch(session, _COUNTS, names=list(topics), marked=list(topics)):
+        counts[row.name] += row.changes
+    return counts
+
+
+def count_changes(session: Session, topics: Collection[str]) -> int:
+    """Return a number that grows whenever one of these topics changes."""
+    return count_by_topic(session, topics).total()
+
+
+def add_changes(session: Session, topics: Iterable[str]) -> None:
+    """Count one change for each time that a topic is named."""
+    for name, more in sorted(Counter(topics).items()):
+        if not write(session, _ADD, topic=name, more=more):
+            insert_new(session, Topic, name=name, changes=0)
+            write(session, _ADD, topic=name, more=more)
+
+
+def chat_topic(chat_id: int) -> str:
+    """Return the topic of what reaches a page unasked: letters, late files, a redrawn card."""
+    return f"chat:{chat_id}"
