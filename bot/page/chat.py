@@ -53,12 +53,9 @@ def add_replies(turn: Turn, view: View, replies: Replies, key: BrowserKey) -> Vi
     parts = requests[start]
     contents = [key.decrypt(each.sealed) for each in parts]
     merged = {name: value for each in reversed(contents) for name, value in each.items()}
-    view = replace(
-        view,
-        files=[_to_download(file) for each in parts for file in each.files or ()],
-        typed=merged.get("typed", ""),
-        filled=merged.get("filled", {}),
-    )
+    view = replace(view, files=[_to_download(file) for each in parts for file in each.files or ()])
+    if all(later[0].origin != view.route for later in requests[:start]):
+        view = replace(view, typed=merged.get("typed", ""), filled=merged.get("filled", {}))
     if start:  # the browser has done something else since
         return view
     bubbles = _to_bubbles(contents)

@@ -100,6 +100,7 @@ class Screens:
     def __init__(self, turn: Turn, key: BrowserKey) -> None:
         self._turn, self._key = turn, key
         self._card = turn.session.get(Card, turn.chat_id) or Card(chat_id=turn.chat_id)
+        self.latest_route = self._card.route
 
     def open(self, route: str) -> Shown:
         """Return the screen at an address, or the latest one. Raises Refusal."""

@@ -24,7 +24,7 @@ from bot.page.reading import Reader
 from bot.page.screens import Screens, Shown, Version, name_person
 from bot.page.view import url_of
 from bot.page.visits import Visits, html
-from bot.turns.replies import find_reply, list_replies
+from bot.turns.replies import find_reply, is_complete, is_served, list_replies
 from handlers.turn import Turn
 
 SERVED_WITHIN = 8.0
@@ -96,20 +96,17 @@ class Talk:
         updates = to_updates(posted, chat, browser, file_keys)
         ids = [each["update_id"] for each in updates]
 
-        def read(turn: Turn) -> tuple[Replies, Shown | None]:
-            replies = _list_replies_from(turn, ids)
-            if not replies:
-                raise SlowTurnError
-            in_place = FRAGMENT in request.headers
-            shown = Screens(turn, key).resume(replies[0].route, replies) if in_place else None
-            return replies, shown
+        def read(turn: Turn) -> tuple[Replies, Shown | str]:
+            replies, screens = _list_replies_from(turn, ids), Screens(turn, key)
+            route = replies[0].route if replies else screens.latest_route
+            return replies, screens.resume(route, replies) if FRAGMENT in request.headers else route
 
         await self.take(updates)
-        replies, shown = await self._reader.run(request, read, chat)
-        if shown:
-            response = await self._respond(request, shown)
+        replies, result = await self._reader.run(request, read, chat)
+        if isinstance(result, Shown):
+            response = await self._respond(request, result)
         else:
-            response = RedirectResponse(f"{url_of(replies[0].route)}#card", 303)
+            response = RedirectResponse(f"{url_of(result)}#card", 303)
         refused = any(each.refused for each in replies if each.update_id in ids)
         response.headers[OUTCOME] = "refused" if refused else "saved"
         return response
@@ -124,8 +121,7 @@ class Talk:
                 async with asyncio.timeout(LOOK_AGAIN):
                     await finished.wait()
                 return
-            reply = await self._database.run(partial(find_reply, update_id=last))
-            if reply is not None and reply.files is not None:
+            if await self._database.run(partial(is_complete, update_id=last)):
                 return
 
     async def news(self, request: Request) -> Response:
@@ -185,9 +181,10 @@ def _pad(page: str, blank: str) -> str:
 
 
 def _list_replies_from(turn: Turn, ids: list[int]) -> Replies:
-    """Return the replies to these updates and those before, newest first; none if one is open."""
+    """Return the replies to these updates and those before, newest first. Raises SlowTurnError."""
     recent = list_replies(turn.session, turn.chat_id, turn.device)
     if recent and recent[0].update_id == ids[-1]:
         return recent
-    found = [reply for each in reversed(ids) if (reply := find_reply(turn.session, each))]
-    return found if len(found) == len(ids) else []
+    if not is_served(turn.session, ids[-1]):
+        raise SlowTurnError
+    return [reply for each in reversed(ids) if (reply := find_reply(turn.session, each))]

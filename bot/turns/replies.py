@@ -13,7 +13,7 @@ from bot.turns.inbox import KEEP_DONE
 from handlers.home.home import holds_code
 from handlers.screen import TOAST_LIMIT, Screen, plain
 from handlers.tables import ACTS
-from models.shared.post import Card, PageReply
+from models.shared.post import Card, Inbox, PageReply
 from models.shared.tables import columns, fetch, new_row, write
 from models.shared.topics import add_changes, chat_topic
 
@@ -52,6 +52,8 @@ def record_reply(
     session: Session, event: Event, screen: Screen, now: datetime, *, said: str = "", loud: bool
 ) -> None:
     """Store the outcome of a page's event; all words are encrypted for its browser."""
+    if screen.secretly:  # even the number of steps on a ballot paper tells of the choice
+        return
     # Handlers that take a part of what was typed do not raise: they warn on top of the screen.
     refused = screen.text.startswith("⚠️") or any(each.wrong for each in screen.fields)
     content: dict[str, Any] = {
@@ -65,8 +67,7 @@ def record_reply(
         content |= {"typed": typed, "filled": event.filled, "file": event.file and event.file.name}
     elif said:
         content |= {"said": said, "notice": plain(screen.notice, TOAST_LIMIT)}
-    # On a secret ballot even the length of a ciphertext could tell something.
-    content = {key: value for key, value in content.items() if value and not screen.secretly}
+    content = {key: value for key, value in content.items() if value}
     write(
         session,
         _NEW,
@@ -99,8 +100,22 @@ def list_replies(session: Session, chat_id: int, device: str) -> Sequence[Row[An
 
 
 def find_reply(session: Session, update_id: int) -> Row[Any] | None:
-    """Return the reply to an update; None until its turn has been committed."""
+    """Return the reply to an update; None before its turn, and for a step on a secret ballot."""
     return next(iter(fetch(session, _ONE, update_id=update_id)), None)
+
+
+def is_served(session: Session, update_id: int) -> bool:
+    """Say whether an update's turn has been committed."""
+    row = session.get(Inbox, update_id)
+    return row is None or row.done_at is not None
+
+
+def is_complete(session: Session, update_id: int) -> bool:
+    """Say whether an update has been served, and the files that it asked for are ready."""
+    if not is_served(session, update_id):
+        return False
+    reply = find_reply(session, update_id)
+    return reply is None or reply.files is not None
 
 
 def forget(session: Session, now: datetime) -> None:
