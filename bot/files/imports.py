@@ -39,6 +39,7 @@ from models.people.tables import Cluster
 from models.scoring.actions.membership import align_sheets
 from models.shared.documents import Fault
 from models.shared.refusals import FileTooLarge, Refusal
+from models.voting.queries.membership import keep_open_rolls
 
 SAMPLES = Path(__file__).parent.parent / "samples"
 CRITERIA_SAMPLE = SAMPLES / "criteria" / "co-quan-trung-uong.yaml"
@@ -200,7 +201,8 @@ def import_cluster(
 ) -> Taken:
     """Bring a cluster to what its roster says."""
     roster = read_roster(data)
-    align_sheets(session, take_roster(session, roster, now, same_people=same_people), now)
+    with keep_open_rolls(session, roster.cluster.code, now):
+        align_sheets(session, take_roster(session, roster, now, same_people=same_people), now)
     return Taken(roster.cluster.code, len(roster.units))
 
 

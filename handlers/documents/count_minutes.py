@@ -270,10 +270,11 @@ def _facts(state: CountMinutes, t: Translator) -> list[tuple[str, str]]:
     when = said(t("from %(since)s to %(until)s", since=begun, until=ended))
     place = state.place or (BLANK * 3 if state.meeting_title else "")
     where = ", ".join(filter(None, (state.meeting_title, place)))
+    role = t("3. Chair of the meeting:") if state.tellers else t("3. Head of the counting team:")
     told = [
         (said(t("1. Time of the votes:")), f"{when}."),
         (said(t("2. Place:")), f"{where or said(t('in the chats of those who vote'))}."),
-        (said(t("3. Head of the counting team:")), f"{_member(state.head, t)}."),
+        (said(role), f"{_member(state.head, t)}."),
         (said(t("4. Secretary:")), f"{_member(state.secretary, t)}."),
     ]
     if state.tellers:
@@ -300,11 +301,15 @@ def _closing(state: CountMinutes, t: Translator) -> str:
 
 
 def _signed(paper: Official, state: CountMinutes, t: Translator) -> None:
+    head = (
+        _signer("", t("CHAIR OF THE MEETING"), state.head.name)
+        if state.tellers  # they are the counting team
+        else _signer(t("FOR THE COUNTING TEAM"), t("HEAD OF THE TEAM"), state.head.name)
+    )
     paper.signatures(
         [
             _signer("", t("SECRETARY"), state.secretary.name),
-            _signer(t("FOR THE COUNTING TEAM"), t("HEAD OF THE TEAM"), state.head.name)
-            | {"post": post(state.head.title, state.head.unit)},
+            head | {"post": post(state.head.title, state.head.unit)},
             *(
                 _signer("", t("TELLER"), each.name)
                 for each in state.tellers

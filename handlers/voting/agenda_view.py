@@ -201,7 +201,8 @@ def _to_motion(each: MotionItem, t: Translator) -> Button:
         return button(t("✏️ %(place)s", place=each.place), "agenda.motion", each.motion_id)
     if each.state is MotionState.OPEN:
         return button(t("📊 %(place)s", place=each.place), "voting.show", each.motion_id)
-    return button(t("✅ %(place)s", place=each.place), "results.show", each.motion_id)
+    sign = "✖️" if each.state is MotionState.VOID else "✅"
+    return button(f"{sign} {each.place}", "results.show", each.motion_id)
 
 
 def _more_rows(found: Agenda, t: Translator, *, runs: bool) -> tuple[tuple[Button, ...], ...]:

@@ -119,6 +119,10 @@ def _mine(turn: Turn, state: BallotState) -> Line:
 
 
 def _shown(turn: Turn, state: BallotState, line: Line) -> Screen:
+    if line.by_hand and line.mine and state.takes(turn.now):
+        answer = view.marks_words(state, line.marks or (), turn.t)
+        entered = turn.t("Your unit's raised hand was entered: <b>%(answer)s</b>.", answer=answer)
+        return Paper(turn, state, line).choosing().noticing(entered)
     return _recorded(turn, state, line) if line.voted else Paper(turn, state, line).choosing()
 
 
@@ -274,9 +278,7 @@ def cast(turn: Turn) -> Screen:
         act.answer(*args, uncast.said, turn.now)
         _, states = session_ballots(turn.session, turn.me, agenda, turn.now)
     else:
-        if state.secret:  # the ballot itself says what secrecy means
-            act.acknowledge(turn.session, turn.me, turn.now)
-        mark = act.cast(*args, uncast.marks, turn.now, turn.chance)
+        mark = act.cast(*args, uncast.marks, turn.now, turn.chance, informed=True)
         told = state.once_cast(unit_id, mark, uncast.marks)
         states = tuple(told if each is state else each for each in states)
     screen = _receipt(turn, states, motion_id, unit_id, word)

@@ -153,6 +153,8 @@ def recorded(
 def _recorded_words(state: BallotState, line: Line, t: Translator) -> Markup:
     if state.secret:
         return t("The ballot of %(unit)s has been recorded.", unit=line.name)
+    if line.by_hand:
+        return t("The raised hand of %(unit)s has been entered.", unit=line.name)
     if line.written:
         return t("The written opinion of %(unit)s has been recorded.", unit=line.name)
     return t("The vote of %(unit)s has been recorded.", unit=line.name)

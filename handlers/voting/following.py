@@ -5,11 +5,58 @@ from dataclasses import replace
 from handlers.screen import Screen
 from handlers.turn import Turn
 from handlers.voting import running_view
-from models.voting.queries.running import board_of
+from handlers.voting.conference.screen import show_chair
+from models.people.access import Right, has, may
+from models.people.tables import Role
+from models.voting.queries.agenda import is_running
+from models.voting.queries.motion import motion_for, session_for
+from models.voting.queries.running import board_of, finished, run_of
+from models.voting.tables import ReviewSession
+from models.year.tables import Meeting
+
+
+def find_chair_screen(turn: Turn, session_id: int) -> Screen | None:
+    """Return the chair's screen if the reader is chairing this session's meeting now."""
+    found = session_for(turn.session, turn.me, session_id)
+    if found.meeting_id is None or not may(turn.me, found.cluster_id, Right.RUN):
+        return None
+    meeting = turn.session.get_one(Meeting, found.meeting_id)
+    return show_chair(turn, found.meeting_id) if is_running(meeting, turn.now) else None
 
 
 def follow_vote(turn: Turn, motion_id: int) -> Screen:
+    """Show the chair's screen during a meeting, and otherwise the vote."""
+    session_id = motion_for(turn.session, turn.me, motion_id).session_id
+    return find_chair_screen(turn, session_id) or show_vote(turn, motion_id)
+
+
+def follow_session(turn: Turn, session_id: int) -> Screen:
+    """Show the chair's screen during a meeting, and otherwise the session's open votes."""
+    return find_chair_screen(turn, session_id) or show_session(turn, session_id, 0)
+
+
+def show_vote(turn: Turn, motion_id: int) -> Screen:
     """Show who has voted and who has not; once the vote has ended, the way to its result."""
     state = board_of(turn.session, turn.me, motion_id, turn.now)
     screen = running_view.board(state, turn.now, turn.t)
     return replace(screen, table=running_view.as_table(state, turn.t)) if turn.by_page else screen
+
+
+def show_session(turn: Turn, session_id: int, page: int) -> Screen:
+    """Show a session's open votes."""
+    votes = run_of(turn.session, turn.me, session_id, turn.now)
+    found = turn.session.get_one(ReviewSession, session_id)
+    seats = [seat for seat in turn.me.seats if seat.cluster_id == found.cluster_id]
+    may_vote = any(seat.role != Role.OBSERVER for seat in seats)
+    runs = any(has(seat, Right.RUN) for seat in seats)
+    to_end = len(finished(turn.session, votes, turn.now)) if runs else 0
+    return running_view.run(
+        session_id,
+        found.title,
+        votes,
+        page,
+        turn.now,
+        turn.t,
+        may_vote=may_vote,
+        to_end=to_end,
+    )

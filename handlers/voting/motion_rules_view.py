@@ -10,7 +10,7 @@ from handlers.i18n import Translator
 from handlers.route import pack
 from handlers.screen import Button, Rows, Screen, blocks, button, grid, lines
 from handlers.voting.agenda_view import topic
-from handlers.voting.motion_view import back
+from handlers.voting.motion_view import back, list_rules
 from handlers.voting.words import (
     absent_name,
     bare_share,
@@ -269,6 +269,7 @@ def _ladder(*steps: TieStep) -> str:
 
 PARTS: Mapping[str, Callable[[MotionItem, int, date, Translator], Screen]] = {
     "title": title,
+    "rules": list_rules,
     "source": source,
     "form": form,
     "seats": seats,

@@ -1,13 +1,15 @@
 """A motion that is being prepared: its card, its kind, its options."""
 
 from collections.abc import Sequence
+from datetime import date
 
 from markupsafe import Markup
 
 from handlers.i18n import Translator
+from handlers.layout import Details, Layout
 from handlers.paging import paged
 from handlers.route import pack
-from handlers.screen import Button, Rows, Screen, blocks, button, grid, lines, plain
+from handlers.screen import Button, Rows, Screen, blocks, button, compose, grid, lines, plain
 from handlers.voting.agenda_view import topic
 from handlers.voting.outcome.results_words import honour_name
 from handlers.voting.words import (
@@ -72,33 +74,24 @@ def kinds(found: Agenda, t: Translator) -> Screen:
 def card(item: MotionItem, cluster: ClusterKind, units: int, last: int, t: Translator) -> Screen:
     """Everything that is declared before opening; each part has its button."""
     rows = _rows(item, last, t) if item.is_draft else (_where_it_stands(item, t),)
-    return Screen(
-        blocks(
-            _heading(item, cluster, t),
+    kind = kind_name(item.kind, cluster, t)
+    layout = Layout(
+        Markup("{}. {}").format(item.place, item.title or kind),
+        context=Markup(" · ").join([kind, form_name(item.form, t), state_name(item, t)]),
+        body=blocks(
+            item.round > 1 and t("Round %(number)s", number=item.round),
+            missing_words(item, t),
             _document(item, t),
             _options(item, t),
-            _rules(item, units, t),
         ),
+        details=Details(t("Voting rules"), _rules(item, units, t)),
+    )
+    return compose(
+        layout,
         (*rows, (to_session(item.session_id, t), home_button(t))),
         route=pack("agenda.motion", item.motion_id),
         takes=pack("agenda.take", item.motion_id) if _takes_document(item) else "",
         topic=topic(item.session_id),
-    )
-
-
-def _heading(item: MotionItem, cluster: ClusterKind, t: Translator) -> Markup:
-    return lines(
-        bold(Markup("{}. {}").format(item.place, item.title or kind_name(item.kind, cluster, t))),
-        small(
-            t(
-                "%(kind)s · %(form)s · %(state)s",
-                kind=kind_name(item.kind, cluster, t),
-                form=form_name(item.form, t),
-                state=state_name(item, t),
-            )
-        ),
-        item.round > 1 and t("Round %(number)s", number=item.round),
-        missing_words(item, t),
     )
 
 
@@ -111,7 +104,7 @@ def _document(item: MotionItem, t: Translator) -> Markup:
     if item.file_name:
         return t("📎 Paper: %(name)s", name=item.file_name)
     return (
-        small(t("📎 Send the document here: the units can then read it before they vote."))
+        t("📎 Send the document here: the units can then read it before they vote.")
         if _takes_document(item)
         else Markup("")
     )
@@ -163,6 +156,13 @@ def _rows(item: MotionItem, last: int, t: Translator) -> Rows:
         parts.append(_part(t("🔢 How many"), item, "seats", lacks=SeatsBeyond))
     if item.kind is not MotionKind.QUESTION:
         parts.append(_part(t("🗳 Form"), item, "form"))
+    parts.append(_part(t("Change the rules"), item, "rules", lacks=ShareNeeded))
+    return (*grid(parts, 2), _order(item, last, t))
+
+
+def list_rules(item: MotionItem, units: int, _today: date, t: Translator) -> Screen:
+    """Show a draft's majority, quorum and other rules, each with the button that changes it."""
+    parts = []
     if item.method in (Method.APPROVE, Method.CHOOSE):
         parts.append(_part(t("⚖️ Majority"), item, "share", lacks=ShareNeeded))
         parts.append(_part(t("📜 Basis"), item, "source"))
@@ -170,7 +170,12 @@ def _rows(item: MotionItem, last: int, t: Translator) -> Rows:
     parts.append(_part(t("🏢 Absent, own unit"), item, "own"))
     if item.method in (Method.CHOOSE, Method.RANK):
         parts.append(_part(t("🤝 Equal votes"), item, "ties"))
-    return (*grid(parts, 2), _order(item, last, t))
+    return compose(
+        Layout(t("Voting rules"), context=item.title, body=_rules(item, units, t)),
+        (*grid(parts, 2), (back(item, t), home_button(t))),
+        route=pack("agenda.part", item.motion_id, "rules"),
+        topic=topic(item.session_id),
+    )
 
 
 def _part(

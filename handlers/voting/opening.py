@@ -10,12 +10,12 @@ from handlers.screen import Screen
 from handlers.turn import Turn
 from handlers.voting import opening_view as view
 from handlers.voting import running_view
-from handlers.voting.following import follow_vote
+from handlers.voting.following import follow_session, follow_vote, show_session, show_vote
 from handlers.voting.opening_view import Plan
 from handlers.voting.voters_view import add_voter_lines
 from models.people import access
-from models.people.access import Right, has
-from models.people.tables import Cluster, Role
+from models.people.access import Right
+from models.people.tables import Cluster
 from models.shared.days import end_of_day, parse_moment
 from models.shared.refusals import DateInPast, ReasonNeeded, UnknownButton
 from models.shared.text import checked_reason
@@ -173,7 +173,7 @@ def opened(turn: Turn, session_id: int, before: int, stamp: str, is_warned: bool
     plan = view.read_plan(turn.kept, session_id)
     if plan is None or plan.stamp != stamp:
         if state.openings > before:
-            return _run(turn, session_id, 0)
+            return follow_session(turn, session_id)
         raise MotionChanged
     if not plan.versions:
         raise NothingToOpen
@@ -184,31 +184,12 @@ def opened(turn: Turn, session_id: int, before: int, stamp: str, is_warned: bool
         "✅ Voting on %(count)s motions is open; the units are being told.",
         len(plan.versions),
     )
-    return _run(turn, session_id, 0).noticing(done)
+    return follow_session(turn, session_id).noticing(done)
 
 
 def run(turn: Turn) -> Screen:
     """The session's open votes; a second argument turns the pages."""
-    return _run(turn, turn.number(0), turn.page_at(1))
-
-
-def _run(turn: Turn, session_id: int, page: int) -> Screen:
-    votes = run_of(turn.session, turn.me, session_id, turn.now)
-    found = turn.session.get_one(ReviewSession, session_id)
-    seats = [seat for seat in turn.me.seats if seat.cluster_id == found.cluster_id]
-    may_vote = any(seat.role != Role.OBSERVER for seat in seats)
-    runs = any(has(seat, Right.RUN) for seat in seats)
-    to_end = len(finished(turn.session, votes, turn.now)) if runs else 0
-    return running_view.run(
-        session_id,
-        found.title,
-        votes,
-        page,
-        turn.now,
-        turn.t,
-        may_vote=may_vote,
-        to_end=to_end,
-    )
+    return show_session(turn, turn.number(0), turn.page_at(1))
 
 
 # -- letters --------------------------------------------------------------------------------------
@@ -250,7 +231,13 @@ def _board(turn: Turn) -> Board:
 
 def show_running(turn: Turn) -> Screen:
     """Who has voted and who has not; what came of it once it has ended."""
-    return follow_vote(turn, turn.number(0))
+    return show_vote(turn, turn.number(0))
+
+
+@with_args
+def follow(turn: Turn, motion_id: int) -> Screen:
+    """Go back to the vote, or to the chair's screen that shows it."""
+    return follow_vote(turn, motion_id)
 
 
 def _mine(turn: Turn) -> Board | None:
@@ -266,7 +253,7 @@ def remind(turn: Turn) -> Screen:
     done = turn.t.n(
         "🔔 %(count)s person is being reminded.", "🔔 %(count)s people are being reminded.", asked
     )
-    return show_running(turn).noticing(done)
+    return follow(turn).noticing(done)
 
 
 # -- more time ------------------------------------------------------------------------------------
@@ -275,7 +262,7 @@ def remind(turn: Turn) -> Screen:
 def more(turn: Turn) -> Screen:
     """How much more time?"""
     state = _mine(turn)
-    return show_running(turn) if state is None else running_view.more(state, turn.now, turn.t)
+    return follow(turn) if state is None else running_view.more(state, turn.now, turn.t)
 
 
 def typed_later(turn: Turn) -> Screen:
@@ -291,7 +278,7 @@ def later(turn: Turn) -> Screen:
 def _confirm_more(turn: Turn, closes_at: datetime) -> Screen:
     state = _mine(turn)
     if state is None or closes_at == state.progress.closes_at:
-        return show_running(turn)
+        return follow(turn)
     if closes_at < state.progress.closes_at:
         raise NoSooner
     return running_view.confirm_more(state, closes_at, turn.t)
@@ -304,7 +291,7 @@ def extend(turn: Turn) -> Screen:
         raise DateInPast(closes_at)
     running.extend(turn.session, turn.me, turn.number(0), closes_at, turn.now)
     done = turn.t("⏰ The vote is open until %(when)s.", when=turn.t.moment(closes_at))
-    return show_running(turn).noticing(done)
+    return follow(turn).noticing(done)
 
 
 # -- the end --------------------------------------------------------------------------------------
@@ -314,7 +301,7 @@ def ending(turn: Turn) -> Screen:
     """Before it is ended early."""
     state = _mine(turn)
     if state is None:
-        return show_running(turn)
+        return follow(turn)
     if state.missing and not running_view.is_late(state.progress, turn.now):
         raise VotesMissing(len(state.missing))
     return running_view.ending(state, turn.t)
@@ -330,7 +317,7 @@ def end(turn: Turn, motion_id: int, is_warned: bool = False) -> Screen:
         return ending(turn)
     else:
         counting.close_early(turn.session, turn.keys, turn.me, motion_id, turn.now)
-    return show_running(turn)
+    return follow(turn)
 
 
 def ending_all(turn: Turn) -> Screen:
@@ -340,7 +327,7 @@ def ending_all(turn: Turn) -> Screen:
     votes = run_of(turn.session, turn.me, session_id, turn.now)
     ready = finished(turn.session, votes, turn.now)
     if not ready:
-        return _run(turn, session_id, 0)
+        return follow_session(turn, session_id)
     return running_view.ending_all(session_id, found.title, ready, turn.t)
 
 
@@ -352,7 +339,7 @@ def end_all(turn: Turn) -> Screen:
         return ending_all(turn)
     for motion_id in named:
         counting.close_early(turn.session, turn.keys, turn.me, motion_id, turn.now)
-    shown = _run(turn, turn.number(0), 0)
+    shown = follow_session(turn, turn.number(0))
     if not named:
         return shown
     done = turn.t.n("✅ %(count)s vote counted.", "✅ %(count)s votes counted.", len(named))
@@ -363,7 +350,7 @@ def voiding(turn: Turn) -> Screen:
     """Why? With the reason on the card, once more the confirmation."""
     state = _mine(turn)
     if state is None:
-        return show_running(turn)
+        return follow(turn)
     why = _why(turn)
     return (
         running_view.confirm_void(state, why, turn.t)
@@ -381,7 +368,7 @@ def typed_why(turn: Turn) -> Screen:
     """A typed reason, read back."""
     state = _mine(turn)
     if state is None:
-        return show_running(turn)
+        return follow(turn)
     try:
         why = checked_reason(" ".join(turn.text.split()), running.WHY_AT_MOST)
     except ReasonNeeded:
@@ -394,11 +381,11 @@ def void(turn: Turn) -> Screen:
     """Declare it void with the reason on screen; pressed again nothing changes."""
     state, why = _mine(turn), _why(turn)
     if state is None:
-        return show_running(turn)
+        return follow(turn)
     if not why:
         raise UnknownButton
     running.void(turn.session, turn.me, turn.number(0), why, turn.now)
-    return show_running(turn)
+    return follow(turn)
 
 
 ROUTES = {
@@ -407,7 +394,7 @@ ROUTES = {
     "voting.voters": voters,
     "voting.run": run,
     "voting.show": show_running,
-    "voting.follow": show_running,
+    "voting.follow": follow,
     "voting.more": more,
     "voting.later": later,
     "voting.ending": ending,

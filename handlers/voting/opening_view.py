@@ -1,7 +1,7 @@
 """Before a vote is opened: which motions, until when, who votes, what is missing."""
 
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 from typing import Any
 from zlib import crc32
@@ -9,11 +9,21 @@ from zlib import crc32
 from markupsafe import Markup
 
 from handlers.i18n import Translator
+from handlers.layout import Details, Entry, Figure, Layout, Status
 from handlers.paging import paged
 from handlers.route import pack
-from handlers.screen import Button, Rows, Screen, blocks, button, lines, plain
+from handlers.screen import Button, Rows, Screen, blocks, button, compose, grid, lines, plain
 from handlers.voting.voters_view import list_voter_lines
-from handlers.voting.words import cast_line, form_words, need_words, presence_line, titled
+from handlers.voting.words import (
+    cast_line,
+    describe_span,
+    draw_choice,
+    form_words,
+    list_exits,
+    need_words,
+    presence_line,
+    titled,
+)
 from handlers.words import bold, home_button, small
 from models.shared.days import local_date
 from models.voting.queries.opening import MotionToOpen, Opening
@@ -50,7 +60,7 @@ def warnings_of(
     return [
         *_incomplete(state, t),
         *_no_roll(state, chosen, t),
-        *([] if _is_all_paper(chosen) else _no_voter(state, t)),
+        *_no_voter(state, chosen, t),
         *_ask_for_proxies(state, t),
         *_few(state, chosen, t),
         *_both_offices(chosen, t),
@@ -94,8 +104,12 @@ def _no_roll(state: Opening, chosen: Sequence[MotionToOpen], t: Translator) -> l
     return [t("⚠️ Too few units are present; please continue the roll call.")]
 
 
-def _no_voter(state: Opening, t: Translator) -> list[Markup]:
-    missing = [unit.short_name for unit in state.units if unit.person_id is None]
+def _no_voter(state: Opening, chosen: Sequence[MotionToOpen], t: Translator) -> list[Markup]:
+    missing = [
+        unit.short_name
+        for unit in state.units
+        if unit.person_id is None and not all(state.can_vote(each, unit) for each in chosen)
+    ]
     if not missing:
         return []
     named, more = missing[:NAMED], len(missing) - NAMED
@@ -231,71 +245,97 @@ def read_plan(kept: Mapping[str, Any], session_id: int) -> Plan | None:
 def preview(
     state: Opening, plan: Plan, offers: Sequence[tuple[str, datetime]], now: datetime, t: Translator
 ) -> Screen:
-    """Everything that opening does; one button opens it."""
-    chosen = [each for each in state.drafts if each.motion_id in plan.versions]
-    text = blocks(
-        lines(bold(t("🗳 Open voting")), Markup("{}").format(state.title), state.cluster_name),
-        _warn_of_missing_voters(state, chosen, t),
-        _chosen(state, chosen, t),
-        _closing(plan, now, t),
-        lines(*_quorum(state, chosen, t), not _is_all_paper(chosen) and _voters(state, t)),
-        list_voter_lines(state.voter_notes, t),
-        lines(*warnings_of(state, chosen, now, t)),
-        small(t("A closing time can be typed, too: 17:00, or 17:00 28/11.")),
-    )
-    rows = (
-        *_opening(state, plan, chosen, t),
-        *_times(state, plan, offers, t),
-        _details(state, t),
-        _ways_out(state, t),
-    )
-    args = (state.session_id,)
-    return Screen(
-        text,
-        rows,
-        route=pack("voting.open", *args),
-        topic=f"session:{state.session_id}",
-        asks=pack("voting.typed", *args),
-        expects="moment",
+    """Show what would be opened; if units cannot vote on it, say so first and offer ways out."""
+    chosen, session_id = plan.list_chosen(state), state.session_id
+    short = [] if needs_roll(state, chosen) else [each for each in chosen if state.is_short(each)]
+    layout = _lay_out(state, plan, now, t)
+    if short:
+        layout, rows = _add_warning(layout, state, short, t), _list_remedies(state, plan, short, t)
+    else:
+        rows = (*_times(state, plan, offers, t), *_opening(state, plan, chosen, t))
+    return compose(
+        layout,
+        (*rows, _details(state, t), list_exits(session_id, t)),
+        route=pack("voting.open", session_id),
+        # A warning follows the cluster, so that it lifts as soon as the missing units have joined.
+        topic=f"cluster:{state.cluster_id}" if short else f"session:{session_id}",
+        asks=pack("voting.typed", session_id),
+        expects="" if short else "moment",
         kept=plan.kept(),
     )
 
 
-def _warn_of_missing_voters(
-    state: Opening, chosen: Sequence[MotionToOpen], t: Translator
-) -> Markup:
-    missing = {each.place: count for each in chosen if (count := state.count_missing_voters(each))}
-    if not missing:
-        return Markup()
-    return t(
-        "⚠️ <b>Only %(voters)s units can vote here, and %(needed)s are needed.</b> Votes cast here "
-        "are too few for: %(places)s. Vote on paper, or have more units join first.",
-        voters=state.voters,
-        needed=state.voters + max(missing.values()),
-        places=t.joined(map(str, missing)),
+def _lay_out(state: Opening, plan: Plan, now: datetime, t: Translator) -> Layout:
+    chosen, entitled = plan.list_chosen(state), len(state.units)
+    listed, more = chosen[:LISTED], len(chosen) - LISTED
+    entries = [
+        Entry(
+            Markup("{}. {}").format(each.place, titled(each.title, each.round, t, TITLE)),
+            note=form_words(each.form, t),
+        )
+        for each in listed
+    ]
+    if more > 0:
+        entries.append(
+            Entry(t.n("… and %(count)s more motion", "… and %(count)s more motions", more))
+        )
+    rules = lines(
+        *(
+            Markup("{}. {}").format(x.place, need_words(x.method, x.terms, entitled, t))
+            for x in listed
+        ),
+        *_quorum(state, chosen, t),
+        not _is_all_paper(chosen) and _voters(state, t),
+    )
+    return Layout(
+        t("To be opened: %(count)s/%(all)s motions", count=len(chosen), all=len(state.drafts))
+        if state.drafts
+        else t("Nothing waits to be opened in this session."),
+        context=state.title,
+        body=lines(*warnings_of(state, chosen, now, t), list_voter_lines(state.voter_notes, t)),
+        entries=tuple(entries),
+        details=Details(t("Voting rules"), rules),
+        question="" if _is_all_paper(chosen) else _closing(plan, now, t),
+        footnote=t("A closing time can be typed, too: 17:00, or 17:00 28/11."),
     )
 
 
-def _chosen(state: Opening, chosen: Sequence[MotionToOpen], t: Translator) -> Markup:
-    if not state.drafts:
-        return t("Nothing waits to be opened in this session.")
-    head = t("To be opened: %(count)s/%(all)s motions", count=len(chosen), all=len(state.drafts))
-    shown = [_motion(each, len(state.units), t) for each in chosen[:LISTED]]
-    more = len(chosen) - LISTED
-    rest = (
-        t.n("… and %(count)s more motion", "… and %(count)s more motions", more) if more > 0 else ""
+def _add_warning(
+    layout: Layout, state: Opening, short: Sequence[MotionToOpen], t: Translator
+) -> Layout:
+    """Put the shortage on top, and the motions below the ways out of it."""
+    worst = max(short, key=state.count_missing_voters)
+    able, missing = state.count_able(worst), state.count_missing_voters(worst)
+    if missing:
+        title = t("Opened now, there will be too few votes: %(count)s needed", count=able + missing)
+    elif worst.form is Form.PAPER:
+        title = t("Two units must have joined to count paper ballots")
+    else:
+        title = t("Some units in the room cannot vote")
+    listed = lines(*(each.to_text() for each in layout.entries))
+    return Layout(
+        title,
+        status=Status(t("Not opened yet"), "bad"),
+        figure=Figure(str(able), t("/%(all)s units can vote", all=len(state.units))),
+        body=layout.body,
+        footnote=lines(layout.title, listed, layout.question),
+        details=layout.details,
     )
-    return lines(bold(head), *shown, rest)
 
 
-def _motion(draft: MotionToOpen, entitled: int, t: Translator) -> Markup:
-    return t(
-        "%(place)s. %(title)s – <i>%(form)s; %(need)s</i>",
-        place=draft.place,
-        title=titled(draft.title, draft.round, t, TITLE),
-        form=form_words(draft.form, t),
-        need=need_words(draft.method, draft.terms, entitled, t),
-    )
+def _list_remedies(
+    state: Opening, plan: Plan, short: Sequence[MotionToOpen], t: Translator
+) -> Rows:
+    session_id, ways = state.session_id, []
+    if any(map(state.needs_paper, short)):
+        ways.append(button(t("Change to paper and open"), "voting.paper", session_id, 1))
+    if state.meeting_id and state.present < len(state.units):
+        ways.append(button(t("📝 Roll call"), "rollcall.show", state.meeting_id))
+    if any(unit.person_id is None and not unit.needs_proxy for unit in state.units):
+        ways.append(button(t("Invite the rest by QR code"), "voting.slips", session_id))
+    args = (session_id, state.openings, plan.stamp, 1)
+    anyway = button(t("Open anyway"), "voting.opened", *args, role="link")
+    return grid([*(replace(each, style="primary") for each in ways[:1]), *ways[1:], anyway], 1)
 
 
 def _closing(plan: Plan, now: datetime, t: Translator) -> Markup:
@@ -348,53 +388,31 @@ def _opening(state: Opening, plan: Plan, chosen: Sequence[MotionToOpen], t: Tran
     if not chosen:
         return ()
     label = t.n("🗳 Open voting: %(count)s motion", "🗳 Open voting: %(count)s motions", len(chosen))
-    args = (state.session_id, state.openings, plan.stamp, int(any(map(state.is_short, chosen))))
-    if any(map(state.needs_paper, chosen)):
-        paper = button(t("📝 Change to paper"), "voting.paper", state.session_id, style="primary")
-        return ((paper,), (button(label, "voting.opened", *args),))
+    args = (state.session_id, state.openings, plan.stamp)
     return ((button(label, "voting.opened", *args, style="primary"),),)
 
 
 def _times(
     state: Opening, plan: Plan, offers: Sequence[tuple[str, datetime]], t: Translator
 ) -> Rows:
-    if not state.drafts:
+    if not state.drafts or _is_all_paper(plan.list_chosen(state)):
         return ()
-    session_id = state.session_id
-    spans = [
-        (t.n("%(count)s min", "%(count)s min", each) if each < MINUTES[-1] else t("1 hour"), each)
-        for each in MINUTES
-    ]
-    first = [
-        button(
-            _marked(words, on=plan.until is None and plan.minutes == each),
-            "voting.until",
-            session_id,
-            each,
-        )
-        for words, each in spans
-    ]
-    second = [
-        button(_marked(words, on=plan.until == at), "voting.until", session_id, at)
-        for words, at in offers
-    ]
-    return tuple(tuple(row) for row in (first, second) if row)
-
-
-def _marked(words: str, *, on: bool) -> str:
-    return f"✅ {words}" if on else str(words)
+    route = ("voting.until", state.session_id)
+    return (
+        tuple(
+            draw_choice(describe_span(x, t), *route, x, selected=plan.minutes == x) for x in MINUTES
+        ),
+        tuple(draw_choice(words, *route, at, selected=plan.until == at) for words, at in offers),
+    )
 
 
 def _details(state: Opening, t: Translator) -> tuple[Button, ...]:
-    who = button(t("👥 Who votes"), "voting.voters", state.session_id, 0)
-    if len(state.drafts) < 2:  # noqa: PLR2004 - one motion leaves no choice
-        return (who,)
-    return (button(t("☑️ Choose motions"), "voting.choose", state.session_id, 0), who)
-
-
-def _ways_out(state: Opening, t: Translator) -> tuple[Button, ...]:
-    back = button(t("◀️ Agenda"), "agenda.show", state.session_id)
-    return (back, home_button(t))
+    who = button(t("👥 Who votes"), "voting.voters", state.session_id, 0, role="link")
+    choice = button(t("☑️ Choose motions"), "voting.choose", state.session_id, 0, role="link")
+    if len(state.drafts) > 1:
+        return choice, who
+    quick = [each.motion_id for each in state.drafts if each.kind is MotionKind.QUICK]
+    return who, *(button(t("🗑 Delete"), "agenda.delete", each, role="link") for each in quick)
 
 
 # -- voting choosing ------------------------------------------------------------------------------

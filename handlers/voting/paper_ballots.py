@@ -1,49 +1,115 @@
-"""Move motions to paper where too few units have joined, and call the tellers."""
+"""Where units have not joined: invite them by QR code, or vote on paper and call the tellers."""
 
 from collections.abc import Mapping
+from dataclasses import replace
+from functools import partial
+from io import BytesIO
 from typing import Any
 
+import segno
+from markupsafe import escape
+
 from handlers.arguments import with_args
-from handlers.screen import Screen, button
+from handlers.documents.editions import in_cluster_language
+from handlers.documents.invitations import WaysIn
+from handlers.documents.paper.ballots import print_ballots
+from handlers.documents.paper.slips import invitation_slips
+from handlers.people.people_view import stand_in
+from handlers.screen import File, Screen, button
 from handlers.turn import Turn
 from handlers.voting import opening
+from handlers.voting.following import follow_session
 from handlers.voting.opening_view import read_plan
-from models.voting.actions.motion import change
+from models.people.access import Right
+from models.voting.actions.missing_voters import invite_missing_voters, move_drafts_to_paper
+from models.voting.queries.agenda import agenda
+from models.voting.queries.motion import session_for
 from models.voting.queries.opening import opening_of
 from models.voting.queries.running import opened_together
 from models.voting.queries.tellers import paper_counts
-from models.voting.refusals import MotionChanged
+from models.voting.refusals import NotOnPaper
 from models.voting.rules.motion import Form
-from models.voting.rules.motion_edits import Part
 from models.voting.rules.paper import is_counted_by_hand
+from models.voting.tables import MotionState
+
+_CODES_SHOWN = 6
+"""More QR codes than this are only printed."""
 
 
 @with_args
-def move_to_paper(turn: Turn, session_id: int) -> Screen:
-    """Change the chosen motions that lack voters to paper ballots, then show the preview again."""
-    state = opening_of(turn.session, turn.me, session_id, turn.now)
-    plan = read_plan(turn.kept, session_id)
-    if plan is None:
-        raise MotionChanged
-    for draft in state.drafts:
-        if draft.motion_id in plan.versions and state.needs_paper(draft):
-            version = plan.versions[draft.motion_id]
-            change(turn.session, turn.me, draft.motion_id, version, Part.FORM, Form.PAPER, turn.now)
-    return opening.show(turn).noticing(
-        turn.t("✅ Changed to secret paper ballots. Open the vote, then hand out the ballots.")
+def invite_by_slips(turn: Turn, session_id: int) -> Screen:
+    """Hand out a QR code for each unit without a voter, and stay on the warning."""
+    name_leader = partial(stand_in, t=turn.t)
+    made = invite_missing_voters(
+        turn.session, turn.me, session_id, name_leader, turn.now, turn.chance
     )
+    screen, ways = opening.show(turn), WaysIn(turn.page, turn.bot_name)
+    if not made:
+        return screen
+    pictures = [
+        File(
+            f"ma-qr-{number}.png", partial(_draw_qr, link), kind="photo", caption=escape(each.place)
+        )
+        for number, each in enumerate(made if len(made) <= _CODES_SHOWN else (), 1)
+        for link in ways.links(each.code)[:1]
+    ]
+    slips = File("phieu-moi.pdf", partial(invitation_slips, made, ways, turn.now))
+    hint = turn.t("Show each code to that unit's leader only. Open the vote once they have joined.")
+    return screen.sending(slips, *pictures).noticing(hint)
+
+
+def _draw_qr(link: str) -> bytes:
+    picture = BytesIO()
+    segno.make(link, error="m", micro=False).save(picture, kind="png", scale=10)
+    return picture.getvalue()
+
+
+@with_args
+def move_to_paper(turn: Turn, session_id: int, opens: bool = False) -> Screen:
+    """Move the remaining secret motions to paper, open those on screen, and send the ballots."""
+    session_for(turn.session, turn.me, session_id, Right.RUN)
+    plan = read_plan(turn.kept, session_id)
+    if plan is None:  # a second press
+        return follow_session(turn, session_id)
+    move_drafts_to_paper(turn.session, turn.me, session_id, plan.versions, turn.now)
+    state = opening_of(turn.session, turn.me, session_id, turn.now)
+    plan = replace(plan, versions={x.motion_id: x.version for x in plan.list_chosen(state)})
+    preview = opening.open_plan(turn, state, plan) if opens else opening.show(turn)
+    screen = (preview or follow_session(turn, session_id)).sending(_make_ballots(turn, session_id))
+    return screen.noticing(turn.t("Changed to paper. Print the ballots and hand them out."))
+
+
+@with_args
+def send_ballots(turn: Turn, session_id: int) -> Screen:
+    """Send the ballots of every paper motion that has not ended."""
+    ballots = _make_ballots(turn, session_id)
+    return follow_session(turn, session_id).sending(ballots)
+
+
+def _make_ballots(turn: Turn, session_id: int) -> File:
+    found = session_for(turn.session, turn.me, session_id, Right.PREPARE)
+    whole = agenda(turn.session, found, turn.now, whole=True)
+    remaining = [x for x in whole.motions if x.is_draft or x.state is MotionState.OPEN]
+    motions = [each for each in remaining if each.form is Form.PAPER and each.missing is None]
+    if not motions:
+        raise NotOnPaper
+    t = in_cluster_language(turn, found.cluster_id).t
+    return File("phieu-bieu-quyet.pdf", partial(print_ballots, whole, motions, turn.now, t))
 
 
 def call_tellers(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
-    """Lead a possible teller to the first paper vote of an opening that they may count."""
+    """Lead a teller to the first paper vote of an opening that they may count."""
     for vote in opened_together(turn.session, params["agenda"], params["opening"], turn.now):
         countable = vote.is_open and is_counted_by_hand(vote.form, vote.method)
         if countable and paper_counts(turn.session, turn.me, vote.motion_id, turn.now).may_count:
-            text = turn.t("🗳 This vote is on paper. If you are a teller, enter your count here.")
-            label = turn.t("Count of paper ballots")
-            return Screen(text, ((button(label, "tellers.show", vote.motion_id),),))
+            text = turn.t("🗳 You are asked to count the paper ballots. Enter your count here.")
+            count = button(
+                turn.t("Count of paper ballots"), "tellers.show", vote.motion_id, style="primary"
+            )
+            return Screen(text, ((count,),))
     return None
 
 
-ACTS = {"voting.paper": move_to_paper}
+ROUTES = {"voting.ballots": send_ballots}
+ACTS = {"voting.paper": move_to_paper, "voting.slips": invite_by_slips}
 LETTERS = {"tellers-called": call_tellers}

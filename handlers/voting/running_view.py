@@ -8,7 +8,7 @@ from markupsafe import Markup
 
 from handlers import layout as parts
 from handlers.i18n import Translator
-from handlers.layout import Details, Figure, Layout, Status
+from handlers.layout import Details, Entry, Figure, Layout, Status
 from handlers.paging import paged
 from handlers.route import pack
 from handlers.screen import (
@@ -29,12 +29,12 @@ from handlers.voting.opening_view import next_minute
 from handlers.voting.words import (
     form_name,
     form_words,
+    list_exits,
     need_words,
     quorum_so_far,
     titled,
     unit_list,
     until_words,
-    voted_line,
 )
 from handlers.words import bold, bot_button, home_button, small
 from models.voting.queries.running import Board, OnRoll, Progress
@@ -233,8 +233,8 @@ def _takes_written(progress: Progress) -> bool:
 
 
 def _ways_out(progress: Progress, t: Translator) -> tuple[Button, ...]:
-    back = button(t("◀️ All votes"), "voting.run", progress.session_id, role="back")
-    return (back,)
+    back = button(t("◀️ All votes"), "voting.run", progress.session_id, role="link")
+    return (back, replace(home_button(t), role="link"))
 
 
 def ended(state: Board, t: Translator) -> Screen:
@@ -273,11 +273,14 @@ def run(
     open_now = [each for each in votes if each.is_open]
     here = paged(open_now, page, PER_PAGE, "voting.run", session_id)
     done = len(votes) - len(open_now)
-    text = blocks(
-        lines(bold(t("🗳 Votes under way")), Markup("{}").format(title)),
-        *(_line(each, now, t) for each in here.rows),
-        not open_now and t("No vote of this session is open at present."),
-        done and t.n("%(count)s motion has ended.", "%(count)s motions have ended.", done),
+    layout = Layout(
+        t("🗳 Votes under way"),
+        context=title,
+        body="" if open_now else t("No vote of this session is open at present."),
+        entries=tuple(_draw_entry(each, now, t) for each in here.rows),
+        footnote=t.n("%(count)s motion has ended.", "%(count)s motions have ended.", done)
+        if done
+        else "",
     )
     cast = button(t("🗳 Cast my vote"), "ballot.list", session_id, style="" if to_end else "primary")
     words = t.n(
@@ -302,13 +305,10 @@ def run(
         *here.turning,
         *(((cast,),) if casting else ()),
         *(((results,),) if done else ()),
-        (
-            button(t("◀️ Agenda"), "agenda.show", session_id),
-            home_button(t),
-        ),
+        list_exits(session_id, t),
     )
     about = f"group:{votes[0].cluster_id}" if votes else f"session:{session_id}"
-    return Screen(text, rows, route=here.route, topic=about)
+    return compose(layout, rows, route=here.route, topic=about)
 
 
 def _open(each: Progress) -> Button:
@@ -316,13 +316,13 @@ def _open(each: Progress) -> Button:
     return button(plain(f"{each.place}. {each.title}", LABEL), "voting.show", each.motion_id)
 
 
-def _line(progress: Progress, now: datetime, t: Translator) -> Markup:
-    named = titled(progress.title, progress.round, t, TITLE)
-    title = bold(Markup("{}. {}").format(progress.place, named))
-    if progress.form is Form.PAPER:
-        return lines(title, form_words(progress.form, t))
-    until = until_words(progress.closes_at, now, t)
-    return lines(title, voted_line(progress, t), small(until))
+def _draw_entry(vote: Progress, now: datetime, t: Translator) -> Entry:
+    title = Markup("{}. {}").format(vote.place, titled(vote.title, vote.round, t, TITLE))
+    to = pack("voting.show", vote.motion_id)
+    if vote.form is Form.PAPER:
+        return Entry(title, note=form_words(vote.form, t), to=to)
+    until = until_words(vote.closes_at, now, t)
+    return Entry(title, f"{vote.voted}/{len(vote.roll)}", note=until, to=to)
 
 
 # -- voting changing ------------------------------------------------------------------------------
@@ -368,8 +368,8 @@ def more(state: Board, now: datetime, t: Translator) -> Screen:
 
 
 def _back(progress: Progress, t: Translator) -> tuple[Button, ...]:
-    back = button(t("◀️ Back"), "voting.show", progress.motion_id, role="back")
-    return (back,)
+    back = button(t("◀️ Back"), "voting.show", progress.motion_id, role="link")
+    return (back, replace(home_button(t), role="link"))
 
 
 def confirm_more(state: Board, closes_at: datetime, t: Translator) -> Screen:

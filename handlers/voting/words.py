@@ -1,6 +1,7 @@
 """Motions and votes in words: kinds, rules, majorities, and what is missing or unwise."""
 
 from collections.abc import Callable, Sequence
+from dataclasses import replace
 from datetime import datetime
 from fractions import Fraction
 
@@ -8,7 +9,7 @@ from markupsafe import Markup
 
 from handlers.i18n import Translator, translator
 from handlers.screen import Button, button, lines, plain
-from handlers.words import bar, bold, office_name
+from handlers.words import bar, bold, home_button, office_name
 from models.people.tables import ClusterKind, Office
 from models.shared.days import local_date
 from models.shared.refusals import Refusal
@@ -414,6 +415,12 @@ def describe_span(minutes: int, t: Translator) -> Markup:
 def draw_choice(label: str, name: str, *args: object, selected: bool) -> Button:
     """Return one of a row of choices, ticked if it is the chosen one."""
     return button("✅ " * selected + label, name, *args, role="choice", selected=selected)
+
+
+def list_exits(session_id: int, t: Translator) -> tuple[Button, ...]:
+    """Return the links to a session's agenda and home."""
+    agenda = button(t("◀️ Agenda"), "agenda.show", session_id, role="link")
+    return agenda, replace(home_button(t), role="link")
 
 
 def unit_list(units: Sequence[OnRoll], t: Translator) -> str:

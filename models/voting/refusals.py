@@ -391,6 +391,16 @@ class CountsDoNotAddUp(Refusal):
 
 
 @dataclass(eq=False)
+class UnitIsVoting(Refusal):
+    name: str
+    day: date
+    words = (
+        "%(name)s is on the roll of a vote that is open until %(day)s. Keep it as a member through "
+        "that day, or import the roster after the vote. Nothing was changed."
+    )
+
+
+@dataclass(eq=False)
 class UnitLeavesFirst(Refusal):
     name: str
     day: date

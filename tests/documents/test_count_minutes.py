@@ -221,6 +221,8 @@ async def test_paper_ballots_name_their_tellers(stage):
     assert "5. Người kiểm phiếu giấy: đồng chí " in said
     assert "phiếu phát ra: 7; phiếu thu về: 7; phiếu hợp lệ: 6; phiếu không hợp lệ: 1" in said
     assert said.count("NGƯỜI KIỂM PHIẾU") == 2
+    assert "3. Chủ trì: đồng chí Phạm Thanh Sơn" in said
+    assert "tổ trưởng" not in said.lower()
     assert "hai người của hai đơn vị khác nhau" in said
 
 

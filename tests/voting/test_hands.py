@@ -46,7 +46,7 @@ async def test_hands_and_phones_are_counted_together_and_told_apart(either_stage
     await head.tap_data(f"hands.all:{motion}")
     await head.tap_data(f"hands.all:{motion}")
     assert room.motion(motion).state is MotionState.OPEN
-    await head.tap("Kết thúc và kiểm phiếu")
+    await head.tap("Kiểm phiếu")
 
     assert room.motion(motion).result["votes"] == {"yes": 6, "no": 1, "abstain": 1}
     assert "thư ký ghi: 7." in checked(either_stage)
@@ -63,7 +63,10 @@ async def test_a_unit_is_told_of_its_hand_and_its_own_vote_replaces_it(stage):
         await stage.later(seconds=2)
         assert told in member.text
 
-    room.cast(motion, "Kho bạc", "abstain")
+    await member.tap("Xem biểu quyết")
+    assert "giơ tay: Không đồng ý" in member.card
+    await member.tap("Không có ý kiến")
+    await member.tap("Xác nhận")
 
     for marks in (["yes"], None):
         with pytest.raises(OwnVoteStands):
@@ -130,9 +133,10 @@ async def test_a_unit_raises_its_hand_once_for_each_seat(stage):
     choice = {"kind": MotionKind.CHOICE, "options": PLAIN, "terms": replace(USUAL, seats=2)}
     head, _, room, motion = await open_named(stage, **choice)
     unit = room.unit("Hải quan")
+    await head.tap_data(f"hands.show:{motion}")
     presses = [("a", 1, ["a"]), ("b", 1, ["a", "b"]), ("c", 1, ["a", "b"]), ("a", 0, ["b"])]
     for answer, raised, marks in [*presses, ("-", 1, []), ("-", 0, None)]:
-        await head.tap_data(f"hands.set:{motion}:{answer}:{unit}:{raised}", head.card_id)
+        await head.tap_data(f"hands.set:{motion}:{answer}:{unit}:{raised}")
         assert room.list_marks(motion).get(unit) == marks
 
 

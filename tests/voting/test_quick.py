@@ -71,7 +71,7 @@ async def test_at_a_meeting_it_joins_the_session_once_and_runs_for_minutes(eithe
     assert "Nghỉ <15> phút?" in living(head)
 
     await head.tap("Cả 7 đơn vị giơ tay đồng ý")
-    await head.tap("Kết thúc và kiểm phiếu")
+    await head.tap("Kiểm phiếu")
     assert room.motion(motion.id).result["elected"] == ["yes"]
     assert "ĐẠT" in checked(stage)
 

@@ -65,12 +65,12 @@ async def test_two_tellers_count_and_the_head_ends_it_by_one_press(either_stage)
     sitting.open()
     await head.tap_data(f"voting.show:{motion}")
 
-    assert "bỏ phiếu giấy" in living(head)
+    assert "Phiếu giấy" in living(head)
     assert primary(head) == ["🧮 Kiểm phiếu giấy"]
 
     await head.tap("🧮")
 
-    assert "Chưa có số liệu kiểm phiếu" in living(head)
+    assert "0/2 người đã nhập" in living(head)
 
     await head.tap("✍️ Nhập số liệu")
 
@@ -235,7 +235,7 @@ async def test_a_count_is_taken_back(stage):
     await head.tap("↩️ Rút số liệu", settle=False)
     await stage.settle()
 
-    assert "Chưa có số liệu" in living(head)
+    assert "0/2 người đã nhập" in living(head)
     assert not stage.rows(PaperCount)
 
 
@@ -480,7 +480,7 @@ async def test_the_head_enters_what_an_absent_unit_has_written(either_stage):
 
     await head.tap_data(f"voting.show:{motion}")
 
-    assert "Đã bỏ phiếu 2/8 đơn vị" in living(head)
+    assert "2/8 đơn vị đã bỏ phiếu" in living(head)
 
     for _, name in sitting.units():
         if "Kho bạc" not in name:

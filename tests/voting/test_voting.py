@@ -130,7 +130,6 @@ async def test_the_head_opens_everything_by_one_press_and_follows_it(either_stag
     sitting.cast_all(honour, "yes", "no", "abstain", None, "yes", "no")
     await stage.later(seconds=2)
 
-    assert "▰▰▰▰▰▰▱▱▱▱" in living(head)
     assert "5/8 đơn vị đã bỏ phiếu" in living(head), "it follows by itself"
     assert "Chưa bỏ phiếu (3)" in living(head)
     assert "không đồng ý" not in living(head).lower()

@@ -362,6 +362,8 @@ def _pages(told: Sequence[Markup]) -> list[list[Markup]]:
 
 def _named_line(result: Result, vote: NamedVote, t: Translator) -> Markup:
     aside = t(" (in writing)") if vote.written else Markup()
+    if vote.hand_by:
+        aside = t(" (by hand, entered by %(name)s)", name=vote.hand_by)
     if result.method is Method.COMMENT:
         unit = t("%(unit)s%(aside)s:", unit=vote.unit.short_name, aside=aside)
         return lines(bold(unit), quote(vote.said))

@@ -4,12 +4,15 @@ from collections.abc import Sequence
 from dataclasses import replace
 from decimal import Decimal
 
+from handlers.arguments import with_args
 from handlers.screen import Screen
 from handlers.turn import Turn
+from handlers.voting.following import find_chair_screen, follow_session
 from handlers.voting.outcome import tellers_view as view
 from handlers.voting.outcome.tellers_view import Entry
 from models.criteria.refusals import CountsNeeded
 from models.criteria.rules.answers import read_times
+from models.people.access import Right
 from models.scoring.actions.evidence import Given
 from models.scoring.refusals import UnknownItem
 from models.scoring.tables import EvidenceKind
@@ -17,11 +20,18 @@ from models.shared.refusals import NothingTyped, NumberTooLarge, UnknownButton
 from models.shared.text import many_lines
 from models.voting.actions import counting
 from models.voting.actions import tellers as act
+from models.voting.queries.motion import session_for
 from models.voting.queries.running import OnRoll
-from models.voting.queries.tellers import PaperCounts, Writing, paper_counts, writing_of
+from models.voting.queries.tellers import (
+    PaperCounts,
+    Writing,
+    list_open_counts,
+    paper_counts,
+    writing_of,
+)
 from models.voting.refusals import MarksInvalid, NotAnElector, NotWritten, PaperNeeded
-from models.voting.rules.motion import Method
-from models.voting.rules.paper import MOST
+from models.voting.rules.motion import YES, Method
+from models.voting.rules.paper import COLLECTED, ISSUED, MOST, OPTION
 from models.voting.tables import MotionState
 
 # -- tellers --------------------------------------------------------------------------------------
@@ -125,9 +135,29 @@ def put(turn: Turn) -> Screen:
     said = _said(turn, state)
     if len(said) < len(state.lines):
         raise UnknownButton
-    numbers = dict(zip(state.lines, said, strict=True))
+    return _store_count(turn, state, dict(zip(state.lines, said, strict=True)))
+
+
+@with_args
+def put_unanimous(turn: Turn, _motion_id: int, ballots: int) -> Screen:
+    """Enter that this many ballots went out, came back and agree."""
+    state = _mine(turn)
+    if state.method is not Method.APPROVE:
+        raise UnknownButton
+    return _store_count(turn, state, dict.fromkeys((ISSUED, COLLECTED, OPTION + YES), ballots))
+
+
+def _store_count(turn: Turn, state: PaperCounts, numbers: dict[str, int]) -> Screen:
+    """Store my count and go on to the next that waits for me, unless this one is disputed."""
     act.put_count(turn.session, turn.me, state.motion_id, numbers, turn.now)
-    return show(turn).noticing(turn.t("✅ Your count has been entered."))
+    state, done = _state(turn), turn.t("✅ Your count has been entered.")
+    if state.units > 1 and not state.agreed:
+        return view.show(state, turn.t).noticing(done)
+    for each in list_open_counts(turn.session, turn.me, state.session_id, turn.now):
+        if each.may_count and each.mine is None and not each.agreed:
+            # `unasked` keeps a double tap from entering the next motion's count as well.
+            return replace(view.show(each, turn.t), unasked=True).noticing(done)
+    return (find_chair_screen(turn, state.session_id) or view.show(state, turn.t)).noticing(done)
 
 
 def back(turn: Turn) -> Screen:
@@ -140,7 +170,17 @@ def back(turn: Turn) -> Screen:
 def close(turn: Turn) -> Screen:
     """End the vote by the count on which two agree; pressed again it stays as it is."""
     counting.close_early(turn.session, turn.keys, turn.me, turn.number(0), turn.now)
-    return show(turn)
+    return find_chair_screen(turn, _state(turn).session_id) or show(turn)
+
+
+@with_args
+def close_all(turn: Turn, session_id: int) -> Screen:
+    """End every paper vote of a session whose tellers agree."""
+    session_for(turn.session, turn.me, session_id, Right.RUN)
+    for each in list_open_counts(turn.session, turn.me, session_id, turn.now):
+        if each.agreed:
+            counting.close_early(turn.session, turn.keys, turn.me, each.motion_id, turn.now)
+    return follow_session(turn, session_id)
 
 
 # -- written --------------------------------------------------------------------------------------
@@ -269,6 +309,8 @@ ACTS = {
     "tellers.put": put,
     "tellers.back": back,
     "tellers.close": close,
+    "tellers.close_all": close_all,
+    "tellers.unanimous": put_unanimous,
     "tellers.mark": mark,
     "tellers.heard": heard,
 }

@@ -1,19 +1,20 @@
 """Counting paper ballots, and written opinions of absent units."""
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Any
 
 from markupsafe import Markup
 
 from handlers.i18n import Translator
+from handlers.layout import Details, Layout, Status
 from handlers.paging import paged
 from handlers.route import pack
-from handlers.screen import Button, File, Rows, Screen, blocks, button, lines, plain
-from handlers.voting.words import cast_line, titled
-from handlers.words import bold, home_button, quote, small
+from handlers.screen import Button, File, Rows, Screen, blocks, button, compose, grid, lines, plain
+from handlers.voting.words import cast_line, list_exits, titled
+from handlers.words import bold, home_button, quote
 from models.voting.queries.running import OnRoll
-from models.voting.queries.tellers import Opinion, PaperCounts, TellerCount, Writing
+from models.voting.queries.tellers import TELLERS, Opinion, PaperCounts, TellerCount, Writing
 from models.voting.refusals import CountsDoNotAddUp
 from models.voting.rules.motion import ABSTAIN, NO, YES, Method, is_valid
 from models.voting.rules.paper import (
@@ -67,40 +68,73 @@ def fault_of(state: PaperCounts, said: Sequence[int]) -> CountsDoNotAddUp | None
 
 def show(state: PaperCounts, t: Translator) -> Screen:
     """Who has counted; side by side once that may be seen. Nothing is decided here."""
-    is_open = state.state is MotionState.OPEN
-    text = blocks(
-        _heading(state, t),
-        small(
-            t(
-                "Two people of two different units count, each by themselves. Only when both "
-                "counts are the same can the head of the cluster end the vote."
-            )
+    is_open, motion_id = state.state is MotionState.OPEN, state.motion_id
+    awaits_mine = is_open and state.may_count and state.mine is None and not state.agreed
+    rules = lines(
+        t(
+            "Two people of two different units count, each by themselves. Only when both "
+            "counts are the same can the head of the cluster end the vote."
         ),
         cast_line(state.terms, state.entitled, t),
-        _told(state, t),
-        is_open
-        and not state.may_count
-        and t("Your unit may not count this motion: ask two units that are not on the ballot."),
     )
-    following = button(t("▶️ Count the next motion"), "tellers.show", state.next_id)
+    called = t.joined([f"{each.voter} ({each.short_name})" for each in state.proposed])
+    layout = replace(
+        _lay_out(state, t),
+        status=_describe_state(state, t),
+        body=blocks(
+            is_open and state.units < TELLERS and called and t("Tellers: %(names)s", names=called),
+            _told(state, t),
+            is_open
+            and not state.may_count
+            and t("Your unit may not count this motion: ask two units that are not on the ballot."),
+        ),
+        footnote=_describe_order(state, 0, t) if awaits_mine else "",
+        details=Details(t("Voting rules"), rules),
+    )
     rows = (
         *(_steps(state, t) if is_open else _result(state, t)),
-        *(((following,),) if state.next_id else ()),
-        _ways_out(state, t),
+        *_list_links(state, t),
+        list_exits(state.session_id, t),
     )
-    args = (state.motion_id,)
-    route = pack("tellers.show", *args)
-    return Screen(text, rows, route=route, topic=f"votes:{state.motion_id}")
+    route, asks = pack("tellers.show", motion_id), pack("tellers.typed", motion_id)
+    return compose(
+        layout, rows, route=route, asks=asks if awaits_mine else "", topic=f"votes:{motion_id}"
+    )
 
 
-def _heading(state: PaperCounts, t: Translator) -> Markup:
-    title = titled(state.title, state.round, t)
-    return bold(Markup("🧮 {} · {}").format(t("Count of paper ballots"), title))
+def _lay_out(state: PaperCounts, t: Translator) -> Layout:
+    return Layout(titled(state.title, state.round, t), context=t("Count of paper ballots"))
+
+
+def _describe_state(state: PaperCounts, t: Translator) -> Status:
+    if state.state is MotionState.VOID:
+        return Status(t("Ended without a result"), "bad")
+    if state.units < TELLERS:
+        return Status(t("%(count)s/2 counts entered", count=state.units), "waiting")
+    if state.agreed:
+        return Status(t("The counts agree"), "good")
+    if state.counts[0].numbers is None:  # hidden from this reader
+        return Status(t("%(count)s/2 counts entered", count=TELLERS), "waiting")
+    return Status(t("The counts differ"), "bad")
+
+
+def _describe_order(state: PaperCounts, first: int, t: Translator) -> Markup:
+    order = Markup(" → ").join(line_name(name, state, t) for name in state.lines[first:])
+    return t("Or type all numbers at once, with spaces: %(order)s", order=order)
+
+
+def _list_links(state: PaperCounts, t: Translator) -> Rows:
+    links = []
+    if state.next_id:
+        links.append(button(t("▶️ Count the next motion"), "tellers.show", state.next_id))
+    if state.may_print and state.state is MotionState.OPEN:
+        links.append(button(t("Print the ballots"), "voting.ballots", state.session_id))
+    return grid([replace(each, role="link") for each in links], 2)
 
 
 def _told(state: PaperCounts, t: Translator) -> Markup:
     if not state.counts:
-        return t("Nobody has entered a count yet.")
+        return Markup()
     shown = [each for each in state.counts if each.numbers is not None][:TELLERS_SHOWN]
     who = [
         t("%(letter)s: %(name)s (%(unit)s)", letter=_letter(number), name=each.name, unit=each.unit)
@@ -127,10 +161,10 @@ def _compared(state: PaperCounts, shown: Sequence[TellerCount], t: Translator) -
 
 
 def _verdict(state: PaperCounts, t: Translator) -> Markup:
-    if state.units < 2:  # noqa: PLR2004 - a count and another one
+    if state.units < TELLERS:
         return t("A person of a second unit is still to count.")
     if state.agreed:
-        return t("✅ The counts are the same.")
+        return Markup()
     return t(
         "⚠️ The counts differ in the lines marked ≠. Please count again; each can correct the own."
     )
@@ -145,6 +179,9 @@ def _steps(state: PaperCounts, t: Translator) -> Rows:
         label = t("✍️ Enter my count")
         style = "" if rows else "primary"
         rows.append((button(label, "tellers.enter", *args, style=style),))
+        if state.method is Method.APPROVE and state.expected:
+            label = t("All %(count)s ballots agree", count=state.expected)
+            rows.append((button(label, "tellers.unanimous", *args, state.expected),))
     elif state.mine is not None:
         correct = button(t("✏️ Correct my count"), "tellers.enter", *args)
         rows.append((correct, button(t("↩️ Take it back"), "tellers.back", *args)))
@@ -155,33 +192,31 @@ def _result(state: PaperCounts, t: Translator) -> Rows:
     return ((button(t("📊 Result"), "results.show", state.motion_id, style="primary"),),)
 
 
-def _ways_out(state: PaperCounts, t: Translator) -> tuple[Button, ...]:
-    back = button(t("◀️ Agenda"), "agenda.show", state.session_id)
-    return (back, home_button(t))
-
-
 # -- one's own ------------------------------------------------------------------------------------
 
 
 def entering(state: PaperCounts, said: Sequence[int], t: Translator) -> Screen:
     """Asks for the next number, or reads all of them back."""
     complete = len(said) == len(state.lines)
-    text = blocks(
-        _heading(state, t),
-        lines(*(_said_line(number, state, said, t) for number in range(len(said)))),
-        _read_back(state, said, t) if complete else _question(state, said, t),
+    layout = replace(
+        _lay_out(state, t),
+        body=lines(*(_said_line(number, state, said, t) for number in range(len(said)))),
+        question=_read_back(state, said, t) if complete else _question(state, said, t),
+        footnote=t("To correct a line, type its number and the right number, for example 3=8.")
+        if complete
+        else _describe_order(state, len(said), t),
     )
     args = (state.motion_id,)
     rows = (
         *(_confirming(state, said, t) if complete else _offers(state, said, t)),
         *_undoing(state, said, t),
         (
-            button(t("◀️ Back"), "tellers.show", *args),
-            home_button(t),
+            button(t("◀️ Back"), "tellers.show", *args, role="link"),
+            replace(home_button(t), role="link"),
         ),
     )
-    return Screen(
-        text,
+    return compose(
+        layout,
         rows,
         route=pack("tellers.enter", *args),
         asks=pack("tellers.typed", *args),
@@ -202,29 +237,18 @@ def _said_line(number: int, state: PaperCounts, said: Sequence[int], t: Translat
 
 
 def _question(state: PaperCounts, said: Sequence[int], t: Translator) -> Markup:
-    number = len(said)
-    return blocks(
-        bold(
-            t(
-                "Line %(number)s/%(all)s – %(name)s: how many?",
-                number=number + 1,
-                all=len(state.lines),
-                name=line_name(state.lines[number], state, t),
-            )
-        ),
-        small(t("Type the number. Several numbers at once are separated by spaces, in order.")),
-        Markup(" → ").join(line_name(name, state, t) for name in state.lines[number:]),
+    return t(
+        "Line %(number)s/%(all)s – %(name)s: how many?",
+        number=len(said) + 1,
+        all=len(state.lines),
+        name=line_name(state.lines[len(said)], state, t),
     )
 
 
 def _read_back(state: PaperCounts, said: Sequence[int], t: Translator) -> Markup:
-    fault = fault_of(state, said)
-    return blocks(
-        t("⚠️ The numbers do not add up: %(what)s.", what=fault.wrong_line(t))
-        if fault
-        else bold(t("Are all numbers right?")),
-        small(t("To correct a line, type its number and the right number, for example 3=8.")),
-    )
+    if fault := fault_of(state, said):
+        return t("⚠️ The numbers do not add up: %(what)s.", what=fault.wrong_line(t))
+    return t("Are all numbers right?")
 
 
 def _offers(state: PaperCounts, said: Sequence[int], t: Translator) -> Rows:
@@ -232,7 +256,7 @@ def _offers(state: PaperCounts, said: Sequence[int], t: Translator) -> Rows:
     number, found = len(said), list[int]()
     name = state.lines[number]
     if name == ISSUED:
-        found = [state.present, state.entitled]
+        found = [state.expected, state.entitled]
     elif name == COLLECTED:
         found = [said[0]]
     elif name in (INVALID, WRITTEN, BLANK):
@@ -240,7 +264,12 @@ def _offers(state: PaperCounts, said: Sequence[int], t: Translator) -> Rows:
     del t
     offers = [each for each in dict.fromkeys(found) if each or name in (INVALID, WRITTEN, BLANK)]
     return (
-        (tuple(button(str(each), "tellers.say", state.motion_id, number, each) for each in offers),)
+        (
+            tuple(
+                button(str(each), "tellers.say", state.motion_id, number, each, role="choice")
+                for each in offers
+            ),
+        )
         if offers
         else ()
     )
@@ -256,8 +285,8 @@ def _undoing(state: PaperCounts, said: Sequence[int], t: Translator) -> Rows:
     if not said:
         return ()
     args = (state.motion_id,)
-    back = button(t("↩️ The line before"), "tellers.undo", *args, len(said) - 1)
-    return ((back, button(t("🔁 From the beginning"), "tellers.undo", *args, 0)),)
+    back = button(t("↩️ The line before"), "tellers.undo", *args, len(said) - 1, role="link")
+    return ((back, button(t("🔁 From the beginning"), "tellers.undo", *args, 0, role="link")),)
 
 
 # -- tellers written ------------------------------------------------------------------------------

@@ -34,12 +34,15 @@ def cast(
     marks: Sequence[str],
     now: datetime,
     chance: Random,
+    *,
+    informed: bool = False,
 ) -> str:
     """Cast, or cast anew, a unit's vote; the last one counts.
 
     Who: the person on the motion's roll for that unit. When: from the opening until the closing
     time, by the clock. Does: of a secret ballot keeps an envelope that nobody can open before the
     end, and no moment; of an open one the marks. Returns the envelope's fingerprint, or nothing.
+    `informed`: the ballot itself said what secrecy means, which counts as having read it.
     Refuses: NotYourCluster, NotAnElector, OtherVotes, OwnUnitExcluded, NotPresent, WrittenOnly,
     NotOpenYet, VoteClosed, VoteVoid, PaperOnly, ReadFirst, MarksInvalid.
     """
@@ -48,7 +51,9 @@ def cast(
     may_cast(session, me, motion, terms, unit_id, now)
     _check_marks(motion, terms, marks)
     if motion.form is Form.SECRET:
-        if not has_read(session, me):
+        if informed:
+            acknowledge(session, me, now)
+        elif not has_read(session, me):
             raise ReadFirst
         sealed = seal(motion.public_key, marks, chance)
         put_row(session, Envelope, motion_id=motion_id, unit_id=unit_id, sealed=sealed)

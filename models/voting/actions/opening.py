@@ -18,6 +18,7 @@ from models.voting.actions.agenda import standing
 from models.voting.actions.motion import renew
 from models.voting.actions.running import LONGEST, further_round, mark_motions
 from models.voting.keys import KeyLost, Keys, StoreAway
+from models.voting.queries.following import opening_topic
 from models.voting.queries.membership import find_leaver
 from models.voting.queries.motion import (
     RollUnit,
@@ -31,6 +32,7 @@ from models.voting.queries.motion import (
     session_for,
 )
 from models.voting.queries.opening import check_draft, find_excluded
+from models.voting.queries.tellers import propose_tellers
 from models.voting.queries.voters import note_voters
 from models.voting.refusals import (
     ClosingTooLate,
@@ -258,9 +260,11 @@ def _tell(
     people = sorted({each for each in voters if each is not None})
     if not paper:
         owe(session, now, "ballot-open", key, people, agenda=found.id, opening=found.openings)
-    if any(each.form is Form.PAPER for each in opened):
-        others = [each for each in people if each != me.person_id]
-        owe(session, now, "tellers-called", key, others, agenda=found.id, opening=found.openings)
+        if found.meeting_id:
+            mark(session, opening_topic(found.cluster_id))
+    for motion in (each for each in opened if each.form is Form.PAPER):
+        tellers = [each.person_id or 0 for each in propose_tellers(session, motion, now)]
+        owe(session, now, "tellers-called", key, tellers, agenda=found.id, opening=found.openings)
     owe_group(
         session,
         now,

@@ -11,7 +11,8 @@ from models.people.outbox import mark, wake
 from models.scoring.actions.evidence import Given
 from models.shared.audit import note
 from models.shared.text import many_lines
-from models.voting.queries.motion import check_open, motion_for, on_ballot, there_now
+from models.voting.queries.motion import check_open, motion_for, there_now
+from models.voting.queries.tellers import find_teller_units
 from models.voting.refusals import (
     MarksInvalid,
     NotAnElector,
@@ -31,7 +32,7 @@ from models.voting.rules.motion import (
     read_options,
     read_terms,
 )
-from models.voting.rules.paper import BLANK, check_numbers, is_counted_by_hand, tellers_of, whole
+from models.voting.rules.paper import BLANK, check_numbers, is_counted_by_hand, whole
 from models.voting.tables import Elector, Motion, OpenVote, PaperCount, ReviewSession
 
 # -- tellers --------------------------------------------------------------------------------------
@@ -99,11 +100,10 @@ def my_unit(session: Session, me: Actor, motion: Motion) -> int:
     access.seat_in(me, motion.cluster_id)
     electors = session.exec(select(Elector).where(Elector.motion_id == motion.id)).all()
     roll = [each.unit_id for each in electors]
-    not_joined = [each.unit_id for each in electors if each.person_id is None]
     mine = units_of(me, motion.cluster_id).intersection(roll)
     if not mine:
         raise NotAnElector
-    found = mine & tellers_of(roll, on_ballot(motion), not_joined)
+    found = mine & find_teller_units(session, motion)
     if not found:
         raise TellerOnBallot
     return min(found)
@@ -146,7 +146,6 @@ def put_written(
     row.person_id, row.at, row.written_name = me.person_id, now, paper.name[:100]
     new = {"marks": list(marks), "said": words, "paper": paper.sha256}
     _note(session, me, motion, "written-opinion", now, unit_id=unit_id, new=new)
-    mark(session, f"group:{motion.cluster_id}", but=me.chat)
     wake(session, motion.cluster_id, now)
 
 
@@ -188,4 +187,4 @@ def _note(
     """A line of the audit log, and fresh counters for everybody else."""
     who = {"person_id": me.person_id, "cluster_id": motion.cluster_id}
     note(session, now, verb, f"motion:{motion.id}", **who, **facts)
-    mark(session, f"votes:{motion.id}", but=me.chat)
+    mark(session, f"votes:{motion.id}", f"group:{motion.cluster_id}", but=me.chat)

@@ -1,6 +1,7 @@
 """Check a change of the units against the votes and meetings in which they have taken part."""
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager
 from dataclasses import dataclass
 from datetime import date, datetime, timedelta
 
@@ -25,11 +26,12 @@ from models.people.refusals import (
     UnitNameTaken,
 )
 from models.people.rules.unit_change import ChangeKind, UnitRequest
-from models.people.tables import Office, UnitChange, UnitName
+from models.people.tables import Cluster, Office, UnitChange, UnitName
 from models.scoring.tables import Sheet, SheetState
 from models.shared.days import end_of_day, local_date
 from models.shared.refusals import UnknownButton
 from models.shared.text import fold
+from models.voting.refusals import UnitIsVoting
 from models.voting.tables import Elector, Motion, MotionState
 from models.year.tables import AgreementWord, Invitee, Meeting, Presence
 
@@ -176,4 +178,33 @@ def find_leaver(
         request = UnitRequest.from_json(change.request)
         if request.leaving and local_date(now) < request.day <= local_date(until):
             return change.names[0], request.day - _DAY
+    for unit_id, member in load_memberships(session, cluster_id).items():  # as a roster ends them
+        if member.to_on and local_date(now) <= member.to_on < local_date(until):
+            return unit_names(session, [unit_id], member.to_on)[unit_id][0], member.to_on
     return None
+
+
+def _list_ended_electors(
+    session: Session, cluster_code: str, now: datetime
+) -> set[tuple[int, date]]:
+    """List units whose membership ends before an open vote of theirs does, with its last day."""
+    query = (
+        select(Motion.cluster_id, Elector.unit_id, col(Motion.closes_at))
+        .join(Elector, col(Elector.motion_id) == Motion.id)
+        .join(Cluster, col(Cluster.id) == Motion.cluster_id)
+        .where(Cluster.code == cluster_code, Motion.state == MotionState.OPEN)
+    )
+    rows = session.exec(query).all()
+    members = load_memberships(session, rows[0][0]) if rows else {}
+    needed = {(unit, local_date(max(closes_at or now, now))) for _, unit, closes_at in rows}
+    return {(unit, day) for unit, day in needed if (members[unit].to_on or day) < day}
+
+
+@contextmanager
+def keep_open_rolls(session: Session, cluster_code: str, now: datetime) -> Iterator[None]:
+    """Raise UnitIsVoting if the enclosed changes end a unit during a vote that it is part of."""
+    before = _list_ended_electors(session, cluster_code, now)
+    yield
+    if ended := _list_ended_electors(session, cluster_code, now) - before:
+        unit_id, day = max(ended)
+        raise UnitIsVoting(unit_names(session, [unit_id], local_date(now))[unit_id][0], day)

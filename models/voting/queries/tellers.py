@@ -9,11 +9,11 @@ from sqlmodel import Session, col, select
 
 from models.people import access
 from models.people.access import Actor, Right, has
-from models.people.queries.members import unit_names
-from models.people.tables import Person
+from models.people.queries.members import member_units, unit_names
+from models.people.tables import Office, Person
 from models.shared.days import local_date
 from models.shared.tables import columns
-from models.voting.queries.motion import motion_for, motions_of, on_ballot, there_now
+from models.voting.queries.motion import motion_for, motions_of, on_ballot, roll_of, there_now
 from models.voting.queries.running import OnRoll, progress_of
 from models.voting.refusals import (
     CountsDiffer,
@@ -36,7 +36,7 @@ from models.voting.rules.motion import (
 )
 from models.voting.rules.paper import BLANK, OPTION, is_counted_by_hand, lines_of, tellers_of
 from models.voting.rules.tally import Count, tally_sums
-from models.voting.tables import Motion, MotionState, OpenVote, PaperCount, ReviewSession
+from models.voting.tables import Elector, Motion, MotionState, OpenVote, PaperCount, ReviewSession
 
 # -- paper counts ---------------------------------------------------------------------------------
 # Counting paper ballots: two tellers of different units have counted alike.
@@ -59,6 +59,36 @@ def agreed_numbers(session: Session, motion: Motion) -> dict[str, int]:
     if any(each.numbers != counts[0].numbers for each in counts):
         raise CountsDiffer
     return dict(counts[0].numbers)
+
+
+def propose_tellers(session: Session, motion: Motion, now: datetime) -> list[Elector]:
+    """Pick two units with a voter to count a motion's paper ballots.
+
+    Of those that may count, it prefers units in the room, then those not on this ballot, then any
+    but the head's, then those on the fewest ballots opened with it, so that one pair counts all.
+    """
+    roll, standing = roll_of(session, motion.id or 0), on_ballot(motion)
+    together = [x for x in motions_of(session, motion.session_id) if x.opening == motion.opening]
+    ballots = [on_ballot(each) for each in together if each.form is Form.PAPER]
+    members = member_units(session, motion.cluster_id, local_date(now))
+    heads = {each.unit_id for each in members if Office.HEAD in each.offices}
+    allowed = find_teller_units(session, motion)
+
+    def rank(elector: Elector) -> tuple[int, ...]:
+        unit = elector.unit_id
+        return not elector.present, unit in standing, unit in heads, sum(unit in x for x in ballots)
+
+    ranked = sorted((x for x in roll if x.person_id and x.unit_id in allowed), key=rank)
+    second = [each for each in ranked if each.person_id != ranked[0].person_id]
+    return [*ranked[:1], *second[:1]]
+
+
+def find_teller_units(session: Session, motion: Motion) -> frozenset[int]:
+    """Find the units that may count: none on the ballot, if two others are there to do it."""
+    roll = roll_of(session, motion.id or 0)
+    at_meeting = any(each.present for each in roll)
+    unable = [x.unit_id for x in roll if x.person_id is None or (at_meeting and not x.present)]
+    return tellers_of([each.unit_id for each in roll], on_ballot(motion), unable)
 
 
 def tally_numbers(
@@ -109,6 +139,11 @@ class PaperCounts:
     may_run: bool
     next_id: int = 0
     """The session's next paper vote that is still open; 0 for none."""
+    proposed: tuple[OnRoll, ...] = ()
+    """The two units that were called to count."""
+    may_print: bool = False
+    expected: int = 0
+    """The ballots to hand out, by the roll call."""
 
     @property
     def mine(self) -> TellerCount | None:
@@ -149,7 +184,7 @@ def paper_counts(session: Session, me: Actor, motion_id: int, now: datetime) -> 
         raise NotAnElector
     found = session.get_one(ReviewSession, motion.session_id)
     there = there_now(session, found, now)
-    not_joined = [unit.unit_id for unit in progress.roll if unit.person_id is None]
+    proposed = {each.unit_id for each in propose_tellers(session, motion, now)}
     return PaperCounts(
         motion_id=motion_id,
         session_id=motion.session_id,
@@ -164,10 +199,24 @@ def paper_counts(session: Session, me: Actor, motion_id: int, now: datetime) -> 
         labels={OPTION + each.key: each.label for each in options},
         counts=_counts(session, motion, me, now, office=may_see),
         me=me.person_id,
-        may_count=bool(mine & tellers_of(roll, on_ballot(motion), not_joined)),
+        may_count=bool(mine & find_teller_units(session, motion)),
         may_run=any(has(seat, Right.RUN) for seat in seats),
         next_id=_find_next_paper_vote(session, motion),
+        proposed=tuple(each for each in progress.roll if each.unit_id in proposed),
+        may_print=any(has(seat, Right.PREPARE) for seat in seats),
+        expected=sum(each.unit_id in there and not each.excluded for each in progress.roll),
     )
+
+
+def list_open_counts(
+    session: Session, me: Actor, session_id: int, now: datetime
+) -> list[PaperCounts]:
+    """List the counts of a session's open paper votes, in the order of its agenda."""
+    return [
+        paper_counts(session, me, each.id or 0, now)
+        for each in motions_of(session, session_id)
+        if each.state is MotionState.OPEN and each.form is Form.PAPER
+    ]
 
 
 def _find_next_paper_vote(session: Session, motion: Motion) -> int:

@@ -1,0 +1,37 @@
+"""Paper ballots to print and cut: one for each unit and motion, all alike and unnumbered."""
+
+from collections.abc import Sequence
+from datetime import datetime
+
+from handlers.documents.paper.typesetting import Data, paper
+from handlers.i18n import Translator
+from handlers.voting.words import titled
+from models.voting.queries.agenda import Agenda, MotionItem
+from models.voting.rules.motion import Method
+
+
+def print_ballots(
+    agenda: Agenda, motions: Sequence[MotionItem], now: datetime, t: Translator
+) -> bytes:
+    """Return a PDF in which each motion's ballots begin on a new page."""
+    data = {
+        "lang": t.locale,
+        "title": t("BALLOT PAPER"),
+        "cluster": agenda.cluster_name,
+        "foot": t("Do not write your name or unit, and do not sign."),
+        "copies": len(agenda.units),
+        "ballots": [_describe_ballot(each, t) for each in motions],
+    }
+    return paper("ballots.typ", data, now)
+
+
+def _describe_ballot(motion: MotionItem, t: Translator) -> Data:
+    labels, is_choice = [each.label for each in motion.options], motion.method is Method.CHOOSE
+    return {
+        "question": titled(motion.title, motion.round, t).unescape(),
+        "nominees": [] if is_choice else labels,
+        "how": t("Mark at most %(count)s with an X.", count=motion.terms.seats)
+        if is_choice and motion.terms.seats > 1
+        else t("Mark one box with an X."),
+        "boxes": labels if is_choice else [t("Agree"), t("Disagree"), t("No opinion")],
+    }
