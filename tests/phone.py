@@ -150,5 +150,5 @@ class Phone:
     @property
     def points(self):
         """The total on the card."""
-        found = re.search(r"Tổng điểm: ([\d.,]+)", self.card)
-        return found[1] if found else None
+        found = re.search(r"(?<=Tổng điểm: )[\d.,]+|[\d.,]+(?= điểm tự chấm)", self.card)
+        return found[0] if found else None

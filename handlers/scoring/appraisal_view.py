@@ -1,28 +1,28 @@
 """Appraising: the whole period at a glance, and one sheet: its front page, its sections."""
 
 from collections.abc import Sequence
+from dataclasses import replace
 
 from markupsafe import Markup
 
 from handlers.i18n import Translator
+from handlers.layout import Details, Entry, Figure, Layout, Progress
 from handlers.paging import neighbours, paged
 from handlers.route import pack
+from handlers.scoring.buttons import as_role, back_row, lead_with_primary, offer_part
 from handlers.scoring.sheets.item_view import answer_words
 from handlers.scoring.sheets.proxy_words import (
     describe_origin,
     offer_files,
 )
 from handlers.scoring.sheets.submission_view import late_line
-from handlers.screen import Button, Rows, Screen, blocks, button, grid, lines, plain
+from handlers.screen import Button, Rows, Screen, blocks, button, compose, grid, lines, plain
 from handlers.words import (
     PART_SHOWN,
-    bar,
     bold,
-    home_button,
     part_name,
     period_of,
     sheet_topic,
-    small,
     standard,
     with_code,
 )
@@ -49,22 +49,22 @@ def topic(period_id: int) -> str:
 def overview(state: Overview, page: int, t: Translator) -> Screen:
     """How far each sheet is; those that are mine to appraise are buttons."""
     here = paged(state.rows, page, PER_PAGE, "appraisal.show", state.period.period_id)
-    text = blocks(
-        lines(
-            bold(t("⚖️ Appraisal · %(period)s", period=period_of(state.period, t))),
-            Markup("{}").format(state.period.cluster_name),
-            how_far(state, t),
-        ),
-        lines(*(_unit_line(row, n, t) for n, row in enumerate(here.rows, here.first))),
-        _who(state, t),
+    layout = Layout(
+        t("Appraisal · %(period)s", period=period_of(state.period, t)),
+        context=state.period.cluster_name,
+        figure=_show_progress(state, t),
+        progress=Progress(_count_done(state), state.submitted),
+        entries=tuple(_list_unit(state, row, n, t) for n, row in enumerate(here.rows, here.first)),
+        footnote=_who(state, t),
+        section=t("Appraising"),
     )
-    return Screen(
-        text,
+    return compose(
+        layout,
         (
-            *one_by_one(state, t),
+            *lead_with_primary((*one_by_one(state, t), *_below(state, t))),
             *_unit_buttons(state, here.rows),
             *here.turning,
-            *_below(state, t),
+            back_row(t("🏠 Home"), "home.show"),
         ),
         route=here.route,
         topic=topic(state.period.period_id),
@@ -73,29 +73,28 @@ def overview(state: Overview, page: int, t: Translator) -> Screen:
 
 def how_far(state: Overview, t: Translator) -> Markup:
     """How many units have been told; to a body from outside, how many sheets it has scored."""
-    if state.from_outside:
-        done = state.submitted - len(state.to_accept)
-        return t(
-            "%(bar)s %(done)s/%(all)s sheets scored",
-            bar=bar(done, state.submitted),
-            done=done,
-            all=state.submitted,
-        )
-    return t(
-        "%(bar)s %(done)s/%(all)s units have a result",
-        bar=bar(state.told, state.submitted),
-        done=state.told,
-        all=state.submitted,
+    return _show_progress(state, t).to_text()
+
+
+def _count_done(state: Overview) -> int:
+    return state.submitted - len(state.to_accept) if state.from_outside else state.told
+
+
+def _show_progress(state: Overview, t: Translator) -> Figure:
+    caption = (
+        t("/%(all)s sheets scored", all=state.submitted)
+        if state.from_outside
+        else t("/%(all)s units have a result", all=state.submitted)
     )
+    return Figure(str(_count_done(state)), caption)
 
 
-def _unit_line(row: UnitAppraisal, number: int, t: Translator) -> Markup:
-    return t(
-        "%(mark)s %(number)s. %(unit)s – %(standing)s",
-        mark=_unit_mark(row),
-        number=number,
-        unit=row.short_name,
-        standing=Markup(", ").join(_standing(row, t)),
+def _list_unit(state: Overview, row: UnitAppraisal, number: int, t: Translator) -> Entry:
+    opens = state.period.stage is Stage.APPRAISAL and row.mine and row.submitted
+    return Entry(
+        f"{number}. {row.short_name}",
+        note=Markup(", ").join(_standing(row, t)),
+        to=pack("appraisal.sheet", row.sheet_id) if opens else "",
     )
 
 
@@ -200,10 +199,9 @@ def _below(state: Overview, t: Translator) -> Rows:
         style = "primary" if any(row.nobody for row in state.rows) else ""
         words = t("👥 Appoint who appraises")
         rows.append((button(words, "appraisal.team", period_id, style=style),))
-    home = home_button(t)
     if state.from_outside:
-        return (*rows, (home,))
-    return (*rows, (button(t("📊 Progress board"), "board.show", period_id), home))
+        return tuple(rows)
+    return (*rows, (button(t("📊 Progress board"), "board.show", period_id),))
 
 
 def answers(state: Overview, t: Translator) -> Screen:
@@ -272,32 +270,21 @@ SAID = 80
 
 def sheet(view: AppraisalView, *, may_run: bool, t: Translator) -> Screen:
     """A sheet's front page: how far it is, what was changed, what can be done with the rest."""
-    status, changed = view.sheet.status, view.differing
+    status = view.sheet.status
     done = len(view.items) - len(view.marked(Mark.WAITING))
-    text = blocks(
-        heading(view, t),
-        lines(
-            t(
-                "%(bar)s %(done)s/%(all)s items appraised",
-                bar=bar(done, len(view.items)),
-                done=done,
-                all=len(view.items),
-            ),
-            not view.from_outside and late_line(status, t),
-            _told(view, t),
-            _awaited(view, t),
-        ),
+    body = (not view.from_outside and late_line(status, t), _told(view, t), _awaited(view, t))
+    details = blocks(
         lines(*(_part_line(view, number, t) for number in range(len(_parts(view))))),
-        changed
-        and lines(
-            bold(t("Recognised otherwise than declared")),
-            *(changed_line(each, t) for each in changed[:LISTED]),
-            len(changed) > LISTED and t("… and %(more)s more", more=len(changed) - LISTED),
-        ),
-        can_appraise(view) and small(_explain_typing(view, t)),
+        can_appraise(view) and _explain_typing(view, t),
     )
-    return Screen(
-        text,
+    layout = replace(
+        lay_out_appraisal(view, t, *body, list_changes(view, t)),
+        figure=Figure(str(len(view.items) - done), t("left to appraise")),
+        progress=Progress(done, len(view.items)),
+        details=Details(t("Details"), details),
+    )
+    return compose(
+        layout,
         (*_steps(view, t), *_part_buttons(view, t), *_ways(view, may_run=may_run, t=t)),
         route=pack("appraisal.sheet", status.sheet_id),
         topic=sheet_topic(status.sheet_id),
@@ -314,13 +301,24 @@ def _route_typing(view: AppraisalView) -> str:
     return pack("appraisal.typed", sheet_id, only.state.number, only.version)
 
 
-def heading(view: AppraisalView, t: Translator) -> Markup:
-    """A sheet's heading before its appraiser."""
+def lay_out_appraisal(view: AppraisalView, t: Translator, *body: object) -> Layout:
+    """Return a sheet's heading for its appraiser, above the lines of `body`."""
     status = view.sheet.status
+    return Layout(
+        status.unit_name,
+        context=t("Appraisal · %(period)s", period=period_of(status.period, t)),
+        body=lines(describe_origin(view.sheet, t), *body),
+        section=t("Appraising"),
+    )
+
+
+def list_changes(view: AppraisalView, t: Translator) -> Markup:
+    """List the items that are recognised otherwise than declared; empty if there are none."""
+    changed = view.differing
     return lines(
-        bold(t("⚖️ Appraisal · %(period)s", period=period_of(status.period, t))),
-        Markup("{}").format(status.unit_name),
-        describe_origin(view.sheet, t),
+        changed and bold(t("Recognised otherwise than declared")),
+        *(changed_line(each, t) for each in changed[:LISTED]),
+        len(changed) > LISTED and t("… and %(more)s more", more=len(changed) - LISTED),
     )
 
 
@@ -392,20 +390,24 @@ def _awaited(view: AppraisalView, t: Translator) -> Markup | str:
             bodies=t.joined(list(dict.fromkeys(each.scored_by for each in found))),
             items=plain(", ".join(each.code for each in found), SAID),
         ),
-        small(t("If it does not, agree in the part itself, or appraise the items.")),
+        t("If it does not, agree in the part itself, or appraise the items."),
     )
+
+
+def _count_appraised(view: AppraisalView, part: str) -> Progress:
+    total = len(view.sheet.in_part(part))
+    return Progress(total - len(view.marked(Mark.WAITING, part)), total)
 
 
 def _part_line(view: AppraisalView, number: int, t: Translator) -> Markup:
     part = view.sheet.loaded.table.parts[number]
-    items = view.sheet.in_part(part.code)
-    waiting = len(view.marked(Mark.WAITING, part.code))
+    progress = _count_appraised(view, part.code)
     return t(
         "<b>%(code)s.</b> %(name)s: %(done)s/%(all)s items",
         code=part.code,
         name=part_name(part, view.sheet.loaded.table, t),
-        done=len(items) - waiting,
-        all=len(items),
+        done=progress.done,
+        all=progress.total,
     )
 
 
@@ -476,20 +478,22 @@ def rest_button(sheet_id: int, part: int, waiting: int, t: Translator) -> Button
 def _part_buttons(view: AppraisalView, t: Translator) -> Rows:
     sheet_id = view.sheet.status.sheet_id
     buttons = [
-        button(t("Part %(code)s", code=code), "appraisal.sheet", sheet_id, number)
-        for number, code in enumerate(_parts(view))
+        offer_part(
+            part, _count_appraised(view, part.code), pack("appraisal.sheet", sheet_id, number), t
+        )
+        for number, part in enumerate(view.sheet.loaded.table.parts)
     ]
     return grid(buttons, 3)
 
 
 def _ways(view: AppraisalView, *, may_run: bool, t: Translator) -> Rows:
-    status = view.sheet.status
-    back = button(t("◀️ All units"), "appraisal.show", status.period.period_id)
+    status, links = view.sheet.status, offer_files(view.sheet, t)
     if may_run and can_appraise(view):
         give_back = button(t("↩️ Return for correction"), "board.return", status.sheet_id)
         correct = button(t("✍️ Correct the entry"), "proxy.show", status.sheet_id)
-        return (*offer_files(view.sheet, t), (correct if status.proxy else give_back,), (back,))
-    return (*offer_files(view.sheet, t), (back,))
+        links = (*links, (correct if status.proxy else give_back,))
+    back = back_row(t("◀️ All units"), "appraisal.show", status.period.period_id)
+    return (*as_role("link", links), back)
 
 
 def part(view: AppraisalView, number: int, page: int, t: Translator) -> Screen:
@@ -498,13 +502,15 @@ def part(view: AppraisalView, number: int, page: int, t: Translator) -> Screen:
     found = [view.items[state.item.code] for state in view.sheet.in_part(here.code)]
     items = paged(found, page, PART_SHOWN, "appraisal.sheet", status.sheet_id, number)
     waiting = len(view.marked(Mark.WAITING, here.code))
-    text = blocks(
-        lines(
-            bold(with_code(here, t)),
-            small(t("Appraisal › %(unit)s", unit=status.unit_name)),
+    layout = Layout(
+        with_code(here, t),
+        context=status.unit_name,
+        entries=tuple(
+            Entry(item_line(each, t), to=pack("appraisal.item", *address(view, each)))
+            for each in items.rows
         ),
-        lines(*(item_line(each, t) for each in items.rows)),
-        can_appraise(view) and small(several_at_once(t)),
+        details=Details(t("Quick entry"), several_at_once(t)) if can_appraise(view) else None,
+        section=t("Appraising"),
     )
     rest = (rest_button(status.sheet_id, number + 1, waiting, t),)
     buttons = [
@@ -513,13 +519,13 @@ def part(view: AppraisalView, number: int, page: int, t: Translator) -> Screen:
         )
         for each in items.rows
     ]
-    return Screen(
-        text,
+    return compose(
+        layout,
         (
             *((rest,) if waiting and can_appraise(view) else ()),
             *grid(buttons, 3),
-            *items.turning,
-            _turning(view, number, t),
+            *as_role("link", (*items.turning, _turning(view, number, t))),
+            back_row(t("📋 Sheet"), "appraisal.sheet", status.sheet_id),
         ),
         route=items.route,
         topic=sheet_topic(status.sheet_id),
@@ -550,8 +556,11 @@ def item_line(item: AppraisedItem, t: Translator) -> Markup:
 
 def _turning(view: AppraisalView, number: int, t: Translator) -> tuple[Button, ...]:
     sheet_id = view.sheet.status.sheet_id
-    ways = [(code, pack("appraisal.sheet", sheet_id, n)) for n, code in enumerate(_parts(view))]
-    return neighbours(ways, number, button(t("📋 Sheet"), "appraisal.sheet", sheet_id))
+    ways = [
+        (plain(t("Part %(code)s", code=code)), pack("appraisal.sheet", sheet_id, n))
+        for n, code in enumerate(_parts(view))
+    ]
+    return neighbours(ways, number)
 
 
 def sure(view: AppraisalView, part: int, t: Translator) -> Screen:
@@ -561,8 +570,9 @@ def sure(view: AppraisalView, part: int, t: Translator) -> Screen:
     others = [] if view.from_outside else [each for each in waiting if each.scored_by]
     blank = sum(each.state.answer is None for each in waiting)
     where = (sheet_id, part - 1) if part else (sheet_id,)
-    text = blocks(
-        heading(view, t),
+    layout = lay_out_appraisal(
+        view,
+        t,
         t.n(
             "Recognise %(count)s item as the unit declared it?",
             "Recognise %(count)s items as the unit declared them?",
@@ -593,9 +603,9 @@ def sure(view: AppraisalView, part: int, t: Translator) -> Screen:
         len(waiting),
         style="primary",
     )
-    return Screen(
-        text,
-        ((agree,), (button(t("◀️ Back"), "appraisal.sheet", *where),)),
+    return compose(
+        layout,
+        ((agree,), back_row(t("◀️ Back"), "appraisal.sheet", *where)),
         route=pack("appraisal.sure", sheet_id, part),
         topic=sheet_topic(sheet_id),
     )

@@ -1,11 +1,13 @@
 """One item before its appraiser: declared, recognised, given by peers, asked about."""
 
 from collections.abc import Sequence
+from dataclasses import replace
 from decimal import Decimal
 
 from markupsafe import Markup
 
 from handlers.i18n import Translator
+from handlers.layout import Details
 from handlers.paging import neighbours, page_with, paged
 from handlers.route import pack
 from handlers.scoring.appraisal_view import (
@@ -15,6 +17,7 @@ from handlers.scoring.appraisal_view import (
     declared_words,
     recognised_words,
 )
+from handlers.scoring.buttons import as_role, back_row
 from handlers.scoring.crossing_view import topic
 from handlers.scoring.explaining_view import SAID_AT_MOST, exchange_blocks, said_words
 from handlers.scoring.sheets.evidence_view import use_lines
@@ -23,8 +26,21 @@ from handlers.scoring.sheets.item_view import (
     asked_line,
     declared_lines,
     item_title,
+    lay_out_item,
+    terms,
 )
-from handlers.screen import Button, Rows, Screen, blocks, button, grid, lines, plain
+from handlers.screen import (
+    NO_WORDS,
+    Button,
+    Rows,
+    Screen,
+    blocks,
+    button,
+    compose,
+    grid,
+    lines,
+    plain,
+)
 from handlers.words import (
     PART_SHOWN,
     bold,
@@ -65,19 +81,23 @@ def item(
     of the whole cluster bring, where points are computed.
     """
     where = address(view, found)
-    text = blocks(
-        lines(
-            Markup("{}").format(view.sheet.status.unit_name),
-            item_title(view.sheet, found.state, t),
-        ),
-        declared_lines(found.state, found.working, asked_line(view.sheet, found.state, t), t),
-        lines(*(line for piece in pieces for line in use_lines(piece, uses[piece.evidence_id], t))),
+    body = (
+        bold(view.sheet.status.unit_name),
+        declared_lines(found.state, found.working, NO_WORDS, t),
+        *(line for piece in pieces for line in use_lines(piece, uses[piece.evidence_id], t)),
         _recognised(found, computed, t),
         *exchange_blocks(found, t),
-        can_appraise(view) and _how(found, t),
     )
-    return Screen(
-        text,
+    rules = lines(terms(found.state, t), asked_line(view.sheet, found.state, t))
+    layout = replace(
+        lay_out_item(view.sheet, found.state, t, *body),
+        details=Details(t("Rules"), rules) if rules else None,
+        footnote=_how(found, t) if can_appraise(view) else "",
+        placeholder=t("Correction and reason") if can_appraise(view) else "",
+        section=t("Appraising"),
+    )
+    return compose(
+        layout,
         _rows(view, found, t),
         route=pack("appraisal.item", *where),
         topic=sheet_topic(where[0]),
@@ -101,9 +121,7 @@ def _recognised(found: AppraisedItem, computed: Decimal | None, t: Translator) -
         computed is not None
         and t("→ <b>%(points)s points</b> in the whole cluster", points=t.points(computed)),
         judgement.reason and t("Reason: %(reason)s", reason=plain(judgement.reason, SAID_AT_MOST)),
-        small(
-            t("%(who)s, %(when)s", who=comrade(judgement.by, t), when=t.moment(judgement.at)),
-        ),
+        t("%(who)s, %(when)s", who=comrade(judgement.by, t), when=t.moment(judgement.at)),
         found.stale and t("⚠️ The unit has changed its answer since; please appraise it again."),
     )
 
@@ -112,14 +130,8 @@ def _how(found: AppraisedItem, t: Translator) -> Markup:
     if found.working.not_assigned:
         return t("The unit was not given this target: it is left out of the total.")
     if found.computed:
-        return lines(
-            bold(t("Agree, or type the recognised result and the reason.")),
-            small(t("The points are then computed anew for the whole cluster.")),
-        )
-    return lines(
-        bold(t("Agree, or type the recognised points and the reason.")),
-        small(t("For example: 90 vì chưa đủ minh chứng")),
-    )
+        return t("To change it, type the result and why. All units' points are computed anew.")
+    return t("To change it, type the points and why: 90 vì chưa đủ minh chứng")
 
 
 def _rows(view: AppraisalView, found: AppraisedItem, t: Translator) -> Rows:
@@ -133,7 +145,11 @@ def _rows(view: AppraisalView, found: AppraisedItem, t: Translator) -> Rows:
     aside = [button(t("🕘 History"), "appraisal.history", *where)]
     if can_appraise(view):
         aside.insert(0, button(t("❓ Ask the unit"), "appraisal.question", *where))
-    return (*rows, tuple(aside), _turning(view, found, t))
+    return (
+        *rows,
+        *as_role("link", (aside, _turning(view, found, t))),
+        back_row(t("📋 Sheet"), "appraisal.sheet", where[0]),
+    )
 
 
 def _answers(view: AppraisalView, found: AppraisedItem, t: Translator) -> list[tuple[Button, ...]]:
@@ -159,7 +175,6 @@ def _turning(view: AppraisalView, found: AppraisedItem, t: Translator) -> tuple[
         [("", pack("appraisal.item", sheet_id, n)) for n in numbers],
         numbers.index(number),
         button(t("Part %(code)s", code=found.state.part), "appraisal.sheet", sheet_id, part, page),
-        button(t("📋 Sheet"), "appraisal.sheet", sheet_id),
     )
 
 

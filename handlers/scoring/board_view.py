@@ -7,16 +7,30 @@ from datetime import datetime
 from markupsafe import Markup
 
 from handlers.i18n import Translator
+from handlers.layout import Entry, Figure, Layout, Progress, Status, Tone
 from handlers.paging import paged
 from handlers.route import pack
+from handlers.scoring.buttons import back_row, lead_with_primary
 from handlers.scoring.sheets.item_view import answer_words
 from handlers.scoring.sheets.proxy_words import (
     name_proxy,
     offer_files,
 )
 from handlers.scoring.sheets.submission_view import late_line, receipt_lines
-from handlers.screen import Button, Row, Rows, Screen, Table, blocks, button, grid, lines, plain
-from handlers.words import bar, bold, deadline, home_button, period_of, small, standard
+from handlers.screen import (
+    Button,
+    Row,
+    Rows,
+    Screen,
+    Table,
+    blocks,
+    button,
+    compose,
+    grid,
+    lines,
+    plain,
+)
+from handlers.words import bold, deadline, period_of, small, standard
 from models.people.queries.members import Speaker
 from models.scoring.queries.board import Board, Standing, UnitRow
 from models.scoring.queries.sheet import ItemState, SheetView
@@ -43,20 +57,20 @@ def board(state: Board, page: int, now: datetime, t: Translator) -> Screen:
     """Who has submitted, who is how far, who has not begun, who never joined."""
     period = state.period
     here = paged(state.rows, page, PER_PAGE, "board.show", period.period_id)
-    listed = lines(*(_line(row, n, t) for n, row in enumerate(here.rows, here.first)))
-    text = blocks(heading(state, now, t), listed, small(_legend(t)))
-    return Screen(
-        text,
+    layout = replace(
+        _lay_out_board(state, now, t),
+        entries=tuple(_list_unit(row, n, t) for n, row in enumerate(here.rows, here.first)),
+    )
+    return compose(
+        layout,
         (
             *_unit_buttons(here.rows),
             *here.turning,
-            *_head_buttons(state, t),
-            *_adjust_buttons(state, t),
-            (home_button(t),),
+            *lead_with_primary((*_head_buttons(state, t), *_adjust_buttons(state, t))),
+            back_row(t("🏠 Home"), "home.show"),
         ),
         route=here.route,
         topic=topic(period.period_id),
-        listed=listed,
     )
 
 
@@ -81,16 +95,12 @@ def as_table(state: Board, t: Translator) -> Table:
 
 def heading(state: Board, now: datetime, t: Translator) -> Markup:
     """A period's progress in numbers."""
+    return _lay_out_board(state, now, t).to_text()
+
+
+def _lay_out_board(state: Board, now: datetime, t: Translator) -> Layout:
     period, whole = state.period, len(state.rows)
-    return lines(
-        bold(t("📊 %(period)s", period=period_of(period, t))),
-        Markup("{}").format(period.cluster_name),
-        t(
-            "%(bar)s %(done)s/%(all)s units have submitted",
-            bar=bar(state.submitted, whole),
-            done=state.submitted,
-            all=whole,
-        ),
+    body = lines(
         period.stage is Stage.SCORING and deadline(period.due_at, now, t),
         period.stage is Stage.SCORING
         and period.due_at < now <= period.closes_at
@@ -99,60 +109,57 @@ def heading(state: Board, now: datetime, t: Translator) -> Markup:
         period.stage is not Stage.SCORING
         and t("Step: %(stage)s%(version)s", stage=period.stage.said(t), version=""),
     )
+    return Layout(
+        period_of(period, t),
+        context=period.cluster_name,
+        figure=Figure(str(state.submitted), t("/%(all)s units have submitted", all=whole)),
+        progress=Progress(state.submitted, whole),
+        body=body,
+        section=t("Progress of the units"),
+    )
 
 
-def _line(row: UnitRow, number: int, t: Translator) -> Markup:
-    return t(
-        "%(mark)s %(number)s. %(unit)s – %(standing)s",
-        mark=MARKS[row.standing],
-        number=number,
-        unit=row.short_name,
-        standing=standing_words(row, t),
+def _list_unit(row: UnitRow, number: int, t: Translator) -> Entry:
+    state, *remarks = _describe_standing(row, t)
+    tone: Tone = "bad" if row.over or row.late_days else "waiting"
+    return Entry(
+        f"{number}. {row.short_name}",
+        status=Status(state, "good" if row.standing == Standing.SUBMITTED else tone),
+        note=Markup(", ").join(remarks),
+        to="" if row.points is None else pack("board.unit", row.sheet_id),
     )
 
 
 def standing_words(row: UnitRow, t: Translator) -> Markup:
     """How far a unit is, in a few words."""
-    words = _progress_words(row, t)
-    if row.own_due_at is not None and not row.over:
-        words += t(", own deadline %(when)s", when=t.moment(row.own_due_at))
-    return words + t(", ⏳ asks for more time") if row.asks_time else words
+    return Markup(", ").join(_describe_standing(row, t))
 
 
-def _progress_words(row: UnitRow, t: Translator) -> Markup:
-    late = (
-        t.n(", %(count)s day late", ", %(count)s days late", row.late_days)
-        if row.late_days
-        else Markup("")
-    )
-    percent = t.percent(row.answered, row.countable)
+def _describe_standing(row: UnitRow, t: Translator) -> list[Markup]:
+    """Return a unit's state, followed by the remarks on it."""
     if row.standing == Standing.SUBMITTED:
-        points = (
-            t(", %(points)s points", points=t.points(row.points))
-            if row.points is not None
-            else Markup("")
-        )
-        late += ", " + name_proxy(row.proxy, t) if row.proxy else ""
-        return t("submitted%(points)s%(late)s", points=points, late=late)
-    if row.over:
-        return t("not submitted, time is over")
-    if row.standing == Standing.RETURNED:
-        return t("returned, %(percent)s done%(late)s", percent=percent, late=late)
-    if row.standing == Standing.UNDER_WAY:
-        return (
-            t("%(percent)s scored, NOT submitted%(late)s", percent=percent, late=late)
-            if 0 < row.countable <= row.answered
-            else t("%(percent)s done%(late)s", percent=percent, late=late)
-        )
-    if row.standing == Standing.NEVER_JOINED:
-        return t("nobody has joined%(late)s", late=late)
-    return t("not begun%(late)s", late=late)
-
-
-def _legend(t: Translator) -> Markup:
-    return lines(
-        t("✅ submitted · 📝 under way · ⬜ not begun"), t("⚠️ returned · 🚫 nobody has joined")
+        said = [t("handed in")]
+        if row.points is not None:
+            said.append(t("%(points)s points", points=t.points(row.points)))
+    elif row.over:
+        said = [t("not submitted"), t("time is over")]
+    elif row.standing in (Standing.RETURNED, Standing.UNDER_WAY):
+        state = t("sent back") if row.standing == Standing.RETURNED else t("not submitted")
+        said = [state, t("%(percent)s scored", percent=t.percent(row.answered, row.countable))]
+    elif row.standing == Standing.NEVER_JOINED:
+        said = [t("not submitted"), t("nobody has joined")]
+    else:
+        said = [t("not begun")]
+    is_late = row.late_days and (row.standing == Standing.SUBMITTED or not row.over)
+    remarks = (
+        is_late and t.n("late by %(count)s day", "late by %(count)s days", row.late_days),
+        name_proxy(row.proxy, t),
+        not row.over
+        and row.own_due_at
+        and t("own deadline %(when)s", when=t.moment(row.own_due_at)),
+        row.asks_time and t("⏳ asks for more time"),
     )
+    return [*said, *(each for each in remarks if each and isinstance(each, Markup))]
 
 
 def _unit_buttons(rows: Sequence[UnitRow]) -> Rows:

@@ -14,7 +14,7 @@ from models.scoring.queries.appraisal import AppraisalView, AppraisedItem, Said,
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import EvidenceKind
 from models.shared.refusals import FileNotExpected
-from models.shared.text import many_lines
+from models.shared.text import many_lines, says_something
 
 
 def _seen(turn: Turn) -> AppraisalView:
@@ -59,11 +59,12 @@ def send(turn: Turn) -> Screen:
 
 
 def take(turn: Turn) -> Screen:
-    """A file that belongs to the explanation; what was typed stays."""
+    """Attach a file to the explanation. Its caption is offered as one if none was typed yet."""
     given = _given(turn.upload)
     caption = turn.upload.caption if turn.upload else ""
     act.add_later(turn.session, turn.me, turn.number(0), turn.word(1), given, caption, turn.now)
-    return sure(turn).noticing(_added(turn, given.name))
+    said = turn.kept_text("said") or (many_lines(caption) if says_something(caption) else "")
+    return _confirm(turn, said).noticing(_added(turn, given.name))
 
 
 def enclose(turn: Turn) -> Screen:

@@ -15,8 +15,8 @@ from handlers.documents.scorebook.book import score_table_workbook
 from handlers.documents.word import template_file
 from handlers.scoring import ranking_view as view
 from handlers.scoring.agreeing_view import next_steps
+from handlers.scoring.sheets.history_view import number_history
 from handlers.scoring.sheets.item_view import answer_words
-from handlers.scoring.sheets.sheet_view import number_history
 from handlers.screen import Button, File, Rows, Screen, button
 from handlers.turn import Turn
 from models.criteria.rules.items import given_points

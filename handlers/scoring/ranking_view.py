@@ -7,18 +7,19 @@ from markupsafe import Markup
 
 from handlers.documents.paper.standing_words import has_unchecked_floor
 from handlers.i18n import Translator
+from handlers.layout import Details, Entry, Layout, Status
 from handlers.paging import Page, paged
 from handlers.route import pack
 from handlers.scoring.approval_words import describe_approval
+from handlers.scoring.buttons import as_role, back_row, lead_with_primary, link
 from handlers.scoring.sheets.proxy_words import (
     describe_proxy,
     name_proxy,
 )
-from handlers.screen import Row, Rows, Screen, Table, blocks, button, grid, lines, plain
+from handlers.screen import Row, Rows, Screen, Table, blocks, button, compose, grid, lines, plain
 from handlers.words import (
     bold,
     held_words,
-    home_button,
     most,
     period_of,
     small,
@@ -52,24 +53,34 @@ def table(state: ScoreTable, page: int, ways: Rows, t: Translator) -> Screen:
     """Everybody, best first, ten at a time; `ways` are the buttons of who may move it on."""
     period_id = state.period.period_id
     here = paged(state.rows, page, PER_PAGE, "ranking.show", period_id)
-    listed = lines(*(_row(row, n, state, t) for n, row in enumerate(here.rows, here.first)))
-    text = blocks(heading(state, t), listed, small(legend(state, t)))
-    return Screen(
-        text,
+    listed = list(enumerate(here.rows, here.first))
+    details = blocks(lines(*(_explain_row(row, state, t) for row in here.rows)), legend(state, t))
+    version = t(", version %(number)s", number=state.version) if state.version else ""
+    layout = Layout(
+        t("Score table · %(period)s", period=period_of(state.period, t)),
+        context=state.period.cluster_name,
+        status=Status(state.stage.said(t) + version, "good" if state.stage.is_fixed else "waiting"),
+        body=_qualify_table(state, t),
+        entries=tuple(_list_unit(row, number, state, t) for number, row in listed),
+        details=Details(t("Details"), details) if details else None,
+        section=t("Results of scoring"),
+    )
+    files = (
+        link(t("🖼 Picture"), "ranking.picture", period_id),
+        link("📄 PDF", "ranking.pdf", period_id),
+        link("📊 Excel", "ranking.excel", period_id),
+    )
+    return compose(
+        layout,
         (
-            *ways,
+            *lead_with_primary(ways),
             *_open_units(here, state),
             *here.turning,
-            (
-                button(t("🖼 Picture"), "ranking.picture", period_id),
-                button("📄 PDF", "ranking.pdf", period_id),
-                button("📊 Excel", "ranking.excel", period_id),
-            ),
-            (home_button(t),),
+            files,
+            back_row(t("🏠 Home"), "home.show"),
         ),
         route=here.route,
         topic=topic(period_id),
-        listed=listed,
     )
 
 
@@ -111,24 +122,15 @@ def _cells(row: TableRow, state: ScoreTable, t: Translator) -> tuple[str, ...]:
     )
 
 
-def heading(state: ScoreTable, t: Translator) -> Markup:
-    """What it is, how far it is agreed."""
+def _qualify_table(state: ScoreTable, t: Translator) -> Markup:
+    """Say how far the table is agreed, and what could still change it."""
     provisional = not state.stage.is_fixed
     approval = describe_approval(state.approval, state.version, t)
     return lines(
-        bold(t("🏆 Score table · %(period)s", period=period_of(state.period, t))),
-        Markup("{}").format(state.period.cluster_name),
-        t(
-            "Step: %(stage)s%(version)s",
-            stage=state.stage.said(t),
-            version=t(", version %(number)s", number=state.version) if state.version else "",
-        ),
         approval and bold(approval),
         _until(state, t),
-        provisional and state.ranked and small(t("Provisional: ranks may still change.")),
-        provisional
-        and not state.ranked
-        and small(t("Ranks are shown when all points may be seen.")),
+        provisional and state.ranked and t("Provisional: ranks may still change."),
+        provisional and not state.ranked and t("Ranks are shown when all points may be seen."),
         state.sensitive
         and t(
             "⚠️ The result is sensitive to the way of adding up cross-scores: another fair way "
@@ -150,28 +152,34 @@ def _until(state: ScoreTable, t: Translator) -> Markup:
     )
 
 
-def _row(row: TableRow, number: int, state: ScoreTable, t: Translator) -> Markup:
-    place = "–" if row.rank is None else str(row.rank)
-    if not state.ranked:
-        place = str(number)
+def _list_unit(row: TableRow, number: int, state: ScoreTable, t: Translator) -> Entry:
+    place = (row.rank or "–") if state.ranked else number
+    label = f"{place}. {row.listed_name}"
     if not row.submitted:
-        return t("%(place)s. <b>%(unit)s</b>: no sheet", place=place, unit=row.listed_name)
-    return lines(
-        t(
-            "%(place)s. <b>%(unit)s</b>: %(final)s%(tied)s%(grade)s",
-            place=place,
-            unit=row.listed_name,
-            final=bold(t.points(row.final)) if row.final is not None else _explain_no_final(row, t),
-            tied=t(" (shared)") if row.tied else "",
-            grade=Markup(" · {}").format(row.grade) if row.grade and state.ranked else "",
+        return Entry(label, note=t("no sheet"))
+    return Entry(
+        label,
+        value="" if row.final is None else t.points(row.final),
+        status=Status(row.grade) if row.grade and state.ranked else None,
+        note=lines(
+            row.final is None and _explain_no_final(row, t),
+            row.tied and t("tied"),
+            row.honour and _proposal(row, state, t),
+            row.grounds and t("⛔ %(grounds)s", grounds=", ".join(row.grounds)),
+            name_proxy(row.proxy, t),
         ),
-        row.held_back and state.ranked and small(held_words(row.held_back, t)),
-        len(set(row.layers.values())) > 1 and small(layers_line(row.layers, state.layers, t)),
-        row.proxy and small(name_proxy(row.proxy, t)),
-        _qualify_grade(row, state, t),
-        row.honour and _proposal(row, state, t),
-        row.grounds and t("⛔ %(grounds)s", grounds=", ".join(row.grounds)),
+        to=pack("ranking.unit", row.sheet_id, 0) if _opens(row, state) else "",
     )
+
+
+def _explain_row(row: TableRow, state: ScoreTable, t: Translator) -> Markup:
+    """Give a unit's layers where they differ, and the reason for a lower grade."""
+    reasons = lines(
+        len(set(row.layers.values())) > 1 and layers_line(row.layers, state.layers, t),
+        row.held_back and state.ranked and f"{row.grade} " + held_words(row.held_back, t),
+        _qualify_grade(row, state, t),
+    )
+    return bold(row.short_name) + ": " + reasons if reasons and row.submitted else Markup()
 
 
 def _explain_no_final(row: TableRow, t: Translator) -> Markup:
@@ -181,7 +189,7 @@ def _explain_no_final(row: TableRow, t: Translator) -> Markup:
 def _qualify_grade(row: TableRow, state: ScoreTable, t: Translator) -> Markup:
     if not (state.ranked and has_unchecked_floor(row)):
         return Markup()
-    return small(t("Graded by the entered totals; the minimum of parts or items is unchecked."))
+    return t("Graded by the entered totals; the minimum of parts or items is unchecked.")
 
 
 def _describe_standing(row: TableRow, state: ScoreTable, t: Translator) -> Markup:
@@ -272,37 +280,42 @@ def unit(state: ScoreTable, row: TableRow, page: int, ways: Rows, t: Translator)
     """One unit: its parts, and its items with all layers side by side, differing ones marked."""
     items = list(row.items.items())
     here = paged(items, page, ITEMS_PER_PAGE, "ranking.unit", row.sheet_id)
-    text = blocks(
-        lines(
-            bold(row.name),
-            small(period_of(state.period, t)),
+    order = " → ".join(str(layer_name(each, t)) for each in state.layers)
+    layout = Layout(
+        row.name,
+        context=period_of(state.period, t),
+        body=lines(
             _describe_standing(row, state, t),
             row.held_back and held_words(row.held_back, t),
-            small(layers_line(row.layers, state.layers, t)),
-            small(_parts(row, t)),
             row.proxy and describe_proxy(row.proxy, t, totals_only=bool(row.collapsed)),
+            t("Points: %(order)s. ≠ marks a difference.", order=order),
         ),
-        small(
-            t(
-                "Points: %(order)s. ≠ marks a difference.",
-                order=" → ".join(str(layer_name(each, t)) for each in state.layers),
+        entries=tuple(
+            _list_item(
+                state.table_for(row).item(code),
+                item,
+                state,
+                pack("ranking.item", row.sheet_id, n),
+                t,
             )
+            for n, (code, item) in enumerate(here.rows, here.first)
         ),
-        lines(
-            *(_item(state.table_for(row).item(code), item, state, t) for code, item in here.rows)
+        details=Details(
+            t("By part"), lines(layers_line(row.layers, state.layers, t), _parts(row, t))
         ),
+        section=t("Results of scoring"),
     )
     buttons = [
         button(f"{'≠ ' if item.differs else ''}{code}", "ranking.item", row.sheet_id, n)
         for n, (code, item) in enumerate(here.rows, here.first)
     ]
-    return Screen(
-        text,
+    return compose(
+        layout,
         (
             *grid(buttons, 3),
             *here.turning,
-            *ways,
-            (button(t("◀️ Back to the table"), "ranking.show", state.period.period_id, 0),),
+            *as_role("link", ways),
+            back_row(t("◀️ Back to the table"), "ranking.show", state.period.period_id, 0),
         ),
         route=here.route,
         topic=topic(state.period.period_id),
@@ -316,15 +329,14 @@ def _parts(row: TableRow, t: Translator) -> Markup:
     return Markup("{}").format(" · ".join(told))
 
 
-def _item(found: Item, item: TableItem, state: ScoreTable, t: Translator) -> Markup:
+def _list_item(found: Item, item: TableItem, state: ScoreTable, to: str, t: Translator) -> Entry:
     code = plain(f"{found.code} {t.pick(found.name_vi, found.name_en)}", NAMED)
     if item.not_assigned:
-        return t("• %(code)s: not assigned", code=code)
+        return Entry(code, note=t("not assigned"), to=to)
     points = " → ".join(
         t.points(item.layers[layer]) if layer in item.layers else "–" for layer in state.layers
     )
-    mark = Markup(" <b>≠</b>") if item.differs else Markup("")
-    return t("• %(code)s: %(points)s%(mark)s", code=code, points=points, mark=mark)
+    return Entry(code, f"{points} ≠" if item.differs else points, to=to)
 
 
 def item(

@@ -267,6 +267,8 @@ class Evidence(Table, table=True):
     at: datetime
     removed_at: datetime | None = Field(default=None)
     removed_by: int | None = Field(default=None, foreign_key="person.id")
+    caption: str | None = Field(default=None, max_length=1000)
+    """The text that was sent with the file, unless it named the decision."""
 
 
 # -- appraisal ------------------------------------------------------------------------------------

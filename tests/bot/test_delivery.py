@@ -72,7 +72,7 @@ async def test_what_was_accepted_before_a_crash_is_served_after_it(either_stage)
     await either_stage.restart()
 
     assert entries(either_stage, phone)["I.1.1"].version == 1
-    assert "Đã lưu I.1.1" in phone.card
+    assert "✓ I.1.1" in phone.card
 
 
 async def test_a_card_that_was_not_shown_before_a_crash_is_shown_after_it(either_stage):
@@ -89,7 +89,7 @@ async def test_a_card_that_was_not_shown_before_a_crash_is_shown_after_it(either
     await either_stage.restart()
     await either_stage.later(seconds=30)
 
-    assert "Đã lưu I.1.1" in phone.card
+    assert "✓ I.1.1" in phone.card
 
 
 async def test_done_updates_keep_no_message(stage):
@@ -171,7 +171,7 @@ async def test_whoever_has_deleted_their_card_sees_what_came_of_an_answer(stage,
     await stage.later(minutes=0 if for_all else 11)
     await phone.send("92,5")
 
-    assert "Đã lưu I.1.1" in phone.card
+    assert "✓ I.1.1" in phone.card
 
 
 async def test_who_blocks_the_bot_is_marked_and_the_head_is_told_once(either_stage):
@@ -219,7 +219,7 @@ async def test_of_a_new_bot_that_nobody_has_opened_yet_the_head_gets_one_list(ei
     assert "t.me/thidua_moi_bot" in told
     assert "Hải quan" not in told
     assert not any("Không gửi được tin" in text for text in head.texts)
-    assert "1/42" in phone.card or "CHƯA NỘP" in phone.card
+    assert "I.1.1 · tối đa" in phone.card or "CHƯA NỘP" in phone.card
 
 
 async def test_a_letter_owed_twice_is_sent_once(either_stage):
@@ -286,7 +286,7 @@ async def test_after_an_outage_people_are_told_on_their_cards(stage):
     await stage.restart()
 
     assert "bị gián đoạn từ 08:30 đến 08:33" in phone.card
-    assert "nội dung 1/42" in phone.card
+    assert "I.1.1 · tối đa" in phone.card
 
 
 async def test_after_a_short_restart_nobody_is_disturbed(stage):

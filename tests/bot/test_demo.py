@@ -220,9 +220,9 @@ async def a_cluster_is_played_to_the_deadline(stage, tmp_path):
     await press(officer, "Bắt đầu tự chấm điểm")
     await press(officer, "Bắt đầu từ I.1.1")
     await press(officer, "95%")
-    await expect(card(officer)).to_contain_text("Đã lưu I.1.1")
+    await expect(card(officer)).to_contain_text("✓ I.1.1")
     await types(officer, "80/100")
-    await expect(card(officer)).to_contain_text("Đã lưu I.1.2")
+    await expect(card(officer)).to_contain_text("✓ I.1.2")
     await expect(card(head)).to_contain_text("Kho bạc Nhà nước – hoàn thành 6%")
 
     await press(officer, "Phần I")
@@ -341,7 +341,7 @@ async def others_need_no_telegram(stage):
     page = by_mail.frame_locator("iframe")
     for name in ("Bắt đầu tự chấm điểm", "Bắt đầu từ I.1.1", "95%"):
         await clicks(page.get_by_role("button", name=name, exact=name == "95%"))
-    await expect(page.locator("#card")).to_contain_text("Đã lưu I.1.1")
+    await expect(page.locator("#card")).to_contain_text("✓ I.1.1")
 
     by_office = await phone(stage, "không dùng Telegram", "Zalo của cơ quan")
     by_zalo = await phone(stage, "không dùng Telegram", "tin qua Zalo ·")

@@ -56,7 +56,7 @@ async def test_notices_stay_for_who_wants_them_to(stage):
     phone = await at_item(stage, 1)
     await phone.tap("95%")
 
-    assert "Đã lưu I.1.1" in phone.toast
+    assert "✓ I.1.1" in phone.toast
     assert not phone.person.toasts[-1].show_alert
 
     await to_settings(phone)
@@ -67,7 +67,7 @@ async def test_notices_stay_for_who_wants_them_to(stage):
     await go_to(phone, 1)
     await phone.tap("90%")
 
-    assert "Đã lưu I.1.1" in phone.toast
+    assert "✓ I.1.1" in phone.toast
     assert phone.person.toasts[-1].show_alert
 
     await to_settings(phone)

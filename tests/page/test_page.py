@@ -175,7 +175,7 @@ async def test_a_whole_sheet_is_one_table_and_a_wrong_line_stays_in_its_field(st
 
     await visitor.fill(n1="92,5")
 
-    assert "Đã lưu kết quả của 1 nội dung" in visitor.card
+    assert "Đã lưu 1 mục" in visitor.card
     assert not visitor.tree.xpath("//*[@name='line.1']")[0].get("value")
     assert visitor.tree.xpath("//*[@name='line.2']")[0].get("value") == "95"  # not taken yet
 

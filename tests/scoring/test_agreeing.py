@@ -141,7 +141,7 @@ async def test_closing_waits_for_those_who_may_still_submit(stage):
     await stage.later(seconds=5)
     await to_table(head)
 
-    assert "Cục Hải quan: chưa nộp bảng tự chấm" in head.card
+    assert "Cục Hải quan · chưa nộp bảng" in head.card
 
 
 async def test_computed_items_are_compared_when_self_scoring_closes_and_not_typed(stage):

@@ -54,7 +54,7 @@ async def to_item(phone, code="I.1.1", unit=UNIT):
 
 async def agrees_to_the_rest(phone):
     """All that waits, with its confirmation."""
-    await phone.tap("nội dung còn lại")
+    await phone.tap("mục còn lại")
     await phone.tap(REST)
 
 
@@ -79,16 +79,16 @@ async def test_a_sheet_is_appraised_and_its_unit_told(stage):
     await head.send("90 vì chưa đủ minh chứng")
 
     assert "Đã lưu I.1.1: 95 → 90" in head.card
-    assert "nội dung 2/42" in head.card
+    assert "I.1.2 · tối đa" in head.card
 
     await head.tap("📋")
 
-    assert "đã thẩm định 1/42 nội dung" in head.card
+    assert "41 mục chờ thẩm định" in head.card
     assert "I.1.1: 95 → 90 – chưa đủ minh chứng" in head.card
 
-    await head.tap("Đồng ý 41 nội dung còn lại")
+    await head.tap("Đồng ý 41 mục còn lại")
 
-    assert "Công nhận 41 nội dung" in head.card
+    assert "Công nhận 41 mục" in head.card
 
     await head.tap(REST)
 
@@ -368,7 +368,7 @@ async def test_two_appraisers_in_the_same_moment_follow_each_other(either_stage)
 
     for phone in (head, colleague):
         await to_sheet(phone)
-        await phone.tap("nội dung còn lại")
+        await phone.tap("mục còn lại")
     for phone in (head, colleague):
         await phone.tap(REST, settle=False)
     await either_stage.settle()
@@ -380,14 +380,14 @@ async def test_two_appraisers_in_the_same_moment_follow_each_other(either_stage)
 async def test_agreeing_with_the_rest_twice_or_late_changes_nothing_unseen(stage):
     head, way = await closed(stage)
     await to_sheet(head)
-    await head.tap("nội dung còn lại")
+    await head.tap("mục còn lại")
     everything = head.data(REST)
     await to_sheet(head)
     await head.send("1=90 vì chưa đủ minh chứng")
     await head.tap_data(everything)
 
     assert "Số nội dung đã thay đổi" in head.card
-    assert "Công nhận 41 nội dung" in head.card
+    assert "Công nhận 41 mục" in head.card
     assert len(rows(stage, way)) == 1
 
     again = head.data(REST)
@@ -403,7 +403,7 @@ async def test_one_section_can_be_agreed_with_alone(stage):
     head, way = await closed(stage)
     await to_sheet(head)
     await head.tap("Phần II")
-    await head.tap("nội dung còn lại")
+    await head.tap("mục còn lại")
     await head.tap(REST)
 
     assert all(code.startswith("II.") for code in rows(stage, way))
@@ -477,7 +477,7 @@ async def test_a_returned_sheet_is_not_appraised_and_what_changed_waits_again(st
 
     await to_sheet(head)
 
-    assert "đã thẩm định 41/42 nội dung" in head.card
+    assert "\n1 mục chờ thẩm định" in head.card
 
     await head.tap("Phần I")
 
@@ -544,9 +544,9 @@ async def test_an_item_that_was_not_assigned_takes_no_points(stage):
 async def test_an_unanswered_item_is_recognised_with_0(stage):
     head, way = await closed(stage, {PLACE: {"I.1.1": None}})
     await to_sheet(head)
-    await head.tap("nội dung còn lại")
+    await head.tap("mục còn lại")
 
-    assert "1 nội dung đơn vị chưa chấm: 0 điểm" in head.card
+    assert "1 mục đơn vị chưa chấm: 0 điểm" in head.card
 
     await head.tap(REST)
 
@@ -578,12 +578,12 @@ async def test_the_head_is_not_told_how_far_others_have_come_with_its_own_sheet(
     head, way = await closed(stage)
     await to_sheet(deputy, "Cục Thuế")
     await deputy.tap("Phần II")
-    await deputy.tap("nội dung còn lại")
+    await deputy.tap("mục còn lại")
     await deputy.tap(REST)
     await head.send("/start")
     await head.tap("Thẩm định điểm")
 
-    assert line(head, "Cục Thuế").endswith("Cục Thuế – do đơn vị khác thẩm định")
+    assert line(head, "Cục Thuế").endswith("Cục Thuế · do đơn vị khác thẩm định")
 
     await agrees_to_the_rest(deputy)
     await deputy.tap("Gửi kết quả")
@@ -641,13 +641,13 @@ async def test_eight_units_with_two_changes_each_take_few_acts(stage):
         for label in ("📋", "Phần III", "III.1.1"):
             await phone.tap(label)
         await phone.send("1 vì thiếu biên bản")
-        for label in ("📋", "nội dung còn lại", REST, "Gửi kết quả"):
+        for label in ("📋", "mục còn lại", REST, "Gửi kết quả"):
             await phone.tap(label)
 
     async def by_typing(phone, unit):
         await phone.tap(unit)
         await phone.send("1=94 vì chưa đủ minh chứng\nIII.1.1=1 vì thiếu biên bản")
-        for label in ("nội dung còn lại", REST, "Gửi kết quả"):
+        for label in ("mục còn lại", REST, "Gửi kết quả"):
             await phone.tap(label)
 
     for phone in (head, deputy):
@@ -661,7 +661,7 @@ async def test_eight_units_with_two_changes_each_take_few_acts(stage):
     await deputy.tap("◀️")
     acts = len(stage.rows(Inbox)) - before
 
-    assert "đã có kết quả 8/8 đơn vị" in deputy.card
+    assert "8/8 đơn vị đã có kết quả" in deputy.card
     assert len(stage.rows(Appraisal)) == 8 * 42
     assert sum(bool(row.reason) for row in stage.rows(Appraisal)) == 16
     assert acts == 5 * 13 + 3 * 6, "twelve by buttons, five by typing, and one back to the list"
@@ -715,11 +715,11 @@ async def test_seven_sheets_that_are_accepted_as_declared_take_eight_taps(either
     await head.tap("Duyệt lần lượt 7 bảng")
     seen = []
     for _ in range(7):
-        assert "Đơn vị tự chấm" in head.card
+        assert "điểm tự chấm" in head.card
         seen.append(head.card)
         await head.tap("✅ Công nhận")
 
-    assert "đã có kết quả 7/8 đơn vị" in head.card
+    assert "7/8 đơn vị đã có kết quả" in head.card
     assert len(set(seen)) == 7, "each was on screen"
     assert any("I.1.1: 95%" in text for text in seen), "with what an appraiser looks at"
     assert len(rows(either_stage, way)) == 42
@@ -744,10 +744,10 @@ async def test_a_sheet_can_be_left_for_later_or_looked_at_item_by_item(stage):
     card = head.card
     await head.tap("Để sau")
 
-    assert "Đơn vị tự chấm" in head.card
+    assert "điểm tự chấm" in head.card
     assert head.card != card
 
     await head.tap("Từng nội dung")
 
-    assert "đã thẩm định 0/42 nội dung" in head.card
+    assert "42 mục chờ thẩm định" in head.card
     assert not any(row.appraised_at for row in stage.rows(Sheet))

@@ -52,8 +52,8 @@ async def test_the_leader_approves_and_hands_in_with_one_press(either_stage):
     await officer.tap("📨 Trình")
 
     assert "Đang chờ lãnh đạo đơn vị duyệt" in officer.card
-    assert "Tổng điểm: 95" in leader.text
-    assert "31 nội dung chưa chấm" in leader.text
+    assert "95 điểm tự chấm" in leader.text
+    assert "31 mục chưa chấm" in leader.text
 
     await leader.tap("Duyệt và nộp")
 

@@ -60,12 +60,12 @@ async def test_the_board_says_how_far_each_unit_is_and_how_many_days_are_left(ei
     assert "1/8 đơn vị đã nộp" in head.card
     assert "còn 14 ngày" in head.card
     assert "✅" in line(head, "Cục Hải quan")
-    assert "đã nộp, 95 điểm" in line(head, "Cục Hải quan")
-    assert "📝" in line(head, "Kho bạc")
-    assert "hoàn thành 3%" in line(head, "Kho bạc")
-    assert "⬜" in line(head, "Cục Thống kê")
+    assert "đã nộp · 95 điểm" in line(head, "Cục Hải quan")
+    assert "chưa nộp" in line(head, "Kho bạc")
+    assert "đã chấm 3%" in line(head, "Kho bạc")
+    assert "⏳" in line(head, "Cục Thống kê")
     assert "chưa bắt đầu" in line(head, "Cục Thống kê")
-    assert "🚫" in line(head, "Ngân hàng")
+    assert "chưa nộp" in line(head, "Ngân hàng")
     assert "chưa có người tham gia" in line(head, "Ngân hàng")
 
     board = head.card_id
@@ -78,7 +78,7 @@ async def test_the_board_says_how_far_each_unit_is_and_how_many_days_are_left(ei
     await either_stage.later(days=10)
 
     assert "Đã hết thời gian nộp" in head.chat.posts[board].data["text"]
-    assert "chưa nộp, đã hết thời gian nộp" in line(head, "Kho bạc", board)
+    assert "chưa nộp · đã hết thời gian nộp" in line(head, "Kho bạc", board)
 
 
 async def test_the_open_board_follows_by_itself(stage):
@@ -86,7 +86,7 @@ async def test_the_open_board_follows_by_itself(stage):
     card = head.card_id
     await half.send("80/100")
 
-    assert "hoàn thành 6%" in line(head, "Kho bạc")
+    assert "đã chấm 6%" in line(head, "Kho bạc")
 
     await to_check(half)
     await half.tap(SUBMIT)

@@ -34,7 +34,7 @@ def rows(stage, **equals):
 async def at_evidence(stage, number, unit="Cục Hải quan", role=Role.LEADER):
     """A person of a unit looking at the evidence of an item."""
     phone = await at_item(stage, number, unit, role)
-    await phone.tap("📎 Minh chứng")
+    await phone.tap("Minh chứng")
     return phone
 
 
@@ -90,15 +90,16 @@ async def test_a_photo_sent_right_at_the_item_becomes_its_evidence(stage):
 
     await phone.tap("Bổ sung sau" if "Bổ sung sau" in " ".join(phone.buttons) else "Về nội dung")
 
-    assert "📎 Minh chứng (1)" in phone.buttons
+    assert "Minh chứng (1)" in phone.buttons
 
 
+@pytest.mark.telegram
 async def test_a_photo_right_after_an_answer_proves_what_was_answered(stage):
     phone = await at_item(stage, 1)
     await phone.tap("95%")
 
-    assert "I.1.2." in phone.card, "the next item has come by itself"
-    assert "gửi ngay lúc này được lưu vào nội dung I.1.1" in phone.card
+    assert "I.1.2 · " in phone.card, "the next item has come by itself"
+    assert "gửi lúc này được lưu vào I.1.1" in phone.card
 
     await phone.send_photo(sample.photo_from_a_phone())
 
@@ -240,7 +241,7 @@ async def test_an_item_that_needs_evidence_counts_nothing_until_it_has_some(stag
     await phone.tap_data(f"sheet.show:{sheet_of(phone)}")
 
     assert phone.points == "0"
-    assert "1 nội dung chưa có minh chứng nên chưa được tính điểm: B.4" in phone.card
+    assert "1 mục chưa có minh chứng nên chưa được tính điểm: B.4" in phone.card
 
     await phone.tap("📎 Minh chứng B.4")
     await phone.send_file("qd.pdf", sample.pdf())
@@ -280,7 +281,7 @@ async def test_the_check_list_names_what_the_evidence_leaves_open(stage):
     await proven(stage)
     await to_check(phone)
 
-    assert "1 nội dung chưa có minh chứng nên chưa được tính điểm: B.1" in phone.card
+    assert "1 mục chưa có minh chứng nên chưa được tính điểm: B.1" in phone.card
     assert "chưa ghi số, ngày, cơ quan ban hành quyết định: B.4" in phone.card
 
     await phone.tap("📎 Minh chứng B.1")
@@ -336,7 +337,7 @@ async def test_what_is_handed_in_is_what_was_shown_and_the_receipt_covers_the_ev
 async def test_a_decision_is_asked_for_and_named_in_one_message(either_stage):
     phone = await proven(either_stage)
 
-    assert "Tài liệu 1: đề nghị nhập số, ngày và cơ quan ban hành" in phone.card
+    assert "Tài liệu 1: nhập số, ngày và cơ quan ban hành" in phone.card
 
     await phone.send(DECISION)
     row = rows(either_stage)[0]
@@ -359,7 +360,7 @@ async def test_what_is_written_under_the_file_may_name_the_decision(stage):
 
     await phone.send_file("b.pdf", sample.pdf(2), caption="ảnh chụp hôm qua")
 
-    assert "Tài liệu 2: đề nghị nhập số" in phone.card
+    assert "Tài liệu 2: nhập số" in phone.card
 
 
 async def test_an_item_that_asks_for_no_decision_asks_for_none(stage):
@@ -633,7 +634,7 @@ async def test_a_sheet_handed_in_lets_its_evidence_be_seen_and_not_be_changed(st
     assert "không cần gửi tệp" in phone.card
 
     await phone.tap_data(f"sheet.item:{sheet}:{B4}")
-    await phone.tap("📎 Minh chứng (1)")
+    await phone.tap("Minh chứng (1)")
     await phone.tap("1. qd.pdf")
 
     assert phone.buttons == ["📥 Xem tệp", "◀️ Danh sách minh chứng"]
@@ -680,7 +681,7 @@ async def test_where_the_table_says_so_evidence_may_follow_until_the_unit_is_tol
 
     assert "vẫn nhận minh chứng bổ sung" in phone.card
 
-    await phone.tap("📎 Minh chứng (0)")
+    await phone.tap("Minh chứng")
     await phone.send_file("xep-loai.pdf", sample.pdf())
     await phone.send(DECISION)
     (piece,) = rows(stage)

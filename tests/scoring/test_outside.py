@@ -75,7 +75,7 @@ async def test_the_head_names_a_body_whose_person_scores_its_part_of_all_sheets(
     for _ in range(4):
         await guest.tap("✅ Công nhận")
 
-    assert "đã chấm 8/8 đơn vị" in guest.card
+    assert "8/8 đơn vị đã chấm" in guest.card
 
     await head.seeks("⚖️ Thẩm định")
 
@@ -120,13 +120,13 @@ async def test_until_a_body_has_scored_the_head_does_the_rest_and_can_do_without
     assert owing(stage) == {**heads, body: 7}, "now its result can be sent"
 
     await head.tap_data(f"appraisal.sheet:{way.sheet_of('Kho bạc')}")
-    await head.tap("nội dung còn lại")
+    await head.tap("mục còn lại")
     await head.tap("✅ Đồng ý")
 
     assert "Chờ Sở Tài chính chấm: II.1.1, II.1.2, II.1.3, III.2.1" in head.card
 
     await head.tap("Phần II")
-    await head.tap("nội dung còn lại")
+    await head.tap("mục còn lại")
 
     assert "do Sở Tài chính chấm" in head.card, "it can be done in its place"
 

@@ -295,7 +295,7 @@ async def test_the_year_can_come_of_its_quarters(stage):
     await head.tap("Xem bảng tổng hợp điểm")
 
     assert "2. Cục Thống kê: 90,51\n3. Kho bạc Nhà nước: 95,5\n4. Ngân hàng" in head.card
-    assert "1. Cục Thuế: chưa nộp bảng tự chấm" in head.card
+    assert "1. Cục Thuế · chưa nộp bảng" in head.card
 
     member = await stage.joins("Kho bạc")
 

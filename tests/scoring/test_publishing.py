@@ -20,7 +20,7 @@ async def test_a_cluster_may_always_show_the_points(stage):
     _, half = await begun(stage)
     await to_board(half)
 
-    assert "đã nộp, 95 điểm" in line(half, "Cục Hải quan")
+    assert "đã nộp · 95 điểm" in line(half, "Cục Hải quan")
 
     await half.tap("✅ Cục Hải quan")
     await half.tap("Xem bảng tự chấm điểm")

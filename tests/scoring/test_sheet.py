@@ -45,17 +45,16 @@ async def test_a_typed_result_is_computed_and_the_next_item_is_asked(stage):
     phone = await at_item(stage, 1)
     await phone.send("92,5")
 
-    assert "Đã lưu I.1.1" in phone.card
-    assert "92,5 điểm" in phone.card
-    assert "92,5%" in phone.card
-    assert "nội dung 2/42" in phone.card
+    assert "✓ I.1.1" in phone.card
+    assert "92,5/100 điểm" in phone.card
+    assert "I.1.2 · tối đa" in phone.card
 
 
 async def test_a_button_gives_the_same_answer_as_typing(stage):
     phone = await at_item(stage, 1)
     await phone.tap("95%")
 
-    assert "Đã lưu I.1.1 → 95 điểm" in phone.card
+    assert "✓ I.1.1: 95/100 điểm" in phone.card
 
 
 async def test_the_typed_reply_is_taken_away_and_the_card_stays_one_message(stage):
@@ -73,26 +72,26 @@ async def test_an_answer_can_be_given_from_the_section_by_number_or_code(stage):
     await phone.tap("Phần I")
     await phone.send("1=92,5")
 
-    assert "Đã lưu I.1.1" in phone.card
+    assert "✓ I.1.1" in phone.card
 
     await phone.tap("Phần I")
     await phone.send("i.1.2 = 80/100")
 
-    assert "Đã lưu I.1.2" in phone.card
+    assert "✓ I.1.2" in phone.card
 
 
 async def test_of_several_answers_the_good_are_taken_and_the_bad_are_named(stage):
     phone = await at_item(stage, 1)
     await phone.send("1=90\n2=nhiều\n99=8")
 
-    assert "Đã lưu kết quả của 1 nội dung" in phone.card
+    assert "Đã lưu 1 mục" in phone.card
     assert "“2=nhiều”" in phone.card
     assert "“99=8”" in phone.card
     assert list(entries(stage, phone)) == ["I.1.1"]
 
     await phone.send("1=90\n2=95/100")
 
-    assert "2 nội dung" in phone.card
+    assert "Đã lưu 2 mục" in phone.card
     assert len(entries(stage, phone)) == 2
 
 
@@ -134,7 +133,8 @@ async def test_a_typed_line_that_takes_points_is_read_back_first(stage):
 async def test_the_last_answer_can_be_undone_once(stage):
     phone = await at_item(stage, 1)
     await phone.tap("95%")
-    await phone.tap("Hoàn tác I.1.1")
+    await phone.tap("Sửa")
+    await phone.tap("Hoàn tác")
 
     assert "Đã hoàn tác" in phone.card
     assert entries(stage, phone)["I.1.1"].answer is None
@@ -145,6 +145,7 @@ async def test_undo_refuses_when_a_colleague_has_changed_the_item_since(stage):
     phone = await at_item(stage, 1)
     colleague = await stage.joins("Cục Hải quan", Role.OFFICER)
     await phone.tap("95%")
+    await phone.tap("Sửa")
     undo = phone.data("Hoàn tác")
     await go_to(colleague, 1)
     await colleague.tap("80%")
@@ -197,7 +198,7 @@ async def test_counting_up_and_down_keeps_the_item_on_screen(stage):
     plus = next(label for label in phone.buttons if label.startswith("➕"))
     await phone.tap(plus)
 
-    assert "nội dung 7/42" in phone.card
+    assert "I.2.3 · tối đa" in phone.card
     assert any("(1)" in label for label in phone.buttons)
 
     await phone.tap("➖")
@@ -209,7 +210,7 @@ async def test_nothing_happened_is_one_press(stage):
     phone = await at_item(stage, 7)
     await phone.tap("✅")
 
-    assert "Đã lưu" in phone.card
+    assert "✓ I.2." in phone.card
 
 
 async def test_a_level_is_chosen_by_button_number_or_words(stage):
@@ -218,7 +219,7 @@ async def test_a_level_is_chosen_by_button_number_or_words(stage):
     await phone.tap_data(f"sheet.item:{sheet}:5")
     await phone.tap("1. ")
 
-    assert "Đã lưu" in phone.card
+    assert "✓ I.2." in phone.card
 
     await phone.tap_data(f"sheet.item:{sheet}:5")
     await phone.send("2")
@@ -306,14 +307,14 @@ async def test_a_wrong_answer_is_answered_with_what_to_do_and_changes_nothing(st
 
     assert phone.card.startswith("⚠️")
     assert "đề nghị" in phone.card.lower()
-    assert "nội dung 1/42" in phone.card
+    assert "I.1.1 · tối đa" in phone.card
     assert not entries(stage, phone)
     assert phone.card_id > before, "the card stands below what was typed"
     assert any(post.data.get("text", "")[:5] == text[:5] for post in phone.posts), "nothing is lost"
 
     await phone.send("92,5")
 
-    assert "Đã lưu I.1.1" in phone.card
+    assert "✓ I.1.1" in phone.card
 
 
 @pytest.mark.parametrize("text", ["92.5", "92,5", "92,50", "９２,５", "92,5%", " 92,5 "])
@@ -321,7 +322,7 @@ async def test_a_number_is_taken_however_it_is_written(stage, text):
     phone = await at_item(stage, 1)
     await phone.send(text)
 
-    assert "92,5 điểm" in phone.card
+    assert "92,5/100 điểm" in phone.card
 
 
 @pytest.mark.parametrize("text", ["không giao", "KHÔNG GIAO", "khong giao", "kho\u0302ng giao"])
@@ -331,7 +332,7 @@ async def test_words_are_understood_with_and_without_diacritics(stage, text):
     await phone.tap_data(f"sheet.item:{sheet}:6")
     await phone.send(text)
 
-    assert "Đã lưu" in phone.card
+    assert "✓ I.2." in phone.card
 
 
 async def test_a_file_where_none_is_expected_is_answered(stage):
@@ -420,13 +421,13 @@ async def read_slowly(stage):
 async def test_a_second_tap_within_a_second_does_not_answer_the_next_question(stage):
     phone = await read_slowly(stage)
     await phone.tap_data(answers(phone)[0])
-    assert "I.2.2. " in phone.card
+    assert "I.2.2 · " in phone.card
     following = answers(phone)[0]
 
     stage.clock.advance(timedelta(milliseconds=600))
     await phone.tap_data(following)
 
-    assert "I.2.2. " in phone.card
+    assert "I.2.2 · " in phone.card
     assert "vừa hiện ra" in phone.toast
     assert stage.by_page or not phone.person.toasts[-1].show_alert
     assert set(entries(stage, phone)) == {"I.2.1"}
@@ -443,8 +444,8 @@ async def test_a_second_tap_on_the_old_question_leads_on_like_the_first(stage):
     await phone.tap_data(answer)
     await phone.tap_data(answer)
 
-    assert "Đã lưu I.2.1" in phone.card
-    assert "I.2.2. " in phone.card
+    assert "✓ I.2.1" in phone.card
+    assert "I.2.2 · " in phone.card
 
 
 async def test_another_answer_made_on_the_old_question_corrects_that_one(stage):

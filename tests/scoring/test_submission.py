@@ -51,13 +51,12 @@ async def test_the_check_list_names_what_is_missing_and_says_that_it_counts_0(st
     await phone.tap("95%")
     await to_check(phone)
 
-    assert "Nội dung đã chấm: 1/32" in phone.card
-    assert "31 nội dung chưa chấm, sẽ tính 0 điểm" in phone.card
+    assert "1/32 mục" in phone.card
+    assert "31 mục chưa chấm, sẽ tính 0 điểm" in phone.card
     assert "• I.1.2" in phone.card
     assert "• I.1.1 " not in phone.card
     assert "và 19 nội dung khác" in phone.card
-    assert "Đơn vị có điểm thưởng không?" in phone.card
-    assert "Đơn vị có điểm trừ phải khai không?" in phone.card
+    assert "Chưa khai điểm thưởng và điểm trừ" in phone.card
 
     await phone.tap("Điểm thưởng")
 
@@ -67,7 +66,7 @@ async def test_the_check_list_names_what_is_missing_and_says_that_it_counts_0(st
 
     await phone.tap("Bổ sung I.1.2")
 
-    assert "nội dung 2/42" in phone.card
+    assert "I.1.2 · tối đa" in phone.card
 
 
 @pytest.mark.by_page_too
@@ -80,7 +79,7 @@ async def test_the_receipt_says_number_time_and_total_to_everyone_of_the_unit(st
     for each in (phone, colleague):
         letter = next(text for text in each.texts if f"Mã tiếp nhận: {receipt}" in text)
         assert "08:30 ngày 09/11/2026" in letter
-        assert "Tổng điểm: 95" in letter
+        assert "95 điểm tự chấm" in letter
 
 
 async def test_the_papers_that_go_with_the_sheet_are_named_before_and_after(stage):
@@ -169,7 +168,7 @@ async def test_a_full_sheet_that_is_not_handed_in_is_not_finished(stage):
     await head.send("/start")
     await head.seeks("Bảng theo dõi tiến độ")
 
-    assert "đã chấm 100%, CHƯA nộp" in head.card
+    assert "chưa nộp · đã chấm 100%" in head.card
 
 
 async def test_a_sheet_can_be_withdrawn_until_the_deadline_and_not_after(stage):
@@ -179,7 +178,7 @@ async def test_a_sheet_can_be_withdrawn_until_the_deadline_and_not_after(stage):
     await phone.tap("Xem bảng đã nộp")
     await phone.tap("Rút lại để chỉnh sửa")
 
-    assert "trở về bản nháp" in phone.card
+    assert "tính là chưa nộp" in phone.card
 
     data = phone.data("↩️ Rút lại")
     await phone.tap("↩️ Rút lại")
@@ -306,3 +305,14 @@ async def test_a_submission_keeps_a_copy_of_the_entries(stage):
 
     assert kept["I.1.1"]["answer"]["actual"].startswith("95")
     assert kept["I.1.1"]["points"].startswith("95")
+
+
+async def test_the_total_says_which_points_are_still_to_be_computed(stage):
+    phone = await at_item(stage, 1)
+    await phone.send("1=95\n2=120/100\n4=110/100")
+    pending = "Chưa gồm 2 mục so với toàn cụm (tối đa 90 điểm)"
+    for step in ("Kiểm tra và nộp", SUBMIT):
+        await phone.tap(step)
+
+        assert phone.points == "95"
+        assert pending in phone.card

@@ -51,7 +51,7 @@ async def test_a_whole_sheet_takes_little_more_than_one_act_an_item(stage):
 
         assert stage.rows(Sheet, id=sheet)[0].answered == done, phone.card
 
-    assert "Không còn nội dung thiếu" in phone.card
+    assert "32/32 mục" in phone.card
 
     await hands.tap("Nộp, tổng")
     row = stage.rows(Sheet, id=sheet)[0]

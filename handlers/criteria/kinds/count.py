@@ -4,7 +4,7 @@ from decimal import Decimal
 
 from markupsafe import Markup
 
-from handlers.criteria.kinds.view import HIGHEST, KindView, Offer, Offers, unit_sign
+from handlers.criteria.kinds.view import HIGHEST, KindView, Offer, Offers, name_unit, unit_sign
 from handlers.documents.listbook.layout import NUMBER, Column
 from handlers.documents.sheetbook.cells import Check, a_count, if_number, plain
 from handlers.documents.sheetbook.file import ItemRows, at, times_in
@@ -62,12 +62,17 @@ class CountView(KindView):
         return t("%(points)s points each time, at most %(max)s.", points=points, max=highest)
 
     def question(self, state: ItemState, t: Translator) -> Markup:
-        if state.item.every > 1:
-            return t("How much was it? Type a whole number or press a button.")
-        return t("How many times? Type a number or press a button.")
+        if state.item.every > 1 or state.item.unit:
+            return t("What was the result%(unit)s?", unit=name_unit(state.item))
+        return t("How many times?")
+
+    def hint(self, state: ItemState, t: Translator) -> Markup:
+        return t("Or type another number")
 
     def offers(self, state: ItemState, t: Translator) -> Offers:
-        return grid([Offer(str(n), str(n)) for n in _counts(state.item)], QUICK_COUNTS)
+        given = state.answer.count if state.answer else None
+        offers = [Offer(str(n), str(n), chosen=n == given) for n in _counts(state.item)]
+        return grid(offers, QUICK_COUNTS)
 
     def formula(self, block: Block, working: Working, t: Translator) -> str:
         item, result = block.item, f"{RESULT}{block.row}"

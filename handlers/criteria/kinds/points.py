@@ -34,12 +34,10 @@ class PointsView(KindView):
         return t("Any number of points from 0 to %(max)s.", max=most(state.item, t))
 
     def question(self, state: ItemState, t: Translator) -> Markup:
-        if state.item.highest == UNCAPPED:
-            return t("How many points? Type a number, or press a button.")
-        return t(
-            "How many points? Type a number from 0 to %(max)s, or press a button.",
-            max=most(state.item, t),
-        )
+        return t("How many points?")
+
+    def hint(self, state: ItemState, t: Translator) -> Markup:
+        return t("Or type another number")
 
     def offers(self, state: ItemState, t: Translator) -> Offers:
         given = state.answer.actual if state.answer else None

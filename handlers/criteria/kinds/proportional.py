@@ -5,7 +5,16 @@ from decimal import Decimal
 from markupsafe import Markup
 
 from handlers.criteria.kinds.measured import MeasuredView
-from handlers.criteria.kinds.view import HIGHEST, TAKING, Offer, Offers, goal_of, taking, unit_sign
+from handlers.criteria.kinds.view import (
+    HIGHEST,
+    TAKING,
+    Offer,
+    Offers,
+    goal_of,
+    name_unit,
+    taking,
+    unit_sign,
+)
 from handlers.documents.listbook.layout import NUMBER, SHARE, Column
 from handlers.documents.sheetbook.cells import if_number, plain, taken
 from handlers.documents.sheetbook.layout import MOST, RESULT, TARGET, Block
@@ -41,18 +50,28 @@ class ProportionalView(MeasuredView):
         )
 
     def question(self, state: ItemState, t: Translator) -> Markup:
+        goal, item = goal_of(state), state.item
+        if goal is None:
+            return t("What were result and target%(unit)s?", unit=name_unit(item))
+        if item.unit == PERCENT:
+            return t("How many per cent were reached?")
+        return t("What was the result%(unit)s?", unit=name_unit(item))
+
+    def hint(self, state: ItemState, t: Translator) -> Markup:
         if goal_of(state) is None:
-            return t("Type result and target, for example 12/15.")
-        if state.item.counted:
-            return t("What was the result? Type it, and after a semicolon the deductions: 95; 2")
-        return t("What was the result? Type a number, for example 92,5, or press a button.")
+            return t("For example 120/100")
+        if state.item.unit == PERCENT:
+            return t("Another number, such as 92,5")
+        return t("Or type another number")
 
     def offers(self, state: ItemState, t: Translator) -> Offers:
         goal, sign = goal_of(state), unit_sign(state.item)
         if goal is None:
             return ()
         quick = QUICK_RATES if state.item.unit == PERCENT else (_shortest(goal),)
-        return grid([Offer(f"{each}{sign}", each) for each in quick], 4)
+        given = state.answer.actual if state.answer and state.answer.target is None else None
+        offers = [Offer(f"{each}{sign}", each, chosen=Decimal(each) == given) for each in quick]
+        return grid(offers, 4)
 
     def formula(self, block: Block, working: Working, t: Translator) -> str:
         item, row = block.item, block.row

@@ -23,11 +23,12 @@ class SubtractView(KindView):
 
     def question(self, state: ItemState, t: Translator) -> Markup:
         if len(state.item.counted) > 1:
-            return t(
-                "How many times did each happen? Enter COUNTS, not points, in the order above, "
-                "for example 0 2 (0 = full points)."
-            )
-        return t("How many times did it happen? Enter a COUNT, not points (0 = full points).")
+            return t("How many times did each happen?")
+        return t("How many times did it happen?")
+
+    def hint(self, state: ItemState, t: Translator) -> Markup:
+        example = "0 " * (len(state.item.counted) - 1) + "2"
+        return t("Times, such as %(example)s", example=example)
 
     def offers(self, state: ItemState, t: Translator) -> Offers:
         """“None at all”, and one less or one more of each violation."""

@@ -3,7 +3,7 @@
 from markupsafe import Markup
 
 from handlers.criteria.kinds.measured import MeasuredView
-from handlers.criteria.kinds.view import Offers
+from handlers.criteria.kinds.view import Offers, name_unit
 from handlers.documents.listbook.layout import SHARE, Column, choice
 from handlers.documents.sheetbook.cells import plain, text
 from handlers.documents.sheetbook.layout import RESULT, Block, later_words
@@ -33,8 +33,11 @@ class TargetLeaderView(MeasuredView):
 
     def question(self, state: ItemState, t: Translator) -> Markup:
         if state.target:
-            return t("What was the result? Type a number, for example 120.")
-        return t("Type result and target, for example 120/100 (target 0 if none was assigned).")
+            return t("What was the result%(unit)s?", unit=name_unit(state.item))
+        return t("What were result and target%(unit)s?", unit=name_unit(state.item))
+
+    def hint(self, state: ItemState, t: Translator) -> Markup:
+        return t("For example 120") if state.target else t("For example 120/100")
 
     def offers(self, state: ItemState, t: Translator) -> Offers:
         """No result is more likely than another."""

@@ -54,7 +54,11 @@ class KindView(ABC):
 
     @abstractmethod
     def question(self, state: ItemState, t: Translator) -> Markup:
-        """What is asked, with an example of an answer."""
+        """Return the question, with the unit of measure."""
+
+    def hint(self, state: ItemState, t: Translator) -> Markup:
+        """Say how to type an answer; empty where the offers are the only answers."""
+        return NO_WORDS
 
     @abstractmethod
     def offers(self, state: ItemState, t: Translator) -> Offers:
@@ -109,3 +113,8 @@ def unit_sign(item: Item) -> str:
 def goal_of(state: ItemState) -> Decimal | None:
     """The target that counts: the head's, else the table's; none if the unit must state it."""
     return state.target or state.item.target
+
+
+def name_unit(item: Item) -> str:
+    """Return the unit of measure in brackets, for a question; empty if there is none."""
+    return f" ({item.unit})" if item.unit else ""

@@ -2,15 +2,20 @@
 
 from dataclasses import replace
 
+from handlers.arguments import with_args
 from handlers.scoring.board_view import SHEET_PAGE
 from handlers.scoring.sheets import evidence_view as view
+from handlers.scoring.sheets import question_view
+from handlers.scoring.sheets.sheet import ask_if_meant
 from handlers.screen import Button, Screen, button, lines
 from handlers.turn import Turn, Upload
 from models.criteria.queries import table_of
+from models.criteria.rules.items import parse_answer
 from models.people.refusals import NotForYou
 from models.scoring import access
 from models.scoring.access import OpenSheet
 from models.scoring.actions import evidence as act
+from models.scoring.actions.sheet import answer_if_plausible
 from models.scoring.queries.cross import task_on
 from models.scoring.queries.evidence import (
     Piece,
@@ -20,13 +25,20 @@ from models.scoring.queries.evidence import (
     piece_of,
     pieces_of,
 )
-from models.scoring.queries.sheet import SheetView, sheet_view
+from models.scoring.queries.sheet import ItemState, SheetView, sheet_view
 from models.scoring.reader import reader_of
-from models.scoring.refusals import EnteredByProxy, EvidenceGone, NotAsked, NothingToDescribe
+from models.scoring.refusals import (
+    ChangedMeanwhile,
+    EnteredByProxy,
+    EvidenceGone,
+    NotAsked,
+    NothingToDescribe,
+    UnknownItem,
+)
 from models.scoring.rules.evidence import parse_decision, reads_as_link
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import EvidenceKind
-from models.shared.refusals import UnknownButton
+from models.shared.refusals import Refusal, UnknownButton
 
 NEWEST = 999
 """The last page, whichever it is."""
@@ -81,14 +93,59 @@ def show(turn: Turn) -> Screen:
     return _list(turn, sheet_id, code, turn.page_at(2))
 
 
-def take(turn: Turn) -> Screen:
-    """A file that was sent; what was written under it may name the decision."""
+@with_args
+def take(turn: Turn, sheet_id: int, number: int, asked: int = 0, seen: int = 0) -> Screen:
+    """Attach a file to item `number`; the text sent with it stays under the same item.
+
+    `asked` is the item whose question is on screen, at version `seen`. A text that answers it is
+    stored as the answer and takes the file there. Any other text describes the file.
+    """
     if turn.upload is None:
         raise UnknownButton
-    sheet_id, code = _item(turn)
-    file, caption = given(turn.upload), turn.upload.caption
-    attached = act.attach(turn.session, turn.me, sheet_id, code, file, caption, turn.now)
+    _, sheet = _mine(turn, sheet_id)
+    file, text = given(turn.upload), turn.upload.caption
+    state = sheet.items[_code(sheet, asked or number)]
+    if sheet.status.editable and (asked or state.answer is None) and _is_answer(state, text):
+        return _answer_with_file(
+            turn, sheet_id, state, turn.upload, seen if asked else state.version
+        )
+    attached = act.attach(
+        turn.session, turn.me, sheet_id, _code(sheet, number), file, text, turn.now
+    )
+    if unconfirmed := turn.kept_text(question_view.name_doubt(sheet_id, number)):
+        return _read_back(turn, number, unconfirmed, seen)
     return received(turn, sheet_id, attached)
+
+
+def _is_answer(state: ItemState, text: str) -> bool:
+    try:
+        parse_answer(state.item, text, state.target)
+    except Refusal:
+        return False
+    return True
+
+
+def _answer_with_file(
+    turn: Turn, sheet_id: int, state: ItemState, upload: Upload, seen: int
+) -> Screen:
+    code, text = state.item.code, upload.caption
+    attached = act.attach(turn.session, turn.me, sheet_id, code, given(upload), "", turn.now)
+    try:
+        saved = answer_if_plausible(
+            turn.session, turn.me, sheet_id, str(state.number), text, seen, turn.now
+        )
+    except ChangedMeanwhile as refusal:  # the colleague's answer stands; mine describes the file
+        act.attach(turn.session, turn.me, sheet_id, code, given(upload), text, turn.now)
+        return received(turn, sheet_id, attached).noticing(refusal.said(turn.t))
+    if saved is None:
+        return _read_back(turn, state.number, text, seen)
+    confirmation = question_view.confirm_answer(_mine(turn, sheet_id)[1], code, turn.t)
+    return received(turn, sheet_id, attached).noticing(confirmation)
+
+
+def _read_back(turn: Turn, number: int, text: str, seen: int) -> Screen:
+    screen = ask_if_meant(turn, number, text, seen)
+    return screen.noticing(turn.t("✅ The evidence has been received."))
 
 
 def typed(turn: Turn) -> Screen:
@@ -195,6 +252,24 @@ def remove(turn: Turn) -> Screen:
     return _list(turn, piece.sheet_id, piece.code).noticing(done)
 
 
+def ask_destination(turn: Turn) -> Screen:
+    """Ask to which item a piece is to move."""
+    piece = _piece(turn)
+    return view.ask_destination(_open_piece(turn, piece)[1], piece, turn.t)
+
+
+@with_args
+def move(turn: Turn, evidence_id: int, pressed: str = "") -> Screen:
+    """Move a piece to the item that was pressed, or whose code was typed."""
+    piece, key = _piece(turn), pressed or turn.text.strip()
+    item = _open_piece(turn, piece)[1].loaded.find(key)
+    if item is None:
+        raise UnknownItem(key)
+    act.move(turn.session, turn.me, evidence_id, item.code, turn.now)
+    done = turn.t("✓ The evidence is now with %(code)s.", code=item.code)
+    return _list(turn, piece.sheet_id, item.code).noticing(done)
+
+
 # -- for those who check ----------------------------------------------------------------------
 
 
@@ -293,10 +368,11 @@ ROUTES = {
     "evidence.see": see,
     "evidence.describe": ask,
     "evidence.drop": drop,
+    "evidence.where": ask_destination,
     "evidence.of": of,
     "evidence.send": send,
     "evidence.all": send_all,
 }
-ACTS = {"evidence.remove": remove}
-ANSWERS = {"evidence.typed": typed, "evidence.described": described}
+ACTS = {"evidence.remove": remove, "evidence.move": move}
+ANSWERS = {"evidence.typed": typed, "evidence.described": described, "evidence.moved": move}
 FILES = {"evidence.take": take}

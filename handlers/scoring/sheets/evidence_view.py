@@ -1,16 +1,36 @@
 """Evidence in words: an item's pieces, one of them, and the list for those who check."""
 
 from collections.abc import Sequence
+from dataclasses import replace
 from decimal import Decimal
+from typing import Literal
 
 from markupsafe import Markup
 
 from handlers.i18n import Translator
+from handlers.layout import Attachment, Details, Entry, Layout, Status
 from handlers.paging import paged
 from handlers.route import pack
-from handlers.scoring.sheets.item_view import asked_line, item_title, late_line, unproven_line
-from handlers.screen import NO_WORDS, Button, File, Rows, Screen, blocks, button, lines, plain
-from handlers.words import bold, comrade, period_name, sheet_topic, small
+from handlers.scoring.buttons import as_role, back_row, link
+from handlers.scoring.sheets.item_view import (
+    asked_line,
+    late_line,
+    lay_out_item,
+    unproven_line,
+)
+from handlers.scoring.sheets.question_view import offer_next_unanswered
+from handlers.screen import (
+    NO_WORDS,
+    Button,
+    File,
+    Rows,
+    Screen,
+    button,
+    compose,
+    lines,
+    plain,
+)
+from handlers.words import comrade, period_name, sheet_topic, with_code
 from models.criteria.rules.table import CriteriaTable
 from models.scoring.queries.evidence import Piece, Use, Uses
 from models.scoring.queries.sheet import ItemState, SheetView
@@ -36,8 +56,16 @@ FORMATS = {
     EvidenceKind.LINK: "url",
 }
 """What a criteria table calls each kind."""
+PREVIEWS: dict[EvidenceKind, Literal["picture", "pdf"]] = {
+    EvidenceKind.IMAGE: "picture",
+    EvidenceKind.PDF: "pdf",
+}
+NEARBY = 6
+"""Items that are offered as the destination of a piece; any other one is typed."""
 SAID = 50
 """Characters of a name in a list."""
+CAPTION_SENT = 500
+"""Characters of a description below a file; Telegram allows 1,024 for the whole caption."""
 PLACES = 3
 """Other uses that are named."""
 KILO = 1024
@@ -49,8 +77,59 @@ def piece_lines(number: int, piece: Piece, uses: Sequence[Use], t: Translator) -
         Markup("{}. {} {}").format(number, MARKS[piece.kind], plain(title(piece), SAID))
         + (Markup(" ({})").format(size_words(piece.size, t)) if piece.is_file else Markup("")),
         decision_words(piece, t, SAID),
-        small(_who(piece, t)),
+        piece.caption,
+        _who(piece, t),
         *use_lines(piece, uses, t),
+    )
+
+
+def _list_piece(number: int, piece: Piece, uses: Uses, route: str, t: Translator) -> Entry:
+    used = use_lines(piece, uses.get(piece.evidence_id, ()), t)
+    return Entry(
+        f"{number}. {MARKS[piece.kind]} {plain(title(piece), SAID)}",
+        note=lines(
+            decision_words(piece, t, SAID),
+            plain(piece.caption or "", 2 * SAID),
+            piece.later and t("added later"),
+            *used,
+        ),
+        to=route and pack(route, piece.evidence_id),
+    )
+
+
+def preview_files(pieces: Sequence[Piece]) -> tuple[Attachment, ...]:
+    """Return the files among `pieces`, for the page's small previews."""
+    return tuple(
+        Attachment(each.name, each.sha256, PREVIEWS.get(each.kind, "other"))
+        for each in pieces
+        if each.is_file
+    )
+
+
+def _name_senders(shown: Sequence[tuple[int, Piece]], t: Translator) -> Markup:
+    senders = (
+        f"{number}. "
+        + _who(piece, t)
+        + (f" ({size_words(piece.size, t)})" if piece.is_file else "")
+        for number, piece in shown
+    )
+    return lines(*senders)
+
+
+def _fold_details(
+    view: SheetView, state: ItemState, shown: Sequence[tuple[int, Piece]], t: Translator
+) -> Details:
+    row = t(
+        "Row %(number)s of %(all)s in the criteria table", number=state.number, all=len(view.items)
+    )
+    return Details(
+        t("Details"),
+        lines(
+            _name_senders(shown, t),
+            shown and asked_line(view, state, t),
+            format_line(view, state, t),
+            row,
+        ),
     )
 
 
@@ -126,7 +205,11 @@ def file_of(piece: Piece, t: Translator) -> File:
         piece.name,
         stored=piece.sha256,
         kind="photo" if piece.kind is EvidenceKind.IMAGE else "document",
-        caption=lines(Markup("{}. {}").format(piece.code, piece.name), decision_words(piece, t)),
+        caption=lines(
+            Markup("{}. {}").format(piece.code, piece.name),
+            decision_words(piece, t),
+            plain(piece.caption or "", CAPTION_SENT),
+        ),
     )
 
 
@@ -149,25 +232,30 @@ def evidence(
     shown = list(enumerate(here.rows, here.first))
     taken = view.takes_evidence(code)
     waiting = waiting_for_decision(view, state, pieces)
-    text = blocks(
-        item_title(view, state, t),
-        lines(bold(t("📎 Evidence: %(count)s", count=len(pieces))), asked_line(view, state, t)),
-        unproven_line(state, t),
-        *(
-            piece_lines(number, piece, uses.get(piece.evidence_id, ()), t)
-            for number, piece in shown
+    layout = replace(
+        lay_out_item(
+            view,
+            state,
+            t,
+            not pieces and asked_line(view, state, t),
+            unproven_line(state, t),
+            late_line(view, code, t),
         ),
-        waiting and ask_decision(pieces.index(waiting) + 1, t),
-        taken and small(lines(how_to_add(t), format_line(view, state, t))),
-        late_line(view, code, t),
+        status=Status(t("📎 Evidence: %(count)s", count=len(pieces))),
+        entries=tuple(_list_piece(n, each, uses, "evidence.piece", t) for n, each in shown),
+        attachments=preview_files(here.rows),
+        details=_fold_details(view, state, shown, t),
+        question=ask_decision(pieces.index(waiting) + 1, t) if waiting else "",
+        footnote=how_to_add(t) if taken else "",
     )
     buttons = [(_open(number, piece),) for number, piece in shown]
-    return Screen(
-        text,
+    return compose(
+        layout,
         (
             *buttons,
             *here.turning,
-            (_back(view, state, t, later=waiting is not None or not pieces),),
+            *_lead_on(view, state, t, later=waiting is not None or not pieces),
+            back_row(t("◀️ Back to the item"), "sheet.item", *where),
         ),
         route=here.route,
         topic=sheet_topic(status.sheet_id),
@@ -221,14 +309,8 @@ def _formats(asked: Sequence[str], t: Translator) -> str:
 def ask_decision(number: int, t: Translator) -> Markup:
     """Asks for a decision's number, date and issuer, with an example."""
     return lines(
-        bold(
-            t(
-                "Document %(number)s: please type the number, the date and the issuer of the "
-                "decision in one message.",
-                number=number,
-            )
-        ),
-        small(decision_example(t)),
+        t("Document %(number)s: what are its number, date and issuer?", number=number),
+        decision_example(t),
     )
 
 
@@ -243,13 +325,20 @@ def _open(number: int, piece: Piece) -> Button:
     )
 
 
-def _back(view: SheetView, state: ItemState, t: Translator, *, later: bool) -> Button:
-    words = (
-        t("⏭ Add later")
-        if later and view.takes_evidence(state.item.code)
-        else t("◀️ Back to the item")
+def _lead_on(view: SheetView, state: ItemState, t: Translator, *, later: bool) -> Rows:
+    """Offer the way back into the questions; `later`: something is still wanted here."""
+    code, where = state.item.code, (view.status.sheet_id, state.number)
+    if later and view.takes_evidence(code):
+        return ((link(t("⏭ Add later"), "sheet.item", *where),),)
+    if not view.status.editable:
+        return ()
+    label = t("Go on scoring")
+    way = (
+        offer_next_unanswered(view, code, label)
+        if state.complete
+        else button(label, "sheet.item", *where)
     )
-    return button(words, "sheet.item", view.status.sheet_id, state.number)
+    return ((replace(way, style="primary"),),)
 
 
 # -- one piece --------------------------------------------------------------------------------
@@ -258,14 +347,16 @@ def _back(view: SheetView, state: ItemState, t: Translator, *, later: bool) -> B
 def piece(view: SheetView, piece: Piece, number: int, uses: Sequence[Use], t: Translator) -> Screen:
     """One piece of one's own: to be seen, named, taken away."""
     state, status = view.items[piece.code], view.status
-    text = blocks(
-        item_title(view, state, t),
-        lines(piece_lines(number, piece, uses, t), piece.url and Markup("{}").format(piece.url)),
-        view.may_change(piece) and not piece.number and small(t("The decision is not named yet.")),
-    )
-    return Screen(
-        text,
-        (*_see(piece, t), *_changes(view, piece, t), (_to_list(view, piece, t),)),
+    unnamed = view.may_change(piece) and not piece.number and t("The decision is not named yet.")
+    layout = lay_out_item(view, state, t, piece_lines(number, piece, uses, t), piece.url, unnamed)
+    layout = replace(layout, attachments=preview_files([piece]))
+    return compose(
+        layout,
+        (
+            *_see(piece, t),
+            *_changes(view, piece, t),
+            back_row(t("◀️ All evidence"), "evidence.show", status.sheet_id, state.number),
+        ),
         route=pack("evidence.piece", piece.evidence_id),
         topic=sheet_topic(status.sheet_id),
         takes=pack("evidence.take", status.sheet_id, state.number)
@@ -290,24 +381,42 @@ def _changes(view: SheetView, piece: Piece, t: Translator) -> Rows:
         return ()
     name = button(t("✏️ Number, date, issuer"), "evidence.describe", piece.evidence_id)
     drop = button(t("🗑 Remove"), "evidence.drop", piece.evidence_id)
-    return ((name,), (drop,))
+    move = button(t("Move to another item"), "evidence.where", piece.evidence_id)
+    return as_role("menu", ([name], [move] if view.status.editable else [], [drop]))
 
 
-def _to_list(view: SheetView, piece: Piece, t: Translator) -> Button:
-    number = view.items[piece.code].number
-    return button(t("◀️ All evidence"), "evidence.show", view.status.sheet_id, number)
+def ask_destination(view: SheetView, piece: Piece, t: Translator) -> Screen:
+    """Ask to which item a piece is to move; a misplaced file mostly belongs to a neighbour."""
+    others = [each for code, each in view.items.items() if code != piece.code]
+    start = max(view.items[piece.code].number - 1 - NEARBY // 2, 0)
+    rows = [
+        [button(with_code(each.item, t), "evidence.move", piece.evidence_id, each.number)]
+        for each in others[start : start + NEARBY]
+    ]
+    layout = Layout(
+        t("Move to another item"),
+        context=f"{piece.code} · {plain(title(piece), SAID)}",
+        question=t("Choose the item, or type its code."),
+        section=t("Self-assessment"),
+    )
+    return compose(
+        layout,
+        (*as_role("menu", rows), back_row(t("◀️ Back"), "evidence.piece", piece.evidence_id)),
+        route=pack("evidence.where", piece.evidence_id),
+        topic=sheet_topic(view.status.sheet_id),
+        asks=pack("evidence.moved", piece.evidence_id),
+    )
 
 
 def describing(view: SheetView, piece: Piece, number: int, t: Translator) -> Screen:
     """Asks which decision a piece is."""
-    text = blocks(
-        item_title(view, view.items[piece.code], t),
-        piece_lines(number, piece, (), t),
-        ask_decision(number, t),
+    layout = replace(
+        lay_out_item(view, view.items[piece.code], t, piece_lines(number, piece, (), t)),
+        question=ask_decision(number, t),
     )
-    back = button(t("⏭ Add later"), "evidence.piece", piece.evidence_id)
-    return Screen(
-        text,
+    back = link(t("⏭ Add later"), "evidence.piece", piece.evidence_id)
+    return compose(
+        layout,
         ((back,),),
         route=pack("evidence.describe", piece.evidence_id),
         topic=sheet_topic(view.status.sheet_id),
@@ -317,17 +426,16 @@ def describing(view: SheetView, piece: Piece, number: int, t: Translator) -> Scr
 
 def removing(view: SheetView, piece: Piece, number: int, t: Translator) -> Screen:
     """Before a piece is taken away, the safe way first."""
-    text = blocks(
-        item_title(view, view.items[piece.code], t),
-        piece_lines(number, piece, (), t),
-        t("Remove this document from the item? The history keeps that it was there."),
+    layout = replace(
+        lay_out_item(view, view.items[piece.code], t, piece_lines(number, piece, (), t)),
+        question=t("Remove this document from the item? The history keeps that it was there."),
     )
     rows = (
         (button(t("◀️ Keep it"), "evidence.piece", piece.evidence_id, style="primary"),),
         (button(t("🗑 Remove"), "evidence.remove", piece.evidence_id, style="danger"),),
     )
-    return Screen(
-        text,
+    return compose(
+        layout,
         rows,
         route=pack("evidence.drop", piece.evidence_id),
         topic=sheet_topic(view.status.sheet_id),
@@ -351,26 +459,29 @@ def proofs(
     where = (status.sheet_id, state.number)
     here = paged(pieces, page, SENT_AT_ONCE, "evidence.of", *where)
     shown = list(enumerate(here.rows, here.first))
-    text = blocks(
-        Markup("{}").format(status.unit_name),
-        item_title(view, state, t),
-        lines(bold(t("📎 Evidence: %(count)s", count=len(pieces))), asked_line(view, state, t)),
-        unproven_line(state, t),
-        *(
-            piece_lines(number, piece, uses.get(piece.evidence_id, ()), t)
-            for number, piece in shown
+    layout = replace(
+        lay_out_item(
+            view, state, t, status.unit_name, asked_line(view, state, t), unproven_line(state, t)
         ),
+        status=Status(t("📎 Evidence: %(count)s", count=len(pieces))),
+        entries=tuple(
+            _list_piece(n, each, uses, "evidence.send" if each.is_file else "", t)
+            for n, each in shown
+        ),
+        attachments=preview_files(here.rows),
+        details=Details(t("Details"), _name_senders(shown, t)) if shown else None,
+        section=t("Evidence"),
     )
     files = [piece for piece in here.rows if piece.is_file]
     rows = [row for number, piece in shown if (row := _send(number, piece, t))]
     everything = (button(t("📥 Send all"), "evidence.all", *where, here.number),)
-    return Screen(
-        text,
+    return compose(
+        layout,
         (
             *rows,
             *((everything,) if len(files) > 1 else ()),
             *here.turning,
-            (back,),
+            (replace(back, role="back"),),
         ),
         route=here.route,
         topic=sheet_topic(status.sheet_id),

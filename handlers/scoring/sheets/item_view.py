@@ -1,27 +1,30 @@
-"""One item of a sheet: what it asks, quick buttons, how its points came about."""
+"""An item in words, for every screen that shows one: answer, points, rules and evidence."""
 
 from decimal import Decimal
 
 from markupsafe import Markup
 
 from handlers.criteria.kinds import view_of
-from handlers.criteria.kinds.view import Offer, unit_sign
+from handlers.criteria.kinds.view import unit_sign
 from handlers.i18n import Translator
-from handlers.paging import neighbours, page_with
-from handlers.route import pack
+from handlers.layout import Layout
 from handlers.scoring.sheets.proxy_words import (
     name_proxy,
 )
-from handlers.screen import NO_WORDS, Button, Field, Rows, Screen, blocks, button, lines, plain
-from handlers.words import PART_SHOWN, bold, comrade, most, sheet_topic, small, with_code
+from handlers.screen import (
+    NO_WORDS,
+    Field,
+    lines,
+    plain,
+)
+from handlers.words import bold, most, with_code
 from models.criteria.rules.answers import Answer
 from models.criteria.rules.kinds.rule import Compared, Working
 from models.criteria.rules.table import Item
 from models.scoring.queries.period import item_due
-from models.scoring.queries.sheet import ItemState, SheetView, working_of
+from models.scoring.queries.sheet import ItemState, SheetView
 from models.scoring.rules.evidence import asked_types
 from models.shared.points import ZERO, rounded
-from models.year.queries.goal_items import GoalOffer
 
 # -- answer ---------------------------------------------------------------------------------------
 # An answer read back, and how its points came about.
@@ -74,9 +77,13 @@ def working_words(item: Item, working: Working, t: Translator) -> Markup:
         return t("→ left out of the total")
     if working.pending or working.points is None:
         return t("→ computed for the whole cluster after the deadline")
-    points = t.points(working.points)
-    said: list[Markup] = [t("→ <b>%(points)s points</b>", points=points)]
-    said += _led_there(item, working, t)
+    points = t("→ <b>%(points)s points</b>", points=t.points(working.points))
+    return points + explain_points(item, working, t)
+
+
+def explain_points(item: Item, working: Working, t: Translator) -> Markup:
+    """Return the calculation in brackets, to follow the points; empty if there is none."""
+    said = _led_there(item, working, t)
     for violation, times, taken in working.taken:
         if times:
             said.append(
@@ -97,9 +104,7 @@ def working_words(item: Item, working: Working, t: Translator) -> Markup:
     if working.floored:
         least = t.points(item.lowest)
         said.append(t("not below %(points)s", points=least) if item.lowest else t("not below 0"))
-    return (
-        said[0] + Markup(" (") + Markup("; ").join(said[1:]) + Markup(")") if said[1:] else said[0]
-    )
+    return Markup(" ({})").format(Markup("; ").join(said)) if said else NO_WORDS
 
 
 def _led_there(item: Item, working: Working, t: Translator) -> list[Markup]:
@@ -144,77 +149,10 @@ def violation_line(item: Item, index: int, t: Translator) -> Markup:
 
 
 # -- item -----------------------------------------------------------------------------------------
-# One item of a sheet: the right question for its rule, quick buttons, how points came about.
 
 
 KINDS_SAID = 3
 """Kinds of documents named on an item's card."""
-
-
-def item(
-    view: SheetView,
-    code: str,
-    t: Translator,
-    answered: int = 0,
-    goal: GoalOffer | None = None,
-) -> Screen:
-    """An item: what is asked, what is stored, the buttons that answer it.
-
-    `goal`: the target, or the good practices, from which an answer can be taken over.
-
-    `answered` is the number of the item that the person has just answered. A photo that comes now
-    proves that one: they have not turned to this one yet, which came by itself.
-    """
-    state, status = view.items[code], view.status
-    before = next((each for each in view.items.values() if each.number == answered), None)
-    text = blocks(
-        item_title(view, state, t),
-        terms(state, t),
-        _stored(view, state, t),
-        lines(
-            state.proof.pieces and t("📎 Evidence: %(count)s", count=state.proof.pieces),
-            asked_line(view, state, t),
-            unproven_line(state, t),
-            late_line(view, code, t),
-        ),
-        goal and goal.name and small(_source(goal, t)),
-        before
-        and small(t("📎 A photo or file sent now is kept with %(code)s.", code=before.item.code)),
-        status.editable and _asked(state, t),
-    )
-    own = () if before is None else (answered,)
-    return Screen(
-        text,
-        (*_from_goal(view, state, goal, t), *_rows(view, state, t)),
-        route=pack("sheet.item", status.sheet_id, state.number, *own),
-        topic=sheet_topic(status.sheet_id),
-        asks=pack("sheet.typed", status.sheet_id, state.number, state.version)
-        if status.editable
-        else "",
-        takes=pack("evidence.take", status.sheet_id, answered if before else state.number)
-        if view.takes_evidence(before.item.code if before else code)
-        else "",
-    )
-
-
-def _source(goal: GoalOffer, t: Translator) -> Markup:
-    if goal.practices:
-        return t("💡 Good practices: %(names)s", names=plain(goal.name, NAMES))
-    return t("🎯 Target: %(name)s", name=goal.name)
-
-
-NAMES = 200
-"""Characters of the good practices that an item names."""
-BESIDE = 48
-"""Characters of an item's name beside its buttons: a small phone shows the card's end alone."""
-
-
-def _asked(state: ItemState, t: Translator) -> Markup:
-    name = plain(t.pick(state.item.name_vi, state.item.name_en), BESIDE)
-    return lines(
-        Markup("❓ {}. {}").format(state.item.code, name),
-        bold(view_of(state.item).question(state, t)),
-    )
 
 
 CHOSEN = ("tiered", "binary")
@@ -232,7 +170,11 @@ def fields(view: SheetView, t: Translator) -> tuple[Field, ...]:
             Field(
                 str(state.number),
                 plain(with_code(item, t), 300),
-                "\n".join(plain(each, 300) for each in (*counted, kind.question(state, t))),
+                "\n".join(
+                    plain(each, 300)
+                    for each in (*counted, kind.question(state, t), kind.hint(state, t))
+                    if each
+                ),
                 plain(answer_words(item, state.answer, t), 300) if state.answer else "",
                 choices=tuple(
                     (each.typed, plain(each.label, 200)) for row in offers for each in row
@@ -243,35 +185,31 @@ def fields(view: SheetView, t: Translator) -> tuple[Field, ...]:
 
 
 def item_title(view: SheetView, state: ItemState, t: Translator) -> Markup:
-    """An item's heading: code, name, where it stands, its maximum, its own deadline."""
-    item, opened_at = state.item, view.status.period.opened_at
-    due = item_due(item, opened_at) if opened_at else None
+    """Return an item's heading for a screen of plain text."""
     return lines(
-        bold(with_code(item, t)),
-        small(
-            t(
-                "Part %(part)s · item %(number)s of %(all)s · at most %(max)s points",
-                part=state.part,
-                number=state.number,
-                all=len(view.items),
-                max=most(item, t),
-            )
-        ),
-        view.status.proxy and small(name_proxy(view.status.proxy, t)),
-        due and t("⏰ This item's own deadline: %(when)s", when=t.moment(due)),
+        bold(with_code(state.item, t)),
+        t("at most %(max)s points", max=most(state.item, t)),
+        _qualify_item(view, state, t),
     )
 
 
-def _stored(view: SheetView, state: ItemState, t: Translator) -> Markup:
-    if state.answer is None:
-        return lines(*note_lines(state, t))
-    working = working_of(view, state.item.code)
+def lay_out_item(view: SheetView, state: ItemState, t: Translator, *body: object) -> Layout:
+    """Return an item's heading for a structured screen, above the lines of `body`."""
+    item = state.item
+    return Layout(
+        t.pick(item.name_vi, item.name_en),
+        context=f"{item.code} · " + t("at most %(max)s points", max=most(item, t)),
+        body=lines(_qualify_item(view, state, t), *body),
+        section=t("Self-assessment"),
+    )
+
+
+def _qualify_item(view: SheetView, state: ItemState, t: Translator) -> Markup:
+    opened_at = view.status.period.opened_at
+    due = item_due(state.item, opened_at) if opened_at else None
     return lines(
-        t("Saved: <b>%(answer)s</b>", answer=answer_words(state.item, state.answer, t)),
-        working and working_words(state.item, working, t),
-        *note_lines(state, t),
-        state.at
-        and small(t("%(who)s, %(when)s", who=comrade(state.by, t), when=t.moment(state.at))),
+        name_proxy(view.status.proxy, t),
+        due and t("⏰ This item's own deadline: %(when)s", when=t.moment(due)),
     )
 
 
@@ -288,7 +226,7 @@ def declared_lines(state: ItemState, working: Working, asked: Markup, t: Transla
         working.answered and working_words(state.item, working, t),
         state.answer
         and state.answer.points is not None
-        and small(t("Points as written in the unit's table; no result was stated.")),
+        and t("Points as written in the unit's table; no result was stated."),
         *note_lines(state, t),
         t("📎 Evidence: %(count)s", count=state.proof.pieces),
         asked,
@@ -303,7 +241,7 @@ def asked_line(view: SheetView, state: ItemState, t: Translator) -> Markup:
         return Markup("")
     kinds = [plain(t.pick(each.vi, each.en)) for each in asked[:KINDS_SAID]]
     more = "; …" if len(asked) > KINDS_SAID else ""
-    return small(t("Evidence asked for: %(kinds)s", kinds="; ".join(kinds) + more))
+    return t("Evidence asked for: %(kinds)s", kinds="; ".join(kinds) + more)
 
 
 def unproven_line(state: ItemState, t: Translator) -> Markup:
@@ -321,95 +259,3 @@ def late_line(view: SheetView, code: str, t: Translator) -> Markup:
         "📎 Evidence for this item is still accepted. Whoever appraises the sheet will see it; the "
         "self-scored points stay as submitted."
     )
-
-
-def _from_goal(view: SheetView, state: ItemState, goal: GoalOffer | None, t: Translator) -> Rows:
-    """One press takes over what the unit has told of a target, or its practices; else tell it."""
-    if goal is None:
-        return ()
-    status = view.status
-    if goal.typed is None and goal.practices:
-        return ((button(t("💡 Tell of one"), "practice.new", status.period.cluster_id),),)
-    if goal.typed is None:
-        place = (status.period.cluster_id, status.period.year, status.unit_id, goal.untold)
-        return ((button(t("🎯 Tell the target first"), "goal.one", *place),),)
-    result = "/".join(t.points(Decimal(each)) for each in goal.typed.split("/"))
-    words = (
-        t("💡 Take from the good practices: %(count)s", count=result)
-        if goal.practices
-        else t(
-            "🎯 Take from the target: %(result)s",
-            result=t("%(points)s points", points=result)
-            if state.item.is_given
-            else f"{result}{unit_sign(state.item)}",
-        )
-    )
-    taken = _stated(state.answer) == Decimal(goal.typed.partition("/")[0])
-    args = (status.sheet_id, state.number, goal.typed, state.version)
-    return ((button((Markup("● ") if taken else NO_WORDS) + words, "sheet.goal", *args),),)
-
-
-def _stated(answer: Answer | None) -> Decimal | int | None:
-    """The number that an answer states, whatever the item's kind."""
-    said = (answer.actual, answer.count, answer.met) if answer else ()
-    return next((each for each in said if each is not None), None)
-
-
-def _rows(view: SheetView, state: ItemState, t: Translator) -> Rows:
-    status = view.status
-    proofs = _proofs(view, state, t)
-    if not status.editable:
-        return (*proofs, _turning(view, state, t))
-    return (*_answers(view, state, t), *proofs, *_extras(view, state, t), _turning(view, state, t))
-
-
-def _proofs(view: SheetView, state: ItemState, t: Translator) -> Rows:
-    """The way to the evidence: to add some, or to what there is."""
-    count = state.proof.pieces
-    if not count and not view.takes_evidence(state.item.code):
-        return ()
-    words = t("📎 Evidence (%(count)s)", count=count)
-    return ((button(words, "evidence.show", view.status.sheet_id, state.number),),)
-
-
-def _answers(view: SheetView, state: ItemState, t: Translator) -> Rows:
-    """The buttons that answer the question of the item's kind."""
-    offers = view_of(state.item).offers(state, t)
-    return tuple(tuple(_offer(view, state, each) for each in row) for row in offers)
-
-
-def _offer(view: SheetView, state: ItemState, offer: Offer) -> Button:
-    """A button that gives the answer that typing it would give."""
-    mark = Markup("● ") if offer.chosen else NO_WORDS
-    return button(
-        mark + Markup("{}").format(offer.label),
-        "sheet.step" if offer.stays else "sheet.set",
-        view.status.sheet_id,
-        state.number,
-        offer.typed,
-        state.version,
-    )
-
-
-def _extras(view: SheetView, state: ItemState, t: Translator) -> Rows:
-    sheet_id = view.status.sheet_id
-    row = []
-    if state.item.na_allowed:
-        chosen = state.answer is not None and state.answer.not_assigned
-        row.append(_offer(view, state, Offer(t("Not assigned"), "na", chosen=chosen)))
-    row.append(button(t("📝 Note"), "sheet.note", sheet_id, state.number))
-    if state.version:
-        row.append(button(t("🕘 History"), "sheet.history", sheet_id, state.number))
-    if view.undo is None:
-        return (tuple(row),)
-    words = t("↩️ Undo %(code)s", code=view.undo.code)
-    return (tuple(row), (button(words, "sheet.undo", sheet_id, view.undo.audit_id),))
-
-
-def _turning(view: SheetView, state: ItemState, t: Translator) -> tuple[Button, ...]:
-    sheet_id = view.status.sheet_id
-    part = [each.code for each in view.loaded.table.parts].index(state.part)
-    ways = [("", pack("sheet.item", sheet_id, each.number)) for each in view.items.values()]
-    where = (part, page_with(state, view.in_part(state.part), PART_SHOWN))
-    to_part = button(t("Part %(code)s", code=state.part), "sheet.part", sheet_id, *where)
-    return (*neighbours(ways, state.number - 1, to_part), button("🏠", "home.show"))

@@ -7,18 +7,19 @@ from typing import Any
 
 from markupsafe import Markup
 
+from handlers.arguments import with_args
 from handlers.documents.file_names import file_name, of_period
 from handlers.documents.paper.pictures import sheet_picture
 from handlers.documents.paper.sheet_paper import sheet_pdf
 from handlers.i18n import Translator
 from handlers.route import pack
 from handlers.scoring import board_view
-from handlers.scoring.sheets import item_view, submission_view
+from handlers.scoring.sheets import history_view, item_view, question_view, submission_view
 from handlers.scoring.sheets import sheet_view as view
-from handlers.scoring.sheets.item_view import working_words
 from handlers.screen import Field, File, Screen, lines, plain
 from handlers.turn import Turn
 from models.criteria.rules.kinds import RuleKind
+from models.criteria.rules.plausibility import Doubt, find_doubt, replace_result
 from models.people.access import speaks_for
 from models.scoring import access
 from models.scoring.actions import sheet as act
@@ -27,12 +28,10 @@ from models.scoring.actions.approval import approver
 from models.scoring.queries.appraising import told_of
 from models.scoring.queries.evidence import duplicates
 from models.scoring.queries.sheet import (
-    ItemState,
     SheetView,
     history,
     my_sheet,
     sheet_view,
-    working_of,
 )
 from models.scoring.refusals import (
     UnknownItem,
@@ -88,6 +87,11 @@ def _untold(turn: Turn, sheet: SheetView) -> int:
     return untold_by(turn.session, turn.me, *place, turn.now, unit_id)
 
 
+def list_downloads(turn: Turn) -> Screen:
+    """Offer the sheet as a file, and the criteria table."""
+    return view.list_downloads(named(turn), turn.t)
+
+
 def part(turn: Turn) -> Screen:
     """A page of a section."""
     sheet = named(turn)
@@ -108,7 +112,8 @@ def _shown(turn: Turn, answered: int = 0) -> Screen:
 
 def _item(turn: Turn, sheet: SheetView, code: str, answered: int = 0) -> Screen:
     """An item, with what can be taken over from the year's targets."""
-    return item_view.item(sheet, code, turn.t, answered, _offer(turn, sheet, code))
+    goal = _offer(turn, sheet, code)
+    return question_view.ask_item(sheet, code, turn.t, answered, goal, by_page=turn.by_page)
 
 
 def _offer(turn: Turn, sheet: SheetView, code: str) -> GoalOffer | None:
@@ -141,7 +146,7 @@ def changes(turn: Turn) -> Screen:
     sheet = named(turn)
     code = _code(sheet, turn.number(1))
     found = history(turn.session, sheet.status.sheet_id, code)
-    return view.history(sheet, code, found, turn.t)
+    return history_view.history(sheet, code, found, turn.t)
 
 
 def check(turn: Turn) -> Screen:
@@ -218,7 +223,49 @@ def typed(turn: Turn) -> Screen:
         return _read_back(turn) or _give_several(turn, pairs)
     if len(turn.args) < 2:  # noqa: PLR2004 - a section is on screen, not an item
         raise UnknownItem(turn.text)
-    return _after(turn, _record(turn, turn.word(1), turn.text, turn.number(2)))
+    sheet_id, number, seen = turn.number(0), turn.number(1), turn.number(2)
+    saved = act.answer_if_plausible(
+        turn.session, turn.me, sheet_id, str(number), turn.text, seen, turn.now
+    )
+    return _after(turn, saved) if saved else ask_if_meant(turn, number, turn.text, seen)
+
+
+def ask_if_meant(turn: Turn, number: int, text: str, seen: int) -> Screen:
+    """Read an implausible answer back; show the item if there is nothing left to confirm."""
+    sheet = named(turn)
+    code = _code(sheet, number)
+    doubt = _find_doubts(sheet, [(str(number), text)]).get(code)
+    if doubt is None or not sheet.status.editable:
+        return _item(turn, sheet, code)
+    return question_view.read_back(sheet, code, text, doubt, seen, turn.t)
+
+
+def _find_doubts(sheet: SheetView, pairs: Sequence[tuple[str, str]]) -> dict[str, Doubt]:
+    return {
+        item.code: doubt
+        for key, text in pairs
+        if (item := sheet.loaded.find(key))
+        and (doubt := find_doubt(item, text, sheet.items[item.code].target))
+    }
+
+
+@with_args
+def show_doubt(turn: Turn, sheet_id: int, number: int, seen: int) -> Screen:
+    """Draw the reading back again."""
+    text = turn.kept_text(question_view.name_doubt(sheet_id, number))
+    return ask_if_meant(turn, number, text, seen)
+
+
+@with_args
+def save_as_meant(turn: Turn, sheet_id: int, number: int, seen: int, corrected: bool) -> Screen:
+    """Store the answer that was read back, or the correction that was suggested for it."""
+    sheet, text = named(turn), turn.kept_text(question_view.name_doubt(sheet_id, number))
+    doubt = _find_doubts(sheet, [(str(number), text)]).get(_code(sheet, number))
+    if doubt is None:
+        return _shown(turn)
+    if corrected and doubt.likely is not None:
+        text = replace_result(text, doubt.likely)
+    return _after(turn, _record(turn, str(number), text, seen))
 
 
 def filled(turn: Turn) -> Screen:
@@ -233,10 +280,12 @@ def filled(turn: Turn) -> Screen:
 
 
 def _read_back(turn: Turn) -> Screen | None:
-    """Items that are not on screen lose no points by a slip of the hand: that is asked first."""
+    """Ask before storing lines that are implausible or take points from answered items."""
     pairs = turn.pairs(TYPED_AT_MOST)
     lost = act.losses(turn.session, turn.me, turn.number(0), pairs, turn.now)
-    return view.sure(named(turn), lost, turn.text, turn.t) if lost else None
+    sheet = named(turn)
+    doubts = _find_doubts(sheet, pairs)
+    return view.sure(sheet, lost, doubts, turn.text, turn.t) if lost or doubts else None
 
 
 def ask_again(turn: Turn) -> Screen:
@@ -313,23 +362,16 @@ def _record(turn: Turn, key: str, text: str, seen: int | None) -> act.Saved:
 def _after(turn: Turn, saved: act.Saved) -> Screen:
     """What was saved, and the next item without an answer (or this one, if it had one before)."""
     sheet = named(turn)
-    words = _saved(sheet, sheet.items[saved.code], turn)
-    following = sheet.items[saved.code] if saved.had_one else sheet.after(saved.code)
-    if following is None:
-        return _unasked(_check(turn, sheet).noticing(words))
-    just = 0 if saved.had_one else sheet.items[saved.code].number
-    screen = _item(turn, sheet, following.item.code, just).noticing(words)
-    return _unasked(screen) if just else screen
-
-
-def _unasked(screen: Screen) -> Screen:
-    return replace(screen, unasked=True)
-
-
-def _saved(sheet: SheetView, state: ItemState, turn: Turn) -> Markup:
-    working = working_of(sheet, state.item.code)
-    words = working_words(state.item, working, turn.t) if working else Markup("")
-    return turn.t("✅ Saved %(code)s %(working)s", code=state.item.code, working=words)
+    words = question_view.confirm_answer(sheet, saved.code, turn.t)
+    if saved.had_one:
+        return _item(turn, sheet, saved.code).noticing(words)
+    if following := sheet.after(saved.code):
+        screen = _item(turn, sheet, following.item.code, sheet.items[saved.code].number)
+    else:
+        screen = _check(turn, sheet)
+    *rows, back = screen.rows
+    follow_ups = question_view.offer_follow_ups(sheet, saved.code, turn.t, by_page=turn.by_page)
+    return replace(screen, rows=(*rows, *follow_ups, back), unasked=True).noticing(words)
 
 
 def noted(turn: Turn) -> Screen:
@@ -391,6 +433,8 @@ ROUTES = {
     "sheet.part": part,
     "sheet.item": item,
     "sheet.again": ask_again,
+    "sheet.doubt": show_doubt,
+    "sheet.downloads": list_downloads,
     "sheet.note": note,
     "sheet.history": changes,
     "sheet.check": check,
@@ -405,6 +449,7 @@ ACTS = {
     "sheet.set": give,
     "sheet.step": step,
     "sheet.sure": sure,
+    "sheet.meant": save_as_meant,
     "sheet.unnote": unnote,
     "sheet.undo": undo,
     "sheet.submit": submit,

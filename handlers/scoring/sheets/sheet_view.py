@@ -1,54 +1,61 @@
-"""The sheet: its sections, a section's items, notes and history."""
+"""The sheet: its overview, a part's items, downloads and notes."""
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
+from dataclasses import replace
 from datetime import datetime, timedelta
-from decimal import Decimal
 
 from markupsafe import Markup
 
 from handlers.i18n import Translator
+from handlers.layout import Details, Entry, Figure, Layout, Progress, Status
 from handlers.paging import neighbours, paged
 from handlers.route import pack
+from handlers.scoring.buttons import as_role, back_row, lead_with_primary, link, offer_part
 from handlers.scoring.explaining_view import told_rows
-from handlers.scoring.sheets.item_view import answer_words, item_title, note_lines
+from handlers.scoring.sheets.item_view import lay_out_item, note_lines
 from handlers.scoring.sheets.proxy_words import (
     offer_files,
 )
+from handlers.scoring.sheets.question_view import describe_doubt
 from handlers.scoring.sheets.submission_view import (
     approval_lines,
+    explain_total,
     late_line,
+    lay_out_sheet,
     offer_signed,
     proof_buttons,
     receipt_lines,
+    show_total,
     unproven_lines,
 )
-from handlers.screen import NAMES_SHOWN, Button, Rows, Screen, blocks, button, grid, lines, plain
+from handlers.screen import (
+    NAMES_SHOWN,
+    Button,
+    Rows,
+    Screen,
+    button,
+    compose,
+    grid,
+    lines,
+    plain,
+)
 from handlers.words import (
     PART_SHOWN,
-    bar,
-    bold,
-    comrade,
     deadline,
-    home_button,
     most,
     part_name,
     quote,
-    sheet_title,
     sheet_topic,
-    small,
     standard,
     with_code,
 )
-from models.criteria.rules.settings import Layer
-from models.criteria.rules.table import Group, Item
+from models.criteria.rules.plausibility import Doubt
+from models.criteria.rules.table import Group
 from models.scoring.queries.appraising import Told
-from models.scoring.queries.sheet import Change, ItemState, Loss, SheetView
+from models.scoring.queries.sheet import ItemState, Loss, SheetView
 from models.scoring.rules.stages import Stage
 from models.scoring.rules.totals import WHOLE
 from models.scoring.tables import SheetState
-
-# -- sheet ----------------------------------------------------------------------------------------
-# The sheet: its sections, a section's items, the check list, the receipt.
 
 
 def sheet(
@@ -60,30 +67,20 @@ def sheet(
     year of which it is to say how far it is; they fill in items of the sheet.
     """
     status = view.status
-    text = blocks(
-        sheet_title(status, t),
-        _standing(view, now, t),
-        lines(
-            *(part_line(view, part, t) for part in view.loaded.table.parts if part.code != WHOLE)
-        ),
-        _total(view, t),
-        unproven_lines(view, t),
-        status.editable
-        and not status.answered
-        and small(t("A Word or Excel table with the column “Tự chấm” filled in can be sent here.")),
+    steps = (
+        *(told_rows(told, t) if told else ()),
+        *_steps(view, t),
+        *_offer_proxy_steps(view, t),
+        *_targets(view, untold, t),
+        *proof_buttons(view, t)[:1],
     )
-    return Screen(
-        text,
+    return compose(
+        _lay_out_overview(view, now, t),
         (
-            *_appraised(told, t),
-            *_steps(view, t),
-            *_offer_proxy_steps(view, t),
-            *_offer_attaching(view, t),
-            *_more_time(view, now, t),
-            *_targets(view, untold, t),
-            *proof_buttons(view, t),
+            *lead_with_primary(steps),
+            *_offer_secondary(view, now, t),
             *_part_buttons(view, t),
-            *_last(view, t),
+            back_row(t("🏠 Home"), "home.show"),
         ),
         route=pack("sheet.show", status.sheet_id),
         topic=sheet_topic(status.sheet_id),
@@ -92,22 +89,44 @@ def sheet(
     )
 
 
-def _standing(view: SheetView, now: datetime, t: Translator) -> Markup:
+def _lay_out_overview(view: SheetView, now: datetime, t: Translator) -> Layout:
     status = view.status
+    layout = lay_out_sheet(status, t)
     if status.state == SheetState.SUBMITTED:
+        waits = status.period.stage.is_running and not (status.told or status.proxy)
         objects = status.proxy and status.period.stage is Stage.REVIEW
-        return lines(
+        body = lines(
             receipt_lines(view, t),
+            explain_total(view, t),
+            unproven_lines(view, t),
             objects and t("If points are wrong, object in the score table or tell the head."),
         )
-    progress = t(
-        "%(bar)s %(done)s/%(all)s items",
-        bar=bar(status.answered, status.countable),
-        done=status.answered,
-        all=status.countable,
+        return replace(
+            layout,
+            kind="success" if waits else "card",
+            figure=show_total(view, t),
+            body=body,
+            details=fold_parts(view, t),
+        )
+    return replace(
+        layout,
+        figure=Figure(str(status.answered), t("/%(all)s items", all=status.countable)),
+        progress=Progress(status.answered, status.countable),
+        body=_describe_draft(view, now, t),
+        details=fold_parts(view, t, explain_total(view, t)),
     )
+
+
+def fold_parts(view: SheetView, t: Translator, remark: str = "") -> Details | None:
+    """Fold the points of each part; None where only a total is known."""
+    parts = [part_line(view, part, t) for part in view.loaded.table.parts if part.code != WHOLE]
+    return Details(t("By part"), lines(*parts, remark)) if parts else None
+
+
+def _describe_draft(view: SheetView, now: datetime, t: Translator) -> Markup:
+    status = view.status
     return lines(
-        progress,
+        t("Total: %(points)s points", points=t.points(view.points)),
         t(
             "✍️ The sheet entered by %(name)s counts until you submit this one.",
             name=status.replaces.by,
@@ -121,7 +140,11 @@ def _standing(view: SheetView, now: datetime, t: Translator) -> Markup:
             quote(status.returned_why),
         ),
         approval_lines(status, t),
+        unproven_lines(view, t),
         not status.editable and t("The time for submitting is over."),
+        status.editable
+        and not status.answered
+        and t("A Word or Excel table with the column “Tự chấm” filled in can be sent here."),
     )
 
 
@@ -153,37 +176,8 @@ def part_line(view: SheetView, part: Group, t: Translator) -> Markup:
     )
 
 
-def _total(view: SheetView, t: Translator) -> Markup:
-    totals = view.totals
-    rescaled = totals.rescaled_base != totals.base
-    return lines(
-        t("<b>Total: %(points)s points</b>", points=t.points(view.points)),
-        rescaled
-        and t(
-            "Items not assigned are left out: %(base)s/%(assigned)s, converted to %(points)s.",
-            base=t.points(totals.base),
-            assigned=t.points(totals.assigned_max),
-            points=t.points(totals.rescaled_base),
-        ),
-        totals.pending
-        and t.n(
-            "%(count)s item is computed for the whole cluster after the deadline.",
-            "%(count)s items are computed for the whole cluster after the deadline.",
-            len(totals.pending),
-        ),
-    )
-
-
-def _appraised(told: Told | None, t: Translator) -> Rows:
-    return tuple(told_rows(told, t)) if told else ()
-
-
 def _steps(view: SheetView, t: Translator) -> Rows:
     status = view.status
-    if status.state == SheetState.SUBMITTED:
-        if not status.withdrawable:
-            return ()
-        return ((button(t("↩️ Withdraw to change"), "sheet.recall", status.sheet_id),),)
     if not status.editable:
         return ()
     following = view.missing()
@@ -245,24 +239,51 @@ def _targets(view: SheetView, untold: int, t: Translator) -> Rows:
 
 
 def _part_buttons(view: SheetView, t: Translator) -> Rows:
-    parts = view.loaded.table.parts
     buttons = [
-        button(t("Part %(code)s", code=part.code), "sheet.part", view.status.sheet_id, number)
-        for number, part in enumerate(parts)
+        offer_part(
+            part, _count_answered(view, part), pack("sheet.part", view.status.sheet_id, number), t
+        )
+        for number, part in enumerate(view.loaded.table.parts)
         if part.code not in view.items
     ]
     return grid(buttons, 3)
 
 
-def _last(view: SheetView, t: Translator) -> Rows:
+def _count_answered(view: SheetView, part: Group) -> Progress | None:
+    """Return a part's progress; None for bonus and deductions, which need no answer."""
+    if part in (view.loaded.table.bonus, view.loaded.table.deductions):
+        return None
+    items = view.in_part(part.code)
+    return Progress(sum(each.complete for each in items), len(items))
+
+
+def _offer_secondary(view: SheetView, now: datetime, t: Translator) -> Rows:
     sheet_id = view.status.sheet_id
+    links = [
+        each for row in (*_offer_attaching(view, t), *_more_time(view, now, t)) for each in row
+    ]
+    links.append(button(t("Downloads"), "sheet.downloads", sheet_id))
+    if view.status.withdrawable:
+        links.append(button(t("↩️ Withdraw to change"), "sheet.recall", sheet_id))
+    paper = [(button(t("Download the PDF"), "sheet.paper", sheet_id),)] if view.receipt else []
+    return (*paper, *as_role("link", grid(links, 2)))
+
+
+def list_downloads(view: SheetView, t: Translator) -> Screen:
+    """Offer the sheet in each format, and the criteria table."""
+    status, sheet_id = view.status, view.status.sheet_id
     files = (
         button(t("📄 Excel file"), "workbook.get", sheet_id),
         button("📄 PDF", "sheet.paper", sheet_id),
         button(t("🖼 Picture"), "sheet.picture", sheet_id),
     )
-    table = button(t("📑 Criteria table"), "criteria.table", view.status.period.cluster_id)
-    return (files, (table, home_button(t)))
+    table = button(t("📑 Criteria table"), "criteria.table", status.period.cluster_id)
+    return compose(
+        lay_out_sheet(status, t),
+        (*as_role("menu", (files, [table])), back_row(t("📋 Sheet"), "sheet.show", sheet_id)),
+        route=pack("sheet.downloads", sheet_id),
+        topic=sheet_topic(sheet_id),
+    )
 
 
 def part(view: SheetView, number: int, page: int, t: Translator) -> Screen:
@@ -270,23 +291,24 @@ def part(view: SheetView, number: int, page: int, t: Translator) -> Screen:
     status, parts = view.status, view.loaded.table.parts
     here = parts[number]
     items = paged(view.in_part(here.code), page, PART_SHOWN, "sheet.part", status.sheet_id, number)
-    text = blocks(
-        lines(
-            bold(with_code(here, t)),
-            small(
-                t(
-                    "Self-score sheet › part %(number)s of %(all)s · at most %(max)s points",
-                    number=number + 1,
-                    all=len(parts),
-                    max=standard(here, t),
-                )
-            ),
+    numbers = lines(
+        t(
+            "Type a line for each item, with its code or number: %(code)s=95",
+            code=next(iter(view.items)),
         ),
-        lines(*(_item_line(each, view, t) for each in items.rows)),
-        status.editable
-        and small(
-            t("Press an item; or type its number, an equals sign and the result, a line for each.")
+        " · ".join(f"{each.number}) {each.item.code}" for each in items.rows),
+    )
+    layout = Layout(
+        with_code(here, t),
+        context=t(
+            "Part %(number)s of %(all)s · at most %(max)s points",
+            number=number + 1,
+            all=len(parts),
+            max=standard(here, t),
         ),
+        entries=tuple(_list_item(each, view, t) for each in items.rows),
+        details=Details(t("Quick entry"), numbers) if status.editable else None,
+        section=t("Self-assessment"),
     )
     buttons = [
         button(
@@ -297,24 +319,27 @@ def part(view: SheetView, number: int, page: int, t: Translator) -> Screen:
         )
         for item in items.rows
     ]
-    return Screen(
-        text,
-        (*grid(buttons, 3), *items.turning, _turning(view, number, t)),
+    return compose(
+        layout,
+        (
+            *grid(buttons, 3),
+            *as_role("link", (*items.turning, _turning(view, number, t))),
+            back_row(t("📋 Sheet"), "sheet.show", status.sheet_id),
+        ),
         route=items.route,
         topic=sheet_topic(status.sheet_id),
         asks=pack("sheet.typed", status.sheet_id) if status.editable else "",
     )
 
 
-def _item_line(item: ItemState, view: SheetView, t: Translator) -> Markup:
-    mark = "✅" if item.complete else "⬜"
-    return t(
-        "%(mark)s %(number)s) %(code)s %(name)s – %(points)s",
-        mark=mark,
-        number=item.number,
-        code=item.item.code,
-        name=plain(t.pick(item.item.name_vi, item.item.name_en), NAMES_SHOWN // PART_SHOWN),
-        points=_points_said(item, view, t),
+def _list_item(state: ItemState, view: SheetView, t: Translator) -> Entry:
+    item = state.item
+    name = plain(t.pick(item.name_vi, item.name_en), NAMES_SHOWN // PART_SHOWN)
+    return Entry(
+        f"{item.code} {name}",
+        status=Status(t("no answer"), "waiting") if item.code in view.totals.missing else None,
+        note=_points_said(state, view, t),
+        to=pack("sheet.item", view.status.sheet_id, state.number),
     )
 
 
@@ -337,40 +362,51 @@ def _points_said(item: ItemState, view: SheetView, t: Translator) -> Markup:
 
 def _turning(view: SheetView, number: int, t: Translator) -> tuple[Button, ...]:
     sheet_id, parts = view.status.sheet_id, view.loaded.table.parts
-    ways = [(each.code, pack("sheet.part", sheet_id, n)) for n, each in enumerate(parts)]
-    sheet = button(t("📋 Sheet"), "sheet.show", sheet_id)
-    return (*neighbours(ways, number, sheet), button("🏠", "home.show"))
-
-
-# -- history --------------------------------------------------------------------------------------
-# A note to an item, and the item's history.
+    ways = [
+        (plain(t("Part %(code)s", code=each.code)), pack("sheet.part", sheet_id, n))
+        for n, each in enumerate(parts)
+    ]
+    return neighbours(ways, number)
 
 
 LOSSES_SHOWN = 60
 
 
-def sure(view: SheetView, lost: Sequence[Loss], typed: str, t: Translator) -> Screen:
-    """Typed lines that would take points from items that are answered: read back first."""
+def sure(
+    view: SheetView, lost: Sequence[Loss], doubts: Mapping[str, Doubt], typed: str, t: Translator
+) -> Screen:
+    """Read back typed lines that are implausible or would take points from answered items."""
     sheet_id = view.status.sheet_id
-    text = blocks(
-        bold(t("⚠️ This takes points from items that are answered already:")),
-        lines(
-            *(
-                t(
-                    "%(code)s: %(before)s → <b>%(after)s</b> points",
-                    code=each.code,
-                    before=t.points(each.before),
-                    after=t.points(each.after),
-                )
-                for each in lost[:LOSSES_SHOWN]
-            ),
-            len(lost) > LOSSES_SHOWN and t("… and %(more)s more", more=len(lost) - LOSSES_SHOWN),
+    warnings = [
+        *(
+            t(
+                "%(code)s: read as <b>%(answer)s</b>",
+                code=code,
+                answer=describe_doubt(view.items[code], doubt, t),
+            )
+            for code, doubt in doubts.items()
         ),
-        t("Is this right?"),
+        *(
+            t(
+                "%(code)s: %(before)s → <b>%(after)s</b> points",
+                code=each.code,
+                before=t.points(each.before),
+                after=t.points(each.after),
+            )
+            for each in lost
+        ),
+    ]
+    more = len(warnings) - LOSSES_SHOWN
+    layout = Layout(
+        t("Please check these answers") if doubts else t("This lowers the points"),
+        status=Status(t("Not saved yet"), "waiting"),
+        body=lines(*warnings[:LOSSES_SHOWN], more > 0 and t("… and %(more)s more", more=more)),
+        question=t("Is this right?"),
+        section=t("Self-assessment"),
     )
     keep = button(t("◀️ No, leave it as it is"), "sheet.show", sheet_id, style="primary")
-    return Screen(
-        text,
+    return compose(
+        layout,
         ((keep,), (button(t("Yes, save it"), "sheet.sure", sheet_id),)),
         route=pack("sheet.again", sheet_id),
         kept={"typed": typed},
@@ -380,17 +416,18 @@ def sure(view: SheetView, lost: Sequence[Loss], typed: str, t: Translator) -> Sc
 def noting(view: SheetView, code: str, t: Translator) -> Screen:
     """Asks for a note."""
     state, sheet_id = view.items[code], view.status.sheet_id
-    text = blocks(
-        item_title(view, state, t),
-        *note_lines(state, t),
-        bold(t("Please type the note (at most 1000 characters).")),
+    layout = replace(
+        lay_out_item(view, state, t, *note_lines(state, t)),
+        kind="question",
+        question=t("What is the note for this item?"),
+        placeholder=t("At most 1000 characters"),
     )
     rows: list[tuple[Button, ...]] = []
     if state.note:
-        rows.append((button(t("Remove the note"), "sheet.unnote", sheet_id, state.number),))
-    rows.append((button(t("◀️ Back"), "sheet.item", sheet_id, state.number),))
-    return Screen(
-        text,
+        rows.append((link(t("Remove the note"), "sheet.unnote", sheet_id, state.number),))
+    rows.append(back_row(t("◀️ Back"), "sheet.item", sheet_id, state.number))
+    return compose(
+        layout,
         tuple(rows),
         route=pack("sheet.note", sheet_id, state.number),
         topic=sheet_topic(sheet_id),
@@ -399,104 +436,3 @@ def noting(view: SheetView, code: str, t: Translator) -> Screen:
         if view.takes_evidence(state.item.code)
         else "",
     )
-
-
-def history(view: SheetView, code: str, changes: tuple[Change, ...], t: Translator) -> Screen:
-    """Who changed the item, when, from what to what."""
-    state, sheet_id = view.items[code], view.status.sheet_id
-    told = [_change_words(state.item, change, t) for change in changes]
-    text = blocks(
-        item_title(view, state, t),
-        bold(t("History of changes")),
-        lines(*told) if told else t("Nothing has been changed yet."),
-    )
-    back = (button(t("◀️ Back"), "sheet.item", sheet_id, state.number),)
-    return Screen(
-        text,
-        (back,),
-        route=pack("sheet.history", sheet_id, state.number),
-        topic=sheet_topic(sheet_id),
-    )
-
-
-SAID = 100
-"""Characters of an answer in the history: eight changes fit on a screen."""
-
-
-EVIDENCE_VERBS = frozenset({"attached", "linked", "described", "removed"})
-
-
-def _evidence_words(change: Change, t: Translator) -> Markup:
-    facts = {
-        "when": t.moment(change.at),
-        "who": comrade(change.by, t),
-        "name": plain(change.what, SAID),
-    }
-    if change.verb == "removed":
-        return t("• %(when)s, %(who)s: evidence “%(name)s” removed", **facts)
-    if change.verb == "described":
-        return t("• %(when)s, %(who)s: number and date of “%(name)s”", **facts)
-    return t("• %(when)s, %(who)s: evidence “%(name)s” added", **facts)
-
-
-def number_history(
-    unit: str, sheet_id: int, number: int, item: Item, changes: tuple[Change, ...], t: Translator
-) -> Screen:
-    """Every change of an item's numbers: who, when, from, to, why."""
-    told = [_change_words(item, change, t) for change in changes]
-    text = blocks(
-        lines(bold(f"{item.code}. {t.pick(item.name_vi, item.name_en)}"), small(unit)),
-        bold(t("History of changes")),
-        lines(*told) if told else t("Nothing has been changed yet."),
-    )
-    back = (button(t("◀️ Back"), "ranking.item", sheet_id, number),)
-    return Screen(text, (back,), route=pack("ranking.history", sheet_id, number))
-
-
-def _number_words(change: Change, t: Translator) -> Markup:
-    when = t.moment(change.at)
-    who = comrade(change.by, t) if change.by else t("the system")
-    if change.verb in ("objected", "kept", "accepted"):
-        said = {
-            "objected": t("objected"),
-            "kept": t("answered, the points stay"),
-            "accepted": t("accepted the objection"),
-        }[change.verb]
-        return t("• %(when)s, %(who)s: %(said)s. %(why)s", when=when, who=who, said=said,
-                 why=plain(change.why, SAID))  # fmt: skip
-    layer = {
-        Layer.SELF: t("computed"),
-        Layer.CROSS: t("cross-scored"),
-        Layer.STANDING: t("appraised"),
-        Layer.AGREED: t("agreed"),
-    }[change.layer]
-    said = t(
-        "• %(when)s, %(who)s: %(layer)s %(old)s → %(new)s",
-        when=when,
-        who=who,
-        layer=layer,
-        old=t.points(Decimal(change.old_points)) if change.old_points else "–",
-        new=t.points(Decimal(change.new_points)) if change.new_points else "–",
-    )
-    why = plain(change.why, SAID)
-    return Markup("{}. {}").format(said, why) if why else said
-
-
-def _change_words(item: Item, change: Change, t: Translator) -> Markup:
-    if change.verb == "computed" or change.layer is not Layer.SELF:
-        return _number_words(change, t)
-    if change.verb in EVIDENCE_VERBS:
-        return _evidence_words(change, t)
-    nothing = t("no answer")
-    old = plain(answer_words(item, change.old, t), SAID) if change.old else nothing
-    new = plain(answer_words(item, change.new, t), SAID) if change.new else nothing
-    when, who = t.moment(change.at), comrade(change.by, t)
-    if change.verb == "annotated":
-        return t(
-            "• %(when)s, %(who)s: note “%(note)s”", when=when, who=who, note=change.new_note[:100]
-        )
-    if change.verb == "undid":
-        return t(
-            "• %(when)s, %(who)s: undone, %(old)s → %(new)s", when=when, who=who, old=old, new=new
-        )
-    return t("• %(when)s, %(who)s: %(old)s → %(new)s", when=when, who=who, old=old, new=new)

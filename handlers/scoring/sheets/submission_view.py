@@ -1,12 +1,15 @@
 """Handing in, taking back, returning for correction."""
 
 from collections.abc import Iterator
+from dataclasses import replace
 from datetime import datetime
 
 from markupsafe import Markup
 
 from handlers.i18n import Translator
+from handlers.layout import Details, Figure, Layout, Status
 from handlers.route import pack
+from handlers.scoring.buttons import as_role, back_row
 from handlers.scoring.decisions.timer_view import say_end
 from handlers.scoring.sheets.proxy_words import (
     describe_origin,
@@ -19,6 +22,7 @@ from handlers.screen import (
     Screen,
     blocks,
     button,
+    compose,
     grid,
     lines,
     plain,
@@ -29,23 +33,70 @@ from handlers.words import (
     deadline,
     period_of,
     quote,
-    sheet_title,
     sheet_topic,
     small,
 )
 from models.criteria.rules.settings import EvidenceType, PackagePiece
 from models.scoring.queries.evidence import Uses
 from models.scoring.queries.sheet import ItemState, SheetStatus, SheetView
-from models.shared.points import to_hundredths
+from models.scoring.tables import SheetState
+from models.shared.points import ZERO, to_hundredths
 
 # -- submission -----------------------------------------------------------------------------------
 # Handing in: the check list, the receipt, taking back.
 
 
 NOT_USED_TWICE: Uses = {}
-BUTTONS = 6
+BUTTONS = 3
 LISTED = 12
 """Items named one by one in a check list; the rest are counted."""
+
+
+def lay_out_sheet(status: SheetStatus, t: Translator) -> Layout:
+    """Return the heading of a screen about a whole sheet: period, unit and state."""
+    return Layout(
+        t("Self-score sheet · %(period)s", period=period_of(status.period, t)),
+        context=status.unit_name,
+        status=_name_state(status, t),
+        section=t("Self-assessment"),
+    )
+
+
+def _name_state(status: SheetStatus, t: Translator) -> Status:
+    if status.state == SheetState.SUBMITTED:
+        if status.late_days:
+            return Status(t("Submitted late"), "waiting")
+        return Status(t("Submitted on time"), "good")
+    if status.handed_up_at:
+        return Status(t("Awaiting approval"), "waiting")
+    return Status(t("Not submitted"), "bad" if status.late_days else "waiting")
+
+
+def show_total(view: SheetView, t: Translator) -> Figure:
+    """Return the sheet's total as a screen's figure."""
+    return Figure(t.points(view.points), t("self-scored points"))
+
+
+def explain_total(view: SheetView, t: Translator) -> Markup:
+    """Say what the total leaves out, and which points are still to be computed."""
+    totals = view.totals
+    to_come = sum((view.items[code].item.highest for code in totals.pending), ZERO)
+    return lines(
+        totals.rescaled_base != totals.base
+        and t(
+            "Items not assigned are left out: %(base)s/%(assigned)s, converted to %(points)s.",
+            base=t.points(totals.base),
+            assigned=t.points(totals.assigned_max),
+            points=t.points(totals.rescaled_base),
+        ),
+        totals.pending
+        and t.n(
+            "Without %(count)s item (at most %(max)s points), added once all units are compared.",
+            "Without %(count)s items (at most %(max)s points), added once all units are compared.",
+            len(totals.pending),
+            max=t.points(to_come),
+        ),
+    )
 
 
 def late_line(status: SheetStatus, t: Translator) -> Markup:
@@ -70,7 +121,7 @@ def receipt_lines(view: SheetView, t: Translator) -> Markup:
     return lines(
         describe_origin(view, t)
         or t(
-            "✅ Submitted at %(when)s by %(who)s",
+            "Submitted at %(when)s by %(who)s",
             when=t.moment(receipt.at),
             who=comrade(receipt.by, t),
         ),
@@ -149,51 +200,63 @@ def check(
     `uses`: where the unit has used its evidence more than once. `leader`: who approves the sheet
     before it is submitted, if the reader may not do that alone.
     """
-    status = view.status
-    missing = view.missing()
-    text = blocks(
-        sheet_title(status, t),
-        bold(t("Please check before submitting")),
-        lines(
-            t("Items with an answer: %(done)s/%(all)s", done=status.answered, all=status.countable),
-            t("Total: %(points)s points", points=t.points(view.points)),
-            not status.replaces and deadline(status.due_at, now, t),
-            late_line(status, t),
-            approval_lines(status, t),
-        ),
+    status, missing, extra = view.status, view.missing(), list(_extra(view, t))
+    more = len(missing) - LISTED
+    details = blocks(
         missing
         and lines(
-            t.n(
-                "⚠️ %(count)s item has no answer and will count 0 points:",
-                "⚠️ %(count)s items have no answer and will count 0 points:",
-                len(missing),
-            ),
+            t("Without an answer:"),
             *(_missing_line(item, t) for item in missing[:LISTED]),
-            len(missing) > LISTED and t("… and %(more)s more", more=len(missing) - LISTED),
+            more > 0 and t("… and %(more)s more", more=more),
         ),
         view.totals.over_caps
         and t(
             "Points above a limit were cut to the limit: %(codes)s",
             codes=t.joined(view.totals.over_caps),
         ),
-        _evidence_lines(view, uses, t),
-        lines(*(words for words, _ in _extra(view, t))),
-        not missing and not view.unproven() and t("✅ Nothing is missing."),
         package_lines(view, t),
     )
-    *steps, back = _check_rows(view, leader, t)
-    extra = tuple(way for _, way in _extra(view, t))
-    return Screen(
-        text,
-        (
-            *proof_buttons(view, t),
-            *steps,
-            *((extra,) if extra else ()),
-            *_ask_signed(view, t),
-            back,
+    layout = replace(
+        lay_out_sheet(status, t),
+        title=t("Check before submitting"),
+        context=t(
+            "%(period)s · %(unit)s", period=period_of(status.period, t), unit=status.unit_name
         ),
+        due=t("%(done)s/%(all)s items", done=status.answered, all=status.countable),
+        figure=show_total(view, t),
+        body=lines(
+            explain_total(view, t),
+            warn_missing(view, t),
+            _evidence_lines(view, uses, t),
+            extra
+            and t(
+                "Not stated, so counted as none: %(parts)s.",
+                parts=t.joined(name for name, _ in extra),
+            ),
+            late_line(status, t),
+            approval_lines(status, t),
+        ),
+        footnote="" if status.replaces else deadline(status.due_at, now, t),
+        details=Details(t("Details"), details) if details else None,
+    )
+    *steps, back = _check_rows(view, leader, t)
+    menu = (*proof_buttons(view, t), [way for _, way in extra], *_ask_signed(view, t))
+    return compose(
+        layout,
+        (*steps, *as_role("menu", menu), back),
         route=pack("sheet.check", status.sheet_id),
         topic=sheet_topic(status.sheet_id),
+    )
+
+
+def warn_missing(view: SheetView, t: Translator) -> Markup:
+    """Say how many items have no answer; empty if all have one."""
+    if not (count := len(view.totals.missing)):
+        return NO_WORDS
+    return t.n(
+        "⚠️ %(count)s item has no answer: 0 points.",
+        "⚠️ %(count)s items have no answer: 0 points.",
+        count,
     )
 
 
@@ -201,21 +264,15 @@ def _extra(view: SheetView, t: Translator) -> Iterator[tuple[Markup, Button]]:
     """Bonus and deductions that nobody has looked at: they count as none, and never came by."""
     table = view.loaded.table
     asked = (
-        (table.bonus, t("➕ Does the unit have bonus points?"), t("➕ Bonus points")),
-        (table.deductions, t("➖ Does the unit have deductions to state?"), t("➖ Deductions")),
+        (table.bonus, t("the bonus points"), t("➕ Bonus points")),
+        (table.deductions, t("the deductions"), t("➖ Deductions")),
     )
     parts = [part.code for part in table.parts]
-    for part, question, label in asked:
+    for part, name, label in asked:
         items = [] if part is None else [each for each in view.in_part(part.code) if _asks(each)]
         if part is None or not items or any(item.answer for item in items):
             continue
-        words = t.n(
-            "%(question)s %(count)s item has no answer, which means none.",
-            "%(question)s %(count)s items have no answer, which means none.",
-            len(items),
-            question=question,
-        )
-        yield words, button(label, "sheet.part", view.status.sheet_id, parts.index(part.code))
+        yield name, button(label, "sheet.part", view.status.sheet_id, parts.index(part.code))
 
 
 def _asks(state: ItemState) -> bool:
@@ -260,7 +317,7 @@ def _check_rows(view: SheetView, leader: str, t: Translator) -> Rows:
     if leader:
         return _approval_rows(view, leader, t)
     shown = to_hundredths(view.points)  # what is handed in is what was shown
-    back = (button(t("◀️ Back to the sheet"), "sheet.show", sheet_id),)
+    back = back_row(t("◀️ Back to the sheet"), "sheet.show", sheet_id)
     if missing:
         fill = button(
             t("▶️ Complete %(code)s", code=missing[0].item.code),
@@ -286,7 +343,7 @@ def _check_rows(view: SheetView, leader: str, t: Translator) -> Rows:
 def _approval_rows(view: SheetView, leader: str, t: Translator) -> Rows:
     """The sheet goes to the unit's leader first; it waits there already if nothing has changed."""
     sheet_id = view.status.sheet_id
-    back = (button(t("◀️ Back to the sheet"), "sheet.show", sheet_id),)
+    back = back_row(t("◀️ Back to the sheet"), "sheet.show", sheet_id)
     if view.status.handed_up_at is not None:
         return (back,)
     words = t("📨 To %(leader)s for approval", leader=comrade(leader, t))
@@ -298,10 +355,10 @@ def _approval_rows(view: SheetView, leader: str, t: Translator) -> Rows:
 def recall(view: SheetView, t: Translator) -> Screen:
     """Before withdrawing: what it means, the safe way first."""
     sheet_id = view.status.sheet_id
-    text = blocks(
-        sheet_title(view.status, t),
-        receipt_lines(view, t),
-        t(
+    layout = replace(
+        lay_out_sheet(view.status, t),
+        body=receipt_lines(view, t),
+        question=t(
             "Withdrawing makes the sheet a draft again: it then counts as not submitted until it "
             "is submitted once more before %(when)s. Withdraw?",
             when=t.moment(view.status.due_at),
@@ -311,27 +368,28 @@ def recall(view: SheetView, t: Translator) -> Screen:
         (button(t("◀️ Keep it submitted"), "sheet.show", sheet_id, style="primary"),),
         (button(t("↩️ Withdraw"), "sheet.withdraw", sheet_id, style="danger"),),
     )
-    return Screen(text, rows, route=pack("sheet.recall", sheet_id), topic=sheet_topic(sheet_id))
+    return compose(layout, rows, route=pack("sheet.recall", sheet_id), topic=sheet_topic(sheet_id))
 
 
 def receipt(view: SheetView, t: Translator) -> Screen:
     """The letter that confirms a submission, to everyone of the unit."""
     status = view.status
-    text = blocks(
-        bold(t("Receipt of a self-score sheet")),
-        lines(
-            Markup("{}").format(status.period.cluster_name),
-            t("%(period)s · %(unit)s", period=period_of(status.period, t), unit=status.unit_name),
-        ),
+    details = lines(
         receipt_lines(view, t),
-        t("<b>Total: %(points)s points</b>", points=t.points(view.points)),
+        explain_total(view, t),
         package_lines(view, t),
-        small(t("It can be withdrawn and changed until %(when)s.", when=t.moment(status.due_at)))
-        if status.withdrawable
-        else "",
+        status.withdrawable
+        and t("It can be withdrawn and changed until %(when)s.", when=t.moment(status.due_at)),
+    )
+    whose = t("%(period)s · %(unit)s", period=period_of(status.period, t), unit=status.unit_name)
+    layout = Layout(
+        t("Receipt of a self-score sheet"),
+        context=f"{status.period.cluster_name} · " + whose,
+        figure=show_total(view, t),
+        details=Details(t("Details"), details),
     )
     row = (button(t("📋 See the submitted sheet"), "sheet.show", status.sheet_id),)
-    return Screen(text, (row, *_ask_signed(view, t)))
+    return compose(layout, as_role("link", (row, *_ask_signed(view, t))))
 
 
 def withdrawn(status: SheetStatus, t: Translator) -> Screen:

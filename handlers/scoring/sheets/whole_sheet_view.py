@@ -1,21 +1,27 @@
 """Whole sheets before their appraiser, one after the other: what is accepted with one press."""
 
+from dataclasses import replace
+
 from markupsafe import Markup
 
 from handlers.i18n import Translator
 from handlers.route import pack
-from handlers.scoring.appraisal_view import changed_line, heading, warn_unreachable
+from handlers.scoring.appraisal_view import (
+    lay_out_appraisal,
+    list_changes,
+    warn_unreachable,
+)
+from handlers.scoring.buttons import as_role, back_row
 from handlers.scoring.sheets.item_view import answer_words
 from handlers.scoring.sheets.proxy_words import (
     offer_files,
 )
-from handlers.scoring.sheets.sheet_view import part_line
-from handlers.scoring.sheets.submission_view import late_line
-from handlers.screen import Button, Screen, blocks, button, lines
-from handlers.words import bold, sheet_topic, small, standard
+from handlers.scoring.sheets.sheet_view import fold_parts
+from handlers.scoring.sheets.submission_view import late_line, show_total
+from handlers.screen import Button, Screen, button, compose
+from handlers.words import bold, sheet_topic, standard
 from models.criteria.rules.kinds import ADDED
 from models.scoring.queries.appraisal import AppraisalView, AppraisedItem
-from models.scoring.rules.totals import WHOLE
 from models.shared.points import ZERO, to_hundredths
 
 LISTED = 16
@@ -32,36 +38,23 @@ def whole(view: AppraisalView, left: int, following: int | None, t: Translator) 
         return _pass_over(view, following, t)
     waiting, outside = view.to_agree(), view.from_outside
     below = [each for each in view.items.values() if outside or _is_below(each)]
-    text = blocks(
-        heading(view, t),
-        lines(
-            t("<b>The unit declares %(points)s points</b>", points=t.points(sheet.points)),
-            *(part_line(sheet, part, t) for part in sheet.loaded.table.parts if part.code != WHOLE),
-            t(
-                "📎 Evidence: %(count)s",
-                count=sum(each.proof.pieces for each in sheet.items.values()),
-            ),
-            not outside and late_line(status, t),
-        ),
-        below
-        and lines(
-            not outside and bold(t("Below the most, or without evidence")),
-            *(_item(each, t) for each in below[:LISTED]),
-            len(below) > LISTED and t("… and %(more)s more", more=len(below) - LISTED),
-        ),
-        view.differing
-        and lines(
-            bold(t("Recognised otherwise than declared")),
-            *(changed_line(each, t) for each in view.differing[:LISTED]),
-        ),
-        small(
-            t(
-                "Other points may be typed here, a line each: %(code)s=0 vì chưa có minh chứng",
-                code=next(iter(view.items), ""),
-            )
-            if outside
-            else _describe_delivery(view, t)
-        ),
+    body = (
+        t("📎 Evidence: %(count)s", count=sum(each.proof.pieces for each in sheet.items.values())),
+        not outside and late_line(status, t),
+        below and not outside and bold(t("Below the most, or without evidence")),
+        *(_item(each, t) for each in below[:LISTED]),
+        len(below) > LISTED and t("… and %(more)s more", more=len(below) - LISTED),
+        list_changes(view, t),
+    )
+    typing = t(
+        "Other points may be typed here, a line each: %(code)s=0 vì chưa có minh chứng",
+        code=next(iter(view.items)),
+    )
+    layout = replace(
+        lay_out_appraisal(view, t, *body),
+        figure=show_total(sheet, t),
+        details=fold_parts(sheet, t),
+        footnote=typing if outside else _describe_delivery(view, t),
     )
     seen = (status.sheet_id, len(waiting), to_hundredths(sheet.points))
     words = (
@@ -72,14 +65,13 @@ def whole(view: AppraisalView, left: int, following: int | None, t: Translator) 
     ways: list[Button] = [button(t("📋 Item by item"), "appraisal.sheet", status.sheet_id)]
     if following:
         ways.append(button(t("⏭ Later"), "appraisal.whole", following))
-    back = button(t("◀️ All units"), "appraisal.show", status.period.period_id)
-    return Screen(
-        text,
+    back = back_row(t("◀️ All units"), "appraisal.show", status.period.period_id)
+    return compose(
+        layout,
         (
             (button(words, "appraisal.accept", *seen, style="primary"),),
-            tuple(ways),
-            *offer_files(sheet, t),
-            (back,),
+            *as_role("link", (ways, *offer_files(sheet, t))),
+            back,
         ),
         route=pack("appraisal.whole", status.sheet_id),
         topic=sheet_topic(status.sheet_id),
@@ -96,13 +88,14 @@ def _describe_delivery(view: AppraisalView, t: Translator) -> Markup:
 def _pass_over(view: AppraisalView, following: int | None, t: Translator) -> Screen:
     """Tell a body from outside that its items are inside a total, which it does not score."""
     status = view.sheet.status
-    text = blocks(
-        heading(view, t),
+    layout = lay_out_appraisal(
+        view,
+        t,
         t("Your items have no points of their own here; the head appraises the total."),
     )
     on = ((button(t("⏭ Later"), "appraisal.whole", following),),) if following else ()
-    back = button(t("◀️ All units"), "appraisal.show", status.period.period_id)
-    return Screen(text, (*on, (back,)), route=pack("appraisal.whole", status.sheet_id))
+    back = back_row(t("◀️ All units"), "appraisal.show", status.period.period_id)
+    return compose(layout, (*on, back), route=pack("appraisal.whole", status.sheet_id))
 
 
 def _is_below(each: AppraisedItem) -> bool:

@@ -1,6 +1,5 @@
 """Putting evidence to an item, saying what decision it is, taking it away."""
 
-from contextlib import suppress
 from dataclasses import dataclass
 from datetime import datetime
 from typing import Any
@@ -9,6 +8,7 @@ from sqlalchemy import update
 from sqlmodel import Session, col, select
 
 from models.criteria.queries import table_of
+from models.criteria.rules.answers import NOTE_LIMIT
 from models.people.access import Actor
 from models.people.outbox import mark
 from models.scoring import access
@@ -34,6 +34,7 @@ from models.shared.audit import note
 from models.shared.days import local_date
 from models.shared.refusals import Refusal
 from models.shared.tables import columns
+from models.shared.text import many_lines, says_something
 
 
 @dataclass(frozen=True, slots=True)
@@ -69,7 +70,7 @@ def attach(
     caption: str,
     now: datetime,
 ) -> Attached:
-    """Put a file to an item; `caption`, what was written under it, may name the decision.
+    """Put a file to an item; `caption` names the decision, or is kept as its description.
 
     Who: anybody who speaks for the unit. When: the sheet is not handed in and still accepted; for
     some items also afterwards (`comes_late`). Does: keeps the piece, brings the totals up to date,
@@ -144,6 +145,8 @@ def add_evidence(
         if same.later and not later:
             same.later = False
             _to_be_seen_again(session, found, code, now)
+        if same.later == later and _keep_caption(same, caption, now):  # what is handed in stays
+            _note(session, me, found, same, "described", now, new=_kept(same))
         return _attached(same, new=False)
     if len(standing) >= PIECES_AT_MOST:
         raise EvidenceFull(PIECES_AT_MOST)
@@ -159,8 +162,7 @@ def add_evidence(
         by=me.person_id,
         at=now,
     )
-    with suppress(Refusal):  # most captions say something else
-        _name(row, parse_decision(caption, local_date(now)))
+    _keep_caption(row, caption, now)
     session.add(row)
     session.flush()  # the screen that follows names the piece by its id
     verb = "linked" if given.kind is EvidenceKind.LINK else "attached"
@@ -168,6 +170,18 @@ def add_evidence(
     if not later:
         _to_be_seen_again(session, found, code, now)
     return _attached(row, new=True)
+
+
+def _keep_caption(row: Evidence, caption: str, now: datetime) -> bool:
+    """Store a caption as the decision that it names, or as text; return whether that is new."""
+    if not says_something(caption):
+        return False
+    before = (row.doc_key, row.issuer, row.caption)
+    try:
+        _name(row, parse_decision(caption, local_date(now)))
+    except Refusal:
+        row.caption = many_lines(caption, NOTE_LIMIT)
+    return before != (row.doc_key, row.issuer, row.caption)
 
 
 def _to_be_seen_again(session: Session, found: OpenSheet, code: str, now: datetime) -> None:
@@ -211,6 +225,25 @@ def remove(session: Session, me: Actor, evidence_id: int, now: datetime) -> str:
     if desk is not None:
         _prove(desk, row.code)
     return row.code
+
+
+def move(session: Session, me: Actor, evidence_id: int, code: str, now: datetime) -> Attached:
+    """Move a piece, with its decision and caption, to another item of its sheet.
+
+    Who: anybody who speaks for the unit. When: it can be removed here and attached there. Does:
+    both, so that each item's history and points follow. Refuses: as `remove` and `attach`.
+    """
+    _, _, row = _open(session, me, evidence_id, now)
+    if row.code == code:
+        return _attached(row, new=False)
+    given = Given(row.kind, row.sha256, row.name, row.size, row.url)
+    moved = attach(session, me, row.sheet_id, code, given, row.caption or "", now)
+    if row.doc_on is not None:
+        describe(
+            session, me, moved.evidence_id, Decision(row.doc_number, row.doc_on, row.issuer), now
+        )
+    remove(session, me, evidence_id, now)
+    return moved
 
 
 def take_in(session: Session, sheet_id: int) -> None:

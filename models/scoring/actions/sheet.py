@@ -12,6 +12,7 @@ from sqlmodel import Session, col, select
 from models.criteria.queries import Loaded, table_of
 from models.criteria.rules.answers import NOTE_LIMIT, Answer, from_json, to_json
 from models.criteria.rules.items import check_answer, parse_answer, work_out
+from models.criteria.rules.plausibility import find_doubt
 from models.criteria.rules.points import Totals
 from models.criteria.rules.table import Item
 from models.people.access import Actor
@@ -207,7 +208,25 @@ def answer(
     `seen` the entry's version on the card. Refuses: NotYourUnit, SheetHandedIn, PeriodOver,
     UnknownItem, ChangedMeanwhile, what `parse_answer` refuses.
     """
+    return _answer(open_desk(session, me, sheet_id, now), key, text, seen)
+
+
+def answer_if_plausible(
+    session: Session, me: Actor, sheet_id: int, key: str, text: str, seen: int | None, now: datetime
+) -> Saved | None:
+    """Record a typed answer, unless it looks like a slip and should be read back first.
+
+    Who: as `answer`. When: as `answer`. Does: as `answer`; for a probable slip it changes nothing
+    and returns None. Refuses: as `answer`.
+    """
     desk = open_desk(session, me, sheet_id, now)
+    item = desk.loaded.find(key)
+    if item and find_doubt(item, text, desk.targets.get(item.code)):
+        return None
+    return _answer(desk, key, text, seen)
+
+
+def _answer(desk: Desk, key: str, text: str, seen: int | None) -> Saved:
     item = desk.loaded.find(key)
     if item is None:
         raise UnknownItem(key)

@@ -37,6 +37,7 @@ class Piece:
     later: bool
     by: str
     at: datetime
+    caption: str | None = None
 
     @property
     def is_file(self) -> bool:
@@ -150,6 +151,7 @@ _PIECES = (
         Evidence.later,
         col(Person.name).label("by"),
         Evidence.at,
+        Evidence.caption,
     )
     .join(Person, col(Person.id) == Evidence.by)
     .where(col(Evidence.removed_at).is_(None))

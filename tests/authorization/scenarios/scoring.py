@@ -86,6 +86,9 @@ def play_sheet(play):
     leader.type("sheet.typed:2:2:0", "30")
     leader.press("sheet.undo:*", keep=False)
     with play.preparing():
+        leader.type("sheet.typed:2:1:0", "950")
+    leader.press("sheet.meant:2:1:0:1", keep=False)
+    with play.preparing():
         leader.type("sheet.typed:2", "I.1=10\nI.2=1\nI.3=1")
     leader.press("sheet.sure:2")
     leader.type("sheet.noted:2:2")
@@ -102,6 +105,8 @@ def play_sheet(play):
     leader.upload("evidence.take:2:2")
     leader.type("evidence.typed:2:2", "https://example.org/bao-cao")
     leader.type("evidence.described:1", "12/QĐ-UBND ngày 05/10/2026 của UBND tỉnh")
+    leader.press("evidence.move:1:3", keep=False)
+    leader.type("evidence.moved:1", "I.3", keep=False)
     leader.press("evidence.see:1", "evidence.send:1", "evidence.all:2:2", "evidence.remove:1")
     leader.upload("sheetfiles.take:2")
     play.edit(Cluster, 1, points_visible=PointsVisible.ALWAYS)

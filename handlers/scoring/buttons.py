@@ -1,0 +1,42 @@
+"""Shorthands for the roles of buttons on the scoring screens."""
+
+from collections.abc import Iterable
+from dataclasses import replace
+
+from handlers.i18n import Translator
+from handlers.layout import Progress, Status
+from handlers.screen import Button, Role, Rows, button, plain
+from models.criteria.rules.table import Group
+
+
+def link(label: str, name: str, *args: object) -> Button:
+    """Return a light, secondary button."""
+    return button(label, name, *args, role="link")
+
+
+def back_row(label: str, name: str, *args: object) -> tuple[Button]:
+    """Return the row that the page draws as the arrow in its header."""
+    return (button(label, name, *args, role="back"),)
+
+
+def as_role(role: Role, rows: Iterable[Iterable[Button]]) -> Rows:
+    """Give all buttons one role and no emphasis; drop empty rows."""
+    changed = (tuple(replace(each, role=role, style="") for each in row) for row in rows)
+    return tuple(row for row in changed if row)
+
+
+def lead_with_primary(rows: Iterable[tuple[Button, ...]]) -> Rows:
+    """Put the first row that begins with a primary button on top; the others become a menu."""
+    filled = [row for row in rows if row]
+    first = [row for row in filled if row[0].style == "primary"][:1]
+    return (*first, *as_role("menu", (row for row in filled if row not in first)))
+
+
+def offer_part(part: Group, progress: Progress | None, to: str, t: Translator) -> Button:
+    """Return a menu line for a part of a sheet; the page adds its name and progress."""
+    label, badge = plain(t("Part %(code)s", code=part.code)), None
+    if progress:
+        is_done = progress.done == progress.total
+        badge = Status(f"{progress.done}/{progress.total}", "good" if is_done else "neutral")
+    full_label = f"{label}. {t.pick(part.name_vi, part.name_en)}"
+    return Button(label, to, role="menu", badge=badge, full_label=full_label)

@@ -1,0 +1,308 @@
+"""The screen that asks for one item, the confirmation of an answer, and its reading back."""
+
+from dataclasses import replace
+from decimal import Decimal
+
+from markupsafe import Markup
+
+from handlers.criteria.kinds import view_of
+from handlers.criteria.kinds.view import Offer, unit_sign
+from handlers.i18n import Translator
+from handlers.layout import Details, Progress, Status
+from handlers.paging import page_with
+from handlers.route import pack
+from handlers.scoring.buttons import as_role, back_row, link
+from handlers.scoring.sheets.item_view import (
+    answer_words,
+    asked_line,
+    explain_points,
+    late_line,
+    lay_out_item,
+    note_lines,
+    terms,
+    unproven_line,
+    working_words,
+)
+from handlers.screen import NO_WORDS, Button, Rows, Screen, button, compose, lines, plain
+from handlers.words import PART_SHOWN, comrade, sheet_topic, standard
+from models.criteria.rules.answers import Answer
+from models.criteria.rules.kinds import RuleKind
+from models.criteria.rules.plausibility import Doubt
+from models.scoring.queries.sheet import ItemState, SheetView, working_of
+from models.year.queries.goal_items import GoalOffer
+
+PRACTICES_LIMIT = 200
+"""Characters of the good practices that an item names."""
+
+
+def ask_item(
+    view: SheetView,
+    code: str,
+    t: Translator,
+    answered: int,
+    goal: GoalOffer | None,
+    *,
+    by_page: bool,
+) -> Screen:
+    """Show an item's question and choices, with its rules folded.
+
+    `goal` is the target or the good practices from which an answer can be taken over. `answered`
+    is the number of the item answered just before. In a chat, a photo sent now proves that one; on
+    the page, a file is picked below this question and belongs to it.
+    """
+    state, status = view.items[code], view.status
+    kind, where = view_of(state.item), (status.sheet_id, state.number)
+    before = None if by_page else view.loaded.item_by_number(answered)
+    rules = lines(
+        terms(state, t),
+        asked_line(view, state, t),
+        goal and goal.name and _name_goal(goal, t),
+        _name_author(state, t),
+    )
+    stored = (_describe_answer(view, state, t), *note_lines(state, t), unproven_line(state, t))
+    layout = replace(
+        lay_out_item(view, state, t, *stored, late_line(view, code, t)),
+        kind="question",
+        details=Details(t("Rules"), rules) if rules else None,
+    )
+    choices: Rows = ()
+    if status.editable:
+        offers = kind.offers(state, t)
+        choices = (
+            *_offer_goal(view, state, goal, t),
+            *(tuple(_offer_answer(view, state, each) for each in row) for row in offers),
+        )
+        hint = kind.hint(state, t)
+        layout = replace(
+            layout,
+            progress=Progress(status.answered, status.countable),
+            question=lines(kind.question(state, t), not (by_page and offers) and hint),
+            placeholder=hint,
+            footnote=lines(
+                _explain_typing(state, t),
+                before
+                and t("📎 A photo or file sent now is kept with %(code)s.", code=before.code),
+            ),
+        )
+    taker = (status.sheet_id, answered) if before else where
+    return compose(
+        layout,
+        (*as_role("choice", choices), *_offer_links(view, state, t), _lead_back(view, state, t)),
+        route=pack("sheet.item", *where, *([answered] if before else [])),
+        topic=sheet_topic(status.sheet_id),
+        asks=pack("sheet.typed", *where, state.version) if status.editable else "",
+        takes=pack("evidence.take", *taker, state.number, state.version)
+        if view.takes_evidence(code)
+        else "",
+    )
+
+
+def _explain_typing(state: ItemState, t: Translator) -> Markup:
+    """Explain the part of an answer that no button gives."""
+    item = state.item
+    if item.kind is RuleKind.PROPORTIONAL and item.counted:
+        example = "95; " + "0 " * (len(item.counted) - 1) + "2"
+        return t("With deductions, add how often: %(example)s", example=example)
+    if item.kind is RuleKind.TARGET_LEADER and not state.target:
+        return t("Without a target: 120/0")
+    return NO_WORDS
+
+
+def _name_goal(goal: GoalOffer, t: Translator) -> Markup:
+    if goal.practices:
+        return t("💡 Good practices: %(names)s", names=plain(goal.name, PRACTICES_LIMIT))
+    return t("🎯 Target: %(name)s", name=goal.name)
+
+
+def _name_author(state: ItemState, t: Translator) -> Markup:
+    if state.answer is None or state.at is None:
+        return NO_WORDS
+    return t("Entered by %(who)s, %(when)s", who=comrade(state.by, t), when=t.moment(state.at))
+
+
+def _describe_answer(view: SheetView, state: ItemState, t: Translator) -> Markup:
+    if state.answer is None:
+        return NO_WORDS
+    working = working_of(view, state.item.code)
+    if (
+        working
+        and working.points is not None
+        and state.item.kind is RuleKind.SUBTRACT
+        and any(state.answer.counts.values())
+    ):
+        # The calculation names each violation already.
+        return t("Stored") + " " + working_words(state.item, working, t)
+    saved = t("Saved: <b>%(answer)s</b>", answer=answer_words(state.item, state.answer, t))
+    return saved + " " + working_words(state.item, working, t) if working else saved
+
+
+def _offer_goal(view: SheetView, state: ItemState, goal: GoalOffer | None, t: Translator) -> Rows:
+    """One press takes over what the unit has told of a target, or its practices; else tell it."""
+    if goal is None:
+        return ()
+    status = view.status
+    if goal.typed is None and goal.practices:
+        return ((button(t("💡 Tell of one"), "practice.new", status.period.cluster_id),),)
+    if goal.typed is None:
+        place = (status.period.cluster_id, status.period.year, status.unit_id, goal.untold)
+        return ((button(t("🎯 Tell the target first"), "goal.one", *place),),)
+    result = "/".join(t.points(Decimal(each)) for each in goal.typed.split("/"))
+    words = (
+        t("💡 Take from the good practices: %(count)s", count=result)
+        if goal.practices
+        else t(
+            "🎯 Take from the target: %(result)s",
+            result=t("%(points)s points", points=result)
+            if state.item.is_given
+            else f"{result}{unit_sign(state.item)}",
+        )
+    )
+    taken = _stated(state.answer) == Decimal(goal.typed.partition("/")[0])
+    args = (status.sheet_id, state.number, goal.typed, state.version)
+    return (
+        (
+            button(
+                (Markup("● ") if taken else NO_WORDS) + words, "sheet.goal", *args, selected=taken
+            ),
+        ),
+    )
+
+
+def _stated(answer: Answer | None) -> Decimal | int | None:
+    """The number that an answer states, whatever the item's kind."""
+    said = (answer.actual, answer.count, answer.met) if answer else ()
+    return next((each for each in said if each is not None), None)
+
+
+def _offer_answer(view: SheetView, state: ItemState, offer: Offer) -> Button:
+    label = Markup("{}{}").format("● " if offer.chosen else "", offer.label)
+    args = (view.status.sheet_id, state.number, offer.typed, state.version)
+    return button(label, "sheet.step" if offer.stays else "sheet.set", *args, selected=offer.chosen)
+
+
+def _offer_links(view: SheetView, state: ItemState, t: Translator) -> Rows:
+    sheet_id, code, count = view.status.sheet_id, state.item.code, state.proof.pieces
+    usual, rare = [], []
+    if count or view.takes_evidence(code):
+        label = t("Evidence") + (f" ({count})" if count else "")
+        usual.append(button(label, "evidence.show", sheet_id, state.number))
+    if view.status.editable:
+        usual.append(button(t("Note"), "sheet.note", sheet_id, state.number))
+        if state.item.na_allowed:
+            chosen = state.answer is not None and state.answer.not_assigned
+            rare.append(_offer_answer(view, state, Offer(t("Not assigned"), "na", chosen=chosen)))
+        if view.undo and view.undo.code == code:
+            rare.append(button(t("Undo"), "sheet.undo", sheet_id, view.undo.audit_id))
+        if state.version:
+            rare.append(button(t("History"), "sheet.history", sheet_id, state.number))
+    return as_role("link", (rare, (*usual, _lead_on(view, state, t))))
+
+
+def _lead_on(view: SheetView, state: ItemState, t: Translator) -> Button:
+    """Skip to the next unanswered item; from an answered or optional one, go on in order."""
+    sheet_id, code = view.status.sheet_id, state.item.code
+    if view.status.editable and code in view.totals.missing:
+        return offer_next_unanswered(view, code, t("Skip for now"))
+    if state.number < len(view.items):
+        return button(t("Next item"), "sheet.item", sheet_id, state.number + 1)
+    return button(t("Finished"), "sheet.check", sheet_id)
+
+
+def offer_next_unanswered(view: SheetView, code: str, label: str) -> Button:
+    """Return a button to the next unanswered item, or to the check if none is left."""
+    if following := view.after(code):
+        return button(label, "sheet.item", view.status.sheet_id, following.number)
+    return button(label, "sheet.check", view.status.sheet_id)
+
+
+def _lead_back(view: SheetView, state: ItemState, t: Translator) -> tuple[Button]:
+    part = [each.code for each in view.loaded.table.parts].index(state.part)
+    page = page_with(state, view.in_part(state.part), PART_SHOWN)
+    label = "◀️ " + t("Part %(code)s", code=state.part)
+    return back_row(label, "sheet.part", view.status.sheet_id, part, page)
+
+
+def confirm_answer(view: SheetView, code: str, t: Translator) -> Markup:
+    """Confirm a stored answer with its points, and with their reason where they may surprise."""
+    item, answer, working = view.items[code].item, view.items[code].answer, working_of(view, code)
+    if working is None or answer is None:
+        result = t("Stored")
+    elif working.not_assigned:
+        result = t("left out of the total")
+    elif working.pending or working.points is None:
+        result = answer_words(item, answer, t) + ", " + t("computed later")
+    else:
+        result = t(
+            "<b>%(points)s</b>/%(max)s points",
+            points=t.points(working.points),
+            max=standard(item, t),
+        )
+        if item.kind is RuleKind.DEDUCTION:
+            result = t("<b>%(points)s</b> points deducted", points=t.points(working.points))
+        if working.unproven or working.below_floor or any(times for _, times, _ in working.taken):
+            result += explain_points(item, working, t)
+    return Markup("✓ {}: {}").format(code, result)
+
+
+def offer_follow_ups(view: SheetView, code: str, t: Translator, *, by_page: bool) -> Rows:
+    """Offer to change or prove the item just answered.
+
+    A chat shows these buttons far from the confirmation, so there they name the item.
+    """
+    where, named = (view.status.sheet_id, view.items[code].number), "" if by_page else f" {code}"
+    change = button(t("Change answer") + named, "sheet.item", *where)
+    prove = button(t("Add evidence") + named, "evidence.show", *where)
+    return as_role("notice", [(change, prove)])
+
+
+def read_back(
+    view: SheetView, code: str, typed: str, doubt: Doubt, seen: int, t: Translator
+) -> Screen:
+    """Ask whether an implausible answer was meant; `seen` is the version it was typed on."""
+    state = view.items[code]
+    where = (view.status.sheet_id, state.number)
+    read = describe_doubt(state, doubt, t)
+    question = t("I read this as <b>%(answer)s</b>. Is that right?", answer=read)
+    choices = [button(t("Yes, save it"), "sheet.meant", *where, seen, 0)]
+    if doubt.likely is not None:
+        likely = answer_words(state.item, replace(doubt.answer, actual=doubt.likely), t)
+        question = t(
+            "Did you mean <b>%(likely)s</b> or <b>%(answer)s</b>?", likely=likely, answer=read
+        )
+        choices = [
+            button(likely, "sheet.meant", *where, seen, 1),
+            button(read, "sheet.meant", *where, seen, 0),
+        ]
+    layout = replace(
+        lay_out_item(view, state, t),
+        kind="question",
+        status=Status(t("Not saved yet"), "waiting"),
+        question=question,
+        placeholder=view_of(state.item).hint(state, t),
+    )
+    return compose(
+        layout,
+        (*as_role("choice", [choices]), (link(t("Answer again"), "sheet.item", *where),)),
+        route=pack("sheet.doubt", *where, seen),
+        topic=sheet_topic(view.status.sheet_id),
+        asks=pack("sheet.typed", *where, seen),
+        takes=pack("evidence.take", *where, state.number, seen),
+        kept={name_doubt(*where): typed},
+    )
+
+
+def name_doubt(sheet_id: int, number: int) -> str:
+    """Return the key under which a card keeps an item's unconfirmed text."""
+    return f"doubt:{sheet_id}:{number}"
+
+
+def describe_doubt(state: ItemState, doubt: Doubt, t: Translator) -> Markup:
+    """Spell out how a doubtful text was read."""
+    answer = doubt.answer
+    if doubt.likely is None and answer.actual and answer.target:
+        return t(
+            "result %(result)s, target %(target)s",
+            result=t.points(answer.actual),
+            target=t.points(answer.target),
+        )
+    return answer_words(state.item, answer, t)
