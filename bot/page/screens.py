@@ -184,6 +184,7 @@ class Screens:
             },
             person=name_person(turn.chat_id),
             cluster=seat.cluster_name if seat else "",
+            unit=seat.unit_name if seat else "",
             asks=position.asks,
             takes=bool(position.takes),
             veiled="veiled" in stored,

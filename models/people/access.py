@@ -1,7 +1,7 @@
 """Who somebody is, what they may do, and the only way to another's row."""
 
 from collections.abc import Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from datetime import date
 from enum import Enum, auto
 from typing import Any, Protocol, TypeVar
@@ -21,6 +21,7 @@ from models.people.tables import (
     OfficeTerm,
     Person,
     Role,
+    UnitName,
     channel_of,
     ended_lately,
     not_followed,
@@ -50,6 +51,7 @@ class Seat:
     finishes: int | None = None
     """The last of `was_head`, if the unit led that year to its end: see `in_year`."""
     cluster_kind: ClusterKind = ClusterKind.CUM
+    unit_name: str = field(default="", compare=False)
 
 
 @dataclass(frozen=True, slots=True)
@@ -131,6 +133,14 @@ _NEXT_TERM_ENDS = (
     .correlate(OfficeTerm)
     .scalar_subquery()
 )
+_UNIT_NAME = (
+    columns(UnitName.short_name)
+    .where(col(UnitName.unit_id) == Mandate.unit_id, col(UnitName.from_on) <= TODAY)
+    .order_by(col(UnitName.from_on).desc())
+    .limit(1)
+    .correlate(Mandate)
+    .scalar_subquery()
+)
 _SEATS = (
     columns(
         Person.id,
@@ -143,6 +153,7 @@ _SEATS = (
         col(Cluster.name).label("cluster_name"),
         col(Cluster.short_name).label("cluster_short"),
         col(Cluster.kind).label("cluster_kind"),
+        _UNIT_NAME.label("unit_name"),
         Mandate.unit_id,
         Mandate.role,
         OfficeTerm.office,
@@ -210,6 +221,7 @@ def _actor(rows: Sequence[Row[Any]], chat: int = 0) -> Actor | None:
                 row.unit_id,
                 row.role,
                 cluster_short=row.cluster_short,
+                unit_name=row.unit_name or "",
                 cluster_kind=row.cluster_kind,
             )
             seats[row.mandate_id] = _with_term(before, row)

@@ -28,7 +28,7 @@ from tests.page.test_kills import ANSWERS, at_work
 WAITING = 500
 KILLS = 5
 _BUTTON = re.compile(r'name="to" value="([^"]*)"')
-_HIDDEN = re.compile(r'<input type="hidden" name="(form|message|seen)" value="([^"]*)">')
+_HIDDEN = re.compile(r'<input type="hidden" name="(form|seen|asks|state)" value="([^"]*)">')
 _SEEN = re.compile(r'data-seen="([^"]+)"')
 
 
@@ -37,31 +37,29 @@ class Reader:
 
     def __init__(self, url, number):
         self.id = number
-        headers = {"Origin": url}
+        headers = {"Origin": url, "X-Fragment": "1"}
         cookies = {cookie_here(httpx.URL(url).port): f"token-{number}"}
         self.wire = httpx.AsyncClient(
             base_url=url, headers=headers, cookies=cookies, follow_redirects=True, timeout=90
         )
-        self.page = ""
+        self.page, self._marks = "", {}
 
     async def send(self, text):
         """Type."""
         if not self.page:
             self._read(await self.wire.get("/"))
-        fields = self._hidden() | {"text": text}
+        fields = self._marks | {"text": text}
         self._read(await self.wire.post("/gui", data=fields, files={"file": ("", b"")}))
 
     async def press(self, _message, data):
         """Press, and see the page that follows."""
-        self._read(await self.wire.post("/bam", data=self._hidden() | {"to": data}))
+        self._read(await self.wire.post("/bam", data=self._marks | {"to": data}))
 
     def _read(self, answer):
         answer.raise_for_status()
         self.page = answer.text.partition('id="card"')[2] or answer.text
         self.seen = _SEEN.search(answer.text)[1]
-
-    def _hidden(self):
-        return {name: html.unescape(value) for name, value in _HIDDEN.findall(self.page)}
+        self._marks = {name: html.unescape(value) for name, value in _HIDDEN.findall(answer.text)}
 
     async def answered(self, *, toast=False):
         """The answer has come with the press."""
