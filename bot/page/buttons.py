@@ -13,6 +13,8 @@ from handlers.layout import Status
 HOME = "home.show"
 _STATE_SIGNS = frozenset("✅☑✔✓⬜☐🔘⚪●○🟢🟡🔴⚠")
 _ARITHMETIC_SIGNS = frozenset("➕➖")
+_VERB_SIGNS = frozenset("🗑✖❌➕➖⏰🔕✏")
+"""Often the only verb of a label: without its bin, `🗑 report.pdf` would seem to open the file."""
 _SHORTEST_LIST = 3
 _PAIR = 2
 
@@ -103,14 +105,14 @@ def _read_rows(screen: Mapping[str, Any], t: Translator, *, may_fill: bool) -> l
 
 
 def _find_meaningful_signs(stored: Sequence[Mapping[str, Any]]) -> set[str]:
-    """Return the signs that tell a state: ticks, and whatever differs along a numbered list."""
+    """Return the signs that carry meaning: ticks, verbs, and those that differ along a list."""
     lists = defaultdict(set)
     for each in stored:
         name, _, arguments = each.get("to", "").partition(":")
         if arguments.replace(":", "").isdecimal() and not each.get("style"):
             lists[name].add(split_sign(each["label"])[0])
     differing = {sign for signs in lists.values() if len(signs) > 1 for sign in signs}
-    return (differing | _STATE_SIGNS) - {"◀", "▶"}
+    return (differing | _STATE_SIGNS | _VERB_SIGNS) - {"◀", "▶"}
 
 
 def _read_button(
@@ -121,12 +123,14 @@ def _read_button(
     sign, label = split_sign(whole)
     if whole in ("◀️", "▶️"):
         label = str(t("‹ Previous") if whole == "◀️" else t("Next ›"))
-    elif (sign in meaningful and not role and not style) or (
-        sign in _ARITHMETIC_SIGNS and role == "choice"
-    ):
+    elif role == "choice":
+        label = whole if sign in _ARITHMETIC_SIGNS else label
+    elif not role and style != "primary" and sign in meaningful:
         label = whole
-    if role == "option" or (style == "primary" and not filled):
+    if role == "option":
         style = ""
+    elif style == "primary" and not filled:
+        style = "secondary"
     if url and not url.startswith(("https://", "http://")):
         url = "/"
     selected, badge = stored.get("selected", False), stored.get("badge")
@@ -158,7 +162,12 @@ def _group(rows: Sequence[Row]) -> Iterator[tuple[str, Row]]:
     for role, run in groupby(filter(None, rows), _choose_role):
         members = list(run)
         merged = [each for row in members for each in row]
-        if role == "option" or (role == "list" and len(merged) >= _SHORTEST_LIST):
+        are_single_links = role == "link" and len(merged) == len(members)
+        if (
+            role == "option"
+            or are_single_links
+            or (role == "list" and len(merged) >= _SHORTEST_LIST)
+        ):
             yield role, merged
         else:
             for row in members:
@@ -168,7 +177,7 @@ def _group(rows: Sequence[Row]) -> Iterator[tuple[str, Row]]:
 def _choose_role(row: Row) -> str:
     if row[0].role:
         return "link" if row[0].role == "back" else row[0].role
-    if any(each.style == "primary" or each.sign == "◀" for each in row):
+    if any(each.style in ("primary", "secondary") or each.sign == "◀" for each in row):
         return ""
     is_pair_of_commands = len(row) == _PAIR and all(each.sign for each in row)
     return "list" if len(row) == 1 or is_pair_of_commands else ""

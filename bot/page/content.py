@@ -6,7 +6,7 @@ from dataclasses import dataclass, replace
 from datetime import datetime
 from typing import Any
 
-from markupsafe import Markup
+from markupsafe import Markup, escape
 
 from bot.page.richtext import Paragraph, is_long, sanitize, split_heading, split_paragraphs
 from handlers.layout import Attachment, Details, Entry, Figure, Layout, Progress, Status
@@ -60,14 +60,19 @@ class Content:
         """Whether the title is cut after four lines. What is put to a vote never is."""
         return self.layout.kind != "ballot" and is_long(sanitize(self.layout.title))
 
+    def needs_count(self, options: int) -> bool:
+        """Whether the question leaves open how many options there are, a blank vote aside."""
+        last_number = re.findall(r"\d+", escape(self.layout.question).striptags())[-1:]
+        return last_number not in ([str(options)], [str(options - 1)])
+
     @property
     def warns(self) -> bool:
         """Whether the notice is a refusal or a warning."""
-        return any(each.html.startswith("⚠") for each in self.notice)
+        return any(each.marker.startswith("⚠") for each in self.notice)
 
 
-def read_content(screen: Mapping[str, Any]) -> Content:
-    """Read the result of `bot.sending.stored.to_stored`."""
+def read_content(screen: Mapping[str, Any], header: str = "") -> Content:
+    """Read the result of `bot.sending.stored.to_stored`, without repeating the `header`."""
     notice = screen.get("notice", "")
     if "layout" in screen:
         stored = dict(screen["layout"])
@@ -76,6 +81,7 @@ def read_content(screen: Mapping[str, Any]) -> Content:
         text = str(layout.body)
     else:
         title, text = split_heading(screen["text"].removeprefix(notice).strip())
+        text = text.removeprefix(f"{escape(header)}\n")
         layout, closing = Layout(sanitize(title)), ""
     listing = screen.get("listed")
     body, listed, after = text.partition(listing) if listing else (text, "", "")

@@ -13,10 +13,10 @@ from bot.page.view import View
 from handlers.i18n import Translator
 
 _SECTIONS = {
-    "section.sheet": ("sheet", "submission", "evidence", "board", "appraisal", "proxy"),
-    "section.meeting": ("meeting", "invited", "rollcall", "chair", "session", "ballot"),
+    "section.sheet": ("sheet", "workbook", "cross", "evidence", "board", "appraisal", "proxy"),
+    "section.meeting": ("meeting", "invited", "rollcall", "chair", "voting", "quick", "ballot"),
     "section.results": ("results", "ranking"),
-    "section.papers": ("papers",),
+    "section.papers": ("dossier", "report", "consult", "agreement"),
 }
 """The sidebar's entries, each with the first words of the routes that belong to it."""
 
@@ -35,7 +35,7 @@ def talk(view: View, t: Translator, *, fragment: bool = False) -> str:
         unit=view.unit,
         cluster=view.cluster,
         section=_find_section(view.route),
-        content=read_content(view.screen),
+        content=read_content(view.screen, view.cluster),
         buttons=arrange_card(view.screen, t),
         fields=fields,
         has_main_form=has_main_form(view.screen),

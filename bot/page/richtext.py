@@ -13,9 +13,10 @@ _ALLOWED = re.compile(
     r'</?(?:b|i|u|s|code|pre|blockquote)>|<blockquote expandable>|<a href="https?://[^"<>]*">|</a>'
 )
 _SIGN = re.compile(
-    r"(?:[\u2139\u2190-\u21ff\u2300-\u23ff\u25a0-\u27bf\u2934\u2935\u2b00-\u2bff"
+    r"(?:[\u2139\u2190-\u21ff\u2300-\u23ff\u25a0-\u25af\u25b2-\u27bf\u2934\u2935\u2b00-\u2bff"
     r"\U0001f000-\U0001faff][\ufe0f\u200d]*)+ +(?=\S)"
 )
+_MARKER = re.compile(rf"{_SIGN.pattern}|(?:•|\d\d?\.|[IVX]+\.|[A-Z]\.) ")
 _HEADING = re.compile(r"<b>([^<\n]+)</b>(?: [·–] |\n+|$)")
 _BLOCK = re.compile(r"(<blockquote.*?(?:</blockquote>|$)|<pre>.*?</pre>)|\n{2,}", re.DOTALL)
 _QUOTE_TAG = re.compile(r"</?blockquote[^>]*>")
@@ -31,11 +32,14 @@ class Paragraph:
 
     html: Markup
     kind: Literal["text", "quote", "folded"] = "text"
+    marker: str = ""
+    """The bullet, number or sign of a line of a list."""
 
 
 def sanitize(html: str) -> Markup:
     """Trust a stored screen's HTML, but show as text any tag that screens do not use."""
     safe = _TAG.sub(lambda tag: tag[0] if _ALLOWED.fullmatch(tag[0]) else escape(tag[0]), str(html))
+    safe = safe.replace("<a href", '<a target="_blank" rel="noopener noreferrer" href')
     return Markup(safe)  # noqa: S704 - users' text was escaped when the screen was made
 
 
@@ -53,9 +57,9 @@ def split_heading(html: str) -> tuple[str, str]:
 
 
 def split_paragraphs(html: str) -> list[Paragraph]:
-    """Split a message at empty lines and quotations."""
+    """Split a message at empty lines, quotations and the lines of lists."""
     blocks = (block.strip("\n") for block in _BLOCK.split(str(html)) if block)
-    return [_read_paragraph(block) for block in blocks if block]
+    return [_read_paragraph(part) for block in blocks if block for part in _split_list(block)]
 
 
 def is_long(html: Markup) -> bool:
@@ -64,11 +68,20 @@ def is_long(html: Markup) -> bool:
     return sum(lines) > _LINES_SHOWN
 
 
+def _split_list(block: str) -> list[str]:
+    """Give each marked line a paragraph, with the indented lines below it."""
+    lines = re.split(r"\n(?! )", block)
+    tags_span_lines = any(line.count("<") != 2 * line.count("</") for line in lines)
+    return lines if any(map(_MARKER.match, lines)) and not tags_span_lines else [block]
+
+
 def _read_paragraph(block: str) -> Paragraph:
+    marker = found[0] if (found := _MARKER.match(block)) else ""
+    block = block.removeprefix(marker)
     html = Markup(_BAR.sub(_render_bar, sanitize(_QUOTE_TAG.sub("", block))))  # noqa: S704
     if block.startswith("<blockquote expandable>") and is_long(html):
         return Paragraph(html, "folded")
-    return Paragraph(html, "quote" if block.startswith("<blockquote") else "text")
+    return Paragraph(html, "quote" if block.startswith("<blockquote") else "text", marker)
 
 
 def _render_bar(blocks: re.Match[str]) -> str:

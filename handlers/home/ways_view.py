@@ -90,7 +90,7 @@ def own_browser(t: Translator) -> Screen:
     """Explain that the warning about a new device means the one in the reader's hand."""
     text = t(
         "That message is about the device you are using now, so it stays signed in. To sign out, "
-        "press “Devices” at the top of the page."
+        "press “Devices” in the menu of the page."
     )
     return Screen(text, ((home_button(t),),), route="home.show")
 
@@ -101,8 +101,8 @@ def new_chat(t: Translator) -> Screen:
         blocks(
             t("🔐 A Telegram account has been added and opens the same as your page."),
             t(
-                "If that was you, there is nothing to do. If not, please press “Devices” at the "
-                "top of your page and end it there."
+                "If that was you, there is nothing to do. If not, please press “Devices” in the "
+                "menu of your page and end it there."
             ),
         )
     )

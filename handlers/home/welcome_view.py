@@ -112,7 +112,7 @@ def help_card(seat: Seat | None, t: Translator, *, by_page: bool = False) -> Scr
             "4. In the list of a section several answers may be typed at once, a line for each: "
             "the item's number, an equals sign, the result."
         ),
-        t("5. The name at the top of the page always leads home.")
+        t("5. “Home page” in the menu ☰ always leads home.")
         if by_page
         else t("5. /start always shows the present screen again."),
     ]

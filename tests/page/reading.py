@@ -53,7 +53,8 @@ def prose_of(element):
 
 def assert_shows(element, screen, form):
     """Assert that every word of a screen is in the element, and that every button can be used."""
-    shown = set(_WORD.findall(element.text_content()))
+    header = element.xpath("string(//header/b)")
+    shown = set(_WORD.findall(f"{header} {element.text_content()}"))
     assert set(_WORD.findall(chat_text(screen))) <= shown
 
     controls = element.xpath("//button[@form=$form] | .//a | //nav/a", form=form)

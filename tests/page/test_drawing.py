@@ -1,0 +1,158 @@
+"""How screens become HTML: components for a layout, and the default rendering for plain text."""
+
+from datetime import UTC, datetime
+from random import Random
+
+import pytest
+from lxml.html import fromstring
+from markupsafe import Markup
+
+from bot.page import drawing
+from bot.page.view import Bubble, Letter, View
+from bot.sending.stored import to_stored
+from handlers.i18n import translator
+from handlers.layout import Attachment, Details, Entry, Figure, Layout, Progress, Status
+from handlers.screen import Button, Field, Row, Screen, Table, compose
+from tests.page.reading import assert_shows, label_of
+from tests.words import in_template
+
+NOW = datetime(2026, 11, 9, 2, tzinfo=UTC)
+WORDS = Markup("Nội dung")
+
+
+def draw(screen, **view):
+    stored = to_stored(screen)
+    page = fromstring(drawing.talk(View(stored, "a.b", {"form": "1"}, **view), translator("vi")))
+    assert_shows(page.get_element_by_id("card"), stored, "press")
+    assert len(page.xpath("//h1")) == 1
+    return page
+
+
+def texts(page, path):
+    return [label_of(each) for each in page.xpath(path)]
+
+
+def column(*labels, **options):
+    return tuple((Button(label, f"a.b{at}", **options),) for at, label in enumerate(labels))
+
+
+@pytest.mark.parametrize(
+    ("text", "heading"),
+    [
+        (Markup("<b>Lịch năm</b>\nCụm 10"), "Lịch năm"),
+        (Markup("📅 <b>Lịch năm</b> · 2026"), "Lịch năm"),
+        (Markup("<b>Kho bạc</b> đã nộp."), "Cụm thi đua"),
+    ],
+)
+def test_a_bold_first_line_is_the_heading_but_a_bold_first_word_is_not(text, heading):
+    page = draw(Screen(text).noticing(Markup("<b>Đã lưu</b>")), cluster="Cụm thi đua")
+
+    assert texts(page, "//h1") == [heading]
+    assert texts(page, "//*[@class='bubble notice']") == ["Đã lưu"]
+
+
+def test_the_lines_of_a_list_hang_beside_their_markers():
+    page = draw(Screen(Markup("<b>Lịch</b>\nCụm 10\n1. Họp\n  8 giờ\n⬜ Nộp")), cluster="Cụm 10")
+
+    assert texts(page, "//*[@class='point ']/*") == ["1.", "Họp 8 giờ", "⬜", "Nộp"]
+    assert page.text_content().count("Cụm 10") == 1
+
+
+def test_a_bar_of_characters_becomes_a_real_one():
+    page = draw(Screen(Markup("▰▰▰▱▱▱▱▱▱▱ 3/10")))
+
+    assert page.xpath("//progress/@value | //progress/@max") == ["3", "10"]
+    assert "▰" not in page.text_content()
+
+
+@pytest.mark.parametrize(("words", "folds"), [(3, 0), (80, 1)])
+def test_only_a_long_quotation_is_folded(words, folds):
+    text = Markup("<blockquote expandable>{}\n\nhết</blockquote>").format("điểm " * words)
+
+    assert len(draw(Screen(text)).find_class("fold")) == folds
+
+
+@pytest.mark.parametrize(("kind", "folds"), [("question", 1), ("ballot", 0)])
+def test_a_long_item_is_folded_but_not_what_is_put_to_a_vote(kind, folds):
+    assert len(draw(compose(Layout("điểm " * 80, kind=kind))).find_class("fold")) == folds
+
+
+def test_commands_become_a_list_that_keeps_only_the_signs_with_a_meaning():
+    page = draw(Screen(WORDS, column("📅 Lịch", "🗑 a.pdf", "⬜ Thuế", "✅ Kho bạc")))
+
+    assert texts(page, "//*[@class='list']/button") == ["Lịch", "🗑 a.pdf", "⬜ Thuế", "✅ Kho bạc"]
+
+
+@pytest.mark.parametrize(("label", "on_card"), [("◀️ Quay lại", []), ("◀️ Không", ["‹ Không"])])
+def test_the_way_back_moves_to_the_header_unless_it_is_an_answer(label, on_card):
+    page = draw(Screen(WORDS, ((Button(label, "a.back"), Button("🏠 Trang chính", "home.show")),)))
+
+    assert page.xpath("//header/button/@value") == ["a.back"]
+    assert texts(page, "//section//button") == on_card
+
+
+def test_one_button_is_filled_at_most_even_below_a_letter():
+    screen = Screen(WORDS, column("Một", "Hai", style="primary"))
+    page = draw(screen, letters=[Letter(1, to_stored(screen), NOW, unread=True)])
+
+    assert [each.get("form") for each in page.find_class("primary")] == ["press"]
+
+
+def test_unread_letters_are_open_and_announced_in_the_header():
+    stored = to_stored(Screen(WORDS))
+    page = draw(Screen(WORDS), letters=[Letter(1, stored, NOW), Letter(2, stored, NOW, True)])
+
+    assert page.xpath("//details//article/@id") == ["letter-1"]
+    assert texts(page, "//header/a[@href='#unread']") == ["1 tin mới"]
+
+
+@pytest.mark.parametrize(("count", "said"), [(3, []), (9, ["Bên dưới có 9 lựa chọn"])])
+def test_a_ballot_has_equal_options_and_neither_composer_nor_bubbles(count, said):
+    rows = column(*(f"Đơn vị {at}" for at in range(count)), role="option", style="primary")
+    page = draw(compose(Layout("Bầu", kind="ballot"), rows), bubbles=[Bubble("Đơn vị 1", True)])
+
+    assert {each.strip() for each in page.xpath("//section//button/@class")} == {"option"}
+    assert [label_of(each) for each in page.find_class("count")] == said
+    assert not page.xpath("//textarea") + page.find_class("bubble")
+
+
+def test_whatever_people_write_stays_text_in_every_part():
+    chance = Random(1)  # noqa: S311 - seeded test data
+    pieces = [
+        "<em>",
+        "</b>",
+        '" x="',
+        "'",
+        "&lt;",
+        "{{ 7 }}",
+        "\n\n",
+        "✅",
+        "ạ",
+        "<blockquote>",
+        "%s",
+    ]
+    for _ in range(60):
+        text = " ".join(chance.choices(pieces, k=chance.randrange(6)))
+        status = Status(text)
+        layout = Layout(
+            **dict.fromkeys(("title", "context", "due", "body", "question", "footnote"), text),
+            status=status,
+            figure=Figure(text, text),
+            entries=(Entry(text, text, status, text, Progress(0, 0)),),
+            details=Details(text, text),
+            attachments=(Attachment(text, "ab", "picture"),),
+            section=text,
+            placeholder=text,
+        )
+        rows = column(f"a {text}", role="menu", badge=status)
+        more = {"fields": (Field("a", text, value=text),), "table": Table((text,), (Row((text,)),))}
+        for screen in (compose(layout, rows, **more), Screen(layout.to_text(), rows)):
+            page = draw(screen, typed=text, toast=text, bubbles=[Bubble(text, True)])
+
+            assert not page.xpath("//em | //@x | //@style")
+
+
+def test_messages_are_found_in_templates():
+    source = '{{ t("a", b=t("b")) }}{{ t.n("one", "many", 2) }}{{ t(name) }}{{ t.date(day) }}'
+
+    assert [each.id for each in in_template(source, "")] == ["a", "b", ("one", "many"), None]
