@@ -2,7 +2,8 @@
 
 import pytest
 
-from models.shared.post import Card, Inbox
+from models.shared.post import Card, Inbox, PageReply
+from tests.page.tab import Tab
 from tests.page.test_way_in import PIN, another
 from tests.page.visitor import Visitor, served
 from tests.voting.sessions import Sitting
@@ -132,3 +133,26 @@ async def test_a_choice_typed_by_mistake_does_not_show_in_another_browser(voter)
     await office.look()
 
     assert "tôi phản đối" not in office.answer.text
+
+
+async def test_a_choice_outlasts_another_tab_and_its_steps_are_not_recorded(stage, voter):
+    replies = len(stage.rows(PageReply))
+    await voter.tap("Không đồng ý")
+    assert len(stage.rows(PageReply)) == replies
+    assert voter.answer.headers["Content-Encoding"] == "identity"
+
+    other = await Tab(voter).open("home.show")
+    await other.press("criteria.show:1")
+    await voter.tap("Xác nhận")
+
+    assert len(voter.sitting.envelopes(voter.motion)) == 1
+    assert not any(card.parked for card in stage.rows(Card))
+
+
+async def test_text_on_a_secret_ballot_is_neither_echoed_nor_written_down(stage, voter):
+    before = stored(stage)
+    answer = await voter.wire.post("/gui", data={"text": "tôi phản đối"})
+
+    assert "nút bấm" in answer.text
+    assert "phản đối" not in answer.text
+    assert stored(stage) == before
