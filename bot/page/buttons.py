@@ -13,7 +13,7 @@ from handlers.layout import Status
 HOME = "home.show"
 _STATE_SIGNS = frozenset("✅☑✔✓⬜☐🔘⚪●○🟢🟡🔴⚠")
 _ARITHMETIC_SIGNS = frozenset("➕➖")
-_VERB_SIGNS = frozenset("🗑✖❌➕➖⏰🔕✏")
+_VERB_SIGNS = frozenset("🗑✖❌➕➖⏰🔕✏📎")
 """Often the only verb of a label: without its bin, `🗑 report.pdf` would seem to open the file."""
 _SHORTEST_LIST = 3
 _PAIR = 2
