@@ -150,9 +150,9 @@ async def test_a_choice_outlasts_another_tab_and_its_steps_are_not_recorded(stag
 
 
 async def test_text_on_a_secret_ballot_is_neither_echoed_nor_written_down(stage, voter):
-    before = stored(stage)
+    before = len(stage.rows(Inbox))
     answer = await voter.wire.post("/gui", data={"text": "tôi phản đối"})
 
     assert "nút bấm" in answer.text
     assert "phản đối" not in answer.text
-    assert stored(stage) == before
+    assert len(stage.rows(Inbox)) == before
