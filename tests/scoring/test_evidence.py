@@ -209,7 +209,7 @@ async def test_the_colleague_who_looks_at_the_item_sees_the_new_evidence(stage):
     phone = await at_evidence(stage, PLAIN)
     await phone.send_file("qd.pdf", sample.pdf())
 
-    assert "📎 Minh chứng: 1" in colleague.card
+    assert "Minh chứng (1)" in colleague.buttons
 
 
 async def test_the_history_of_the_item_names_the_file_that_came_and_went(stage):
@@ -286,7 +286,7 @@ async def test_the_check_list_names_what_the_evidence_leaves_open(stage):
 
     await phone.tap("📎 Minh chứng B.1")
 
-    assert phone.card.startswith("B.1.")
+    assert "B.1 · tối đa" in phone.card
 
     await phone.send_file("qd.pdf", sample.pdf())
     await phone.send(DECISION)
