@@ -93,7 +93,7 @@ async def test_the_score_table_says_what_is_withheld_and_what_is_unchecked(stage
 
     stage.do(rename)
     await head.tap(HOME, "Chấm điểm", "🏆")
-    assert "Chữ thập đỏ: đã nộp, chờ công bố kết quả" in head.phone.card
+    assert "Chữ thập đỏ · đã nộp, chờ công bố kết quả" in head.phone.card
     await open_table(stage, head)
     assert head.phone.card.count("chưa xét mức tối thiểu") == 1
     assert LONG_NAME in head.phone.card

@@ -10,13 +10,13 @@ from handlers.i18n import Translator
 from handlers.layout import Entry, Figure, Layout, Progress, Status, Tone
 from handlers.paging import paged
 from handlers.route import pack
-from handlers.scoring.buttons import back_row, lead_with_primary
+from handlers.scoring.buttons import back_row, lead_with_primary, link
 from handlers.scoring.sheets.item_view import answer_words
 from handlers.scoring.sheets.proxy_words import (
     name_proxy,
     offer_files,
 )
-from handlers.scoring.sheets.submission_view import late_line, receipt_lines
+from handlers.scoring.sheets.submission_view import late_line, receipt_lines, show_total
 from handlers.screen import (
     Button,
     Row,
@@ -30,7 +30,7 @@ from handlers.screen import (
     lines,
     plain,
 )
-from handlers.words import bold, deadline, period_of, small, standard
+from handlers.words import deadline, period_of, standard
 from models.people.queries.members import Speaker
 from models.scoring.queries.board import Board, Standing, UnitRow
 from models.scoring.queries.sheet import ItemState, SheetView
@@ -231,31 +231,34 @@ def unit(
 
     `undoable`: its sheet was returned, and that can be taken back.
     """
-    told = [
-        t(
-            "%(mark)s %(name)s",
-            mark="🟢" if each.reachable else "🔴" if each.joined else "⚪",
-            name=each.name,
-        )
-        for each in people
-    ]
-    text = blocks(
-        lines(bold(row.name), small(period_of(state.period, t))),
-        standing_words(row, t),
-        lines(bold(t("Representatives")), *told) if told else t("This unit has no representative."),
-        small(lines(t("🟢 can be reached · ⚪ has not joined"), t("🔴 has blocked the bot")))
-        if told
-        else "",
-        row.reminded_today and t("Reminded today already."),
+    layout = Layout(
+        row.name,
+        context=period_of(state.period, t),
+        body=lines(
+            standing_words(row, t),
+            not people and t("This unit has no representative."),
+            row.reminded_today and t("Reminded today already."),
+        ),
+        entries=tuple(Entry(each.name, status=_describe_speaker(each, t)) for each in people),
+        section=t("Progress of the units"),
     )
-    return Screen(
-        text,
-        _unit_rows(state, row, t, undoable=undoable),
+    back = back_row(t("◀️ Back to the board"), "board.show", state.period.period_id)
+    return compose(
+        layout,
+        (*lead_with_primary(_unit_rows(state, row, t, undoable=undoable)), back),
         route=pack("board.unit", row.sheet_id),
         asks=pack("proxy.typed", row.sheet_id) if row.may_enter else "",
         takes=pack("proxy.take", row.sheet_id) if row.may_enter else "",
         topic=topic(state.period.period_id),
     )
+
+
+def _describe_speaker(speaker: Speaker, t: Translator) -> Status:
+    if not speaker.joined:
+        return Status(t("has not joined"), "waiting")
+    if not speaker.reachable:
+        return Status(t("has blocked the bot"), "bad")
+    return Status(t("has joined"), "good")
 
 
 def _unit_rows(state: Board, row: UnitRow, t: Translator, *, undoable: bool) -> Rows:
@@ -283,7 +286,6 @@ def _unit_rows(state: Board, row: UnitRow, t: Translator, *, undoable: bool) -> 
         rows.append((button(words, "proxy.show", row.sheet_id),))
     if state.may_run and state.period.stage.is_running and not state.period.of_periods:
         rows += grid(_decisions(row, t, undoable=undoable), 1)
-    rows.append((button(t("◀️ Back to the board"), "board.show", state.period.period_id),))
     return tuple(rows)
 
 
@@ -305,22 +307,28 @@ def read(view: SheetView, page: int, t: Translator, *, proven: bool = False) -> 
     """
     status, items = view.status, list(view.items.values())
     here = paged(items, page, SHEET_PAGE, "board.sheet", status.sheet_id)
-    text = blocks(
-        lines(bold(status.unit_name), small(period_of(status.period, t))),
+    body = blocks(
         receipt_lines(view, t)
         if status.state == SheetState.SUBMITTED
         else lines(t("Not submitted."), late_line(status, t)),
         lines(*(_read_line(view, state.item.code, t) for state in here.rows)),
-        t("<b>Total: %(points)s points</b>", points=t.points(view.points)),
     )
-    to_unit = button(t("◀️ Back to the unit"), "board.unit", status.sheet_id)
-    return Screen(
-        text,
+    layout = Layout(
+        status.unit_name,
+        context=period_of(status.period, t),
+        figure=show_total(view, t),
+        body=body,
+        section=t("Progress of the units"),
+    )
+    to_unit = back_row(t("◀️ Back to the unit"), "board.unit", status.sheet_id)
+    return compose(
+        layout,
         (
             *(_proofs(view, here.rows) if proven else ()),
             *(offer_files(view, t) if proven else ()),
-            (*here.back, to_unit, *here.on),
-            (button("📄 PDF", "sheet.paper", status.sheet_id),),
+            *here.turning,
+            (link("📄 PDF", "sheet.paper", status.sheet_id),),
+            to_unit,
         ),
         route=here.route,
         topic=f"sheet:{status.sheet_id}",
@@ -356,4 +364,4 @@ def _read_line(view: SheetView, code: str, t: Translator) -> Markup:
         )
     )
     line = t("<b>%(code)s</b> %(answer)s → %(points)s", code=code, answer=answer, points=points)
-    return lines(line, state.note and small(t("Note: %(note)s", note=state.note[:120])))
+    return lines(line, state.note and t("Note: %(note)s", note=state.note[:120]))

@@ -53,14 +53,18 @@ def table(state: ScoreTable, page: int, ways: Rows, t: Translator) -> Screen:
     """Everybody, best first, ten at a time; `ways` are the buttons of who may move it on."""
     period_id = state.period.period_id
     here = paged(state.rows, page, PER_PAGE, "ranking.show", period_id)
+    is_provisional = state.ranked and not state.stage.is_fixed
+    caveat = " · " + t("Provisional: ranks may still change.") if is_provisional else ""
     listed = list(enumerate(here.rows, here.first))
-    details = blocks(lines(*(_explain_row(row, state, t) for row in here.rows)), legend(state, t))
+    details = lines(*(_explain_row(row, state, t) for row in here.rows))
     version = t(", version %(number)s", number=state.version) if state.version else ""
     layout = Layout(
         t("Score table · %(period)s", period=period_of(state.period, t)),
-        context=state.period.cluster_name,
+        context=state.period.cluster_name + caveat,
         status=Status(state.stage.said(t) + version, "good" if state.stage.is_fixed else "waiting"),
+        due=_until(state, t),
         body=_qualify_table(state, t),
+        footnote=legend(state, t),
         entries=tuple(_list_unit(row, number, state, t) for number, row in listed),
         details=Details(t("Details"), details) if details else None,
         section=t("Results of scoring"),
@@ -86,8 +90,8 @@ def table(state: ScoreTable, page: int, ways: Rows, t: Translator) -> Screen:
 
 def as_table(state: ScoreTable, t: Translator) -> Table:
     """All units at once, with every layer that the reader may see."""
-    layers = [layer_name(layer, t) for layer in state.layers]
-    names = (t("Unit"), t("Rank"), t("Final points"), *layers, t("Grade"), t("Proposal"), t("Note"))
+    layers = [layer_name(layer, t).capitalize() for layer in state.layers]
+    names = (t("Unit"), t("Rank"), t("Points"), *layers, t("Grade"), t("Proposal"), t("Note"))
     return Table(
         tuple(map(plain, names)),
         tuple(
@@ -102,7 +106,7 @@ def as_table(state: ScoreTable, t: Translator) -> Table:
 
 def _cells(row: TableRow, state: ScoreTable, t: Translator) -> tuple[str, ...]:
     if not row.submitted:
-        return (row.name, *[""] * (len(state.layers) + 4), plain(t("no sheet")))
+        return (row.listed_name, *[""] * (len(state.layers) + 4), plain(t("no sheet")))
     held_back = row.held_back and state.ranked and held_words(row.held_back, t)
     notes = (
         row.tied and t("tied"),
@@ -112,12 +116,12 @@ def _cells(row: TableRow, state: ScoreTable, t: Translator) -> tuple[str, ...]:
         *(f"⛔ {each}" for each in row.grounds),
     )
     return (
-        row.name,
+        row.listed_name,
         str(row.rank or "") if state.ranked else "",
         t.points(row.final) if row.final is not None else plain(_explain_no_final(row, t)),
         *(t.points(row.layers[layer]) if layer in row.layers else "–" for layer in state.layers),
         row.grade if state.ranked else "",
-        plain(_proposal(row, state, t), 200).removeprefix("→ ") if row.honour else "",
+        _shorten_proposal(row, state, t) if row.honour else "",
         "; ".join(plain(each, 200) for each in notes if each),
     )
 
@@ -128,8 +132,6 @@ def _qualify_table(state: ScoreTable, t: Translator) -> Markup:
     approval = describe_approval(state.approval, state.version, t)
     return lines(
         approval and bold(approval),
-        _until(state, t),
-        provisional and state.ranked and t("Provisional: ranks may still change."),
         provisional and not state.ranked and t("Ranks are shown when all points may be seen."),
         state.sensitive
         and t(
@@ -160,8 +162,8 @@ def _list_unit(row: TableRow, number: int, state: ScoreTable, t: Translator) -> 
     return Entry(
         label,
         value="" if row.final is None else t.points(row.final),
-        status=Status(row.grade) if row.grade and state.ranked else None,
         note=lines(
+            state.ranked and row.grade,
             row.final is None and _explain_no_final(row, t),
             row.tied and t("tied"),
             row.honour and _proposal(row, state, t),
@@ -207,6 +209,11 @@ def _proposal(row: TableRow, state: ScoreTable, t: Translator) -> Markup:
         decided = t(" (decided by %(step)s)", step=step_name(row.decided_by, t))
     honours = "; ".join(_honour(state, code, t) for code in row.honours)
     return t("→ %(honour)s%(decided)s", honour=honours, decided=decided)
+
+
+def _shorten_proposal(row: TableRow, state: ScoreTable, t: Translator) -> str:
+    """Name the honours without the words that their column's heading already says."""
+    return plain(_proposal(row, state, t), 200).removeprefix("→ ").replace("Đề nghị tặng ", "")
 
 
 def _honour(state: ScoreTable, code: str, t: Translator) -> str:

@@ -51,7 +51,7 @@ async def test_who_presses_a_and_at_once_b_ends_with_b(either_stage, turned):
 async def test_whoever_presses_twice_has_their_card_edited_once(either_stage):
     phone = await at_item(either_stage, 1)
     start = either_stage.world.calls.count
-    for label in ("95%", "▶️", "Phần I"):
+    for label in ("95%", "Để sau", "Phần I"):
         for _ in range(2):
             await phone.tap(label, settle=False)
         await either_stage.settle()
@@ -84,7 +84,7 @@ async def test_a_card_that_was_not_shown_before_a_crash_is_shown_after_it(either
         lambda session: app.dispatcher.take(session, phone.user_id, either_stage.clock())
     )
 
-    assert "Đã lưu" not in phone.card
+    assert "✓ I.1.1" not in phone.card
 
     await either_stage.restart()
     await either_stage.later(seconds=30)
@@ -115,16 +115,16 @@ async def test_a_flood_wait_pauses_that_chat_only(stage):
     )
     await slow.tap("95%")
 
-    assert "Đã lưu" not in slow.card
+    assert "✓ I.1.1" not in slow.card
 
     await other.tap("90%")
 
-    assert "Đã lưu" in other.card
+    assert "✓ I.1.1" in other.card
 
     for _ in range(5):
         await stage.later(seconds=8)
 
-    assert "Đã lưu" in slow.card
+    assert "✓ I.1.1" in slow.card
 
 
 async def test_a_server_error_is_tried_again(either_stage):
@@ -134,7 +134,7 @@ async def test_a_server_error_is_tried_again(either_stage):
     for _ in range(6):
         await either_stage.later(seconds=8)
 
-    assert "Đã lưu" in phone.card
+    assert "✓ I.1.1" in phone.card
     assert entries(either_stage, phone)["I.1.1"].version == 1
 
 
@@ -146,7 +146,7 @@ async def test_an_answer_lost_after_the_edit_does_no_harm(stage):
     for _ in range(6):
         await stage.later(seconds=8)
 
-    assert "Đã lưu" in phone.card
+    assert "✓ I.1.1" in phone.card
     assert len(phone.posts) == before
     assert all(row.shown == row.wanted for row in stage.rows(Card))
 

@@ -215,7 +215,7 @@ async def a_cluster_is_played_to_the_deadline(stage, tmp_path):
     await press(head, "Chấm điểm")
     await press(head, "Bảng theo dõi tiến độ")
     await expect(card(head)).to_contain_text("3/8 đơn vị đã nộp")
-    await expect(card(head)).to_contain_text("Kho bạc Nhà nước – chưa bắt đầu")
+    await expect(card(head)).to_contain_text("Kho bạc Nhà nước · ⏳ chưa bắt đầu")
 
     await press(officer, "Bắt đầu tự chấm điểm")
     await press(officer, "Bắt đầu từ I.1.1")
@@ -223,7 +223,7 @@ async def a_cluster_is_played_to_the_deadline(stage, tmp_path):
     await expect(card(officer)).to_contain_text("✓ I.1.1")
     await types(officer, "80/100")
     await expect(card(officer)).to_contain_text("✓ I.1.2")
-    await expect(card(head)).to_contain_text("Kho bạc Nhà nước – hoàn thành 6%")
+    await expect(card(head)).to_contain_text("Kho bạc Nhà nước · ⏳ chưa nộp · đã chấm 6%")
 
     await press(officer, "Phần I")
     await press(officer, "Toàn bảng")

@@ -123,7 +123,7 @@ async def test_one_unit_is_reminded_from_its_own_screen(stage):
     head, half = await begun(stage)
     await head.tap("📝 Kho bạc")
 
-    assert "🟢 Phạm Anh Toàn" in head.card
+    assert "Phạm Anh Toàn · ✅ đã tham gia" in head.card
 
     await head.tap("Nhắc đơn vị này")
 
@@ -248,5 +248,5 @@ async def test_the_unit_screen_tells_whom_the_bot_reaches(stage):
     head, _ = await begun(stage)
     await to_unit(head, "Kho bạc")
 
-    assert "🟢 Phạm Anh Toàn" in head.card
-    assert "⚪ Đặng Xuân Phong" in head.card
+    assert "Phạm Anh Toàn · ✅ đã tham gia" in head.card
+    assert "Đặng Xuân Phong · ⏳ chưa tham gia" in head.card

@@ -104,6 +104,16 @@ async def test_a_unit_sees_what_differs_explains_with_a_file_and_is_answered(eit
     assert not any("Gửi lại" in label for label in head.buttons)
 
 
+async def test_an_explanation_sent_with_its_file_is_kept(stage):
+    _, unit, _ = await told(stage)
+    await unit.tap(RESULT)
+    await unit.tap("I.1.1")
+    await unit.send_file("quyet-dinh.pdf", pdf(), caption="Đã được gia hạn")
+    await unit.tap("Gửi giải trình")
+
+    assert [row.said for row in stage.rows(Exchange)] == ["Đã được gia hạn"]
+
+
 async def test_what_came_with_an_explanation_belongs_to_a_sheet_that_is_given_back(stage):
     head, unit, _ = await told(stage)
     await unit.tap(RESULT)

@@ -37,9 +37,10 @@ class SubtractView(KindView):
         nothing = state.answer is not None and not any(now)
         rows: list[tuple[Offer, ...]] = [(Offer(t("✅ Nothing happened"), "0", chosen=nothing),)]
         for index, each in enumerate(counted):
-            label = t("➕ %(name)s (%(times)s)", name=t.pick(each.vi, each.en), times=now[index])
+            times = f"({now[index]}) " if now[index] else ""  # first: a chat cuts a long label
+            label = f"➕ {times}{t.pick(each.vi, each.en)}"
             row = (_step(label, now, index, now[index] + 1),)
-            rows.append((_step("➖", now, index, now[index] - 1), *row) if now[index] else row)
+            rows.append((*row, _step("➖", now, index, now[index] - 1)) if now[index] else row)
         return tuple(rows)
 
     def formula(self, block: Block, working: Working, t: Translator) -> str:

@@ -68,6 +68,9 @@ def ask_item(
     choices: Rows = ()
     if status.editable:
         offers = kind.offers(state, t)
+        if state.item.na_allowed:
+            chosen = state.answer is not None and state.answer.not_assigned
+            offers = (*offers, (Offer(t("Not assigned"), "na", chosen=chosen),))
         choices = (
             *_offer_goal(view, state, goal, t),
             *(tuple(_offer_answer(view, state, each) for each in row) for row in offers),
@@ -76,7 +79,7 @@ def ask_item(
         layout = replace(
             layout,
             progress=Progress(status.answered, status.countable),
-            question=lines(kind.question(state, t), not (by_page and offers) and hint),
+            question=lines(kind.question(state, t), not by_page and hint),
             placeholder=hint,
             footnote=lines(
                 _explain_typing(state, t),
@@ -188,9 +191,6 @@ def _offer_links(view: SheetView, state: ItemState, t: Translator) -> Rows:
         usual.append(button(label, "evidence.show", sheet_id, state.number))
     if view.status.editable:
         usual.append(button(t("Note"), "sheet.note", sheet_id, state.number))
-        if state.item.na_allowed:
-            chosen = state.answer is not None and state.answer.not_assigned
-            rare.append(_offer_answer(view, state, Offer(t("Not assigned"), "na", chosen=chosen)))
         if view.undo and view.undo.code == code:
             rare.append(button(t("Undo"), "sheet.undo", sheet_id, view.undo.audit_id))
         if state.version:

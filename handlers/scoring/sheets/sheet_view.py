@@ -96,8 +96,8 @@ def _lay_out_overview(view: SheetView, now: datetime, t: Translator) -> Layout:
         waits = status.period.stage.is_running and not (status.told or status.proxy)
         objects = status.proxy and status.period.stage is Stage.REVIEW
         body = lines(
-            receipt_lines(view, t),
             explain_total(view, t),
+            receipt_lines(view, t),
             unproven_lines(view, t),
             objects and t("If points are wrong, object in the score table or tell the head."),
         )
@@ -112,7 +112,14 @@ def _lay_out_overview(view: SheetView, now: datetime, t: Translator) -> Layout:
         layout,
         figure=Figure(str(status.answered), t("/%(all)s items", all=status.countable)),
         progress=Progress(status.answered, status.countable),
-        body=_describe_draft(view, now, t),
+        body=_describe_draft(view, t),
+        due=t("Total: %(points)s points", points=t.points(view.points)),
+        footnote=lines(
+            not status.replaces and deadline(status.due_at, now, t),
+            status.editable
+            and not status.answered
+            and t("A Word or Excel table with the column “Tự chấm” filled in can be sent here."),
+        ),
         details=fold_parts(view, t, explain_total(view, t)),
     )
 
@@ -123,16 +130,14 @@ def fold_parts(view: SheetView, t: Translator, remark: str = "") -> Details | No
     return Details(t("By part"), lines(*parts, remark)) if parts else None
 
 
-def _describe_draft(view: SheetView, now: datetime, t: Translator) -> Markup:
+def _describe_draft(view: SheetView, t: Translator) -> Markup:
     status = view.status
     return lines(
-        t("Total: %(points)s points", points=t.points(view.points)),
-        t(
+        status.replaces
+        and t(
             "✍️ The sheet entered by %(name)s counts until you submit this one.",
             name=status.replaces.by,
-        )
-        if status.replaces
-        else deadline(status.due_at, now, t),
+        ),
         late_line(status, t),
         status.returned_why
         and lines(
@@ -142,9 +147,6 @@ def _describe_draft(view: SheetView, now: datetime, t: Translator) -> Markup:
         approval_lines(status, t),
         unproven_lines(view, t),
         not status.editable and t("The time for submitting is over."),
-        status.editable
-        and not status.answered
-        and t("A Word or Excel table with the column “Tự chấm” filled in can be sent here."),
     )
 
 
@@ -337,7 +339,6 @@ def _list_item(state: ItemState, view: SheetView, t: Translator) -> Entry:
     name = plain(t.pick(item.name_vi, item.name_en), NAMES_SHOWN // PART_SHOWN)
     return Entry(
         f"{item.code} {name}",
-        status=Status(t("no answer"), "waiting") if item.code in view.totals.missing else None,
         note=_points_said(state, view, t),
         to=pack("sheet.item", view.status.sheet_id, state.number),
     )
@@ -352,7 +353,7 @@ def _points_said(item: ItemState, view: SheetView, t: Translator) -> Markup:
     if item.unproven:
         return t("📎 no evidence yet, 0/%(max)s points", max=highest)
     if item.points is None:
-        return t("at most %(max)s", max=highest)
+        return t("no answer") + ", " + t("at most %(max)s", max=highest)
     return t(
         "<b>%(points)s</b>/%(max)s points",
         points=t.points(item.points),

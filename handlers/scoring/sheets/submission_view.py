@@ -58,7 +58,6 @@ def lay_out_sheet(status: SheetStatus, t: Translator) -> Layout:
         t("Self-score sheet · %(period)s", period=period_of(status.period, t)),
         context=status.unit_name,
         status=_name_state(status, t),
-        section=t("Self-assessment"),
     )
 
 

@@ -1,0 +1,59 @@
+"""Every question fits a small phone, and the whole score table fits an office PC."""
+
+from decimal import Decimal
+
+import pytest
+
+from models.criteria.rules.answers import Answer
+from tests.page.tour import PC, UNIT, open_tour
+from tests.scoring.way import Way
+from tests.stage import EVERYBODY
+from tests.year.meetings import HEAD
+
+FIND_HIDDEN = """(all) => all.filter((each) => {
+  const box = each.getBoundingClientRect();
+  return [box.top + 2, box.bottom - 2].some(
+    (y) => !each.contains(document.elementFromPoint(box.left + box.width / 2, y)));
+}).map((each) => each.textContent)"""
+
+
+@pytest.fixture
+def by_page():
+    return EVERYBODY
+
+
+async def test_each_question_is_seen_with_all_its_choices_without_scrolling(stage):
+    await stage.joins(UNIT)
+    sheet_id = Way(stage).sheet_of(UNIT)
+    async with open_tour(stage) as tour:
+        await tour.open(f"sheet.item:{sheet_id}:1")
+        answers = "#card [value^='sheet.set']"
+        wanted = tour.page.locator(f"#card h1, #card .ask, {answers}, [value^='sheet.step']")
+        questions = []
+        for _ in range(32):
+            questions.append(await tour.page.inner_text("#card .ask"))
+
+            assert await wanted.evaluate_all(FIND_HIDDEN) == []
+
+            if await tour.page.locator(answers).count():
+                await tour.press(answers)
+            else:
+                await tour.answer("120/100")
+
+        assert "32/32 mục" in await tour.page.inner_text("#card")
+        assert any("(triệu đồng)" in each for each in questions)
+
+
+async def test_all_eight_units_of_the_score_table_are_seen_on_a_pc(stage):
+    way = Way(stage)
+    way.submit_all({place: {"I.1.1": Answer(Decimal(99 - place))} for place in range(8)})
+    way.close()
+    way.appraise_all()
+    way.open()
+    async with open_tour(stage) as tour:
+        await tour.page.set_viewport_size(PC)
+        await tour.open(f"ranking.show:{way.period_id}", HEAD)
+        units = tour.page.locator("#card tbody th")
+
+        assert await units.count() == 8
+        assert await units.evaluate_all(FIND_HIDDEN) == []
