@@ -7,7 +7,7 @@ from datetime import datetime
 from markupsafe import Markup
 
 from handlers.i18n import Translator
-from handlers.layout import Entry, Figure, Layout, Progress, Status, Tone
+from handlers.layout import Details, Entry, Figure, Layout, Progress, Status, Tone
 from handlers.paging import paged
 from handlers.route import pack
 from handlers.scoring.buttons import back_row, lead_with_primary, link
@@ -57,8 +57,12 @@ def board(state: Board, page: int, now: datetime, t: Translator) -> Screen:
     """Who has submitted, who is how far, who has not begun, who never joined."""
     period = state.period
     here = paged(state.rows, page, PER_PAGE, "board.show", period.period_id)
+    legend = lines(
+        t("✅ submitted · 📝 under way · ⬜ not begun"), t("⚠️ returned · 🚫 nobody has joined")
+    )
     layout = replace(
         _lay_out_board(state, now, t),
+        details=Details(t("Signs"), legend),
         entries=tuple(_list_unit(row, n, t) for n, row in enumerate(here.rows, here.first)),
     )
     return compose(

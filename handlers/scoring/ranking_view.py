@@ -159,13 +159,16 @@ def _list_unit(row: TableRow, number: int, state: ScoreTable, t: Translator) -> 
     label = f"{place}. {row.listed_name}"
     if not row.submitted:
         return Entry(label, note=t("no sheet"))
+    remarks = (
+        _explain_no_final(row, t) if row.final is None else "",
+        t("tied") if row.tied else "",
+        row.grade if state.ranked else "",
+    )
     return Entry(
         label,
         value="" if row.final is None else t.points(row.final),
         note=lines(
-            state.ranked and row.grade,
-            row.final is None and _explain_no_final(row, t),
-            row.tied and t("tied"),
+            Markup(" · ").join(each for each in remarks if each),
             row.honour and _proposal(row, state, t),
             row.grounds and t("⛔ %(grounds)s", grounds=", ".join(row.grounds)),
             name_proxy(row.proxy, t),

@@ -257,8 +257,8 @@ async def the_bloc_answers_an_objection(stage):
     await press(head, "Bảng tổng hợp điểm")
     await expect(card(head)).to_contain_text("1. Liên minh Hợp tác xã: 1.008,75")
     await expect(card(head)).to_contain_text("2. Cục Thống kê: 996,17")
-    await expect(card(head)).to_contain_text("3. Cục Thuế: 992 (đồng hạng)")
-    await expect(card(head)).to_contain_text("3. Kho bạc Nhà nước: 992 (đồng hạng)")
+    await expect(card(head)).to_contain_text("3. Cục Thuế: 992 · đồng hạng")
+    await expect(card(head)).to_contain_text("3. Kho bạc Nhà nước: 992 · đồng hạng")
 
     for kind, file in (("Ảnh", PICTURE), ("PDF", "a[download$='.pdf']"), ("Excel", WORKBOOK)):
         await press(head, kind)

@@ -193,7 +193,8 @@ def _offer_links(view: SheetView, state: ItemState, t: Translator) -> Rows:
         usual.append(button(t("Note"), "sheet.note", sheet_id, state.number))
         if view.undo and view.undo.code == code:
             rare.append(button(t("Undo"), "sheet.undo", sheet_id, view.undo.audit_id))
-        if state.version:
+        # A row that appeared after the first count would move the counters under the finger.
+        if state.version or state.item.kind is RuleKind.SUBTRACT:
             rare.append(button(t("History"), "sheet.history", sheet_id, state.number))
     return as_role("link", (rare, (*usual, _lead_on(view, state, t))))
 
