@@ -6,7 +6,7 @@ const FOLDER = "draft/";
 const FIELDS = "input[data-draft], textarea[data-draft], select[data-draft]";
 const KEPT_MS = 30 * 24 * 3600 * 1000;
 
-/** Drafts for which the storage had no room. They last as long as the tab. */
+/** Codes, and drafts for which the storage had no room. They last as long as the tab. */
 const unstored = new Map();
 
 const nameOf = (field) => FOLDER + field.dataset.draft;
@@ -17,11 +17,11 @@ export function dropDraft(field) {
   field.removeAttribute("data-unsaved");
 }
 
-export function keepDraft(field) {
+export function keepDraft(field, { always = false } = {}) {
   dropDraft(field);
-  if (!field.dataset.draft || field.value === field.defaultValue) return;
+  if (!field.dataset.draft || (field.value === field.defaultValue && !always)) return;
   const draft = { text: field.value, at: Date.now() };
-  if (!storage.write(nameOf(field), draft)) unstored.set(nameOf(field), draft);
+  if (storage.isCode(draft.text) || !storage.write(nameOf(field), draft)) unstored.set(nameOf(field), draft);
   field.setAttribute("data-unsaved", "");
 }
 
@@ -29,13 +29,15 @@ export function restoreDrafts(root) {
   for (const field of root.querySelectorAll(FIELDS)) {
     const draft = unstored.get(nameOf(field)) ?? storage.read(nameOf(field));
     if (!draft) continue;
-    if (field.value !== draft.text) field.value = draft.text;
+    // Another tab may have written the draft; it never replaces what is being typed here.
+    if (field !== document.activeElement || field.value === field.defaultValue) field.value = draft.text;
     field.setAttribute("data-unsaved", "");
     field.closest("details")?.setAttribute("open", "");
   }
 }
 
 document.addEventListener("input", ({ target }) => target.matches(FIELDS) && keepDraft(target));
+storage.warnBeforeLeaving(() => unstored.size > 0);
 
 for (const name of storage.list(FOLDER)) {
   if (Date.now() - storage.read(name)?.at > KEPT_MS) storage.remove(name);

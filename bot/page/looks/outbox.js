@@ -15,6 +15,8 @@ const watchers = new Set();
 let lastTime = 0;
 let preparing = Promise.resolve();
 let draining = null;
+let retryNow = () => {};
+let reportFailure = () => {};
 
 const inOrder = () => [...queue.keys()].sort().map((id) => queue.get(id));
 const findNext = () => inOrder().find((entry) => entry.state !== "refused");
@@ -24,6 +26,12 @@ export const entries = (topic) => inOrder().filter((entry) => entry.topic === to
 
 /** Resolve once nothing is left to send. */
 export const whenEmpty = () => draining ?? Promise.resolve();
+
+/** Try at once; resolve when everything is sent or an attempt has failed. */
+export function flush() {
+  retryNow();
+  return Promise.race([whenEmpty(), new Promise((resolve) => (reportFailure = resolve))]);
+}
 
 /**
  * Call `onChange(entry)` and `onReply(entry, reply)` for a topic; returns a function that stops it.
@@ -64,7 +72,7 @@ function makeId() {
 
 function save(entry) {
   const { id, topic, url, fields, meta, fileName, reply } = entry;
-  entry.stored = storage.write(FOLDER + id, { id, topic, url, fields, meta, fileName, reply });
+  entry.stored = !storage.isCode(fields.text) && storage.write(FOLDER + id, { id, topic, url, fields, meta, fileName, reply });
 }
 
 async function prepareFile(entry, original) {
@@ -115,7 +123,8 @@ async function drain() {
     const reply = await (isGone(entry) ? null : post(entry));
     if (reply && (isTemporary(reply) || reply.status === 401)) {
       for (const each of queue.values()) if (each.state === "sending") update(each, { state: "waiting" });
-      await backOff(++failures);
+      reportFailure();
+      await Promise.race([backOff(++failures), new Promise((resolve) => (retryNow = resolve))]);
     } else {
       failures = 0;
       settle(entry, reply);
@@ -138,11 +147,7 @@ function resume() {
 
 const livesOnlyHere = (entry) => !entry.stored || (entry.file && !entry.fileStored);
 
-addEventListener("beforeunload", (event) => {
-  if (!inOrder().some(livesOnlyHere)) return;
-  event.preventDefault();
-  event.returnValue = true; // Chrome before 119 asks only if this is set
-});
+storage.warnBeforeLeaving(() => inOrder().some(livesOnlyHere));
 addEventListener("online", resume);
 addEventListener("visibilitychange", resume);
 resume();

@@ -60,6 +60,18 @@ export async function readFile(name) {
 
 export const removeFile = (name) => withFiles((files) => files.delete(own + name));
 
+/** Whether a text is a one-time code, which is never written down. */
+export const isCode = (text = "") => /^(\/start |\S*\/vao\S*#)?(?=.*[a-z])(\w{4}-\w{4}|\w{5}-\w{5})$/i.test(text.trim());
+
+/** Have the browser ask before it closes a tab that holds the only copy of something. */
+export function warnBeforeLeaving(wouldLose) {
+  addEventListener("beforeunload", (event) => {
+    if (!wouldLose()) return;
+    event.preventDefault();
+    event.returnValue = true; // Chrome before 119 asks only if this is set
+  });
+}
+
 /** Erase what was kept for anybody else; after signing out, that is everything. */
 export async function forgetOthers() {
   const isForeign = (key) => !key.startsWith(own);

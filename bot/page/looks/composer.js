@@ -1,0 +1,105 @@
+// The fields of the chat: Enter, chosen files, offered answers, and text left behind unsent.
+
+import { dropDraft, keepDraft } from "./drafts.js";
+import { readMessage, sendMessage, startMessages } from "./messages.js";
+import { visit } from "./navigation.js";
+import { removeNote, showNote } from "./notes.js";
+import { findFields, hasMouse, questionOf, talk } from "./screen.js";
+import { warnBeforeLeaving } from "./storage.js";
+
+const IME_KEY_CODE = 229;
+/** Files that wait for "Send", by the question for which they were chosen. */
+const chosen = new Map();
+
+export const hasChosenFiles = () => chosen.has(questionOf());
+
+const withoutText = (message) => ({ ...message, fields: { ...message.fields, text: "" } });
+
+function takeFiles(question) {
+  const files = chosen.get(question) ?? [];
+  chosen.delete(question);
+  removeNote(`files ${question}`);
+  return files;
+}
+
+function send(form) {
+  const message = readMessage(form);
+  const [first, ...others] = form.id === "composer" ? takeFiles(questionOf()) : [];
+  if (!first && message.fields.text?.trim() === "") return;
+  sendMessage(message, first);
+  for (const file of others) sendMessage(withoutText(message), file);
+  findFields(form).forEach(dropDraft);
+  if (form.elements.text) Object.assign(form.elements.text, { value: "", defaultValue: "" });
+}
+
+function chooseFiles(input, message) {
+  const { question } = message.meta;
+  const files = [...takeFiles(question), ...input.files];
+  input.value = "";
+  if (!files.length) return;
+  chosen.set(question, files);
+  const sendFiles = () => {
+    if (question === questionOf()) send(document.getElementById("composer"));
+    else for (const file of takeFiles(question)) sendMessage(withoutText(message), file);
+  };
+  showNote(`files ${question}`, "chosen", {
+    text: files.map((file) => file.name).join(", "),
+    actions: { send: sendFiles, discard: () => takeFiles(question) },
+  });
+}
+
+/** The draft stays with its question; this only says so, and leads back to it. */
+function noteUnsentText() {
+  const fields = findFields().filter((field) => field.matches("[data-unsaved]") && field.value.trim());
+  if (!fields.length) return;
+  const id = `draft ${questionOf()}`;
+  const { url } = talk().dataset;
+  const discard = () => {
+    fields.forEach(dropDraft);
+    removeNote(id);
+  };
+  const text = fields.map((field) => field.value).join(" · ");
+  showNote(id, "draft", { text, actions: { open: () => visit(url), discard } });
+}
+
+function onShown() {
+  removeNote(`draft ${questionOf()}`);
+  const input = document.querySelector('#composer [type="file"]');
+  if (!input) return;
+  // On the input itself, since a live update may detach it while the picker is open.
+  const message = readMessage(input.form);
+  input.onchange = () => chooseFiles(input, message);
+}
+
+function onKeyDown(event) {
+  if (event.target.id !== "text" || event.key !== "Enter" || event.shiftKey || !hasMouse()) return;
+  // With Telex or VNI, Enter may only finish a word. Safari shows that by the key code alone.
+  if (event.isComposing || event.keyCode === IME_KEY_CODE) return;
+  event.preventDefault();
+  send(event.target.form);
+}
+
+function onSubmit(event) {
+  if (event.target.getAttribute("action") !== "/gui") return;
+  event.preventDefault();
+  send(event.target);
+}
+
+function takeOffer(event) {
+  const offer = event.target.closest("button.offer");
+  if (!offer) return;
+  event.preventDefault();
+  const field = document.getElementById(offer.name);
+  field.value = offer.value;
+  keepDraft(field);
+}
+
+export function startComposer() {
+  document.addEventListener("keydown", onKeyDown);
+  document.addEventListener("submit", onSubmit);
+  document.addEventListener("click", takeOffer);
+  document.addEventListener("page:leaving", noteUnsentText);
+  document.addEventListener("page:shown", onShown);
+  warnBeforeLeaving(() => chosen.size > 0);
+  startMessages();
+}

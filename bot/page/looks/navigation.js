@@ -1,0 +1,80 @@
+// Buttons, Back and Forward, each with one request.
+// A press is never queued: a vote or a hand-in must not happen later, when nobody is looking.
+
+import { isTemporary, request } from "./http.js";
+import { flush } from "./outbox.js";
+import { removeNote, showNote } from "./notes.js";
+import { announce, isPrivate, parse, refresh, show, talk } from "./screen.js";
+import { person } from "./storage.js";
+
+const DOUBLE_TAP_MS = 500;
+let latest = null;
+let lastPressAt = -Infinity;
+
+export const isNavigating = () => latest !== null;
+
+/** Resolve to the reply, or to null if a later navigation has overtaken this one. */
+async function navigate(send) {
+  removeNote("press");
+  talk().setAttribute("aria-busy", "true");
+  const sending = send();
+  latest = sending;
+  announce("page:busy");
+  const reply = await sending;
+  if (latest !== sending) return null;
+  latest = null;
+  talk().removeAttribute("aria-busy");
+  return reply;
+}
+
+export async function visit(url, options) {
+  const reply = await navigate(() => request(url));
+  if (reply?.isFragment) show(parse(reply.text), options);
+  else if (reply) location.assign(url);
+}
+
+function submitNatively({ form, name, value }) {
+  form.append(Object.assign(document.createElement("input"), { type: "hidden", name, value }));
+  form.submit();
+}
+
+function showPressed(fresh, button) {
+  // A mark on a long ballot must not scroll back to its top.
+  const isMark = button.matches(".option") && fresh.querySelector("#card .option") && !fresh.querySelector('[role="alert"]');
+  if (isMark && isPrivate()) refresh(fresh);
+  else show(fresh);
+}
+
+async function press(button) {
+  const body = new URLSearchParams([...new FormData(button.form), ["to", button.value], ["person", person]]);
+  const onBallot = isPrivate() && button.value.startsWith("ballot.");
+  const reply = await navigate(async () => {
+    if (!onBallot) await flush(); // what was typed before the press comes before it
+    return request("/bam", body);
+  });
+  if (!reply) return;
+  if (reply.isFragment) showPressed(parse(reply.text), button);
+  else if (reply.status === 200) submitNatively(button); // a page of its own asks for the PIN
+  else if (reply.status === 401) location.reload();
+  else if (onBallot) showNote("press", "ballot-failed");
+  else showNote("press", "press-failed", { detail: reply.outcome && !isTemporary(reply) ? reply.text : "" });
+}
+
+function onClick(event) {
+  const button = event.target.closest('button[name="to"]');
+  if (button?.form?.getAttribute("action") !== "/bam" || event.defaultPrevented) return;
+  event.preventDefault();
+  // The next question can arrive between the halves of a double tap. iOS does not count taps.
+  const mayBeSecond = event.detail > 1 || "GestureEvent" in window;
+  if (isNavigating() || (mayBeSecond && event.timeStamp - lastPressAt < DOUBLE_TAP_MS)) return;
+  lastPressAt = event.timeStamp;
+  press(button);
+}
+
+export function startNavigation() {
+  document.addEventListener("click", onClick);
+  document.addEventListener("page:leaving", () => removeNote("press"));
+  addEventListener("popstate", () => {
+    if (isNavigating() || location.pathname !== talk().dataset.url) visit(location.pathname, { replace: true });
+  });
+}
