@@ -40,7 +40,13 @@ def list_letters(turn: Turn, last_act: datetime | None) -> list[Letter]:
     return [
         Letter(number, screen, at, unread=last_act is None or at > last_act)
         for number, screen, at in reversed(fetch(turn.session, _LETTERS, chat=turn.chat_id))
+        if not _warns_of_device(screen, turn.device)
     ]
+
+
+def _warns_of_device(screen: dict[str, Any], device: str) -> bool:
+    """Tell whether a letter is the warning about this browser, which is meant for the others."""
+    return any(each.get("to") == f"ways.end:{device}" for row in screen["rows"] for each in row)
 
 
 def add_replies(turn: Turn, view: View, replies: Replies, key: BrowserKey) -> View:

@@ -21,6 +21,7 @@ from bot.clock import Clock
 from bot.database import Database
 from bot.page import ways_in as drawing
 from bot.page.arrival import Arrival, keep_local
+from bot.page.view import url_of
 from bot.page.visits import Visits, address_of, html, in_zalo, kind_of
 from bot.page.wrong_tries import WrongTries
 from handlers.i18n import Translator, translator
@@ -138,11 +139,13 @@ class Door:
         if opens:
             await self._say(number, opens)
         arrival = Arrival.read(request)
-        if code and opens:  # the invitation has to be confirmed first
-            arrival = Arrival(language=arrival.language)
-        if fresh:
+        if not fresh:
+            return RedirectResponse("/" if opens else url_of("home.show"), 303)
+        if not code:
             return self._admit(request, token, arrival)
-        return RedirectResponse(arrival.destination, 303)
+        response = self._admit(request, token, Arrival(language=arrival.language))
+        self._visits.postpone(request, response, arrival.destination)
+        return response
 
     def _open(
         self, session: Session, typed: str, token: str, known: int | None, kind: str

@@ -182,6 +182,7 @@ class Screens:
                 "asks": position.asks,
                 "state": position.state,
             },
+            drawn_at=turn.now.isoformat(timespec="seconds"),
             person=name_person(turn.chat_id),
             cluster=seat.cluster_name if seat else "",
             unit=seat.unit_name if seat else "",

@@ -99,6 +99,9 @@ class Talk:
         def read(turn: Turn) -> tuple[Replies, Shown | str]:
             replies, screens = _list_replies_from(turn, ids), Screens(turn, key)
             route = replies[0].route if replies else screens.latest_route
+            joins = posted.marks.get("to", "").startswith("join.accept:")
+            if joins and turn.person and (wanted := self._visits.get_postponed(request)):
+                route = screens.resume(wanted).view.route
             return replies, screens.resume(route, replies) if FRAGMENT in request.headers else route
 
         await self.take(updates)

@@ -5,6 +5,7 @@ from pathlib import Path
 from jinja2 import Environment, FileSystemLoader, StrictUndefined
 from markupsafe import Markup
 
+from bot.page.assets import asset_url
 from handlers.i18n import Translator
 
 TEMPLATES = Path(__file__).with_name("templates")
@@ -16,6 +17,7 @@ ENVIRONMENT = Environment(
     lstrip_blocks=True,
     auto_reload=False,
 )
+ENVIRONMENT.globals["asset_url"] = asset_url
 
 
 def render(template: str, t: Translator, /, **values: object) -> Markup:

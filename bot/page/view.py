@@ -78,6 +78,8 @@ class View:
     warns_of_zalo: bool = False
     follow: str = ""
     """The URL of a ballot that has just opened."""
+    drawn_at: str = ""
+    """The server's time in ISO format, from which countdowns run."""
 
     @property
     def url(self) -> str:

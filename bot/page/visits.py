@@ -2,6 +2,7 @@
 
 import re
 from functools import partial
+from urllib.parse import unquote, urlsplit
 
 from starlette.requests import Request
 from starlette.responses import Response
@@ -16,6 +17,7 @@ from models.people.queries.ways import SHOWN
 COOKIE = "__Host-thidua"
 COOKIE_HERE = "thidua"
 """On this machine itself, over plain HTTP, where no browser takes the other one."""
+POSTPONED_SECONDS = 600
 LOOPBACK = {"127.0.0.1", "localhost", "[::1]"}
 
 # The first that is found counts: most browsers also name those that they resemble.
@@ -89,6 +91,19 @@ class Visits:
     def renew(self, request: Request, response: Response) -> None:
         """Start the cookie's lifetime anew, so that only an unused browser is signed out."""
         self.hand(request, response, self.token(request))
+
+    def postpone(self, request: Request, response: Response, destination: str) -> None:
+        """Have the browser remember the screen of a link while its invitation is confirmed."""
+        if destination.startswith("/s/"):
+            name, secure = self._cookie(request)
+            route = urlsplit(destination).path.removeprefix("/s/")
+            response.set_cookie(
+                f"{name}-next", route, POSTPONED_SECONDS, secure=secure, httponly=True
+            )
+
+    def get_postponed(self, request: Request) -> str:
+        """Return the route that `postpone` has left with the browser, if any."""
+        return unquote(request.cookies.get(f"{self._cookie(request)[0]}-next", ""))
 
     def is_insecure(self, request: Request) -> bool:
         """Tell whether a form came over plain HTTP, where the browser will drop the cookie."""

@@ -8,7 +8,9 @@ import segno
 
 from bot.page.arrival import keep_local
 from bot.page.wrong_tries import WrongTries
+from models.people.actions.devices import LASTS
 from tests.page.visitor import Visitor, served
+from tests.scoring.way import Way
 
 
 @pytest.fixture
@@ -59,6 +61,29 @@ async def test_the_destination_survives_a_language_switch_and_a_typo(
     checked = await new.wire.get(admitted.headers["Location"])
 
     assert checked.headers["Location"] == reached
+
+
+async def test_a_link_opens_its_task_after_joining_but_gives_no_rights(stage, url):
+    task = f"/s/sheet.show:{Way(stage).sheet_of('Kho bạc')}"
+    for unit, reached in (("Kho bạc", task), ("Hải quan", "/s/home.show")):
+        new = Visitor(stage, url)
+        await new.look(f"{task}?utm_source=zalo")
+        await new.press("Tiếp tục", code=stage.code_for(unit))
+
+        assert (await new.tap("Đúng")).url.path == reached
+
+
+async def test_use_renews_the_cookie_and_disuse_ends_it(stage, owner):
+    for _ in range(2):
+        stage.clock.advance(LASTS * 0.9)
+        cookie = (await owner.look()).headers["Set-Cookie"]
+
+        assert f"Max-Age={LASTS.total_seconds():.0f}" in cookie
+
+    stage.clock.advance(LASTS * 1.1)
+
+    assert "Set-Cookie" not in (await owner.look()).headers
+    assert not owner.card
 
 
 def test_no_destination_leaves_the_site():

@@ -170,7 +170,10 @@ async def test_photos_with_text_survive_a_full_disk_and_a_reload(stage, page, mo
 
     await expect(page.locator("#pending")).to_be_empty()
     large, small = stage.rows(Evidence)
-    assert [(x.code, x.name) for x in (large, small)] == [(FIRST, "large.jpg"), (FIRST, "small.jpg")]
+    assert [(x.code, x.name) for x in (large, small)] == [
+        (FIRST, "large.jpg"),
+        (FIRST, "small.jpg"),
+    ]
     assert read_answers(stage)[FIRST][0] == "92"
     assert Image.open(BytesIO(stage.store.get(large.sha256))).size == (1549, 2066)
 

@@ -370,11 +370,16 @@ async def test_each_browser_is_ended_by_itself_and_a_new_one_is_told(stage, url,
     assert owner.card
 
 
-async def test_a_new_browser_is_not_signed_out_by_the_warning_about_itself(stage, url, owner):
+async def test_a_new_browser_is_neither_warned_about_itself_nor_signed_out(stage, url, owner):
     new = await another(owner, url)
     await stage.later(seconds=2)
     await new.look()
-    await new.tap("Không phải tôi")
+    await owner.look()
+    (sign_out,) = owner.tree.xpath("//button[starts-with(@value, 'ways.end')]/@value")
+
+    assert "Một thiết bị mới" not in new.answer.text
+
+    await new.wire.post("/bam", data={"to": sign_out})
     await new.look()
 
     assert "chính thiết bị đồng chí đang dùng" in new.card

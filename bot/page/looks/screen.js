@@ -11,7 +11,7 @@ const findTwin = (root, element) => (element?.id ? root.querySelector(`#${CSS.es
 
 export const talk = () => byId("talk");
 export const isPrivate = () => Boolean(talk()?.hasAttribute("data-private"));
-export const hasMouse = () => matchMedia("(pointer: fine)").matches;
+export const hasMouse = () => !matchMedia("(pointer: coarse)").matches;
 export const findFields = (root = document) => [...root.querySelectorAll(FIELDS)];
 export const announce = (name) => document.dispatchEvent(new Event(name));
 
