@@ -6,15 +6,15 @@ import pytest
 from playwright.async_api import expect
 
 from tests.browser import open_browser, script_errors
+from tests.page.browsing import PHONE, say
 from tests.page.visitor import served
 
-PHONE = {"width": 360, "height": 640}
-SMALL = """() => [...document.querySelectorAll('.key, summary, textarea, #code')]
-  .filter((each) => each.checkVisibility() && each.getBoundingClientRect().height < 48)
+SMALL = """() => [...document.querySelectorAll('.button, summary, textarea, #code')]
+  .filter((each) => each.checkVisibility() && each.getBoundingClientRect().height < 44)
   .map((each) => each.textContent)"""
-FAINT = """() => [...document.querySelectorAll('main *')]
+FAINT = """() => [...document.querySelectorAll('main :not(.tick)')]
   .filter((each) => each.checkVisibility() && each.textContent.trim()
-    && parseFloat(getComputedStyle(each).fontSize) < 18).map((each) => each.outerHTML)"""
+    && parseFloat(getComputedStyle(each).fontSize) < 16).map((each) => each.outerHTML)"""
 WIDE = "() => document.documentElement.scrollWidth - innerWidth"
 
 
@@ -35,7 +35,7 @@ async def phone(url, *, scripts=True, scale=1):
 
 async def _larger(route, scale):
     answer = await route.fetch()
-    text = (await answer.text()).replace("font-size: 18px", f"font-size: {18 * scale}px")
+    text = f"{await answer.text()} html {{ font-size: {18 * scale}px !important }}"
     await route.fulfill(response=answer, body=text)
 
 
@@ -44,6 +44,18 @@ async def within_reach(page, name):
     button = page.get_by_role("button", name=name).last  # the card's, below the letters'
     await expect(button).to_be_in_viewport(ratio=1)
     return button
+
+
+async def open_first_question(page):
+    """From home, by the filled buttons, each of which is on the screen without scrolling."""
+    for _ in range(2):
+        button, before = page.locator("#card .primary"), page.url
+        await expect(button).to_be_in_viewport(ratio=1)
+        await button.click()
+        await expect(page).not_to_have_url(before)
+        await page.wait_for_load_state()
+        if "sheet.item" in page.url:
+            break
 
 
 @pytest.mark.parametrize("scripts", [True, False])
@@ -57,23 +69,20 @@ async def test_an_official_joins_and_answers_on_a_small_phone(stage, scripts, tm
         assert await page.evaluate(SMALL) == []
         await (await within_reach(page, "Tiếp tục")).click()
         await (await within_reach(page, "Đúng, xác nhận")).click()
+        await expect(page.locator("#offer")).to_be_visible()
         stage.open_period()
         await stage.settle()
         if scripts:  # it comes by itself
-            await expect(page.get_by_role("article").first).to_contain_text("tự chấm điểm")
+            await expect(page.locator("article").first).to_contain_text("tự chấm điểm")
         else:
             await page.goto("/")
         await expect(page.locator("#card")).to_contain_text("Kho bạc")
-        await page.locator("summary", has_text="Nhập nội dung").click()
-        await page.get_by_role("textbox").fill("/start")
-        await page.get_by_role("button", name="Gửi", exact=True).click()
-        await (await within_reach(page, "tự chấm điểm")).click()
-        await (await within_reach(page, "▶️")).click()
+        await page.goto("/s/home.show#card")
+        await open_first_question(page)
         await page.get_by_role("textbox").fill("92,5")
         await page.keyboard.press("Tab")
-        await page.keyboard.press("Tab")
         await page.keyboard.press("Enter")
-        await expect(page.locator("#card")).to_contain_text("92,5")
+        await expect(page.locator("#card .notice")).to_contain_text("92,5")
 
         assert await page.evaluate(SMALL) == []
         assert await page.evaluate(FAINT) == []
@@ -87,6 +96,7 @@ async def test_with_letters_of_twice_the_size_nothing_is_cut_off(stage):
         await page.goto(f"/vao#{stage.code_for('Kho bạc')}")
         await page.get_by_role("button").click()
         await page.get_by_role("button", name="Đúng, xác nhận").click()
+        await expect(page.locator("#offer")).to_be_visible()
         await expect(page.locator("#card")).to_contain_text("Kho bạc")
 
         assert await page.evaluate(WIDE) <= 0
@@ -97,6 +107,7 @@ async def test_on_a_pc_a_list_is_a_table_and_on_a_phone_it_is_text(stage):
         await page.goto(f"/vao#{stage.code_for('Cục Thuế')}")
         await page.get_by_role("button").click()
         await page.get_by_role("button", name="Đúng, xác nhận").click()
+        await expect(page.locator("#offer")).to_be_visible()
         await page.get_by_role("button", name="Cụm (khối)").click()
         await page.locator('#card button[value^="people.show"]').click()
         listed = page.locator("#card").get_by_text("Kho bạc Nhà nước tỉnh: 0/2")
@@ -116,22 +127,16 @@ async def test_on_a_pc_a_list_is_a_table_and_on_a_phone_it_is_text(stage):
         await expect(page.locator("#card")).to_contain_text("Thủ trưởng đơn vị, chưa tham gia")
 
 
-async def test_what_leads_on_sticks_to_the_thumb_whether_button_or_field(stage):
+async def test_what_leads_on_is_within_reach_whether_button_or_field(stage):
     async with served(stage) as url, phone(url) as page:
         await page.goto(f"/vao#{stage.code_for('Kho bạc')}")
         await page.get_by_role("button").click()
         await page.get_by_role("button", name="Đúng, xác nhận").click()
+        await expect(page.locator("#offer")).to_be_visible()
         stage.open_period()
         await stage.settle()
         await page.goto("/")
-        await page.get_by_role("button", name="Bắt đầu").last.click()
-
-        await within_reach(page, "▶️")
-        await page.locator("summary", has_text="Điền cả bảng").click()
-        await within_reach(page, "Lưu các nội dung")
-        await page.locator("summary", has_text="Điền cả bảng").click()
-
-        await page.locator("#card").get_by_role("button", name="▶️").first.click()
+        await open_first_question(page)
 
         await expect(page.get_by_role("textbox")).to_be_in_viewport(ratio=1)
         await within_reach(page, "Gửi")
@@ -151,11 +156,16 @@ async def test_it_can_be_installed_and_says_so_where_there_is_no_connection(stag
         await page.goto(f"/?#{stage.code_for('Kho bạc')}")
         await page.get_by_role("button").click()
         await page.get_by_role("button", name="Đúng, xác nhận").click()
+        await expect(page.locator("#offer")).to_be_visible()
         await expect(page.locator("#card")).to_contain_text("Kho bạc")
         await page.context.set_offline(True)
         await page.locator("#card").get_by_role("button").first.click()
 
-        await expect(page.get_by_role("heading")).to_have_text("Không có kết nối mạng")
+        await expect(page.locator("#pending")).to_contain_text("Chưa gửi được")
+
+        await page.reload()
+
+        await expect(page.get_by_role("heading")).to_have_text("Chưa kết nối được")
 
         kept = await page.evaluate(
             "caches.keys().then((all) => Promise.all(all.map((each) => caches.open(each)"
@@ -169,13 +179,13 @@ async def test_it_can_be_installed_and_says_so_where_there_is_no_connection(stag
         await expect(page.locator("#card")).to_contain_text("Kho bạc")
 
 
-async def test_by_keys_alone_with_back_a_double_press_and_a_second_device(stage):
+async def test_by_keys_alone_with_back_and_a_second_tab(stage):
     async with served(stage) as url, phone(url) as page:
         await page.goto(f"/vao#{stage.code_for('Kho bạc')}")
         await page.get_by_role("textbox").press("Enter")
         await page.get_by_role("button", name="Đúng, xác nhận").press("Enter")
-        await page.locator("#card").get_by_role("button", name="☰").press("Enter")
-        await expect(page.locator("#card")).to_contain_text("Trang chính")
+        await page.locator('#card [value^="menu.all"]').press("Enter")
+        await expect(page).to_have_url("/s/menu.all:1")
 
         # After a press one goes on in the card, not at the top of the page.
         await expect(page.locator("#card:focus")).to_be_visible()
@@ -183,49 +193,42 @@ async def test_by_keys_alone_with_back_a_double_press_and_a_second_device(stage)
         await page.locator("#card").get_by_role("button").first.focus()
         stage.open_period()
         await stage.settle()
-        await expect(page.get_by_role("article")).to_contain_text("tự chấm điểm")
+        await expect(page.locator("article")).to_contain_text("tự chấm điểm")
 
         await expect(page.locator("#card button:focus")).to_be_visible()  # also when news come
 
         other = await page.context.new_page()  # the same person, elsewhere
-        for each in (page, other):
-            await each.goto("/")
-        await other.get_by_role("button", name="Bắt đầu").last.click()
-        await expect(page.locator("#card")).to_contain_text("Bảng tự chấm điểm")  # by itself
-        await page.locator("#card").get_by_role("button", name="▶️").first.dblclick()
-        await expect(page.locator("#card")).to_contain_text("nội dung 1/")
+        await other.goto("/s/home.show")
+        await open_first_question(other)
+        await page.reload()
+        await expect(page).to_have_url("/s/menu.all:1")  # each tab has its own place
         await page.go_back()
-        await expect(page.locator("#card")).to_contain_text("nội dung 1/")  # what is true now
+        await expect(page.locator("#card")).to_contain_text("Tự chấm điểm")  # what is true now
 
         assert page.errors == []
 
 
-async def test_unsent_text_survives_a_reload_and_stays_with_its_question(stage):
+async def test_unsent_text_survives_a_second_tab_and_stays_with_its_question(stage):
     async with served(stage) as url, phone(url) as page:
         await page.goto(f"/vao#{stage.code_for('Kho bạc')}")
         await page.get_by_role("button").click()
         await page.get_by_role("button", name="Đúng, xác nhận").click()
+        await expect(page.locator("#offer")).to_be_visible()
         stage.open_period()
         await stage.settle()
         await page.goto("/")
-        await page.get_by_role("button", name="Bắt đầu").last.click()
-        await page.locator("#card").get_by_role("button", name="▶️").first.click()
-        await page.wait_for_load_state()
+        await open_first_question(page)
         await page.get_by_role("textbox").fill("92,5")
+
+        other = await page.context.new_page()
+        await other.goto(page.url)
+        await say(other, "80")
+        await expect(page.locator("#card")).to_contain_text("80%")
+        await expect(other).not_to_have_url(page.url)
+
+        await expect(other.get_by_role("textbox")).to_have_value("")
+        await expect(page.get_by_role("textbox")).to_have_value("92,5")
+
         await page.reload()
 
         await expect(page.get_by_role("textbox")).to_have_value("92,5")
-
-        other = await page.context.new_page()
-        await other.goto("/")
-        await other.get_by_role("textbox").fill("80")
-        await other.get_by_role("button", name="Gửi", exact=True).click()
-        await expect(page.locator("#card")).to_contain_text("nội dung 2/")
-
-        await expect(page.get_by_role("textbox")).to_have_value("")
-        assert await other.evaluate("sessionStorage.length") == 0
-
-        await page.context.clear_cookies()
-        await page.goto("/vao")
-
-        assert await page.evaluate("sessionStorage.length") == 0

@@ -1,6 +1,7 @@
 """Taps in place, live updates and ballots, in a real browser."""
 
 import re
+from datetime import timedelta
 
 import pytest
 from playwright.async_api import expect
@@ -9,6 +10,7 @@ from models.scoring.tables import Entry
 from tests.page.browsing import UNIT, press, read_storage, signed_in_page
 from tests.scoring.way import Way
 from tests.voting.sessions import Sitting
+from tests.year.meetings import Gathering
 
 TITLE = "Tặng Cờ thi đua cho Kho bạc"
 
@@ -21,7 +23,9 @@ async def page(stage):
 
 
 async def open_vote(stage):
-    sitting = Sitting(stage)
+    meeting = Gathering(stage, starts_at=stage.clock() + timedelta(minutes=30))
+    stage.clock.advance(timedelta(minutes=30))
+    sitting = Sitting(stage, meeting_id=meeting.id)
     motion = sitting.add(title=TITLE)
     sitting.open()
     await stage.later(seconds=2)
@@ -59,7 +63,6 @@ async def test_neither_news_nor_a_vote_nor_enter_breaks_a_word_being_composed(st
 
 async def test_a_vote_comes_up_says_when_it_did_not_arrive_and_leaves_nothing(stage, page):
     sitting, motion = await open_vote(stage)
-    await page.get_by_role("button", name="Tôi đã đọc và hiểu").click()
     await page.get_by_role("button", name="Không đồng ý").click()
     confirm = page.get_by_role("button", name=re.compile("Xác nhận.*Không đồng ý"))
     await expect(confirm).to_be_visible()

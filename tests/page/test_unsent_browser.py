@@ -29,7 +29,7 @@ def note(page, kind):
 
 def read_answers(stage):
     """Return each answered item's result, and how often the item was changed."""
-    return {x.code: (x.answer["actual"], x.version) for x in stage.rows(Entry) if x.answer}
+    return {x.code: (float(x.answer["actual"]), x.version) for x in stage.rows(Entry) if x.answer}
 
 
 def make_photo(name, size=(60, 40)):
@@ -77,7 +77,7 @@ async def test_text_waits_out_no_network_a_restart_and_a_lost_reply_and_counts_o
     await page.context.set_offline(False)
 
     await expect(page.locator("#pending")).to_be_empty()
-    assert read_answers(stage) == {FIRST: ("92", 1)}
+    assert read_answers(stage) == {FIRST: (92, 1)}
     assert await read_storage(page) == []
 
 
@@ -95,7 +95,7 @@ async def test_two_other_tabs_send_a_closed_tabs_text_once_to_its_question(stage
     for tab in tabs:
         await expect(tab.locator("#pending")).to_be_empty()
         assert tab.url.endswith("/s/home.show")
-    assert read_answers(stage) == {FIRST: ("92", 1)}
+    assert read_answers(stage) == {FIRST: (92, 1)}
 
 
 async def test_text_refused_after_one_has_left_can_be_corrected(stage, page):
@@ -110,7 +110,7 @@ async def test_text_refused_after_one_has_left_can_be_corrected(stage, page):
     await say(page, "92")
 
     await expect(page.locator("#pending")).to_be_empty()
-    assert read_answers(stage) == {FIRST: ("92", 1)}
+    assert read_answers(stage) == {FIRST: (92, 1)}
 
 
 async def test_waiting_text_is_not_sent_as_the_next_person(stage, page):
@@ -151,7 +151,7 @@ async def test_text_is_kept_and_sent_when_the_browsers_storage_is_full(stage, pa
     await page.locator("#text").press("Enter")
 
     await expect(page.locator("#pending")).to_be_empty()
-    assert read_answers(stage) == {FIRST: ("92", 1)}
+    assert read_answers(stage) == {FIRST: (92, 1)}
 
 
 async def test_photos_with_text_survive_a_full_disk_and_a_reload(stage, page, monkeypatch):
@@ -174,7 +174,7 @@ async def test_photos_with_text_survive_a_full_disk_and_a_reload(stage, page, mo
         (FIRST, "large.jpg"),
         (FIRST, "small.jpg"),
     ]
-    assert read_answers(stage)[FIRST][0] == "92"
+    assert read_answers(stage)[FIRST][0] == 92
     assert Image.open(BytesIO(stage.store.get(large.sha256))).size == (1549, 2066)
 
 
@@ -197,7 +197,7 @@ async def test_the_next_answer_may_be_begun_before_its_question_appears(stage, p
     await page.keyboard.type("8")
     await held[0].continue_()
     await expect(page).not_to_have_url(first)
-    await page.keyboard.type("5\n")
+    await page.keyboard.type("5/100\n")
 
     await expect(page.locator("#pending")).to_be_empty()
-    assert list(read_answers(stage).values()) == [("92", 1), ("85", 1)]
+    assert list(read_answers(stage).values()) == [(92, 1), (85, 1)]

@@ -3,8 +3,9 @@
 import pytest
 from playwright.async_api import expect
 
+from tests.page.test_arrival import make_device_code
 from tests.page.test_browser import FAINT, SMALL, WIDE, phone
-from tests.page.visitor import served
+from tests.page.visitor import Visitor, served
 from tests.voting.sessions import Sitting
 
 
@@ -47,8 +48,9 @@ async def test_a_pin_a_second_browser_and_a_ballot_there(stage, scripts):
         async with phone(url, scripts=scripts) as new:
             await enters(new, code, scripts=scripts)
             card = new.locator("#card")
-            await card.get_by_role("button", name="▶️ Bỏ phiếu").click()
-            await card.get_by_role("button", name="⬜ 1.").click()
+            await new.goto(f"/s/ballot.list:{sitting.id}")
+            await card.locator('[value^="ballot.show"]').first.click()
+            await expect(new.locator("#pin")).to_be_visible()
             await fits(new)
             await new.get_by_role("textbox").fill("395712")
             await new.get_by_role("button", name="Tiếp tục").click()
@@ -60,3 +62,34 @@ async def test_a_pin_a_second_browser_and_a_ballot_there(stage, scripts):
         await fits(page)
 
         assert await page.get_by_role("button", name="Đăng xuất", exact=True).count() == 1
+
+
+async def test_a_link_keeps_its_code_in_another_language_and_later_leads_home(stage):
+    async with served(stage) as url, phone(url) as page:
+        code = stage.code_for("Kho bạc")
+        await page.goto(f"/vao#{code}")
+        async with page.expect_navigation():
+            await page.get_by_role("link", name="English").click()
+        await page.get_by_role("button", name="Continue").click()
+        await page.locator("#card .primary").click()
+        await expect(page.locator("#offer")).to_be_visible()
+        await page.goto(f"/vao#{code}", wait_until="commit")
+
+        await expect(page).to_have_url("/s/home.show")
+
+
+async def test_a_tasks_link_opens_after_a_device_code_unless_the_cookie_is_dropped(stage):
+    async with served(stage) as url, phone(url) as page:
+        owner = await Visitor(stage, url).joins("Kho bạc")
+        await page.goto("/s/ways.show")
+        await page.locator("#code").fill(await make_device_code(owner))
+        async with page.expect_request("**/vao/xong*") as check:
+            await page.keyboard.press("Enter")
+
+        await expect(page.locator("#talk")).to_have_attribute("data-url", "/s/ways.show")
+
+        await page.goto("/may")
+        await page.context.clear_cookies()
+        await page.goto((await check.value).url)
+
+        await expect(page.get_by_role("alert")).to_contain_text("chặn cookie")

@@ -8,11 +8,13 @@ const KEPT_MS = 30 * 24 * 3600 * 1000;
 
 /** Codes, and drafts for which the storage had no room. They last as long as the tab. */
 const unstored = new Map();
+const typedHere = new Set();
 
 const nameOf = (field) => FOLDER + field.dataset.draft;
 
 export function dropDraft(field) {
   unstored.delete(nameOf(field));
+  typedHere.delete(nameOf(field));
   storage.remove(nameOf(field));
   field.removeAttribute("data-unsaved");
 }
@@ -20,9 +22,17 @@ export function dropDraft(field) {
 export function keepDraft(field, { always = false } = {}) {
   dropDraft(field);
   if (!field.dataset.draft || (field.value === field.defaultValue && !always)) return;
+  typedHere.add(nameOf(field));
   const draft = { text: field.value, at: Date.now() };
   if (storage.isCode(draft.text) || !storage.write(nameOf(field), draft)) unstored.set(nameOf(field), draft);
   field.setAttribute("data-unsaved", "");
+}
+
+/** Store this tab's drafts again: another tab on the same question may have replaced them. */
+export function keepAllDrafts() {
+  for (const field of document.querySelectorAll("[data-unsaved]")) {
+    if (typedHere.has(nameOf(field))) keepDraft(field, { always: true });
+  }
 }
 
 export function restoreDrafts(root) {
@@ -37,6 +47,7 @@ export function restoreDrafts(root) {
 }
 
 document.addEventListener("input", ({ target }) => target.matches(FIELDS) && keepDraft(target));
+addEventListener("pagehide", keepAllDrafts);
 storage.warnBeforeLeaving(() => unstored.size > 0);
 
 for (const name of storage.list(FOLDER)) {

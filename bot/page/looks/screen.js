@@ -1,7 +1,7 @@
 // Puts a screen from the server in place: address, drafts, focus and scroll position.
 // Fires `page:leaving` before another question replaces this one, and `page:shown` after any change.
 
-import { keepDraft, restoreDrafts } from "./drafts.js";
+import { keepAllDrafts, keepDraft, restoreDrafts } from "./drafts.js";
 import { person } from "./storage.js";
 
 const FIELDS = '#text, [name^="line."]:not(button)';
@@ -34,6 +34,7 @@ function listAncestors(element) {
 
 /** Replace everything but `field`: detaching it would close the keyboard and break a composed letter. */
 function replaceAround(field, fresh) {
+  keepAllDrafts();
   const twin = findTwin(fresh, field);
   const [olds, news] = twin ? [field, twin].map(listAncestors) : [[], []];
   const describe = (path) => path.map((each) => `${each.tagName} ${each.type}`).join();
