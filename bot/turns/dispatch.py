@@ -165,7 +165,7 @@ class Dispatcher:
         `below`: as a new message at the bottom of the chat, changed or not.
         """
         card = session.get(Card, chat_id, with_for_update=True)
-        if card is None or card.dead or not card.route:
+        if card is None or card.dead or not card.route or _confirms_code(card):
             return None
         turn = self._turn_of_card(session, card, now)
         screen = drawn_again(turn, card)
@@ -335,6 +335,11 @@ class Dispatcher:
 def _name(event: Event) -> str:
     """What a button does, without its arguments."""
     return event.text.partition(":")[0]
+
+
+def _confirms_code(card: Card) -> bool:
+    """Say whether the card asks to confirm a code, which no route could draw again."""
+    return card.route == "home.show" and not card.kept.keys().isdisjoint({"invitation", "way"})
 
 
 FORGOTTEN = timedelta(minutes=10)

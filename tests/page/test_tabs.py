@@ -8,7 +8,7 @@ from copy import copy
 import pytest
 
 from handlers.tables import ROUTES
-from models.people.tables import Person
+from models.people.tables import Account, Person
 from models.schema import METADATA
 from models.scoring.tables import Evidence
 from models.shared.audit import Audit
@@ -126,6 +126,15 @@ async def test_no_address_changes_anything_or_breaks(stage, head, monkeypatch):
     assert statuses["test.write"] == 200
     assert (await tab.open("sheet.set:1:1:100:0")).answer.status_code == 404
     assert dump(stage) == before
+
+
+async def test_an_invitation_can_be_confirmed_after_its_card_was_redrawn(stage, head):
+    guest = Visitor(stage, head.url)
+    await guest.enter(stage.code_for("Kho bạc"))
+    await stage.later(days=1)
+    await guest.tap("Đúng")
+
+    assert len(stage.rows(Account)) == 2
 
 
 async def test_a_link_gives_no_rights(stage, head):
