@@ -14,7 +14,7 @@ from bot.page.reading import rolled_back
 from bot.page.view import View, url_of
 from bot.sending.stored import fingerprint, to_veiled, unveiled
 from bot.turns.replies import list_replies
-from bot.turns.tabs import digest_kept, draw_route
+from bot.turns.tabs import HOME, digest_kept, draw_route
 from handlers.i18n import Translator
 from handlers.route import pack
 from handlers.turn import Turn
@@ -23,7 +23,6 @@ from models.shared.refusals import Refusal
 from models.shared.topics import chat_topic, count_by_topic
 from models.voting.queries.following import find_vote_to_follow, opening_topic
 
-HOME = "home.show"
 _UNDISTURBED = ("chair.", "ballot.vote:", "ballot.sure:", "ballot.about:")
 """Screens over which no newly opened vote comes up."""
 _VERSION = re.compile(r"([0-9a-f]{8})" * 5 + r"\.(.*)")
@@ -104,7 +103,9 @@ class Screens:
 
     def open(self, route: str) -> Shown:
         """Return the screen at an address, or the latest one. Raises Refusal."""
-        return self._show(self._read_card(route) or self._draw(route or HOME))
+        if not route:
+            return self.resume(route)
+        return self._show(self._read_card(route) or self._draw(route))
 
     def resume(self, route: str, replies: Replies | None = None) -> Shown:
         """Return a screen that the tab was led to; home if that is refused by now."""
@@ -135,11 +136,11 @@ class Screens:
         return is_ballot and "veiled" in self._find(route).stored
 
     def _find(self, route: str) -> Position:
-        return self._read_card(route) or self._draw_or_home(route)
+        return self._read_card(route) or self._draw_or_home(route or self.latest_route)
 
     def _read_card(self, route: str) -> Position | None:
         card, device = self._card, self._turn.device
-        if not card.screen or route not in ("", card.route):
+        if not card.screen or card.screen.get("outdated") or route not in ("", card.route):
             return None
         state, here = digest_kept(card.kept), card.kept.get("device", device) == device
         return Position(card.screen, card.route, card.topic, card.asks, card.takes, state, here)

@@ -20,11 +20,12 @@ from bot.turns.routing import drawn_again
 from handlers.home.drafts import identify_draft
 from handlers.route import unpack
 from handlers.screen import Screen
-from handlers.tables import ROUTES
+from handlers.tables import ACTS, ROUTES
 from handlers.turn import Turn
 from models.shared.post import Card
 from models.shared.refusals import UnknownButton
 
+HOME = "home.show"
 PARKED_AT_MOST = 8
 PARKED_FOR = timedelta(days=2)
 _CHOICES = frozenset({"veiled", "uncast"})
@@ -71,6 +72,8 @@ def enter_tab(turn: Turn, event: Event, card: Card) -> bool:
     if kept is None and event.seen == card.route:
         return False
     card.route, card.kept = event.seen, dict(kept or {})
+    if event.kind == "tap" and event.seen == HOME and event.text.partition(":")[0] not in ACTS:
+        return True  # home is costly to draw, and hands nothing on to the screens that it opens
     screen = drawn_again(replace(turn, user_id=0), card)
     card.route, card.asks, card.takes = screen.route, screen.asks, screen.takes
     card.kept, card.screen = dict(screen.kept), to_stored(screen)
