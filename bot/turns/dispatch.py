@@ -17,9 +17,10 @@ from bot.sending.cards import Showing, card_for, draw, hand_to_browser
 from bot.sending.file_sender import Notice
 from bot.sending.stored import fingerprint
 from bot.turns import inbox
+from bot.turns.attachments import check_file_count, find_unused_text
 from bot.turns.events import Event, parse, read
 from bot.turns.outcome import Effects, Fetched, TurnFailed, TurnRefused, Wanted
-from bot.turns.replies import describe_answer, record_reply
+from bot.turns.replies import Echo, describe_answer, record_reply
 from bot.turns.routing import drawn_again, handle
 from bot.turns.tabs import drop_overtaken, enter_tab
 from handlers import words
@@ -117,7 +118,7 @@ class Dispatcher:
         showing = self._draw(card, screen, moment, now, below=below)
         alert = not refusal.aside or bool(turn.person and turn.person.loud)
         if event.update_id:
-            return _reply(turn, event, card, screen, loud=alert)
+            return _reply(turn, event, card, screen, Echo(loud=alert))
         return Effects(
             update_id,
             event.kind,
@@ -148,7 +149,7 @@ class Dispatcher:
         screen = Screen(sorry) if plainly else home.home(turn).noticing(sorry)
         showing = self._draw(card, screen, now, now, below=True)
         if event.update_id:
-            return _reply(turn, event, card, screen, loud=True)
+            return _reply(turn, event, card, screen, Echo(loud=True))
         return Effects(update_id, event.kind, "", showing, event.callback_id, chat_id=event.chat_id)
 
     def redraw(
@@ -224,7 +225,8 @@ class Dispatcher:
         turn, card = self._turn_and_card(session, event, now)
         if not enter_tab(turn, event, card):
             event = _as_outdated(event)
-        said = describe_answer(event, card)
+        check_file_count(event, card)
+        said, unused = describe_answer(event, card), find_unused_text(event, card)
         if event.kind == "tap" and self._is_unread(event, card, now):
             raise Unread
         result = handle(replace(turn, kept=card.kept, parser=fetched.look_up), event, card)
@@ -234,7 +236,7 @@ class Dispatcher:
         showing = self._draw(card, result.screen, now, drawn, below=below)
         alert = bool(turn.person and turn.person.loud)
         if event.update_id:
-            return _reply(turn, event, card, result.screen, said=said, loud=alert)
+            return _reply(turn, event, card, result.screen, Echo(said, unused, alert))
         return Effects(
             kind=event.kind,
             route=_name(event) if event.kind == "tap" else "",
@@ -361,13 +363,11 @@ def _as_outdated(event: Event) -> Event:
     return replace(event, message_id=-1)
 
 
-def _reply(
-    turn: Turn, event: Event, card: Card, screen: Screen, *, said: str = "", loud: bool
-) -> Effects:
+def _reply(turn: Turn, event: Event, card: Card, screen: Screen, echo: Echo) -> Effects:
     """End a browser's turn: all but its files is stored, and nothing has to be sent."""
     hand_to_browser(card)
     drop_overtaken(card)
-    record_reply(turn.session, event, screen, turn.now, said=said, loud=loud)
+    record_reply(turn.session, event, screen, turn.now, echo)
     route = _name(event) if event.kind == "tap" else ""
     return Effects(
         event.update_id, event.kind, route, chat_id=card.chat_id, files=screen.files, awaited=True

@@ -1,6 +1,7 @@
 """Records what came of a browser's request in the turn's transaction, for any process to show."""
 
 from collections.abc import Sequence
+from dataclasses import dataclass
 from datetime import datetime
 from typing import Any
 
@@ -32,6 +33,15 @@ _RECENT = (
 )
 
 
+@dataclass(frozen=True, slots=True, repr=False)
+class Echo:
+    """What a reply shows beside its screen: the person's bubble, and text for the composer."""
+
+    said: str = ""
+    unused_text: str = ""
+    loud: bool = False
+
+
 def describe_answer(event: Event, card: Card) -> str:
     """Return the person's answer as a bubble; none for navigation, ballots, codes and PINs."""
     if not event.reply_key or card.route.startswith("ballot."):
@@ -48,9 +58,7 @@ def describe_answer(event: Event, card: Card) -> str:
     return next((each["label"] for each in answers if each.get("to") == event.text), "")
 
 
-def record_reply(
-    session: Session, event: Event, screen: Screen, now: datetime, *, said: str = "", loud: bool
-) -> None:
+def record_reply(session: Session, event: Event, screen: Screen, now: datetime, echo: Echo) -> None:
     """Store the outcome of a page's event; all words are encrypted for its browser."""
     if screen.secretly:  # even the number of steps on a ballot paper tells of the choice
         return
@@ -58,15 +66,16 @@ def record_reply(
     refused = screen.text.startswith("⚠️") or any(each.wrong for each in screen.fields)
     content: dict[str, Any] = {
         "toast": screen.toast,
-        "loud": loud and bool(screen.toast),
+        "typed": echo.unused_text,
+        "loud": echo.loud and bool(screen.toast),
         "secrets": screen.secrets,
         "joined": event.kind == "tap" and event.text.startswith("join.accept:"),
     }
     if refused:
         typed = event.text if event.kind == "text" else event.file and event.file.caption
         content |= {"typed": typed, "filled": event.filled, "file": event.file and event.file.name}
-    elif said:
-        content |= {"said": said, "notice": plain(screen.notice, TOAST_LIMIT)}
+    elif echo.said:
+        content |= {"said": echo.said, "notice": plain(screen.notice, TOAST_LIMIT)}
     content = {key: value for key, value in content.items() if value}
     write(
         session,

@@ -357,6 +357,10 @@ class HasMacros(Refusal):
     )
 
 
+class OneFileOnly(Refusal):
+    words = "Only one file is taken here. Please choose one."
+
+
 class FileUnavailable(Refusal):
     """The file could not be fetched from Telegram, or not be kept, just now."""
 

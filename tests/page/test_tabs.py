@@ -157,6 +157,21 @@ async def test_files_and_their_text_go_to_one_item_and_a_bad_file_is_named(stage
     assert "b.exe" in tab.texts("toast")[0]
 
 
+async def test_where_one_file_is_taken_several_are_refused_with_their_text(head):
+    tab = await Tab(head).open("announce.new:1")
+    await tab.say("Mời họp", [("a.pdf", sample.pdf()), ("b.pdf", sample.pdf(2))])
+
+    assert (tab.outcome, tab.field) == ("refused", "Mời họp")
+    assert "chỉ nhận một tệp" in tab.answer.text
+
+
+async def test_text_that_a_file_has_no_use_for_stays_in_the_field(head):
+    tab = await Tab(head).open("sheetfiles.show:1")
+    await tab.say("Bản đã ký", [("a.pdf", sample.pdf())])
+
+    assert (tab.outcome, tab.field) == ("saved", "Bản đã ký")
+
+
 async def test_recent_answers_stand_as_bubbles_until_she_goes_elsewhere(head):
     tab = await Tab(head).open("sheet.item:1:1")
     await tab.say("92")
