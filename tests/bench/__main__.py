@@ -10,6 +10,7 @@ from pathlib import Path
 from bot.database import Database
 from models.scoring.tables import Entry
 from tests.bench import (
+    browser,
     decade,
     documents,
     pages,
@@ -227,7 +228,16 @@ def main():
     options.add_argument(
         "part",
         nargs="?",
-        choices=(*reminders.PARTS, "votes", "pages", "pair", "profile", "decade", "uploads"),
+        choices=(
+            *reminders.PARTS,
+            "votes",
+            "pages",
+            "pair",
+            "profile",
+            "decade",
+            "browser",
+            "uploads",
+        ),
         help="one part by itself",
     )
     options.add_argument("--quick", action="store_true", help="a minute instead of a quarter hour")
@@ -250,6 +260,8 @@ def main():
                     )
             elif chosen.part == "decade":
                 decade.run(Path(folder), quick=chosen.quick)
+            elif chosen.part == "browser":
+                browser.run(Path(folder), quick=chosen.quick)
             elif chosen.part == "uploads":
                 uploads.run(Path(folder))
             elif chosen.part == "pair":

@@ -70,12 +70,16 @@ def roster(number, year):
     }
 
 
-def fill(database, people, *, letters=False):
+def read_sample():
+    """Return the criteria table that the clusters use unless they are given another."""
+    return read_criteria(SAMPLES / "criteria" / "co-quan-trung-uong.yaml", translator("vi"))
+
+
+def fill(database, people, *, letters=False, table=None):
     """Clusters for so many people; the invitations to self-scoring wait, if asked."""
     now = system_clock()
     year = local_date(now).year
-    table = read_criteria(SAMPLES / "criteria" / "co-quan-trung-uong.yaml", translator("vi"))
-    table |= {"year": year}
+    table = (table or read_sample()) | {"year": year}
     chance = Random(10)  # noqa: S311 - codes of nobody
     codes = (PeriodCode.MID_YEAR, PeriodCode.YEAR_END) if letters else (PeriodCode.YEAR_END,)
     for number in range(1, -(-people // UNITS) + 1):

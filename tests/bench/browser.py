@@ -1,0 +1,157 @@
+"""The page in Chromium on a slow connection: a first visit, a tap, a photo and a cell."""
+
+import asyncio
+import tempfile
+import time
+from pathlib import Path
+from statistics import median
+
+from PIL import ExifTags, Image, ImageChops, ImageDraw, ImageFilter, ImageFont
+from playwright.async_api import expect
+
+from bot.database import Database
+from bot.page.visits import cookie_here
+from tests.bench import clusters, pages, programs
+from tests.bench.slow_link import ROUND_TRIP, SlowLink
+from tests.browser import open_browser
+from tests.page.browsing import PHONE, press
+
+ITEMS = 190
+READING_SECONDS = 0.8
+FONT = "handlers/documents/paper/fonts/liberation-serif/LiberationSerif-Regular.ttf"
+SENTENCE = "Quyết định số 1386/QĐ-UBND: đơn vị đã giải quyết 98,6% hồ sơ đúng hạn, vượt chỉ tiêu. "
+STOPWATCH = """([event, selector]) => {
+  const read = () => document.querySelector(selector).textContent;
+  const before = read();
+  window.elapsed = new Promise((resolve) => addEventListener(event, () => {
+    const start = performance.now();
+    const check = () =>
+      read() === before ? requestAnimationFrame(check) : resolve(performance.now() - start);
+    check();
+  }, {once: true, capture: true}));
+}"""
+"""Times from an event until the frame in which an element's text has changed."""
+
+
+def make_table():
+    """Return the sample table's rules with `ITEMS` per-cent items."""
+    table = clusters.read_sample()
+    item = table["sections"][0]["children"][0]["children"][0]
+    points = [10] * 10 + [5] * (ITEMS - 10)
+    items = [
+        item | {"code": f"I.{number}", "max": most, "name_vi": f"{item['name_vi']} ({number})"}
+        for number, most in enumerate(points, 1)
+    ]
+    section = table["sections"][0] | {"max": sum(points), "children": items}
+    empty = {part: table[part] | {"items": []} for part in ("bonus", "deductions")}
+    return table | empty | {"sections": [section], "worked_examples": []}
+
+
+def make_photo(path):
+    """Write a 12-megapixel photo of a full A4 page: askew, unevenly lit, with a sensor's noise."""
+    size = (3024, 4032)
+    paper = Image.new("L", size, 235)
+    for line in range(48):
+        points = 13 if line < 40 else 9
+        font = ImageFont.truetype(Path(programs.ROOT) / FONT, round(points * size[1] / 842))
+        text = (SENTENCE * 3)[line : line + 1170 // points]
+        ImageDraw.Draw(paper).text((300, 220 + 75 * line), text, 35, font)
+    paper = paper.rotate(1.5, Image.Resampling.BICUBIC, fillcolor=90)
+    light = Image.linear_gradient("L").resize(size).point(lambda value: 255 - value // 4)
+    lit = ImageChops.multiply(paper.filter(ImageFilter.GaussianBlur(1.2)), light)
+    bands = [ImageChops.add(lit, Image.effect_noise(size, 9), 1, -x) for x in (124, 128, 138)]
+    exif = Image.Exif()
+    exif[ExifTags.Base.Orientation] = 6
+    Image.merge("RGB", bands).rotate(90, expand=True).save(path, quality=97, exif=exif)
+
+
+async def time_action(page, link, action, event, selector):
+    """Return milliseconds, bytes both ways, and requests other than the wait for news."""
+    await asyncio.sleep(READING_SECONDS)
+    await page.evaluate(STOPWATCH, [event, selector])
+    urls, before = [], link.carried
+
+    def record(request):
+        urls.append(request.url)
+
+    page.on("request", record)
+    await action()
+    elapsed = await page.evaluate("window.elapsed")
+    page.remove_listener("request", record)
+    return elapsed, link.carried - before, sum("/moi" not in url for url in urls)
+
+
+def report(name, samples):
+    elapsed, size, requests = map(median, zip(*samples, strict=True))
+    print(
+        f"{name}: {elapsed:.0f} ms ({elapsed / 1000 / ROUND_TRIP:.2f} round trips), "
+        f"{size / 1000:.1f} KB, {requests:.0f} request(s); median of {len(samples)}, "
+        f"slowest {max(samples)[0]:.0f} ms",
+        flush=True,
+    )
+
+
+async def measure_photo(page, link, folder):
+    photo = folder / "photo.jpg"
+    await page.locator("[type=file]").set_input_files(photo)
+    sample = await time_action(page, link, page.locator(".send").click, "click", "#card")
+    await expect(page.locator("#pending")).to_be_empty()
+    report(f"a photo of {photo.stat().st_size / 1e6:.1f} MB", [sample])
+    preview = await page.locator('#card a[href^="/xem/"]').first.get_attribute("href")
+    with tempfile.NamedTemporaryFile(prefix="thidua-photo-", suffix=".jpg", delete=False) as out:
+        out.write(await (await page.request.get(preview)).body())
+    print(f"  as its reader sees it: {out.name}")
+
+
+async def measure_cells(page, link, sheet, repeats):
+    await page.set_viewport_size({"width": 1366, "height": 768})
+    await page.goto(f"/bang/grid.sheet:{sheet}")
+    cells, samples = page.locator('[name^="v."][name$=".result"]'), []
+    await expect(cells).to_have_count(ITEMS)
+    for number in range(repeats):
+        await cells.nth(ITEMS // 2 + number).fill("92,5")
+        samples.append(
+            await time_action(
+                page, link, lambda: page.keyboard.press("Enter"), "keydown", "#summary .figure"
+            )
+        )
+    report(f"saving one cell of {ITEMS}", samples)
+
+
+async def measure(link, sheet, token, folder, repeats):
+    server = await asyncio.start_server(link.serve, "127.0.0.1", 0)
+    port = server.sockets[0].getsockname()[1]
+    url = f"http://127.0.0.1:{port}"
+    async with server, open_browser() as browser:
+        page = await browser.new_page(viewport=PHONE, base_url=url)
+        await page.context.add_cookies([{"name": cookie_here(port), "value": token, "url": url}])
+        began = time.perf_counter()
+        await page.goto("/")
+        seconds = time.perf_counter() - began
+        await page.evaluate("navigator.serviceWorker.ready")
+        print(f"first visit: {link.carried / 1000:.0f} KB, loaded in {seconds:.1f} s", flush=True)
+
+        await page.goto(f"/s/sheet.show:{sheet}")
+        await press(page, "sheet.item")
+        tap = page.locator('#card [value^="sheet.set"]').first.click
+        taps = [await time_action(page, link, tap, "click", "h1") for _ in range(repeats)]
+        report("tap to next question", taps)
+        await measure_photo(page, link, folder)
+        await measure_cells(page, link, sheet, repeats)
+
+
+def run(folder, *, quick):
+    """Measure and print."""
+    make_photo(folder / "photo.jpg")
+    database_url, port = f"sqlite:///{folder}/bench.db", programs.free_port()
+    database = Database(database_url)
+    database.upgrade()
+    clusters.fill(database, clusters.UNITS, table=make_table())
+    database.close()
+    ((sheet, token),) = pages.give_pages(database_url, 1).items()
+    bot = pages.launch(folder, database_url, port)
+    try:
+        programs.wait_for(port, "/live", bot)
+        asyncio.run(measure(SlowLink(port), sheet, token, folder, 7 if quick else 21))
+    finally:
+        bot.stop()
