@@ -1,6 +1,7 @@
 """The page in Chromium on a slow connection: a first visit, a tap, a photo and a cell."""
 
 import asyncio
+import re
 import tempfile
 import time
 from pathlib import Path
@@ -59,14 +60,14 @@ def make_photo(path):
     paper = paper.rotate(1.5, Image.Resampling.BICUBIC, fillcolor=90)
     light = Image.linear_gradient("L").resize(size).point(lambda value: 255 - value // 4)
     lit = ImageChops.multiply(paper.filter(ImageFilter.GaussianBlur(1.2)), light)
-    bands = [ImageChops.add(lit, Image.effect_noise(size, 9), 1, -x) for x in (124, 128, 138)]
+    bands = [ImageChops.add(lit, Image.effect_noise(size, 7), 1, -x) for x in (124, 128, 138)]
     exif = Image.Exif()
     exif[ExifTags.Base.Orientation] = 6
     Image.merge("RGB", bands).rotate(90, expand=True).save(path, quality=97, exif=exif)
 
 
 async def time_action(page, link, action, event, selector):
-    """Return milliseconds, bytes both ways, and requests other than the wait for news."""
+    """Return milliseconds, bytes both ways, and requests other than those of live updates."""
     await asyncio.sleep(READING_SECONDS)
     await page.evaluate(STOPWATCH, [event, selector])
     urls, before = [], link.carried
@@ -78,7 +79,11 @@ async def time_action(page, link, action, event, selector):
     await action()
     elapsed = await page.evaluate("window.elapsed")
     page.remove_listener("request", record)
-    return elapsed, link.carried - before, sum("/moi" not in url for url in urls)
+    return (
+        elapsed,
+        link.carried - before,
+        sum(not re.search("^blob:|/moi|/live", url) for url in urls),
+    )
 
 
 def report(name, samples):

@@ -1,7 +1,7 @@
 // Keeps the screen current by a long poll, and brings up a vote that has just opened.
 
 import { hasChosenFiles } from "./composer.js";
-import { backOff, pause } from "./http.js";
+import { backOff, pause, request } from "./http.js";
 import { isSending } from "./messages.js";
 import { isNavigating, visit } from "./navigation.js";
 import { removeNote } from "./notes.js";
@@ -26,9 +26,17 @@ async function apply(fresh, signal) {
   if (follow && !isTyping() && !hasChosenFiles()) await visit(follow);
 }
 
+/** Over HTTP/1.1 the poll occupies the only connection, and a tap would have to wait for a new one. */
+function openSpareConnection() {
+  const isMultiplexed = performance.getEntriesByType("resource").some((each) => /^h[23]/.test(each.nextHopProtocol));
+  if (!isMultiplexed) request("/live");
+}
+
 async function pollOnce(signal) {
   const query = new URLSearchParams({ seen: talk().dataset.seen });
-  const reply = await fetch(`/moi?${query}`, { signal, headers: { "X-Fragment": "1" } });
+  const polling = fetch(`/moi?${query}`, { signal, headers: { "X-Fragment": "1" } });
+  openSpareConnection();
+  const reply = await polling;
   if (reply.status === 401) location.reload();
   if (!reply.ok) throw new Error(`HTTP ${reply.status}`);
   if (reply.status === 200) await apply(parse(await reply.text()), signal);
