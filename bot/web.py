@@ -10,6 +10,8 @@ from starlette.types import ASGIApp
 
 STOP_WITHIN = 5
 """Seconds for answers that are under way."""
+KEEP_ALIVE = 75
+"""Seconds for which an idle connection stays open: longer than reading a question takes."""
 
 
 def bound(place: str) -> socket.socket:
@@ -41,6 +43,7 @@ async def served(app: ASGIApp, listener: socket.socket) -> AsyncIterator[None]:
         log_config=None,
         access_log=False,
         server_header=False,
+        timeout_keep_alive=KEEP_ALIVE,
         timeout_graceful_shutdown=STOP_WITHIN,
     )
     server = _Server(config)

@@ -104,7 +104,7 @@ async def measure_photo(page, link, folder):
     report(f"a photo of {photo.stat().st_size / 1e6:.1f} MB", [sample])
     preview = await page.locator('#card a[href^="/xem/"]').first.get_attribute("href")
     with tempfile.NamedTemporaryFile(prefix="thidua-photo-", suffix=".jpg", delete=False) as out:
-        out.write(await (await page.request.get(preview)).body())
+        out.write(await (await page.request.get(preview, fail_on_status_code=True)).body())
     print(f"  as its reader sees it: {out.name}")
 
 
