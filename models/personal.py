@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from datetime import date, datetime
 from typing import Any
 
-from sqlalchemy import String, Table, cast, delete, func, or_, update
+from sqlalchemy import String, Table, case, cast, delete, func, or_, update
 from sqlmodel import Session, SQLModel, col, select
 
 from models.people.queries.members import unit_names
@@ -33,14 +33,15 @@ from models.shared.days import local_date
 from models.shared.post import Card, Inbox, Letter, LetterState, PageLetter, PageReply, Ring
 from models.shared.tables import columns
 from models.shared.text import fold
-from models.voting.tables import Handover, PaperCount
+from models.voting.tables import Handover, OpenVote, PaperCount
 from models.year.tables import AgreementWord, Presence, Registration
 
+_ENTERED_HAND = case((col(OpenVote.hand).is_not(None), OpenVote.person_id))
 NAMED_IN: dict[str, tuple[Any, ...]] = {
     "agreement": (AgreementWord.person_id,),
     "registration": (Registration.confirmed_by,),
     "roll": (Presence.person_id,),
-    "tellers": (PaperCount.person_id,),
+    "tellers": (PaperCount.person_id, _ENTERED_HAND),
     "handover": (Handover.outgoing_by, Handover.incoming_by),
 }
 """Papers of the cluster on which a person stands by name, and where that rests."""

@@ -218,7 +218,9 @@ def _more_rows(found: Agenda, t: Translator, *, runs: bool) -> tuple[tuple[Butto
         row.append(button(t("📊 Results"), "results.list", number))
     elif runs:
         row.append(button(t("🗑 Give up"), "agenda.drop", number))
-    return (tuple(row),)
+    if found.motions:
+        row.append(button(t("📋 Take the usual items"), "agenda.fill", number))
+    return grid(row, 2)
 
 
 def member(

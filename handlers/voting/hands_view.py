@@ -6,7 +6,7 @@ from handlers.i18n import Translator
 from handlers.layout import Layout
 from handlers.route import pack
 from handlers.screen import Button, Screen, button, compose, grid, plain
-from handlers.voting.words import titled
+from handlers.voting.words import draw_choice, titled
 from models.voting.queries.hands import ShowOfHands
 from models.voting.queries.running import OnRoll
 from models.voting.rules.motion import ABSTAIN, NO, YES, Method, Option
@@ -33,13 +33,13 @@ def draw_hands(
     state: ShowOfHands, answers: Mapping[str, str], answer: str, t: Translator
 ) -> Screen:
     """Draw the answers, and below them the units to mark for the chosen one."""
-    progress, words = state.board.progress, answers[answer]
+    progress = state.board.progress
     motion_id, remaining = progress.motion_id, len(state.board.hands_missing)
     counts = {"hands": len(state.hands), "own": progress.voted - len(state.hands)}
     layout = Layout(
         titled(progress.title, progress.round, t),
         context=t("%(hands)s by hand · %(own)s voted themselves", **counts),
-        question=t("Press the units that raise a hand for “%(answer)s”.", answer=words)
+        question=t("Choose an answer, then the units that raise a hand for it.")
         if state.units
         else t("No unit in the roll call is left to enter."),
         footnote=t("Press again to remove a hand. A unit's own vote replaces its hand."),
@@ -47,19 +47,25 @@ def draw_hands(
         ends_at=progress.closes_at,
     )
     switches = [
-        button(label, "hands.show", motion_id, key, role="link")
+        draw_choice(label, "hands.show", motion_id, key, selected=key == answer)
         for key, label in answers.items()
-        if key != answer and state.units
+        if state.units
     ]
     units = [_draw_unit(state, each, answers, answer) for each in state.units]
-    label = t("The other %(count)s: %(answer)s", count=remaining, answer=words)
-    finish = (
-        button(label, "hands.all", motion_id, answer, style="primary")
-        if remaining
-        else button(t("Done"), "voting.follow", motion_id, style="primary")
-    )
+    # The few who do not agree are usually entered first.
+    likely = dict.fromkeys(key for key in (YES, answer) if key in answers and remaining)
+    rest = [
+        button(
+            t("The other %(count)s: %(answer)s", count=remaining, answer=answers[key]),
+            "hands.all",
+            motion_id,
+            key,
+        )
+        for key in likely
+    ]
+    done = button(t("Done"), "voting.follow", motion_id, style="" if rest else "primary")
     back = button(t("◀️ Back"), "voting.follow", motion_id, role="back")
-    rows = (*grid(switches, 2), *grid(units, 2), (finish,), (back,))
+    rows = (*grid(switches, 3), *grid([*units, *rest, done, back], 1))
     route = pack("hands.show", motion_id, answer)
     return compose(layout, rows, route=route, topic=f"votes:{motion_id}")
 
@@ -67,12 +73,10 @@ def draw_hands(
 def _draw_unit(state: ShowOfHands, unit: OnRoll, answers: Mapping[str, str], answer: str) -> Button:
     hand, label = state.hands.get(unit.unit_id), unit.short_name
     is_raised = hand is not None and answer in (hand.marks or [NO_OPTION])
-    if is_raised:
-        label = f"✅ {label}"
-    elif hand:
+    if hand:
         label = f"{label}: {plain(describe_marks(hand.marks, answers), _ANSWER_SHOWN)}"
     args = (state.board.progress.motion_id, answer, unit.unit_id, int(not is_raised))
-    return button(label, "hands.set", *args, role="choice", selected=is_raised)
+    return button("✅ " * is_raised + label, "hands.set", *args, role="option", selected=is_raised)
 
 
 def draw_notice(motion_id: int, title: str, entered: str, t: Translator) -> Screen:

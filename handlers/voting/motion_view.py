@@ -59,10 +59,9 @@ def kinds(found: Agenda, t: Translator) -> Screen:
         button(kind_label(kind, cluster, t), "agenda.add", number, kind.value, after)
         for kind in _PREPARED
     ]
-    fill = button(t("📋 Take the usual items"), "agenda.fill", number)
     return Screen(
         text,
-        (*grid(buttons, 2), (fill,), (to_session(number, t), home_button(t))),
+        (*grid(buttons, 2), (to_session(number, t), home_button(t))),
         route=pack("agenda.kinds", number),
         topic=topic(number),
     )

@@ -331,8 +331,8 @@ def _list_remedies(
         ways.append(button(t("Change to paper and open"), "voting.paper", session_id, 1))
     if state.meeting_id and state.present < len(state.units):
         ways.append(button(t("📝 Roll call"), "rollcall.show", state.meeting_id))
-    if any(unit.person_id is None and not unit.needs_proxy for unit in state.units):
-        ways.append(button(t("Invite the rest by QR code"), "voting.slips", session_id))
+    if any(unit.must_join for unit in state.units):
+        ways.append(button(t("Invite the rest by QR code"), "voting.missing", session_id))
     args = (session_id, state.openings, plan.stamp, 1)
     anyway = button(t("Open anyway"), "voting.opened", *args, role="link")
     return grid([*(replace(each, style="primary") for each in ways[:1]), *ways[1:], anyway], 1)

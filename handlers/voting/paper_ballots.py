@@ -1,27 +1,20 @@
-"""Where units have not joined: invite them by QR code, or vote on paper and call the tellers."""
+"""Move motions to paper where units have not joined, print the ballots and call the tellers."""
 
 from collections.abc import Mapping
 from dataclasses import replace
 from functools import partial
-from io import BytesIO
 from typing import Any
-
-import segno
-from markupsafe import escape
 
 from handlers.arguments import with_args
 from handlers.documents.editions import in_cluster_language
-from handlers.documents.invitations import WaysIn
 from handlers.documents.paper.ballots import print_ballots
-from handlers.documents.paper.slips import invitation_slips
-from handlers.people.people_view import stand_in
 from handlers.screen import File, Screen, button
 from handlers.turn import Turn
-from handlers.voting import opening
+from handlers.voting import opening, slips
 from handlers.voting.following import follow_session
 from handlers.voting.opening_view import read_plan
 from models.people.access import Right
-from models.voting.actions.missing_voters import invite_missing_voters, move_drafts_to_paper
+from models.voting.actions.missing_voters import move_drafts_to_paper
 from models.voting.queries.agenda import agenda
 from models.voting.queries.motion import session_for
 from models.voting.queries.opening import opening_of
@@ -31,37 +24,6 @@ from models.voting.refusals import NotOnPaper
 from models.voting.rules.motion import Form
 from models.voting.rules.paper import is_counted_by_hand
 from models.voting.tables import MotionState
-
-_CODES_SHOWN = 6
-"""More QR codes than this are only printed."""
-
-
-@with_args
-def invite_by_slips(turn: Turn, session_id: int) -> Screen:
-    """Hand out a QR code for each unit without a voter, and stay on the warning."""
-    name_leader = partial(stand_in, t=turn.t)
-    made = invite_missing_voters(
-        turn.session, turn.me, session_id, name_leader, turn.now, turn.chance
-    )
-    screen, ways = opening.show(turn), WaysIn(turn.page, turn.bot_name)
-    if not made:
-        return screen
-    pictures = [
-        File(
-            f"ma-qr-{number}.png", partial(_draw_qr, link), kind="photo", caption=escape(each.place)
-        )
-        for number, each in enumerate(made if len(made) <= _CODES_SHOWN else (), 1)
-        for link in ways.links(each.code)[:1]
-    ]
-    slips = File("phieu-moi.pdf", partial(invitation_slips, made, ways, turn.now))
-    hint = turn.t("Show each code to that unit's leader only. Open the vote once they have joined.")
-    return screen.sending(slips, *pictures).noticing(hint)
-
-
-def _draw_qr(link: str) -> bytes:
-    picture = BytesIO()
-    segno.make(link, error="m", micro=False).save(picture, kind="png", scale=10)
-    return picture.getvalue()
 
 
 @with_args
@@ -110,6 +72,6 @@ def call_tellers(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     return None
 
 
-ROUTES = {"voting.ballots": send_ballots}
-ACTS = {"voting.paper": move_to_paper, "voting.slips": invite_by_slips}
+ROUTES = {"voting.ballots": send_ballots, "voting.missing": slips.show}
+ACTS = {"voting.paper": move_to_paper, "voting.slips": slips.invite}
 LETTERS = {"tellers-called": call_tellers}

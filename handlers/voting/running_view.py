@@ -49,6 +49,8 @@ from models.voting.tables import MotionState
 PER_PAGE = 7
 LABEL = 30
 TITLE = 80
+ABOVE_BUTTONS = 200
+"""Characters of a list of units that still leave the buttons on a phone's screen."""
 LATE = timedelta(minutes=2)
 """A count that has not come by then waits for the place of the keys."""
 
@@ -68,6 +70,7 @@ def board(state: Board, now: datetime, t: Translator) -> Screen:
         return ended(state, t)
     is_paper, entitled = progress.form is Form.PAPER, len(progress.roll)
     listed = NO_WORDS if is_paper else _units(state, t)
+    is_short = len(listed) <= ABOVE_BUTTONS
     rules = lines(
         quorum_so_far(progress, state.present, t),
         need_words(progress.method, progress.terms, entitled, t),
@@ -77,9 +80,12 @@ def board(state: Board, now: datetime, t: Translator) -> Screen:
     )
     layout = replace(
         _lay_out(state, t),
-        body=lines(_until(progress, now, t), listed),
+        body=lines(_until(progress, now, t), is_short and listed),
+        footnote="" if is_short else listed,
         details=Details(t("Voting rules"), rules),
     )
+    if not progress.takes_votes(now):
+        layout = replace(layout, status=None, ends_at=None)
     rows = (*list_next_steps(state, now, t), *_further(state, now, t), _ways_out(progress, t))
     route = pack("voting.show", progress.motion_id)
     return compose(layout, rows, route=route, topic=topic(progress.motion_id), listed=listed)

@@ -4,6 +4,7 @@ from dataclasses import replace
 
 import pytest
 
+from models.personal import dossier_of
 from models.voting.actions import casting
 from models.voting.actions.hands import enter_hand, enter_remaining_hands
 from models.voting.refusals import (
@@ -43,7 +44,7 @@ async def test_hands_and_phones_are_counted_together_and_told_apart(either_stage
 
     await head.tap("Không đồng ý")
     await head.tap("Hải quan")
-    await head.tap_data(f"hands.all:{motion}")
+    await head.tap("6 đơn vị còn lại: Đồng ý")
     await head.tap_data(f"hands.all:{motion}")
     assert room.motion(motion).state is MotionState.OPEN
     await head.tap("Kiểm phiếu")
@@ -53,6 +54,9 @@ async def test_hands_and_phones_are_counted_together_and_told_apart(either_stage
     by_hand = said_in(room, numbered(room)).split(f"{room.meeting.person('Cục Thuế')} ghi: ")[1]
     assert "Hải quan" in by_hand
     assert "Kho bạc" not in by_hand.partition("Kết luận")[0]
+    for unit, is_named in (("Cục Thuế", True), ("Kho bạc", False)):
+        kept = room.by(lambda session, me, now: dossier_of(session, me.person_id, now), who=unit)
+        assert ("tellers" in kept.papers) is is_named
 
 
 async def test_a_unit_is_told_of_its_hand_and_its_own_vote_replaces_it(stage):

@@ -21,6 +21,7 @@ from tests.databases import CLUSTER
 from tests.record.test_record import checked
 from tests.voting.room import Room, SparseSitting
 from tests.voting.sessions import USUAL, Sitting
+from tests.voting.test_voting import buttons
 from tests.year.meetings import living
 
 
@@ -162,6 +163,9 @@ async def test_a_slip_puts_a_leader_on_the_roll_unless_the_unit_must_consent(sta
     assert "chưa bỏ phiếu được" in head.card
 
     await head.tap("mã QR")
+    await head.tap("Kho bạc")
+    assert head.files[-1][1].startswith(b"\x89PNG")
+    await head.tap("In tất cả")
     [code] = re.findall(
         r"[A-Z0-9]{5}-[A-Z0-9]{5}", read_pdf(head, "phieu-moi.pdf").replace(" ", "")
     )
@@ -170,7 +174,7 @@ async def test_a_slip_puts_a_leader_on_the_roll_unless_the_unit_must_consent(sta
     await newcomer.tap("Đúng")
     await stage.later(seconds=2)
 
-    assert ("chưa bỏ phiếu được" in living(head)) is has_colleague
+    assert ("mã QR" in living(head)) is has_colleague
     room.open()
     assert sum(each.person_id is None for each in room.roll(motion)) == has_colleague
 
@@ -192,3 +196,21 @@ async def test_a_roster_ends_a_unit_only_after_its_open_vote(either_stage):
     end_unit(2)
     with pytest.raises(UnitLeavesFirst):
         sitting.open(sitting.add(), minutes=3 * 24 * 60)
+
+
+async def test_too_few_paper_ballots_get_no_tick_before_or_after_the_end(stage):
+    head, member, room = await stage.head(), await stage.joins("Kho bạc"), Room(stage)
+    motion = room.add(form=Form.PAPER)
+    room.open()
+    for teller in (head, member):
+        await stage.later(seconds=2)
+        await teller.tap_data(f"tellers.show:{motion}")
+        await teller.tap_data(f"tellers.unanimous:{motion}:5")
+    assert "Không đủ phiếu" in living(member)
+
+    room.close_early(motion)
+
+    for route in ("agenda.show", "results.list", "ballot.list"):
+        for reader in (head, member):
+            await reader.tap_data(f"{route}:{room.id}")
+            assert "✅" not in living(reader) + "".join(buttons(reader))

@@ -111,6 +111,8 @@ def _describe_state(state: PaperCounts, t: Translator) -> Status:
         return Status(t("Ended without a result"), "bad")
     if state.units < TELLERS:
         return Status(t("%(count)s/2 counts entered", count=state.units), "waiting")
+    if state.lacks_quorum:
+        return Status(t("Too few votes"), "bad")
     if state.agreed:
         return Status(t("The counts agree"), "good")
     if state.counts[0].numbers is None:  # hidden from this reader

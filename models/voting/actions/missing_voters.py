@@ -46,11 +46,12 @@ def invite_missing_voters(
     session: Session,
     me: Actor,
     session_id: int,
+    unit_id: int,
     name_leader: Callable[[str], str],
     now: datetime,
     chance: Random,
 ) -> list[Invited]:
-    """Invite the leader of every unit that has no voter.
+    """Invite the leader of a unit that has no voter; with `unit_id` 0, of every such unit.
 
     Who: the cluster's head. When: always. Does: makes codes of the head's, so a unit that somebody
     has joined still has to consent; a missing leader is added, named after the unit. Refuses:
@@ -58,7 +59,7 @@ def invite_missing_voters(
     """
     found, today = standing(session, me, session_id, Right.INVITE), local_date(now)
     cluster_id, roll = found.cluster_id, electorate(session, found, now)
-    missing = {each.unit_id for each in roll if each.person_id is None and not each.needs_proxy}
+    missing = {each.unit_id for each in roll if each.must_join and unit_id in (0, each.unit_id)}
     units = [each for each in member_units(session, cluster_id, today) if each.unit_id in missing]
 
     def find_leaders() -> dict[int | None, Speaker]:

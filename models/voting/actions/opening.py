@@ -263,7 +263,7 @@ def _tell(
         if found.meeting_id:
             mark(session, opening_topic(found.cluster_id))
     for motion in (each for each in opened if each.form is Form.PAPER):
-        tellers = [each.person_id or 0 for each in propose_tellers(session, motion, now)]
+        tellers = {x.person_id or 0 for x in propose_tellers(session, motion, now)} - {me.person_id}
         owe(session, now, "tellers-called", key, tellers, agenda=found.id, opening=found.openings)
     owe_group(
         session,

@@ -128,6 +128,11 @@ class RollUnit:
     needs_proxy: bool = False
     """It has no voter because its leader votes for another unit."""
 
+    @property
+    def must_join(self) -> bool:
+        """Whether it has no voter because its leader has not joined."""
+        return self.person_id is None and not self.needs_proxy
+
 
 NOBODY: tuple[int | None, str, bool] = (None, "", False)
 

@@ -28,14 +28,22 @@ from models.voting.rules.motion import (
     Form,
     Method,
     Option,
+    QuorumOn,
     Terms,
     choices,
     method_of,
     read_options,
     read_terms,
 )
-from models.voting.rules.paper import BLANK, OPTION, is_counted_by_hand, lines_of, tellers_of
-from models.voting.rules.tally import Count, tally_sums
+from models.voting.rules.paper import (
+    BLANK,
+    COLLECTED,
+    OPTION,
+    is_counted_by_hand,
+    lines_of,
+    tellers_of,
+)
+from models.voting.rules.tally import Count, quorum_met, tally_sums
 from models.voting.tables import Elector, Motion, MotionState, OpenVote, PaperCount, ReviewSession
 
 # -- paper counts ---------------------------------------------------------------------------------
@@ -161,6 +169,15 @@ class PaperCounts:
         first = self.counts[0].numbers if self.counts else None
         alike = all(each.numbers == first for each in self.counts)
         return self.units > 1 and first is not None and alike
+
+    @property
+    def lacks_quorum(self) -> bool:
+        """Whether the tellers agree on too few ballots for a result."""
+        numbers = self.counts[0].numbers if self.agreed else None
+        if numbers is None or self.state is not MotionState.OPEN:
+            return False
+        on_ballots = self.terms.quorum_on is QuorumOn.CAST
+        return on_ballots and not quorum_met(self.terms.quorum, self.entitled, numbers[COLLECTED])
 
 
 def paper_counts(session: Session, me: Actor, motion_id: int, now: datetime) -> PaperCounts:

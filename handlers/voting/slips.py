@@ -1,0 +1,67 @@
+"""Invite units without a voter by QR code, just before a vote is opened."""
+
+from functools import partial
+from io import BytesIO
+
+import segno
+from markupsafe import escape
+
+from handlers.arguments import with_args
+from handlers.documents.invitations import WaysIn
+from handlers.documents.paper.slips import invitation_slips
+from handlers.layout import Layout
+from handlers.paging import paged
+from handlers.people.people_view import stand_in
+from handlers.screen import File, Screen, button, compose, grid
+from handlers.turn import Turn
+from handlers.voting import opening
+from handlers.voting.opening_view import read_plan
+from models.voting.actions.missing_voters import invite_missing_voters
+from models.voting.queries.opening import opening_of
+
+_PER_PAGE = 6
+
+
+@with_args
+def show(turn: Turn, session_id: int, page: int = 0) -> Screen:
+    """List the units that still have to join; once all have, go back to opening the vote."""
+    state, t = opening_of(turn.session, turn.me, session_id, turn.now), turn.t
+    missing = [each for each in state.units if each.must_join]
+    if not missing:
+        return opening.show(turn)
+    here = paged(missing, page, _PER_PAGE, "voting.missing", session_id)
+    layout = Layout(
+        t("Invite the rest by QR code"),
+        body=t("Show each code to that unit's leader only. Open the vote once they have joined."),
+    )
+    act = ("voting.slips", session_id, here.number)
+    rows = (
+        *grid([button(each.short_name, *act, each.unit_id) for each in here.rows], 1),
+        *here.turning,
+        (
+            button(t("Print all slips"), *act, role="link"),
+            button(t("◀️ Back"), "voting.open", session_id, role="link"),
+        ),
+    )
+    plan, topic = read_plan(turn.kept, session_id), f"cluster:{state.cluster_id}"
+    return compose(layout, rows, route=here.route, topic=topic, kept=plan.kept() if plan else {})
+
+
+@with_args
+def invite(turn: Turn, session_id: int, _page: int = 0, unit_id: int = 0) -> Screen:
+    """Show one unit's code, so that nobody scans another's; without a unit, print them all."""
+    who = (session_id, unit_id, partial(stand_in, t=turn.t))
+    made = invite_missing_voters(turn.session, turn.me, *who, turn.now, turn.chance)
+    screen, ways = show(turn), WaysIn(turn.page, turn.bot_name)
+    if not made:
+        return screen
+    if unit_id and (links := ways.links(made[0].code)):
+        draw, caption = partial(_draw_qr, links[0]), escape(made[0].place)
+        return screen.sending(File("ma-qr.png", draw, kind="photo", caption=caption))
+    return screen.sending(File("phieu-moi.pdf", partial(invitation_slips, made, ways, turn.now)))
+
+
+def _draw_qr(link: str) -> bytes:
+    picture = BytesIO()
+    segno.make(link, error="m", micro=False).save(picture, kind="png", scale=10)
+    return picture.getvalue()
