@@ -7,7 +7,7 @@ import pytest
 from playwright.async_api import expect
 
 from models.scoring.tables import Entry
-from tests.page.browsing import UNIT, press, read_storage, signed_in_page
+from tests.page.browsing import UNIT, press, read_storage, say, sign_in, signed_in_page
 from tests.scoring.way import Way
 from tests.voting.sessions import Sitting
 from tests.year.meetings import Gathering
@@ -80,3 +80,19 @@ async def test_a_vote_comes_up_says_when_it_did_not_arrive_and_leaves_nothing(st
 
     await expect(page).to_have_url("/s/home.show")
     assert len(sitting.envelopes(motion)) == 1
+
+
+async def test_a_quick_vote_is_typed_in_lines_and_counts_down(stage, page):
+    await page.goto("about:blank")
+    await sign_in(stage, page.site, page.context, "Cục Thuế")
+    await open_vote(stage)
+    await page.goto("/s/home.show")
+    await say(page, "/bieuquyet")
+    await expect(page.locator("#pending")).to_be_empty()
+    await page.locator("#text").press_sequentially("Họp ở đâu?\nHuế\nVinh")
+    await expect(page.locator("#text")).to_have_value("Họp ở đâu?\nHuế\nVinh")
+    await page.keyboard.press("Control+Enter")
+    await expect(page.locator("#card")).to_contain_text("Vinh")
+    await page.locator("#card .primary").click()
+
+    await expect(page.locator("header time")).to_have_text(re.compile(r"còn \d+:[1-5]\d"))

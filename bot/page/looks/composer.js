@@ -73,6 +73,7 @@ function onShown() {
 
 function onKeyDown(event) {
   if (event.target.id !== "text" || event.key !== "Enter" || event.shiftKey || !hasMouse()) return;
+  if (event.target.rows > 1 && !event.ctrlKey) return; // several lines are asked for
   // With Telex or VNI, Enter may only finish a word. Safari shows that by the key code alone.
   if (event.isComposing || event.keyCode === IME_KEY_CODE) return;
   event.preventDefault();

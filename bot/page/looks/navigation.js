@@ -4,7 +4,7 @@
 import { isTemporary, request } from "./http.js";
 import { flush } from "./outbox.js";
 import { removeNote, showNote } from "./notes.js";
-import { announce, isPrivate, parse, refresh, show, talk } from "./screen.js";
+import { announce, isPrivate, parse, questionOf, refresh, show, talk } from "./screen.js";
 import { person } from "./storage.js";
 
 const DOUBLE_TAP_MS = 500;
@@ -39,9 +39,9 @@ function submitNatively({ form, name, value }) {
 }
 
 function showPressed(fresh, button) {
-  // A mark on a long ballot must not scroll back to its top.
+  // A mark on a long ballot or list must not scroll back to its top.
   const isMark = button.matches(".option") && fresh.querySelector("#card .option") && !fresh.querySelector('[role="alert"]');
-  if (isMark && isPrivate()) refresh(fresh);
+  if (isMark && (isPrivate() || questionOf(fresh) === questionOf())) refresh(fresh);
   else show(fresh);
 }
 
