@@ -306,7 +306,7 @@ async def the_provinces_end_a_vote(stage):
     await press(head, "Bình xét, bỏ phiếu")
     await press(head, "Phiên bình xét thi đua năm 2026")
     await press(head, "📊 5")
-    await expect(card(head)).to_contain_text("Đã bỏ phiếu 6/9 đơn vị")
+    await expect(card(head)).to_contain_text("6/9 đơn vị đã bỏ phiếu")
 
     await press(member, "Bỏ phiếu")
     await press(member, "⬜ 4")
@@ -319,7 +319,7 @@ async def the_provinces_end_a_vote(stage):
     ):
         await press(member, label)
     await expect(card(member)).to_contain_text("Đã bỏ phiếu 2/2 nội dung")
-    await expect(card(head)).to_contain_text("Đã bỏ phiếu 7/9 đơn vị")
+    await expect(card(head)).to_contain_text("7/9 đơn vị đã bỏ phiếu")
 
     deadline = stage.page.get_by_test_id("next-deadline")
     await expect(deadline).to_contain_text("10:30")

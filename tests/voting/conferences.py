@@ -243,8 +243,8 @@ class Hall:
     async def end_early(self, place):
         """All have voted, so the head need not wait."""
         await self.to_agenda()
-        for route in ("voting.show", "voting.ending", "voting.end:"):
-            await self.tap(self.head, f"{route.rstrip(':')}:{self.motions[place].id}")
+        for route in ("voting.show", "voting.end"):
+            await self.tap(self.head, f"{route}:{self.motions[place].id}")
         await self.stage.later(seconds=1)
 
     async def propose(self):
