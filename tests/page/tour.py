@@ -77,6 +77,7 @@ class Tour:
         await self.press(PRIMARY)
         yield "item"
         await self.answer("95")
+        await self.answer("120/100")
         yield "answered"
         await self.open("home.show")
         yield "home"
@@ -101,11 +102,10 @@ class Tour:
         await self.stage.joins(UNIT)
         await self.stage.head()
         meeting = Gathering(self.stage)
-        sitting = Sitting(self.stage)
+        sitting = Sitting(self.stage, meeting_id=meeting.id)
         self.stage.clock.advance(STARTS + timedelta(minutes=10) - self.stage.clock())
         await self.open(f"chair.show:{meeting.id}", HEAD)
         await self.press(PRIMARY)
-        yield "chair"
         names = [name for _, name in sitting.units() if UNIT not in name]
         options = sitting.unit_options(*names[1:4])
         motion = sitting.add(MotionKind.HEAD, title="Bầu Cụm trưởng năm 2027", options=options)
@@ -116,8 +116,10 @@ class Tour:
         yield "choice"
         await self.press(PRIMARY)
         yield "voted"
-        for place, name in enumerate(names):
-            sitting.cast(motion, name, options[bool(place % 4)].key)
+        for place, name in enumerate(names[:-1]):
+            sitting.cast(motion, name, options[min(place, 1)].key)
+        await self.open(f"chair.show:{meeting.id}", HEAD)
+        yield "chair"
         await sitting.run_out(motion)
         await self.open(f"results.show:{motion}")
         yield "result"
