@@ -143,6 +143,7 @@ async def measure(link, sheet, token, folder, repeats):
         report("tap to next question", taps)
         await measure_photo(page, link, folder)
         await measure_cells(page, link, sheet, repeats)
+    await asyncio.sleep(4 * ROUND_TRIP)  # the closing of the connections crosses the link, too
 
 
 def run(folder, *, quick):
