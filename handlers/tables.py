@@ -4,7 +4,18 @@ from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
 from handlers.criteria import criteria, outline, table_rules, transcript
-from handlers.home import bells, drafts, group, home, personal, settings, ways
+from handlers.home import (
+    bells,
+    drafts,
+    features,
+    group,
+    home,
+    menus,
+    personal,
+    sections,
+    settings,
+    ways,
+)
 from handlers.people import consent, moving, people, seats, units
 from handlers.record import record
 from handlers.reminders import reminders
@@ -50,6 +61,9 @@ FollowUp = Callable[[Turn, Mapping[str, Any], Sequence[tuple[str, str]]], Screen
 
 FEATURES: tuple[Any, ...] = (
     home,
+    menus,
+    sections,
+    features,
     group,
     settings,
     personal,

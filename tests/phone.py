@@ -4,6 +4,7 @@ import re
 
 from bot.playground.acts import press, say, send_file
 from bot.playground.params import Upload
+from handlers.home.task import drop_sign
 
 
 class Phone:
@@ -51,17 +52,18 @@ class Phone:
 
     async def seeks(self, label):
         """Press the button of the home card, or the one behind its menus."""
-        await self.send("/start")
-        menus = ("Chấm điểm", "Hội nghị", "Tin, phong trào", "Cụm (khối)", "Thêm")
-        for menu in (None, *menus):
-            if menu is not None and any(menu in each for each in self.buttons):
-                await self.tap(menu)
-            found = [each for each in self.buttons if label.lower() in each.lower()]
-            if found:
-                await self.tap(found[0])
+        wanted, paths, seen = drop_sign(label), [()], set()
+        for path in paths:
+            await self.send("/start")
+            for step in path:
+                await self.tap(step)
+            if found := [each for each in self.buttons if wanted in each]:
+                await self.tap(min(found, key=len))
                 return
-            if menu is not None:
-                await self.send("/start")
+            for each in self.buttons:
+                if (route := self.data(each)).startswith("menu.") and route not in seen:
+                    seen.add(route)
+                    paths.append((*path, each))
         raise LookupError(f"no way to {label!r} from the home card")
 
     async def tap_data(self, data, message_id=None):

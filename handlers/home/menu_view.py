@@ -1,20 +1,23 @@
 """The ways that stand behind the home card's last buttons, grouped by what people do."""
 
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date
 
 from markupsafe import Markup
 
+from handlers.home.task import drop_sign
 from handlers.i18n import Translator
+from handlers.layout import Layout
 from handlers.paging import paged
 from handlers.scoring.cross_view import ways as cross_rows
 from handlers.scoring.explaining_view import told_rows
-from handlers.screen import Button, Rows, Screen, blocks, button, grid, lines
-from handlers.words import bold, home_button, period_name
+from handlers.screen import Button, Role, Screen, button, compose
+from handlers.words import home_button, period_name
 from handlers.year.consultation.words import document
 from handlers.year.report_view import report_name
 from models.people.access import Right, Seat, has
+from models.people.rules.features import Feature
 from models.scoring.queries.appraising import Told
 from models.scoring.queries.board import Board
 from models.scoring.queries.cross import Crossing
@@ -24,7 +27,8 @@ from models.voting.queries.agenda import ListedSession
 from models.year.queries.consultation import ListedConsultation
 from models.year.queries.meeting import Listed
 
-PAPERS_SHOWN = 6
+MENU_LIMIT = 8
+"""The most choices of a menu; a longer one has pages, whose two arrows count too."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -34,6 +38,8 @@ class Ways:
     seat: Seat
     year: int
     """The year that is reviewed: whose honours, record and handover are looked at."""
+    features: frozenset[Feature]
+    page: int
     board: Board | None = None
     sheet_id: int | None = None
     """The unit's own sheet of the last period."""
@@ -72,68 +78,78 @@ class Papers:
     """The calendar is in force."""
 
 
-def _screen(title: Markup, ways: Ways, name: str, rows: Rows, t: Translator) -> Screen:
-    text = lines(bold(title), Markup("{}").format(ways.seat.cluster_name))
-    home = (home_button(t),)
-    route = f"menu.{name}:{ways.cluster_id}"
-    return Screen(text, (*rows, home), route=route, topic=f"cluster:{ways.cluster_id}")
+def restyle(way: Button, role: Role = "menu") -> Button:
+    """Return a button in that role, without its emoji and its emphasis."""
+    labels = drop_sign(way.label), drop_sign(way.full_label)
+    return replace(way, label=labels[0], full_label=labels[1], style="", role=role)
+
+
+def _screen(
+    title: Markup, ways: Ways, name: str, choices: Sequence[Button], t: Translator
+) -> Screen:
+    size = MENU_LIMIT if len(choices) <= MENU_LIMIT else MENU_LIMIT - 2
+    page = paged(choices, ways.page, size, f"menu.{name}", ways.cluster_id)
+    rows = (
+        *((restyle(each),) for each in page.rows),
+        *page.turning,
+        (replace(home_button(t), role="back"),),
+    )
+    body = "" if choices else t("Nothing is here yet.")
+    layout = Layout(title, context=ways.seat.cluster_name, body=body)
+    return compose(layout, rows, route=page.route, topic=f"cluster:{ways.cluster_id}")
 
 
 def everything(ways: Ways, t: Translator) -> Screen:
-    """All ways of a unit, two by two, what belongs together side by side."""
+    """Draw the menu of what the home screen has no room for."""
+    cluster_id, activities = ways.cluster_id, _list_activities(ways, t)
+    unread = t("Announcements (%(count)s)", count=ways.unread)
+    grouped = button(t("Emulation activities"), "menu.news", cluster_id)
     found = [
-        *_scoring(ways, t),
-        *(_meetings(ways, t)),
-        button(t("📢 Announcements"), "announce.list", ways.cluster_id),
-        button(t("🚩 Movements"), "movement.list", ways.cluster_id),
-        button(t("✍️ Emulation agreement"), "agreement.year", ways.cluster_id),
-        button(t("📝 Registration"), "registration.year", ways.cluster_id),
-        button(t("💬 Comments on drafts"), "consult.list", ways.cluster_id),
-        button(t("💡 Good practices"), "practice.list", ways.cluster_id),
-        button(t("Papers, files"), "menu.papers", ways.cluster_id),
-        *_cluster(ways, t),
+        button(unread if ways.unread else t("Announcements"), "announce.list", cluster_id),
+        button(t("Calendar"), "calendar.show", cluster_id),
+        button(t("Papers, files"), "menu.papers", cluster_id),
+        grouped if len(activities) > 1 else activities[0],
+        button(t("The cluster"), "menu.cluster", cluster_id),
+        button(t("Settings"), "settings.show"),
+        button(t("Help"), "help.show"),
     ]
-    return _screen(t("☰ Everything in the cluster"), ways, "all", grid(found, 2), t)
+    return _screen(t("Other sections"), ways, "all", found, t)
 
 
 def scoring(ways: Ways, t: Translator) -> Screen:
     """Periods, sheets, tables."""
-    found = tuple((each,) for each in _scoring(ways, t))
-    return _screen(t("Scoring"), ways, "scoring", found, t)
+    return _screen(t("Scoring"), ways, "scoring", _scoring(ways, t), t)
 
 
 def meetings(ways: Ways, t: Translator) -> Screen:
     """Meetings, votes, and what comes of them."""
-    found = tuple((each,) for each in _meetings(ways, t))
-    found += ((button(t("📅 Day of the conference"), "schedule.show", ways.cluster_id),),)
+    found = _meetings(ways, t)
+    if has(ways.seat, Right.RUN):
+        found.append(button(t("📅 Day of the conference"), "schedule.show", ways.cluster_id))
     return _screen(t("Conferences, votes"), ways, "meetings", found, t)
 
 
 def news(ways: Ways, t: Translator) -> Screen:
-    """What the units are told, and what they take part in."""
-    words = t("📢 Announcements")
-    if ways.unread:
-        words = t("📢 Announcements (%(count)s)", count=ways.unread)
-    rows = (
-        (
-            button(words, "announce.list", ways.cluster_id),
-            button(t("✍️ Emulation agreement"), "agreement.year", ways.cluster_id),
-        ),
-        (
-            button(t("🚩 Movements"), "movement.list", ways.cluster_id),
-            button(t("📝 Registration"), "registration.year", ways.cluster_id),
-        ),
-        (
-            button(t("💬 Comments on drafts"), "consult.list", ways.cluster_id),
-            button(t("💡 Good practices"), "practice.list", ways.cluster_id),
-        ),
-    )
-    return _screen(t("News, movements"), ways, "news", rows, t)
+    """Draw the menu of the agreement and the optional features that are switched on."""
+    return _screen(t("Emulation activities"), ways, "news", _list_activities(ways, t), t)
+
+
+def _list_activities(ways: Ways, t: Translator) -> list[Button]:
+    optional = {
+        Feature.MOVEMENTS: (t("🚩 Movements"), "movement.list"),
+        Feature.REGISTRATION: (t("📝 Registration"), "registration.year"),
+        Feature.CONSULTATION: (t("💬 Comments on drafts"), "consult.list"),
+        Feature.PRACTICES: (t("💡 Good practices"), "practice.list"),
+    }
+    return [
+        button(t("✍️ Emulation agreement"), "agreement.year", ways.cluster_id),
+        *(button(*way, ways.cluster_id) for each, way in optional.items() if each in ways.features),
+    ]
 
 
 def cluster(ways: Ways, t: Translator) -> Screen:
-    """Who belongs to it, its year, its reminders."""
-    return _screen(t("The cluster"), ways, "cluster", grid(_cluster(ways, t), 1), t)
+    """Who belongs to it, its reminders, its record."""
+    return _screen(t("The cluster"), ways, "cluster", _cluster(ways, t), t)
 
 
 def _scoring(ways: Ways, t: Translator) -> list[Button]:
@@ -149,7 +165,7 @@ def _scoring(ways: Ways, t: Translator) -> list[Button]:
         if board.may_appraise:
             found.append(button(t("⚖️ Appraisal"), "appraisal.show", period.period_id))
         if ways.told is not None:
-            found += [each for row in told_rows(ways.told, t) for each in row]
+            found += [each for row in told_rows(ways.told, t)[:1] for each in row]
         if ways.crossing is not None:
             rows = cross_rows(ways.crossing, appraises=board.may_appraise, t=t)
             found += [each for row in rows for each in row]
@@ -176,22 +192,17 @@ def _cluster(ways: Ways, t: Translator) -> list[Button]:
         found.append(button(t("👥 Units, people"), "people.show", ways.cluster_id))
     if unit_id := ways.seat.unit_id:
         found.append(button(t("👤 Our representatives"), "seats.show", ways.cluster_id, unit_id))
-    found.append(button(t("🗓 Calendar"), "calendar.show", ways.cluster_id))
     if has(ways.seat, Right.REMIND):
         found.append(button(t("📨 Reminders"), "reminders.plan", ways.cluster_id))
     found.append(button(t("📖 Record"), "record.show", ways.cluster_id, ways.year))
-    return [*found, button(t("Settings"), "settings.show"), button(t("Help"), "help.show")]
+    if has(ways.seat, Right.RUN):
+        found.append(button(t("Optional features"), "features.list", ways.cluster_id))
+    return found
 
 
-def papers(ways: Ways, found: Papers, page: int, t: Translator) -> Screen:
+def papers(ways: Ways, found: Papers, t: Translator) -> Screen:
     """Every paper of the years at hand, in one list; a press sends it or opens what holds it."""
-    here = paged(_papers(ways, found, t), page, PAPERS_SHOWN, "menu.papers", ways.cluster_id)
-    text = blocks(
-        lines(bold(t("Papers, files")), Markup("{}").format(ways.seat.cluster_name)),
-        t("Press a paper to have it sent here."),
-    )
-    rows = (*((each,) for each in here.rows), *here.turning, (home_button(t),))
-    return Screen(text, rows, route=here.route, topic=f"cluster:{ways.cluster_id}")
+    return _screen(t("Papers, files"), ways, "papers", _papers(ways, found, t), t)
 
 
 def _papers(ways: Ways, found: Papers, t: Translator) -> list[Button]:

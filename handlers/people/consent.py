@@ -1,7 +1,6 @@
 """Requests for consent to a change of seats: asked, waited for, answered."""
 
 from collections.abc import Mapping
-from dataclasses import replace
 from typing import Any
 
 from markupsafe import Markup
@@ -15,7 +14,7 @@ from handlers.turn import Turn
 from handlers.words import bold, home_button
 from models.people import access
 from models.people.actions.consent import ask_consent, decline
-from models.people.queries.consent import find_approvers, find_claim, is_waiting, list_waiting
+from models.people.queries.consent import find_approvers, find_claim, is_waiting
 from models.people.queries.seats import name_person
 from models.people.refusals import ConsentNeeded
 from models.people.rules.consent import ConsentKind, ConsentState
@@ -30,21 +29,6 @@ def request_consent(turn: Turn, needed: ConsentNeeded) -> Screen:
     if any(seat.cluster_id == request.cluster_id for seat in seated):
         return _draw_request(turn, request)
     return _draw_claim(turn, request)
-
-
-def offer_requests(turn: Turn, home: Screen) -> Screen:
-    """Lead from the home card to the oldest request that the reader can answer."""
-    session, t = turn.session, turn.t
-    mine = [
-        each
-        for each in list_waiting(session, turn.seat.cluster_id, turn.now)
-        if turn.me.person_id in find_approvers(session, each, turn.today)
-    ]
-    if not mine:
-        return home
-    notice = bold(t("👤 A change of representatives waits for your answer."))
-    way = button(t("👤 See the request (%(count)s)", count=len(mine)), "consent.show", mine[0].id)
-    return replace(home, text=blocks(notice, home.text), rows=((way,), *home.rows))
 
 
 def show_claim(turn: Turn) -> Screen | None:

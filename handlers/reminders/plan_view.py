@@ -9,8 +9,9 @@ from markupsafe import Markup
 
 from handlers.i18n import Translator
 from handlers.paging import paged
+from handlers.reminders.duty_view import Names, thing_name
 from handlers.reminders.ladders_view import step_days, tone_name
-from handlers.reminders.reminders_view import LISTED, Names, Reminder, reminder, thing_name
+from handlers.reminders.reminders_view import LISTED, Reminder, reminder
 from handlers.route import pack
 from handlers.screen import Button, Screen, blocks, button, lines, plain
 from handlers.words import bold, home_button, office_name, quote, small

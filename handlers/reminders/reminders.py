@@ -8,7 +8,7 @@ from typing import Any
 from handlers.record.record_view import describe_checkpoint
 from handlers.reminders import ladders_view, plan_view
 from handlers.reminders import reminders_view as view
-from handlers.reminders.reminders_view import NO_NAMES, Names
+from handlers.reminders.duty_view import NO_NAMES, Names
 from handlers.screen import Screen
 from handlers.turn import Turn
 from handlers.words import was_sent

@@ -7,7 +7,7 @@ from markupsafe import Markup
 
 from handlers.i18n import N_, Translator
 from handlers.record.record_view import describe_checkpoint
-from handlers.reminders.reminders_view import thing_name
+from handlers.reminders.duty_view import thing_name
 from handlers.screen import plain
 from handlers.turn import Turn
 from models.people.access import Actor

@@ -5,9 +5,10 @@ from collections.abc import Iterator
 from markupsafe import Markup
 
 from handlers.i18n import Translator
+from handlers.layout import Layout
 from handlers.route import pack
 from handlers.scoring.appraisal_view import how_far, one_by_one
-from handlers.screen import Button, Rows, Screen, blocks, button, grid, lines, plain
+from handlers.screen import Button, Rows, Screen, blocks, button, compose, grid, lines, plain
 from handlers.words import bold, comrade, home_button, period_of, role_name, small
 from models.criteria.rules.parts import items_under
 from models.criteria.rules.table import Group
@@ -167,43 +168,32 @@ def releasing(state: Outside, here: Known, t: Translator) -> Screen:
 
 def desk(me: Actor, seat: Seat, body_name: str, state: Overview | None, t: Translator) -> Screen:
     """What there is to score, and the one next step."""
-    dot = Markup(" · ")
-    return Screen(
-        blocks(
-            small(
-                lines(
-                    dot.join([seat.cluster_name, body_name]),
-                    dot.join([comrade(me.name, t), role_name(seat.role, t)]),
-                )
-            ),
-            _work(state, t),
-        ),
-        (
-            *_steps(state, t),
-            (button(t("Settings"), "settings.show"), button(t("Help"), "help.show")),
-        ),
-        route="home.show",
-        topic=f"cluster:{seat.cluster_id}",
+    layout = Layout(
+        t("Appraisal, %(period)s", period=period_of(state.period, t)) if state else t("Appraisal"),
+        context=f"{seat.cluster_name} · {body_name}",
+        body=_work(state, t),
+        footnote=Markup(" · ").join([comrade(me.name, t), role_name(seat.role, t)]),
     )
+    menu = (
+        button(t("Settings"), "settings.show", role="menu"),
+        button(t("Help"), "help.show", role="menu"),
+    )
+    rows = (*_steps(state, t), menu)
+    return compose(layout, rows, route="home.show", topic=f"cluster:{seat.cluster_id}")
 
 
 def _work(state: Overview | None, t: Translator) -> Markup:
     if state is None:
         return t("Just now there is nothing to score. A message comes when there is.")
-    title = bold(t("⚖️ Appraisal · %(period)s", period=period_of(state.period, t)))
     if state.period.stage is Stage.SCORING:
-        return lines(
-            title,
-            t(
-                "The units are still scoring themselves, until %(when)s. A message comes when "
-                "their sheets can be scored.",
-                when=t.moment(state.period.due_at),
-            ),
+        return t(
+            "The units are still scoring themselves, until %(when)s. A message comes when "
+            "their sheets can be scored.",
+            when=t.moment(state.period.due_at),
         )
     if state.period.stage is not Stage.APPRAISAL:
-        return lines(title, t("The appraisal is over. Thank you."))
+        return t("The appraisal is over. Thank you.")
     return lines(
-        title,
         how_far(state, t),
         t("➡️ Please score your part of each sheet.") if state.to_accept else t("✅ All is scored."),
     )

@@ -99,6 +99,7 @@ _PROBES = {
         Consultation, col(Consultation.ended_at).is_(None), col(ConsultedDraft.at).is_not(None)
     ).join(ConsultedDraft, col(ConsultedDraft.consultation_id) == Consultation.id),
     "open_vote": _select(Motion, col(Motion.state) == MotionState.OPEN),
+    "closed_vote": _select(Motion, col(Motion.state) == MotionState.CLOSED),
     "announcement": _select(Announcement),
     "seat_request": _select(ConsentRequest, col(ConsentRequest.state) == ConsentState.WAITING),
 }

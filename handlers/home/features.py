@@ -1,0 +1,126 @@
+"""The head chooses which optional features the cluster uses."""
+
+from dataclasses import replace
+
+from handlers.arguments import with_args
+from handlers.i18n import N_, Translator
+from handlers.layout import Entry, Layout, Status
+from handlers.route import pack
+from handlers.screen import Screen, button, compose, grid, lines
+from handlers.turn import Turn
+from handlers.words import home_button
+from models.people.access import Right, require
+from models.people.queries.features import load_features
+from models.people.rules.features import Feature
+from models.reminders.actions.features import switch_feature
+from models.reminders.queries import count_owing_units
+from models.shared.refusals import UnknownButton
+
+_WORDS = {
+    Feature.CONSULTATION: (
+        N_("Comments on drafts"),
+        N_("Units comment on a draft, article by article."),
+    ),
+    Feature.REGISTRATION: (
+        N_("Registration and targets"),
+        N_("Units register titles and targets, and report on them."),
+    ),
+    Feature.MOVEMENTS: (
+        N_("Movements"),
+        N_("The head launches a movement; units join it and report their progress."),
+    ),
+    Feature.PRACTICES: (N_("Good practices"), N_("Units share what has worked for them.")),
+    Feature.REPORTS: (
+        N_("Unit reports"),
+        N_("Units hand in a written report at mid-year and at the year's end."),
+    ),
+    Feature.CROSS: (
+        N_("Cross-scoring"),
+        N_("Units score the sheets of other units, as they are assigned."),
+    ),
+}
+
+
+def list_features(turn: Turn, cluster_id: int) -> Screen:
+    """List the features with their states."""
+    require(turn.me, cluster_id, Right.RUN)
+    t, used = turn.t, load_features(turn.session, cluster_id)
+    ways = {
+        each: button(t(_WORDS[each][0]), "features.show", cluster_id, each.value)
+        for each in Feature
+    }
+    layout = Layout(
+        t("Optional features"),
+        body=t("Switch on only what the cluster uses."),
+        entries=tuple(
+            Entry(way.label, status=_describe_state(t, on=each in used), to=way.to)
+            for each, way in ways.items()
+        ),
+    )
+    rows = (*grid([*ways.values()], 2), (replace(home_button(t), role="back"),))
+    return compose(
+        layout, rows, route=pack("features.list", cluster_id), topic=f"cluster:{cluster_id}"
+    )
+
+
+@with_args
+def show_feature(turn: Turn, cluster_id: int, code: str) -> Screen:
+    """Explain a feature, and what switching it off would do to running work."""
+    require(turn.me, cluster_id, Right.RUN)
+    t, feature = turn.t, _read_feature(code)
+    on, (name, purpose) = feature in load_features(turn.session, cluster_id), _WORDS[feature]
+    owing = count_owing_units(turn.session, cluster_id, feature, turn.now)
+    body = lines(
+        t(purpose),
+        on and t("Switching it off deletes nothing: all is back when it is switched on again."),
+        owing
+        and t(
+            "Units with unfinished work here: %(count)s. They would no longer be reminded.",
+            count=owing,
+        ),
+    )
+    words = t("Switch this feature off") if on else t("Switch this feature on")
+    rows = (
+        (
+            button(
+                words,
+                "features.switch",
+                cluster_id,
+                code,
+                int(not on),
+                style="" if on else "primary",
+            ),
+        ),
+        (button(t("◀️ Back"), "features.list", cluster_id, role="back"),),
+    )
+    layout = Layout(t(name), status=_describe_state(t, on=on), body=body)
+    return compose(layout, rows, route=pack("features.show", cluster_id, code))
+
+
+@with_args
+def switch(turn: Turn, cluster_id: int, code: str, wanted: int) -> Screen:
+    """Switch a feature on (1) or off (0)."""
+    t, feature, on = turn.t, _read_feature(code), wanted == 1
+    switch_feature(turn.session, turn.me, cluster_id, feature, turn.now, on=on)
+    name = t(_WORDS[feature][0])
+    notice = (
+        t("✅ Switched on: %(name)s.", name=name)
+        if on
+        else t("✅ Switched off: %(name)s.", name=name)
+    )
+    return list_features(turn, cluster_id).noticing(notice)
+
+
+def _describe_state(t: Translator, *, on: bool) -> Status:
+    return Status(t("Switched on"), "good") if on else Status(t("Switched off"))
+
+
+def _read_feature(code: str) -> Feature:
+    try:
+        return Feature(code)
+    except ValueError as error:
+        raise UnknownButton from error
+
+
+ROUTES = {"features.list": with_args(list_features), "features.show": show_feature}
+ACTS = {"features.switch": switch}

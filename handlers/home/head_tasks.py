@@ -1,0 +1,131 @@
+"""What the head does next to move the cluster's year on."""
+
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from datetime import datetime
+
+from handlers.home.setup_tasks import make_setup_task
+from handlers.home.situation import Situation
+from handlers.home.task import Task, make_duty_task, make_step
+from handlers.home.unit_tasks import make_board_task
+from handlers.screen import button, lines
+from handlers.year.schedule_view import make_replan_button, name_conference, warn_of_overrun
+from models.reminders.owed.leading import Begin
+from models.scoring.rules.stages import Stage
+from models.scoring.tables import PeriodCode
+from models.shared.days import days_between
+from models.shared.duties import Duty
+from models.voting.queries.honours import proposals_of, votes_of_year, year_honours
+from models.year.queries.schedule import REVIEW_OF, apply_period, build_schedules
+from models.year.rules.meeting import review_year
+from models.year.rules.schedule import Milestone, Schedule, propose_deadlines
+from models.year.rules.steps import YearStep
+
+REMINDED_FROM = 7
+"""So many days before the deadline the head is offered to remind those who have not handed in."""
+_STAGES = (Begin.CLOSE, Begin.OPEN, Begin.AGREE)
+
+
+def find_review(here: Situation) -> tuple[PeriodCode, datetime, Schedule] | None:
+    """Return the review whose conference the head works towards, with its day and deadlines."""
+    calendar, records = here.calendar, here.survey.records
+    for code, review in REVIEW_OF.items():
+        state = calendar.state(review.conference)
+        coming = not state.done and (state.link is not None or state.at > here.now)
+        if coming and state.step in calendar.scheduled:
+            schedules = build_schedules(records.dates, records.meetings)
+            schedule = schedules[here.cluster_id, calendar.year, code]
+            return code, state.at, apply_period(schedule, here.find_period(calendar.year, code))
+    return None
+
+
+def list_head_tasks(here: Situation) -> Iterator[Task]:
+    """List what the cluster is waiting for, the most pressing first."""
+    yield from _list_proposing(here)
+    ready = [
+        each
+        for each in here.duties
+        if here.is_for_cluster(each) and (here.is_soon(each) or each.about.get("begin") in _STAGES)
+    ]
+    if review := find_review(here):
+        yield from _list_review_tasks(here, *review, ready)
+    else:
+        yield from _list_reminding(here)
+        yield from (_make_head_task(here, each) for each in ready)
+
+
+def _list_review_tasks(
+    here: Situation, code: PeriodCode, at: datetime, schedule: Schedule, ready: Sequence[Duty]
+) -> Iterator[Task]:
+    """Offer new deadlines first if the adopted ones cannot hold, and others still can."""
+    t, now, period = here.t, here.now, here.find_period(here.calendar.year, code)
+    # Objections may run into the conference: the head can end them in the hall.
+    overrun = {*schedule.list_overruns(at)} - {Milestone.OBJECTIONS}
+    missed = period is None and schedule.get_planned(Milestone.SCORING, now) is None
+    if (overrun or missed) and propose_deadlines(at, now):
+        body = lines(name_conference(at, t), warn_of_overrun(schedule, at, t))
+        yield make_step(make_replan_button(here.cluster_id, code, at, t), body=body)
+    elif period is None:
+        yield make_setup_task(here, code, schedule)
+    afterwards = (YearStep.DOSSIER, YearStep.HANDOVER)
+    yield from (
+        _make_head_task(here, each) for each in ready if each.about.get("code") not in afterwards
+    )
+    yield from _list_reminding(here)
+    # A sheet that nobody appraises must not hold up the table.
+    if (
+        period
+        and period.stage is Stage.APPRAISAL
+        and not schedule.get_planned(Milestone.EXPLANATIONS, now)
+    ):
+        yield make_step(button(t("➡️ Open the table to the units"), "agreeing.next", period.id))
+
+
+def _make_head_task(here: Situation, duty: Duty) -> Task:
+    task, glance = make_duty_task(here, duty), here.glance
+    closing = (
+        glance and duty.about.get("begin") == Begin.CLOSE and duty.ref == str(glance.period.id)
+    )
+    if glance and closing and glance.submitted < glance.units:
+        return replace(task, links=(button(here.t("✍️ Enter for a unit"), "proxy.units", duty.ref),))
+    return task
+
+
+def _list_reminding(here: Situation) -> Iterator[Task]:
+    glance = here.glance
+    if glance is None or not glance.to_remind or glance.period.stage is not Stage.SCORING:
+        return
+    if days_between(here.now, glance.period.due_at) <= REMINDED_FROM:
+        board = make_board_task(here, glance)
+        words = here.t.n("🔔 Remind %(count)s unit", "🔔 Remind %(count)s units", glance.to_remind)
+        yield replace(board, action=button(words, "board.remind", glance.period.id, 0))
+
+
+def _list_proposing(here: Situation) -> Iterator[Task]:
+    """Lead from passed votes to the first proposal; after that, leaving a unit out is a choice."""
+    turn, year = here.turn, review_year(here.turn.today)
+    if not here.survey.has.closed_vote or here.get_records(year).dossiers:
+        return
+    key = (turn.session, here.cluster_id, year)
+    if proposals_of(*key) or not votes_of_year(*key):
+        return
+    found = year_honours(turn.session, turn.me, here.cluster_id, year, turn.today)
+    if any(found.voted(card) for card in found.honours):
+        words = here.t("🏅 Make the proposals (%(count)s)", count=len(found.open))
+        yield make_step(button(words, "honours.making", here.cluster_id, year))
+
+
+def list_finishing(here: Situation) -> Iterator[Task]:
+    """Lead the head, also an outgoing one, through a year's end until its dossier is sent."""
+    t, year = here.t, review_year(here.turn.today) if here.is_head else here.seat.finishes
+    if year is None or (records := here.get_records(year)).dossiers:
+        return
+    period = next((row for row in records.periods if row.period is PeriodCode.YEAR_END), None)
+    if period is None or period.stage is Stage.SCORING:
+        return
+    if period.stage.is_fixed:
+        words = t("🏅 Finish %(year)s: honours, dossier", year=year)
+        yield make_step(button(words, "honours.show", here.cluster_id, year))
+    elif not here.is_head:
+        words = t("🏆 Finish %(year)s: score table", year=year)
+        yield make_step(button(words, "ranking.show", period.id, 0))

@@ -1,0 +1,135 @@
+"""The folded part of the home screen: who reads it, and how the cluster stands."""
+
+from collections.abc import Sequence
+from datetime import datetime
+
+from markupsafe import Markup
+
+from handlers.home.head_tasks import find_review
+from handlers.home.situation import Situation
+from handlers.home.task import Task
+from handlers.home.unit_tasks import describe_appraisal, describe_review, make_sheet_task
+from handlers.i18n import Translator
+from handlers.layout import Layout
+from handlers.reminders.duty_view import duty_name, duty_until
+from handlers.screen import lines
+from handlers.words import comrade, deadline, office_name, period_name, role_name
+from handlers.year.calendar_words import begun_meeting, step_name, units_line
+from handlers.year.schedule_view import name_conference, warn_of_overrun
+from models.people.rules.features import Feature
+from models.people.tables import Office
+from models.scoring.rules.stages import Stage
+from models.year.queries.calendar import YearCalendar
+from models.year.queries.movement import OnHome, on_home
+
+MOVEMENTS_SHOWN = 2
+
+
+def write_overview(here: Situation, card: Layout, others: Sequence[Task]) -> Markup:
+    """Write a line for each thing that the card itself does not say."""
+    t, seat = here.t, here.seat
+    offices = (office_name(each, seat.cluster_kind, t) for each in Office if each in seat.offices)
+    duty = next((each.duty for each in others if each.duty and "done" not in each.duty.about), None)
+    told = lines(
+        _join(comrade(here.turn.me.name, t), role_name(seat.role, t), *offices),
+        _describe_period(here, card),
+        duty and _join(duty_name(duty, here.names, t), duty_until(duty, here.now, t)),
+        here.is_head and _describe_year(here),
+        not here.duties and describe_coming(here),
+        *(_describe_movement(each, t) for each in _load_movements(here)),
+    )
+    return lines(*(line for line in told.splitlines() if line not in card.body))
+
+
+def _describe_period(here: Situation, card: Layout) -> str:
+    if here.glance is None:
+        return ""
+    glance, period, t = here.glance, here.glance.period, here.t
+    sheet = make_sheet_task(here, period, here.sheet).layout if here.sheet else card
+    progress = t(
+        "%(period)s: %(done)s/%(all)s units have submitted.",
+        period=period_name(period.code, period.year, t),
+        done=glance.submitted,
+        all=glance.units,
+    )
+    return lines(
+        sheet != card and _join(*sheet.to_text().splitlines()),
+        describe_appraisal(here.appraisal, t),
+        here.final is not None
+        and t("🏆 <b>Final points: %(points)s</b>", points=t.points(here.final)),
+        (here.is_head or here.sheet is None) and progress,
+        period.stage is not Stage.SCORING
+        and t("Step: %(stage)s%(version)s", stage=period.stage.said(t), version=""),
+        describe_review(period, t),
+    )
+
+
+def _describe_year(here: Situation) -> str:
+    if review := find_review(here):
+        _, at, schedule = review
+        return lines(
+            name_conference(at, here.t), at > here.now and warn_of_overrun(schedule, at, here.t)
+        )
+    return _describe_calendar(here.calendar, here.now, here.t) if here.calendar.planned_at else ""
+
+
+def _describe_calendar(calendar: YearCalendar, now: datetime, t: Translator) -> Markup:
+    """Say which step the year has come to, and the last one that was passed over."""
+    present, units = calendar.present(now), len(calendar.units)
+    return lines(
+        present
+        and _join(
+            t(
+                "Step %(place)s/%(all)s: %(step)s",
+                place=calendar.place(present),
+                all=len(calendar.steps),
+                step=step_name(present.step, t),
+            ),
+            units_line(present, units, t) if present.asked and present.by_units else "",
+            begun_meeting(present, now, t) or deadline(present.at, now, t),
+        ),
+        *(
+            t(
+                "⚠️ Overdue: %(step)s%(progress)s",
+                step=step_name(each.step, t),
+                progress=f" ({units_line(each, units, t)})" if each.by_units else "",
+            )
+            for each in calendar.overdue(now)[-1:]
+        ),
+    )
+
+
+def _load_movements(here: Situation) -> Sequence[OnHome]:
+    survey, unit_id = here.survey, here.seat.unit_id
+    if unit_id and survey.has.movement and here.cluster_id in survey.find_users(Feature.MOVEMENTS):
+        return on_home(survey.session, here.cluster_id, unit_id, here.turn.today)[:MOVEMENTS_SHOWN]
+    return ()
+
+
+def _join(*parts: str) -> Markup:
+    return Markup(" · ").join(filter(None, parts))
+
+
+def _describe_movement(each: OnHome, t: Translator) -> Markup:
+    if not each.registered:
+        day = t.date(each.register_by)
+        return t("🚩 %(name)s: registration until %(day)s", name=each.name, day=day)
+    percent = f"{each.percent or 0}%"
+    if each.next_report is None:
+        return t("🚩 %(name)s: %(progress)s", name=each.name, progress=percent)
+    return t(
+        "🚩 %(name)s: %(progress)s, next report by %(day)s",
+        name=each.name,
+        progress=percent,
+        day=t.date(each.next_report),
+    )
+
+
+def describe_coming(here: Situation) -> str:
+    """Name the calendar's next step, if there is one."""
+    step, t = here.find_coming_step(), here.t
+    if step is None:
+        return ""
+    return t(
+        "Coming: %(what)s, %(when)s", what=step_name(step.step, t), when=t.day(step.at, here.now)
+    )

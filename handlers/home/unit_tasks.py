@@ -1,0 +1,197 @@
+"""What a unit has to do or may want to read."""
+
+from collections.abc import Iterator
+from dataclasses import replace
+from decimal import Decimal
+
+from markupsafe import Markup
+
+from handlers.home.situation import Situation
+from handlers.home.task import Task, make_duty_task, make_step
+from handlers.i18n import Translator
+from handlers.layout import Figure, Layout, Progress, Status
+from handlers.reminders.duty_view import describe_time_left
+from handlers.scoring.explaining_view import told_rows
+from handlers.scoring.sheets.proxy_words import describe_proxy
+from handlers.screen import Button, button, lines
+from handlers.words import deadline, period_name
+from models.people.access import Right, has
+from models.people.queries.consent import find_approvers, list_waiting
+from models.scoring.actions.stage import waiting_reopening
+from models.scoring.queries.appraising import Told
+from models.scoring.queries.glance import Glance
+from models.scoring.queries.period import is_of_periods, sheet_due, sheet_over
+from models.scoring.rules.stages import Stage
+from models.scoring.tables import Period, Sheet, SheetState
+from models.year.queries.announcement import waiting_for
+
+CHANGES_SHOWN = 2
+
+
+def list_requests(here: Situation) -> Iterator[Task]:
+    """List what others have asked the reader to consent to."""
+    turn, t, period = here.turn, here.t, here.period
+    if here.survey.has.seat_request and (
+        mine := [
+            each
+            for each in list_waiting(turn.session, here.cluster_id, here.now)
+            if turn.me.person_id in find_approvers(turn.session, each, turn.today)
+        ]
+    ):
+        title = t("👤 A change of representatives waits for your answer.")
+        way = button(
+            t("👤 See the request (%(count)s)", count=len(mine)), "consent.show", mine[0].id
+        )
+        yield Task(Layout(title, status=Status(t("New"), "waiting")), way)
+    decides = here.seat.offices and not here.is_head
+    if (
+        decides
+        and period
+        and period.stage.is_fixed
+        and waiting_reopening(turn.session, period.id or 0)
+    ):
+        way = button(t("🔓 Decide on reopening"), "agreeing.second", period.id)
+        yield make_step(way, status=Status(t("New"), "waiting"))
+
+
+def list_unit_tasks(here: Situation) -> Iterator[Task]:
+    """List the unit's pressing work, the most pressing first."""
+    told, period, sheet, t = here.appraisal, here.period, here.sheet, here.t
+    if told and (told.questions or told.differing):
+        yield make_step(told_rows(told, t)[0][0], body=describe_appraisal(told, t))
+    if period and sheet and period.stage.is_running:
+        unconfirmed = here.proxy and not here.proxy.confirmed_by
+        missed = sheet.state != SheetState.SUBMITTED and sheet_over(sheet, period, here.now)
+        if unconfirmed or missed:
+            yield make_sheet_task(here, period, sheet)
+    for duty in here.duties:
+        if period and sheet and (duty.thing, duty.ref) == (f"sheet:{period.id}", str(sheet.id)):
+            yield replace(make_sheet_task(here, period, sheet), duty=duty)
+        elif here.is_soon(duty) and not here.is_for_cluster(duty):
+            yield make_duty_task(here, duty)
+
+
+def find_news(here: Situation) -> Task | None:
+    """Return the task of reading the announcements that the unit has not confirmed."""
+    if here.seat.unit_id is None or not here.survey.has.announcement:
+        return None
+    unread, _ = waiting_for(here.turn.session, here.cluster_id, here.seat.unit_id)
+    way = button(
+        here.t("Announcements (%(count)s)", count=unread), "announce.list", here.cluster_id
+    )
+    return make_step(way, status=Status(here.t("New"), "waiting")) if unread else None
+
+
+def list_results(here: Situation) -> Iterator[Task]:
+    """List what there is to read of the latest period."""
+    if here.glance is None:
+        return
+    period, t = here.glance.period, here.t
+    if period.stage.is_open or (
+        period.stage is Stage.APPRAISAL and has(here.seat, Right.SEE_POINTS)
+    ):
+        layout = Layout(
+            t("Points, %(period)s", period=period_name(period.code, period.year, t)),
+            status=Status(period.stage.said(t), "good" if period.stage.is_fixed else "waiting"),
+            figure=None if here.final is None else Figure(t.points(here.final), t("final points")),
+            body=describe_review(period, t),
+        )
+        yield Task(layout, button(t("🏆 Score table"), "ranking.show", period.id, 0))
+    if here.sheet:
+        yield make_sheet_task(here, period, here.sheet)
+    else:
+        yield make_board_task(here, here.glance)
+
+
+def make_board_task(here: Situation, glance: Glance) -> Task:
+    """Make the task of following how many units have handed in."""
+    period, t = glance.period, here.t
+    layout = Layout(
+        t("Progress, %(period)s", period=period_name(period.code, period.year, t)),
+        figure=Figure(str(glance.submitted), t("/%(all)s units have handed in", all=glance.units)),
+        progress=Progress(glance.submitted, glance.units),
+        body=deadline(period.due_at, here.now, t) if period.stage is Stage.SCORING else "",
+    )
+    return Task(layout, button(t("📊 Progress board"), "board.show", period.id))
+
+
+def make_sheet_task(here: Situation, period: Period, sheet: Sheet) -> Task:
+    """Make the task of the unit's sheet, in whatever state it is."""
+    t = here.t
+    title = t("Do the self-scoring, %(period)s", period=period_name(period.code, period.year, t))
+    if is_of_periods(period):
+        figure = Figure(t.points(sheet.points), t("points, from the periods of the year"))
+        layout = Layout(period_name(period.code, period.year, t), figure=figure)
+        return Task(layout, button(t("📋 The unit's sheet"), "sheet.show", sheet.id))
+    if sheet.state == SheetState.SUBMITTED:
+        layout = Layout(
+            title,
+            status=Status(t("Entered for the unit"))
+            if here.proxy
+            else Status(t("Handed in"), "good"),
+            figure=Figure(t.points(sheet.points), t("self-scored points")),
+            body=describe_proxy(here.proxy, t) if here.proxy else "",
+        )
+        return Task(layout, button(t("📋 See the submitted sheet"), "sheet.show", sheet.id))
+    due_at, returned = sheet_due(sheet, period), sheet.state == SheetState.RETURNED
+    state = t("Returned to be corrected") if returned else t("Not handed in")
+    caption = t(
+        "/%(all)s items · %(points)s points", all=sheet.countable, points=t.points(sheet.points)
+    )
+    layout = Layout(
+        title,
+        status=Status(state, "bad" if returned or here.now > due_at else "waiting"),
+        due=describe_time_left(due_at, here.now, t),
+        figure=Figure(str(sheet.answered), caption),
+        progress=Progress(sheet.answered, sheet.countable),
+        body=lines(
+            0 < sheet.countable <= sheet.answered
+            and t("Everything is scored, but NOT SUBMITTED yet."),
+            t("Due: %(when)s", when=t.moment(due_at)),
+        ),
+    )
+    return Task(layout, _make_scoring_button(here, period, sheet))
+
+
+def _make_scoring_button(here: Situation, period: Period, sheet: Sheet) -> Button:
+    t = here.t
+    if sheet_over(sheet, period, here.now):
+        if period.stage.is_running:
+            return button(t("⏳ Ask for more time"), "extension.ask", sheet.id)
+        return button(t("📋 The unit's sheet"), "sheet.show", sheet.id)
+    if 0 < sheet.countable <= sheet.answered:
+        return button(t("📤 Check and submit"), "sheet.check", sheet.id)
+    words = t("📋 Continue self-scoring") if sheet.answered else t("📋 Begin self-scoring")
+    return button(words, "sheet.show", sheet.id)
+
+
+def describe_review(period: Period, t: Translator) -> str:
+    """Say until when the units may object to the open table."""
+    if period.stage is not Stage.REVIEW or period.review_due_at is None:
+        return ""
+    return t("Objections are received until %(when)s.", when=t.moment(period.review_due_at))
+
+
+def describe_appraisal(told: Told | None, t: Translator) -> Markup | str:
+    """Say what the appraisal has taken or given, and until when the unit may say something."""
+    if told is None or not told.told:
+        return ""
+    if not told.differing:
+        return t("⚖️ Appraisal: every item as the unit declared it.")
+    if not told.changes:
+        return ""
+    shown = [
+        f"{code}: {t.points(before)} → {t.points(after)}"
+        for code, before, after in told.changes[:CHANGES_SHOWN]
+    ]
+    if len(told.changes) > CHANGES_SHOWN:
+        shown.append("…")
+    change = sum((after - before for _, before, after in told.changes), Decimal(0))
+    facts = {"points": t.points(abs(change)), "items": "; ".join(shown)}
+    return lines(
+        t("⚖️ Appraisal: %(points)s points less (%(items)s).", **facts)
+        if change < 0
+        else t("⚖️ Appraisal: %(points)s points more (%(items)s).", **facts),
+        told.explain_until
+        and t("Explanations are received until %(when)s.", when=t.moment(told.explain_until)),
+    )
