@@ -21,7 +21,6 @@ from handlers.i18n import Translator
 from handlers.layout import Details, Layout
 from handlers.screen import Button, Rows, Screen, button, compose, grid
 from models.scoring.rules.stages import Stage
-from models.shared.duties import Duty
 
 TASKS_LISTED = 2
 SEATS_LISTED = 2
@@ -72,16 +71,8 @@ def _list_tasks(here: Situation, news: Task | None) -> Iterator[Task]:
         yield from list_start_tasks(here)
     if news:
         yield news
-    yield from (make_duty_task(here, each) for each in _list_later_duties(here))
+    yield from (make_duty_task(here, each) for each in here.duties if not here.is_soon(each))
     yield from list_results(here)
-
-
-def _list_later_duties(here: Situation) -> Iterator[Duty]:
-    """List duties that are not due soon, except the sheet at hand, which has its own task."""
-    sheet = here.sheet and (f"sheet:{here.sheet.period_id}", str(here.sheet.id))
-    return (
-        each for each in here.duties if not here.is_soon(each) and (each.thing, each.ref) != sheet
-    )
 
 
 def _make_idle_task(here: Situation) -> Task:

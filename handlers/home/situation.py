@@ -122,8 +122,9 @@ class Situation:
         return min(ahead, key=lambda step: step.at, default=None)
 
     def is_soon(self, duty: Duty) -> bool:
-        """Say whether a duty is overdue or nearly due."""
-        return duty.due_at <= self.now + SOON
+        """Say whether a duty is nearly due, or holds up the score table whenever it is due."""
+        scoring = (DutyKind.SHEET, DutyKind.APPRAISAL, DutyKind.ANSWER, DutyKind.CROSS)
+        return duty.kind in scoring or duty.due_at <= self.now + SOON
 
     def is_for_cluster(self, duty: Duty) -> bool:
         """Say whether the reader owes this as the cluster's head and not as one of its units."""

@@ -1,12 +1,13 @@
 """Reminders as they are read: what is owed, until when, and a button to do it or put it off."""
 
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import datetime
 
 from markupsafe import Markup
 
 from handlers.i18n import Translator
+from handlers.layout import Entry, Layout
 from handlers.paging import paged
 from handlers.reminders.duty_view import (
     Names,
@@ -14,14 +15,14 @@ from handlers.reminders.duty_view import (
     duty_lines,
     duty_name,
     duty_until,
+    lay_out_duty,
     thing_name,
 )
-from handlers.screen import Button, Screen, blocks, button, lines, plain
-from handlers.words import bold, deadline, home_button, quote, small
+from handlers.screen import Button, Screen, blocks, button, compose, lines, plain
+from handlers.words import bold, deadline, home_button, quote
 from models.reminders.rules.ladder import Tone
 from models.reminders.rules.plan import Item, loudest
-from models.shared.days import days_between
-from models.shared.duties import Duty, DutyKind
+from models.shared.duties import Duty
 
 MOST_BUTTONS = 4
 ON_A_PAGE = 6
@@ -54,19 +55,32 @@ class Reminder:
 
 
 def reminder(state: Reminder, now: datetime, t: Translator) -> Screen:
-    """One message, whatever there is to say; a calm one comes without a sound."""
-    text = blocks(
-        _opening(state, now, t),
-        *(duty_lines(duty, state.names, now, t) for duty in state.own[:MOST_BUTTONS]),
-        len(state.own) > MOST_BUTTONS and _more(len(state.own) - MOST_BUTTONS, t),
-        *_behind(state, now, t),
+    """Draw the nearest duty as a card and list the others. A calm reminder makes no sound."""
+    own, late = state.own, state.late
+    card = Layout(t("For the head's information: units that have not finished."))
+    if own:
+        card = lay_out_duty(own[0], state.names, now, t)
+        card = replace(card, title=t("Reminder: %(what)s", what=card.title))
+    others = (lay_out_duty(duty, state.names, now, t) for duty in own[1:MOST_BUTTONS])
+    layout = replace(
+        card,
+        entries=(*map(_make_entry, others), *_behind(state, now, t)),
+        footnote=lines(
+            len(own) > MOST_BUTTONS and _more(len(own) - MOST_BUTTONS, t),
+            late and t("Late reminder: it was to come at %(when)s.", when=t.moment(late)),
+        ),
     )
-    return Screen(
-        text,
-        tuple(_rows(state, t)),
-        silent=loudest(state.items) is Tone.CALM,
-        tells=tuple(_tells(state, t)),
-    )
+    silent = loudest(state.items) is Tone.CALM
+    return compose(layout, tuple(_rows(state, t)), silent=silent, tells=tuple(_tells(state, t)))
+
+
+def _make_entry(card: Layout) -> Entry:
+    note = _join(card.context, card.figure and card.figure.to_text(), *card.body.splitlines())
+    return Entry(card.title, status=card.status and replace(card.status, label=card.due), note=note)
+
+
+def _join(*parts: str | None) -> Markup:
+    return Markup(" · ").join(filter(None, parts))
 
 
 PASTED_AT_MOST = 300
@@ -135,72 +149,32 @@ def followed_up(
     if not state.items:
         return Screen(told, ((home_button(t),),))
     left = reminder(state, now, t)
-    return Screen(blocks(told, left.text), left.rows, tells=left.tells)
+    return left.noticing(told) if told else left
 
 
 def overtaken(slot: datetime, told: Sequence[str], t: Translator) -> Screen:
     """A reminder after which another one came: one line, so that no two say the same."""
     what = Markup("; ").join(told)
     said = t("Reminded on %(day)s: %(what)s. See the later reminder.", day=t.day(slot), what=what)
-    return Screen(small(said), ((home_button(t),),))
-
-
-def _opening(state: Reminder, now: datetime, t: Translator) -> Markup:
-    late = state.late and small(
-        t("Late reminder: it was to come at %(when)s.", when=t.moment(state.late))
-    )
-    return lines(bold(_sentence(state, now, t)), late)
-
-
-def _sentence(state: Reminder, now: datetime, t: Translator) -> Markup:
-    if not state.own:
-        return t("For the head's information: units that have not finished.")
-    nearest = state.own[0].due_at
-    late = sum(now > duty.due_at for duty in state.own)
-    if 0 < late < len(state.own):
-        return t.n(
-            "%(count)s thing is overdue; the others are to be done in time.",
-            "%(count)s things are overdue; the others are to be done in time.",
-            late,
-        )
-    if now > nearest:
-        return t("The deadline has passed. Please complete it as soon as possible.")
-    days = days_between(now, nearest)
-    if state.own[0].kind is DutyKind.MEETING:
-        return _meeting_sentence(nearest, days, t)
-    if days == 0:
-        return t("Today is the deadline. Please complete it before %(time)s.", time=t.time(nearest))
-    return t.n("Reminder: %(count)s day is left.", "Reminder: %(count)s days are left.", days)
-
-
-def _meeting_sentence(starts_at: datetime, days: int, t: Translator) -> Markup:
-    if days == 0:
-        return t("Reminder: the meeting begins today at %(time)s.", time=t.time(starts_at))
-    return t.n(
-        "Reminder: the meeting is in %(count)s day.",
-        "Reminder: the meeting is in %(count)s days.",
-        days,
-    )
+    return Screen(said, ((home_button(t),),))
 
 
 def _more(count: int, t: Translator) -> Markup:
     return t.n("And %(count)s more thing.", "And %(count)s more things.", count)
 
 
-def _behind(state: Reminder, now: datetime, t: Translator) -> Iterable[Markup]:
+def _behind(state: Reminder, now: datetime, t: Translator) -> Iterable[Entry]:
     for duties in state.behind.values():
         units = sorted({state.names.units.get(duty.unit_id, "") for duty in duties})
-        cluster = state.names.clusters.get(duties[0].cluster_id, "")
-        yield lines(
-            bold(thing_name(duties[0], t)),
-            cluster and Markup("{}").format(cluster),
-            t.n(
-                "%(count)s unit has not finished: %(units)s.",
-                "%(count)s units have not finished: %(units)s.",
-                len(units),
-                units=_named(units, t),
-            ),
-            deadline(duties[0].due_at, now, t),
+        who = t.n(
+            "%(count)s unit has not finished: %(units)s.",
+            "%(count)s units have not finished: %(units)s.",
+            len(units),
+            units=_named(units, t),
+        )
+        cluster = state.names.clusters.get(duties[0].cluster_id)
+        yield Entry(
+            thing_name(duties[0], t), note=_join(cluster, deadline(duties[0].due_at, now, t), who)
         )
 
 
@@ -217,8 +191,8 @@ def _rows(state: Reminder, t: Translator) -> Iterable[tuple[Button, ...]]:
         yield (button(t("📨 The cluster's reminders"), "reminders.plan", cluster_id, style=style),)
     if state.own:
         yield (
-            button(t("⏰ In 3 hours"), "reminders.snooze", "hours"),
-            button(t("⏰ Tomorrow morning"), "reminders.snooze", "morning"),
+            button(t("⏰ In 3 hours"), "reminders.snooze", "hours", role="link"),
+            button(t("⏰ Tomorrow morning"), "reminders.snooze", "morning", role="link"),
         )
 
 
