@@ -5,33 +5,31 @@ from collections.abc import Iterator
 from handlers.home.situation import Situation
 from handlers.home.task import Task, make_duty_task, make_step
 from handlers.layout import Progress
-from handlers.screen import Button, button
+from handlers.screen import button
 from handlers.turn import Turn
-from models.scoring.queries.period import find_period
-from models.scoring.rules.stages import Stage
-from models.scoring.tables import Period, PeriodCode
+from models.people.access import Right, has
 from models.shared.days import local_date
 from models.shared.duties import DutyKind
-from models.voting.queries.agenda import session_of_meeting
-from models.voting.queries.minutes import papers_of, uncovered
-from models.voting.queries.motion import has_roll, motions_of
 from models.voting.queries.running import open_in
 from models.voting.queries.tellers import TELLERS, paper_counts
 from models.voting.rules.paper import is_counted_by_hand
-from models.voting.tables import MotionState
-from models.year.queries.meeting import held_now
-from models.year.queries.rollcall import Roll, roll
-from models.year.rules.steps import YearStep
+from models.year.queries.meeting import ROLL_AFTER, ROLL_BEFORE
+from models.year.queries.schedule import REVIEW_OF
 
 
 def list_hall_tasks(here: Situation) -> Iterator[Task]:
     """List one's own ballots first: everybody waits for who has not voted."""
     yield from (make_duty_task(here, each) for each in here.duties if each.kind is DutyKind.BALLOT)
+    if (
+        not here.is_head
+        and here.survey.has.open_vote
+        and (motion_id := _find_vote_to_count(here.turn))
+    ):
+        yield make_step(button(here.t("Count of paper ballots"), "tellers.show", motion_id))
+    if has(here.seat, Right.PREPARE):
+        yield from _list_meetings(here)
     if here.is_head:
         yield from _list_votes_to_follow(here)
-        yield from map(make_step, _list_meeting_steps(here))
-    elif here.survey.has.open_vote and (motion_id := _find_vote_to_count(here.turn)):
-        yield make_step(button(here.t("Count of paper ballots"), "tellers.show", motion_id))
 
 
 def _list_votes_to_follow(here: Situation) -> Iterator[Task]:
@@ -47,17 +45,32 @@ def _list_votes_to_follow(here: Situation) -> Iterator[Task]:
             yield make_step(way, progress=Progress(vote.voted, len(vote.roll)))
 
 
-def _list_meeting_steps(here: Situation) -> Iterator[Button]:
-    turn, t, review = here.turn, here.t, here.calendar.state(YearStep.YEAR_REVIEW)
-    meeting = held_now(turn.session, here.cluster_id, here.now) if here.survey.has.meeting else None
-    if meeting and not has_roll(meeting):
-        yield button(t("👥 Open roll call"), "rollcall.open", meeting.id)
-    if review.link and turn.today == local_date(review.at):
-        attendance = roll(turn.session, turn.me, review.link.ref, turn.today)
-        if attendance.closed_at or (attendance.going_on and attendance.quorum.met):
-            yield _find_hall_step(turn, attendance)
-    if meeting and has_roll(meeting):
-        yield button(t("👥 Attendance"), "rollcall.show", meeting.id)
+def _list_meetings(here: Situation) -> Iterator[Task]:
+    """Lead to the chair's screen on the whole day of a meeting, also if none was called for it."""
+    t, today = here.t, here.turn.today
+    meetings = [
+        row
+        for row in here.survey.records.meetings
+        if row.cluster_id == here.cluster_id
+        and (
+            local_date(row.starts_at) == today
+            or -ROLL_BEFORE <= here.now - row.starts_at < ROLL_AFTER
+        )
+    ]
+    for row in sorted(meetings, key=lambda row: (bool(row.closed_at), row.starts_at))[:1]:
+        if row.closed_at:
+            yield make_step(button(t("Minutes of today's meeting"), "chair.show", row.id))
+        else:
+            way = button(t("Run today's conference"), "chair.show", row.id)
+            yield make_step(way, body=t("Begins at %(when)s", when=t.moment(row.starts_at)))
+    if meetings or not here.is_head or not here.calendar.planned_at:
+        return
+    for review in REVIEW_OF.values():
+        step = here.calendar.state(review.conference)
+        if not step.done and local_date(step.at) == today:
+            yield make_step(
+                button(t("Run today's conference"), "chair.new", here.cluster_id, review.kind.value)
+            )
 
 
 def _find_vote_to_count(turn: Turn) -> int | None:
@@ -72,33 +85,3 @@ def _find_vote_to_count(turn: Turn) -> int | None:
             if state.may_count and state.units < TELLERS and not counted:
                 return vote.motion_id
     return None
-
-
-def _find_hall_step(turn: Turn, attendance: Roll) -> Button:
-    t, meeting_id = turn.t, attendance.meeting_id
-    agenda = session_of_meeting(turn.session, meeting_id)
-    motions = motions_of(turn.session, agenda.id or 0) if agenda else []
-    if attendance.going_on:
-        period = find_period(
-            turn.session, attendance.cluster_id, attendance.year, PeriodCode.YEAR_END
-        )
-        if period and not period.stage.is_fixed:
-            return _make_stage_button(turn, period)
-        if not motions or any(each.state is MotionState.DRAFT for each in motions):
-            return button(t("🗳 Scoring, ballots"), "agenda.of", meeting_id)
-    if agenda:
-        papers = papers_of(turn.session, agenda)
-        if uncovered(turn.session, motions, papers[-1].at if papers else None):
-            return button(t("📄 Count minutes"), "results.papers", agenda.id)
-    if attendance.going_on:
-        return button(t("🏁 End the meeting"), "rollcall.ending", meeting_id)
-    return button(t("📄 Draft minutes (Word, PDF)"), "rollcall.minutes", meeting_id)
-
-
-def _make_stage_button(turn: Turn, period: Period) -> Button:
-    t = turn.t
-    if period.stage is Stage.SCORING:
-        return button(t("➡️ Close self-scoring"), "agreeing.close", period.id)
-    if period.stage is Stage.APPRAISAL:
-        return button(t("➡️ Open the table to the units"), "agreeing.next", period.id)
-    return button(t("➡️ Agree and lock"), "agreeing.next", period.id)

@@ -97,6 +97,8 @@ def _list_menus(here: Situation) -> list[Button]:
         button(t("Conferences, votes"), "menu.meetings", cluster_id),
         button(t("☰ More"), "menu.all", cluster_id),
     ]
+    if here.is_head:
+        menus.insert(0, button(t("Quick vote"), "quick.new", cluster_id))
     if here.duties:
         menus.insert(0, button(t("To do (%(count)s)", count=len(here.duties)), "reminders.mine"))
     return menus

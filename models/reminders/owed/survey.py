@@ -33,7 +33,6 @@ from models.scoring.tables import (
 from models.shared.days import local_date
 from models.shared.tables import CLUSTERS, TODAY, YEARS, columns, fetch
 from models.voting.tables import Handover, Motion, MotionState
-from models.year.queries.meeting import ROLL_AFTER
 from models.year.queries.records import YearRecords, load_records
 from models.year.rules.movement import STILL_TAKEN
 from models.year.tables import (
@@ -81,7 +80,7 @@ _PROBES = {
     ),
     "handover": _select(Handover, col(Handover.year).in_(YEARS)),
     "meeting": _select(
-        Meeting, col(Meeting.closed_at).is_(None), col(Meeting.starts_at) > bindparam("held_since")
+        Meeting, col(Meeting.closed_at).is_(None), col(Meeting.starts_at) > bindparam("now")
     ),
     "movement": _select(
         Movement,
@@ -126,7 +125,7 @@ class Survey:
     def has(self) -> Row[Any]:
         """For each name in `_PROBES`, whether any of the clusters has such a thing."""
         today = local_date(self.now)
-        since = {"held_since": self.now - ROLL_AFTER, "ended_since": today - STILL_TAKEN}
+        since = {"now": self.now, "ended_since": today - STILL_TAKEN}
         return fetch(
             self.session, _PROBE, clusters=self.cluster_ids, years=self.years, today=today, **since
         )[0]
