@@ -9,6 +9,7 @@ from handlers.route import pack
 from handlers.screen import Button, Rows
 
 Row = TypeVar("Row")
+MENU_LIMIT = 8
 
 
 @dataclass(frozen=True, slots=True)
@@ -49,6 +50,12 @@ class Page(Generic[Row]):
 def paged(rows: Sequence[Row], number: int, at_most: int, name: str, *args: object) -> Page[Row]:
     """The page of that number, or the nearest there is; `name:args:number` is its route."""
     return page_of(rows, number, at_most, partial(pack, name, *args))
+
+
+def page_menu(choices: Sequence[Row], number: int, name: str, *args: object) -> Page[Row]:
+    """Return a page of at most `MENU_LIMIT` choices, the two arrows included."""
+    size = MENU_LIMIT if len(choices) <= MENU_LIMIT else MENU_LIMIT - 2
+    return paged(choices, number, size, name, *args)
 
 
 def page_of(rows: Sequence[Row], number: int, at_most: int, way: Callable[[int], str]) -> Page[Row]:

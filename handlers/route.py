@@ -1,6 +1,7 @@
 """Route names and arguments <-> a button's payload: `feature.verb:arg:arg`, at most 64 bytes."""
 
 from datetime import UTC, datetime
+from urllib.parse import quote
 
 from models.shared.days import end_of_day, local_date
 from models.shared.refusals import UnknownButton
@@ -42,3 +43,8 @@ def stamped(word: str) -> datetime | None:
         return None
     last = end_of_day(local_date(found))
     return last if found == last.replace(second=0) else found
+
+
+def url_of(route: str) -> str:
+    """Return the path at which a screen can be opened."""
+    return f"/s/{quote(route, safe=':')}" if route else "/"

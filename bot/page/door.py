@@ -21,11 +21,10 @@ from bot.clock import Clock
 from bot.database import Database
 from bot.page import ways_in as drawing
 from bot.page.arrival import Arrival, keep_local
-from bot.page.view import url_of
 from bot.page.visits import Visits, address_of, html, in_zalo, kind_of
 from bot.page.wrong_tries import WrongTries
 from handlers.i18n import Translator, translator
-from handlers.route import unpack
+from handlers.route import unpack, url_of
 from models.people import access
 from models.people.actions import bells, devices, joining, pins, ways
 from models.people.queries.ways import (

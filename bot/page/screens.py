@@ -11,12 +11,12 @@ from typing import Any, NamedTuple
 from bot.browser_key import BrowserKey
 from bot.page.chat import Replies, add_replies, list_letters
 from bot.page.reading import rolled_back
-from bot.page.view import View, url_of
+from bot.page.view import View
 from bot.sending.stored import fingerprint, to_veiled, unveiled
 from bot.turns.replies import list_replies
 from bot.turns.tabs import HOME, digest_kept, draw_route
 from handlers.i18n import Translator
-from handlers.route import pack
+from handlers.route import pack, url_of
 from handlers.turn import Turn
 from models.shared.post import Card
 from models.shared.refusals import Refusal

@@ -22,9 +22,9 @@ from bot.page.errors import FRAGMENT, OUTCOME, SignedOutError, SlowTurnError
 from bot.page.forms import Posted, read_form, to_updates
 from bot.page.reading import Reader
 from bot.page.screens import Screens, Shown, Version, name_person
-from bot.page.view import url_of
 from bot.page.visits import Visits, html
 from bot.turns.replies import find_reply, is_complete, is_served, list_replies
+from handlers.route import url_of
 from handlers.turn import Turn
 
 SERVED_WITHIN = 8.0

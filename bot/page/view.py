@@ -4,12 +4,8 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime
 from typing import Any
-from urllib.parse import quote
 
-
-def url_of(route: str) -> str:
-    """Return the path at which a screen can be opened."""
-    return f"/s/{quote(route, safe=':')}" if route else "/"
+from handlers.route import url_of
 
 
 @dataclass(frozen=True, slots=True)

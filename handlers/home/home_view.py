@@ -5,7 +5,7 @@ from dataclasses import replace
 
 from handlers.home.hall_tasks import list_hall_tasks
 from handlers.home.head_tasks import find_review, list_finishing, list_head_tasks
-from handlers.home.menu_view import MENU_LIMIT, restyle
+from handlers.home.menu_view import restyle
 from handlers.home.overview import describe_coming, write_overview
 from handlers.home.setup_tasks import list_start_tasks
 from handlers.home.situation import Situation
@@ -19,6 +19,7 @@ from handlers.home.unit_tasks import (
 )
 from handlers.i18n import Translator
 from handlers.layout import Details, Layout
+from handlers.paging import MENU_LIMIT
 from handlers.screen import Button, Rows, Screen, button, compose, grid
 from models.scoring.rules.stages import Stage
 

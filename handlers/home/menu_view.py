@@ -9,7 +9,7 @@ from markupsafe import Markup
 from handlers.home.task import drop_sign
 from handlers.i18n import Translator
 from handlers.layout import Layout
-from handlers.paging import paged
+from handlers.paging import page_menu
 from handlers.scoring.cross_view import ways as cross_rows
 from handlers.scoring.explaining_view import told_rows
 from handlers.screen import Button, Role, Screen, button, compose
@@ -26,9 +26,6 @@ from models.scoring.tables import PeriodCode
 from models.voting.queries.agenda import ListedSession
 from models.year.queries.consultation import ListedConsultation
 from models.year.queries.meeting import Listed
-
-MENU_LIMIT = 8
-"""The most choices of a menu; a longer one has pages, whose two arrows count too."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -87,8 +84,7 @@ def restyle(way: Button, role: Role = "menu") -> Button:
 def _screen(
     title: Markup, ways: Ways, name: str, choices: Sequence[Button], t: Translator
 ) -> Screen:
-    size = MENU_LIMIT if len(choices) <= MENU_LIMIT else MENU_LIMIT - 2
-    page = paged(choices, ways.page, size, f"menu.{name}", ways.cluster_id)
+    page = page_menu(choices, ways.page, f"menu.{name}", ways.cluster_id)
     rows = (
         *((restyle(each),) for each in page.rows),
         *page.turning,

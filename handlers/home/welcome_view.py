@@ -18,6 +18,7 @@ def commands(t: Translator) -> list[tuple[str, str]]:
     return [
         ("start", t("What is to be done now").unescape()),
         ("tasks", t("All that the unit has to do").unescape()),
+        ("bieuquyet", t("Quick vote").unescape()),
         ("settings", t("Language, notices, cluster at hand").unescape()),
         ("help", t("How to use the bot").unescape()),
     ]

@@ -8,6 +8,7 @@ from markupsafe import Markup
 
 from handlers.i18n import Translator
 from handlers.layout import Figure, Layout, Progress, Status
+from handlers.route import pack, url_of
 from handlers.screen import LABEL_LIMIT, Button, button, lines, plain
 from handlers.words import deadline, period_name
 from handlers.year.calendar_words import step_name
@@ -252,6 +253,11 @@ def duty_button(duty: Duty, names: Names, t: Translator, *, first: bool) -> Butt
         label = Markup("{} · {}").format(verb, cluster)
     name, *args = _way(duty)
     return button(label, name, *args, style=style)
+
+
+def link_to_duty(duty: Duty, page: str) -> str:
+    """Return the address that opens a duty on the page; empty where there is no page."""
+    return page and page.rstrip("/") + url_of(pack(*_way(duty)))
 
 
 def _verb(duty: Duty, names: Names, t: Translator) -> Markup:

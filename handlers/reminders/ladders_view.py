@@ -6,6 +6,7 @@ from dataclasses import dataclass
 from markupsafe import Markup
 
 from handlers.i18n import Translator
+from handlers.paging import page_menu
 from handlers.route import pack
 from handlers.screen import Button, Rows, Screen, blocks, button, grid, lines
 from handlers.words import bold, office_name, small
@@ -121,22 +122,27 @@ def _after(ladder: Ladder, t: Translator) -> Markup:
 
 
 def listed(
-    desk: Desk, ladders: Mapping[DutyKind, Ladder], own: Collection[DutyKind], t: Translator
+    desk: Desk,
+    ladders: Mapping[DutyKind, Ladder],
+    own: Collection[DutyKind],
+    page: int,
+    t: Translator,
 ) -> Screen:
     """All kinds of duties, and on which days each is reminded of."""
     text = blocks(
         lines(bold(t("🪜 Steps of the reminders")), Markup("{}").format(desk.cluster_name)),
-        lines(*(_summary(kind, ladders[kind], t, own=kind in own) for kind in DutyKind)),
+        lines(*(_summary(kind, ladders[kind], t, own=kind in own) for kind in ladders)),
         small(t("The numbers are days before the deadline.")),
     )
     buttons = [
-        button(kind_name(kind, t), "ladders.show", desk.cluster_id, kind.value) for kind in DutyKind
+        button(kind_name(kind, t), "ladders.show", desk.cluster_id, kind.value) for kind in ladders
     ]
+    here = page_menu(buttons, page, "ladders.list", desk.cluster_id)
     back = (button(t("◀️ The reminders to come"), "reminders.plan", desk.cluster_id),)
     return Screen(
         text,
-        (*grid(buttons, 2), back),
-        route=pack("ladders.list", desk.cluster_id),
+        (*grid(here.rows, 2), *here.turning, back),
+        route=here.route,
         topic=f"reminders:{desk.cluster_id}",
     )
 

@@ -14,7 +14,9 @@ from handlers.turn import Turn
 from handlers.words import was_sent
 from models.people import access
 from models.people.access import Right
+from models.people.queries.features import load_features
 from models.people.queries.members import speakers
+from models.people.rules.features import Feature
 from models.record.queries import find_chain_head
 from models.reminders.actions import ladders as act
 from models.reminders.actions.ladders import Snooze, snooze
@@ -213,8 +215,12 @@ def week_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
 def listed(turn: Turn) -> Screen:
     """The ladders of all kinds of duties."""
     at = desk(turn.session, turn.me, turn.number(0))
-    ladders = {kind: ladder_of(turn.session, at.cluster_id, kind) for kind in DutyKind}
-    return ladders_view.listed(at, ladders, own_ladders(turn.session, at.cluster_id), turn.t)
+    used = load_features(turn.session, at.cluster_id)
+    optional = {DutyKind.CROSS: Feature.CROSS, DutyKind.MOVEMENT: Feature.MOVEMENTS}
+    kinds = (kind for kind in DutyKind if kind not in optional or optional[kind] in used)
+    ladders = {kind: ladder_of(turn.session, at.cluster_id, kind) for kind in kinds}
+    own = own_ladders(turn.session, at.cluster_id)
+    return ladders_view.listed(at, ladders, own, turn.page_at(1), turn.t)
 
 
 def _kind(turn: Turn) -> DutyKind:

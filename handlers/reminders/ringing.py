@@ -1,13 +1,14 @@
 """What a bell says: cluster, what, until when, and where to read it. No names, points, choices."""
 
 from collections.abc import Mapping, Sequence
+from datetime import datetime
 from typing import Any
 
 from markupsafe import Markup
 
 from handlers.i18n import N_, Translator
 from handlers.record.record_view import describe_checkpoint
-from handlers.reminders.duty_view import thing_name
+from handlers.reminders.duty_view import link_to_duty, thing_name
 from handlers.screen import plain
 from handlers.turn import Turn
 from models.people.access import Actor
@@ -171,24 +172,27 @@ def ring(turn: Turn, letters: Sequence[tuple[str, Mapping[str, Any]]]) -> tuple[
     if urgent:
         what, duty = t(urgent), None
     elif duty is not None:
-        what = _owed(duty, t)
+        what = _owed(duty, turn.now, t)
     else:
         what = t("%(what)s: something new", what=t(about[0])) if about else _new(t)
     cluster = _cluster(me, duty, [params for _, params in letters]) if me else ""
     heads = (find_head_for_letter(turn.session, *letter) for letter in reversed(letters))
     checkpoint = describe_checkpoint(next(filter(None, heads), None), t)
-    return _fitted(cluster, what, checkpoint, turn.page, t)
+    link = link_to_duty(duty, turn.page) if duty else turn.page
+    return _fitted(cluster, what, checkpoint, link, t)
 
 
 def _new(t: Translator) -> Markup:
     return t("A new message")
 
 
-def _owed(duty: Duty, t: Translator) -> Markup:
+def _owed(duty: Duty, now: datetime, t: Translator) -> Markup:
     """What, and until when: by the date alone, as nobody knows when it is read."""
     titled, when = TITLED.get(duty.kind), t.moment(duty.due_at)
     at = t("at %(when)s", when=when) if duty.kind is DutyKind.MEETING else None
     what = t(titled) if titled else thing_name(duty, t)
+    if now > duty.due_at:
+        at = t("overdue since %(when)s", when=when)
     return Markup("{}, {}").format(what, at or t("until %(when)s", when=when))
 
 

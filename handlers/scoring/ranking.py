@@ -2,7 +2,6 @@
 
 from dataclasses import replace
 from datetime import date
-from decimal import Decimal
 from functools import partial
 
 from markupsafe import Markup
@@ -26,7 +25,6 @@ from models.people.access import Right, has
 from models.people.refusals import NotForYou
 from models.scoring import access
 from models.scoring.queries.agreed_day import find_table_day
-from models.scoring.queries.of_periods import load_agreed_totals
 from models.scoring.queries.period import find_period
 from models.scoring.queries.ranking import NOTHING_CHANGED, Changed, score_table, waiting_objections
 from models.scoring.queries.scores import ScoreTable, TableRow
@@ -71,16 +69,6 @@ def agreed_table(
     if period is None or not period.stage.is_fixed:
         return None
     return _table(turn, period, voted=voted, named_on=turn.today)  # as in the paper around it
-
-
-def find_final(turn: Turn, period: Period | None, unit_id: int | None) -> Decimal | None:
-    """Return the unit's total in the score table, once that is open to all members."""
-    if period is None or unit_id is None or not period.stage.is_open:
-        return None
-    if period.stage.is_fixed:
-        return load_agreed_totals(turn.session, period.id or 0).get(unit_id)
-    rows = _table(turn, period, voted=Voted()).rows
-    return next((row.final for row in rows if row.unit_id == unit_id), None)
 
 
 def _as_voted(state: ScoreTable, found: Voted) -> ScoreTable:

@@ -5,8 +5,8 @@ from datetime import timedelta
 from decimal import Decimal
 from urllib.parse import urlsplit
 
-from bot.page.view import url_of
 from bot.page.visits import cookie_here
+from handlers.route import url_of
 from models.criteria.rules.answers import Answer
 from models.voting.rules.motion import MotionKind
 from tests.browser import open_browser
