@@ -49,9 +49,13 @@ async def test_a_talk_has_the_same_words_and_buttons_as_in_telegram(stage, visit
 
     async def alike():
         nonlocal compared
-        rows = [[{"label": each, "to": phone.data(each)} for each in phone.buttons]]
+        # Only a chat names the item just answered; the page has its hint in the composer.
+        labels = {each: each.removesuffix(" I.1.1") for each in phone.buttons}
+        rows = [[{"label": label, "to": phone.data(each)} for each, label in labels.items()]]
+        text = phone.card.replace("📎 Ảnh, tệp gửi lúc này được lưu vào I.1.1.", "")
+        text = text.removesuffix(visitor.tree.xpath("string(//*[@id='text']/@placeholder)"))
         card = visitor.tree.get_element_by_id("card")
-        assert_shows(card, {"text": phone.card, "rows": rows}, "press")
+        assert_shows(card, {"text": text, "rows": rows}, "press")
         compared += 1
 
     async def both(label):
@@ -223,6 +227,7 @@ async def test_files_go_both_ways(stage, url, visitor):
     await stage.settle()
     await visitor.say("/start")
     await visitor.tap("tự chấm điểm")
+    await visitor.tap("Tải về")
     label = next(each for each in visitor.buttons if "Excel" in each)
     await visitor.tap(label)
     (address,) = visitor.files
