@@ -148,6 +148,8 @@ class Screen:
     """The beginning of `text` that says what has just happened."""
     grid: str = ""
     """The route of the worksheet that a wide page opens in place of this screen."""
+    grid_is_optional: bool = False
+    """The page only links to the worksheet."""
 
     def noticing(self, notice: Markup) -> "Screen":
         """The same screen with what has just happened on top; it answers the press, too."""

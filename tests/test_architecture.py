@@ -15,6 +15,7 @@ import pytest
 from sqlalchemy import DateTime, Float, Numeric
 
 from bot.config import Config
+from bot.page.grid_work import GRIDS
 from handlers import tables
 from handlers.i18n import LOCALES, translator
 from handlers.route import LIMIT, pack, stamp, stamped, unpack
@@ -153,7 +154,7 @@ def test_every_route_in_a_button_exists():
             if isinstance(word, str) and re.fullmatch(r"[a-z]+\.(?!po$)[a-z]+", word):
                 named.add(word)
     shown = {*tables.ROUTES, *tables.ACTS, *tables.NODS}
-    known = shown | {*tables.ANSWERS, *tables.FORMS, *tables.FILES}
+    known = shown | {*tables.ANSWERS, *tables.FORMS, *tables.FILES, *GRIDS}
 
     assert named <= known
 

@@ -55,11 +55,12 @@ def _for_pages(screen: Screen) -> dict[str, Any]:
             added = {"before": before.strip(), "after": after.strip()}
             found["layout"] = _serialize(screen.layout) | added
     if screen.grid:
-        found["grid"] = screen.grid
+        found["grid"], found["opens_grid"] = screen.grid, not screen.grid_is_optional
     if screen.expects:
         found["expects"] = screen.expects
-    if screen.fields:
+    if screen.fills:
         found["fills"] = screen.fills
+    if screen.fields:
         found["fields"] = [
             {key: value for key, value in asdict(each).items() if value} for each in screen.fields
         ]

@@ -122,7 +122,12 @@ def outline(table: Editable, page: int, t: Translator) -> Screen:
         *grid(parts, 4),
         *grid(undo_button(table, "outline.undo", t, here.number), 1),
     )
-    return Screen(text, rows, route=here.route, asks=pack("outline.find", table.set_id))
+    return Screen(
+        text,
+        rows,
+        route=here.route,
+        asks=pack("outline.find", table.set_id),
+    )
 
 
 def matches(table: Editable, found: Sequence[int], t: Translator) -> Screen:
@@ -205,7 +210,7 @@ def row(table: Editable, index: int, t: Translator) -> Screen:
     numbers = [line for line in at.list_unused_below() if line.unused is UnusedKind.NUMBER]
     text = blocks(
         bold(f"{at.line.code} {at.line.name}".strip() or "…"),
-        lines(_describe_role(at, t), *_describe_rule(at.line, t)),
+        lines(describe_role(at, t), *describe_rule(at.line, t)),
         difference and describe_difference(difference, t),
         lines(*(describe_entry(line, BRIEF, t) for line in numbers[:NUMBERS_SHOWN])),
     )
@@ -232,7 +237,8 @@ def row(table: Editable, index: int, t: Translator) -> Screen:
     return Screen(text, (*grid(changes, 2), ways, last), route=pack("outline.row", *key))
 
 
-def _describe_role(at: Cursor, t: Translator) -> Markup:
+def describe_role(at: Cursor, t: Translator) -> Markup:
+    """Say what kind of row it is, with its points."""
     line = at.line
     points = t("%(points)s points", points=t.points(line.points)) if line.points else ""
     if not line.area:
@@ -250,7 +256,8 @@ def _describe_role(at: Cursor, t: Translator) -> Markup:
     return Markup(" · ").join(filter(None, facts))
 
 
-def _describe_rule(line: Line, t: Translator) -> list[Markup]:
+def describe_rule(line: Line, t: Translator) -> list[Markup]:
+    """Name an item's rule, then list its levels or violations."""
     if not line.area or line.is_heading:
         return []
     if price := number(line.values, "per_unit"):
@@ -289,7 +296,7 @@ def menu(table: Editable, index: int, name: str, t: Translator) -> Screen:
         if edit in possible
     ]
     text = blocks(
-        lines(_label(at.line, t), _describe_role(at, t)),
+        lines(_label(at.line, t), describe_role(at, t)),
         name == "role"
         and inside
         and t("This also concerns the rows inside it (%(count)s).", count=inside),

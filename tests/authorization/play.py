@@ -113,6 +113,15 @@ class Play:
         """Try buttons as every role, and keep nothing."""
         self.head.press(*payloads, case=case, keep=False)
 
+    def compare(self, row, handler):
+        """Try something that is no route as every role, by the rule of a row."""
+        self._rows = None
+        self._try_roles(row, handler, {})
+
+    def list_served(self, handler):
+        """Return the roles that a handler does not refuse."""
+        return {role for role in self.roles if self._send(role, handler, {}).screen}
+
     def edit(self, table, key, **values):
         """Change a row as the operator's import would."""
         self.database.do(lambda session: session.get_one(table, key).sqlmodel_update(values))

@@ -1,16 +1,10 @@
 """Every route that writes or hands out a file does so for the roles in `matrix.txt` alone."""
 
-import shutil
-
 import pytest
 
-from bot.database import Database
-from bot.sealing import KeyStore
-from tests.authorization.cast import postpone_change_of_head, seat_everybody
+from tests.authorization.cast import postpone_change_of_head
 from tests.authorization.matrix import RULES, list_guarded_routes, list_tables
-from tests.authorization.play import Play
 from tests.authorization.scenarios import conference, criteria, people, scoring, voting, year
-from tests.databases import share_statements
 
 SCENARIOS = {
     name.removeprefix("play_"): function
@@ -18,24 +12,6 @@ SCENARIOS = {
     for name, function in vars(module).items()
     if name.startswith("play_")
 }
-
-
-@pytest.fixture(scope="module")
-def template(tmp_path_factory):
-    path = tmp_path_factory.mktemp("cast") / "cast.db"
-    database = Database(f"sqlite:///{path}", durable=False)
-    database.upgrade()
-    database.do(seat_everybody)
-    database.close()
-    return path
-
-
-@pytest.fixture
-def play(template, tmp_path):
-    database = Database(f"sqlite:///{shutil.copy(template, tmp_path)}", durable=False)
-    share_statements(database.engine)
-    yield Play(database, KeyStore(tmp_path / "keys"))
-    database.close()
 
 
 def test_every_route_that_writes_or_hands_out_a_file_has_a_row():

@@ -47,7 +47,7 @@ def _list_units(turn: Turn, period_id: int, page: int = 0) -> Screen:
     return view.list_units(board(turn.session, period, turn.me, turn.now, turn.today), page, turn.t)
 
 
-def _open(turn: Turn, sheet_id: int) -> tuple[OpenSheet, Draft]:
+def open_draft(turn: Turn, sheet_id: int) -> tuple[OpenSheet, Draft]:
     """Check the right; return the card's draft, or a new one that starts from the saved entry."""
     found = access.proxy_sheet(turn.session, turn.me, sheet_id, turn.today)
     draft = Draft(
@@ -78,29 +78,34 @@ def _as_received(table: CriteriaTable, draft: Draft) -> act.Received:
     return act.Received(answers, draft.received_on, draft.files, draft.notes)
 
 
+def preview_draft(turn: Turn, found: OpenSheet, draft: Draft) -> SheetView:
+    """Return the sheet as saving the draft would leave it."""
+    received = _as_received(_load_table(turn, found), draft)
+    return act.preview_sheet(turn.session, turn.me, found, received, turn.now)
+
+
 def _read_back(turn: Turn, found: OpenSheet, draft: Draft, page: int = 0) -> Screen:
-    table = _load_table(turn, found)
-    preview = act.preview_sheet(turn.session, turn.me, found, _as_received(table, draft), turn.now)
+    table, preview = _load_table(turn, found), preview_draft(turn, found, draft)
     return view.read_back(preview, table, draft, page, turn.t, by_page=turn.by_page)
 
 
 @with_args
 def show_form(turn: Turn, sheet_id: int) -> Screen:
     """Show the page's form for all points at once."""
-    found, draft = _open(turn, sheet_id)
+    found, draft = open_draft(turn, sheet_id)
     return view.ask_all(sheet_status(found, turn.now), _load_table(turn, found), draft, turn.t)
 
 
 @with_args
 def show_draft(turn: Turn, sheet_id: int, page: int = 0) -> Screen:
     """Ask for the unit's points, or read back those that were given."""
-    return _read_back(turn, *_open(turn, sheet_id), page)
+    return _read_back(turn, *open_draft(turn, sheet_id), page)
 
 
 @with_args
 def take_typed(turn: Turn, sheet_id: int) -> Screen:
     """Take typed totals or item points, or a pasted table, into the draft."""
-    found, draft = _open(turn, sheet_id)
+    found, draft = open_draft(turn, sheet_id)
     table = _load_table(turn, found)
     if "\t" in turn.text and "\n" in turn.text:
         draft.take_table(turn.parse(read_filled_table, turn.text.encode(), "txt", table), turn.t)
@@ -112,7 +117,7 @@ def take_typed(turn: Turn, sheet_id: int) -> Screen:
 @with_args
 def take_fields(turn: Turn, sheet_id: int) -> Screen:
     """Take the filled fields of the page's table into the draft."""
-    found, draft = _open(turn, sheet_id)
+    found, draft = open_draft(turn, sheet_id)
     pairs = [(code, text) for code, text in turn.filled.items() if text.strip()]
     draft.take_pairs(_load_table(turn, found), pairs, found.targets, turn.t)
     return _read_back(turn, found, draft)
@@ -121,7 +126,7 @@ def take_fields(turn: Turn, sheet_id: int) -> Screen:
 @with_args
 def take_file(turn: Turn, sheet_id: int) -> Screen:
     """Attach a file as the original, and take its points if they can be read."""
-    found, draft = _open(turn, sheet_id)
+    found, draft = open_draft(turn, sheet_id)
     if (upload := turn.upload) is None:
         raise FileNotExpected
     draft.files[upload.sha256] = upload.name
@@ -164,7 +169,7 @@ def _take_workbook(turn: Turn, found: OpenSheet, draft: Draft, book: OpenedWorkb
 @with_args
 def send_workbook(turn: Turn, sheet_id: int) -> Screen:
     """Send the unit's blank workbook, to be passed on to it."""
-    found, draft = _open(turn, sheet_id)
+    found, draft = open_draft(turn, sheet_id)
     blank = _view_blank(turn, found)
     file = File(workbook_name(blank), partial(sheet_workbook, blank, turn.t, turn.now))
     return _read_back(turn, found, draft).sending(file)
@@ -173,7 +178,7 @@ def send_workbook(turn: Turn, sheet_id: int) -> Screen:
 @with_args
 def clear_draft(turn: Turn, sheet_id: int, files: bool) -> Screen:
     """Drop the draft's files, or its points."""
-    found, draft = _open(turn, sheet_id)
+    found, draft = open_draft(turn, sheet_id)
     if files:
         draft.files = {}
     else:
@@ -184,14 +189,14 @@ def clear_draft(turn: Turn, sheet_id: int, files: bool) -> Screen:
 @with_args
 def ask_day(turn: Turn, sheet_id: int) -> Screen:
     """Ask on which day the sheet was received."""
-    found, draft = _open(turn, sheet_id)
+    found, draft = open_draft(turn, sheet_id)
     return view.ask_day(sheet_status(found, turn.now), draft, turn.today, turn.t)
 
 
 @with_args
 def set_day(turn: Turn, sheet_id: int, pressed: str = "") -> Screen:
     """Take the day received, pressed or typed."""
-    found, draft = _open(turn, sheet_id)
+    found, draft = open_draft(turn, sheet_id)
     try:
         draft.received_on = _parse_past_day(fold(pressed or turn.text), turn.today)
     except ValueError:
@@ -214,7 +219,7 @@ def _parse_past_day(text: str, today: date) -> date:
 @with_args
 def save_draft(turn: Turn, sheet_id: int, stamp: str) -> Screen:
     """Save what was read back, then offer the next unit."""
-    found, draft = _open(turn, sheet_id)
+    found, draft = open_draft(turn, sheet_id)
     if draft.stamp != stamp:
         raise ProxyChanged if "proxy" in turn.kept else StaleCard
     received = _as_received(_load_table(turn, found), draft)
@@ -229,7 +234,7 @@ def save_draft(turn: Turn, sheet_id: int, stamp: str) -> Screen:
 @with_args
 def ask_removal(turn: Turn, sheet_id: int) -> Screen:
     """Ask before an entry is removed."""
-    found, draft = _open(turn, sheet_id)
+    found, draft = open_draft(turn, sheet_id)
     return view.ask_removal(sheet_status(found, turn.now), draft, turn.t)
 
 
@@ -237,7 +242,7 @@ def ask_removal(turn: Turn, sheet_id: int) -> Screen:
 def remove_entry(turn: Turn, sheet_id: int, number: int) -> Screen:
     """Remove the entry that was on screen."""
     act.remove_entry(turn.session, turn.me, sheet_id, number, turn.now)
-    status = sheet_status(_open(turn, sheet_id)[0], turn.now)
+    status = sheet_status(open_draft(turn, sheet_id)[0], turn.now)
     return _list_units(turn, status.period.period_id).noticing(view.say_removed(status, turn.t))
 
 

@@ -93,7 +93,7 @@ class Draft(BaseModel):
                 failed.unmatched.append((key, text))
                 continue
             try:
-                self.put(table, item.code, _read_typed(item, text, targets.get(item.code)))
+                self.put(table, item.code, read_typed(item, text, targets.get(item.code)))
             except Refusal as refusal:
                 failed.refused.append((item.code, text, refusal))
         self._warn(failed, t)
@@ -103,7 +103,7 @@ class Draft(BaseModel):
         self.warnings |= {about: plain(why, WARNING_AT_MOST) for about, why in said.items()}
 
 
-def _read_typed(item: Item, text: str, target: Decimal | None) -> Answer:
+def read_typed(item: Item, text: str, target: Decimal | None) -> Answer:
     """Read a plain number as points, and anything else (`120/100`, `95%`, `đạt`) as a result."""
     is_result = isinstance(item.rule, Measured) and ("/" in text or "%" in text)
     if not is_result:

@@ -1,0 +1,217 @@
+"""Worksheets over HTTP: the page, its changes, a row's detail, and what is saved.
+
+Writes bypass the inbox. Each row has a transaction of its own, so a refused cell leaves the rest
+of a pasted column saved, and `Grid.save` makes a repeated request harmless.
+"""
+
+import asyncio
+from collections.abc import Callable, Collection, Mapping, Sequence
+from dataclasses import replace
+from functools import partial
+
+from starlette.datastructures import FormData, UploadFile
+from starlette.requests import Request
+from starlette.responses import JSONResponse, RedirectResponse, Response
+from starlette.routing import Route
+
+from bot.channel import LARGEST_FILE
+from bot.database import Database
+from bot.files.inspection import inspect
+from bot.files.store import Store
+from bot.files.workers import Workers
+from bot.page.errors import SignedOutError
+from bot.page.grid_form import read_edits
+from bot.page.grid_work import Snapshot, attach_file, open_grid, save_edit, take_snapshot
+from bot.page.previews import Previews
+from bot.page.reading import Reader
+from bot.page.screens import name_person
+from bot.page.templating import render
+from bot.page.view import url_of
+from bot.page.visits import html
+from handlers.grid import Edit, NotSavedError
+from handlers.i18n import Translator
+from handlers.turn import Turn, Upload
+from models.shared.refusals import FileNotExpected, FileTooLarge, Refusal
+
+MAX_FIELDS = 20_000
+MAX_BODY = LARGEST_FILE + 2**16
+FILES_AT_ONCE = 2
+Faults = Mapping[str, NotSavedError]
+
+
+class Grids:
+    """The routes below `/bang/`, and the previews that they show."""
+
+    def __init__(self, database: Database, reader: Reader, store: Store) -> None:
+        self._database, self._reader, self._store = database, reader, store
+        self._previews = Previews(reader, store)
+        self._workers, self._slots = Workers(), asyncio.Semaphore(FILES_AT_ONCE)
+
+    def routes(self) -> list[Route]:
+        """Return the routes."""
+        return [
+            Route("/bang/{route}", self.show),
+            Route("/bang/{route}", self.save, methods=["POST"]),
+            Route("/bang/{route}/moi", self.list_stamps),
+            Route("/bang/{route}/dong", self.show_rows),
+            Route("/bang/{route}/muc/{key}", self.show_detail),
+            Route("/bang/{route}/muc/{key}", self.attach, methods=["POST"]),
+            *self._previews.routes(),
+        ]
+
+    async def show(self, request: Request) -> Response:
+        """Send the whole page."""
+        return await self._draw_page(request, request.path_params["route"], [], {})
+
+    async def list_stamps(self, request: Request) -> Response:
+        """Send a stamp for each row, unless the browser shows the present revision."""
+        route = request.path_params["route"]
+
+        def read(turn: Turn) -> Snapshot | None:
+            grid = open_grid(turn, route)
+            is_current = grid.read_revision() == request.query_params.get("seen")
+            return None if is_current else take_snapshot(grid, route)
+
+        snapshot = await self._reader.read(request, read)
+        if snapshot is None:
+            return Response(status_code=204)
+        stamps = {row.key: row.stamp for row in snapshot.rows}
+        return JSONResponse({"revision": snapshot.revision, "stamps": stamps})
+
+    async def show_rows(self, request: Request) -> Response:
+        """Send the summary and the rows that are asked for."""
+        keys = set(request.query_params.get("keys", "").split(","))
+        snapshot, turn = await self._read(request, request.path_params["route"], keys)
+        return _send_patch([snapshot], {}, turn.t)
+
+    async def show_detail(self, request: Request) -> Response:
+        """Send what stands beside a row; without scripts, as a page of its own."""
+        route, key = request.path_params["route"], request.path_params["key"]
+        detail, turn = await self._reader.read(
+            request, lambda turn: (open_grid(turn, route).read_detail(key), turn)
+        )
+        files = [(each, await self._previews.count_pages(each)) for each in detail.attachments]
+        template = "grid/detail.html" if _is_script(request) else "grid/detail_page.html"
+        values = {"detail": detail, "files": files, **_describe_frame(turn, route)}
+        return html(render(template, turn.t, **values))
+
+    async def save(self, request: Request) -> Response:
+        """Save the changed rows of a form. Those that fail come back with their reasons."""
+        route, turn = request.path_params["route"], await self._admit(request)
+        async with request.form(max_files=0, max_fields=MAX_FIELDS) as form:
+            _check_person(form, turn)
+            edits = read_edits(form)
+        saved, faults = [], {}
+        for edit in edits:
+            try:
+                saved.append(await self._write(request, partial(save_edit, route=route, edit=edit)))
+                route = saved[-1].route
+            except NotSavedError as fault:
+                faults[edit.key] = fault
+            except Refusal as refusal:
+                faults[edit.key] = NotSavedError(refusal.said(turn.t))
+        if _is_script(request):
+            if faults or not saved:
+                saved.append((await self._read(request, route, faults))[0])
+            return _send_patch(saved, faults, turn.t)
+        if faults:
+            return await self._draw_page(request, route, edits, faults)
+        return RedirectResponse(f"/bang/{route}?saved", 303)
+
+    async def attach(self, request: Request) -> Response:
+        """Add a file to a row."""
+        route, key = request.path_params["route"], request.path_params["key"]
+        turn = await self._admit(request)
+        async with request.form(max_files=1, max_fields=10) as form:
+            _check_person(form, turn)
+            file = form.get("file")
+            row = await self._reader.read(
+                request, lambda turn: open_grid(turn, route).read_row(key)
+            )
+            if not row.takes_files or not isinstance(file, UploadFile):
+                raise FileNotExpected
+            async with self._slots:
+                upload = await asyncio.to_thread(self._keep, file.filename or "", await file.read())
+        work = partial(attach_file, route=route, key=key, upload=upload)
+        return _send_patch([await self._write(request, work)], {}, turn.t)
+
+    def _keep(self, name: str, content: bytes) -> Upload:
+        upload = self._workers.run(inspect, name, content, "")
+        self._store.put(upload.content)
+        return upload
+
+    async def _admit(self, request: Request) -> Turn:
+        """Check the sender's right and the body's size before the body is read."""
+        route = request.path_params["route"]
+        turn = await self._reader.read(request, lambda turn: open_grid(turn, route).turn)
+        if int(request.headers.get("content-length") or MAX_BODY + 1) > MAX_BODY:
+            raise FileTooLarge(LARGEST_FILE >> 20)
+        return turn
+
+    async def _read(
+        self, request: Request, route: str, keys: Collection[str] | None = None
+    ) -> tuple[Snapshot, Turn]:
+        return await self._reader.read(
+            request, lambda turn: (take_snapshot(open_grid(turn, route), route, keys), turn)
+        )
+
+    async def _write(self, request: Request, work: Callable[[Turn], Snapshot]) -> Snapshot:
+        return await self._database.run(
+            lambda session: work(self._reader.make_turn(session, request))
+        )
+
+    async def _draw_page(
+        self, request: Request, route: str, edits: Sequence[Edit], faults: Faults
+    ) -> Response:
+        grid, turn = await self._read(request, route)
+        typed = {edit.key: edit.values for edit in edits if edit.key in faults}
+        editable = {row.key for row in grid.rows if row.cells}
+        page = await asyncio.to_thread(
+            render,
+            "grid/page.html",
+            turn.t,
+            grid=grid,
+            **_describe_frame(turn, route),
+            faults=faults,
+            typed=typed,
+            stranded=[
+                value for key in typed if key not in editable for value in typed[key].values()
+            ],
+            is_saved="saved" in request.query_params,
+        )
+        return html(page, 422 if faults else 200)
+
+
+def _is_script(request: Request) -> bool:
+    return "x-fragment" in request.headers
+
+
+def _check_person(form: FormData, turn: Turn) -> None:
+    """Refuse what was queued by somebody who has since signed out of this browser."""
+    if form.get("person") not in (None, name_person(turn.chat_id)):
+        raise SignedOutError
+
+
+def _describe_frame(turn: Turn, route: str) -> dict[str, object]:
+    seat = turn.me.body or turn.seat
+    return {
+        "route": route,
+        "person": name_person(turn.chat_id),
+        "cluster": seat.cluster_name,
+        "unit": seat.unit_name,
+        "section": "section.sheet",
+        "url_of": url_of,
+    }
+
+
+def _send_patch(snapshots: Sequence[Snapshot], faults: Faults, t: Translator) -> Response:
+    grid = replace(snapshots[-1], rows=[row for each in snapshots for row in each.rows])
+    patch = {
+        "url": f"/bang/{grid.route}",
+        "html": render("grid/patch.html", t, grid=grid, url_of=url_of, faults={}, typed={}),
+        "subtotals": grid.summary.subtotals,
+        "revisions": [(each.previous_revision, each.revision) for each in snapshots],
+        "replaced": {name: old for each in snapshots for name, old in each.replaced.items()},
+        "faults": {key: {"why": each.why, "kind": each.kind} for key, each in faults.items()},
+    }
+    return JSONResponse(patch, 422 if faults else 200)

@@ -1,0 +1,23 @@
+"""Read a worksheet's form. Scripts post the same fields as the plain form, but fewer.
+
+A cell is `v.<row>.<cell>`, the stamp of what it showed is `s.<row>.<cell>`, and `sure.<row>`
+confirms a doubtful value.
+"""
+
+from collections.abc import Mapping
+
+from handlers.grid import Edit, make_stamp
+
+
+def read_edits(form: Mapping[str, object]) -> list[Edit]:
+    """Return an edit for each row in which a cell differs from what it showed."""
+    edits: dict[str, Edit] = {}
+    for field, sent in form.items():
+        if not field.startswith("v."):
+            continue
+        key, _, name = field.removeprefix("v.").partition(".")
+        value, seen = str(sent).replace("\r\n", "\n").strip(), str(form.get(f"s.{key}.{name}"))
+        if make_stamp(value) != seen:
+            edit = edits.setdefault(key, Edit(key, confirmed=f"sure.{key}" in form))
+            edit.values[name], edit.seen[name] = value, seen
+    return list(edits.values())

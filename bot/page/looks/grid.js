@@ -1,0 +1,123 @@
+// The worksheet: keyboard, clicks, and colleagues' changes. Without this it is a plain form.
+
+import { closeDetail, followRow, hasUnsentFiles, refreshDetail, showDetail } from "./grid-detail.js";
+import { FIELD, fieldsOf, form, gridUrl, main, mergePatch, rowOf, rows } from "./grid-dom.js";
+import * as edits from "./grid-edits.js";
+import "./grid-paste.js";
+import { pause, request } from "./http.js";
+import { watch, whenEmpty } from "./outbox.js";
+
+const POLL_MS = 3000;
+const ROWS_PER_REQUEST = 200;
+
+function moveFocus(field, fields, step) {
+  const next = fields[fields.indexOf(field) + step];
+  edits.finish(field);
+  next?.focus();
+  if (next?.matches("input")) next.select();
+}
+
+function handleKey(event) {
+  const { target: field, key } = event;
+  if (!field.matches(FIELD) || event.isComposing || event.altKey || event.ctrlKey || event.metaKey) return;
+  const isText = field.matches("textarea");
+  if (event.shiftKey && (isText || key !== "Enter")) return;
+  const step = ["ArrowUp", "ArrowLeft"].includes(key) || event.shiftKey ? -1 : 1;
+  const isAtEdge = field.options || (step < 0 ? field.selectionEnd === 0 : field.selectionStart === field.value.length);
+  if (key === "Escape") {
+    edits.discard([field.name]);
+  } else if (key === "Enter" || (["ArrowUp", "ArrowDown"].includes(key) && (!isText || isAtEdge))) {
+    moveFocus(field, [...form.querySelectorAll(`.${field.closest("td").className} ${FIELD}`)], step);
+  } else if (["ArrowLeft", "ArrowRight"].includes(key) && isAtEdge) {
+    moveFocus(field, fieldsOf(rowOf(field)), step);
+  } else return;
+  event.preventDefault();
+}
+
+/** Follow a link of the summary once everything is sent. Handing in also needs it accepted. */
+async function leave(link) {
+  edits.finish(document.activeElement);
+  main.setAttribute("aria-busy", "true");
+  do {
+    await whenEmpty();
+    await pause(0); // a reply may release edits that waited for it
+  } while (edits.isSending());
+  main.removeAttribute("aria-busy");
+  if (link.matches(".primary") && (edits.hasUnsaved() || hasUnsentFiles())) {
+    (form.querySelector('[aria-invalid="true"]') ?? main.querySelector(".fault button"))?.focus();
+  } else {
+    // The replies may have redrawn the link with another address.
+    location.assign(main.querySelector(`#summary a[class="${link.className}"]`)?.href ?? link.href);
+  }
+}
+
+const ACTIONS = {
+  close: closeDetail,
+  open(link) {
+    showDetail(rowOf(link));
+    document.getElementById("detail").focus();
+  },
+  accept(button) {
+    const field = button.closest("td").querySelector(FIELD);
+    field.value = button.value;
+    field.focus();
+    edits.record(field, true);
+    edits.send();
+  },
+};
+
+function handleClick(event) {
+  const control = event.target.closest("[data-do], #summary a");
+  if (control) {
+    event.preventDefault();
+    (ACTIONS[control.dataset.do] ?? leave)(control);
+  } else if (rowOf(event.target)) followRow(rowOf(event.target));
+}
+
+async function fetchChanges() {
+  const seen = form.dataset.revision;
+  const reply = await request(`${gridUrl()}/moi?seen=${seen}`);
+  if ([401, 403].includes(reply.status)) location.reload();
+  if (reply.status !== 200) return;
+  const { revision, stamps } = JSON.parse(reply.text);
+  const keys = Object.keys(stamps);
+  if (keys.length !== rows.size || !keys.every((key) => rows.has(key))) {
+    location.reload();
+    return;
+  }
+  const changed = keys.filter((key) => rows.get(key).dataset.stamp !== stamps[key]);
+  const fresh = await request(`${gridUrl()}/dong?keys=${changed.slice(0, ROWS_PER_REQUEST)}`);
+  // A save in between may have brought newer rows than these.
+  if (fresh.status !== 200 || edits.isSending() || form.dataset.revision !== seen) return;
+  mergePatch(JSON.parse(fresh.text), edits.isEdited);
+  if (changed.length <= ROWS_PER_REQUEST) form.dataset.revision = revision;
+  for (const row of changed.map((key) => rows.get(key))) {
+    row.animate({ backgroundColor: ["var(--waiting-tint)", "transparent"] }, 2500);
+    if (row.matches(".selected-row")) refreshDetail();
+  }
+  edits.paint();
+}
+
+async function followColleagues() {
+  for (;;) {
+    await pause(POLL_MS);
+    if (!document.hidden && !edits.isSending()) await fetchChanges().catch(console.error);
+  }
+}
+
+form.addEventListener("keydown", handleKey);
+form.addEventListener("input", ({ target }) => {
+  edits.record(target, target.matches("select"));
+  edits.send();
+});
+form.addEventListener("focusout", ({ target }) => edits.finish(target));
+form.addEventListener("focusin", ({ target }) => rowOf(target) && followRow(rowOf(target)));
+form.addEventListener("submit", (event) => event.preventDefault());
+main.addEventListener("click", handleClick);
+// An open panel names the row's values, and its links carry the table's stamp.
+watch("grid", { onReply: () => main.hasAttribute("data-may-move") && pause(0).then(refreshDetail) });
+main.classList.add("scripted");
+edits.start();
+const firstItem = form.querySelector("tbody:not(.heading)");
+if (firstItem && main.hasAttribute("data-opens-detail")) showDetail(firstItem);
+followColleagues();

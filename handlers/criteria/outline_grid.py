@@ -1,0 +1,109 @@
+"""The outline of a criteria table as a grid: wording and points are edited in place."""
+
+from collections.abc import Iterable, Mapping
+from functools import cached_property
+
+from handlers.criteria import outline_view as view
+from handlers.criteria.import_report_view import describe_difference
+from handlers.criteria.outline import open_table, save_table
+from handlers.grid import Cell, Column, Detail, Edit, Grid, Row, Summary, make_stamp, write_number
+from handlers.layout import Figure, Status
+from handlers.screen import button, lines
+from models.criteria.queries import Editable, require_version
+from models.criteria.refusals import TableChanged
+from models.criteria.rules.editing import rows
+from models.criteria.rules.kinds.rule import SECTIONS
+from models.criteria.tables import SetState
+
+DIFFERENCES_SHOWN = 3
+
+
+class OutlineGrid(Grid):
+    """A version of a table, for the head. Editing an adopted version moves on to a new draft."""
+
+    subtotal_column = "maximum"
+    may_move = True
+
+    def open(self, *, lock: bool) -> None:
+        require_version(self.turn.session, self.turn.me, self.subject_id, lock=lock)
+
+    @cached_property
+    def table(self) -> Editable:
+        """The version with all its lines."""
+        return open_table(self.turn, self.subject_id)
+
+    @cached_property
+    def indexes(self) -> dict[str, int]:
+        """The lines' indexes by their keys, all of which change when a line is added or moved."""
+        shape = make_stamp([(line.area, line.code, line.depth) for line in self.table.lines])
+        return {f"{shape}-{index}": index for index in self.table.listed}
+
+    def read_revision(self) -> str:
+        return require_version(self.turn.session, self.turn.me, self.subject_id).stamp
+
+    def name_columns(self) -> dict[Column, str]:
+        t = self.t
+        return {"name": t("Content"), "maximum": t("Out of"), "evidence": t("How it is scored")}
+
+    def summarize(self) -> Summary:
+        t, table = self.t, self.table
+        is_draft = table.state == SetState.DRAFT
+        return Summary(
+            t("Criteria of %(year)s", year=table.data["year"]),
+            Status(t("Version %(number)s", number=table.version)),
+            t("Unsent draft")
+            if is_draft
+            else t("A change makes a new draft. This version stays as it is."),
+            Figure(t.points(table.total), t("points")),
+            (
+                button(t("Other actions"), "outline.show", table.set_id),
+                button(t("Done editing"), "criteria.preview", table.set_id, style="primary"),
+            ),
+            {
+                key: write_number(line.points, t)
+                for key, index in self.indexes.items()
+                if (line := table.lines[index]).area == SECTIONS and line.is_heading
+            },
+            lines(
+                *(describe_difference(each, t) for each in table.differences[:DIFFERENCES_SHOWN])
+            ),
+        )
+
+    def list_keys(self) -> Iterable[str]:
+        return self.indexes
+
+    def _find_index(self, key: str) -> int:
+        if key not in self.indexes:
+            raise TableChanged
+        return self.indexes[key]
+
+    def read_row(self, key: str) -> Row:
+        at = rows.Cursor(self.table.lines, self._find_index(key))
+        line, points = at.line, write_number(at.line.points, self.t)
+        has_points = line.area and not (line.area == SECTIONS and line.is_heading)
+        columns: dict[Column, str | Cell] = {
+            "name": Cell("name", line.name) if line.area else line.name,
+            "maximum": Cell("points", points) if has_points else points,
+            "evidence": self._name_rule(at),
+        }
+        return Row(key, line.code, columns, is_heading=line.is_heading)
+
+    def _name_rule(self, at: rows.Cursor) -> str:
+        if at.line.is_heading:
+            return self.t("📁 Sum of the rows inside")
+        rule = view.describe_rule(at.line, self.t)
+        return rule[0] if rule else view.describe_role(at, self.t)
+
+    def read_detail(self, key: str) -> Detail:
+        screen = view.row(self.table, self._find_index(key), self.t)
+        menus = (each for row in screen.rows for each in row if each.to.startswith("outline.menu"))
+        return Detail(self.t("How it is scored"), screen.text, tuple(menus))
+
+    def write(self, edit: Edit, values: Mapping[str, str]) -> None:
+        data, index = self.table.data, self._find_index(edit.key)
+        if "name" in edit.values:
+            data, index = rows.edit_row(data, index, rows.Edit.WORDING, values["name"])
+        if "points" in edit.values:
+            data, index = rows.edit_row(data, index, rows.Edit.POINTS, values["points"])
+        self.table = save_table(self.turn, self.table, data)
+        self.subject_id = self.table.set_id

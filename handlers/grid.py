@@ -1,0 +1,192 @@
+"""A worksheet for wide screens: what it shows, and how one of its rows is saved."""
+
+from abc import ABC, abstractmethod
+from collections.abc import Iterable, Mapping
+from dataclasses import dataclass, field
+from decimal import Decimal
+from hashlib import sha256
+from typing import ClassVar, Literal
+
+from handlers.i18n import Translator
+from handlers.layout import Attachment, Figure, Status
+from handlers.screen import Button, plain
+from handlers.turn import Turn, Upload
+from models.shared.refusals import FileNotExpected, UnknownButton
+
+Column = Literal["name", "maximum", "answer", "points", "evidence", "note"]
+
+
+def make_stamp(*parts: object) -> str:
+    """Return a short digest by which a change of these values is noticed."""
+    return sha256(repr(parts).encode()).hexdigest()[:10]
+
+
+def write_number(value: Decimal | int | None, t: Translator) -> str:
+    """Write a number as it is typed: grouped thousands could be read back as decimals."""
+    text = "" if value is None else f"{Decimal(value).normalize():f}"
+    return text.replace(".", ",") if t.locale == "vi" else text
+
+
+@dataclass(frozen=True, slots=True)
+class Cell:
+    """A value that can be edited, written as it would be typed."""
+
+    name: str
+    value: str
+    unit: str = ""
+    placeholder: str = ""
+    choices: tuple[tuple[str, str], ...] = ()
+    """Values with their labels, where nothing else can be answered."""
+    proposed: str = ""
+    """A value that one press accepts."""
+
+    @property
+    def stamp(self) -> str:
+        """Comes back with an edit, and so tells which value the person has replaced."""
+        return make_stamp(self.value.strip())
+
+    @property
+    def label(self) -> str:
+        """The value as the person reads it."""
+        return dict(self.choices).get(self.value, self.value)
+
+
+@dataclass(frozen=True, slots=True)
+class Row:
+    """An item or a heading. Its key stops matching once the row means something else."""
+
+    key: str
+    code: str
+    columns: Mapping[Column, str | Cell | Status]
+    is_heading: bool = False
+    hint: str = ""
+    below: tuple[tuple[str, Cell | str], ...] = ()
+    """Labelled lines under the item, such as a count for each kind of violation."""
+    changed_by: str = ""
+    takes_files: bool = False
+
+    @property
+    def stamp(self) -> str:
+        """Changes with anything that the row shows."""
+        return make_stamp(self)
+
+    @property
+    def cells(self) -> dict[str, Cell]:
+        """The editable cells by name."""
+        values = (*self.columns.values(), *(value for _, value in self.below))
+        return {each.name: each for each in values if isinstance(each, Cell)}
+
+
+@dataclass(frozen=True, slots=True)
+class Summary:
+    """What stands above the rows, and the subtotals by the keys of their headings."""
+
+    title: str
+    status: Status
+    context: str
+    figure: Figure
+    links: tuple[Button, ...]
+    subtotals: Mapping[str, str]
+    warning: str = ""
+
+
+@dataclass(frozen=True, slots=True)
+class Detail:
+    """What is shown beside a row."""
+
+    title: str
+    text: str
+    links: tuple[Button, ...] = ()
+    attachments: tuple[Attachment, ...] = ()
+
+
+@dataclass(slots=True)
+class Edit:
+    """New values for cells of one row, and the stamps of the values that they replace."""
+
+    key: str
+    values: dict[str, str] = field(default_factory=dict, repr=False)
+    seen: dict[str, str] = field(default_factory=dict)
+    confirmed: bool = False
+    """The person stands by a value that looked like a slip."""
+
+
+class NotSavedError(Exception):
+    """An edit is rolled back. After a doubt or a conflict the person may insist on it."""
+
+    def __init__(self, why: str, kind: Literal["refused", "doubt", "conflict"] = "refused") -> None:
+        super().__init__(kind)
+        self.why, self.kind = plain(why, len(why)), kind
+
+
+class Grid(ABC):
+    """One person's worksheet during one transaction. Opening it checks their right to see it."""
+
+    subtotal_column: ClassVar[Column] = "points"
+    opens_detail: ClassVar[bool] = False
+    """The detail of the current row is shown without being asked for."""
+    may_move: ClassVar[bool] = False
+    """A write may change `subject_id`, and with it the address."""
+    draft_route: ClassVar[str] = ""
+    """The screen whose unsent draft the grid edits in `turn.kept`, if it writes to no table."""
+
+    def __init__(self, turn: Turn, subject_id: int, *, lock: bool = False) -> None:
+        self.turn, self.t, self.subject_id = turn, turn.t, subject_id
+        self.open(lock=lock)
+
+    @abstractmethod
+    def open(self, *, lock: bool) -> None:
+        """Check the right to read; with `lock`, make other writers wait for this transaction."""
+
+    @abstractmethod
+    def read_revision(self) -> str:
+        """Return a value that changes with the rows, without loading them."""
+
+    @abstractmethod
+    def name_columns(self) -> dict[Column, str]:
+        """Return the columns with their titles, in order."""
+
+    @abstractmethod
+    def summarize(self) -> Summary:
+        """Return the title, the totals and the links."""
+
+    @abstractmethod
+    def list_keys(self) -> Iterable[str]:
+        """Return the keys of all rows, in order."""
+
+    @abstractmethod
+    def read_row(self, key: str) -> Row:
+        """Return a row. Raises TableChanged if no row has this key."""
+
+    def read_detail(self, _key: str) -> Detail:
+        """Return what is shown beside a row, where the grid has the column `evidence`."""
+        raise UnknownButton
+
+    @abstractmethod
+    def write(self, edit: Edit, values: Mapping[str, str]) -> None:
+        """Store an edit, so that later reads show it; `values` has all cells of the edited row."""
+
+    def attach(self, _key: str, _upload: Upload) -> None:
+        """Add a file to a row."""
+        raise FileNotExpected
+
+    def save(self, edit: Edit) -> None:
+        """Store an edit unless it replaces a value that the person has not seen.
+
+        Only the stored form tells whether two texts mean the same ("92.5", "92,50"), so the check
+        follows the write, which the caller rolls back on NotSavedError or a Refusal. An edit that
+        arrives twice changes nothing the second time, and is therefore no conflict.
+        """
+        before = self.read_row(edit.key)
+        if not edit.values.keys() <= before.cells.keys():
+            raise NotSavedError(self.t("This row can no longer be changed."))
+        self.write(edit, {name: cell.value for name, cell in before.cells.items()} | edit.values)
+        after = self.read_row(edit.key).cells
+        for name, cell in before.cells.items():
+            if edit.seen.get(name, cell.stamp) != cell.stamp and after[name].value != cell.value:
+                why = self.t(
+                    "%(who)s has just changed this to “%(value)s”.",
+                    who=before.changed_by or self.t("Another window"),
+                    value=plain(cell.label, 200),
+                )
+                raise NotSavedError(why, "conflict")

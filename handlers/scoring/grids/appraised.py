@@ -1,0 +1,147 @@
+"""The appraisal of a sheet as a grid, with each item's evidence beside it."""
+
+from collections.abc import Mapping
+from functools import cached_property
+
+from handlers.grid import Cell, Column, Detail, Edit, NotSavedError, Row, Summary, write_number
+from handlers.layout import Figure, Status
+from handlers.scoring.appraisal_view import can_appraise, declared_words
+from handlers.scoring.grids.base import SheetGrid, make_key
+from handlers.scoring.grids.cells import write_result
+from handlers.scoring.sheets.item_view import asked_line, declared_lines, terms
+from handlers.screen import button, lines
+from models.criteria.rules.points import Sums, sum_points
+from models.criteria.rules.settings import Layer
+from models.criteria.rules.table import CriteriaTable, Item
+from models.scoring import access
+from models.scoring.actions import appraisal as act
+from models.scoring.queries.appraisal import AppraisalView, AppraisedItem, Mark, appraised
+from models.scoring.queries.evidence import cross_duplicates
+from models.scoring.queries.scores import scores_of
+from models.shared.points import ZERO
+
+
+class AppraisalGrid(SheetGrid):
+    """Recognised points and reasons, for whoever appraises the sheet or a part of it."""
+
+    opens_detail = True
+
+    def open(self, *, lock: bool) -> None:
+        turn, sheet_id = self.turn, self.subject_id
+        if lock:
+            access.hold_period(turn.session, sheet_id)
+        self.found = access.judged_sheet(turn.session, turn.me, sheet_id, turn.today, lock=lock)
+
+    @cached_property
+    def view(self) -> AppraisalView:
+        """The items that the reader appraises."""
+        return appraised(self.turn.session, self.turn.me, self.subject_id, self.turn.now)
+
+    @property
+    def table(self) -> CriteriaTable:
+        return self.view.sheet.loaded.table
+
+    def name_columns(self) -> dict[Column, str]:
+        t = self.t
+        return {
+            "name": t("Content"),
+            "maximum": t("Out of"),
+            "answer": t("Self-scored"),
+            "points": t("Appraised"),
+            "note": t("Reason"),
+            "evidence": t("Evidence"),
+        }
+
+    def summarize(self) -> Summary:
+        t, view, sums = self.t, self.view, self._add_up()
+        late_points = view.sheet.totals.final - view.sheet.points
+        is_told = view.told_at is not None and not view.changed_since_told
+        links = [button(t("Other actions"), "appraisal.sheet", self.subject_id)]
+        if can_appraise(view) and not is_told:
+            finish = t("Check and finish")
+            links.append(button(finish, "appraisal.whole", self.subject_id, style="primary"))
+        return Summary(
+            self.found.unit_name,
+            Status(t("Result sent"), "good") if is_told else Status(t("In appraisal"), "waiting"),
+            t(
+                "%(done)s/%(all)s items · self-scored %(points)s",
+                done=len(view.items) - len(view.marked(Mark.WAITING)),
+                all=len(view.items),
+                points=t.points(view.sheet.points),
+            ),
+            Figure(t.points(max(sums.final - late_points, ZERO)), t("provisional")),
+            tuple(links),
+            self.write_subtotals(sums.by_part),
+        )
+
+    def _add_up(self) -> Sums:
+        """Add up what is recognised, counting the items that still wait as they were declared."""
+        items, reachable = self.view.items, self.view.sheet.totals.assigned_by_part
+        blank = frozenset(part for part, most in reachable.items() if not most)
+        points = {code: each.declared or ZERO for code, each in items.items()}
+        for each in self.view.differing:
+            if each.judgement and each.judgement.points is not None:
+                points[each.code] = each.judgement.points
+        if computed := [code for code, each in items.items() if each.computed and each.judgement]:
+            layers = scores_of(self.turn.session, self.found.period).layers.get(self.subject_id, {})
+            standing = layers.get(Layer.STANDING, {})
+            points |= {code: standing[code] for code in computed if code in standing}
+        return sum_points(
+            self.table,
+            {code: each for code, each in points.items() if items[code].state.part not in blank},
+            not_assigned=frozenset(code for code in items if items[code].working.not_assigned),
+            optional_parts=blank,
+        )
+
+    def read_item(self, item: Item) -> Row:
+        t, found = self.t, self.view.items[item.code]
+        declared, value, reason = self._write_declared(found), "", ""
+        if judgement := None if found.stale else found.judgement:
+            result = write_result(judgement.answer, t) if judgement.answer else declared
+            value, reason = write_number(judgement.points, t) or result, judgement.reason
+        is_open = can_appraise(self.view) and not found.working.not_assigned
+        columns = self.describe(item)
+        columns["answer"] = declared_words(found, t)
+        columns["points"] = Cell("points", value, proposed=declared) if is_open else value
+        columns["note"] = Cell("note", reason) if is_open else reason
+        columns["evidence"] = self.count_evidence(found.state)
+        hint = lines(
+            found.computed and t("Enter the result; points follow once the unit is told."),
+            found.scored_by and t("🏛 Scored by %(body)s", body=found.scored_by),
+            found.waits and t("A question or an explanation awaits its answer."),
+        )
+        changed_by = judgement.by if judgement else ""
+        return Row(make_key(item), item.code, columns, hint=hint, changed_by=changed_by)
+
+    def _write_declared(self, found: AppraisedItem) -> str:
+        if found.computed:
+            return write_result(found.state.answer, self.t) if found.state.answer else ""
+        return write_number(found.declared, self.t)
+
+    def read_detail(self, key: str) -> Detail:
+        t, turn, item, sheet = self.t, self.turn, self.find_item(key), self.view.sheet
+        found = self.view.items[item.code]
+        state, place = found.state, (self.subject_id, found.state.number)
+        links = [button(t("Open this item"), "appraisal.item", *place)]
+        declared = declared_lines(state, found.working, asked_line(sheet, state, t), t)
+        text, uses = lines(terms(state, t), declared), {}
+        if state.proof.pieces:
+            access.proven_sheet(turn.session, turn.me, self.subject_id, turn.today)
+            links.append(button(t("Download evidence"), "evidence.of", *place))
+            if not self.view.from_outside:
+                uses = cross_duplicates(turn.session, turn.me, self.found, turn.today)
+        return self.show_evidence(sheet, item, text, uses, links)
+
+    def write(self, edit: Edit, values: Mapping[str, str]) -> None:
+        turn, found = self.turn, self.view.items[self.find_item(edit.key).code]
+        points, reason = values["points"], values["note"]
+        if not points:
+            raise NotSavedError(self.t("Enter the recognised points."))
+        differs = act.recognition(found, points).differs
+        if differs and not reason:
+            raise NotSavedError(self.t("Give the reason in the next cell."))
+        if edit.values.get("note") and not differs:
+            raise NotSavedError(self.t("A reason is kept only with changed points."))
+        number = str(found.state.number)
+        act.change(turn.session, turn.me, self.subject_id, number, points, reason, None, turn.now)
+        del self.view

@@ -1,0 +1,114 @@
+"""What the grids of a sheet share: its criteria table as rows, and the evidence beside them."""
+
+from abc import abstractmethod
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from decimal import Decimal
+from functools import cached_property, lru_cache
+
+from handlers.grid import Cell, Column, Detail, Grid, Row, make_stamp
+from handlers.layout import Status
+from handlers.scoring.sheets.evidence_view import decision_words, preview_files, use_lines
+from handlers.screen import Button, lines
+from handlers.words import standard, with_code
+from models.criteria.refusals import TableChanged
+from models.criteria.rules.table import CriteriaTable, Group, Item
+from models.scoring.access import OpenSheet
+from models.scoring.queries.evidence import Uses, pieces_of
+from models.scoring.queries.revision import find_last_change
+from models.scoring.queries.sheet import ItemState, SheetView, sheet_status
+from models.scoring.rules.evidence import host_of
+
+_stamp_cached = lru_cache(maxsize=5000)(make_stamp)
+
+
+def make_key(node: Group | Item) -> str:
+    """Return a row's key. It covers the name, as another table may use the same code."""
+    return _stamp_cached(node.code, node.name_vi, isinstance(node, Item) and node.kind.value)
+
+
+def _walk(nodes: Iterable[Group | Item]) -> Iterator[Group | Item]:
+    for node in nodes:
+        yield node
+        if isinstance(node, Group):
+            yield from _walk(node.children)
+
+
+class SheetGrid(Grid):
+    """A grid with a row for each heading and item of a sheet."""
+
+    found: OpenSheet
+
+    @property
+    @abstractmethod
+    def table(self) -> CriteriaTable:
+        """The criteria that the reader sees."""
+
+    @abstractmethod
+    def read_item(self, item: Item) -> Row:
+        """Return an item's row."""
+
+    @cached_property
+    def nodes(self) -> dict[str, Group | Item]:
+        """The headings and items by their keys."""
+        return {make_key(node): node for node in _walk(self.table.parts)}
+
+    def read_revision(self) -> str:
+        status = sheet_status(self.found, self.turn.now)
+        last = find_last_change(self.turn.session, self.subject_id)
+        return make_stamp(last, status.editable, status.period.stage, self.found.targets)
+
+    def list_keys(self) -> Iterable[str]:
+        return self.nodes
+
+    def read_row(self, key: str) -> Row:
+        node = self.nodes.get(key)
+        if isinstance(node, Group):
+            return Row(key, node.code, self.describe(node), is_heading=True)
+        return self.read_item(self.find_item(key))
+
+    def find_item(self, key: str) -> Item:
+        """Return the item with this key. Raises TableChanged."""
+        node = self.nodes.get(key)
+        if not isinstance(node, Item):
+            raise TableChanged
+        return node
+
+    def describe(self, node: Group | Item) -> dict[Column, str | Cell | Status]:
+        """Return the columns that come from the criteria table."""
+        return {"name": self.t.pick(node.name_vi, node.name_en), "maximum": standard(node, self.t)}
+
+    def write_subtotals(self, by_part: Mapping[str, Decimal]) -> dict[str, str]:
+        """Return the points of the parts by their keys; deductions are negative."""
+        return {
+            make_key(part): self.t.points(-points if part is self.table.deductions else points)
+            for part in self.table.parts
+            for points in [by_part.get(part.code, Decimal(0))]
+        }
+
+    def count_evidence(self, state: ItemState) -> str | Status:
+        """Say how much evidence an item has, or that its points wait for some."""
+        if state.unproven:
+            return Status(self.t("Needs evidence"), "waiting")
+        count = state.proof.pieces
+        return self.t.n("%(count)s attachment", "%(count)s attachments", count) if count else ""
+
+    def show_evidence(
+        self, view: SheetView, item: Item, text: str, uses: Uses, links: Sequence[Button]
+    ) -> Detail:
+        """Return `text` with the item's evidence, and warnings about what is used elsewhere."""
+        t = self.t
+        pieces = list(filter(view.shows, pieces_of(self.turn.session, self.subject_id, item.code)))
+        remarks = (
+            lines(
+                each.caption,
+                decision_words(each, t),
+                *use_lines(each, uses.get(each.evidence_id, ()), t),
+            )
+            for each in pieces
+        )
+        return Detail(
+            with_code(item, t),
+            lines(text, *remarks),
+            (*links, *(Button(host_of(each.url), url=each.url) for each in pieces if each.url)),
+            preview_files(pieces),
+        )

@@ -1,0 +1,74 @@
+"""An item's answer as cells, and those cells as the text that would be typed in the chat."""
+
+from collections.abc import Mapping
+
+from handlers.criteria.kinds.view import goal_of
+from handlers.documents.sheetbook.layout import level_words, met_words
+from handlers.grid import Cell, write_number
+from handlers.i18n import Translator
+from handlers.screen import plain
+from models.criteria.rules.answers import Answer, read_times, says_not_assigned
+from models.criteria.rules.kinds import RuleKind
+from models.criteria.rules.kinds.measured import Measured
+from models.criteria.rules.table import Item
+from models.scoring.queries.sheet import ItemState
+
+NOT_ASSIGNED = "không giao"
+
+
+def write_result(answer: Answer, t: Translator) -> str:
+    """Write an answer as it is typed, without its counts of violations."""
+    if answer.not_assigned:
+        return NOT_ASSIGNED
+    stated = (answer.tier, answer.met, answer.count, answer.actual, answer.target)
+    return "/".join(write_number(each, t) for each in stated if each is not None)
+
+
+def make_cells(state: ItemState, t: Translator) -> dict[str, Cell]:
+    """Return the cell `result`, if the item has one, and a cell for each counted violation."""
+    item, answer = state.item, state.answer or Answer()
+    cells = {
+        each.code: Cell(f"count{n}", write_number(answer.counts.get(each.code), t), t("times"))
+        for n, each in enumerate(item.counted)
+    }
+    if item.kind is not RuleKind.SUBTRACT or not cells:
+        return {"result": _make_result(state, t), **cells}
+    if answer.not_assigned:
+        cells[item.counted[0].code] = Cell("count0", NOT_ASSIGNED)
+    return cells
+
+
+def _make_result(state: ItemState, t: Translator) -> Cell:
+    item, value = state.item, write_result(state.answer or Answer(), t)
+    if choices := _list_choices(item, t):
+        if item.na_allowed:
+            choices.append((NOT_ASSIGNED, plain(t("Not assigned"))))
+        if item.kind is RuleKind.SUBTRACT and state.answer == Answer():
+            value = "0"
+        return Cell("result", value, choices=tuple(choices))
+    if isinstance(item.rule, Measured):
+        return Cell("result", value, item.unit, "" if goal_of(state) else t("result/target"))
+    return Cell("result", value, t("points") if item.is_given else item.unit or t("times"))
+
+
+def _list_choices(item: Item, t: Translator) -> list[tuple[str, str]]:
+    if item.tiers:
+        return [(str(n), words) for n, words in enumerate(level_words(item, t), start=1)]
+    if item.kind is RuleKind.BINARY:
+        return list(zip("10", met_words(t), strict=True))
+    return [("0", plain(t("nothing happened")))] if item.kind is RuleKind.SUBTRACT else []
+
+
+def join_cells(item: Item, values: Mapping[str, str]) -> str:
+    """Return the answer that the cells give together; empty if they take it back.
+
+    An empty count beside a filled cell is 0. Raises a Refusal for a count that is no number.
+    """
+    counts = [values[f"count{n}"] for n in range(len(item.counted))]
+    result = values.get("result", "")
+    if any(map(says_not_assigned, (result, *counts))):
+        return NOT_ASSIGNED
+    times = " ".join(str(read_times(each or "0")) for each in counts)
+    if "result" not in values:
+        return times if any(counts) else ""
+    return f"{result}; {times}" if result and counts and ";" not in result else result

@@ -1,0 +1,102 @@
+"""A sheet that is entered for another unit, as a grid. It fills the same draft as the chat."""
+
+from collections.abc import Iterable, Mapping
+from dataclasses import replace
+from functools import cached_property
+
+from handlers.grid import Cell, Column, Edit, Row, Summary, make_stamp, write_number
+from handlers.layout import Figure, Status
+from handlers.scoring.grids.base import SheetGrid, make_key
+from handlers.scoring.grids.cells import write_result
+from handlers.scoring.sheets.item_view import answer_words
+from handlers.scoring.sheets.proxy import open_draft, preview_draft
+from handlers.scoring.sheets.proxy_draft import read_typed
+from handlers.screen import button
+from models.criteria.rules.answers import NOTE_LIMIT
+from models.criteria.rules.items import work_out
+from models.criteria.rules.table import CriteriaTable, Item
+from models.scoring.queries.sheet import load_sheet_table
+from models.scoring.rules.totals import WHOLE, list_scorable
+from models.shared.text import many_lines
+
+TOTAL_KEY = "total"
+
+
+class ProxyGrid(SheetGrid):
+    """Points of items, parts or the whole sheet, for the head and the secretary."""
+
+    subtotal_column = "answer"
+    draft_route = "proxy.show"
+
+    def open(self, *, lock: bool) -> None:
+        del lock  # the draft is locked with the card that keeps it
+        self.found, self.draft = open_draft(self.turn, self.subject_id)
+
+    @cached_property
+    def table(self) -> CriteriaTable:
+        return load_sheet_table(self.turn.session, self.found, draft=True).table
+
+    @cached_property
+    def totals(self) -> dict[str, Item]:
+        """The items that stand for a part or for the whole sheet, by the keys of their rows."""
+        items = list_scorable(self.table)
+        parts = {make_key(part): items[part.code] for part in self.table.parts}
+        return {**parts, TOTAL_KEY: items[WHOLE]}
+
+    def read_revision(self) -> str:
+        return make_stamp(self.draft.kept)
+
+    def name_columns(self) -> dict[Column, str]:
+        t = self.t
+        return {
+            "name": t("Content"),
+            "maximum": t("Out of"),
+            "points": t("Points"),
+            "answer": t("Result"),
+            "note": t("Note"),
+        }
+
+    def summarize(self) -> Summary:
+        t, view = self.t, preview_draft(self.turn, self.found, self.draft)
+        return Summary(
+            t("Entering for %(unit)s", unit=self.found.unit_name),
+            Status(t("Unsent draft"), "waiting"),
+            t("Fill in the total, or the parts, or the items."),
+            Figure(t.points(view.points), f"/{t.points(self.table.scale.base_max)}"),
+            (button(t("Check and save"), "proxy.show", self.subject_id, style="primary"),),
+            self.write_subtotals(view.totals.by_part),
+        )
+
+    def list_keys(self) -> Iterable[str]:
+        return (*self.nodes, TOTAL_KEY)
+
+    def read_row(self, key: str) -> Row:
+        if (item := self.totals.get(key)) is None:
+            return super().read_row(key)
+        cell = Cell("points", write_number(self.draft.totals.get(item.code), self.t))
+        return Row(key, item.code, {**self.describe(item), "points": cell}, is_heading=True)
+
+    def read_item(self, item: Item) -> Row:
+        columns, value = self.describe(item), ""
+        if answer := self.draft.answers.get(item.code):
+            working = work_out(item, answer, assigned_target=self.found.targets.get(item.code))
+            points = None if answer.not_assigned else working.points
+            value = write_number(points, self.t) or write_result(answer, self.t)
+            columns["answer"] = answer_words(item, answer, self.t)
+        columns["points"] = Cell("points", value)
+        columns["note"] = Cell("note", self.draft.notes.get(item.code, ""))
+        return Row(make_key(item), item.code, columns, hint=self.draft.warnings.get(item.code, ""))
+
+    def write(self, edit: Edit, values: Mapping[str, str]) -> None:
+        draft, item = self.draft, self.totals.get(edit.key) or self.find_item(edit.key)
+        if typed := edit.values.get("points"):
+            answer = read_typed(item, typed, self.found.targets.get(item.code))
+            draft.put(self.table, item.code, answer)
+        elif "points" in edit.values:
+            draft.answers.pop(item.code, None)
+            draft.totals.pop(item.code, None)
+        if note := values.get("note"):
+            draft.notes[item.code] = many_lines(note, NOTE_LIMIT)
+        else:
+            draft.notes.pop(item.code, None)
+        self.turn = replace(self.turn, kept=draft.kept)

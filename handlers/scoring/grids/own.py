@@ -1,0 +1,185 @@
+"""A unit's own sheet as a grid."""
+
+from collections.abc import Mapping
+from decimal import Decimal
+from functools import cached_property
+
+from handlers.criteria.kinds.view import goal_of, unit_sign
+from handlers.documents.sheetbook.layout import sheet_stamp
+from handlers.grid import Cell, Column, Detail, Edit, NotSavedError, Row, Summary
+from handlers.layout import Figure, Status
+from handlers.scoring.grids.base import SheetGrid, make_key
+from handlers.scoring.grids.cells import join_cells, make_cells
+from handlers.scoring.sheets.evidence import given
+from handlers.scoring.sheets.item_view import answer_words, asked_line, terms, violation_line
+from handlers.scoring.sheets.question_view import describe_doubt
+from handlers.scoring.sheets.submission_view import approval_lines, late_line
+from handlers.screen import button, lines
+from handlers.turn import Upload
+from handlers.words import period_of, quote
+from models.criteria.rules.answers import PERCENT
+from models.criteria.rules.plausibility import find_doubt
+from models.criteria.rules.table import CriteriaTable, Item
+from models.scoring import access
+from models.scoring.actions import evidence
+from models.scoring.actions import sheet as act
+from models.scoring.queries.evidence import duplicates
+from models.scoring.queries.sheet import ItemState, SheetView, sheet_view
+from models.scoring.tables import SheetState
+
+
+class OwnGrid(SheetGrid):
+    """Answers, notes and evidence, for those who speak for the unit."""
+
+    def open(self, *, lock: bool) -> None:
+        turn = self.turn
+        if lock:  # in the order in which attaching and handing in take their locks
+            access.hold_period(turn.session, self.subject_id)
+        self.found = access.own_sheet(turn.session, turn.me, self.subject_id, turn.today, lock=lock)
+
+    @cached_property
+    def view(self) -> SheetView:
+        """The sheet with all its items."""
+        return sheet_view(self.turn.session, self.found, self.turn.now, self.turn.me.person_id)
+
+    @property
+    def table(self) -> CriteriaTable:
+        return self.view.loaded.table
+
+    def name_columns(self) -> dict[Column, str]:
+        t = self.t
+        return {
+            "name": t("Content"),
+            "maximum": t("Out of"),
+            "answer": t("Result"),
+            "points": t("Points"),
+            "evidence": t("Evidence"),
+            "note": t("Note"),
+        }
+
+    def summarize(self) -> Summary:
+        t, view, status = self.t, self.view, self.view.status
+        links = [button(t("Excel, PDF, more"), "sheet.show", self.subject_id)]
+        if status.editable:
+            links += [
+                button(t("Check and submit"), "sheet.check", self.subject_id, style="primary")
+            ]
+        is_submitted = status.state == SheetState.SUBMITTED
+        return Summary(
+            period_of(status.period, t),
+            Status(t("Submitted"), "good")
+            if is_submitted
+            else Status(t("Not submitted"), "waiting"),
+            t(
+                "%(done)s/%(all)s items · due %(day)s",
+                done=view.totals.answered,
+                all=view.totals.countable,
+                day=t.day(status.due_at, self.turn.now),
+            ),
+            Figure(t.points(view.points), f"/{t.points(self.table.scale.base_max)}"),
+            tuple(links),
+            self.write_subtotals(view.totals.by_part),
+            "" if is_submitted else self._write_warning(),
+        )
+
+    def _write_warning(self) -> str:
+        t, status = self.t, self.view.status
+        return lines(
+            late_line(status, t),
+            status.replaces
+            and t(
+                "✍️ The sheet entered by %(name)s counts until you submit this one.",
+                name=status.replaces.by,
+            ),
+            status.returned_why
+            and t("⚠️ The head of the cluster has returned the sheet. Reason:")
+            + quote(status.returned_why),
+            approval_lines(status, t),
+            not status.editable and t("The time for submitting is over."),
+        )
+
+    def read_item(self, item: Item) -> Row:
+        t, state = self.t, self.view.items[item.code]
+        takes_files, is_editable = self.view.takes_evidence(item.code), self.view.status.editable
+        columns = self.describe(item)
+        columns["points"] = "–" if state.points is None else t.points(state.points)
+        columns["evidence"] = self.count_evidence(state) or (t("+ Add") if takes_files else "")
+        columns["note"] = Cell("note", state.note) if is_editable else state.note
+        below: tuple[tuple[str, Cell | str], ...] = ()
+        if is_editable:
+            cells = make_cells(state, t)
+            columns["answer"] = cells.get("result", "")
+            below = tuple(
+                (violation_line(item, n, t), cells.get(each.code, ""))
+                for n, each in enumerate(item.violations)
+            )
+        elif state.answer:
+            columns["answer"] = answer_words(item, state.answer, t)
+        return Row(
+            make_key(item),
+            item.code,
+            columns,
+            hint=self._write_hint(state),
+            below=below,
+            changed_by=state.by,
+            takes_files=takes_files,
+        )
+
+    def _write_hint(self, state: ItemState) -> str:
+        t, item, goal = self.t, state.item, goal_of(state)
+        if state.answer and state.answer.points is not None:
+            return t("Points as written in the unit's table; no result was stated.")
+        if state.complete and state.points is None:
+            return t("→ computed for the whole cluster after the deadline")
+        if state.not_assigned:
+            return t("target not assigned")
+        if goal and (goal, item.unit) != (Decimal(100), PERCENT):
+            return t("Target of the unit: %(target)s", target=t.points(goal) + unit_sign(item))
+        return terms(state, t) if item.per_unit else ""
+
+    def read_detail(self, key: str) -> Detail:
+        t, item = self.t, self.find_item(key)
+        state = self.view.items[item.code]
+        place = (self.subject_id, state.number)
+        links = [
+            button(t("Open this item"), "sheet.item", *place),
+            button(t("Manage evidence"), "evidence.show", *place),
+        ]
+        text = lines(
+            terms(state, t),
+            item.na_allowed and t("If it was not assigned, enter “không giao”."),
+            asked_line(self.view, state, t),
+        )
+        uses = duplicates(self.turn.session, self.found)
+        return self.show_evidence(self.view, item, text, uses, links)
+
+    def write(self, edit: Edit, values: Mapping[str, str]) -> None:
+        turn, state = self.turn, self.view.items[self.find_item(edit.key).code]
+        sheet, code = (turn.session, turn.me, self.subject_id), state.item.code
+        if answered := [value for name, value in edit.values.items() if name != "note"]:
+            if typed := join_cells(state.item, values):
+                if "result" in edit.values and not edit.confirmed:
+                    self._check_plausible(state, values["result"])
+                act.answer(*sheet, str(state.number), typed, None, turn.now)
+            elif any(answered):
+                raise NotSavedError(self.t("Enter the result too."))
+            else:
+                cleared = {code: act.Wanted(None, state.note)}
+                act.apply(*sheet, cleared, sheet_stamp(self.view), turn.now)
+        if values["note"] != state.note:
+            act.annotate(*sheet, code, values["note"], turn.now)
+        del self.view
+
+    def _check_plausible(self, state: ItemState, typed: str) -> None:
+        t, item = self.t, state.item
+        if doubt := find_doubt(item, typed, state.target):
+            read = describe_doubt(state, doubt, t)
+            if doubt.likely is None:
+                raise NotSavedError(t("Is “%(read)s” meant?", read=read), "doubt")
+            likely = t.points(doubt.likely) + unit_sign(item)
+            raise NotSavedError(t("%(read)s or %(likely)s?", read=read, likely=likely), "doubt")
+
+    def attach(self, key: str, upload: Upload) -> None:
+        turn, code = self.turn, self.find_item(key).code
+        evidence.attach(turn.session, turn.me, self.subject_id, code, given(upload), "", turn.now)
+        del self.view
