@@ -223,11 +223,9 @@ def typed(turn: Turn) -> Screen:
         return _read_back(turn) or _give_several(turn, pairs)
     if len(turn.args) < 2:  # noqa: PLR2004 - a section is on screen, not an item
         raise UnknownItem(turn.text)
-    sheet_id, number, seen = turn.number(0), turn.number(1), turn.number(2)
-    saved = act.answer_if_plausible(
-        turn.session, turn.me, sheet_id, str(number), turn.text, seen, turn.now
-    )
-    return _after(turn, saved) if saved else ask_if_meant(turn, number, turn.text, seen)
+    sheet_id, key, seen = turn.number(0), turn.word(1), turn.number(2)
+    saved = act.answer_if_plausible(turn.session, turn.me, sheet_id, key, turn.text, seen, turn.now)
+    return _after(turn, saved) if saved else ask_if_meant(turn, turn.number(1), turn.text, seen)
 
 
 def ask_if_meant(turn: Turn, number: int, text: str, seen: int) -> Screen:
