@@ -20,6 +20,7 @@ from handlers.people import consent, moving, people, seats, units
 from handlers.record import record
 from handlers.reminders import reminders
 from handlers.scoring import (
+    accepting,
     agreeing,
     appraisal,
     cross,
@@ -134,6 +135,7 @@ FEATURES: tuple[Any, ...] = (
     record,
     reminders,
     chair,
+    accepting,
 )
 
 

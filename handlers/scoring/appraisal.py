@@ -193,7 +193,7 @@ def _whole(turn: Turn, sheet_id: int) -> Screen:
 
 def _untold(turn: Turn, period_id: int) -> list[int]:
     """The sheets that wait for me, in the order of the list."""
-    return [each.sheet_id for each in _overview(turn, period_id).to_accept]
+    return [each.sheet_id for each in read_overview(turn, period_id).to_accept]
 
 
 def _next(left: Sequence[int], sheet_id: int) -> int | None:
@@ -212,15 +212,15 @@ def accept(turn: Turn) -> Screen:
     if seen.told_at is None:
         act.agree_rest(turn.session, turn.me, sheet_id, "", turn.now)
         if not seen.awaited and not seen.from_outside:
-            _send_result(turn, sheet_id)
+            send_result(turn, sheet_id)
     period_id, words = seen.sheet.status.period.period_id, view.accepted(seen, turn.t)
     following = _next(_untold(turn, period_id), sheet_id)
     if following is None:
-        return view.overview(_overview(turn, period_id), 0, turn.t).noticing(words)
+        return view.overview(read_overview(turn, period_id), 0, turn.t).noticing(words)
     return replace(_whole(turn, following).noticing(words), unasked=True)
 
 
-def _send_result(turn: Turn, sheet_id: int) -> bool:
+def send_result(turn: Turn, sheet_id: int) -> bool:
     """Tell a unit its appraisal, with as much time to explain as the conference leaves."""
     period = judged_sheet(turn.session, turn.me, sheet_id, turn.today).period
     usual = end_of_working_day(turn.now, act.DAYS_TO_EXPLAIN)
@@ -230,7 +230,7 @@ def _send_result(turn: Turn, sheet_id: int) -> bool:
 
 def tell(turn: Turn) -> Screen:
     """Send the result to the unit."""
-    new = _send_result(turn, turn.number(0))
+    new = send_result(turn, turn.number(0))
     seen = _seen(turn)
     screen = _front(turn, seen)
     if seen.unreachable:
@@ -340,7 +340,7 @@ def explained_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
 # A period's appraisal: how far each unit is, who appraises, which explanations wait.
 
 
-def _overview(turn: Turn, period_id: int) -> Overview:
+def read_overview(turn: Turn, period_id: int) -> Overview:
     """A period's appraisal, for those who appraise any of its sheets or run the cluster."""
     period = scoring_access.appraised_period(turn.session, turn.me, period_id)
     reader = reader_of(turn.session, turn.me, period, turn.today)
@@ -352,18 +352,18 @@ def _overview(turn: Turn, period_id: int) -> Overview:
 
 def show_period(turn: Turn) -> Screen:
     """The units; a second argument turns the pages."""
-    return view.overview(_overview(turn, turn.number(0)), turn.page_at(1), turn.t)
+    return view.overview(read_overview(turn, turn.number(0)), turn.page_at(1), turn.t)
 
 
 def answers(turn: Turn) -> Screen:
     """The explanations that wait for me."""
-    return view.answers(_overview(turn, turn.number(0)), turn.t)
+    return view.answers(read_overview(turn, turn.number(0)), turn.t)
 
 
 def team(turn: Turn) -> Screen:
     """Who appraises beside the head."""
     period = scoring_access.period_to_finish(turn.session, turn.me, turn.number(0))
-    state = _overview(turn, turn.number(0))
+    state = read_overview(turn, turn.number(0))
     units = member_units(turn.session, period.cluster_id, turn.today)
     others = tuple(unit for unit in units if Office.HEAD not in unit.offices)
     return view.team(state, others, state.appointed_ids, turn.t)
@@ -383,7 +383,7 @@ def dismiss(turn: Turn) -> Screen:
 
 def appointed_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     """To the unit that was named, while it is."""
-    state = _overview(turn, params["period"])
+    state = read_overview(turn, params["period"])
     if params["unit"] not in state.appointed_ids or state.period.stage.is_fixed:
         return None
     return explaining_view.appointed(state.period, turn.t)

@@ -175,7 +175,11 @@ def one_by_one(state: Overview, t: Translator) -> Rows:
         len(state.to_accept),
     )
     style = "" if state.waiting else "primary"
-    return ((button(words, "appraisal.whole", state.to_accept[0].sheet_id, style=style),),)
+    rows = [(button(words, "appraisal.whole", state.to_accept[0].sheet_id, style=style),)]
+    if len(state.acceptable) > 1:
+        label = t("Accept %(count)s sheets at once", count=len(state.acceptable))
+        rows.append((button(label, "appraisal.acceptable", state.period.period_id, role="link"),))
+    return tuple(rows)
 
 
 def _unit_buttons(state: Overview, rows: Sequence[UnitAppraisal]) -> Rows:

@@ -105,6 +105,13 @@ class Overview:
         return tuple(row for row in self.rows if row.mine and row.submitted and row.left)
 
     @property
+    def acceptable(self) -> tuple[UnitAppraisal, ...]:
+        """The waiting sheets without an open question or a part that an outside body owes."""
+        if self.from_outside or self.period.stage is not Stage.APPRAISAL:
+            return ()
+        return tuple(x for x in self.to_accept if not (x.told or x.questions or x.awaited))
+
+    @property
     def submitted(self) -> int:
         """How many sheets there are to appraise."""
         return sum(row.submitted for row in self.rows)

@@ -1,0 +1,78 @@
+"""Accept the waiting sheets at once, as declared wherever no appraiser has changed them."""
+
+from dataclasses import replace
+
+from handlers.arguments import with_args
+from handlers.i18n import Translator
+from handlers.layout import Entry, Layout
+from handlers.route import pack
+from handlers.scoring.appraisal import read_overview, send_result, show_period
+from handlers.screen import Screen, button, compose
+from handlers.turn import Turn
+from models.record.rules import digest
+from models.scoring.actions.appraisal import agree_rest
+from models.scoring.queries.appraisal import AppraisalView, appraised
+from models.scoring.queries.appraising import UnitAppraisal
+
+Sheets = list[tuple[UnitAppraisal, AppraisalView]]
+
+
+def _list_acceptable(turn: Turn, period_id: int) -> Sheets:
+    rows = read_overview(turn, period_id).acceptable
+    return [(row, appraised(turn.session, turn.me, row.sheet_id, turn.now)) for row in rows]
+
+
+def _take_fingerprint(sheets: Sheets) -> str:
+    return digest([[row.sheet_id, str(view.sheet.points)] for row, view in sheets])[:8]
+
+
+def _note_exceptions(view: AppraisalView, t: Translator) -> str:
+    unproven, changed = sum(x.unproven for x in view.sheet.items.values()), len(view.differing)
+    notes = (
+        unproven and t.n("%(count)s item lacks evidence", "%(count)s items lack evidence", unproven),
+        changed and t.n("%(count)s changed item stays so", "%(count)s changed items stay so", changed),
+    )
+    return "; ".join(each for each in notes if isinstance(each, str))
+
+
+@with_args
+def show_acceptable(turn: Turn, period_id: int) -> Screen:
+    """List the sheets with their totals and missing evidence, before they are accepted."""
+    t, sheets = turn.t, _list_acceptable(turn, period_id)
+    if not sheets:
+        return show_period(replace(turn, args=turn.args[:1]))
+    entries = tuple(
+        Entry(row.short_name, t.points(view.sheet.points), note=_note_exceptions(view, t))
+        for row, view in sheets
+    )
+    footnote = t("Units that have joined are told at once. Points can still be changed afterwards.")
+    layout = Layout(t("Accept as declared"), entries=entries, footnote=footnote)
+    label = t.n("Accept this %(count)s sheet", "Accept these %(count)s sheets", len(sheets))
+    accept = button(
+        label, "appraisal.accept_all", period_id, _take_fingerprint(sheets), style="primary"
+    )
+    back = button(t("◀️ All units"), "appraisal.show", period_id, role="back")
+    return compose(layout, ((accept,), (back,)), route=pack("appraisal.acceptable", period_id))
+
+
+@with_args
+def accept_acceptable(turn: Turn, period_id: int, fingerprint: str) -> Screen:
+    """Accept exactly the sheets and totals that were on screen, and tell their units."""
+    sheets = _list_acceptable(turn, period_id)
+    if sheets and fingerprint != _take_fingerprint(sheets):
+        changed = turn.t("⚠️ The sheet has changed meanwhile. Please look at it again.")
+        return show_acceptable(turn).noticing(changed)
+    for row, _ in sheets:
+        agree_rest(turn.session, turn.me, row.sheet_id, "", turn.now)
+        send_result(turn, row.sheet_id)
+    screen = show_period(replace(turn, args=turn.args[:1]))
+    if names := [row.short_name for row, _ in sheets if row.unreachable]:
+        t = turn.t
+        return screen.noticing(
+            t("Please tell these units their result yourself: %(units)s.", units=t.joined(names))
+        )
+    return screen
+
+
+ROUTES = {"appraisal.acceptable": show_acceptable}
+ACTS = {"appraisal.accept_all": accept_acceptable}
