@@ -12,6 +12,7 @@ from handlers.scoring.sheets import filing, workbook
 from handlers.screen import Screen
 from handlers.tables import ACTS, ANSWERS, COMMANDS, FILES, FORMS, GROUP_ROUTES, NODS, ROUTES
 from handlers.turn import Turn
+from handlers.voting.conference.chair import lead_back
 from handlers.voting.conference.way_back import hide_way_back, keep_way_back
 from models.shared.post import Card
 from models.shared.refusals import (
@@ -49,7 +50,8 @@ def handle(turn: Turn, event: Event, card: Card) -> Result:
     """What the event leads to. Raises Refusal, or FileWanted for a file not fetched yet."""
     drafts = Drafts(hide_way_back(turn), card, event.text if event.kind == "tap" else "")
     result = _route(drafts.turn, event, card)
-    return replace(result, screen=keep_way_back(turn, drafts.save(result.screen)))
+    request = {"tap": event.text, "file": card.takes}.get(event.kind, "")
+    return replace(result, screen=lead_back(turn, request, drafts.save(result.screen)))
 
 
 def _route(turn: Turn, event: Event, card: Card) -> Result:

@@ -12,12 +12,14 @@ from handlers.documents.paper.letterhead import BLANK, Letterhead, head_of_paper
 from handlers.documents.paper.score_paper import roman
 from handlers.documents.word import Column, Official, as_docx, as_pdf, said
 from handlers.i18n import Translator
+from handlers.voting.conference.words import list_step_names
 from handlers.words import office_name
 from handlers.year.meetings.rollcall_view import day_of, hour
 from models.people.tables import Office
 from models.scoring.queries.scores import ScoreTable
 from models.scoring.rules.stages import TableApproval
 from models.voting.queries.minutes import Member, Minutes
+from models.voting.rules.conference import StepKind
 from models.year.queries.rollcall import Roll, RollUnit
 from models.year.rules.meeting import Span, guests, most_at_once, quorate
 from models.year.tables import Reply
@@ -64,6 +66,7 @@ def minutes(state: Minutes, t: Translator, table: ScoreTable | None = None) -> O
         paper.point(title, value)
     paper.point(said(t("8. Quorum:")), quorum_sentence(roll, t))
     _contents(paper, roll, t)
+    _add_proceedings(paper, state, 3 if table is None else 4, t)
     parts = count(3)
     if table is not None:
         _agreed(paper, table, next(parts), t)
@@ -84,6 +87,31 @@ def _contents(paper: Official, roll: Roll, t: Translator) -> None:
         paper.point(said(t("Opinions at the meeting:")))
     for each in roll.said:
         paper.say(f"- {each}")
+
+
+def _add_proceedings(paper: Official, state: Minutes, votes_part: int, t: Translator) -> None:
+    """List the steps in the order held; `votes_part` is the part that has their votes."""
+    held = state.proceedings
+    if not any(step.kind.is_movable for step in held.steps):
+        return
+    names = list_step_names(state.issuing.kind, held.agreement_year, t) | {
+        StepKind.TABLE: t("Review of the score table"),
+        StepKind.CLOSE: t("Closing of the meeting"),
+    }
+    notes = {
+        StepKind.AGREEMENT: t(
+            "%(signed)s/%(all)s units signed", signed=held.signed, all=held.signers
+        )
+    }
+    if held.locked_at:
+        notes[StepKind.TABLE] = t("locked at %(when)s", when=hour(held.locked_at, state.roll, t))
+    see_votes = t("result in part %(part)s", part=roman(votes_part))
+    paper.point(said(t("The meeting proceeded as follows:")), sticky=True)
+    for step in held.steps:
+        name = t("Vote on “%(title)s”", title=step.title) if step.title else names[step.kind]
+        note = see_votes if step.has_votes and state.results else notes.get(step.kind)
+        remark = f" ({said(note)})" if note else ""
+        paper.say(f"- {hour(step.at, state.roll, t)}: {said(name)}{remark}.")
 
 
 def _agreed(paper: Official, table: ScoreTable, part: int, t: Translator) -> None:
@@ -286,7 +314,7 @@ def programme_points(programme: str) -> list[str]:
 
 
 def _usual_points(t: Translator) -> list[str]:
-    return [said(each) for each in (t("Reports heard"), t("Opinions"), t("Votes and results"))]
+    return [said(each) for each in (t("Reports heard"), t("Opinions"))]
 
 
 def _closing(roll: Roll, t: Translator) -> str:

@@ -8,8 +8,8 @@ import inspect
 import sys
 from contextlib import contextmanager
 
-STRICTER_THAN_ACTION = {"voting.paper"}
-"""On the head's opening screen; the secretary makes the same change by `agenda.set`."""
+STRICTER_THAN_ACTION = {"voting.paper", "chair.open", "chair.close"}
+"""The head's buttons that also do what the secretary may: draft motions, number count minutes."""
 
 
 @contextmanager

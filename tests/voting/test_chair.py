@@ -13,6 +13,7 @@ from models.voting.tables import HonourProposal, Motion, MotionState
 from models.year.actions.invited import Answer
 from models.year.tables import Meeting, MeetingKind, Presence, Reply
 from tests.scoring.way import Way
+from tests.test_late_starter import read_word
 from tests.voting.sessions import Sitting
 from tests.year.meetings import STARTS, Gathering, living
 
@@ -293,3 +294,22 @@ async def test_the_way_back_ends_at_home(election):
     await election.phone.send("/start")
     await election.phone.tap_data(f"rollcall.show:{election.meeting.id}")
     assert BACK not in election.phone.buttons[-1]
+
+
+async def test_closing_hands_over_minutes_in_the_order_held(stage, election):
+    await election.tap("Thể lệ", BACK, "Biểu quyết nhanh")  # the election is drafted first
+    await election.phone.send("Đi thăm mô hình ở Sầm Sơn?")
+    await election.tap(election.action)
+    await election.show()
+    await election.vote(*["yes"] * 8)
+    await election.follow("Mở bỏ phiếu")
+    await election.vote(*[0] * 8)
+    await election.tap("Bỏ qua bước", "Bỏ qua bước")
+    assert "Chưa xong: Bầu Cụm trưởng, Cụm phó; Ký giao ước năm 2027" in election.text
+    await election.follow("Bế mạc và nhận biên bản")
+    minutes, count = (read_word(x) for name, x in election.phone.files if name.endswith(".docx"))
+    for paper in (minutes, count):
+        assert paper.index("Sầm Sơn") < paper.index("Bầu Cụm trưởng")
+    assert "Ký giao ước" not in minutes
+    assert "Biểu quyết và kết quả" not in minutes
+    assert "đến muộn: không" in minutes, "the roll call itself began ten minutes late"

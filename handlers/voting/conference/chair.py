@@ -15,6 +15,7 @@ from handlers.voting.conference.score_panels import get_period
 from handlers.voting.conference.screen import read_step, show_chair, show_step, show_steps
 from handlers.voting.conference.step_panels import list_elected
 from handlers.voting.conference.vote_panels import list_boards
+from handlers.voting.conference.way_back import keep_way_back, recall_meeting
 from handlers.voting.count_files import issue_count_minutes
 from handlers.voting.opening import open_or_warn
 from handlers.voting.words import session_title
@@ -192,6 +193,18 @@ def send_papers(turn: Turn, meeting_id: int) -> Screen:
         for paper in papers_of(turn.session, turn.session.get_one(ReviewSession, session_id)):
             counts += load_edition(turn, issue_count_minutes(turn, paper.id or 0))
     return show_chair(turn, meeting_id).sending(*rollcall.minutes(turn).files, *counts)
+
+
+_ERRANDS = frozenset({"agreement.put", "agreement.page"})
+"""Acts of other screens after which nothing is left to do there."""
+
+
+def lead_back(turn: Turn, request: str, screen: Screen) -> Screen:
+    """Return to the chair's screen if this request ended an errand from it; else offer the way."""
+    meeting_id = recall_meeting(turn)
+    if meeting_id and request.partition(":")[0] in _ERRANDS:
+        return show_chair(turn, meeting_id).noticing(screen.notice).sending(*screen.files)
+    return keep_way_back(turn, screen)
 
 
 ROUTES = {"chair.show": show_step, "chair.steps": show_steps, "chair.new": offer_start}

@@ -17,6 +17,12 @@ def remember_meeting(turn: Turn, screen: Screen, meeting_id: int) -> Screen:
     return replace(screen, kept={**screen.kept, _KEY: [meeting_id, turn.today.isoformat()]})
 
 
+def recall_meeting(turn: Turn) -> int | None:
+    """Return the meeting from whose chair's screen the card came today."""
+    meeting_id, day = turn.kept.get(_KEY, (None, ""))
+    return int(meeting_id) if day == turn.today.isoformat() else None
+
+
 def hide_way_back(turn: Turn) -> Turn:
     """Return the turn as a handler sees it, with only what handlers have kept."""
     return replace(turn, kept={key: each for key, each in turn.kept.items() if key != _KEY})
@@ -24,8 +30,8 @@ def hide_way_back(turn: Turn) -> Turn:
 
 def keep_way_back(turn: Turn, screen: Screen) -> Screen:
     """Add the button to the chair's screen, if the card came from there."""
-    meeting_id, day = turn.kept.get(_KEY, (0, ""))
-    if day != turn.today.isoformat() or _KEY in screen.kept or screen.route.startswith("home."):
+    meeting_id = recall_meeting(turn)
+    if not meeting_id or _KEY in screen.kept or screen.route.startswith("home."):
         return screen
     back = button(turn.t("Back to the conference"), "chair.show", meeting_id, role="link")
     if all(each.to != back.to for row in screen.rows for each in row):

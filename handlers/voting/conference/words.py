@@ -4,13 +4,20 @@ from markupsafe import Markup
 
 from handlers.i18n import Translator
 from handlers.words import office_name
-from models.people.tables import Office
+from models.people.tables import ClusterKind, Office
 from models.voting.queries.conference import Conference
 from models.voting.rules.conference import StepKind
 
 
 def name_step(conference: Conference, kind: StepKind, t: Translator) -> Markup:
     """Return a step's title, without its number."""
+    return list_step_names(conference.cluster.kind, conference.agreement_year, t)[kind]
+
+
+def list_step_names(
+    cluster: ClusterKind, agreement_year: int, t: Translator
+) -> dict[StepKind, Markup]:
+    """Return the titles of all steps, as this kind of cluster calls them."""
     return {
         StepKind.ROLL: t("Roll call"),
         StepKind.TABLE: t("The scores"),
@@ -18,10 +25,10 @@ def name_step(conference: Conference, kind: StepKind, t: Translator) -> Markup:
         StepKind.HONOURS: t("Choice of honours"),
         StepKind.ELECTION: t(
             "Election of %(head)s and %(deputy)s",
-            head=office_name(Office.HEAD, conference.cluster.kind, t),
-            deputy=office_name(Office.DEPUTY, conference.cluster.kind, t),
+            head=office_name(Office.HEAD, cluster, t),
+            deputy=office_name(Office.DEPUTY, cluster, t),
         ),
-        StepKind.AGREEMENT: t("Signing the agreement for %(year)s", year=conference.agreement_year),
+        StepKind.AGREEMENT: t("Signing the agreement for %(year)s", year=agreement_year),
         StepKind.OTHER: t("Other votes"),
         StepKind.CLOSE: t("Closing and minutes"),
-    }[kind]
+    }

@@ -1,7 +1,7 @@
 """What minutes and other official papers can say by themselves."""
 
-from collections.abc import Sequence
-from dataclasses import dataclass, replace
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass, field, replace
 from datetime import date, datetime
 
 from sqlmodel import Session, col, select
@@ -15,6 +15,7 @@ from models.record.tables import IssuedPaper, RecordEntry
 from models.shared.days import local_date
 from models.shared.tables import columns
 from models.voting.queries.motion import motions_of
+from models.voting.queries.proceedings import Proceedings, read_proceedings
 from models.voting.queries.results import Result, results_in, results_of
 from models.voting.rules.motion import TieStep
 from models.voting.tables import LotDraw, Motion, PaperCount, ReviewSession
@@ -265,11 +266,16 @@ def count_minutes(session: Session, me: Actor, paper_id: int) -> CountMinutes:
         head=signing[Office.HEAD],
         secretary=signing[Office.SECRETARY],
         tellers=_tellers(session, motions, paper.at),
-        results=_results(session, motions, paper.at),
+        results=_sort_as_held(_results(session, motions, paper.at)),
         checkpoint=_checkpoint(session, found, paper.chain_head),
         supplement=before is not None,
         earlier=tuple(x for x in numbered(session, found, who.sign) if x.paper_id < paper_id),
     )
+
+
+def _sort_as_held(results: Iterable[Result]) -> tuple[Result, ...]:
+    """Sort votes by their opening; those opened together keep the order of the agenda."""
+    return tuple(sorted(results, key=lambda each: (each.opened_at, each.session_id, each.opening)))
 
 
 def _session_of(session: Session, paper: IssuedPaper) -> ReviewSession | None:
@@ -373,6 +379,7 @@ class Minutes:
     """What was voted on in its scoring sessions, in their order."""
     checkpoints: tuple[Checkpoint, ...] = ()
     """The heads of the record's chains that hold these results."""
+    proceedings: Proceedings = field(default_factory=Proceedings)
 
 
 def minutes_of(session: Session, roll: Roll, until: datetime | None = None) -> Minutes:
@@ -380,12 +387,14 @@ def minutes_of(session: Session, roll: Roll, until: datetime | None = None) -> M
     day = local_date(roll.starts_at)
     year = roll.year if roll.kind in REVIEWS else None
     signing = _signing(session, roll.cluster_id, day, year, roll)
+    ended = until or roll.closed_at
     return Minutes(
         roll,
         issuing(session, roll.cluster_id, day),
         signing[Office.HEAD],
         signing[Office.SECRETARY],
         *_voted_on(session, roll, until),
+        read_proceedings(session, roll.meeting_id, ended) if ended else Proceedings(),
     )
 
 
@@ -397,7 +406,8 @@ def _voted_on(
         ReviewSession.meeting_id == roll.meeting_id, col(ReviewSession.dropped_at).is_(None)
     )
     sessions = session.exec(query.order_by(col(ReviewSession.id))).all()
-    results = tuple(result for each in sessions for result in results_in(session, each).ended)
+    ended = (result for each in sessions for result in results_in(session, each).ended)
+    results = _sort_as_held(ended)
     entries = columns(RecordEntry.seq, RecordEntry.hash).filter_by(cluster_id=roll.cluster_id)
     if until is not None:
         results = tuple(each for each in results if (each.closed_at or until) <= until)

@@ -1,0 +1,94 @@
+"""What a meeting has done, in the order in which it did it, for its minutes."""
+
+from collections.abc import Iterator
+from dataclasses import dataclass
+from datetime import datetime
+
+from sqlmodel import Session, select
+
+from models.scoring.tables import TableVersion
+from models.voting.queries.conference import Conference, load_conference
+from models.voting.queries.honours import proposals_of
+from models.voting.rules.conference import StepKind
+from models.year.tables import Meeting
+
+
+@dataclass(frozen=True, slots=True)
+class HeldStep:
+    """A step that took place. Outside the usual steps each question is one, with its `title`."""
+
+    kind: StepKind
+    at: datetime
+    title: str = ""
+    has_votes: bool = False
+
+
+@dataclass(frozen=True, slots=True)
+class Proceedings:
+    """The steps that took place, and how the table and the agreement stood at their end."""
+
+    steps: tuple[HeldStep, ...] = ()
+    locked_at: datetime | None = None
+    agreement_year: int = 0
+    signed: int = 0
+    signers: int = 0
+
+
+def read_proceedings(session: Session, meeting_id: int, until: datetime) -> Proceedings:
+    """Read what happened from the roll call to the closing, or to `until` if that is earlier."""
+    meeting = session.get_one(Meeting, meeting_id)
+    since, until = meeting.roll_opened_at, min(until, meeting.closed_at or until)
+    if since is None:
+        return Proceedings()
+    conference = load_conference(session, meeting, until)
+    locks = [at for at in _list_locks(session, conference) if since <= at <= until]
+    events = [HeldStep(StepKind.ROLL, since), *_list_events(session, conference, locks)]
+    held = sorted((each for each in events if since <= each.at <= until), key=lambda x: x.at)
+    units = conference.agreement.units if conference.agreement else ()
+    return Proceedings(
+        _drop_repetitions(held),
+        max(locks, default=None),
+        conference.agreement_year,
+        sum(bool(unit.signed and unit.at and unit.at <= until) for unit in units),
+        len(units),
+    )
+
+
+def _list_locks(session: Session, conference: Conference) -> list[datetime]:
+    if conference.period is None:
+        return []
+    return [*session.exec(select(TableVersion.at).filter_by(period_id=conference.period.id))]
+
+
+def _list_events(
+    session: Session, conference: Conference, locks: list[datetime]
+) -> Iterator[HeldStep]:
+    meeting, agreement = conference.meeting, conference.agreement
+    yield from _list_votes(conference)
+    yield from (HeldStep(StepKind.TABLE, at) for at in locks)
+    if conference.find_step(StepKind.HONOURS):
+        for proposal in proposals_of(session, meeting.cluster_id, meeting.year):
+            yield HeldStep(StepKind.HONOURS, proposal.at)
+    if agreement and conference.find_step(StepKind.AGREEMENT):
+        for at in filter(None, [agreement.at, *(unit.at for unit in agreement.units)]):
+            yield HeldStep(StepKind.AGREEMENT, at)
+    if meeting.closed_at:
+        yield HeldStep(StepKind.CLOSE, meeting.closed_at)
+
+
+def _list_votes(conference: Conference) -> Iterator[HeldStep]:
+    for step in conference.steps:
+        for motion in step.motions:
+            if motion.opened_at is None or motion.closed_at is None:
+                continue
+            if step.kind is StepKind.APPROVAL:
+                yield HeldStep(StepKind.TABLE, motion.opened_at)
+            title = motion.title if step.kind is StepKind.OTHER else ""
+            yield HeldStep(step.kind, motion.opened_at, title, has_votes=True)
+
+
+def _drop_repetitions(held: list[HeldStep]) -> tuple[HeldStep, ...]:
+    first: dict[tuple[StepKind, str], HeldStep] = {}
+    for each in held:
+        first.setdefault((each.kind, each.title), each)
+    return tuple(first.values())
