@@ -11,6 +11,7 @@ from handlers.screen import Screen, button, compose
 from handlers.turn import Turn
 from models.record.rules import digest
 from models.scoring.actions.appraisal import agree_rest
+from models.scoring.actions.stage import close_scoring
 from models.scoring.queries.appraisal import AppraisalView, appraised
 from models.scoring.queries.appraising import UnitAppraisal
 
@@ -29,8 +30,10 @@ def _take_fingerprint(sheets: Sheets) -> str:
 def _note_exceptions(view: AppraisalView, t: Translator) -> str:
     unproven, changed = sum(x.unproven for x in view.sheet.items.values()), len(view.differing)
     notes = (
-        unproven and t.n("%(count)s item lacks evidence", "%(count)s items lack evidence", unproven),
-        changed and t.n("%(count)s changed item stays so", "%(count)s changed items stay so", changed),
+        unproven
+        and t.n("%(count)s item lacks evidence", "%(count)s items lack evidence", unproven),
+        changed
+        and t.n("%(count)s changed item stays so", "%(count)s changed items stay so", changed),
     )
     return "; ".join(each for each in notes if isinstance(each, str))
 
@@ -51,8 +54,11 @@ def show_acceptable(turn: Turn, period_id: int) -> Screen:
     accept = button(
         label, "appraisal.accept_all", period_id, _take_fingerprint(sheets), style="primary"
     )
+    singly = button(t("Look at each sheet"), "appraisal.whole", sheets[0][0].sheet_id, role="link")
     back = button(t("◀️ All units"), "appraisal.show", period_id, role="back")
-    return compose(layout, ((accept,), (back,)), route=pack("appraisal.acceptable", period_id))
+    return compose(
+        layout, ((accept,), (singly,), (back,)), route=pack("appraisal.acceptable", period_id)
+    )
 
 
 @with_args
@@ -74,5 +80,12 @@ def accept_acceptable(turn: Turn, period_id: int, fingerprint: str) -> Screen:
     return screen
 
 
+@with_args
+def begin_appraisal(turn: Turn, period_id: int) -> Screen:
+    """Close self-scoring, and list the sheets that wait."""
+    close_scoring(turn.session, turn.me, period_id, turn.now)
+    return show_acceptable(turn).noticing(turn.t("✅ Self-scoring is closed; appraisal begins."))
+
+
 ROUTES = {"appraisal.acceptable": show_acceptable}
-ACTS = {"appraisal.accept_all": accept_acceptable}
+ACTS = {"appraisal.begin": begin_appraisal, "appraisal.accept_all": accept_acceptable}

@@ -32,23 +32,31 @@ def list_units(state: Board, page: int, t: Translator) -> Screen:
     rows = sorted((row for row in state.rows if row.may_enter), key=lambda row: bool(row.proxy))
     here = paged(rows, page, UNITS_SHOWN, "proxy.units", period_id)
     waiting = any(row.proxy is None for row in rows)
+    is_complete = state.may_run and not state.owing and state.period.stage is Stage.SCORING
     text = blocks(
         lines(bold(t("✍️ Enter for a unit")), small(period_of(state.period, t))),
         t("Which unit has sent its sheet on paper or as a file?")
         if waiting
         else t("No other unit is left to enter."),
         any(row.proxy for row in rows) and small(t("✅ entered already; press to correct it.")),
+        is_complete and t("Once self-scoring is closed, no unit can change its sheet."),
     )
     units = [
         button(f"{'✅' if row.proxy else '⬜'} {row.short_name}", "proxy.show", row.sheet_id)
         for row in here.rows
     ]
     back = button(
-        t("◀️ Back to the board"), "board.show", period_id, style="" if waiting else "primary"
+        t("◀️ Back to the board"),
+        "board.show",
+        period_id,
+        style="" if waiting or is_complete else "primary",
+    )
+    close = button(
+        t("Close self-scoring and appraise"), "appraisal.begin", period_id, style="primary"
     )
     return Screen(
         text,
-        (*grid(units, 2), *here.turning, (back,)),
+        (*grid(units, 2), *here.turning, *([(close,)] if is_complete else []), (back,)),
         route=here.route,
         topic=f"board:{period_id}",
     )
