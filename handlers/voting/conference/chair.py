@@ -18,6 +18,7 @@ from handlers.voting.conference.vote_panels import list_boards
 from handlers.voting.conference.way_back import keep_way_back, recall_meeting
 from handlers.voting.count_files import issue_count_minutes
 from handlers.voting.opening import open_or_warn
+from handlers.voting.paper_ballots import send_ballots
 from handlers.voting.words import session_title
 from handlers.words import home_button
 from handlers.year.meetings import rollcall
@@ -37,6 +38,7 @@ from models.voting.queries.honours import list_proposable
 from models.voting.queries.minutes import papers_of
 from models.voting.queries.motion import has_roll
 from models.voting.refusals import NothingToOpen
+from models.voting.rules.motion import Form
 from models.voting.tables import Motion, ReviewSession
 from models.year.actions.meeting import year_of
 from models.year.actions.rollcall import end, meeting_going_on
@@ -143,7 +145,11 @@ def _draft_votes(turn: Turn, context: StepContext) -> list[Motion]:
 
 def _open_votes(turn: Turn, context: StepContext) -> Screen | None:
     drafts = _draft_votes(turn, context)
-    return open_or_warn(turn, drafts[0].session_id, [each.id or 0 for each in drafts])
+    session_id = drafts[0].session_id
+    warning = open_or_warn(turn, session_id, [each.id or 0 for each in drafts])
+    if warning is None and any(each.form is Form.PAPER for each in drafts):
+        return send_ballots(replace(turn, args=(str(session_id),)))
+    return warning
 
 
 def _show_rules(turn: Turn, context: StepContext) -> Screen:

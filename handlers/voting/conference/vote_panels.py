@@ -88,7 +88,7 @@ def draw_running(context: StepContext) -> Panel:
     board = min(boards, key=lambda x: (not (x.missing or x.hands_missing), not x.can_end))
     vote = board.progress
     entitled = [unit for unit in vote.roll if not unit.excluded]
-    missing = [unit for unit in entitled if not unit.voted]
+    missing = [unit for unit in entitled if unit in (*board.missing, *board.hands_missing)]
     place = t("Item %(number)s of %(all)s", number=boards.index(board) + 1, all=len(boards))
     layout = Layout(
         titled(vote.title, vote.round, t),
@@ -144,7 +144,12 @@ def _draw_paper_count(context: StepContext, motions: Sequence[Motion]) -> Panel:
         return Panel(layout, finish, (count,))
     if waiting[0].units >= TELLERS:
         return Panel(replace(layout, status=Status(t("The counts differ"), "bad")), count)
-    layout = replace(layout, body=t("Waiting for two tellers to enter their count."))
+    tellers = unit_list(waiting[0].proposed, t)
+    body = lines(
+        t("Waiting for two tellers to enter their count."),
+        tellers and t("Called to count: %(units)s", units=tellers),
+    )
+    layout = replace(layout, body=body)
     ballots = context.offer(
         t("Ballots to print"), "voting.ballots", motions[0].session_id, right=Right.PREPARE
     )
