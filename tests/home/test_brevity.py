@@ -1,0 +1,103 @@
+"""Home stays short and cheap: few choices, nothing far ahead, few statements."""
+
+from datetime import UTC, datetime, timedelta
+
+import pytest
+
+from models.people.tables import Role
+from tests.home.statements import list_home_statements
+from tests.home.test_home import JANUARY
+from tests.home.walking import draw, list_buttons, walk
+from tests.scoring.rounds import Round
+from tests.scoring.way import Way
+from tests.year.test_calendar import Year
+
+
+def play_period(stage):
+    """Take a period through its stages, and stop in each."""
+    way = Way(stage)
+    yield "scoring"
+    way.submit_all()
+    way.close()
+    yield "appraisal"
+    way.appraise_all()
+    way.open()
+    yield "review"
+    stage.clock.advance(timedelta(days=4))
+    way.agree()
+    yield "agreed"
+
+
+async def test_home_takes_at_most_fifteen_statements(either_stage):
+    stage = either_stage
+    phones = await stage.head(), await stage.joins("Cục Hải quan")
+    Year(stage, 2026).in_force()
+    for name in play_period(stage):
+        for phone in phones:
+            assert 0 < len(await list_home_statements(stage, phone)) <= 15, name
+
+
+async def test_no_menu_has_more_than_eight_choices(stage):
+    phones = await stage.head(), await stage.joins("Cục Hải quan")
+    Year(stage, 2026).in_force()
+    Round(stage)
+    for phone in phones:
+        screens = walk(stage, phone)
+        long = {
+            route: found for route, each in screens.items() if len(found := list_choices(each)) > 8
+        }
+
+        assert len(screens) > 30
+        assert not long
+
+
+def list_choices(screen):
+    """List a screen's ways on. The rows of a list (units, items, days) count as one."""
+    ways = (each for each in list_buttons(screen) if each.role != "back" and each.to != "home.show")
+    if screen.route.startswith(("menu.", "ladders.list")):
+        return [each.to for each in ways]
+    return sorted({each.to.partition(":")[0] for each in ways if each.style != "primary"})
+
+
+async def test_duties_that_are_months_ahead_are_not_listed(stage):
+    stage.clock.advance(JANUARY - stage.clock())
+    head = await stage.head()
+    Year(stage, 2026).in_force()
+    listed = list_buttons(draw(stage, head, "reminders.mine"))
+
+    assert [each.to for each in listed] == ["calendar.step:1:2026:plan", "home.show"]
+
+
+async def test_last_years_dossier_comes_before_preparing_the_new_year(stage):
+    head = await stage.head()
+    list(play_period(stage))
+    stage.clock.advance(datetime(2027, 2, 2, 2, tzinfo=UTC) - stage.clock())
+    home = draw(stage, head, "home.show")
+
+    assert home.layout.title == home.rows[0][0].label == "Hoàn tất năm 2026: khen thưởng, hồ sơ"
+    assert "Chuẩn bị năm 2027" not in home.text
+
+
+@pytest.mark.parametrize(
+    ("unit", "role", "hidden"),
+    [
+        ("Cục Thuế", Role.LEADER, {"scoring"}),
+        ("Cục Hải quan", Role.OFFICER, {"scoring", "appraisal"}),
+    ],
+)
+async def test_the_sidebar_opens_what_the_reader_may_see(stage, unit, role, hidden):
+    phone = await stage.joins(unit, role)
+
+    def open_sections():
+        names = ("sheet", "results", "meeting", "papers")
+        return [draw(stage, phone, f"section.{each}").route.partition(":")[0] for each in names]
+
+    assert open_sections() == ["menu.scoring", "section.results", "menu.meetings", "menu.papers"]
+    for name in play_period(stage):
+        assert open_sections()[:2] == [
+            "sheet.show",
+            "section.results" if name in hidden else "ranking.show",
+        ]
+        assert [each.style for each in list_buttons(draw(stage, phone, "home.show"))].count(
+            "primary"
+        ) == 1

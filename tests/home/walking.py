@@ -1,0 +1,42 @@
+"""Walk the screens that can be reached from home, without changing anything."""
+
+from handlers.i18n import translator
+from handlers.route import unpack
+from handlers.tables import ROUTES
+from handlers.turn import Turn
+from models.people.access import actor
+from models.shared.days import local_date
+from models.shared.refusals import Refusal
+
+
+def draw(stage, phone, route):
+    def work(session):
+        now, (name, args) = stage.clock(), unpack(route)
+        me = actor(session, phone.user_id, local_date(now))
+        t = translator("vi")
+        return ROUTES[name](
+            Turn(session, now, t, stage.chance, "bot", phone.user_id, person=me, args=args)
+        )
+
+    return stage.do(work)
+
+
+def list_buttons(screen):
+    return [each for row in screen.rows for each in row]
+
+
+def walk(stage, phone):
+    """Map routes to screens: every menu and step of this year, and one screen of any other kind."""
+    routes, seen, screens = ["home.show"], {"home.show"}, {}
+    for route in routes:
+        try:
+            screens[route] = draw(stage, phone, route)
+        except Refusal:
+            continue
+        for way in list_buttons(screens[route]):
+            name = way.to.partition(":")[0]
+            key = way.to if name.startswith(("menu.", "calendar.step", "dossier.paper")) else name
+            if name in ROUTES and key not in seen:
+                seen.add(key)
+                routes.append(way.to)
+    return screens
