@@ -313,3 +313,11 @@ async def test_closing_hands_over_minutes_in_the_order_held(stage, election):
     assert "Ký giao ước" not in minutes
     assert "Biểu quyết và kết quả" not in minutes
     assert "đến muộn: không" in minutes, "the roll call itself began ten minutes late"
+
+
+async def test_her_own_secret_ballot_leads_back_to_those_who_are_missing(election):
+    await election.follow("Mở bỏ phiếu", "Bỏ phiếu của đơn vị mình")
+    await election.tap("Kho bạc", "Xác nhận", BACK)
+    assert "1/8 đã bỏ phiếu" in election.text
+    await election.follow("Nhắc")
+    assert election.card.route == f"chair.show:{election.meeting.id}"

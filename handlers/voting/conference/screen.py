@@ -47,7 +47,8 @@ def read_step(turn: Turn, meeting_id: int, kind: str = "") -> StepContext:
 
 def show_chair(turn: Turn, meeting_id: int) -> Screen:
     """Show the current step after an act. Its buttons ignore the second tap of a double tap."""
-    return replace(_draw_step(read_step(turn, meeting_id)), unasked=True)
+    # In a chat, the messages about each vote would push the card out of sight.
+    return replace(_draw_step(read_step(turn, meeting_id)), unasked=True, below=not turn.by_page)
 
 
 @with_args
@@ -68,10 +69,10 @@ def show_steps(turn: Turn, meeting_id: int) -> Screen:
             context.offer(
                 t("Note the discussion"), "rollcall.notes", meeting_id, right=Right.REMIND
             ),
-            button(t("Back to the conference"), "chair.show", meeting_id),
         ),
     )
-    rows = (*_list_steps(context, context.conference.steps, "menu"), *panel.list_rows())
+    back = button(t("Back to the conference"), "chair.show", meeting_id, role="back")
+    rows = (*_list_steps(context, context.conference.steps, "menu"), *panel.list_rows(), (back,))
     return _compose(context, panel.layout, rows, pack("chair.steps", meeting_id))
 
 
@@ -86,6 +87,8 @@ def _draw_step(context: StepContext) -> Screen:
     if step is not conference.current:
         return _draw_aside(context, panel)
     before, after = conference.steps[: step.number - 1], conference.steps[step.number :]
+    if conference.meeting.closed_at is not None:
+        before = ()  # the minutes stand there
     rows = (
         *panel.list_rows(),
         # Roll call stays in reach for late arrivals; more lines would push the action off a phone.
@@ -104,7 +107,7 @@ def _draw_aside(context: StepContext, panel: Panel) -> Screen:
     if step.kind.is_movable and step.state is not StepState.DONE and not step.open_motions:
         take = context.offer_act(t("Take this step now"), "chair.take")
         panel = Panel(replace(panel.layout, footnote=""), take, panel.links)
-    back = button(t("Back to the conference"), "chair.show", meeting_id, role="link")
+    back = button(t("Back to the conference"), "chair.show", meeting_id, role="back")
     layout = replace(panel.layout, status=panel.layout.status or _describe_state(context, step))
     route = pack("chair.show", meeting_id, step.kind)
     return _compose(context, layout, (*panel.list_rows(), (back,)), route)

@@ -207,5 +207,5 @@ def _draw_closed(context: StepContext, body: str) -> Panel:
         ways.append(button(t("Publish the result"), "agreeing.next", period.id))
     if has_roll(meeting) and context.may(Right.PREPARE):
         ways.append(button(t("Get the minutes"), "chair.papers", meeting.id))
-    layout = Layout(meeting.title, status=Status(t("Meeting closed"), "good"), body=body)
+    layout = Layout(t("Meeting closed"), footnote=body)
     return Panel(layout, ways[0] if ways else None, tuple(ways[1:]))

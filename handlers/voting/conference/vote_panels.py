@@ -23,6 +23,7 @@ from models.voting.rules.motion import Form, read_options
 from models.voting.rules.tally import read_count
 from models.voting.tables import Motion, MotionState
 
+_NAMES_SHOWN = 8
 _RESULTS_AT_MOST = 12
 _ROOM = 1000
 """Characters that the titles of a list share."""
@@ -54,6 +55,8 @@ def _describe_next(context: StepContext) -> Markup:
         for each in options[0]
         if len(planned) == 1 and each.unit_id not in votes.elected
     ]
+    if more := len(names[_NAMES_SHOWN:]):
+        names = [*names[:_NAMES_SHOWN], t("%(count)s others on the list", count=more)]
     return lines(
         *(f"• {title}" if len(titles) > 1 else bold(title) for title in sharing(titles, _ROOM)),
         names and t("On the ballot: %(names)s", names=t.joined(sharing(names, _ROOM))),
@@ -121,7 +124,9 @@ def _list_vote_actions(context: StepContext, board: Board) -> Iterator[Button | 
     turn, t, vote = context.turn, context.turn.t, board.progress
     if vote.takes_votes(turn.now) and turn.me.person_id in {x.person_id for x in board.missing}:
         yield button(t("Cast my unit's vote"), "ballot.show", vote.motion_id)
-    for each in chain.from_iterable(list_next_steps(board, turn.now, t)):
+    # While units can still vote themselves, entering their agreement must not be the obvious press.
+    steps, remind = list_next_steps(board, turn.now, t), pack("voting.remind", vote.motion_id)
+    for each in sorted(chain.from_iterable(steps), key=lambda step: step.to != remind):
         # One press counts all complete votes of the step, not only the one on screen.
         counts = board.can_end and each.to == pack("voting.end", vote.motion_id)
         yield context.offer_act(t("Count the votes now"), "chair.count") if counts else each

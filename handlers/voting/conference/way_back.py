@@ -6,7 +6,7 @@ the way need not know who opened them.
 
 from dataclasses import replace
 
-from handlers.screen import Screen, button
+from handlers.screen import Role, Screen, button
 from handlers.turn import Turn
 
 _KEY = "chair"
@@ -33,7 +33,9 @@ def keep_way_back(turn: Turn, screen: Screen) -> Screen:
     meeting_id = recall_meeting(turn)
     if not meeting_id or _KEY in screen.kept or screen.route.startswith("home."):
         return screen
-    back = button(turn.t("Back to the conference"), "chair.show", meeting_id, role="link")
+    has_arrow = any(each.role == "back" for row in screen.rows for each in row)
+    role: Role = "link" if has_arrow else "back"
+    back = button(turn.t("Back to the conference"), "chair.show", meeting_id, role=role)
     if all(each.to != back.to for row in screen.rows for each in row):
         secretly = screen.secretly and (screen.secretly[0], keep_way_back(turn, screen.secretly[1]))
         screen = replace(screen, rows=(*screen.rows, (back,)), secretly=secretly)
