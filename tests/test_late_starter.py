@@ -1,27 +1,33 @@
-"""From 25 December to the minutes of 7 January, by buttons alone: 8 units, 3 never join."""
+"""From 25 December to the dossier of 7 January, by buttons alone: 8 units, 3 never join."""
 
 import json
+import re
 from decimal import Decimal
 from io import BytesIO
+from zipfile import ZipFile
 
 import pytest
 from docx import Document
 
+from models.people.tables import OfficeTerm
 from models.scoring.tables import TableVersion
-from models.voting.rules.motion import MotionKind
+from models.shared.post import Card
 from models.voting.rules.tally import read_count
-from models.voting.tables import Motion
+from models.voting.tables import Motion, MotionState
 from tests.criteria.own_tables import word_file
 from tests.late_cluster import CODE, import_late_cluster
+from tests.sample_files import picture
 from tests.scoring.filled_tables import fill
+from tests.year.meetings import living
 from tests.year.test_schedule_talk import move_clock
 
+HEAD = "Chữ thập đỏ"
 JOINING = ("Người cao tuổi", "Khuyến học", "Luật gia", "Nhà báo")
 HOME = "Trang chính"
 
 
 class User:
-    """A phone that counts its taps."""
+    """A phone that counts its taps: buttons of the present card, and going home."""
 
     def __init__(self, phone):
         self.phone, self.taps = phone, 0
@@ -29,7 +35,11 @@ class User:
     async def tap(self, *labels):
         for label in labels:
             self.taps += 1
-            await (self.phone.send("/start") if label == HOME else self.phone.tap(label))
+            if label == HOME:
+                await self.phone.send("/start")
+            else:
+                (card,) = self.phone.stage.rows(Card, chat_id=self.phone.user_id)
+                await self.phone.tap(label, message_id=card.message_id)
 
 
 def read_word(content):
@@ -45,7 +55,7 @@ async def open_with_the_wrong_table_then_swap(head):
     await head.tap("Chọn ngày hội nghị")
     await head.phone.send("07/01")
     await head.tap("Dùng các thời hạn", "Mời đại diện", "Tạo 7 mã")
-    await head.tap(HOME, "Mở đợt", "✅ Mở đợt", HOME, "Chấm điểm", "Bảng tiêu chí")
+    await head.tap(HOME, "Mở đợt", "✅ Mở đợt", HOME, "Bảng tiêu chí")
     await head.phone.send_file("bang-diem.docx", word_file())
     assert "Tổng điểm khớp với tệp: 100" in head.phone.card
     await head.tap("Thông qua bản này", "Đồng ý, thông qua", "Đổi bảng cho", "Đổi sang bảng mới")
@@ -60,65 +70,99 @@ async def hand_in(user, last_item):
 
 
 async def enter_for_absent_units_and_appraise(head):
-    await head.tap(HOME, "Chốt tự chấm", "Nhập thay", "Văn học")
+    await head.tap(HOME, "Nhập thay", "Văn học")
     await head.phone.send_file("van-hoc.docx", word_file(fill()))
     await head.tap("Lưu", "Đông y")
     await head.phone.send("95")
     await head.tap("Lưu", "Người mù")
     await head.phone.send("I=45; II=18; III=27")
-    await head.tap("Lưu", HOME, "Chốt tự chấm", "✅ Chốt", "⚖️ Thẩm định", "Duyệt lần lượt")
-    await head.tap(*["Công nhận"] * 7)
+    await head.tap("Lưu", "Chốt tự chấm", "Công nhận 7")
 
 
 async def count_paper(user, motion):
-    """Enter 7 votes to 1; for the deputy 1 to 7, so that another unit wins."""
-    await user.tap("Kiểm phiếu giấy" if motion.place == 1 else "Kiểm nội dung tiếp", "Nhập số liệu")
-    votes = "1 7" if motion.kind is MotionKind.DEPUTY else "7 1"
-    await user.phone.send(f"8 8 0 {votes}" + " 0" * ((len(motion.options) or 3) - 2))
+    """Enter 7 votes to 1."""
+    await user.phone.send("8 8 0 7 1" + " 0" * ((len(motion.options) or 3) - 2))
     await user.tap("Xác nhận")
 
 
+async def count_open_ballots(stage, users):
+    """The two tellers whom the bot has called count; the head may be one of them."""
+    head = users[0]
+    called = living(head.phone).partition("Đã mời:")[2]
+    tellers = [user for unit, user in zip((HEAD, *JOINING), users, strict=True) if unit in called]
+    for user in reversed(tellers):
+        await (
+            head.tap("Số liệu kiểm phiếu") if user is head else user.phone.tap("Kiểm phiếu giấy")
+        )
+        for motion in stage.rows(Motion, state=MotionState.OPEN):
+            await count_paper(user, motion)
+    await stage.later(minutes=5)
+    await head.tap("Công bố kết quả")
+
+
+async def approve_the_table(head):
+    await head.tap("Biểu quyết thông qua", "giơ tay đồng ý", "Kiểm phiếu", "Khóa bảng điểm")
+
+
+async def hold_the_conference(stage, users):
+    head = users[0]
+    await head.tap(HOME, "Điều hành hội nghị", "Có mặt đủ 8", "Trình bảng điểm")
+    await approve_the_table(head)
+    await stage.later(minutes=5)
+    await head.tap("Mở bỏ phiếu")
+    assert "5/8 đơn vị bỏ phiếu được" in living(head.phone)
+    await head.tap("phiếu giấy")
+    await count_open_ballots(stage, users)
+    await head.tap("Ghi nhận 3 đề nghị")
+    for _office in ("head", "deputy"):
+        await head.tap("Mở bỏ phiếu")
+        await count_open_ballots(stage, users)
+    await head.tap("Ghi nhận nhiệm kỳ", "Soạn giao ước")
+    await head.phone.send("Hoàn thành tốt nhiệm vụ được giao")
+    await head.tap("Tiếp tục", "Gửi các đơn vị ký", "bản ký giấy")
+    await head.phone.send_photo(picture())
+    await head.tap("Bế mạc và nhận biên bản")
+
+
 @pytest.mark.by_page_too
-async def test_a_late_starter_gets_from_her_word_table_to_the_minutes(either_stage, tmp_path):
+async def test_a_late_starter_gets_from_her_word_table_to_the_dossier(either_stage, tmp_path):
     stage = either_stage
     move_clock(stage, "25/12 09:00")
     stage.do(lambda session: import_late_cluster(session, tmp_path, stage.clock()))
-    head = User(await stage.joins("Chữ thập đỏ", cluster=CODE))
+    head = User(await stage.joins(HEAD, cluster=CODE))
     await open_with_the_wrong_table_then_swap(head)
-    members = [User(await stage.joins(unit, cluster=CODE)) for unit in JOINING]
-    for last_item, user in enumerate([head, *members], 5):
+    users = [head, *[User(await stage.joins(unit, cluster=CODE)) for unit in JOINING]]
+    for last_item, user in enumerate(users, 5):
         await hand_in(user, last_item)
-
     await wait_until(stage, "31/12 09:00")
     await enter_for_absent_units_and_appraise(head)
-
-    await wait_until(stage, "06/01 09:00")
-    await head.tap(HOME, "Mở bảng điểm")
-    await head.phone.send("07/01 14:30")
-    await head.tap("Mở, nhận ý kiến")
-
     await wait_until(stage, "07/01 08:00")
-    await head.tap(HOME, "Mở điểm danh", "60 phút", "Điểm danh hộ", *["⬜"] * 8)
-    await head.tap(HOME, "Thống nhất", "Kết thúc nhận ý kiến", "Kết thúc ngay", "🔒")
-    await head.tap(HOME, "Bình xét, bỏ phiếu", "Phiên thường lệ", "Kiểm tra và mở")
-    assert "Chỉ 5 đơn vị" in head.phone.card
-    await head.tap("Chuyển sang phiếu giấy", "Mở bỏ phiếu")
-    for motion in stage.rows(Motion):
-        await count_paper(members[0], motion)
-        await count_paper(head, motion)
-        await head.tap("⏹")
-    await head.tap(HOME, "Biên bản kiểm phiếu")
-    await head.tap(head.phone.buttons[0])
+    await hold_the_conference(stage, users)
 
     (version,) = stage.rows(TableVersion)
     totals = [Decimal(unit["final"]) for unit in json.loads(version.content)["units"]]
     assert totals == [95, 90, 86, 85, 84, 83, 82, 81]
     assert [read_count(each.result).passed for each in stage.rows(Motion)] == [True] * 6
-    (minutes,) = [read_word(file) for name, file in head.phone.files if name.endswith(".docx")]
-    assert "Thông qua bảng điểm thi đua năm 2026" in minutes
-    assert "Đồng ý 7 87,5%" in minutes
-    assert "Bảng tiêu chí" not in minutes, "her table names no majority"
-    await head.tap(HOME, "Kết thúc", "Kết thúc cuộc họp", HOME, "biên bản")
-    meeting = [read_word(file) for name, file in head.phone.files if name.endswith(".docx")][-1]
-    assert "Lương Minh Huyền nhập thay" in meeting
-    assert head.taps <= 102
+    minutes, count = (read_word(file) for name, file in head.phone.files if name.endswith(".docx"))
+    assert "Thông qua bảng điểm thi đua năm 2026" in count
+    assert "Đồng ý 7 87,5%" in count
+    assert "Bảng tiêu chí" not in count, "her table names no majority"
+    assert "Lương Minh Huyền nhập thay" in minutes
+    assert "giơ tay" in minutes
+    steps = (
+        "Điểm danh",
+        "Xem xét bảng",
+        "Thông qua bảng",
+        "Bình xét",
+        "Bầu",
+        "8/8 đơn vị đã ký",
+        "Bế mạc",
+    )
+    assert re.search(".*".join(("Trình tự", *steps)), minutes)
+
+    await head.tap("Lập hồ sơ", "ZIP")
+    assert "⚠️" not in living(head.phone)
+    papers = ZipFile(BytesIO(head.phone.files[-1][1])).namelist()
+    assert {int(name[:2]) for name in papers} == set(range(7))
+    assert not stage.rows(OfficeTerm, office="secretary"), "she does the secretary's work too"
+    assert head.taps <= 60

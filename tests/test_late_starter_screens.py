@@ -7,12 +7,13 @@ from models.people.rules.unit_change import read_unit_names
 from models.people.tables import UnitName
 from models.scoring.tables import Sheet
 from models.voting.tables import Motion
-from models.year.tables import Presence
+from models.year.tables import Meeting, Presence
 from tests.late_cluster import CODE, import_late_cluster
 from tests.test_late_starter import (
     HOME,
     JOINING,
     User,
+    approve_the_table,
     count_paper,
     enter_for_absent_units_and_appraise,
     hand_in,
@@ -80,6 +81,8 @@ async def test_only_a_unit_that_has_joined_is_said_to_be_told(head):
 
 async def test_an_overdue_report_gives_way_to_the_deputys_appraisal(head, users):
     member, deputy = users[1:3]
+    (meeting,) = head.phone.stage.rows(Meeting)
+    await head.phone.tap_data(f"features.switch:{meeting.cluster_id}:reports:1")
     await member.tap(HOME)
     await deputy.tap(HOME)
     assert "Báo cáo" in member.phone.buttons[0]
@@ -92,7 +95,7 @@ async def test_the_score_table_says_what_is_withheld_and_what_is_unchecked(stage
         row.name, row.short_name = read_unit_names(LONG_NAME)
 
     stage.do(rename)
-    await head.tap(HOME, "Chấm điểm", "🏆")
+    await head.tap(HOME, "Chấm điểm", "Bảng tổng hợp điểm")
     assert "Chữ thập đỏ · đã nộp, chờ công bố kết quả" in head.phone.card
     await open_table(stage, head)
     assert head.phone.card.count("chưa xét mức tối thiểu") == 1
@@ -102,19 +105,20 @@ async def test_the_score_table_says_what_is_withheld_and_what_is_unchecked(stage
 async def test_the_hall_goes_from_roll_call_to_the_paper_count(stage, head, users):
     await open_table(stage, head)
     await wait_until(stage, "07/01 08:00")
-    await head.tap(HOME, "Mở điểm danh")
+    await head.phone.tap_data("rollcall.open:1")
     assert "Đại diện của 4 đơn vị" in head.phone.card
     assert "4 đơn vị không nhận được tin" in head.phone.card
     await head.tap("60 phút", "Điểm danh hộ", *["⬜"] * 8)
     assert [each.name for each in stage.rows(Presence) if each.name] == ["Lương Minh Huyền"]
 
-    await head.tap(HOME, "Thống nhất", "Kết thúc nhận ý kiến", "Kết thúc ngay", "🔒")
-    await head.tap(HOME, "Bình xét, bỏ phiếu", "Phiên thường lệ", "Kiểm tra và mở")
-    await head.tap("Chuyển sang phiếu giấy", "Mở bỏ phiếu")
-    first, second, *_ = stage.rows(Motion)
-    for user in users[:2]:
+    await head.tap(HOME, "Điều hành hội nghị")
+    await approve_the_table(head)
+    await head.tap("Mở bỏ phiếu", "Chuyển sang phiếu giấy")
+    _, first, second, *_ = stage.rows(Motion)
+    for user in users[3:]:
         await user.tap(HOME)
         assert "Kiểm phiếu giấy" in user.phone.buttons[0]
+        await user.tap("Kiểm phiếu giấy")
         await count_paper(user, first)
     await users[2].tap(HOME, "Kiểm phiếu giấy")
     assert second.title in users[2].phone.card
