@@ -67,6 +67,7 @@ def _list_review_tasks(
         yield make_step(make_replan_button(here.cluster_id, code, at, t), body=body)
     elif period is None:
         yield make_setup_task(here, code, schedule)
+        ready = [each for each in ready if each.about.get("begin") != Begin.PERIOD]
     afterwards = (YearStep.DOSSIER, YearStep.HANDOVER)
     yield from (
         _make_head_task(here, each) for each in ready if each.about.get("code") not in afterwards

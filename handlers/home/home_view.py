@@ -23,7 +23,6 @@ from handlers.paging import MENU_LIMIT
 from handlers.screen import Button, Rows, Screen, button, compose, grid
 from models.scoring.rules.stages import Stage
 
-TASKS_LISTED = 2
 SEATS_LISTED = 2
 
 
@@ -36,7 +35,7 @@ def draw_home(here: Situation, seats: Mapping[int, str]) -> Screen:
     first, *others = [*unique.values()] or [_make_idle_task(here)]
     others.sort(key=lambda task: task is not news)
     links, menus, elsewhere = _list_links(here, first), _list_menus(here), offer_seats(seats, t)
-    room = min(TASKS_LISTED, MENU_LIMIT - len(menus) - len(elsewhere))
+    room = min(2 if here.is_head or news else 1, MENU_LIMIT - len(menus) - len(elsewhere))
     listed = [each for each in others if each.action.to not in {link.to for link in links}][:room]
     place = ("" if here.turn.by_page else cluster, here.unit_name)
     layout = replace(
@@ -68,11 +67,14 @@ def _list_tasks(here: Situation, news: Task | None) -> Iterator[Task]:
         yield make_board_task(here, glance)
     if glance and glance.period.stage is Stage.REVIEW:
         yield next(list_results(here))
-    if here.is_head and not find_review(here):
+    scheduled = here.is_head and find_review(here)
+    if here.is_head and not scheduled:
         yield from list_start_tasks(here)
     if news:
         yield news
-    yield from (make_duty_task(here, each) for each in here.duties if not here.is_soon(each))
+    for duty in here.duties:
+        if not here.is_soon(duty) and not (scheduled and here.is_for_cluster(duty)):
+            yield make_duty_task(here, duty)
     yield from list_results(here)
 
 

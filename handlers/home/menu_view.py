@@ -91,7 +91,7 @@ def _screen(
         (replace(home_button(t), role="back"),),
     )
     body = "" if choices else t("Nothing is here yet.")
-    layout = Layout(title, context=ways.seat.cluster_name, body=body)
+    layout = Layout(title, section=ways.seat.cluster_name, body=body)
     return compose(layout, rows, route=page.route, topic=f"cluster:{ways.cluster_id}")
 
 

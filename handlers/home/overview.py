@@ -22,6 +22,7 @@ from models.scoring.rules.stages import Stage
 from models.year.queries.calendar import YearCalendar
 from models.year.queries.movement import OnHome, on_home
 
+DUTIES_SHOWN = 3
 MOVEMENTS_SHOWN = 2
 
 
@@ -29,11 +30,15 @@ def write_overview(here: Situation, card: Layout, others: Sequence[Task]) -> Mar
     """Write a line for each thing that the card itself does not say."""
     t, seat = here.t, here.seat
     offices = (office_name(each, seat.cluster_kind, t) for each in Office if each in seat.offices)
-    duty = next((each.duty for each in others if each.duty and "done" not in each.duty.about), None)
+    duties = [each.duty for each in others if each.duty and "done" not in each.duty.about]
     told = lines(
+        here.turn.by_page and seat.cluster_name,  # the header may cut a long name
         _join(comrade(here.turn.me.name, t), role_name(seat.role, t), *offices),
         _describe_period(here, card),
-        duty and _join(duty_name(duty, here.names, t), duty_until(duty, here.now, t)),
+        *(
+            _join(duty_name(each, here.names, t), duty_until(each, here.now, t))
+            for each in duties[:DUTIES_SHOWN]
+        ),
         here.is_head and _describe_year(here),
         not here.duties and describe_coming(here),
         *(_describe_movement(each, t) for each in _load_movements(here)),

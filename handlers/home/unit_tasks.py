@@ -14,7 +14,7 @@ from handlers.reminders.duty_view import describe_time_left
 from handlers.scoring.explaining_view import told_rows
 from handlers.scoring.sheets.proxy_words import describe_proxy
 from handlers.screen import Button, button, lines
-from handlers.words import deadline, period_name
+from handlers.words import period_name
 from models.people.access import Right, has
 from models.people.queries.consent import find_approvers, list_waiting
 from models.scoring.actions.stage import waiting_reopening
@@ -110,8 +110,10 @@ def make_board_task(here: Situation, glance: Glance) -> Task:
         t("Progress, %(period)s", period=period_name(period.code, period.year, t)),
         figure=Figure(str(glance.submitted), t("/%(all)s units have handed in", all=glance.units)),
         progress=Progress(glance.submitted, glance.units),
-        body=deadline(period.due_at, here.now, t) if period.stage is Stage.SCORING else "",
     )
+    if period.stage is Stage.SCORING:
+        left = describe_time_left(period.due_at, here.now, t)
+        layout = replace(layout, due=left, body=t("Due: %(when)s", when=t.moment(period.due_at)))
     return Task(layout, button(t("📊 Progress board"), "board.show", period.id))
 
 

@@ -75,7 +75,9 @@ def reminder(state: Reminder, now: datetime, t: Translator) -> Screen:
 
 
 def _make_entry(card: Layout) -> Entry:
-    note = _join(card.context, card.figure and card.figure.to_text(), *card.body.splitlines())
+    note = _join(
+        card.context, card.figure.to_text() if card.figure else "", *card.body.splitlines()
+    )
     return Entry(card.title, status=card.status and replace(card.status, label=card.due), note=note)
 
 
