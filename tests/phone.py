@@ -53,11 +53,13 @@ class Phone:
     async def seeks(self, label):
         """Press the button of the home card, or the one behind its menus."""
         wanted, paths, seen = drop_sign(label), [()], set()
+        fold = str.lower if wanted.islower() else str
+        await self.stage.settle()  # a letter on its way would cover the menu
         for path in paths:
             await self.send("/start")
             for step in path:
                 await self.tap(step)
-            if found := [each for each in self.buttons if wanted in each]:
+            if found := [each for each in self.buttons if wanted in fold(each)]:
                 await self.tap(min(found, key=len))
                 return
             for each in self.buttons:

@@ -32,7 +32,8 @@ def write_overview(here: Situation, card: Layout, others: Sequence[Task]) -> Mar
     offices = (office_name(each, seat.cluster_kind, t) for each in Office if each in seat.offices)
     duties = [each.duty for each in others if each.duty and "done" not in each.duty.about]
     told = lines(
-        here.turn.by_page and seat.cluster_name,  # the header may cut a long name
+        # The page's header may cut the name, and the card may be about another cluster.
+        (here.turn.by_page or card.context) and seat.cluster_name,
         _join(comrade(here.turn.me.name, t), role_name(seat.role, t), *offices),
         _describe_period(here, card),
         *(

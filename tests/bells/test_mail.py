@@ -1,5 +1,6 @@
 """Who has only the page is told by e-mail: a short text, once for what comes together."""
 
+import re
 from datetime import UTC, datetime
 from email import message_from_bytes, message_from_string
 from email.header import decode_header, make_header
@@ -154,7 +155,7 @@ async def test_letters_of_one_moment_ring_once_and_name_nobody(stage, url, post)
     assert len(visitor.letters) == 2
     assert mail.text.startswith("Cụm thi đua số 10: Bảng tự chấm điểm")
     assert ", hạn 23:59 ngày " in mail.text
-    assert mail.text.endswith(f"Mở: {PAGE}")
+    assert re.search(rf"Mở: {PAGE}/s/sheet\.show:\d+$", mail.text)
     assert "Kho bạc" not in mail.text
     assert len(mail.text) <= RINGS_AT_MOST
 

@@ -293,7 +293,7 @@ async def test_the_longest_names_fit_and_the_deadline_stays(stage, locale):
 
         for subject, text in stage.do(said):
             assert len(text) <= RINGS_AT_MOST
-            assert text.endswith(page)
+            assert re.search(rf"{page}(/s/sheet\.show:\d+)?$", text)
             assert text.startswith(name[:30])
             assert subject in text
         assert re.search(r"23:59", dict(zip(ABOUT, stage.do(said), strict=True))["opened"][1])

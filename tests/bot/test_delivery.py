@@ -198,7 +198,7 @@ async def test_who_blocks_the_bot_is_marked_and_the_head_is_told_once(either_sta
     phone.person.blocked = False
     await phone.send("/start")
 
-    assert "CHƯA NỘP" in phone.card
+    assert "Chưa nộp" in phone.card
 
 
 async def test_of_a_new_bot_that_nobody_has_opened_yet_the_head_gets_one_list(either_stage):
@@ -219,7 +219,7 @@ async def test_of_a_new_bot_that_nobody_has_opened_yet_the_head_gets_one_list(ei
     assert "t.me/thidua_moi_bot" in told
     assert "Hải quan" not in told
     assert not any("Không gửi được tin" in text for text in head.texts)
-    assert "I.1.1 · tối đa" in phone.card or "CHƯA NỘP" in phone.card
+    assert "I.1.1 · tối đa" in phone.card or "Chưa nộp" in phone.card
 
 
 async def test_a_letter_owed_twice_is_sent_once(either_stage):
@@ -341,7 +341,7 @@ async def test_a_bug_of_ours_is_named_by_a_reference_and_holds_nobody_up(stage, 
 
     await phone.send("/start")
 
-    assert "CHƯA NỘP" in phone.card
+    assert "Chưa nộp" in phone.card
 
 
 async def test_a_bug_is_logged_without_what_was_typed(stage, caplog, monkeypatch):

@@ -139,7 +139,7 @@ async def the_right_four_of_eight_are_reminded(played):
 async def the_heads_home_card_leads_to_the_whole_year(played):
     head = Phone(played, played.cast.who(CLUSTER, "Cục Thuế").user_id)
     await head.send("/start")
-    assert head.buttons[0] == "🔔 Nhắc 4 đơn vị", "what comes next is the first button"
+    assert head.buttons[0] == "Nhắc 4 đơn vị", "what comes next is the first button"
     for label, said in (
         ("Lịch năm", "✅ 5. 08:00 thứ Năm 09/07 – Hội nghị sơ kết"),
         ("Lịch năm", "▫️ 4. thứ Hai 15/06"),  # July's review was held without it
@@ -352,7 +352,7 @@ async def others_need_no_telegram(stage):
         arrivals = column.get_by_test_id("arrivals")
         await expect(arrivals).to_contain_text("Tại đây chỉ gửi tin báo ngắn")
     await by_zalo.get_by_test_id("ring-link").first.click()
-    await expect(by_zalo.frame_locator("iframe").locator("#card")).to_contain_text("CHƯA NỘP")
+    await expect(by_zalo.frame_locator("iframe").locator("#card")).to_contain_text("Chưa nộp")
 
 
 async def test_a_newcomer_plays_all_three_clusters(stage, tmp_path):

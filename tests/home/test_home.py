@@ -62,9 +62,10 @@ async def test_the_state_stands_above_the_button_that_does_it(stage):
     phone = await stage.joins("Cục Hải quan")
     stage.open_period()
     await home(stage, phone)
-    first, _, until = phone.card.splitlines()[-3:]
+    title, _, state, figure, _, until, *_ = phone.card.splitlines()
 
-    assert first == "📋 Tự chấm điểm Tổng kết năm 2026: CHƯA NỘP"
+    assert title == "Tự chấm điểm Tổng kết năm 2026"
+    assert (state, figure) == ("⏳ Chưa nộp · còn 14 ngày", "0/32 mục · 0 điểm")
     assert until.startswith("Hạn: 23:59 ngày 23/11/2026")
 
     await phone.tap("Bắt đầu tự chấm điểm")
@@ -76,7 +77,7 @@ async def test_late_units_are_reminded_by_one_press(stage):
     head, late = await stage.head(), await stage.joins("Kho bạc")
     stage.open_period(days=3)
     await home(stage, head)
-    await head.tap("🔔 Nhắc 2 đơn vị")
+    await head.tap("Nhắc 2 đơn vị")
 
     assert "Kính nhắc" in late.text
     assert stage.rows(Letter, kind="reminder")
@@ -90,7 +91,7 @@ async def test_a_new_head_sees_what_the_year_needs_and_opens_the_next_of_it(stag
     stage.clock.advance(JANUARY - stage.clock())
     head = await stage.head()
 
-    assert "Chuẩn bị năm 2026: 1/4 việc" in head.card
+    assert "1/4 · Chuẩn bị năm 2026" in head.card
     assert "⬜ Mời đại diện: 1/8 đơn vị đã tham gia" in head.card
     assert "Mời đại diện" in head.buttons[0]
 
@@ -109,7 +110,7 @@ async def test_the_head_reads_which_step_the_year_has_come_to(stage):
     await home(stage, head)
 
     assert "Bước 7/13: Báo cáo, tự chấm điểm cuối năm" in head.card
-    assert "đã nộp 0/8 đơn vị" in head.card
+    assert "0/8 đơn vị đã nộp" in head.card
 
 
 def begins(year):

@@ -28,7 +28,7 @@ async def test_the_language_changes_cards_and_letters_and_back(either_stage):
 
     await phone.send("/start")
 
-    assert "NOT SUBMITTED" in phone.card
+    assert "Not handed in" in phone.card
 
     await phone.tap("More")
     await phone.tap("Settings")
@@ -90,7 +90,7 @@ async def test_the_seat_at_hand_decides_what_home_shows(either_stage):
     await phone.send(f"/start {either_stage.code_for('Liên minh', cluster=OTHER_CLUSTER)}")
     await phone.tap("Đúng")
 
-    assert "Cụm (khối)" in " ".join(phone.buttons), "head there"
+    assert "Biểu quyết nhanh" in phone.buttons, "head there"
 
     await phone.seeks("Cài đặt")
     data = phone.data("○ Cụm thi đua số 10")
@@ -119,10 +119,10 @@ async def test_who_speaks_in_two_clusters_can_tell_every_button_and_goes_over_fr
     assert {"Cụm thi đua số 10", "KTĐSNTH"} <= {each.split(" · ")[-1] for each in phone.buttons}
 
     await phone.tap("Trang chính")
-    await phone.tap("🔀 Sang Cụm thi đua số 10")
+    await phone.tap("Sang Cụm thi đua số 10")
 
-    assert phone.card.startswith("Cụm thi đua số 10")
-    assert "🔀 Sang Khối thi đua các sở, ngành tổng hợp" in phone.buttons
+    assert phone.card.splitlines()[1].startswith("Cụm thi đua số 10 · ")
+    assert "Sang Khối thi đua các sở, ngành tổng hợp" in phone.buttons
 
 
 async def test_a_letters_button_works_whatever_seat_is_at_hand(stage):

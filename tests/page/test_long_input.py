@@ -11,7 +11,13 @@ async def head(stage):
     """The head, asked to paste the text of a new draft."""
     async with served(stage) as url:
         visitor = await Visitor(stage, url).joins("Cục Thuế")
-        for label in ("Tin, phong trào", "Góp ý dự thảo", "Soạn dự thảo mới", "Quy chế hoạt động"):
+        for label in (
+            "Thêm",
+            "Hoạt động thi đua",
+            "Góp ý dự thảo",
+            "Soạn dự thảo mới",
+            "Quy chế hoạt động",
+        ):
             await visitor.tap(label)
         yield visitor
 

@@ -17,7 +17,7 @@ async def test_a_code_is_confirmed_before_it_is_used(either_stage):
 
     await phone.tap("Đúng")
 
-    assert "Hiện không có việc nào chờ" in phone.card
+    assert "Hiện không có việc nào" in phone.card
     assert len(either_stage.rows(Account)) == 1
 
 

@@ -275,7 +275,7 @@ async def test_all_units_without_a_representative_are_invited_by_two_taps(either
     await head.tap("Tạo mã")
     theirs = code_in(head.text)
     await head.send("/start")
-    await head.tap("👥")
+    await head.seeks("Đơn vị, đại diện")
     await head.tap("Mời 6 đơn vị chưa có đại diện")
 
     assert "Kho bạc" in head.card.partition("đã có mã")[2], "the code that it has stays good"
@@ -311,7 +311,7 @@ async def test_a_unit_without_any_name_gets_a_code_all_the_same(stage):
             text("DELETE FROM mandate WHERE unit_id = :unit").bindparams(unit=unit)
         )
     )
-    await head.tap("👥")
+    await head.seeks("Đơn vị, đại diện")
     await head.tap("chưa có đại diện")
 
     assert "người đại diện" in head.card
@@ -327,7 +327,7 @@ async def test_a_unit_without_any_name_gets_a_code_all_the_same(stage):
 async def test_who_was_invited_without_a_name_is_asked_for_it(stage):
     head = await stage.head()
     stage.do(lambda session: session.execute(text("DELETE FROM mandate WHERE unit_id <> 1")))
-    await head.tap("👥")
+    await head.seeks("Đơn vị, đại diện")
     await head.tap("chưa có đại diện")
     await head.tap("Tạo 7 mã")
     person = stage.stranger()

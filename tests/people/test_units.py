@@ -134,7 +134,7 @@ async def test_two_units_form_a_new_one_and_the_mistake_is_taken_back(either_sta
 
     assert units.export() == before
     assert {each.unit_id for each in stage.rows(Sheet, excused_at=None)} == {*units.ids.values()}
-    assert "CHƯA NỘP" in member.card
+    assert "Chưa nộp" in member.card
 
 
 @pytest.mark.parametrize(

@@ -51,7 +51,7 @@ async def test_the_head_sees_what_will_go_out_when_and_to_whom(stage):
     assert "Lần nhắc lúc 09:00 thứ Hai 16/11" in head.card
     assert "Gửi 3 người của các đơn vị chưa hoàn thành: Cục Thuế, " in head.card
     assert "Chưa có người nhận tin của: " in head.card
-    assert "Kính nhắc: còn 7 ngày đến hạn." in head.card, "in the very words"
+    assert "Chưa nộp · còn 7 ngày" in head.card, "in the very words"
     assert "0/32 nội dung" in head.card
 
 

@@ -101,17 +101,17 @@ async def test_a_person_who_put_it_off_is_reminded_again_then_and_only_if_it_is_
     stage.open_period(DUE_IN)
     await until(stage, 20, 9)
     message = officer.from_bot[-1].id
-    await officer.tap("3 giờ nữa", message_id=message)
+    await officer.tap("Nhắc sau 3 giờ", message_id=message)
 
     assert "Sẽ nhắc lại lúc 12:00 ngày 20/11/2026" in officer.card
 
-    await officer.tap("3 giờ nữa", message_id=message)
+    await officer.tap("Nhắc sau 3 giờ", message_id=message)
     await until(stage, 20, 11, 59)
     assert len(reminded(officer)) == 1
     await until(stage, 20, 12, 1)
     assert len(reminded(officer)) == 2
 
-    await officer.tap("Sáng mai")
+    await officer.tap("Nhắc sáng mai")
     await submits(stage, "Kho bạc")
     await until(stage, 23, 9, 1)
     assert len(reminded(officer)) == 0  # both messages say by now that it is done
@@ -123,7 +123,7 @@ async def test_what_cannot_wait_is_not_put_off(stage):
     officer = await stage.joins("Kho bạc", Role.OFFICER)
     stage.open_period(DUE_IN)
     await until(stage, 23, 16)
-    await officer.tap("Sáng mai")
+    await officer.tap("Nhắc sáng mai")
 
     assert "không thể lùi thêm" in officer.card
 

@@ -43,7 +43,7 @@ async def test_put_off_until_the_very_moment_of_a_step_it_comes_once(either_stag
     officer = await stage.joins("Kho bạc", Role.OFFICER)
     stage.open_period(DUE_IN)
     await until(stage, 25, 9)
-    await officer.tap("Sáng mai")
+    await officer.tap("Nhắc sáng mai")
     await until(stage, 26, 9)
     rows = stage.rows(Letter, person_id=person_of(stage, officer))
     states = [row.state for row in sorted(rows, key=lambda row: row.id)[-2:]]
@@ -203,10 +203,9 @@ async def test_the_home_card_says_in_which_other_cluster_the_next_thing_waits(st
     for cluster, other in ((OTHER_CLUSTER, False), (CLUSTER, True)):
         stage.open_period(DUE_IN - other, cluster=cluster)
         await phone.send("/start")
-        first, *_, last = living(phone).split("\n\n")
 
-        assert names[OTHER_CLUSTER] in first
-        assert (names[CLUSTER] in last) is other
+        assert living(phone).splitlines()[1].startswith(names[cluster])
+        assert names[OTHER_CLUSTER] in living(phone), "the cluster at hand"
 
 
 def duty(cluster, kind=DutyKind.DOCUMENT, thing="step:2026:plan", **about):
@@ -223,7 +222,7 @@ def said(*duties, own=False):
 
 
 def test_the_head_of_two_clusters_reads_of_each_under_its_own_name():
-    _, first, second = said(duty(1), duty(2))
+    first, second = said(duty(1), duty(2))[1].splitlines()
 
     assert "Cụm số 1" in first
     assert "Kho bạc." in first
@@ -234,13 +233,17 @@ def test_the_head_of_two_clusters_reads_of_each_under_its_own_name():
 def test_a_meeting_is_not_called_a_deadline():
     meeting = duty(1, DutyKind.MEETING, "meeting:1", title="Họp")
 
-    assert said(meeting, own=True)[0] == "<b>Kính nhắc: còn 3 ngày đến cuộc họp.</b>"
+    heading, when = said(meeting, own=True)
+
+    assert heading.endswith("Sắp họp · còn 3 ngày")
+    assert when.startswith("Bắt đầu lúc")
 
 
 def test_what_is_still_in_time_is_not_called_overdue():
     late = replace(duty(1), due_at=MOMENT - timedelta(hours=1))
 
-    assert said(late, own=True)[0].startswith("<b>Đã quá hạn. ")
-    assert said(late, duty(2), own=True)[0] == (
-        "<b>Có 1 việc đã quá hạn; các việc khác cần làm đúng hạn.</b>"
-    )
+    first, _, second = said(late, duty(2), own=True)
+
+    assert first.endswith("quá hạn 1 ngày")
+    assert "còn 3 ngày" in second
+    assert "quá hạn" not in second

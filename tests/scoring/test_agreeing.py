@@ -39,7 +39,7 @@ async def under_review(stage, answers=None, changes=None):
 
 async def to_table(phone):
     await phone.send("/start")
-    await phone.tap("🏆 Bảng tổng hợp điểm")
+    await phone.tap("Bảng tổng hợp điểm")
 
 
 async def to_item(phone, way, unit="Cục Hải quan", number=1):

@@ -103,7 +103,7 @@ async def test_all_who_owe_are_reminded_once_a_day_and_nobody_else(either_stage)
 
     assert "Đã nhắc 3 đơn vị" in "".join(head.texts)
     assert sum("Kính nhắc" in text for text in half.texts) == 1
-    assert "Đơn vị đã hoàn thành 1/32 nội dung" in "".join(half.texts)
+    assert "Đã chấm 1/32 mục" in "".join(half.texts)
 
     await presses(head, data)
 

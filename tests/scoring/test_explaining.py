@@ -58,7 +58,7 @@ async def to_explanation(head):
 async def test_a_unit_sees_what_differs_explains_with_a_file_and_is_answered(either_stage):
     head, unit, way = await told(either_stage)
 
-    assert "⚖️ Kết quả thẩm định: 2 nội dung khác" in unit.buttons
+    assert "Kết quả thẩm định: 2 nội dung khác" in unit.buttons
 
     await unit.tap(RESULT)
 

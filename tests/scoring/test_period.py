@@ -299,7 +299,7 @@ async def test_the_year_can_come_of_its_quarters(stage):
 
     member = await stage.joins("Kho bạc")
 
-    assert "Tổng kết năm 2026: 95,5 điểm, lấy từ các kỳ" in member.card
+    assert "95,5 điểm, lấy từ các kỳ" in member.card
 
     with pytest.raises(ComesOfPeriods):  # the unit would score its quarters itself
         stage.do(lambda s: returns(s, head, stage.period().id, stage.clock()))

@@ -163,7 +163,7 @@ async def test_a_full_sheet_that_is_not_handed_in_is_not_finished(stage):
     await phone.send("/start")
 
     assert "Đã chấm đủ, CHƯA NỘP." in phone.card
-    assert phone.buttons[0] == "📤 Kiểm tra và nộp"
+    assert phone.buttons[0] == "Kiểm tra và nộp"
 
     await head.send("/start")
     await head.seeks("Bảng theo dõi tiến độ")

@@ -144,7 +144,7 @@ async def test_before_all_may_be_seen_neither_rank_nor_order_gives_anything_away
     head = people["head"]
     await stage.later(seconds=5)
     await head.send("/start")
-    await head.tap("🏆")
+    await head.tap("Bảng tổng hợp điểm")
 
     assert "Thứ hạng hiển thị khi" in head.card, "its own unit's appraisal is not told yet"
     assert "70,01" not in head.card

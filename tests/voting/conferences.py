@@ -124,7 +124,8 @@ class Hall:
         """The head opens it; who is there says so on the letter that came."""
         head = self.head
         await self.home(head)
-        await self.tap(head, "rollcall.open:")  # half an hour before, home offers it first
+        for route in ("menu.meetings", "meeting.list", "meeting.show", "rollcall.open:"):
+            await self.tap(head, route)
         await self.tap(head, "rollcall.opened")
         await self.stage.later(seconds=1)
         for name, phone in self.phones.items():

@@ -422,7 +422,7 @@ async def test_the_meeting_shows_members_the_way_once_something_was_opened(stage
 async def test_the_list_is_reached_from_home_and_leads_on(stage):
     member = await stage.joins("Cục Hải quan")
     await member.send("/start")
-    await member.tap("Bình xét, bỏ phiếu")
+    await member.seeks("Bình xét, bỏ phiếu")
 
     assert member.data("🏅 Khen thưởng") == "honours.show:1:2026"
     assert member.data("📖 Nhật ký") == "record.show:1:2026"

@@ -97,9 +97,9 @@ async def test_home_says_it_first_and_leads_to_it(stage):
     await stage.later(seconds=2)
     await phone.send("/home")
 
-    assert "Bỏ phiếu: còn 3/6 nội dung" in phone.card.split("\n\n")[-1]
-    assert phone.buttons[0] == "▶️ Bỏ phiếu"
-    await phone.tap("▶️ Bỏ phiếu")
+    assert "Bỏ phiếu: còn 3/6 nội dung" in phone.card.splitlines()[0]
+    assert phone.buttons[0] == "Bỏ phiếu"
+    await phone.tap("Bỏ phiếu")
     assert "Đã bỏ phiếu 3/6 nội dung" in phone.card
 
 

@@ -612,7 +612,7 @@ async def test_what_units_have_not_confirmed_is_known_by_key_and_by_count(stage)
 
     await customs.tap(SEEN)
     await customs.send("/start")
-    assert "Thông báo" in customs.buttons
+    assert "Thông báo (1)" not in customs.buttons
     keys = stage.do(lambda s: unread(s, [1, 2]))
 
     assert f"1/announce:1/1/{own}" not in keys

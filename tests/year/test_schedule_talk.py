@@ -53,9 +53,8 @@ async def follow_home(stage, head, expected):
     """Home names `expected` as the next step, and its first button is pressed."""
     await stage.later(seconds=1)
     await head.send("/start")
-    (line,) = [each for each in head.card.splitlines() if "Việc tiếp theo" in each]
 
-    assert expected in line
+    assert expected in head.card.splitlines()[0]
     assert expected in head.buttons[0]
     assert "năm 2027" not in head.card
 
@@ -159,7 +158,7 @@ async def test_without_a_schedule_an_open_period_comes_before_the_new_year(stage
 
     assert "năm 2027" not in head.card
     assert "14/01" not in head.card
-    assert "Việc tiếp theo: Mở bảng điểm" in head.card
+    assert head.card.startswith("Mở bảng điểm")
 
 
 async def test_a_conference_in_summer_is_the_mid_year_review(stage):

@@ -50,8 +50,7 @@ async def test_the_next_agreement_is_signed_at_the_year_end_conference(stage):
     """As three of the news items tell it; its text is then among everybody's papers."""
     head, unit = await stage.head(), await stage.joins("Kho bạc")
     meeting = Gathering(stage).id
-    await head.tap("Tin, phong trào")
-    await head.tap("Giao ước thi đua")
+    await head.seeks("Giao ước thi đua")
     await head.tap("Soạn giao ước")
     await head.send("Hưởng ứng các phong trào thi đua")
     await head.tap("Tiếp tục")
