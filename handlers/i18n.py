@@ -5,14 +5,15 @@ it is already `Markup`. A message is always formatted, so a literal percent sign
 The catalogues are `locales/<locale>/messages.po`, read at first use.
 """
 
-import re
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import date, datetime
 from decimal import Decimal
 from functools import cache, lru_cache
 from pathlib import Path
+from typing import BinaryIO
 
+from babel.messages.pofile import read_po
 from babel.numbers import format_decimal
 from markupsafe import Markup
 
@@ -20,10 +21,10 @@ from models.shared.days import local, local_date
 from models.shared.points import rounded
 
 LOCALES = ("vi", "en")
+SOURCE_LOCALE = "en"
+"""The language of the message ids, which needs no catalogue."""
 When = datetime | date
 
-_ENTRIES = re.compile(r'^(msgid|msgstr)(?:\[\d\])? ((?:".*"\n)+)', re.MULTILINE)
-_ESCAPED = re.compile(r"\\(.)")
 _CATALOGUES = Path(__file__).parent / "locales"
 _DAYS = {
     "vi": ("thứ Hai", "thứ Ba", "thứ Tư", "thứ Năm", "thứ Sáu", "thứ Bảy", "Chủ nhật"),
@@ -58,7 +59,7 @@ class Translator:
     def n(self, singular: str, plural: str, count: int, /, **params: object) -> Markup:
         """The form of a message that goes with `count`, which it may show as `%(count)s`."""
         forms = self._messages.get(singular) or [singular, plural]
-        message = forms[0 if count == 1 else -1]
+        message = forms[0 if count == 1 else -1] or (singular if count == 1 else plural)
         return Markup(message) % {"count": count, **params}  # noqa: S704 - ids are our own
 
     def pick(self, vi: str | None, en: str | None) -> str:
@@ -144,17 +145,23 @@ def translator(locale: str | None) -> Translator:
 
 @cache
 def _translator(locale: str) -> Translator:
-    """A text stands in quotes on one line, or on a line for each of its own."""
-    messages: dict[str, list[str]] = {}
-    text = (_CATALOGUES / locale / "messages.po").read_text("utf-8")
-    for kind, quoted in _ENTRIES.findall(text):
-        whole = quoted.replace('"\n"', "")[1:-2]
-        said = _ESCAPED.sub(lambda found: "\n" if found[1] == "n" else found[1], whole)
-        if kind == "msgid":
-            forms = messages[said] = []
-        else:
-            forms.append(said)
-    return Translator(locale, messages)
+    if locale == SOURCE_LOCALE:
+        return Translator(locale, {})
+    with (_CATALOGUES / locale / "messages.po").open("rb") as file:
+        return Translator(locale, read_translations(file))
+
+
+def read_translations(file: BinaryIO) -> dict[str, list[str]]:
+    """Return the plural forms of each finished message of a `.po` file, by its singular id."""
+    return {
+        _as_list(message.id)[0]: _as_list(message.string or "")
+        for message in read_po(file)
+        if message.id and not message.fuzzy and message.context is None
+    }
+
+
+def _as_list(forms: str | Sequence[str]) -> list[str]:
+    return [forms] if isinstance(forms, str) else list(forms)
 
 
 def _day_of(moment: When) -> date:

@@ -1,10 +1,11 @@
 import re
 import unicodedata
 from collections import Counter
+from io import BytesIO
 
 import pytest
 
-from handlers.i18n import LOCALES
+from handlers.i18n import read_translations
 from tests import words
 
 TAGS = "b|i|u|s|code|pre|blockquote|tg-spoiler|a"
@@ -18,7 +19,7 @@ def findings():
     return words.in_the_code()
 
 
-@pytest.fixture(scope="module", params=LOCALES)
+@pytest.fixture(scope="module", params=words.TRANSLATED)
 def locale(request):
     return request.param
 
@@ -232,8 +233,12 @@ def test_new_ids_are_added_and_old_words_kept():
     assert words.written(new).count("#: handlers/a.py\n") == 2
 
 
-def test_english_is_filled_with_its_own_ids():
-    findings = [words.Finding(("unit", "units"), "a.py", 1), words.Finding("x", "a.py", 1)]
-    new = words.brought_in_line(words.Catalog("en"), findings)
+def test_only_finished_messages_without_a_context_are_shown():
+    text = (
+        '#, fuzzy\nmsgid "draft"\nmsgstr "nháp"\n\n'
+        'msgid "open"\nmsgstr "mở"\n\n'
+        'msgctxt "state"\nmsgid "open"\nmsgstr "đang mở"\n\n'
+        'msgid "last"\nmsgstr "cuối"'
+    )
 
-    assert [each.string for each in new if each.id] == [("unit", "units"), "x"]
+    assert read_translations(BytesIO(text.encode())) == {"open": ["mở"], "last": ["cuối"]}

@@ -1,9 +1,8 @@
 """Bring the catalogues in line with the code: `python -m tests.words`.
 
 Finds the message ids in handlers/, bot/ and models/, keeps the translations there are, drops the
-entries that nothing asks for any more (and prints them), and fills the English catalogue with its
-own ids. What is left to do by hand is the empty `msgstr`s of handlers/locales/vi/messages.po,
-counted.
+entries that nothing asks for any more (and prints them). What is left to do by hand is the empty
+`msgstr`s of handlers/locales/vi/messages.po, counted.
 
 A message is what `t(…)` is given, what `N_(…)` marks, the `words` of a refusal, and what the
 command line says of its commands (their docstrings) and options (`help=`). The code is read as a
@@ -22,8 +21,9 @@ from babel.messages.catalog import Catalog, Message
 from babel.messages.pofile import read_po, write_po
 from jinja2 import Environment, nodes
 
-from handlers.i18n import LOCALES
+from handlers.i18n import LOCALES, SOURCE_LOCALE
 
+TRANSLATED = [locale for locale in LOCALES if locale != SOURCE_LOCALE]
 ROOT = Path(__file__).parent.parent
 PLACES = ("handlers", "bot", "models")
 ELSEWHERE = ("bot/playground",)
@@ -158,7 +158,7 @@ def brought_in_line(old: Catalog, findings: list[Finding]) -> Catalog:
         known = old.get(key(message)) or old.obsolete.get(key(message))
         new.add(
             message,
-            message if str(old.locale) == "en" else _kept(known, message, new.num_plurals),
+            _kept(known, message, new.num_plurals),
             locations=sorted(set(files[message])),
             flags=known.flags & {"fuzzy"} if known else (),
             user_comments=known.user_comments if known else (),
@@ -183,12 +183,12 @@ def written(catalog: Catalog) -> str:
 
 
 def main() -> None:
-    """Rewrite both catalogues and say what is left to do."""
+    """Rewrite the catalogues and say what is left to do."""
     findings = in_the_code()
     for each in findings:
         if each.id is None:
             print(f"{each.file}:{each.line}: write the message out, so that it can be found")
-    for locale in LOCALES:
+    for locale in TRANSLATED:
         old = catalogue(locale)
         new = brought_in_line(old, findings)
         draft = path_of(locale).with_suffix(".new")
