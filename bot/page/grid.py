@@ -26,10 +26,10 @@ from bot.page.previews import Previews
 from bot.page.reading import Reader
 from bot.page.screens import name_person
 from bot.page.templating import render
-from bot.page.view import url_of
 from bot.page.visits import html
 from handlers.grid import Edit, NotSavedError
 from handlers.i18n import Translator
+from handlers.route import url_of
 from handlers.turn import Turn, Upload
 from models.shared.refusals import FileNotExpected, FileTooLarge, Refusal
 
