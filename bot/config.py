@@ -51,6 +51,12 @@ class Config(BaseSettings):
         default=Path("keys"),
         description="Keys of open secret ballots: outside the database and every backup.",
     )
+    backup_dir: Path = Field(
+        default=Path("backups"), description="Where nightly backups go; best on another disk."
+    )
+    backup_keep: int = Field(
+        default=7, ge=0, description="How many nightly backups are kept. 0: none are made."
+    )
     language: Literal["vi", "en"] = Field(
         default="vi", description="The language of this program's own messages on the command line."
     )
@@ -217,6 +223,7 @@ class Config(BaseSettings):
             update={
                 "files_dir": folder / self.files_dir,
                 "keys_dir": folder / self.keys_dir,
+                "backup_dir": folder / self.backup_dir,
                 "database_url": placed_database(self.database_url, folder),
             }
         )

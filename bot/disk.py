@@ -6,6 +6,11 @@ from pathlib import Path
 
 from bot.config import Config
 
+LOW_BELOW = 500 * 2**20
+"""Free bytes below which the operator is warned."""
+FULL_BELOW = 32 * 2**20
+"""Free bytes below which the largest upload and its rows may not fit."""
+
 
 @dataclass(frozen=True, slots=True)
 class Room:

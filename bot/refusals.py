@@ -113,3 +113,64 @@ class NotABackup(Refusal):
     path: Path
 
     words = "%(path)s is no backup that thidua backup has made, or only a part of one."
+
+
+@dataclass
+class DamagedBackup(Refusal):
+    path: Path
+    part: str
+
+    words = "%(path)s is damaged (%(part)s) and cannot be restored. Use another backup."
+
+
+@dataclass
+class IncompleteBackup(Refusal):
+    path: Path
+    count: int
+
+    words = (
+        "%(path)s lacks files that its database refers to: %(count)s. Use another backup, or "
+        "accept the loss: thidua restore FILE --allow-missing-files"
+    )
+
+
+@dataclass
+class BackupExists(Refusal):
+    path: Path
+
+    words = "%(path)s exists already, and is not written over."
+
+
+@dataclass
+class NoRoomForBackup(Refusal):
+    folder: Path
+    megabytes: int
+
+    words = "No backup was made: it needs %(megabytes)s MB free in %(folder)s."
+
+
+@dataclass
+class DamagedDatabase(Refusal):
+    path: Path
+
+    words = (
+        "The database %(path)s is damaged. Stop the program, move that file away, and restore the "
+        "newest backup: thidua restore FILE"
+    )
+
+
+@dataclass
+class DatabaseUnreachable(Refusal):
+    place: str
+
+    words = (
+        "%(place)s cannot be opened. Create that database first, and check its address, user and "
+        "password; nothing was changed."
+    )
+
+
+@dataclass
+class NoNightlyBackup(Refusal):
+    folder: Path
+
+    words = "There is no nightly backup in %(folder)s. Name a file: thidua backup FILE --verify"

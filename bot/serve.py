@@ -8,6 +8,7 @@ from datetime import timedelta
 from sqlalchemy.exc import SQLAlchemyError
 
 from bot.app import App
+from bot.backups.schedule import schedule_backups
 from bot.bells.incoming import Doorway
 from bot.bells.service import bells_of, hooked
 from bot.bells.service import listening as bells_listening
@@ -117,6 +118,7 @@ async def serve(config: Config, webhook: str | None = None) -> None:
                 await _monitored(stack, app, config)
             if await _started(app, stop):
                 await stack.enter_async_context(bells_listening(bells, door))
+                await stack.enter_async_context(schedule_backups(config, database, system_clock))
                 if line is not None:
                     await line.listen(ears_of(app), stop, hook)
                 await stop.wait()

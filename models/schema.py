@@ -55,14 +55,23 @@ _HASHES = (
 _HASH = re.compile(r"\b[0-9a-f]{64}\b")
 
 
+def list_required_files(session: Session) -> frozenset[str]:
+    """List the hashes of the files that the store must hold, because a row refers to them."""
+    found: set[str] = set()
+    for hashes in _HASHES:
+        query = columns(hashes).where(col(hashes) != "").distinct()
+        if hashes is Evidence.sha256:
+            query = query.where(col(Evidence.url) == "")  # a link's hash is of its address
+        found.update(session.scalars(query))
+    return frozenset(found)
+
+
 def known_files(session: Session) -> frozenset[str]:
     """The hashes of all files that a row knows; evidence taken away keeps its file, as its row.
 
     A card keeps what is being put together: the file of an announcement not sent yet.
     """
-    found: set[str] = set()
-    for hashes in _HASHES:
-        found |= set(session.scalars(columns(hashes).where(col(hashes) != "").distinct()).all())
+    found = set(list_required_files(session))
     for unsent in session.execute(columns(Card.kept, Card.drafts, Card.parked)):
         found.update(_HASH.findall(dumps(list(unsent))))
     return frozenset(found)

@@ -1,143 +1,135 @@
-"""One file with everything but the keys of secret ballots, and back from it.
+"""`thidua backup`, `restore` and `move`."""
 
-It holds the database as SQLite has it, whatever the installation uses, and the files that people
-have sent, under their hashes. Who is killed on the way has no half backup and no half installation.
-"""
-
-import re
-import sqlite3
-import tarfile
-import tempfile
-from collections.abc import Iterator
-from contextlib import closing, contextmanager
-from datetime import datetime
 from pathlib import Path
+from typing import Annotated
 
-from sqlalchemy import inspect
+import typer
 
-from bot.commands.copying import Told, copy_rows, is_empty
-from bot.config import SQLITE, Config
-from bot.database import Database
-from bot.files.store import Store
-from bot.refusals import DatabaseInUse, NotABackup
-from models.schema import known_files
-from models.voting.actions.running import give_up_sealed
+from bot.commands.terminal import (
+    configured,
+    database_of,
+    err,
+    followed,
+    need_home,
+    say,
+    told,
+    translator,
+)
+from bot.home import home
 
-DATABASE = "thidua.db"
-FILE = re.compile(r"files/([0-9a-f]{2})/(\1[0-9a-f]{62})")
-
-
-def back_up(config: Config, database: Database, path: Path, told: Told) -> tuple[int, int]:
-    """Write a backup while everything runs on; how many files it has, and how many are missing.
-
-    The database comes first: whatever file a row knows is in the store before the row is.
-    """
-    if path.exists():
-        raise FileExistsError(f"{path} exists; nothing is written over it")
-    with _beside(path) as folder:
-        copy, half = folder / DATABASE, folder / "half"
-        _copy(database, copy, told)
-        with _opened(copy) as copied:
-            hashes = sorted(copied.do(known_files))
-        store, missing = Store(config.files_dir), 0
-        half.touch(0o600)
-        with tarfile.open(half, "w") as archive:
-            archive.add(copy, DATABASE)
-            for done, each in enumerate(hashes, 1):
-                if (file := store.path_of(each)).is_file():
-                    archive.add(file, f"files/{each[:2]}/{each}")
-                else:
-                    missing += 1
-                told(done, len(hashes))
-        half.rename(path)
-    return len(hashes) - missing, missing
+backups = typer.Typer()
 
 
-def _copy(database: Database, path: Path, told: Told) -> None:
-    if not database.is_sqlite:
-        with _opened(path) as copied:
-            copied.upgrade()
-            copy_rows(database.engine, copied.engine, told)
-        return
-    with closing(sqlite3.connect(str(database.engine.url.database))) as running:
-        running.execute("VACUUM INTO ?", [str(path)])  # others write on meanwhile
+@backups.command()
+def backup(
+    path: Annotated[
+        Path | None, typer.Argument(help="The file to write; thidua-DAY-TIME.tar if left out.")
+    ] = None,
+    *,
+    verify: Annotated[
+        bool,
+        typer.Option("--verify", help="Write nothing: check that file, or the newest nightly one."),
+    ] = False,
+) -> None:
+    """Write everything into one file while the bot runs on; the keys of secret ballots stay out."""
+    with told():
+        if verify:
+            _verify(path)
+        else:
+            _write(path)
 
 
-def restore(config: Config, path: Path, now: datetime, told: Told) -> int:
-    """Make an installation of a backup; how many secret ballots could not go on.
+def _write(path: Path | None) -> None:
+    from bot.backups.making import back_up
+    from bot.clock import system_clock
+    from models.shared.days import local
 
-    Raises NotABackup, DatabaseInUse, NewerDatabase; nothing has changed then but files that are
-    known by their content.
-    """
-    target = config.sqlite_path
-    if target is not None and _is_in_use(target):
-        raise DatabaseInUse(str(target))
-    with _beside(target or config.files_dir) as folder:
-        copy = folder / DATABASE
-        try:
-            with tarfile.open(path) as archive:
-                _take(archive, copy, Store(config.files_dir), told)
-        except (tarfile.TarError, EOFError, KeyError):
-            raise NotABackup(path) from None
-        with _opened(copy) as copied:
-            copied.upgrade()
-            void = copied.do(lambda session: give_up_sealed(session, now))
-            if target is None:
-                database = Database(config.database_url)
-                try:
-                    database.upgrade()
-                    copy_rows(copied.engine, database.engine, told)
-                finally:
-                    database.close()
-        if target is not None:
-            _put_in_place(copy, target)
-    return void
+    config, t = configured(), translator()
+    path = path or Path(f"thidua-{local(system_clock()):%Y-%m-%d-%H%M%S}.tar")
+    with database_of(config) as database, followed(t("Copying")) as progress:
+        found, missing = back_up(config, database, path, progress)
+    say(t("%(path)s: the database and %(count)s files", path=path, count=found))
+    if missing:
+        say(t("Missing in FILES_DIR, and so in the backup: %(count)s files", count=missing), to=err)
+        raise typer.Exit(1)
 
 
-def _take(archive: tarfile.TarFile, copy: Path, store: Store, told: Told) -> None:
-    """Only what a backup holds, each where it belongs. KeyError for one without a database."""
-    members = archive.getmembers()
-    database = archive.extractfile(DATABASE)
-    if database is None:
-        raise KeyError(DATABASE)
-    with copy.open("wb") as file:
-        while part := database.read(2**20):
-            file.write(part)
-    for done, each in enumerate(members, 1):
-        if found := FILE.fullmatch(each.name):
-            content = archive.extractfile(each)
-            if content is None or store.put(content.read()) != found[2]:
-                raise tarfile.ReadError(each.name)
-        told(done, len(members))
+def _verify(path: Path | None) -> None:
+    from bot.backups.making import verify_backup
+    from bot.backups.schedule import find_newest_backup
+    from bot.clock import system_clock
+    from bot.refusals import IncompleteBackup, NoNightlyBackup
+
+    t = translator()
+    if path is None:
+        config = configured()
+        if (newest := find_newest_backup(config, system_clock())) is None:
+            raise NoNightlyBackup(config.backup_dir)
+        path = newest.path
+    with followed(t("Checking")) as progress:
+        found = verify_backup(path, progress)
+    if found.missing:
+        raise IncompleteBackup(path, len(found.missing))
+    say(t("%(path)s is sound: the database and %(count)s files", path=path, count=len(found.files)))
+    if not found.has_checksums:
+        say(t("An earlier version made it, without a checksum: a changed value could go unseen."))
 
 
-def _is_in_use(path: Path) -> bool:
-    """Whether somebody works with the database there; one that was only begun makes way."""
-    if not path.exists():
-        return False
-    with _opened(path) as there, there.engine.connect() as connection:
-        return inspect(connection).has_table("cluster") and not is_empty(connection)
+@backups.command()
+def restore(
+    path: Annotated[Path, typer.Argument(help="What thidua backup has written.")],
+    *,
+    allow_missing_files: Annotated[
+        bool,
+        typer.Option("--allow-missing-files", help="Restore it even if some files are not in it."),
+    ] = False,
+) -> None:
+    """Make an installation of a backup: here, or on another machine or database."""
+    config = configured()
+    with told():
+        from bot.backups import restoring
+        from bot.clock import system_clock
+        from bot.commands.beginning import alone
+
+        need_home()
+        t = translator()
+        with alone(config.sqlite_path), followed(t("Restoring")) as progress:
+            void = restoring.restore(
+                config, path, system_clock(), progress, allow_missing_files=allow_missing_files
+            )
+        say(t("Restored. thidua run goes on from here."))
+        if void:
+            say(
+                t(
+                    "Secret ballots that were open end void, as no backup holds their keys: "
+                    "%(count)s. They have to be held again.",
+                    count=void,
+                )
+            )
 
 
-def _put_in_place(copy: Path, target: Path) -> None:
-    for end in ("-wal", "-shm"):
-        target.with_name(target.name + end).unlink(missing_ok=True)
-    copy.replace(target)
+def _database(url: str) -> str:
+    from bot.config import known_database, placed_database
 
-
-@contextmanager
-def _opened(path: Path) -> Iterator[Database]:
-    """A database in a file; closed, all of it is in that file."""
-    database = Database(f"{SQLITE}{path}")
     try:
-        yield database
-    finally:
-        database.close()
+        return placed_database(known_database(url), home())
+    except ValueError as error:
+        raise typer.BadParameter(str(error)) from None
 
 
-@contextmanager
-def _beside(path: Path) -> Iterator[Path]:
-    """A folder on the same disk, for us alone, from which a file is moved into place at once."""
-    path.parent.mkdir(0o700, parents=True, exist_ok=True)
-    with tempfile.TemporaryDirectory(prefix=".thidua-", dir=path.parent) as folder:
-        yield Path(folder)
+@backups.command()
+def move(
+    to: Annotated[
+        str,
+        typer.Argument(help="The new DATABASE_URL; its database is empty.", callback=_database),
+    ],
+) -> None:
+    """Copy everything into another database, as from SQLite to PostgreSQL. Stop the bot first."""
+    with told(), database_of(config := configured()) as database:
+        from bot.backups.copying import move_into
+        from bot.commands.beginning import alone
+
+        t = translator()
+        with alone(config.sqlite_path), followed(t("Copying")) as progress:
+            rows = move_into(database, to, progress)
+        say(t("%(count)s rows copied. Now set DATABASE_URL to the new one in .env.", count=rows))

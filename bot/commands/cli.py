@@ -11,6 +11,7 @@ from typing import Annotated
 import typer
 
 from bot import __version__
+from bot.commands.backup import backups
 from bot.commands.files import clusters, criteria
 from bot.commands.help import Commands
 from bot.commands.invite import inviting
@@ -20,7 +21,6 @@ from bot.commands.terminal import (
     configured,
     database_of,
     err,
-    followed,
     need_home,
     out,
     say,
@@ -28,7 +28,6 @@ from bot.commands.terminal import (
     translator,
 )
 from bot.home import HOME
-from bot.home import home as home_folder
 
 app = typer.Typer(
     cls=Commands,
@@ -46,6 +45,7 @@ app.add_typer(files, name="files")
 app.add_typer(record, name="record")
 app.add_typer(inviting)
 app.add_typer(people)
+app.add_typer(backups)
 
 Port = Annotated[int, typer.Option(help="The port on 127.0.0.1.", envvar="PORT")]
 
@@ -187,80 +187,6 @@ def doctor() -> None:
         if not finding.good and finding.mend:
             out.print(f"    → {finding.mend}", markup=False)
     raise typer.Exit(0 if good else 1)
-
-
-@app.command()
-def backup(
-    path: Annotated[
-        Path | None, typer.Argument(help="The file to write; thidua-DAY-TIME.tar if left out.")
-    ] = None,
-) -> None:
-    """Write everything into one file while the bot runs on; the keys of secret ballots stay out."""
-    with told(), database_of(config := configured()) as database:
-        from bot.clock import system_clock
-        from bot.commands.backup import back_up
-        from models.shared.days import local
-
-        path = path or Path(f"thidua-{local(system_clock()):%Y-%m-%d-%H%M%S}.tar")
-        with followed("Copying") as told_to:
-            found, missing = back_up(config, database, path, told_to)
-        t = translator()
-        say(t("%(path)s: the database and %(count)s files", path=path, count=found))
-        if missing:
-            say(t("Missing in FILES_DIR, and so in the backup: %(count)s files", count=missing))
-
-
-@app.command()
-def restore(
-    path: Annotated[Path, typer.Argument(help="What thidua backup has written.")],
-) -> None:
-    """Make an installation of a backup: here, or on another machine or database."""
-    config = configured()
-    with told():
-        from bot.clock import system_clock
-        from bot.commands.backup import restore as take_back
-        from bot.commands.beginning import alone
-
-        need_home()
-        with alone(config.sqlite_path), followed("Restoring") as told_to:
-            void = take_back(config, path, system_clock(), told_to)
-        t = translator()
-        say(t("Restored. thidua run goes on from here."))
-        if void:
-            say(
-                t(
-                    "Secret ballots that were open end void, as no backup holds their keys: "
-                    "%(count)s. They have to be held again.",
-                    count=void,
-                )
-            )
-
-
-def _database(url: str) -> str:
-    from bot.config import known_database, placed_database
-
-    try:
-        return placed_database(known_database(url), home_folder())
-    except ValueError as error:
-        raise typer.BadParameter(str(error)) from None
-
-
-@app.command()
-def move(
-    to: Annotated[
-        str,
-        typer.Argument(help="The new DATABASE_URL; its database is empty.", callback=_database),
-    ],
-) -> None:
-    """Copy everything into another database, as from SQLite to PostgreSQL. Stop the bot first."""
-    with told(), database_of(config := configured()) as database:
-        from bot.commands.beginning import alone
-        from bot.commands.copying import move_into
-
-        with alone(config.sqlite_path), followed("Copying") as told_to:
-            rows = move_into(database, to, told_to)
-        t = translator()
-        say(t("%(count)s rows copied. Now set DATABASE_URL to the new one in .env.", count=rows))
 
 
 @files.command("sweep")

@@ -3,6 +3,7 @@
 import hashlib
 import os
 import re
+import sys
 import tempfile
 from collections.abc import Set as AbstractSet
 from contextlib import suppress
@@ -105,10 +106,13 @@ def write_durably(path: Path, content: bytes) -> None:
     except BaseException:
         Path(temporary).unlink(missing_ok=True)
         raise
-    _sync_folder(path.parent)
+    sync_folder(path.parent)
 
 
-def _sync_folder(folder: Path) -> None:
+def sync_folder(folder: Path) -> None:
+    """Make a rename in this folder survive a power cut."""
+    if sys.platform == "win32":  # which cannot open a folder
+        return
     number = os.open(folder, os.O_RDONLY)
     try:
         os.fsync(number)

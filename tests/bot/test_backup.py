@@ -9,8 +9,9 @@ import pytest
 from sqlalchemy import JSON, Text, cast, select
 
 from bot import verify
-from bot.commands.backup import back_up, restore
-from bot.commands.copying import TABLES, move_into
+from bot.backups.copying import TABLES, move_into
+from bot.backups.making import back_up
+from bot.backups.restoring import restore
 from bot.config import Config
 from bot.database import Database
 from bot.files.store import Store
@@ -104,7 +105,7 @@ async def test_a_backup_made_while_it_runs_is_restored_elsewhere(flat, tmp_path)
 
     assert path.stat().st_mode & 0o777 == 0o600
     with tarfile.open(path) as archive:
-        assert archive.getnames() == ["thidua.db", f"files/{paper[:2]}/{paper}"]
+        assert archive.getnames() == ["manifest.json", "thidua.db", f"files/{paper[:2]}/{paper}"]
     there = config_of(flat, tmp_path / "there")
     assert restore(there, path, now, unheard) == 1
 

@@ -6,7 +6,8 @@ from hashlib import sha256
 import pytest
 from sqlalchemy import update
 
-from bot.commands.backup import back_up, restore
+from bot.backups.making import back_up
+from bot.backups.restoring import restore
 from bot.files.store import Store
 from bot.sending import papers
 from handlers.documents.archives import pack_zip

@@ -1,7 +1,7 @@
 """All rows of one database into another, of the same kind or the other one."""
 
 from collections.abc import Callable, Iterator, Sequence
-from contextlib import contextmanager
+from contextlib import closing, contextmanager
 from typing import Any
 
 from sqlalchemy import (
@@ -18,10 +18,11 @@ from sqlalchemy import (
     select,
     text,
 )
+from sqlalchemy.exc import OperationalError
 from sqlalchemy.schema import AddConstraint, DropConstraint
 
 from bot.database import Database
-from bot.refusals import DatabaseInUse
+from bot.refusals import DatabaseInUse, DatabaseUnreachable
 from models.schema import METADATA
 
 AT_ONCE = 500
@@ -55,12 +56,14 @@ def copy_rows(source: Engine, target: Engine, told: Told) -> int:
 
 def move_into(source: Database, url: str, told: Told) -> int:
     """Copy a whole database to another address, whose schema is made first; how many rows."""
-    target = Database(url)
-    try:
+    with closing(Database(url)) as target:
+        try:
+            target.engine.connect().close()
+        except OperationalError:
+            place = target.engine.url.render_as_string(hide_password=True)
+            raise DatabaseUnreachable(place) from None
         target.upgrade()
         return copy_rows(source.engine, target.engine, told)
-    finally:
-        target.close()
 
 
 def is_empty(connection: Connection) -> bool:

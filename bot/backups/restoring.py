@@ -1,0 +1,55 @@
+"""Makes an installation of a backup. Nothing is written before all of it has been checked."""
+
+from datetime import datetime
+from functools import partial
+from pathlib import Path
+
+from sqlalchemy import inspect
+
+from bot.backups.archive import DATABASE, extract_files, make_scratch, open_sqlite, read_archive
+from bot.backups.copying import Told, is_empty, move_into
+from bot.config import Config
+from bot.files.store import Store, sync_folder
+from bot.refusals import DatabaseInUse, IncompleteBackup
+from models.voting.actions.running import give_up_sealed
+
+
+def restore(
+    config: Config, path: Path, now: datetime, told: Told, *, allow_missing_files: bool = False
+) -> int:
+    """Restore into an empty database; return how many open secret ballots end void.
+
+    The database comes last and in one step, so a restore that is killed can simply be repeated.
+    Raises NotABackup, DamagedBackup, IncompleteBackup, DatabaseInUse, NewerDatabase.
+    """
+    target = config.sqlite_path
+    if target is not None and _is_in_use(target):
+        raise DatabaseInUse(str(target))
+    with make_scratch((target or config.files_dir).parent) as folder:
+        copy = folder / DATABASE
+        missing = read_archive(path, copy, told).missing
+        if missing and not allow_missing_files:
+            raise IncompleteBackup(path, len(missing))
+        extract_files(path, Store(config.files_dir), told)
+        with open_sqlite(copy) as copied:
+            void = copied.do(partial(give_up_sealed, now=now))
+            if target is None:
+                move_into(copied, config.database_url, told)
+        if target is not None:
+            _put_in_place(copy, target)
+    return void
+
+
+def _is_in_use(path: Path) -> bool:
+    """Tell whether the database there has clusters; one that was only begun makes way."""
+    if not path.exists():
+        return False
+    with open_sqlite(path) as there, there.engine.connect() as connection:
+        return inspect(connection).has_table("cluster") and not is_empty(connection)
+
+
+def _put_in_place(copy: Path, target: Path) -> None:
+    for end in ("-wal", "-shm"):
+        target.with_name(target.name + end).unlink(missing_ok=True)
+    copy.replace(target)
+    sync_folder(target.parent)
