@@ -49,7 +49,7 @@ from handlers.voting import (
     quick,
     table_votes,
 )
-from handlers.voting.conference import chair
+from handlers.voting.conference import chair, hall_codes
 from handlers.voting.outcome import results, sharing, tellers
 from handlers.year import announcement, basis, calendar, movement, practice, report, schedule
 from handlers.year.consultation import answering, commenting, writing
@@ -135,6 +135,7 @@ FEATURES: tuple[Any, ...] = (
     record,
     reminders,
     chair,
+    hall_codes,
     accepting,
 )
 

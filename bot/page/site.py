@@ -23,6 +23,7 @@ from bot.page.downloads import serve_download
 from bot.page.errors import FRAGMENT, SignedOutError, answer_error
 from bot.page.forms import Posted, to_updates
 from bot.page.guard import Guarded
+from bot.page.hall import Hall
 from bot.page.reading import Reader
 from bot.page.talk import Accept, Talk
 from bot.page.visits import Visits
@@ -53,6 +54,7 @@ class Site:
         self._visits = Visits(database, clock)
         self._door = Door(database, clock, sleep, self._said, self._pressed, mails=mails)
         self._reader = Reader(database, page, clock)
+        self._hall = Hall(database, page.changes, clock, sleep)
         self._talk = Talk(database, page, accept, clock, self._door)
 
     def app(self) -> ASGIApp:
@@ -67,6 +69,7 @@ class Site:
             Route("/", self._talk.show),
             Route("/s/{route:path}", self._talk.show),
             *self._door.routes(),
+            *self._hall.routes(),
             Route("/f/{key}/{name:path}", download),
             Route("/look/{name}", serve_asset),
             Route("/look/{hash}/{name}", serve_asset),

@@ -105,6 +105,15 @@ class Visits:
         """Return the route that `postpone` has left with the browser, if any."""
         return unquote(request.cookies.get(f"{self._cookie(request)[0]}-next", ""))
 
+    def hand_hall_code(self, request: Request, response: Response, code: str) -> None:
+        """Have the browser hold a hall screen's code until it is closed; it signs nobody in."""
+        name, secure = self._cookie(request)
+        response.set_cookie(f"{name}-hall", code, secure=secure, httponly=True, samesite="lax")
+
+    def get_hall_code(self, request: Request) -> str:
+        """Return the code that `hand_hall_code` has left with the browser, if any."""
+        return request.cookies.get(f"{self._cookie(request)[0]}-hall", "")
+
     def is_insecure(self, request: Request) -> bool:
         """Tell whether a form came over plain HTTP, where the browser will drop the cookie."""
         return self._cookie(request)[1] and request.headers.get("origin", "").startswith("http:")

@@ -97,6 +97,14 @@ class Meeting(Table, table=True):
     )
 
 
+class HallCode(Table, table=True):
+    """A code that shows a meeting on the hall screen, and can do nothing else."""
+
+    code_hash: str = Field(max_length=64, primary_key=True)
+    meeting_id: int = Field(foreign_key="meeting.id", index=True)
+    expires_at: datetime
+
+
 class MeetingPaper(Table, table=True):
     """A paper of a meeting. Its file rests outside, by its hash."""
 

@@ -176,15 +176,16 @@ def summarize(result: Result, t: Translator) -> Layout:
     )
     return Layout(
         results_words.title_of(result, t),
-        status=_name_verdict(result, t),
+        status=name_verdict(result, t),
         due=results_words.form_name(result.form, t),
         body=blocks(_short(results_words.outcome(result, t)), withheld),
-        entries=_list_votes(result, t),
+        entries=list_votes(result, NAME if len(result.options) <= MANY else NAME // 2, t),
         section=t("Result of the vote"),
     )
 
 
-def _name_verdict(result: Result, t: Translator) -> Status:
+def name_verdict(result: Result, t: Translator) -> Status:
+    """Return the outcome in a word or two."""
     if result.count is None:
         return Status(t("Without a result"), "bad")
     if result.count.further:
@@ -209,16 +210,16 @@ def _counted(result: Result, t: Translator) -> Markup:
     return lines(*(Markup(" · ").join(row) for row in (*rows, rest)))
 
 
-def _list_votes(result: Result, t: Translator) -> tuple[Entry, ...]:
+def list_votes(result: Result, room: int, t: Translator) -> tuple[Entry, ...]:
+    """List the options as bars, names cut to `room`; none if the votes are withheld."""
     if result.count is None or result.few or result.method is Method.COMMENT:
         return ()
     keys = results_words.listed_keys(result)
-    return tuple(_describe_option(result, result.count, key, t) for key in keys)
+    return tuple(_describe_option(result, result.count, key, room, t) for key in keys)
 
 
-def _describe_option(result: Result, count: Count, key: str, t: Translator) -> Entry:
+def _describe_option(result: Result, count: Count, key: str, room: int, t: Translator) -> Entry:
     votes, size = count.votes.get(key, 0), results_words.base_size(result)
-    room = NAME if len(result.options) <= MANY else NAME // 2
     name = plain(results_words.choice_name(result, key, t, short=True), room)
     if result.method is Method.RANK:
         return Entry(

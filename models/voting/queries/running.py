@@ -154,7 +154,7 @@ def board_of(session: Session, me: Actor, motion_id: int, now: datetime) -> Boar
         may_run=may(me, motion.cluster_id, Right.RUN),
         may_prepare=may(me, motion.cluster_id, Right.PREPARE),
         may_remind=may(me, motion.cluster_id, Right.REMIND),
-        hands_missing=_list_missing_hands(progress, there),
+        hands_missing=list_missing_hands(progress, there),
         at_meeting=bool(there),
     )
 
@@ -164,7 +164,8 @@ def _has_quorum(progress: Progress, present: int) -> bool:
     return quorum_met(progress.terms.quorum, len(progress.roll), measured)
 
 
-def _list_missing_hands(progress: Progress, there: frozenset[int]) -> tuple[OnRoll, ...]:
+def list_missing_hands(progress: Progress, there: frozenset[int]) -> tuple[OnRoll, ...]:
+    """List the units at the meeting that have no vote yet and could raise a hand."""
     if not allows_hands(progress.form, progress.method):
         return ()
     return tuple(x for x in progress.roll if x.unit_id in there and not (x.voted or x.excluded))
@@ -250,7 +251,7 @@ def finished(session: Session, votes: Sequence[Progress], now: datetime) -> tupl
         each
         for each in ready
         if not able(each, there)
-        and not _list_missing_hands(each, there)
+        and not list_missing_hands(each, there)
         and _has_quorum(each, _present(each, there_at_end(session, found, each.opened_at, now)))
     )
 

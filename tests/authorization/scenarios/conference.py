@@ -22,6 +22,7 @@ def play_chair(play):
     with play.preparing():
         head.press("meeting.make:1:year_end:20261215T0100Z", "meeting.call:1")
     head.press("chair.steps:1", "chair.show:1", "chair.start:*")
+    head.press("hall.link:1", "hall.make:1", "hall.revoke:1", "chair.show:1")
     head.press("chair.tick:*", keep=False)
     head.press("chair.all:*", "chair.present:*")
     head.press("chair.rules:*", keep=False)

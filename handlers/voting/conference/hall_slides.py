@@ -1,0 +1,175 @@
+"""What the hall screen shows of a meeting: the open vote, its result, the ranking or the step."""
+
+from dataclasses import dataclass, replace
+from datetime import datetime, timedelta
+from typing import Literal
+
+from markupsafe import Markup
+from sqlmodel import Session
+
+from handlers.documents.paper.standing_words import points_of
+from handlers.i18n import Translator
+from handlers.layout import Entry, Figure, Layout, Progress, Status
+from handlers.voting.conference.words import name_step
+from handlers.voting.outcome import results_words
+from handlers.voting.outcome.results_view import list_votes, name_verdict
+from handlers.voting.words import titled, until_words
+from models.voting.queries.conference import Conference
+from models.voting.queries.hall import choose_open_vote, list_last_ended, read_open_table
+from models.voting.queries.results import Result, results_of
+from models.voting.queries.running import OnRoll
+from models.voting.rules.conference import StepKind, StepState
+from models.voting.rules.motion import YES, Form, Method, read_options
+from models.voting.tables import Motion
+
+RESULT_STAYS = timedelta(minutes=2)
+"""So long a result stands before a step that has something of its own to show."""
+_OPTIONS_SHOWN = 6
+_NAME_AT_MOST = 100
+_RANKING_STEPS = frozenset({StepKind.TABLE, StepKind.APPROVAL, StepKind.HONOURS})
+
+
+@dataclass(frozen=True, slots=True)
+class Slide:
+    """The middle of the hall screen, and how its entries are drawn."""
+
+    layout: Layout
+    entries_as: Literal["tiles", "chart"] = "chart"
+
+
+def list_agenda(conference: Conference, t: Translator) -> list[tuple[Markup, str]]:
+    """Return each step's title with its state, which is `current` for the running one."""
+    current = conference.current
+    return [
+        (name_step(conference, step.kind, t), "current" if step is current else step.state.value)
+        for step in conference.steps
+    ]
+
+
+def draw_slide(session: Session, conference: Conference, now: datetime, t: Translator) -> Slide:
+    """Choose what the hall sees now."""
+    step = conference.current
+    if step.open_motions:
+        return _draw_open_votes(session, conference, now, t)
+    ended = list_last_ended(conference)
+    is_fresh = any(each.closed_at and now < each.closed_at + RESULT_STAYS for each in ended)
+    is_decisive = ended and ended[0] in step.motions and step.state is StepState.PENDING
+    own = None if is_fresh or is_decisive else _draw_step(session, conference, now, t)
+    if own is None and ended:
+        return _draw_results(results_of(session, ended), t)
+    return own or Slide(Layout(name_step(conference, step.kind, t)))
+
+
+def _draw_step(
+    session: Session, conference: Conference, now: datetime, t: Translator
+) -> Slide | None:
+    """Draw the current step, if it has anything to show. Members see no names of who is here."""
+    kind, quorum, agreement = conference.current.kind, conference.quorum, conference.agreement
+    title = name_step(conference, kind, t)
+    if conference.meeting.closed_at is not None:
+        closed = t("Meeting closed")
+        return _draw_ranking(session, conference, closed, now, t) or Slide(Layout(closed))
+    if kind in _RANKING_STEPS:
+        return _draw_ranking(session, conference, title, now, t)
+    if kind is StepKind.ROLL:
+        layout = Layout(
+            title,
+            figure=Figure(str(quorum.present), t("/%(all)s units present", all=quorum.units)),
+            progress=Progress(quorum.present, quorum.units),
+        )
+        return Slide(layout)
+    if kind is StepKind.AGREEMENT and agreement:
+        total = len(agreement.units)
+        figure = Figure(str(agreement.signed), t("/%(all)s units have signed", all=total))
+        return Slide(Layout(title, figure=figure, progress=Progress(agreement.signed, total)))
+    return None
+
+
+def _draw_ranking(
+    session: Session, conference: Conference, title: str, now: datetime, t: Translator
+) -> Slide | None:
+    table = read_open_table(session, conference, now)
+    if table is None:
+        return None
+    entries = tuple(
+        Entry(f"{x.rank}. {x.short_name}" if x.rank else x.short_name, points_of(x.final, t))
+        for x in table.rows
+    )
+    status = Status(t("Scores may still change"), "waiting")
+    if table.stage.is_fixed:
+        status = Status(t("Scores locked"), "good")
+    return Slide(Layout(title, status=status, entries=entries))
+
+
+def _draw_open_votes(
+    session: Session, conference: Conference, now: datetime, t: Translator
+) -> Slide:
+    motions = conference.current.open_motions
+    on_phones = [each for each in motions if each.form is not Form.PAPER]
+    if not on_phones:
+        entries = tuple(Entry(titled(each.title, each.round, t)) for each in motions)
+        return Slide(Layout(results_words.form_name(Form.PAPER, t), entries=entries))
+    vote = choose_open_vote(session, on_phones, now)
+    number, motion = next(x for x in enumerate(on_phones, 1) if x[1].id == vote.motion_id)
+    entitled = [unit for unit in vote.roll if not unit.excluded]
+    context = [results_words.form_name(vote.form, t)]
+    if len(on_phones) > 1:
+        context.append(t("Item %(number)s of %(all)s", number=number, all=len(on_phones)))
+    layout = Layout(
+        titled(vote.title, vote.round, t),
+        context=Markup(" · ").join(context),
+        due=until_words(vote.closes_at, now, t),
+        figure=Figure(str(vote.voted), t("/%(all)s have voted", all=len(entitled))),
+        progress=Progress(vote.voted, len(entitled)),
+        body=_list_options(conference, motion, t),
+        entries=tuple(_draw_tile(unit, t) for unit in entitled),
+        ends_at=vote.closes_at,
+    )
+    return Slide(layout, "tiles")
+
+
+def _list_options(conference: Conference, motion: Motion, t: Translator) -> str:
+    short_names = {unit.unit_id: unit.short_name for unit in conference.units}
+    names = [short_names.get(x.unit_id or 0, x.label) for x in read_options(motion.options)]
+    if len(names) > _OPTIONS_SHOWN:
+        return t("%(count)s options on the ballot", count=len(names))
+    return t("On the ballot: %(names)s", names="; ".join(names)) if names else ""
+
+
+def _draw_tile(unit: OnRoll, t: Translator) -> Entry:
+    return Entry(unit.short_name, status=Status(t("Has voted"), "good") if unit.voted else None)
+
+
+def _draw_results(results: tuple[Result, ...], t: Translator) -> Slide:
+    if len(results) > 1:
+        entries = tuple(_summarize(each, t) for each in results)
+        return Slide(Layout(t("Results of the votes"), entries=entries))
+    (result,) = results
+    entries, body = list_votes(result, _NAME_AT_MOST, t), results_words.outcome(result, t)
+    if entries and result.method in (Method.APPROVE, Method.RANK):  # the chart says the outcome
+        needs = Markup("; ").join(results_words.needs(result, t))
+        body = needs and t("To pass it takes %(needs)s", needs=needs)
+    layout = Layout(
+        results_words.title_of(result, t),
+        context=results_words.form_name(result.form, t),
+        status=name_verdict(result, t),
+        body=body,
+        entries=_fold_unchosen(entries, t),
+    )
+    return Slide(layout)
+
+
+def _fold_unchosen(entries: tuple[Entry, ...], t: Translator) -> tuple[Entry, ...]:
+    """Sum up the options without a vote in one line, where they would crowd out the others."""
+    chosen = tuple(each for each in entries if each.progress and each.progress.done)
+    if len(entries) <= _OPTIONS_SHOWN or len(entries) - len(chosen) <= 1:
+        return entries
+    return (*chosen, Entry(t("%(count)s other options", count=len(entries) - len(chosen)), "0"))
+
+
+def _summarize(result: Result, t: Translator) -> Entry:
+    entry = Entry(results_words.title_of(result, t), note=results_words.short_outcome(result, t))
+    if result.count is None or result.few or result.method is not Method.APPROVE:
+        return entry
+    agreed = Progress(result.count.votes.get(YES, 0), results_words.base_size(result))
+    return replace(entry, progress=agreed)

@@ -1,0 +1,47 @@
+"""Make and revoke the codes that open a meeting's hall screen."""
+
+from datetime import datetime, timedelta
+from random import Random
+
+from sqlalchemy import delete
+from sqlmodel import Session, col
+
+from models.people.access import Actor, Right
+from models.people.actions.joining import CODE_LETTERS, hash_of
+from models.people.outbox import mark
+from models.year.actions.meeting import record
+from models.year.queries.meeting import meeting_for
+from models.year.refusals import MeetingCancelled
+from models.year.tables import HallCode
+
+CODE_HOURS = 24
+"""The hall is often set up on the evening before."""
+_GROUPS, _GROUP_LENGTH = 3, 4
+
+
+def make_code(session: Session, me: Actor, meeting_id: int, now: datetime, chance: Random) -> str:
+    """Return a new code, of which only the hash is stored. Earlier ones stay valid.
+
+    Who: the head or the secretary. Refuses: NotForYou, NotYourCluster, MeetingCancelled.
+    """
+    meeting = meeting_for(session, me, meeting_id, Right.PREPARE, lock=True)
+    if meeting.cancelled_at is not None:
+        raise MeetingCancelled
+    code = "-".join("".join(chance.choices(CODE_LETTERS, k=_GROUP_LENGTH)) for _ in range(_GROUPS))
+    expires_at = now + timedelta(hours=CODE_HOURS)
+    session.add(HallCode(code_hash=hash_of(code), meeting_id=meeting_id, expires_at=expires_at))
+    record(session, me, meeting, "hall-code-made", now)
+    mark(session, f"chair:{meeting.cluster_id}", but=me.chat)
+    return code
+
+
+def revoke_codes(session: Session, me: Actor, meeting_id: int, now: datetime) -> None:
+    """End all codes of a meeting; its open hall screens go blank at once.
+
+    Who: the head or the secretary. Refuses: NotForYou, NotYourCluster.
+    """
+    meeting = meeting_for(session, me, meeting_id, Right.PREPARE, lock=True)
+    revoked = delete(HallCode).where(col(HallCode.meeting_id) == meeting_id)
+    if session.connection().execute(revoked).rowcount:
+        record(session, me, meeting, "hall-codes-revoked", now)
+        mark(session, f"chair:{meeting.cluster_id}", but=me.chat)
