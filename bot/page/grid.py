@@ -26,7 +26,7 @@ from bot.page.previews import Previews
 from bot.page.reading import Reader
 from bot.page.screens import name_person
 from bot.page.templating import render
-from bot.page.visits import html
+from bot.page.visits import Visits, html
 from handlers.grid import Edit, NotSavedError
 from handlers.i18n import Translator
 from handlers.route import url_of
@@ -42,8 +42,8 @@ Faults = Mapping[str, NotSavedError]
 class Grids:
     """The routes below `/bang/`, and the previews that they show."""
 
-    def __init__(self, database: Database, reader: Reader, store: Store) -> None:
-        self._database, self._reader, self._store = database, reader, store
+    def __init__(self, database: Database, reader: Reader, store: Store, visits: Visits) -> None:
+        self._database, self._reader, self._store, self._visits = database, reader, store, visits
         self._previews = Previews(reader, store)
         self._workers, self._slots = Workers(), asyncio.Semaphore(FILES_AT_ONCE)
 
@@ -61,7 +61,9 @@ class Grids:
 
     async def show(self, request: Request) -> Response:
         """Send the whole page."""
-        return await self._draw_page(request, request.path_params["route"], [], {})
+        response = await self._draw_page(request, request.path_params["route"], [], {})
+        self._visits.renew(request, response)
+        return response
 
     async def list_stamps(self, request: Request) -> Response:
         """Send a stamp for each row, unless the browser shows the present revision."""
@@ -96,11 +98,14 @@ class Grids:
         return html(render(template, turn.t, **values))
 
     async def save(self, request: Request) -> Response:
-        """Save the changed rows of a form. Those that fail come back with their reasons."""
+        """Save the changed rows of a form. Those that fail come back with their reasons.
+
+        Without scripts the summary's buttons submit the form too, and `next` says which one did.
+        """
         route, turn = request.path_params["route"], await self._admit(request)
         async with request.form(max_files=0, max_fields=MAX_FIELDS) as form:
             _check_person(form, turn)
-            edits = read_edits(form)
+            edits, pressed = read_edits(form), str(form.get("next"))
         saved, faults = [], {}
         for edit in edits:
             try:
@@ -110,13 +115,14 @@ class Grids:
                 faults[edit.key] = fault
             except Refusal as refusal:
                 faults[edit.key] = NotSavedError(refusal.said(turn.t))
-        if _is_script(request):
-            if faults or not saved:
-                saved.append((await self._read(request, route, faults))[0])
-            return _send_patch(saved, faults, turn.t)
-        if faults:
+        if faults and not _is_script(request):
             return await self._draw_page(request, route, edits, faults)
-        return RedirectResponse(f"/bang/{route}?saved", 303)
+        if faults or not saved:
+            saved.append((await self._read(request, route, faults))[0])
+        if _is_script(request):
+            return _send_patch(saved, faults, turn.t)
+        links = {str(n): url_of(link.to) for n, link in enumerate(saved[-1].summary.links)}
+        return RedirectResponse(links.get(pressed, f"/bang/{saved[-1].route}?saved"), 303)
 
     async def attach(self, request: Request) -> Response:
         """Add a file to a row."""

@@ -22,6 +22,7 @@ from bot.page.door import Door
 from bot.page.downloads import serve_download
 from bot.page.errors import FRAGMENT, SignedOutError, answer_error
 from bot.page.forms import Posted, to_updates
+from bot.page.grid import Grids
 from bot.page.guard import Guarded
 from bot.page.hall import Hall
 from bot.page.reading import Reader
@@ -75,6 +76,8 @@ class Site:
             Route("/look/{hash}/{name}", serve_asset),
             Route("/live", _say_live),
         ]
+        if self._store:
+            routes += Grids(self._database, self._reader, self._store, self._visits).routes()
         return Starlette(
             routes=routes,
             middleware=[

@@ -90,7 +90,7 @@ class OutlineGrid(Grid):
 
     def _name_rule(self, at: rows.Cursor) -> str:
         if at.line.is_heading:
-            return self.t("📁 Sum of the rows inside")
+            return self.t("Subtotal")
         rule = view.describe_rule(at.line, self.t)
         return rule[0] if rule else view.describe_role(at, self.t)
 

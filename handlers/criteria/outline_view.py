@@ -127,6 +127,7 @@ def outline(table: Editable, page: int, t: Translator) -> Screen:
         rows,
         route=here.route,
         asks=pack("outline.find", table.set_id),
+        grid=pack("grid.outline", table.set_id),
     )
 
 

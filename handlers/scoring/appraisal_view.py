@@ -291,6 +291,8 @@ def sheet(view: AppraisalView, *, may_run: bool, t: Translator) -> Screen:
         layout,
         (*_steps(view, t), *_part_buttons(view, t), *_ways(view, may_run=may_run, t=t)),
         route=pack("appraisal.sheet", status.sheet_id),
+        grid=pack("grid.appraisal", status.sheet_id),
+        grid_is_optional=not can_appraise(view),
         topic=sheet_topic(status.sheet_id),
         asks=_route_typing(view) if can_appraise(view) else "",
     )

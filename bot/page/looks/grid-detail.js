@@ -1,13 +1,13 @@
 // The panel beside the worksheet, and the files that are added to a row.
 
-import { gridUrl, main, make, makeButton, mergePatch, rowOf, rows, words } from "./grid-dom.js";
-import { isEdited } from "./grid-edits.js";
+import { fillWith, gridUrl, main, make, makeButton, mergePatch, rowOf, rows, words } from "./grid-dom.js";
+import { isEdited, paint } from "./grid-edits.js";
 import { request } from "./http.js";
 import * as outbox from "./outbox.js";
 
 const TOPIC = `files${gridUrl()}`;
 const panel = document.getElementById("detail");
-const content = panel.querySelector("div");
+const [about, evidence] = panel.querySelectorAll("div");
 const picker = panel.querySelector("input");
 let current = null;
 
@@ -15,16 +15,21 @@ const urlOf = (row) => `${gridUrl()}/muc/${row.dataset.key}`;
 export const hasUnsentFiles = () => outbox.entries(TOPIC).length > 0;
 
 export async function showDetail(row) {
-  if (row !== current) content.textContent = ""; // never another item's evidence
+  if (row !== current) about.textContent = evidence.textContent = ""; // never another item's evidence
   current?.classList.remove("selected-row");
   current = row;
   row.classList.add("selected-row");
   panel.hidden = false;
+  document.body.classList.add("beside-evidence");
   picker.parentElement.hidden = !row.hasAttribute("data-files");
   const reply = await request(urlOf(row));
   if (row !== current) return;
-  if (reply.status === 200) content.innerHTML = reply.text;
-  else content.textContent = words.noDetail;
+  if (reply.status !== 200) {
+    about.textContent = words.noDetail;
+    return;
+  }
+  const fresh = make("template", { innerHTML: reply.text }).content.children;
+  [about, evidence].forEach((part, index) => fillWith(part, fresh[index]));
 }
 
 /** Let an open panel follow the cursor. */
@@ -38,6 +43,7 @@ export function closeDetail() {
   const row = current;
   current = null;
   panel.hidden = true;
+  document.body.classList.remove("beside-evidence");
   row.classList.remove("selected-row");
   row.querySelector("a")?.focus();
 }
@@ -70,6 +76,7 @@ function paintUploads() {
     const place = rows.get(entry.meta.key)?.querySelector(column) ?? document.getElementById("summary");
     if (!place.querySelector("progress")) place.append(drawUpload(entry));
   }
+  paint();
 }
 
 function receive(entry, reply) {

@@ -34,11 +34,14 @@ export function showValue(field, value) {
   if (field === document.activeElement) field.select?.();
 }
 
+/** Copy an element's content. What has not changed stays, with its focus and its loaded pictures. */
+export function fillWith(shown, fresh) {
+  if (shown.innerHTML !== fresh.innerHTML) shown.innerHTML = fresh.innerHTML;
+}
+
 function copyLiveParts(fresh, shown) {
   const parts = shown.querySelectorAll("[data-live]");
-  fresh.querySelectorAll("[data-live]").forEach((part, index) => {
-    if (parts[index].innerHTML !== part.innerHTML) parts[index].innerHTML = part.innerHTML;
-  });
+  fresh.querySelectorAll("[data-live]").forEach((part, index) => fillWith(parts[index], part));
 }
 
 const shapeOf = (row) => [...row.querySelectorAll(`${FIELD}, [data-live]`)].map((each) => each.tagName).join();

@@ -20,6 +20,7 @@ const listPosts = () => outbox.entries(TOPIC).filter((entry) => entry.url === do
 
 export const isEdited = (name) => edits.has(name);
 export const isSending = () => listPosts().length > 0;
+export const isWaiting = () => listPosts().some((entry) => entry.state === "waiting");
 export const hasUnsaved = () => edits.size > 0;
 
 function keep(edit, changes) {
@@ -82,7 +83,7 @@ function receive(entry, reply) {
     if (patch && !fault) revert(edit);
     else keep(edit, { entry: null, fault });
   }
-  if (patch) adopt(patch);
+  if (patch) adopt(patch, entry.fields);
   // Insisting replaces the value that the conflict names, and no later one.
   for (const edit of carried.filter((each) => each.fault?.kind === "conflict")) {
     edit.theirs = dom.stampOf(dom.findField(edit.name)).value;
@@ -90,12 +91,13 @@ function receive(entry, reply) {
   send();
 }
 
-function adopt(patch) {
+function adopt(patch, posted) {
   dom.mergePatch(patch, isEdited);
   // Text typed while the post was under way replaces the person's own value: that is no conflict.
+  // A post that was repeated reports its own value as replaced, so its `seen` counts too.
   for (const [cell, stamp] of Object.entries(patch.replaced)) {
     const edit = edits.get(`v.${cell}`);
-    if (edit?.seen === stamp) keep(edit, { seen: dom.stampOf(dom.findField(edit.name)).value });
+    if (edit && [stamp, posted[`s.${cell}`]].includes(edit.seen)) keep(edit, { seen: dom.stampOf(dom.findField(edit.name)).value });
   }
   if (patch.url === dom.gridUrl()) return;
   const unsaved = [...edits.values()];
@@ -147,7 +149,7 @@ function paintRow(key, fault) {
 
 /** Mark the rows that are not saved, and list the edits whose field is gone. */
 export function paint() {
-  const waiting = listPosts().some((entry) => entry.state === "waiting") && { why: words.waiting, kind: "waiting" };
+  const waiting = isWaiting() && { why: words.waiting, kind: "waiting" };
   const faults = new Map();
   const stranded = document.getElementById("stranded");
   stranded.textContent = "";
@@ -160,18 +162,24 @@ export function paint() {
   }
   for (const key of new Set([...marked, ...faults.keys()])) paintRow(key, faults.get(key));
   marked = new Set(faults.keys());
-  const unsaved = faults.size + stranded.children.length;
+  const unsaved = faults.size + stranded.children.length + dom.main.querySelectorAll(".upload.fault").length;
   const status = document.getElementById("saving");
   status.className = unsaved ? "bad" : "";
   if (unsaved) status.textContent = words.unsaved.replace("{}", unsaved);
-  else if (isSending()) status.textContent = words.saving;
+  else if (isSending() || dom.main.querySelector(".upload")) status.textContent = words.saving;
   else status.textContent = edits.size ? "" : words.saved;
+}
+
+/** Unmark the cells that another tab has saved or discarded. */
+function dropSettled() {
+  const isSettled = (edit) => edit.fault && edit.stored && !storage.read(folder() + edit.name);
+  discard([...edits.values()].filter(isSettled).map((edit) => edit.name));
 }
 
 /** Bring back what an earlier visit left unsaved, and start saving. */
 export function start() {
   const posts = new Map(listPosts().map((entry) => [entry.id, entry]));
-  for (const edit of storage.list(folder()).map(storage.read)) {
+  for (const edit of storage.list(folder()).map(storage.read).filter(Boolean)) {
     const field = dom.findField(edit.name);
     if (edit.entry && !posts.has(edit.entry)) forget(edit); // another page has delivered it
     else {
@@ -183,10 +191,7 @@ export function start() {
   }
   for (const entry of posts.values()) if (entry.state === "refused") outbox.discard(entry);
   outbox.watch(TOPIC, { onChange: paint, onReply: receive });
-  addEventListener("beforeunload", (event) => {
-    if ([...edits.values()].every((edit) => edit.stored)) return;
-    event.preventDefault();
-    event.returnValue = true;
-  });
+  storage.warnBeforeLeaving(() => [...edits.values()].some((edit) => !edit.stored));
+  addEventListener("storage", dropSettled);
   send();
 }

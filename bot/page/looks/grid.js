@@ -5,7 +5,7 @@ import { FIELD, fieldsOf, form, gridUrl, main, mergePatch, rowOf, rows } from ".
 import * as edits from "./grid-edits.js";
 import "./grid-paste.js";
 import { pause, request } from "./http.js";
-import { watch, whenEmpty } from "./outbox.js";
+import { flush, watch } from "./outbox.js";
 
 const POLL_MS = 3000;
 const ROWS_PER_REQUEST = 200;
@@ -29,29 +29,30 @@ function handleKey(event) {
   } else if (key === "Enter" || (["ArrowUp", "ArrowDown"].includes(key) && (!isText || isAtEdge))) {
     moveFocus(field, [...form.querySelectorAll(`.${field.closest("td").className} ${FIELD}`)], step);
   } else if (["ArrowLeft", "ArrowRight"].includes(key) && isAtEdge) {
-    moveFocus(field, fieldsOf(rowOf(field)), step);
+    moveFocus(field, fieldsOf(field.closest("tr")), step);
   } else return;
   event.preventDefault();
 }
 
-/** Follow a link of the summary once everything is sent. Handing in also needs it accepted. */
-async function leave(link) {
+/** Follow a button of the summary once everything is sent. Handing in also needs it accepted. */
+async function leave(button) {
   edits.finish(document.activeElement);
   main.setAttribute("aria-busy", "true");
   do {
-    await whenEmpty();
+    await flush();
     await pause(0); // a reply may release edits that waited for it
-  } while (edits.isSending());
+  } while (edits.isSending() && !edits.isWaiting());
   main.removeAttribute("aria-busy");
-  if (link.matches(".primary") && (edits.hasUnsaved() || hasUnsentFiles())) {
+  if (button.matches(".primary") && (edits.hasUnsaved() || hasUnsentFiles())) {
     (form.querySelector('[aria-invalid="true"]') ?? main.querySelector(".fault button"))?.focus();
   } else {
-    // The replies may have redrawn the link with another address.
-    location.assign(main.querySelector(`#summary a[class="${link.className}"]`)?.href ?? link.href);
+    // The replies may have redrawn the button with another address.
+    location.assign((main.querySelector(`[name="next"][value="${button.value}"]`) ?? button).dataset.url);
   }
 }
 
 const ACTIONS = {
+  leave,
   close: closeDetail,
   open(link) {
     showDetail(rowOf(link));
@@ -67,10 +68,10 @@ const ACTIONS = {
 };
 
 function handleClick(event) {
-  const control = event.target.closest("[data-do], #summary a");
+  const control = event.target.closest("[data-do]");
   if (control) {
     event.preventDefault();
-    (ACTIONS[control.dataset.do] ?? leave)(control);
+    ACTIONS[control.dataset.do](control);
   } else if (rowOf(event.target)) followRow(rowOf(event.target));
 }
 

@@ -16,6 +16,7 @@ export function removeNote(id) {
 export function showNote(id, kind, { text = "", detail = "", progress, actions = {} } = {}) {
   if (notes.get(id)?.dataset.kind !== kind) {
     const fresh = document.getElementById("notes").content.querySelector(`[data-kind="${kind}"]`).cloneNode(true);
+    fresh.dataset.about = id;
     notes.get(id)?.replaceWith(fresh);
     notes.set(id, fresh);
   }

@@ -2,6 +2,7 @@
 
 import { startComposer } from "./composer.js";
 import { startCountdowns } from "./countdown.js";
+import { startLeftovers } from "./grid-leftovers.js";
 import { startLiveUpdates } from "./live.js";
 import { startNavigation } from "./navigation.js";
 import { isPrivate, startScreen, talk } from "./screen.js";
@@ -43,6 +44,7 @@ if (talk()) {
   startComposer();
   startCountdowns();
   startScreen();
+  startLeftovers();
   startLiveUpdates();
 }
 navigator.serviceWorker?.register("/look/offline.js", { scope: "/" }).catch(() => {});

@@ -83,8 +83,8 @@ function presentQuestion(wasWriting) {
 /** On a PC a sheet opens as a worksheet, unless the chat has something to say first. */
 function openWorksheet() {
   const link = talk().querySelector("a[data-grid]");
-  const hasNews = talk().querySelector("#card .notice, .toast, .file, .pending, [data-unsaved]");
-  if (link && !hasNews && matchMedia("(min-width: 1000px)").matches) location.replace(link.href);
+  const hasNews = talk().querySelector("#card .notice, .toast, .file, .pending:not([data-about^='/bang/']), [data-unsaved]");
+  if (link && !hasNews && matchMedia("(min-width: 62.5em)").matches) location.replace(link.href);
 }
 
 /** Go on to a screen. `typedAhead` is a field whose text is meant for that screen. */

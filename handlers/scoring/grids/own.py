@@ -110,7 +110,7 @@ class OwnGrid(SheetGrid):
             cells = make_cells(state, t)
             columns["answer"] = cells.get("result", "")
             below = tuple(
-                (violation_line(item, n, t), cells.get(each.code, ""))
+                (violation_line(item, n, t).removeprefix("• "), cells.get(each.code, ""))
                 for n, each in enumerate(item.violations)
             )
         elif state.answer:

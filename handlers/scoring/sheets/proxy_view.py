@@ -212,6 +212,7 @@ def ask_all(status: SheetStatus, table: CriteriaTable, draft: Draft, t: Translat
         kept=draft.kept,
         fields=fields,
         fills=pack("proxy.filled", status.sheet_id),
+        grid=pack("grid.proxy", status.sheet_id),
     )
 
 

@@ -86,6 +86,8 @@ def sheet(
         topic=sheet_topic(status.sheet_id),
         asks=pack("sheet.typed", status.sheet_id) if status.editable else "",
         takes=pack("workbook.take", status.sheet_id) if status.editable else "",
+        grid=pack("grid.sheet", status.sheet_id),
+        grid_is_optional=not status.editable,
     )
 
 

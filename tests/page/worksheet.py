@@ -1,0 +1,79 @@
+"""A worksheet over HTTP, posted as its script or its plain form would, and in a browser."""
+
+from lxml import html
+
+from tests.page.tab import IN_PLACE
+
+
+class Worksheet:
+    """It keeps showing what it loaded, like a tab that has heard of no change."""
+
+    def __init__(self, visitor, route):
+        self.wire, self.url = visitor.wire, f"/bang/{route}"
+
+    async def load(self):
+        return self._read((await self.wire.get(self.url)).raise_for_status())
+
+    def _read(self, answer):
+        self.answer, self.tree = answer, html.fromstring(answer.text)
+        return self
+
+    def row(self, code):
+        (row,) = self.tree.xpath("//tbody[tr/th = $code]", code=code)
+        return row
+
+    def key(self, code):
+        return self.row(code).get("data-key")
+
+    @property
+    def fields(self):
+        return dict(self.tree.get_element_by_id("grid").fields)
+
+    @property
+    def total(self):
+        return self.tree.find_class("figure")[0].findtext("b")
+
+    def value(self, code, cell="result"):
+        return self.fields[f"v.{self.key(code)}.{cell}"]
+
+    def edit(self, code, *, sure=False, **cells):
+        """Return the fields that change these cells."""
+        key = self.key(code)
+        seen = {f"s.{key}.{name}": self.fields[f"s.{key}.{name}"] for name in cells}
+        typed = {f"v.{key}.{name}": value for name, value in cells.items()}
+        return seen | typed | ({f"sure.{key}": "1"} if sure else {})
+
+    async def post(self, fields):
+        return await self.wire.post(self.url, data=fields, headers=IN_PLACE)
+
+    async def save(self, code, **cells):
+        """Return the row's fault; None if it was saved."""
+        self.answer = await self.post(self.edit(code, **cells))
+        return self.answer.json()["faults"].get(self.key(code))
+
+    async def submit(self, fields):
+        """Send the whole form, as a browser without scripts does."""
+        form = {name: value or "" for name, value in self.fields.items() if "sure." not in name}
+        return self._read(await self.wire.post(self.url, data=form | fields))
+
+    async def attach(self, code, name, content):
+        url = f"{self.url}/muc/{self.key(code)}"
+        return await self.wire.post(url, files={"file": (name, content)}, headers=IN_PLACE)
+
+    async def list_pictures(self, code):
+        answer = await self.wire.get(f"{self.url}/muc/{self.key(code)}")
+        return html.fromstring(answer.raise_for_status().text).xpath("//figure//img/@src")
+
+
+async def open_grid(page, route):
+    """Open a screen in a wide browser, and wait for the worksheet that takes its place."""
+    await page.goto(f"/s/{route}", wait_until="commit")
+    await page.wait_for_selector("#worksheet.scripted")
+
+
+def row(page, code):
+    return page.locator(f'tbody:has(th:text-is("{code}"))')
+
+
+def cell(page, code, name="result"):
+    return row(page, code).locator(f'[name^="v."][name$=".{name}"]')
