@@ -98,11 +98,12 @@ class App:
         page: Browsers | None = None,
         address: str = "",
         bells: Mapping[BellKind, Ringer] | None = None,
+        zalo: Channel | None = None,
     ) -> None:
         self.database, self.clock = database, clock
         self.holder = holder or uuid.uuid4().hex
         chance = chance or SystemRandom()
-        ways = self.ways = Switchboard(keys, telegram, page)
+        ways = self.ways = Switchboard(keys, telegram, page, zalo)
         self.shown: Batch[cards.Shown] = Batch(self._write_shown, gather)
         self.posted: Batch[letters.Posted] = Batch(self._write_posted, gather)
         self.card_sender = CardSender(

@@ -120,6 +120,15 @@ class Config(BaseSettings):
         default=None,
         description="The token of a Zalo bot (Zalo Bot Manager) that tells people of news.",
     )
+    zalo_bot_monthly: int = Field(
+        default=3000,
+        ge=1,
+        description="The messages that the bot's plan allows in a month; a fifth is for reminders.",
+    )
+    zalo_bot_polling: bool = Field(
+        default=False,
+        description="Poll for the bot's messages, because Zalo cannot reach an HTTPS PUBLIC_URL.",
+    )
 
     zalo_oa_app_id: str = Field(
         default="",

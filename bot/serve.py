@@ -9,7 +9,9 @@ from sqlalchemy.exc import SQLAlchemyError
 
 from bot.app import App
 from bot.backups.schedule import schedule_backups
+from bot.bells.chats import ZaloChats
 from bot.bells.incoming import Doorway
+from bot.bells.quota import Quota
 from bot.bells.service import bells_of, hooked
 from bot.bells.service import listening as bells_listening
 from bot.clock import system_clock
@@ -78,7 +80,8 @@ async def serve(config: Config, webhook: str | None = None) -> None:
     page = Page(database, system_clock, config.files_dir / "page") if config.web_listen else None
     address = config.public_url or ("" if token else f"http://{config.web_listen}")
     bells = bells_of(config, database, system_clock)
-    door = Doorway(database, system_clock, address)
+    quota = Quota(config.zalo_bot_monthly)
+    chats = ZaloChats(database, system_clock, address, bells, quota)
     app = App(
         database,
         None,
@@ -87,8 +90,10 @@ async def serve(config: Config, webhook: str | None = None) -> None:
         reading=timedelta(seconds=config.reading_seconds),
         page=page,
         address=address,
-        bells=bells,
+        bells=chats.bells,
+        zalo=chats,
     )
+    door, reachable_at = Doorway(database, system_clock, address, app.accept, quota), ""
     line = Line(make_bot(token.get_secret_value(), config.telegram_api_url)) if token else None
     if line is not None:
         await line.greet_first(ears_of(app))
@@ -110,6 +115,7 @@ async def serve(config: Config, webhook: str | None = None) -> None:
                         listening(hooked(site.app(), bells, door), page, config.web_listen)
                     )
                     LOG.info("page at %s", url)
+                    reachable_at = "" if config.zalo_bot_polling else config.public_url
                 except OSError as error:
                     if line is None:
                         raise
@@ -117,7 +123,7 @@ async def serve(config: Config, webhook: str | None = None) -> None:
             if config.monitor_listen:
                 await _monitored(stack, app, config)
             if await _started(app, stop):
-                await stack.enter_async_context(bells_listening(bells, door))
+                await stack.enter_async_context(bells_listening(bells, door, reachable_at))
                 await stack.enter_async_context(schedule_backups(config, database, system_clock))
                 if line is not None:
                     await line.listen(ears_of(app), stop, hook)

@@ -87,6 +87,11 @@ class Turn:
         return channel_of(self.chat_id) == "page"
 
     @property
+    def by_zalo(self) -> bool:
+        """Whether the chat is in Zalo."""
+        return channel_of(self.chat_id) == "zalo"
+
+    @property
     def me(self) -> Actor:
         """The person who acts; Stranger if they hold no seat today, inside a cluster or outside."""
         if self.person is None or not self.person.everywhere:

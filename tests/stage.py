@@ -12,6 +12,8 @@ from sqlmodel import col, select
 from telegram import Bot
 
 from bot.app import App
+from bot.bells.chats import ZaloChats
+from bot.bells.quota import Quota
 from bot.clock import MovableClock
 from bot.database import Database
 from bot.files.store import Store
@@ -62,6 +64,7 @@ class Stage:
         self._lives = 0
         self.bells = {}
         self.address = ""
+        self.quota, self.talks_in_zalo = Quota(), False
         self.app = self.new_app()
 
     def new_app(self):
@@ -76,6 +79,7 @@ class Stage:
         self.page = Page(self.database, self.clock, self._folder / "page")
         self._lives += 1
         pace = Pace(per_second=10_000, chat_seconds=0.0)
+        chats = ZaloChats(self.database, self.clock, self.address, self.bells, self.quota)
         app = App(
             self.database,
             Telegram(self.bot),
@@ -90,7 +94,8 @@ class Stage:
             # Where steps are remembered, the rows must not differ by chance.
             holder=f"{self._lives:032x}" if self.database.is_sqlite else "",
             reading=timedelta(),  # the clock stands still between two presses
-            bells=self.bells,
+            bells=chats.bells if self.talks_in_zalo else self.bells,
+            zalo=chats,
             address=self.address,
         )
         self.site = Site(

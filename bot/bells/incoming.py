@@ -1,52 +1,133 @@
-"""What people write in Zalo: a code binds them; all else is answered with the page's address."""
+"""What people write in Zalo. A code binds them; after their consent, the rest goes to the inbox."""
 
-from collections import OrderedDict
-from datetime import datetime, timedelta
+import hashlib
+from collections.abc import Awaitable, Callable, Mapping
+from datetime import datetime
 from functools import partial
+from typing import Any
 
+from sqlmodel import Session
+
+from bot.bells.messages import Message
+from bot.bells.quota import Quota, record_sent
 from bot.clock import Clock
 from bot.database import Database
+from bot.turns.zalo import WORDS
+from bot.turns.zalo_prompt import Prompt, read_key
+from bot.turns.zalo_scope import invites_secret_choice
+from handlers.home import zalo_view
 from handlers.home.bells_view import answer
 from handlers.i18n import translator
 from models.people.actions.bells import bind, unbind
+from models.people.queries.zalo import find_link, is_bound, number_chat
 from models.people.tables import BellKind
+from models.shared.post import Card, Inbox
+from models.shared.tables import insert_new
+from models.shared.text import fold
 
-ANSWERED_EVERY = timedelta(minutes=1)
-"""Who writes on and on is answered once a minute: a month's messages are counted."""
-REMEMBERED = 1000
+_FIRST_ID = 1 << 61
+"""Between the ids of Telegram's updates and those of the page's."""
+
+Accept = Callable[[list[Mapping[str, Any]]], Awaitable[None]]
 
 
 class Doorway:
-    """Nothing of what is written there is kept."""
+    """Of people who have not agreed to work in Zalo, nothing that they write is kept."""
 
-    def __init__(self, database: Database, clock: Clock, page: str) -> None:
+    def __init__(
+        self,
+        database: Database,
+        clock: Clock,
+        page: str,
+        accept: Accept | None = None,
+        quota: Quota | None = None,
+    ) -> None:
         self._database, self._clock, self._page = database, clock, page
-        self._seen = OrderedDict[str, None]()
-        self._answered = OrderedDict[str, datetime]()
+        self._accept, self._quota = accept, quota or Quota()
 
     async def heard(self, kind: BellKind, address: str, text: str, number: str = "") -> str:
-        """Somebody wrote; what they are to be told, or nothing. `number`: the message's own."""
-        key = f"{kind.value}/{address}/{number}"
-        if number and key in self._seen:
-            return ""
-        now = self._clock()
-        work = partial(bind, kind=kind, address=address, text=text, now=now)
-        bound = await self._database.run(work)
-        self._seen[key] = None
-        _forget(self._seen)
-        before = self._answered.get(address)
-        if not bound and before is not None and before <= now < before + ANSWERED_EVERY:
-            return ""
-        self._answered[address] = now
-        _forget(self._answered)
-        return answer(self._page, translator("vi"), bound=bound)
+        """Receive a plain text."""
+        return await self.receive(Message(kind, address, number, text))
+
+    async def receive(self, message: Message) -> str:
+        """Take a message, however often it comes; return what to reply outside a conversation."""
+        outcome = await self._database.run(partial(self._sort, message=message, now=self._clock()))
+        if isinstance(outcome, str):
+            return outcome
+        if self._accept is not None:
+            await self._accept([outcome])
+        return ""
 
     async def left(self, kind: BellKind, address: str) -> None:
         """Somebody wants nothing more from us there."""
         work = partial(unbind, kind=kind, address=address, now=self._clock())
         await self._database.run(work)
 
+    def _sort(self, session: Session, message: Message, now: datetime) -> Mapping[str, Any] | str:
+        """Return the update for the inbox, or else the reply."""
+        kind, address, t = message.kind, message.address, translator("vi")
+        chat, number = number_chat(kind, address), message.number or now.isoformat()
+        was_code = bind(session, kind, address, message.text, now)
+        may_talk = self._accept is not None and find_link(session, chat) is not None
+        is_known = is_bound(session, kind, address)
+        if kind is BellKind.ZALO_OA and not is_known:
+            return ""  # a citizen, whom the public body's own staff answer
+        has_quota = self._quota.allows_reply(session, kind, now)
+        if may_talk and has_quota and not was_code:
+            return _to_update(session, message, _make_id(chat, number), now)
+        if not _is_first(session, _make_id(chat, number), now):
+            return ""
+        # Replies outside a conversation are rationed: they use up the month's messages, too.
+        if was_code:
+            reply, period = answer(self._page, t, bound=True), f"bound {number}"
+        elif may_talk:
+            reply, period = zalo_view.say_quota_spent(self._page, t), f"week {now:%G-%V}"
+        elif has_quota:
+            reply, period = answer(self._page, t, bound=False), f"minute {now:%F %R}"
+        else:
+            return ""
+        if not _is_first(session, _make_id(chat, period), now):
+            return ""
+        record_sent(session, kind, now)
+        if is_known and not may_talk and self._accept is not None:
+            reply += "\n" + zalo_view.invite_to_talk(self._page, t)
+        return reply
 
-def _forget(kept: OrderedDict[str, None] | OrderedDict[str, datetime]) -> None:
-    while len(kept) > REMEMBERED:
-        kept.popitem(last=False)
+
+def _make_id(chat: int, key: str) -> int:
+    return _FIRST_ID | int.from_bytes(hashlib.sha256(f"{chat}/{key}".encode()).digest()[:7])
+
+
+def _is_first(session: Session, update_id: int, now: datetime) -> bool:
+    """Note an id in the inbox as done; say whether it is new to all processes."""
+    done = {"lane": 0, "body": "", "received_at": now, "done_at": now}
+    return insert_new(session, Inbox, update_id=update_id, **done)
+
+
+def _to_update(
+    session: Session, message: Message, update_id: int, now: datetime
+) -> Mapping[str, Any]:
+    """Return a message in Telegram's shape, without what may be a choice in a secret vote."""
+    chat = number_chat(message.kind, message.address)
+    withheld = _may_be_secret(session, chat, message.text)
+    content: dict[str, Any] = {"text": "" if withheld else message.text}
+    if message.photo and not withheld:
+        file = {"file_id": message.photo, "file_unique_id": "", "width": 0, "height": 0}
+        content = {"photo": [file], "caption": message.text}
+    elif not message.text and not withheld:
+        content = {"voice": {}}  # any attachment that is no file of ours
+    place = {
+        "message_id": 0,
+        "chat": {"id": chat, "type": "private"},
+        "from": {"id": chat, "first_name": ""},
+    }
+    sent_at = message.sent_at or int(now.timestamp() * 1000)
+    zalo = {"sent_at": sent_at, "withheld": withheld}
+    return {"update_id": update_id, "message": content | place, "zalo": zalo}
+
+
+def _may_be_secret(session: Session, chat: int, text: str) -> bool:
+    card = session.get(Card, chat)
+    if card is None or not invites_secret_choice(session, card.route):
+        return False
+    return fold(text) not in WORDS and read_key(text) not in Prompt.read(card.screen).options

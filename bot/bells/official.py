@@ -1,20 +1,21 @@
-"""A public body's Official Account at Zalo as a bell, and the events that Zalo calls us with."""
+"""A public body's Official Account at Zalo, and the events that Zalo calls us with."""
 
 import asyncio
 import hashlib
 import hmac
 import json
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from functools import partial
 from typing import Any
 
 import httpx
-from starlette.requests import Request
-from starlette.responses import PlainTextResponse
-from starlette.types import ASGIApp, Receive, Scope, Send
+from starlette.types import ASGIApp
 
 from bot.bells.incoming import Doorway
+from bot.bells.messages import Message, pick, read_id, read_text, read_time
+from bot.bells.photos import fetch_photo
 from bot.bells.tokens import OaApp, Tokens
+from bot.bells.webhook import Webhook
 from bot.channel import Away, Closed, NotSetUp, Sound, Spent, Trouble, Wait
 from bot.clock import Clock
 from bot.database import TRANSIENT, Database
@@ -28,7 +29,8 @@ PAUSE = 30.0
 RENEWED_EVERY = 3600.0
 """Seconds; a token that is never used would end after three months."""
 HOOK = "/zalo"
-LARGEST_EVENT = 2**18
+STORED_WITHIN = 1.5
+"""Seconds for which the webhook waits for the database: Zalo wants its answer within two."""
 TRIES = 5
 GOVERNMENT = 4
 OLD, NEW = "/v2.0/oa/message", "/v3.0/oa/message/cs"
@@ -67,9 +69,11 @@ class OfficialAccount:
 
     async def ring(self, sound: Sound) -> None:
         """Send it."""
-        if not self.place:
-            await self.check()
-        await self._write(sound.address, sound.text)
+        await self.write(sound.address, sound.text)
+
+    async def fetch(self, url: str) -> bytes:
+        """Download a photo that somebody has sent."""
+        return await fetch_photo(self._wire, url)
 
     async def check(self) -> str:
         """Ask who we are, which tells by which call we may write."""
@@ -87,14 +91,18 @@ class OfficialAccount:
         await self._tokens.settle()
         await self._wire.aclose()
 
-    async def _write(self, person: str, text: str) -> None:
-        body = {"recipient": {"user_id": person}, "message": {"text": text}}
+    async def write(self, address: str, text: str) -> int:
+        """Send a text; return when Zalo took it in milliseconds, or 0 if it does not say."""
+        if not self.place:
+            await self.check()
+        body = {"recipient": {"user_id": address}, "message": {"text": text}}
         said = await self._call("POST", self._way, body)
         if said.get("error") in OTHER_KIND:  # nothing has gone out: the other call is the right one
             self._way = OLD if self._way == NEW else NEW
             said = await self._call("POST", self._way, body)
         if said.get("error"):
             raise _trouble(said)
+        return read_time(pick(said, "data", "sent_time"))
 
     async def _call(self, method: str, path: str, body: Any = None) -> dict[str, Any]:
         """What Zalo says; where it refuses our token, once more with the newest."""
@@ -135,15 +143,23 @@ class OfficialAccount:
             else:
                 await asyncio.sleep(RENEWED_EVERY)
 
-    def take(self, body: bytes, signature: str, door: Doorway) -> bool:
-        """An event; False if it is not from Zalo. Served after the answer, which is due at once.
+    async def receive(self, body: bytes, headers: Mapping[str, str], door: Doorway) -> int:
+        """Take a call of the webhook. It is always 200: Zalo's own trial call is not signed."""
+        if self.take(body, headers.get("x-zevent-signature", ""), door):
+            await asyncio.wait(self._under_way, timeout=STORED_WITHIN)
+        else:
+            LOG.warning("Zalo webhook: ignored a call not signed with ZALO_OA_SECRET_KEY")
+        return 200
 
-        Zalo does not repeat what was answered, however: so we try again ourselves.
+    def take(self, body: bytes, signature: str, door: Doorway) -> bool:
+        """An event; False if it is not from Zalo. It is served in the background.
+
+        Zalo does not repeat what was answered: so we try again ourselves.
         """
         try:
             event = json.loads(body)
-            moment = str(event["timestamp"])
-        except (ValueError, KeyError, TypeError):
+            moment = read_id(event["timestamp"])
+        except (ValueError, KeyError, TypeError, RecursionError):
             return False
         signed = self._app.app_id.encode() + body + moment.encode() + self._app.key.encode()
         proof = signature.removeprefix("mac=").lower().encode()
@@ -168,16 +184,28 @@ class OfficialAccount:
                 return
 
     async def _act_on(self, event: dict[str, Any], door: Doorway) -> None:
-        kind = str(event.get("event_name"))
-        if kind in ("unfollow", "user_withdraw"):
-            who = event.get("follower") or event.get("sender") or {}
-            await door.left(BellKind.ZALO_OA, str(who.get("id", "")))
-        elif kind.startswith("user_send_"):
-            message = event.get("message") or {}
-            address, text = str(event["sender"]["id"]), str(message.get("text") or "")
-            number = str(message.get("msg_id") or "")
-            if said := await door.heard(BellKind.ZALO_OA, address, text, number):
-                await self._write(address, said)
+        name = event.get("event_name")
+        if name == "unfollow":
+            await door.left(BellKind.ZALO_OA, read_id(pick(event, "follower", "id")))
+        elif name == "user_withdraw":
+            who = event.get("user_id") or pick(event, "sender", "id")
+            await door.left(BellKind.ZALO_OA, read_id(who))
+        elif (message := read_event(event)) and (said := await door.receive(message)):
+            await self.write(message.address, said)
+
+
+def read_event(event: object) -> Message | None:
+    """Return what somebody has sent; None for any other event, and for stickers."""
+    name, message = read_text(pick(event, "event_name")), pick(event, "message")
+    address = read_id(pick(event, "sender", "id"))
+    if not name.startswith("user_send_") or name == "user_send_sticker" or not address:
+        return None
+    attachments, photo = pick(message, "attachments"), ""
+    if name == "user_send_image" and isinstance(attachments, list) and attachments:
+        photo = read_text(pick(attachments[0], "payload", "url"))
+    text = "" if attachments and name == "user_send_file" else read_text(pick(message, "text"))
+    number, sent_at = read_id(pick(message, "msg_id")), read_time(pick(event, "timestamp"))
+    return Message(BellKind.ZALO_OA, address, number, text, sent_at, photo)
 
 
 def _trouble(said: dict[str, Any]) -> Trouble:
@@ -187,23 +215,8 @@ def _trouble(said: dict[str, Any]) -> Trouble:
     return known() if known else NotSetUp(f"Zalo answers with error {code!r:.10}")
 
 
-class Hooked:
-    """The page's server, with the one address that Zalo calls."""
+class Hooked(Webhook):
+    """The page's server, with the address that Zalo calls for an Official Account."""
 
     def __init__(self, page: ASGIApp, account: OfficialAccount, door: Doorway) -> None:
-        self._page, self._account, self._door = page, account, door
-
-    async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
-        """Take events; everything else is the page's."""
-        if scope["type"] != "http" or scope["path"] != HOOK or scope["method"] != "POST":
-            await self._page(scope, receive, send)
-            return
-        request, body = Request(scope, receive), b""
-        async for chunk in request.stream():
-            body += chunk
-            if len(body) > LARGEST_EVENT:
-                await PlainTextResponse("", 413)(scope, receive, send)
-                return
-        signature = request.headers.get("x-zevent-signature", "")
-        taken = self._account.take(body, signature, self._door)
-        await PlainTextResponse("", 200 if taken else 403)(scope, receive, send)
+        super().__init__(page, HOOK, partial(account.receive, door=door))

@@ -3,6 +3,7 @@
 import asyncio
 from collections.abc import AsyncIterator, Mapping
 from contextlib import asynccontextmanager
+from functools import partial
 
 from starlette.types import ASGIApp
 
@@ -10,7 +11,8 @@ from bot.bells.incoming import Doorway
 from bot.bells.mail import Mail, MailServer
 from bot.bells.official import Hooked, OfficialAccount
 from bot.bells.tokens import OaApp
-from bot.bells.zalo_bot import ZaloBot
+from bot.bells.webhook import Webhook
+from bot.bells.zalo_bot import HOOK, ZaloBot
 from bot.channel import Ringer
 from bot.clock import Clock
 from bot.config import Config
@@ -31,10 +33,18 @@ def bells_of(config: Config, database: Database, clock: Clock) -> dict[BellKind,
 
 
 @asynccontextmanager
-async def listening(bells: Mapping[BellKind, Ringer], door: Doorway) -> AsyncIterator[None]:
-    """Hear what people write there, for the length of a block."""
+async def listening(
+    bells: Mapping[BellKind, Ringer], door: Doorway, public_url: str = ""
+) -> AsyncIterator[None]:
+    """Hear what people write there, for the length of a block.
+
+    `public_url`: where Zalo can reach the page; the bot is polled unless that is HTTPS.
+    """
+    webhook = public_url.rstrip("/") + HOOK if public_url.startswith("https://") else ""
     tasks = [
-        asyncio.create_task(bell.listen(door))
+        asyncio.create_task(
+            bell.listen(door, webhook) if isinstance(bell, ZaloBot) else bell.listen(door)
+        )
         for bell in bells.values()
         if isinstance(bell, ZaloBot | OfficialAccount)
     ]
@@ -67,6 +77,8 @@ def oa_app(config: Config) -> OaApp | None:
 
 
 def hooked(page: ASGIApp, bells: Mapping[BellKind, Ringer], door: Doorway) -> ASGIApp:
-    """The page's server, which hears an Official Account's events, too."""
+    """The page's server, which takes Zalo's calls, too."""
+    if isinstance(bot := bells.get(BellKind.ZALO_BOT), ZaloBot):
+        page = Webhook(page, HOOK, partial(bot.receive, door=door))
     account = bells.get(BellKind.ZALO_OA)
     return Hooked(page, account, door) if isinstance(account, OfficialAccount) else page

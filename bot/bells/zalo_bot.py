@@ -1,22 +1,29 @@
-"""A Zalo Bot as a bell: rings who has written to it once, and hears the codes that bind people.
+"""A Zalo Bot: writes to who has written to it once, and hears them by webhook or by polling.
 
 Its errors come with HTTP 200. Its token stands in every address, so no address and no error of the
 wire's ever leaves this module.
 """
 
 import asyncio
-from collections.abc import Callable
+import hmac
+import json
+from collections.abc import Callable, Mapping
 from functools import partial
 from typing import Any
 
 import httpx
 
 from bot.bells.incoming import Doorway
+from bot.bells.messages import Message, pick, read_id, read_text, read_time
+from bot.bells.photos import fetch_photo
 from bot.channel import Away, Closed, Gone, NotSetUp, Refused, Sound, Spent, Trouble
+from bot.database import TRANSIENT
 from bot.logs import LOG, log_trouble
 from models.people.tables import BellKind
 
 API = "https://bot-api.zaloplatforms.com"
+HOOK = "/zalo/bot"
+STICKER = "message.sticker.received"
 ANSWERED_WITHIN = 15.0
 POLL_SECONDS = 30
 FIRST_PAUSE, LONGEST_PAUSE = 1.0, 300.0
@@ -45,10 +52,20 @@ class ZaloBot:
             base_url=f"{api}/bot{token}/", timeout=ANSWERED_WITHIN, transport=transport
         )
         self.place, self._pause = "", FIRST_PAUSE
+        # Derived from the token, so that every process knows it without a setting of its own.
+        self._secret = hmac.digest(token.encode(), b"webhook", "sha256").hex()
 
     async def ring(self, sound: Sound) -> None:
         """Send it."""
-        await self._call("sendMessage", chat_id=sound.address, text=sound.text)
+        await self.write(sound.address, sound.text)
+
+    async def write(self, address: str, text: str) -> int:
+        """Send a text; return when Zalo took it in milliseconds, or 0 if it does not say."""
+        return read_time(pick(await self._call("sendMessage", chat_id=address, text=text), "date"))
+
+    async def fetch(self, url: str) -> bytes:
+        """Download a photo that somebody has sent."""
+        return await fetch_photo(self._wire, url)
 
     async def check(self) -> str:
         """Ask who we are."""
@@ -70,7 +87,7 @@ class ZaloBot:
             raise Away
         if not said.get("ok"):
             code = said.get("error_code")
-            if code == NOTHING_NEW:
+            if code == NOTHING_NEW and method == "getUpdates":
                 return None
             trouble = TROUBLES.get(code, Away)()
             raise trouble
@@ -78,29 +95,46 @@ class ZaloBot:
 
     # -- what people write --------------------------------------------------------------------
 
-    async def listen(self, door: Doorway) -> None:
-        """Poll until cancelled. An update is delivered once: a lost code is sent again by hand."""
-        await self._greet()
-        long = f"{POLL_SECONDS}"
+    async def listen(self, door: Doorway, webhook: str = "") -> None:
+        """Have Zalo call the address `webhook`; without one that it takes, poll until cancelled."""
+        if await self._greet(webhook):
+            return
+        long, last = f"{POLL_SECONDS}", None
         while True:
             try:
                 update = await self._call("getUpdates", POLL_SECONDS + 10, timeout=long)
                 self._pause = FIRST_PAUSE
+                is_repeated, last = update == last, update
                 if update:
-                    await self._take(update, door)
+                    await self._take_polled(update, door)
+                if is_repeated:  # Zalo has been seen to answer every poll at once, with the same
+                    await asyncio.sleep(self.pause)
             except Trouble as error:
                 await self._rest(error)
             except Exception as error:  # noqa: BLE001 - one odd update must not end the polling
                 log_trouble("zalo-bot", error)
+                await asyncio.sleep(self.pause)
 
-    async def _greet(self) -> None:
-        """Until Zalo answers. Polling is impossible beside a webhook."""
-        while not self.place:
+    async def _greet(self, webhook: str) -> bool:
+        """Try until Zalo answers; return whether it calls us. Polling is impossible beside that."""
+        while True:
             try:
-                await self._call("deleteWebhook")
+                is_called = bool(webhook) and await self._register(webhook)
+                if not is_called:
+                    await self._call("deleteWebhook")
                 LOG.info("Zalo bot %s", await self.check())
             except Trouble as error:
                 await self._rest(error)
+            else:
+                return is_called
+
+    async def _register(self, webhook: str) -> bool:
+        try:
+            await self._call("setWebhook", url=webhook, secret_token=self._secret)
+        except Refused:
+            LOG.warning("Zalo refuses the webhook %s: polling, which can lose messages", webhook)
+            return False
+        return True
 
     async def _rest(self, error: Trouble) -> None:
         """Say what is wrong, and wait."""
@@ -111,12 +145,49 @@ class ZaloBot:
         await asyncio.sleep(self._pause)
         self._pause = min(self._pause * 2, LONGEST_PAUSE)
 
-    async def _take(self, update: dict[str, Any], door: Doorway) -> None:
-        message = update.get("result", update).get("message") or {}
-        chat = message.get("chat") or {}
-        if chat.get("chat_type") != "PRIVATE":
-            return
-        address, text = str(chat["id"]), str(message.get("text") or "")
-        number = str(message.get("message_id") or "")
-        if said := await door.heard(BellKind.ZALO_BOT, address, text, number):
-            await self._call("sendMessage", chat_id=address, text=said)
+    async def _take_polled(self, update: object, door: Doorway) -> None:
+        """Hold on to an update while the database is away: Zalo delivers it once."""
+        while True:
+            try:
+                await self._take(update, door)
+            except TRANSIENT as error:
+                log_trouble("zalo-bot", error)
+                await asyncio.sleep(FIRST_PAUSE)
+            else:
+                return
+
+    async def receive(self, body: bytes, headers: Mapping[str, str], door: Doorway) -> int:
+        """Take a call of the webhook; 200 once its message is stored."""
+        proof = headers.get("x-bot-api-secret-token", "")
+        if not hmac.compare_digest(proof.encode(), self._secret.encode()):
+            return 403
+        try:
+            update = json.loads(body)
+        except (ValueError, RecursionError):
+            return 400
+        try:
+            await self._take(update, door)
+        except TRANSIENT as error:
+            log_trouble("zalo-bot", error)
+            return 503
+        except Trouble as error:  # the message was taken, and only our reply has failed
+            log_trouble("zalo-bot", error)
+        return 200
+
+    async def _take(self, update: object, door: Doorway) -> None:
+        message = read_update(update)
+        if message is not None and (said := await door.receive(message)):
+            await self.write(message.address, said)
+
+
+def read_update(update: object) -> Message | None:
+    """Return what somebody has sent in a private chat; None for anything else, and for stickers."""
+    event = pick(update, "result") or update
+    message, name = pick(event, "message"), pick(event, "event_name")
+    address = read_id(pick(message, "chat", "id"))
+    if pick(message, "chat", "chat_type") != "PRIVATE" or not address or name == STICKER:
+        return None
+    photo = read_text(pick(message, "photo_url") or pick(message, "photo"))
+    text = read_text(pick(message, "caption" if photo else "text"))
+    number, sent_at = read_id(pick(message, "message_id")), read_time(pick(message, "date"))
+    return Message(BellKind.ZALO_BOT, address, number, text, sent_at, photo)

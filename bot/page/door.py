@@ -10,6 +10,7 @@ from http import HTTPStatus
 from random import SystemRandom
 from typing import Any
 
+from markupsafe import Markup
 from sqlmodel import Session
 from starlette.background import BackgroundTask
 from starlette.datastructures import URL
@@ -26,7 +27,7 @@ from bot.page.wrong_tries import WrongTries
 from handlers.i18n import Translator, translator
 from handlers.route import unpack, url_of
 from models.people import access
-from models.people.actions import bells, devices, joining, pins, ways
+from models.people.actions import bells, devices, joining, pins, ways, zalo
 from models.people.queries.ways import (
     SHOWN,
     browsers_of,
@@ -34,8 +35,10 @@ from models.people.queries.ways import (
     invitation_state,
     is_own_invitation,
 )
+from models.people.queries.zalo import ZALO_KINDS, list_links
 from models.people.refusals import WrongPin
 from models.people.rules.pin import fits, hashed, new_pin, read_pin
+from models.people.tables import BellKind
 from models.shared.days import local_date
 from models.shared.post import Card
 from models.shared.refusals import Refusal, UnknownButton
@@ -332,7 +335,7 @@ class Door:
         """Where the page is open."""
         return await self._devices(request, "")
 
-    async def _devices(self, request: Request, code: str) -> Response:
+    async def _devices(self, request: Request, code: str, trouble: Markup | str = "") -> Response:
         who = await self._visits.who(request)
         if who is None:
             return RedirectResponse("/", 303)
@@ -341,8 +344,9 @@ class Door:
         here = devices.hash_of_token(self._visits.token(request))[:SHOWN]
         # A code is made by a form, whose origin is the address as the browser knows it.
         place = request.headers.get("origin", "")
-        shown = drawing.Devices(found, chats, here, code, place, in_zalo=in_zalo(request))
-        return html(drawing.devices(shown, await self._t(request)))
+        links = await self._database.run(partial(list_links, number=who))
+        shown = drawing.Devices(found, chats, here, code, place, in_zalo(request), links, trouble)
+        return html(drawing.devices(shown, await self._t(request)), 422 if trouble else 200)
 
     async def change_devices(self, request: Request) -> Response:
         """Open it on another device, or end it here or elsewhere."""
@@ -351,22 +355,41 @@ class Door:
             return RedirectResponse("/", 303)
         async with request.form(max_files=0, max_fields=5) as form:
             what = str(form.get("do", ""))
+        kind, _, which = what.partition(":")
+        is_to_prove = partial(pins.is_to_prove, token=token, now=self._clock())
+        if kind in ("code", "talk") and await self._database.run(is_to_prove):
+            return html(drawing.prove({"next": "/may"}, await self._t(request)))
+        if kind in ("talk", "quiet") and which in ZALO_KINDS:
+            return await self._choose_zalo(request, who, BellKind(which), agrees=kind == "talk")
         if what == "code":
-            if await self._database.run(partial(pins.is_to_prove, token=token, now=self._clock())):
-                return html(drawing.prove({"next": "/may"}, await self._t(request)))
             now = self._clock()
             work = partial(devices.code_for_another, user_id=who, now=now, chance=self._chance)
             return await self._devices(request, await self._database.run(work))
         if what in ("others", "this"):
             end = partial(devices.sign_out, user_id=who, token=token, others=what == "others")
             await self._database.run(end)
-        kind, _, which = what.partition(":")
         if kind == "browser":
             await self._database.run(partial(devices.end, user_id=who, browser=which))
         if kind == "chat" and _ID.fullmatch(which):
             over = partial(ways.end_chat, user_id=who, account_id=int(which), now=self._clock())
             await self._database.run(over)
         return RedirectResponse("/" if what == "this" else "/may", 303)
+
+    async def _choose_zalo(
+        self, request: Request, who: int, kind: BellKind, *, agrees: bool
+    ) -> Response:
+        """Give or withdraw the consent to work in Zalo."""
+
+        def choose(session: Session) -> None:
+            if account := access.account_of(session, who):
+                change = zalo.allow_chat if agrees else zalo.end_chat
+                change(session, account.person_id, kind, self._clock())
+
+        try:
+            await self._database.run(choose)
+        except Refusal as refusal:
+            return await self._devices(request, "", refusal.said(await self._t(request)))
+        return RedirectResponse("/may", 303)
 
 
 def _whose(pin: str, known: list[pins.Known]) -> int | None:

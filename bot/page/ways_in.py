@@ -10,6 +10,7 @@ from bot.page.arrival import Arrival
 from bot.page.templating import render
 from handlers.i18n import Translator
 from models.people.queries.ways import Way
+from models.people.queries.zalo import ZaloLink
 
 
 def entry(
@@ -93,6 +94,8 @@ class Devices:
     place: str
     """The page's own address."""
     in_zalo: bool
+    zalo: Sequence[ZaloLink] = ()
+    trouble: Markup | str = ""
 
     def draw_qr(self) -> Markup:
         """Draw the link for the other device. The code is its fragment, which no log sees."""
@@ -102,7 +105,7 @@ class Devices:
 
 def devices(shown: Devices, t: Translator) -> str:
     """Where the page is open, each to be ended by itself, and the way to one more."""
-    return render("door/devices.html", t, shown=shown)
+    return render("door/devices.html", t, shown=shown, trouble=shown.trouble)
 
 
 def zalo_reads(t: Translator) -> Markup:

@@ -2,6 +2,7 @@
 
 import asyncio
 import itertools
+import json
 from collections import deque
 from typing import Any
 
@@ -11,10 +12,12 @@ from starlette.responses import JSONResponse, Response
 from starlette.routing import Route
 
 from bot.playground.arrivals import Arrival, Arrivals, Clock
+from bot.playground.zalo_common import Deliver, PictureHost, Timestamps
 
 WAY = "zalo-bot"
 LONGEST = 2000
 A_MONTH = 3000
+SECRET_LENGTHS = range(8, 257)
 BOT_ID = "1783045120994512345"
 
 
@@ -37,6 +40,15 @@ class BotPlatform:
         """So many updates more are taken from the queue and do not arrive."""
         self.failures = 0
         """So many calls more end in the platform's own trouble."""
+        self.timeouts = 0
+        """So many messages more are not sent, and answered with 408."""
+        self.stuck: dict[str, Any] | None = None
+        """An update with which every poll is answered at once."""
+        self.polls = 0
+        self.reaches_webhooks = True
+        self.webhook = self._secret = ""
+        self.deliver: Deliver | None = None
+        self.pictures, self._times = PictureHost(), Timestamps(clock)
         self._known: set[str] = set()
         self._waiting = deque[dict[str, Any]]()
         self._news = asyncio.Event()
@@ -45,27 +57,41 @@ class BotPlatform:
         self._methods = {
             "getMe": self._get_me,
             "getUpdates": self._get_updates,
+            "setWebhook": self._set_webhook,
             "deleteWebhook": self._delete_webhook,
             "sendMessage": self._send_message,
         }
-        self.app = Starlette(
-            routes=[Route("/bot{token}/{method}", self._called, methods=["GET", "POST"])]
-        )
+        calls = Route("/bot{token}/{method}", self._called, methods=["GET", "POST"])
+        self.app = Starlette(routes=[calls, self.pictures.route])
 
-    def write(self, person: str, text: str) -> None:
-        """Somebody writes to the bot from Zalo."""
+    def compose(self, person: str, text: str = "", photo: bytes = b"") -> dict[str, Any]:
+        """Somebody sends a text or a photo; with neither, a document. Return the event."""
         self._known.add(person)
         number, now = f"m{next(self._numbers)}", self._clock()
         self.arrivals.append(Arrival(WAY, person, text, now, key=number, mine=True))
+        name, content = ("text", {"text": text}) if text else ("unsupported", {})
+        if photo:
+            name, content = "image", {"photo_url": self.pictures.put(photo), "caption": text}
         message = {
             "message_id": number,
-            "date": int(now.timestamp() * 1000),
-            "text": text,
+            "date": next(self._times),
             "from": {"id": person, "display_name": person, "is_bot": False},
             "chat": {"id": person, "chat_type": "PRIVATE"},
+            **content,
         }
-        self._waiting.append({"event_name": "message.text.received", "message": message})
+        return {"event_name": f"message.{name}.received", "message": message}
+
+    def write(self, person: str, text: str) -> None:
+        """Somebody writes to a bot that polls."""
+        self._waiting.append(self.compose(person, text))
         self._news.set()
+
+    async def post(self, event: dict[str, Any]) -> int:
+        """Call the bot's webhook with an event; return its status, or 0 if there is none."""
+        if not self.webhook or self.deliver is None:
+            return 0
+        body = json.dumps({"ok": True, "result": event}).encode()
+        return await self.deliver(body, {"X-Bot-Api-Secret-Token": self._secret})
 
     async def _called(self, request: Request) -> Response:
         method = self._methods.get(request.path_params["method"])
@@ -89,11 +115,25 @@ class BotPlatform:
     async def _get_me(self, _body: dict[str, Any]) -> Any:
         return {"id": BOT_ID, "account_name": "bot.thidua", "can_join_groups": False}
 
+    async def _set_webhook(self, body: dict[str, Any]) -> Any:
+        url, secret = body.get("url", ""), body.get("secret_token", "")
+        is_valid = url.startswith("https://") and len(secret) in SECRET_LENGTHS
+        if not is_valid or not self.reaches_webhooks:
+            raise BotError(400, "Bad request")
+        self.webhook, self._secret = url, secret
+        return {"url": url}
+
     async def _delete_webhook(self, _body: dict[str, Any]) -> Any:
+        self.webhook = ""
         return {"url": ""}
 
     async def _get_updates(self, body: dict[str, Any]) -> Any:
         """One update; what is delivered is gone, whether it arrives or not."""
+        self.polls += 1
+        if self.webhook:
+            raise BotError(400, "A webhook is set")
+        if self.stuck:
+            return self.stuck
         try:
             async with asyncio.timeout(min(self._idle, float(body.get("timeout", 30)))):
                 while not self._waiting:
@@ -115,10 +155,13 @@ class BotPlatform:
             raise BotError(400, "text must have 1 to 2000 characters")
         if person not in self._known:
             raise BotError(422, "the user has not interacted with the bot")
+        if self.timeouts:
+            self.timeouts -= 1
+            raise BotError(408, "Request timeout")
         month = f"{now:%Y-%m}"
         if self._spent.get(month, 0) >= self.quota:
             raise BotError(429, "Quota exceeded")
         self._spent[month] = self._spent.get(month, 0) + 1
         number = f"m{next(self._numbers)}"
         self.arrivals.append(Arrival(WAY, person, text, now, key=number))
-        return {"message_id": number, "date": int(now.timestamp() * 1000)}
+        return {"message_id": number, "date": next(self._times)}

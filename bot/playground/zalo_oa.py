@@ -5,8 +5,8 @@ import hashlib
 import itertools
 import json
 from collections import deque
-from collections.abc import Awaitable, Callable, Mapping
 from datetime import datetime, timedelta
+from http import HTTPStatus
 from typing import Any
 
 from starlette.applications import Starlette
@@ -15,6 +15,7 @@ from starlette.responses import JSONResponse, Response
 from starlette.routing import Route
 
 from bot.playground.arrivals import Arrival, Arrivals, Clock
+from bot.playground.zalo_common import Deliver, PictureHost, Timestamps
 
 WAY = "zalo-oa"
 WINDOW = timedelta(days=7)
@@ -25,9 +26,6 @@ A_MINUTE = 100
 LONGEST = 2000
 GOVERNMENT = 4
 BUSINESS = 2
-
-Deliver = Callable[[bytes, Mapping[str, str]], Awaitable[int]]
-"""Calls the webhook with a body and headers; its status."""
 
 
 class AccountError(Exception):
@@ -63,12 +61,14 @@ class AccountPlatform:
         self._numbers = itertools.count(1)
         self._wrote: dict[str, datetime] = {}
         self._calls = deque[datetime]()
+        self.pictures, self._times = PictureHost(), Timestamps(clock)
         self.app = Starlette(
             routes=[
                 Route("/v4/oa/access_token", self._renew, methods=["POST"]),
                 Route("/v2.0/oa/getoa", self._about),
                 Route("/v2.0/oa/message", self._send_old, methods=["POST"]),
                 Route("/v3.0/oa/message/cs", self._send_new, methods=["POST"]),
+                self.pictures.route,
             ]
         )
 
@@ -152,33 +152,46 @@ class AccountPlatform:
             self.quota -= 1
         number = f"m{next(self._numbers)}"
         self.arrivals.append(Arrival(WAY, person, text, now, key=number))
-        return {"message_id": number, "user_id": person}
+        return {"message_id": number, "user_id": person, "sent_time": f"{next(self._times)}"}
 
     # -- what people do -----------------------------------------------------------------------
 
-    async def write(self, person: str, text: str) -> int:
-        """Somebody writes to the account from Zalo; the webhook's status."""
+    def compose(self, person: str, text: str = "", photo: bytes = b"") -> dict[str, Any]:
+        """Somebody sends a text or a photo; with neither, a document. Return the event."""
         now, number = self._clock(), f"m{next(self._numbers)}"
         self._wrote[person] = now
         self.arrivals.append(Arrival(WAY, person, text, now, key=number, mine=True))
-        sender, message = {"id": person}, {"text": text, "msg_id": number}
-        return await self._tell("user_send_text", sender=sender, message=message)
+        name, message = "text", dict[str, Any](text=text, msg_id=number)
+        if photo or not text:
+            name = "image" if photo else "file"
+            message["attachments"] = [{"type": name, "payload": {"url": self.pictures.put(photo)}}]
+        return self._describe(f"user_send_{name}", sender={"id": person}, message=message)
+
+    async def write(self, person: str, text: str) -> int:
+        """Somebody writes to the account from Zalo; the webhook's status."""
+        return await self.post(self.compose(person, text))
 
     async def unfollow(self, person: str) -> int:
         """Somebody wants nothing more from the account."""
-        return await self._tell("unfollow", follower={"id": person}, oa_id=self.oa_id)
+        return await self.post(self._describe("unfollow", follower={"id": person}))
 
     async def withdraw(self, person: str) -> int:
         """Somebody wants their data deleted."""
-        return await self._tell("user_withdraw", sender={"id": person})
+        return await self.post(self._describe("user_withdraw", user_id=person))
 
-    async def _tell(self, event: str, **facts: Any) -> int:
+    async def try_webhook(self) -> bool:
+        """Say whether the console would save the webhook: its unsigned trial call must get 200."""
+        body = json.dumps(self._describe("user_send_text", sender={"id": "0"})).encode()
+        return self.deliver is not None and await self.deliver(body, {}) == HTTPStatus.OK
+
+    def _describe(self, event: str, **facts: Any) -> dict[str, Any]:
+        ours = {"app_id": self._app_id, "oa_id": self.oa_id, "recipient": {"id": self.oa_id}}
+        return {**ours, "event_name": event, "timestamp": f"{next(self._times)}", **facts}
+
+    async def post(self, event: dict[str, Any]) -> int:
         """Once: an answer that says 500 is an answer. Only without a connection it comes again."""
-        moment = f"{int(self._clock().timestamp() * 1000)}"
-        facts = {"app_id": self._app_id, "event_name": event, "timestamp": moment, **facts}
-        facts.setdefault("recipient", {"id": self.oa_id})
-        body = json.dumps(facts, ensure_ascii=False).encode()
-        signed = self._app_id.encode() + body + moment.encode() + self._key.encode()
+        body = json.dumps(event, ensure_ascii=False).encode()
+        signed = self._app_id.encode() + body + event["timestamp"].encode() + self._key.encode()
         proof = hashlib.sha256(signed).hexdigest()
         headers = {"X-ZEvent-Signature": proof if self.signed_plainly else f"mac={proof}"}
         return await self.deliver(body, headers) if self.deliver else 0

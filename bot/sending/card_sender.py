@@ -46,7 +46,7 @@ def _reads(showing: Showing) -> int | None:
     A page is told of everything: it waits for its answer.
     """
     stored = showing.stored
-    if channel_of(showing.chat_id) == "page" or "veiled" in stored:
+    if channel_of(showing.chat_id) != "telegram" or "veiled" in stored:
         return None
     return hash((stored["text"], repr(stored["rows"])))
 

@@ -253,6 +253,7 @@ def _chats(session: Session, letter: Letter) -> list[int]:
         select(Account.user_id)
         .outerjoin(Card, col(Card.chat_id) == Account.user_id)
         .where(Account.person_id == letter.person_id, col(Account.unreachable_at).is_(None))
+        .where(Account.channel != "zalo")  # there a letter only rings, in fewer messages
         .order_by(col(Account.user_id) >= PAGE_NUMBERS, used_last, col(Account.id))
     )
     if "but" in letter.params:  # it tells of this very account

@@ -14,11 +14,17 @@ from models.voting.keys import Keys
 class Switchboard:
     """All channels as one. One that is not there, or has not answered yet, is away."""
 
-    def __init__(self, keys: Keys, telegram: Channel | None, page: Channel | None) -> None:
-        self.telegram, self.page, self._keys = telegram, page, keys
+    def __init__(
+        self,
+        keys: Keys,
+        telegram: Channel | None,
+        page: Channel | None,
+        zalo: Channel | None = None,
+    ) -> None:
+        self.telegram, self.page, self.zalo, self._keys = telegram, page, zalo, keys
 
     def _to(self, chat: int) -> Channel:
-        found = self.page if channel_of(chat) == "page" else self.telegram
+        found = {"page": self.page, "zalo": self.zalo}.get(channel_of(chat), self.telegram)
         if found is None:
             raise Away
         return found

@@ -16,7 +16,7 @@ from bot.database import TRANSIENT
 from bot.sending.cards import Showing, card_for, draw, hand_to_browser
 from bot.sending.file_sender import Notice
 from bot.sending.stored import fingerprint
-from bot.turns import inbox
+from bot.turns import inbox, zalo
 from bot.turns.attachments import check_file_count, find_unused_text
 from bot.turns.events import Event, parse, read
 from bot.turns.outcome import Effects, Fetched, TurnFailed, TurnRefused, Wanted
@@ -33,7 +33,7 @@ from models.people import access
 from models.people.actions.group import migrate, revive, unlink
 from models.people.actions.joining import count_wrong_code, set_reachable
 from models.people.refusals import WrongInvitation
-from models.people.tables import PAGE_NUMBERS
+from models.people.tables import PAGE_NUMBERS, channel_of
 from models.shared.days import local_date
 from models.shared.post import Card
 from models.shared.refusals import Refusal, StaleCard, Unread
@@ -114,6 +114,8 @@ class Dispatcher:
         screen = group.greet(turn)
         if event.private:
             screen = drawn_again(turn, card).noticing(Markup("⚠️ ") + sentence)
+        if turn.by_zalo:
+            return zalo.reply(turn, event, card, screen, now, self.holder)
         below = event.kind != "tap" or (event.private and not living)
         showing = self._draw(card, screen, moment, now, below=below)
         alert = not refusal.aside or bool(turn.person and turn.person.loud)
@@ -147,6 +149,8 @@ class Dispatcher:
         turn, card = self._turn_and_card(session, event, now)
         sorry = words.bug(reference, turn.t)
         screen = Screen(sorry) if plainly else home.home(turn).noticing(sorry)
+        if turn.by_zalo:
+            return zalo.reply(turn, event, card, replace(screen, notice=sorry), now, self.holder)
         showing = self._draw(card, screen, now, now, below=True)
         if event.update_id:
             return _reply(turn, event, card, screen, Echo(loud=True))
@@ -165,6 +169,8 @@ class Dispatcher:
 
         `below`: as a new message at the bottom of the chat, changed or not.
         """
+        if channel_of(chat_id) == "zalo":  # it has no edits, and every new message is counted
+            return None
         card = session.get(Card, chat_id, with_for_update=True)
         if card is None or card.dead or not card.route or _confirms_code(card):
             return None
@@ -223,6 +229,9 @@ class Dispatcher:
         self, session: Session, event: Event, now: datetime, drawn: datetime, fetched: Fetched
     ) -> Effects:
         turn, card = self._turn_and_card(session, event, now)
+        if turn.by_zalo:
+            screen = zalo.answer(replace(turn, parser=fetched.look_up), event, card)
+            return zalo.reply(turn, event, card, screen, drawn, self.holder)
         if not enter_tab(turn, event, card):
             event = _as_outdated(event)
         check_file_count(event, card)

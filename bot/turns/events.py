@@ -79,6 +79,10 @@ class Event:
     """The public key of that browser."""
     update_id: int = 0
     """Set only where a browser waits for the reply."""
+    sent_at: int = 0
+    """When a message was written in Zalo, in milliseconds of Zalo's clock."""
+    withheld: bool = False
+    """Its content was discarded before the inbox: it may have been a secret choice."""
 
 
 # -- updates --------------------------------------------------------------------------------------
@@ -140,6 +144,8 @@ def read(raw: Mapping[str, Any]) -> Event | None:
     (message, keyboard, entities) costs more than the rest of the turn.
     """
     event = _read_update(raw)
+    if event is not None and "zalo" in raw:
+        return replace(event, **raw["zalo"])
     if event is None or "page" not in raw:
         return event
     page = raw["page"]

@@ -68,6 +68,7 @@ _NEXT = {
     "telegram": _OF_LANE.order_by(col(Inbox.update_id)),
     "page": _OF_LANE.order_by(col(Inbox.received_at), col(Inbox.update_id)),  # its ids are hashes
 }
+_NEXT["zalo"] = _NEXT["page"]
 _ONE = _WAITING.where(col(Inbox.update_id) == bindparam("update_id")).with_for_update()
 _DONE = (
     update(Inbox)

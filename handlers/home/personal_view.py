@@ -55,7 +55,7 @@ def seat(each: SeatHeld, t: Translator) -> Markup:
 
 def way(each: WayIn, t: Translator) -> Markup:
     """A line for a way in, and whether messages come through."""
-    name = "Telegram" if each.channel == "telegram" else t("the page in a browser")
+    name = t("the page in a browser") if each.channel == "page" else each.channel.title()
     if each.unreachable_at:
         return t(
             "%(way)s: takes no messages since %(at)s", way=name, at=t.moment(each.unreachable_at)

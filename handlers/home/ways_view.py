@@ -14,7 +14,7 @@ from models.people.queries.ways import Way
 
 def ways(found: Collection[str], t: Translator, *, may_forget: bool) -> Screen:
     """By which ways somebody comes in, and how one more is added."""
-    names = {"page": t("the page in a browser"), "telegram": t("Telegram")}
+    names = {"page": t("the page in a browser"), "telegram": t("Telegram"), "zalo": "Zalo"}
     text = blocks(
         bold(t("📲 Open on another device")),
         t(

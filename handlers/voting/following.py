@@ -17,6 +17,8 @@ from models.year.tables import Meeting
 
 def find_chair_screen(turn: Turn, session_id: int) -> Screen | None:
     """Return the chair's screen if the reader is chairing this session's meeting now."""
+    if turn.by_zalo:  # which does not carry that screen
+        return None
     found = session_for(turn.session, turn.me, session_id)
     if found.meeting_id is None or not may(turn.me, found.cluster_id, Right.RUN):
         return None

@@ -245,3 +245,21 @@ class RosterOutdated(Refusal):
         "The head renamed, merged or ended %(name)s from %(day)s, and this file would undo that. "
         "Run “cluster export” and edit the file that it gives."
     )
+
+
+class ZaloInUse(Refusal):
+    words = "Somebody else already works through this Zalo. One Zalo acts for one person only."
+
+
+class LateReply(Refusal):
+    words = "A reply came for an earlier question and was not used. Please answer this one."
+
+
+class NoSuchChoice(Refusal):
+    words = "That letter or code is not on offer now. Please choose from this message."
+
+
+@dataclass(eq=False)
+class PhotosOnly(Refusal):
+    page: str
+    words = "Only texts and photos are read in Zalo. Please send files on the page: %(page)s"

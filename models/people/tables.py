@@ -265,10 +265,14 @@ def valid_on(table: type[Membership | Mandate], day: Any) -> ColumnElement[bool]
 
 PAGE_NUMBERS = 2**52
 """Numbers from here on are ours, for people who come by the page; below lie Telegram's."""
+ZALO_NUMBERS = 2**56
+"""Numbers from here on are ours, too, for chats in Zalo."""
 
 
 def channel_of(number: int) -> str:
     """By which way an account or a chat of this number is reached."""
+    if number >= ZALO_NUMBERS:
+        return "zalo"
     return "page" if number >= PAGE_NUMBERS else "telegram"
 
 

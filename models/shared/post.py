@@ -249,6 +249,14 @@ class ZaloToken(Table, table=True):
     """The hash of the operator's first token: another one begins anew."""
 
 
+class ZaloUsage(Table, table=True):
+    """How many messages one of Zalo's platforms has taken from us in a month."""
+
+    kind: str = Field(max_length=20, primary_key=True)
+    month: str = Field(max_length=7, primary_key=True)
+    sent: int
+
+
 class Alarm(Table, table=True):
     """When the reminders of a cluster are to be looked at next; see `docs/design.md`."""
 

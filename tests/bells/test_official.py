@@ -81,7 +81,7 @@ async def test_a_code_binds_a_ring_comes_and_unfollowing_ends_it(stage, official
 
         assert f"https://zalo.me/{platform.oa_id}" in visitor.card
         assert await platform.write("84a", "xin chào") == 200
-        assert "chỉ gửi tin báo ngắn" in platform.arrivals[-1].text
+        assert platform.arrivals[-1].mine  # a citizen, so far
 
         platform.signed_plainly = True
         await platform.write("84a", code)
@@ -110,15 +110,23 @@ async def test_a_code_binds_a_ring_comes_and_unfollowing_ends_it(stage, official
 
 async def test_what_is_not_signed_by_zalo_is_not_taken(stage, official):
     real = official.hook
+    stage.do(lambda session: session.add(Bell(person_id=1, kind=BellKind.ZALO_OA, address="84b")))
 
     async def forged(body, headers):
         return await real(body.replace(b"84a", b"84b"), headers)
 
     official.platform.deliver = forged
 
-    assert await official.platform.withdraw("84a") == 403
-    assert await real(b"{}", {"x-zevent-signature": "mac="}) == 403
-    assert await real(b"[1", {}) == 403
+    assert await official.platform.withdraw("84a") == 200
+    assert await official.platform.try_webhook()
+    assert await real(b"{}", {"x-zevent-signature": "mac="}) == 200
+    assert await real(b"[1", {}) == 200
+    assert stage.rows(Bell)[0].address == "84b"
+
+    official.platform.deliver = real
+    await official.platform.withdraw("84b")
+
+    assert stage.rows(Bell)[0].address == ""
 
 
 async def test_tokens_rotate_and_the_newest_is_found_by_every_process(either):

@@ -71,7 +71,9 @@ def show(turn: Turn) -> Screen:
     found = access.own_sheet(turn.session, turn.me, turn.number(0), turn.today)
     told = told_of(turn.session, turn.me, found, turn.now)
     sheet = named(turn)
-    screen = view.sheet(sheet, turn.now, turn.t, told, _untold(turn, sheet))
+    screen = view.sheet(
+        sheet, turn.now, turn.t, told, _untold(turn, sheet), takes_tables=not turn.by_zalo
+    )
     if turn.by_page and sheet.status.editable:
         fills = pack("sheet.filled", sheet.status.sheet_id)
         return replace(screen, fields=item_view.fields(sheet, turn.t), fills=fills)

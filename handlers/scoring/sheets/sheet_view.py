@@ -59,7 +59,13 @@ from models.scoring.tables import SheetState
 
 
 def sheet(
-    view: SheetView, now: datetime, t: Translator, told: Told | None = None, untold: int = 0
+    view: SheetView,
+    now: datetime,
+    t: Translator,
+    told: Told | None = None,
+    untold: int = 0,
+    *,
+    takes_tables: bool = True,
 ) -> Screen:
     """The sheet's front page: where it stands, its sections, the next step.
 
@@ -75,7 +81,7 @@ def sheet(
         *proof_buttons(view, t)[:1],
     )
     return compose(
-        _lay_out_overview(view, now, t),
+        _lay_out_overview(view, now, t, takes_tables=takes_tables),
         (
             *lead_with_primary(steps),
             *_offer_secondary(view, now, t),
@@ -85,13 +91,15 @@ def sheet(
         route=pack("sheet.show", status.sheet_id),
         topic=sheet_topic(status.sheet_id),
         asks=pack("sheet.typed", status.sheet_id) if status.editable else "",
-        takes=pack("workbook.take", status.sheet_id) if status.editable else "",
+        takes=pack("workbook.take", status.sheet_id) if status.editable and takes_tables else "",
         grid=pack("grid.sheet", status.sheet_id),
         grid_is_optional=not status.editable,
     )
 
 
-def _lay_out_overview(view: SheetView, now: datetime, t: Translator) -> Layout:
+def _lay_out_overview(
+    view: SheetView, now: datetime, t: Translator, *, takes_tables: bool
+) -> Layout:
     status = view.status
     layout = lay_out_sheet(status, t)
     if status.state == SheetState.SUBMITTED:
@@ -119,6 +127,7 @@ def _lay_out_overview(view: SheetView, now: datetime, t: Translator) -> Layout:
         footnote=lines(
             not status.replaces and deadline(status.due_at, now, t),
             status.editable
+            and takes_tables
             and not status.answered
             and t("A Word or Excel table with the column “Tự chấm” filled in can be sent here."),
         ),

@@ -12,6 +12,7 @@ from sqlmodel import Session, col, select
 from models.people import access
 from models.people.access import Actor
 from models.people.actions.joining import CODE_LETTERS, hash_of
+from models.people.actions.zalo import end_chat
 from models.people.outbox import mark
 from models.people.refusals import NoSuchBell, TooManyCodes
 from models.people.rules.addresses import read_address
@@ -203,6 +204,8 @@ def bind(session: Session, kind: BellKind, address: str, text: str, now: datetim
     ).first()
     if bell is None:
         return False
+    if bell.address != address:
+        end_chat(session, bell.person_id, kind, now)
     bell.address = address
     _works(bell)
     _changed(session, bell.person_id, now)
@@ -216,6 +219,7 @@ def unbind(session: Session, kind: BellKind, address: str, now: datetime) -> Non
     """
     found = select(Bell).where(Bell.kind == kind, Bell.address == (address or None))
     for bell in session.exec(found.with_for_update()).all():
+        end_chat(session, bell.person_id, kind, now)
         bell.address = ""
         _works(bell)
         _changed(session, bell.person_id, now)
@@ -246,6 +250,7 @@ def remove(session: Session, me: Actor, kind: BellKind, now: datetime) -> None:
     """
     bell = session.get(Bell, (me.person_id, kind), with_for_update=True)
     if bell is not None:
+        end_chat(session, me.person_id, kind, now)
         bell.address, bell.rang_at, bell.signs_in = "", None, False
         _works(bell)
         _changed(session, me.person_id, now, me.chat)

@@ -15,7 +15,7 @@ from models.people.actions.joining import CODE_LETTERS, hash_of, not_guessing
 from models.people.outbox import mark, owe
 from models.people.queries.ways import SHOWN, Offer, offer_of
 from models.people.refusals import SomebodyElse, WrongInvitation
-from models.people.tables import PAGE_NUMBERS, Account, Device, channel_of
+from models.people.tables import Account, Device, channel_of
 from models.shared.audit import note
 from models.shared.post import Card
 
@@ -93,9 +93,7 @@ def page_of(session: Session, person_id: int, now: datetime, chance: Random) -> 
 
     Who: somebody who has shown to be that person. Does: gives one to who has none yet.
     """
-    mine = select(Account.user_id).where(
-        Account.person_id == person_id, col(Account.user_id) >= PAGE_NUMBERS
-    )
+    mine = select(Account.user_id).where(Account.person_id == person_id, Account.channel == "page")
     known = session.exec(mine.order_by(col(Account.id))).first()
     if known is not None:
         return known
@@ -137,7 +135,7 @@ def end_chat(session: Session, user_id: int, account_id: int, now: datetime) -> 
     account = session.exec(
         select(Account).where(
             Account.id == account_id,
-            col(Account.channel) != "page",
+            Account.channel == "telegram",
             col(Account.person_id) == mine.scalar_subquery(),
         )
     ).first()
@@ -162,7 +160,7 @@ def opened_by(session: Session, code: str, now: datetime, chance: Random) -> int
     have none yet.
     """
     maker = take_code(session, code, now)
-    if maker is None or maker >= PAGE_NUMBERS:
+    if maker is None or channel_of(maker) == "page":
         return maker
     person_id = session.exec(select(Account.person_id).where(Account.user_id == maker)).first()
     return None if person_id is None else page_of(session, person_id, now, chance)

@@ -175,11 +175,11 @@ def browsers_of(session: Session, user_id: int) -> tuple[Way, ...]:
 
 
 def chats_of(session: Session, user_id: int) -> tuple[Way, ...]:
-    """The accounts beside the page that belong to the same person."""
+    """The Telegram accounts that belong to the same person."""
     mine = columns(Account.person_id).where(col(Account.user_id) == user_id).scalar_subquery()
     rows = session.execute(
         columns(Account.id)
-        .where(col(Account.person_id) == mine, col(Account.channel) != "page")
+        .where(col(Account.person_id) == mine, col(Account.channel) == "telegram")
         .order_by(col(Account.id))
     ).all()
     return tuple(Way(str(row.id), "Telegram", None) for row in rows)

@@ -1,0 +1,205 @@
+"""Zalo chats as a channel: cards leave as plain messages, and a reminder can begin a talk."""
+
+import re
+from collections.abc import Mapping, Sequence
+from dataclasses import replace
+from datetime import timedelta
+from functools import partial
+from typing import Literal, Protocol, runtime_checkable
+from urllib.parse import unquote
+
+from markupsafe import Markup
+from sqlmodel import Session
+
+from bot.bells.quota import Quota, record_sent
+from bot.channel import (
+    Away,
+    Closed,
+    Gone,
+    Lost,
+    NotSetUp,
+    Photo,
+    Refused,
+    Ringer,
+    Shown,
+    Sound,
+    Spent,
+)
+from bot.clock import Clock
+from bot.database import TRANSIENT, Database
+from bot.logs import LOG, log_trouble
+from bot.sending.cards import card_for
+from bot.turns import zalo_scope as scope
+from bot.turns.zalo_prompt import LETTERS, Prompt, to_plain
+from handlers.home import zalo_view as view
+from handlers.i18n import translator
+from models.people import access
+from models.people.queries.zalo import ZaloLink, find_link, number_chat
+from models.people.tables import BellKind
+from models.shared.days import local_date
+
+AT_WORK = timedelta(minutes=10)
+"""A reminder leaves the open question of somebody who has written this lately alone."""
+
+
+@runtime_checkable
+class Messenger(Ringer, Protocol):
+    """One of Zalo's two platforms."""
+
+    async def write(self, address: str, text: str) -> int:
+        """Send a text; return when Zalo took it in milliseconds, or 0 if it does not say."""
+
+    async def fetch(self, url: str) -> bytes:
+        """Download a photo that somebody has sent."""
+
+
+class ZaloChats:
+    """The channel of all Zalo chats. Every message to Zalo is counted here."""
+
+    username = ""
+    account = 0
+
+    def __init__(
+        self,
+        database: Database,
+        clock: Clock,
+        page: str,
+        bells: Mapping[BellKind, Ringer],
+        quota: Quota,
+    ) -> None:
+        self._database, self._clock, self._page, self._quota = database, clock, page, quota
+        self._messengers = {kind: x for kind, x in bells.items() if isinstance(x, Messenger)}
+        self.bells: Mapping[BellKind, Ringer] = {
+            **bells,
+            **{kind: _Reminders(self, kind, each) for kind, each in self._messengers.items()},
+        }
+        """What the app rings by."""
+
+    async def send(self, chat: int, shown: Shown, *, silent: bool = False, letter: int = 0) -> int:
+        """Send a card. Its number is the time at which Zalo took it."""
+        del silent, letter  # letters stay on the page, and ring
+        return await self._reply(chat, Prompt.read(shown).text)
+
+    async def say(self, chat: int, words: Markup) -> None:
+        """Send a message that is kept nowhere by us."""
+        await self._reply(chat, to_plain(words))
+
+    async def fetch(self, chat: int, file: str) -> bytes:
+        """Download a photo by its address."""
+        return await self._messengers[(await self._find(chat)).kind].fetch(file)
+
+    async def _find(self, chat: int) -> ZaloLink:
+        link = await self._database.run(partial(find_link, chat=chat))
+        if link is None or link.kind not in self._messengers:
+            raise Refused
+        return link
+
+    async def _reply(self, chat: int, text: str) -> int:
+        link = await self._find(chat)
+        try:
+            return await self._write(link.kind, link.address, text)
+        except (Closed, Gone, Spent):
+            raise Refused from None  # given up soon; the person's next message gets a new reply
+        except NotSetUp as error:
+            LOG.error("bells kind=%s: %s; see `thidua doctor`", link.kind.value, error.words)
+            raise Away from None
+
+    async def _write(self, kind: BellKind, address: str, text: str) -> int:
+        try:
+            taken_at = await self._messengers[kind].write(address, text)
+        except Spent:
+            await self._database.run(partial(self._quota.exhaust, kind=kind, now=self._clock()))
+            raise
+        now = self._clock()
+        try:
+            await self._database.run(partial(record_sent, kind=kind, now=now))
+        except TRANSIENT as error:  # better one uncounted than one sent twice
+            log_trouble("zalo", error)
+        return taken_at or int(now.timestamp() * 1000)
+
+    async def remind(self, kind: BellKind, sound: Sound) -> None:
+        """Send a reminder; to who works in Zalo, with a letter that opens its task."""
+        linked = re.search(rf"{re.escape(self._page.rstrip('/'))}/s/([\w.:%-]*\w)", sound.text)
+        chat, route = number_chat(kind, sound.address), unquote(linked[1]) if linked else ""
+        offer = await self._database.run(
+            partial(self._begin_task, kind=kind, chat=chat, route=route)
+        )
+        await self._write(kind, sound.address, f"{sound.text}\n{offer}".strip())
+
+    def _begin_task(self, session: Session, kind: BellKind, chat: int, route: str) -> str:
+        """Close the chat's question, so that “ok” to a reminder answers nothing; offer the task."""
+        now = self._clock()
+        person = access.actor(session, chat, local_date(now))
+        if person is None:
+            return ""
+        card, t = card_for(session, chat), translator(person.locale)
+        is_secret = scope.invites_secret_choice(session, route)
+        if not is_secret and card.used_at and card.used_at <= now < card.used_at + AT_WORK:
+            return ""
+        can_reply = self._quota.allows_reply(session, kind, now)
+        is_offered = can_reply and not is_secret and scope.is_offered(session, route)
+        options = {LETTERS[0]: [route, ""]} if is_offered else {}
+        prompt = replace(Prompt.read(card.screen), options=options, after_photo=False)
+        card.screen, card.person_id = prompt.store_in({"text": "", "rows": []}), person.person_id
+        card.route = route if is_offered or is_secret else scope.HOME
+        card.asks = card.takes = card.topic = ""
+        card.shown = card.made = card.wanted  # a reply that never left is outdated now
+        if is_secret:
+            return view.warn_of_secrecy(t)
+        return view.offer_task(LETTERS[0], t) if is_offered else ""
+
+    # -- what Zalo lacks ----------------------------------------------------------------------
+
+    async def edit(self, chat: int, message: int, shown: Shown) -> None:
+        """Have a new message sent instead."""
+        del chat, message, shown
+        raise Lost
+
+    async def disarm(self, chat: int, message: int) -> None:
+        """Do nothing: there are no buttons."""
+
+    async def pin(self, chat: int, message: int) -> None:
+        """Do nothing: there are no groups."""
+
+    async def remove(self, chat: int, message: int) -> None:
+        """Do nothing: messages cannot be deleted."""
+
+    async def answer(self, chat: int, press: str, words: str, *, loud: bool) -> None:
+        """Do nothing: there are no presses."""
+
+    async def announce(self, chat: int, kind: Literal["photo", "document"]) -> None:
+        """Do nothing: no file will follow."""
+
+    async def document(self, chat: int, name: str, content: bytes, caption: Markup) -> None:
+        """Refuse: files are handed out on the page."""
+        del chat, name, content, caption
+        raise Refused
+
+    async def photos(self, chat: int, photos: Sequence[Photo]) -> None:
+        """Refuse: pictures are handed out on the page."""
+        del chat, photos
+        raise Refused
+
+    async def stop(self) -> None:
+        """Do nothing: the connections are the bells'."""
+
+
+class _Reminders:
+    """A platform as a bell, whose texts pass through the chats."""
+
+    def __init__(self, chats: ZaloChats, kind: BellKind, messenger: Messenger) -> None:
+        self._chats, self._kind, self._messenger = chats, kind, messenger
+        self.pause = messenger.pause
+
+    @property
+    def place(self) -> str:
+        return self._messenger.place
+
+    async def ring(self, sound: Sound) -> None:
+        await self._chats.remind(self._kind, sound)
+
+    async def check(self) -> str:
+        return await self._messenger.check()
+
+    async def stop(self) -> None:
+        await self._messenger.stop()

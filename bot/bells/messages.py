@@ -1,0 +1,53 @@
+"""A message from either of Zalo's platforms, and the reading of their loosely specified JSON."""
+
+from dataclasses import dataclass
+
+from models.people.tables import BellKind
+
+LONGEST_TEXT = 10_000
+"""Characters; Zalo itself lets people send fewer."""
+LONGEST_ID = 254
+_EARLIEST, _LATEST = 10**12, 10**15
+"""Milliseconds: the years 2001 and 33658."""
+
+
+@dataclass(frozen=True, slots=True, repr=False)
+class Message:
+    """What somebody has sent. Without text and photo it is a document, a recording or the like."""
+
+    kind: BellKind
+    address: str
+    number: str
+    """Zalo's id of the message."""
+    text: str = ""
+    """Of a photo, its caption."""
+    sent_at: int = 0
+    """Milliseconds by Zalo's clock; 0 if it does not say."""
+    photo: str = ""
+    """The address of a photo."""
+
+
+def pick(value: object, *path: str) -> object:
+    """Return what stands at a path of keys; None if anything on the way is no object."""
+    for key in path:
+        value = value.get(key) if isinstance(value, dict) else None
+    return value
+
+
+def read_text(value: object) -> str:
+    """Return a text as any database can store it; empty for anything else."""
+    text = value[:LONGEST_TEXT] if isinstance(value, str) else ""
+    return text.replace("\0", "").encode(errors="replace").decode().strip()
+
+
+def read_id(value: object) -> str:
+    """Return an id, given as text or number."""
+    return read_text(str(value) if isinstance(value, int) else value)[:LONGEST_ID]
+
+
+def read_time(value: object) -> int:
+    """Return a time, given as text or number, in milliseconds; 0 for anything else."""
+    digits = read_id(value)
+    time = int(digits) if digits.isascii() and digits.isdecimal() else 0
+    time = time if time >= _EARLIEST else time * 1000  # some events count seconds
+    return time if _EARLIEST <= time < _LATEST else 0

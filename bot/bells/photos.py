@@ -1,0 +1,41 @@
+"""Downloads a photo that was sent in Zalo. Its address comes from outside, so it is checked."""
+
+import httpx
+
+from bot.channel import LARGEST_FILE, Away, Refused
+from models.shared.refusals import FileTooLarge
+
+PICTURE_HOSTS = (".zdn.vn", ".zadn.vn")
+
+
+def is_picture_url(address: str) -> bool:
+    """Say whether an address is plain HTTPS at one of Zalo's picture hosts."""
+    try:
+        url = httpx.URL(address)
+        host = url.host
+    except (httpx.InvalidURL, UnicodeError):
+        return False
+    is_plain = url.scheme == "https" and url.port is None and not url.userinfo
+    return is_plain and host.endswith(PICTURE_HOSTS)
+
+
+async def fetch_photo(wire: httpx.AsyncClient, address: str) -> bytes:
+    """Return the photo, following no redirect. Raises Away, Refused, FileTooLarge."""
+    if not is_picture_url(address):
+        raise Refused
+    content, uncompressed = bytearray(), {"Accept-Encoding": "identity"}
+    try:
+        async with wire.stream(
+            "GET", address, headers=uncompressed, follow_redirects=False
+        ) as response:
+            if response.is_server_error:
+                raise Away
+            if response.status_code != httpx.codes.OK:
+                raise Refused
+            async for chunk in response.aiter_raw():
+                content += chunk
+                if len(content) > LARGEST_FILE:
+                    raise FileTooLarge(LARGEST_FILE >> 20)
+    except httpx.HTTPError:
+        raise Away from None
+    return bytes(content)

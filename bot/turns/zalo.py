@@ -1,0 +1,157 @@
+"""A turn in Zalo: a message is read as a press, an answer or a photo, and gets one reply.
+
+Zalo has no buttons and no edits, and nothing says which message a reply is for. So the card is
+only ever drawn by a turn, each drawing is a new message, and the card's `message_id` is the time
+at which Zalo took that message. A reply written before that time was meant for an older question.
+"""
+
+import re
+from dataclasses import replace
+from datetime import datetime, timedelta
+
+from bot.sending.cards import draw
+from bot.turns import zalo_scope as scope
+from bot.turns.events import Event
+from bot.turns.outcome import Effects
+from bot.turns.routing import handle
+from bot.turns.zalo_prompt import Prompt, compose_prompt, is_code, read_key
+from handlers.home import zalo_view as view
+from handlers.route import pack
+from handlers.scoring.sheets import filing
+from handlers.scoring.sheets.sheet import TYPED_AT_MOST
+from handlers.screen import Screen
+from handlers.tables import ROUTES
+from handlers.turn import Turn
+from models.people.refusals import LateReply, NoSuchChoice, PhotosOnly, Stranger
+from models.scoring.queries.sheet import my_sheet
+from models.scoring.refusals import UnknownItem
+from models.shared.post import Card
+from models.shared.text import fold
+
+ALBUM_PAUSE = timedelta(seconds=3)
+"""An album comes photo by photo; the reply waits this long for the next one."""
+WORDS = {
+    "menu": scope.HOME,
+    "trang chinh": scope.HOME,
+    "huong dan": "help.show",
+    "dang nhap": "ways.code",
+    "sign in": "ways.code",
+}
+"""Whole messages that mean the same on every screen."""
+SHEET = "sheet.typed"
+_TAKE_LINES = (SHEET, "evidence.typed", "filing.typed")
+"""Questions at which `3=95` can only be meant for the sheet."""
+_CAPTION = re.compile(
+    r"\s*(?:mục|muc|item)\s+([\w.]{0,19}\w)[\s.:,–-]*(.*)", re.IGNORECASE | re.DOTALL
+)
+
+
+def answer(turn: Turn, event: Event, card: Card) -> Screen:
+    """Return the screen that a message leads to. Raises what `handle` raises."""
+    if turn.person is None or not turn.person.everywhere:
+        raise Stranger
+    prompt = Prompt.read(card.screen)
+    if event.withheld:
+        return view.refer_secret_ballot(turn.page, card.route, turn.t)
+    if event.kind == "file":
+        event = _aim_photo(turn, event, card, prompt)
+    elif event.kind == "text":
+        if route := WORDS.get(fold(event.text)):
+            return _press(turn, event, card, route, "")
+        if key := _find_key(event, card, prompt):
+            return _press(turn, event, card, *prompt.options[key])
+        _aim_text(turn, event, card, prompt)
+    return handle(turn, event, card).screen
+
+
+def _is_late(event: Event, card: Card) -> bool:
+    """Say whether a message was written before the card's present question had arrived."""
+    return card.made < card.wanted or event.sent_at < (card.message_id or 0)
+
+
+def _find_key(event: Event, card: Card, prompt: Prompt) -> str:
+    """Return the option that a text chooses; empty if it is meant as something else."""
+    key = read_key(event.text) or ("" if card.asks else prompt.find_label(event.text))
+    if not key:
+        return ""
+    if is_code(key):  # it belongs to one question, whenever it comes
+        if key not in prompt.options:
+            raise NoSuchChoice
+    elif _is_late(event, card):
+        raise LateReply
+    elif key not in prompt.options:
+        if scope.name_of(card.asks) != SHEET:  # there a letter may be a grade
+            raise NoSuchChoice
+        return ""
+    return key
+
+
+def _press(turn: Turn, event: Event, card: Card, route: str, label: str) -> Screen:
+    if not scope.is_offered(turn.session, route):
+        place = route if scope.name_of(route) in ROUTES else card.route
+        return scope.refer_to_page(turn, label, place, card.route)
+    tap = replace(event, kind="tap", text=route, message_id=card.message_id or 0)
+    return handle(turn, tap, card).screen
+
+
+def _aim_text(turn: Turn, event: Event, card: Card, prompt: Prompt) -> None:
+    """Refuse an answer that is late; direct lines such as `3=95` to the unit's sheet."""
+    is_for_sheet = not card.asks or card.asks.startswith(_TAKE_LINES)
+    if is_for_sheet and replace(turn, text=event.text).pairs(TYPED_AT_MOST):
+        if event.sent_at < prompt.heard:  # it could overwrite its own correction
+            raise LateReply
+        if scope.name_of(card.asks) != SHEET and (sheet_id := filing.awaited(turn, card.topic)):
+            card.asks = pack(SHEET, sheet_id)
+    elif card.asks and _is_late(event, card):
+        raise LateReply
+
+
+def _aim_photo(turn: Turn, event: Event, card: Card, prompt: Prompt) -> Event:
+    """Direct a photo to the item that its caption names; have a late one ask for its item."""
+    if event.file is None:
+        raise PhotosOnly(view.link_to(turn.page, card.route))
+    named = _CAPTION.fullmatch(event.file.caption)
+    if named and (sheet_id := filing.awaited(turn, card.topic)):
+        sheet = my_sheet(turn.session, turn.me, sheet_id, turn.now)
+        if item := sheet.loaded.find(named[1]):
+            card.takes = pack("evidence.take", sheet_id, sheet.items[item.code].number)
+            return replace(
+                event,
+                file=replace(event.file, caption=named[2]),
+                upload=event.upload and replace(event.upload, caption=named[2]),
+            )
+        if any(map(str.isdigit, named[1])):  # and not a word, as in “mục tiêu”
+            raise UnknownItem(named[1])
+    is_of_album = prompt.after_photo and event.sent_at >= prompt.heard and not event.file.caption
+    if _is_late(event, card) and not is_of_album:
+        card.route = card.asks = card.takes = ""
+    return event
+
+
+def reply(
+    turn: Turn, event: Event, card: Card, screen: Screen, now: datetime, holder: str
+) -> Effects:
+    """End a turn: put the screen on the card as the chat's next message."""
+    if turn.person is None:  # the consent has ended since the message came
+        return Effects(kind=event.kind)
+    if screen.secrets:  # a sign-in code: it is the whole reply, and is stored nowhere
+        return Effects(kind=event.kind, chat_id=card.chat_id, secrets=screen.secrets)
+    screen, before = scope.confine(turn, screen, card.route), Prompt.read(card.screen)
+    if event.withheld:
+        screen = screen.noticing(view.say_withheld(turn.t))
+    unsent = before.warnings if card.made < card.wanted else ""
+    prompt = replace(
+        compose_prompt(screen, before, turn.page, turn.t, unsent),
+        heard=max(before.heard, event.sent_at),
+        after_photo=event.upload is not None,
+    )
+    card.dead, card.used_at = False, turn.now
+    if event.file:
+        card.not_before = now + ALBUM_PAUSE
+    showing = draw(card, screen, now, holder, turn.keys, below=True)
+    card.screen = prompt.store_in(card.screen)
+    return Effects(
+        kind=event.kind,
+        showing=showing and replace(showing, stored=card.screen),
+        chat_id=card.chat_id,
+    )

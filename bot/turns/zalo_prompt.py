@@ -1,0 +1,168 @@
+"""A screen as one plain message: buttons become letters, and what binds gets a code.
+
+Numbers are never choices, so that they stay answers to items.
+"""
+
+import html
+import re
+from collections.abc import Iterator, Mapping
+from dataclasses import asdict, dataclass, field, replace
+from typing import Any, Self
+
+from bot.turns.zalo_scope import BINDING, HOME, OFFERED, name_of
+from handlers.home import zalo_view as view
+from handlers.i18n import Translator
+from handlers.screen import Button, Screen, plain
+from models.shared.text import fold
+
+LONGEST = 2000
+"""UTF-16 units of a message."""
+LETTERS = "ABCDEGHLMNPQRSTUVY"
+"""Without those that people type for something else (K for “không”, X), or that Telex changes."""
+LABEL = 70
+FEW = 4
+"""Among more buttons than these, those that work on the page only share one link."""
+SHORT_LINES, SHORT_LABEL = 6, 12
+"""More lines than that, all of labels no longer than this, are run together."""
+LONGEST_WARNINGS = 600
+_KEY = re.compile(r"\(?([A-Z]|X ?[0-9]{2})[.)]?")
+_TAG = re.compile(r"<[^>]*>")
+_OPTION_NUMBER = re.compile(r"^(\W*)[0-9]+\. ")
+_MINOR = ("link", "notice", "back")
+
+
+@dataclass(frozen=True, slots=True, repr=False)
+class Prompt:
+    """The last message of a Zalo chat, and what a reply to it means. It is stored with the card."""
+
+    text: str = ""
+    options: Mapping[str, list[str]] = field(default_factory=dict)
+    """A letter or code -> its button's route and label."""
+    codes: int = 0
+    """How many codes the chat has been given."""
+    warnings: str = ""
+    """What the text says of input that was not taken."""
+    heard: int = 0
+    """When the person's newest message was written, in milliseconds of Zalo's clock."""
+    after_photo: bool = False
+    """It answers a photo that was filed, so the rest of an album goes to the same place."""
+
+    @classmethod
+    def read(cls, stored: Mapping[str, Any]) -> Self:
+        """Take it from what a card keeps of its screen."""
+        return cls(**stored.get("zalo", {}))
+
+    def store_in(self, stored: Mapping[str, Any]) -> dict[str, Any]:
+        """Return what a card keeps of its screen, with this prompt."""
+        return {**stored, "zalo": asdict(self)}
+
+    def find_label(self, text: str) -> str:
+        """Return the letter whose label was typed out; empty if there is no single one."""
+        normalize = fold if text.isascii() else str.casefold
+        typed = _strip_signs(normalize(text))
+        found = [
+            key
+            for key, (_, label) in self.options.items()
+            if not is_code(key) and _strip_signs(normalize(label)) == typed
+        ]
+        return found[0] if len(found) == 1 and any(map(str.isalpha, typed)) else ""
+
+
+def _strip_signs(text: str) -> str:
+    return " ".join(re.findall(r"\w+", text))
+
+
+def read_key(text: str) -> str:
+    """Return the letter or code that a whole message is; empty for any other text."""
+    found = _KEY.fullmatch(text.strip().upper())
+    return found[1].replace(" ", "") if found else ""
+
+
+def is_code(key: str) -> bool:
+    """Say whether a key confirms something."""
+    return len(key) > 1
+
+
+def to_plain(markup: str) -> str:
+    """Return formatted text without its tags, keeping its lines."""
+    return html.unescape(_TAG.sub("", str(markup))).strip()
+
+
+def measure(text: str) -> int:
+    """Return a text's length in the strictest way that Zalo may count it."""
+    return len(text.encode("utf-16-le", "replace")) // 2
+
+
+def compose_prompt(screen: Screen, before: Prompt, page: str, t: Translator, unsent: str) -> Prompt:
+    """Write a screen as a message. `unsent`: the warnings of one that it replaces unread."""
+    every, url = _list_buttons(screen), view.link_to(page, screen.route)
+    buttons = [
+        x for x in every if len(every) <= FEW or x.style == "primary" or name_of(x.to) in OFFERED
+    ]
+    prompt, keyed = _assign_keys(buttons, before)
+    major = [f"{key}. {_label(each)}" for key, each in keyed if each.role not in _MINOR]
+    minor = " · ".join(f"{key}. {_label(each)}" for key, each in keyed if each.role in _MINOR)
+    codes = [is_code(key) for key, _ in keyed]
+    hint = view.hint(t, has_letters=not all(codes), has_code=any(codes))
+    if len(major) > SHORT_LINES and max(map(len, major)) <= SHORT_LABEL:
+        major = [" · ".join(major)]
+    others = to_plain(view.point_to_others(url, t)) if len(keyed) < len(every) else ""
+    ending = "\n".join(filter(None, (*major, minor, others, to_plain(hint))))
+
+    fresh = [line for line in to_plain(screen.notice).splitlines() if line.startswith("⚠️")]
+    earlier = [line for line in unsent.splitlines() if line not in fresh]
+    body = "\n".join([*earlier, to_plain(screen.text)])
+    rest = to_plain(view.point_to_rest(url, t))
+    room = LONGEST - measure(ending) - len("\n\n")
+    if measure(body) > room:
+        body = f"{_shorten(body, room - measure(rest) - 1)}\n{rest}"
+    warnings = _shorten("\n".join([*earlier, *fresh]), LONGEST_WARNINGS)
+    return replace(prompt, text=f"{body}\n\n{ending}", warnings=warnings)
+
+
+def _list_buttons(screen: Screen) -> list[Button]:
+    """Return the buttons that get a key, the main ones first. Home is always the word MENU."""
+    found: dict[str, Button] = {}
+    for each in (each for row in screen.rows for each in row):
+        if each.to and (each.to != HOME or each.style == "primary"):
+            found.setdefault(each.to, each)
+    return sorted(found.values(), key=lambda each: each.role in _MINOR)
+
+
+def _assign_keys(buttons: list[Button], before: Prompt) -> tuple[Prompt, list[tuple[str, Button]]]:
+    """Give each button a key. A code stays while its question does, and is not used again soon."""
+    standing = {to: key for key, (to, _) in before.options.items() if is_code(key)}
+    letters, codes, keyed = _list_letters(buttons), before.codes, []
+    for each in buttons:
+        if name_of(each.to) not in BINDING:
+            key = next(letters, "")
+        elif not (key := standing.get(each.to, "")):
+            codes += 1
+            key = f"X{10 + codes * 37 % 90}"  # 37 and 90 are coprime: all 90 come in turn
+        if key:
+            keyed.append((key, each))
+    options = {key: [each.to, _label(each)] for key, each in keyed}
+    return replace(before, options=options, codes=codes), keyed
+
+
+def _list_letters(buttons: list[Button]) -> Iterator[str]:
+    """Leave out letters that are answers themselves, as in “Loại B”."""
+    answers = " ".join(_label(each) for each in buttons if each.role in ("choice", "option"))
+    return (each for each in LETTERS if each not in re.findall(r"\b[A-Z]\b", answers))
+
+
+def _label(button: Button) -> str:
+    label = button.full_label or button.label
+    if button.role == "option":
+        label = _OPTION_NUMBER.sub(r"\1", label)
+        if button.selected and button.full_label:
+            label = f"☑️ {label}"
+    return plain(" ".join(label.split()), LABEL)
+
+
+def _shorten(text: str, room: int) -> str:
+    """Cut a text to fit, at the end of a line if there is one."""
+    if measure(text) <= room:
+        return text
+    cut = text.encode("utf-16-le", "replace")[: 2 * max(room, 0)].decode("utf-16-le", "ignore")
+    return cut.rpartition("\n")[0].rstrip() or cut

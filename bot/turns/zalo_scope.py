@@ -1,0 +1,98 @@
+"""What may be done in a Zalo chat. Whatever is not listed here gets a link to the page."""
+
+import re
+from dataclasses import replace
+
+from sqlmodel import Session
+
+from handlers.home import zalo_view as view
+from handlers.screen import Screen
+from handlers.turn import Turn
+from models.voting.queries.secrecy import has_open_secret, is_open_secret, is_secret
+
+HOME = "home.show"
+_OFFERED = {
+    "home": "show seat",
+    "help": "show",
+    "menu": "all cluster meetings news papers scoring",
+    "section": "meeting sheet",
+    "reminders": "mine",
+    "ways": "show code",
+    "sheet": "show part item again doubt note history check recall"
+    " goal set step sure meant unnote undo submit withdraw",
+    "approval": "hand submit",
+    "evidence": "show",
+    "filing": "where put",
+    "invited": "show programme comes instead replacing substitute colleague naming excuse"
+    " sure send",
+    "ballot": "list show vote page sure pick toggle rank cast",
+    "results": "show",
+    "board": "show remind",
+    "quick": "new open",
+    "voting": "open opened show run remind",
+}
+OFFERED = frozenset(
+    f"{feature}.{verb}" for feature, verbs in _OFFERED.items() for verb in verbs.split()
+)
+BINDING = frozenset(
+    {
+        "sheet.submit",
+        "sheet.withdraw",
+        "approval.hand",
+        "approval.submit",
+        "ballot.cast",
+        "quick.open",
+        "voting.opened",
+    }
+)
+"""What is confirmed by a code of its own instead of a letter."""
+
+_BALLOT = re.compile(r"ballot\.(\w+):([0-9]{1,9})(?::|$)")
+
+
+def name_of(route: str) -> str:
+    """Return a route without its arguments."""
+    return route.partition(":")[0]
+
+
+def is_offered(session: Session, route: str) -> bool:
+    """Say whether a screen may be shown, or a button pressed, in Zalo."""
+    return name_of(route) in OFFERED and not is_secret_ballot(session, route)
+
+
+def is_secret_ballot(session: Session, route: str) -> bool:
+    """Say whether a route belongs to the paper or the receipt of a secret ballot."""
+    found = _BALLOT.match(route)
+    return found is not None and found[1] != "list" and is_secret(session, int(found[2]))
+
+
+def invites_secret_choice(session: Session, route: str) -> bool:
+    """Say whether a text typed on this screen may be somebody's choice in an open secret vote."""
+    found = _BALLOT.match(route)
+    if found is None:
+        return False
+    return (has_open_secret if found[1] == "list" else is_open_secret)(session, int(found[2]))
+
+
+def refer_to_page(turn: Turn, title: str, route: str, origin: str) -> Screen:
+    """Return the link to a route; the conversation can go on at `origin`."""
+    if found := is_secret_ballot(turn.session, route) and _BALLOT.match(route):
+        return view.refer_secret_ballot(turn.page, f"ballot.show:{found[2]}", turn.t)
+    back = origin if is_offered(turn.session, origin) else HOME
+    screen = view.refer_to_page(title, view.link_to(turn.page, route), back, turn.t)
+    return replace(screen, kept=turn.kept)
+
+
+def confine(turn: Turn, screen: Screen, origin: str) -> Screen:
+    """Return the screen if Zalo may show it, and otherwise the link to it."""
+    if turn.person is None or not turn.person.everywhere:
+        return view.refer_to_page("", turn.page, HOME, turn.t)
+    is_public = not screen.secretly and not is_secret_ballot(turn.session, screen.route)
+    if name_of(screen.route) == "help.show":
+        shown = view.explain(turn.page, turn.t)
+    elif is_public and not screen.files and name_of(screen.route) in OFFERED:
+        return screen
+    else:
+        title = screen.layout.title if screen.layout and is_public else ""
+        shown = refer_to_page(turn, title, screen.route, origin)
+    return shown.noticing(screen.notice) if screen.notice and is_public else shown

@@ -1,0 +1,90 @@
+"""What the bot says in Zalo beyond its ordinary screens."""
+
+from markupsafe import Markup
+
+from handlers.i18n import Translator
+from handlers.route import url_of
+from handlers.screen import Button, Screen, blocks, lines, plain
+
+
+def link_to(page: str, route: str) -> str:
+    """Return the address of a screen on the page."""
+    return page.rstrip("/") + url_of(route)
+
+
+def refer_to_page(title: str, url: str, back: str, t: Translator) -> Screen:
+    """Give the link to what cannot be done in Zalo; `back` is where the conversation goes on."""
+    text = lines(title, t("Please do this on the page:"), url)
+    return Screen(text, ((Button(plain(t("Go back")), back),),), route=back)
+
+
+def refer_secret_ballot(page: str, route: str, t: Translator) -> Screen:
+    """Give the link to a secret ballot."""
+    return Screen(lines(warn_of_secrecy(t), link_to(page, route)), route=route)
+
+
+def say_withheld(t: Translator) -> Markup:
+    """Say that a message was discarded unread."""
+    return t("⚠️ That message was neither kept nor counted as a vote.")
+
+
+def explain(page: str, t: Translator) -> Screen:
+    """Say what can be done in Zalo, and how."""
+    text = blocks(
+        lines(
+            t("• Ask in your own words, for example “when is the deadline”."),
+            t("• Choose by sending the letter before a line. Numbers are answers to items."),
+            t("• Answer several items at once, a line each: 3=95"),
+            t("• Send a photo as evidence, captioned with its item: item 3"),
+            t("• Send “sign in” for a code that opens the page."),
+        ),
+        lines(t("Secret ballots, files and everything else are on the page:"), page),
+    )
+    return Screen(text, route="help.show")
+
+
+def hint(t: Translator, *, has_letters: bool, has_code: bool) -> Markup:
+    """Return the last line of a message, which says how to reply."""
+    parts = (
+        has_code and t("To confirm, send the code."),
+        has_letters and t("To choose, send the letter."),
+        t("MENU: home."),
+    )
+    return Markup(" ").join(each for each in parts if each)
+
+
+def point_to_rest(url: str, t: Translator) -> Markup:
+    """End a text that is too long for one message."""
+    return t("… The rest is on the page: %(page)s", page=url)
+
+
+def point_to_others(url: str, t: Translator) -> Markup:
+    """Stand in for the buttons that work on the page only."""
+    return t("More on the page: %(page)s", page=url)
+
+
+def offer_task(letter: str, t: Translator) -> str:
+    """Return the line below a reminder by which its task is begun in the chat."""
+    return t("Send %(letter)s to do it right here.", letter=letter).unescape()
+
+
+def warn_of_secrecy(t: Translator) -> str:
+    """Return the line that goes with every link to a secret ballot."""
+    return t(
+        "🔒 Secret ballots are cast on the page only. Please do not type a choice in Zalo."
+    ).unescape()
+
+
+def invite_to_talk(page: str, t: Translator) -> str:
+    """Tell somebody who is only reminded in Zalo where to agree to more."""
+    words = t("To work right here in Zalo, agree to it at %(page)s", page=f"{page.rstrip('/')}/may")
+    return words.unescape()
+
+
+def say_quota_spent(page: str, t: Translator) -> str:
+    """Say that the month's messages for conversations are used up."""
+    return t(
+        "This month's Zalo messages are nearly used up, so the rest is kept for reminders. Your "
+        "message was not processed. Please go on at %(page)s",
+        page=page,
+    ).unescape()

@@ -1,0 +1,54 @@
+"""Consent to work in a Zalo chat. It is an account, and ends with the address that it is for."""
+
+from datetime import datetime
+
+from sqlalchemy import delete, update
+from sqlmodel import Session, col, select
+
+from models.people import access
+from models.people.queries.zalo import ZALO_KINDS, number_chat
+from models.people.refusals import NoSuchBell, ZaloInUse
+from models.people.tables import Account, Bell, BellKind
+from models.shared.audit import note
+from models.shared.post import Card
+from models.shared.tables import insert_new
+
+
+def allow_chat(session: Session, person_id: int, kind: BellKind, now: datetime) -> None:
+    """Let the Zalo chat in which a person is reminded act in their name.
+
+    Who: the person, on their page. Does: adds the account; twice changes nothing. Refuses:
+    NoSuchBell, ZaloInUse.
+    """
+    bell = session.get(Bell, (person_id, kind), with_for_update=True)
+    if kind not in ZALO_KINDS or bell is None or not bell.address:
+        raise NoSuchBell
+    chat, way = number_chat(kind, bell.address), {"channel": "zalo"}
+    if insert_new(session, Account, person_id=person_id, user_id=chat, made_at=now, **way):
+        note(session, now, "way-added", f"person:{person_id}", person_id=person_id, new=way)
+    elif (account := access.account_of(session, chat)) and account.person_id != person_id:
+        raise ZaloInUse
+
+
+def end_chat(session: Session, person_id: int, kind: BellKind, now: datetime) -> None:
+    """Withdraw that consent; reminders go on.
+
+    Who: the person, or whatever takes the address away. Does: deletes the account and what its
+    card holds; twice changes nothing.
+    """
+    mine = select(Bell.address).where(Bell.person_id == person_id, Bell.kind == kind)
+    chat = number_chat(kind, session.exec(mine).first() or "")
+    ended = session.execute(
+        delete(Account)
+        .where(col(Account.person_id) == person_id, col(Account.user_id) == chat)
+        .returning(col(Account.id))
+    )
+    if ended.first() is None:
+        return
+    session.execute(
+        update(Card)
+        .where(col(Card.chat_id) == chat)
+        .values(person_id=None, route="", topic="", asks="", takes="", shown=Card.wanted)
+        .values(kept={}, screen={}, drafts=None)
+    )
+    note(session, now, "way-ended", f"person:{person_id}", person_id=person_id)

@@ -1,0 +1,53 @@
+"""Who has agreed to work in a Zalo chat, and at which address."""
+
+import hashlib
+from dataclasses import dataclass
+
+from sqlmodel import Session, col, select
+
+from models.people.tables import ZALO_NUMBERS, Account, Bell, BellKind
+
+ZALO_KINDS = (BellKind.ZALO_BOT, BellKind.ZALO_OA)
+
+
+def number_chat(kind: BellKind, address: str) -> int:
+    """Return our number for a Zalo chat. Zalo's own ids are texts, and too long for a column."""
+    digest = hashlib.sha256(f"{kind.value}/{address}".encode()).digest()
+    return ZALO_NUMBERS + int.from_bytes(digest[:7])
+
+
+@dataclass(frozen=True, slots=True)
+class ZaloLink:
+    """A Zalo address at which a person is reminded."""
+
+    kind: BellKind
+    address: str
+    may_talk: bool
+    """The person has agreed to work there, too."""
+
+
+def list_links(session: Session, number: int) -> tuple[ZaloLink, ...]:
+    """Return the Zalo addresses of the person who has the account with this number."""
+    person = select(Account.person_id).where(Account.user_id == number).scalar_subquery()
+    accounts = session.exec(select(Account.user_id).where(Account.person_id == person)).all()
+    bells = session.exec(
+        select(Bell)
+        .where(Bell.person_id == person, col(Bell.kind).in_(ZALO_KINDS), Bell.address != "")
+        .order_by(col(Bell.kind))
+    )
+    return tuple(
+        ZaloLink(each.kind, each.address, number_chat(each.kind, each.address) in accounts)
+        for each in bells
+    )
+
+
+def find_link(session: Session, chat: int) -> ZaloLink | None:
+    """Return where a Zalo chat is reached; None unless its person agrees to work there."""
+    links = list_links(session, chat)
+    return next((x for x in links if number_chat(x.kind, x.address) == chat), None)
+
+
+def is_bound(session: Session, kind: BellKind, address: str) -> bool:
+    """Say whether anybody is reminded at this address."""
+    found = select(Bell.person_id).where(Bell.kind == kind, Bell.address == address)
+    return bool(address) and session.exec(found).first() is not None

@@ -1,0 +1,28 @@
+"""Which votes are secret, for channels that must not carry them."""
+
+from sqlalchemy import ColumnElement
+from sqlmodel import Session, col, select
+
+from models.voting.rules.motion import Form
+from models.voting.tables import Motion, MotionState
+
+
+def is_secret(session: Session, motion_id: int) -> bool:
+    """Say whether a motion is voted on by secret ballot, whatever its state."""
+    return _exists(session, col(Motion.id) == motion_id)
+
+
+def is_open_secret(session: Session, motion_id: int) -> bool:
+    """Say whether a motion takes secret ballots now."""
+    return _exists(session, col(Motion.id) == motion_id, col(Motion.state) == MotionState.OPEN)
+
+
+def has_open_secret(session: Session, session_id: int) -> bool:
+    """Say whether any motion of an agenda takes secret ballots now."""
+    here = col(Motion.session_id) == session_id
+    return _exists(session, here, col(Motion.state) == MotionState.OPEN)
+
+
+def _exists(session: Session, *conditions: ColumnElement[bool]) -> bool:
+    found = select(Motion.id).where(Motion.form == Form.SECRET, *conditions)
+    return session.exec(found.limit(1)).first() is not None

@@ -1,0 +1,435 @@
+"""Working in Zalo, through both platforms' webhooks. `-s -k receipt` prints the transcripts."""
+
+import re
+
+import pytest
+
+from bot.bells.quota import Quota, count_sent
+from models.people.tables import Account, BellKind
+from models.scoring.tables import Entry, Evidence, Submission
+from models.shared.post import Card, Inbox
+from models.voting.rules.motion import Form
+from models.voting.tables import Motion, OpenVote
+from models.year.tables import Invitee, Reply
+from tests.bells.test_mail import PAGE, opens_a_period
+from tests.bells.zalo import Zalo
+from tests.page.visitor import served
+from tests.sample_files import picture
+from tests.year.meetings import Gathering
+
+LATE = "câu hỏi trước"
+NOT_ON_OFFER = "không có chữ cái hay mã đó"
+QUESTION = "/bieuquyet Họp ở đâu?\nSầm Sơn\nBỉm Sơn"
+both = pytest.mark.parametrize("kind", [BellKind.ZALO_BOT, BellKind.ZALO_OA])
+
+
+async def start(stage, kind=BellKind.ZALO_BOT):
+    zalo = Zalo(stage, kind)
+    await zalo.restart()
+    return zalo
+
+
+async def reminded(stage, kind=BellKind.ZALO_BOT):
+    chat = await (await start(stage, kind)).join("Kho bạc")
+    await opens_a_period(stage)
+    return chat
+
+
+async def at_first_item(stage, kind=BellKind.ZALO_BOT):
+    chat = await reminded(stage, kind)
+    await chat.send("a")
+    await chat.choose("Bắt đầu")
+    return chat
+
+
+def answered(stage):
+    return {each.code: each.answer for each in stage.rows(Entry) if each.answer}
+
+
+def proven(stage):
+    return [each.code for each in stage.rows(Evidence)]
+
+
+# -- the sheet ------------------------------------------------------------------------------------
+
+PARTS = (
+    "2=120/100\n3=95\n4=105/100\n5=1\n6=12/12\n7=0\n8=0\n9=98\n10=1\n11=85\n12=đạt\n13=0\n14=đạt",
+    "15=1\n16=0\n17=đạt\n18=2\n19=1\n20=1\n21=0\n22=50/50",
+    "23=0\n24=4\n25=2\n26=1\n27=0\n28=1\n29=10\n30=0\n31=0\n32=100",
+)
+
+
+@both
+async def test_from_the_reminder_to_the_receipt_without_leaving_zalo(stage, kind):
+    chat = await reminded(stage, kind)
+    reminder = len(chat.messages) - 1
+
+    assert "Nhắn A để làm ngay tại đây" in chat.last
+    assert "Excel" not in await chat.send("a")
+
+    await chat.choose("Bắt đầu")
+    await chat.send("95")
+    await chat.send("mục I.1.1: Báo cáo số 12", picture())
+    for lines in PARTS:
+        assert "Chưa lưu" not in await chat.send(lines)
+    await chat.choose("nộp")
+    code = chat.key("ộp")
+
+    assert re.fullmatch(r"X\d\d", code)
+    assert not stage.rows(Submission)
+
+    receipt = await chat.send(code.lower())
+    print(chat.transcript(reminder))
+
+    (submission,) = stage.rows(Submission)
+    assert submission.receipt in receipt
+    assert len(answered(stage)) == 32
+    assert [(x.code, x.caption) for x in stage.rows(Evidence)] == [("I.1.1", "Báo cáo số 12")]
+    assert [each.mine for each in chat.messages[reminder:]] == [False, *[True, False] * 9]
+    assert stage.do(lambda session: count_sent(session, kind, stage.clock())) == len(chat.received)
+
+
+@both
+async def test_one_receipt_despite_repeated_late_and_lost_events_and_a_restart(either_stage, kind):
+    stage, chat = either_stage, await at_first_item(either_stage, kind)
+    begin = len(chat.messages) - 1
+    chat.write("90")  # Zalo loses it, so the person tries again, twice
+    first, impatient = chat.write("95"), chat.write("95")
+    await chat.deliver(first, first)
+
+    assert "I.1.2" in chat.last
+    assert len(chat.received) == 5  # binding, reminder, sheet, two questions
+    assert LATE in await chat.deliver(impatient)
+    assert list(answered(stage)) == ["I.1.1"]
+
+    slip, correction = chat.write("3=59"), chat.write("3=95")
+    await chat.deliver(correction)
+    corrected = answered(stage)
+
+    assert LATE in await chat.deliver(slip)
+    assert answered(stage) == corrected
+
+    await chat.send("menu")
+    await chat.choose("Tiếp tục")
+    await chat.choose("nộp")
+    confirmation = chat.write(chat.key("Vẫn nộp"))
+    await stage.app.lanes.stop()  # the process dies after it has stored the message
+    await chat.platform.post(confirmation)
+
+    assert not stage.rows(Submission)
+
+    await chat.zalo.restart()
+    sent = len(chat.received)
+    await chat.deliver(confirmation, first)
+    print(chat.transcript(begin))
+
+    (submission,) = stage.rows(Submission)
+    assert submission.receipt in chat.last
+    assert len(chat.received) == sent
+
+
+async def test_a_letter_answers_only_a_question_that_its_sender_could_have_read(stage):
+    chat = await at_first_item(stage)
+    first, second = chat.write("A"), chat.write("A")
+
+    assert LATE in await chat.deliver(first, second)
+    assert list(answered(stage)) == ["I.1.1"]
+
+    chat.platform.timeouts = 1  # the next question does not get through
+    await chat.send("120/100")
+    await chat.send("80")
+
+    assert list(answered(stage)) == ["I.1.1", "I.1.2"]
+
+    await stage.later(minutes=1)
+
+    assert LATE in chat.last
+
+    await chat.send("80")
+
+    assert list(answered(stage)) == ["I.1.1", "I.1.2", "I.1.3"]
+
+
+async def test_a_warning_outlives_a_reply_that_never_left(stage):
+    chat = await at_first_item(stage)
+    chat.platform.timeouts = 1
+    await chat.send("1=95\n3=abc")
+    await chat.send("6=100\n9=98")
+    await stage.later(minutes=1)
+
+    assert "3=abc" in chat.last
+    assert "3=abc" not in await chat.send("menu")
+
+
+async def test_a_reminder_closes_an_old_question_but_not_one_being_worked_on(stage):
+    chat = await at_first_item(stage)
+    meeting = Gathering(stage)
+    await stage.settle()
+    await stage.later(minutes=1)
+
+    assert "invited.show" in chat.last
+    assert "Nhắn A" not in chat.last
+
+    await chat.send("95")
+    await stage.later(minutes=11)
+    Gathering(stage, starts_at=stage.clock().replace(day=20))
+    await stage.settle()
+    await stage.later(minutes=1)
+    await chat.send("120/100")
+
+    assert list(answered(stage)) == ["I.1.1"]
+    assert not stage.rows(Invitee, meeting_id=meeting.id, reply=Reply.COMES)
+
+
+async def test_photos_go_to_the_item_that_they_were_meant_for(stage):
+    chat = await at_first_item(stage)
+    sent = len(chat.received)
+    await chat.deliver(*(chat.write("", picture(size=(40, 40 + n))) for n in range(3)))
+
+    assert proven(stage) == ["I.1.1"] * 3
+    assert len(chat.received) == sent + 1
+    assert "99" in await chat.send("mục 99", picture())
+
+    late = chat.write("", picture())
+    await chat.send("menu")
+    await chat.send("1=95")
+
+    assert "minh chứng cho nội dung nào" in await chat.deliver(late)
+
+    await chat.choose("I.1.3")
+
+    assert proven(stage) == [*["I.1.1"] * 3, "I.1.3"]
+
+
+@both
+async def test_only_photos_are_fetched_and_only_from_zalos_picture_hosts(stage, kind):
+    chat = await at_first_item(stage, kind)
+    host = chat.platform.pictures
+
+    assert f"{PAGE}/s/sheet.item" in await chat.send()  # a document
+
+    origin, host.origin = host.origin, "https://photos.example"
+
+    assert (await chat.send("", picture())).startswith("⚠️")
+    assert not host.requests
+
+    host.origin, host.redirects = origin, True
+
+    assert (await chat.send("", picture())).startswith("⚠️")
+    assert len(host.requests) == 1
+    assert not proven(stage)
+
+
+# -- meetings and votes ---------------------------------------------------------------------------
+
+
+async def test_an_invitation_is_answered_from_its_reminder(stage):
+    chat = await (await start(stage)).join("Kho bạc")
+    meeting = Gathering(stage)
+    await stage.settle()
+    await stage.later(minutes=1)
+    await chat.send("A")
+    await chat.choose("Xin vắng")
+    await chat.send("Đi công tác")
+    await chat.choose("Gửi")
+
+    (own,) = stage.rows(Invitee, meeting_id=meeting.id, unit_id=meeting.unit("Kho bạc"))
+    assert own.reply not in (None, Reply.COMES)
+
+    await chat.send("du hop")
+
+    assert len(stage.rows(Invitee, reply=Reply.COMES)) == 1
+
+
+async def open_vote(stage, form):
+    zalo = await start(stage)
+    head, voter = await zalo.join("Cục Thuế"), await zalo.join("Kho bạc")
+    await head.send(QUESTION)
+
+    assert not stage.rows(Motion)
+
+    assert "không đủ phiếu" in await head.choose(form)  # only two units have joined
+
+    await head.choose("Vẫn mở")
+    await stage.later(minutes=1)
+    return head, voter
+
+
+async def test_the_head_opens_a_named_vote_and_a_code_casts_only_what_it_read_back(stage):
+    head, voter = await open_vote(stage, "công khai")
+
+    assert "Họp ở đâu?" in head.received[-2]
+
+    await voter.send("A")
+    await voter.choose("Họp ở đâu")
+    await voter.choose("Sầm Sơn")
+    abandoned = voter.key("Xác nhận")
+    await voter.choose("Bỉm Sơn")
+
+    assert NOT_ON_OFFER in await voter.send(abandoned)
+
+    for eager in ("xác nhận", "ok", "đồng ý"):
+        await voter.send(eager)
+        assert not stage.rows(OpenVote)
+
+    await voter.send("menu")
+    await voter.send("A")
+    await voter.choose("Họp ở đâu")
+    await voter.choose("Bỉm Sơn")
+    receipt = await voter.choose("Xác nhận")
+
+    assert "Bỉm Sơn" in receipt
+    assert len(stage.rows(OpenVote)) == 1
+
+
+async def test_a_secret_ballot_is_neither_shown_taken_kept_nor_echoed(stage):
+    _, voter = await open_vote(stage, "kín")
+    (motion,) = stage.rows(Motion, form=Form.SECRET)
+
+    assert "Phiếu kín chỉ bỏ trên trang" in voter.last
+
+    await stage.app.lanes.stop()  # so that the inbox can be looked at before its turn
+    await voter.platform.post(voter.write("tôi chọn Bỉm Sơn"))
+
+    assert [each.body for each in stage.rows(Inbox) if each.body]
+    assert "Bỉm" not in "".join(each.body for each in stage.rows(Inbox))
+
+    await voter.zalo.restart()
+
+    assert "không tính là phiếu" in voter.last
+    assert "không tính là phiếu" in await voter.send("B")
+
+    await voter.send("menu")
+    await voter.send("A")
+
+    assert f"{PAGE}/s/ballot.show:{motion.id}" in await voter.choose("Họp ở đâu")
+    assert "không tính là phiếu" in await voter.send("Bỉm Sơn", picture())
+
+    (account,) = (x for x in stage.rows(Account, channel="zalo") if x.person_id != 1)
+    (card,) = stage.rows(Card, chat_id=account.user_id)
+
+    assert not card.kept
+    assert "veiled" not in card.screen
+    assert "Sơn" not in "".join(voter.received)
+    assert not voter.platform.pictures.requests
+
+
+async def test_the_head_reminds_the_late_and_gets_links_for_the_rest(stage):
+    zalo = await start(stage)
+    head, late = await zalo.join("Cục Thuế"), await zalo.join("Kho bạc")
+    await opens_a_period(stage)
+    await head.send("menu")
+    board = await head.choose("theo dõi")
+
+    assert "Chốt" not in board
+    assert f"{PAGE}/s/board.show" in board
+
+    before = len(late.received)
+    await head.choose("Nhắc")
+    await stage.later(minutes=1)
+
+    assert len(late.received) == before + 1
+    assert f"{PAGE}/s/settings.show" in await head.send("/settings")
+    assert "Cục Thống kê" in await head.choose("Quay lại")
+
+
+# -- consent, signing in, the quota ---------------------------------------------------------------
+
+
+@both
+async def test_nothing_is_said_or_done_before_the_consent_or_after_its_end(stage, kind):
+    chat = await (await start(stage, kind)).join("Kho bạc", agrees=False)
+    await opens_a_period(stage)
+
+    assert "Nhắn A" not in chat.last
+    assert f"{PAGE}/may" in await chat.send("1=95")
+    assert not answered(stage)
+
+    async with served(stage) as url:
+        visitor = chat.visit(url)
+        await visitor.look("/may")
+        assert "ai dùng được Zalo" in visitor.words
+        await visitor.press("Tôi đồng ý")
+        await chat.send("1=95")
+        await visitor.press("Đăng xuất")
+    await chat.send("3=95")
+
+    assert list(answered(stage)) == ["I.1.1"]
+    assert not stage.rows(Account, channel="zalo")
+    assert not [each for each in stage.rows(Card) if "zalo" in each.screen]
+
+
+async def test_the_consent_is_for_one_address_and_one_person(stage):
+    zalo = await start(stage, BellKind.ZALO_OA)
+    first = await zalo.join("Kho bạc", "shared")
+    second = await zalo.join("Cục Hải quan", "shared", agrees=False)
+    async with served(stage) as url:
+        visitor = second.visit(url)
+        await visitor.look("/may")
+        await visitor.press("Tôi đồng ý")
+
+        assert "chỉ dùng cho một người" in visitor.words
+        assert "Kho bạc" in await first.send("menu")
+
+    await zalo.platform.withdraw("shared")
+
+    assert not stage.rows(Account, channel="zalo")
+
+
+async def test_a_new_browser_needs_the_pin_to_agree(stage):
+    chat = await (await start(stage)).join("Kho bạc")
+    async with served(stage) as url:
+        old = chat.visit(url)
+        await old.wire.post("/pin", data={"pin": "481596"})
+        await stage.later(minutes=1)
+        code = re.search(r"/vao#(\w+)", await chat.send("Đăng nhập"))[1]
+
+        assert code not in str([each.screen for each in stage.rows(Card)])
+
+        new = chat.visit(url)
+        new.wire.cookies.clear()
+        await new.enter(code)
+
+        assert "Kho bạc" in new.answer.text
+
+        await new.wire.post("/may", data={"do": "quiet:zalo-bot"})
+        await new.look("/may")
+        await new.press("Tôi đồng ý")
+
+        assert "PIN" in new.words
+        assert not stage.rows(Account, channel="zalo")
+
+
+async def test_the_last_fifth_of_the_month_is_kept_for_reminders(stage):
+    stage.quota = Quota(monthly=10)
+    chat = await (await start(stage)).join("Kho bạc")
+    for _ in range(7):
+        assert "MENU" in await chat.send("menu")
+    await opens_a_period(stage)
+
+    assert "sheet.show" in chat.last
+    assert "Nhắn A" not in chat.last
+    assert "chưa được xử lý" in await chat.send("1=95")
+
+    await chat.send("1=95")
+
+    assert len(chat.received) == 10
+    assert not answered(stage)
+
+    await stage.later(days=22)
+
+    assert "MENU" in await chat.send("menu")
+
+
+async def test_changes_elsewhere_and_new_days_cost_no_messages(stage):
+    chat = await at_first_item(stage)
+    sent = len(chat.received)
+    async with served(stage) as url:
+        visitor = chat.visit(url)
+        await visitor.look()
+        await visitor.tap("Bắt đầu")
+        await visitor.say("1=90")
+    await stage.later(days=1)
+
+    assert list(answered(stage)) == ["I.1.1"]
+    assert len(chat.received) == sent

@@ -1,0 +1,172 @@
+"""Zalo's events, addresses and messages, whatever they hold."""
+
+import asyncio
+import json
+
+import httpx
+import pytest
+from hypothesis import given, settings
+from hypothesis import strategies as st
+from markupsafe import escape
+
+from bot.bells import photos
+from bot.bells.incoming import Doorway
+from bot.bells.messages import read_time
+from bot.bells.official import read_event
+from bot.bells.zalo_bot import ZaloBot, read_update
+from bot.channel import Away
+from bot.playground.zalo_bot import BotPlatform
+from bot.turns.zalo_prompt import LONGEST, Prompt, compose_prompt, measure, read_key
+from bot.turns.zalo_scope import BINDING, OFFERED
+from handlers.i18n import translator
+from handlers.screen import Button, Screen
+from handlers.tables import ACTS, NODS, ROUTES
+from models.people.tables import BellKind
+from models.shared.refusals import FileTooLarge
+from tests.bells.test_mail import PAGE
+from tests.bells.test_zalo_bot import sees
+from tests.bells.zalo import TOKEN, Chat, Zalo
+
+KEYS = (
+    "result message event_name chat id chat_type text caption photo photo_url message_id date "
+    "sender attachments payload url msg_id timestamp"
+)
+LEAVES = (
+    st.none()
+    | st.integers()
+    | st.text()
+    | st.sampled_from(["PRIVATE", "user_send_image", "\ud800"])
+)
+VALUES = st.recursive(
+    LEAVES, lambda x: st.lists(x, max_size=2) | st.dictionaries(st.sampled_from(KEYS.split()), x)
+)
+quickly = settings(max_examples=60, derandomize=True)
+
+
+@quickly
+@given(VALUES, VALUES, VALUES)
+def test_any_event_is_read_as_storable_text_or_not_at_all(whole, text, time):
+    chat = {"id": 7, "chat_type": "PRIVATE"}
+    of_bot = {"message": {"chat": chat, "text": text, "date": time}}
+    of_account = {"event_name": "user_send_image", "sender": chat, "timestamp": time}
+    of_account["message"] = {"attachments": whole, "text": text}
+    certain = [read_update(of_bot), read_event(of_account)]
+
+    assert [each.address for each in certain] == ["7", "7"]
+    for each in filter(None, [*certain, read_update(whole), read_event(whole)]):
+        assert b"\0" not in (each.text + each.photo + each.address).encode()
+        assert 0 <= each.sent_at < 2**63
+
+
+def test_times_come_as_text_or_number_in_seconds_or_milliseconds():
+    times = ("1750316131000", 1750316131000, 1750316131, "soon", -1, None)
+
+    assert [read_time(each) for each in times] == [*[1750316131000] * 3, 0, 0, 0]
+
+
+@quickly
+@given(st.text(), st.integers(1, 400), st.lists(st.text(min_size=1, max_size=90), max_size=30))
+def test_a_message_fits_and_holds_every_choice_that_it_takes(text, times, labels):
+    rows = tuple((Button(each, f"sheet.item:1:{n}"),) for n, each in enumerate(labels))
+    screen = Screen(escape(text * times), (*rows, (Button("Nộp", "sheet.submit:1:0"),)))
+    prompt = compose_prompt(screen, Prompt(), PAGE, translator("vi"), "")
+
+    assert measure(prompt.text) <= LONGEST
+    assert "X47" in prompt.options
+    assert all(f"{key}. " in prompt.text and read_key(key) == key for key in prompt.options)
+
+
+def test_a_letter_that_is_an_answer_itself_is_no_key_and_a_code_is_not_soon_used_again():
+    grades = tuple(Button(f"Loại {x}", f"sheet.set:1:1:{x}:0", role="choice") for x in "BA")
+    prompt, codes = Prompt(), set()
+    for total in range(90):
+        screen = Screen(escape(""), (grades, (Button("Nộp", f"sheet.submit:1:{total}"),)))
+        prompt = compose_prompt(screen, prompt, PAGE, translator("vi"), "")
+        *letters, code = prompt.options
+        codes.add(code)
+
+    assert letters == ["C", "D"]
+    assert len(codes) == 90
+    assert [read_key(each) for each in ("95", "1", "x 47", "b.", "ab")] == ["", "", "X47", "B", ""]
+
+
+def test_what_zalo_offers_exists():
+    assert BINDING <= OFFERED <= {*ROUTES, *ACTS, *NODS}
+
+
+def test_only_plain_https_at_zalos_picture_hosts_is_a_photos_address():
+    others = (
+        "http://f1.zdn.vn/a.jpg",
+        "https://f1.zdn.vn:8443/a.jpg",
+        "https://f1.zdn.vn.example/a.jpg",
+        "https://f1.zdn.vn@photos.example/a.jpg",
+        "https://photos.example/f1.zdn.vn",
+        "https://notzdn.vn/a.jpg",
+        "https://xn--/a.jpg",
+        "/getMe",
+        "",
+    )
+
+    assert photos.is_picture_url("https://f20-zpc.zdn.vn/jpg/1.jpg?x=1")
+    assert not list(filter(photos.is_picture_url, others))
+
+
+@pytest.fixture
+async def bot(stage):
+    platform = BotPlatform(stage.clock, TOKEN, idle=0.05)
+    ours = ZaloBot(TOKEN, "http://zalo", httpx.ASGITransport(platform.app))
+    yield platform, ours
+    await ours.stop()
+
+
+async def test_a_photo_beyond_the_limit_is_refused(bot, monkeypatch):
+    platform, ours = bot
+    monkeypatch.setattr(photos, "LARGEST_FILE", 10)
+
+    assert await ours.fetch(platform.pictures.put(b"1" * 10)) == b"1" * 10
+    with pytest.raises(FileTooLarge):
+        await ours.fetch(platform.pictures.put(b"1" * 11))
+
+
+async def test_a_message_that_timed_out_does_not_count_as_delivered(bot):
+    platform, ours = bot
+    platform.compose("a", "chào")
+    platform.timeouts = 1
+    with pytest.raises(Away):
+        await ours.write("a", "một")
+
+    assert await ours.write("a", "hai") > 0
+
+
+async def test_a_refused_webhook_means_polling_which_pauses_on_a_repeated_update(stage, bot):
+    platform, ours = bot
+    platform.reaches_webhooks, platform.stuck = False, platform.compose("a", "chào")
+    ours.pause = 3600.0
+    door = Doorway(stage.database, stage.clock, PAGE)
+    polling = asyncio.create_task(ours.listen(door, f"{PAGE}/zalo/bot"))
+    await sees(lambda: platform.polls >= 2)
+    for _ in range(20):
+        await stage.database.run(lambda _: None)
+        await asyncio.sleep(0)
+    polling.cancel()
+
+    assert platform.polls == 2
+    assert [each.mine for each in platform.arrivals] == [True, False]
+
+
+async def test_the_bots_webhook_takes_only_calls_with_its_secret(stage):
+    zalo = Zalo(stage, BellKind.ZALO_BOT)
+    await zalo.restart()
+    chat = Chat(zalo, "a")
+    event = chat.write("chào")
+    body = json.dumps(event).encode()
+
+    assert zalo.platform.webhook == f"{PAGE}/zalo/bot"
+    assert await zalo.call_webhook(body, {}) == 403
+    assert await zalo.call_webhook(body, {"X-Bot-Api-Secret-Token": TOKEN}) == 403
+    assert await zalo.call_webhook(b" " * 2**19, {}) == 413
+    assert not chat.received
+
+    await chat.deliver(event, event, chat.write("chào lần nữa"))
+
+    assert len(chat.received) == 1

@@ -1,0 +1,133 @@
+"""People who work in Zalo: the real app behind its real webhook, and the imitated platform."""
+
+import asyncio
+import re
+
+import httpx
+
+from bot.bells.incoming import Doorway
+from bot.bells.official import OfficialAccount
+from bot.bells.service import hooked
+from bot.bells.tokens import OaApp
+from bot.bells.zalo_bot import ZaloBot
+from bot.playground.zalo_bot import BotPlatform
+from bot.playground.zalo_oa import AccountPlatform
+from models.people.tables import BellKind
+from tests.bells.test_mail import PAGE
+from tests.page.visitor import Visitor, served
+
+TOKEN = "1783:very-secret"
+
+
+class Zalo:
+    """One of the two platforms, and our side of it."""
+
+    def __init__(self, stage, kind):
+        self.stage, self.kind = stage, kind
+        if kind is BellKind.ZALO_BOT:
+            self.platform, self.path = BotPlatform(stage.clock, TOKEN), "/zalo/bot"
+        else:
+            self.platform, self.path = AccountPlatform(stage.clock, "413", "s", "k"), "/zalo"
+            self.app = OaApp("413", "s", "k", self.platform.first_refresh_token())
+        self.platform.deliver = self.call_webhook
+        stage.address, stage.talks_in_zalo = PAGE, True
+
+    async def restart(self):
+        """Start a process that shares nothing but the database with the one before."""
+        stage, transport = self.stage, httpx.ASGITransport(self.platform.app)
+        if self.kind is BellKind.ZALO_BOT:
+            self.ours = ZaloBot(TOKEN, "http://zalo", transport)
+            await self.ours.listen(None, PAGE + self.path)
+        else:
+            self.ours = OfficialAccount(
+                self.app, self, stage.clock, "http://oa", "http://oauth", transport
+            )
+            await self.ours.check()
+        self.ours.pause = 0.0
+        stage.bells = {self.kind: self.ours}
+        await stage.restart()
+
+    async def run(self, work):
+        """Be the account's database: the stage opens its own only after the bells exist."""
+        return await self.stage.database.run(work)
+
+    async def call_webhook(self, body, headers):
+        stage = self.stage
+        door = Doorway(stage.database, stage.clock, PAGE, stage.app.accept, stage.quota)
+        transport = httpx.ASGITransport(hooked(stage.site, stage.bells, door))
+        async with httpx.AsyncClient(transport=transport) as wire:
+            response = await wire.post(PAGE + self.path, content=body, headers=headers)
+        await asyncio.gather(*getattr(self.ours, "_under_way", ()))
+        return response.status_code
+
+    async def join(self, unit, address=None, *, agrees=True):
+        """Return the chat of somebody who has joined on the page and bound their Zalo there."""
+        chat = Chat(self, address or unit)
+        async with served(self.stage) as url:
+            visitor = await Visitor(self.stage, url).joins(unit)
+            await visitor.look("/s/bells.show")
+            await visitor.tap("Qua Zalo")
+            await chat.send(visitor.secret.partition("Zalo: ")[2][:9])
+            if agrees:
+                await visitor.look("/may")
+                await visitor.press("Tôi đồng ý")
+            chat.cookies, chat.url = dict(visitor.wire.cookies), url
+        return chat
+
+
+class Chat:
+    """What one person sees and does in Zalo."""
+
+    def __init__(self, zalo, address):
+        self.zalo, self.address = zalo, address
+        self.stage, self.platform = zalo.stage, zalo.platform
+
+    def visit(self, url):
+        """Return this person's browser, at a page that is served anew."""
+        visitor = Visitor(self.stage, url)
+        for name, value in self.cookies.items():
+            old, new = (each.rpartition(":")[2] for each in (self.url, url))
+            visitor.wire.cookies.set(name.replace(old, new), value)
+        return visitor
+
+    @property
+    def messages(self):
+        return self.platform.arrivals.of(self.address)
+
+    @property
+    def received(self):
+        return [each.text for each in self.messages if not each.mine]
+
+    @property
+    def last(self):
+        return self.received[-1]
+
+    def write(self, text="", photo=b""):
+        """Return the event of a message that Zalo has taken and not delivered yet."""
+        return self.platform.compose(self.address, text, photo)
+
+    async def deliver(self, *events):
+        for event in events:
+            assert await self.platform.post(event) == 200
+            await self.stage.settle()
+        if any("image" in event["event_name"] for event in events):
+            await self.stage.later(seconds=5)
+        return self.received[-1] if self.received else ""
+
+    async def send(self, text="", photo=b""):
+        return await self.deliver(self.write(text, photo))
+
+    def key(self, label):
+        """Return the letter or code before a label in the last message."""
+        found = re.search(
+            rf"(?:^|· )([A-Z]|X\d\d)\. [^·\n]*{re.escape(label)}", self.last, re.MULTILINE
+        )
+        assert found, f"no choice {label!r} in:\n{self.last}"
+        return found[1]
+
+    async def choose(self, label):
+        return await self.send(self.key(label))
+
+    def transcript(self, start=0):
+        signs = {True: "> ", False: ""}
+        return "\n\n".join(signs[each.mine] + each.text for each in self.messages[start:])
