@@ -8,7 +8,7 @@ RUN useradd --system --uid 10001 thidua && install -d -o thidua -m 700 /data /ke
 WORKDIR /build
 COPY requirements.lock ./
 RUN pip install --no-cache-dir --require-hashes -r requirements.lock
-COPY pyproject.toml README.md LICENSE ./
+COPY pyproject.toml README.md LICENSE .env.example ./
 COPY models models
 COPY handlers handlers
 COPY bot bot

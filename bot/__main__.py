@@ -1,5 +1,6 @@
 """`python -m bot`, the same as `thidua`."""
 
+import io
 import sys
 
 OLDEST = (3, 11)
@@ -20,6 +21,9 @@ def main() -> None:
     """Run the command line."""
     gc.freeze()
     gc.enable()
+    for stream in (sys.stdout, sys.stderr):
+        if isinstance(stream, io.TextIOWrapper):  # Windows' code pages lack Vietnamese letters
+            stream.reconfigure(encoding="utf-8", errors="backslashreplace")
     app()
 
 

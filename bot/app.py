@@ -7,6 +7,7 @@ from collections.abc import Awaitable, Callable, Iterator, Mapping
 from contextlib import suppress
 from datetime import datetime, timedelta
 from functools import partial
+from pathlib import Path
 from random import Random, SystemRandom
 from typing import Any
 
@@ -16,6 +17,7 @@ from sqlalchemy.exc import DBAPIError
 from bot.channel import Channel, Ringer, Trouble, Wait
 from bot.clock import Clock, system_clock
 from bot.database import TRANSIENT, Database
+from bot.disk import is_full
 from bot.files.store import Store
 from bot.logs import log_trouble, log_turn, new_reference
 from bot.sealing import KeyStore
@@ -101,6 +103,9 @@ class App:
         zalo: Channel | None = None,
     ) -> None:
         self.database, self.clock = database, clock
+        self._data_paths = [store.root]
+        if database.is_sqlite:
+            self._data_paths.append(Path(str(database.engine.url.database)))
         self.holder = holder or uuid.uuid4().hex
         chance = chance or SystemRandom()
         ways = self.ways = Switchboard(keys, telegram, page, zalo)
@@ -231,7 +236,9 @@ class App:
         self.upkeep.heard()
 
     async def is_ready(self) -> bool:
-        """Whether updates can be taken: the database answers, with the newest schema."""
+        """Whether updates can be taken: the disk has room, and the database the newest schema."""
+        if await asyncio.to_thread(is_full, *self._data_paths):
+            return False
         try:
             return await asyncio.to_thread(self.database.is_current)
         except DBAPIError:

@@ -2,6 +2,7 @@
 
 import re
 from email.utils import parseaddr
+from ipaddress import ip_network
 from pathlib import Path
 from typing import Any, Literal
 
@@ -15,7 +16,7 @@ from pydantic import (
 )
 from pydantic_settings import BaseSettings, SettingsConfigDict
 
-from bot.home import home
+from bot.home import detect_env_encoding, home
 from models.shared.days import enter_days, read_days
 
 SQLITE = "sqlite:///"
@@ -74,6 +75,16 @@ class Config(BaseSettings):
     public_url: str = Field(
         default="",
         description="The address at which people reach that page: https://thidua.example.vn",
+    )
+    plain_http: bool = Field(
+        default=False,
+        description="Let people sign in at an http:// PUBLIC_URL. Others on the network can then "
+        "read secret ballots.",
+    )
+    trusted_proxies: str = Field(
+        default="",
+        description="Addresses or networks of the proxies before the page: 10.0.0.5, "
+        "172.16.0.0/12. Empty: this machine.",
     )
     monitor_listen: str = Field(
         default="127.0.0.1:9464",
@@ -158,7 +169,7 @@ class Config(BaseSettings):
     @classmethod
     def _as_systems_say_it(cls, value: Any) -> Any:
         """Systems set LANGUAGE, too: `vi_VN:vi`, `en_US.UTF-8`."""
-        found = re.fullmatch(r"(vi|en)([_.:-].*)?", str(value))
+        found = re.fullmatch(r"(vi|en)([_.:-].*)?", str(value).lower())
         return found[1] if found else value
 
     @field_validator("database_url")
@@ -172,6 +183,18 @@ class Config(BaseSettings):
         if value and not value.startswith(("http://", "https://")):
             raise ValueError("must begin with http:// or https://")
         return value.rstrip("/")
+
+    @field_validator("public_url")
+    @classmethod
+    def _without_a_path(cls, value: str) -> str:
+        if value and not re.fullmatch(r"https?://(\[[\da-fA-F:]+\]|[\w.-]+)(:\d{1,5})?", value):
+            raise ValueError("must be a host of its own, without a path: https://thidua.example.vn")
+        return value
+
+    @field_validator("trusted_proxies")
+    @classmethod
+    def _networks(cls, value: str) -> str:
+        return ",".join(str(ip_network(each)) for each in value.replace(",", " ").split())
 
     @field_validator("days_off", "days_at_work")
     @classmethod
@@ -221,6 +244,11 @@ class Config(BaseSettings):
         return value
 
     @property
+    def allows_plain_http(self) -> bool:
+        """Whether people sign in without HTTPS; never once the page has an HTTPS address."""
+        return self.plain_http and not self.public_url.startswith("https://")
+
+    @property
     def sqlite_path(self) -> Path | None:
         """The database's file, if it is one."""
         place = self.database_url.removeprefix(SQLITE)
@@ -260,7 +288,10 @@ def load_config() -> Config:
     Raises ConfigError that names every faulty variable at once.
     """
     try:
-        config = Config(_env_file=home() / ".env").placed(home())
+        config = Config(_env_file=home() / ".env", _env_file_encoding=detect_env_encoding())
+        config = config.placed(home())
+    except UnicodeDecodeError:
+        raise ConfigError(".env: save it with the encoding UTF-8") from None
     except ValidationError as error:
         faults = [f"{str(each['loc'][0]).upper()}: {each['msg']}" for each in error.errors()]
         raise ConfigError("\n".join(faults)) from None

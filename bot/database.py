@@ -45,7 +45,13 @@ def make_engine(url: str, *, durable: bool = True) -> Engine:
     `durable` False leaves it to the system when SQLite's commits reach the disk: for tests.
     """
     if make_url(url).get_backend_name() != "sqlite":
-        return create_engine(url, pool_size=POSTGRES_THREADS, max_overflow=2, hide_parameters=True)
+        return create_engine(
+            url,
+            pool_size=POSTGRES_THREADS,
+            max_overflow=2,
+            hide_parameters=True,
+            pool_pre_ping=True,  # or the first request after the server's restart would fail
+        )
     if sqlite3.sqlite_version_info < OLDEST_SQLITE:
         raise OldSqlite(sqlite3.sqlite_version, ".".join(map(str, OLDEST_SQLITE)))
     # Parameters hold what people typed: no error message may show them.

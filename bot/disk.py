@@ -23,12 +23,25 @@ class Room:
 def room(config: Config) -> Room:
     """Where the database lies, or else the files that people send."""
     path = config.sqlite_path
-    place = (path or config.files_dir).resolve()
-    while not place.exists():
-        place = place.parent
     beside = (path, path.with_name(f"{path.name}-wal")) if path else ()
     size = sum(each.stat().st_size for each in beside if each.exists())
-    return Room(shutil.disk_usage(place).free, size if path else None)
+    return Room(measure_free(path or config.files_dir), size if path else None)
+
+
+def measure_free(path: Path) -> int:
+    """Return the free bytes of the disk on which a path lies, or would lie."""
+    place = path.resolve()
+    while not place.exists():
+        place = place.parent
+    return shutil.disk_usage(place).free
+
+
+def is_full(*paths: Path) -> bool:
+    """Tell whether the disk of any of these paths is full or cannot be reached."""
+    try:
+        return any(measure_free(each) < FULL_BELOW for each in paths)
+    except OSError:
+        return True
 
 
 def size_of(folder: Path) -> int:

@@ -4,13 +4,15 @@ A command may be called from anywhere. Without being told, it looks where the re
 kept everything, the working folder, and then where the program itself lies.
 """
 
+import codecs
 import os
 import re
 import sys
 from pathlib import Path
 
 HOME = "THIDUA_HOME"
-TRACES = (".env", "data/thidua.db")
+DATABASE = "data/thidua.db"
+TRACES = (".env", DATABASE)
 """What an installation leaves in its folder."""
 
 
@@ -31,12 +33,29 @@ def is_chosen() -> bool:
     return named or _lived_in(home()) or home() in _around_the_program()
 
 
+def find_overlooked_database() -> Path | None:
+    """Return a database in one of the usual places, unless the operator has named the place."""
+    if HOME in os.environ or "DATABASE_URL" in os.environ:
+        return None
+    places = (folder / DATABASE for folder in (Path.cwd(), *_around_the_program()))
+    return next((each for each in places if each.exists()), None)
+
+
+def detect_env_encoding() -> str:
+    """Tell how `.env` is encoded: Notepad and PowerShell write UTF-16, or UTF-8 with a BOM."""
+    try:
+        start = (home() / ".env").read_bytes()[:2]
+    except OSError:
+        start = b""
+    return "utf-16" if start in (codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE) else "utf-8-sig"
+
+
 def setting(name: str) -> str | None:
     """One setting as it is typed, without reading all of them: the help must come at once."""
     if name in os.environ:
         return os.environ[name]
     try:
-        text = (home() / ".env").read_text("utf-8")
+        text = (home() / ".env").read_text(detect_env_encoding())
     except (OSError, UnicodeDecodeError):
         return None
     found = re.findall(rf"^\s*(?:export\s+)?{name}\s*=\s*(\S*)", text, re.MULTILINE | re.IGNORECASE)

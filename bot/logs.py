@@ -2,13 +2,44 @@
 
 import logging
 import sys
+import threading
+import time
 import traceback
 import uuid
+from collections.abc import Callable
 from pathlib import Path
 
 LOG = logging.getLogger("thidua")
 ROOT = Path(__file__).parent.parent
 PACKAGES = tuple(ROOT / name for name in ("bot", "handlers", "models"))
+REPEAT_AFTER = 60.0
+"""Seconds after which the same warning or error is written again."""
+REMEMBERED_LINES = 1000
+
+
+class RepeatFilter(logging.Filter):
+    """Writes a repeated warning or error once a minute, and says how many were left out."""
+
+    def __init__(self, clock: Callable[[], float] = time.monotonic) -> None:
+        super().__init__()
+        self._clock, self._lock = clock, threading.Lock()
+        self._seen: dict[str, tuple[float, int]] = {}
+        """For each line: when it was last written, and how often it was left out since."""
+
+    def filter(self, record: logging.LogRecord) -> bool:
+        """Tell whether to write this record."""
+        if record.levelno < logging.WARNING:
+            return True
+        line, now = record.getMessage(), self._clock()
+        with self._lock:
+            written_at, left_out = self._seen.pop(line, (now - 2 * REPEAT_AFTER, 0))
+            due = now - written_at >= REPEAT_AFTER
+            self._seen[line] = (now, 0) if due else (written_at, left_out + 1)
+            if len(self._seen) > REMEMBERED_LINES:
+                del self._seen[next(iter(self._seen))]
+        if due and left_out:
+            record.msg, record.args = f"{line} repeated={left_out}", None
+        return due
 
 
 def set_up(level: str) -> None:
@@ -16,8 +47,11 @@ def set_up(level: str) -> None:
 
     At DEBUG they write whole updates, and at INFO addresses with the token in them.
     """
+    handler = logging.StreamHandler(sys.stdout)
+    handler.addFilter(RepeatFilter())
+    logging.raiseExceptions = False  # or a full disk gets a traceback for each line it refuses
     logging.basicConfig(
-        stream=sys.stdout,
+        handlers=[handler],
         level=logging.WARNING,
         format="%(asctime)s %(levelname)s %(name)s %(message)s",
     )

@@ -15,6 +15,7 @@ from starlette.routing import Route
 from starlette.types import ASGIApp
 
 from bot.app import App
+from bot.backups.schedule import measure_backup_age
 from bot.config import Config
 from bot.disk import Room, room
 from models.overview import Overview, overview
@@ -38,8 +39,11 @@ def monitor_app(app: App, config: Config) -> ASGIApp:
             found = await app.database.run(partial(overview, now=now))
         except DBAPIError:
             return PlainTextResponse("the database does not answer", 503)
-        lines = "\n".join(_lines(found, room(config), now.timestamp()))
-        return Response(lines + "\n", media_type=FORMAT)
+        lines = list(_lines(found, room(config), now.timestamp()))
+        if (age := measure_backup_age(config, now)) is not None:
+            lines += _head("backup_age_seconds", "Age of the newest nightly backup")
+            lines.append(f"thidua_backup_age_seconds {age.total_seconds():.0f}")
+        return Response("\n".join(lines) + "\n", media_type=FORMAT)
 
     return Starlette(
         routes=[Route("/live", live), Route("/ready", ready), Route("/metrics", metrics)]

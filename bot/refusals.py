@@ -174,3 +174,45 @@ class NoNightlyBackup(Refusal):
     folder: Path
 
     words = "There is no nightly backup in %(folder)s. Name a file: thidua backup FILE --verify"
+
+
+@dataclass
+class FolderNotShared(Refusal):
+    setting: str
+    folder: Path
+
+    words = (
+        "%(setting)s (%(folder)s) is not the folder that the running processes use. All of them "
+        "must share one: mount it here, or correct %(setting)s."
+    )
+
+
+@dataclass
+class FolderIncomplete(Refusal):
+    setting: str
+    folder: Path
+    count: int
+
+    words = (
+        "%(setting)s (%(folder)s) is not this installation's folder; files that it lacks: "
+        "%(count)s. Mount the right one. If that is lost for good: thidua run --adopt-folders"
+    )
+
+
+class PooledByTransaction(Refusal):
+    words = (
+        "DATABASE_URL leads to a pooler in transaction mode, which cannot hold this program's "
+        "locks. Connect to PostgreSQL directly, or set pool_mode = session in PgBouncer."
+    )
+
+
+@dataclass
+class DatabaseElsewhere(Refusal):
+    path: Path
+    folder: Path
+
+    words = (
+        "There is a database at %(path)s already, but the settings in %(folder)s lead to an empty "
+        "one. Put .env beside that data folder and check DATABASE_URL. To begin a second "
+        "installation on purpose: thidua --home %(folder)s migrate"
+    )

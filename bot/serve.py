@@ -1,7 +1,6 @@
 """The program that runs for years: each way to people starts by itself, and one is enough."""
 
 import asyncio
-import signal
 from contextlib import AsyncExitStack
 from datetime import timedelta
 
@@ -24,6 +23,7 @@ from bot.page.channel import Page
 from bot.page.service import listening
 from bot.page.site import Site
 from bot.sealing import KeyStore
+from bot.signals import listen_for_stop
 from bot.telegram.channel import make_bot
 from bot.telegram.service import RETRY_SECONDS, Ears, Hook, Line, pause
 from bot.web import bound, served
@@ -48,13 +48,6 @@ async def _started(app: App, stop: asyncio.Event) -> bool:
     return False
 
 
-def _stop_event() -> asyncio.Event:
-    stop = asyncio.Event()
-    for name in (signal.SIGTERM, signal.SIGINT):
-        asyncio.get_running_loop().add_signal_handler(name, stop.set)
-    return stop
-
-
 async def _monitored(stack: AsyncExitStack, app: App, config: Config) -> None:
     """Answer a supervisor for as long as the program runs; a port that is taken stops nothing."""
     try:
@@ -73,7 +66,7 @@ async def serve(config: Config, webhook: str | None = None) -> None:
     only way.
     """
     token = config.telegram_token
-    stop = _stop_event()
+    stop = listen_for_stop()
     hook = Hook(webhook, bound(config.webhook_listen)) if webhook and token else None
     database, keys = Database(config.database_url), KeyStore(config.keys_dir)
     store = Store(config.files_dir, config.files_most_gb * 10**9)
@@ -109,10 +102,16 @@ async def serve(config: Config, webhook: str | None = None) -> None:
                     config.public_url,
                     mails=BellKind.MAIL in bells,
                     store=store,
+                    plain_http=config.allows_plain_http,
                 )
                 try:
                     url = await stack.enter_async_context(
-                        listening(hooked(site.app(), bells, door), page, config.web_listen)
+                        listening(
+                            hooked(site.app(), bells, door),
+                            page,
+                            config.web_listen,
+                            config.trusted_proxies,
+                        )
                     )
                     LOG.info("page at %s", url)
                     reachable_at = "" if config.zalo_bot_polling else config.public_url

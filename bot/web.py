@@ -35,14 +35,18 @@ class _Server(uvicorn.Server):
 
 
 @contextlib.asynccontextmanager
-async def served(app: ASGIApp, listener: socket.socket) -> AsyncIterator[None]:
-    """Answer what comes in there, for the length of a block."""
+async def served(app: ASGIApp, listener: socket.socket, proxies: str = "") -> AsyncIterator[None]:
+    """Answer what comes in there, for the length of a block.
+
+    `proxies`: whose X-Forwarded-For and X-Forwarded-Proto are believed; else this machine's.
+    """
     config = uvicorn.Config(
         app,
         lifespan="off",
         log_config=None,
         access_log=False,
         server_header=False,
+        forwarded_allow_ips=proxies or None,
         timeout_keep_alive=KEEP_ALIVE,
         timeout_graceful_shutdown=STOP_WITHIN,
     )

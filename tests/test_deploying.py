@@ -8,6 +8,7 @@ from fnmatch import fnmatch
 from pathlib import Path
 
 import pytest
+import yaml
 from typer.main import get_command
 
 from bot.commands.cli import app
@@ -64,3 +65,17 @@ def test_the_unit_is_one_that_systemd_takes(tmp_path):
     assert [line for line in said.stderr.splitlines() if UNIT.name in line] == []
     assert words.split()[0] in get_command(app).commands
     assert program.endswith("/.venv/bin/thidua")
+
+
+def test_the_compose_file_gives_settings_that_the_program_takes():
+    text = (ROOT / "compose.yaml").read_text("utf-8")
+    text = text.replace("${DOMAIN:?}", "thidua.example.vn").replace("${POSTGRES_PASSWORD:?}", "x")
+    services = yaml.safe_load(text)["services"]
+    settings = {name.lower(): each for name, each in services["thidua"]["environment"].items()}
+    mounted = [each.partition(":")[2] for each in services["thidua"]["volumes"]]
+
+    assert settings.keys() <= Config.model_fields.keys()
+    assert Config(_env_file=None, **settings).sqlite_path is None
+    assert mounted == json.loads(*given("VOLUME"))
+    assert services["caddy"]["command"].endswith(f"--to thidua:{given('EXPOSE')[0]}")
+    assert [name for name, each in services.items() if "ports" in each] == ["caddy"]

@@ -1,11 +1,12 @@
 """What is looked at before a program that serves begins its work."""
 
 import errno
-import fcntl
 from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
 from urllib.parse import urlsplit
+
+from filelock import FileLock, Timeout
 
 from bot.config import TELEGRAM
 from bot.refusals import AlreadyServed, PortTaken, WebhookUnusable
@@ -49,9 +50,9 @@ def alone(path: Path | None) -> Iterator[None]:
         yield
         return
     path.parent.mkdir(0o700, parents=True, exist_ok=True)
-    with path.with_name(f"{path.name}-served").open("w") as file:
-        try:
-            fcntl.flock(file, fcntl.LOCK_EX | fcntl.LOCK_NB)
-        except BlockingIOError:
-            raise AlreadyServed(path) from None
+    try:
+        held = FileLock(f"{path}-served", blocking=False).acquire()
+    except Timeout:
+        raise AlreadyServed(path) from None
+    with held:
         yield

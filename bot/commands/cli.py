@@ -103,6 +103,13 @@ def run(
     webhook: Annotated[
         str | None, typer.Option(help="Receive at this public HTTPS address instead of polling.")
     ] = None,
+    *,
+    adopt_folders: Annotated[
+        bool,
+        typer.Option(
+            "--adopt-folders", help="Go on with this FILES_DIR and KEYS_DIR: the old ones are lost."
+        ),
+    ] = False,
 ) -> None:
     """Serve everybody: the page for browsers, and Telegram if there is a token for it."""
     import asyncio
@@ -135,11 +142,13 @@ def run(
         with alone(config.sqlite_path):
             with database_of(config, begin=True):
                 pass  # the schema is brought up to date before anybody is served
+            from bot.commands.sharing import join_installation
             from bot.serve import serve
             from bot.telegram.service import TokenUnknownError
 
             try:
-                asyncio.run(serve(config, webhook))
+                with join_installation(config, adopt=adopt_folders):
+                    asyncio.run(serve(config, webhook))
             except TokenUnknownError:
                 unknown = t(
                     "Telegram does not know this TELEGRAM_TOKEN. Copy it again from @BotFather "
@@ -173,6 +182,12 @@ def migrate() -> None:
 
 
 @app.command()
+def settings() -> None:
+    """Print every setting with its default and its explanation, as the start of a .env."""
+    typer.echo((Path(__file__).parents[2] / ".env.example").read_text("utf-8"), nl=False)
+
+
+@app.command()
 def doctor() -> None:
     """Check configuration, database, token, clock and disk; say how to mend each fault."""
     import asyncio
@@ -201,7 +216,8 @@ def files_sweep(
 
         known, now = database.do(known_files), system_clock()
         swept = Store(config.files_dir).sweep(known, now - timedelta(days=days))
-    say(f"{swept} files deleted.")
+    t = translator()
+    say(t("%(count)s files deleted.", count=swept))
 
 
 @files.command("report")

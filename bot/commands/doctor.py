@@ -2,30 +2,38 @@
 
 import os
 from collections.abc import Mapping
+from contextlib import suppress
 from dataclasses import dataclass
 from datetime import timedelta
 from email.utils import parsedate_to_datetime
+from functools import partial
 from pathlib import Path
+from urllib.parse import urlsplit
 
 import httpx
 from sqlalchemy.exc import SQLAlchemyError
 
+from bot.backups.schedule import OVERDUE_AFTER, find_newest_backup
 from bot.bells.service import bells_of
 from bot.channel import NotSetUp, Ringer, Trouble
 from bot.clock import system_clock
+from bot.commands.beginning import need_port
+from bot.commands.public_address import find_proxy_fault
+from bot.commands.sharing import check_folders, check_pooling
+from bot.commands.status import describe_backup
 from bot.commands.terminal import translator
 from bot.config import Config, ConfigError, load_config
 from bot.database import NEWEST, Database
-from bot.disk import room
+from bot.disk import LOW_BELOW, room
 from bot.home import home
-from bot.refusals import NewerDatabase
+from bot.page.visits import LOOPBACK
+from bot.refusals import NewerDatabase, PortTaken
 from bot.telegram.channel import make_bot, telling
 from bot.telegram.service import TokenUnknownError, greet
 from handlers.i18n import N_
 from models.people.tables import BellKind
 from models.shared.refusals import Refusal
 
-FREE_AT_LEAST = 500 * 2**20
 SKEW_AT_MOST = timedelta(seconds=30)
 
 
@@ -63,7 +71,8 @@ async def examine() -> list[Finding]:
         _database(config),
         _files(config),
         _keys(config),
-        *_page(config),
+        *_backups(config),
+        *await _page(config),
         *await _telegram(config),
         *await _bells(config),
     ]
@@ -73,7 +82,7 @@ def _disk(config: Config) -> Finding:
     free = room(config).free
     return Finding(
         t("disk"),
-        free >= FREE_AT_LEAST,
+        free >= LOW_BELOW,
         t("%(free)s MiB free", free=free // 2**20),
         t("free at least 500 MiB where the database lies"),
     )
@@ -106,7 +115,7 @@ def _keys(config: Config) -> Finding:
         mend = t("give this user the folder KEYS_DIR, or set it to another one")
         said = t("%(folder)s cannot be written", folder=config.keys_dir)
         return Finding(t("keys"), good=False, said=said, mend=mend)
-    kept = [config.files_dir.resolve()]
+    kept = [config.files_dir.resolve(), config.backup_dir.resolve()]
     if config.sqlite_path:
         kept.append(config.sqlite_path.resolve().parent)
     apart = not any(keys.is_relative_to(each) or each.is_relative_to(keys) for each in kept)
@@ -135,6 +144,9 @@ def _database(config: Config) -> Finding:
         database = Database(config.database_url)
         try:
             found = database.revision()
+            if found == NEWEST and not database.is_sqlite:
+                check_pooling(database.engine)
+                database.do(partial(check_folders, config=config))
         finally:
             database.close()
     except Refusal as refusal:
@@ -157,19 +169,57 @@ def _database(config: Config) -> Finding:
     return Finding(t("database"), current, said, t("run `thidua migrate`"))
 
 
-def _page(config: Config) -> list[Finding]:
+def _backups(config: Config) -> list[Finding]:
+    """Nothing is said before the first nightly backup, unless it could not be written."""
+    if not config.backup_keep:
+        return []
+    if not _can_be_written(config.backup_dir):
+        said = t("%(folder)s cannot be written", folder=config.backup_dir)
+        mend = t("give this user the folder BACKUP_DIR, or set it to another one")
+        return [Finding(t("backup"), good=False, said=said, mend=mend)]
+    now = system_clock()
+    if (newest := find_newest_backup(config, now)) is None:
+        return []
+    return [
+        Finding(
+            t("backup"),
+            newest.complete and now - newest.made_at < OVERDUE_AFTER,
+            describe_backup(config, now, translator()),
+            t("`thidua backup` makes one now, or says why it cannot"),
+        )
+    ]
+
+
+async def _page(config: Config) -> list[Finding]:
     """Whether people can open the page; without Telegram they must."""
     if not config.web_listen:
         return []
-    reached = config.public_url or t("from this machine only")
-    return [
-        Finding(
-            t("page"),
-            bool(config.public_url) or config.telegram_token is not None,
-            t("at http://%(place)s, %(reached)s", place=config.web_listen, reached=reached),
-            t("put an HTTPS proxy before it, and its address into PUBLIC_URL"),
-        )
-    ]
+    url = config.public_url
+    reached = url or t("from this machine only")
+    said = t("at http://%(place)s, %(reached)s", place=config.web_listen, reached=reached)
+    if not url:
+        mend = t("put an HTTPS proxy before it, and its address into PUBLIC_URL")
+        return [Finding(t("page"), config.telegram_token is not None, said, mend)]
+    if url.startswith("http://") and urlsplit(url).hostname not in {*LOOPBACK, "::1"}:
+        if not config.plain_http:
+            said = t("nobody can sign in at %(url)s, as it is not HTTPS", url=url)
+            mend = t("use HTTPS, or accept that ballots can be read on the way: PLAIN_HTTP=true")
+            return [Finding(t("page"), good=False, said=said, mend=mend)]
+        said += "; " + t("not encrypted: secret ballots can be read on the network")
+    if not _is_listening(config):
+        said += "; " + t("not tried, as thidua run is not running here")
+    elif fault := await find_proxy_fault(url, translator()):
+        return [Finding(t("page"), good=False, said=f"{url}: {fault[0]}", mend=fault[1])]
+    return [Finding(t("page"), good=True, said=said)]
+
+
+def _is_listening(config: Config) -> bool:
+    try:
+        with suppress(OSError):  # an address that this machine does not have
+            need_port(config.web_listen, "WEB_LISTEN")
+    except PortTaken:
+        return True
+    return False
 
 
 async def _telegram(config: Config) -> list[Finding]:

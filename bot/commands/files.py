@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING, Annotated, Any
 import typer
 
 from bot.clock import system_clock
+from bot.commands import terminal
 from bot.commands.terminal import configured, database_of, followed, say, told
 from models.shared.days import local_date
 
@@ -58,7 +59,8 @@ def _write(path: Path, content: bytes) -> None:
     """A new file; one that is there is never written over. OSError says so."""
     with path.open("xb") as file:
         file.write(content)
-    say(f"{path}: written")
+    t = terminal.translator()
+    say(t("%(path)s: written", path=path).unescape())
 
 
 def _make_template(path: Path, sample: Path, make: Make) -> None:
@@ -106,7 +108,7 @@ def cluster_import(
         files = documents_in(paths)
         t = translator(config.language)
         read = list[dict[str, Any]]()
-        with followed("Checking") as told_to:
+        with followed(t("Checking")) as told_to:
             for path in files:
                 told_to(len(read), len(files))
                 read.append(read_cluster(path, t))

@@ -2,10 +2,13 @@
 
 import asyncio
 import os
+import sys
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from datetime import datetime
 from pathlib import Path
+
+import typer
 
 from bot.channel import Trouble
 from bot.commands.terminal import err, say, translator
@@ -84,6 +87,8 @@ def ways_in(config: Config) -> WaysIn:
             "PUBLIC_URL is not set in .env: the links and QR codes open on this machine only."
         )
         say(local, to=err)
+        if sys.stdin.isatty() and not typer.confirm(str(t("Make them all the same?"))):
+            raise typer.Exit(1)
     return WaysIn(page, name)
 
 

@@ -17,7 +17,7 @@ class Commands(TyperGroup):
 
     def main(self, *args: Any, **options: Any) -> Any:
         """As ever, once the words are put in."""
-        if (setting("LANGUAGE") or "").startswith("vi"):
+        if (setting("LANGUAGE") or "").lower().startswith("vi"):
             from handlers.i18n import translator
 
             t = translator("vi")

@@ -47,7 +47,7 @@ def status() -> None:
     """Say how it goes: clusters, who has joined, what waits, what failed, and the disk."""
     config, now = configured(), system_clock()
     with told(), database_of(config) as database:
-        from bot.commands.status import status_lines
+        from bot.commands.status import describe_backup, status_lines
         from bot.disk import room, size_of
         from models.overview import overview
 
@@ -55,3 +55,4 @@ def status() -> None:
         t = translator()
         for line in status_lines(found, room(config), size_of(config.files_dir), t):
             say(line)
+        say(t("Nightly backup: %(state)s", state=describe_backup(config, now, t)))

@@ -6,7 +6,7 @@ from typing import Annotated
 import typer
 
 from bot.clock import system_clock
-from bot.commands.terminal import configured, database_of, say, told
+from bot.commands.terminal import configured, database_of, say, told, translator
 
 record = typer.Typer(no_args_is_help=True, help="The record of a cluster's year, and its check.")
 
@@ -40,8 +40,9 @@ def record_export(
         beside.write_bytes(verifier())
     count, head = len(content["entries"]), content["head"][:SHORT]
     mark = f" --checkpoint {count}:{head}" if count else ""
-    say(f"{path}: {count} entries")
-    say(f"To check it, with nothing but Python: python {beside} verify {path}{mark}")
+    t, command = translator(), f"python {beside} verify {path}{mark}"
+    say(t("%(path)s: %(count)s entries", path=path, count=count).unescape())
+    say(t("To check it, with nothing but Python: %(command)s", command=command).unescape())
 
 
 @record.command("verify")

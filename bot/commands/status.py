@@ -3,6 +3,8 @@
 from collections.abc import Iterator
 from datetime import datetime
 
+from bot.backups.schedule import find_newest_backup
+from bot.config import Config
 from bot.disk import Room
 from handlers.i18n import Translator
 from models.overview import Overview
@@ -53,6 +55,16 @@ def status_lines(found: Overview, disk: Room, files: int, t: Translator) -> Iter
         database="–" if disk.database is None else _size(disk.database),
         files=_size(files),
     ).unescape()
+
+
+def describe_backup(config: Config, now: datetime, t: Translator) -> str:
+    """Say when the newest nightly backup was made."""
+    if not config.backup_keep:
+        return t("switched off (BACKUP_KEEP=0)")
+    if (newest := find_newest_backup(config, now)) is None:
+        return t("none yet")
+    at = t.moment(newest.made_at)
+    return at if newest.complete else t("%(at)s, but files were missing in FILES_DIR", at=at)
 
 
 def _since(moment: datetime | None, t: Translator) -> str:

@@ -11,7 +11,7 @@ import typer
 from rich.console import Console
 from rich.markup import escape
 
-from bot.home import home, is_chosen, setting
+from bot.home import find_overlooked_database, home, is_chosen, setting
 
 if TYPE_CHECKING:
     from bot.config import Config
@@ -62,6 +62,7 @@ def database_of(config: "Config", *, begin: bool = False) -> "Iterator[Database]
 
     path = config.sqlite_path
     if path is not None and not path.exists():
+        _refuse_second_database()
         if not begin:
             raise NoDatabaseYet(path)
         need_home()
@@ -70,10 +71,19 @@ def database_of(config: "Config", *, begin: bool = False) -> "Iterator[Database]
         say(t("A new database: %(path)s", path=path), to=err)
     database = Database(config.database_url)
     try:
+        if path is None and not database.revision():
+            _refuse_second_database()
         database.upgrade()
         yield database
     finally:
         database.close()
+
+
+def _refuse_second_database() -> None:
+    from bot.refusals import DatabaseElsewhere
+
+    if found := find_overlooked_database():
+        raise DatabaseElsewhere(found, home())
 
 
 @contextmanager
@@ -123,11 +133,24 @@ def _said(error: Exception) -> tuple[list[str], str]:
         case Refusal():
             return [], str(error.said(t))
         case LookupError() | OSError():
-            return [], str(error)
+            return [], _describe_error(error, t)
         case SQLAlchemyError():
             kind = type(error).__name__
             return [], str(t("The database is unusable (%(kind)s): see thidua doctor.", kind=kind))
     return [], ""
+
+
+def _describe_error(error: Exception, t: "Translator") -> str:
+    """Translate what the system most often says of a file; it speaks English only."""
+    path = getattr(error, "filename", None)
+    match error:
+        case FileNotFoundError() if path:
+            return t("%(path)s: there is no such file or folder.", path=path).unescape()
+        case FileExistsError() if path:
+            return t("%(path)s exists already, and is not written over.", path=path).unescape()
+        case PermissionError() if path:
+            return t("%(path)s: this user has no access to it.", path=path).unescape()
+    return str(error)
 
 
 def _outcome(error: "FaultyFileError", t: "Translator") -> str:

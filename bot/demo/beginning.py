@@ -2,7 +2,6 @@
 
 import asyncio
 import gc
-import signal
 import threading
 from collections.abc import Callable
 from importlib import import_module
@@ -14,6 +13,7 @@ from rich.console import Console
 from bot.clock import MovableClock
 from bot.playground.server import serve
 from bot.playground.state import World
+from bot.signals import listen_for_stop
 
 T = TypeVar("T")
 
@@ -22,12 +22,12 @@ async def run_playground(port: int, out: Console) -> None:
     """The local Bot API server alone, until interrupted."""
     async with serve(World(MovableClock()), port) as url:
         out.print(f"Playground: [bold]{url}[/]   (TELEGRAM_API_URL={url}, any token)")
-        await stop_event().wait()
+        await listen_for_stop().wait()
 
 
 async def run_demo(port: int, keep: Path | None, out: Console) -> None:
     """Playground and bot in one process, with a seeded cluster, until interrupted."""
-    clock, stop = MovableClock(), stop_event()
+    clock, stop = MovableClock(), listen_for_stop()
     world = World(clock)
     world.preparing = "Đang mở chương trình…"
     async with serve(world, port) as url:
@@ -36,14 +36,6 @@ async def run_demo(port: int, keep: Path | None, out: Console) -> None:
         program = await unless(stop, lambda: import_module("bot.demo.program"))
         if program:
             await program.play_demo(url, world, clock, keep, stop, out)
-
-
-def stop_event() -> asyncio.Event:
-    """Set when the program is told to end."""
-    stop = asyncio.Event()
-    for name in (signal.SIGTERM, signal.SIGINT):
-        asyncio.get_running_loop().add_signal_handler(name, stop.set)
-    return stop
 
 
 async def unless(stop: asyncio.Event, work: Callable[[], T]) -> T | None:

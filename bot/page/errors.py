@@ -62,8 +62,9 @@ def _describe(error: Exception, t: Translator) -> tuple[int, Markup]:
 
 
 def _report(error: Exception, t: Translator) -> tuple[int, Markup]:
+    if isinstance(error, TRANSIENT):
+        log_trouble("page", error)  # without a reference, so that the log can fold its repeats
+        return UNAVAILABLE, t("The server cannot do this just now; reload in a few minutes.")
     reference = new_reference()
     log_trouble("page", error, reference)
-    if isinstance(error, TRANSIENT):
-        return UNAVAILABLE, t("The server cannot do this just now; reload in a few minutes.")
     return 500, t("Something went wrong; give the administrator the code %(code)s.", code=reference)

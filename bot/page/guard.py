@@ -6,8 +6,12 @@ from starlette.exceptions import HTTPException
 from starlette.requests import Request
 from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
+from bot.logs import LOG
 from bot.page.errors import answer_error
+from bot.page.visits import PLAIN_HTTP
 
+SEEN_SCHEME = "X-Seen-Scheme"
+"""In the answer of `/live`, by which `thidua doctor` tells whether the proxy is believed."""
 POLICY = (
     "default-src 'none'; style-src 'self'; script-src 'self'; img-src 'self' blob:; "
     "connect-src 'self'; manifest-src 'self'; worker-src 'self'; form-action 'self'; "
@@ -28,9 +32,13 @@ class Guarded:
     """Every answer with its headers; every form only from this very page.
 
     `frame`: the address of a page that may show this one inside itself; the demo's has one.
+    `plain_http`: the operator lets people sign in without HTTPS.
     """
 
-    def __init__(self, app: ASGIApp, address: str, frame: str = "") -> None:
+    def __init__(
+        self, app: ASGIApp, address: str, frame: str = "", plain_http: bool = False
+    ) -> None:
+        self._plain_http = plain_http
         self._app, self._address = app, urlsplit(address).netloc
         self._headers = dict(HEADERS)
         if frame:
@@ -43,6 +51,7 @@ class Guarded:
         if scope["type"] != "http":
             await self._app(scope, receive, send)
             return
+        scope[PLAIN_HTTP] = self._plain_http
         request, started = Request(scope), False
 
         async def answer(message: Message) -> None:
@@ -72,4 +81,6 @@ class Guarded:
             return
         origin = headers.get("origin", "").partition("://")[2]
         if not origin or origin not in (headers.get("host"), self._address):
+            cause = "no Origin" if origin == "" else "Origin is neither Host nor PUBLIC_URL"
+            LOG.warning("form refused: %s", cause)
             raise HTTPException(403)

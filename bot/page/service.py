@@ -10,10 +10,10 @@ from bot.web import bound, served
 
 
 @contextlib.asynccontextmanager
-async def listening(app: ASGIApp, page: Page, place: str) -> AsyncIterator[str]:
+async def listening(app: ASGIApp, page: Page, place: str, proxies: str = "") -> AsyncIterator[str]:
     """Serve the page at host:port for the length of a block. Raises OSError if that is taken."""
     listener = bound(place)
-    async with served(app, listener):
+    async with served(app, listener, proxies):
         try:
             yield f"http://{place.rpartition(':')[0]}:{listener.getsockname()[1]}"
         finally:

@@ -23,7 +23,7 @@ from bot.page.downloads import serve_download
 from bot.page.errors import FRAGMENT, SignedOutError, answer_error
 from bot.page.forms import Posted, to_updates
 from bot.page.grid import Grids
-from bot.page.guard import Guarded
+from bot.page.guard import SEEN_SCHEME, Guarded
 from bot.page.hall import Hall
 from bot.page.reading import Reader
 from bot.page.talk import Accept, Talk
@@ -49,7 +49,9 @@ class Site:
         *,
         mails: bool = False,
         store: Store | None = None,
+        plain_http: bool = False,
     ) -> None:
+        self._plain_http = plain_http
         self._database, self._page, self._store, self._frame = database, page, store, frame
         self._keys, self._clock, self._address = keys, clock, address
         self._visits = Visits(database, clock)
@@ -81,7 +83,7 @@ class Site:
         return Starlette(
             routes=routes,
             middleware=[
-                Middleware(Guarded, self._address, self._frame),
+                Middleware(Guarded, self._address, self._frame, self._plain_http),
                 Middleware(GZipMiddleware, compresslevel=GZIP_LEVEL),
             ],
             exception_handlers={HTTPException: answer_error, SignedOutError: self._ask_to_sign_in},
@@ -103,5 +105,5 @@ class Site:
         return await self._talk.submit(request, chat, Posted(marks))
 
 
-async def _say_live(_request: Request) -> Response:
-    return PlainTextResponse("live")
+async def _say_live(request: Request) -> Response:
+    return PlainTextResponse("live", headers={SEEN_SCHEME: request.url.scheme})

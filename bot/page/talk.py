@@ -163,6 +163,7 @@ class Talk:
             shown.view,
             offers_pin=shown.view.offers_pin and await self._door.offers_pin(request),
             warns_of_zalo=await self._door.warns(request, shown.view.route),
+            unencrypted=self._visits.is_unencrypted(request),
         )
         in_place = FRAGMENT in request.headers
         render = partial(drawing.talk, t=shown.t, fragment=in_place)

@@ -76,6 +76,8 @@ class View:
     """The URL of a ballot that has just opened."""
     drawn_at: str = ""
     """The server's time in ISO format, from which countdowns run."""
+    unencrypted: bool = False
+    """The page came over plain HTTP."""
 
     @property
     def url(self) -> str:

@@ -16,7 +16,9 @@ from models.people.queries.ways import SHOWN
 
 COOKIE = "__Host-thidua"
 COOKIE_HERE = "thidua"
-"""On this machine itself, over plain HTTP, where no browser takes the other one."""
+"""Over plain HTTP, where no browser takes the other one: on this machine, or by PLAIN_HTTP."""
+PLAIN_HTTP = "thidua.plain_http"
+"""The key of that setting in a request's scope."""
 POSTPONED_SECONDS = 600
 LOOPBACK = {"127.0.0.1", "localhost", "[::1]"}
 
@@ -71,8 +73,18 @@ class Visits:
         """The cookie's name here, and whether only HTTPS may carry it."""
         host = request.headers.get("host", "")
         here = host.rpartition(":")[0] in LOOPBACK or host in LOOPBACK
-        plain = here and request.url.scheme == "http"
-        return (cookie_here(request.url.port), False) if plain else (COOKIE, True)
+        if request.url.scheme != "http" or not (here or request.scope.get(PLAIN_HTTP)):
+            return COOKIE, True
+        plain = cookie_here(request.url.port)
+        # An HTTPS proxy that forwards no headers looks like this machine; the browser knows better.
+        by_https = request.headers.get("origin", "").startswith("https:")
+        if COOKIE in request.cookies or (by_https and plain not in request.cookies):
+            return COOKIE, True
+        return plain, False
+
+    def is_unencrypted(self, request: Request) -> bool:
+        """Tell whether this visit crosses the network in the clear, as PLAIN_HTTP allows."""
+        return bool(request.scope.get(PLAIN_HTTP)) and not self._cookie(request)[1]
 
     def token(self, request: Request) -> str:
         """What the browser holds; empty for a stranger's."""

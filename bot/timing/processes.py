@@ -12,6 +12,7 @@ from sqlalchemy import (
     func,
     literal,
     select,
+    text,
     union_all,
     update,
 )
@@ -94,6 +95,16 @@ class Process:
         owners = select(col(Lease.owner)).where(col(Lease.name) != "alive")
         found = {*session.execute(holders).scalars(), *session.execute(owners).scalars()}
         return {each for each in found if each is not None} - {self._holder}
+
+
+def is_any_running(session: Session) -> bool:
+    """Tell whether any process serves this PostgreSQL database."""
+    held = text(
+        "SELECT count(*) FROM pg_locks JOIN pg_database ON pg_database.oid = database "
+        "WHERE datname = current_database() AND locktype = 'advisory' AND classid = :lives "
+        "AND objsubid = 2"
+    )
+    return bool(session.execute(held, {"lives": _LIVES}).scalar_one())
 
 
 def _number(holder: str) -> int:

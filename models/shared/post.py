@@ -238,6 +238,13 @@ class Lease(Table, table=True):
     until: datetime
 
 
+class SharedFolder(Table, table=True):
+    """The mark by which every process recognises the installation's FILES_DIR or KEYS_DIR."""
+
+    setting: str = Field(max_length=20, primary_key=True)
+    mark: str = Field(max_length=32)
+
+
 class ZaloToken(Table, table=True):
     """The pair that lets us write by an Official Account; each renewal ends both."""
 

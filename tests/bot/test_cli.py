@@ -33,6 +33,7 @@ from bot.playground.state import DEFAULT_TOKEN, World
 from models.criteria.rules.changes import plain
 from models.criteria.tables import CriteriaSet
 from models.people.tables import Invitation, Mandate
+from tests.bench.programs import free_port
 from tests.criteria.own_tables import ROWS, word_file
 from tests.databases import CLUSTER
 from tests.papers import text_of
@@ -534,6 +535,7 @@ def test_the_doctor_says_what_is_wrong_and_how_to_mend_it(place, monkeypatch):
 
 def test_the_doctor_wants_an_address_where_people_come_only_by_the_page(monkeypatch):
     run("migrate")
+    monkeypatch.setenv("WEB_LISTEN", f"127.0.0.1:{free_port()}")  # not running, so not tried
     alone = run("doctor")
     monkeypatch.setenv("PUBLIC_URL", "https://thidua.example.vn")
     reached = run("doctor")

@@ -1,5 +1,7 @@
 """What is asked of a running bot: by a supervisor, the operator, and people about themselves."""
 
+from datetime import timedelta
+
 import httpx
 import pytest
 
@@ -11,6 +13,7 @@ from handlers.i18n import translator
 from models.people.outbox import owe
 from models.people.tables import Account, Person
 from models.personal import dossier_of
+from models.shared.days import local
 
 
 async def test_the_metrics_count_and_name_nobody(stage):
@@ -28,6 +31,21 @@ async def test_the_metrics_count_and_name_nobody(stage):
     assert 'thidua_people_invited{cluster="cum-10-thanh-hoa"} 1\n' in metrics
     assert "thidua_letters_waiting 0\n" in metrics
     assert not any(row.name in metrics for row in stage.rows(Person))
+
+
+async def test_a_full_disk_is_not_ready_and_the_backups_age_is_a_metric(
+    stage, tmp_path, monkeypatch
+):
+    config = Config(_env_file=None, database_url=stage.url, backup_dir=tmp_path)
+    made_at = local(stage.clock() - timedelta(hours=1))
+    (tmp_path / f"nightly-{made_at:%Y-%m-%d-%H%M%S}.tar").touch()
+    monkeypatch.setattr("bot.disk.FULL_BELOW", 2**62)
+    wire = httpx.ASGITransport(monitor_app(stage.app, config))
+    async with httpx.AsyncClient(transport=wire, base_url="http://127.0.0.1") as asked:
+        answers = [await asked.get(path) for path in ("/live", "/ready", "/metrics")]
+
+    assert [each.status_code for each in answers] == [200, 503, 200]
+    assert "thidua_backup_age_seconds 3600\n" in answers[-1].text
 
 
 async def test_people_have_their_own_data_as_a_file(either_stage):

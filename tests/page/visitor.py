@@ -18,7 +18,7 @@ def plain_client(**options):
 
 
 @contextlib.asynccontextmanager
-async def served(stage, address=""):
+async def served(stage, address="", *, plain_http=False):
     """The stage's page at a free port; its URL."""
 
     async def at_once(_seconds):
@@ -35,6 +35,7 @@ async def served(stage, address=""):
         at_once,
         mails=BellKind.MAIL in stage.bells,
         store=stage.store,
+        plain_http=plain_http,
     )
     async with listening(site.app(), stage.page, "127.0.0.1:0") as url:
         yield url

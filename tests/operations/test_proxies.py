@@ -1,0 +1,194 @@
+"""`thidua run` behind the documented proxies, over real HTTPS."""
+
+import asyncio
+from collections import Counter
+from contextlib import AsyncExitStack, closing, contextmanager, suppress
+
+import httpx
+import pytest
+
+from bot.clock import system_clock
+from bot.commands.doctor import examine
+from bot.page.visits import COOKIE
+from models.scoring.tables import Evidence, Sheet
+from models.voting.tables import MotionState
+from tests import sample_files
+from tests.bench import programs
+from tests.kills.nursery import Forked
+from tests.operations.servers import caddy, nginx, office_caddy
+from tests.page.test_ballots import CHOICES
+from tests.page.test_kills import seated
+from tests.page.visitor import Visitor
+from tests.scoring.test_evidence import B4
+from tests.stage import Stage
+from tests.voting.sessions import Sitting
+
+LARGE_PDF = sample_files.pdf() + b"\n" * 3 * 2**20
+
+
+@contextmanager
+def open_installation(url):
+    """Yield a stage that shares its database, folders and time with the real program."""
+    stage = Stage(url)
+    stage.moment, stage.wires = system_clock(), []
+    with closing(stage.database):
+        yield stage
+
+
+def settings_of(stage, port, **more):
+    return {
+        "DATABASE_URL": stage.url,
+        "FILES_DIR": str(stage.store.root),
+        "KEYS_DIR": str(stage.keys.root),
+        "WEB_LISTEN": f"127.0.0.1:{port}",
+        "READING_SECONDS": "0",
+        **more,
+    }
+
+
+@contextmanager
+def run_program(stage, folder, port, **more):
+    program = Forked(folder, f"bot-{port}", "-m", "bot", "run", **settings_of(stage, port, **more))
+    try:
+        programs.wait_for(port, "/live", program)
+        yield program
+    finally:
+        if program.process.poll() is None:
+            program.kill()
+        program.log.close()
+
+
+class Persistent(httpx.AsyncHTTPTransport):
+    """Sends the same request again if it was cut off, or is still in progress, as people do."""
+
+    async def handle_async_request(self, request):
+        for _ in range(20):
+            with suppress(httpx.TransportError):
+                answer = await super().handle_async_request(request)
+                await answer.aread()
+                if answer.status_code != 503:
+                    return answer
+        raise TimeoutError(request.url)
+
+
+async def visit(stack, stage, proxy, transport=httpx.AsyncHTTPTransport):
+    visitor = Visitor(stage, proxy.url)
+    await visitor.wire.aclose()
+    wire = httpx.AsyncClient(
+        base_url=proxy.url,
+        headers={"Origin": proxy.url},
+        transport=transport(verify=proxy.trust),
+        trust_env=False,
+        follow_redirects=True,
+        timeout=60,
+    )
+    visitor.wire = await stack.enter_async_context(wire)
+    return visitor
+
+
+async def upload_evidence(visitor, sheet):
+    await visitor.look(f"/s/sheet.item:{sheet}:{B4}")
+    await visitor.tap("Minh chứng")
+    await visitor.say(file=("quyet-dinh.pdf", LARGE_PDF))
+
+
+@pytest.mark.parametrize("start_proxy", [nginx, caddy, office_caddy])
+async def test_signing_in_an_upload_and_a_ballot(start_proxy, sqlite_url, tmp_path, monkeypatch):
+    port = programs.free_port()
+    async with AsyncExitStack() as stack:
+        stage = stack.enter_context(open_installation(sqlite_url))
+        stage.open_period()
+        proxy = stack.enter_context(start_proxy(tmp_path, port))
+        stack.enter_context(run_program(stage, tmp_path, port, PUBLIC_URL=proxy.url))
+        visitor = await (await visit(stack, stage, proxy)).joins("Hải quan")
+        assert [(each.name, each.secure) for each in visitor.wire.cookies.jar] == [(COOKIE, True)]
+
+        sitting = Sitting(stage)
+        (sheet,) = stage.rows(Sheet, unit_id=sitting.unit("Hải quan"))
+        await upload_evidence(visitor, sheet.id)
+        assert [stage.store.get(each.sha256) for each in stage.rows(Evidence)] == [LARGE_PDF]
+
+        motion, lengths = sitting.add(), set()
+        sitting.open()
+        await visitor.look(f"/s/ballot.show:{motion}")
+        for choice in CHOICES:
+            lengths.add((await visitor.tap(choice)).num_bytes_downloaded)
+        assert not visitor.tree.xpath("//*[@id='unencrypted']")
+        await visitor.tap("Xác nhận")
+        assert len(sitting.envelopes(motion)) == 1
+        assert len(lengths) == 1, "no compression may undo the padding"
+        assert (await ask_doctor(stage, port, proxy, monkeypatch)).good
+
+
+async def ask_doctor(stage, port, proxy, monkeypatch, *, trusts=True):
+    for name, value in settings_of(stage, port, PUBLIC_URL=proxy.url, LANGUAGE="en").items():
+        monkeypatch.setenv(name, value)
+    monkeypatch.setenv("THIDUA_HOME", str(stage.store.root.parent))
+    monkeypatch.setenv("SSL_CERT_FILE", str(proxy.root_certificate))
+    if not trusts:
+        monkeypatch.delenv("SSL_CERT_FILE")
+    found = next(each for each in await examine() if each.what == "page")
+    assert "not tried" not in found.said
+    return found
+
+
+async def test_the_doctor_names_what_a_proxy_does_wrong(sqlite_url, tmp_path, monkeypatch):
+    port = programs.free_port()
+    from_elsewhere = {"proxy_pass": "proxy_bind 127.0.0.2; proxy_pass"}
+    faults = [
+        ({"client_max_body_size 61m;": ""}, "client_max_body_size"),
+        ({"proxy_pass http://thidua;": "return 404;"}, "WEB_LISTEN"),
+        ({"proxy_pass": "proxy_bind 127.0.0.3; proxy_pass"}, "TRUSTED_PROXIES"),
+    ]
+    with (
+        open_installation(sqlite_url) as stage,
+        run_program(stage, tmp_path, port, TRUSTED_PROXIES="127.0.0.0/31, 127.0.0.2"),
+    ):
+        for changes, cure in faults:
+            with nginx(tmp_path, port, changes=changes) as proxy:
+                found = await ask_doctor(stage, port, proxy, monkeypatch)
+            assert (found.good, cure in found.mend) == (False, True), found
+        with nginx(tmp_path, port, changes=from_elsewhere) as proxy:
+            assert (await ask_doctor(stage, port, proxy, monkeypatch)).good
+            found = await ask_doctor(stage, port, proxy, monkeypatch, trusts=False)
+            assert "certificate" in found.said
+        assert "no answer" in (await ask_doctor(stage, port, proxy, monkeypatch)).said
+
+
+async def test_two_processes_on_postgresql_hold_a_vote_while_one_is_killed(
+    postgresql_url, tmp_path
+):
+    ports = [programs.free_port(), programs.free_port()]
+    async with AsyncExitStack() as stack:
+        stage = stack.enter_context(open_installation(postgresql_url))
+        tokens = seated(stage)
+        proxy = stack.enter_context(nginx(tmp_path, *ports))
+        doomed, _ = (stack.enter_context(run_program(stage, tmp_path, each)) for each in ports)
+        visitors = [await visit(stack, stage, proxy, Persistent) for _ in tokens]
+        for visitor, token in zip(visitors, tokens.values(), strict=True):
+            visitor.wire.cookies.set(COOKIE, token, "127.0.0.1")
+        for each in visitors[:2]:  # one press for each process
+            await each.wire.post("/bam", data={"to": "home.show"}, follow_redirects=False)
+        await upload_evidence(visitors[0], next(iter(tokens)))
+        sitting = Sitting(stage)
+        motion, confirmed = sitting.add(), []
+        sitting.open()
+
+        async def vote(visitor, choice):
+            await visitor.look(f"/s/ballot.show:{motion}")
+            await visitor.tap(choice)
+            await visitor.tap("Xác nhận")
+            confirmed.append(visitor.answer.status_code)
+            if len(confirmed) == 1:  # the others' requests are under way
+                doomed.kill()
+
+        await asyncio.gather(*map(vote, visitors, ["Đồng ý"] * 6 + ["Không đồng ý"] * 2))
+        assert len(sitting.envelopes(motion)) == 8
+        await visitors[0].wire.post("/bam", data={"to": f"voting.end:{motion}"})
+        logs = [(tmp_path / f"bot-{each}.log").read_text("utf-8") for each in ports]
+
+        assert sitting.motion(motion).state is MotionState.CLOSED
+        assert Counter(each.marks[0] for each in sitting.ballots(motion)) == {"yes": 6, "no": 2}
+        assert confirmed == [200] * 8
+        assert [stage.store.get(each.sha256) for each in stage.rows(Evidence)] == [LARGE_PDF]
+        assert all("turn kind=" in log and "trouble" not in log for log in logs), logs

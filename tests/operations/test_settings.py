@@ -1,0 +1,116 @@
+"""`.env` as operators really write it, and what the command line does about it."""
+
+import asyncio
+import os
+import signal
+import subprocess
+import sys
+from datetime import timedelta
+
+import pytest
+
+from bot.clock import system_clock
+from bot.config import ConfigError, load_config
+from bot.home import setting
+from bot.signals import listen_for_stop
+from models.shared.days import local
+from tests.bench.programs import ROOT, free_port
+from tests.bot.test_cli import called_from, place, run  # noqa: F401 - a fixture for every test
+
+
+@pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16"])
+def test_env_is_read_as_notepad_and_powershell_write_it(tmp_path, encoding):
+    text = "LANGUAGE=VI\r\nDAYS_OFF=\r\nSMTP_SENDER=Thi đua <thidua@example.vn>\r\n"
+    (tmp_path / ".env").write_bytes(text.encode(encoding))
+    config = load_config()
+
+    assert (config.language, config.smtp_sender) == ("vi", "Thi đua <thidua@example.vn>")
+    assert setting("LANGUAGE") == "VI"
+    assert "không có tệp" in run("restore", "nothing.tar").stderr
+
+
+def test_env_in_an_old_code_page_is_refused_in_a_line(tmp_path):
+    (tmp_path / ".env").write_bytes("SMTP_SENDER=Thi đua <a@example.vn>".encode("cp1258"))
+
+    with pytest.raises(ConfigError, match="UTF-8"):
+        load_config()
+
+
+def test_vietnamese_help_is_printed_into_a_pipe_with_an_old_code_page():
+    env = os.environ | {"PYTHONIOENCODING": "cp1258", "LANGUAGE": "VI"}
+    command = [sys.executable, "-m", "bot", "doctor", "--help"]
+    said = subprocess.run(command, cwd=ROOT, env=env, capture_output=True, check=True)
+
+    assert "Kiểm tra" in said.stdout.decode()
+
+
+async def test_ctrl_c_stops_an_event_loop_that_takes_no_signal_handlers(monkeypatch):
+    def as_on_windows(*_):
+        raise NotImplementedError
+
+    monkeypatch.setattr(asyncio.get_running_loop(), "add_signal_handler", as_on_windows)
+    before = {name: signal.getsignal(name) for name in (signal.SIGINT, signal.SIGTERM)}
+    try:
+        stop = listen_for_stop()
+        signal.raise_signal(signal.SIGINT)
+        assert await asyncio.wait_for(stop.wait(), 60)
+    finally:
+        for name, handler in before.items():
+            signal.signal(name, handler)
+
+
+@pytest.mark.parametrize(
+    ("name", "good", "bad"),
+    [
+        ("PUBLIC_URL", "https://a.example.vn:8443/", "https://a.example.vn/thidua"),
+        ("PUBLIC_URL", "http://[::1]:8080", "https://a.example.vn?x"),
+        ("PUBLIC_URL", "http://192.168.1.10", "https://"),
+        ("TRUSTED_PROXIES", "10.0.0.5, 172.16.0.0/12 ::1", "*"),
+    ],
+)
+def test_addresses_are_checked(monkeypatch, name, good, bad):
+    monkeypatch.setenv(name, good)
+    load_config()
+    monkeypatch.setenv(name, bad)
+
+    with pytest.raises(ConfigError, match=name):
+        load_config()
+
+
+def test_adding_env_begins_no_second_database(tmp_path, monkeypatch):
+    elsewhere = called_from(tmp_path, monkeypatch, tmp_path)
+    assert run("migrate").exit_code == 0  # beside the program, as nothing lies here yet
+    (elsewhere / ".env").write_text(run("settings").stdout, "utf-8")
+    monkeypatch.setenv("WEB_LISTEN", f"127.0.0.1:{free_port()}")
+
+    for command in ("migrate", "run", "status"):
+        result = run(command)
+        assert result.exit_code == 1
+        assert str(tmp_path / "data" / "thidua.db") in result.stderr
+    assert not list(elsewhere.rglob("*.db"))
+    assert run("--home", elsewhere, "migrate").exit_code == 0
+    assert (elsewhere / "data" / "thidua.db").exists()
+
+
+def test_the_doctor_wants_plain_http_to_be_chosen(monkeypatch):
+    run("migrate")
+    monkeypatch.setenv("WEB_LISTEN", f"127.0.0.1:{free_port()}")  # not running, so not tried
+    monkeypatch.setenv("PUBLIC_URL", "http://office.test:8080")
+    unchosen = run("doctor")
+    monkeypatch.setenv("PLAIN_HTTP", "true")
+    chosen = run("doctor")
+
+    assert (unchosen.exit_code, "PLAIN_HTTP=true" in unchosen.stdout) == (1, True)
+    assert (chosen.exit_code, "secret ballots can be read" in chosen.stdout) == (0, True)
+
+
+def test_doctor_and_status_tell_of_the_nightly_backup(tmp_path):
+    run("migrate")
+    assert "Nightly backup: none yet" in run("status").stdout
+    (tmp_path / "backups").mkdir()
+    for hours, end, sign in [(30, "", "✗"), (5, "", "✓"), (2, "-incomplete", "✗")]:
+        made_at = local(system_clock() - timedelta(hours=hours))
+        (tmp_path / "backups" / f"nightly-{made_at:%Y-%m-%d-%H%M%S}{end}.tar").touch()
+
+        assert f"{sign} backup" in run("doctor").stdout
+        assert f"{made_at:%H:%M}" in run("status").stdout
