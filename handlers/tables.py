@@ -1,8 +1,10 @@
 """Every way into the handlers, gathered from the features once, in one readable list."""
 
 from collections.abc import Callable, Mapping, Sequence
+from functools import partial
 from typing import Any
 
+from handlers.asking import answers, conversation, inquiry
 from handlers.criteria import criteria, outline, table_rules, transcript
 from handlers.home import (
     bells,
@@ -62,6 +64,9 @@ FollowUp = Callable[[Turn, Mapping[str, Any], Sequence[tuple[str, str]]], Screen
 
 FEATURES: tuple[Any, ...] = (
     home,
+    answers,
+    conversation,
+    inquiry,
     menus,
     sections,
     features,
@@ -160,6 +165,7 @@ NODS: dict[str, Handler] = _gather("NODS")
 """What changes something and works from a letter, too: harmless late, and when it comes twice."""
 ANSWERS: dict[str, Handler] = _gather("ANSWERS")
 """What a typed reply means to the card that asked."""
+ACTS["ask.keep"] = partial(conversation.keep_as_answer, ANSWERS)
 FORMS: dict[str, Handler] = _gather("FORMS")
 """What the fields of a page mean that were filled in together."""
 FILES: dict[str, Handler] = _gather("FILES")

@@ -21,6 +21,7 @@ from models.people.tables import (
     Cluster,
     ConsentRequest,
     Device,
+    Inquiry,
     Mandate,
     Person,
     Pin,
@@ -257,7 +258,7 @@ def forget(session: Session, person_id: int, called: str, now: datetime) -> Doss
         .where(col(ConsentRequest.user_id).in_(numbers))
         .values(user_id=None, state=ConsentState.WITHDRAWN)
     )
-    for owned in (Card, Account, Bell, Pin, Ring, Letter):
+    for owned in (Card, Account, Bell, Pin, Ring, Letter, Inquiry):
         session.execute(delete(owned).where(col(owned.person_id) == person_id))
     person = session.get_one(Person, person_id)
     plain = Person(name=called if not before.papers else person.name, locale=person.locale)

@@ -1,15 +1,19 @@
 """Which handler an event means, from the card that it met; a button, a text, a command, a file."""
 
 from dataclasses import dataclass, replace
+from functools import partial
+
+from markupsafe import Markup
 
 from bot.channel import LARGEST_FILE
 from bot.turns.drafts import Drafts
 from bot.turns.events import Event, FileRef
 from bot.turns.outcome import FileWanted
+from handlers.asking.conversation import TYPED, Place, interpret
 from handlers.home import group, home
 from handlers.route import unpack
 from handlers.scoring.sheets import filing, workbook
-from handlers.screen import Screen
+from handlers.screen import Button, Screen
 from handlers.tables import ACTS, ANSWERS, COMMANDS, FILES, FORMS, GROUP_ROUTES, NODS, ROUTES
 from handlers.turn import Turn
 from handlers.voting.conference.chair import lead_back
@@ -18,7 +22,6 @@ from models.shared.post import Card
 from models.shared.refusals import (
     FileNotExpected,
     FileTooLarge,
-    NotUnderstood,
     PrivateOnly,
     Refusal,
     StaleCard,
@@ -48,6 +51,10 @@ class Result:
 
 def handle(turn: Turn, event: Event, card: Card) -> Result:
     """What the event leads to. Raises Refusal, or FileWanted for a file not fetched yet."""
+    if event.kind == "text" and (result := _requested(turn, event, card)):
+        return result
+    if not (event.kind == "tap" and event.text.startswith("ask.")):
+        turn = replace(turn, kept={key: x for key, x in turn.kept.items() if key != TYPED})
     drafts = Drafts(hide_way_back(turn), card, event.text if event.kind == "tap" else "")
     result = _route(drafts.turn, event, card)
     request = {"tap": event.text, "file": card.takes}.get(event.kind, "")
@@ -102,13 +109,46 @@ def _commanded(turn: Turn, event: Event) -> Result:
     return Result(handler(replace(turn, text=event.text)), below=True)
 
 
-def _typed(turn: Turn, event: Event, card: Card) -> Result:
+def _requested(turn: Turn, event: Event, card: Card) -> Result | None:
+    """Serve a text that asks for something; None for a code or the answer to the open question."""
     if turn.person is None or not turn.person.everywhere:
+        return None
+    if not card.asks and "veiled" in card.screen:  # it may be the secret choice: never read it
+        sentence = Markup("⚠️ ") + turn.t("On a secret ballot, use the buttons.")
+        return Result(drawn_again(turn, card).noticing(sentence), below=False, taken=True)
+    if not card.asks and home.holds_code(event.text):
+        return None
+    found = interpret(replace(turn, text=event.text), _describe_place(turn, card))
+    if found is None:
+        return None
+    if isinstance(found, Screen):
+        return Result(keep_way_back(turn, found), below=True)
+    if unpack(found)[0] not in ROUTES:
+        raise UnknownButton
+    return replace(handle(turn, replace(event, kind="tap", text=found), card), below=True)
+
+
+def _describe_place(turn: Turn, card: Card) -> Place:
+    buttons = [
+        Button(each["label"], each.get("to", ""), role=each.get("role", ""))
+        for row in card.screen.get("rows", ())
+        for each in row
+    ]
+    showing = [each for each in buttons if each.to.partition(":")[0] in ROUTES]
+    return Place(
+        card.route,
+        card.asks,
+        showing,
+        [each.label for each in buttons if each not in showing],
+        takes_date=card.screen.get("expects") in ("date", "moment"),
+        holds_input=bool(hide_way_back(turn).kept.keys() - {TYPED, "cast"}),
+        redraw=partial(drawn_again, turn, card),
+    )
+
+
+def _typed(turn: Turn, event: Event, card: Card) -> Result:
+    if turn.person is None or not turn.person.everywhere or not card.asks:
         return Result(home.take_code(replace(turn, text=event.text)), below=True)
-    if not card.asks:
-        if home.holds_code(event.text):
-            return Result(home.take_code(replace(turn, text=event.text)), below=True)
-        raise NotUnderstood
     name, args = unpack(card.asks)
     screen = ANSWERS[name](replace(turn, args=args, text=event.text))
     return Result(screen, below=False, taken=True)

@@ -14,6 +14,7 @@ HOME = "home.show"
 _OFFERED = {
     "home": "show seat",
     "help": "show",
+    "ask": "answer offer keep head send inquiry reply list",
     "menu": "all cluster meetings news papers scoring",
     "section": "meeting sheet",
     "reminders": "mine",

@@ -61,6 +61,11 @@ def _table(
     return _as_voted(found, voted or voted_honours(turn.session, period.cluster_id, period.year))
 
 
+def read_table(turn: Turn, period: Period) -> ScoreTable:
+    """Return a period's table as this person may read it. Raises NotForYou."""
+    return _table(turn, period)
+
+
 def agreed_table(
     turn: Turn, cluster_id: int, year: int, code: PeriodCode, voted: Voted | None = None
 ) -> ScoreTable | None:

@@ -263,3 +263,17 @@ class NoSuchChoice(Refusal):
 class PhotosOnly(Refusal):
     page: str
     words = "Only texts and photos are read in Zalo. Please send files on the page: %(page)s"
+
+
+class NobodyToAsk(Refusal):
+    words = "Nobody of the unit that leads the cluster can be written to here."
+
+
+@dataclass(eq=False)
+class TooManyInquiries(Refusal):
+    most: int
+    words = "%(most)s of your questions are waiting for a reply. Please wait for one first."
+
+
+class AlreadyReplied(Refusal):
+    words = "A colleague has already replied to this question."

@@ -458,3 +458,17 @@ class Charge(Table, table=True):
 
 RIVALS = (Office.HEAD, Office.DEPUTY)
 """Offices that one unit never holds together."""
+
+
+class Inquiry(Table, table=True):
+    """A question that somebody has passed to their cluster's head, and the reply."""
+
+    id: int | None = Field(default=None, primary_key=True)
+    cluster_id: int = Field(foreign_key="cluster.id", index=True)
+    unit_id: int | None = Field(default=None, foreign_key="unit.id")
+    person_id: int = Field(foreign_key="person.id")
+    text: str = Field(max_length=1000)
+    at: datetime
+    reply: str = Field(default="", max_length=1000)
+    replied_by: int | None = Field(default=None, foreign_key="person.id")
+    replied_at: datetime | None = Field(default=None)

@@ -1,15 +1,17 @@
 """An item and what a unit answers: read as it was typed, checked, and worked out by its kind."""
 
 from collections.abc import Mapping
+from contextlib import suppress
 from decimal import Decimal
 
 from models.criteria.refusals import NotAssignable
 from models.criteria.rules.answers import LINE_LIMIT, Answer, says_not_assigned
 from models.criteria.rules.kinds.rule import Working, earned
 from models.criteria.rules.kinds.violations import taken
+from models.criteria.rules.spoken import read_spoken
 from models.criteria.rules.table import Item
 from models.shared.points import MINUS, ZERO, parse_points, rounded
-from models.shared.refusals import OutOfRange, TooLow
+from models.shared.refusals import OutOfRange, Refusal, TooLow
 from models.shared.text import one_line
 
 NOTHING: Mapping[str, int] = {}
@@ -29,9 +31,19 @@ def parse_answer(item: Item, text: str, assigned_target: Decimal | None = None) 
     if says_not_assigned(line):
         answer = Answer(not_assigned=True)
     else:
-        answer = item.rule.read(item, line, assigned_target)
+        answer = _read(item, line, assigned_target)
     check_answer(item, answer, assigned_target)
     return answer
+
+
+def _read(item: Item, line: str, assigned_target: Decimal | None) -> Answer:
+    """Read the line as it stands, or else as speech; a refusal quotes what was typed."""
+    try:
+        return item.rule.read(item, line, assigned_target)
+    except Refusal:
+        with suppress(Refusal):
+            return item.rule.read(item, read_spoken(item.kind, line), assigned_target)
+        raise
 
 
 def check_answer(item: Item, answer: Answer, assigned_target: Decimal | None = None) -> None:

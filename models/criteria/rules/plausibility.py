@@ -6,6 +6,7 @@ from decimal import Decimal
 
 from models.criteria.rules.answers import PERCENT, Answer, target_for
 from models.criteria.rules.items import parse_answer
+from models.criteria.rules.spoken import strip_wording
 from models.criteria.rules.table import Item
 from models.shared.points import rounded
 from models.shared.refusals import Refusal
@@ -13,7 +14,8 @@ from models.shared.text import fold
 
 HIGHEST_LIKELY_RATE = 3
 """A percentage above this multiple of its target has probably lost its decimal comma."""
-_DAY_AND_MONTH = re.compile(r"(0?[1-9]|[12][0-9]|3[01])/(0?[1-9]|1[0-2])")
+_DAY_AND_MONTH = re.compile(r"^\D*(0?[1-9]|[12][0-9]|3[01])/(0?[1-9]|1[0-2])\D*$")
+_OUT_OF = re.compile(r"(?<=[0-9]) (?:tr[eê]n|out of|of) ", re.IGNORECASE)
 _YES_OR_NO = frozenset({"khong", "khong co", "chua", "chua co", "dat", "duoc", "dung", "not"})
 
 
@@ -33,12 +35,12 @@ def find_doubt(item: Item, typed: str, assigned_target: Decimal | None = None) -
         return None
     if answer.tier is not None:
         tier = item.tiers[answer.tier - 1]
-        is_vague = fold(typed) in _YES_OR_NO - {fold(tier.vi), fold(tier.en)}
+        is_vague = strip_wording(typed) in _YES_OR_NO - {fold(tier.vi), fold(tier.en)}
         return Doubt(answer) if is_vague else None
     target = target_for(item, answer, assigned_target)
     if item.unit != PERCENT or not answer.actual or not target:
         return None
-    if _DAY_AND_MONTH.fullmatch(typed.strip()):
+    if _DAY_AND_MONTH.search(typed):
         return Doubt(answer)
     likely = _shift_comma(answer.actual, target)
     return None if likely is None else Doubt(answer, likely)
@@ -55,4 +57,4 @@ def _shift_comma(percent: Decimal, target: Decimal) -> Decimal | None:
 
 def replace_result(typed: str, result: Decimal) -> str:
     """Return `typed` with another result; a target and deductions after it are kept."""
-    return re.sub(r"^[^/;]*", format(result.normalize(), "f"), typed)
+    return re.sub(r"^[^/;]*", format(result.normalize(), "f"), re.sub(_OUT_OF, "/", typed))

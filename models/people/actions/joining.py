@@ -76,7 +76,15 @@ def _letters(code: str) -> str:
 def looks_like_code(text: str) -> bool:
     """Whether a text may be meant as a code; a greeting is not, and is no wrong try."""
     letters = _letters(text)
-    return len(letters) == CODE_LENGTH and letters.isascii()
+    if len(letters) != CODE_LENGTH or not letters.isascii():
+        return False
+    if re.fullmatch(r"[A-Za-z0-9]{5}[-–—][A-Za-z0-9]{5}", text.strip()):
+        return True
+    # “xin chao ban” and “han nop 2026” have ten letters, too.
+    is_one_word = len(text.split()) == 1
+    if text.isupper() or not letters.isalpha():
+        return is_one_word or set(letters) <= set(CODE_LETTERS)
+    return bool(_PRINTED.search(text.upper()))
 
 
 def code_in(text: str) -> str:

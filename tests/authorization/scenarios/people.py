@@ -69,6 +69,14 @@ def play_seats(play):
     head.press("outside.choose:1:2026:7:0:1", "outside.invite:1:2026:7", "outside.release:1:2026:7")
 
 
+def play_inquiry(play):
+    play.leader.type("ask.typed:1")
+    play.leader.press("ask.send:*")
+    play.head.type("ask.drafted:1")
+    play.head.press("ask.reply:*")
+    play.attempt("ask.keep:0")
+
+
 def play_reminders(play):
     head = play.head
     open_period(play)

@@ -1,0 +1,1 @@
+"""Typed requests: what a sentence asks for, and the answer or the screen that it gets."""

@@ -1,0 +1,283 @@
+"""Answer the usual questions in a sentence, with one button to the screen that says more."""
+
+from collections.abc import Callable, Sequence
+
+from markupsafe import Markup
+
+from handlers.arguments import with_args
+from handlers.asking.facts import Facts
+from handlers.asking.reply_view import say
+from handlers.home.overview import describe_coming
+from handlers.home.situation import Situation
+from handlers.i18n import Translator
+from handlers.reminders.duty_view import describe_time_left, duty_button, duty_name, duty_until
+from handlers.route import pack
+from handlers.scoring.ranking import read_table
+from handlers.screen import Button, Screen, button, lines, plain
+from handlers.turn import Turn
+from handlers.words import comrade, office_name, period_of
+from models.people.queries.members import speakers
+from models.people.tables import Office, Role
+from models.scoring.access import period_for
+from models.scoring.queries.board import Standing, board
+from models.scoring.queries.sheet import SheetStatus, my_sheet
+from models.scoring.rules.stages import Stage
+from models.scoring.tables import SheetState
+from models.shared.refusals import UnknownButton
+from models.year.queries.meeting import meeting_for
+
+Answer = tuple[Markup, Button]
+NAMED_AT_MOST = 8
+
+
+def _tell_deadline(facts: Facts) -> Answer:
+    t, now, status, period = facts.turn.t, facts.turn.now, facts.status, facts.latest
+    if period is None or not (period.stage is Stage.SCORING or (status and status.editable)):
+        return _tell_next_due(facts)
+    due_at = status.due_at if status else period.due_at
+    sentence = t(
+        "The sheet is due at <b>%(time)s %(day)s</b> (%(left)s).",
+        time=t.time(due_at),
+        day=t.day(due_at, now),
+        left=describe_time_left(due_at, now, t),
+    )
+    if status is None:
+        return sentence, button(t("Progress board"), "board.show", period.id)
+    return lines(sentence, _describe_sheet(status, t)), _lead_to_sheet(status, t)
+
+
+def _tell_next_due(facts: Facts) -> Answer:
+    """Say what else is due while no sheet is."""
+    t, closed = facts.turn.t, _say_no_scoring(facts)
+    here = Situation(facts.turn)
+    if not here.duties:
+        return lines(closed[0], describe_coming(here)), closed[1]
+    duty = min(here.duties, key=lambda each: each.due_at)
+    due = Markup("{}: {}").format(duty_name(duty, here.names, t), duty_until(duty, here.now, t))
+    return lines(closed[0], due), duty_button(duty, here.names, t, first=True)
+
+
+def _say_no_scoring(facts: Facts) -> Answer:
+    t = facts.turn.t
+    return t("No self-scoring is open now."), button(t("Calendar"), "calendar.show", facts.cluster)
+
+
+def _describe_sheet(status: SheetStatus, t: Translator) -> Markup:
+    if status.state == SheetState.SUBMITTED:
+        return t("The unit has handed in its sheet.")
+    counts = {"done": status.answered, "all": status.countable}
+    if status.state == SheetState.RETURNED:
+        return t("The sheet was returned to be corrected, and is not handed in again yet.")
+    return t("The unit has scored %(done)s/%(all)s items and has not handed in.", **counts)
+
+
+def _lead_to_sheet(status: SheetStatus, t: Translator) -> Button:
+    if not status.editable:
+        return button(t("Open the sheet"), "sheet.show", status.sheet_id)
+    if status.answered >= status.countable:
+        return button(t("Check and hand in"), "sheet.check", status.sheet_id)
+    return button(t("Go on scoring"), "sheet.show", status.sheet_id)
+
+
+def _tell_status(facts: Facts) -> Answer:
+    if facts.status is None:
+        return _tell_late(facts)
+    return _describe_sheet(facts.status, facts.turn.t), _lead_to_sheet(facts.status, facts.turn.t)
+
+
+def _tell_missing(facts: Facts) -> Answer:
+    turn, t, status = facts.turn, facts.turn.t, facts.status
+    if status is None or not status.editable:
+        return _tell_status(facts) if status else _tell_next_due(facts)
+    sheet = my_sheet(turn.session, turn.me, status.sheet_id, turn.now)
+    missing = [sheet.items[code] for code in sheet.totals.missing]
+    unproven = [each.item.code for each in sheet.items.values() if each.unproven]
+    codes = _name_some([each.item.code for each in missing], t)
+    sentence = lines(
+        t("Not scored yet (<b>%(count)s</b>): %(codes)s.", count=len(missing), codes=codes)
+        if missing
+        else _describe_sheet(status, t),
+        unproven and t("Evidence is missing for %(codes)s.", codes=_name_some(unproven, t)),
+    )
+    if not missing:
+        return sentence, _lead_to_sheet(status, t)
+    return sentence, button(t("Go on scoring"), "sheet.item", status.sheet_id, missing[0].number)
+
+
+def _tell_of_evidence(facts: Facts) -> Answer:
+    t, status = facts.turn.t, facts.status
+    if status is None:
+        return _say_no_scoring(facts)
+    sentence = t("Evidence belongs to an item. Type, for example, “evidence for item 3”.")
+    if status.editable:
+        sentence = lines(t("Send the photo or file here; I will ask for which item."), sentence)
+    return sentence, button(t("Open the sheet"), "sheet.show", status.sheet_id)
+
+
+def _tell_points(facts: Facts) -> Answer:
+    t, status = facts.turn.t, facts.status
+    ranked = _describe_rank(facts, facts.unit)
+    if ranked and (facts.table == facts.period or status is None):
+        return ranked
+    if status is None:
+        return _tell_late(facts)
+    sentence = t(
+        "The unit has given itself <b>%(points)s</b> points (%(done)s/%(all)s items).",
+        points=t.points(status.points),
+        done=status.answered,
+        all=status.countable,
+    )
+    later = ranked[0] if ranked else t("Ranks are known once the score table is open.")
+    return lines(sentence, later), _lead_to_sheet(status, t)
+
+
+def _describe_rank(facts: Facts, unit_id: int | None) -> Answer | None:
+    """Say a unit's points and rank, from the table as this person may read it."""
+    turn, t = facts.turn, facts.turn.t
+    if not facts.table:
+        return None
+    table = read_table(turn, period_for(turn.session, turn.me, facts.table))
+    row = next((each for each in table.rows if each.unit_id == unit_id), None)
+    if row is None or row.final is None:
+        return None
+    named = {"unit": row.short_name, "period": period_of(table.period, t)}
+    sentence = lines(
+        t("%(unit)s, %(period)s: <b>%(points)s</b> points.", points=t.points(row.final), **named),
+        row.rank and t("Rank <b>%(rank)s</b> of %(all)s.", rank=row.rank, all=len(table.rows)),
+        not table.stage.is_fixed and t("This is provisional: the table is not agreed yet."),
+    )
+    return sentence, button(t("Open the score table"), "ranking.show", facts.table, 0)
+
+
+def _tell_late(facts: Facts) -> Answer:
+    turn, t = facts.turn, facts.turn.t
+    if facts.latest is None:
+        return _say_no_scoring(facts)
+    found = board(turn.session, facts.latest, turn.me, turn.now, turn.today)
+    late = [each.short_name for each in found.owing]
+    sentence = t(
+        "<b>%(count)s/%(all)s</b> units have not handed in: %(names)s.",
+        count=len(late),
+        all=len(found.rows),
+        names=_name_some(late, t),
+    )
+    way = button(t("Progress board"), "board.show", facts.period)
+    return sentence if late else t("All units have handed in."), way
+
+
+def _tell_unit(facts: Facts) -> Answer:
+    turn, t = facts.turn, facts.turn.t
+    ranked = _describe_rank(facts, facts.named_unit)
+    if ranked and facts.table == facts.period:
+        return ranked
+    if facts.latest is None:
+        return _say_no_scoring(facts)
+    found = board(turn.session, facts.latest, turn.me, turn.now, turn.today)
+    row = next((each for each in found.rows if each.unit_id == facts.named_unit), None)
+    if row is None:
+        return _tell_late(facts)
+    sentence = lines(
+        t("%(unit)s <b>has handed in</b>.", unit=row.short_name)
+        if row.standing is Standing.SUBMITTED
+        else t("%(unit)s <b>has not handed in</b>.", unit=row.short_name),
+        row.points is not None
+        and t("Self-scored: %(points)s points.", points=t.points(row.points)),
+    )
+    if found.may_read and row.points is not None:
+        return sentence, button(row.short_name, "board.unit", row.sheet_id)
+    return sentence, button(t("Progress board"), "board.show", facts.period)
+
+
+def _tell_turnout(facts: Facts) -> Answer:
+    """Only who may see a vote's board learns which units are missing; nobody learns a choice."""
+    t = facts.turn.t
+    if not facts.votes:
+        return t("No vote is open now."), button(
+            t("Scoring, ballots"), "agenda.list", facts.cluster
+        )
+    vote, sees_board = facts.votes[0], facts.look_up("see_board")
+    waiting = [each.short_name for each in vote.waiting] if sees_board else []
+    own = next((each for each in vote.roll if each.unit_id == facts.unit), None)
+    sentence = lines(
+        t(
+            "“%(title)s” is open until <b>%(when)s</b>.",
+            title=plain(vote.title, 120),
+            when=t.moment(vote.closes_at),
+        ),
+        waiting and t("Not voted yet: %(names)s.", names=_name_some(waiting, t)),
+        own
+        and not (sees_board or own.excluded)
+        and (t("Your unit has voted.") if own.voted else t("Your unit has not voted yet.")),
+    )
+    if sees_board:
+        return sentence, button(t("Follow the vote"), "voting.show", vote.motion_id)
+    return sentence, button(t("Open the ballot"), "ballot.list", vote.session_id)
+
+
+def _tell_meeting(facts: Facts) -> Answer:
+    turn, t = facts.turn, facts.turn.t
+    if not facts.meeting:
+        sentence = lines(t("No meeting has been called."), describe_coming(Situation(turn)))
+        return sentence, button(t("Calendar"), "calendar.show", facts.cluster)
+    meeting = meeting_for(turn.session, turn.me, facts.meeting)
+    sentence = lines(
+        t(
+            "%(title)s: <b>%(time)s %(day)s</b>.",
+            title=meeting.title,
+            time=t.time(meeting.starts_at),
+            day=t.day(meeting.starts_at, turn.now),
+        ),
+        meeting.place and t("It is held at %(place)s.", place=meeting.place),
+    )
+    return sentence, button(t("Open the invitation"), "meeting.show", facts.meeting)
+
+
+def _tell_offices(facts: Facts) -> Answer:
+    turn, t = facts.turn, facts.turn.t
+    people = speakers(turn.session, facts.cluster, turn.today)
+    leaders = {x.unit_id: comrade(x.name, t) for x in people if x.role is Role.LEADER and x.joined}
+    holders = (
+        Markup("{}: <b>{}</b>").format(office_name(office, turn.seat.cluster_kind, t), unit.name)
+        + (Markup(", {}").format(leaders[unit.unit_id]) if unit.unit_id in leaders else "")
+        for office in Office
+        for unit in facts.units
+        if office in unit.offices
+    )
+    names = ", ".join(each.short_name for each in facts.units)
+    members = t("Units (%(count)s): %(names)s.", count=len(facts.units), names=plain(names, 900))
+    return lines(*holders, members), button(t("The cluster"), "menu.cluster", facts.cluster)
+
+
+def _name_some(names: Sequence[str], t: Translator) -> str:
+    more = len(names) - NAMED_AT_MOST
+    rest = t("… and %(more)s more", more=more).unescape() if more > 0 else ""
+    return ", ".join(names[:NAMED_AT_MOST]) + rest
+
+
+_QUESTIONS: dict[str, Callable[[Facts], Answer]] = {
+    "deadline": _tell_deadline,
+    "status": _tell_status,
+    "missing": _tell_missing,
+    "evidence": _tell_of_evidence,
+    "points": _tell_points,
+    "late": _tell_late,
+    "unit": _tell_unit,
+    "turnout": _tell_turnout,
+    "meeting": _tell_meeting,
+    "offices": _tell_offices,
+}
+
+
+@with_args
+def answer_question(turn: Turn, question: str, unit_id: int = 0) -> Screen:
+    """Answer a question about the cluster at hand, or about one of its units."""
+    facts = Facts(turn)
+    if question not in _QUESTIONS or not facts.cluster:
+        raise UnknownButton
+    facts.named_unit = unit_id
+    sentence, way = _QUESTIONS[question](facts)
+    route = pack("ask.answer", *turn.args)
+    return say(sentence, [way], turn.t, route=route)
+
+
+ROUTES = {"ask.answer": answer_question}

@@ -1,0 +1,200 @@
+"""Decide what a typed text is: the answer to the open question, a control word, or a request.
+
+A request only ever leads to a route that shows or asks. It presses nothing that changes data.
+"""
+
+import zlib
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass, replace
+
+from markupsafe import Markup
+
+from handlers.asking import grammar
+from handlers.asking.answers import answer_question
+from handlers.asking.facts import FEATURES, RIGHTS, Facts
+from handlers.asking.fields import FieldKind, classify_field, find_threshold
+from handlers.asking.grammar import Control
+from handlers.asking.reply_view import explain_words, list_examples, say, say_aside
+from handlers.asking.request import Request, read_request, read_words
+from handlers.asking.spelling import Words
+from handlers.route import unpack
+from handlers.screen import Button, Screen, button, lines, plain
+from handlers.turn import Turn
+from handlers.words import office_name
+from models.people.tables import Office
+from models.shared.refusals import NotUnderstood, StaleCard
+from models.shared.text import WORDS_AT_MOST
+
+HOME = "home.show"
+TYPED = "typed-request"
+"""The key under which a card keeps a text until its writer has said what it is."""
+
+
+@dataclass(frozen=True, slots=True)
+class Place:
+    """The screen on which a text was typed."""
+
+    route: str
+    asks: str
+    buttons: Sequence[Button]
+    """Those that only show something."""
+    choices: Sequence[str]
+    """The labels of all others."""
+    takes_date: bool
+    holds_input: bool
+    """Leaving it would lose something that is not confirmed."""
+    redraw: Callable[[], Screen]
+
+    @property
+    def is_ballot(self) -> bool:
+        """Whether a text typed here may tell of a vote."""
+        return self.route.startswith("ballot.")
+
+
+def interpret(turn: Turn, place: Place) -> str | Screen | None:
+    """Return the route to open, or the reply; None if the text answers the open question.
+
+    Raises NotUnderstood for what can only be meant for the screen, which asks for nothing.
+    """
+    words = read_words(turn.text)
+    control = grammar.find_control(words)
+    if control and (found := _obey(turn, place, control)):
+        return found
+    if place.asks:
+        return None if control else _catch_request(turn, place, words)
+    if route := _find_labelled(place.buttons, words):
+        return route
+    if control or "=" in turn.text or not any(map(str.isalpha, turn.text)):
+        raise NotUnderstood
+    facts = Facts(turn)
+    request = read_request(facts, turn.text)
+    if place.is_ballot and (facts.named_unit or not request.is_sure):
+        raise NotUnderstood
+    if request.is_sure and not place.holds_input:
+        return request.offers[0].to
+    if place.holds_input:
+        return say_aside(place.redraw(), *_word_reply(turn, request))
+    if words in map(read_words, place.choices):
+        raise NotUnderstood
+    return _offer(turn, facts, request)
+
+
+def _obey(turn: Turn, place: Place, control: Control) -> str | Screen | None:
+    t, is_busy = turn.t, bool(place.asks or place.holds_input)
+    match control:
+        case Control.HOME:
+            return HOME
+        case Control.BACK | Control.CANCEL:
+            back = [x.to for x in place.buttons if x.role == "back" or x.label.startswith("◀")]
+            return back[-1] if back else HOME
+        case Control.SKIP:
+            skips = (
+                x for x in place.buttons if grammar.find_control(read_words(x.label)) is control
+            )
+            sentence = t("Nothing was saved. Choose a button, or type “back”.")
+            return next((each.to for each in skips), "") or place.redraw().noticing(sentence)
+        case Control.HELP:
+            return place.redraw().noticing(explain_words(t)) if is_busy else "help.show"
+        case Control.THANKS if not place.asks:
+            return place.redraw().noticing(t("You are welcome."))
+    return None
+
+
+def _find_labelled(buttons: Sequence[Button], words: Words) -> str:
+    named = {each.to for each in buttons if words and read_words(each.label) == words}
+    return named.pop() if len(named) == 1 and not "".join(words).isdecimal() else ""
+
+
+def _catch_request(turn: Turn, place: Place, words: Words) -> str | Screen | None:
+    """Keep a request out of the open field; the question stays on screen."""
+    text, line = turn.text.strip(), f" {' '.join(words)} "
+    if not words or text[0].isdigit() or any(sign in text for sign in ("=", "\n", "@", "://")):
+        return None
+    if route := _find_labelled([each for each in place.buttons if each.role == "link"], words):
+        return route
+    labels = (*place.choices, *(each.label for each in place.buttons if each.role == "choice"))
+    if any(line in f" {' '.join(read_words(label))} " for label in labels):
+        return None
+    field = classify_field(place.asks, takes_date=place.takes_date)
+    threshold = find_threshold(field, text, words)
+    if threshold is None or (request := read_request(Facts(turn), text)).score < threshold:
+        return None
+    sentence, ways = _word_reply(turn, request)
+    screen = place.redraw()
+    if field is not FieldKind.VALUE:
+        sentence = lines(sentence, turn.t("“%(text)s” was not saved.", text=plain(text)))
+        ways = [
+            *ways,
+            button(turn.t("Use it as my answer"), "ask.keep", digest_text(place.asks + turn.text)),
+        ]
+        screen = replace(screen, kept={**screen.kept, TYPED: [place.asks, turn.text]})
+    return say_aside(screen, sentence, ways)
+
+
+def digest_text(text: str) -> str:
+    """Return a short name that ties a confirming button to the text that was read back."""
+    return f"{zlib.crc32(text.encode()):08x}"
+
+
+def keep_as_answer(answers: Mapping[str, Callable[[Turn], Screen]], turn: Turn) -> Screen:
+    """Give the text that was read back to the question on which it was typed."""
+    kept = dict(turn.kept)
+    asks, text = kept.pop(TYPED, ("", ""))
+    if not asks or digest_text(asks + text) != turn.word(0):
+        raise StaleCard
+    name, args = unpack(asks)
+    return answers[name](replace(turn, args=args, text=text, kept=kept))
+
+
+def _word_reply(turn: Turn, request: Request) -> tuple[Markup, list[Button]]:
+    t, offers = turn.t, list(request.offers)
+    if request.is_refusal:
+        return t("All right, nothing has been done."), []
+    if request.barred:
+        target, lack = request.barred
+        return _explain_lack(turn, t.pick(target.vi, target.en), lack), offers[:2]
+    if not offers:
+        return lines(t("I did not understand that."), list_examples(t)), []
+    if not request.is_sure:
+        return t("Did you mean one of these?"), offers
+    name, args = unpack(offers[0].to)
+    if name != "ask.answer":
+        return t("That is on another screen."), offers[:1]
+    answer = answer_question(replace(turn, args=args))
+    return answer.text, list(answer.rows[0])
+
+
+def _explain_lack(turn: Turn, what: str, lack: str) -> Markup:
+    if lack in RIGHTS:
+        return turn.t("“%(what)s” is for those who run the cluster.", what=what)
+    if lack in FEATURES:
+        return turn.t("“%(what)s” is not switched on in this cluster.", what=what)
+    if lack == "named_item":
+        return turn.t("I did not find that item in the criteria table.")
+    return turn.t("“%(what)s” is not available just now.", what=what)
+
+
+def _offer(turn: Turn, facts: Facts, request: Request) -> Screen:
+    sentence, ways = _word_reply(turn, request)
+    # While a vote is open, a stray sentence may well be somebody's choice.
+    kept = {} if facts.votes or len(turn.text) > WORDS_AT_MOST else {TYPED: ["", turn.text]}
+    if facts.seat and not facts.look_up("run") and not request.is_refusal:
+        head = office_name(Office.HEAD, facts.seat.cluster_kind, turn.t)
+        words = turn.t("Ask the %(head)s", head=head)
+        if not any(each.to.startswith("ask.head:") for each in ways):
+            ways.append(button(words, "ask.head", facts.cluster, role="link"))
+    return say(sentence, ways, turn.t, route="ask.offer", kept=kept)
+
+
+def show_offers(turn: Turn) -> Screen:
+    """Draw the reply to a text again; without the text, say what can be asked."""
+    _, text = turn.kept.get(TYPED, ("", ""))
+    facts = Facts(turn)
+    if not text:
+        return say(list_examples(turn.t), [], turn.t, route="ask.offer")
+    return _offer(
+        replace(turn, text=text), facts, replace(read_request(facts, text), is_sure=False)
+    )
+
+
+ROUTES = {"ask.offer": show_offers}

@@ -1,0 +1,190 @@
+"""What decides where a request leads for this person now. Each fact is read at most once."""
+
+from datetime import date
+from functools import cached_property
+
+from handlers.asking.intents import Target
+from handlers.screen import Button, button
+from handlers.turn import Turn
+from models.people.access import Right, has
+from models.people.queries.features import load_features
+from models.people.queries.members import MemberUnit, member_units
+from models.people.rules.features import Feature
+from models.scoring import access
+from models.scoring.queries.board import latest_period, periods_of, sheet_of
+from models.scoring.queries.sheet import SheetStatus, sheet_status
+from models.scoring.rules.stages import Stage
+from models.scoring.tables import Period, PeriodCode, SheetState
+from models.shared.days import local_date
+from models.voting.queries.agenda import sessions_of
+from models.voting.queries.running import Progress, open_in
+from models.year.queries.meeting import Listed, invited_ids, meeting_for, meetings_of
+from models.year.rules.meeting import review_year
+
+RIGHTS = {each.name.lower(): each for each in Right}
+FEATURES = {each.value: each for each in Feature}
+STAGES = {each.value: each for each in Stage}
+YEAR_END_REPORTS_FROM = 9
+"""The month."""
+
+
+class Facts:
+    """The names that `requests.toml` may use: these attributes, rights, features and stages."""
+
+    def __init__(self, turn: Turn) -> None:
+        self.turn, self.session = turn, turn.session
+        self.seat = None if turn.me.body else turn.me.seat
+        self.cluster = self.seat.cluster_id if self.seat else 0
+        self.unit = self.seat.unit_id if self.seat else None
+        self.year = review_year(turn.today)
+        self.has_bells = turn.by_page and bool(turn.bells)
+        self.named_unit = self.named_item = 0
+        """The id of the unit and the number of the item that the request names."""
+
+    def look_up(self, name: str) -> object:
+        """Return a fact; it is false where the thing does not exist or is not allowed."""
+        if name in RIGHTS:
+            return self.seat is not None and has(self.seat, RIGHTS[name])
+        if name in FEATURES:
+            return FEATURES[name] in self._features
+        if name in STAGES:
+            return self.latest is not None and self.latest.stage is STAGES[name]
+        return getattr(self, name)
+
+    def find_lack(self, target: Target) -> str:
+        """Return the first of a target's needs that is not met; empty if all are."""
+        return next((name for name in target.needs if not self.look_up(name)), "")
+
+    def make_button(self, target: Target) -> Button:
+        """Return the button to a target whose needs are met."""
+        route = target.to.format_map({name: self.look_up(name) for name in target.needs})
+        return button(self.turn.t.pick(target.vi, target.en), *route.split(":"))
+
+    @cached_property
+    def _features(self) -> frozenset[Feature]:
+        return load_features(self.session, self.cluster) if self.cluster else frozenset()
+
+    @cached_property
+    def units(self) -> tuple[MemberUnit, ...]:
+        """The cluster's units."""
+        return member_units(self.session, self.cluster, self.turn.today)
+
+    @cached_property
+    def latest(self) -> Period | None:
+        """The period that was opened last."""
+        return latest_period(self.session, self.cluster)
+
+    @property
+    def period(self) -> int | None:
+        """Its id."""
+        return self.latest.id if self.latest else None
+
+    @property
+    def running(self) -> bool:
+        """Its sheets may still change."""
+        return self.latest is not None and self.latest.stage.is_running
+
+    @property
+    def fixed(self) -> bool:
+        """Its table is agreed."""
+        return self.latest is not None and self.latest.stage.is_fixed
+
+    @cached_property
+    def table(self) -> int | None:
+        """The id of the latest period whose score table the person may read."""
+        early = Stage.APPRAISAL if self.look_up("see_points") else None
+        periods = periods_of(self.session, self.cluster)
+        return next((x.id for x in periods if x.stage.is_open or x.stage is early), None)
+
+    @cached_property
+    def sheet(self) -> int | None:
+        """The id of the own unit's sheet in the latest period."""
+        return sheet_of(self.session, self.period, self.unit) if self.period and self.unit else None
+
+    @cached_property
+    def named_sheet(self) -> int | None:
+        """The id of the named unit's sheet in the latest period."""
+        wanted = self.period and self.named_unit
+        return sheet_of(self.session, self.period or 0, self.named_unit) if wanted else None
+
+    @cached_property
+    def status(self) -> SheetStatus | None:
+        """Where the own sheet stands."""
+        turn = self.turn
+        if not self.sheet:
+            return None
+        return sheet_status(
+            access.own_sheet(self.session, turn.me, self.sheet, turn.today), turn.now
+        )
+
+    @property
+    def unsent(self) -> bool:
+        """The own sheet has not been handed in."""
+        return self.status is not None and self.status.state != SheetState.SUBMITTED
+
+    @property
+    def sent(self) -> bool:
+        """The own sheet has been handed in."""
+        return self.status is not None and not self.unsent
+
+    @cached_property
+    def _meetings(self) -> list[Listed]:
+        found = meetings_of(self.session, self.cluster, self.turn.now, runs=False)
+        return [each for each in found if not each.is_cancelled]
+
+    @cached_property
+    def coming(self) -> Listed | None:
+        """Today's meeting, or else the next that has been called."""
+        ahead = (x for x in self._meetings if local_date(x.starts_at) >= self.turn.today)
+        return min(ahead, key=lambda each: each.starts_at, default=None)
+
+    @property
+    def meeting(self) -> int | None:
+        """Its id."""
+        return self.coming.meeting_id if self.coming else None
+
+    @property
+    def ahead(self) -> bool:
+        """It has not begun."""
+        return self.coming is not None and self.coming.starts_at > self.turn.now
+
+    @property
+    def invited(self) -> bool:
+        """The own unit is invited to it."""
+        found = self.meeting and meeting_for(self.session, self.turn.me, self.meeting)
+        return self.unit in invited_ids(self.session, found) if found else False
+
+    @property
+    def held(self) -> int | None:
+        """The id of the meeting that began last."""
+        past = (each for each in self._meetings if each.starts_at <= self.turn.now)
+        last = max(past, key=lambda each: each.starts_at, default=None)
+        return last.meeting_id if last else None
+
+    @cached_property
+    def votes(self) -> list[Progress]:
+        """The open votes, the one that closes first in front."""
+        return open_in(self.session, self.cluster, self.turn.now)
+
+    @property
+    def vote(self) -> int | None:
+        """The id of that one."""
+        return self.votes[0].motion_id if self.votes else None
+
+    @property
+    def voting(self) -> int | None:
+        """The id of its session."""
+        return self.votes[0].session_id if self.votes else None
+
+    @cached_property
+    def voted(self) -> int | None:
+        """The id of the latest session in which a vote was opened."""
+        return next(
+            (x.session_id for x in sessions_of(self.session, self.cluster) if x.opened), None
+        )
+
+    @property
+    def half(self) -> str:
+        """The code of the half of the year on which units report next."""
+        is_early = self.turn.today < date(self.year, YEAR_END_REPORTS_FROM, 1)
+        return (PeriodCode.MID_YEAR if is_early else PeriodCode.YEAR_END).value

@@ -1,0 +1,70 @@
+"""How sure the matcher must be before a text in an open field is taken for a request.
+
+Stopping a real answer costs one tap; storing a request costs a wrong name or report. So the bar is
+low, except where the product's own terms are usual answers.
+"""
+
+from enum import Enum, auto
+
+from handlers.asking import grammar
+from handlers.asking.names import find_item_code
+from handlers.asking.spelling import Words
+
+
+class FieldKind(Enum):
+    """What a field takes."""
+
+    VERBATIM = auto()
+    """Any sentence: a question to the head, an opinion on a ballot."""
+    MESSAGE = auto()
+    """Words for others, often a question or an order, which are shown again before they count."""
+    TITLE = auto()
+    REASON = auto()
+    NAME = auto()
+    VALUE = auto()
+    """A number, a date or a code: no sentence."""
+    TEXT = auto()
+
+
+_ROUTES = {
+    FieldKind.VERBATIM: "ask. ballot.",
+    FieldKind.MESSAGE: "quick. announce.typed announce.corrected appraisal.asked agenda.typed"
+    " agenda.lines consult. agreement.typed agreement.changed transcript.",
+    FieldKind.TITLE: "agenda. basis. calendar.theme meeting.typed movement.typed outline. rules."
+    " outside.named practice.typed registration.titled registration.typed units.name evidence."
+    " filing. honours.sourced honours.decided handover.added",
+    FieldKind.NAME: "settings.named people. moving. invited.named rollcall.name",
+    FieldKind.VALUE: "sheet.typed appraisal.typed cross.typed proxy.typed tellers.typed"
+    " ranking.imagined bells. settings.zone",
+    FieldKind.REASON: "appraisal. approval. board. cross. explaining. agreeing. objections. voting."
+    " meeting.why announce.why movement.why invited. extension. registration. honours."
+    " agreement.said rollcall.said tellers.words",
+}
+"""Beginnings of the routes that take the answers; the first that fits counts."""
+LOW, MIDDLE, HIGH = 0.2, 0.38, 0.72
+LONGEST_BARE = 10
+"""Words of a request that has the form neither of a question nor of a command."""
+
+
+def classify_field(asks: str, *, takes_date: bool) -> FieldKind:
+    """Return the kind of the field whose answer goes to this route."""
+    kinds = (kind for kind, routes in _ROUTES.items() if asks.startswith(tuple(routes.split())))
+    return FieldKind.VALUE if takes_date else next(kinds, FieldKind.TEXT)
+
+
+def find_threshold(field: FieldKind, text: str, words: Words) -> float | None:
+    """Return the score from which this text is a request; None if it never is."""
+    is_addressed = grammar.is_addressed(text, words)
+    if field in (FieldKind.VERBATIM, FieldKind.MESSAGE):
+        return HIGH if is_addressed and field is FieldKind.MESSAGE else None
+    if field is FieldKind.NAME:
+        return None if text.istitle() and " " in text and "?" not in text else LOW
+    if is_addressed:
+        return 0.0 if field is FieldKind.TEXT and text.endswith("?") else LOW
+    has_figure = any(map(str.isdigit, text)) and not find_item_code(text)
+    is_prose = has_figure or text.endswith(".") or "“" in text or len(words) > LONGEST_BARE
+    if grammar.is_imperative(words) and "nham" not in words:  # “gửi nhầm” is a reason
+        return LOW if field is FieldKind.TEXT and not is_prose else MIDDLE
+    if field is FieldKind.TITLE or is_prose or grammar.is_statement(words):
+        return None
+    return HIGH if field is FieldKind.REASON else MIDDLE

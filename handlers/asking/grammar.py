@@ -1,0 +1,91 @@
+"""Recognise control words, questions, commands and negations by their form alone."""
+
+import re
+from enum import Enum, auto
+
+from handlers.asking.spelling import Words
+
+
+class Control(Enum):
+    """A text that is about the conversation itself."""
+
+    CANCEL = auto()
+    BACK = auto()
+    SKIP = auto()
+    HELP = auto()
+    HOME = auto()
+    THANKS = auto()
+    YES_OR_NO = auto()
+
+
+_CONTROLS = {
+    Control.CANCEL: r"(thoi )?(huy( bo)?|thoat( ra)?|dung lai|khong (lam|nhap) nua)|thoi( khoi)?"
+    r"|cancel|stop|quit|exit|never ?mind",
+    Control.BACK: r"(quay|tro|lui) (lai|ve)( buoc truoc| trang truoc)?|lui|(go )?back",
+    Control.SKIP: r"(tam )?bo qua( muc nay| cau nay| buoc nay)?|(de|lam) sau"
+    r"|(muc|cau) (tiep( theo)?|sau)|tiep( theo)?|skip( it| this)?|next|later",
+    Control.HELP: r"tro giup|giup( do| toi)?|huong dan|(toi )?khong hieu|help( me)?",
+    Control.HOME: r"(ve |quay ve )?(trang|man hinh) (chu|chinh|dau)|menu|(go )?home",
+    Control.THANKS: r"(ok |vang |xin )?cam on( nhieu| bot| em| ban| dong chi)?|thanks?( you)?|tks"
+    r"|tam biet|bye",
+    Control.YES_OR_NO: r"vang|da|co|u|uh|ok|oke|okay|duoc|dung( roi)?|roi|khong|chua|yes|no"
+    r"|xac nhan|dong y",
+}
+_CONTROL = re.compile("|".join(f"(?P<{x.name}>{words})" for x, words in _CONTROLS.items()))
+_QUESTION = re.compile(
+    r"\b(khi nao|ngay nao|bao nhieu|bao lau|o dau|cho nao|lam sao|the nao|tai sao|don vi nao"
+    r"|may (gio|diem|ngay|muc|don vi)|(thu|hang|ngay) may|(la|lam|thieu|nhung|viec|co) gi)\b"
+    r"|^(ai|con ai|nhung ai|sao|who|whos|what|whats|when|where|which|how|why|did|can i|is|are)\b"
+    r"| (chua|khong|gi|nao|ai|sao)$"
+)
+_COMMAND = re.compile(
+    r"^((toi|minh|em|anh|chi) )?(muon|cho (toi|minh|em|xem|xin))\b"
+    r"|^(xem|tai(?! lieu| sao)|show|open|download|i (want|need|would))\b"
+)
+_IMPERATIVE = re.compile(
+    r"^(nop|gui|nhac|mo(?! hinh)|tao|cham|sua|doi|xoa|rut|moi|in|xuat|them|huy|chot|khoa|vao|xin|ky"
+    r"|bo phieu|bieu quyet|gia han|submit|send|remind|create|start|change|cancel|add|vote)\b"
+)
+_STATEMENT = re.compile(
+    r"^(don vi )?(da|chua|khong|chi de|thieu|theo|do|vi|sai|de nghi|hoan thanh|dat"
+    r"|can cu|trung|thay bang|cung)\b"
+)
+_SUBJECT = r"^(?:(?:thoi|don vi|toi|minh|em|anh|chi|xin|i|we) )*"
+_REFUSAL = re.compile(
+    _SUBJECT + r"((dung|khoi) (co|can|voi|nhac|nop|gui|mo|xoa|nhan|bao|khoa|chot|huy|tao|cong|moi)"
+    r"|khoan|(khong|chua) (can|muon|phai|voi|dinh)|dont|do not|no need|never)\b"
+    r"|^(thoi |toi )*khong .* (nua|dau)$"
+)
+_NEGATION = re.compile(_SUBJECT + r"(khong|chua|dung|not|no|cannot|cant)\b")
+
+
+def find_control(words: Words) -> Control | None:
+    """Return the control that these words are, as a whole."""
+    found = _CONTROL.fullmatch(" ".join(words))
+    return Control[found.lastgroup] if found and found.lastgroup else None
+
+
+def is_addressed(text: str, words: Words) -> bool:
+    """Say whether a text has the form of a question or of a command."""
+    line = " ".join(words)
+    return text.rstrip().endswith("?") or bool(_QUESTION.search(line) or _COMMAND.search(line))
+
+
+def is_imperative(words: Words) -> bool:
+    """Say whether the words begin with a verb for something that is done here."""
+    return bool(_IMPERATIVE.search(" ".join(words)))
+
+
+def is_statement(words: Words) -> bool:
+    """Say whether the words begin as a reason or a report does: “đã …”, “thiếu …”, “theo …”."""
+    return bool(_STATEMENT.search(" ".join(words)))
+
+
+def is_refusal(words: Words) -> bool:
+    """Say whether the words ask that something not be done: “đừng nhắc”, “chưa muốn nộp”."""
+    return bool(_REFUSAL.search(" ".join(words)))
+
+
+def is_negated(words: Words) -> bool:
+    """Say whether the words begin with any negation."""
+    return is_refusal(words) or bool(_NEGATION.search(" ".join(words)))

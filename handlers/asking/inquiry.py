@@ -1,0 +1,183 @@
+"""A question to the head, and the head's reply. Each is read back before it is sent."""
+
+from collections.abc import Mapping
+from dataclasses import replace
+from typing import Any
+
+from markupsafe import Markup
+
+from handlers.arguments import with_args
+from handlers.asking.conversation import TYPED, digest_text
+from handlers.i18n import Translator
+from handlers.layout import Layout, Status
+from handlers.paging import page_menu
+from handlers.route import pack
+from handlers.screen import Button, Screen, blocks, button, compose, lines, plain
+from handlers.turn import Turn
+from handlers.words import bold, comrade, home_button, office_name, quote
+from models.people.access import Right, may, seat_in
+from models.people.actions.inquiries import ask_head, reply_to
+from models.people.queries.inquiries import InquiryState, list_inquiries, load_inquiry
+from models.people.refusals import NotForYou
+from models.people.tables import Office
+from models.shared.refusals import StaleCard
+from models.shared.text import many_lines
+
+
+def _name_head(turn: Turn, cluster_id: int) -> Markup:
+    return office_name(Office.HEAD, seat_in(turn.me, cluster_id).cluster_kind, turn.t)
+
+
+def _lead_home(t: Translator) -> tuple[Button]:
+    return (replace(home_button(t), role="back"),)
+
+
+def _find_unsent(turn: Turn, asks: str) -> str:
+    """Return the text that was typed for this question and is not sent yet."""
+    typed_for, text = turn.kept.get(TYPED, ("", ""))
+    return str(text) if typed_for == asks else ""
+
+
+def _draw_question(turn: Turn, cluster_id: int, text: str) -> Screen:
+    t, asks = turn.t, pack("ask.typed", cluster_id)
+    layout = Layout(
+        t("Ask the %(head)s", head=_name_head(turn, cluster_id)),
+        body=text and quote(text),
+        question=t("Send this, or type it anew.") if text else t("Type your question."),
+        footnote=t("It is sent with your name. The reply comes here."),
+    )
+    send = button(
+        t("Send the question"), "ask.send", cluster_id, digest_text(text), style="primary"
+    )
+    rows = ((send,), _lead_home(t)) if text else (_lead_home(t),)
+    kept = {TYPED: ["", text]} if text else {}
+    return compose(layout, rows, route=pack("ask.head", cluster_id), asks=asks, kept=kept)
+
+
+@with_args
+def show_question(turn: Turn, cluster_id: int) -> Screen:
+    """Ask for the question, or read back the text that was not understood."""
+    return _draw_question(turn, cluster_id, _find_unsent(turn, ""))
+
+
+@with_args
+def take_question(turn: Turn, cluster_id: int) -> Screen:
+    """Read a typed question back."""
+    return _draw_question(turn, cluster_id, many_lines(turn.text))
+
+
+@with_args
+def send_question(turn: Turn, cluster_id: int, digest: str) -> Screen:
+    """Send the question that was read back."""
+    text = _find_unsent(turn, "")
+    if not text or digest_text(text) != digest:
+        raise StaleCard
+    inquiry_id = ask_head(turn.session, turn.me, cluster_id, text, turn.now)
+    return _draw_inquiry(turn, inquiry_id).noticing(turn.t("✅ The question has been sent."))
+
+
+def _quote_exchange(found: InquiryState, t: Translator) -> Markup:
+    return lines(quote(found.text), found.reply and lines(bold(t("The reply:")), found.reply))
+
+
+def _name_asker(found: InquiryState, t: Translator) -> Markup:
+    return Markup(" · ").join(filter(None, (comrade(found.asker, t), found.unit)))
+
+
+def _describe_state(found: InquiryState, t: Translator) -> Status:
+    return Status(t("Replied"), "good") if found.reply else Status(t("No reply yet"), "waiting")
+
+
+def _draw_inquiry(turn: Turn, inquiry_id: int, reply: str = "") -> Screen:
+    t, found = turn.t, load_inquiry(turn.session, turn.me, inquiry_id, turn.today)
+    replies = not found.reply and may(turn.me, found.cluster_id, Right.RUN)
+    reply, asks = reply if replies else "", pack("ask.drafted", inquiry_id) if replies else ""
+    prompt = t("Send this, or type it anew.") if reply else t("Type your reply.")
+    layout = Layout(
+        t("Question to the %(head)s", head=_name_head(turn, found.cluster_id)),
+        context=_name_asker(found, t),
+        status=_describe_state(found, t),
+        body=_quote_exchange(replace(found, reply=reply or found.reply), t),
+        question=prompt if replies else "",
+    )
+    send = button(t("Send the reply"), "ask.reply", inquiry_id, digest_text(reply), style="primary")
+    back = (button(t("Questions and replies"), "ask.list", found.cluster_id, role="back"),)
+    return compose(
+        layout,
+        ((send,), back) if reply else (back,),
+        route=pack("ask.inquiry", inquiry_id),
+        topic=f"inquiry:{inquiry_id}",
+        asks=asks,
+        kept={TYPED: [asks, reply]} if reply else {},
+    )
+
+
+@with_args
+def show_inquiry(turn: Turn, inquiry_id: int) -> Screen:
+    """Show a question with its reply; ask the head for one."""
+    return _draw_inquiry(turn, inquiry_id, _find_unsent(turn, pack("ask.drafted", inquiry_id)))
+
+
+@with_args
+def take_reply(turn: Turn, inquiry_id: int) -> Screen:
+    """Read the head's reply back."""
+    found = load_inquiry(turn.session, turn.me, inquiry_id, turn.today)
+    if not may(turn.me, found.cluster_id, Right.RUN):
+        raise NotForYou
+    return _draw_inquiry(turn, inquiry_id, many_lines(turn.text))
+
+
+@with_args
+def send_reply(turn: Turn, inquiry_id: int, digest: str) -> Screen:
+    """Send the reply that was read back."""
+    text = _find_unsent(turn, pack("ask.drafted", inquiry_id))
+    if not text or digest_text(text) != digest:
+        raise StaleCard
+    reply_to(turn.session, turn.me, inquiry_id, text, turn.now)
+    return _draw_inquiry(turn, inquiry_id).noticing(turn.t("✅ The reply has been sent."))
+
+
+@with_args
+def show_list(turn: Turn, cluster_id: int, page: int = 0) -> Screen:
+    """List my questions; for the head, everybody's."""
+    t, is_head = turn.t, may(turn.me, cluster_id, Right.RUN)
+    found = [
+        button(
+            plain(
+                f"{'✓ ' if x.reply else ''}{x.unit + ': ' if is_head and x.unit else ''}{x.text}"
+            ),
+            "ask.inquiry",
+            x.inquiry_id,
+            role="menu",
+            badge=_describe_state(x, t),
+        )
+        for x in list_inquiries(turn.session, turn.me, cluster_id, turn.today)
+    ]
+    shown = page_menu(found, max(page, 0), "ask.list", cluster_id)
+    words = t("Ask the %(head)s", head=_name_head(turn, cluster_id))
+    new = () if is_head else ((button(words, "ask.head", cluster_id, style="primary"),),)
+    layout = Layout(t("Questions and replies"), body="" if found else t("Nothing is here yet."))
+    rows = (*new, *((each,) for each in shown.rows), *shown.turning, _lead_home(t))
+    return compose(layout, rows, route=shown.route)
+
+
+def write_question_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
+    """Bring the head a question, unless a colleague has replied already."""
+    t, found = turn.t, load_inquiry(turn.session, turn.me, params["inquiry"], turn.today)
+    if found.reply:
+        return None
+    text = lines(t("💬 %(who)s asks:", who=_name_asker(found, t)), quote(found.text))
+    return Screen(text, ((button(t("Write a reply"), "ask.inquiry", found.inquiry_id),),))
+
+
+def write_reply_letter(turn: Turn, params: Mapping[str, Any]) -> Screen:
+    """Bring the reply to who asked."""
+    t, found = turn.t, load_inquiry(turn.session, turn.me, params["inquiry"], turn.today)
+    title = t("💬 The %(head)s has replied.", head=_name_head(turn, found.cluster_id))
+    return Screen(blocks(title, _quote_exchange(found, t)))
+
+
+ROUTES = {"ask.head": show_question, "ask.inquiry": show_inquiry, "ask.list": show_list}
+ACTS = {"ask.send": send_question, "ask.reply": send_reply}
+ANSWERS = {"ask.typed": take_question, "ask.drafted": take_reply}
+LETTERS = {"inquiry": write_question_letter, "inquiry-reply": write_reply_letter}

@@ -1,0 +1,60 @@
+"""Load what can be asked for from the `requests.toml` beside each subject's handlers."""
+
+import re
+import tomllib
+from dataclasses import dataclass
+from functools import cache
+from pathlib import Path
+from typing import Any
+
+from handlers.asking.matcher import Matcher
+
+UNIT, ITEM = "xunit", "xitem"
+"""The words that stand for a unit's name and an item's code, in examples and in requests."""
+
+
+@dataclass(frozen=True, slots=True)
+class Target:
+    """A screen that serves an intent. `needs` and the `{names}` in `to` are those of `Facts`."""
+
+    to: str
+    vi: str
+    en: str
+    needs: tuple[str, ...]
+
+
+@dataclass(frozen=True, slots=True)
+class Intent:
+    """Something that people ask for. The first target whose needs are met serves it."""
+
+    targets: tuple[Target, ...]
+    phrases: tuple[str, ...]
+
+
+@cache
+def load_intents() -> dict[str, Intent]:
+    """Return all intents by name."""
+    return {
+        name: Intent(tuple(map(_read_target, entry["opens"])), _read_phrases(entry["phrases"]))
+        for path in sorted(Path(__file__).parent.parent.glob("*/requests.toml"))
+        for name, entry in tomllib.loads(path.read_text("utf-8")).items()
+    }
+
+
+@cache
+def load_matcher() -> Matcher:
+    """Return the index of all example phrases; it is built at the first request."""
+    concepts = tomllib.loads(Path(__file__).with_name("concepts.toml").read_text("utf-8"))
+    return Matcher(
+        {name: intent.phrases for name, intent in load_intents().items()},
+        {name: terms.split(", ") for name, terms in concepts.items()},
+    )
+
+
+def _read_target(entry: dict[str, Any]) -> Target:
+    needs = (*entry.get("if", "").split(), *re.findall(r"{(\w+)}", entry["to"]))
+    return Target(entry["to"], entry["vi"], entry["en"], needs)
+
+
+def _read_phrases(text: str) -> tuple[str, ...]:
+    return tuple(each.strip().format(unit=UNIT, item=ITEM) for each in re.findall(r"[^|\n]+", text))

@@ -1,0 +1,171 @@
+"""Rank intents by how much a sentence resembles their example phrases.
+
+Words, concepts and pairs of each are weighed by rarity (TF-IDF). An intent's score is the
+mean of two cosines: to its nearest example, and to the centre of all its examples.
+"""
+
+import math
+from collections import Counter, defaultdict
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from itertools import combinations, pairwise
+from typing import NamedTuple
+
+from handlers.asking.spelling import Words, drop_courtesies, is_syllable, split_words
+
+Vector = dict[str, float]
+Postings = dict[str, list[tuple[int, float]]]
+
+PAIR_WEIGHT = 0.6
+CONCEPT_WEIGHT = 2.0
+CONCEPT_PAIR_WEIGHT = 0.9
+FILLER_WEIGHT = 0.35
+UNKNOWN_WEIGHT = 0.5
+"""Of a word or pair that no example has: it lowers every score."""
+_FILLERS = frozenset(
+    split_words(
+        "toi minh em anh chi cho cua la co khong duoc thi ma va voi de nay do cai mot cac nhung "
+        "muon can xem vao roi the nao sao lam o ve ra xin phan ben gio bay dang se hay vay a an i "
+        "me to of is are do does did can for in on at it this that want need would like let show "
+        "see what how s "
+    )
+)
+LONGEST_TERM = 4
+SHORTLIST = 10
+"""Intents whose examples are compared one by one."""
+SHORTEST_CORRECTED = 3
+"""Letters of a word; a shorter one is a single slip away from too many others."""
+
+
+class Match(NamedTuple):
+    """An intent with its score from 0 to 1, and the example that came nearest."""
+
+    intent: str
+    score: float
+    example: Words
+
+
+class Matcher:
+    """An index of example phrases by intent."""
+
+    def __init__(
+        self, phrases: Mapping[str, Sequence[str]], concepts: Mapping[str, Sequence[str]]
+    ) -> None:
+        terms = [(name, split_words(x)) for name, each in concepts.items() for x in each]
+        self._concepts: dict[Words, list[str]] = {}
+        for name, term in terms:
+            self._concepts.setdefault(term, []).append(name)
+        self._intents = list(phrases)
+        spelt = [(n, split_words(x)) for n, each in enumerate(phrases.values()) for x in each]
+        self._examples = [(n, drop_courtesies(words)) for n, words in spelt]
+        self._exact = {words: n for n, words in self._examples}
+        self._counts = Counter(word for _, words in (*spelt, *terms) for word in words)
+        self._pairs = Counter(pair for _, words in (*spelt, *terms) for pair in pairwise(words))
+        self._neighbours = defaultdict(list)
+        for word in self._counts:
+            for shorter in _list_deletions(word):
+                self._neighbours[shorter].append(word)
+
+        features = [self._count_features(words) for _, words in self._examples]
+        used = {(n, x) for (n, _), each in zip(spelt, features, strict=True) for x in each}
+        spread = Counter(feature for _, feature in used)
+        self._rarity = {x: math.log(1 + len(phrases) / count) for x, count in spread.items()}
+        self._unknown_rarity = math.log(1 + len(phrases)) * UNKNOWN_WEIGHT
+        self._words: list[list[Words]] = [[] for _ in phrases]
+        vectors: list[list[Vector]] = [[] for _ in phrases]
+        for (n, words), each in zip(self._examples, features, strict=True):
+            self._words[n].append(words)
+            vectors[n].append(self._weigh(each))
+        self._by_example = [_invert(each) for each in vectors]
+        self._by_centre = _invert(map(_find_centre, vectors))
+
+    def split(self, text: str) -> Words:
+        """Return the words of a text, however it was typed."""
+        return split_words(text, self._counts)
+
+    def correct(self, words: Words) -> Words:
+        """Replace an unknown word by a known one that is one slip away and fits its neighbours."""
+        found = list(words)
+        for n, word in enumerate(words):
+            if word in self._counts or len(word) < SHORTEST_CORRECTED or not word.isalpha():
+                continue
+            before, after = found[n - 1] if n else "", "".join(words[n + 1 : n + 2])
+            fits = {
+                near: self._pairs[before, near] + self._pairs[near, after]
+                for shorter in _list_deletions(word)
+                for near in self._neighbours.get(shorter, ())
+            }
+            best = max(sorted(fits), key=lambda x: (fits[x], self._counts[x]), default=word)
+            if fits.get(best) or (len(word) > SHORTEST_CORRECTED and not is_syllable(word)):
+                found[n] = best
+        return tuple(found)
+
+    def rank(self, words: Words) -> list[Match]:
+        """Return the likeliest intents, the best first."""
+        query, exact = self._weigh(self._count_features(words)), self._exact.get(words)
+        centres = _multiply(query, self._by_centre, len(self._intents))
+        likely = sorted(range(len(centres)), key=lambda n: (n != exact, -centres[n]))[:SHORTLIST]
+        found = []
+        for n in likely:
+            cosines = _multiply(query, self._by_example[n], len(self._words[n]))
+            cosine, example = max(zip(cosines, self._words[n], strict=True))
+            score = 1.0 if n == exact else (cosine + centres[n]) / 2
+            found.append(Match(self._intents[n], score, example))
+        return sorted(found, key=lambda each: -each.score)
+
+    def _count_features(self, words: Words) -> Vector:
+        words = tuple("0" if word.isdecimal() else word for word in words)
+        concepts = sorted(set(self._list_concepts(words)))
+        return {
+            **{" ".join(x): PAIR_WEIGHT for x in pairwise(words) if not _FILLERS.issuperset(x)},
+            **{word: FILLER_WEIGHT if word in _FILLERS else 1.0 for word in words},
+            **{f"@{concept}": CONCEPT_WEIGHT for concept in concepts},
+            **{f"@{a} @{b}": CONCEPT_PAIR_WEIGHT for a, b in combinations(concepts, 2)},
+        }
+
+    def _list_concepts(self, words: Words) -> Iterator[str]:
+        start = 0
+        while start < len(words):
+            terms = (words[start : start + n] for n in range(LONGEST_TERM, 0, -1))
+            term = next((each for each in terms if each in self._concepts), ())
+            yield from self._concepts.get(term, ())
+            start += len(term) or 1
+
+    def _weigh(self, features: Vector) -> Vector:
+        rarity, unknown = self._rarity, self._unknown_rarity
+        return _normalise({x: weight * rarity.get(x, unknown) for x, weight in features.items()})
+
+
+def _find_centre(vectors: Sequence[Vector]) -> Vector:
+    """The square root keeps a word that every example repeats from drowning the others."""
+    sums: Vector = defaultdict(float)
+    for vector in vectors:
+        for feature, weight in vector.items():
+            sums[feature] += weight
+    return _normalise({feature: math.sqrt(weight) for feature, weight in sums.items()})
+
+
+def _list_deletions(word: str) -> Iterator[str]:
+    """Two words are one slip apart if they have one of these in common."""
+    yield word
+    yield from (word[:n] + word[n + 1 :] for n in range(len(word)))
+
+
+def _normalise(vector: Vector) -> Vector:
+    length = math.hypot(*vector.values()) or 1.0
+    return {feature: weight / length for feature, weight in vector.items()}
+
+
+def _invert(vectors: Iterable[Vector]) -> Postings:
+    postings = defaultdict(list)
+    for n, vector in enumerate(vectors):
+        for feature, weight in vector.items():
+            postings[feature].append((n, weight))
+    return dict(postings)
+
+
+def _multiply(query: Vector, postings: Postings, size: int) -> list[float]:
+    products = [0.0] * size
+    for feature, weight in query.items():
+        for n, other in postings.get(feature, ()):
+            products[n] += weight * other
+    return products

@@ -1,0 +1,119 @@
+"""Read a typed sentence as a request: which screens it may mean, and how sure that is."""
+
+from dataclasses import dataclass
+from unicodedata import normalize
+
+from handlers.asking import grammar, names
+from handlers.asking.facts import Facts
+from handlers.asking.intents import ITEM, Target, load_intents, load_matcher
+from handlers.asking.matcher import Match
+from handlers.asking.spelling import Words, drop_courtesies
+from handlers.screen import Button
+from models.criteria.queries import Loaded
+from models.scoring.queries.board import table_for
+
+LONGEST = 200
+"""Characters of a request; a longer text is not matched."""
+SURE, LEAD, POSSIBLE = 0.42, 0.11, 0.17
+"""The score and the lead over the next intent that need no asking back; the least that is shown."""
+OFFERED = 3
+BY_TITLE = 0.6
+"""The score of an item whose title holds the whole request."""
+
+
+@dataclass(frozen=True, slots=True)
+class Request:
+    """What a text may mean for this person."""
+
+    score: float = 0.0
+    """That of the best intent, whether or not the person may use it."""
+    offers: tuple[Button, ...] = ()
+    """Screens that they may open now, the likeliest first."""
+    is_sure: bool = False
+    """The first offer is what was meant."""
+    is_refusal: bool = False
+    """The text asks that something not be done."""
+    barred: tuple[Target, str] | None = None
+    """What was clearly meant but cannot be opened, and the fact that is lacking."""
+    intents: tuple[str, ...] = ()
+    """The one intent that was clearly meant, or the three likeliest, whoever may use them."""
+
+
+def read_words(text: str) -> Words:
+    """Return the words of a text that carry its meaning; none of a text that is too long."""
+    return drop_courtesies(load_matcher().split(text)) if len(text) <= LONGEST else ()
+
+
+def read_request(facts: Facts, text: str) -> Request:
+    """Match a text. The unit and the item that it names are noted in `facts`."""
+    words = read_words(text)
+    matches = [each for each in _rank(facts, text) if each.score >= POSSIBLE] if words else []
+    if not matches:
+        return Request(is_refusal=grammar.is_refusal(words))
+    best = matches[0]
+    # An example such as “không dự họp được” is itself negated, and then means what it says.
+    means_stop = "dừng" in normalize("NFC", text.lower())
+    if grammar.is_refusal(words) and not means_stop and not grammar.is_refusal(best.example):
+        return Request(best.score, is_refusal=True)
+    is_clear = (
+        best.score >= SURE
+        and all(best.score - each.score >= LEAD for each in matches[1:2])
+        and (not grammar.is_negated(words) or grammar.is_negated(best.example))
+    )
+    offers: dict[str, Button] = {}
+    barred = None
+    for match in matches:
+        targets = load_intents()[match.intent].targets
+        if target := next((each for each in targets if not facts.find_lack(each)), None):
+            found = facts.make_button(target)
+            offers.setdefault(found.to, found)
+        elif match is best and is_clear:
+            barred = targets[-1], facts.find_lack(targets[-1])
+        if len(offers) == OFFERED:
+            break
+    intents = tuple(each.intent for each in matches[: 1 if is_clear else OFFERED])
+    is_sure = is_clear and not barred
+    return Request(best.score, tuple(offers.values()), is_sure, barred=barred, intents=intents)
+
+
+def _rank(facts: Facts, text: str) -> list[Match]:
+    """Rank the text as it stands and with names replaced: “kế hoạch” may or may not be a unit."""
+    matcher, text = load_matcher(), normalize("NFC", text)
+    if code := names.find_item_code(text):
+        facts.named_item = _find_number(facts, code[code.lastindex or 0])
+        text = text.replace(code[0], f" {ITEM} ", 1)
+    words = matcher.split(text)
+    corrected = matcher.correct(words)
+    matches = matcher.rank(drop_courtesies(corrected))
+    if unit := names.find_unit(words, facts.units) or names.find_unit(corrected, facts.units):
+        named = matcher.rank(drop_courtesies(matcher.correct(unit[1])))
+        if named[0].score > matches[0].score:
+            facts.named_unit, matches = unit[0], named
+    unnamed = {"unit": not facts.named_unit, "item": not code}
+    matches = [each for each in matches if not unnamed.get(each.intent)]
+    if not code and not facts.named_unit and matches[0].score < BY_TITLE:
+        facts.named_item, share = _find_by_title(facts, drop_courtesies(words))
+        if facts.named_item:
+            matches.append(Match("item", BY_TITLE * share**2, ()))
+    return sorted(matches, key=lambda each: -each.score)
+
+
+def _load_table(facts: Facts) -> Loaded | None:
+    return table_for(facts.session, facts.latest) if facts.latest else None
+
+
+def _find_number(facts: Facts, code: str) -> int:
+    """Return the number of the item with this code; “2.1” does if only one code ends so."""
+    if (loaded := _load_table(facts)) is None:
+        return 0
+    item = loaded.find(code)
+    codes = [item.code] if item else [each for each in loaded.items if each.endswith(f".{code}")]
+    return loaded.number_of[codes[0]] if len(codes) == 1 else 0
+
+
+def _find_by_title(facts: Facts, words: Words) -> tuple[int, float]:
+    if (loaded := _load_table(facts)) is None:
+        return 0, 0.0
+    items = list(loaded.items.values())
+    index, share = names.find_item_by_title(words, [f"{x.name_vi} {x.name_en}" for x in items])
+    return (loaded.number_of[items[index].code], share) if share else (0, 0.0)

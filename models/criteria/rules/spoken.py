@@ -1,0 +1,45 @@
+"""Reduce an answer that is worded as people speak to the figures that the kinds of items read."""
+
+import re
+
+from models.criteria.rules.kinds import RuleKind
+from models.shared.text import fold
+
+_COUNTED = (RuleKind.SUBTRACT, RuleKind.DEDUCTION, RuleKind.BONUS, RuleKind.COUNT)
+_NONE = re.compile(
+    r"(khong|ko|chua)( co| bi| de xay ra| xay ra)?"
+    r"( vi pham| sai pham| loi| lan| truong hop| vu| viec)?( nao| gi)?|none|no violations?"
+)
+_LEAD_IN = (
+    r"^((don vi|chung toi|toi|ket qua|ty le|ti le|tu cham|thuc hien|hoan thanh|vi pham"
+    r"|da|dat|duoc|dc|la|co|bi|we|got|reached|achieved):? )+(?=[0-9])"
+)
+_REWRITES = tuple(
+    (re.compile(pattern), replacement)
+    for pattern, replacement in (
+        (r"^(da|vang),? (?=[0-9])|( (a|nhe|nha|roi|thoi))+[.!]?$|[.!]$", ""),
+        (_LEAD_IN, ""),
+        (r"(?<=[0-9]) ?(phan tram|per ?cent)\b", "%"),
+        (r"(?<=[0-9]) phay (?=[0-9])", ","),
+        (r"(?<=[0-9]) (tren( tong so)?|out of|of) (?=[0-9])", "/"),
+        (r"(?<=%) (so voi )?(ke hoach|chi tieu|du toan)( giao| nam)?$", ""),
+        (r"(?<=[0-9]) (lan )?vi pham$", ""),
+    )
+)
+
+
+def strip_wording(line: str) -> str:
+    """Return “95%” for “đạt 95 phần trăm ạ”, “12/15” for “12 trên 15”; the marks are dropped.
+
+    Words that change the meaning (“chưa đạt 95%”, “trên 95%”, “khoảng”) stay, and are refused.
+    """
+    said = fold(line)
+    for pattern, replacement in _REWRITES:
+        said = pattern.sub(replacement, said)
+    return said
+
+
+def read_spoken(kind: RuleKind, line: str) -> str:
+    """Return the figures of an answer; “không vi phạm” is 0 only where events are counted."""
+    said = strip_wording(line)
+    return "0" if kind in _COUNTED and _NONE.fullmatch(said) else said

@@ -1,0 +1,58 @@
+"""Questions to a cluster's head. Only who asked and the head read them."""
+
+from dataclasses import dataclass
+from datetime import date
+
+from sqlmodel import Session, col, select
+
+from models.people.access import Actor, Right, may, row_for, seat_in
+from models.people.queries.members import unit_names
+from models.people.refusals import NotForYou
+from models.people.tables import Inquiry, Person
+
+LISTED_AT_MOST = 30
+
+
+@dataclass(frozen=True, slots=True)
+class InquiryState:
+    """A question with who asked it, and the reply if there is one."""
+
+    inquiry_id: int
+    cluster_id: int
+    asker: str
+    unit: str
+    text: str
+    reply: str
+
+
+def load_inquiry(session: Session, me: Actor, inquiry_id: int, today: date) -> InquiryState:
+    """Return a question that I asked or may answer. Raises NotForYou."""
+    row = row_for(session, me, Inquiry, inquiry_id)
+    if row.person_id != me.person_id and not may(me, row.cluster_id, Right.RUN):
+        raise NotForYou
+    return _describe(session, [row], today)[0]
+
+
+def list_inquiries(session: Session, me: Actor, cluster_id: int, today: date) -> list[InquiryState]:
+    """Return my latest questions, or all for the head; the unanswered ones come first."""
+    seat_in(me, cluster_id)
+    query = select(Inquiry).where(Inquiry.cluster_id == cluster_id)
+    if not may(me, cluster_id, Right.RUN):
+        query = query.where(Inquiry.person_id == me.person_id)
+    query = query.order_by(col(Inquiry.replied_at).is_not(None), col(Inquiry.id).desc())
+    return _describe(session, list(session.exec(query.limit(LISTED_AT_MOST))), today)
+
+
+def _describe(session: Session, rows: list[Inquiry], today: date) -> list[InquiryState]:
+    units = unit_names(session, [row.unit_id for row in rows if row.unit_id], today)
+    return [
+        InquiryState(
+            row.id or 0,
+            row.cluster_id,
+            session.get_one(Person, row.person_id).name,
+            units[row.unit_id][1] if row.unit_id else "",
+            row.text,
+            row.reply,
+        )
+        for row in rows
+    ]

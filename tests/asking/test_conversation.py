@@ -1,0 +1,227 @@
+"""Typed requests in a chat and on the page: answers, offers, side questions, the head."""
+
+import pytest
+
+from models.people.tables import Inquiry, Person, Role, WrongCode
+from models.scoring.tables import Sheet, SheetState
+from models.shared.post import Card, Letter
+from tests.scoring.test_sheet import at_item, entries
+from tests.scoring.way import Way
+from tests.year.meetings import TITLE, Gathering
+
+
+def card_of(stage, phone):
+    return stage.rows(Card, chat_id=phone.user_id)[0]
+
+
+async def at_home(stage):
+    await stage.head()
+    stage.open_period()
+    phone = await stage.joins("Cục Hải quan")
+    await phone.send("/start")
+    return phone
+
+
+@pytest.mark.by_page_too
+async def test_questions_get_the_answer_itself(stage):
+    phone = await at_home(stage)
+    Gathering(stage)
+    await stage.settle()
+    for typed, expected in [
+        ("han nop khi nao", "23:59 thứ Hai 23/11"),
+        ("conf thieeus mucj naof", "I.1.1, I.1.2"),
+        ("đv mình dc bn điểm ạ", "0/"),
+        ("who hasn't submitted?", "8/8"),
+        ("kho bạc nộp chưa", "Kho bạc Nhà nước chưa nộp"),
+        ("bao giờ họp", f"{TITLE}: 08:00 thứ Ba 15/12"),
+        ("ai là cụm trưởng", "Cụm trưởng: Cục Thuế"),
+        ("ai chưa bỏ phiếu", "không có lượt bỏ phiếu nào"),
+    ]:
+        await phone.send(typed)
+
+        assert expected in phone.card, typed
+
+
+async def test_points_of_others_are_told_only_to_who_may_see_them(either_stage):
+    stage = either_stage
+    head, phone, way = await stage.head(), await stage.joins("Cục Hải quan"), Way(stage)
+    way.submit_all()
+    await stage.settle()
+    for each in (phone, head):
+        await each.send("kho bạc được bao nhiêu điểm")
+
+    assert "đã nộp" in phone.card
+    assert "điểm" not in phone.card
+    assert "Tự chấm: " in head.card
+
+    way.close()
+    await phone.send("đơn vị tôi xếp thứ mấy")
+
+    assert "Xếp thứ" not in phone.card
+
+    way.appraise_all()
+    way.open()
+    await stage.settle()
+    await phone.send("đơn vị tôi xếp thứ mấy")
+
+    assert "Xếp thứ 1 trong 8" in phone.card
+    assert "tạm tính" in phone.card
+
+
+async def test_a_command_only_opens_its_screen(stage):
+    phone, head = await at_home(stage), await stage.head()
+    await stage.settle()
+    letters = len(stage.rows(Letter))
+    await phone.send("nộp bảng điểm")
+    await head.send("nhắc các đơn vị")
+
+    assert card_of(stage, phone).route.startswith("sheet.check:")
+    assert card_of(stage, head).route.startswith("board.show:")
+    assert len(stage.rows(Letter)) == letters
+    assert SheetState.SUBMITTED not in {row.state for row in stage.rows(Sheet)}
+
+
+async def test_items_are_found_by_code_and_by_name(stage):
+    phone = await at_home(stage)
+    for typed, code in [("mở mục 3", "I.1.3"), ("i.1.2", "I.1.2"), ("mục 999", "Không tìm thấy")]:
+        await phone.send("/start")
+        await phone.send(typed)
+
+        assert code in phone.card
+
+
+async def test_negations_and_what_is_for_the_head_open_nothing(stage):
+    phone, head = await at_home(stage), await stage.head()
+    await head.send("đừng nhắc các đơn vị")
+    await phone.send("gửi thông báo")
+
+    assert "chưa làm gì" in head.card
+    assert "dành cho đơn vị chủ trì" in phone.card
+    assert "announce.new" not in str(card_of(stage, phone).screen)
+
+
+async def test_ten_letters_in_three_words_are_no_wrong_code(stage):
+    phone, stranger = await at_home(stage), stage.stranger()
+    await phone.send("xem ket qua")
+    await stranger.send("xin chao ban")
+
+    assert not stage.rows(WrongCode)
+
+
+@pytest.mark.by_page_too
+async def test_a_side_question_keeps_the_open_question(stage):
+    phone = await at_item(stage, 1)
+    await phone.send("hạn nộp khi nào")
+
+    assert "23/11" in phone.card
+    assert not entries(stage, phone)
+
+    await phone.send("đạt 95%")
+
+    assert entries(stage, phone)["I.1.1"].answer == {"actual": "95.0"}
+
+
+async def test_control_words_work_in_a_question(stage):
+    phone = await at_item(stage, 1)
+    for typed, route in [
+        ("trợ giúp", ":1"),
+        ("bo qua", ":2"),
+        ("ghi chú", ":2"),
+        ("thôi", ":2"),
+        ("quay lại ạ", ":0:0"),
+    ]:
+        await phone.send(typed)
+
+        assert card_of(stage, phone).route.endswith(route), typed
+    assert not entries(stage, phone)
+
+
+@pytest.mark.by_page_too
+async def test_a_request_in_a_text_field_is_stored_only_when_confirmed(stage):
+    phone = await at_item(stage, 1)
+    await phone.tap("Ghi chú")
+    await phone.send("hạn nộp khi nào")
+
+    assert "23/11" in phone.card
+    assert not entries(stage, phone)
+
+    press = phone.data("Dùng làm câu trả lời")
+    await phone.tap_data(press)
+    await phone.tap_data(press)
+
+    assert entries(stage, phone)["I.1.1"].note == "hạn nộp khi nào"
+
+
+async def test_a_name_is_taken_but_a_request_is_not(stage):
+    phone = await at_home(stage)
+    await phone.send("đổi tên")
+    await phone.send("xem bảng xếp hạng")
+    await phone.send("Lê Thị Hân")
+
+    names = {each.name for each in stage.rows(Person)}
+    assert "Lê Thị Hân" in names
+    assert "xem bảng xếp hạng" not in names
+
+
+async def test_a_request_resumes_the_unsent_draft(stage):
+    head = await stage.head()
+    await head.send("gửi thông báo")
+    await head.send("Họp lúc 8 giờ tại hội trường tầng 2")
+    await head.send("/start")
+    await head.send("gửi thông báo")
+
+    assert "hội trường tầng 2" in head.card
+
+
+@pytest.mark.telegram
+async def test_text_on_a_secret_ballot_is_neither_read_nor_kept(stage):
+    head, phone = await stage.head(), await stage.joins("Cục Hải quan")
+    for unit in ("Thống kê", "Kho bạc", "Ngân hàng", "Dự trữ", "Bảo hiểm", "thị trường"):
+        await stage.joins(unit)
+    await head.send("biểu quyết nhanh")
+    await head.send("Đồng ý họp tại Huế không?")
+    await head.tap("kín")
+    await phone.send("tôi bầu cho Kho bạc")
+    assert "Kho bạc" not in str(vars(card_of(stage, phone)))
+
+    await phone.send("bỏ phiếu")
+    await phone.tap("Huế")
+    await phone.send("tôi chọn Kho bạc")
+
+    card = card_of(stage, phone)
+    assert "veiled" in card.screen
+    assert "Kho bạc" not in str(vars(card))
+    assert not any("tôi chọn" in post.data.get("text", "") for post in phone.posts)
+
+
+@pytest.mark.by_page_too
+async def test_what_is_not_understood_goes_to_the_head_and_the_reply_comes_back(either_stage):
+    stage, question = either_stage, "Xe <b>ô tô</b> đỗ cổng phía nam?"
+    phone, head = await at_home(stage), await stage.head()
+    colleague = await stage.joins("Cục Hải quan", Role.OFFICER)
+    await phone.send(question)
+    await phone.tap("Hỏi Cụm trưởng")
+    assert not stage.rows(Inquiry)
+
+    press = phone.data("Gửi câu hỏi")
+    await phone.tap_data(press)
+    await phone.tap_data(press)
+    await head.tap("Viết trả lời")
+    await head.send("Cổng sau, hạn nộp khi nào cũng được")
+    await head.tap("Gửi trả lời")
+    await colleague.tap_data("ask.inquiry:1")
+
+    assert [each.text for each in stage.rows(Inquiry)] == [question]
+    assert any("Cổng sau" in text and question in text for text in phone.texts)
+    assert not any("ô tô" in text for text in colleague.texts)
+
+
+async def test_only_five_questions_wait_at_a_time(stage):
+    phone = await at_home(stage)
+    for number in range(6):
+        await phone.tap_data("ask.head:1")
+        await phone.send(f"Câu hỏi số {number}")
+        await phone.tap("Gửi câu hỏi")
+
+    assert len(stage.rows(Inquiry)) == 5
+    assert "đang chờ trả lời" in phone.card

@@ -1,0 +1,76 @@
+"""Every intent leads to a screen that its reader may open, and that changes nothing."""
+
+from dataclasses import replace
+
+from sqlalchemy import event
+
+from handlers.asking.facts import Facts
+from handlers.asking.intents import load_intents, load_matcher
+from handlers.asking.request import read_words
+from handlers.route import unpack
+from handlers.tables import ROUTES
+from models.shared.refusals import Refusal
+from tests.asking.turns import with_turn
+from tests.scoring.way import Way
+from tests.voting.sessions import Sitting
+from tests.year.meetings import Gathering
+
+TARGETS = [target for intent in load_intents().values() for target in intent.targets]
+
+
+def open_all(turn):
+    """Return the routes that were opened, and what went wrong."""
+    facts, opened, faults = Facts(turn), set(), []
+    facts.named_unit, facts.named_item = facts.units[2].unit_id, 1
+
+    @event.listens_for(turn.session.connection(), "before_cursor_execute")
+    def note_write(_connection, _cursor, statement, *_):
+        if statement.startswith(("INSERT", "UPDATE", "DELETE")):
+            faults.append(statement)
+
+    for intent in load_intents().values():
+        for target in [each for each in intent.targets if not facts.find_lack(each)][:1]:
+            name, args = unpack(facts.make_button(target).to)
+            try:
+                assert not ROUTES[name](replace(turn, args=args)).files, name
+            except Refusal as refusal:
+                faults.append((target.to, type(refusal).__name__))
+            turn.session.flush()
+            opened.add(target.to)
+    return opened, faults
+
+
+async def test_what_is_offered_opens_and_writes_nothing(stage):
+    phones = [await stage.joins(unit) for unit in ("Thuế", "Thống kê", "Kho bạc", "Hải quan")]
+    opened, faults = set(), []
+
+    def look(moment):
+        for phone in phones:
+            found, wrong = with_turn(stage, phone, open_all)
+            opened.update(found)
+            faults.extend((moment, phones.index(phone), each) for each in wrong)
+
+    look("before any period")
+    way = Way(stage)
+    Gathering(stage)
+    look("scoring")
+    for step in (way.submit_all, way.close, way.appraise_all, way.open, way.agree):
+        step()
+        look(step.__name__)
+    sitting = Sitting(stage)
+    sitting.open(sitting.add())
+    look("voting")
+
+    assert not faults
+    assert {each.to for each in TARGETS} - opened == {"bells.show", "meeting.show:{held}"}
+
+
+def test_no_example_belongs_to_two_intents():
+    wrong = [
+        (phrase, name)
+        for name, intent in load_intents().items()
+        for phrase in intent.phrases
+        if load_matcher().rank(read_words(phrase))[0].intent != name
+    ]
+
+    assert not wrong

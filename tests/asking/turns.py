@@ -1,0 +1,13 @@
+"""Run a function on a person's turn, without a chat."""
+
+from bot.page.reading import rolled_back
+from bot.turns.events import Event
+
+
+def with_turn(stage, phone, work):
+    def run(session):
+        event = Event("text", phone.user_id, private=True, user_id=phone.user_id)
+        with rolled_back(session):
+            return work(stage.app.dispatcher.reading_turn(session, event, stage.clock()))
+
+    return stage.do(run)
