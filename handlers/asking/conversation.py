@@ -182,7 +182,7 @@ def _offer(turn: Turn, facts: Facts, request: Request) -> Screen:
         head = office_name(Office.HEAD, facts.seat.cluster_kind, turn.t)
         words = turn.t("Ask the %(head)s", head=head)
         if not any(each.to.startswith("ask.head:") for each in ways):
-            ways.append(button(words, "ask.head", facts.cluster, role="link"))
+            ways.append(button(words, "ask.head", facts.cluster, role="link" if ways else "menu"))
     return say(sentence, ways, turn.t, route="ask.offer", kept=kept)
 
 

@@ -55,14 +55,14 @@ def classify_field(asks: str, *, takes_date: bool) -> FieldKind:
 def find_threshold(field: FieldKind, text: str, words: Words) -> float | None:
     """Return the score from which this text is a request; None if it never is."""
     is_addressed = grammar.is_addressed(text, words)
+    has_figure = any(map(str.isdigit, text)) and not find_item_code(text)
+    is_prose = has_figure or text.endswith(".") or "“" in text or len(words) > LONGEST_BARE
     if field in (FieldKind.VERBATIM, FieldKind.MESSAGE):
         return HIGH if is_addressed and field is FieldKind.MESSAGE else None
     if field is FieldKind.NAME:
         return None if text.istitle() and " " in text and "?" not in text else LOW
     if is_addressed:
-        return 0.0 if field is FieldKind.TEXT and text.endswith("?") else LOW
-    has_figure = any(map(str.isdigit, text)) and not find_item_code(text)
-    is_prose = has_figure or text.endswith(".") or "“" in text or len(words) > LONGEST_BARE
+        return 0.0 if field is FieldKind.TEXT and not is_prose else LOW
     if grammar.is_imperative(words) and "nham" not in words:  # “gửi nhầm” is a reason
         return LOW if field is FieldKind.TEXT and not is_prose else MIDDLE
     if field is FieldKind.TITLE or is_prose or grammar.is_statement(words):

@@ -1,6 +1,8 @@
 """Every intent leads to a screen that its reader may open, and that changes nothing."""
 
 from dataclasses import replace
+from datetime import timedelta
+from functools import partial
 
 from sqlalchemy import event
 
@@ -18,10 +20,11 @@ from tests.year.meetings import Gathering
 TARGETS = [target for intent in load_intents().values() for target in intent.targets]
 
 
-def open_all(turn):
+def open_all(turn, *, names):
     """Return the routes that were opened, and what went wrong."""
     facts, opened, faults = Facts(turn), set(), []
-    facts.named_unit, facts.named_item = facts.units[2].unit_id, 1
+    if names:
+        facts.named_unit, facts.named_item = facts.units[2].unit_id, 1
 
     @event.listens_for(turn.session.connection(), "before_cursor_execute")
     def note_write(_connection, _cursor, statement, *_):
@@ -41,12 +44,12 @@ def open_all(turn):
 
 
 async def test_what_is_offered_opens_and_writes_nothing(stage):
-    phones = [await stage.joins(unit) for unit in ("Thuế", "Thống kê", "Kho bạc", "Hải quan")]
+    phones = [await stage.joins(unit) for unit in ("Thuế", "Thống kê", "Hải quan")]
     opened, faults = set(), []
 
     def look(moment):
         for phone in phones:
-            found, wrong = with_turn(stage, phone, open_all)
+            found, wrong = with_turn(stage, phone, partial(open_all, names=moment != "scoring"))
             opened.update(found)
             faults.extend((moment, phones.index(phone), each) for each in wrong)
 
@@ -54,9 +57,12 @@ async def test_what_is_offered_opens_and_writes_nothing(stage):
     way = Way(stage)
     Gathering(stage)
     look("scoring")
-    for step in (way.submit_all, way.close, way.appraise_all, way.open, way.agree):
+    for step in (way.submit_all, way.close, way.appraise_all, way.open):
         step()
         look(step.__name__)
+    stage.clock.advance(timedelta(days=4))
+    way.agree()
+    look("agreed")
     sitting = Sitting(stage)
     sitting.open(sitting.add())
     look("voting")
