@@ -1,6 +1,8 @@
 """Configuration: from the environment and `.env`, frozen, every fault named at once."""
 
 import re
+from collections.abc import Mapping
+from contextlib import suppress
 from email.utils import parseaddr
 from ipaddress import ip_network
 from pathlib import Path
@@ -8,6 +10,7 @@ from typing import Any, Literal
 
 from pydantic import (
     Field,
+    PrivateAttr,
     SecretStr,
     ValidationError,
     ValidationInfo,
@@ -17,6 +20,7 @@ from pydantic import (
 from pydantic_settings import BaseSettings, SettingsConfigDict
 
 from bot.home import detect_env_encoding, home
+from bot.stored_settings import GROUPS, SERVER_ONLY, read_groups
 from models.shared.days import enter_days, read_days
 
 SQLITE = "sqlite:///"
@@ -159,6 +163,8 @@ class Config(BaseSettings):
         description="The refresh token that came when the account's admin allowed the app.",
     )
 
+    _environment: "Config | None" = PrivateAttr(default=None)
+
     @model_validator(mode="before")
     @classmethod
     def _empty_is_unset(cls, values: dict[str, Any]) -> dict[str, Any]:
@@ -254,6 +260,30 @@ class Config(BaseSettings):
         place = self.database_url.removeprefix(SQLITE)
         return None if place == self.database_url else Path(place)
 
+    @property
+    def environment(self) -> "Config":
+        """The same without what was entered in the administrator's browser."""
+        return self._environment or self
+
+    def is_fixed(self, group: str) -> bool:
+        """Whether the environment or `.env` decides a group of settings."""
+        return group in SERVER_ONLY or bool(getattr(self.environment, GROUPS[group][0]))
+
+    def with_values(self, values: Mapping[str, str]) -> "Config":
+        """Return the same with other values. Raises ValidationError."""
+        changed = Config(_env_file=None, **{**self.model_dump(), **values})
+        changed._environment = self.environment
+        return changed
+
+    def with_stored(self) -> "Config":
+        """Return the environment's settings, and the stored groups that it leaves open."""
+        config = self.environment
+        for group, values in read_groups(self.keys_dir).items():
+            if not self.is_fixed(group):
+                with suppress(ValidationError):  # shown as not set up, and entered again
+                    config = config.with_values(values)
+        return config
+
     def placed(self, folder: Path) -> "Config":
         """The same, with its relative paths beginning at a folder, wherever the program runs."""
         return self.model_copy(
@@ -296,4 +326,4 @@ def load_config() -> Config:
         faults = [f"{str(each['loc'][0]).upper()}: {each['msg']}" for each in error.errors()]
         raise ConfigError("\n".join(faults)) from None
     enter_days(read_days(config.days_off), read_days(config.days_at_work))
-    return config
+    return config.with_stored()

@@ -3,9 +3,13 @@
 import asyncio
 from contextlib import AsyncExitStack
 from datetime import timedelta
+from functools import partial
 
 from sqlalchemy.exc import SQLAlchemyError
 
+from bot.admin.reloading import Bind, serve_with_stored_settings
+from bot.admin.routes import list_admin_routes
+from bot.admin.visit import AdminVisits, Services
 from bot.app import App
 from bot.backups.schedule import schedule_backups
 from bot.bells.chats import ZaloChats
@@ -65,8 +69,14 @@ async def serve(config: Config, webhook: str | None = None) -> None:
     Raises TokenUnknownError; OSError if the webhook's port is taken, or the page's and that is the
     only way.
     """
+    # A webhook's secret derives from the bot's token, so an administrator who entered that could
+    # forge messages. Such bots, Telegram's here and Zalo's below, are polled.
+    url = webhook if config.is_fixed("telegram") else None
+    await serve_with_stored_settings(config, partial(_serve, url), listen_for_stop())
+
+
+async def _serve(webhook: str | None, config: Config, stop: asyncio.Event, bind: Bind) -> None:
     token = config.telegram_token
-    stop = listen_for_stop()
     hook = Hook(webhook, bound(config.webhook_listen)) if webhook and token else None
     database, keys = Database(config.database_url), KeyStore(config.keys_dir)
     store = Store(config.files_dir, config.files_most_gb * 10**9)
@@ -88,9 +98,13 @@ async def serve(config: Config, webhook: str | None = None) -> None:
     )
     door, reachable_at = Doorway(database, system_clock, address, app.accept, quota), ""
     line = Line(make_bot(token.get_secret_value(), config.telegram_api_url)) if token else None
-    if line is not None:
-        await line.greet_first(ears_of(app))
+    polls_zalo = config.zalo_bot_polling or not config.is_fixed("zalo-bot")
+    called = {kind: x for kind, x in bells.items() if not polls_zalo or kind != BellKind.ZALO_BOT}
+    visits = AdminVisits(database, system_clock)
+    admin = Services(config, database, store, system_clock, visits, lambda: app.ways.username)
     try:
+        if line is not None:
+            await line.greet_first(ears_of(app))
         async with AsyncExitStack() as stack:
             if page is not None:
                 site = Site(
@@ -100,21 +114,24 @@ async def serve(config: Config, webhook: str | None = None) -> None:
                     keys,
                     system_clock,
                     config.public_url,
-                    mails=BellKind.MAIL in bells,
+                    # An administrator who chooses the mail server could read the sign-in codes.
+                    mails=BellKind.MAIL in bells and config.is_fixed("mail"),
                     store=store,
+                    more_routes=list_admin_routes(admin),
                     plain_http=config.allows_plain_http,
                 )
                 try:
                     url = await stack.enter_async_context(
                         listening(
-                            hooked(site.app(), bells, door),
+                            hooked(site.app(), called, door),
                             page,
                             config.web_listen,
                             config.trusted_proxies,
+                            bind,
                         )
                     )
                     LOG.info("page at %s", url)
-                    reachable_at = "" if config.zalo_bot_polling else config.public_url
+                    reachable_at = "" if polls_zalo else config.public_url
                 except OSError as error:
                     if line is None:
                         raise

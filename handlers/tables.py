@@ -16,6 +16,7 @@ from handlers.home import (
     personal,
     sections,
     settings,
+    standing_body,
     ways,
 )
 from handlers.people import consent, moving, people, seats, units
@@ -131,6 +132,7 @@ FEATURES: tuple[Any, ...] = (
     table_rules,
     consent,
     seats,
+    standing_body,
     sharing,
     paper_ballots,
     hands,

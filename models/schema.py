@@ -5,6 +5,7 @@ from json import dumps
 
 from sqlmodel import Session, SQLModel, col
 
+from models.admin import tables as admin
 from models.criteria import tables as criteria
 from models.people import tables as people
 from models.record import tables as record
@@ -30,7 +31,7 @@ from models.year.tables import (
     UnitReport,
 )
 
-TABLES = (audit, papers, post, people, criteria, record, scoring, year, voting, reminders)
+TABLES = (audit, papers, post, people, criteria, record, scoring, year, voting, reminders, admin)
 """Every module with tables, imported: the schema is whole for the bot, tests and migrations."""
 METADATA = SQLModel.metadata
 

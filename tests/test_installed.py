@@ -1,18 +1,28 @@
 """Installed from a wheel, the program meets nobody else's packages, and scripts go on."""
 
+import asyncio
 import os
+import re
 import site
 import subprocess
 import sys
 import venv
+from datetime import date, timedelta
 from importlib.util import find_spec
 from pathlib import Path
 from zipfile import ZipFile
 
 import pytest
+from playwright.async_api import expect
 
 from bot import __version__
-from tests.criteria.own_tables import word_file
+from bot.clock import system_clock
+from tests.admin.clerk import NAME, UNITS
+from tests.bench.programs import free_port
+from tests.browser import open_browser, script_errors
+from tests.criteria.own_tables import DOCX, word_file
+from tests.page.browsing import PHONE
+from tests.scoring.filled_tables import fill
 
 ROOT = Path(__file__).parent.parent
 SCRIPT = "from models.shared.text import fold; import bot.clock; print(fold('Cụm'))"
@@ -92,3 +102,83 @@ def test_the_installed_command_reads_a_file_in_its_worker(installed, tmp_path):
     said = says(installed.with_name("thidua"), "criteria", "check", tmp_path / "bang.docx")
 
     assert "no fault" in said
+
+
+class Finger:
+    """A phone's browser that counts its taps. Typing into a field or choosing a file is one."""
+
+    def __init__(self, page):
+        self.page, self.taps, self.errors = page, 0, script_errors(page)
+
+    async def tap(self, *labels):
+        for label in labels:
+            self.taps += 1
+            await self.page.locator("button:visible, a:visible", has_text=label).first.click()
+            await expect(self.page.locator("[aria-busy]")).to_have_count(0)
+
+    async def type(self, label, text):
+        self.taps += 1
+        await self.page.get_by_label(label).fill(text)
+
+    async def attach(self, content):
+        self.taps += 1
+        file = {"name": "bang.docx", "mimeType": DOCX, "buffer": content}
+        await self.page.locator("input[type=file]").first.set_input_files(file)
+
+    async def follow(self, link):
+        self.taps += 1
+        await self.page.goto(link)
+
+    async def join(self, link):
+        await self.follow(link)
+        await self.tap("Tiếp tục", "Đúng", "Giữ nguyên")
+
+
+async def read_until(process, pattern):
+    async for line in process.stdout:
+        if found := re.search(pattern, line.decode()):
+            return found[0]
+    raise AssertionError(f"the program ended without {pattern}")
+
+
+async def test_one_command_and_a_browser_lead_to_the_first_sheet(installed, tmp_path):
+    today = system_clock().date()
+    conference = max(today + timedelta(days=45), date(today.year, 4, 15))
+    settings = {"WEB_LISTEN": f"127.0.0.1:{free_port()}", "MONITOR_LISTEN": ""}
+    async with open_browser() as browser:
+        contexts = [await browser.new_context(viewport=PHONE, locale="vi-VN") for _ in range(3)]
+        admin, head, member = [Finger(await each.new_page()) for each in contexts]
+        process = await asyncio.create_subprocess_exec(
+            installed.with_name("thidua"), "--home", tmp_path, "run",
+            env=os.environ | settings | {"READING_SECONDS": "0"}, stdout=subprocess.PIPE,
+        )  # fmt: skip
+        try:
+            link = await read_until(process, r"http\S+#\w+")
+            await read_until(process, "page at")
+            await admin.follow(link)
+            await admin.tap("Đăng nhập")
+            await admin.type("Tên cụm", NAME)
+            await admin.type("Các đơn vị", UNITS)
+            await admin.tap("Tiếp tục", "Tạo cụm", "Tiếp theo")
+            await admin.attach(word_file(year=str(today.year)))
+            await admin.tap("Đọc tệp", "Dùng bảng này", "Tiếp theo")
+            await admin.type("Ngày, kèm giờ", f"{conference:%d/%m/%Y}")
+            await admin.tap("Tiếp tục", "Chọn ngày này", "Mời các đại diện")
+            await expect(admin.page.locator(".copy")).to_have_count(3)
+            links = re.findall(r"http\S+#\S+", await admin.page.inner_text("main"))
+
+            await head.join(links[0])
+            await head.tap("Mở đợt")
+            await expect(head.page.locator('[value^="period.open"]')).to_be_visible()
+            await head.tap("Mở đợt")
+            await member.join(links[2])
+            await member.tap("Bắt đầu tự chấm")
+            await member.attach(word_file(fill(), year=str(today.year)))
+            await member.tap("Gửi tệp", "Ghi nhận 8", "Nộp, tổng")
+            await expect(member.page.locator("#card")).to_contain_text("Đã nộp")
+            assert admin.errors + head.errors + member.errors == []
+        finally:
+            process.terminate()
+            await process.communicate()
+
+    assert [each.taps for each in (admin, head, member)] == [15, 6, 9]

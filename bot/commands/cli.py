@@ -11,6 +11,7 @@ from typing import Annotated
 import typer
 
 from bot import __version__
+from bot.commands.admin import administering, print_first_link
 from bot.commands.backup import backups
 from bot.commands.files import clusters, criteria
 from bot.commands.help import Commands
@@ -34,9 +35,9 @@ app = typer.Typer(
     no_args_is_help=True,
     rich_markup_mode="markdown",
     help="Thi Đua Bot: the chat bot that runs an emulation cluster's year.\n\n"
-    "Try it without a token: `thidua demo`. Run it: set TELEGRAM_TOKEN, then `thidua doctor`, "
-    "`thidua migrate`, `thidua cluster import FILE`, `thidua criteria import FILE --cluster CODE "
-    "--adopt`, `thidua invite CODE`, `thidua run`.",
+    "Try it without a token: `thidua demo`. Use it: `thidua run`, and open the link that it "
+    "prints. Without a browser: `thidua cluster import FILE`, `thidua criteria import FILE "
+    "--cluster CODE --adopt`, `thidua invite CODE`.",
 )
 app.add_typer(clusters, name="cluster")
 app.add_typer(criteria, name="criteria")
@@ -45,6 +46,7 @@ app.add_typer(files, name="files")
 app.add_typer(record, name="record")
 app.add_typer(inviting)
 app.add_typer(people)
+app.add_typer(administering)
 app.add_typer(backups)
 
 Port = Annotated[int, typer.Option(help="The port on 127.0.0.1.", envvar="PORT")]
@@ -140,8 +142,9 @@ def run(
         if config.sqlite_path and not config.sqlite_path.exists():
             need_home()
         with alone(config.sqlite_path):
-            with database_of(config, begin=True):
-                pass  # the schema is brought up to date before anybody is served
+            with database_of(config, begin=True) as database:  # migrates before anybody is served
+                if config.web_listen:
+                    print_first_link(config, database)
             from bot.commands.sharing import join_installation
             from bot.serve import serve
             from bot.telegram.service import TokenUnknownError

@@ -18,7 +18,6 @@ from bot.bells.service import bells_of
 from bot.channel import NotSetUp, Ringer, Trouble
 from bot.clock import system_clock
 from bot.commands.beginning import need_port
-from bot.commands.public_address import find_proxy_fault
 from bot.commands.sharing import check_folders, check_pooling
 from bot.commands.status import describe_backup
 from bot.commands.terminal import translator
@@ -26,6 +25,7 @@ from bot.config import Config, ConfigError, load_config
 from bot.database import NEWEST, Database
 from bot.disk import LOW_BELOW, room
 from bot.home import home
+from bot.page.public_address import find_proxy_fault
 from bot.page.visits import LOOPBACK
 from bot.refusals import NewerDatabase, PortTaken
 from bot.telegram.channel import make_bot, telling

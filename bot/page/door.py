@@ -79,7 +79,7 @@ class Door:
             Route("/vao", self.entry),
             Route("/vao", self.enter, methods=["POST"]),
             Route("/vao/xong", self.check_cookie),
-            Route("/mat", self.lost, methods=["POST"]),
+            *([Route("/mat", self.lost, methods=["POST"])] if self._mails else []),
             Route("/may", self.devices),
             Route("/may", self.change_devices, methods=["POST"]),
             Route("/pin", self.pin),

@@ -1,7 +1,8 @@
 """The page's web server in this process."""
 
 import contextlib
-from collections.abc import AsyncIterator
+import socket
+from collections.abc import AsyncIterator, Callable
 
 from starlette.types import ASGIApp
 
@@ -10,9 +11,15 @@ from bot.web import bound, served
 
 
 @contextlib.asynccontextmanager
-async def listening(app: ASGIApp, page: Page, place: str, proxies: str = "") -> AsyncIterator[str]:
+async def listening(
+    app: ASGIApp,
+    page: Page,
+    place: str,
+    proxies: str = "",
+    bind: Callable[[str], socket.socket] = bound,
+) -> AsyncIterator[str]:
     """Serve the page at host:port for the length of a block. Raises OSError if that is taken."""
-    listener = bound(place)
+    listener = bind(place)
     async with served(app, listener, proxies):
         try:
             yield f"http://{place.rpartition(':')[0]}:{listener.getsockname()[1]}"

@@ -1,7 +1,7 @@
 """The page's addresses, and what answers each of them."""
 
 import asyncio
-from collections.abc import Awaitable, Callable, Mapping
+from collections.abc import Awaitable, Callable, Mapping, Sequence
 from functools import partial
 
 from starlette.applications import Starlette
@@ -50,8 +50,9 @@ class Site:
         mails: bool = False,
         store: Store | None = None,
         plain_http: bool = False,
+        more_routes: Sequence[Route] = (),
     ) -> None:
-        self._plain_http = plain_http
+        self._plain_http, self._more_routes = plain_http, more_routes
         self._database, self._page, self._store, self._frame = database, page, store, frame
         self._keys, self._clock, self._address = keys, clock, address
         self._visits = Visits(database, clock)
@@ -73,6 +74,7 @@ class Site:
             Route("/s/{route:path}", self._talk.show),
             *self._door.routes(),
             *self._hall.routes(),
+            *self._more_routes,
             Route("/f/{key}/{name:path}", download),
             Route("/look/{name}", serve_asset),
             Route("/look/{hash}/{name}", serve_asset),

@@ -122,6 +122,12 @@ _MEMBER = (
     )
     .exists()
 )
+_ARCHIVED = (
+    columns(Cluster.id)
+    .where(col(Cluster.id) == Mandate.cluster_id, col(Cluster.archived_at).is_not(None))
+    .correlate(Mandate)
+    .exists()
+)
 _NEXT_TERM = aliased(OfficeTerm)
 _NEXT_TERM_ENDS = (
     columns(func.min(_NEXT_TERM.to_on))
@@ -167,6 +173,7 @@ _SEATS = (
         Mandate,
         (col(Mandate.person_id) == Person.id)
         & valid_on(Mandate, TODAY)
+        & ~_ARCHIVED
         & or_(col(Mandate.unit_id).is_(None), col(Mandate.role) == Role.APPRAISER, _MEMBER),
     )
     .outerjoin(Cluster, col(Cluster.id) == Mandate.cluster_id)

@@ -70,6 +70,8 @@ class Cluster(Table, table=True):
     """A unit's leader approves its sheet before an officer's work is handed in."""
     features: str = Field(default="", max_length=200, sa_column_kwargs={"server_default": ""})
     """The optional features that are switched on; see `read_features`."""
+    archived_at: datetime | None = Field(default=None)
+    """Since then its seats open nothing."""
 
 
 class EmulationYear(Table, table=True):

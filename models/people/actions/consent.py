@@ -12,6 +12,7 @@ from sqlmodel import Session, col, select
 
 from models.people import access
 from models.people.access import Actor
+from models.people.actions.seats import has_joined
 from models.people.outbox import mark, owe
 from models.people.queries.consent import (
     find_approvers,
@@ -63,7 +64,7 @@ def ask_consent(session: Session, change: SeatChange, now: datetime) -> ConsentR
         # A further colleague is the unit's own business, as long as it has somebody to answer.
         own = joined_people(session, change.cluster_id, today, unit_id=change.units[0])
         told = told.intersection(own) or told
-    if change.kind is ConsentKind.TAKE:
+    if change.kind is ConsentKind.TAKE and has_joined(session, change.asked_by):
         told.add(change.asked_by)
     _log(session, request, "consent-asked", change.asked_by, now)
     owe(session, now, "consent-asked", str(request.id), sorted(told), **_point_to(request))
@@ -149,7 +150,7 @@ def _close(
     request.state, request.decided_by = state, me.person_id if me else None
     # Of a seat that was taken the inviter hears by the letter "joined".
     joined = state is ConsentState.GIVEN and request.kind is ConsentKind.TAKE
-    if state is not ConsentState.WITHDRAWN and not joined:
+    if state is not ConsentState.WITHDRAWN and not joined and has_joined(session, request.asked_by):
         key = str(request.id)
         owe(session, now, "consent-answered", key, [request.asked_by], **_point_to(request))
 

@@ -111,12 +111,15 @@ def invite(
     now: datetime,
     chance: Random,
     valid_for: timedelta = VALID_FOR,
+    *,
+    made_by: int | None = None,
 ) -> str:
     """Make a one-time code for somebody who has a mandate; codes that are out stay good.
 
     Who: the cluster's head; the operator (`me` is none). When: the mandate exists. Does: stores the
     code's hash and returns the code, which is not kept anywhere. The first of a person's codes that
-    is used ends the others. Refuses: NotForYou, NotYourCluster.
+    is used ends the others. `made_by` names an inviter who has no seat; their codes need consent,
+    as the head's do. Refuses: NotForYou, NotYourCluster.
     """
     mandate = session.get(Mandate, mandate_id)
     if mandate is None:
@@ -128,7 +131,7 @@ def invite(
         Invitation(
             code_hash=hash_of(code),
             mandate_id=mandate_id,
-            made_by=me.person_id if me else None,
+            made_by=me.person_id if me else made_by,
             made_at=now,
             expires_at=now + valid_for,
         )
@@ -140,7 +143,7 @@ def invite(
         f"mandate:{mandate_id}",
         cluster_id=mandate.cluster_id,
         unit_id=mandate.unit_id,
-        person_id=me.person_id if me else None,
+        person_id=me.person_id if me else made_by,
     )
     return f"{code[:5]}-{code[5:]}"
 
@@ -388,7 +391,7 @@ def seated(
         person_id=person_id,
         new={"invitation": invitation_id},
     )
-    if made_by:
+    if made_by and has_joined(session, made_by):
         owe(session, now, "joined", str(invitation_id), [made_by], mandate=mandate.id)
     topics = f"people:{mandate.cluster_id}", f"cluster:{mandate.cluster_id}"
     mark(session, *topics, but=user_id)

@@ -40,8 +40,8 @@ def roster_of(session: Session, cluster: Cluster, year: int) -> dict[str, Any]:
             "name": cluster.name,
             "short_name": cluster.short_name,
             "council": cluster.council,
-            "standing_body": cluster.standing_body,
-            "province": cluster.province,
+            "standing_body": cluster.standing_body or None,
+            "province": cluster.province or None,
             "year": year,
             "theme": theme.theme if theme else None,
             "settings": {

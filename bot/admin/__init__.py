@@ -1,0 +1,1 @@
+"""The administrator's pages and the standing body's desk: plain forms behind the page's guard."""

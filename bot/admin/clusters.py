@@ -1,0 +1,58 @@
+"""One cluster's page: what it still needs, who has joined; removing and archiving it."""
+
+from functools import partial
+
+from sqlmodel import Session
+from starlette.responses import Response
+
+from bot.admin.visit import Visit, redirect
+from models.admin.actions.clusters import remove_cluster, set_archived
+from models.admin.queries.clusters import Setup, load_setup, require_cluster
+from models.admin.refusals import AdministratorsOnly, NoSuchCluster
+from models.admin.tables import AdminRole
+from models.people.tables import Cluster
+
+
+def find_cluster(visit: Visit, session: Session, *, archived_too: bool = False) -> Cluster:
+    """Return the cluster that the address names. Refuses: NoSuchCluster."""
+    return require_cluster(session, visit.request.path_params["code"], archived_too=archived_too)
+
+
+def _load(visit: Visit, session: Session) -> tuple[Cluster, Setup]:
+    cluster = find_cluster(visit, session, archived_too=True)
+    return cluster, load_setup(session, cluster.id or 0, visit.now)
+
+
+async def show_cluster(visit: Visit) -> Response:
+    """Show the checklist and the units."""
+    cluster, setup = await visit.run(partial(_load, visit))
+    if cluster.archived_at:
+        return visit.page("removal", cluster=cluster, setup=setup)
+    is_local = not visit.load_config().public_url
+    return visit.page("cluster", cluster=cluster, setup=setup, is_local=is_local)
+
+
+async def confirm_removal(visit: Visit) -> Response:
+    """Ask before a cluster is removed, archived or brought back."""
+    cluster, setup = await visit.run(partial(_load, visit))
+    return visit.page("removal", cluster=cluster, setup=setup)
+
+
+async def remove(visit: Visit) -> Response:
+    """Do what was confirmed. Archiving locks people out, so it is not for the desk."""
+    action = visit.get("do")
+
+    def work(session: Session) -> None:
+        try:
+            cluster_id = find_cluster(visit, session, archived_too=True).id or 0
+        except NoSuchCluster:  # the form has come twice
+            return
+        if action == "remove":
+            remove_cluster(session, cluster_id, visit.now)
+        elif visit.role is not AdminRole.ADMIN:
+            raise AdministratorsOnly
+        elif action in ("archive", "restore"):
+            set_archived(session, cluster_id, visit.now, archived=action == "archive")
+
+    await visit.run(work)
+    return redirect()

@@ -1,0 +1,46 @@
+"""Make a cluster's invitations, show them once as texts, and print them as slips or a list."""
+
+import asyncio
+from random import SystemRandom
+
+from sqlmodel import Session
+from starlette.responses import Response
+
+from bot.admin.clusters import find_cluster
+from bot.admin.links import find_address
+from bot.admin.visit import Visit, attach
+from handlers.documents.file_names import file_name
+from handlers.documents.invitations import WaysIn, invitations_list, message
+from handlers.documents.paper.slips import invitation_slips
+from models.admin.actions.invitations import describe_codes, invite_members
+from models.people.actions.inviting import Invited
+
+
+def _find_ways_in(visit: Visit) -> WaysIn:
+    return WaysIn(find_address(visit.load_config()), visit.services.bot_name())
+
+
+async def invite(visit: Visit) -> Response:
+    """Make the codes. Sent twice, it makes further ones; the first that is used ends the rest."""
+
+    def work(session: Session) -> list[Invited]:
+        cluster, heads = find_cluster(visit, session), visit.get("whom") == "heads"
+        return invite_members(session, cluster, visit.now, SystemRandom(), heads=heads)
+
+    made, ways = await visit.run(work), _find_ways_in(visit)
+    texts = [(each, message(each, ways)) for each in made]
+    is_local = not visit.load_config().public_url
+    return visit.page("invitations", made=made, texts=texts, is_local=is_local)
+
+
+async def print_codes(visit: Visit) -> Response:
+    """Put the codes that are on the screen into a file."""
+    codes, ways = visit.get("codes").split(), _find_ways_in(visit)
+    made = await visit.run(
+        lambda session: describe_codes(session, find_cluster(visit, session), codes, visit.now)
+    )
+    if visit.get("as") == "xlsx":
+        suffix, content = "xlsx", await asyncio.to_thread(invitations_list, made, ways)
+    else:
+        suffix, content = "pdf", await asyncio.to_thread(invitation_slips, made, ways, visit.now)
+    return attach(file_name("giay-moi", made[0].cluster_name, "", suffix), content)

@@ -1,0 +1,37 @@
+"""The addresses that are printed or passed on: the page's own, and one-time links to sign in."""
+
+from datetime import datetime
+
+from sqlmodel import Session, select
+
+from bot.admin.visit import ROOT, SIGN_IN
+from bot.config import Config
+from models.admin.actions.keys import list_keys, make_link
+from models.admin.tables import AdminRole
+from models.people.tables import Cluster
+
+_EVERY_INTERFACE = {"0.0.0.0", "[::]", "::"}  # noqa: S104 - recognised, not bound
+
+
+def find_address(config: Config) -> str:
+    """Return the public address; without one, that which opens on this machine."""
+    host, _, port = config.web_listen.rpartition(":")
+    return config.public_url or f"http://{'127.0.0.1' if host in _EVERY_INTERFACE else host}:{port}"
+
+
+def create_link(session: Session, config: Config, role: AdminRole, now: datetime) -> str:
+    """Return a new link. Its secret follows `#`, so that it reaches no proxy's log."""
+    return f"{find_address(config)}{ROOT}{SIGN_IN}#{make_link(session, role, now)}"
+
+
+def offer_first_link(session: Session, config: Config, now: datetime, *, watched: bool) -> str:
+    """Return a link to print at the start, or nothing once somebody administers.
+
+    An installation that has clusters gets one only at a terminal (`watched`): a service's output
+    is kept in logs, whose readers must not come to administer it.
+    """
+    if any(not key.is_link and key.role is AdminRole.ADMIN for key in list_keys(session, now)):
+        return ""
+    if not watched and session.exec(select(Cluster.id)).first() is not None:
+        return ""
+    return create_link(session, config, AdminRole.ADMIN, now)

@@ -1,0 +1,98 @@
+"""Create a cluster in two steps: its name and list of units, then that list as it was read."""
+
+import asyncio
+from collections.abc import Sequence
+from dataclasses import replace
+from functools import partial
+
+from starlette.responses import Response
+
+from bot.admin.visit import Visit, redirect
+from bot.files.inspection import inspect
+from bot.files.workers import Workers
+from handlers.documents.formats.rows import read_rows
+from handlers.people.people_view import stand_in
+from models.admin.actions.clusters import NewCluster, check_unit_count, create_cluster
+from models.admin.rules.unit_list import (
+    Cells,
+    ListedUnit,
+    add_short_names,
+    read_units,
+    split_pasted,
+)
+from models.people.rules.roster_check import MOST_UNITS
+from models.people.rules.unit_change import NAME_LIMIT, SHORT_NAME_LIMIT
+from models.people.tables import NAME_AT_MOST
+from models.shared.days import local_date
+from models.shared.refusals import UnknownButton
+from models.shared.text import one_line
+from models.year.rules.meeting import review_year
+
+COUNCIL = "Hội đồng Thi đua - Khen thưởng"
+
+
+async def show_form(visit: Visit) -> Response:
+    """Show the first step; after a refusal, the step that was refused, as it was typed."""
+    if visit.get("step") == "create":
+        return _show_units(visit, _list_typed_units(visit))
+    return visit.page("new_cluster", council=COUNCIL, years=_list_years(visit))
+
+
+def _list_years(visit: Visit) -> list[str]:
+    """This year, and in the first quarter the last one, which may still be reviewed."""
+    today = local_date(visit.now)
+    return [str(year) for year in range(today.year, review_year(today) - 1, -1)]
+
+
+def _show_units(visit: Visit, units: Sequence[ListedUnit]) -> Response:
+    return visit.page("new_units", units=units, short_limit=SHORT_NAME_LIMIT)
+
+
+async def take_form(visit: Visit) -> Response:
+    """Read the list, or create the cluster."""
+    name, council = (one_line(visit.get(each), NAME_LIMIT) for each in ("name", "council"))
+    if visit.get("year") not in _list_years(visit):
+        raise UnknownButton
+    if visit.get("step") != "create":
+        units = read_units(await _read_list(visit))
+        check_unit_count(units)
+        return _show_units(visit, units)
+    named = add_short_names([each for each in _list_typed_units(visit) if each.name])
+    units = [_check_unit(visit, each) for each in named]
+    new = NewCluster(name, council, int(visit.get("year")), units, visit.t.locale)
+    return redirect(f"/cum/{await visit.run(partial(create_cluster, new=new, now=visit.now))}")
+
+
+async def _read_list(visit: Visit) -> Sequence[Cells]:
+    if not visit.files:
+        return split_pasted(visit.get("units"))
+    return await asyncio.to_thread(_read_file, *visit.files[0])
+
+
+def _read_file(name: str, content: bytes) -> Sequence[Cells]:
+    workers = Workers()
+    kind = "txt" if name.lower().endswith(".txt") else workers.run(inspect, name, content, "").kind
+    return [row.cells for row in workers.run(read_rows, content, kind) if not row.hidden]
+
+
+def _list_typed_units(visit: Visit) -> list[ListedUnit]:
+    offices = {visit.get("deputy"): "deputy", visit.get("head"): "head"}
+    return [
+        ListedUnit(
+            visit.get(f"name.{at}"),
+            visit.get(f"short.{at}"),
+            visit.get(f"person.{at}"),
+            office=offices.get(str(at), ""),
+        )
+        for at in range(MOST_UNITS)
+        if f"name.{at}" in visit.typed
+    ]
+
+
+def _check_unit(visit: Visit, unit: ListedUnit) -> ListedUnit:
+    return replace(
+        unit,
+        name=one_line(unit.name, NAME_LIMIT),
+        short_name=one_line(unit.short_name, SHORT_NAME_LIMIT),
+        person=one_line(unit.person or stand_in(unit.short_name, visit.t), NAME_AT_MOST),
+    )

@@ -1,0 +1,88 @@
+"""Give the chosen clusters a conference date or a notice, and say what came of it in each."""
+
+import hashlib
+from collections.abc import Callable, Sequence
+from functools import partial
+
+from sqlmodel import Session, col, select
+from starlette.responses import Response
+
+from bot.admin.visit import Visit, redirect
+from handlers.year.calendar_words import days_off_lines, when
+from handlers.year.schedule import MID_YEAR_MONTHS
+from models.admin.actions.offers import Outcome, offer_conference, send_notice
+from models.admin.refusals import NoClusterChosen
+from models.people.tables import Cluster
+from models.scoring.tables import PeriodCode
+from models.shared.days import local_date
+from models.shared.refusals import Refusal
+from models.shared.text import WORDS_AT_MOST, many_lines, sort_key
+from models.year.queries.schedule import REVIEW_OF
+from models.year.rules.meeting import read_start
+
+ALL = "*"
+
+
+async def load_chosen(visit: Visit) -> list[Cluster]:
+    """Return the clusters that the address names as `cum`, leaving out archived ones."""
+    codes = set(visit.request.query_params.getlist("cum"))
+    query = select(Cluster).where(col(Cluster.archived_at).is_(None))
+    clusters = await visit.run(lambda session: session.exec(query).all())
+    chosen = [each for each in clusters if each.code in codes or ALL in codes]
+    if not chosen:
+        raise NoClusterChosen
+    return sorted(chosen, key=lambda each: sort_key(each.name))
+
+
+async def apply_to_each(
+    visit: Visit, clusters: Sequence[Cluster], act: Callable[[Session, int], Outcome]
+) -> Response:
+    """Act for each cluster in a transaction of its own, so that one refusal stops no other."""
+    results: list[tuple[Cluster, Outcome | str]] = []
+    for cluster in clusters:
+        try:
+            results.append((cluster, await visit.run(partial(_act_for, act, cluster.id or 0))))
+        except Refusal as refusal:
+            if len(clusters) == 1:
+                raise
+            results.append((cluster, refusal.said(visit.t)))
+    if [outcome for _, outcome in results] == [Outcome.APPLIED]:
+        return redirect(f"/cum/{clusters[0].code}")
+    return visit.page("outcomes", results=results, Outcome=Outcome)
+
+
+def _act_for(act: Callable[[Session, int], Outcome], cluster_id: int, session: Session) -> Outcome:
+    return act(session, cluster_id)
+
+
+async def ask_for_date(visit: Visit) -> Response:
+    """Ask for the day of the conference."""
+    return visit.page("conference", clusters=await load_chosen(visit), shown="", warnings=())
+
+
+async def take_date(visit: Visit) -> Response:
+    """Read the typed day back, and act once it is confirmed unchanged."""
+    clusters, at = await load_chosen(visit), read_start(visit.get("day"), visit.now)
+    at = at.replace(second=0)  # the head's button holds whole minutes
+    code = PeriodCode.MID_YEAR if local_date(at).month in MID_YEAR_MONTHS else PeriodCode.YEAR_END
+    shown = when(at, visit.t)
+    if visit.get("confirmed") != at.isoformat():
+        warnings = list(days_off_lines([(REVIEW_OF[code].conference, at)], visit.t))
+        return visit.page("conference", clusters=clusters, shown=shown, at=at, warnings=warnings)
+    return await apply_to_each(
+        visit, clusters, lambda session, each: offer_conference(session, each, code, at, visit.now)
+    )
+
+
+async def ask_for_notice(visit: Visit) -> Response:
+    """Ask for the notice's text."""
+    return visit.page("notice", clusters=await load_chosen(visit), limit=WORDS_AT_MOST)
+
+
+async def take_notice(visit: Visit) -> Response:
+    """Send the notice; the same form again reaches nobody twice."""
+    clusters, text = await load_chosen(visit), many_lines(visit.get("text"))
+    key = hashlib.sha256(f"{visit.get('form')}:{text}".encode()).hexdigest()[:24]
+    return await apply_to_each(
+        visit, clusters, lambda session, each: send_notice(session, each, text, key, visit.now)
+    )

@@ -1,0 +1,29 @@
+"""Every address of the administrator's pages, and who may open it."""
+
+from starlette.routing import Route
+
+from bot.admin import clusters, criteria, desk, invitations, new_cluster, offers, settings, sign_in
+from bot.admin.visit import SIGN_IN, AdminPage, Services
+from models.admin.tables import AdminRole
+
+PAGES = (
+    AdminPage(SIGN_IN, sign_in.show_entry, sign_in.enter, needs=None),
+    AdminPage("/ra", desk.show_desk, sign_in.leave),
+    AdminPage("", desk.show_desk),
+    AdminPage("/tao-cum", new_cluster.show_form, new_cluster.take_form),
+    AdminPage("/cum/{code}", clusters.show_cluster),
+    AdminPage("/cum/{code}/moi", clusters.show_cluster, invitations.invite),
+    AdminPage("/cum/{code}/in", clusters.show_cluster, invitations.print_codes),
+    AdminPage("/cum/{code}/xoa", clusters.confirm_removal, clusters.remove),
+    AdminPage("/tieu-chi", criteria.show_form, criteria.take_table),
+    AdminPage("/hoi-nghi", offers.ask_for_date, offers.take_date),
+    AdminPage("/thong-bao", offers.ask_for_notice, offers.take_notice),
+    AdminPage("/cai-dat", settings.show_groups, needs=AdminRole.ADMIN),
+    AdminPage("/cai-dat/{group}", settings.show_group, settings.change, needs=AdminRole.ADMIN),
+    AdminPage("/truy-cap", sign_in.show_keys, sign_in.change_keys, needs=AdminRole.ADMIN),
+)
+
+
+def list_admin_routes(services: Services) -> list[Route]:
+    """Return the routes to be added to the page's site."""
+    return [page.to_route(services) for page in PAGES]

@@ -1,0 +1,140 @@
+"""The public address, mail, Zalo and Telegram: entered, tried, and only then saved."""
+
+import asyncio
+import json
+from collections.abc import Mapping
+
+from pydantic import SecretStr, ValidationError
+from starlette.exceptions import HTTPException
+from starlette.responses import Response
+
+from bot.admin.trials import Trial, try_group
+from bot.admin.visit import Visit, redirect
+from bot.config import Config
+from bot.files.store import write_durably
+from bot.stored_settings import GROUPS, locate_group
+from handlers.i18n import N_
+from models.shared.text import has_hidden
+
+LONGEST = 2000
+TITLES = {
+    "address": N_("Public address"),
+    "mail": N_("E-mail"),
+    "zalo-bot": N_("Bot in Zalo"),
+    "zalo-oa": N_("Zalo Official Account"),
+    "telegram": N_("Telegram bot"),
+}
+HINTS = {
+    "address": N_(
+        "Where people open this page, such as https://thidua.example.vn. Invitations and reminders "
+        "link to it."
+    ),
+    "mail": N_("Reminders can go out by your office's mail server."),
+    "zalo-bot": N_(
+        "For up to 50 people. In Zalo, open Zalo Bot Manager, create a bot and copy its token."
+    ),
+    "zalo-oa": N_("For a whole province. Its four ZALO_OA_ settings come from developers.zalo.me."),
+    "telegram": N_("In Telegram, send /newbot to @BotFather and copy the token."),
+}
+LABELS = {
+    "public_url": N_("Public address"),
+    "smtp_host": N_("Mail server"),
+    "smtp_port": N_("Port"),
+    "smtp_security": N_("Encryption"),
+    "smtp_user": N_("User name"),
+    "smtp_password": N_("Password"),
+    "smtp_sender": N_("Sender's address"),
+    "zalo_bot_token": N_("Bot token"),
+    "zalo_oa_app_id": N_("App ID"),
+    "zalo_oa_secret": N_("App secret"),
+    "zalo_oa_secret_key": N_("OA Secret Key"),
+    "zalo_oa_refresh_token": N_("Refresh token"),
+    "telegram_token": N_("Bot token"),
+}
+SECRETS = frozenset(
+    name for name in LABELS if Config.model_fields[name].annotation == SecretStr | None
+)
+
+
+def _is_set(config: Config, group: str) -> bool:
+    return bool(getattr(config, GROUPS[group][0]))
+
+
+def _get_group(visit: Visit) -> str:
+    group: str = visit.request.path_params["group"]
+    if group not in GROUPS:
+        raise HTTPException(404)
+    return group
+
+
+async def show_groups(visit: Visit) -> Response:
+    """List the groups, and which are set up."""
+    config = visit.load_config()
+    groups = [(each, visit.t(TITLES[each]), _is_set(config, each)) for each in GROUPS]
+    return visit.page("settings", groups=groups)
+
+
+async def show_group(visit: Visit, trial: Trial | None = None) -> Response:
+    """Show a group's form. A secret is never in it, not even one that was just typed."""
+    group, config, t = _get_group(visit), visit.load_config(), visit.t
+    fields = [
+        (name, t(LABELS[name]), None if name in SECRETS else str(getattr(config, name)))
+        for name in GROUPS[group]
+    ]
+    return visit.page(
+        "setting",
+        group=group,
+        heading=t(TITLES[group]),
+        hint=t(HINTS[group]),
+        fields=fields,
+        is_set=_is_set(config, group),
+        is_fixed=config.is_fixed(group),
+        trial=trial,
+    )
+
+
+async def change(visit: Visit) -> Response:
+    """Try the present settings, switch them off, or try and save typed ones."""
+    group, config, action = _get_group(visit), visit.load_config(), visit.get("do")
+    if action == "try" and _is_set(config, group):
+        return await show_group(visit, await try_group(visit.services, config, group, visit.t))
+    if action not in ("save", "force", "off") or config.is_fixed(group):
+        return redirect(f"/cai-dat/{group}")
+    if action == "off":
+        locate_group(config.keys_dir, group).unlink(missing_ok=True)
+        return redirect("/cai-dat")
+    # An empty secret is no secret: a stored password is never sent to a newly typed server.
+    values = {name: visit.get(name) for name in GROUPS[group]}
+    if wrong := _find_wrong(config, group, values):
+        visit.trouble = visit.t("Please check “%(field)s”.", field=visit.t(LABELS[wrong]))
+        return await show_group(visit)
+    trial = None
+    if (group, action) != ("address", "force"):  # many servers cannot reach their own address
+        trial = await try_group(visit.services, config.with_values(values), group, visit.t)
+        if not trial.good:
+            visit.trouble = visit.t("Nothing was saved. %(why)s", why=trial.said)
+            return await show_group(visit, trial)
+    await asyncio.to_thread(_save, config, group, values)
+    return await show_group(visit, trial)
+
+
+def _find_wrong(config: Config, group: str, values: Mapping[str, str]) -> str:
+    """Return the first setting that is missing or ill-formed."""
+    first = GROUPS[group][0]
+    if not values[first] or " " in values[first]:
+        return first
+    for name, value in values.items():
+        if len(value) > LONGEST or has_hidden(value) or (name in SECRETS and not value.isascii()):
+            return name
+    try:
+        config.with_values(values)
+    except ValidationError as error:
+        return next((name for x in error.errors() for name in values if name in x["loc"]), first)
+    return ""
+
+
+def _save(config: Config, group: str, values: Mapping[str, str]) -> None:
+    path = locate_group(config.keys_dir, group)
+    for folder in (config.keys_dir, path.parent):
+        folder.mkdir(0o700, parents=True, exist_ok=True)
+    write_durably(path, json.dumps(values).encode())

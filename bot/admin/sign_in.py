@@ -1,0 +1,63 @@
+"""Signing in by a one-time link, signing out, and the list of who is signed in."""
+
+from functools import partial
+
+from starlette.responses import Response
+
+from bot.admin.links import create_link
+from bot.admin.visit import SIGN_IN, Visit, redirect
+from bot.page.visits import kind_of
+from models.admin.actions.keys import end_key, list_keys, use_link
+from models.admin.tables import AdminRole
+from models.people.actions.devices import hash_of_token
+
+
+async def show_entry(visit: Visit) -> Response:
+    """Ask for the link. Opening it uses nothing up, so a messenger's preview does no harm."""
+    return visit.page("entry")
+
+
+async def enter(visit: Visit) -> Response:
+    """Use the link up and sign this browser in."""
+    request, visits = visit.request, visit.services.visits
+    if visits.is_insecure(request):
+        visit.trouble = visit.t(
+            "A browser cannot stay signed in at this address, as it is not HTTPS. Open the link on "
+            "the server itself, or at its HTTPS address. The link is still unused."
+        )
+        return await show_entry(visit)
+    secret, form_id = visit.get("link").rpartition("#")[2], visit.get("form")
+    browser, former = kind_of(request.headers.get("user-agent", "")), visits.token(request)
+    token = await visit.run(lambda each: use_link(each, secret, form_id, browser, visit.now))
+    if former and former != token:
+        await visit.run(partial(end_key, token_hash=hash_of_token(former)))
+    response = redirect()
+    visits.hand(request, response, token)
+    return response
+
+
+async def leave(visit: Visit) -> Response:
+    """Sign this browser out."""
+    await visit.run(partial(end_key, token_hash=_hash_own_token(visit)))
+    return redirect(SIGN_IN)
+
+
+def _hash_own_token(visit: Visit) -> str:
+    return hash_of_token(visit.services.visits.token(visit.request))
+
+
+async def show_keys(visit: Visit, link: str = "") -> Response:
+    """List browsers and unused links; a new `link` is shown this once."""
+    keys = await visit.run(partial(list_keys, now=visit.now))
+    return visit.page("keys", keys=keys, own=_hash_own_token(visit), link=link)
+
+
+async def change_keys(visit: Visit) -> Response:
+    """Make a link, or end a browser or a link."""
+    if visit.get("role") in set(AdminRole):
+        role, config = AdminRole(visit.get("role")), visit.load_config()
+        link = await visit.run(lambda session: create_link(session, config, role, visit.now))
+        return await show_keys(visit, link)
+    if visit.get("end").isalnum():
+        await visit.run(partial(end_key, token_hash=visit.get("end")))
+    return redirect("/truy-cap")

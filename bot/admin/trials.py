@@ -1,0 +1,82 @@
+"""Try a group of settings against the service that it names. Nothing is sent to anybody."""
+
+from dataclasses import dataclass
+
+import httpx
+
+from bot.admin.visit import Services
+from bot.bells.service import bells_of
+from bot.channel import NotSetUp, Trouble
+from bot.config import Config
+from bot.page.public_address import find_proxy_fault
+from bot.page.visits import LOOPBACK
+from bot.telegram.channel import make_bot, telling
+from bot.telegram.service import TokenUnknownError, greet
+from handlers.i18n import Translator
+from models.people.tables import BellKind
+
+
+@dataclass(frozen=True, slots=True)
+class Trial:
+    """Whether it worked, and the sentence that says so."""
+
+    good: bool
+    said: str
+
+
+async def try_group(services: Services, config: Config, group: str, t: Translator) -> Trial:
+    """Try a group that is set up in `config`."""
+    try:
+        if group == "address":
+            return await _try_address(config, t)
+        if group == "telegram":
+            answer = await _try_telegram(config)
+        else:
+            answer = await _try_bell(services, config, BellKind(group))
+    except TokenUnknownError:
+        return Trial(good=False, said=t("Telegram does not know this token"))
+    except NotSetUp as error:
+        said = t("The service refuses these settings (%(why)s).", why=error.words)
+    except (Trouble, TimeoutError, httpx.HTTPError, httpx.InvalidURL, UnicodeError):
+        said = t("There is no answer. Please check what was entered, and the server's network.")
+    else:
+        return Trial(good=True, said=t("It works: %(answer)s", answer=answer))
+    return Trial(good=False, said=said)
+
+
+async def _try_address(config: Config, t: Translator) -> Trial:
+    url = config.public_url
+    if url.startswith("http://") and not config.plain_http and not _is_loopback(url):
+        said = t("Nobody could sign in without HTTPS, unless the server has PLAIN_HTTP=true.")
+        return Trial(good=False, said=said)
+    if fault := await find_proxy_fault(url, t):
+        return Trial(
+            good=False, said=t("The address fails: %(what)s; %(fix)s.", what=fault[0], fix=fault[1])
+        )
+    return Trial(good=True, said=t("It works: %(answer)s", answer=url))
+
+
+def _is_loopback(url: str) -> bool:
+    host = url.removeprefix("http://")
+    return host in LOOPBACK or host.rpartition(":")[0] in LOOPBACK
+
+
+async def _try_telegram(config: Config) -> str:
+    token = config.telegram_token.get_secret_value() if config.telegram_token else ""
+    bot = make_bot(token, config.telegram_api_url)
+    try:
+        with telling():
+            await greet(bot)
+        return f"@{bot.username}"
+    finally:
+        await bot.shutdown()
+
+
+async def _try_bell(services: Services, config: Config, kind: BellKind) -> str:
+    bells = bells_of(config, services.database, services.clock)
+    try:
+        answer = await bells[kind].check()
+    finally:
+        for bell in bells.values():
+            await bell.stop()
+    return config.smtp_host if kind is BellKind.MAIL else answer

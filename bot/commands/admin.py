@@ -1,0 +1,48 @@
+"""`thidua admin` prints a one-time link to the administrator's pages; so does a first start."""
+
+import sys
+from typing import TYPE_CHECKING, Annotated
+
+import typer
+
+from bot.clock import system_clock
+from bot.commands.terminal import configured, database_of, err, say, told, translator
+
+if TYPE_CHECKING:
+    from bot.config import Config
+    from bot.database import Database
+
+administering = typer.Typer()
+
+
+@administering.command()
+def admin(
+    *,
+    desk: Annotated[
+        bool, typer.Option("--desk", help="For the standing body: clusters, but no settings.")
+    ] = False,
+) -> None:
+    """Print a one-time link that signs a browser in to the administrator's pages."""
+    config, t = configured(), translator()
+    if not config.web_listen:
+        say(t("WEB_LISTEN is empty, so there is no page to sign in to."), to=err)
+        raise typer.Exit(2)
+    with told(), database_of(config) as database:
+        from bot.admin.links import create_link
+        from models.admin.tables import AdminRole
+
+        role = AdminRole.DESK if desk else AdminRole.ADMIN
+        link = database.do(lambda session: create_link(session, config, role, system_clock()))
+    say(link)
+    say(t("Good once, for 7 days." if desk else "Good once, for 30 minutes."), to=err)
+
+
+def print_first_link(config: "Config", database: "Database") -> None:
+    """Print the set-up link if nobody administers yet."""
+    from bot.admin.links import offer_first_link
+
+    now, watched, t = system_clock(), sys.stdout.isatty(), translator()
+    if link := database.do(lambda each: offer_first_link(each, config, now, watched=watched)):
+        say(t("Open this link in a browser to set things up. It works once, for 30 minutes:"))
+        say(f"\n    {link}\n")
+        say(t("For another one: thidua admin"))

@@ -1,0 +1,63 @@
+"""The letters that come from the standing body's desk."""
+
+from collections.abc import Mapping
+from datetime import datetime
+from typing import Any
+
+from markupsafe import Markup
+
+from handlers.screen import Screen, blocks, button, lines
+from handlers.turn import Turn
+from handlers.words import bold, home_button
+from handlers.year.schedule_view import name_conference
+from models.criteria.tables import CriteriaSet, SetState
+from models.people import access
+from models.people.access import Right
+
+
+def write_criteria_offer(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
+    """Tell the head of a table that waits as a draft."""
+    t, row = turn.t, access.row_for(turn.session, turn.me, CriteriaSet, params["set"], Right.RUN)
+    if row.state is not SetState.DRAFT:
+        return None
+    text = blocks(
+        lines(
+            bold(t("The standing body offers a criteria table")),
+            access.seat_in(turn.me, row.cluster_id).cluster_name,
+        ),
+        row.title,
+        t("Nothing changes until the cluster adopts it."),
+    )
+    look = button(t("Look at the table"), "criteria.preview", row.id or 0, style="primary")
+    return Screen(text, ((look,),))
+
+
+def write_conference_offer(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
+    """Tell the head of a suggested conference date; the button shows its deadlines."""
+    t, at = turn.t, datetime.fromisoformat(params["at"])
+    seat = access.require(turn.me, params["cluster"], Right.RUN)
+    if at <= turn.now:
+        return None
+    text = blocks(
+        lines(bold(t("The standing body suggests a conference date")), seat.cluster_name),
+        name_conference(at, t),
+        t("Nothing changes until the cluster adopts it."),
+    )
+    args = seat.cluster_id, params["code"], at
+    look = button(t("Look at the deadlines"), "schedule.propose", *args, style="primary")
+    return Screen(text, ((look,),))
+
+
+def write_notice(turn: Turn, params: Mapping[str, Any]) -> Screen:
+    """Pass a notice on as it was typed."""
+    text = blocks(
+        bold(turn.t("Notice from the standing body")), Markup("{}").format(params["text"])
+    )
+    return Screen(text, ((home_button(turn.t),),))
+
+
+LETTERS = {
+    "criteria-offered": write_criteria_offer,
+    "conference-offered": write_conference_offer,
+    "standing-notice": write_notice,
+}

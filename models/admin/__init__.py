@@ -1,0 +1,1 @@
+"""Administration: who runs the installation in a browser, and what they do for its clusters."""

@@ -1,0 +1,183 @@
+"""Create a cluster from a list of units; remove one made by mistake; archive one with history."""
+
+from collections.abc import Collection, Sequence
+from dataclasses import dataclass
+from datetime import date, datetime
+from itertools import count
+from typing import Any
+
+from sqlalchemy import delete, exists
+from sqlmodel import Session, SQLModel, col, select
+
+from models.admin.queries.clusters import has_history, list_references
+from models.admin.refusals import (
+    ClusterHasHistory,
+    ClusterNameTaken,
+    HeadNotChosen,
+    UnitCountWrong,
+    UnitListedTwice,
+    VoteStillOpen,
+)
+from models.admin.rules.unit_list import ListedUnit, describe_cluster, make_slug
+from models.admin.tables import Administration
+from models.people.actions.joining import revoke
+from models.people.actions.roster import take_roster
+from models.people.outbox import mark, wake
+from models.people.queries.members import member_units
+from models.people.queries.ways import codes_out
+from models.people.rules.roster import read_roster
+from models.people.rules.roster_check import FEWEST_UNITS, MOST_UNITS
+from models.people.tables import Cluster, Invitation, Mandate, Membership, Person, Unit, UnitName
+from models.shared.audit import note
+from models.shared.days import local_date
+from models.shared.tables import insert_new
+from models.shared.text import fold
+from models.voting.tables import Motion, MotionState
+
+ADMINISTRATOR = "Quản trị viên"
+
+
+@dataclass(frozen=True, slots=True)
+class NewCluster:
+    """A cluster as its form describes it. Every unit has a short name and a person."""
+
+    name: str
+    council: str
+    year: int
+    units: Sequence[ListedUnit]
+    locale: str = "vi"
+
+
+def lock_administration(session: Session) -> int:
+    """Return the person under whom administrators act, and make other administrators wait."""
+    insert_new(session, Administration, id=1, person_id=None)
+    row = session.get_one(Administration, 1, with_for_update=True, populate_existing=True)
+    if row.person_id is None:
+        person = Person(name=ADMINISTRATOR)
+        session.add(person)
+        session.flush()  # the row needs the person's id
+        row.person_id = person.id
+    return row.person_id or 0
+
+
+def check_unit_count(units: Sequence[ListedUnit]) -> None:
+    """Raise UnitCountWrong unless a cluster can have so many."""
+    if not FEWEST_UNITS <= len(units) <= MOST_UNITS:
+        raise UnitCountWrong(len(units), FEWEST_UNITS, MOST_UNITS)
+
+
+def create_cluster(session: Session, new: NewCluster, now: datetime) -> str:
+    """Create a cluster and return its code; the same one again changes nothing.
+
+    Does: as `take_roster`, with codes that are all new, so that no existing unit or seat is
+    touched. Refuses: UnitCountWrong, UnitListedTwice, HeadNotChosen, ClusterNameTaken.
+    """
+    _check_units(new.units)
+    lock_administration(session)
+    clusters = session.exec(select(Cluster)).all()
+    for each in clusters:
+        if fold(each.name) == fold(new.name) and each.archived_at is None:
+            members = member_units(session, each.id or 0, local_date(now))
+            if [(x.name, "".join(x.offices)) for x in members] != [
+                (x.name, x.office) for x in new.units
+            ]:
+                raise ClusterNameTaken(each.name)
+            return each.code
+    code = _find_free_code(make_slug(new.name), {each.code for each in clusters})
+    taken = set(session.exec(select(Unit.code)))
+    take_roster(session, read_roster(_build_roster(new, code, taken)), now)
+    return code
+
+
+def _check_units(units: Sequence[ListedUnit]) -> None:
+    check_unit_count(units)
+    for names in ([each.name for each in units], [each.short_name for each in units]):
+        folded = [fold(name) for name in names]
+        for name in names:
+            if folded.count(fold(name)) > 1:
+                raise UnitListedTwice(name)
+    if [each.office for each in units].count("head") != 1:
+        raise HeadNotChosen
+
+
+def _find_free_code(wanted: str, taken: Collection[str]) -> str:
+    codes = (f"{wanted}-{number}" if number > 1 else wanted for number in count(1))
+    return next(code for code in codes if code not in taken)
+
+
+def _build_roster(new: NewCluster, code: str, taken: set[str]) -> dict[str, Any]:
+    first, last = date(new.year, 1, 1), date(new.year, 12, 31)
+    cluster = {"code": code, "name": new.name, "council": new.council, "year": new.year}
+    units, offices, people = [], [], []
+    for each in new.units:
+        unit = _find_free_code(f"{code}-{make_slug(each.short_name)}", taken)
+        taken.add(unit)
+        units.append(
+            {"code": unit, "name": each.name, "short_name": each.short_name, "from": first}
+        )
+        people.append({"name": each.person, "unit": unit, "role": "leader"})
+        if each.office:
+            offices.append({"unit": unit, "office": each.office, "from": first, "to": last})
+    settings = {"settings": {"language": new.locale}}
+    return {
+        "cluster": cluster | describe_cluster(new.name) | settings,
+        "units": units,
+        "offices": offices,
+        "people": people,
+    }
+
+
+def remove_cluster(session: Session, cluster_id: int, now: datetime) -> None:
+    """Delete a cluster that nobody has worked in, with the units and people that are only its.
+
+    Refuses: ClusterHasHistory.
+    """
+    by = lock_administration(session)
+    # First the codes: somebody who is using one just now is waited for, and seen below.
+    mandates = select(Mandate.id).filter_by(cluster_id=cluster_id)
+    session.execute(delete(Invitation).where(col(Invitation.mandate_id).in_(mandates)))
+    if has_history(session, cluster_id):
+        raise ClusterHasHistory
+    code = session.get_one(Cluster, cluster_id).code
+    people = session.exec(select(Mandate.person_id).filter_by(cluster_id=cluster_id)).all()
+    units = session.exec(select(Membership.unit_id).filter_by(cluster_id=cluster_id)).all()
+    for column in list_references("cluster"):
+        session.execute(delete(column.table).where(column == cluster_id))
+    session.execute(delete(Cluster).filter_by(id=cluster_id))
+    session.execute(delete(Person).where(col(Person.id).in_(_find_unused(session, Person, people))))
+    unused = _find_unused(session, Unit, units)
+    session.execute(delete(UnitName).where(col(UnitName.unit_id).in_(unused)))
+    session.execute(delete(Unit).where(col(Unit.id).in_(unused)))
+    note(session, now, "cluster removed", "administration", person_id=by, old=code)
+
+
+def _find_unused(session: Session, table: type[SQLModel], ids: Sequence[int]) -> set[int]:
+    unused = set(ids)
+    for column in list_references(str(table.__tablename__)):
+        if column.table.name != UnitName.__tablename__:
+            unused -= set(session.scalars(select(column).where(column.in_(ids)).distinct()))
+    return unused
+
+
+def set_archived(session: Session, cluster_id: int, now: datetime, *, archived: bool) -> None:
+    """Archive a cluster, or bring it back. Nothing is deleted.
+
+    Does: while it is archived its seats open nothing, so nobody is reminded either; its unused
+    invitations end. Refuses: VoteStillOpen.
+    """
+    by = lock_administration(session)
+    cluster = session.get_one(Cluster, cluster_id, with_for_update=True, populate_existing=True)
+    if archived == (cluster.archived_at is not None):
+        return
+    is_voting = exists().where(
+        col(Motion.cluster_id) == cluster_id, col(Motion.state) == MotionState.OPEN
+    )
+    if archived and session.scalar(select(is_voting)):
+        raise VoteStillOpen
+    cluster.archived_at = now if archived else None
+    for mandate_id in codes_out(session, cluster_id, now):
+        revoke(session, None, mandate_id, now)
+    verb = "archived" if archived else "brought back"
+    note(session, now, verb, f"cluster:{cluster_id}", cluster_id=cluster_id, person_id=by)
+    mark(session, f"cluster:{cluster_id}")
+    wake(session, cluster_id, now)

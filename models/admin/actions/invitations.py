@@ -1,0 +1,65 @@
+"""Invitations made in the administrator's browser.
+
+Unlike the operator's, they name who made them, so using one asks for consent wherever a unit has
+had a representative: an administrator cannot take a seat that is held, or add one beside it.
+"""
+
+from collections.abc import Sequence
+from datetime import datetime
+from random import Random
+
+from sqlmodel import Session, col, select
+
+from models.admin.actions.clusters import lock_administration
+from models.admin.refusals import InvitationsOutdated, NobodyToInvite
+from models.people.actions.inviting import Invited
+from models.people.actions.joining import hash_of, invite
+from models.people.queries.members import member_units, speakers
+from models.people.tables import Cluster, Invitation, Office
+from models.shared.days import local_date
+
+
+def invite_members(
+    session: Session, cluster: Cluster, now: datetime, chance: Random, *, heads: bool
+) -> list[Invited]:
+    """Make a code for each representative who has not joined, or for all of the head's unit.
+
+    Does: as `invite`. `heads` includes those who have joined, since nobody in the cluster can
+    invite a head who has lost her browser. Refuses: NobodyToInvite.
+    """
+    by, today = lock_administration(session), local_date(now)
+    units = {each.unit_id: each for each in member_units(session, cluster.id or 0, today)}
+    codes = [
+        invite(session, None, each.mandate_id, now, chance, made_by=by)
+        for each in speakers(session, cluster.id or 0, today)
+        if each.unit_id in units
+        and (Office.HEAD in units[each.unit_id].offices if heads else not each.joined)
+    ]
+    if not codes:
+        raise NobodyToInvite
+    return describe_codes(session, cluster, codes, now)
+
+
+def describe_codes(
+    session: Session, cluster: Cluster, codes: Sequence[str], now: datetime
+) -> list[Invited]:
+    """Say whom each code that is still good invites, the head first. Refuses: InvitationsOutdated.
+
+    Codes are stored only as hashes, so the browser that shows them sends them back for printing.
+    """
+    today, by_hash = local_date(now), {hash_of(code): code for code in codes}
+    query = select(Invitation).filter_by(used_at=None, revoked_at=None)
+    good = query.where(col(Invitation.code_hash).in_(by_hash), Invitation.expires_at > now)
+    rows = {row.mandate_id: row for row in session.exec(good)}
+    people = speakers(session, cluster.id or 0, today)
+    units = member_units(session, cluster.id or 0, today)
+    where = cluster.code, cluster.name, cluster.locale
+    found = [
+        Invited(*where, each, unit, by_hash[row.code_hash], row.expires_at)
+        for unit in sorted(units, key=lambda each: Office.HEAD not in each.offices)
+        for each in people
+        if each.unit_id == unit.unit_id and (row := rows.get(each.mandate_id))
+    ]
+    if not found:
+        raise InvitationsOutdated
+    return found

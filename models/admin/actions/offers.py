@@ -1,0 +1,88 @@
+"""Give clusters a criteria table, a conference date or a notice.
+
+Until somebody of the head's unit has joined, a table or a date takes effect at once. From then on
+the cluster decides for itself, and its head gets an offer.
+"""
+
+from collections.abc import Mapping
+from datetime import date, datetime
+from enum import Enum, auto
+from typing import Any
+
+from sqlmodel import Session
+
+from models.admin.actions.clusters import ADMINISTRATOR, lock_administration
+from models.admin.queries.clusters import has_head_joined
+from models.admin.refusals import ConferenceOfOtherYear
+from models.criteria.actions import add_version, adopt
+from models.criteria.tables import SetState
+from models.people.access import Actor, Seat
+from models.people.outbox import mark, owe_by_day
+from models.people.queries.members import joined_people, member_units, office_people
+from models.people.tables import Office, Role
+from models.scoring.tables import PeriodCode
+from models.shared.audit import note
+from models.shared.days import local_date
+from models.year.actions.schedule import adopt_schedule, propose_schedule
+
+
+class Outcome(Enum):
+    """What came of it in one cluster."""
+
+    APPLIED = auto()
+    SENT = auto()
+    NOBODY = auto()
+    """Nobody is there who could be written to."""
+    KNOWN = auto()
+    """The cluster has adopted this very table before."""
+
+
+def offer_criteria(
+    session: Session, cluster_id: int, data: Mapping[str, Any], now: datetime
+) -> Outcome:
+    """Add a table (one without faults) as a draft; adopt it, or tell the head of it."""
+    by = lock_administration(session)
+    row = add_version(session, cluster_id, data, now)
+    if row.state is not SetState.DRAFT:
+        return Outcome.KNOWN
+    mark(session, f"cluster:{cluster_id}")
+    if not has_head_joined(session, cluster_id, local_date(now)):
+        adopt(session, row, now, by)
+        return Outcome.APPLIED
+    heads = office_people(session, cluster_id, local_date(now))
+    owe_by_day(session, now, "criteria-offered", str(row.id), heads, set=row.id)
+    return Outcome.SENT if heads else Outcome.NOBODY
+
+
+def offer_conference(
+    session: Session, cluster_id: int, code: PeriodCode, at: datetime, now: datetime
+) -> Outcome:
+    """Adopt the usual deadlines before a conference `at` that moment, or suggest it to the head.
+
+    Refuses: ConferenceOfOtherYear, and what `adopt_schedule` refuses.
+    """
+    by = lock_administration(session)
+    if not has_head_joined(session, cluster_id, local_date(now)):
+        # The schedule's actions ask for the head's right. This seat exists for these calls only.
+        seat = Seat(0, cluster_id, "", None, Role.OFFICER, frozenset({Office.HEAD}))
+        me = Actor(by, ADMINISTRATOR, "vi", loud=False, seat=seat, seats=(seat,))
+        proposal = propose_schedule(session, me, cluster_id, code, at, now)
+        if not member_units(session, cluster_id, date(proposal.year, 12, 31)):
+            raise ConferenceOfOtherYear(proposal.year)
+        adopt_schedule(session, me, cluster_id, code, at, proposal.fingerprint, now)
+        return Outcome.APPLIED
+    heads = office_people(session, cluster_id, local_date(now))
+    key = f"{cluster_id}:{at:%y%m%d%H%M}"
+    facts = {"cluster": cluster_id, "code": code.value, "at": at.isoformat()}
+    owe_by_day(session, now, "conference-offered", key, heads, **facts)
+    return Outcome.SENT if heads else Outcome.NOBODY
+
+
+def send_notice(session: Session, cluster_id: int, text: str, key: str, now: datetime) -> Outcome:
+    """Write to everybody who has joined; with one `key`, once to a person in several clusters."""
+    by = lock_administration(session)
+    people = joined_people(session, cluster_id, local_date(now))
+    if owe_by_day(session, now, "standing-notice", key, people, text=text):
+        thing = f"cluster:{cluster_id}"
+        note(session, now, "notice sent", thing, cluster_id=cluster_id, person_id=by, new=text)
+    return Outcome.SENT if people else Outcome.NOBODY

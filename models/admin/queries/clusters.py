@@ -1,0 +1,140 @@
+"""How far one cluster has been set up, and whether anybody has worked in it."""
+
+from dataclasses import dataclass
+from datetime import date, datetime
+from functools import cache
+from typing import Any
+
+from sqlalchemy import Column, exists, func
+from sqlmodel import Session, SQLModel, col, select
+
+from models.admin.refusals import NoSuchCluster
+from models.criteria.queries import find_current
+from models.people.queries.consent import list_past_holders
+from models.people.queries.members import MemberUnit, Speaker, member_units, speakers
+from models.people.queries.ways import codes_out
+from models.people.tables import Cluster, EmulationYear, Mandate, Office, has_account
+from models.scoring.tables import PeriodCode
+from models.shared.days import local_date
+from models.year.queries.calendar import year_at_hand
+from models.year.queries.schedule import load_schedules
+
+_SET_UP_IN = frozenset(
+    [
+        "alarm",
+        "audit",
+        "calendarstep",
+        "charge",
+        "criteriaset",
+        "emulationyear",
+        "mandate",
+        "membership",
+        "officeterm",
+        "target",
+    ]
+)
+"""The tables that setting a cluster up writes to. A row in any other one is history."""
+
+
+@dataclass(frozen=True, slots=True)
+class UnitProgress:
+    """A unit, its people, and whether one of them holds an unused code."""
+
+    unit: MemberUnit
+    people: tuple[Speaker, ...]
+    invited: bool
+
+    @property
+    def joined(self) -> bool:
+        """Whether one of its people has joined."""
+        return any(each.joined for each in self.people)
+
+
+@dataclass(frozen=True, slots=True)
+class Setup:
+    """What a cluster has for the year at hand. `criteria`: the title of the adopted table."""
+
+    year: int
+    units: tuple[UnitProgress, ...]
+    criteria: str
+    conference_at: datetime | None
+    head_joined: bool
+    removable: bool
+
+
+def require_cluster(session: Session, code: str, *, archived_too: bool = False) -> Cluster:
+    """Return the cluster with this code. Refuses: NoSuchCluster."""
+    query = select(Cluster).filter_by(code=code)
+    cluster = session.exec(query).first() if code.isprintable() else None
+    if cluster is None or (cluster.archived_at and not archived_too):
+        raise NoSuchCluster
+    return cluster
+
+
+def find_year(session: Session, cluster_id: int, today: date) -> int:
+    """Return the year at hand; for a cluster just made in the first quarter, the one it named."""
+    newest = select(func.max(EmulationYear.year)).where(EmulationYear.cluster_id == cluster_id)
+    if today.month <= 3 and session.scalar(newest) == today.year - 1:  # noqa: PLR2004
+        return today.year - 1
+    return year_at_hand(session, cluster_id, today)
+
+
+def load_setup(session: Session, cluster_id: int, now: datetime) -> Setup:
+    """Load a cluster's checklist."""
+    today = local_date(now)
+    year = find_year(session, cluster_id, today)
+    people, invited = speakers(session, cluster_id, today), codes_out(session, cluster_id, now)
+    units = []
+    for unit in member_units(session, cluster_id, today):
+        own = tuple(each for each in people if each.unit_id == unit.unit_id)
+        units.append(UnitProgress(unit, own, any(each.mandate_id in invited for each in own)))
+    criteria = find_current(session, cluster_id, year)
+    schedules = load_schedules(session, [cluster_id], [year])
+    year_end, mid_year = (
+        schedules[cluster_id, year, code].conference_at
+        for code in (PeriodCode.YEAR_END, PeriodCode.MID_YEAR)
+    )
+    return Setup(
+        year,
+        tuple(units),
+        criteria.title if criteria else "",
+        mid_year if mid_year and mid_year > now else year_end,
+        has_head_joined(session, cluster_id, today),
+        removable=not has_history(session, cluster_id),
+    )
+
+
+def has_head_joined(session: Session, cluster_id: int, today: date) -> bool:
+    """Whether anybody has ever joined for the unit that is head; true if no unit is."""
+    heads = {
+        x.unit_id for x in member_units(session, cluster_id, today) if Office.HEAD in x.offices
+    }
+    held = {unit_id for unit_id, _, _ in list_past_holders(session, cluster_id)}
+    return heads <= held or _has_work(session, cluster_id, "period")
+
+
+def has_history(session: Session, cluster_id: int) -> bool:
+    """Whether anybody has joined the cluster, or anything but its set-up is stored of it."""
+    joined = exists().where(col(Mandate.cluster_id) == cluster_id, has_account(Mandate.person_id))
+    tables = {column.table.name for column in list_references("cluster")} - _SET_UP_IN
+    return bool(
+        session.scalar(select(joined))
+        or list_past_holders(session, cluster_id)
+        or _has_work(session, cluster_id, *tables)
+    )
+
+
+def _has_work(session: Session, cluster_id: int, *tables: str) -> bool:
+    return any(
+        session.scalar(select(exists().where(column == cluster_id)))
+        for column in list_references("cluster")
+        if column.table.name in tables
+    )
+
+
+@cache
+def list_references(table: str) -> tuple[Column[Any], ...]:
+    """List the columns that point to a table's id, in an order in which rows can be deleted."""
+    target = SQLModel.metadata.tables[table].c.id
+    tables = reversed(SQLModel.metadata.sorted_tables)
+    return tuple(column for each in tables for column in each.columns if column.references(target))

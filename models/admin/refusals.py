@@ -1,0 +1,77 @@
+"""What administrators are refused."""
+
+from dataclasses import dataclass
+
+from models.shared.refusals import Refusal
+
+
+class LinkOver(Refusal):
+    words = "This link has been used, has expired or is incomplete. Please get a new one."
+
+
+class AdministratorsOnly(Refusal):
+    words = "Only an administrator can do this."
+
+
+class NoSuchCluster(Refusal):
+    words = "This cluster has been removed or archived."
+
+
+class NoClusterChosen(Refusal):
+    words = "Please tick at least one cluster."
+
+
+@dataclass(eq=False)
+class UnitCountWrong(Refusal):
+    count: int
+    fewest: int
+    most: int
+    words = (
+        "Units found: %(count)s. A cluster has %(fewest)s to %(most)s; please give one unit on "
+        "each line."
+    )
+
+
+@dataclass(eq=False)
+class UnitListedTwice(Refusal):
+    name: str
+    words = "Two units are called “%(name)s”. Please change one, or clear its name."
+
+
+class HeadNotChosen(Refusal):
+    words = "Please choose the unit that heads the cluster, and another one as its deputy, if any."
+
+
+@dataclass(eq=False)
+class ClusterNameTaken(Refusal):
+    name: str
+    words = "There is already a cluster called “%(name)s”. Please choose another name."
+
+
+class ClusterHasHistory(Refusal):
+    words = "People have worked in this cluster, so it cannot be removed, only archived."
+
+
+class VoteStillOpen(Refusal):
+    words = "A vote is open in this cluster. Please archive it after the count."
+
+
+class NobodyToInvite(Refusal):
+    words = "All of these people have joined already."
+
+
+class InvitationsOutdated(Refusal):
+    words = "These codes have been used or have expired. Please make new invitations."
+
+
+class NoFileChosen(Refusal):
+    words = "Please choose a file first."
+
+
+@dataclass(eq=False)
+class ConferenceOfOtherYear(Refusal):
+    year: int
+    words = (
+        "A conference on that day reviews %(year)s, before this cluster began. Please choose a "
+        "later day, or create the cluster for %(year)s."
+    )

@@ -1,0 +1,1 @@
+"""Reading a list of units, and naming what it leaves out."""

@@ -1,0 +1,36 @@
+"""Sign-ins of administrators, and the name under which they act."""
+
+from datetime import datetime
+from enum import StrEnum
+
+from sqlmodel import Field
+
+from models.shared.tables import Table, short
+
+
+class AdminRole(StrEnum):
+    """The desk works with clusters; an administrator also has settings and sign-ins."""
+
+    ADMIN = "admin"
+    DESK = "desk"
+
+
+class AdminKey(Table, table=True):
+    """A one-time link, or the browser that used one. Only the hash of its token is stored."""
+
+    token_hash: str = Field(max_length=64, primary_key=True)
+    role: AdminRole = Field(sa_column=short(AdminRole))
+    is_link: bool
+    browser: str = Field(default="", max_length=40)
+    made_at: datetime
+    expires_at: datetime
+
+
+class Administration(Table, table=True):
+    """The one row that names the person under whom invitations and dates are recorded.
+
+    That person has no account and no seat, so the consent rules treat them as an outsider.
+    """
+
+    id: int = Field(primary_key=True, sa_column_kwargs={"autoincrement": False})
+    person_id: int | None = Field(default=None, foreign_key="person.id")

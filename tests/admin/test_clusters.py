@@ -1,0 +1,229 @@
+"""Setting a cluster up in the browser, inviting its people, removing and archiving it."""
+
+from datetime import UTC, datetime
+from io import BytesIO
+
+import pytest
+from pypdf import PdfReader
+from sqlalchemy import func, select
+
+from bot.files.imports import cluster_data
+from models.criteria.tables import CriteriaSet, SetState
+from models.people.rules.roster_check import check_roster
+from models.people.tables import Cluster, ConsentRequest, Invitation, Mandate, Unit
+from models.schema import METADATA
+from models.shared.post import Letter, LetterState
+from tests.admin.clerk import CODE, NAME, UNITS
+from tests.criteria.own_tables import ROWS, word_file
+from tests.databases import CLUSTER
+from tests.office_files import make_xlsx
+from tests.voting.sessions import Sitting
+
+
+async def join(stage, code):
+    phone = stage.stranger()
+    await phone.send(code)
+    await phone.tap("Đúng")
+    return phone
+
+
+async def set_up(admin, day="07/01/2027", **cluster):
+    await admin.create(**cluster)
+    await admin.press("Tiếp theo")
+    await admin.press("Dùng bảng mẫu")
+    await admin.press("Dùng bảng này")
+    await admin.press("Tiếp theo")
+    await admin.press("Tiếp tục", day=day)
+    assert day in admin.words
+    await admin.press("Chọn ngày này")
+    return await admin.invite()
+
+
+def count_rows(stage):
+    tables = METADATA.tables.items()
+    return stage.do(lambda s: {n: s.scalar(select(func.count()).select_from(x)) for n, x in tables})
+
+
+async def test_the_head_of_a_cluster_set_up_here_only_has_to_open_the_period(either_admin):
+    admin, stage = either_admin, either_admin.stage
+    codes = await set_up(admin)
+    assert "chỉ mở được trên máy này" in admin.words
+    slips = PdfReader(BytesIO((await admin.press("Phiếu có mã QR")).content))
+    assert all(code in slips.pages[0].extract_text() for code in codes)
+    assert (await admin.press("Excel")).content.startswith(b"PK")
+
+    head, member = await join(stage, codes[0]), await join(stage, codes[2])
+    await head.send("/start")
+    await head.tap("Mở đợt")
+    await head.tap("✅ Mở đợt")
+    await member.send("/start")
+
+    assert any("Bắt đầu tự chấm" in each for each in member.buttons)
+    assert check_roster(stage.do(lambda session: cluster_data(session, CODE, 2026))) == []
+    assert not stage.rows(Letter, state=LetterState.DEAD)
+
+
+@pytest.mark.parametrize(
+    ("month", "year", "day"),
+    [(1, "2026", "29/01/2027"), (1, "2027", "15/04/2027"), (5, "2027", "18/06/2027")],
+)
+async def test_a_cluster_can_begin_at_any_time_of_the_year(admin, month, year, day):
+    admin.stage.moment = datetime(2027, month, 4, 3, tzinfo=UTC)
+    await admin.sign_in()
+    head = await join(admin.stage, (await set_up(admin, day, year=year))[0])
+    await head.send("/start")
+    await head.tap("Mở đợt")
+    await head.tap("✅ Mở đợt")
+
+    assert admin.stage.period(CODE).year == int(year)
+
+
+async def test_a_conference_about_a_year_before_the_cluster_is_refused(admin):
+    admin.stage.moment = datetime(2027, 1, 4, 3, tzinfo=UTC)
+    await admin.create(year="2027")
+    await admin.press("Ngày hội nghị")
+    await admin.press("Tiếp tục", day="29/01")
+    await admin.press("Chọn ngày này")
+
+    assert "tổng kết năm 2026" in admin.words
+
+
+async def test_units_are_read_from_a_workbook_and_can_be_corrected(admin):
+    rows = [["DANH SÁCH"], ["TT", "Đơn vị", "Người đại diện"], [1, "Sở Y tế", "Lê Thị Lan"]]
+    rows += [[2, "<b>Sở</b> Du lịch", None], [3, "Dòng thừa", None]]
+    await admin.open("/tao-cum")
+    await admin.press("Tiếp tục", ("ds.xlsx", make_xlsx(rows)), name=NAME)
+    await admin.press("Tạo cụm", **{"name.2": ""})
+    assert "chọn đơn vị Cụm trưởng" in admin.words
+
+    await admin.press("Tạo cụm", head="1")
+    await admin.send_again()
+
+    assert admin.path == f"/cum/{CODE}"
+    assert "Sở Y tế Lê Thị Lan" in admin.words
+    assert "<b>Sở</b> Du lịch Cụm trưởng · Đại diện" in admin.words
+    assert "0/2 đơn vị" in admin.words
+    assert len(admin.stage.rows(Cluster, name=NAME)) == 1
+
+
+@pytest.mark.parametrize(
+    ("name", "units", "said"),
+    [
+        (NAME, "Sở Nội vụ", "Đọc được 1 đơn vị"),
+        (NAME, "\n".join(f"Xã số {n}" for n in range(61)), "Đọc được 61 đơn vị"),
+        (NAME, f"{UNITS}\n4. SỞ NỘI VỤ", "hai đơn vị cùng tên"),
+        ("cụm thi đua SỐ 10", UNITS, "Đã có cụm tên"),
+        ("x" * 201, UNITS, "200"),
+    ],
+    ids=["few", "many", "twice", "taken", "long"],
+)
+async def test_a_bad_list_gets_a_sentence_and_keeps_what_was_typed(admin, name, units, said):
+    before = admin.stage.rows(Unit)
+    await admin.open("/tao-cum")
+    if (await admin.press("Tiếp tục", name=name, units=units)).status_code == 200:
+        await admin.press("Tạo cụm")
+
+    assert said in admin.tree.xpath("string(//*[@role='alert'])")
+    assert admin.tree.xpath("//input[@name='line.name']/@value") == [name]
+    assert admin.stage.rows(Unit) == before
+
+
+async def test_the_doubts_of_an_own_table_are_asked_before_it_is_used(admin):
+    await admin.create()
+    await admin.press("Tiếp theo")
+    await admin.press("Đọc tệp", ("bảng.docx", b"no table"))
+    assert admin.answer.status_code == 422
+
+    rows = [(*row[:2], "55") if row[0] == "I" else row for row in ROWS]
+    await admin.press("Đọc tệp", ("../bảng.docx", word_file(rows, year="2025")))
+    assert "Cần làm rõ" in admin.words
+    while answers := admin.tree.xpath("//button[@name='line.answer']"):
+        await admin.press(answers[0].text_content())
+    await admin.press("Dùng bảng này cho năm 2026")
+
+    row = admin.stage.rows(CriteriaSet)[-1]
+    assert (row.year, row.state) == (2026, SetState.ADOPTED)
+    assert "THANG ĐIỂM THI ĐUA" in admin.words
+
+
+async def test_no_other_stored_file_is_read_as_a_table(admin):
+    evidence = admin.stage.store.put(word_file())
+
+    for file in (evidence, "../thidua.db"):
+        await admin.post(f"/tieu-chi?cum={CLUSTER}", file=file, name="a.docx")
+        assert admin.answer.status_code == 422
+        assert "THANG ĐIỂM" not in admin.words
+
+
+async def test_a_held_seat_changes_hands_only_with_consent(admin):
+    stage = admin.stage
+    codes = await set_up(admin)
+    await join(stage, codes[0])
+    deputy = await join(stage, codes[1])
+    assert len(await admin.invite()) == 1
+    holders = [each.person_id for each in stage.rows(Mandate)]
+
+    [code] = await admin.invite(label="Chỉ mời Cụm trưởng")
+    await join(stage, code)
+    await stage.later(seconds=5)
+
+    assert len(stage.rows(ConsentRequest)) == 1
+    assert [each.person_id for each in stage.rows(Mandate)] == holders
+    await deputy.tap("Tôi xác nhận")
+    assert [each.person_id for each in stage.rows(Mandate)] != holders
+    assert not stage.rows(Letter, state=LetterState.DEAD)
+
+
+async def test_a_code_kept_back_adds_nobody_to_a_unit_that_has_joined(admin):
+    head_code, colleague_code = (await admin.invite(CLUSTER, "Chỉ mời Cụm trưởng"))[:2]
+    await join(admin.stage, head_code)
+    await join(admin.stage, colleague_code)
+
+    assert len(admin.stage.rows(ConsentRequest)) == 1
+
+
+async def test_a_cluster_made_by_mistake_is_removed_without_a_trace(either_admin):
+    admin, before = either_admin, count_rows(either_admin.stage)
+    codes = await set_up(admin)
+    await admin.stage.later(minutes=1)
+    await admin.open(f"/cum/{CODE}")
+    await admin.press("Xóa cụm này")
+    await admin.press("Xóa cụm này")
+    await admin.send_again()
+
+    after = count_rows(admin.stage)
+    grown = {name: after[name] - before[name] for name in after if after[name] != before[name]}
+    assert grown.keys() <= {"administration", "person", "audit", "alarm", "lease", "topic", "mark"}
+    assert grown["person"] == 1
+    assert NAME not in admin.words
+    assert (await admin.post(f"/cum/{CODE}/in", codes=codes[0])).status_code == 403
+
+
+async def test_a_cluster_with_history_is_archived_and_brought_back(either_admin):
+    admin, stage = either_admin, either_admin.stage
+    member = await stage.joins("Kho bạc")
+    stage.open_period()
+    await admin.invite(CLUSTER)
+    await admin.post(f"/cum/{CLUSTER}/xoa", do="remove")
+    assert "không xóa được" in admin.words
+
+    await admin.press("Lưu trữ cụm này")
+    await stage.later(days=13)
+    await member.send("/start")
+    assert not any("tự chấm" in each for each in member.buttons)
+    assert not stage.rows(Letter, state=LetterState.SENT)
+    assert not stage.rows(Invitation, used_at=None, revoked_at=None)
+
+    await admin.open(f"/cum/{CLUSTER}")
+    await admin.press("Mở lại cụm")
+    await member.send("/start")
+    assert any("tự chấm" in each for each in member.buttons)
+
+
+async def test_a_cluster_is_not_archived_during_a_vote(admin):
+    sitting = Sitting(admin.stage)
+    sitting.open(sitting.add())
+
+    await admin.post(f"/cum/{CLUSTER}/xoa", do="archive")
+
+    assert "Cụm đang biểu quyết" in admin.words
