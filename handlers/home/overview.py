@@ -58,14 +58,15 @@ def _describe_period(here: Situation, card: Layout) -> str:
         done=glance.submitted,
         all=glance.units,
     )
+    standing = [progress] if here.is_head or here.sheet is None else []
+    if period.stage is not Stage.SCORING:
+        standing.append(t("Step: %(stage)s%(version)s", stage=period.stage.said(t), version=""))
     return lines(
         sheet != card and _join(*sheet.to_text().splitlines()),
         describe_appraisal(here.appraisal, t),
         here.final is not None
         and t("🏆 <b>Final points: %(points)s</b>", points=t.points(here.final)),
-        (here.is_head or here.sheet is None) and progress,
-        period.stage is not Stage.SCORING
-        and t("Step: %(stage)s%(version)s", stage=period.stage.said(t), version=""),
+        Markup(" ").join(standing),
         describe_review(period, t),
     )
 

@@ -107,7 +107,7 @@ async def the_provinces_wait_for_three_votes(played):
     for unit in WAITED_FOR:
         phone = Phone(played, played.cast.who(PROVINCES, unit).user_id)
         await phone.send("/start")
-        assert phone.buttons[0] == "▶️ Bỏ phiếu", "what comes next is the first button"
+        assert phone.buttons[0] == "Bỏ phiếu", "what comes next is the first button"
     assert len(played.keys.seals()) == 2, "nothing is left of the keys of what is decided"
 
 

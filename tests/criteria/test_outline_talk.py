@@ -275,9 +275,9 @@ async def test_a_bonus_without_a_cap_or_with_levels_is_printed_and_scored(stage)
     await head.tap("◀️")
     await adopts(head)
     stage.open_period()
-    for place, typed, points in ((6, "300", "150"), (7, "Nhì", "2"), (8, "12,5", "12,5")):
+    for place, typed, points in ((6, "300", "150"), (7, "Nhì", "2/3"), (8, "12,5", "12,5")):
         await go_to(head, place)
         assert "100.000" not in head.card + "".join(head.buttons)
 
         await head.send(typed)
-        assert f"→ {points} điểm" in head.card
+        assert f": {points} điểm" in head.card

@@ -120,7 +120,8 @@ def check_card(database, person, outcome):
         card.held_by = None
         dispatcher.redraw(session, person.id, now)
         fresh = card.screen
-        if not text.endswith(fresh["text"]) or keyboard(rows) != keyboard(fresh["rows"]):
+        lasting = [row for row in rows if row[0].get("role") != "notice"]  # the rest go with it
+        if not text.endswith(fresh["text"]) or keyboard(lasting) != keyboard(fresh["rows"]):
             outcome.problems.append(f"{person.id}: drawn {text!r}, true is {fresh['text']!r}")
         session.rollback()
 

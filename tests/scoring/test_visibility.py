@@ -155,7 +155,7 @@ async def test_before_all_may_be_seen_neither_rank_nor_order_gives_anything_away
     way.tell(0)
     await stage.later(seconds=5)
     await head.send("/start")
-    await head.seeks("🏆")
+    await head.seeks("Bảng tổng hợp điểm")
 
     assert "970,01" in head.card
     assert head.card.index("Cục Thống kê") < head.card.index("Cục Thuế")

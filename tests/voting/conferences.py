@@ -124,8 +124,9 @@ class Hall:
         """The head opens it; who is there says so on the letter that came."""
         head = self.head
         await self.home(head)
-        for route in ("menu.meetings", "meeting.list", "meeting.show", "rollcall.open:"):
+        for route in ("menu.meetings", "meeting.list", "meeting.show", "rollcall.show"):
             await self.tap(head, route)
+        await self.tap(head, "rollcall.open:")
         await self.tap(head, "rollcall.opened")
         await self.stage.later(seconds=1)
         for name, phone in self.phones.items():
@@ -306,7 +307,7 @@ class Hall:
         """Any member takes the record away and checks it with nothing but Python."""
         phone = next(phone for unit, phone in self.phones.items() if name in unit)
         await self.home(phone)
-        for route in ("agenda.list", "record.show", "record.take"):
+        for route in ("menu.meetings", "agenda.list", "record.show", "record.take"):
             await self.tap(phone, route)
         [(_, export), (_, verifier)] = phone.files[-2:]
         assert export.count(b'\\"kind\\":\\"opened\\"') == opened

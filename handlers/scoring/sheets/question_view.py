@@ -28,6 +28,7 @@ from handlers.words import PART_SHOWN, comrade, sheet_topic, standard
 from models.criteria.rules.answers import Answer
 from models.criteria.rules.kinds import RuleKind
 from models.criteria.rules.plausibility import Doubt
+from models.criteria.rules.terms import UNCAPPED
 from models.scoring.queries.sheet import ItemState, SheetView, working_of
 from models.year.queries.goal_items import GoalOffer
 
@@ -240,6 +241,8 @@ def confirm_answer(view: SheetView, code: str, t: Translator) -> Markup:
         )
         if item.kind is RuleKind.DEDUCTION:
             result = t("<b>%(points)s</b> points deducted", points=t.points(working.points))
+        elif item.highest == UNCAPPED:
+            result = t("<b>%(points)s</b> points", points=t.points(working.points))
         if working.unproven or working.below_floor or any(times for _, times, _ in working.taken):
             result += explain_points(item, working, t)
     return Markup("✓ {}: {}").format(code, result)

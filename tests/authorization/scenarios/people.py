@@ -30,7 +30,7 @@ def play_settings(play):
     do(lambda s: devices.sign_in(s, ways.page_of(s, 2, play.now, CHANCE), "token", play.now))
     do(lambda s: pins.choose(s, "token", "hash", play.now))
     leader.press("ways.forget", f"ways.end:{devices.hash_of_token('token')[: ways.SHOWN]}")
-    play.head.press("group.link")
+    play.head.press("group.link", "features.switch:1:practices:0")
 
 
 def play_seats(play):

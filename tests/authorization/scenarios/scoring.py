@@ -93,6 +93,7 @@ def play_sheet(play):
     leader.press("sheet.set:2:2:10:0", "sheet.step:2:2:10:0", "workbook.get:2", keep=False)
     leader.fill("sheet.filled:2", {"I.2": "30"}, keep=False)
     leader.type("sheet.typed:2:2:0", "30")
+    leader.press("sheet.item:2:2")
     leader.press("sheet.undo:*", keep=False)
     with play.preparing():
         leader.type("sheet.typed:2:1:0", "950")

@@ -130,6 +130,8 @@ def play_tellers(play):
         head.press(*(f"rollcall.in:1:{unit}:0" for unit in play.leaders), "agenda.make:1:1:0:1")
     add_motion(play, "honour", about="3:1", form="paper", absent="none")
     open_votes(play)
+    head.press("voting.ballots:1")
+    leader.press("tellers.unanimous:1:6", keep=False)
     leader.press("tellers.say:1:0:6", "tellers.undo:1:0")
     leader.type("tellers.typed:1", "6 6 0 6 0 0")
     leader.press("tellers.put:1")
@@ -137,6 +139,7 @@ def play_tellers(play):
     with play.preparing():
         play.deputy.type("tellers.typed:1", "6 6 0 6 0 0")
         play.deputy.press("tellers.put:1")
+    play.attempt("tellers.close_all:1")
     head.press("tellers.close:1", "rollcall.leave:1:2:2")
 
     add_motion(play, "document", form="open", absent="written")
@@ -150,6 +153,7 @@ def play_tellers(play):
     for mandate in (3, 4):  # too few voters are left for a ballot by phone
         play.edit(Mandate, mandate, to_on=REMOVED_ON)
     add_motion(play, "document", form="secret")
+    play.attempt("voting.slips:1")
     head.press("voting.all:1:1", "voting.paper:1")
 
 
