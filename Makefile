@@ -35,7 +35,7 @@ PYTEST = $(BIN)/python -m pytest -n 3 --dist loadfile --no-loadscope-reorder $(S
 TALKS := $(addprefix tests/,home people criteria scoring year voting reminders record)
 
 .DEFAULT_GOAL := help
-.PHONY: help demo run install test test-all test-slow pages bench lint lock words clean
+.PHONY: help demo run install test test-all test-slow pages bench lint lock words migration clean
 
 help: ## this list
 	@grep -E '^[a-z-]+:.*## ' $(MAKEFILE_LIST) | sed 's/:.*## /\t/' | expand -t 12
@@ -69,6 +69,9 @@ lint: $(VENV)/.dev ## style, types and contracts alone
 
 words: $(VENV)/.dev ## collect the messages of the code into the catalogues
 	$(BIN)/python -m tests.words
+
+migration: $(VENV)/.dev ## draft the next migration from the tables (NAME="Add a caption")
+	$(BIN)/python -m tests.new_migration "$(NAME)"
 
 LOCK := uv pip compile -q --universal --python-version 3.11 --generate-hashes \
   --no-emit-index-url --no-header --no-annotate pyproject.toml
