@@ -108,6 +108,7 @@ async def test_on_a_pc_a_list_is_a_table_and_on_a_phone_it_is_text(stage):
         await page.get_by_role("button").click()
         await page.get_by_role("button", name="Đúng, xác nhận").click()
         await expect(page.locator("#offer")).to_be_visible()
+        await page.locator('#card [value^="menu.all"]').click()
         await page.get_by_role("button", name="Cụm (khối)").click()
         await page.locator('#card button[value^="people.show"]').click()
         listed = page.locator("#card").get_by_text("Kho bạc Nhà nước tỉnh: 0/2")
@@ -185,7 +186,7 @@ async def test_by_keys_alone_with_back_and_a_second_tab(stage):
         await page.get_by_role("textbox").press("Enter")
         await page.get_by_role("button", name="Đúng, xác nhận").press("Enter")
         await page.locator('#card [value^="menu.all"]').press("Enter")
-        await expect(page).to_have_url("/s/menu.all:1")
+        await expect(page).to_have_url("/s/menu.all:1:0")
 
         # After a press one goes on in the card, not at the top of the page.
         await expect(page.locator("#card:focus")).to_be_visible()
@@ -201,7 +202,7 @@ async def test_by_keys_alone_with_back_and_a_second_tab(stage):
         await other.goto("/s/home.show")
         await open_first_question(other)
         await page.reload()
-        await expect(page).to_have_url("/s/menu.all:1")  # each tab has its own place
+        await expect(page).to_have_url("/s/menu.all:1:0")  # each tab has its own place
         await page.go_back()
         await expect(page.locator("#card")).to_contain_text("Tự chấm điểm")  # what is true now
 

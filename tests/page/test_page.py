@@ -186,7 +186,8 @@ async def test_a_whole_sheet_is_one_table_and_a_wrong_line_stays_in_its_field(st
 
 async def test_a_form_is_saved_together_and_each_wrong_line_is_named(stage, visitor):
     head = await visitor.joins("Cục Thuế")
-    await head.tap("Tin, phong trào")
+    await head.tap("Thêm")
+    await head.tap("Hoạt động thi đua")
     await head.tap("Phong trào")
     await head.tap("Phát động")
     kinds = {each.name.removeprefix("line."): each.get("type", each.tag) for each in head.asked()}
@@ -349,8 +350,7 @@ async def test_each_answer_keeps_nothing_and_loads_nothing_foreign(url, visitor)
 async def test_a_name_stays_text(stage, url, visitor):
     evil = "<img src=x onerror=alert(1)>\"'"
     head = await visitor.joins("Cục Thuế")
-    await head.tap("Cụm (khối)")
-    await head.tap("👥")
+    await head.tap("Mời đại diện")
     await head.tap("Kho bạc")
     await head.tap("➕ ")
     await head.say(evil)
@@ -382,7 +382,7 @@ async def test_the_head_passes_on_a_link_to_the_page(stage):
     stage.app.dispatcher.page = "https://thidua.example.vn"
     async with served(stage) as url:
         head = await Visitor(stage, url).joins("Cục Thuế")
-        await head.tap("👥")
+        await head.tap("Mời đại diện")
         await head.tap("Kho bạc")
         await head.tap("Phạm Anh Toàn")
         await head.tap("🎟")

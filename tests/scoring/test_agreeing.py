@@ -407,7 +407,7 @@ async def test_a_locked_table_is_reopened_only_by_the_head_and_another_office(ei
         assert stage_of(stage) is Stage.PUBLISHED
 
     await deputy.send("/start")
-    await deputy.tap("🔓 Xem xét việc mở lại")
+    await deputy.tap("Xem xét việc mở lại")
 
     assert "Phát hiện nhầm số liệu" in deputy.card
 

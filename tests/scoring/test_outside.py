@@ -203,6 +203,7 @@ OPEN = {
     *("appraisal.show", "appraisal.sheet", "appraisal.whole", "appraisal.item", "appraisal.sure"),
     *("appraisal.answers", "appraisal.question", "appraisal.history", "appraisal.why"),
     *("evidence.of", "evidence.all", "ways.end"),
+    "appraisal.acceptable",  # shows appraisal.show: they accept no whole sheets
 }
 """All that somebody from outside can be shown; every other way in is refused."""
 
