@@ -1,9 +1,10 @@
-"""The page in Chromium on a slow connection: a first visit, a tap, a photo and a cell."""
+"""The page in Chromium on a slow connection: a first visit, a tap, a photo, and worksheets."""
 
 import asyncio
 import re
 import tempfile
 import time
+from functools import partial
 from pathlib import Path
 from statistics import median
 
@@ -12,12 +13,16 @@ from playwright.async_api import expect
 
 from bot.database import Database
 from bot.page.visits import cookie_here
+from models.criteria.rules.check import MOST_ROWS
 from tests.bench import clusters, pages, programs
 from tests.bench.slow_link import ROUND_TRIP, SlowLink
 from tests.browser import open_browser
 from tests.page.browsing import PHONE, press
+from tests.page.tour import PC
+from tests.page.worksheet import PASTE
 
 ITEMS = 190
+PASTED = 40
 READING_SECONDS = 0.8
 FONT = "handlers/documents/paper/fonts/liberation-serif/LiberationSerif-Regular.ttf"
 SENTENCE = "Quyết định số 1386/QĐ-UBND: đơn vị đã giải quyết 98,6% hồ sơ đúng hạn, vượt chỉ tiêu. "
@@ -32,13 +37,21 @@ STOPWATCH = """([event, selector]) => {
   }, {once: true, capture: true}));
 }"""
 """Times from an event until the frame in which an element's text has changed."""
+NEXT_FRAME = """() => {
+  window.drawn = new Promise((resolve) => addEventListener("keydown", ({timeStamp}) => {
+    requestAnimationFrame(() => setTimeout(() => resolve(performance.now() - timeStamp)));
+  }, {once: true, capture: true}));
+}"""
+"""Times from the next key until a frame has been drawn."""
 
 
-def make_table():
-    """Return the sample table's rules with `ITEMS` per-cent items."""
+def make_table(count=ITEMS):
+    """Return the sample table's rules with so many per-cent items under one heading."""
     table = clusters.read_sample()
     item = table["sections"][0]["children"][0]["children"][0]
-    points = [10] * 10 + [5] * (ITEMS - 10)
+    step = 5 if count <= ITEMS else 0.5
+    doubled = round(1000 / step) - count
+    points = [2 * step] * doubled + [step] * (count - doubled)
     items = [
         item | {"code": f"I.{number}", "max": most, "name_vi": f"{item['name_vi']} ({number})"}
         for number, most in enumerate(points, 1)
@@ -108,56 +121,84 @@ async def measure_photo(page, link, folder):
     print(f"  as its reader sees it: {out.name}")
 
 
-async def measure_cells(page, link, sheet, repeats):
-    await page.set_viewport_size({"width": 1366, "height": 768})
+async def measure_grid(page, link, sheet, count, repeats):
+    """Open a worksheet of `count` items, save single cells, and paste a column."""
+    await page.set_viewport_size(PC)
+    began, before = time.perf_counter(), link.carried
     await page.goto(f"/bang/grid.sheet:{sheet}")
-    cells, samples = page.locator('[name^="v."][name$=".result"]'), []
-    await expect(cells).to_have_count(ITEMS)
-    for number in range(repeats):
-        await cells.nth(ITEMS // 2 + number).fill("92,5")
-        samples.append(
-            await time_action(
-                page, link, lambda: page.keyboard.press("Enter"), "keydown", "#summary .figure"
-            )
-        )
-    report(f"saving one cell of {ITEMS}", samples)
+    await page.wait_for_selector(".scripted")
+    seconds, size = time.perf_counter() - began, (link.carried - before) / 1000
+    print(f"opening a worksheet of {count} items: {seconds:.1f} s, {size:.0f} KB", flush=True)
+
+    cells = page.locator('[name^="v."][name$=".result"]')
+    await expect(cells).to_have_count(count)
+    enter, moves, saves = partial(page.keyboard.press, "Enter"), [], []
+    await cells.nth(count // 2).focus()
+    for _ in range(repeats):
+        await page.keyboard.type("92,5")
+        await page.evaluate(NEXT_FRAME)
+        saves.append(await time_action(page, link, enter, "keydown", "#summary .figure"))
+        moves.append(await page.evaluate("window.drawn"))
+    report(f"saving one cell of {count}", saves)
+    print(f"  the cursor is in the next cell after {median(moves):.0f} ms")
+
+    await cells.first.focus()
+    await page.evaluate(PASTE, "90\n" * PASTED)
+    began = time.perf_counter()
+    await enter()
+    await expect(page.locator("#saving")).to_contain_text("✓")
+    print(f"  a pasted column of {PASTED} is saved in {time.perf_counter() - began:.1f} s")
+    return saves
 
 
-async def measure(link, sheet, token, folder, repeats):
+async def measure_chat(page, link, sheet, folder, repeats):
+    began = time.perf_counter()
+    await page.goto("/")
+    seconds = time.perf_counter() - began
+    await page.evaluate("navigator.serviceWorker.ready")
+    print(f"first visit: {link.carried / 1000:.0f} KB, loaded in {seconds:.1f} s", flush=True)
+
+    await page.goto(f"/s/sheet.show:{sheet}")
+    await press(page, "sheet.item")
+    tap = page.locator('#card [value^="sheet.set"]').first.click
+    taps = [await time_action(page, link, tap, "click", "h1") for _ in range(repeats)]
+    report("tap to next question", taps)
+    await measure_photo(page, link, folder)
+    return taps
+
+
+async def measure(link, sheet, token, folder, count, repeats):
     server = await asyncio.start_server(link.serve, "127.0.0.1", 0)
     port = server.sockets[0].getsockname()[1]
     url = f"http://127.0.0.1:{port}"
     async with server, open_browser() as browser:
         page = await browser.new_page(viewport=PHONE, base_url=url)
         await page.context.add_cookies([{"name": cookie_here(port), "value": token, "url": url}])
-        began = time.perf_counter()
-        await page.goto("/")
-        seconds = time.perf_counter() - began
-        await page.evaluate("navigator.serviceWorker.ready")
-        print(f"first visit: {link.carried / 1000:.0f} KB, loaded in {seconds:.1f} s", flush=True)
-
-        await page.goto(f"/s/sheet.show:{sheet}")
-        await press(page, "sheet.item")
-        tap = page.locator('#card [value^="sheet.set"]').first.click
-        taps = [await time_action(page, link, tap, "click", "h1") for _ in range(repeats)]
-        report("tap to next question", taps)
-        await measure_photo(page, link, folder)
-        await measure_cells(page, link, sheet, repeats)
+        taps = await measure_chat(page, link, sheet, folder, repeats) if count == ITEMS else []
+        saves = await measure_grid(page, link, sheet, count, repeats)
+        if taps:
+            ratio = median(each[0] for each in saves) / median(each[0] for each in taps)
+            print(f"  a cell takes {ratio:.2f} of a tap's time (target: 1, and under 3 KB)")
     await asyncio.sleep(4 * ROUND_TRIP)  # the closing of the connections crosses the link, too
 
 
-def run(folder, *, quick):
-    """Measure and print."""
-    make_photo(folder / "photo.jpg")
-    database_url, port = f"sqlite:///{folder}/bench.db", programs.free_port()
+def serve_and_measure(folder, count, repeats):
+    database_url, port = f"sqlite:///{folder}/bench-{count}.db", programs.free_port()
     database = Database(database_url)
     database.upgrade()
-    clusters.fill(database, clusters.UNITS, table=make_table())
+    clusters.fill(database, clusters.UNITS, table=make_table(count))
     database.close()
     ((sheet, token),) = pages.give_pages(database_url, 1).items()
     bot = pages.launch(folder, database_url, port)
     try:
         programs.wait_for(port, "/live", bot)
-        asyncio.run(measure(SlowLink(port), sheet, token, folder, 7 if quick else 21))
+        asyncio.run(measure(SlowLink(port), sheet, token, folder, count, repeats))
     finally:
         bot.stop()
+
+
+def run(folder, *, quick):
+    """Measure and print."""
+    make_photo(folder / "photo.jpg")
+    for count in (ITEMS, MOST_ROWS - 1):  # the heading is a row, too
+        serve_and_measure(folder, count, 7 if quick else 21)

@@ -9,11 +9,12 @@ from pathlib import Path
 from PIL import Image, ImageDraw
 
 from tests.databases import SqliteTemplate
+from tests.page.grid_tour import fill_sheet
 from tests.page.tour import PHONE, Tour, open_tour
 from tests.stage import EVERYBODY, Stage
 
 PICTURE = Path(__file__).parents[2] / "docs" / "page.png"
-ROWS = (("home", "answered", "receipt", "ballot", "chair"), ("score-table", "result"))
+ROWS = (("home", "answered", "receipt", "ballot", "chair"), ("grid", "result"))
 MARGIN = 20
 WIDE = PHONE | {"width": 4 * PHONE["width"] + 3 * MARGIN}
 
@@ -26,7 +27,7 @@ async def photograph(story):
         await stage.begin()
         async with open_tour(stage, bypass_csp=True) as tour:
             async for name in story(tour):
-                await tour.page.set_viewport_size(WIDE if name == "score-table" else PHONE)
+                await tour.page.set_viewport_size(WIDE if story is fill_sheet else PHONE)
                 shots[name] = await tour.page.screenshot(style="* { scrollbar-width: none; }")
         await stage.end()
     return shots
@@ -49,7 +50,7 @@ def assemble(shots):
 
 async def main(path=PICTURE):
     shots = {}
-    for story in (Tour.score, Tour.vote):
+    for story in (Tour.score, Tour.vote, fill_sheet):
         shots |= await photograph(story)
     assemble(shots).save(path, optimize=True)
 

@@ -2,20 +2,24 @@
 
 import asyncio
 import base64
+import csv
 import errno
 import re
+from io import StringIO
+from random import Random
 
 import pytest
 from playwright.async_api import expect
 
 from bot.page import grid as grid_routes
+from bot.page.assets import asset_url
 from models.people.tables import Role
 from models.scoring.tables import Appraisal, Entry, Evidence, Sheet
 from tests.page.browsing import PHONE, UNIT, press, read_storage, sign_in, signed_in_page
 from tests.page.test_unsent_browser import make_photo, read_answers
 from tests.page.tour import PC
 from tests.page.visitor import Visitor
-from tests.page.worksheet import Worksheet, cell, open_grid, row
+from tests.page.worksheet import PASTE, Worksheet, cell, open_grid, row
 from tests.sample_files import EXE, pdf, picture
 from tests.scoring.way import Way
 from tests.year.meetings import HEAD
@@ -23,12 +27,6 @@ from tests.year.meetings import HEAD
 FIRST, SECOND, THIRD = "I.1.1", "I.1.2", "I.1.3"
 SAVES = re.compile(r"/bang/[^/]+$")
 SKIP_BACK_OFF = "setInterval(() => dispatchEvent(new Event('online')), 300)"
-PASTE = """(text) => {
-  const clipboardData = new DataTransfer();
-  clipboardData.setData("text/plain", text);
-  const options = {clipboardData, bubbles: true, cancelable: true};
-  document.activeElement.dispatchEvent(new ClipboardEvent("paste", options));
-}"""
 DROP = """(row, files) => {
   const dataTransfer = new DataTransfer();
   for (const [name, type, content] of files) {
@@ -89,6 +87,16 @@ async def test_the_keyboard_moves_each_cell_saves_itself_and_totals_follow(stage
     assert await read_storage(page) == []
 
 
+async def test_home_leads_to_the_grid_and_back_leads_home(page):
+    await page.goto("/s/home.show")
+    await page.locator("#card .primary").click()
+    await expect(cell(page, FIRST)).to_be_visible()
+
+    await page.go_back()
+    await expect(page).to_have_url(re.compile("/s/home.show"))
+    await expect(page.locator("#card .primary")).to_be_visible()
+
+
 async def test_a_phone_stays_in_the_chat_and_a_pc_can_go_there(page):
     await page.get_by_role("button", name="Excel").click()
     await expect(page.locator("#card [data-grid]")).to_be_visible()
@@ -146,6 +154,20 @@ async def test_a_pasted_column_is_shown_at_its_items_and_then_saved(stage, page,
     await page.get_by_role("button", name="Dán 2 ô").press("Enter")
     await expect_saved(page, "161")
     assert read_answers(stage) == {FIRST: (98, 1), THIRD: (90, 1)}
+
+
+async def test_any_table_that_a_spreadsheet_copies_is_read_cell_by_cell(page):
+    chance, tables, texts = Random(1), [], []  # noqa: S311 - test data
+    for _ in range(200):
+        words = ["".join(chance.choices('9,đ "\t\n', k=chance.randrange(6))) for _ in range(12)]
+        width, out = chance.randint(1, 4), StringIO()
+        lines = [words[start : start + width] for start in range(0, 12, width)]
+        csv.writer(out, "excel-tab").writerows(lines)
+        tables.append([[word.strip() for word in line] for line in lines])
+        texts.append(out.getvalue())
+    parse = "async ([url, texts]) => texts.map((await import(url)).parseTable)"
+
+    assert await page.evaluate(parse, [asset_url("grid-paste.js"), texts]) == tables
 
 
 async def test_dropped_photos_are_shrunk_and_sent_with_progress(stage, page):

@@ -27,13 +27,10 @@ async def open_tour(stage, **options):
     """Serve a stage on which everybody uses the page; `options` are the browser context's."""
     async with served(stage) as url, open_browser() as browser:
         context = await browser.new_context(
-            viewport=PHONE,
-            is_mobile=True,
-            has_touch=True,
             locale="vi-VN",
             base_url=url,
             service_workers="block",
-            **options,
+            **{"viewport": PHONE, "is_mobile": True, "has_touch": True} | options,
         )
         yield Tour(stage, url, await context.new_page())
 

@@ -4,6 +4,13 @@ from lxml import html
 
 from tests.page.tab import IN_PLACE
 
+PASTE = """(text) => {
+  const clipboardData = new DataTransfer();
+  clipboardData.setData("text/plain", text);
+  const options = {clipboardData, bubbles: true, cancelable: true};
+  document.activeElement.dispatchEvent(new ClipboardEvent("paste", options));
+}"""
+
 
 class Worksheet:
     """It keeps showing what it loaded, like a tab that has heard of no change."""

@@ -79,7 +79,7 @@ function receive(entry, reply) {
   outbox.discard(entry);
   for (const edit of carried) {
     // Without a reply another tab has posted it; posting it again tells how that went.
-    const fault = patch ? patch.faults[keyOf(edit)] : reply && { why: reply.text };
+    const fault = patch ? patch.faults[keyOf(edit)] : reply && { why: reply.text, kind: "failed" };
     if (patch && !fault) revert(edit);
     else keep(edit, { entry: null, fault });
   }
@@ -142,7 +142,7 @@ function paintRow(key, fault) {
   shown?.remove();
   if (!fault) return;
   const note = dom.make("div", { id, className: "fault" }, text);
-  if (["doubt", "conflict", "unfinished"].includes(fault.kind)) note.append(dom.makeButton(words.insist, () => insist(key, fault)));
+  if (["doubt", "conflict", "unfinished", "failed"].includes(fault.kind)) note.append(dom.makeButton(words.insist, () => insist(key, fault)));
   if (fault.kind !== "waiting") note.append(dom.makeButton(words.discard, () => discard(fields.map((field) => field.name))));
   row.querySelector(".name").append(note);
 }

@@ -62,6 +62,11 @@ function drawPair({ value, place }) {
   return make("tr", {}, make("td", {}, label), make("td", { className: "number" }, cell));
 }
 
+function showPanel(isShown) {
+  panel.hidden = !isShown;
+  document.body.classList.toggle("pasting", isShown);
+}
+
 function preview(start, pasted) {
   const width = pasted.reduce((most, cells) => Math.max(most, cells.length), 0);
   const readValues = () => pasted.map((cells) => cells[column.value] ?? "");
@@ -78,7 +83,7 @@ function preview(start, pasted) {
     apply.textContent = words.pasteCount.replace("{}", pairs.length);
   };
   panel.onreset = () => {
-    panel.hidden = true;
+    showPanel(false);
     start.focus();
   };
   panel.onsubmit = (event) => {
@@ -91,7 +96,7 @@ function preview(start, pasted) {
     panel.reset();
   };
   panel.onchange();
-  panel.hidden = false;
+  showPanel(true);
   apply.focus();
 }
 

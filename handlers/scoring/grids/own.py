@@ -27,6 +27,9 @@ from models.scoring.queries.evidence import duplicates
 from models.scoring.queries.sheet import ItemState, SheetView, sheet_view
 from models.scoring.tables import SheetState
 
+CHOICE_FITS = 16
+"""Characters that a closed list shows; a longer choice is repeated under the item."""
+
 
 class OwnGrid(SheetGrid):
     """Answers, notes and evidence, for those who speak for the unit."""
@@ -106,9 +109,12 @@ class OwnGrid(SheetGrid):
         columns["evidence"] = self.count_evidence(state) or (t("+ Add") if takes_files else "")
         columns["note"] = Cell("note", state.note) if is_editable else state.note
         below: tuple[tuple[str, Cell | str], ...] = ()
+        hint = self._write_hint(state)
         if is_editable:
             cells = make_cells(state, t)
             columns["answer"] = cells.get("result", "")
+            if item.tiers and len(cells["result"].label) > CHOICE_FITS:
+                hint = hint or cells["result"].label
             below = tuple(
                 (violation_line(item, n, t).removeprefix("• "), cells.get(each.code, ""))
                 for n, each in enumerate(item.violations)
@@ -119,7 +125,7 @@ class OwnGrid(SheetGrid):
             make_key(item),
             item.code,
             columns,
-            hint=self._write_hint(state),
+            hint=hint,
             below=below,
             changed_by=state.by,
             takes_files=takes_files,

@@ -1,0 +1,67 @@
+"""What is visible and uncovered in the worksheets on an office PC."""
+
+from pathlib import Path
+
+import pytest
+from playwright.async_api import expect
+
+from models.scoring.tables import Entry
+from tests.page.grid_tour import walk_grids
+from tests.page.test_look import SET_TEXT_SIZE, find_violations, lengthen_names
+from tests.page.tour import PC, UNIT, open_tour
+from tests.page.worksheet import cell
+from tests.scoring.way import Way
+from tests.stage import EVERYBODY
+
+MEASURE = Path(__file__).with_name("measure_grid.js").read_text("utf-8")
+SUMMARY = ["h1", "#summary .status", "#summary .figure", "#summary .primary", "#saving", "thead th"]
+IN_VIEW = {
+    "evidence": ["#detail h2", "#detail label", "#detail img", ".selected-row .evidence a"],
+    "grid": [".sidebar a", "td.answer input:not([type])", "td.note textarea", ".fault button"],
+    "on-behalf": [".sidebar a", "td.points input:not([type])"],
+    "paste": ["#paste h2", "#paste [name=apply]", "#paste tr:last-child"],
+    "outline": ["td.name textarea", "td.maximum input:not([type])"],
+    "appraisal": ["#detail h2", "#detail img", "[data-do=accept]", ".selected-row textarea"],
+}
+DESKTOP = {"viewport": PC, "is_mobile": False, "has_touch": False}
+
+
+@pytest.fixture
+def by_page():
+    return EVERYBODY
+
+
+async def test_each_worksheet_shows_what_matters_and_covers_nothing(stage):
+    stage.do(lengthen_names)
+    faults = {}
+    async with open_tour(stage, **DESKTOP) as tour:
+        page = tour.page
+        async for name in walk_grids(tour):
+            found = await page.evaluate(MEASURE, [SUMMARY + IN_VIEW[name], False])
+            await page.emulate_media(color_scheme="dark" if name == "evidence" else "light")
+            found += await find_violations(page)
+            await page.evaluate(SET_TEXT_SIZE, "36px")
+            found += [f"200 %: {x}" for x in await page.evaluate(MEASURE, [SUMMARY, True])]
+            await page.evaluate(SET_TEXT_SIZE, "")
+            faults[name] = found
+
+    assert faults == {name: [] for name in IN_VIEW}
+
+
+async def test_without_scripts_enter_saves_and_the_sheet_can_be_handed_in(stage):
+    await stage.joins(UNIT)
+    sheet_id = Way(stage).sheet_of(UNIT)
+    async with open_tour(stage, java_script_enabled=False, **DESKTOP) as tour:
+        page = tour.page
+        await tour.open(f"sheet.show:{sheet_id}")
+        await page.click("[data-grid]")
+        await cell(page, "I.1.1").fill("98")
+        await page.keyboard.press("Enter")
+        await expect(page.locator("#saving")).to_contain_text("đã lưu")
+
+        await cell(page, "I.2.1").select_option("1")
+        await page.click("#summary .primary")
+        await page.click("#card [value^='sheet.submit']")
+        await expect(page.locator("#card .figure")).to_contain_text("158")
+        await expect(page.locator(".seal")).to_be_visible()
+    assert {each.code for each in stage.rows(Entry)} == {"I.1.1", "I.2.1"}
