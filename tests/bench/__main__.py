@@ -11,6 +11,7 @@ from bot.database import Database
 from models.scoring.tables import Entry
 from tests.bench import (
     browser,
+    conference,
     decade,
     documents,
     pages,
@@ -236,6 +237,7 @@ def main():
             "profile",
             "decade",
             "browser",
+            "conference",
             "uploads",
         ),
         help="one part by itself",
@@ -264,6 +266,8 @@ def main():
                 browser.run(Path(folder), quick=chosen.quick)
             elif chosen.part == "uploads":
                 uploads.run(Path(folder))
+            elif chosen.part == "conference":
+                conference.run(kinds, Path(folder), quick=chosen.quick)
             elif chosen.part == "pair":
                 pair.run(Path(folder), quick=chosen.quick)
             elif chosen.part in ("votes", "pages"):
