@@ -20,7 +20,7 @@ from handlers.route import pack, url_of
 from handlers.turn import Turn
 from models.shared.post import Card
 from models.shared.refusals import Refusal
-from models.shared.topics import chat_topic, count_by_topic
+from models.shared.topics import chat_topic, count_by_topic, count_changes
 from models.voting.queries.following import find_vote_to_follow, opening_topic
 
 _UNDISTURBED = ("chair.", "ballot.vote:", "ballot.sure:", "ballot.about:")
@@ -123,12 +123,24 @@ class Screens:
             if unchanged and fingerprint(stored.stored) == seen.screen_sum:
                 shown = self._show(stored)  # only the chat has changed: the notice stays
         shown = shown or self._show(self._draw_or_home(seen.route))
-        turn = self._turn
-        if shown.version.openings == seen.openings or shown.view.route.startswith(_UNDISTURBED):
+        if shown.version.openings == seen.openings:
             return shown
-        motion_id = turn.person and find_vote_to_follow(turn.session, turn.person, turn.now)
-        follow = url_of(pack("ballot.show", motion_id)) if motion_id else ""
+        follow = self.find_new_vote(seen._replace(route=shown.view.route))
         return replace(shown, view=replace(shown.view, follow=follow))
+
+    def find_new_vote(self, seen: Version) -> str:
+        """Return the address of a vote that has opened since and should come up; else nothing."""
+        turn = self._turn
+        if turn.person is None or seen.route.startswith(_UNDISTURBED):
+            return ""
+        if count_changes(turn.session, self._list_opening_topics()) == seen.openings:
+            return ""
+        motion_id = find_vote_to_follow(turn.session, turn.person, turn.now)
+        return url_of(pack("ballot.show", motion_id)) if motion_id else ""
+
+    def _list_opening_topics(self) -> set[str]:
+        person = self._turn.person
+        return {opening_topic(seat.cluster_id) for seat in (person.seats if person else ())}
 
     def is_secret_ballot(self, route: str) -> bool:
         """Say whether this screen, or the latest one, is the paper of a secret ballot."""
@@ -162,7 +174,7 @@ class Screens:
         return (
             {*_widen(position.topic), f"person:{person.person_id if person else 0}"},
             {chat_topic(self._turn.chat_id)},
-            {opening_topic(seat.cluster_id) for seat in (person.seats if person else ())},
+            self._list_opening_topics(),
         )
 
     def _count_changes(self, position: Position) -> list[int]:

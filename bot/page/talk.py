@@ -30,6 +30,7 @@ from handlers.turn import Turn
 SERVED_WITHIN = 8.0
 LOOK_AGAIN = 0.1
 """Seconds between looks for a turn that another process takes, or that was taken before."""
+FOLLOW = "X-Follow"
 BALLOT_BLOCK = 32 * 1024
 """A ballot paper is padded to a multiple of these bytes: encryption hides words, not lengths."""
 
@@ -133,23 +134,32 @@ class Talk:
         now = asyncio.get_running_loop().time
         until = now() + WAIT_SECONDS
         if seen is None:
-            shown: Shown | None = await self._read(request, lambda screens: screens.resume(""))
+            shown: Shown | str | None = await self._read(request, lambda screens: screens.resume(""))
         else:
             shown = await self._wait_for_change(request, seen, lambda: until - now())
         if shown is None:
             displaced = now() < until - 1
             return Response(status_code=204, headers={"Retry-After": "3"} if displaced else {})
+        if isinstance(shown, str):
+            return Response(status_code=204, headers={FOLLOW: shown})
         if FRAGMENT not in request.headers:
             return PlainTextResponse("new")
         return await self._respond(request, shown)
 
     async def _wait_for_change(
         self, request: Request, seen: Version, seconds_left: Callable[[], float]
-    ) -> Shown | None:
+    ) -> Shown | str | None:
+        """Return the changed screen, or only the address of a new vote if the tab will go there."""
+
+        def read(screens: Screens, seen: Version) -> Shown | str:
+            # A whole hall waits at once: drawing the screens that they leave would delay them all.
+            follow = screens.find_new_vote(seen) if "follow" in request.query_params else ""
+            return follow or screens.refresh(seen)
+
         topics = await self._read(request, partial(Screens.list_topics, route=seen.route))
         while await self._page.changes.wait(topics, seen.changes, request, seconds_left()):
-            shown = await self._read(request, partial(Screens.refresh, seen=seen))
-            if shown.view.follow or not shown.version.looks_like(seen):
+            shown = await self._read(request, partial(read, seen=seen))
+            if isinstance(shown, str) or shown.view.follow or not shown.version.looks_like(seen):
                 return shown
             seen, topics = shown.version, shown.topics
         return None

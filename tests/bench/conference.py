@@ -35,7 +35,7 @@ async def receive(delegate):
     return time.perf_counter()
 
 
-async def hold_vote(delegates, hall, meeting_id, number):
+async def hold_vote(delegates, hall, server, number):
     """Return the seconds of each measure in one secret quick vote."""
     head, *members = delegates
     for each in members:
@@ -43,10 +43,11 @@ async def hold_vote(delegates, hall, meeting_id, number):
     await head.draft_quick_vote(f"Nội dung {number}")
     arrivals = asyncio.gather(*map(receive, members))
     await asyncio.sleep(1.5)  # all phones wait, and the last vote's letters are out
-    began = time.perf_counter()
+    began, cpu = time.perf_counter(), server.program.cpu()
     await head.press("Mở bỏ phiếu kín")
     found = {"the head's own press": [time.perf_counter() - began]}
     found["opening → the ballot on the last phone"] = [max(await arrivals) - began]
+    found["the program's processor time for that"] = [server.program.cpu() - cpu]
 
     await head.press("Bỏ phiếu")
     for each in delegates:
@@ -63,7 +64,7 @@ async def hold_vote(delegates, hall, meeting_id, number):
     found["20 casts at once → all on the hall screen"] = [await shown - began]
     for each in polls:
         each.cancel()
-    await head.open(f"chair.show:{meeting_id}")
+    await head.open(f"chair.show:{server.room.meeting_id}")
     await head.press("Kiểm phiếu")
     return found
 
@@ -74,7 +75,7 @@ async def measure(database_url, folder, votes):
     async with server.running() as delegates, client as wire:
         await wire.post("/chieu", data={"code": server.hall_code})
         for number in range(votes):
-            took = await hold_vote(delegates, HallScreen(wire), server.room.meeting_id, number)
+            took = await hold_vote(delegates, HallScreen(wire), server, number)
             for name, seconds in took.items():
                 found.setdefault(name, []).extend(seconds)
     return found

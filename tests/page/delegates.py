@@ -64,7 +64,7 @@ class Delegate:
                 if answer.status_code != 503:
                     answer.raise_for_status()
                     self.tree = html.fromstring(answer.text) if answer.text else self.tree
-                    return
+                    return answer
             await asyncio.sleep(0.2)
 
     @property
@@ -79,13 +79,17 @@ class Delegate:
 
     async def wait_for_ballot(self):
         """Poll until a vote comes up by itself, and go there."""
-        while not self._read("follow"):
-            await self._ask("GET", "/moi", params={"seen": self._read("seen")})
-        await self._ask("GET", self._read("follow"))
+        while not (follow := await self._poll()):
+            pass
+        await self._ask("GET", follow)
+
+    async def _poll(self):
+        answer = await self._ask("GET", "/moi", params={"seen": self._read("seen"), "follow": 1})
+        return answer.headers.get("X-Follow") or self._read("follow")
 
     async def keep_polling(self):
         while True:
-            await self._ask("GET", "/moi", params={"seen": self._read("seen")})
+            await self._poll()
 
     async def press(self, label):
         buttons = self.tree.xpath("//section[@id='card']//button[@form='press']")

@@ -12,6 +12,7 @@ const POLL_MS = 70000; // the server answers within 50 s; a dead connection neve
 let poll = new AbortController();
 let isPointerDown = false;
 
+const isOccupied = () => isPointerDown || isTyping() || hasChosenFiles();
 const readCard = (root) => root.querySelector("#card").textContent;
 
 async function apply(fresh, signal) {
@@ -34,12 +35,16 @@ function openSpareConnection() {
 
 async function pollOnce(signal) {
   const query = new URLSearchParams({ seen: talk().dataset.seen });
+  if (!isOccupied()) query.set("follow", "1");
   const polling = fetch(`/moi?${query}`, { signal, headers: { "X-Fragment": "1" } });
   openSpareConnection();
   const reply = await polling;
   if (reply.status === 401) location.reload();
   if (!reply.ok) throw new Error(`HTTP ${reply.status}`);
-  if (reply.status === 200) await apply(parse(await reply.text()), signal);
+  const follow = reply.headers.get("X-Follow");
+  // Whoever has begun to type meanwhile polls again, and then gets the screen instead.
+  if (follow && !isOccupied()) await visit(follow);
+  else if (reply.status === 200) await apply(parse(await reply.text()), signal);
   else await pause(1000 * Number(reply.headers.get("Retry-After")));
 }
 
