@@ -53,8 +53,11 @@ BY_PAGE = {
     (CLUSTER, "Cục Thống kê", Role.OFFICER): BellKind.ZALO_OA,
 }
 """Who has only a browser, and what rings for them."""
-FIRST_OPEN = 3
-"""Of these, the phones that are open at first."""
+AT_CONFERENCE = {
+    "Quảng Ninh": "Cụm trưởng · điều hành hội nghị · Quảng Ninh (Cụm Bắc Bộ)",
+    "Ninh Bình": "Lãnh đạo · dự hội nghị, chưa bỏ phiếu · Ninh Bình (Cụm Bắc Bộ)",
+}
+"""The leaders who have the page open in the hall, besides their Telegram; the chair is first."""
 _SAID = {CLUSTER: "Cụm 10", OTHER: "Cụm 11", PROVINCES: "Cụm Bắc Bộ"}
 _ROLES = {Role.LEADER: "Lãnh đạo", Role.OFFICER: "Cán bộ thi đua", Role.OBSERVER: "Quan sát viên"}
 
@@ -106,8 +109,15 @@ class Cast:
     personas: tuple[Persona, ...]
 
     def first(self) -> list[int]:
-        """The people whose phones are open at first."""
-        return [each.user_id for each in self.personas[:FIRST_OPEN]]
+        """The pages that are open at first: the conference's, and an officer's."""
+        return [each.user_id for each in (*self.at_conference(), self.by_page()[0])]
+
+    def at_conference(self) -> list[Persona]:
+        """Return the page accounts of `AT_CONFERENCE`."""
+        return [
+            Persona(PAGE_NUMBERS + 8 * number, self.who(PROVINCES, unit).seat)
+            for number, unit in enumerate(AT_CONFERENCE, len(BY_PAGE) + 1)
+        ]
 
     def by_page(self) -> list[Persona]:
         """Who comes by a browser."""

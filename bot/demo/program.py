@@ -156,6 +156,7 @@ async def _play(
         out.print(
             f"\nThi Đua Bot, demo: [bold]{url}/#people={people}[/]\nPress Ctrl+C to stop.",
             highlight=False,
+            soft_wrap=True,  # a broken address cannot be clicked
         )
         await stop.wait()
         await receiving

@@ -6,6 +6,7 @@ from collections.abc import AsyncIterator, Awaitable, Callable, Mapping
 from contextlib import AsyncExitStack, asynccontextmanager
 from dataclasses import dataclass
 from functools import partial
+from random import SystemRandom
 from typing import Any
 
 import httpx
@@ -20,7 +21,7 @@ from bot.bells.zalo_bot import ZaloBot
 from bot.channel import Ringer
 from bot.clock import Clock
 from bot.database import Database
-from bot.demo.cast import BY_PAGE, Cast, Persona
+from bot.demo.cast import AT_CONFERENCE, BY_PAGE, Cast, Persona, actor
 from bot.files.store import Store
 from bot.page.channel import Page
 from bot.page.service import listening
@@ -32,10 +33,14 @@ from bot.playground.windows import Window
 from bot.playground.zalo_bot import BotPlatform
 from bot.playground.zalo_oa import AccountPlatform
 from bot.sealing import KeyStore
+from handlers.route import pack, url_of
+from handlers.voting.conference.hall_codes import PATH as HALL_PATH
 from models.people import access
 from models.people.actions import devices
-from models.people.tables import Bell, BellKind
+from models.people.tables import Account, Bell, BellKind
 from models.shared.days import local_date
+from models.voting.actions.hall import make_code
+from models.voting.queries.agenda import find_running_meeting
 
 TOKEN = "1783:demo"  # noqa: S105 - opens only the imitation
 SENDER = "Thi đua <thidua@tinh.example>"
@@ -76,13 +81,26 @@ async def other_ways(
             BellKind.ZALO_BOT: ZaloBot(TOKEN, "http://zalo", httpx.ASGITransport(platform.app)),
             BellKind.ZALO_OA: account,
         }
+
+        async def open_window(persona: Persona, note: str, way: str = "") -> Window:
+            """Give a person a port of their own, so that one browser can hold all cookies."""
+            framed = "http://127.0.0.1:* http://localhost:*"
+            site = Site(database, page, accept, keys, clock, frame=framed, mails=True, store=store)
+            url = await stack.enter_async_context(listening(site.app(), page, "127.0.0.1:0"))
+            own_port = int(url.rpartition(":")[2])
+            cookie = (cookie_here(own_port), secrets.token_urlsafe(32))
+            window = Window(persona.user_id, persona.seat.speaker.name, note, way, own_port, cookie)
+            world.windows[persona.user_id] = window
+            return window
+
+        for persona, note in zip(cast.at_conference(), AT_CONFERENCE.values(), strict=True):
+            window = await open_window(persona, note)
+            await database.run(partial(_enter_hall, persona, window, clock))
         address = ""
         for persona in cast.by_page():
             kind = BY_PAGE[persona.seat.key]
-            framed = "http://127.0.0.1:* http://localhost:*"
-            site = Site(database, page, accept, keys, clock, frame=framed, mails=True, store=store)
-            address = await stack.enter_async_context(listening(site.app(), page, "127.0.0.1:0"))
-            window = _window(persona, kind, int(address.rpartition(":")[2]))
+            window = await open_window(persona, persona.seat.note, WAYS[kind])
+            address = f"http://127.0.0.1:{window.port}"
             bound = (
                 f"{persona.user_id}@cum10.example"
                 if kind is BellKind.MAIL
@@ -96,7 +114,6 @@ async def other_ways(
                 window.write = partial(_write_later, office, bound, set())
                 await office.write(bound, "Xin chào")
             await database.run(partial(_let_in, persona, kind, bound, window.cookie[1], clock))
-            world.windows[persona.user_id] = window
         door = Doorway(database, clock, address)
         office.deliver = partial(_delivered, account, door)
         await stack.enter_async_context(bells_listening(bells, door))
@@ -122,16 +139,24 @@ def _write_later(
 async def open_pages(cast: Cast, accept: Accept, clock: Clock) -> None:
     """They have their page before them when the demo begins."""
     began = int(clock().timestamp() * 1000) << 20
-    for number, persona in enumerate(cast.by_page()):
+    for number, persona in enumerate((*cast.at_conference(), *cast.by_page())):
         who = {"id": persona.user_id, "first_name": "", "is_bot": False, "language_code": "vi"}
         said = {"message_id": 1, "text": "/start", "from": who}
         said["chat"] = {"id": persona.user_id, "type": "private"}
         await accept([{"update_id": began + number, "message": said}])
 
 
-def _window(persona: Persona, kind: BellKind, port: int) -> Window:
-    seat, cookie = persona.seat, (cookie_here(port), secrets.token_urlsafe(32))
-    return Window(persona.user_id, seat.speaker.name, seat.note, WAYS[kind], port, cookie)
+def _enter_hall(persona: Persona, window: Window, clock: Clock, session: Session) -> None:
+    """Add the page to a leader's Telegram. The chair's opens on her screen, with the hall's."""
+    now, person_id = clock(), persona.seat.speaker.person_id
+    session.add(Account(person_id=person_id, channel="page", user_id=persona.user_id))
+    session.flush()  # the actor is looked for by a plain query
+    devices.sign_in(session, persona.user_id, window.cookie[1], now)
+    me, cluster_id = actor(session, persona, now), persona.seat.cluster.id or 0
+    meeting = find_running_meeting(session, cluster_id, now)
+    if meeting and meeting.id and access.may(me, cluster_id, access.Right.RUN):
+        window.path = url_of(pack("chair.show", meeting.id))
+        window.hall = f"{HALL_PATH}#{make_code(session, me, meeting.id, now, SystemRandom())}"
 
 
 def _let_in(

@@ -17,7 +17,7 @@ class Window:
     first_name: str
     note: str
     way: str
-    """What the second tab is called."""
+    """What the second tab is called; empty without one."""
     port: int = 0
     """Where their page listens on this machine."""
     cookie: tuple[str, str] = field(default=("", ""), repr=False)
@@ -25,6 +25,10 @@ class Window:
     arrived: Callable[[], Sequence[Arrival]] = tuple
     write: Callable[[str], None] | None = None
     """Answer there; none where only the program writes."""
+    path: str = "/"
+    """Where their page opens."""
+    hall: str = field(default="", repr=False)
+    """The path of the hall screen, for who chairs a meeting."""
 
 
 def seen(arrival: Arrival) -> Json:
@@ -43,7 +47,13 @@ def described(window: Window) -> Json:
         "id": window.id,
         "first_name": window.first_name,
         "note": window.note,
-        "window": {"port": window.port, "way": window.way, "writes": window.write is not None},
+        "window": {
+            "port": window.port,
+            "way": window.way,
+            "writes": window.write is not None,
+            "path": window.path,
+            "hall": window.hall,
+        },
     }
 
 

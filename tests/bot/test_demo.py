@@ -335,6 +335,17 @@ async def the_provinces_end_a_vote(stage):
     assert stage.errors == []
 
 
+async def the_conference_is_on_the_first_page(stage):
+    chair, member, _ = (stage.page.frame_locator("iframe").nth(n) for n in range(3))
+    await expect(chair.locator("#card")).to_contain_text("6/9 đã bỏ phiếu")
+    await expect(member.locator("#card .primary")).to_contain_text("Bỏ phiếu")
+    async with stage.page.context.expect_page() as opened:
+        await stage.page.get_by_test_id("hall").click()
+    hall = await opened.value
+    await expect(hall.locator("#hall li.good")).to_have_count(6)
+    await hall.close()
+
+
 async def others_need_no_telegram(stage):
     """One fills in the sheet in a browser, which the head's board shows; Zalo tells the other."""
     by_mail = await phone(stage, "không dùng Telegram", "thư điện tử")
@@ -357,6 +368,7 @@ async def others_need_no_telegram(stage):
 
 async def test_a_newcomer_plays_all_three_clusters(stage, tmp_path):
     """One start for all of it: the time is moved on last."""
+    await the_conference_is_on_the_first_page(stage)
     await others_need_no_telegram(stage)
     await the_bloc_answers_an_objection(stage)
     await a_bonus_is_proved_and_evidence_looked_at(stage)

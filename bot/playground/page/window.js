@@ -9,10 +9,10 @@ const LINK = /https?:\/\/\S+/u;
 export class Window {
   constructor(person, board) {
     Object.assign(this, { person, board, seen: -1 });
-    const { port, way, writes } = person.window;
+    const { port, way, writes, path, hall } = person.window;
     // The same host as ours: its cookies are let in only there.
-    const address = `http://${location.hostname}:${port}/`;
-    this.frame = el("iframe", { src: address, title: `Trang của ${person.first_name}` });
+    const address = `http://${location.hostname}:${port}`;
+    this.frame = el("iframe", { src: address + path, title: `Trang của ${person.first_name}` });
     this.list = el("div", { class: "arrivals", "data-testid": "arrivals" });
     this.side = el("div", { class: "aside", hidden: true }, this.list, writes ? this.#writer(way) : null);
     this.pageTab = this.#tab("Trình duyệt", () => this.#turn(false), "page-tab");
@@ -24,7 +24,11 @@ export class Window {
     const words = [el("h2", { title: person.first_name }, person.first_name), el("p", {}, person.note)];
     const header = el("header", { class: "phone-header" }, avatar(person.first_name, person.id));
     header.append(el("div", { class: "phone-words" }, ...words), close);
-    const tabs = el("div", { class: "chat-tabs", role: "tablist" }, this.pageTab, this.sideTab);
+    const tabs = el("div", { class: "chat-tabs", role: "tablist", hidden: !way }, this.pageTab, this.sideTab);
+    if (hall) {
+      const show = () => window.open(address + hall, "_blank", "noopener");
+      header.insertBefore(el("button", { type: "button", class: "primary", "data-testid": "hall", onclick: show }, "Màn chiếu ↗"), close);
+    }
     const facts = { class: "phone window", "data-testid": "column", "data-person-id": person.id };
     this.node = el("section", { ...facts, "aria-label": person.first_name }, header, tabs, this.frame, this.side);
     this.#turn(false);
