@@ -15,9 +15,10 @@ TOAST_LIMIT = 200
 """Characters of the answer to a press."""
 NO_WORDS = Markup()
 T = TypeVar("T")
-Role = Literal["", "choice", "option", "link", "menu", "earlier", "notice", "back"]
+Role = Literal["", "choice", "option", "link", "menu", "earlier", "tool", "notice", "back"]
 """How the page draws a button: a quick answer, a ballot's option, a light secondary action, a
-line of a menu below the card or above it (`earlier`), a link in the notice, the header's arrow."""
+line of a menu below the card or above it (`earlier`), a tool at the very top, a link in the notice,
+the header's arrow."""
 
 
 @dataclass(frozen=True, slots=True)

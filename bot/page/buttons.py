@@ -43,6 +43,7 @@ class Buttons:
 
     back: Action | None = None
     notice: Row = field(default_factory=list)
+    tools: Row = field(default_factory=list)
     earlier: Row = field(default_factory=list)
     rows: list[tuple[str, Row]] = field(default_factory=list)
     """Inside the card, each with its role."""
@@ -67,6 +68,7 @@ def arrange_card(screen: Mapping[str, Any], t: Translator) -> Buttons:
     buttons = Buttons(back=_find_back(rows))
     rows = [[each for each in row if not _is_in_header(each, buttons.back, t)] for row in rows]
     outside = {"notice": buttons.notice, "earlier": buttons.earlier, "menu": buttons.menu}
+    outside["tool"] = buttons.tools
     for role, row in _group(rows):
         if role in outside:
             outside[role].extend(row)

@@ -133,8 +133,9 @@ class Talk:
         seen = Version.parse(request.query_params.get("seen", ""))
         now = asyncio.get_running_loop().time
         until = now() + WAIT_SECONDS
+        shown: Shown | str | None
         if seen is None:
-            shown: Shown | str | None = await self._read(request, lambda screens: screens.resume(""))
+            shown = await self._read(request, lambda screens: screens.resume(""))
         else:
             shown = await self._wait_for_change(request, seen, lambda: until - now())
         if shown is None:

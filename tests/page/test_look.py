@@ -32,7 +32,7 @@ IN_VIEW = {
         "ballot": ["h1", ".ask", ".option"],
         "choice": ["h1", PRIMARY],
         "voted": ["h1", ".seal"],
-        "chair": ["h1", "#card .figure", PRIMARY],
+        "chair": ["h1", "#card .figure", PRIMARY, "[value^=quick]", "[value^=hall]"],
         "result": ["h1", "#card li:first-child"],
     },
 }

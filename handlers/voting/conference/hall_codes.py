@@ -6,9 +6,9 @@ from markupsafe import Markup
 
 from handlers.arguments import with_args
 from handlers.i18n import Translator
-from handlers.layout import Layout, Status
+from handlers.layout import Layout
 from handlers.route import pack
-from handlers.screen import Screen, blocks, button, compose, lines
+from handlers.screen import Rows, Screen, button, compose, lines
 from handlers.turn import Turn
 from models.people.access import Right
 from models.voting.actions.hall import CODE_HOURS, make_code, revoke_codes
@@ -21,30 +21,17 @@ PATH = "/chieu"
 @with_args
 def show(turn: Turn, meeting_id: int) -> Screen:
     """Say what the hall screen is, and whether a code is valid."""
-    t, meeting = turn.t, meeting_for(turn.session, turn.me, meeting_id, Right.PREPARE)
-    layout = Layout(
-        t("Hall screen"),
-        body=t("Shows the programme, who has voted and the results. It needs no sign-in."),
-        section=t("Chair the meeting"),
-    )
-    rows = [(button(t("Open the hall screen"), "hall.make", meeting_id, style="primary"),)]
-    if expiry := find_expiry(turn.session, meeting_id, turn.now):
-        status = Status(t("Code valid until %(when)s", when=t.moment(expiry)), "good")
-        layout = replace(layout, status=status, body="")
-        rows = [
-            (button(t("Get another code"), "hall.make", meeting_id, role="link"),),
-            (button(t("Revoke all codes"), "hall.revoke", meeting_id, role="link"),),
-        ]
-    rows.append((button(t("Back to the conference"), "chair.show", meeting_id, role="back"),))
-    route, topic = pack("hall.link", meeting_id), f"chair:{meeting.cluster_id}"
-    return compose(layout, tuple(rows), route=route, topic=topic)
+    t = turn.t
+    body = t("Shows the programme, who has voted and the results. It needs no sign-in.")
+    make_one = button(t("Open the hall screen"), "hall.make", meeting_id, style="primary")
+    return _draw(turn, meeting_id, body, ((make_one,),))
 
 
 @with_args
 def make(turn: Turn, meeting_id: int) -> Screen:
     """Show a new code, once."""
     code = make_code(turn.session, turn.me, meeting_id, turn.now, turn.chance)
-    return replace(show(turn), secrets=(_describe_code(code, turn.page, turn.t),))
+    return replace(_draw(turn, meeting_id), secrets=(_describe_code(code, turn.page, turn.t),))
 
 
 @with_args
@@ -54,16 +41,25 @@ def revoke(turn: Turn, meeting_id: int) -> Screen:
     return show(turn).noticing(turn.t("The codes are revoked, and the hall screen is closed."))
 
 
+def _draw(turn: Turn, meeting_id: int, body: str = "", rows: Rows = ()) -> Screen:
+    meeting_for(turn.session, turn.me, meeting_id, Right.PREPARE)
+    t, expiry = turn.t, find_expiry(turn.session, meeting_id, turn.now)
+    layout = Layout(t("Hall screen"), body=body, section=t("Chair the meeting"))
+    if expiry:
+        layout = replace(layout, footnote=t("Code valid until %(when)s", when=t.moment(expiry)))
+        rows += ((button(t("Revoke all codes"), "hall.revoke", meeting_id, role="link"),),)
+    back = button(t("Back to the conference"), "chair.show", meeting_id, role="back")
+    return compose(layout, (*rows, (back,)), route=pack("hall.link", meeting_id))
+
+
 def _describe_code(code: str, page: str, t: Translator) -> Markup:
     # The code travels in the fragment, which reaches no log and no referrer.
     link = Markup('<a href="{}{}#{}">{}</a>').format(page, PATH, code, t("Show on this device"))
     address = f"{page}{PATH}" if page else t("the cluster's page, followed by %(path)s", path=PATH)
-    return blocks(
+    return lines(
         page and link,
-        lines(
-            t("On the hall's computer, open <b>%(address)s</b>", address=address),
-            t("and enter <code>%(code)s</code>", code=code),
-        ),
+        t("On the hall's computer, open <b>%(address)s</b>", address=address),
+        t("and enter <code>%(code)s</code>", code=code),
         t("The code only lets people watch, for %(hours)s hours.", hours=CODE_HOURS),
     )
 

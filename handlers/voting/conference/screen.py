@@ -89,10 +89,11 @@ def _draw_step(context: StepContext) -> Screen:
     before, after = conference.steps[: step.number - 1], conference.steps[step.number :]
     if conference.meeting.closed_at is not None:
         before = ()  # the minutes stand there
+    previous = () if step.open_motions else before[1:][-1:]
     rows = (
         *panel.list_rows(),
         # Roll call stays in reach for late arrivals; more lines would push the action off a phone.
-        *_list_steps(context, (*before[:1], *before[1:][-1:]), "earlier"),
+        *_list_steps(context, (*before[:1], *previous), "earlier"),
         *_list_steps(context, after[:_STEPS_AHEAD], "menu"),
         (button(t("The whole programme"), "chair.steps", conference.meeting_id, role="menu"),),
         *_list_tools(context, panel),
@@ -127,7 +128,7 @@ def _list_tools(context: StepContext, panel: Panel) -> Rows:
     quick = context.offer(t("Quick vote"), "quick.new", meeting.cluster_id)
     hall = context.offer(t("Hall screen"), "hall.link", meeting.id, right=Right.PREPARE)
     tools = (quick if has_roll(meeting) else None, hall)
-    return grid([each for each in tools if each and each != panel.action], 2)
+    return grid([replace(x, role="tool") for x in tools if x and x != panel.action], 2)
 
 
 def _list_steps(context: StepContext, steps: Iterable[Step], role: Role) -> Rows:

@@ -31,7 +31,6 @@ def make_code(session: Session, me: Actor, meeting_id: int, now: datetime, chanc
     expires_at = now + timedelta(hours=CODE_HOURS)
     session.add(HallCode(code_hash=hash_of(code), meeting_id=meeting_id, expires_at=expires_at))
     record(session, me, meeting, "hall-code-made", now)
-    mark(session, f"chair:{meeting.cluster_id}", but=me.chat)
     return code
 
 
