@@ -124,7 +124,7 @@ class Year(Gatherings):
         key = {"cluster_id": cluster.id, "year": YEAR, "by": self.by, "at": now}
         rows = [
             {**words, **key, "code": code, "unit_id": unit.id, "handed_in_at": now}
-            for code in PeriodCode
+            for code in (PeriodCode.MID_YEAR, PeriodCode.YEAR_END)
             for unit in cluster.units
         ]
         session.execute(insert(UnitReport), rows)

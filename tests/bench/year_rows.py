@@ -2,6 +2,7 @@
 
 from datetime import UTC, date, datetime
 
+from models.people.rules.features import Feature, write_features
 from models.people.tables import ClusterKind, Office, PointsVisible, Role
 
 LONG_AGO = date(2020, 1, 1)
@@ -23,6 +24,7 @@ def cluster_row(cluster):
         "short_name": f"C{cluster.id}",
         "points_visible": PointsVisible.PUBLISHED,
         "council": "",
+        "features": write_features(list(Feature)),
         "standing_body": "",
         "province": f"Tỉnh {cluster.province}",
         "locale": "vi",
