@@ -84,7 +84,7 @@ def telling() -> Iterator[None]:
     try:
         yield
     except RetryAfter as error:
-        raise Wait(_seconds_of(error)) from error
+        raise Wait(read_retry_after(error)) from error
     except ChatMigrated as error:
         raise Moved(error.new_chat_id) from error
     except Forbidden as error:
@@ -104,6 +104,7 @@ MEANINGS: tuple[tuple[type[Trouble], tuple[str, ...]], ...] = (
     (Gone, ("chat not found", "user_is_blocked", "input_user_deactivated", "peer_id_invalid")),
     (Lost, ("message to edit not found", "message can't be edited", "message_id_invalid")),
     (Barred, ("not enough rights", "chat_write_forbidden", "chat_admin_required")),
+    (Barred, ("topic_closed", "have no rights to send", "need administrator rights")),
 )
 """What a bad request means, by the words in it. An album tells Telegram's own word for a message
 that did not go out (“failed to send message #1 with the error message "USER_IS_BLOCKED"”)."""
@@ -116,7 +117,8 @@ def _bad(said: str) -> Trouble:
     return Refused()
 
 
-def _seconds_of(error: RetryAfter) -> float:
+def read_retry_after(error: RetryAfter) -> float:
+    """Return the seconds that Telegram wants us to wait."""
     wait = error.retry_after
     return wait.total_seconds() if isinstance(wait, timedelta) else float(wait)
 

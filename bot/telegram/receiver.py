@@ -30,10 +30,15 @@ class Poller:
     """Long polling. The offset moves only after the updates are in the inbox."""
 
     def __init__(
-        self, bot: Bot, request: BaseRequest, accept: Accept, on_alive: Callable[[], None]
+        self,
+        bot: Bot,
+        request: BaseRequest,
+        accept: Accept,
+        on_alive: Callable[[], None],
+        on_token: Callable[[bool], None] = lambda _valid: None,
     ) -> None:
         self._bot, self._request, self._accept = bot, request, accept
-        self._on_alive = on_alive
+        self._on_alive, self._on_token = on_alive, on_token
         self._offset = 0
 
     async def run(self) -> None:
@@ -45,6 +50,7 @@ class Poller:
                 pause = FIRST_PAUSE
             except (InvalidToken, Conflict) as error:
                 LOG.error("polling refused: %s", type(error).__name__)
+                self._on_token(not isinstance(error, InvalidToken))
                 await asyncio.sleep(LONGEST_PAUSE)
             except RetryAfter as error:
                 wait = error.retry_after
@@ -60,6 +66,7 @@ class Poller:
         if raws:
             await self._accept(raws)
             self._offset = raws[-1]["update_id"] + 1
+        self._on_token(True)
         self._on_alive()
 
     async def confirm(self) -> None:

@@ -9,11 +9,11 @@ from dataclasses import dataclass
 from urllib.parse import urlparse
 
 from telegram import Bot, BotCommand, BotCommandScopeAllPrivateChats
-from telegram.error import BadRequest, InvalidToken, TelegramError
+from telegram.error import BadRequest, InvalidToken, RetryAfter, TelegramError
 
 from bot.channel import Channel
 from bot.logs import LOG, log_trouble
-from bot.telegram.channel import Telegram
+from bot.telegram.channel import Telegram, read_retry_after
 from bot.telegram.receiver import Accept, Poller, webhook_app
 from bot.telegram.wire import Wire
 from bot.turns.events import ALLOWED_UPDATES
@@ -23,6 +23,7 @@ from handlers.i18n import LOCALES, translator
 
 RETRY_SECONDS = 3.0
 GREET_SECONDS = 8.0
+WATCH_SECONDS = 300.0
 
 
 class TokenUnknownError(Exception):
@@ -38,6 +39,8 @@ class Ears:
     is_ready: Callable[[], Awaitable[bool]]
     on_telegram: Callable[[Channel | None], None]
     """Telegram has answered: from now on it is a way to people. None: it has not."""
+    on_token: Callable[[bool], None] = lambda _valid: None
+    """Telegram has accepted the token, or refused it."""
 
 
 async def greet(bot: Bot) -> None:
@@ -56,10 +59,15 @@ async def greeted(bot: Bot, stop: asyncio.Event) -> bool:
             await greet(bot)
         except (TelegramError, TimeoutError) as error:
             log_trouble("telegram", error)
-            await pause(stop, RETRY_SECONDS)
+            await pause(stop, _choose_pause(error))
         else:
             return True
     return False
+
+
+def _choose_pause(error: Exception) -> float:
+    """Return the seconds until the next try: at least as many as Telegram asks for."""
+    return max(RETRY_SECONDS, read_retry_after(error) if isinstance(error, RetryAfter) else 0)
 
 
 async def pause(stop: asyncio.Event, seconds: float) -> None:
@@ -108,6 +116,7 @@ class Line:
                 await listen(self._bot, ears, stop)
         except TokenUnknownError:
             LOG.error("Telegram does not know this TELEGRAM_TOKEN")
+            ears.on_token(False)
 
     async def close(self) -> None:
         """Let go of the connections."""
@@ -153,7 +162,7 @@ async def _told(bot: Bot, stop: asyncio.Event, how: Callable[[], Awaitable[objec
             await pause(stop, RETRY_SECONDS)
         except TelegramError as error:
             log_trouble("telegram", error)
-            await pause(stop, RETRY_SECONDS)
+            await pause(stop, _choose_pause(error))
         else:
             return True
     return False
@@ -163,7 +172,7 @@ async def poll(bot: Bot, ears: Ears, stop: asyncio.Event) -> None:
     """Receive by long polling until told to stop; then confirm what was taken."""
     request = Wire(bot.base_url, 1, read_timeout=65.0)
     await request.initialize()
-    poller = Poller(bot, request, ears.accept, ears.on_alive)
+    poller = Poller(bot, request, ears.accept, ears.on_alive, ears.on_token)
     task = asyncio.create_task(poller.run())
     await stop.wait()
     task.cancel()
@@ -196,4 +205,22 @@ async def listen_at(
     async with served(webhook_app(ears.accept, secret, ears.is_ready), listener):
         if await _heard(bot, ears, stop) and await _told(bot, stop, tell):
             LOG.info("webhook at %s as @%s", urlparse(address).netloc, bot.username)
-            await stop.wait()
+            await watch_token(bot, ears, stop)
+
+
+async def watch_token(bot: Bot, ears: Ears, stop: asyncio.Event) -> None:
+    """Ask now and then whether the token is valid: once it is revoked, a webhook falls silent."""
+    while True:
+        await pause(stop, WATCH_SECONDS)
+        if stop.is_set():
+            return
+        try:
+            async with asyncio.timeout(RETRY_SECONDS):
+                await bot.get_me()
+        except InvalidToken:
+            LOG.error("Telegram does not know this TELEGRAM_TOKEN")
+            ears.on_token(False)
+        except (TelegramError, TimeoutError):
+            continue
+        else:
+            ears.on_token(True)
