@@ -12,7 +12,15 @@ from handlers.screen import Button, Rows, Screen, blocks, button, grid, lines
 from handlers.words import bold, office_name, small
 from models.people.tables import ClusterKind, Office
 from models.reminders.plan import Desk
-from models.reminders.rules.ladder import EARLIEST_HOUR, LATEST_HOUR, Audience, Ladder, Rung, Tone
+from models.reminders.rules.ladder import (
+    EARLIEST_HOUR,
+    LATEST_HOUR,
+    Audience,
+    Ladder,
+    Rung,
+    Tone,
+    list_overdue_days,
+)
 from models.shared.duties import DutyKind
 
 # -- ladder words ---------------------------------------------------------------------------------
@@ -111,11 +119,8 @@ def _step(number: int, rung: Rung, state: LadderState, t: Translator) -> Markup:
 def _after(ladder: Ladder, t: Translator) -> Markup:
     if not ladder.after_days:
         return t("After the deadline: no reminder.")
-    return t.n(
-        "After the deadline: as at the last step, on the next working day.",
-        "After the deadline: as at the last step, each working day, at most %(count)s times.",
-        ladder.after_days,
-    )
+    days = t.joined([str(day) for day in list_overdue_days(ladder.after_days)])
+    return t("After the deadline: as at the last step, on working day %(days)s.", days=days)
 
 
 # -- the list -----------------------------------------------------------------------------------
@@ -151,7 +156,9 @@ def _summary(kind: DutyKind, ladder: Ladder, t: Translator, *, own: bool) -> Mar
     days = ", ".join(str(rung.days) for rung in ladder.rungs)
     line = Markup("{}: {}").format(kind_name(kind, t), days)
     if ladder.after_days:
-        line += Markup(" ") + t("(+%(count)s after)", count=ladder.after_days)
+        line += Markup(" ") + t(
+            "(+%(count)s after)", count=len(list_overdue_days(ladder.after_days))
+        )
     return line + (Markup(" · ") + t("changed") if own else Markup(""))
 
 

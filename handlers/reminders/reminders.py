@@ -200,9 +200,9 @@ def send_now(turn: Turn) -> Screen:
 
 
 def week_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
-    """The head's week as it is when the letter leaves; nothing, if nothing is to be said."""
+    """The head's week as it is when the letter leaves; nothing, if it holds no news."""
     state = week_state(turn.session, turn.me, params["cluster"], turn.now)
-    if state.is_empty:
+    if not state.has_news:
         return None
     meant = datetime.fromisoformat(params["meant"])
     late = meant if turn.now > meant + LATE else None

@@ -89,6 +89,16 @@ class WeekState:
         """There is nothing to say."""
         return not (self.due or self.steps or self.behind or self.planned)
 
+    @property
+    def has_news(self) -> bool:
+        """Something falls due of which no ladder warns the head beforehand.
+
+        That is a step of the calendar that nobody owes, or what several units owe. The head's own
+        duties, meetings and who is behind come as reminders anyway.
+        """
+        asked = (each for each in self.due if each.duty.kind is not DutyKind.MEETING)
+        return bool(self.steps) or any(len(each.units) > 1 for each in asked)
+
 
 def desk(session: Session, me: Actor, cluster_id: int) -> Desk:
     """The cluster, if I may read its reminders."""

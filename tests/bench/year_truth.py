@@ -21,14 +21,14 @@ LATE = timedelta(hours=1)
 JUST_TOLD = timedelta(hours=12)
 """Who has just been told of something is not reminded of it so soon."""
 _LONG = ((14, 9, "o"), (7, 9, "o"), (3, 9, "o"), (1, 9, "ol"), (0, 9, "olh"))
-_SHORT = _LONG[1:]
+_SHORT = _LONG[2:]
 LADDERS = {
     "sheet": (_LONG, 10),
     "appraisal": (_SHORT, 10),
     "cross": (_SHORT, 5),
     "invitation": (_SHORT, 3),
     "meeting": (((3, 9, "ol"), (1, 9, "ol")), 0),
-    "document": (_LONG, 5),
+    "document": ((_LONG[1], *_LONG[3:]), 5),
     "movement": (_SHORT, 3),
 }
 _DAYS_OFF = holidays.country_holidays("VN", years=(2025, 2026, 2027))
@@ -62,13 +62,14 @@ def steps(kind, own, due, zone):
         moment = datetime.combine(day, time(hour), there).astimezone(UTC)
         if moment < due:
             found[moment] = (True, audience)
-    day = due_on
-    while after:
+    day, count = due_on, 0
+    while count < after:
         day += timedelta(days=1)
         if not closed(day):
             moment = datetime.combine(day, time(rungs[-1][1]), there).astimezone(UTC)
-            found[moment] = (False, rungs[-1][2])
-            after -= 1
+            count += 1
+            if count in (1, 5, 10, 15, after):
+                found[moment] = (False, rungs[-1][2])
     return tuple((moment, *found[moment]) for moment in sorted(found))
 
 

@@ -49,7 +49,7 @@ async def test_the_usual_steps_stand_there_in_plain_words(stage):
     assert "1. Trước hạn 14 ngày, lúc 9:00\nnhẹ nhàng, không chuông · cán bộ phụ trách" in head.card
     assert "5. Đúng ngày đến hạn, lúc 9:00\nkhẩn trương, có chuông" in head.card
     assert "danh sách gửi Cụm trưởng" in head.card
-    assert "mỗi ngày làm việc nhắc một lần như lần cuối, tối đa 10 lần" in head.card
+    assert "nhắc như lần cuối vào ngày làm việc thứ 1, 5 và 10" in head.card
     assert not stage.rows(LadderSetting), "looking changes nothing"
 
 

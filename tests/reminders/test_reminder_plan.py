@@ -10,6 +10,7 @@ from models.people.outbox import owe
 from models.people.tables import Account, OfficeTerm, Role
 from models.reminders.rules.plan import mark_of
 from models.reminders.tables import ReminderHold
+from models.scoring.tables import PeriodCode
 from models.shared.audit import Audit
 from models.shared.days import local_date
 from models.shared.post import Letter, LetterState
@@ -41,6 +42,8 @@ async def test_the_head_sees_what_will_go_out_when_and_to_whom(stage):
     assert "đơn vị hoàn thành trước thì không được nhắc nữa" in head.card
     assert max(map(len, head.buttons)) <= 40
 
+    stage.open_period(DUE_IN + 21, code=PeriodCode.MID_YEAR)  # more than a page holds
+    await to_plan(stage, head)
     await head.tap("▶️")
 
     assert "Quá hạn" in head.card
@@ -52,7 +55,7 @@ async def test_the_head_sees_what_will_go_out_when_and_to_whom(stage):
     assert "Gửi 3 người của các đơn vị chưa hoàn thành: Cục Thuế, " in head.card
     assert "Chưa có người nhận tin của: " in head.card
     assert "Chưa nộp · còn 7 ngày" in head.card, "in the very words"
-    assert "0/32 nội dung" in head.card
+    assert "0/32 mục" in head.card
 
 
 async def test_whoever_finishes_is_not_planned_for_any_more(stage):
@@ -216,33 +219,34 @@ async def test_on_monday_the_head_and_the_secretary_are_told_of_the_week(either_
     head, officers = await begun(stage)
     await until(stage, 16, 8)
 
+    assert weeks(head) == [], "nothing falls due"
+
+    await until(stage, 23, 8)
+
     (text,) = weeks(head)
-    assert "Từ nay đến 08:00 thứ Hai 23/11" in text
-    assert "Sẽ nhắc trong tuần\n– 09:00 thứ Hai 16/11: Bảng tự chấm điểm" in text
+    assert "Từ nay đến 08:00 thứ Hai 30/11" in text
+    assert "Đến hạn trong tuần\n– 23:59 thứ Hai 23/11: Bảng tự chấm điểm" in text
+    assert "(8 đơn vị chưa hoàn thành)" in text
+    assert "Sẽ nhắc trong tuần\n– 09:00 thứ Hai 23/11: Bảng tự chấm điểm" in text
     assert "Nhắc muộn" not in text
     assert len(weeks(officers[1])) == 1, "the secretary's unit"
     assert weeks(officers[0]) == []
 
-    await until(stage, 23, 8)
-
-    assert "Đến hạn trong tuần\n– 23:59 thứ Hai 23/11: Bảng tự chấm điểm" in weeks(head)[1]
-    assert "(8 đơn vị chưa hoàn thành)" in weeks(head)[1]
-
     await until(stage, 30, 8)
 
-    assert "Đã quá hạn\n– Bảng tự chấm điểm Tổng kết năm 2026: " in weeks(head)[2]
+    assert len(weeks(head)) == 1, "who is behind is told by the reminders"
 
     await head.tap("Lịch nhắc của cụm")
 
-    assert "Quá hạn 7 ngày" in head.card
+    assert "Quá hạn 8 ngày" in head.card
 
 
 async def test_a_monday_that_was_slept_through_is_told_late(stage):
     head, _ = await begun(stage)
-    await until(stage, 16, 10, 1)
+    await until(stage, 23, 10, 1)
 
     (text,) = weeks(head)
-    assert "Nhắc muộn: lời nhắc này lẽ ra gửi lúc 08:00 ngày 16/11/2026" in text
+    assert "Nhắc muộn: lời nhắc này lẽ ra gửi lúc 08:00 ngày 23/11/2026" in text
 
 
 async def test_a_week_with_nothing_in_it_is_not_told(stage):
@@ -254,7 +258,7 @@ async def test_a_week_with_nothing_in_it_is_not_told(stage):
 
 
 async def test_who_is_no_longer_head_when_it_leaves_is_not_told(stage):
-    head, _ = await begun(stage)
+    head, _ = await begun(stage, days=DUE_IN - 3)
     me = person_id(stage, head)
     await until(stage, 13, 12)
     stage.do(_offices_end)

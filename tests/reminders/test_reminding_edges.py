@@ -41,10 +41,10 @@ async def test_put_off_until_the_very_moment_of_a_step_it_comes_once(either_stag
     stage = either_stage
     await stage.head()
     officer = await stage.joins("Kho bạc", Role.OFFICER)
-    stage.open_period(DUE_IN)
-    await until(stage, 25, 9)
+    stage.open_period(DUE_IN - 3)  # a Friday, with steps on that day and the one before
+    await until(stage, 19, 9)
     await officer.tap("Nhắc sáng mai")
-    await until(stage, 26, 9)
+    await until(stage, 20, 9)
     rows = stage.rows(Letter, person_id=person_of(stage, officer))
     states = [row.state for row in sorted(rows, key=lambda row: row.id)[-2:]]
 

@@ -27,7 +27,7 @@ def season(url, end=NOVEMBER, clusters=2, seed=7, **more):
 
 
 def test_every_reminder_comes_exactly_once_though_the_bot_dies_again_and_again(either_url):
-    found = season(either_url, kills=0.2, outages=(ONE_NIGHT, NINE_DAYS))
+    found = season(either_url, kills=0.5, outages=(ONE_NIGHT, NINE_DAYS))
 
     assert found.problems == []
     assert found.counts["due"] > 50

@@ -1,7 +1,7 @@
 """What the clock does: rings what is due, and sees that what is done is told no longer."""
 
 from collections.abc import Collection, Iterable, Mapping, Sequence
-from datetime import datetime
+from datetime import datetime, timedelta
 from typing import Any
 
 from sqlalchemy import exists, select, update
@@ -85,6 +85,8 @@ def ring(
     for alarm in alarms:
         book = found[alarm.cluster_id]
         since = min(alarm.ran_until, now)  # the clock may have stepped back: keys keep it single
+        if alarm.at <= now:  # a duty that has come by its day alone rings for no step before it
+            since = max(since, alarm.at - timedelta.resolution)
         rung = rings(book, since, now)
         for person, slot in rung.items():
             due[person] = max(slot, due.get(person, slot))

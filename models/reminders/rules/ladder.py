@@ -20,7 +20,8 @@ from models.shared.refusals import StaleCard, UnknownButton
 #
 # A step stands some days before the deadline, at an hour of the reader's zone. A step that would
 # fall on a day on which offices are closed comes on the last working day before it; after the
-# deadline there is one each working day. Of two steps that fall together the later one counts.
+# deadline the gaps grow, see `list_overdue_days`.
+# Of two steps that fall together the later one counts.
 
 
 class Tone(StrEnum):
@@ -65,7 +66,7 @@ class Rung:
 class Ladder:
     """The steps, the earliest first, and for how many working days after the deadline it goes on.
 
-    The steps after it are as the last one before it.
+    The steps after it sound like the last one before it.
     """
 
     rungs: tuple[Rung, ...]
@@ -121,12 +122,8 @@ _LONG = _rungs(
     (1, Tone.PLAIN, UNIT),
     (0, Tone.URGENT, EVERYBODY),
 )
-_SHORT = _rungs(
-    (7, Tone.CALM, OFFICERS),
-    (3, Tone.PLAIN, OFFICERS),
-    (1, Tone.PLAIN, UNIT),
-    (0, Tone.URGENT, EVERYBODY),
-)
+_PAPER = _rungs((7, Tone.PLAIN, OFFICERS), (1, Tone.PLAIN, UNIT), (0, Tone.URGENT, EVERYBODY))
+_SHORT = _rungs((3, Tone.PLAIN, OFFICERS), (1, Tone.PLAIN, UNIT), (0, Tone.URGENT, EVERYBODY))
 _QUICK = _rungs((1, Tone.PLAIN, OFFICERS), (0, Tone.URGENT, UNIT))
 
 USUAL: Mapping[DutyKind, Ladder] = {
@@ -136,7 +133,7 @@ USUAL: Mapping[DutyKind, Ladder] = {
     DutyKind.CROSS: Ladder(_SHORT, 5),
     DutyKind.INVITATION: Ladder(_SHORT, 3),
     DutyKind.MEETING: Ladder(_rungs((3, Tone.CALM, UNIT), (1, Tone.PLAIN, UNIT)), 0),
-    DutyKind.DOCUMENT: Ladder(_LONG, 5),
+    DutyKind.DOCUMENT: Ladder(_PAPER, 5),
     DutyKind.MOVEMENT: Ladder(_SHORT, 3),
     DutyKind.BALLOT: Ladder(
         _rungs((3, Tone.PLAIN, UNIT), (1, Tone.PLAIN, UNIT), (0, Tone.URGENT, EVERYBODY)), 0
@@ -165,11 +162,20 @@ def _steps(ladder: Ladder, due_at: datetime, zone: ZoneInfo) -> Iterator[Slot]:
     if not ladder.rungs:
         return
     last, day = ladder.rungs[-1], due_on
-    for _ in range(ladder.after_days):
+    chosen = list_overdue_days(ladder.after_days)
+    for count in range(1, ladder.after_days + 1):
         day = working_day_from(day + timedelta(days=1))
-        yield Slot(
-            local_moment(day, last.hour, zone), (due_on - day).days, last.tone, last.audience
-        )
+        if count in chosen:
+            at = local_moment(day, last.hour, zone)
+            yield Slot(at, (due_on - day).days, last.tone, last.audience)
+
+
+def list_overdue_days(after_days: int) -> tuple[int, ...]:
+    """Return the working days after a deadline on which a ladder rings.
+
+    These are the first, then one a week, and the last: daily repeats teach people to ignore them.
+    """
+    return tuple(day for day in range(1, after_days + 1) if day in (1, after_days) or day % 5 == 0)
 
 
 def rung_at(steps: Sequence[Slot], now: datetime) -> Slot | None:

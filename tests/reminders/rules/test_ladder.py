@@ -42,7 +42,6 @@ def test_the_usual_steps_of_a_sheet_before_and_after_its_deadline():
         (1, "12/11 09:00"),
         (0, "13/11 09:00"),
         (-3, "16/11 09:00"),
-        (-4, "17/11 09:00"),
         (-5, "18/11 09:00"),
     ]
     assert found[0].tone is Tone.CALM
