@@ -14,7 +14,7 @@ from typing import Any
 from markupsafe import Markup
 from sqlalchemy.exc import DBAPIError
 
-from bot.channel import Channel, Ringer, Trouble, Wait
+from bot.channel import Channel, Pusher, Ringer, Trouble, Wait
 from bot.clock import Clock, system_clock
 from bot.database import TRANSIENT, Database
 from bot.disk import is_full
@@ -27,6 +27,7 @@ from bot.sending.card_sender import CardSender
 from bot.sending.file_sender import FileSender, Ready
 from bot.sending.letter_sender import LetterSender, Pace
 from bot.sending.papers import store_paper
+from bot.sending.push_sender import PushSender
 from bot.sending.ring_sender import RingSender
 from bot.sending.switchboard import Switchboard
 from bot.timing.counting import Counting
@@ -54,6 +55,7 @@ from bot.turns.uploads import Uploads
 from handlers.screen import TOAST_LIMIT
 from models.people.actions.group import barred, migrate
 from models.people.actions.joining import lost
+from models.people.queries.push import PUSH
 from models.people.queries.reach import Bar
 from models.people.tables import BellKind
 
@@ -65,20 +67,23 @@ SECRET_TRIES = 5
 class Places(Mapping[str, str]):
     """Kinds of bells that are set up, and where people write to be bound, as it is known by now."""
 
-    def __init__(self, bells: Mapping[BellKind, Ringer]) -> None:
+    def __init__(self, bells: Mapping[BellKind, Ringer], *, pushes: bool = False) -> None:
         self._bells = bells
+        self._push = (PUSH,) if pushes else ()
 
     def __getitem__(self, kind: str) -> str:
+        if kind in self._push:
+            return ""
         found = (bell for each, bell in self._bells.items() if each == kind)
         if (bell := next(found, None)) is None:
             raise KeyError(kind)
         return bell.place
 
     def __iter__(self) -> Iterator[str]:
-        return iter(self._bells)
+        return iter((*self._bells, *self._push))
 
     def __len__(self) -> int:
-        return len(self._bells)
+        return len(self._bells) + len(self._push)
 
 
 class App:
@@ -101,6 +106,7 @@ class App:
         address: str = "",
         bells: Mapping[BellKind, Ringer] | None = None,
         zalo: Channel | None = None,
+        pusher: Pusher | None = None,
     ) -> None:
         self.database, self.clock = database, clock
         self._data_paths = [store.root]
@@ -128,9 +134,11 @@ class App:
         )
         self.bells = bells or {}
         self.ring_sender = RingSender(database, self.bells, clock, chance, self.holder, address)
-        places = Places(self.bells)
+        self.push_sender = PushSender(database, pusher, clock, chance, address)
+        places = Places(self.bells, pushes=pusher is not None)
         self.dispatcher = Dispatcher(ways, chance, self.holder, keys, reading, address, places)
         self._page = page
+        self._token_is_valid = True
         if page is not None:
             page.dispatcher = self.dispatcher
         self.uploads = Uploads(ways, store)
@@ -151,6 +159,7 @@ class App:
             "letters": self.letter_sender.send_due,
             "mend": self.reminders.mend,
             "papers": self.papers.render_waiting,
+            "push": self.push_sender.send_due,
         }
         always = {
             "count": self.counting.count,
@@ -171,6 +180,7 @@ class App:
         await self.reminders.take_up()
         await self.ring_sender.take_up()
         await self.papers.take_up()
+        await self.push_sender.prepare()
         self.jobs.start()
 
     async def stop(self) -> None:
@@ -192,6 +202,7 @@ class App:
         await self.ways.stop()
         for bell in self.bells.values():
             await bell.stop()
+        await self.push_sender.stop()
         self.database.close()
 
     async def tick(self) -> None:
@@ -235,9 +246,13 @@ class App:
         """Telegram has answered: the next beat may be written."""
         self.upkeep.heard()
 
+    def on_token(self, valid: bool) -> None:
+        """Note whether Telegram accepts the bot's token."""
+        self._token_is_valid = valid
+
     async def is_ready(self) -> bool:
         """Whether updates can be taken: the disk has room, and the database the newest schema."""
-        if await asyncio.to_thread(is_full, *self._data_paths):
+        if not self._token_is_valid or await asyncio.to_thread(is_full, *self._data_paths):
             return False
         try:
             return await asyncio.to_thread(self.database.is_current)

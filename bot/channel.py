@@ -3,7 +3,7 @@
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime
-from typing import Any, Literal, Protocol
+from typing import Any, Literal, NamedTuple, Protocol
 
 from markupsafe import Markup
 
@@ -157,3 +157,34 @@ class Ringer(Protocol):
 
     async def stop(self) -> None:
         """Let go of what it holds."""
+
+
+class VapidKey(NamedTuple):
+    """The key pair by which push services know this installation."""
+
+    private_pem: str
+    public_pem: str
+    application_server_key: str
+
+
+@dataclass(frozen=True, slots=True)
+class PushMessage:
+    """A notification for one browser: its endpoint and keys, and what its service worker reads."""
+
+    endpoint: str = field(repr=False)
+    p256dh: str = field(repr=False)
+    auth: str = field(repr=False)
+    payload: Mapping[str, str] = field(repr=False)
+
+
+class Pusher(Protocol):
+    """Delivers notifications to browsers."""
+
+    def make_key(self) -> VapidKey:
+        """Generate a key pair."""
+
+    async def push(self, message: PushMessage, key: VapidKey) -> None:
+        """Hand a message to its push service. May raise any Trouble."""
+
+    async def stop(self) -> None:
+        """Close the connections."""

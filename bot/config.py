@@ -113,6 +113,12 @@ class Config(BaseSettings):
         "tap: it does not count.",
     )
 
+    web_push: bool = Field(
+        default=True,
+        description="Whether browsers may show reminders as notifications. Needs an https "
+        "PUBLIC_URL and a way out to the Internet.",
+    )
+
     smtp_host: str = Field(
         default="",
         description="A mail server that tells people of news on their page. Empty: none does.",
@@ -164,6 +170,11 @@ class Config(BaseSettings):
     )
 
     _environment: "Config | None" = PrivateAttr(default=None)
+
+    @property
+    def offers_push(self) -> bool:
+        """Whether Web Push can work: browsers allow it only on a page served over HTTPS."""
+        return self.web_push and bool(self.web_listen) and self.public_url.startswith("https://")
 
     @model_validator(mode="before")
     @classmethod

@@ -63,6 +63,8 @@ def _lines(found: Overview, disk: Room, now: float) -> Iterator[str]:
         for each in found.clusters:
             yield f'thidua_{name}{{cluster="{each.code}"}} {getattr(each, field)}'
 
+    failing = sum(each.addresses for each in found.delivery_faults)
+
     def age(since: datetime | None) -> float:
         return max(now - since.timestamp(), 0.0) if since else 0.0
 
@@ -76,6 +78,7 @@ def _lines(found: Overview, disk: Room, now: float) -> Iterator[str]:
         ("letters_failed", "Messages given up in the last 7 days", found.letters_failed),
         ("errors", "Bugs that people met in the last 7 days", len(found.errors)),
         ("accounts_unreachable", "Accounts that take no messages", found.unreachable),
+        ("addresses_failing", "Addresses at which the last delivery failed", failing),
         ("disk_free_bytes", "Free where the data lies", disk.free),
         ("database_bytes", "Size of the SQLite database", disk.database),
     ):

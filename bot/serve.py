@@ -14,6 +14,7 @@ from bot.app import App
 from bot.backups.schedule import schedule_backups
 from bot.bells.chats import ZaloChats
 from bot.bells.incoming import Doorway
+from bot.bells.push import WebPusher
 from bot.bells.quota import Quota
 from bot.bells.service import bells_of, hooked
 from bot.bells.service import listening as bells_listening
@@ -36,7 +37,7 @@ from models.people.tables import BellKind
 
 def ears_of(app: App) -> Ears:
     """What the app does with what comes in from Telegram."""
-    return Ears(app.accept, app.on_alive, app.is_ready, app.on_telegram)
+    return Ears(app.accept, app.on_alive, app.is_ready, app.on_telegram, app.on_token)
 
 
 async def _started(app: App, stop: asyncio.Event) -> bool:
@@ -95,6 +96,7 @@ async def _serve(webhook: str | None, config: Config, stop: asyncio.Event, bind:
         address=address,
         bells=chats.bells,
         zalo=chats,
+        pusher=WebPusher(address) if config.offers_push else None,
     )
     door, reachable_at = Doorway(database, system_clock, address, app.accept, quota), ""
     line = Line(make_bot(token.get_secret_value(), config.telegram_api_url)) if token else None

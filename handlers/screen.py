@@ -151,6 +151,8 @@ class Screen:
     """The route of the worksheet that a wide page opens in place of this screen."""
     grid_is_optional: bool = False
     """The page only links to the worksheet."""
+    per_device: bool = False
+    """It speaks of the browser that shows it, so the page draws it anew for each one."""
 
     def noticing(self, notice: Markup) -> "Screen":
         """The same screen with what has just happened on top; it answers the press, too."""

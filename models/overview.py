@@ -8,6 +8,7 @@ from typing import Any
 from sqlalchemy import Executable, func
 from sqlmodel import Session, col
 
+from models.people.queries.push import DeliveryFault, list_delivery_faults
 from models.people.queries.ways import codes_out
 from models.people.tables import Account, Cluster, Mandate, Membership, has_account, valid_on
 from models.shared.days import local_date
@@ -50,6 +51,7 @@ class Overview:
     letters_failed: int
     errors: tuple[str, ...]
     """References of the bugs that people have met lately."""
+    delivery_faults: tuple[DeliveryFault, ...] = ()
 
 
 def overview(session: Session, now: datetime) -> Overview:
@@ -80,6 +82,7 @@ def overview(session: Session, now: datetime) -> Overview:
         many(columns(func.count()).where(col(Ring.due_at) <= now)),
         many(columns(func.count()).select_from(Letter).where(*failed)),
         tuple(session.scalars(errors.order_by(col(Inbox.update_id))).all()),
+        delivery_faults=list_delivery_faults(session, now - LATELY),
     )
 
 

@@ -25,6 +25,7 @@ from models.people.tables import (
     Mandate,
     Person,
     Pin,
+    PushSubscription,
     Role,
     WrongCode,
 )
@@ -143,6 +144,10 @@ def dossier_of(session: Session, person_id: int, now: datetime, *, brief: bool =
         .order_by(col(Device.seen_at).desc())
     ).all()
     bells = session.exec(select(Bell).where(Bell.person_id == person_id)).all()
+    endpoints = (
+        select(PushSubscription.endpoint).join(Device).where(col(Device.user_id).in_(numbers))
+    )
+    pushed = [("push", endpoint) for endpoint in session.exec(endpoints)]
     letters = session.exec(
         select(Letter).where(Letter.person_id == person_id).order_by(col(Letter.id).desc())
     ).all()
@@ -155,7 +160,7 @@ def dossier_of(session: Session, person_id: int, now: datetime, *, brief: bool =
         _seats(session, person_id, now),
         tuple(WayIn(a.channel, a.user_id, a.made_at, a.unreachable_at) for a in accounts),
         tuple((each.kind, each.made_at, each.seen_at) for each in devices),
-        tuple((each.kind.value, each.address or each.asked) for each in bells),
+        (*((each.kind.value, each.address or each.asked) for each in bells), *pushed),
         session.get(Pin, person_id) is not None,
         tuple(
             Message(each.kind, each.made_at, each.not_before, each.state, each.sent_at, each.error)

@@ -63,6 +63,7 @@ class Stage:
         self.chance = Random(7)  # noqa: S311 - the same chances each time
         self._lives = 0
         self.bells = {}
+        self.pusher = None
         self.address = ""
         self.quota, self.talks_in_zalo = Quota(), False
         self.app = self.new_app()
@@ -96,6 +97,7 @@ class Stage:
             reading=timedelta(),  # the clock stands still between two presses
             bells=chats.bells if self.talks_in_zalo else self.bells,
             zalo=chats,
+            pusher=self.pusher,
             address=self.address,
         )
         self.site = Site(
@@ -118,6 +120,8 @@ class Stage:
         await self.app.upkeep.take_up()
         await self.app.reminders.take_up()
         await self.app.ring_sender.take_up()
+        if self.pusher:
+            await self.app.push_sender.prepare()
 
     async def end(self):
         """Stop as on SIGTERM."""

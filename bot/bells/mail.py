@@ -1,6 +1,7 @@
 """E-mail as a bell: one plain text, by the operator's own mail server."""
 
 import asyncio
+import re
 import smtplib
 import ssl
 from collections.abc import Callable
@@ -18,8 +19,16 @@ TIMEOUT = 15.0
 BUSY_SECONDS = 300.0
 """A server that says “later” is asked again after this."""
 LATER = range(400, 500)
-NOT_ALLOWED = (502, 503, 504, 530, 534, 535, 538, 550, 553, 554)
-"""Codes that speak of us, not of the address, if an enhanced code 5.7 goes with them."""
+LOGIN_NEEDED = 530
+ACCEPTED = (250, 251)
+PROBE = "thidua-doctor@example.com"
+"""A recipient outside every real domain: naming it shows whether the server relays for us."""
+
+_STATUS = re.compile(r"\s*#?([45]\.\d{1,3}\.\d{1,3})\b")
+_UNKNOWN_STATUSES = ("5.1.1", "5.1.2", "5.1.3", "5.1.6", "5.1.10", "5.2.1")
+"""Enhanced status codes that say that a mailbox or its domain does not exist, or is closed."""
+_UNKNOWN_WORDS = re.compile(r"user unknown|unknown user|no such (user|mailbox|recipient)")
+_NO_ROUTE = re.compile(r"unrouteable address|domain not found|null ?mx")
 
 OPERATORS = {
     smtplib.SMTPAuthenticationError: "the server does not know SMTP_USER with SMTP_PASSWORD",
@@ -74,9 +83,22 @@ class Mail:
         await asyncio.to_thread(self._with_server, lambda wire: wire.send_message(message))
 
     async def check(self) -> str:
-        """Log in, and leave."""
-        await asyncio.to_thread(self._with_server, lambda wire: wire.noop())
+        """Go through a delivery up to the recipient, and leave before anything is sent."""
+        await asyncio.to_thread(self._with_server, self._probe)
         return f"{self._server.host} takes mail from {self._server.sender}"
+
+    def _probe(self, wire: smtplib.SMTP) -> None:
+        sender = parseaddr(self._server.sender)[1]
+        wire.ehlo_or_helo_if_needed()
+        code, words = wire.mail(sender)
+        if code not in ACCEPTED:
+            raise smtplib.SMTPSenderRefused(code, words, sender)
+        code, words = wire.rcpt(PROBE)
+        # A server that finds the address undeliverable would have relayed to a real one.
+        undeliverable = _is_unknown_recipient(code, words) or _NO_ROUTE.search(_read(words))
+        if code not in ACCEPTED and not undeliverable:
+            raise NotSetUp(_describe_refusal(code, words))
+        wire.rset()
 
     async def stop(self) -> None:
         """Nothing is held."""
@@ -125,12 +147,49 @@ def _trouble(error: smtplib.SMTPException) -> Trouble:
     if isinstance(error, smtplib.SMTPResponseException) and error.smtp_code in LATER:
         return Wait(BUSY_SECONDS)
     found = (words for kind, words in OPERATORS.items() if isinstance(error, kind))
-    return NotSetUp(next(found, "the server has refused a text"))
+    said = next(found, "the server has refused a text")
+    if getattr(error, "smtp_code", 0) == LOGIN_NEEDED:
+        said = "the server wants a login or encryption first: SMTP_USER, SMTP_SECURITY"
+    if isinstance(error, smtplib.SMTPResponseException):
+        said += f" ({_name_codes(error.smtp_code, error.smtp_error)})"
+    return NotSetUp(said)
 
 
 def _of_address(code: int, words: bytes) -> Trouble:
+    """Servers report their own faults at RCPT too, so only an unknown recipient ends an address."""
     if code in LATER:
         return Wait(BUSY_SECONDS)
-    if b"5.7." in words and code in NOT_ALLOWED:
-        return NotSetUp("the server sends nothing to others for this SMTP_USER")
-    return Gone()
+    if _is_unknown_recipient(code, words):
+        return Gone()
+    return NotSetUp(_describe_refusal(code, words))
+
+
+def _read(words: bytes | str) -> str:
+    """Return a reply in lower case, without the addresses that it quotes."""
+    text = words.decode(errors="replace") if isinstance(words, bytes) else words
+    return " ".join(word for word in text.lower().split() if "@" not in word)
+
+
+def _find_status(words: bytes | str) -> str:
+    found = _STATUS.match(_read(words))
+    return found[1] if found else ""
+
+
+def _name_codes(code: int, words: bytes | str) -> str:
+    return f"{code} {_find_status(words)}".strip()
+
+
+def _is_unknown_recipient(code: int, words: bytes) -> bool:
+    said, status = _read(words), _find_status(words)
+    if code in LATER or "sender" in said:
+        return False
+    if status in ("", "5.0.0"):
+        return _UNKNOWN_WORDS.search(said) is not None
+    return status in _UNKNOWN_STATUSES
+
+
+def _describe_refusal(code: int, words: bytes) -> str:
+    codes = _name_codes(code, words)
+    if _find_status(words) == "5.2.2":
+        return f"the recipient's mailbox is full ({codes})"
+    return f"the server takes no mail for others: SMTP_USER, SMTP_SENDER, relaying ({codes})"

@@ -49,6 +49,14 @@ def status_lines(found: Overview, disk: Room, files: int, t: Translator) -> Iter
         which=f" ({', '.join(found.errors[-5:])})" if found.errors else "",
         unreachable=found.unreachable,
     ).unescape()
+    for fault in found.delivery_faults:
+        yield t(
+            "Not delivered by %(channel)s to %(count)s addresses, last at %(at)s: %(reason)s",
+            channel=fault.channel,
+            count=fault.addresses,
+            at=t.moment(fault.last_at),
+            reason=fault.reason,
+        ).unescape()
     yield t(
         "Disk: %(free)s free; database %(database)s, files %(files)s",
         free=_size(disk.free),

@@ -50,7 +50,7 @@ class Reader:
         return self._page.dispatcher.reading_turn(session, event, self._clock())
 
     async def run(self, request: Request, work: Callable[[Turn], T], chat: int = 0) -> T:
-        """Run work that writes nothing."""
+        """Run work in one transaction, past the inbox."""
         return await self._database.run(lambda each: work(self.make_turn(each, request, chat)))
 
     async def read(self, request: Request, work: Callable[[Turn], T]) -> T:

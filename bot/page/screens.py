@@ -154,6 +154,8 @@ class Screens:
         card, device = self._card, self._turn.device
         if not card.screen or card.screen.get("outdated") or route not in ("", card.route):
             return None
+        if card.screen.get("per_device") and not card.screen.get("notice"):
+            return None
         state, here = digest_kept(card.kept), card.kept.get("device", device) == device
         return Position(card.screen, card.route, card.topic, card.asks, card.takes, state, here)
 

@@ -25,6 +25,7 @@ from bot.page.forms import Posted, to_updates
 from bot.page.grid import Grids
 from bot.page.guard import SEEN_SCHEME, Guarded
 from bot.page.hall import Hall
+from bot.page.push import PushRoutes
 from bot.page.reading import Reader
 from bot.page.talk import Accept, Talk
 from bot.page.visits import Visits
@@ -75,6 +76,7 @@ class Site:
             *self._door.routes(),
             *self._hall.routes(),
             *self._more_routes,
+            *PushRoutes(self._reader).routes(),
             Route("/f/{key}/{name:path}", download),
             Route("/look/{name}", serve_asset),
             Route("/look/{hash}/{name}", serve_asset),

@@ -19,6 +19,7 @@ from bot.sending.rings import (
     Leaving,
     anything_due,
     put_off,
+    record_fault,
     refused,
     sounded,
     unanswered,
@@ -37,6 +38,8 @@ FIRST_PAUSE, LONGEST_PAUSE = 0.1, 5.0
 LOOKED_EVERY = timedelta(minutes=5)
 SPENT_FOR = timedelta(days=1)
 """Nobody says when a month's messages are counted anew: each day one text is tried."""
+ASKED_TO_WAIT = "the server asks to try later"
+NO_ANSWER = "the server does not answer"
 
 
 class RingSender:
@@ -128,11 +131,12 @@ class RingSender:
         """Try it; what is to be written down then."""
         kind, now = leaving.kind, self._clock()
         silenced = partial(refused, leaving=leaving, now=now)
+        fault, later = NO_ANSWER, None
         try:
             await self._ringers[kind].ring(leaving.sound)
         except Wait as error:
             later = now + timedelta(seconds=min(error.seconds, LONGEST_WAIT))
-            return partial(put_off, leaving=leaving, until=later)
+            fault = ASKED_TO_WAIT
         except Gone:
             return partial(silenced, trouble=BellTrouble.GONE, again_at=None)
         except Closed:
@@ -141,6 +145,7 @@ class RingSender:
             return partial(silenced, trouble=BellTrouble.SPENT, again_at=now + SPENT_FOR)
         except NotSetUp as error:
             LOG.error("bells kind=%s: %s; see `thidua doctor`", kind.value, error.words)
+            fault = error.words
         except Away:
             pass
         except Trouble as error:
@@ -149,4 +154,14 @@ class RingSender:
             log_trouble("bells", error)
         else:
             return partial(sounded, leaving=leaving, now=self._clock())
-        return partial(unanswered, leaving=leaving, now=now)
+        return partial(_record_failure, leaving=leaving, now=now, fault=fault, until=later)
+
+
+def _record_failure(
+    session: Session, leaving: Leaving, now: datetime, fault: str, until: datetime | None
+) -> None:
+    if until is None:
+        unanswered(session, leaving, now)
+    else:
+        put_off(session, leaving, until)
+    record_fault(session, leaving, fault, now)

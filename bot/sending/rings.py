@@ -20,6 +20,7 @@ from models.people import access
 from models.people.actions.bells import (
     MAIL_CODE_LASTS,
     new_mail_code,
+    note_fault,
     rang,
     silence,
     topic,
@@ -28,6 +29,7 @@ from models.people.actions.bells import (
 from models.people.actions.devices import code_for_another
 from models.people.actions.ways import page_of
 from models.people.outbox import mark
+from models.people.queries.push import is_pushed
 from models.people.rules.rest import allowed
 from models.people.tables import Bell, BellKind, BellTrouble, Person
 from models.reminders.actions.ringing import rung, unheard
@@ -98,7 +100,7 @@ class Desk:
 
     def _own(self, blank: Turn, bell: Bell) -> Leaving:
         """The code that confirms an address, or opens the page again; else a trial."""
-        turn = _turn_of(blank, bell.person_id)
+        turn = make_turn(blank, bell.person_id)
         if bell.wants_in:
             address = bell.address
             number = page_of(blank.session, bell.person_id, blank.now, self.chance)
@@ -116,22 +118,24 @@ class Desk:
     def _owed(self, blank: Turn, ring: Ring) -> Iterator[Leaving]:
         now, session = blank.now, blank.session
         letters = _letters(session, ring)
-        words = _worded(_turn_of(blank, ring.person_id), letters)
-        if words is None:
+        turn = make_turn(blank, ring.person_id)
+        alert = word_alert(turn, letters)
+        if alert is None:
             rung(ring, ring.letters, now)
             return
-        later = _undisturbed(session, ring.person_id, now)
+        later = find_wake_time(session, ring.person_id, now)
         if later > now and all(each.kind in PATIENT for each in letters):
             ring.due_at = later
             return
         bell = self._next_bell(session, ring, now)
         if bell is None:
             rung(ring, ring.letters, now)
-            unheard(session, ring.person_id, now)
+            if not is_pushed(session, ring.person_id):
+                unheard(session, ring.person_id, now)
             return
         ring.due_at = now + HOLD
         key = f"ring-{ring.person_id}-{ring.number}-{ring.since:%Y%m%d%H%M%S}"
-        sound = Sound(bell.address, *words, key, now)
+        sound = Sound(bell.address, *alert.to_text(turn.t), key, now)
         yield Leaving(ring.person_id, bell.kind, sound, tuple(ring.letters))
 
     def _next_bell(self, session: Session, ring: Ring, now: datetime) -> Bell | None:
@@ -154,7 +158,8 @@ class Desk:
         return next(iter(fresh or found), None)
 
 
-def _turn_of(blank: Turn, person_id: int) -> Turn:
+def make_turn(blank: Turn, person_id: int) -> Turn:
+    """Return the turn in which a text is worded for this person, in their language."""
     person = access.actor_of(blank.session, person_id, local_date(blank.now))
     return replace(blank, t=translator(person.locale if person else "vi"), person=person)
 
@@ -165,22 +170,23 @@ def _letters(session: Session, ring: Ring) -> Sequence[Letter]:
     ).all()
 
 
-def _worded(turn: Turn, letters: Sequence[Letter]) -> tuple[str, str] | None:
-    """Subject and text; without a seat, only of its loss. A bug rings without details."""
+def word_alert(turn: Turn, letters: Sequence[Letter]) -> ringing.Alert | None:
+    """What to say; without a seat, only of its loss. A bug rings without details."""
     if turn.person is None or not turn.person.everywhere:
         letters = [each for each in letters if each.kind in PARTING]
         if not letters:
             return None
     try:
-        return ringing.ring(turn, [(each.kind, each.params) for each in letters])
+        told = {key for each in letters for key, _ in each.tells or ()}
+        return ringing.make_alert(turn, [(each.kind, each.params) for each in letters], told)
     except TRANSIENT:
         raise
     except Exception as error:  # noqa: BLE001 - whoever is to hear something must hear it
         log_trouble("ring", error)
-        return ringing.ring(turn, [])
+        return ringing.make_alert(turn, [])
 
 
-def _undisturbed(session: Session, person_id: int, now: datetime) -> datetime:
+def find_wake_time(session: Session, person_id: int, now: datetime) -> datetime:
     """When the person may be disturbed: what waited for a server may have come into their night."""
     person = session.get_one(Person, person_id)
     return allowed(now, person.zone, person.quiet_from, person.quiet_to)
@@ -207,6 +213,15 @@ def sounded(session: Session, leaving: Leaving, now: datetime) -> None:
         mark(session, topic(bell.person_id))
     if leaving.sound.address == bell.address:
         rang(session, bell, now)
+    elif not bell.address:
+        bell.fault, bell.fault_at = "", None
+
+
+def record_fault(session: Session, leaving: Leaving, fault: str, now: datetime) -> None:
+    """Keep why an attempt failed. A code for a new address says nothing about the old one."""
+    bell = session.get_one(Bell, (leaving.person_id, leaving.kind), with_for_update=True)
+    if (bell.address or bell.asked) == leaving.sound.address:
+        note_fault(session, bell, fault, now)
 
 
 def put_off(session: Session, leaving: Leaving, until: datetime) -> None:

@@ -56,6 +56,8 @@ def _for_pages(screen: Screen) -> dict[str, Any]:
             found["layout"] = _serialize(screen.layout) | added
     if screen.grid:
         found["grid"], found["opens_grid"] = screen.grid, not screen.grid_is_optional
+    if screen.per_device:
+        found["per_device"] = True
     if screen.expects:
         found["expects"] = screen.expects
     if screen.fills:

@@ -20,7 +20,7 @@ from sqlmodel import Session, col
 from sqlmodel.sql.sqltypes import UTCDateTime
 
 from bot.sending import letters
-from models.people.tables import Bell
+from models.people.tables import Bell, PushSubscription
 from models.reminders.rules.plan import AT_LEAST
 from models.shared.papers import PaperFile
 from models.shared.post import Alarm, Card, Lease, Letter, LetterState, Mark, Ring
@@ -141,6 +141,9 @@ _WAITING = union_all(
     _for("letters", Letter.id, Letter.state == LetterState.WAITING, col(Letter.not_before) <= _NOW),
     _for("bells", Ring.person_id, col(Ring.due_at) <= _NOW),
     _for("bells", Bell.person_id, col(Bell.due_at) <= _NOW),
+    _for("push", PushSubscription.device, col(PushSubscription.due_at) <= _NOW),
+    _for("push", PushSubscription.device, col(PushSubscription.due_at) > _NO_LATER),
+    _for("push", PushSubscription.device, col(PushSubscription.confirm_by) <= _NOW),
 )
 
 

@@ -5,6 +5,8 @@ from handlers.home import bells_view as view
 from handlers.screen import Screen
 from handlers.turn import Turn
 from models.people.actions import bells as act
+from models.people.actions.push import unsubscribe
+from models.people.queries.push import PUSH, PushDevice, list_push_devices
 from models.people.queries.reach import bells_of
 from models.people.refusals import NoSuchBell
 from models.people.tables import BellKind
@@ -14,7 +16,7 @@ from models.shared.refusals import UnknownButton
 def _kind(turn: Turn) -> BellKind:
     """The one that the button names, if the operator has set it up."""
     word = turn.word(0)
-    if word not in turn.bells:
+    if word not in turn.bells or word == PUSH:
         raise UnknownButton
     return BellKind(word)
 
@@ -26,7 +28,25 @@ def _topic(turn: Turn) -> str:
 def show(turn: Turn) -> Screen:
     """What rings."""
     found = bells_of(turn.session, turn.me.person_id)
-    return view.shown(found, turn.bells, _topic(turn), turn.t)
+    devices = _list_devices(turn)
+    return view.shown(found, turn.bells, _topic(turn), turn.t, devices, turn.device)
+
+
+def _list_devices(turn: Turn) -> tuple[PushDevice, ...]:
+    return list_push_devices(turn.session, turn.me.person_id) if PUSH in turn.bells else ()
+
+
+def explain_push(turn: Turn) -> Screen:
+    """Say why this browser shows no notifications. Where it can, a script answers the button."""
+    kind = next((each.kind for each in _list_devices(turn) if each.id == turn.device), "")
+    return view.explain_push(kind, turn.t)
+
+
+@with_args
+def stop_push(turn: Turn, device_id: str) -> Screen:
+    """Switch off the notifications of one of my browsers."""
+    unsubscribe(turn.session, turn.me, device_id, turn.now)
+    return show(turn).noticing(view.removed(turn.t))
 
 
 def mail(turn: Turn) -> Screen:
@@ -89,10 +109,16 @@ def choose_sign_in(turn: Turn, allowed: bool) -> Screen:
     return show(turn)
 
 
-ROUTES = {"bells.show": show, "bells.login": ask_sign_in, "bells.mail": mail}
+ROUTES = {
+    "bells.show": show,
+    "bells.login": ask_sign_in,
+    "bells.mail": mail,
+    "bells.device": explain_push,
+}
 ACTS = {
     "bells.allow": choose_sign_in,
     "bells.bind": bind,
+    "bells.mute": stop_push,
     "bells.try": ring_once,
     "bells.remove": remove,
 }

@@ -1,12 +1,15 @@
 """How somebody is told whose page makes no sound: their bells, and the texts that set them up."""
 
 from collections.abc import Mapping, Sequence
+from dataclasses import replace
 
 from markupsafe import Markup
 
 from handlers.i18n import Translator
+from handlers.reminders.ringing import Alert
 from handlers.screen import Button, Screen, blocks, button, lines, plain
 from handlers.words import bold, small
+from models.people.queries.push import PushDevice, PushState
 from models.people.queries.reach import BellState
 from models.people.tables import BellKind, BellTrouble
 
@@ -21,37 +24,105 @@ def bell_name(kind: BellKind, t: Translator) -> Markup:
 
 
 def shown(
-    bells: Sequence[BellState], places: Mapping[str, str], topic: str, t: Translator
+    bells: Sequence[BellState],
+    places: Mapping[str, str],
+    topic: str,
+    t: Translator,
+    devices: Sequence[PushDevice] = (),
+    this_device: str = "",
 ) -> Screen:
-    """What rings, how it does, and what may be added."""
+    """What rings, how it does, and what may be added on this device."""
     mine = {each.kind: each for each in bells}
     waits = BellKind.MAIL in mine and mine[BellKind.MAIL].asked
+    here = next((each for each in devices if each.id == this_device), None)
+    subscribed = [each for each in devices if each.state is not PushState.OFF]
+    is_set_up = any(each.address for each in bells) or any(
+        each.state is PushState.WORKING for each in devices
+    )
     text = blocks(
         bold(t("🔔 Being told of news")),
-        t(
-            "When a message comes to this page, a short text says so: the cluster, what it is "
-            "about and until when. It holds no names, points or choices."
+        not (bells or subscribed)
+        and t("Choose where reminders of deadlines, meetings and votes should come."),
+        lines(
+            *(_describe_device(each, t, is_here=each is here) for each in subscribed),
+            *(_line(each, t) for each in bells),
         ),
-        lines(*(_line(each, t) for each in bells)),
         any(each.signs_in for each in bells)
         and t("🔑 Signing in by e-mail is on: whoever reads that mailbox can act in your name."),
         waits and _asked(mine[BellKind.MAIL], t),
-        not bells and t("Nothing is set up yet. Please choose how the texts are to come."),
+        here and _is_in_app(here.kind) and not is_set_up and small(_advise(here.kind, t)),
     )
-    rows = [row for each in bells if each.address for row in _of_one(each, t)]
-    rows += [
-        (button(_adding(kind, t), *_way(kind), style="" if bells else "primary"),)
-        for kind in BellKind
+    ways = [
+        button(_adding(kind, t), *_way(kind))
+        for kind in sorted(BellKind, key=lambda kind: kind is BellKind.MAIL)
         if kind in places and not (kind in mine and mine[kind].address)
     ]
-    back = (button(t("◀️ Settings"), "settings.show"),)
+    if here and here.state is not PushState.WORKING and not _is_in_app(here.kind):
+        is_off = here.state is PushState.OFF
+        label = t("🔔 Notifications on this device") if is_off else t("🔔 Send another trial")
+        ways.insert(0, button(label, "bells.device"))
+    if is_set_up:
+        ways.insert(0, button(t("✅ Done"), "join.next"))
+    else:
+        ways.append(button(t("Later"), "join.next", role="link"))
+    if not waits and not ways[0].role:
+        ways[0] = replace(ways[0], style="primary")
+    rows: list[tuple[Button, ...]] = [(each,) for each in ways]
+    rows += [row for each in bells if each.address for row in _of_one(each, t)]
+    for each in subscribed:
+        label = t("Switch off: %(name)s", name=_name_device(each, t, is_here=each is here))
+        rows.append((button(label, "bells.mute", each.id, role="link"),))
+    back = (button(t("◀️ Settings"), "settings.show", role="back"),)
     return Screen(
         text,
         (*rows, back),
         route="bells.show",
         topic=topic,
         asks="bells.code" if waits else "",
+        per_device=bool(devices),
     )
+
+
+def _is_in_app(kind: str) -> bool:
+    """Tell whether the page is shown inside another app, where no browser has Web Push."""
+    return kind.startswith(("Zalo", "Facebook"))
+
+
+def _name_device(device: PushDevice, t: Translator, *, is_here: bool) -> str:
+    return t("This device") if is_here else device.kind or t("Another device")
+
+
+def _describe_device(device: PushDevice, t: Translator, *, is_here: bool) -> Markup:
+    name = _name_device(device, t, is_here=is_here)
+    if device.state is PushState.WORKING:
+        return t("✅ %(name)s: notifications arrive", name=name)
+    if device.state is PushState.TRIED:
+        return t("⏳ %(name)s: a trial notification is on its way", name=name)
+    return t("⚠️ %(name)s: the last notification did not arrive", name=name)
+
+
+def _advise(kind: str, t: Translator) -> Markup:
+    if _is_in_app(kind):
+        return t("For notifications on this phone, open the page in Chrome or Safari.")
+    if kind.endswith(("iPhone", "iPad")):
+        return t(
+            "An iPhone or iPad needs iOS 16.4 or later. In Safari press Share, then “Add to Home "
+            "Screen”. Open the page from the new icon, sign in and try again."
+        )
+    return t(
+        "Press the sign to the left of the page's address, allow notifications and try again. "
+        "Private windows show none."
+    )
+
+
+def explain_push(kind: str, t: Translator) -> Screen:
+    """Say what to do on a kind of device where notifications could not be switched on."""
+    text = blocks(bold(t("Notifications could not be switched on")), _advise(kind, t))
+    rows = (
+        (button(t("Try again"), "bells.device", style="primary"),),
+        (button(t("Choose another way"), "bells.show"),),
+    )
+    return Screen(text, rows, route="bells.device", per_device=True)
 
 
 def _way(kind: BellKind) -> tuple[str, ...]:
@@ -74,6 +145,8 @@ def _line(bell: BellState, t: Translator) -> Markup | str:
         name += Markup(" {}").format(bell.address)
     if bell.trouble is not None:
         return Markup("🔕 {}: {}").format(name, _trouble(bell.trouble, t))
+    if bell.fault:
+        return t("⚠️ %(name)s: the last text could not be sent", name=name)
     if bell.on_its_way:
         return t("🔔 %(name)s: a text is on its way", name=name)
     if bell.rang_at is not None:
@@ -218,6 +291,11 @@ def trial(page: str, t: Translator) -> tuple[str, str]:
     subject = t("The reminders of the emulation cluster reach you here")
     opens = t("Open: %(page)s", page=page) if page else ""
     return plain(subject, 200), f"{plain(subject, 200)}. {plain(opens, 90)}".strip()
+
+
+def word_trial_push(t: Translator) -> Alert:
+    """Return the notification that shows that a browser gets them."""
+    return Alert("", plain(t("Reminders will appear like this on this device."), 200), "", "")
 
 
 def answer(page: str, t: Translator, *, bound: bool) -> str:

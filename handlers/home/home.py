@@ -4,8 +4,8 @@ from dataclasses import replace
 from datetime import datetime
 
 from handlers.arguments import with_args
+from handlers.home import bells, settings_view, welcome_view
 from handlers.home import home_view as view
-from handlers.home import settings_view, welcome_view
 from handlers.home.situation import Situation
 from handlers.i18n import translator
 from handlers.people.consent import request_consent, show_claim
@@ -18,6 +18,7 @@ from models.people import access as people_access
 from models.people.access import Seat
 from models.people.actions import joining, ways
 from models.people.queries.members import unit_names
+from models.people.queries.reach import is_reached
 from models.people.refusals import ConsentNeeded, InvitationOver, Stranger
 from models.year.actions.schedule import adopt_schedule
 
@@ -145,13 +146,14 @@ def accept(turn: Turn) -> Screen:
     except ConsentNeeded as needed:
         return request_consent(turn, needed)
     turn = _as_now(turn)
-    silent = turn.by_page and bool(turn.bells)
-    return _first_screen(turn).noticing(welcome_view.confirmed(turn.t, silent=silent))
+    silent = turn.by_page and bool(turn.bells) and not is_reached(turn.session, turn.me.person_id)
+    first = bells.show(turn) if silent else _first_screen(turn)
+    return first.noticing(welcome_view.confirmed(turn.t, silent=silent))
 
 
 def _first_screen(turn: Turn) -> Screen:
     """Home; before that their name, for who was invited before anybody knew it."""
-    seat = turn.me.body or turn.me.seat
+    seat = (turn.person.body or turn.person.seat) if turn.person else None
     if seat is not None and seat.unit_id is not None:
         unit = unit_names(turn.session, [seat.unit_id], turn.today)[seat.unit_id]
         if is_stand_in(turn.me.name, unit[1]):
@@ -176,6 +178,7 @@ ROUTES = {
     "home.show": home,
     "help.show": help_card,
     "join.decline": decline,
+    "join.next": _first_screen,
 }
 
 

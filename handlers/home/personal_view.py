@@ -60,6 +60,8 @@ def way(each: WayIn, t: Translator) -> Markup:
         return t(
             "%(way)s: takes no messages since %(at)s", way=name, at=t.moment(each.unreachable_at)
         )
+    if each.channel == "page":
+        return t("%(way)s: connected", way=name)
     return t("%(way)s: messages arrive", way=name)
 
 

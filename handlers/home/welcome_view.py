@@ -130,8 +130,6 @@ def help_card(seat: Seat | None, t: Translator, *, by_page: bool = False) -> Scr
 
 def confirmed(t: Translator, *, silent: bool) -> Markup:
     """Somebody has taken their seat. `silent`: where nothing sounds, but could."""
-    return lines(
-        t("✅ The representative has been confirmed."),
-        silent
-        and t("This page makes no sound. To be told of news: Settings → Being told of news."),
-    )
+    if silent:
+        return t("✅ Confirmed. One step is left.")
+    return t("✅ The representative has been confirmed.")

@@ -222,7 +222,7 @@ def unit(
 
 
 def _speaker_line(each: Speaker, t: Translator) -> Markup:
-    mark = "🟢" if each.reachable else "🔴" if each.joined else "⚪"
+    mark = "🟢" if each.has_bell else "🟡" if each.reachable else "🔴" if each.joined else "⚪"
     state = (
         t("has joined")
         if each.has_bell

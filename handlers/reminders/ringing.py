@@ -1,6 +1,7 @@
 """What a bell says: cluster, what, until when, and where to read it. No names, points, choices."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
+from dataclasses import dataclass
 from datetime import datetime
 from typing import Any
 
@@ -9,12 +10,14 @@ from markupsafe import Markup
 from handlers.i18n import N_, Translator
 from handlers.record.record_view import describe_checkpoint
 from handlers.reminders.duty_view import link_to_duty, thing_name
+from handlers.route import pack, url_of
 from handlers.screen import plain
 from handlers.turn import Turn
 from models.people.access import Actor
-from models.reminders.queries import own_duties
+from models.reminders.queries import books, own_duties
 from models.shared.duties import Duty, DutyKind
 from models.voting.queries.record import find_head_for_letter
+from models.year.rules.steps import YearStep
 
 RINGS_AT_MOST = 300
 """Characters: what a phone shows of a notification, and what one short message may cost."""
@@ -33,6 +36,7 @@ _VOTING = N_("Voting")
 _HONOURS = N_("Honours")
 _HANDOVER = N_("Handover of the head's office")
 _PEOPLE = N_("Representatives of the units")
+_REGISTRATION = N_("Registration for the year")
 _TO_DO = N_("Things to do")
 
 ABOUT = {
@@ -111,7 +115,7 @@ ABOUT = {
     "announcement-again": _NEWS,
     "agreement": _AGREEMENT,
     "agreement-signed": _AGREEMENT,
-    "registration": N_("Registration for the year"),
+    "registration": _REGISTRATION,
     "practice": N_("Good practices"),
     "consultation": _DRAFT,
     "consultation-ended": _DRAFT,
@@ -155,48 +159,153 @@ ASKED = {
     _TO_DO: tuple(DutyKind),
 }
 """What may be owed about it: the nearest of these is named with its deadline."""
-TITLED = {
-    DutyKind.INVITATION: _MEETING,
-    DutyKind.MEETING: _MEETING,
-    DutyKind.MOVEMENT: _MOVEMENT,
-    DutyKind.BALLOT: _VOTING,
+_CANCELLED = N_("A meeting has been cancelled")
+_CHANGED = N_("A meeting has been changed")
+_ANNOUNCED = N_("An announcement waits to be read")
+EVENTS = {
+    "roll-open": N_("Roll call is open: please check in"),
+    "tellers-called": N_("Ballots wait for the tellers to count them"),
+    "approval": N_("The unit's self-score sheet waits for approval"),
+    "time-asked": N_("A unit asks for more time"),
+    "meeting-cancelled": _CANCELLED,
+    "meeting-cancelled-soon": _CANCELLED,
+    "meeting-changed": _CHANGED,
+    "meeting-changed-soon": _CHANGED,
+    "period-cancelled": N_("The self-scoring period has been cancelled"),
+    "ballot-results": N_("The results of the vote are out"),
+    "announcement": _ANNOUNCED,
+    "announcement-again": _ANNOUNCED,
+    "pass-on": N_("Some people get no reminders and must be told by hand"),
+    "week": N_("The cluster has deadlines this week"),
 }
-"""Duties whose own names were typed by people, who may have put anybody's name into them."""
+"""Letters that are about no duty with a deadline, and what they mean; the most pressing first."""
+
+
+@dataclass(frozen=True, slots=True)
+class Alert:
+    """What a mail, a Zalo text or a notification says, as plain text."""
+
+    cluster: str
+    what: str
+    checkpoint: str
+    link: str
+
+    def to_text(self, t: Translator) -> tuple[str, str]:
+        """Return subject and text. Only the cluster's name is cut to make them fit."""
+        opens = t("Open: %(page)s", page=self.link) if self.link else Markup()
+        where = ". ".join(filter(None, (self.checkpoint, plain(opens, RINGS_AT_MOST))))
+        room = RINGS_AT_MOST - len(self.what) - len(where) - len(": . ")
+        name = plain(self.cluster, room) if self.cluster and room > 1 else ""
+        subject = f"{name}: {self.what}" if name else self.what
+        return subject, f"{subject}. {where}".strip()
 
 
 def ring(turn: Turn, letters: Sequence[tuple[str, Mapping[str, Any]]]) -> tuple[str, str]:
     """Subject and text for letters (kind and parameters) that have come to the reader's page."""
-    t, me = turn.t, turn.person
-    about = list(dict.fromkeys(ABOUT[kind] for kind, _ in letters))
-    kinds = {kind for each in about for kind in ASKED.get(each, ())}
-    owed = own_duties(turn.session, turn.me, turn.now) if kinds else ()
-    duty = next((each for each in owed if each.kind in kinds), None)
-    urgent = next((words for kind, words in URGENT.items() if kind in dict(letters)), None)
-    if urgent:
-        what, duty = t(urgent), None
-    elif duty is not None:
-        what = _owed(duty, turn.now, t)
-    else:
-        what = t("%(what)s: something new", what=t(about[0])) if about else _new(t)
-    cluster = _cluster(me, duty, [params for _, params in letters]) if me else ""
+    return make_alert(turn, letters).to_text(turn.t)
+
+
+def make_alert(
+    turn: Turn, letters: Sequence[tuple[str, Mapping[str, Any]]], told: Collection[str] = ()
+) -> Alert:
+    """Sum up letters by the one thing that matters most; `told` are the keys of their duties."""
+    what, duty, link = _choose_subject(turn, [kind for kind, _ in letters], told)
+    cluster = _cluster(turn.person, duty, [each for _, each in letters]) if turn.person else ""
     heads = (find_head_for_letter(turn.session, *letter) for letter in reversed(letters))
-    checkpoint = describe_checkpoint(next(filter(None, heads), None), t)
-    link = link_to_duty(duty, turn.page) if duty else turn.page
-    return _fitted(cluster, what, checkpoint, link, t)
+    checkpoint = describe_checkpoint(next(filter(None, heads), None), turn.t)
+    return Alert(cluster, plain(what, RINGS_AT_MOST), checkpoint, link)
 
 
-def _new(t: Translator) -> Markup:
-    return t("A new message")
+def _choose_subject(
+    turn: Turn, kinds: Sequence[str], told: Collection[str]
+) -> tuple[Markup, Duty | None, str]:
+    """Return the words, the duty that they name, and the link."""
+    t = turn.t
+    if urgent := next((words for kind, words in URGENT.items() if kind in kinds), None):
+        return t(urgent), None, turn.page
+    if duty := _find_own_duty(turn, kinds, told):
+        what = Markup("{}, {}").format(_name_duty(duty, t), _say_when(duty, turn.now, t))
+        return what, duty, link_to_duty(duty, turn.page)
+    if behind := _list_behind(turn, told):
+        duty = behind[0]
+        what = t.n(
+            "%(what)s: %(count)s unit has not finished, %(when)s",
+            "%(what)s: %(count)s units have not finished, %(when)s",
+            len({each.unit_id for each in behind if each.thing == duty.thing}),
+            what=_name_thing(duty, t),
+            when=_say_when(duty, turn.now, t),
+        )
+        path = url_of(pack("reminders.plan", duty.cluster_id))
+        return what, duty, turn.page and turn.page.rstrip("/") + path
+    if event := next((words for kind, words in EVENTS.items() if kind in kinds), None):
+        return t(event), None, turn.page
+    if not kinds:
+        return t("A new message"), None, turn.page
+    return t("%(what)s: something new", what=t(ABOUT[kinds[0]])), None, turn.page
 
 
-def _owed(duty: Duty, now: datetime, t: Translator) -> Markup:
-    """What, and until when: by the date alone, as nobody knows when it is read."""
-    titled, when = TITLED.get(duty.kind), t.moment(duty.due_at)
-    at = t("at %(when)s", when=when) if duty.kind is DutyKind.MEETING else None
-    what = t(titled) if titled else thing_name(duty, t)
+def _find_own_duty(turn: Turn, kinds: Sequence[str], told: Collection[str]) -> Duty | None:
+    """Return the nearest duty that a reminder tells of, or that another letter is about."""
+    about = {ABOUT[kind] for kind in kinds if kind not in EVENTS}
+    if told:
+        about.discard(_TO_DO)
+    if not (about or told) or turn.person is None or not turn.person.everywhere:
+        return None
+    owed = own_duties(turn.session, turn.me, turn.now)
+    return next((each for each in owed if each.key in told or _is_about(each, about)), None)
+
+
+def _is_about(duty: Duty, subjects: Collection[str]) -> bool:
+    return (
+        any(duty.kind in ASKED.get(each, ()) for each in subjects)
+        or (_AGREEMENT in subjects and "agreement" in duty.about)
+        or (_DRAFT in subjects and "consultation" in duty.about)
+        or (_REGISTRATION in subjects and duty.about.get("code") == YearStep.REGISTRATION)
+    )
+
+
+def _list_behind(turn: Turn, told: Collection[str]) -> list[Duty]:
+    """Return what the head was told of and others still owe, the nearest first."""
+    if not told or turn.person is None:
+        return []
+    clusters = sorted({seat.cluster_id for seat in turn.me.everywhere})
+    found = books(turn.session, clusters, turn.now).values()
+    owed = (duty for book in found for duty in book.duties if duty.key in told)
+    return sorted(owed, key=lambda duty: duty.due_at)
+
+
+def _name_thing(duty: Duty, t: Translator) -> Markup:
+    """Name a duty without the titles that people typed, which may hold anybody's name."""
+    untitled = {
+        DutyKind.INVITATION: N_("Answer to a meeting's invitation"),
+        DutyKind.MEETING: _MEETING,
+        DutyKind.MOVEMENT: N_("Registration for a movement")
+        if duty.about.get("what") == "join"
+        else N_("Progress report of a movement"),
+        DutyKind.BALLOT: _VOTING,
+    }.get(duty.kind)
+    return t(untitled) if untitled else thing_name(duty, t)
+
+
+def _name_duty(duty: Duty, t: Translator) -> Markup:
+    what = _name_thing(duty, t)
+    if duty.kind is DutyKind.MEETING:
+        return what
+    if duty.kind is DutyKind.BALLOT:
+        return t("%(what)s: not voted yet", what=what)
+    if duty.kind is DutyKind.SHEET and "items" not in duty.about:
+        return t("%(what)s: not handed in", what=what)
+    return t("%(what)s: not done yet", what=what)
+
+
+def _say_when(duty: Duty, now: datetime, t: Translator) -> Markup:
+    """Give the date rather than the days left, as nobody knows when it is read."""
+    when = t.moment(duty.due_at)
+    if duty.kind is DutyKind.MEETING:
+        return t("at %(when)s", when=when)
     if now > duty.due_at:
-        at = t("overdue since %(when)s", when=when)
-    return Markup("{}, {}").format(what, at or t("until %(when)s", when=when))
+        return t("overdue since %(when)s", when=when)
+    return t("until %(when)s", when=when)
 
 
 def _cluster(me: Actor, duty: Duty | None, params: Sequence[Mapping[str, Any]]) -> str:
@@ -207,16 +316,3 @@ def _cluster(me: Actor, duty: Duty | None, params: Sequence[Mapping[str, Any]]) 
     told = {each["cluster"] for each in params if each.get("cluster") in names}
     found = told or set(names)
     return names[found.pop()] if len(found) == 1 else ""
-
-
-def _fitted(
-    cluster: str, what: Markup, checkpoint: str, page: str, t: Translator
-) -> tuple[str, str]:
-    """The cluster's name gives way, never the deadline, the checkpoint or the address."""
-    opens = t("Open: %(page)s", page=page) if page else Markup()
-    said = plain(what, RINGS_AT_MOST)
-    where = ". ".join(filter(None, (checkpoint, plain(opens, RINGS_AT_MOST))))
-    room = RINGS_AT_MOST - len(said) - len(where) - len(": . ")
-    name = plain(cluster, max(room, 1)) if cluster and room > 1 else ""
-    subject = f"{name}: {said}" if name else said
-    return subject, f"{subject}. {where}".strip()

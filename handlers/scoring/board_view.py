@@ -162,6 +162,7 @@ def _describe_standing(row: UnitRow, t: Translator) -> list[Markup]:
         and row.own_due_at
         and t("own deadline %(when)s", when=t.moment(row.own_due_at)),
         row.asks_time and t("⏳ asks for more time"),
+        row.is_unreached and t("gets no reminders"),
     )
     return [*said, *(each for each in remarks if each and isinstance(each, Markup))]
 
@@ -262,6 +263,8 @@ def _describe_speaker(speaker: Speaker, t: Translator) -> Status:
         return Status(t("has not joined"), "waiting")
     if not speaker.reachable:
         return Status(t("has blocked the bot"), "bad")
+    if not speaker.has_bell:
+        return Status(t("gets no reminders"), "waiting")
     return Status(t("has joined"), "good")
 
 

@@ -187,6 +187,10 @@ class TooManyCodes(Refusal):
     words = "Too many codes have been sent today. Please try again after %(until)s."
 
 
+class UnknownPushService(Refusal):
+    words = "This browser's notifications are not supported. Please choose another way."
+
+
 class NoSuchBell(Refusal):
     words = "This way of being told is not set up any more. Please choose again."
 

@@ -341,6 +341,9 @@ class Bell(Table, table=True):
     attempts: int = Field(default=0)
     signs_in: bool = Field(default=False, sa_column_kwargs={"server_default": text("false")})
     """Its person allows codes that open their page to be sent to this address."""
+    fault: str = Field(default="", max_length=200, sa_column_kwargs={"server_default": ""})
+    """Why the last attempt failed, in words for the operator; the address is still tried."""
+    fault_at: datetime | None = Field(default=None)
 
 
 def rings_for(account: type[Account]) -> ColumnElement[bool]:
@@ -355,11 +358,20 @@ def has_account(person_id: Any, *which: ColumnElement[bool]) -> ColumnElement[bo
 
 
 def is_rung(person_id: Any) -> ColumnElement[bool]:
-    """Of a person: an account of theirs sounds, or a bell that works."""
+    """Of a person: an account of theirs sounds, a bell works, or a browser confirms pushes."""
     works = columns(Bell.person_id).where(
-        col(Bell.person_id) == person_id, col(Bell.address) != "", col(Bell.trouble).is_(None)
+        col(Bell.person_id) == person_id,
+        col(Bell.address) != "",
+        col(Bell.trouble).is_(None),
+        col(Bell.fault) == "",
     )
-    return has_account(person_id, rings_for(Account)) | works.exists()
+    pushed = (
+        columns(Device.token_hash)
+        .join(PushSubscription)
+        .where(col(Device.user_id) == Account.user_id, col(PushSubscription.confirmed))
+        .correlate_except(Device, PushSubscription)
+    )
+    return has_account(person_id, rings_for(Account) | pushed.exists()) | works.exists()
 
 
 class Pin(Table, table=True):
@@ -385,6 +397,40 @@ class Device(Table, table=True):
     """When the person's PIN was entered there."""
     tries: int = Field(default=0, sa_column_kwargs={"server_default": "0"})
     """PINs entered there since a right one."""
+
+
+class PushSubscription(Table, table=True):
+    """A browser's Web Push address, and the message that is owed to it. It ends with its device."""
+
+    device: str = Field(
+        max_length=64, primary_key=True, foreign_key="device.token_hash", ondelete="CASCADE"
+    )
+    endpoint: str = Field(max_length=2000)
+    p256dh: str = Field(max_length=100)
+    auth: str = Field(max_length=30)
+    confirmed: bool = Field(default=False)
+    """The browser has reported a message as shown, and none has gone missing since."""
+    confirm_by: datetime | None = Field(default=None, index=True)
+    """Without a report by then, the browser no longer counts as reached."""
+    letters: list[int] = Field(default_factory=list, sa_column=Column(JSON, nullable=False))
+    """The letters to announce. A message that is due without any is a trial."""
+    since: datetime
+    """When the latest message became owed."""
+    due_at: datetime | None = Field(default=None, index=True)
+    attempts: int = Field(default=0)
+    fault: str = Field(default="", max_length=200)
+    """Why the last attempt failed, in words for the operator."""
+    fault_at: datetime | None = Field(default=None)
+
+
+class PushKey(Table, table=True):
+    """The installation's VAPID key pair, in one row. Backups hold it: subscriptions need it."""
+
+    number: int = Field(primary_key=True, sa_column_kwargs={"autoincrement": False})
+    private_pem: str = Field(max_length=400)
+    public_pem: str = Field(max_length=400)
+    application_server_key: str = Field(max_length=100)
+    """The public key as browsers take it."""
 
 
 class Invitation(Table, table=True):

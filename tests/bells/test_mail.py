@@ -18,7 +18,7 @@ from models.scoring.tables import PeriodCode
 from models.shared.post import Ring
 from tests.page.visitor import Visitor, served
 from tests.reminders.test_passing_on import passed_on
-from tests.reminders.test_reminding import DUE_IN, until
+from tests.reminders.test_reminding import DUE_IN, submits, until
 
 ADDRESS = "van.an@tinh.gov.vn"
 PAGE = "https://thidua.tinh.gov.vn"
@@ -80,9 +80,8 @@ async def opens_a_period(stage):
 async def test_an_address_is_confirmed_by_the_code_that_was_sent_there(stage, url, post):
     visitor = await Visitor(stage, url).joins("Kho bạc")
 
-    assert "Cài đặt → Nhận tin báo" in visitor.card
+    assert visitor.buttons == ["Qua thư điện tử", "Để sau"]
 
-    await to_bells(visitor)
     await visitor.tap("Qua thư điện tử")
     await visitor.say("không phải địa chỉ")
 
@@ -162,6 +161,21 @@ async def test_letters_of_one_moment_ring_once_and_name_nobody(stage, url, post)
     await stage.later(hours=1)
 
     assert len(post.arrivals) == before + 1
+
+
+async def test_an_overdue_sheet_is_called_so_to_its_unit_and_to_the_head(stage, url, post):
+    head_address = "truong@tinh.gov.vn"
+    await with_mail(stage, url, post, "Cục Thuế", head_address)
+    await with_mail(stage, url, post, role=Role.OFFICER)
+    stage.open_period(DUE_IN)
+    await submits(stage, "Cục Thuế", role=Role.OFFICER)
+    await until(stage, 25, 9)
+    await stage.later(seconds=GATHERED.seconds)
+    to_unit, to_head = (post.arrivals.of(each)[-1].text for each in (ADDRESS, head_address))
+
+    assert ": chưa nộp, đã quá hạn từ 23:59 ngày 23/11/2026" in to_unit
+    assert ": 7 đơn vị chưa xong, đã quá hạn từ 23:59 ngày 23/11/2026" in to_head
+    assert f"{PAGE}/s/reminders.plan:" in to_head
 
 
 async def test_who_has_a_bell_is_not_told_by_hand(stage, url, post):

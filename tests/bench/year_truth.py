@@ -22,14 +22,15 @@ JUST_TOLD = timedelta(hours=12)
 """Who has just been told of something is not reminded of it so soon."""
 _LONG = ((14, 9, "o"), (7, 9, "o"), (3, 9, "o"), (1, 9, "ol"), (0, 9, "olh"))
 _SHORT = _LONG[2:]
+_PAPER = (_LONG[1], *_LONG[3:])
 LADDERS = {
     "sheet": (_LONG, 10),
     "appraisal": (_SHORT, 10),
     "cross": (_SHORT, 5),
     "invitation": (_SHORT, 3),
     "meeting": (((3, 9, "ol"), (1, 9, "ol")), 0),
-    "document": ((_LONG[1], *_LONG[3:]), 5),
-    "movement": (_SHORT, 3),
+    "document": (_PAPER, 5),
+    "movement": (_PAPER, 3),
 }
 _DAYS_OFF = holidays.country_holidays("VN", years=(2025, 2026, 2027))
 

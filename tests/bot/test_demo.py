@@ -27,7 +27,7 @@ from tests.stage import Phone, Stage
 STARTS_WITHIN = 240
 """Seconds. A quiet machine needs 6; here it says that the demo starts at all, not how fast."""
 DIGEST = "📅 Công việc trong tuần"
-D_3 = "Kính nhắc: còn 3 ngày đến hạn."
+D_3 = "Kính nhắc: Bảng tự chấm điểm Tổng kết năm 2026"
 BY_HAND = "📣 2 người cần được nhắc trực tiếp"
 """Two officers have a page alone; here, without the demo's mailbox and Zalo, nothing rings."""
 PICTURE = "img[src*='/playground/files/']"
@@ -133,7 +133,7 @@ async def the_right_four_of_eight_are_reminded(played):
     ]
 
     assert await to_next_reminder(played) == "16/11 08:00"
-    assert {line for _, line in written_to(played)} == {DIGEST}
+    assert not written_to(played), "no digest for a week without a deadline"
 
 
 async def the_heads_home_card_leads_to_the_whole_year(played):

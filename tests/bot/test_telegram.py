@@ -41,6 +41,8 @@ from bot.web import bound
             channel.Barred,
         ),
         (of_telegram.BadRequest("Chat_write_forbidden"), channel.Barred),
+        (of_telegram.BadRequest("Topic_closed"), channel.Barred),
+        (of_telegram.BadRequest("Have no rights to send a message"), channel.Barred),
         (of_telegram.BadRequest("Can't parse entities"), channel.Refused),
         (of_telegram.TimedOut(), channel.Away),
         (of_telegram.InvalidToken(), channel.Trouble),
@@ -121,6 +123,46 @@ async def test_telegram_is_reached_through_the_proxy_that_the_environment_names(
     assert proxy_to("http://127.0.0.1:8081") is None
     monkeypatch.setenv("NO_PROXY", "telegram.invalid")
     assert proxy_to("https://telegram.invalid") is None
+
+
+async def test_at_the_start_telegram_is_not_asked_sooner_than_it_allows(monkeypatch):
+    pauses = []
+
+    async def pause(_stop, seconds):
+        pauses.append(seconds)
+
+    monkeypatch.setattr(service, "pause", pause)
+    world = World()
+    world.faults.order({"method": "getMe", "retry_after": 8, "times": 1})
+    async with serve(world) as url:
+        bot = make_bot(DEFAULT_TOKEN, url)
+        assert await service.greeted(bot, asyncio.Event())
+        await bot.shutdown()
+
+    assert pauses == [8]
+
+
+@pytest.mark.parametrize("receive", [service.poll, service.watch_token])
+async def test_with_a_revoked_token_the_bot_is_not_ready(stage, monkeypatch, receive):
+    monkeypatch.setattr(service, "WATCH_SECONDS", 0.01)
+    stop, app = asyncio.Event(), stage.app
+
+    def on_token(valid):
+        app.on_token(valid)
+        stop.set()
+
+    assert await app.is_ready()
+    async with serve(World(tokens=["777:new"])) as url, asyncio.timeout(60):
+        bot = make_bot(DEFAULT_TOKEN, url)
+        await bot.request.initialize()
+        await receive(
+            bot, Ears(app.accept, app.on_alive, app.is_ready, app.on_telegram, on_token), stop
+        )
+        await bot.request.shutdown()
+
+    assert not await app.is_ready()
+    app.on_token(valid=True)
+    assert await app.is_ready()
 
 
 async def test_a_bad_moment_at_the_start_is_outlasted_and_the_first_update_finds_us(monkeypatch):

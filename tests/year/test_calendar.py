@@ -620,7 +620,7 @@ async def test_whoever_has_just_seen_the_calendar_is_not_reminded_of_it_at_once(
 
     assert not stage.rows(Letter, kind="remind")
 
-    await stage.later(days=6)
+    await stage.later(days=7)
 
     assert "Kính nhắc" in phone.text
 

@@ -1,4 +1,5 @@
 // The service worker. It keeps one page for when the server cannot be reached, and nothing private.
+// It also shows push messages.
 
 const CACHE = "offline-2";
 const NOTICE = "/look/offline.html";
@@ -26,4 +27,18 @@ addEventListener("fetch", (event) => {
   const { request } = event;
   if (request.mode === "navigate") event.respondWith(loadPage(request));
   else if (FILES.includes(new URL(request.url).pathname)) event.respondWith(fetch(request).catch(() => caches.match(request)));
+});
+
+async function showPush({ title, body, url, tag, device }) {
+  await registration.showNotification(title, { body, tag, data: url, icon: "/look/icon-192.png" });
+  // The report is all that the server learns: a push service may accept messages for a dead browser.
+  await fetch(`/bao/${device}`, { method: "POST", headers: { "X-Fragment": "1" } }).catch(() => {});
+}
+
+addEventListener("push", (event) => event.waitUntil(showPush(event.data.json())));
+
+// A window of its own: an open one may hold a ballot or unsent text.
+addEventListener("notificationclick", (event) => {
+  event.notification.close();
+  event.waitUntil(clients.openWindow(event.notification.data));
 });

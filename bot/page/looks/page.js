@@ -5,6 +5,7 @@ import { startCountdowns } from "./countdown.js";
 import { startLeftovers } from "./grid-leftovers.js";
 import { startLiveUpdates } from "./live.js";
 import { startNavigation } from "./navigation.js";
+import { startPush } from "./push.js";
 import { isPrivate, startScreen, talk } from "./screen.js";
 import { forgetOthers, person } from "./storage.js";
 
@@ -41,6 +42,7 @@ addEventListener("pageshow", (event) => event.persisted && location.reload());
 
 if (talk()) {
   startNavigation();
+  startPush();
   startComposer();
   startCountdowns();
   startScreen();

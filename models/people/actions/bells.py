@@ -26,6 +26,7 @@ ZALO_CODE_LASTS = timedelta(minutes=5)
 ZALO_CODE_LENGTH = 8
 MAIL_CODE_LENGTH = 6
 MOST_WRONG = 5
+FAULT_LENGTH = 200
 MOST_CODES = 5
 CODES_WITHIN = timedelta(days=1)
 TRIED_EVERY = timedelta(minutes=1)
@@ -60,6 +61,14 @@ def _changed(session: Session, person_id: int, now: datetime, but: int | None = 
     mark_people = [f"people:{each}" for each in sorted(clusters)]
     if mark_people:
         mark(session, *mark_people)
+
+
+def show_reach(session: Session, person_id: int, now: datetime) -> None:
+    """Redraw the screens that say whether a person is reached.
+
+    Who: whoever changes that. Does: marks the cards.
+    """
+    _changed(session, person_id, now)
 
 
 # -- e-mail ---------------------------------------------------------------------------------------
@@ -162,6 +171,7 @@ def _works(bell: Bell) -> None:
     bell.asked, bell.code_hash, bell.code_until, bell.wrong = "", "", None, 0
     bell.trouble, bell.again_at, bell.due_at, bell.attempts = None, None, None, 0
     bell.wants_in = False
+    bell.fault, bell.fault_at = "", None
 
 
 # -- Zalo -----------------------------------------------------------------------------------------
@@ -262,9 +272,21 @@ def rang(session: Session, bell: Bell, now: datetime) -> None:
     Who: the clock. Does: notes when.
     """
     bell.rang_at = now
-    if bell.trouble is not None:
-        bell.trouble = bell.again_at = None
+    if bell.trouble is not None or bell.fault:
+        bell.trouble = bell.again_at = bell.fault_at = None
+        bell.fault = ""
         _changed(session, bell.person_id, now)
+
+
+def note_fault(session: Session, bell: Bell, fault: str, now: datetime) -> None:
+    """Record a failure that says nothing against the address.
+
+    Who: the clock. Does: keeps the reason for the operator; until a text arrives, the person does
+    not count as reached there.
+    """
+    if not bell.fault:
+        _changed(session, bell.person_id, now)
+    bell.fault, bell.fault_at = fault[:FAULT_LENGTH], now
 
 
 def silence(

@@ -14,6 +14,7 @@ from models.people.tables import (
     BellKind,
     BellTrouble,
     Person,
+    is_rung,
 )
 from models.shared.audit import Audit
 from models.shared.tables import columns, fetch, same_fields
@@ -66,6 +67,7 @@ class BellState:
     """The code could not be sent there."""
     on_its_way: bool
     signs_in: bool = False
+    fault: str = ""
 
 
 def bells_of(session: Session, person_id: int) -> tuple[BellState, ...]:
@@ -81,6 +83,11 @@ def bells_of(session: Session, person_id: int) -> tuple[BellState, ...]:
         for bell in sorted(rows, key=lambda bell: order.index(bell.kind))
         if bell.address or bell.asked
     )
+
+
+def is_reached(session: Session, person_id: int) -> bool:
+    """Tell whether anything makes the person notice a new message."""
+    return bool(session.execute(columns(is_rung(person_id))).scalar())
 
 
 Bar = Literal["", "pin", "write"]

@@ -12,6 +12,8 @@ _ADDRESS = re.compile(
 )
 _AROUND = " \t\r\n<>()[],;\"'"
 _LOCAL = 64
+_NAMED = re.compile(r"[^<>@\r\n]*<([^<>]*)>[\s,;]*")
+"""`Lan <lan@tinh.gov.vn>`, as mail programs copy it."""
 
 
 def read_address(text: str) -> str:
@@ -20,7 +22,8 @@ def read_address(text: str) -> str:
     Raises:
         NotAnAddress: it is none, or there is more than one.
     """
-    typed = text.strip(_AROUND).removeprefix("mailto:").rstrip(".")
+    named = _NAMED.fullmatch(text)
+    typed = (named[1] if named else text).strip(_AROUND).removeprefix("mailto:").rstrip(".")
     name, _, domain = typed.rpartition("@")
     if len(typed) > LONGEST or len(name) > _LOCAL or not _ADDRESS.fullmatch(typed):
         raise NotAnAddress(text)

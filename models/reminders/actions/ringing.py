@@ -6,6 +6,7 @@ from datetime import datetime, timedelta
 from sqlmodel import Session, col, select
 
 from models.people import access
+from models.people.actions.push import owe_pushes
 from models.people.outbox import owe_at
 from models.people.queries.reach import awake
 from models.people.tables import Bell
@@ -20,13 +21,14 @@ GATHERED = timedelta(seconds=20)
 
 
 def owe_rings(session: Session, letters: Mapping[int, Collection[int]], now: datetime) -> None:
-    """Letters have come to silent pages: one short text is owed to each person's bells.
+    """Letters have come to silent pages: one short text is owed to each bell and browser.
 
     Who: the clock, in the transaction that notes the letters as sent. When: the person has a bell
     that works. Does: adds to the text that is owed already, if there is one.
     """
     if not letters:
         return
+    owe_pushes(session, letters, now, now + GATHERED)
     works = select(Bell.person_id).where(
         col(Bell.person_id).in_(letters), col(Bell.address) != "", col(Bell.trouble).is_(None)
     )

@@ -134,7 +134,7 @@ USUAL: Mapping[DutyKind, Ladder] = {
     DutyKind.INVITATION: Ladder(_SHORT, 3),
     DutyKind.MEETING: Ladder(_rungs((3, Tone.CALM, UNIT), (1, Tone.PLAIN, UNIT)), 0),
     DutyKind.DOCUMENT: Ladder(_PAPER, 5),
-    DutyKind.MOVEMENT: Ladder(_SHORT, 3),
+    DutyKind.MOVEMENT: Ladder(_PAPER, 3),
     DutyKind.BALLOT: Ladder(
         _rungs((3, Tone.PLAIN, UNIT), (1, Tone.PLAIN, UNIT), (0, Tone.URGENT, EVERYBODY)), 0
     ),

@@ -23,6 +23,7 @@ from models.people.tables import (
     Mandate,
     Target,
     has_account,
+    is_rung,
     valid_on,
 )
 from models.scoring.access import list_entries
@@ -81,6 +82,8 @@ class UnitRow:
     """Its request for more time waits for the head."""
     own_due_at: datetime | None = None
     """Its own deadline, while it owes its sheet and has more time than the others."""
+    is_unreached: bool = False
+    """It owes its sheet and has joined, but nothing tells any of its people of a reminder."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -146,6 +149,8 @@ def board(session: Session, period: Period, me: Actor | None, now: datetime, tod
         )
         for sheet, names, joined in sheets
     )
+    if state.stage.is_running and any(has(seat, Right.REMIND) for seat in seats):
+        rows = _mark_unreached(session, rows, period.cluster_id, today)
     return Board(
         state,
         _add_proxies(session, state, rows, seats),
@@ -155,6 +160,19 @@ def board(session: Session, period: Period, me: Actor | None, now: datetime, tod
         may_read=any(has(seat, Right.SEE_POINTS) for seat in seats),
         may_appraise=period.stage is Stage.APPRAISAL
         and any(reader.may_appraise(sheet) for sheet, _, _ in sheets),
+    )
+
+
+def _mark_unreached(
+    session: Session, rows: Sequence[UnitRow], cluster_id: int, today: date
+) -> tuple[UnitRow, ...]:
+    reached = {unit_id for (unit_id,) in fetch(session, _REACHED, cluster=cluster_id, today=today)}
+    settled = (Standing.SUBMITTED, Standing.NEVER_JOINED)
+    return tuple(
+        row
+        if row.unit_id in reached or row.standing in settled or row.over
+        else replace(row, is_unreached=True)
+        for row in rows
     )
 
 
@@ -201,6 +219,7 @@ _JOINED = columns(Mandate.unit_id).where(
     col(Mandate.unit_id).is_not(None),
     valid_on(Mandate, TODAY),
 )
+_REACHED = _JOINED.where(is_rung(Mandate.person_id))
 
 
 def _row(

@@ -3,7 +3,7 @@
 from random import SystemRandom
 
 from models.people.actions import bells, devices, joining, pins, ways
-from models.people.tables import Bell, BellKind, Invitation
+from models.people.tables import Bell, BellKind, Invitation, PushSubscription
 from tests.authorization.cast import ROLES
 from tests.authorization.scenarios.scoring import open_period
 
@@ -29,7 +29,11 @@ def play_settings(play):
     play.stranger.press("join.way", keep=False)
     do(lambda s: devices.sign_in(s, ways.page_of(s, 2, play.now, CHANCE), "token", play.now))
     do(lambda s: pins.choose(s, "token", "hash", play.now))
-    leader.press("ways.forget", f"ways.end:{devices.hash_of_token('token')[: ways.SHOWN]}")
+    device = devices.hash_of_token("token")
+    address = {"endpoint": "https://web.push.apple.com/a", "p256dh": "", "auth": ""}
+    do(lambda s: s.add(PushSubscription(device=device, since=play.now, **address)))
+    shown = device[: ways.SHOWN]
+    leader.press(f"bells.mute:{shown}", "ways.forget", f"ways.end:{shown}")
     play.head.press("group.link", "features.switch:1:practices:0")
 
 

@@ -1,0 +1,73 @@
+"""Web Push: the `webpush` library encrypts (RFC 8291) and signs (RFC 8292), httpx delivers."""
+
+import json
+from functools import cached_property
+from http import HTTPStatus
+from urllib.parse import urlsplit
+
+import httpx
+
+from bot.channel import Away, Gone, NotSetUp, PushMessage, VapidKey, Wait
+from models.people.rules.push import is_known_endpoint
+
+TIMEOUT = 8.0
+KEPT_SECONDS = 4 * 24 * 3600
+"""A push service keeps a message so long for a device that is off: over a long weekend."""
+BUSY_SECONDS = 60.0
+
+
+class WebPusher:
+    """Sends to the push services of browser makers, and to no other host."""
+
+    def __init__(self, public_url: str, transport: httpx.AsyncBaseTransport | None = None) -> None:
+        self._contact = f"postmaster@{urlsplit(public_url).hostname}"
+        self._transport = transport
+
+    @cached_property
+    def _client(self) -> httpx.AsyncClient:
+        return httpx.AsyncClient(timeout=TIMEOUT, transport=self._transport, follow_redirects=False)
+
+    def make_key(self) -> VapidKey:
+        """Generate a key pair."""
+        from webpush.vapid import VAPID
+
+        private, public, application_server_key = VAPID.generate_keys()
+        return VapidKey(private.decode(), public.decode(), application_server_key)
+
+    async def push(self, message: PushMessage, key: VapidKey) -> None:
+        """Hand a message to its push service. Raises Gone, Wait, Away or NotSetUp."""
+        if not is_known_endpoint(message.endpoint):
+            raise Gone
+        body, headers = self._seal(message, key)
+        try:
+            answer = await self._client.post(message.endpoint, content=body, headers=headers)
+        except httpx.HTTPError:
+            raise Away from None
+        status = answer.status_code
+        if status in (HTTPStatus.NOT_FOUND, HTTPStatus.GONE):
+            raise Gone
+        if status == HTTPStatus.TOO_MANY_REQUESTS or answer.is_server_error:
+            seconds = answer.headers.get("Retry-After", "")
+            raise Wait(float(seconds) if seconds.isdecimal() else BUSY_SECONDS)
+        if not answer.is_success:
+            raise NotSetUp(f"{answer.url.host} answers {status}: check PUBLIC_URL and the clock")
+
+    def _seal(self, message: PushMessage, key: VapidKey) -> tuple[bytes, dict[str, str]]:
+        from webpush import WebPush
+        from webpush.types import WebPushSubscription
+
+        keys = {"p256dh": message.p256dh, "auth": message.auth}
+        target = WebPushSubscription.model_validate({"endpoint": message.endpoint, "keys": keys})
+        sealer = WebPush(
+            key.private_pem.encode(), key.public_pem.encode(), self._contact, ttl=KEPT_SECONDS
+        )
+        sealed = sealer.get(json.dumps(dict(message.payload), ensure_ascii=False), target)
+        headers = {name: str(value) for name, value in sealed.headers.items()}
+        # At normal urgency a sleeping Android phone gets it only when it is picked up.
+        return sealed.encrypted, headers | {"urgency": "high"}
+
+    async def stop(self) -> None:
+        """Close the connections."""
+        if "_client" in vars(self):
+            await self._client.aclose()
+            del self._client

@@ -1,0 +1,75 @@
+"""Sends the push messages that are due, side by side. Any number of processes may run one."""
+
+import asyncio
+from datetime import timedelta
+from functools import partial
+from random import Random
+
+from sqlmodel import Session
+
+from bot.channel import Away, Gone, NotSetUp, Pusher, VapidKey, Wait
+from bot.clock import Clock
+from bot.database import Database
+from bot.logs import LOG, log_trouble
+from bot.sending import pushes
+from bot.sending.ring_sender import ASKED_TO_WAIT, LONGEST_WAIT, NO_ANSWER
+from handlers.i18n import translator
+from handlers.turn import Turn
+
+
+class PushSender:
+    """A message sent twice after a crash replaces its first copy on the device, by its tag."""
+
+    def __init__(
+        self, database: Database, pusher: Pusher | None, clock: Clock, chance: Random, address: str
+    ) -> None:
+        self._database, self._pusher, self._clock = database, pusher, clock
+        self._chance, self._address = chance, address
+        self._key: VapidKey | None = None
+
+    async def prepare(self) -> None:
+        """Load the key, making it at the first start. With push off, nobody is reached by it."""
+        if self._pusher is None:
+            await self._database.run(pushes.suspend_all)
+        else:
+            keep = partial(pushes.keep_key, fresh=self._pusher.make_key())
+            self._key = await self._database.run(keep)
+
+    async def stop(self) -> None:
+        """Close the connections."""
+        if self._pusher is not None:
+            await self._pusher.stop()
+
+    async def send_due(self) -> int:
+        """Send one batch, and return its size."""
+        if self._pusher is None or self._key is None:
+            await self.prepare()
+            return 0
+        batch = await self._database.run(self._claim)
+        await asyncio.gather(*(self._send(self._pusher, each, self._key) for each in batch))
+        return len(batch)
+
+    def _claim(self, session: Session) -> list[pushes.Claimed]:
+        t = translator("vi")
+        blank = Turn(session, self._clock(), t, self._chance, "", 0, page=self._address)
+        return pushes.claim_due(blank)
+
+    async def _send(self, pusher: Pusher, claimed: pushes.Claimed, key: VapidKey) -> None:
+        record = partial(pushes.record_failed, fault=NO_ANSWER)
+        try:
+            await pusher.push(claimed.message, key)
+        except Gone:
+            record = partial(pushes.record_gone)
+        except Wait as error:
+            wait = timedelta(seconds=min(error.seconds, LONGEST_WAIT))
+            record = partial(pushes.record_failed, fault=ASKED_TO_WAIT, wait=wait)
+        except NotSetUp as error:
+            LOG.error("push: %s", error.words)
+            record = partial(pushes.record_failed, fault=error.words)
+        except Away:
+            pass
+        except Exception as error:  # noqa: BLE001 - one message must not hold up the others
+            log_trouble("push", error)
+        else:
+            record = partial(pushes.record_sent)
+        await self._database.run(partial(record, claimed=claimed, now=self._clock()))

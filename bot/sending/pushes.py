@@ -1,0 +1,153 @@
+"""Push messages in the database: claimed, worded for their reader, marked with their outcome."""
+
+from collections.abc import Iterator
+from dataclasses import dataclass, field
+from datetime import datetime, timedelta
+
+from sqlalchemy import update
+from sqlmodel import Session, col, select
+
+from bot.channel import PushMessage, VapidKey
+from bot.sending.rings import (
+    FIRST_PAUSE,
+    FURTHEST,
+    HOLD,
+    LONGEST_PAUSE,
+    OLD,
+    find_wake_time,
+    make_turn,
+    word_alert,
+)
+from handlers.home import bells_view
+from handlers.tables import PATIENT
+from handlers.turn import Turn
+from models.people.actions.bells import FAULT_LENGTH, show_reach
+from models.people.queries.reach import is_reached
+from models.people.queries.ways import SHOWN
+from models.people.tables import Account, Device, PushKey, PushSubscription
+from models.reminders.actions.ringing import GATHERED, unheard
+from models.shared.post import Letter
+from models.shared.tables import insert_new
+
+AT_ONCE = 20
+CONFIRM_WITHIN = timedelta(days=1)
+
+
+@dataclass(frozen=True, slots=True)
+class Claimed:
+    """A worded message on its way to one browser. Without `letters` it is a trial."""
+
+    device: str = field(repr=False)
+    person_id: int
+    letters: tuple[int, ...]
+    message: PushMessage
+
+
+def keep_key(session: Session, fresh: VapidKey) -> VapidKey:
+    """Return the installation's key; the first process to ask stores its fresh one."""
+    insert_new(session, PushKey, number=1, **fresh._asdict())
+    row = session.get_one(PushKey, 1)
+    return VapidKey(row.private_pem, row.public_pem, row.application_server_key)
+
+
+def suspend_all(session: Session) -> None:
+    """Owe nothing while push is switched off. Subscriptions stay for when it is on again."""
+    session.execute(
+        update(PushSubscription).values(confirmed=False, confirm_by=None, letters=[], due_at=None)
+    )
+
+
+def claim_due(blank: Turn) -> list[Claimed]:
+    """Word and hold the messages that are due, and give up on reports that have not come."""
+    session, now = blank.session, blank.now
+    due_at, confirm_by = col(PushSubscription.due_at), col(PushSubscription.confirm_by)
+    rows = session.exec(
+        select(PushSubscription, Account.person_id)
+        .join(Device)
+        .join(Account, col(Account.user_id) == Device.user_id)
+        .where((due_at <= now) | (due_at > now + FURTHEST) | (confirm_by <= now))
+        .order_by(due_at)
+        .limit(AT_ONCE)
+        .with_for_update(of=PushSubscription, skip_locked=True)
+    ).all()
+    return [each for row, person_id in rows for each in _claim(make_turn(blank, person_id), row)]
+
+
+def _claim(turn: Turn, row: PushSubscription) -> Iterator[Claimed]:
+    session, now = turn.session, turn.now
+    person_id = _find_owner(session, row)
+    if row.confirm_by is not None and row.confirm_by <= now:
+        row.confirmed, row.confirm_by = False, None
+        _report_silence(session, person_id, now)
+    if row.due_at is None or now < row.due_at <= now + FURTHEST:
+        return
+    mine = select(Letter).where(col(Letter.id).in_(row.letters), Letter.person_id == person_id)
+    letters = session.exec(mine.order_by(col(Letter.id))).all()
+    alert = word_alert(turn, letters) if row.letters else bells_view.word_trial_push(turn.t)
+    if alert is None or (row.attempts and row.since <= now - OLD):
+        row.letters, row.due_at, row.attempts = [], None, 0
+        return
+    later = find_wake_time(session, person_id, now)
+    if letters and later > now and all(each.kind in PATIENT for each in letters):
+        row.due_at = later
+        return
+    # Set before sending: the browser's report may overtake the push service's answer.
+    row.due_at, row.confirm_by = now + HOLD, row.confirm_by or now + CONFIRM_WITHIN
+    payload = {
+        "title": alert.cluster or turn.t("Emulation cluster").striptags(),
+        "body": ". ".join(filter(None, (alert.what, alert.checkpoint))),
+        "url": alert.link or "/",
+        "tag": f"letter-{max(row.letters, default=0)}",
+        "device": row.device[:SHOWN],
+    }
+    message = PushMessage(row.endpoint, row.p256dh, row.auth, payload)
+    yield Claimed(row.device, person_id, tuple(row.letters), message)
+
+
+def _find_owner(session: Session, row: PushSubscription) -> int:
+    return session.exec(
+        select(Account.person_id)
+        .join(Device, col(Device.user_id) == Account.user_id)
+        .where(Device.token_hash == row.device)
+    ).one()
+
+
+def _report_silence(session: Session, person_id: int, now: datetime) -> None:
+    """Ask the head to pass the word on, unless something else reaches the person."""
+    session.flush()
+    show_reach(session, person_id, now)
+    if not is_reached(session, person_id):
+        unheard(session, person_id, now)
+
+
+def _lock(session: Session, claimed: Claimed) -> PushSubscription | None:
+    """Return the subscription, unless it has been ended or replaced since the claim."""
+    row = session.get(PushSubscription, claimed.device, with_for_update=True)
+    return row if row is not None and row.endpoint == claimed.message.endpoint else None
+
+
+def record_sent(session: Session, claimed: Claimed, now: datetime) -> None:
+    """Note that the push service has taken a message; letters that came since stay owed."""
+    if row := _lock(session, claimed):
+        row.letters = [each for each in row.letters if each not in claimed.letters]
+        row.due_at = now + GATHERED if row.letters else None
+        row.attempts, row.fault, row.fault_at = 0, "", None
+
+
+def record_gone(session: Session, claimed: Claimed, now: datetime) -> None:
+    """Forget a subscription that its push service no longer knows."""
+    if row := _lock(session, claimed):
+        session.delete(row)
+        _report_silence(session, claimed.person_id, now)
+
+
+def record_failed(
+    session: Session, claimed: Claimed, now: datetime, fault: str, wait: timedelta = timedelta()
+) -> None:
+    """Try again after a growing pause, or after the longer one that the service asks for."""
+    if row := _lock(session, claimed):
+        if not row.fault:
+            show_reach(session, claimed.person_id, now)
+        row.attempts += 1
+        row.due_at = now + max(wait, min(FIRST_PAUSE * (1 << min(row.attempts, 8)), LONGEST_PAUSE))
+        row.confirmed, row.fault, row.fault_at = False, fault[:FAULT_LENGTH], now

@@ -1,0 +1,141 @@
+"""What a mail server's refusals mean, against aiosmtpd."""
+
+import asyncio
+import contextlib
+from datetime import UTC, datetime
+
+import pytest
+from aiosmtpd.smtp import SMTP
+
+from bot.bells.mail import Mail, MailServer
+from bot.channel import Gone, NotSetUp, Sound, Wait
+from bot.commands.status import status_lines
+from bot.disk import Room
+from handlers.i18n import translator
+from models.overview import overview
+from models.people.queries.reach import is_reached
+from models.people.refusals import NotAnAddress
+from models.people.rules.addresses import read_address
+from models.people.tables import BellKind
+from tests.bells.test_rings import with_bells
+from tests.reminders.test_reminding import until
+
+ADDRESS = "user.unknown.sender@tinh.gov.vn"
+SOUND = Sound(ADDRESS, "Nhắc", "Nhắc việc", "ring-1", datetime(2026, 11, 9, tzinfo=UTC))
+FAULTS = (
+    "550 relay not permitted",
+    "554 5.7.1 <a@b.vn>: Relay access denied",
+    "530 Authentication required",
+    "504 5.5.2 <vm>: Helo command rejected: need fully-qualified hostname",
+    "550 5.1.0 <thidua@tinh.gov.vn>: Sender address rejected: User unknown",
+    "550 Sender verify failed: unknown user",
+    "552 5.2.2 Mailbox full",
+)
+
+
+class Handler:
+    """Answers MAIL and RCPT as it is told, and keeps what it takes."""
+
+    def __init__(self, rcpt="", mail=""):
+        self.rcpt, self.mail, self.taken = rcpt, mail, []
+
+    async def handle_MAIL(self, _server, _session, envelope, address, _options):  # noqa: N802
+        envelope.mail_from = None if self.mail else address
+        return self.mail or "250 OK"
+
+    async def handle_RCPT(self, _server, _session, envelope, address, _options):  # noqa: N802
+        envelope.rcpt_tos += [] if self.rcpt else [address]
+        return self.rcpt or "250 OK"
+
+    async def handle_DATA(self, _server, _session, envelope):  # noqa: N802
+        self.taken.append(envelope.content)
+        return "250 OK"
+
+
+@contextlib.asynccontextmanager
+async def mailing(handler, security="none", **options):
+    loop = asyncio.get_running_loop()
+    server = await loop.create_server(lambda: SMTP(handler, hostname="mx", **options), "127.0.0.1")
+    async with server:
+        port = server.sockets[0].getsockname()[1]
+        mail = Mail(
+            MailServer("127.0.0.1", port, "Thi đua <thidua@tinh.gov.vn>", security=security)
+        )
+        mail.pause = 0.0
+        yield mail
+
+
+@pytest.mark.parametrize(
+    ("reply", "trouble"),
+    [
+        *((each, NotSetUp) for each in FAULTS),
+        ("450 4.1.1 User unknown, for now", Wait),
+        (f"550 5.1.1 <{ADDRESS}>: Recipient address rejected: User unknown", Gone),
+        ("550 5.1.10 RESOLVER.ADR.RecipientNotFound", Gone),
+        ("550 No such user here", Gone),
+    ],
+)
+async def test_only_an_unknown_recipient_ends_an_address(reply, trouble):
+    async with mailing(Handler(reply)) as mail:
+        with pytest.raises(trouble) as raised:
+            await mail.ring(SOUND)
+    assert "@" not in str(raised.value)
+
+
+@pytest.mark.parametrize(
+    ("handler", "options", "named"),
+    [
+        (Handler("550 relay not permitted"), {}, "relaying"),
+        (Handler("454 4.7.1 Relay access denied"), {}, "454 4.7.1"),
+        (Handler(mail="553 5.7.1 Sender address rejected"), {}, "SMTP_SENDER"),
+        (Handler(), {"auth_required": True}, "SMTP_USER"),
+        (Handler(mail="530 Must issue a STARTTLS command first"), {}, "SMTP_SECURITY"),
+        (Handler(), {"security": "starttls"}, "SMTP_SECURITY"),
+    ],
+)
+async def test_the_check_finds_a_server_that_would_take_no_mail(handler, options, named):
+    async with mailing(handler, **options) as mail:
+        with pytest.raises(NotSetUp, match=named):
+            await mail.check()
+
+
+@pytest.mark.parametrize("reply", ["", "556 5.1.10 null MX", "550 Unrouteable address"])
+async def test_the_check_passes_a_good_server_and_sends_nothing(reply):
+    handler = Handler(reply)
+    async with mailing(handler) as mail:
+        assert "takes mail" in await mail.check()
+    assert not handler.taken
+
+
+async def test_a_fault_is_shown_to_the_operator_and_ends_when_the_server_is_mended(either_stage):
+    stage, handler = either_stage, Handler(FAULTS[0])
+
+    def read_status():
+        found = stage.do(lambda session: overview(session, stage.clock()))
+        return "\n".join(status_lines(found, Room(0, 0), 0, translator("en")))
+
+    person = await with_bells(stage, BellKind.MAIL)
+    async with mailing(handler) as stage.bells[BellKind.MAIL]:
+        await stage.restart()
+        await until(stage, 20, 9)
+        await stage.later(seconds=20)
+        assert "Not delivered by mail to 1 addresses" in read_status()
+        assert "relaying (550)" in read_status()
+        assert not stage.do(lambda session: is_reached(session, person))
+
+        handler.rcpt = ""
+        await stage.later(minutes=10)
+    assert len(handler.taken) == 1
+    assert "Not delivered" not in read_status()
+    assert stage.do(lambda session: is_reached(session, person))
+
+
+@pytest.mark.parametrize("typed", ["Lan <lan@Tinh.gov.vn>", '"Trần, Thị Lan" <lan@tinh.gov.vn>;'])
+def test_an_address_may_come_with_its_name(typed):
+    assert read_address(typed) == "lan@tinh.gov.vn"
+
+
+@pytest.mark.parametrize("typed", ["A <a@b.vn>, B <b@b.vn>", "a@b.vn <b@b.vn>", "Lan <lan>"])
+def test_a_name_does_not_make_two_addresses_one(typed):
+    with pytest.raises(NotAnAddress):
+        read_address(typed)
