@@ -56,6 +56,8 @@ def set_up(level: str) -> None:
         format="%(asctime)s %(levelname)s %(name)s %(message)s",
     )
     LOG.setLevel(level)
+    # It warns each second while the database is slow, in words that never repeat.
+    logging.getLogger("apscheduler").setLevel(logging.ERROR)
     # Of an answer that it cannot read (a proxy's page) it logs a traceback; we hear of it anyway.
     logging.getLogger("telegram").setLevel(logging.CRITICAL)
 

@@ -8,7 +8,7 @@ from sqlalchemy import (
     JSON,
     Connection,
     Engine,
-    ForeignKeyConstraint,
+    MetaData,
     Table,
     Text,
     bindparam,
@@ -106,12 +106,9 @@ def _in_any_order(connection: Connection) -> Iterator[None]:
         connection.execute(text("PRAGMA defer_foreign_keys=ON"))
         yield
         return
-    keys = [
-        each
-        for table in TABLES
-        for each in table.constraints
-        if isinstance(each, ForeignKeyConstraint)
-    ]
+    schema = MetaData()
+    schema.reflect(connection, only=list(METADATA.tables))  # with the names that this database has
+    keys = [key for table in schema.tables.values() for key in table.foreign_key_constraints]
     for key in keys:
         connection.execute(DropConstraint(key))
     yield

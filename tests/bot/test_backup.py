@@ -2,6 +2,7 @@
 
 import tarfile
 import uuid
+from contextlib import closing
 from datetime import timedelta
 from decimal import Decimal
 
@@ -85,6 +86,12 @@ def rows_of(url, *but):
         database.close()
 
 
+def foreign_keys_of(database):
+    query = "SELECT conname, pg_get_constraintdef(oid) FROM pg_constraint WHERE contype = 'f'"
+    with database.engine.connect() as connection:
+        return sorted(connection.exec_driver_sql(query))
+
+
 def vote_on(stage):
     """A secret ballot and an open vote, both under way; a document that a row knows."""
     sitting = Sitting(stage)
@@ -160,6 +167,12 @@ def test_an_installation_moves_to_postgresql_and_goes_on(sqlite_url, empty_postg
     stage = Stage(sqlite_url)
     sitting = vote_on(stage)[0]
     steps = []
+    with closing(Database(empty_postgresql)) as target:
+        target.upgrade()
+        with target.engine.begin() as connection:  # as a migration or an operator may name one
+            rename = "ALTER TABLE hallcode RENAME CONSTRAINT fk_hallcode_meeting_id TO another"
+            connection.exec_driver_sql(rename)
+        keys = foreign_keys_of(target)
     rows = move_into(stage.database, empty_postgresql, lambda *step: steps.append(step))
 
     assert steps[-1] == (rows, rows)
@@ -169,6 +182,7 @@ def test_an_installation_moves_to_postgresql_and_goes_on(sqlite_url, empty_postg
     assert "postgres" in told.value.said(translator("vi"))
     stage.database.close()
     stage.database = Database(empty_postgresql)
+    assert foreign_keys_of(stage.database) == keys
     unit = stage.do(lambda s: s.exec(select(Unit.id).limit(1)).scalar_one())
     stage.do(lambda s: assign_target(s, sitting.cluster_id_in(s), 2031, unit, "I.1.2", Decimal(7)))
     stage.database.close()

@@ -11,6 +11,7 @@ import httpx
 import pytest
 from playwright.async_api import expect
 
+from bot.backups.making import back_up
 from bot.demo.cast import CLUSTER, PROVINCES
 from bot.demo.cluster import let_write
 from bot.demo.conference_story import WAITED_FOR
@@ -19,6 +20,7 @@ from models.reminders.queries import next_reminder
 from models.shared.days import local
 from models.voting.rules.tally import read_count
 from models.voting.tables import Envelope, Motion
+from tests.bot.test_backup import config_of, unheard
 from tests.browser import open_browser, script_errors
 from tests.playground.judge import judge_calls
 from tests.sample_files import picture
@@ -74,6 +76,13 @@ async def played(tmp_path):
     await stage.settle()
     yield stage
     await stage.end()
+
+
+async def test_a_backup_of_the_demo_lacks_no_file(played, tmp_path):
+    files, missing = back_up(config_of(played), played.database, tmp_path / "a.tar", unheard)
+
+    assert files > 0
+    assert missing == 0
 
 
 def written_to(stage):

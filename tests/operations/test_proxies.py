@@ -1,6 +1,7 @@
 """`thidua run` behind the documented proxies, over real HTTPS."""
 
 import asyncio
+import re
 from collections import Counter
 from contextlib import AsyncExitStack, closing, contextmanager, suppress
 
@@ -191,4 +192,6 @@ async def test_two_processes_on_postgresql_hold_a_vote_while_one_is_killed(
         assert Counter(each.marks[0] for each in sitting.ballots(motion)) == {"yes": 6, "no": 2}
         assert confirmed == [200] * 8
         assert [stage.store.get(each.sha256) for each in stage.rows(Evidence)] == [LARGE_PDF]
-        assert all("turn kind=" in log and "trouble" not in log for log in logs), logs
+        assert all("turn kind=" in log for log in logs), logs
+        # PostgreSQL may end a transaction to break a deadlock; its work is then done again.
+        assert set(re.findall(r"error=(\w+)", "".join(logs))) <= {"OperationalError"}, logs

@@ -20,7 +20,7 @@ def upgrade() -> None:
         sa.Column('code_hash', sa.String(length=64), nullable=False),
         sa.Column('meeting_id', sa.Integer(), nullable=False),
         sa.Column('expires_at', UTCDateTime(), nullable=False),
-        sa.ForeignKeyConstraint(['meeting_id'], ['meeting.id'], name=op.f('fk_hallcode_meeting_id_meeting')),
+        sa.ForeignKeyConstraint(['meeting_id'], ['meeting.id'], name=op.f('fk_hallcode_meeting_id')),
         sa.PrimaryKeyConstraint('code_hash', name=op.f('pk_hallcode')),
     )
     op.create_index('ix_hallcode_meeting_id', 'hallcode', ['meeting_id'])
