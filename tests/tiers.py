@@ -13,6 +13,7 @@ QUICK = {
     " style tiers",
     "*/rules": "*",
     "shared": "*",
+    "asking": "spelling",
     "bells": "setting_up",
     "bot": "cards logs migrations",
     "criteria": "kinds transcript_talk",

@@ -56,15 +56,23 @@ def interpret(turn: Turn, place: Place) -> str | Screen | None:
 
     Raises NotUnderstood for what can only be meant for the screen, which asks for nothing.
     """
+    if place.asks and turn.text.lstrip()[:1].isdigit():
+        return None
     words = read_words(turn.text)
     control = grammar.find_control(words)
     if control and (found := _obey(turn, place, control)):
         return found
     if place.asks:
         return None if control else _catch_request(turn, place, words)
+    return _serve_request(turn, place, words, is_control=control is not None)
+
+
+def _serve_request(turn: Turn, place: Place, words: Words, *, is_control: bool) -> str | Screen:
     if route := _find_labelled(place.buttons, words):
         return route
-    if control or "=" in turn.text or not any(map(str.isalpha, turn.text)):
+    if is_control or "=" in turn.text or not any(map(str.isalpha, turn.text)):
+        raise NotUnderstood
+    if words and words in map(read_words, place.choices):  # only a press does what they say
         raise NotUnderstood
     facts = Facts(turn)
     request = read_request(facts, turn.text)
@@ -74,8 +82,6 @@ def interpret(turn: Turn, place: Place) -> str | Screen | None:
         return request.offers[0].to
     if place.holds_input:
         return say_aside(place.redraw(), *_word_reply(turn, request))
-    if words in map(read_words, place.choices):
-        raise NotUnderstood
     return _offer(turn, facts, request)
 
 
@@ -108,7 +114,7 @@ def _find_labelled(buttons: Sequence[Button], words: Words) -> str:
 def _catch_request(turn: Turn, place: Place, words: Words) -> str | Screen | None:
     """Keep a request out of the open field; the question stays on screen."""
     text, line = turn.text.strip(), f" {' '.join(words)} "
-    if not words or text[0].isdigit() or any(sign in text for sign in ("=", "\n", "@", "://")):
+    if not words or any(sign in text for sign in ("=", "\n", "@", "://")):
         return None
     if route := _find_labelled([each for each in place.buttons if each.role == "link"], words):
         return route

@@ -8,7 +8,7 @@ from enum import Enum, auto
 
 from handlers.asking import grammar
 from handlers.asking.names import find_item_code
-from handlers.asking.spelling import Words
+from handlers.asking.spelling import Words, split_words
 
 
 class FieldKind(Enum):
@@ -41,6 +41,7 @@ _ROUTES = {
     " agreement.said rollcall.said tellers.words",
 }
 """Beginnings of the routes that take the answers; the first that fits counts."""
+_SURNAMES = ("nguyen", "tran", "le", "pham", "hoang", "huynh", "vu", "vo", "bui", "ngo", "duong")
 LOW, MIDDLE, HIGH = 0.2, 0.38, 0.72
 LONGEST_BARE = 10
 """Words of a request that has the form neither of a question nor of a command."""
@@ -60,11 +61,19 @@ def find_threshold(field: FieldKind, text: str, words: Words) -> float | None:
     if field in (FieldKind.VERBATIM, FieldKind.MESSAGE):
         return HIGH if is_addressed and field is FieldKind.MESSAGE else None
     if field is FieldKind.NAME:
-        return None if text.istitle() and " " in text and "?" not in text else LOW
+        return _find_name_threshold(text, words, is_addressed=is_addressed)
     if is_addressed:
         return 0.0 if field is FieldKind.TEXT and not is_prose else LOW
     if grammar.is_imperative(words) and "nham" not in words:  # “gửi nhầm” is a reason
         return LOW if field is FieldKind.TEXT and not is_prose else MIDDLE
-    if field is FieldKind.TITLE or is_prose or grammar.is_statement(words):
+    if field is FieldKind.TITLE or is_prose or grammar.is_statement(split_words(text)):
         return None
     return HIGH if field is FieldKind.REASON else MIDDLE
+
+
+def _find_name_threshold(text: str, words: Words, *, is_addressed: bool) -> float:
+    if len(words) > 1 and text.istitle():
+        return 1.0  # only an example, word for word
+    if is_addressed:
+        return 0.0
+    return HIGH if words[0] in _SURNAMES else LOW

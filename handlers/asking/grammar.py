@@ -33,17 +33,19 @@ _CONTROLS = {
 }
 _CONTROL = re.compile("|".join(f"(?P<{x.name}>{words})" for x, words in _CONTROLS.items()))
 _QUESTION = re.compile(
-    r"\b(khi nao|ngay nao|bao nhieu|bao lau|o dau|cho nao|lam sao|the nao|tai sao|don vi nao"
+    r"\b(khi nao|ngay nao|bao nhieu|bao lau|o dau|cho nao|lam sao|the nao|tai sao|vi sao|don vi nao"
     r"|may (gio|diem|ngay|muc|don vi)|(thu|hang|ngay) may|(la|lam|thieu|nhung|viec|co) gi)\b"
     r"|^(ai|con ai|nhung ai|sao|who|whos|what|whats|when|where|which|how|why|did|can i|is|are)\b"
-    r"| (chua|khong|gi|nao|ai|sao)$"
+    r"|^any(thing)?\b| (chua|khong|gi|nao|ai|sao)( em| anh| chi| bot| cua toi)?$"
 )
 _COMMAND = re.compile(
-    r"^((toi|minh|em|anh|chi) )?(muon|cho (toi|minh|em|xem|xin))\b"
+    r"^((toi|minh|em|anh|chi) )?(muon|cho (toi|minh|em|xem|xin|them))\b"
+    r"|^[a-z]+ me\b(?= (in|out|up|to|the|a|my|our)\b)"
     r"|^(xem|tai(?! lieu| sao)|show|open|download|i (want|need|would))\b"
 )
 _IMPERATIVE = re.compile(
     r"^(nop|gui|nhac|mo(?! hinh)|tao|cham|sua|doi|xoa|rut|moi|in|xuat|them|huy|chot|khoa|vao|xin|ky"
+    r"|nhap|thay(?! bang)|bo sung|bat dau"
     r"|bo phieu|bieu quyet|gia han|submit|send|remind|create|start|change|cancel|add|vote)\b"
 )
 _STATEMENT = re.compile(

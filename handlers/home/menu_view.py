@@ -190,6 +190,7 @@ def _cluster(ways: Ways, t: Translator) -> list[Button]:
         found.append(button(t("👤 Our representatives"), "seats.show", ways.cluster_id, unit_id))
     if has(ways.seat, Right.REMIND):
         found.append(button(t("📨 Reminders"), "reminders.plan", ways.cluster_id))
+    found.append(button(t("Questions and replies"), "ask.list", ways.cluster_id))
     found.append(button(t("📖 Record"), "record.show", ways.cluster_id, ways.year))
     if has(ways.seat, Right.RUN):
         found.append(button(t("Optional features"), "features.list", ways.cluster_id))

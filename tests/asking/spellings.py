@@ -15,9 +15,9 @@ _SHORT = {
 }  # fmt: skip
 
 
-def load_held_out():
+def load_held_out(name):
     """Return (is English, the intents that serve it, the phrase) for each request."""
-    rows = Path(__file__).with_name("held_out.txt").read_text("utf-8").splitlines()
+    rows = Path(__file__).with_name(f"{name}.txt").read_text("utf-8").splitlines()
     pairs = (row.split(": ", 1) for row in rows if not row.startswith("#"))
     return [
         (names.startswith("en "), set(names.split()) - {"en"}, phrase)
@@ -71,9 +71,9 @@ SPELLINGS = {
 }
 
 
-def list_by_spelling():
+def list_by_spelling(name):
     """Return the pairs of intents and phrase for each kind of spelling, and for English."""
-    found = load_held_out()
+    found = load_held_out(name)
     return {
         **{
             kind: [(names, spell(text)) for english, names, text in found if not english]

@@ -3,14 +3,18 @@
 from statistics import median
 from time import thread_time
 
+import pytest
+
 from handlers.asking.facts import Facts
+from handlers.asking.fields import FieldKind, find_threshold
 from handlers.asking.intents import load_intents, load_matcher
-from handlers.asking.request import read_request
+from handlers.asking.request import read_request, read_words
 from models.shared.text import fold
 from tests.asking.spellings import list_by_spelling, load_held_out
 from tests.asking.turns import with_turn
 
 AT_LEAST = 0.85
+SETS = ("held_out", "held_out_second")
 
 
 def measure(turn, requests):
@@ -27,12 +31,13 @@ def measure(turn, requests):
     return 1 - len(misses) / len(requests), at_once / len(requests), misses, sorted(seconds)
 
 
-async def test_held_out_requests_are_served_or_among_three_buttons(stage):
+@pytest.mark.parametrize("name", SETS)
+async def test_held_out_requests_are_served_or_among_three_buttons(stage, name):
     head = await stage.head()
     stage.open_period()
     load_matcher()
     shares = {}
-    for kind, requests in list_by_spelling().items():
+    for kind, requests in list_by_spelling(name).items():
         shares[kind], at_once, misses, seconds = with_turn(
             stage, head, lambda turn, requests=requests: measure(turn, requests)
         )
@@ -50,4 +55,40 @@ async def test_held_out_requests_are_served_or_among_three_buttons(stage):
 def test_no_held_out_request_is_an_example():
     examples = {fold(text) for each in load_intents().values() for text in each.phrases}
 
-    assert not examples & {fold(text) for _, _, text in load_held_out()}
+    assert not examples & {fold(text) for name in SETS for _, _, text in load_held_out(name)}
+
+
+def is_stopped(turn, field, text):
+    threshold = find_threshold(field, text, read_words(text))
+    return threshold is not None and read_request(Facts(turn), text).score >= threshold
+
+
+async def test_requests_are_stopped_in_fields_that_store_at_once(stage):
+    phone = await stage.head()
+    texts = [text for name in SETS for _, _, text in load_held_out(name)]
+
+    def list_stored(turn):
+        fields = (FieldKind.NAME, FieldKind.TEXT)
+        return [[text for text in texts if not is_stopped(turn, x, text)] for x in fields]
+
+    as_name, as_text = with_turn(stage, phone, list_stored)
+    print(f"\nof {len(texts)} stored as a name: {as_name}, as a note: {as_text}")
+
+    assert not as_name
+    assert len(as_text) <= len(texts) * 0.03  # some are statements, as a note would be
+
+
+async def test_usual_answers_are_not_stopped(stage):
+    answers = {
+        FieldKind.NAME: ["Trần Thị Hạnh", "nguyễn văn an", "Lê Minh Chung", "Hồ Văn Bản"],
+        FieldKind.VALUE: ["đạt", "không vi phạm", "có 2 sáng kiến", "hoàn thành tốt", "không giao"],
+        FieldKind.TEXT: ["Theo báo cáo số 15", "Đã bổ sung minh chứng", "Thu đạt 105% dự toán."],
+        FieldKind.REASON: ["Chưa đủ minh chứng", "trùng lịch họp của tỉnh", "Gửi nhầm cụm"],
+        FieldKind.TITLE: ["Hội nghị tổng kết năm 2026", "Phiên bình xét"],
+        FieldKind.MESSAGE: ["Đồng ý họp tại Huế không?", "Mời họp sáng thứ Hai"],
+    }
+
+    def list_stopped(turn):
+        return [text for x, texts in answers.items() for text in texts if is_stopped(turn, x, text)]
+
+    assert not with_turn(stage, await stage.head(), list_stopped)

@@ -1,10 +1,15 @@
 """Typed requests in a chat and on the page: answers, offers, side questions, the head."""
 
-import pytest
+from datetime import date
 
-from models.people.tables import Inquiry, Person, Role, WrongCode
+import pytest
+from sqlalchemy import update
+
+from models.people.tables import Inquiry, Mandate, Person, Role, WrongCode
+from models.personal import forget
 from models.scoring.tables import Sheet, SheetState
 from models.shared.post import Card, Letter
+from tests.bells.test_zalo_chat import answered, at_first_item
 from tests.scoring.test_sheet import at_item, entries
 from tests.scoring.way import Way
 from tests.year.meetings import TITLE, Gathering
@@ -225,3 +230,47 @@ async def test_only_five_questions_wait_at_a_time(stage):
 
     assert len(stage.rows(Inquiry)) == 5
     assert "đang chờ trả lời" in phone.card
+
+
+async def test_a_question_and_a_side_question_in_zalo(stage):
+    chat = await at_first_item(stage)
+    await chat.send("han nop khi nao")
+
+    assert "Hạn nộp là" in chat.last
+    assert "I.1.1" in chat.last
+
+    await chat.send("đạt 95%")
+    await chat.send("menu")
+    await chat.send("con thieu gi")
+    await chat.choose("Chấm tiếp")
+
+    assert set(answered(stage)) == {"I.1.1"}
+    assert "I.1.2" in chat.last
+
+
+async def test_units_are_asked_for_by_initials_and_items_by_title(stage):
+    phone = await at_home(stage)
+    await phone.send("BHXH nộp chưa")
+
+    assert "Bảo hiểm xã hội chưa nộp" in phone.card
+
+    await phone.send("mức hoàn thành kế hoạch dự toán được giao")
+
+    assert "sheet.item:" in card_of(stage, phone).route + str(card_of(stage, phone).screen)
+
+
+async def test_personal_questions_are_deleted_with_the_person(stage):
+    phone = await at_home(stage)
+    await phone.tap_data("ask.head:1")
+    await phone.send("Tôi sắp nghỉ hưu")
+    await phone.tap("Gửi câu hỏi")
+    person_id = stage.rows(Inquiry)[0].person_id
+
+    def leave(session):
+        ended = update(Mandate).where(Mandate.person_id == person_id)
+        session.execute(ended.values(to_on=date(2026, 11, 1)))
+        forget(session, person_id, "?", stage.clock())
+
+    stage.do(leave)
+
+    assert not stage.rows(Inquiry)

@@ -12,6 +12,8 @@ from tests.scoring.test_sheet import at_item, entries, go_to
         (1, "950", "95%", {"actual": "95.0"}),
         (1, "950", "950%", {"actual": "950.0"}),
         (1, "15/11", "Đúng", {"actual": "15.0", "target": "11.0"}),
+        (1, "đạt 0,95", "95%", {"actual": "95.0"}),
+        (1, "950 trên 100", "95%", {"actual": "95.0", "target": "100.0"}),
         (5, "không", "Đúng", {"tier": 4}),
     ],
 )
