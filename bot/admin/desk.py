@@ -1,23 +1,49 @@
-"""The list of all clusters."""
+"""The table of all clusters, and the workbook of their results."""
 
-from sqlmodel import select
+import asyncio
+from functools import partial
+
+from sqlmodel import Session
 from starlette.responses import Response
 
-from bot.admin.visit import Visit, redirect
+from bot.admin.visit import Visit, attach, redirect
 from bot.backups.schedule import find_newest_backup
-from models.people.tables import Cluster
-from models.shared.text import sort_key
+from handlers.documents.all_results import results_workbook
+from handlers.documents.file_names import file_name
+from handlers.words import period_name
+from models.admin.queries.desk import list_years, load_desk
+from models.admin.queries.results import list_results
+from models.shared.days import local_date
+
+
+def _choose_year(visit: Visit, session: Session) -> tuple[list[int], int]:
+    years, usual = list_years(session, local_date(visit.now))
+    wanted = visit.request.query_params.get("nam")
+    return years, next((year for year in years if str(year) == wanted), usual)
 
 
 async def show_desk(visit: Visit) -> Response:
-    """List the clusters; while there is none, lead to making the first."""
-    clusters = await visit.run(lambda session: session.exec(select(Cluster)).all())
-    if not clusters:
+    """Show the table; while there is no cluster, lead to making the first."""
+    years, year = await visit.run(partial(_choose_year, visit))
+    rows = await visit.run(partial(load_desk, year=year, now=visit.now))
+    if not rows:
         return redirect("/tao-cum")
     config = visit.services.config
     return visit.page(
         "desk",
-        clusters=sorted(clusters, key=lambda each: sort_key(each.name)),
+        rows=[each for each in rows if not each.archived],
+        archived=[each for each in rows if each.archived],
+        years=years,
+        year=year,
+        period_name=period_name,
         backup=find_newest_backup(config, visit.now),
         makes_backups=bool(config.backup_keep),
     )
+
+
+async def export_results(visit: Visit) -> Response:
+    """Hand out all rankings and proposed honours of a year."""
+    _, year = await visit.run(partial(_choose_year, visit))
+    results = await visit.run(partial(list_results, year=year, today=local_date(visit.now)))
+    content = await asyncio.to_thread(results_workbook, results, year, visit.t)
+    return attach(file_name("tong-hop-ket-qua-thi-dua", "", str(year), "xlsx"), content)

@@ -2,7 +2,17 @@
 
 from starlette.routing import Route
 
-from bot.admin import clusters, criteria, desk, invitations, new_cluster, offers, settings, sign_in
+from bot.admin import (
+    clusters,
+    criteria,
+    desk,
+    dossiers,
+    invitations,
+    new_cluster,
+    offers,
+    settings,
+    sign_in,
+)
 from bot.admin.visit import SIGN_IN, AdminPage, Services
 from models.admin.tables import AdminRole
 
@@ -15,6 +25,9 @@ PAGES = (
     AdminPage("/cum/{code}/moi", clusters.show_cluster, invitations.invite),
     AdminPage("/cum/{code}/in", clusters.show_cluster, invitations.print_codes),
     AdminPage("/cum/{code}/xoa", clusters.confirm_removal, clusters.remove),
+    AdminPage("/cum/{code}/ho-so/{year}", dossiers.show_dossier, dossiers.answer),
+    AdminPage("/cum/{code}/ho-so/{year}/zip", dossiers.download),
+    AdminPage("/tong-hop", desk.export_results),
     AdminPage("/tieu-chi", criteria.show_form, criteria.take_table),
     AdminPage("/hoi-nghi", offers.ask_for_date, offers.take_date),
     AdminPage("/thong-bao", offers.ask_for_notice, offers.take_notice),

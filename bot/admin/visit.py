@@ -132,7 +132,7 @@ class AdminPage:
             raise AdministratorsOnly
         visit = Visit(request, services, role, now, translator(services.config.language))
         if self.act is None or request.method != "POST":
-            response = await self.show(visit)
+            response = await self._show(visit)
             if role:
                 services.visits.renew(request, response)
             return response
@@ -144,4 +144,11 @@ class AdminPage:
             return await self.act(visit)
         except Refusal as refusal:
             visit.trouble = refusal.said(visit.t)
-        return await self.show(visit)
+        return await self._show(visit)
+
+    async def _show(self, visit: Visit) -> Response:
+        try:
+            return await self.show(visit)
+        except Refusal as refusal:
+            visit.trouble = refusal.said(visit.t)
+            return visit.page("refused")

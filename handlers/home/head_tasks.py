@@ -119,7 +119,13 @@ def _list_proposing(here: Situation) -> Iterator[Task]:
 def list_finishing(here: Situation) -> Iterator[Task]:
     """Lead the head, also an outgoing one, through a year's end until its dossier is sent."""
     t, year = here.t, review_year(here.turn.today) if here.is_head else here.seat.finishes
-    if year is None or (records := here.get_records(year)).dossiers:
+    if year is None:
+        return
+    records = here.get_records(year)
+    if any(row.returned_why for row in records.dossiers):
+        words = t("↩️ The dossier of %(year)s was returned", year=year)
+        yield make_step(button(words, "dossier.show", here.cluster_id, year))
+    if records.dossiers:
         return
     period = next((row for row in records.periods if row.period is PeriodCode.YEAR_END), None)
     if period is None or period.stage is Stage.SCORING:

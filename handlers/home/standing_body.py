@@ -1,4 +1,4 @@
-"""The letters that come from the standing body's desk."""
+"""The letters that come from the standing body's desk, and the one that its observers get."""
 
 from collections.abc import Mapping
 from datetime import datetime
@@ -8,11 +8,13 @@ from markupsafe import Markup
 
 from handlers.screen import Screen, blocks, button, lines
 from handlers.turn import Turn
+from handlers.voting.dossier_view import describe_return, sent_words
 from handlers.words import bold, home_button
 from handlers.year.schedule_view import name_conference
 from models.criteria.tables import CriteriaSet, SetState
 from models.people import access
 from models.people.access import Right
+from models.year.tables import Dossier
 
 
 def write_criteria_offer(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
@@ -56,7 +58,36 @@ def write_notice(turn: Turn, params: Mapping[str, Any]) -> Screen:
     return Screen(text, ((home_button(turn.t),),))
 
 
+def write_dossier_answer(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
+    """Tell the head that the dossier was received or returned, unless that has changed since."""
+    t, key = turn.t, (params["cluster"], params["year"])
+    seat, row = access.seat_in(turn.me, key[0]), turn.session.get(Dossier, key)
+    if row is None or (row.returned_why, row.receipt_no) != (params["why"], params["number"]):
+        return None
+    said = describe_return(row.returned_why, t) or sent_words(
+        row.sent_on, row.receipt_no, row.received_on, t
+    )
+    return _draw_dossier_letter(turn, key, lines(seat.cluster_name, said))
+
+
+def write_dossier_sent(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
+    """Tell an observer that the cluster has sent its dossier, or a correction of it."""
+    key = (params["cluster"], params["year"])
+    name = access.seat_in(turn.me, key[0]).cluster_name
+    if turn.session.get(Dossier, key) is None:
+        return None
+    return _draw_dossier_letter(turn, key, turn.t("%(cluster)s has sent it.", cluster=name))
+
+
+def _draw_dossier_letter(turn: Turn, key: tuple[int, int], said: Markup) -> Screen:
+    t = turn.t
+    title = bold(t("🗂 Dossier of proposals for honours %(year)s", year=key[1]))
+    return Screen(lines(title, said), ((button(t("🗂 Dossier"), "dossier.show", *key),),))
+
+
 LETTERS = {
+    "dossier-answered": write_dossier_answer,
+    "dossier-sent": write_dossier_sent,
     "criteria-offered": write_criteria_offer,
     "conference-offered": write_conference_offer,
     "standing-notice": write_notice,

@@ -134,6 +134,8 @@ ABOUT = {
     "lot-drawn": _VOTING,
     "lot-confirm": _VOTING,
     "honour": _HONOURS,
+    "dossier-answered": _HONOURS,
+    "dossier-sent": _HONOURS,
     "elected": _HANDOVER,
     "handover-given": _HANDOVER,
     "handover-done": _HANDOVER,

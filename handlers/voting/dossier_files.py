@@ -34,7 +34,7 @@ from models.voting.queries.dossier import (
 )
 from models.voting.queries.minutes import Issuing, issuing
 from models.voting.queries.proposed import group_proposals
-from models.year.actions.dossier import note_unfinished
+from models.year.actions.dossier import announce_edition, note_unfinished
 from models.year.queries.basis import basis_of
 from models.year.queries.rollcall import roll
 from models.year.rules.dossier import PaperKind
@@ -85,6 +85,7 @@ def issue_dossier(turn: Turn, cluster_id: int, year: int, dated: date) -> None:
     turn = in_cluster_language(turn, cluster_id)
     found = dossier_state(turn.session, turn.me, cluster_id, year, turn.now)
     _store_dossier(turn, take_snapshot(turn, found, dated), found.next_edition(dated))
+    announce_edition(turn.session, cluster_id, year, turn.now)
 
 
 def redraw_dossier(turn: Turn, cluster_id: int, year: int) -> None:

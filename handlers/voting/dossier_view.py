@@ -60,12 +60,18 @@ def sent_words(sent_on: date, receipt_no: str, received_on: date | None, t: Tran
     )
 
 
+def describe_return(why: str, t: Translator) -> Markup:
+    """Say why the standing body has returned a dossier; nothing if it has not."""
+    return t("↩️ The standing body has returned the dossier: %(why)s", why=why) if why else Markup()
+
+
 def show(found: DossierState, t: Translator) -> Screen:
     """Its papers; for the head, the way to each that is missing, and the whole as a ZIP."""
     key = (found.cluster_id, found.year)
     if found.sent_on:
         text = blocks(
             _title(found, t),
+            describe_return(found.returned_why, t),
             _list_sent(found, t),
             sent_words(found.sent_on, found.receipt_no, found.received_on, t),
             lines(*(_describe_edition(found, each, t) for each in found.editions[-EDITIONS:])),
@@ -89,6 +95,7 @@ def correction(found: DossierState, t: Translator) -> Screen:
     text = blocks(
         _title(found, t),
         bold(t("Draft of a correction (edition %(number)s)", number=number)),
+        describe_return(found.returned_why, t),
         _list_papers(found, t),
         t("The sent dossier stays as it is. The correction names the edition that it replaces."),
         small(t("Press a number to read a paper or to replace the draft.")),
@@ -198,14 +205,22 @@ def _sent_rows(found: DossierState, t: Translator) -> list[tuple[Button, ...]]:
         button(t("Edition %(number)s", number=each.number), "dossier.zip", *key, each.number)
         for each in found.editions[-EDITIONS:-1]
     ]
+    whole = button(t("📦 The whole dossier (ZIP)"), "dossier.zip", *key)
+    correct = t("✏️ Correct the dossier")
+    if found.returned_why:
+        return [
+            (button(correct, "dossier.correct", *key, style="primary"),),
+            (whole,),
+            *grid(earlier, 4),
+        ]
     return [
         *([(decide,)] if found.received_on else []),
         (
-            button(t("📦 The whole dossier (ZIP)"), "dossier.zip", *key),
+            whole,
             button(t("📬 Receipt: number, day"), "dossier.receipt", *key, style=style),
         ),
         *grid(earlier, 4),
-        (button(t("✏️ Correct the dossier"), "dossier.correct", *key),),
+        (button(correct, "dossier.correct", *key),),
     ]
 
 

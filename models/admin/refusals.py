@@ -75,3 +75,11 @@ class ConferenceOfOtherYear(Refusal):
         "A conference on that day reviews %(year)s, before this cluster began. Please choose a "
         "later day, or create the cluster for %(year)s."
     )
+
+
+class NoDossierSent(Refusal):
+    words = "This cluster has not sent its dossier of that year."
+
+
+class DossierChanged(Refusal):
+    words = "The dossier has just changed. Please look at it again before you answer."

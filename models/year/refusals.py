@@ -408,6 +408,10 @@ class DossierNotSent(Refusal):
     words = "The dossier has not been recorded as sent yet. Please do that first."
 
 
+class DossierAnswered(Refusal):
+    words = "The standing body has answered this dossier itself; only it can change that."
+
+
 class DossierReceived(Refusal):
     words = "The dossier has been received, so it cannot be recorded as not sent any more."
 

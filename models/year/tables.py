@@ -396,6 +396,10 @@ class Dossier(Table, table=True):
     received_on: date | None = Field(default=None)
     by: int = Field(foreign_key="person.id")
     at: datetime
+    returned_why: str = Field(default="", max_length=1000, sa_column_kwargs={"server_default": ""})
+    """Why the standing body returned the newest edition; empty if it has not."""
+    received_edition: int | None = Field(default=None)
+    """The edition that it received at its desk; none for a receipt that the head typed."""
 
 
 class DossierPaper(Table, table=True):

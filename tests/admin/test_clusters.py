@@ -196,7 +196,7 @@ async def test_a_cluster_made_by_mistake_is_removed_without_a_trace(either_admin
     assert grown.keys() <= {"administration", "person", "audit", "alarm", "lease", "topic", "mark"}
     assert grown["person"] == 1
     assert NAME not in admin.words
-    assert (await admin.post(f"/cum/{CODE}/in", codes=codes[0])).status_code == 403
+    assert (await admin.post(f"/cum/{CODE}/in", codes=codes[0])).status_code == 422
 
 
 async def test_a_cluster_with_history_is_archived_and_brought_back(either_admin):

@@ -14,10 +14,10 @@ from models.people.queries.consent import list_past_holders
 from models.people.queries.members import MemberUnit, Speaker, member_units, speakers
 from models.people.queries.ways import codes_out
 from models.people.tables import Cluster, EmulationYear, Mandate, Office, has_account
-from models.scoring.tables import PeriodCode
 from models.shared.days import local_date
 from models.year.queries.calendar import year_at_hand
-from models.year.queries.schedule import load_schedules
+from models.year.queries.schedule import choose_conference, load_schedules
+from models.year.rules.meeting import review_year
 
 _SET_UP_IN = frozenset(
     [
@@ -74,7 +74,7 @@ def require_cluster(session: Session, code: str, *, archived_too: bool = False) 
 def find_year(session: Session, cluster_id: int, today: date) -> int:
     """Return the year at hand; for a cluster just made in the first quarter, the one it named."""
     newest = select(func.max(EmulationYear.year)).where(EmulationYear.cluster_id == cluster_id)
-    if today.month <= 3 and session.scalar(newest) == today.year - 1:  # noqa: PLR2004
+    if session.scalar(newest) == review_year(today) < today.year:
         return today.year - 1
     return year_at_hand(session, cluster_id, today)
 
@@ -90,15 +90,11 @@ def load_setup(session: Session, cluster_id: int, now: datetime) -> Setup:
         units.append(UnitProgress(unit, own, any(each.mandate_id in invited for each in own)))
     criteria = find_current(session, cluster_id, year)
     schedules = load_schedules(session, [cluster_id], [year])
-    year_end, mid_year = (
-        schedules[cluster_id, year, code].conference_at
-        for code in (PeriodCode.YEAR_END, PeriodCode.MID_YEAR)
-    )
     return Setup(
         year,
         tuple(units),
         criteria.title if criteria else "",
-        mid_year if mid_year and mid_year > now else year_end,
+        choose_conference(schedules, cluster_id, year, now),
         has_head_joined(session, cluster_id, today),
         removable=not has_history(session, cluster_id),
     )

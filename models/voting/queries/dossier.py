@@ -77,6 +77,8 @@ class DossierState:
     """The file names of the last edition."""
     sent_unfinished: tuple[PaperState, ...] = ()
     """The drafts that were not whole when the last edition was stored."""
+    returned_why: str = ""
+    """Why the standing body has returned it, until a correction is sent."""
 
     @property
     def sent_editions(self) -> tuple[Edition, ...]:
@@ -114,6 +116,7 @@ def dossier_state(
         receipt_no=row.receipt_no if row else "",
         received_on=row.received_on if row else None,
         sent_at=row.at if row else None,
+        returned_why=row.returned_why if row else "",
         editions=editions,
         sent_files=tuple(x.name for x in list_files(session, editions[-1])) if editions else (),
         sent_unfinished=_list_unfinished(session, editions[-1]) if editions else (),

@@ -7,8 +7,9 @@ from sqlmodel import Session
 
 from models.people import access
 from models.people.access import Actor, Right
-from models.people.outbox import mark, wake
-from models.people.tables import Cluster
+from models.people.outbox import mark, owe_by_day, wake
+from models.people.queries.members import speakers
+from models.people.tables import Cluster, Role
 from models.shared.audit import note
 from models.shared.days import local_date
 from models.shared.papers import Edition, list_editions
@@ -16,7 +17,7 @@ from models.shared.refusals import DateInFuture
 from models.shared.tables import insert_new
 from models.year.actions.calendar import set_done
 from models.year.queries.calendar import in_force
-from models.year.refusals import DossierNotSent, DossierReceived
+from models.year.refusals import DossierAnswered, DossierNotSent, DossierReceived
 from models.year.rules.dossier import PaperKind
 from models.year.rules.steps import YearStep
 from models.year.tables import Dossier, DossierPaper
@@ -63,12 +64,15 @@ def received(
     """Say under which number, and when, the dossier was received.
 
     Who: the cluster's head. When: it has been sent. Does: keeps it; another one corrects it. The
-    same again changes nothing. Refuses: NotForYou, NotYourCluster, DossierNotSent, DateInFuture.
+    same again changes nothing. Refuses: NotForYou, NotYourCluster, DossierNotSent, DossierAnswered,
+    DateInFuture.
     """
     access.require(access.in_year(me, year), cluster_id, Right.RUN)
     row = session.get(Dossier, (cluster_id, year), with_for_update=True, populate_existing=True)
     if row is None:
         raise DossierNotSent
+    if row.returned_why or row.received_edition is not None:
+        raise DossierAnswered
     if on > local_date(now):
         raise DateInFuture(on)
     if (row.receipt_no, row.received_on) == (number, on):
@@ -103,6 +107,20 @@ def note_correction(
         return False
     _noted(session, me, row, "dossier corrected", now, new=number)
     return True
+
+
+def announce_edition(session: Session, cluster_id: int, year: int, now: datetime) -> None:
+    """Make known that a new edition has been sent.
+
+    Who: whoever has just stored it. Does: the dossier is no longer a returned one; the cluster's
+    observers are told.
+    """
+    session.get_one(Dossier, (cluster_id, year)).returned_why = ""
+    people = speakers(session, cluster_id, local_date(now))
+    observers = [x.person_id for x in people if x.role is Role.OBSERVER and x.reachable]
+    subject = f"dossier:{cluster_id}:{year}"
+    key = f"{subject}:{len(list_editions(session, subject))}"
+    owe_by_day(session, now, "dossier-sent", key, observers, cluster=cluster_id, year=year)
 
 
 def note_unfinished(

@@ -122,7 +122,7 @@ _PARTS = {
     "reports": _select_yearly(
         UnitReport, col(UnitReport.code).label("period"), UnitReport.unit_id
     ).where(col(UnitReport.handed_in_at).is_not(None)),
-    "dossiers": _select_yearly(Dossier),
+    "dossiers": _select_yearly(Dossier, Dossier.returned_why),
     "criteria": _select_yearly(
         CriteriaSet, CriteriaSet.id, CriteriaSet.version, CriteriaSet.content_hash
     ).where(col(CriteriaSet.state).in_((SetState.ADOPTED, SetState.FROZEN))),

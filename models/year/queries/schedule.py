@@ -3,6 +3,7 @@
 from collections import defaultdict
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
+from datetime import datetime
 
 from sqlmodel import Session, col
 
@@ -94,6 +95,15 @@ def build_schedules(steps: Rows, meetings: Rows) -> Schedules:
                 adopted.set_at if adopted else None,
             )
     return found
+
+
+def choose_conference(
+    schedules: Schedules, cluster_id: int, year: int, now: datetime
+) -> datetime | None:
+    """Return the mid-year conference while it lies ahead, else the year-end one, if known."""
+    mid_year = schedules[cluster_id, year, PeriodCode.MID_YEAR].conference_at
+    year_end = schedules[cluster_id, year, PeriodCode.YEAR_END].conference_at
+    return mid_year if mid_year and mid_year > now else year_end
 
 
 def load_schedule(session: Session, cluster_id: int, year: int, code: PeriodCode) -> Schedule:

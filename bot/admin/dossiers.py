@@ -1,0 +1,75 @@
+"""A cluster's sent dossier: download it, receive it, or return it."""
+
+import asyncio
+from dataclasses import dataclass
+from functools import partial
+
+from sqlmodel import Session
+from starlette.responses import Response
+
+from bot.admin.clusters import find_cluster
+from bot.admin.visit import Visit, attach, redirect
+from bot.sending.papers import store_paper
+from handlers.documents.archives import pack_zip
+from handlers.documents.editions import name_edition
+from handlers.documents.file_names import file_name
+from models.admin.actions.dossiers import receive_dossier, return_dossier
+from models.admin.queries.dossiers import SentDossier, load_dossiers
+from models.admin.refusals import DossierChanged, NoDossierSent
+from models.people.tables import Cluster
+from models.shared.papers import list_files
+from models.shared.text import WORDS_AT_MOST, checked_reason, one_line
+from models.year.rules.dossier import NUMBER_AT_MOST
+
+
+@dataclass(frozen=True, slots=True)
+class _Found:
+    cluster: Cluster
+    year: int
+    dossier: SentDossier
+    files: dict[str, int]
+    """The newest edition's file names, and their ids."""
+
+
+def _load(visit: Visit, session: Session) -> _Found:
+    cluster, typed = find_cluster(visit, session), visit.request.path_params["year"]
+    year = int(typed[:5]) if typed.isdecimal() else 0
+    dossier = load_dossiers(session, year).get(cluster.id or 0)
+    if dossier is None or dossier.edition is None:
+        raise NoDossierSent
+    files = {each.name: each.id or 0 for each in list_files(session, dossier.edition)}
+    return _Found(cluster, year, dossier, files)
+
+
+async def show_dossier(visit: Visit) -> Response:
+    """Show where the dossier stands, and what it holds."""
+    found = await visit.run(partial(_load, visit))
+    return visit.page("dossier", found=found, limits=(NUMBER_AT_MOST, WORDS_AT_MOST))
+
+
+async def download(visit: Visit) -> Response:
+    """Hand out the newest edition: the same ZIP that the head gets."""
+    found, store = await visit.run(partial(_load, visit)), visit.services.store
+    hashes = {
+        name: await store_paper(visit.services.database, store, file_id)
+        for name, file_id in found.files.items()
+    }
+    files = ((name, store.get(sha256)) for name, sha256 in hashes.items())
+    when = name_edition(found.year, found.dossier.number)
+    name = file_name("ho-so-khen-thuong", found.cluster.name, when, "zip")
+    return attach(name, await asyncio.to_thread(pack_zip, files))
+
+
+async def answer(visit: Visit) -> Response:
+    """Receive or return the edition that was on the screen."""
+    found = await visit.run(partial(_load, visit))
+    if visit.get("edition") != str(found.dossier.number):
+        raise DossierChanged
+    key = found.cluster.id or 0, found.year, found.dossier.number
+    if visit.get("do") == "return":
+        why = checked_reason(visit.get("why"))
+        await visit.run(lambda session: return_dossier(session, *key, why, visit.now))
+    else:
+        number = one_line(visit.get("number"), NUMBER_AT_MOST)
+        await visit.run(lambda session: receive_dossier(session, *key, number, visit.now))
+    return redirect(f"/cum/{found.cluster.code}/ho-so/{found.year}")

@@ -1,0 +1,69 @@
+"""The standing body receives a dossier, or returns it to be corrected."""
+
+from datetime import datetime
+
+from sqlmodel import Session
+
+from models.admin.actions.clusters import lock_administration
+from models.admin.refusals import DossierChanged
+from models.people.outbox import mark, owe_by_day
+from models.people.queries.members import office_people
+from models.people.tables import Cluster
+from models.shared.audit import note
+from models.shared.days import local_date
+from models.shared.papers import list_editions
+from models.year.tables import Dossier
+
+
+def receive_dossier(
+    session: Session, cluster_id: int, year: int, edition: int, number: str, now: datetime
+) -> None:
+    """Record the receipt of the edition that was shown, and tell the head.
+
+    Does: another number for the same edition corrects it and keeps the day; the same again changes
+    nothing. Refuses: DossierChanged.
+    """
+    by, row = lock_administration(session), _lock_shown(session, cluster_id, year, edition)
+    if (row.received_edition, row.receipt_no) == (edition, number):
+        return
+    if row.received_edition != edition:
+        row.received_on = local_date(now)
+    row.receipt_no, row.received_edition, row.returned_why = number, edition, ""
+    facts = {"number": number, "on": str(row.received_on)}
+    _announce(session, row, "dossier received", now, person_id=by, new=facts)
+
+
+def return_dossier(
+    session: Session, cluster_id: int, year: int, edition: int, why: str, now: datetime
+) -> None:
+    """Return the edition that was shown, and tell the head why.
+
+    Does: takes back a receipt; the dossier stays stored, and waits again once a correction is
+    sent. The same again changes nothing. Refuses: DossierChanged.
+    """
+    by, row = lock_administration(session), _lock_shown(session, cluster_id, year, edition)
+    if row.returned_why == why:
+        return
+    row.receipt_no, row.received_on, row.received_edition, row.returned_why = "", None, None, why
+    _announce(session, row, "dossier returned", now, person_id=by, why=why, part=str(edition))
+
+
+def _lock_shown(session: Session, cluster_id: int, year: int, edition: int) -> Dossier:
+    """Take the locks that the head takes to send a correction, in the same order."""
+    session.get_one(Cluster, cluster_id, with_for_update={"key_share": True})
+    row = session.get(Dossier, (cluster_id, year), with_for_update=True, populate_existing=True)
+    if row is None or edition != len(list_editions(session, f"dossier:{cluster_id}:{year}")):
+        raise DossierChanged
+    return row
+
+
+def _announce(session: Session, row: Dossier, verb: str, now: datetime, **facts: object) -> None:
+    thing = f"dossier:{row.cluster_id}:{row.year}"
+    note(session, now, verb, thing, cluster_id=row.cluster_id, **facts)
+    # In January its sender may be the outgoing head, who still finishes that year.
+    people = sorted({row.by, *office_people(session, row.cluster_id, local_date(now))})
+    answer = {"why": row.returned_why, "number": row.receipt_no}
+    key = f"{row.cluster_id}:{row.year}:{now.timestamp()}:{bool(row.returned_why):d}"
+    where = {"cluster": row.cluster_id, "year": row.year}
+    owe_by_day(session, now, "dossier-answered", key, people, **where, **answer)
+    mark(session, thing, f"cluster:{row.cluster_id}")

@@ -1,0 +1,108 @@
+"""All clusters of a year in one table, with a fixed number of statements."""
+
+from collections import defaultdict
+from dataclasses import dataclass
+from datetime import date, datetime
+
+from sqlalchemy import func
+from sqlmodel import Session, col, select
+
+from models.admin.queries.dossiers import SentDossier, load_dossiers
+from models.criteria.tables import CriteriaSet, SetState
+from models.people.tables import (
+    Cluster,
+    EmulationYear,
+    Mandate,
+    Office,
+    OfficeTerm,
+    has_account,
+    holds,
+    valid_on,
+)
+from models.scoring.queries.period import days_late
+from models.scoring.rules.stages import Stage
+from models.scoring.tables import NOT_CANCELLED, NOT_EXCUSED, Period, PeriodCode, Sheet, SheetState
+from models.shared.days import local_date
+from models.shared.text import sort_key
+from models.year.queries.schedule import choose_conference, load_schedules
+from models.year.rules.meeting import review_year
+
+
+@dataclass(frozen=True, slots=True)
+class PeriodProgress:
+    """A period in counts, without points. `late` sheets were handed in late, or are overdue."""
+
+    code: PeriodCode
+    stage: Stage
+    sheets: int
+    handed_in: int
+    late: int
+
+
+@dataclass(frozen=True, slots=True)
+class DeskRow:
+    """A cluster's year. `period` is the year-end one, else the one opened last."""
+
+    code: str
+    name: str
+    archived: bool
+    head_joined: bool
+    has_criteria: bool
+    period: PeriodProgress | None
+    conference_at: datetime | None
+    dossier: SentDossier | None
+
+
+def list_years(session: Session, today: date) -> tuple[list[int], int]:
+    """Return the years to choose from, and the usual one: until March, the year under review."""
+    first = min(session.scalar(select(func.min(EmulationYear.year))) or today.year, today.year)
+    return list(range(first, today.year + 1)), max(first, review_year(today))
+
+
+def load_desk(session: Session, year: int, now: datetime) -> list[DeskRow]:
+    """Load a row for every cluster, in the order of their names."""
+    today, clusters = local_date(now), session.exec(select(Cluster)).all()
+    heads = select(OfficeTerm.cluster_id).where(OfficeTerm.office == Office.HEAD, holds(today))
+    of_head = (col(Mandate.cluster_id) == OfficeTerm.cluster_id) & (
+        col(Mandate.unit_id) == OfficeTerm.unit_id
+    )
+    joined = heads.join(Mandate, of_head).where(
+        valid_on(Mandate, today), has_account(Mandate.person_id)
+    )
+    adopted = select(CriteriaSet.cluster_id).where(
+        CriteriaSet.year == year, col(CriteriaSet.state).in_((SetState.ADOPTED, SetState.FROZEN))
+    )
+    with_head, with_criteria = set(session.exec(joined)), set(session.exec(adopted))
+    periods, dossiers = _load_periods(session, year, now), load_dossiers(session, year)
+    schedules = load_schedules(session, [each.id or 0 for each in clusters], [year])
+    return [
+        DeskRow(
+            each.code,
+            each.name,
+            each.archived_at is not None,
+            each.id in with_head,
+            each.id in with_criteria,
+            periods.get(each.id or 0),
+            choose_conference(schedules, each.id or 0, year, now),
+            dossiers.get(each.id or 0),
+        )
+        for each in sorted(clusters, key=lambda each: sort_key(each.name))
+    ]
+
+
+def _load_periods(session: Session, year: int, now: datetime) -> dict[int, PeriodProgress]:
+    query = select(Period).where(Period.year == year, NOT_CANCELLED)
+    in_order = query.order_by(col(Period.code) == PeriodCode.YEAR_END, col(Period.id))
+    periods = {each.cluster_id: each for each in session.exec(in_order)}
+    ids, sheets = [each.id for each in periods.values()], defaultdict[int, list[Sheet]](list)
+    for sheet in session.exec(select(Sheet).where(col(Sheet.period_id).in_(ids), NOT_EXCUSED)):
+        sheets[sheet.period_id].append(sheet)
+    return {key: _count(each, sheets[each.id or 0], now) for key, each in periods.items()}
+
+
+def _count(period: Period, sheets: list[Sheet], now: datetime) -> PeriodProgress:
+    handed_in = [each for each in sheets if each.state is SheetState.SUBMITTED]
+    missing = [each for each in sheets if each.state is not SheetState.SUBMITTED]
+    late = sum(each.late_days > 0 for each in handed_in)
+    overdue = sum(days_late(each, period, now) > 0 for each in missing)
+    return PeriodProgress(period.code, period.stage, len(sheets), len(handed_in), late + overdue)

@@ -1,0 +1,85 @@
+"""Every cluster's agreed ranking and proposed honours. A table that is not agreed stays unseen."""
+
+import json
+from dataclasses import dataclass
+from datetime import date
+from decimal import Decimal
+
+from sqlmodel import Session, col, select
+
+from models.criteria.queries import table_of
+from models.criteria.rules.settings import Band
+from models.criteria.tables import CriteriaSet
+from models.people.queries.members import unit_names
+from models.people.tables import Cluster
+from models.scoring.queries.period import agreed_version
+from models.shared.text import sort_key
+from models.voting.queries.honours import GONE, Proposal, proposals_of, state_of
+
+
+@dataclass(frozen=True, slots=True)
+class RankedUnit:
+    """A line of an agreed table."""
+
+    name: str
+    rank: int | None
+    points: Decimal | None
+    grade: Band | None
+
+
+@dataclass(frozen=True, slots=True)
+class ClusterResult:
+    """A cluster's year; `ranking` is empty while its table is not agreed."""
+
+    name: str
+    ranking: tuple[RankedUnit, ...]
+    proposals: tuple[Proposal, ...]
+
+
+def list_results(session: Session, year: int, today: date) -> list[ClusterResult]:
+    """List the results of the clusters that are not archived, in the order of their names."""
+    clusters = session.exec(select(Cluster).where(col(Cluster.archived_at).is_(None))).all()
+    return [
+        ClusterResult(
+            each.name,
+            _load_ranking(session, each.id or 0, year, today),
+            _load_proposals(session, each.id or 0, year, today),
+        )
+        for each in sorted(clusters, key=lambda each: sort_key(each.name))
+    ]
+
+
+def _load_names(session: Session, unit_ids: list[int], year: int, today: date) -> dict[int, str]:
+    names = unit_names(session, unit_ids, min(today, date(year, 12, 31)))
+    return {unit_id: name for unit_id, (name, _) in names.items()}
+
+
+def _load_ranking(
+    session: Session, cluster_id: int, year: int, today: date
+) -> tuple[RankedUnit, ...]:
+    agreed = agreed_version(session, cluster_id, year)
+    if agreed is None:
+        return ()
+    content = json.loads(agreed[1].content)
+    criteria = session.get_one(CriteriaSet, content["criteria"])
+    table = table_of(session, content["criteria"], criteria.content_hash).table
+    grades = {band.code: band for band in table.grades}
+    names = _load_names(session, [each["unit"] for each in content["units"]], year, today)
+    found = [
+        RankedUnit(
+            each.get("name") or names[each["unit"]],
+            each["rank"],
+            None if each["final"] is None else Decimal(each["final"]),
+            grades.get(each["grade"]),
+        )
+        for each in content["units"]
+    ]
+    return tuple(sorted(found, key=lambda each: (each.rank is None, each.rank or 0)))
+
+
+def _load_proposals(
+    session: Session, cluster_id: int, year: int, today: date
+) -> tuple[Proposal, ...]:
+    rows = [each for each in proposals_of(session, cluster_id, year) if each.state is not GONE]
+    names = _load_names(session, [each.unit_id for each in rows], year, today)
+    return tuple(state_of(each, names, {}) for each in rows)
