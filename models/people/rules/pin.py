@@ -10,9 +10,10 @@ from models.people.refusals import EasyPin, NotSixDigits
 DIGITS = 6
 MOST_TRIES = 30
 """Wrong PINs by one invitation, or in one new browser; then that is over, and the PIN is not."""
-_COST = {"n": 2**15, "r": 8, "p": 1}
-_MEMORY = 2**26
-"""Bytes that one hash may take; it needs half of them."""
+_COST = 15
+"""The base-2 logarithm of scrypt's N for new PINs. Each hash ends with its own."""
+_FIRST_COST = 15
+"""That of the hashes which do not name one."""
 _FEW = 3
 _EASY = re.compile(
     # Ways over a telephone's keys, and what lists of PINs begin with.
@@ -48,10 +49,17 @@ def new_pin(text: str) -> str:
 
 def hashed(pin: str, salt: bytes) -> str:
     """What rests of a PIN. Slow on purpose: about a tenth of a second."""
-    key = hashlib.scrypt(pin.encode(), salt=salt, maxmem=_MEMORY, dklen=32, **_COST)
-    return f"{salt.hex()}:{key.hex()}"
+    return f"{salt.hex()}:{_derive_key(pin, salt, _COST)}:{_COST}"
 
 
 def fits(pin: str, stored: str) -> bool:
     """Whether it is the PIN of which this rests."""
-    return compare_digest(hashed(pin, bytes.fromhex(stored.partition(":")[0])), stored)
+    salt, key, *named = stored.split(":")
+    cost = int(named[0]) if named else _FIRST_COST
+    return compare_digest(_derive_key(pin, bytes.fromhex(salt), cost), key)
+
+
+def _derive_key(pin: str, salt: bytes, cost: int) -> str:
+    n = 2**cost
+    memory = 2 * 1024 * n  # twice what it needs
+    return hashlib.scrypt(pin.encode(), salt=salt, n=n, r=8, p=1, maxmem=memory, dklen=32).hex()

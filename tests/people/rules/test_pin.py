@@ -47,7 +47,18 @@ def test_only_a_salted_hash_rests():
 
 
 def test_a_stored_pin_goes_on_fitting():
-    """scrypt with N = 32,768, r = 8, p = 1. The cost is not stored: another would lock all out."""
+    """scrypt with N = 32,768, r = 8, p = 1. Earlier releases did not store the cost."""
     key = "b7924c3e6e8ab0f2e3fa791795e8da69eebf8715edb54610c9463a8485e4d40c"
 
     assert fits("395712", f"{'31' * 16}:{key}")
+
+
+def test_the_cost_can_change_without_locking_anybody_out(monkeypatch):
+    before = hashed("395712", b"1" * 16)
+    monkeypatch.setattr("models.people.rules.pin._COST", 10)
+    after = hashed("395712", b"1" * 16)
+
+    assert len(before) <= 100, "the length of its column"
+    assert before.split(":")[1] != after.split(":")[1]
+    assert fits("395712", before)
+    assert fits("395712", after)
