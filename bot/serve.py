@@ -102,6 +102,8 @@ async def _serve(webhook: str | None, config: Config, stop: asyncio.Event, bind:
     line = Line(make_bot(token.get_secret_value(), config.telegram_api_url)) if token else None
     polls_zalo = config.zalo_bot_polling or not config.is_fixed("zalo-bot")
     called = {kind: x for kind, x in bells.items() if not polls_zalo or kind != BellKind.ZALO_BOT}
+    # An administrator who chooses the mail server could read the sign-in codes.
+    app.dispatcher.mail_signs_in = config.is_fixed("mail")
     visits = AdminVisits(database, system_clock)
     admin = Services(config, database, store, system_clock, visits, lambda: app.ways.username)
     try:
@@ -116,8 +118,7 @@ async def _serve(webhook: str | None, config: Config, stop: asyncio.Event, bind:
                     keys,
                     system_clock,
                     config.public_url,
-                    # An administrator who chooses the mail server could read the sign-in codes.
-                    mails=BellKind.MAIL in bells and config.is_fixed("mail"),
+                    mails=BellKind.MAIL in bells and app.dispatcher.mail_signs_in,
                     store=store,
                     more_routes=list_admin_routes(admin),
                     plain_http=config.allows_plain_http,

@@ -64,6 +64,8 @@ class Turn:
     parser: Parser | None = field(default=None, repr=False)
     device: str = ""
     """Which of the person's browsers pressed the button; empty for anything else."""
+    mail_signs_in: bool = True
+    """Whether codes that open a page may be sent through this installation's mail server."""
 
     def parse(self, function: Callable[[*Args], Result], *args: *Args) -> Result:
         """Return `function(*args)`, computed in a worker process while no transaction is open.

@@ -58,6 +58,7 @@ class Dispatcher:
         bells: Mapping[str, str] | None = None,
     ) -> None:
         self.channel, self.page, self.bells = channel, page, bells or {}
+        self.mail_signs_in = True
         self.keys = keys or NoKeys()
         self.chance = chance
         self.holder = holder
@@ -314,6 +315,7 @@ class Dispatcher:
             keys=self.keys,
             page=self.page,
             bells=self.bells,
+            mail_signs_in=self.mail_signs_in,
             device=event.device,
         )
 
@@ -333,6 +335,7 @@ class Dispatcher:
             keys=self.keys,
             page=self.page,
             bells=self.bells,
+            mail_signs_in=self.mail_signs_in,
         )
 
     @staticmethod

@@ -29,7 +29,15 @@ def show(turn: Turn) -> Screen:
     """What rings."""
     found = bells_of(turn.session, turn.me.person_id)
     devices = _list_devices(turn)
-    return view.shown(found, turn.bells, _topic(turn), turn.t, devices, turn.device)
+    return view.shown(
+        found,
+        turn.bells,
+        _topic(turn),
+        turn.t,
+        devices,
+        turn.device,
+        offers_sign_in=turn.mail_signs_in,
+    )
 
 
 def _list_devices(turn: Turn) -> tuple[PushDevice, ...]:

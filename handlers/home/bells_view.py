@@ -30,6 +30,8 @@ def shown(
     t: Translator,
     devices: Sequence[PushDevice] = (),
     this_device: str = "",
+    *,
+    offers_sign_in: bool = True,
 ) -> Screen:
     """What rings, how it does, and what may be added on this device."""
     mine = {each.kind: each for each in bells}
@@ -68,7 +70,7 @@ def shown(
     if not waits and not ways[0].role:
         ways[0] = replace(ways[0], style="primary")
     rows: list[tuple[Button, ...]] = [(each,) for each in ways]
-    rows += [row for each in bells if each.address for row in _of_one(each, t)]
+    rows += [row for each in bells if each.address for row in _of_one(each, t, offers_sign_in)]
     for each in subscribed:
         label = t("Switch off: %(name)s", name=_name_device(each, t, is_here=each is here))
         rows.append((button(label, "bells.mute", each.id, role="link"),))
@@ -176,7 +178,7 @@ def _asked(bell: BellState, t: Translator) -> Markup:
     )
 
 
-def _of_one(bell: BellState, t: Translator) -> list[tuple[Button, ...]]:
+def _of_one(bell: BellState, t: Translator, offers_sign_in: bool) -> list[tuple[Button, ...]]:
     name = bell_name(bell.kind, t)
     first = button(t("🔔 Try %(name)s", name=name), "bells.try", bell.kind.value)
     last = button(t("Remove %(name)s", name=name), "bells.remove", bell.kind.value)
@@ -186,7 +188,8 @@ def _of_one(bell: BellState, t: Translator) -> list[tuple[Button, ...]]:
         if bell.signs_in
         else button(t("🔑 Sign in by e-mail"), "bells.login")
     )
-    return [(first, last), *([(other,), (login,)] if bell.kind is BellKind.MAIL else [])]
+    of_mail = [(other,), (login,)] if offers_sign_in or bell.signs_in else [(other,)]
+    return [(first, last), *(of_mail if bell.kind is BellKind.MAIL else [])]
 
 
 def ask_sign_in(address: str, t: Translator) -> Screen:

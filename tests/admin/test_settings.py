@@ -13,7 +13,7 @@ from bot.config import Config
 from bot.playground.mailbox import MailServer
 from bot.playground.zalo_bot import BotPlatform
 from bot.stored_settings import GROUPS, locate_group, read_groups
-from models.people.tables import BellKind
+from models.people.tables import Account, Bell, BellKind
 from tests.admin.clerk import Clerk, served
 from tests.bench import programs
 from tests.kills.nursery import Forked
@@ -101,6 +101,19 @@ async def test_the_secrets_of_an_official_account_are_not_taken_from_the_browser
 
     assert "chỉ sửa được trên máy chủ" in admin.words
     assert read_groups(admin.stage.config.keys_dir) == {}
+
+
+@pytest.mark.parametrize("may", [True, False])
+async def test_signing_in_by_mail_is_offered_only_where_it_works(stage, may):
+    member = await stage.joins("Kho bạc")
+    [account] = stage.rows(Account)
+    bell = Bell(person_id=account.person_id, kind=BellKind.MAIL, address="lan@tinh.example")
+    stage.do(lambda session: session.add(bell))
+    stage.app.dispatcher.mail_signs_in = may
+
+    await member.tap_data("bells.show")
+
+    assert any("🔑" in each for each in member.buttons) == may
 
 
 async def test_the_environment_decides_a_whole_group(stage, tmp_path):
