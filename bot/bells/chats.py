@@ -138,7 +138,7 @@ class ZaloChats:
             return ""
         can_reply = self._quota.allows_reply(session, kind, now)
         is_offered = can_reply and not is_secret and scope.is_offered(session, route)
-        options = {LETTERS[0]: [route, ""]} if is_offered else {}
+        options = {LETTERS[0]: [route, "OK"]} if is_offered else {}
         prompt = replace(Prompt.read(card.screen), options=options, after_photo=False)
         card.screen, card.person_id = prompt.store_in({"text": "", "rows": []}), person.person_id
         card.route = route if is_offered or is_secret else scope.HOME

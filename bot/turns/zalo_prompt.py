@@ -5,7 +5,7 @@ Numbers are never choices, so that they stay answers to items.
 
 import html
 import re
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import asdict, dataclass, field, replace
 from typing import Any, Self
 
@@ -24,7 +24,7 @@ FEW = 4
 """Among more buttons than these, those that work on the page only share one link."""
 SHORT_LINES, SHORT_LABEL = 6, 12
 """More lines than that, all of labels no longer than this, are run together."""
-LONGEST_WARNINGS = 600
+LONGEST_NOTICE = 600
 _KEY = re.compile(r"\(?([A-Z]|X ?[0-9]{2})[.)]?")
 _TAG = re.compile(r"<[^>]*>")
 _OPTION_NUMBER = re.compile(r"^(\W*)[0-9]+\. ")
@@ -96,28 +96,48 @@ def measure(text: str) -> int:
 def compose_prompt(screen: Screen, before: Prompt, page: str, t: Translator, unsent: str) -> Prompt:
     """Write a screen as a message. `unsent`: the warnings of one that it replaces unread."""
     every, url = _list_buttons(screen), view.link_to(page, screen.route)
-    buttons = [
-        x for x in every if len(every) <= FEW or x.style == "primary" or name_of(x.to) in OFFERED
-    ]
+    buttons = [each for each in every if len(every) <= FEW or _deserves_key(each)]
     prompt, keyed = _assign_keys(buttons, before)
-    major = [f"{key}. {_label(each)}" for key, each in keyed if each.role not in _MINOR]
-    minor = " · ".join(f"{key}. {_label(each)}" for key, each in keyed if each.role in _MINOR)
+    notice, text = to_plain(screen.notice), to_plain(screen.text)
+
+    # What a notice offers stands right below it, not behind the answers to the question.
+    is_split = bool(notice) and text.startswith(notice) and len(notice) <= LONGEST_NOTICE
+    above = [(key, each) for key, each in keyed if is_split and each.role == "notice"]
+    if above:
+        text = f"{notice}\n{' · '.join(_write_lines(above))}{text.removeprefix(notice)}"
     codes = [is_code(key) for key, _ in keyed]
-    hint = view.hint(t, has_letters=not all(codes), has_code=any(codes))
+    parts = (
+        *_write_menu([each for each in keyed if each not in above]),
+        to_plain(view.point_to_others(url, t)) if len(keyed) < len(every) else "",
+        to_plain(view.hint(t, has_letters=not all(codes), has_code=any(codes))),
+    )
+    ending = "\n".join(filter(None, parts))
+
+    fresh = [line for line in notice.splitlines() if line.startswith("⚠️")]
+    earlier = [line for line in unsent.splitlines() if line not in fresh]
+    body, room = "\n".join([*earlier, text]), LONGEST - measure(ending) - len("\n\n")
+    if measure(body) > room:
+        rest = to_plain(view.point_to_rest(url, t))
+        body = f"{_shorten(body, room - measure(rest) - 1)}\n{rest}"
+    warnings = _shorten("\n".join([*earlier, *fresh]), LONGEST_NOTICE)
+    return replace(prompt, text=f"{body}\n\n{ending}", warnings=warnings)
+
+
+def _deserves_key(button: Button) -> bool:
+    return name_of(button.to) in OFFERED or button.style == "primary" or button.role == "notice"
+
+
+def _write_lines(keyed: Iterable[tuple[str, Button]]) -> list[str]:
+    return [f"{key}. {_label(each)}" for key, each in keyed]
+
+
+def _write_menu(keyed: list[tuple[str, Button]]) -> list[str]:
+    """Return a line for each main choice, and one for all secondary ones."""
+    major = _write_lines(each for each in keyed if each[1].role not in _MINOR)
+    minor = _write_lines(each for each in keyed if each[1].role in _MINOR)
     if len(major) > SHORT_LINES and max(map(len, major)) <= SHORT_LABEL:
         major = [" · ".join(major)]
-    others = to_plain(view.point_to_others(url, t)) if len(keyed) < len(every) else ""
-    ending = "\n".join(filter(None, (*major, minor, others, to_plain(hint))))
-
-    fresh = [line for line in to_plain(screen.notice).splitlines() if line.startswith("⚠️")]
-    earlier = [line for line in unsent.splitlines() if line not in fresh]
-    body = "\n".join([*earlier, to_plain(screen.text)])
-    rest = to_plain(view.point_to_rest(url, t))
-    room = LONGEST - measure(ending) - len("\n\n")
-    if measure(body) > room:
-        body = f"{_shorten(body, room - measure(rest) - 1)}\n{rest}"
-    warnings = _shorten("\n".join([*earlier, *fresh]), LONGEST_WARNINGS)
-    return replace(prompt, text=f"{body}\n\n{ending}", warnings=warnings)
+    return [*major, " · ".join(minor)]
 
 
 def _list_buttons(screen: Screen) -> list[Button]:

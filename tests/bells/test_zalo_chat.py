@@ -150,6 +150,30 @@ async def test_a_letter_answers_only_a_question_that_its_sender_could_have_read(
     assert list(answered(stage)) == ["I.1.1", "I.1.2", "I.1.3"]
 
 
+@both
+async def test_questions_are_answered_and_keep_the_place(stage, kind):
+    chat = await reminded(stage, kind)
+
+    assert "⚠️" not in await chat.send("ok")
+
+    await chat.choose("Bắt đầu")
+
+    assert "23/11" in await chat.send("han nop khi nao")
+    assert "✓ I.1.1" in await chat.send("đạt 95%")
+    assert "Kiểm tra và nộp" in (await chat.send("nộp bảng")).splitlines()[1]
+
+    await chat.choose("Kiểm tra và nộp")
+    for eager in ("nộp", "vẫn nộp", "ok"):
+        await chat.send(eager)
+
+    assert not stage.rows(Submission)
+    assert list(answered(stage)) == ["I.1.1"]
+
+    await chat.send("menu")
+
+    assert f"{PAGE}/s/workbook.show" in await chat.send("cho xin file excel")
+
+
 async def test_a_warning_outlives_a_reply_that_never_left(stage):
     chat = await at_first_item(stage)
     chat.platform.timeouts = 1
@@ -298,6 +322,11 @@ async def test_a_secret_ballot_is_neither_shown_taken_kept_nor_echoed(stage):
 
     assert "không tính là phiếu" in voter.last
     assert "không tính là phiếu" in await voter.send("B")
+
+    await voter.send("menu")
+    await voter.send("tôi chọn Bỉm Sơn")  # on a screen that has nothing to do with the vote
+
+    assert "Bỉm" not in str([(each.kept, each.drafts) for each in stage.rows(Card)])
 
     await voter.send("menu")
     await voter.send("A")
