@@ -134,7 +134,8 @@ class ZaloChats:
             return ""
         card, t = card_for(session, chat), translator(person.locale)
         is_secret = scope.invites_secret_choice(session, route)
-        if not is_secret and card.used_at and card.used_at <= now < card.used_at + AT_WORK:
+        is_recent = card.used_at is not None and card.used_at <= now < card.used_at + AT_WORK
+        if not is_secret and is_recent and (card.asks or Prompt.read(card.screen).options):
             return ""
         can_reply = self._quota.allows_reply(session, kind, now)
         is_offered = can_reply and not is_secret and scope.is_offered(session, route)

@@ -21,7 +21,7 @@ from bot.demo.bloc import play_month
 from bot.demo.cast import PROVINCES, Cast, let_join
 from bot.demo.cluster import all_answered, let_write, link_groups, open_chats, play_first_week
 from bot.demo.conference import play_conference
-from bot.demo.ways import open_pages, other_ways
+from bot.demo.ways import begin_zalo_chats, open_pages, other_ways
 from bot.demo.year import play_year
 from bot.files.imports import (
     CRITERIA_SAMPLE,
@@ -135,10 +135,12 @@ async def _play(
             page=ways.page,
             bells=ways.bells,
             address=ways.address,
+            zalo=ways.zalo,
         )
         apps.append(app)
         await greet(bot)
         await app.start()
+        begin_zalo_chats(world)
         await set_commands(bot)
         receiving = asyncio.create_task(poll(bot, ears_of(app), stop))
         world.next_deadline = lambda: database.do(lambda session: next_deadline(session, clock()))

@@ -12,9 +12,11 @@ from typing import Any
 import httpx
 from sqlmodel import Session
 
+from bot.bells.chats import ZaloChats
 from bot.bells.incoming import Doorway
 from bot.bells.mail import Mail, MailServer
 from bot.bells.official import OfficialAccount
+from bot.bells.quota import Quota
 from bot.bells.service import listening as bells_listening
 from bot.bells.tokens import OaApp
 from bot.bells.zalo_bot import ZaloBot
@@ -37,6 +39,8 @@ from handlers.route import pack, url_of
 from handlers.voting.conference.hall_codes import PATH as HALL_PATH
 from models.people import access
 from models.people.actions import devices
+from models.people.actions.zalo import allow_chat
+from models.people.queries.zalo import ZALO_KINDS
 from models.people.tables import Account, Bell, BellKind
 from models.shared.days import local_date
 from models.voting.actions.hall import make_code
@@ -58,6 +62,7 @@ class Ways:
     bells: Mapping[BellKind, Ringer]
     address: str
     """The page of whom Zalo tells of news: the links in its messages lead there."""
+    zalo: ZaloChats | None = None
 
 
 @asynccontextmanager
@@ -109,22 +114,21 @@ async def other_ways(
             window.arrived = partial(came[kind].of, bound)
             if kind is BellKind.ZALO_BOT:
                 window.write = partial(platform.write, bound)
-                platform.write(bound, "Xin chào")
             elif kind is BellKind.ZALO_OA:
                 window.write = partial(_write_later, office, bound, set())
-                await office.write(bound, "Xin chào")
             await database.run(partial(_let_in, persona, kind, bound, window.cookie[1], clock))
-        door = Doorway(database, clock, address)
+        door = Doorway(database, clock, address, accept)
         office.deliver = partial(_delivered, account, door)
         await stack.enter_async_context(bells_listening(bells, door))
-        yield Ways(page, bells, address)
+        chats = ZaloChats(database, clock, address, bells, Quota())
+        yield Ways(page, chats.bells, address, chats)
 
 
 async def _delivered(
     account: OfficialAccount, door: Doorway, body: bytes, headers: Mapping[str, str]
 ) -> int:
     """As our webhook answers."""
-    return 200 if account.take(body, headers["X-ZEvent-Signature"], door) else 403
+    return await account.receive(body, httpx.Headers(headers), door)
 
 
 def _write_later(
@@ -146,6 +150,13 @@ async def open_pages(cast: Cast, accept: Accept, clock: Clock) -> None:
         await accept([{"update_id": began + number, "message": said}])
 
 
+def begin_zalo_chats(world: World) -> None:
+    """Have everybody in Zalo write once, without which nothing can be sent to them."""
+    for window in world.windows.values():
+        if window.write is not None:
+            window.write("Hướng dẫn")
+
+
 def _enter_hall(persona: Persona, window: Window, clock: Clock, session: Session) -> None:
     """Add the page to a leader's Telegram. The chair's opens on her screen, with the hall's."""
     now, person_id = clock(), persona.seat.speaker.person_id
@@ -162,9 +173,12 @@ def _enter_hall(persona: Persona, window: Window, clock: Clock, session: Session
 def _let_in(
     persona: Persona, kind: BellKind, address: str, token: str, clock: Clock, session: Session
 ) -> None:
-    """Their browser is signed in, and their address confirmed."""
+    """Their browser is signed in, their address confirmed, and Zalo agreed to."""
     now = clock()
     devices.sign_in(session, persona.user_id, token, now)
     person = access.actor(session, persona.user_id, local_date(now))
     if person is not None:
         session.merge(Bell(person_id=person.person_id, kind=kind, address=address))
+        if kind in ZALO_KINDS:
+            session.flush()  # the consent locks that row
+            allow_chat(session, person.person_id, kind, now)

@@ -88,6 +88,10 @@ async def test_from_the_reminder_to_the_receipt_without_leaving_zalo(stage, kind
     assert [each.mine for each in chat.messages[reminder:]] == [False, *[True, False] * 9]
     assert stage.do(lambda session: count_sent(session, kind, stage.clock())) == len(chat.received)
 
+    await stage.later(minutes=1)
+
+    assert len(chat.messages) - reminder <= 20  # the receipt's copy on the page may ring once
+
 
 @both
 async def test_one_receipt_despite_repeated_late_and_lost_events_and_a_restart(either_stage, kind):
@@ -352,14 +356,14 @@ async def test_the_head_reminds_the_late_and_gets_links_for_the_rest(stage):
 
     assert "Chốt" not in board
     assert f"{PAGE}/s/board.show" in board
+    assert f"{PAGE}/s/settings.show" in await head.send("/settings")
+    assert "Cục Thống kê" in await head.choose("Quay lại")
 
     before = len(late.received)
     await head.choose("Nhắc")
     await stage.later(minutes=1)
 
     assert len(late.received) == before + 1
-    assert f"{PAGE}/s/settings.show" in await head.send("/settings")
-    assert "Cục Thống kê" in await head.choose("Quay lại")
 
 
 # -- consent, signing in, the quota ---------------------------------------------------------------

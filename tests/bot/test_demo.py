@@ -367,10 +367,11 @@ async def others_need_no_telegram(stage):
     by_zalo = await phone(stage, "không dùng Telegram", "tin qua Zalo ·")
     for column in (by_office, by_zalo):
         await column.get_by_test_id("arrivals-tab").click()
+        await expect(column.get_by_test_id("arrivals")).to_contain_text("Cứ hỏi tự nhiên")
         await column.get_by_role("textbox").fill("Xin hỏi hạn nộp?")
         await column.get_by_role("textbox").press("Enter")
         arrivals = column.get_by_test_id("arrivals")
-        await expect(arrivals).to_contain_text("Tại đây chỉ gửi tin báo ngắn")
+        await expect(arrivals).to_contain_text("Hạn nộp là")
     await by_zalo.get_by_test_id("ring-link").first.click()
     await expect(by_zalo.frame_locator("iframe").locator("#card")).to_contain_text("Chưa nộp")
 

@@ -4,7 +4,7 @@ import * as api from "./api.js";
 import { avatar, el, icon } from "./dom.js";
 
 const LOOK_MS = 1500;
-const LINK = /https?:\/\/\S+/u;
+const LINK = /(https?:\/\/[\w.-]+(?::\d+)?(?:\/\S*)?)/u;
 
 export class Window {
   constructor(person, board) {
@@ -61,17 +61,22 @@ export class Window {
     return form;
   }
 
-  #draw({ subject, text, at, mine }) {
-    const [before, after] = text.split(LINK);
-    const link = LINK.exec(text)?.[0];
-    const open = link && el("a", { href: link, "data-testid": "ring-link" }, link);
-    open?.addEventListener("click", (event) => {
-      event.preventDefault(); // on their phone the browser opens; here it is the other tab
-      this.frame.src = this.frame.src.split("#")[0];
+  /** On their phone the browser opens; here it is the other tab, at this person's own port. */
+  #link(address) {
+    const link = el("a", { href: address, "data-testid": "ring-link" }, address);
+    link.addEventListener("click", (event) => {
+      event.preventDefault();
+      const { pathname, hash } = new URL(address);
+      this.frame.src = new URL(this.frame.src).origin + pathname + hash;
       this.#turn(false);
     });
+    return link;
+  }
+
+  #draw({ subject, text, at, mine }) {
+    const parts = text.split(LINK).map((part, index) => (index % 2 ? this.#link(part) : part));
     const time = new Date(at).toLocaleTimeString("vi", { hour: "2-digit", minute: "2-digit", timeZone: "Asia/Ho_Chi_Minh" });
-    const words = el("p", { class: "words" }, before, open ?? null, after ?? "");
+    const words = el("p", { class: "words" }, ...parts);
     const head = subject ? el("b", {}, subject) : null;
     return el("div", { class: `bubble${mine ? " own" : ""}` }, head, words, el("small", {}, time));
   }
