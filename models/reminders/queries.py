@@ -1,7 +1,7 @@
 """What is owed just now, by whom, and what reminders are made of."""
 
 import re
-from collections import defaultdict
+from collections import Counter, defaultdict
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from datetime import date, datetime, timedelta
 from typing import Any
@@ -367,10 +367,14 @@ def next_reminder(session: Session, now: datetime) -> datetime | None:
 
 
 def _says_something(book: Book, digest: datetime) -> bool:
-    """Whether somebody would read in the digest of something due or overdue."""
+    """Tell whether several units have a deadline in the week of that digest."""
     until = digest_after(digest)
-    read = any(person.unit_id in book.desk for person in book.people)
-    return read and any(duty.due_at < until for duty in book.duties)
+    due = Counter(
+        duty.thing
+        for duty in book.duties
+        if digest <= duty.due_at < until and duty.kind is not DutyKind.MEETING
+    )
+    return bool(book.desk) and any(count > 1 for count in due.values())
 
 
 def next_deadline(session: Session, now: datetime) -> datetime | None:

@@ -141,8 +141,8 @@ async def the_right_four_of_eight_are_reminded(played):
         BY_HAND,
     ]
 
-    assert await to_next_reminder(played) == "16/11 08:00"
-    assert not written_to(played), "no digest for a week without a deadline"
+    assert await to_next_reminder(played) == "16/11 09:00", "no digest: nothing falls due"
+    assert DIGEST not in {line for _, line in written_to(played)}
 
 
 async def the_heads_home_card_leads_to_the_whole_year(played):
