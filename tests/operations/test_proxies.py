@@ -10,6 +10,7 @@ import pytest
 
 from bot.clock import system_clock
 from bot.commands.doctor import examine
+from bot.page.talk import BALLOT_BLOCK
 from bot.page.visits import COOKIE
 from models.scoring.tables import Evidence, Sheet
 from models.voting.tables import MotionState
@@ -109,15 +110,15 @@ async def test_signing_in_an_upload_and_a_ballot(start_proxy, sqlite_url, tmp_pa
         await upload_evidence(visitor, sheet.id)
         assert [stage.store.get(each.sha256) for each in stage.rows(Evidence)] == [LARGE_PDF]
 
-        motion, lengths = sitting.add(), set()
+        motion = sitting.add()
         sitting.open()
         await visitor.look(f"/s/ballot.show:{motion}")
         for choice in CHOICES:
-            lengths.add((await visitor.tap(choice)).num_bytes_downloaded)
+            paper = await visitor.tap(choice)  # no compression may undo its padding
+            assert paper.num_bytes_downloaded == len(paper.content) > BALLOT_BLOCK
         assert not visitor.tree.xpath("//*[@id='unencrypted']")
         await visitor.tap("Xác nhận")
         assert len(sitting.envelopes(motion)) == 1
-        assert len(lengths) == 1, "no compression may undo the padding"
         assert (await ask_doctor(stage, port, proxy, monkeypatch)).good
 
 
