@@ -17,7 +17,7 @@ async def test_a_bug_while_a_refusal_redraws_the_card_is_logged_and_told(
     await head.tap_data("test.show")
 
     async with asyncio.timeout(30):
-        await head.send("gõ nhầm")
+        await head.send("123")
 
     assert "mã sự cố" in head.card.lower()
     assert "error=KeyError" in caplog.text
