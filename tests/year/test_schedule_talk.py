@@ -11,7 +11,6 @@ from models.scoring.tables import PeriodCode
 from models.shared.audit import Audit
 from models.shared.post import Letter
 from models.voting.tables import ReviewSession
-from models.year.actions.rollcall import tick_in
 from models.year.queries.schedule import load_schedule
 from models.year.rules.schedule import Milestone
 from models.year.rules.steps import YearStep
@@ -108,14 +107,11 @@ async def test_the_review_of_the_old_year_goes_on_across_new_year(stage):
     way.open(days=1)
     move_clock(stage, "07/01 14:00")
     await stage.later(seconds=1)
-    await head.seeks("điểm danh")
-    await head.tap(head.buttons[0])
-    sitting = Sitting(stage)
-    for unit_id, _ in sitting.units():
-        sitting.by(tick_in, meeting.id, unit_id, 0)
-    await follow_home(stage, head, "Thống nhất")
+    await follow_home(stage, head, "Điều hành hội nghị")
+    await head.tap("Có mặt đủ")
     way.agree()
-    await follow_home(stage, head, "Bình xét")
+    sitting = Sitting(stage)
+    await head.tap_data(f"agenda.of:{meeting.id}")
     await head.tap(head.buttons[1])
     (agenda,) = stage.rows(ReviewSession, meeting_id=meeting.id)
     sitting.id = agenda.id
@@ -123,11 +119,9 @@ async def test_the_review_of_the_old_year_goes_on_across_new_year(stage):
     sitting.open()
     sitting.cast_all(motion_id, *["yes"] * 8)
     await sitting.run_out(motion_id)
-    await follow_home(stage, head, "Biên bản kiểm phiếu")
-    await head.tap(head.buttons[0])
-    await follow_home(stage, head, "Kết thúc")
-    await head.tap("Kết thúc cuộc họp")
-    await follow_home(stage, head, "biên bản")
+    await follow_home(stage, head, "Điều hành hội nghị")
+    await head.tap_data(f"chair.show:{meeting.id}:close")
+    await head.tap("Bế mạc")
 
     assert (meeting.year, meeting.starts_at) == (2026, at("07/01 14:00"))
     assert agenda.year == 2026
