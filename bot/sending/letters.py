@@ -297,9 +297,13 @@ def record(session: Session, results: Sequence[Posted], now: datetime) -> None:
 
     A letter whose way somebody follows names the topic of their cards in its parameters.
     """
-    sent, followed, told = [], set(), dict[int, datetime]()
-    for result in sorted(results, key=lambda each: each.letter_id):
-        letter = session.get_one(Letter, result.letter_id)
+    followed, told = set(), dict[int, datetime]()
+    ordered = sorted(results, key=lambda each: each.letter_id)
+    posted = [(each, session.get_one(Letter, each.letter_id)) for each in ordered]
+    # Lock order is card, alarm, letter: a turn holds its card while it waits for the reminder job,
+    # which updates letters. A group's pinned card needs no place at the bottom.
+    bury(session, {x.chat_id for x, row in posted if x.state == LetterState.SENT and row.person_id})
+    for result, letter in posted:
         worded_at = letter.held_until - HOLD if letter.held_until else letter.made_at
         letter.state, letter.held_until, letter.error = result.state, None, result.error
         if "topic" in letter.params:
@@ -310,12 +314,9 @@ def record(session: Session, results: Sequence[Posted], now: datetime) -> None:
             letter.open = bool(letter.tells)
             for cluster in _clusters(letter.tells):
                 told[cluster] = min(worded_at, told.get(cluster, worded_at))
-            if letter.person_id is not None:  # a group's pinned card needs no place at the bottom
-                sent.append(result.chat_id)
         elif result.later is not None:
             letter.not_before = result.later
             letter.attempts += result.tried
-    bury(session, sorted(set(sent)))
     owe_rings(session, _unheard(session, results), now)
     if followed:
         mark(session, *sorted(followed))
