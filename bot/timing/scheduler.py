@@ -49,6 +49,9 @@ class Scheduler:
         self._wake(self._always)
         try:
             self._wake(await self._look())
+        except asyncio.CancelledError:
+            if not self._stopping:  # APScheduler would log its own shutdown as a failed job
+                raise
         except Exception as error:  # noqa: BLE001 - whatever it is, the next ring comes
             log_trouble("look", error)
 
