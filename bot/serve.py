@@ -25,6 +25,7 @@ from bot.files.store import Store
 from bot.logs import LOG, log_trouble
 from bot.monitor import monitor_app
 from bot.page.channel import Page
+from bot.page.public_address import is_on_internet
 from bot.page.service import listening
 from bot.page.site import Site
 from bot.sealing import KeyStore
@@ -134,7 +135,8 @@ async def _serve(webhook: str | None, config: Config, stop: asyncio.Event, bind:
                         )
                     )
                     LOG.info("page at %s", url)
-                    reachable_at = "" if polls_zalo else config.public_url
+                    if BellKind.ZALO_BOT in called and await is_on_internet(config.public_url):
+                        reachable_at = config.public_url
                 except OSError as error:
                     if line is None:
                         raise
