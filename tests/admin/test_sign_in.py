@@ -4,10 +4,12 @@ import re
 from datetime import timedelta
 
 import pytest
+from typer.testing import CliRunner
 
 from bot.admin.links import offer_first_link
 from bot.admin.routes import PAGES
 from bot.admin.visit import ROOT
+from bot.commands.cli import app
 from models.admin.tables import AdminKey, AdminRole
 from models.people.tables import Cluster
 from tests.admin.clerk import Clerk, new_secret, served
@@ -110,3 +112,16 @@ async def test_a_start_prints_no_link_into_the_log_of_an_installation_in_use(sta
         assert offer(watched=False) == ""
         await Clerk(stage, url).enter(offer(watched=True))
         assert offer(watched=True) == ""
+
+
+@pytest.mark.parametrize(("options", "status"), [([], 200), (["--desk"], 403)])
+async def test_the_command_prints_a_link(admin, tmp_path, monkeypatch, options, status):
+    monkeypatch.setattr("bot.commands.admin.system_clock", admin.stage.clock)
+    monkeypatch.setattr("bot.logs.set_up", lambda _level: None)
+    settings = {"THIDUA_HOME": str(tmp_path), "DATABASE_URL": admin.stage.url}
+    printed = CliRunner().invoke(app, ["admin", *options], env=settings).stdout
+    newcomer = Clerk(admin.stage, admin.url)
+
+    await newcomer.enter(printed.strip())
+
+    assert (await newcomer.open("/cai-dat")).status_code == status
