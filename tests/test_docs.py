@@ -16,7 +16,7 @@ from bot.commands.cli import app
 from models.schema import METADATA
 
 ROOT = Path(__file__).parent.parent
-PAGES = [ROOT / "README.md", ROOT / "CHANGELOG.md", *sorted((ROOT / "docs").glob("*.md"))]
+PAGES = sorted([*ROOT.glob("*.md"), *(ROOT / "docs").rglob("*.md")])
 ROOMS = "bot|handlers|models|tests|docs"
 NAMED = re.compile(rf"(?<![\w./-])(?:{ROOMS})/[\w./-]*\w")
 SOURCES = [path for room in ROOMS.split("|") for path in (ROOT / room).rglob("*.py")]
@@ -60,7 +60,7 @@ def is_there(name):
     return path.is_dir() or module.exists() or path.name in held
 
 
-@pytest.mark.parametrize("page", PAGES, ids=lambda page: page.name)
+@pytest.mark.parametrize("page", PAGES, ids=lambda page: str(page.relative_to(ROOT)))
 def test_links_lead_somewhere(page):
     broken = []
     for target in re.findall(r"\]\((?!https?:)([^)\s]+)\)", page.read_text("utf-8")):
@@ -78,7 +78,7 @@ def test_every_page_and_picture_is_linked():
         links = re.findall(r"\]\((?!https?:)([^)#\s]+)", page.read_text("utf-8"))
         linked |= {(page.parent / link).resolve() for link in links}
 
-    assert {path.resolve() for path in (ROOT / "docs").iterdir()} <= linked
+    assert {path.resolve() for path in (ROOT / "docs").rglob("*") if path.is_file()} <= linked
 
 
 def test_commands_that_are_named_exist():
@@ -131,8 +131,7 @@ def test_modules_that_are_to_be_run_exist():
 
 
 def test_every_table_has_its_name_in_the_glossary():
-    page = (ROOT / "docs/design.md").read_text("utf-8")
-    glossary = page.partition("\n## Names\n")[2].partition("\n## ")[0]
+    glossary = (ROOT / "docs/glossary.md").read_text("utf-8")
     last_column = re.findall(r"\| ([^|]*) \|$", glossary, re.MULTILINE)
     named = set(re.findall(r"`(\w+)`", " ".join(last_column)))
 
@@ -140,7 +139,7 @@ def test_every_table_has_its_name_in_the_glossary():
 
 
 def test_the_rooms_are_drawn_in_the_order_of_the_contracts():
-    drawing = (ROOT / "docs/design.md").read_text("utf-8").split("```")[1]
+    drawing = (ROOT / "docs/design.md").read_text("utf-8").split("```text")[1].split("```")[0]
     rules = tomllib.loads((ROOT / "pyproject.toml").read_text("utf-8"))["tool"]["importlinter"]
     layers = {
         rule["containers"][0]: [re.findall(r"\w+", layer) for layer in rule["layers"]]

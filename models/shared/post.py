@@ -37,7 +37,7 @@ class Inbox(Table, table=True):
 
 
 class Card(Table, table=True):
-    """The one living screen of a chat; see `docs/design.md`."""
+    """The one living screen of a chat; see `docs/design/messages.md`."""
 
     chat_id: int = Field(sa_type=BigInteger, primary_key=True)
     person_id: int | None = Field(default=None, foreign_key="person.id")
@@ -265,7 +265,7 @@ class ZaloUsage(Table, table=True):
 
 
 class Alarm(Table, table=True):
-    """When the reminders of a cluster are to be looked at next; see `docs/design.md`."""
+    """When the reminders of a cluster are to be looked at next; see `docs/design/year.md`."""
 
     cluster_id: int = Field(foreign_key="cluster.id", primary_key=True)
     at: datetime = Field(index=True)

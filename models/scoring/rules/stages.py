@@ -107,7 +107,7 @@ INSIDERS = frozenset({Relation.OFFICE, Relation.APPRAISER, Relation.OBSERVER})
 def sees(relations: frozenset[Relation], layer: Layer, moment: Moment) -> bool:
     """Whether a reader with these relations to a sheet may see that layer's points.
 
-    Source: the cluster is a club of competitors; see `docs/design.md`.
+    Source: the cluster is a club of competitors; see `docs/design/scoring.md`.
     """
     if relations == {Relation.OUTSIDE}:
         return moment.submitted and layer in (Layer.SELF, Layer.STANDING)
