@@ -33,6 +33,12 @@ def is_chosen() -> bool:
     return named or _lived_in(home()) or home() in _around_the_program()
 
 
+def choose_empty_folder() -> None:
+    """Make the working folder the installation's, if it is empty and nothing names another."""
+    if not is_chosen() and not any(Path.cwd().iterdir()):
+        os.environ[HOME] = str(Path.cwd())
+
+
 def find_overlooked_database() -> Path | None:
     """Return a database in one of the usual places, unless the operator has named the place."""
     if HOME in os.environ or "DATABASE_URL" in os.environ:

@@ -28,7 +28,7 @@ from bot.commands.terminal import (
     told,
     translator,
 )
-from bot.home import HOME
+from bot.home import HOME, choose_empty_folder
 
 app = typer.Typer(
     cls=Commands,
@@ -116,6 +116,7 @@ def run(
     """Serve everybody: the page for browsers, and Telegram if there is a token for it."""
     import asyncio
 
+    choose_empty_folder()
     config = configured()
     with told():
         from bot.commands.beginning import alone, need_port, need_webhook

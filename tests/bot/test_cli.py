@@ -12,6 +12,7 @@ import threading
 from contextlib import closing
 from datetime import date
 from pathlib import Path
+from unittest.mock import AsyncMock
 
 import pytest
 import yaml
@@ -662,11 +663,23 @@ def test_env_and_data_belong_to_one_folder_wherever_the_command_is_called(place,
 
 def test_no_new_database_is_begun_by_accident(place, monkeypatch):
     elsewhere = called_from(place, monkeypatch)
+    (elsewhere / "notes.txt").touch()
     for words in (("migrate",), ("run",), ("cluster", "import", ROSTER), ("invite", CLUSTER)):
         result = run(*words)
         assert (result.exit_code, "thidua --home FOLDER" in result.stderr) == (1, True), words
 
-    assert list(elsewhere.iterdir()) == []
+    assert list(elsewhere.iterdir()) == [elsewhere / "notes.txt"]
+
+
+def test_run_begins_an_installation_in_an_empty_folder(place, monkeypatch):
+    elsewhere = called_from(place, monkeypatch)
+    monkeypatch.setenv("WEB_LISTEN", f"127.0.0.1:{free_port()}")
+    monkeypatch.setattr("bot.serve.serve", AsyncMock())
+
+    result = run("run")
+
+    assert (result.exit_code, "/quan-tri/vao#" in result.output) == (0, True), result.output
+    assert (elsewhere / "data" / "thidua.db").exists()
 
 
 def test_the_help_is_in_vietnamese_where_the_language_is(monkeypatch):
