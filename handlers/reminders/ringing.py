@@ -87,6 +87,8 @@ ABOUT = {
     "criteria-offered": N_("Criteria table"),
     "conference-offered": _YEAR,
     "standing-notice": _NEWS,
+    "inquiry": N_("A question from a unit"),
+    "inquiry-reply": N_("The reply to your question"),
     "stage": _TABLE,
     "reopening": _TABLE,
     "reopening-declined": _TABLE,
