@@ -6,8 +6,11 @@ from sqlmodel import Session
 from starlette.responses import Response
 
 from bot.admin.visit import Visit, redirect
+from handlers.people.invitation_view import name_invited
+from handlers.words import office_name, period_name
 from models.admin.actions.clusters import remove_cluster, set_archived
 from models.admin.queries.clusters import Setup, load_setup, require_cluster
+from models.admin.queries.desk import load_desk
 from models.admin.refusals import AdministratorsOnly, NoSuchCluster
 from models.admin.tables import AdminRole
 from models.people.tables import Cluster
@@ -28,8 +31,17 @@ async def show_cluster(visit: Visit) -> Response:
     cluster, setup = await visit.run(partial(_load, visit))
     if cluster.archived_at:
         return visit.page("removal", cluster=cluster, setup=setup)
-    is_local = not visit.load_config().public_url
-    return visit.page("cluster", cluster=cluster, setup=setup, is_local=is_local)
+    rows = await visit.run(partial(load_desk, year=setup.year, now=visit.now))
+    return visit.page(
+        "cluster",
+        cluster=cluster,
+        setup=setup,
+        row=next((each for each in rows if each.code == cluster.code), None),
+        is_local=not visit.load_config().public_url,
+        name_invited=name_invited,
+        office_name=office_name,
+        period_name=period_name,
+    )
 
 
 async def confirm_removal(visit: Visit) -> Response:

@@ -23,9 +23,9 @@ from bot.refusals import FaultyFileError
 from models.admin.actions.offers import offer_criteria
 from models.admin.queries.clusters import find_year
 from models.admin.refusals import NoFileChosen
-from models.criteria.queries import latest_content
+from models.criteria.queries import content_of, find_current, latest_content
 from models.criteria.rules.editing.settings import move_to_year
-from models.criteria.rules.table import read_table
+from models.criteria.rules.table import CriteriaTable, read_table
 from models.shared.days import local_date
 from models.shared.refusals import UnknownButton
 
@@ -41,8 +41,17 @@ class _UnansweredError(Exception):
 
 
 async def show_form(visit: Visit, faults: Sequence[str] = ()) -> Response:
-    """Ask for the file."""
-    return visit.page("criteria", clusters=await load_chosen(visit), faults=faults)
+    """Ask for the file, below the table that a single cluster has adopted."""
+    clusters = await load_chosen(visit)
+
+    def load_current(session: Session) -> CriteriaTable | None:
+        cluster_id = clusters[0].id or 0
+        year = find_year(session, cluster_id, local_date(visit.now))
+        row = find_current(session, cluster_id, year)
+        return read_table(content_of(row)) if row else None
+
+    current = None if clusters[1:] else await visit.run(load_current)
+    return visit.page("criteria", clusters=clusters, faults=faults, current=current)
 
 
 async def take_table(visit: Visit) -> Response:

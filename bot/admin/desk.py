@@ -10,7 +10,7 @@ from bot.admin.visit import Visit, attach, redirect
 from bot.backups.schedule import find_newest_backup
 from handlers.documents.all_results import results_workbook
 from handlers.documents.file_names import file_name
-from handlers.words import period_name
+from handlers.words import office_name, period_name
 from models.admin.queries.desk import list_years, load_desk
 from models.admin.queries.results import list_results
 from models.shared.days import local_date
@@ -35,6 +35,7 @@ async def show_desk(visit: Visit) -> Response:
         archived=[each for each in rows if each.archived],
         years=years,
         year=year,
+        office_name=office_name,
         period_name=period_name,
         backup=find_newest_backup(config, visit.now),
         makes_backups=bool(config.backup_keep),

@@ -13,6 +13,8 @@ from bot.files.workers import Workers
 from handlers.documents.formats.rows import read_rows
 from handlers.people.people_view import stand_in
 from models.admin.actions.clusters import NewCluster, check_unit_count, create_cluster
+from models.admin.queries.clusters import find_namesake
+from models.admin.refusals import ClusterNameTaken
 from models.admin.rules.unit_list import (
     Cells,
     ListedUnit,
@@ -54,6 +56,8 @@ async def take_form(visit: Visit) -> Response:
     if visit.get("year") not in _list_years(visit):
         raise UnknownButton
     if visit.get("step") != "create":
+        if namesake := await visit.run(partial(find_namesake, name=name)):
+            raise ClusterNameTaken(namesake.name)
         units = read_units(await _read_list(visit))
         check_unit_count(units)
         return _show_units(visit, units)

@@ -2,6 +2,7 @@
 
 import hashlib
 from collections.abc import Callable, Sequence
+from datetime import datetime, timedelta
 from functools import partial
 
 from sqlmodel import Session, col, select
@@ -10,12 +11,12 @@ from starlette.responses import Response
 from bot.admin.visit import Visit, redirect
 from handlers.year.calendar_words import days_off_lines, when
 from handlers.year.schedule import MID_YEAR_MONTHS
-from models.admin.actions.offers import Outcome, offer_conference, send_notice
-from models.admin.refusals import NoClusterChosen
+from models.admin.actions.offers import Outcome, Result, offer_conference, send_notice
+from models.admin.refusals import ConferenceDayPast, ConferenceDayUnread, NoClusterChosen
 from models.people.tables import Cluster
 from models.scoring.tables import PeriodCode
 from models.shared.days import local_date
-from models.shared.refusals import Refusal
+from models.shared.refusals import DateInPast, NoSuchDay, NotADate, Refusal
 from models.shared.text import WORDS_AT_MOST, many_lines, sort_key
 from models.year.queries.schedule import REVIEW_OF
 from models.year.rules.meeting import read_start
@@ -35,10 +36,10 @@ async def load_chosen(visit: Visit) -> list[Cluster]:
 
 
 async def apply_to_each(
-    visit: Visit, clusters: Sequence[Cluster], act: Callable[[Session, int], Outcome]
+    visit: Visit, clusters: Sequence[Cluster], act: Callable[[Session, int], Result]
 ) -> Response:
     """Act for each cluster in a transaction of its own, so that one refusal stops no other."""
-    results: list[tuple[Cluster, Outcome | str]] = []
+    results: list[tuple[Cluster, Result | str]] = []
     for cluster in clusters:
         try:
             results.append((cluster, await visit.run(partial(_act_for, act, cluster.id or 0))))
@@ -51,7 +52,7 @@ async def apply_to_each(
     return visit.page("outcomes", results=results, Outcome=Outcome)
 
 
-def _act_for(act: Callable[[Session, int], Outcome], cluster_id: int, session: Session) -> Outcome:
+def _act_for(act: Callable[[Session, int], Result], cluster_id: int, session: Session) -> Result:
     return act(session, cluster_id)
 
 
@@ -60,9 +61,20 @@ async def ask_for_date(visit: Visit) -> Response:
     return visit.page("conference", clusters=await load_chosen(visit), shown="", warnings=())
 
 
+def _read_day(visit: Visit) -> datetime:
+    """Read the conference's start. The usual refusals speak of a deadline's hour and month."""
+    try:
+        return read_start(visit.get("day"), visit.now)
+    except DateInPast:
+        raise ConferenceDayPast from None
+    except (NotADate, NoSuchDay):
+        example = visit.t.date(local_date(visit.now) + timedelta(days=30))
+        raise ConferenceDayUnread(str(example)) from None
+
+
 async def take_date(visit: Visit) -> Response:
     """Read the typed day back, and act once it is confirmed unchanged."""
-    clusters, at = await load_chosen(visit), read_start(visit.get("day"), visit.now)
+    clusters, at = await load_chosen(visit), _read_day(visit)
     at = at.replace(second=0)  # the head's button holds whole minutes
     code = PeriodCode.MID_YEAR if local_date(at).month in MID_YEAR_MONTHS else PeriodCode.YEAR_END
     shown = when(at, visit.t)

@@ -110,13 +110,15 @@ def attach(name: str, content: bytes) -> Response:
 class AdminPage:
     """An address: `show` answers a GET, and a POST that `act` has refused.
 
-    `needs` is the least role that may open it; None for the sign-in page alone.
+    `needs` is the least role that may open it; None for the sign-in page alone. `fallback` is
+    shown, with the reason, when `show` refuses.
     """
 
     path: str
     show: Handler
     act: Handler | None = None
     needs: AdminRole | None = AdminRole.DESK
+    fallback: Handler | None = None
 
     def to_route(self, services: Services) -> Route:
         """Return the route, which checks the sign-in before it reads a form."""
@@ -151,4 +153,4 @@ class AdminPage:
             return await self.show(visit)
         except Refusal as refusal:
             visit.trouble = refusal.said(visit.t)
-            return visit.page("refused")
+            return await self.fallback(visit) if self.fallback else visit.page("refused")

@@ -6,7 +6,8 @@ from dataclasses import dataclass
 from handlers.documents.listbook.layout import DAY, Column, Listing
 from handlers.documents.listbook.writing import Writer
 from handlers.i18n import translator
-from handlers.people.invitation_view import invitation, links_of
+from handlers.people.invitation_view import invitation, links_of, name_invited
+from handlers.screen import blocks
 from handlers.words import role_name
 from models.people.actions.inviting import Invited
 from models.people.rules.invitation import last_day
@@ -47,7 +48,7 @@ def invitations_list(made: Sequence[Invited], ways: WaysIn) -> bytes:
         {
             "cluster": each.cluster_name,
             "unit": each.place,
-            "name": each.speaker.name,
+            "name": name_invited(each.speaker.name, t),
             "role": str(role_name(each.speaker.role, t)),
             "code": each.code,
             "until": last_day(each.until),
@@ -70,4 +71,7 @@ def message(each: Invited, ways: WaysIn) -> str:
     """What is forwarded to one person, without markup."""
     t = translator(each.locale)
     said = invitation(each.speaker, each.place, each.code, ways.links(each.code), each.until, t)
-    return "\n".join(line.striptags() for line in said.split("\n"))
+    purpose = t(
+        "%(cluster)s invites you to its online self-scoring and voting.", cluster=each.cluster_name
+    )
+    return "\n".join(line.striptags() for line in blocks(purpose, said).split("\n"))

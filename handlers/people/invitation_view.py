@@ -5,7 +5,7 @@ from datetime import datetime
 
 from markupsafe import Markup
 
-from handlers.i18n import Translator
+from handlers.i18n import LOCALES, Translator, translator
 from handlers.screen import blocks, lines
 from handlers.words import comrade, role_name, small
 from models.people.queries.members import Speaker
@@ -20,23 +20,34 @@ def links_of(code: str, page: str, bot_name: str) -> list[str]:
     return found
 
 
+def is_unnamed(name: str) -> bool:
+    """Whether a name only stands in for a unit's representative; it may hold a cut short name."""
+    beginnings = (translator(each)("Representative of %(unit)s", unit="") for each in LOCALES)
+    return name.startswith(tuple(beginnings))
+
+
+def name_invited(name: str, t: Translator) -> str:
+    """Return the name to show beside the unit's full name."""
+    return str(t("The unit's representative")) if is_unnamed(name) else name
+
+
+def _address(who: Speaker, place: str, t: Translator) -> Markup:
+    name, role = comrade(who.name, t), role_name(who.role, t)
+    if not place:
+        return t("Invitation for %(who)s – %(role)s", who=name, role=role)
+    if is_unnamed(who.name):
+        return t(
+            "Invitation for the representative of %(place)s (%(role)s)", place=place, role=role
+        )
+    return t("Invitation for %(who)s – %(role)s, %(place)s", who=name, role=role, place=place)
+
+
 def invitation(
     who: Speaker, place: str, code: str, links: Sequence[str], until: datetime, t: Translator
 ) -> Markup:
     """For whom, for which unit, the code, and until when it is good."""
     return blocks(
-        t(
-            "Invitation for %(who)s – %(role)s, %(place)s",
-            who=comrade(who.name, t),
-            role=role_name(who.role, t),
-            place=place,
-        )
-        if place
-        else t(
-            "Invitation for %(who)s – %(role)s",
-            who=comrade(who.name, t),
-            role=role_name(who.role, t),
-        ),
+        _address(who, place, t),
         t("Press the link, or send this code to the bot: <code>%(code)s</code>", code=code)
         if len(links) == 1 and links[0].startswith("https://t.me/")
         else t("Open the link in any browser. The code is <code>%(code)s</code>", code=code)

@@ -77,6 +77,16 @@ class ConferenceOfOtherYear(Refusal):
     )
 
 
+class ConferenceDayPast(Refusal):
+    words = "That time has passed. Please enter a conference day that is still to come."
+
+
+@dataclass(eq=False)
+class ConferenceDayUnread(Refusal):
+    example: str
+    words = "That is not a day of the calendar. Please write it like %(example)s."
+
+
 class NoDossierSent(Refusal):
     words = "This cluster has not sent its dossier of that year."
 

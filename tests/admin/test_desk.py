@@ -186,7 +186,7 @@ async def test_a_table_binds_a_new_cluster_and_is_only_offered_to_a_running_one(
     await admin.press("Dùng bảng này")
     await stage.later(seconds=5)
 
-    assert "số 7 Đã áp dụng Cụm thi đua số 10 Đã gửi" in admin.words
+    assert "số 7 Đã áp dụng Cụm thi đua số 10 Số người nhận: 1. Đã gửi" in admin.words
     assert [each.state for each in stage.rows(CriteriaSet)[-2:]] == ["adopted", "draft"]
     await head.tap("Xem bảng")
     await head.tap("Thông qua bản này")
@@ -232,7 +232,7 @@ async def test_the_administrator_sees_the_age_of_the_nightly_backup(admin):
 
 
 @pytest.mark.parametrize(
-    "path", ["/thong-bao", "/cum/none", "/cum/%00", f"{DOSSIER}{'9' * 30}", f"{DOSSIER}x/zip"]
+    "path", ["/cum/none", "/cum/%00", f"{DOSSIER}{'9' * 30}", f"{DOSSIER}x/zip"]
 )
 async def test_what_is_not_there_gets_a_sentence_and_the_way_back(admin, path):
     assert (await admin.open(path)).status_code == 422

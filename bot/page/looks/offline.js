@@ -3,17 +3,28 @@
 
 const CACHE = "offline-2";
 const NOTICE = "/look/offline.html";
+const ADMIN = "/quan-tri";
 const FILES = [NOTICE, "/look/page.css"];
 
 async function removeOldCaches() {
   for (const name of await caches.keys()) if (name !== CACHE) await caches.delete(name);
 }
 
+/** The administrator's pages are opened again where they are: "/" is the members' entry. */
+async function loadNotice(isAdmin) {
+  const notice = await caches.match(NOTICE);
+  if (!notice || !isAdmin) return notice;
+  return new Response((await notice.text()).replace('href="/"', 'href=""'), notice);
+}
+
 async function loadPage(request) {
-  const reply = await fetch(request).catch(() => Response.error());
+  const isAdmin = new URL(request.url).pathname.startsWith(ADMIN);
+  // Back to the answer of a form asks the cache, which never holds it. Its address has a page too.
+  const isBack = isAdmin && request.cache === "only-if-cached";
+  const reply = await (isBack ? fetch(request.url, { redirect: "manual" }) : fetch(request)).catch(() => Response.error());
   // A proxy answers so during a restart. The program's own error pages name an outcome.
   const isFromProxy = reply.status >= 502 && !reply.headers.has("X-Outcome");
-  return ((reply.type === "error" || isFromProxy) && (await caches.match(NOTICE))) || reply;
+  return ((reply.type === "error" || isFromProxy) && (await loadNotice(isAdmin))) || reply;
 }
 
 addEventListener("install", (event) => {

@@ -8,6 +8,7 @@ import { startNavigation } from "./navigation.js";
 import { startPush } from "./push.js";
 import { isPrivate, startScreen, talk } from "./screen.js";
 import { forgetOthers, person } from "./storage.js";
+import { startUnread } from "./unread.js";
 
 /** A link carries its code in the fragment, which reaches no server and no log. */
 function takeCodeFromLink() {
@@ -45,6 +46,7 @@ if (talk()) {
   startPush();
   startComposer();
   startCountdowns();
+  startUnread();
   startScreen();
   startLeftovers();
   startLiveUpdates();

@@ -9,6 +9,7 @@ import segno
 from handlers.documents.invitations import WaysIn
 from handlers.documents.paper.typesetting import Data, paper
 from handlers.i18n import translator
+from handlers.people.invitation_view import is_unnamed, name_invited
 from handlers.words import comrade, role_name
 from models.people.actions.inviting import Invited
 from models.people.rules.invitation import last_day
@@ -31,10 +32,12 @@ def invitation_slips(made: Sequence[Invited], ways: WaysIn, now: datetime) -> by
 def _slip(each: Invited, ways: WaysIn) -> Data:
     t = translator(each.locale)
     links = ways.links(each.code)
+    name = each.speaker.name
     address = ways.page.partition("://")[2]
     return {
         "place": each.place,
-        "name": comrade(each.speaker.name, t),
+        "name": name_invited(name, t) if is_unnamed(name) else comrade(name, t),
+        "purpose": t("Code for online self-scoring and voting"),
         "role": role_name(each.speaker.role, t),
         "code": each.code,
         "how": t(

@@ -14,6 +14,8 @@
 }
 
 #let words(slip) = {
+  text(size: 7.5pt, slip.purpose)
+  v(2mm, weak: true)
   text(size: 14pt, weight: "bold", slip.code)
   if slip.how != "" { v(2mm, weak: true); slip.how }
   v(2mm, weak: true)

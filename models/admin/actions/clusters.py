@@ -9,7 +9,7 @@ from typing import Any
 from sqlalchemy import delete, exists
 from sqlmodel import Session, SQLModel, col, select
 
-from models.admin.queries.clusters import has_history, list_references
+from models.admin.queries.clusters import find_namesake, find_year, has_history, list_references
 from models.admin.refusals import (
     ClusterHasHistory,
     ClusterNameTaken,
@@ -23,7 +23,7 @@ from models.admin.tables import Administration
 from models.people.actions.joining import revoke
 from models.people.actions.roster import take_roster
 from models.people.outbox import mark, wake
-from models.people.queries.members import member_units
+from models.people.queries.members import member_units, speakers
 from models.people.queries.ways import codes_out
 from models.people.rules.roster import read_roster
 from models.people.rules.roster_check import FEWEST_UNITS, MOST_UNITS
@@ -74,19 +74,26 @@ def create_cluster(session: Session, new: NewCluster, now: datetime) -> str:
     """
     _check_units(new.units)
     lock_administration(session)
-    clusters = session.exec(select(Cluster)).all()
-    for each in clusters:
-        if fold(each.name) == fold(new.name) and each.archived_at is None:
-            members = member_units(session, each.id or 0, local_date(now))
-            if [(x.name, "".join(x.offices)) for x in members] != [
-                (x.name, x.office) for x in new.units
-            ]:
-                raise ClusterNameTaken(each.name)
-            return each.code
-    code = _find_free_code(make_slug(new.name), {each.code for each in clusters})
+    if namesake := find_namesake(session, new.name):
+        if not _was_made_from(session, namesake, new, local_date(now)):
+            raise ClusterNameTaken(namesake.name)
+        return namesake.code
+    code = _find_free_code(make_slug(new.name), set(session.exec(select(Cluster.code))))
     taken = set(session.exec(select(Unit.code)))
     take_roster(session, read_roster(_build_roster(new, code, taken)), now)
     return code
+
+
+def _was_made_from(session: Session, cluster: Cluster, new: NewCluster, today: date) -> bool:
+    """Whether the cluster holds all that the form says, so that the form has only come twice."""
+    cluster_id = cluster.id or 0
+    people = {each.unit_id: each.name for each in speakers(session, cluster_id, today)}
+    units = [
+        ListedUnit(each.name, each.short_name, people.get(each.unit_id, ""), "".join(each.offices))
+        for each in member_units(session, cluster_id, today)
+    ]
+    year = find_year(session, cluster_id, today)
+    return new == NewCluster(cluster.name, cluster.council, year, units, new.locale)
 
 
 def _check_units(units: Sequence[ListedUnit]) -> None:

@@ -4,7 +4,8 @@ Until somebody of the head's unit has joined, a table or a date takes effect at 
 the cluster decides for itself, and its head gets an offer.
 """
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
 from datetime import date, datetime
 from enum import Enum, auto
 from typing import Any
@@ -19,6 +20,7 @@ from models.criteria.tables import SetState
 from models.people.access import Actor, Seat
 from models.people.outbox import mark, owe_by_day
 from models.people.queries.members import joined_people, member_units, office_people
+from models.people.queries.reach import awake
 from models.people.tables import Office, Role
 from models.scoring.tables import PeriodCode
 from models.shared.audit import note
@@ -30,16 +32,33 @@ class Outcome(Enum):
     """What came of it in one cluster."""
 
     APPLIED = auto()
-    SENT = auto()
     NOBODY = auto()
     """Nobody is there who could be written to."""
     KNOWN = auto()
     """The cluster has adopted this very table before."""
 
 
+@dataclass(frozen=True, slots=True)
+class Delivery:
+    """A message to so many `people`. `delayed`: when each who is in quiet hours will get it."""
+
+    people: int
+    delayed: tuple[datetime, ...]
+
+
+Result = Outcome | Delivery
+
+
+def _describe_delivery(session: Session, people: Sequence[int], now: datetime) -> Result:
+    moments = awake(session, people, now).values()
+    if not moments:
+        return Outcome.NOBODY
+    return Delivery(len(moments), tuple(at for at in moments if at > now))
+
+
 def offer_criteria(
     session: Session, cluster_id: int, data: Mapping[str, Any], now: datetime
-) -> Outcome:
+) -> Result:
     """Add a table (one without faults) as a draft; adopt it, or tell the head of it."""
     by = lock_administration(session)
     row = add_version(session, cluster_id, data, now)
@@ -51,12 +70,12 @@ def offer_criteria(
         return Outcome.APPLIED
     heads = office_people(session, cluster_id, local_date(now))
     owe_by_day(session, now, "criteria-offered", str(row.id), heads, set=row.id)
-    return Outcome.SENT if heads else Outcome.NOBODY
+    return _describe_delivery(session, heads, now)
 
 
 def offer_conference(
     session: Session, cluster_id: int, code: PeriodCode, at: datetime, now: datetime
-) -> Outcome:
+) -> Result:
     """Adopt the usual deadlines before a conference `at` that moment, or suggest it to the head.
 
     Refuses: ConferenceOfOtherYear, and what `adopt_schedule` refuses.
@@ -75,14 +94,14 @@ def offer_conference(
     key = f"{cluster_id}:{at:%y%m%d%H%M}"
     facts = {"cluster": cluster_id, "code": code.value, "at": at.isoformat()}
     owe_by_day(session, now, "conference-offered", key, heads, **facts)
-    return Outcome.SENT if heads else Outcome.NOBODY
+    return _describe_delivery(session, heads, now)
 
 
-def send_notice(session: Session, cluster_id: int, text: str, key: str, now: datetime) -> Outcome:
+def send_notice(session: Session, cluster_id: int, text: str, key: str, now: datetime) -> Result:
     """Write to everybody who has joined; with one `key`, once to a person in several clusters."""
     by = lock_administration(session)
     people = joined_people(session, cluster_id, local_date(now))
     if owe_by_day(session, now, "standing-notice", key, people, text=text):
         thing = f"cluster:{cluster_id}"
         note(session, now, "notice sent", thing, cluster_id=cluster_id, person_id=by, new=text)
-    return Outcome.SENT if people else Outcome.NOBODY
+    return _describe_delivery(session, people, now)

@@ -15,6 +15,7 @@ from models.people.queries.members import MemberUnit, Speaker, member_units, spe
 from models.people.queries.ways import codes_out
 from models.people.tables import Cluster, EmulationYear, Mandate, Office, has_account
 from models.shared.days import local_date
+from models.shared.text import fold
 from models.year.queries.calendar import year_at_hand
 from models.year.queries.schedule import choose_conference, load_schedules
 from models.year.rules.meeting import review_year
@@ -69,6 +70,12 @@ def require_cluster(session: Session, code: str, *, archived_too: bool = False) 
     if cluster is None or (cluster.archived_at and not archived_too):
         raise NoSuchCluster
     return cluster
+
+
+def find_namesake(session: Session, name: str) -> Cluster | None:
+    """Return the cluster in use that has this name, whatever its case and diacritics."""
+    clusters = session.exec(select(Cluster).filter_by(archived_at=None)).all()
+    return next((each for each in clusters if fold(each.name) == fold(name)), None)
 
 
 def find_year(session: Session, cluster_id: int, today: date) -> int:

@@ -11,6 +11,7 @@ from models.admin.queries.dossiers import SentDossier, load_dossiers
 from models.criteria.tables import CriteriaSet, SetState
 from models.people.tables import (
     Cluster,
+    ClusterKind,
     EmulationYear,
     Mandate,
     Office,
@@ -51,6 +52,7 @@ class DeskRow:
     period: PeriodProgress | None
     conference_at: datetime | None
     dossier: SentDossier | None
+    kind: ClusterKind
 
 
 def list_years(session: Session, today: date) -> tuple[list[int], int]:
@@ -85,6 +87,7 @@ def load_desk(session: Session, year: int, now: datetime) -> list[DeskRow]:
             periods.get(each.id or 0),
             choose_conference(schedules, each.id or 0, year, now),
             dossiers.get(each.id or 0),
+            each.kind,
         )
         for each in sorted(clusters, key=lambda each: sort_key(each.name))
     ]
