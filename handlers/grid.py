@@ -111,12 +111,26 @@ class Edit:
     """The person stands by a value that looked like a slip."""
 
 
+@dataclass(frozen=True, slots=True)
+class Correction:
+    """What a doubtful cell was probably meant to hold; one press saves it."""
+
+    cell: str
+    value: str
+    label: str
+
+
 class NotSavedError(Exception):
     """An edit is rolled back. After a doubt or a conflict the person may insist on it."""
 
-    def __init__(self, why: str, kind: Literal["refused", "doubt", "conflict"] = "refused") -> None:
+    def __init__(
+        self,
+        why: str,
+        kind: Literal["refused", "doubt", "conflict"] = "refused",
+        correction: Correction | None = None,
+    ) -> None:
         super().__init__(kind)
-        self.why, self.kind = plain(why, len(why)), kind
+        self.why, self.kind, self.correction = plain(why, len(why)), kind, correction
 
 
 class Grid(ABC):

@@ -106,6 +106,8 @@ class Layout:
     """The hint in the page's composer."""
     ends_at: datetime | None = None
     """The page counts down to it during the last hour."""
+    file_hint: str = ""
+    """The page says with this where a chosen file will go, before it is sent."""
 
     def to_text(self) -> Markup:
         """Return the screen as a chat message; the question comes last, next to the buttons."""

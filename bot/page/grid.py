@@ -6,7 +6,7 @@ of a pasted column saved, and `Grid.save` makes a repeated request harmless.
 
 import asyncio
 from collections.abc import Callable, Collection, Mapping, Sequence
-from dataclasses import replace
+from dataclasses import asdict, replace
 from functools import partial
 
 from starlette.datastructures import FormData, UploadFile
@@ -210,6 +210,11 @@ def _describe_frame(turn: Turn, route: str) -> dict[str, object]:
     }
 
 
+def _describe_fault(fault: NotSavedError) -> dict[str, object]:
+    offered = {"correction": asdict(fault.correction)} if fault.correction else {}
+    return {"why": fault.why, "kind": fault.kind, **offered}
+
+
 def _send_patch(snapshots: Sequence[Snapshot], faults: Faults, t: Translator) -> Response:
     grid = replace(snapshots[-1], rows=[row for each in snapshots for row in each.rows])
     patch = {
@@ -218,6 +223,6 @@ def _send_patch(snapshots: Sequence[Snapshot], faults: Faults, t: Translator) ->
         "subtotals": grid.summary.subtotals,
         "revisions": [(each.previous_revision, each.revision) for each in snapshots],
         "replaced": {name: old for each in snapshots for name, old in each.replaced.items()},
-        "faults": {key: {"why": each.why, "kind": each.kind} for key, each in faults.items()},
+        "faults": {key: _describe_fault(each) for key, each in faults.items()},
     }
     return JSONResponse(patch, 422 if faults else 200)

@@ -20,6 +20,7 @@ from models.people.queries.members import speakers
 from models.people.tables import Office, Role
 from models.scoring.access import period_for
 from models.scoring.queries.board import Standing, board
+from models.scoring.queries.period import accepted_until
 from models.scoring.queries.sheet import SheetStatus, my_sheet
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import SheetState
@@ -44,6 +45,27 @@ def _tell_deadline(facts: Facts) -> Answer:
     if status is None:
         return sentence, button(t("Progress board"), "board.show", period.id)
     return lines(sentence, _describe_sheet(status, t)), _lead_to_sheet(status, t)
+
+
+def _tell_lateness(facts: Facts) -> Answer:
+    """Add to the deadline until when a late sheet is accepted, and what it costs."""
+    t, status, period = facts.turn.t, facts.status, facts.latest
+    deadline, way = _tell_deadline(facts)
+    if period is None or period.stage is not Stage.SCORING:
+        return deadline, way
+    due_at = status.due_at if status else period.due_at
+    closes_at = accepted_until(due_at, period.grace_days, period.late_until)
+    if closes_at <= due_at:
+        return lines(deadline, t("A late sheet is accepted only if more time is given.")), way
+    cost = t("No points are deducted for lateness.")
+    if period.late_per_day and period.late_cap:
+        cost = t(
+            "Each day late costs %(points)s points, at most %(most)s.",
+            points=t.points(period.late_per_day),
+            most=t.points(period.late_cap),
+        )
+    accepted = t("A late sheet is accepted until %(when)s.", when=t.moment(closes_at))
+    return lines(deadline, accepted, cost), way
 
 
 def _tell_next_due(facts: Facts) -> Answer:
@@ -256,6 +278,7 @@ def _name_some(names: Sequence[str], t: Translator) -> str:
 
 _QUESTIONS: dict[str, Callable[[Facts], Answer]] = {
     "deadline": _tell_deadline,
+    "lateness": _tell_lateness,
     "status": _tell_status,
     "missing": _tell_missing,
     "evidence": _tell_of_evidence,

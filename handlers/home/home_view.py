@@ -18,10 +18,11 @@ from handlers.home.unit_tasks import (
     make_board_task,
 )
 from handlers.i18n import Translator
-from handlers.layout import Details, Layout
+from handlers.layout import Details, Layout, Status
 from handlers.paging import MENU_LIMIT
 from handlers.screen import Button, Rows, Screen, button, compose, grid
 from models.scoring.rules.stages import Stage
+from models.scoring.tables import SheetState
 
 SEATS_LISTED = 2
 
@@ -37,6 +38,9 @@ def draw_home(here: Situation, seats: Mapping[int, str]) -> Screen:
     links, menus, elsewhere = _list_links(here, first), _list_menus(here), offer_seats(seats, t)
     room = min(2 if here.is_head or news else 1, MENU_LIMIT - len(menus) - len(elsewhere))
     listed = [each for each in others if each.action.to not in {link.to for link in links}][:room]
+    if _is_submitted(here) and not any(x.action.to.startswith("sheet.") for x in (first, *listed)):
+        badge = Status(t("Handed in"), "good")
+        menus = [replace(x, badge=badge) if x.to.startswith("menu.scoring") else x for x in menus]
     place = ("" if here.turn.by_page else cluster, here.unit_name)
     layout = replace(
         first.layout,
@@ -91,6 +95,14 @@ def _list_links(here: Situation, first: Task) -> list[Button]:
             button(here.t("Criteria table"), "criteria.show", here.cluster_id, glance.period.year)
         )
     return links
+
+
+def _is_submitted(here: Situation) -> bool:
+    """Whether the unit itself has handed in its sheet of a period that is still running."""
+    period, sheet = here.period, here.sheet
+    if not (period and sheet and period.stage.is_running):
+        return False
+    return sheet.state == SheetState.SUBMITTED and not here.proxy
 
 
 def _list_menus(here: Situation) -> list[Button]:

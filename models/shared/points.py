@@ -31,6 +31,7 @@ _FULL_WIDTH = str.maketrans("０１２３４５６７８９，．", "0123456789,
 _SPACE = "[ \u00a0\u2009\u202f]"
 _WRITTEN = re.compile(r"([0-9]+)(?:[.,]([0-9]+))?")
 _MAYBE_THOUSANDS = re.compile(r"([1-9][0-9]{0,2})[.,]([0-9]{3})")
+_HUNDREDS = re.compile(r"[1-9][0-9]{2}(?:,[0-9]{1,2})?")
 _GROUPS = r"[1-9][0-9]{0,2}"
 _GROUPED = re.compile(
     rf"{_GROUPS}(?:(?P<space>{_SPACE})[0-9]{{3}}(?:(?P=space)[0-9]{{3}})*(?:[.,][0-9]+)?"
@@ -69,8 +70,9 @@ def parse_decimal(text: str, beside: str = "") -> Decimal:
 
     Thousands are read however they are grouped ("1.250,75", "1,250.75", "1 250,75", "1.250.000").
     "1.250" could be two numbers and is asked, unless what stands `beside` it says which separator
-    groups: in "1.250,75/1.200" the point does. ASCII and full-width digits only; at most twenty
-    characters.
+    groups: in "1.250,75/1.200" the point does. It does in "1.250/1.200" too, whose ratio is the
+    same either way, and in "1.250/950", as the screens write it. ASCII and full-width digits only;
+    at most twenty characters.
 
     Raises NotANumber, AmbiguousNumber (one of them), NegativeNumber, TooManyDecimals (0,125;
     12,3456), NumberTooLarge.
@@ -80,7 +82,7 @@ def parse_decimal(text: str, beside: str = "") -> Decimal:
         raise NegativeNumber(shown(text))
     if len(text) > TYPED_LIMIT:
         raise NotANumber(shown(text))
-    digits = ungrouped(digits, _grouping(beside))
+    digits = ungrouped(digits, _grouping(beside, digits))
     written = _WRITTEN.fullmatch(digits)
     if not written:
         raise NotANumber(shown(text))
@@ -97,9 +99,14 @@ def parse_points(text: str) -> Decimal:
     return parse_decimal(said[: unit.start()] if unit and unit.start() else text)
 
 
-def _grouping(text: str) -> str:
-    """The separator that groups thousands in `text`, where that is certain."""
-    found = _GROUPED.fullmatch(text.strip().translate(_FULL_WIDTH))
+def _grouping(text: str, number: str) -> str:
+    """The separator that groups thousands in `number`, as far as `text` beside it tells."""
+    digits = text.strip().translate(_FULL_WIDTH)
+    if two := _MAYBE_THOUSANDS.fullmatch(digits):
+        return digits[two.end(1)]
+    if _HUNDREDS.fullmatch(digits) and number.startswith(("1.", "2.")):  # of like magnitude
+        return "."
+    found = _GROUPED.fullmatch(digits)
     return (found["mark"] or "") if found else ""
 
 

@@ -1,14 +1,18 @@
 """Typed requests in a chat and on the page: answers, offers, side questions, the head."""
 
 from datetime import date
+from decimal import Decimal
 
 import pytest
 from sqlalchemy import update
 
+from handlers.asking.facts import Facts
+from handlers.asking.request import read_request
 from models.people.tables import Inquiry, Mandate, Person, Role, WrongCode
 from models.personal import forget
-from models.scoring.tables import Sheet, SheetState
+from models.scoring.tables import Period, Sheet, SheetState
 from models.shared.post import Card, Letter
+from tests.asking.turns import with_turn
 from tests.bells.test_zalo_chat import answered, at_first_item
 from tests.scoring.test_sheet import at_item, entries
 from tests.scoring.way import Way
@@ -45,6 +49,41 @@ async def test_questions_get_the_answer_itself(stage):
         await phone.send(typed)
 
         assert expected in phone.card, typed
+
+
+async def test_everyday_wordings_are_understood_at_once(stage):
+    phone = await at_home(stage)
+    expected = {
+        "nop muon 2 ngay co bi tru diem khong": ("lateness",),
+        "toi con phai nop giay to gi nua khong": ("tasks",),
+        "ai còn nợ bảng điểm": ("late",),
+        "tôi sẽ có mặt": ("attend",),
+        "ai trúng cụm trưởng": ("vote_results",),
+        "chả hiểu gì cả": ("help",),
+        "xin nộp muộn": ("more_time",),
+        "tôi có mặt rồi": ("roll_call",),
+    }
+
+    def read_all(turn):
+        return {text: read_request(Facts(turn), text).intents for text in expected}
+
+    assert with_turn(stage, phone, read_all) == expected
+
+
+@pytest.mark.parametrize(
+    ("grace_days", "per_day", "said"),
+    [(0, 2, "khi được gia hạn"), (3, 2, "bị trừ 2 điểm, tối đa 10"), (3, 0, "không bị trừ")],
+)
+async def test_lateness_is_answered_with_the_deadline_and_its_cost(
+    stage, grace_days, per_day, said
+):
+    phone = await at_home(stage)
+    terms = {"grace_days": grace_days, "late_per_day": Decimal(per_day), "late_cap": Decimal(10)}
+    stage.do(lambda session: session.execute(update(Period).values(terms)).close())
+    await phone.send("nop muon 2 ngay co bi tru diem khong")
+
+    assert "23:59 thứ Hai 23/11" in phone.card
+    assert said in phone.card
 
 
 async def test_points_of_others_are_told_only_to_who_may_see_them(either_stage):

@@ -19,7 +19,7 @@ def test_the_sheets_paper_has_every_item_its_answer_and_the_receipt():
     for state in view.items.values():
         assert state.item.name_vi in text
     assert "Hoàn thành tốt nhiệm vụ" in text
-    assert "tính sau hạn nộp" in text
+    assert "chờ so toàn cụm" in text
     assert f"TỔNG ĐIỂM {VI.points2(view.points)}" in text
 
 

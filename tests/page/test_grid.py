@@ -82,10 +82,21 @@ async def test_a_refused_cell_leaves_the_rest_of_a_column_saved(office):
 async def test_an_implausible_value_is_read_back_and_saved_only_when_confirmed(office):
     grid = await office.open()
 
-    assert await grid.save(FIRST, result="950") == {"why": "950% hay 95%?", "kind": "doubt"}
+    assert await grid.save(FIRST, result="950") == {
+        "why": "950% hay 95%?",
+        "kind": "doubt",
+        "correction": {"cell": "result", "value": "95", "label": "Lưu 95%"},
+    }
     assert office.read_entries() == {}
     assert await grid.save(FIRST, result="950", sure=True) is None
     assert (await grid.load()).value(FIRST) == "950"
+
+
+async def test_a_text_that_is_no_level_is_refused_with_what_works_in_a_list(office):
+    grid = await office.open()
+
+    assert "chọn trong danh sách" in (await grid.save("I.3.2", result="92%"))["why"]
+    assert await grid.save("I.3.2", result="2") is None
 
 
 async def test_a_colleagues_value_is_not_overwritten_unseen(either_stage):

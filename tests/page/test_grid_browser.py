@@ -113,11 +113,29 @@ async def test_a_slip_is_read_back_and_stops_the_hand_in_until_it_is_settled(sta
     await page.reload()
     await page.get_by_role("button", name="Kiểm tra và nộp").click()
     await expect(cell(page, FIRST)).to_be_focused()
+    await expect(page.locator("#held")).to_be_visible()
     assert read_answers(stage) == {}
 
     await page.get_by_role("button", name="Vẫn lưu").click()
     await expect_saved(page, "100")
+    await expect(page.locator("#held")).to_be_hidden()
     assert read_answers(stage) == {FIRST: (950, 1)}
+
+
+async def test_the_likely_value_is_saved_by_one_press_and_no_number_is_cut(stage, page):
+    await enter(page, FIRST, "950")
+    await page.get_by_role("button", name="Lưu 95%").click()
+    await expect_saved(page, "95")
+    assert read_answers(stage) == {FIRST: (95, 1)}
+
+    await enter(page, THIRD, "95,2")
+    subtotal = row(page, "I").locator("[data-subtotal]")
+    await expect(subtotal).to_have_text("161,64")
+    assert await subtotal.evaluate("(each) => each.getClientRects().length") == 1
+
+    await cell(page, "I.2.3", "count0").focus()
+    await page.evaluate(PASTE, "1\n0")
+    await expect(page.locator("#paste table")).to_contain_text("(tối đa −15)")
 
 
 async def test_handing_in_takes_the_cell_that_is_still_being_typed(stage, way, page):

@@ -8,7 +8,7 @@ from models.criteria.rules.answers import Answer
 from tests.page.tour import PC, UNIT, open_tour
 from tests.scoring.way import Way
 from tests.stage import EVERYBODY
-from tests.year.meetings import HEAD
+from tests.year.meetings import HEAD, Gathering
 
 FIND_HIDDEN = """(all) => all.filter((each) => {
   const box = each.getBoundingClientRect();
@@ -22,7 +22,7 @@ def by_page():
     return EVERYBODY
 
 
-async def test_each_question_is_seen_with_all_its_choices_without_scrolling(stage):
+async def test_each_question_is_seen_with_all_its_choices_without_scrolling(stage, monkeypatch):
     await stage.joins(UNIT)
     sheet_id = Way(stage).sheet_of(UNIT)
     async with open_tour(stage) as tour:
@@ -41,7 +41,26 @@ async def test_each_question_is_seen_with_all_its_choices_without_scrolling(stag
                 await tour.answer("120/100")
 
         assert "32/32 mục" in await tour.page.inner_text("#card")
-        assert any("(triệu đồng)" in each for each in questions)
+        assert any("(triệu đồng)? Nhập cả hai số" in each for each in questions)
+
+        submit = "#card [value^='sheet.submit']"
+        papers = tour.page.locator("#card .current").get_by_text("gửi kèm:")
+        assert await papers.count() == 1
+        assert await papers.or_(tour.page.locator(submit)).evaluate_all(FIND_HIDDEN) == []
+
+        await tour.press(submit)
+        assert "Chưa gửi kèm" in await papers.inner_text()
+        assert await papers.evaluate_all(FIND_HIDDEN) == []
+
+        Gathering(stage)
+        await tour.open("home.show")
+        badges = tour.page.locator("#card button:has(.status:text-is('Đã nộp'))")
+        assert "Xem bảng đã nộp" in await badges.inner_text()
+
+        monkeypatch.setattr("handlers.home.home_view.MENU_LIMIT", 4)  # no room for that line
+        await tour.open(f"sheet.show:{sheet_id}")
+        await tour.open("home.show")
+        assert "Chấm điểm" in await badges.inner_text()
 
 
 async def test_all_eight_units_of_the_score_table_are_seen_on_a_pc(stage):

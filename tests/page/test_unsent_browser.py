@@ -163,6 +163,7 @@ async def test_photos_with_text_survive_a_full_disk_and_a_reload(stage, page, mo
         patch.setattr(stage.page.came, "put", fail)
         await page.locator("[type=file]").set_input_files(photos[::-1])
         await expect(note(page, "chosen")).to_contain_text("large.jpeg, small.jpg")
+        await expect(note(page, "chosen")).to_contain_text(f"Minh chứng cho {FIRST}: Mức hoàn")
         await say(page, "92")
         await expect(note(page, "waiting")).to_have_count(2)
         await page.reload()
@@ -201,3 +202,12 @@ async def test_the_next_answer_may_be_begun_before_its_question_appears(stage, p
 
     await expect(page.locator("#pending")).to_be_empty()
     assert list(read_answers(stage).values()) == [(92, 1), (85, 1)]
+
+
+async def test_the_message_box_grows_to_four_lines_and_shrinks_again(page):
+    field, heights = page.locator("#text"), []
+    for count in (0, 2, 4, 9, 0):
+        await field.fill("\n".join("a" * count))
+        heights.append((await field.bounding_box())["height"])
+
+    assert heights[4] == heights[0] < heights[1] < heights[2] == pytest.approx(heights[3], abs=1)

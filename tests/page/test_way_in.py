@@ -469,3 +469,17 @@ async def test_inside_zalo_a_secret_ballot_says_who_could_read_it(stage, url):
     voter.answer = await voter.wire.post("/may", data={"do": "code"})
 
     assert "mở bằng trình duyệt" in voter.answer.text
+
+
+async def test_the_entry_tells_a_signed_in_browser_so_and_leads_on(stage, url):
+    visitor = Visitor(stage, url)
+    await visitor.look("/vao")
+    assert visitor.tree.findtext(".//h1") == "Đề nghị nhập mã"
+
+    await visitor.joins("Hải quan")
+    await visitor.look("/vao")
+    assert visitor.tree.findtext(".//h1") == "Đồng chí đã đăng nhập"
+    assert [each.get("href") for each in visitor.tree.find_class("primary")] == ["/"]
+
+    await visitor.look("/may")
+    assert "Trình duyệt khác" not in visitor.answer.text

@@ -11,6 +11,7 @@ from models.criteria.tables import CriteriaSet, SetState
 from models.people.tables import Role
 from models.scoring.tables import Sheet, SheetState, Submission
 from tests.databases import CLUSTER
+from tests.sample_files import pdf
 from tests.scoring.test_sheet import at_item, entries, go_to, sheet_of
 
 SUBMIT = "📤 Vẫn nộp"
@@ -98,6 +99,35 @@ async def test_the_papers_that_go_with_the_sheet_are_named_before_and_after(stag
     await phone.tap(SUBMIT)
 
     assert any(papers in text for text in phone.texts if "Mã tiếp nhận" in text)
+
+
+async def test_the_receipt_names_the_required_papers_until_a_file_is_attached(stage):
+    phone = await submits(stage)
+
+    assert "Chưa gửi kèm: Báo cáo kết quả công tác kỳ chấm điểm; Bảng tự chấm" in phone.card
+
+    await presses(phone, f"sheet.show:{sheet_of(phone)}")
+
+    assert "Chưa gửi kèm" in phone.card
+    assert "Tải dạng khác" in phone.buttons
+
+    await phone.tap("Gửi bản đã ký")
+    await phone.send_file("da-ky.pdf", pdf())
+    await presses(phone, f"sheet.show:{sheet_of(phone)}")
+
+    assert "Mã tiếp nhận" in phone.card
+    assert "Chưa gửi kèm" not in phone.card
+
+
+@pytest.mark.parametrize(("meant", "is_named"), [("950%", True), ("95%", False)])
+async def test_the_check_names_an_answer_that_is_still_implausible(stage, meant, is_named):
+    phone = await at_item(stage, 1)
+    await phone.send("950")
+    await phone.tap(meant)
+    await to_check(phone)
+
+    assert ("Số liệu bất thường: I.1.1 (950%)" in phone.card) is is_named
+    assert ("Xem lại I.1.1" in phone.buttons) is is_named
 
 
 async def test_a_stranger_to_the_unit_gets_no_receipt_and_may_not_submit(stage):

@@ -33,7 +33,7 @@ async def at_desk(stage, phone):
     """The workbook, fetched from the sheet's front page and opened."""
     await phone.send("/start")
     await phone.tap("tự chấm điểm")
-    await phone.tap("Tải về")
+    await phone.tap("Tải dạng khác" if "Mã tiếp nhận" in phone.card else "Tải về")
     await phone.tap("Bản Excel")
     return Desk(phone.files[-1][1], view_on(stage, phone))
 

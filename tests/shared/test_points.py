@@ -112,6 +112,14 @@ def test_what_has_two_meanings_is_asked_with_both():
     assert parse_decimal("1.200", "1.250,75") == 1200
 
 
+@pytest.mark.parametrize(
+    ("text", "beside"), [("1.250", "1,200"), ("1.250", "0"), ("1.250", "2"), ("99.125", "100")]
+)
+def test_a_neighbour_that_leaves_both_meanings_open_settles_nothing(text, beside):
+    with pytest.raises(AmbiguousNumber):
+        parse_decimal(text, beside)
+
+
 @pytest.mark.parametrize("text", ["8 điểm", "8đ", "8 points", "8"])
 def test_points_may_say_that_they_are_points(text):
     assert parse_points(text) == 8

@@ -8,6 +8,7 @@ import { findFields, hasMouse, questionOf, talk } from "./screen.js";
 import { warnBeforeLeaving } from "./storage.js";
 
 const IME_KEY_CODE = 229;
+const MAX_LINES = 4;
 /** Files that wait for "Send", by the question for which they were chosen. */
 const chosen = new Map();
 
@@ -22,6 +23,17 @@ function takeFiles(question) {
   return files;
 }
 
+/** Let the message box grow with its text. Its `rows` stay, as they tell what Enter does. */
+function fitMessageBox() {
+  const field = document.getElementById("text");
+  if (!field) return;
+  field.style.height = "";
+  if (!field.value || field.scrollHeight <= field.clientHeight) return;
+  const { lineHeight, paddingTop } = getComputedStyle(field);
+  const tallest = MAX_LINES * parseFloat(lineHeight) + 2 * parseFloat(paddingTop);
+  field.style.height = `${Math.min(field.scrollHeight, tallest) + field.offsetHeight - field.clientHeight}px`;
+}
+
 function send(form) {
   const message = readMessage(form);
   const [first, ...others] = form.id === "composer" ? takeFiles(questionOf()) : [];
@@ -30,9 +42,10 @@ function send(form) {
   for (const file of others) sendMessage(withoutText(message), file);
   findFields(form).forEach(dropDraft);
   if (form.elements.text) Object.assign(form.elements.text, { value: "", defaultValue: "" });
+  fitMessageBox();
 }
 
-function chooseFiles(input, message) {
+function chooseFiles(input, message, hint) {
   const { question } = message.meta;
   const files = [...takeFiles(question), ...input.files];
   input.value = "";
@@ -44,6 +57,7 @@ function chooseFiles(input, message) {
   };
   showNote(`files ${question}`, "chosen", {
     text: files.map((file) => file.name).join(", "),
+    detail: hint,
     actions: { send: sendFiles, discard: () => takeFiles(question) },
   });
 }
@@ -63,12 +77,14 @@ function noteUnsentText() {
 }
 
 function onShown() {
+  fitMessageBox();
   removeNote(`draft ${questionOf()}`);
   const input = document.querySelector('#composer [type="file"]');
   if (!input) return;
   // On the input itself, since a live update may detach it while the picker is open.
   const message = readMessage(input.form);
-  input.onchange = () => chooseFiles(input, message);
+  const { fileHint } = talk().dataset;
+  input.onchange = () => chooseFiles(input, message, fileHint);
 }
 
 function onKeyDown(event) {
@@ -97,6 +113,7 @@ function takeOffer(event) {
 
 export function startComposer() {
   document.addEventListener("keydown", onKeyDown);
+  document.addEventListener("input", ({ target }) => target.id === "text" && fitMessageBox());
   document.addEventListener("submit", onSubmit);
   document.addEventListener("click", takeOffer);
   document.addEventListener("page:leaving", noteUnsentText);

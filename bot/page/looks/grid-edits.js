@@ -127,6 +127,13 @@ function insist(key, { kind }) {
   send();
 }
 
+function correct(key, { cell, value }) {
+  const field = dom.findField(`v.${key}.${cell}`);
+  dom.showValue(field, value);
+  record(field, true);
+  send();
+}
+
 function paintRow(key, fault) {
   const row = dom.rows.get(key);
   const id = `fault-${key}`;
@@ -138,10 +145,11 @@ function paintRow(key, fault) {
   }
   const shown = document.getElementById(id);
   const text = fault && `${words.notSaved} ${fault.why} `;
-  if (shown?.firstChild.data === text) return;
+  if (shown?.firstChild.data === text && shown.correction === fault.correction) return;
   shown?.remove();
   if (!fault) return;
-  const note = dom.make("div", { id, className: "fault" }, text);
+  const note = dom.make("div", { id, className: "fault", correction: fault.correction }, text);
+  if (fault.correction) note.append(dom.makeButton(fault.correction.label, () => correct(key, fault.correction)));
   if (["doubt", "conflict", "unfinished", "failed"].includes(fault.kind)) note.append(dom.makeButton(words.insist, () => insist(key, fault)));
   if (fault.kind !== "waiting") note.append(dom.makeButton(words.discard, () => discard(fields.map((field) => field.name))));
   row.querySelector(".name").append(note);
@@ -163,6 +171,7 @@ export function paint() {
   for (const key of new Set([...marked, ...faults.keys()])) paintRow(key, faults.get(key));
   marked = new Set(faults.keys());
   const unsaved = faults.size + stranded.children.length + dom.main.querySelectorAll(".upload.fault").length;
+  if (!unsaved) document.getElementById("held").hidden = true;
   const status = document.getElementById("saving");
   status.className = unsaved ? "bad" : "";
   if (unsaved) status.textContent = words.unsaved.replace("{}", unsaved);

@@ -56,7 +56,7 @@ function findChoice(field, text) {
 }
 
 function drawPair({ value, place }) {
-  const label = place ? `${place.code ?? ""} ${place.name.slice(0, 60)}` : "–";
+  const label = place ? `${place.code ?? ""} ${place.name}` : "–";
   const shown = findChoice(place?.field, value)?.text ?? value;
   const cell = place?.field ? make("b", {}, shown) : make("span", { className: "fault" }, `${value}: ${words.skipped}`);
   return make("tr", {}, make("td", {}, label), make("td", { className: "number" }, cell));

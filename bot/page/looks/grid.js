@@ -44,6 +44,7 @@ async function leave(button) {
   } while (edits.isSending() && !edits.isWaiting());
   main.removeAttribute("aria-busy");
   if (button.matches(".primary") && (edits.hasUnsaved() || hasUnsentFiles())) {
+    document.getElementById("held").hidden = false;
     (form.querySelector('[aria-invalid="true"]') ?? main.querySelector(".fault button"))?.focus();
   } else {
     // The replies may have redrawn the button with another address.

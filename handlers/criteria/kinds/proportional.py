@@ -52,7 +52,7 @@ class ProportionalView(MeasuredView):
     def question(self, state: ItemState, t: Translator) -> Markup:
         goal, item = goal_of(state), state.item
         if goal is None:
-            return t("What were result and target%(unit)s?", unit=name_unit(item))
+            return t("Result and target%(unit)s? Type both numbers.", unit=name_unit(item))
         if item.unit == PERCENT:
             return t("How many per cent were reached?")
         return t("What was the result%(unit)s?", unit=name_unit(item))

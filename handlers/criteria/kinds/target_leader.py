@@ -34,7 +34,7 @@ class TargetLeaderView(MeasuredView):
     def question(self, state: ItemState, t: Translator) -> Markup:
         if state.target:
             return t("What was the result%(unit)s?", unit=name_unit(state.item))
-        return t("What were result and target%(unit)s?", unit=name_unit(state.item))
+        return t("Result and target%(unit)s? Type both numbers.", unit=name_unit(state.item))
 
     def hint(self, state: ItemState, t: Translator) -> Markup:
         return t("For example 120") if state.target else t("For example 120/100")

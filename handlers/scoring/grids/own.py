@@ -6,7 +6,7 @@ from functools import cached_property
 
 from handlers.criteria.kinds.view import goal_of, unit_sign
 from handlers.documents.sheetbook.layout import sheet_stamp
-from handlers.grid import Cell, Column, Detail, Edit, NotSavedError, Row, Summary
+from handlers.grid import Cell, Column, Correction, Detail, Edit, NotSavedError, Row, Summary
 from handlers.layout import Figure, Status
 from handlers.scoring.grids.base import SheetGrid, make_key
 from handlers.scoring.grids.cells import join_cells, make_cells
@@ -14,11 +14,12 @@ from handlers.scoring.sheets.evidence import given
 from handlers.scoring.sheets.item_view import answer_words, asked_line, terms, violation_line
 from handlers.scoring.sheets.question_view import describe_doubt
 from handlers.scoring.sheets.submission_view import approval_lines, late_line
-from handlers.screen import button, lines
+from handlers.screen import button, lines, plain
 from handlers.turn import Upload
 from handlers.words import period_of, quote
+from models.criteria.refusals import UnknownLevel, YesOrNoNeeded
 from models.criteria.rules.answers import PERCENT
-from models.criteria.rules.plausibility import find_doubt
+from models.criteria.rules.plausibility import find_doubt, replace_result
 from models.criteria.rules.table import CriteriaTable, Item
 from models.scoring import access
 from models.scoring.actions import evidence
@@ -166,7 +167,10 @@ class OwnGrid(SheetGrid):
             if typed := join_cells(state.item, values):
                 if "result" in edit.values and not edit.confirmed:
                     self._check_plausible(state, values["result"])
-                act.answer(*sheet, str(state.number), typed, None, turn.now)
+                try:
+                    act.answer(*sheet, str(state.number), typed, None, turn.now)
+                except (UnknownLevel, YesOrNoNeeded) as refusal:  # worded for buttons and typing
+                    raise NotSavedError(self.t("Open the cell's list and choose.")) from refusal
             elif any(answered):
                 raise NotSavedError(self.t("Enter the result too."))
             else:
@@ -183,7 +187,10 @@ class OwnGrid(SheetGrid):
             if doubt.likely is None:
                 raise NotSavedError(t("Is “%(read)s” meant?", read=read), "doubt")
             likely = t.points(doubt.likely) + unit_sign(item)
-            raise NotSavedError(t("%(read)s or %(likely)s?", read=read, likely=likely), "doubt")
+            label = plain(t("Save %(value)s", value=likely))
+            correction = Correction("result", replace_result(typed, doubt.likely), label)
+            question = t("%(read)s or %(likely)s?", read=read, likely=likely)
+            raise NotSavedError(question, "doubt", correction)
 
     def attach(self, key: str, upload: Upload) -> None:
         turn, code = self.turn, self.find_item(key).code

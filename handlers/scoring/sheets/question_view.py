@@ -34,6 +34,8 @@ from models.year.queries.goal_items import GoalOffer
 
 PRACTICES_LIMIT = 200
 """Characters of the good practices that an item names."""
+FILE_TARGET_LIMIT = 30
+"""Characters of an item's name beside a file that waits to be sent."""
 
 
 def ask_item(
@@ -65,6 +67,7 @@ def ask_item(
         lay_out_item(view, state, t, *stored, late_line(view, code, t)),
         kind="question",
         details=Details(t("Rules"), rules) if rules else None,
+        file_hint=_name_file_target(state, t) if view.takes_evidence(code) else "",
     )
     choices: Rows = ()
     if status.editable:
@@ -101,12 +104,19 @@ def ask_item(
     )
 
 
+def _name_file_target(state: ItemState, t: Translator) -> Markup:
+    name = plain(t.pick(state.item.name_vi, state.item.name_en), FILE_TARGET_LIMIT)
+    return t("Evidence for %(code)s: %(name)s", code=state.item.code, name=name)
+
+
 def _explain_typing(state: ItemState, t: Translator) -> Markup:
     """Explain the part of an answer that no button gives."""
     item = state.item
     if item.kind is RuleKind.PROPORTIONAL and item.counted:
+        if len(item.counted) == 1:
+            return t("For a result of 95 with 2 faults, type: 95; 2")
         example = "95; " + "0 " * (len(item.counted) - 1) + "2"
-        return t("With deductions, add how often: %(example)s", example=example)
+        return t("After the result, how often each fault occurred: %(example)s", example=example)
     if item.kind is RuleKind.TARGET_LEADER and not state.target:
         return t("Without a target: 120/0")
     return NO_WORDS
@@ -232,7 +242,9 @@ def confirm_answer(view: SheetView, code: str, t: Translator) -> Markup:
     elif working.not_assigned:
         result = t("left out of the total")
     elif working.pending or working.points is None:
-        result = answer_words(item, answer, t) + ", " + t("computed later")
+        result = (
+            answer_words(item, answer, t) + ", " + t("points follow once all units are compared")
+        )
     else:
         result = t(
             "<b>%(points)s</b>/%(max)s points",
@@ -283,6 +295,7 @@ def read_back(
         status=Status(t("Not saved yet"), "waiting"),
         question=question,
         placeholder=view_of(state.item).hint(state, t),
+        file_hint=_name_file_target(state, t),
     )
     return compose(
         layout,

@@ -27,6 +27,7 @@ from handlers.scoring.sheets.submission_view import (
     receipt_lines,
     show_total,
     unproven_lines,
+    warn_unattached,
 )
 from handlers.screen import (
     NAMES_SHOWN,
@@ -106,8 +107,9 @@ def _lay_out_overview(
         waits = status.period.stage.is_running and not (status.told or status.proxy)
         objects = status.proxy and status.period.stage is Stage.REVIEW
         body = lines(
-            explain_total(view, t),
+            warn_unattached(view, t),
             receipt_lines(view, t),
+            explain_total(view, t),
             unproven_lines(view, t),
             objects and t("If points are wrong, object in the score table or tell the head."),
         )
@@ -275,7 +277,8 @@ def _offer_secondary(view: SheetView, now: datetime, t: Translator) -> Rows:
     links = [
         each for row in (*_offer_attaching(view, t), *_more_time(view, now, t)) for each in row
     ]
-    links.append(button(t("Downloads"), "sheet.downloads", sheet_id))
+    downloads = t("Other formats") if view.receipt else t("Downloads")
+    links.append(button(downloads, "sheet.downloads", sheet_id))
     if view.status.withdrawable:
         links.append(button(t("↩️ Withdraw to change"), "sheet.recall", sheet_id))
     paper = [(button(t("Download the PDF"), "sheet.paper", sheet_id),)] if view.receipt else []

@@ -1,6 +1,6 @@
 """Handing in, taking back, returning for correction."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from datetime import datetime
 
@@ -11,6 +11,7 @@ from handlers.layout import Details, Figure, Layout, Status
 from handlers.route import pack
 from handlers.scoring.buttons import as_role, back_row
 from handlers.scoring.decisions.timer_view import say_end
+from handlers.scoring.sheets.item_view import answer_words
 from handlers.scoring.sheets.proxy_words import (
     describe_origin,
 )
@@ -36,6 +37,7 @@ from handlers.words import (
     sheet_topic,
     small,
 )
+from models.criteria.rules.plausibility import is_implausible
 from models.criteria.rules.settings import EvidenceType, PackagePiece
 from models.scoring.queries.evidence import Uses
 from models.scoring.queries.sheet import ItemState, SheetStatus, SheetView
@@ -48,6 +50,7 @@ from models.shared.points import ZERO, to_hundredths
 
 NOT_USED_TWICE: Uses = {}
 BUTTONS = 3
+PAPERS_NAMED = 2
 LISTED = 12
 """Items named one by one in a check list; the rest are counted."""
 
@@ -200,7 +203,9 @@ def check(
     before it is submitted, if the reader may not do that alone.
     """
     status, missing, extra = view.status, view.missing(), list(_extra(view, t))
-    more = len(missing) - LISTED
+    more, implausible = len(missing) - LISTED, _describe_implausible(view, t)
+    required = _name_required_papers(view, t)
+    papers = required and t("To be sent with it: %(papers)s", papers=required)
     details = blocks(
         missing
         and lines(
@@ -226,26 +231,66 @@ def check(
         body=lines(
             explain_total(view, t),
             warn_missing(view, t),
+            implausible
+            and t(
+                "⚠️ Unusual, please check: %(answers)s",
+                answers=_join_first([*implausible.values()], BUTTONS),
+            ),
             _evidence_lines(view, uses, t),
             extra
             and t(
                 "Not stated, so counted as none: %(parts)s.",
                 parts=t.joined(name for name, _ in extra),
             ),
+            not missing and papers,
             late_line(status, t),
             approval_lines(status, t),
         ),
-        footnote="" if status.replaces else deadline(status.due_at, now, t),
+        # While answers are missing, the papers yield their place to the button that adds them.
+        footnote=lines(missing and papers, not status.replaces and deadline(status.due_at, now, t)),
         details=Details(t("Details"), details) if details else None,
     )
     *steps, back = _check_rows(view, leader, t)
-    menu = (*proof_buttons(view, t), [way for _, way in extra], *_ask_signed(view, t))
+    changes = [
+        button(
+            t("Check %(code)s", code=code), "sheet.item", status.sheet_id, view.items[code].number
+        )
+        for code in [*implausible][:BUTTONS]
+    ]
+    menu = (changes, *proof_buttons(view, t), [way for _, way in extra], *_ask_signed(view, t))
     return compose(
         layout,
         (*steps, *as_role("menu", menu), back),
         route=pack("sheet.check", status.sheet_id),
         topic=sheet_topic(status.sheet_id),
     )
+
+
+def _describe_implausible(view: SheetView, t: Translator) -> dict[str, Markup]:
+    """Return the stored answers that look like slips, in words, by their items' codes."""
+    return {
+        code: Markup("{} ({})").format(code, answer_words(state.item, state.answer, t))
+        for code, state in view.items.items()
+        if state.answer and is_implausible(state.item, state.answer, state.target)
+    }
+
+
+def _join_first(names: Sequence[str], count: int) -> Markup:
+    return Markup("; ").join(names[:count]) + ("; …" if names[count:] else "")
+
+
+def _name_required_papers(view: SheetView, t: Translator) -> Markup:
+    table = view.loaded.table
+    papers = [table.evidence_types[each.evidence] for each in table.package if each.required]
+    return _join_first([plain(t.pick(each.vi, each.en), 60) for each in papers], PAPERS_NAMED)
+
+
+def warn_unattached(view: SheetView, t: Translator) -> Markup:
+    """Name the required papers while a submitted sheet has no file and can still take one."""
+    papers = _name_required_papers(view, t)
+    if not papers or view.files or view.status.proxy or view.status.period.stage.is_fixed:
+        return NO_WORDS
+    return t("📎 Not attached yet: %(papers)s", papers=papers)
 
 
 def warn_missing(view: SheetView, t: Translator) -> Markup:
@@ -385,6 +430,7 @@ def receipt(view: SheetView, t: Translator) -> Screen:
         t("Receipt of a self-score sheet"),
         context=f"{status.period.cluster_name} · " + whose,
         figure=show_total(view, t),
+        body=warn_unattached(view, t),
         details=Details(t("Details"), details),
     )
     row = (button(t("📋 See the submitted sheet"), "sheet.show", status.sheet_id),)

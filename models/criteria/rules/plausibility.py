@@ -46,6 +46,14 @@ def find_doubt(item: Item, typed: str, assigned_target: Decimal | None = None) -
     return None if likely is None else Doubt(answer, likely)
 
 
+def is_implausible(item: Item, answer: Answer, assigned_target: Decimal | None = None) -> bool:
+    """Whether a stored percentage looks as if its decimal comma had slipped."""
+    target = target_for(item, answer, assigned_target)
+    if item.unit != PERCENT or not answer.actual or not target:
+        return False
+    return _shift_comma(answer.actual, target) is not None
+
+
 def _shift_comma(percent: Decimal, target: Decimal) -> Decimal | None:
     """Return 95 for 950 and for 0.95; None for a percentage of the target's magnitude."""
     if percent > target * HIGHEST_LIKELY_RATE:
