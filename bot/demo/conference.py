@@ -125,14 +125,13 @@ def _count(held: Conference, session: Session, motions: Sequence[Motion], now: d
 
 
 def _meet(held: Conference, session: Session) -> None:
-    """Called eleven days ago; eight of nine are there, the last one since a few minutes."""
+    """Called eleven days ago; all nine are there, the last one since a few minutes."""
     meeting_id = _call(held, session)
     month, opened = held.month, story.ROLL_FROM
     rollcall.open_roll(session, month.head(session, opened), meeting_id, None, opened)
     for number, (unit, _) in enumerate(month.leaders()):
-        if unit != story.ABSENT:
-            at = opened + timedelta(minutes=10 + 3 * number)
-            _come(month, session, meeting_id, unit, story.LATE_AT if unit == story.LATE else at)
+        at = opened + timedelta(minutes=10 + 3 * number)
+        _come(month, session, meeting_id, unit, story.LATE_AT if unit == story.LATE else at)
     _prepare(held, session, meeting_id)
 
 
@@ -145,8 +144,7 @@ def _call(held: Conference, session: Session) -> int:
     meeting.call(session, me, found, now)
     at = now + timedelta(hours=4)
     for unit, _ in month.leaders():
-        said = story.EXCUSED if unit == story.ABSENT else story.COMES
-        invited.answer(session, month.leader(session, unit, at), found, said, 1, at)
+        invited.answer(session, month.leader(session, unit, at), found, story.COMES, 1, at)
     return found
 
 

@@ -49,8 +49,6 @@ MEETING: Changes = {
         "10:30 Góp ý quy chế, tiêu chí bình xét năm 2027"
     ),
 }
-ABSENT = "Lào Cai"
-EXCUSED = Answer(Reply.EXCUSED, why="Dự kỳ họp của Hội đồng nhân dân tỉnh cùng thời gian")
 COMES = Answer(Reply.COMES)
 ROLL_FROM = _on(9, 7, 20)
 LATE, LATE_AT = "Ninh Bình", _on(9, 8, 21)

@@ -105,6 +105,7 @@ class Hall:
         seen = count_changes(session, list_topics(session, meeting))
         conference = load_conference(session, meeting, now)
         t = translator(conference.cluster.locale)
+        slide = draw_slide(session, conference, now, t)
         return render(
             template,
             t,
@@ -113,6 +114,6 @@ class Hall:
             now=now.isoformat(),
             heading=f"{conference.cluster.name} · {meeting.title}",
             quorum=conference.quorum,
-            agenda=list_agenda(conference, t),
-            slide=draw_slide(session, conference, now, t),
+            agenda=list_agenda(conference, t, slide.step),
+            slide=slide,
         )

@@ -1,5 +1,6 @@
 """Everything that the templates need to draw one tab."""
 
+import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime
@@ -27,6 +28,11 @@ class Download:
     size: int
     photo: bool
     caption: str
+
+    @property
+    def is_titled(self) -> bool:
+        """Whether the caption is only a bold title, which the page shows in place of the name."""
+        return re.fullmatch(r"<b>[^<\n]+</b>", self.caption) is not None
 
 
 @dataclass(frozen=True, slots=True, repr=False)

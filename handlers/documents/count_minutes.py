@@ -113,6 +113,8 @@ def _counted(paper: Official, result: Result, t: Translator) -> None:
     """All numbers of a vote, the table of marks, the conclusion."""
     if result.count is not None:
         paper.point(said(t("Numbers:")), _numbers(result, t), sticky=True)
+        if note := _explain_presence(result, t):
+            paper.say(note)
         _table(paper, result, t)
         for title, value in _declared(result, t):
             paper.point(title, value)
@@ -125,6 +127,20 @@ def _numbers(result: Result, t: Translator) -> str:
     told = [f"{said(what)}: {n}" for what, n in results_words.numbers(result, t)]
     first, *rest = told
     return "; ".join([first, *(each[:1].lower() + each[1:] for each in rest)]) + "."
+
+
+def _explain_presence(result: Result, t: Translator) -> str:
+    """Say why more units count as present than the meeting's minutes list, if they do."""
+    listed = result.by_roll_call
+    if result.count is None or listed is None or result.count.sizes.present <= listed:
+        return ""
+    words = t(
+        "Of the units present, %(listed)s are in the roll call; %(others)s more took part in the "
+        "vote and therefore count as present.",
+        listed=listed,
+        others=result.count.sizes.present - listed,
+    )
+    return said(words)
 
 
 def _table(paper: Official, result: Result, t: Translator) -> None:

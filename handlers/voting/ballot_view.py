@@ -7,7 +7,7 @@ from datetime import datetime
 from markupsafe import Markup
 
 from handlers.i18n import Translator
-from handlers.layout import Layout, Status
+from handlers.layout import Details, Layout, Status
 from handlers.paging import paged
 from handlers.route import pack
 from handlers.screen import Button, Screen, blocks, button, compose, lines, plain
@@ -79,7 +79,7 @@ def marks_words(state: BallotState, marks: Sequence[str], t: Translator) -> Mark
     room = NAMES // max(len(marks), 1)
     names = [bold(plain(option_name(state, key, t), room)) for key in marks]
     if not names:
-        return bold(t("Blank ballot (no opinion)"))
+        return bold(t("Blank ballot (no opinion)") if state.secret else t("No opinion"))
     if state.method is Method.RANK:
         return lines(*(Markup("{}. {}").format(*each) for each in enumerate(names, start=1)))
     if len(names) == 1:
@@ -356,16 +356,19 @@ def listed(
     states = sorted(states, key=lambda each: not each.takes(now))
     here = paged(states, page, ON_A_PAGE, "ballot.list", session_id)
     first = next((state for state, line in votes if not line.voted), None)
-    text = blocks(
-        bold(t("🗳 %(title)s", title=title)),
-        _how_far(states, votes, t),
-        lines(*(_listed_line(each, now, t) for each in here.rows)),
-    )
     open_now = [each for each in here.rows if each.takes(now)]
+    folded = [_listed_line(each, now, t) for each in here.rows if open_now and not each.takes(now)]
+    shown = lines(*(_listed_line(each, now, t) for each in open_now or here.rows))
+    label = t("Ended motions (%(count)s)", count=len(folded))
+    layout = Layout(
+        title,
+        body=blocks(_how_far(states, votes, t), shown),
+        details=Details(label, lines(*folded)) if folded else None,
+    )
     rows = tuple((_listed_button(each, now, primary=each is first),) for each in open_now)
     results = button(t("📊 Results"), "results.list", session_id)
-    return Screen(
-        text,
+    return compose(
+        layout,
         (
             *rows,
             *here.turning,

@@ -118,7 +118,8 @@ def _make_option(
 def _name_option(state: BallotState, key: str, t: Translator) -> str:
     if key != NONE:
         return option_name(state, key, t).unescape()
-    return t("Blank ballot").unescape()
+    # A named vote uses the words in which the chair enters a raised hand.
+    return (t("Blank ballot") if state.secret else t("No opinion")).unescape()
 
 
 def turned(page: int) -> str:

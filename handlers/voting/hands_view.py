@@ -51,7 +51,7 @@ def draw_hands(
         for key, label in answers.items()
         if state.units
     ]
-    units = [_draw_unit(state, each, answers, answer) for each in state.units]
+    units = [_draw_unit(state, each, answers, answer, t) for each in state.listed if state.units]
     # The few who do not agree are usually entered first.
     likely = dict.fromkeys(key for key in (YES, answer) if key in answers and remaining)
     rest = [
@@ -70,8 +70,13 @@ def draw_hands(
     return compose(layout, rows, route=route, topic=f"votes:{motion_id}")
 
 
-def _draw_unit(state: ShowOfHands, unit: OnRoll, answers: Mapping[str, str], answer: str) -> Button:
+def _draw_unit(
+    state: ShowOfHands, unit: OnRoll, answers: Mapping[str, str], answer: str, t: Translator
+) -> Button:
     hand, label = state.hands.get(unit.unit_id), unit.short_name
+    if unit.voted and hand is None:
+        label = t("%(unit)s: voted itself", unit=label)
+        return button(label, "hands.show", state.board.progress.motion_id, answer, role="option")
     is_raised = hand is not None and answer in (hand.marks or [NO_OPTION])
     if hand:
         label = f"{label}: {plain(describe_marks(hand.marks, answers), _ANSWER_SHOWN)}"

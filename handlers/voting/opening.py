@@ -13,6 +13,7 @@ from handlers.voting import running_view
 from handlers.voting.following import follow_session, follow_vote, show_session, show_vote
 from handlers.voting.opening_view import Plan
 from handlers.voting.voters_view import add_voter_lines
+from handlers.voting.words import unit_list
 from models.people import access
 from models.people.access import Right
 from models.people.tables import Cluster
@@ -249,10 +250,11 @@ def _mine(turn: Turn) -> Board | None:
 
 def remind(turn: Turn) -> Screen:
     """Ask those who have not voted."""
-    asked = running.remind(turn.session, turn.me, turn.number(0), turn.now)
-    done = turn.t.n(
-        "🔔 %(count)s person is being reminded.", "🔔 %(count)s people are being reminded.", asked
-    )
+    running.remind(turn.session, turn.me, turn.number(0), turn.now)
+    vote = _board(turn).progress
+    votes = opened_together(turn.session, vote.session_id, vote.opening, turn.now)
+    units = {x.unit_id: x for each in votes for x in owing(turn.session, each, turn.now)}
+    done = turn.t("🔔 Reminding: %(units)s.", units=unit_list([*units.values()], turn.t))
     return follow(turn).noticing(done)
 
 

@@ -81,7 +81,7 @@ def board(state: Board, now: datetime, t: Translator) -> Screen:
     layout = replace(
         _lay_out(state, t),
         body=lines(_until(progress, now, t), is_short and listed),
-        footnote="" if is_short else listed,
+        footnote=lines(explain_wait(state, now, t), not is_short and listed),
         details=Details(t("Voting rules"), rules),
     )
     if not progress.takes_votes(now):
@@ -89,6 +89,14 @@ def board(state: Board, now: datetime, t: Translator) -> Screen:
     rows = (*list_next_steps(state, now, t), *_further(state, now, t), _ways_out(progress, t))
     route = pack("voting.show", progress.motion_id)
     return compose(layout, rows, route=route, topic=topic(progress.motion_id), listed=listed)
+
+
+def explain_wait(state: Board, now: datetime, t: Translator) -> Markup:
+    """Say why there is no button to count while units can still vote."""
+    vote = state.progress
+    if vote.form is Form.PAPER or not (state.missing and vote.takes_votes(now)):
+        return NO_WORDS
+    return t("It is counted when all have voted or time is up.")
 
 
 def _lay_out(state: Board, t: Translator) -> Layout:

@@ -8,7 +8,7 @@ from lxml.html import fromstring
 from markupsafe import Markup
 
 from bot.page import drawing
-from bot.page.view import Bubble, Letter, View
+from bot.page.view import Bubble, Download, Letter, View
 from bot.sending.stored import to_stored
 from handlers.i18n import translator
 from handlers.layout import Attachment, Details, Entry, Figure, Layout, Progress, Status
@@ -156,3 +156,18 @@ def test_messages_are_found_in_templates():
     source = '{{ t("a", b=t("b")) }}{{ t.n("one", "many", 2) }}{{ t(name) }}{{ t.date(day) }}'
 
     assert [each.id for each in in_template(source, "")] == ["a", "b", ("one", "many"), None]
+
+
+def test_options_are_counted_only_on_a_ballot():
+    rows = column(*(f"Đơn vị {at}" for at in range(9)), role="option")
+    assert not draw(compose(Layout("Giơ tay"), rows)).find_class("count")
+
+
+def test_a_bold_caption_stands_in_place_of_the_files_name():
+    captions = ("<b>Biên bản</b>", "Bản <b>sao</b>")
+    page = draw(Screen(WORDS), files=[Download("/a", "a.pdf", 1, False, x) for x in captions])
+
+    assert texts(page, "//p[@class='file']/a") == [
+        "Biên bản Bấm để lưu về máy",
+        "a.pdf Bấm để lưu về máy",
+    ]

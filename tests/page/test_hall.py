@@ -10,7 +10,8 @@ from lxml import html
 
 from models.people.actions.joining import hash_of
 from models.voting.actions import hall
-from models.voting.rules.motion import Form
+from models.voting.rules.motion import Form, MotionKind
+from models.year.actions import rollcall
 from models.year.tables import HallCode, Meeting
 from tests.page.visitor import Visitor, served
 from tests.voting.assembly import NAMES, Assembly
@@ -100,6 +101,7 @@ async def test_before_the_end_the_screen_is_the_same_whatever_was_chosen(room, p
 
     room.close_early(motion_id)
     assert "Đồng ý 3 · 50% Không đồng ý 2 · 33,3%" in await projector.read()
+    assert "Tỷ lệ tính trên 6 đơn vị có quyền biểu quyết" in await projector.read()
 
 
 async def test_a_draft_is_not_shown(room, projector):
@@ -148,3 +150,24 @@ async def test_the_ranking_is_shown_once_the_table_is_open_to_all(stage):
         assert "Nghỉ giải lao" in await projector.read()
         stage.clock.advance(timedelta(minutes=2))
         assert NAMES[0] in await projector.read()
+
+
+async def test_the_programme_follows_a_result_until_the_meeting_is_closed(stage, room, projector):
+    def read_steps(state):
+        return " ".join(projector.tree.xpath(f"//footer/span[@class='step-{state}']/text()"))
+
+    options = room.unit_options(*room.names)
+    head, question = room.add(MotionKind.HEAD, options=options), room.add()
+    room.open()
+    room.cast_all(head, *[options[n].key for n in (4, 4, 4, 4, 4, 0)])
+    room.cast_all(question, *["yes"] * 6)
+    for motion_id in (head, question):
+        stage.clock.advance(timedelta(seconds=5))
+        room.close_early(motion_id)
+    assert "Sở Tư pháp, 5/6 phiếu" in await projector.read()
+    assert "Biểu quyết khác" in read_steps("current")
+
+    room.by(rollcall.end, room.meeting_id)
+    assert await projector.read() == "Đã bế mạc"
+    assert "Bầu" in read_steps("partial")
+    assert "Ký giao ước" in read_steps("skipped")

@@ -53,7 +53,7 @@ async def test_every_slide_fits_the_projector(stage, size, tmp_path):
         room.open(minutes=5)
         room.cast_all(motion_id, *["yes", None, "yes", "no", "yes"] * (size // 5))
         await check(page, f"{size * 4 // 5}/{size}", tmp_path / "vote.png")
-        await expect(page.locator("[data-ends-at]")).to_contain_text(":")
+        await expect(page.locator("[data-ends-at]")).to_contain_text("còn ")
         await room.run_out(motion_id)
         await check(page, "Không đồng ý", tmp_path / "result.png")
 

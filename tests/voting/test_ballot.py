@@ -605,3 +605,15 @@ async def test_a_further_round_says_so(stage):
     await phone.tap("🗳 Bỏ phiếu")
 
     assert "(vòng 2)" in phone.card
+
+
+async def test_ended_motions_are_folded_while_others_are_open(stage):
+    phone, sitting = await ready(stage)
+    first, _ = sitting.add(), sitting.add()
+    sitting.open()
+    sitting.by(run.void, first, "Nhầm danh sách")
+    await phone.tap_data(f"ballot.list:{sitting.id}")
+
+    text = stage.rows(Card, chat_id=phone.user_id)[0].screen["text"]
+    shown, folded = text.split("<blockquote expandable>")
+    assert ("⬜ 2." in shown, "🏁 1." in shown, "🏁 1." in folded) == (True, False, True)

@@ -111,7 +111,7 @@ async def test_tied_honours_are_chosen_one_after_the_other(stage, scored):
     await scored.vote(*[tuple(x["key"] for x in scored.open_motions[0].options[:2])] * 8)
     await scored.follow("Ghi nhận 4 đề nghị")
     assert len({each.unit_id for each in stage.rows(HonourProposal)}) == 4
-    assert scored.text.startswith("5. Bầu")
+    assert "\n\n5. Bầu" in scored.text
 
 
 async def test_a_rejected_table_is_not_locked_and_can_be_put_again(stage, scored):
@@ -253,8 +253,8 @@ async def test_a_vote_from_elsewhere_comes_first_and_holds_up_closing(stage, ele
     assert election.meeting.row.closed_at is None
     await election.tap(BACK)
     await election.vote(*["yes"] * 8)
-    assert election.text.startswith("2. Bầu")
-    assert "Thông qua quy chế" in election.text
+    assert election.text.startswith("Kết quả vừa rồi:\nThông qua quy chế: đạt, 8/8 phiếu\n\n2. Bầu")
+    assert election.text.count("Thông qua quy chế") == 1
 
 
 async def test_a_meeting_can_start_days_early(stage, hall):
@@ -311,6 +311,11 @@ async def test_closing_hands_over_minutes_in_the_order_held(stage, election):
     for paper in (minutes, count):
         assert paper.index("Sầm Sơn") < paper.index("Bầu Cụm trưởng")
     assert "Ký giao ước" not in minutes
+    assert [x.data["caption"] for x in election.phone.posts if x.file][-4:] == [
+        f"{title} ({kind})"
+        for title in ("Biên bản họp", "Biên bản kiểm phiếu 1")
+        for kind in ("Word", "PDF")
+    ]
     assert "Biểu quyết và kết quả" not in minutes
     assert "đến muộn: không" in minutes, "the roll call itself began ten minutes late"
 
@@ -321,3 +326,32 @@ async def test_her_own_secret_ballot_leads_back_to_those_who_are_missing(electio
     assert "1/8 đã bỏ phiếu" in election.text
     await election.follow("Nhắc")
     assert election.card.route == f"chair.show:{election.meeting.id}"
+
+
+async def test_a_result_is_announced_while_another_vote_runs(stage, election):
+    await election.follow("Mở bỏ phiếu")
+    assert "Đủ phiếu hoặc hết giờ" in election.text
+    await stage.later(seconds=5)
+    question = election.votes.add(form=Form.OPEN, title="Nghỉ giải lao?")
+    election.votes.open(question)
+    election.votes.cast_all(question, *["yes"] * 8)
+    await election.show()
+    assert "Đủ phiếu hoặc hết giờ" not in election.text
+
+    await election.follow("Kiểm phiếu")
+    await election.show()
+    assert election.text.startswith("Kết quả vừa rồi:\nNghỉ giải lao? đạt, 8/8 phiếu\n\nBầu")
+    stage.clock.advance(timedelta(minutes=2))
+    await election.show()
+    assert election.text.startswith("Bầu")
+    await election.tap("chi tiết")
+    assert "Đủ phiếu hoặc hết giờ" in election.text
+
+
+async def test_many_results_are_summed_up_and_folded(election):
+    title = "Thông qua dự thảo quy chế hoạt động và tiêu chí bình xét của Cụm, phần"
+    election.votes.open(*[election.votes.add(title=f"{title} {n}") for n in range(3)])
+    await election.show()
+    await election.vote(*["yes"] * 8)
+    assert election.text.startswith("Kết quả vừa rồi: 3/3 nội dung đạt")
+    assert "<blockquote expandable>" in election.card.screen["notice"]

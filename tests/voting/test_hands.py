@@ -16,7 +16,7 @@ from models.voting.refusals import (
     OwnVoteStands,
     VoteClosed,
 )
-from models.voting.rules.motion import Form, MotionKind, OwnUnit
+from models.voting.rules.motion import Absent, Form, MotionKind, OwnUnit
 from models.voting.tables import MotionState
 from tests.documents.test_count_minutes import numbered, said_in
 from tests.record.test_record import checked
@@ -40,7 +40,7 @@ async def test_hands_and_phones_are_counted_together_and_told_apart(either_stage
     head, _, room, motion = await open_named(either_stage)
     room.cast(motion, "Kho bạc", "abstain")
     await head.tap_data(f"hands.show:{motion}")
-    assert "Kho bạc" not in head.card + "".join(head.buttons)
+    assert [x for x in head.buttons if "Kho bạc" in x] == ["Kho bạc Nhà nước: đã tự chọn"]
 
     await head.tap("Không đồng ý")
     await head.tap("Hải quan")
@@ -157,3 +157,35 @@ async def test_a_vote_without_its_quorum_is_not_called_complete_nor_ended_unaske
 
     await head.tap("không có kết quả")
     assert room.motion(motion).state is MotionState.VOID
+
+
+async def test_a_unit_that_votes_itself_keeps_its_row_and_has_the_chairs_words(stage):
+    head, member, room, motion = await open_named(stage, kind=MotionKind.CHOICE, options=PLAIN)
+    await head.tap_data(f"chair.show:{room.meeting.id}")
+    await head.tap("Ghi giơ tay")
+    assert "Về điều hành hội nghị" not in head.buttons
+    before = [label.partition(":")[0] for label in head.buttons if "còn lại" not in label]
+    assert "Không có ý kiến" in before
+
+    await member.tap_data(f"ballot.show:{motion}")
+    await member.tap("Không có ý kiến")
+    await member.tap("Xác nhận")
+    await head.tap_data(f"hands.show:{motion}")
+    await head.tap("đã tự chọn")
+
+    assert [label.partition(":")[0] for label in head.buttons if "còn lại" not in label] == before
+    assert [(each.marks, each.hand) for each in room.open_votes(motion)] == [([], None)]
+
+
+@pytest.mark.parametrize("absent", [(), ("Kho bạc",)])
+async def test_the_count_minutes_say_if_a_voter_was_not_in_the_room(either_stage, absent):
+    terms = replace(USUAL, absent=Absent.CAST)
+    _, _, room, motion = await open_named(either_stage, *absent, terms=terms)
+    room.cast(motion, "Kho bạc", "yes")
+    room.by(enter_remaining_hands, motion, ["yes"])
+    room.close_early(motion)
+
+    said = said_in(room, numbered(room))
+    assert "có mặt: 8" in said
+    assert ("7 đơn vị theo điểm danh và 1 đơn vị" in said) is bool(absent)
+    assert ("theo điểm danh" in said) is bool(absent)

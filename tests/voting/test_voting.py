@@ -456,7 +456,10 @@ async def test_a_reminder_reaches_who_has_not_voted_once_in_ten_minutes(
     await head.tap_data(f"voting.show:{first}")
     await head.tap("🔔 Nhắc")
 
-    assert "Đang nhắc 7 người" in living(head)
+    reminded = living(head).splitlines()[0]
+    assert reminded.startswith("🔔 Đang nhắc: ")
+    assert "Kho bạc" in reminded
+    assert "Hải quan" not in reminded
 
     def reminders(phone):
         return [text for text in phone.texts if "kính nhắc" in text]

@@ -1,7 +1,9 @@
 """What the buttons of the chair's screen do."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 from dataclasses import replace
+
+from markupsafe import Markup
 
 from handlers.arguments import with_args
 from handlers.documents.editions import load_edition
@@ -197,8 +199,18 @@ def send_papers(turn: Turn, meeting_id: int) -> Screen:
         # This refuses while a vote is open, and takes the closing back with it.
         counting.number_count_minutes(turn.session, turn.me, session_id, turn.now)
         for paper in papers_of(turn.session, turn.session.get_one(ReviewSession, session_id)):
-            counts += load_edition(turn, issue_count_minutes(turn, paper.id or 0))
-    return show_chair(turn, meeting_id).sending(*rollcall.minutes(turn).files, *counts)
+            files = load_edition(turn, issue_count_minutes(turn, paper.id or 0))
+            counts += _add_titles(files, turn.t("Count minutes %(number)s", number=paper.number))
+    minutes = _add_titles(rollcall.minutes(turn).files, turn.t("The meeting's minutes"))
+    return show_chair(turn, meeting_id).sending(*minutes, *counts)
+
+
+def _add_titles(files: Iterable[File], title: Markup) -> list[File]:
+    caption = Markup("<b>{} ({})</b>")
+    return [
+        replace(x, caption=caption.format(title, "PDF" if x.name.endswith(".pdf") else "Word"))
+        for x in files
+    ]
 
 
 _ERRANDS = frozenset({"agreement.put", "agreement.page"})

@@ -1,5 +1,6 @@
 """The head or the secretary opens the hall screen on another machine, and closes it."""
 
+import re
 from dataclasses import replace
 
 from markupsafe import Markup
@@ -55,7 +56,9 @@ def _draw(turn: Turn, meeting_id: int, body: str = "", rows: Rows = ()) -> Scree
 def _describe_code(code: str, page: str, t: Translator) -> Markup:
     # The code travels in the fragment, which reaches no log and no referrer.
     link = Markup('<a href="{}{}#{}">{}</a>').format(page, PATH, code, t("Show on this device"))
-    address = f"{page}{PATH}" if page else t("the cluster's page, followed by %(path)s", path=PATH)
+    # Each part is bold by itself, so that the page can wrap the address between them.
+    parts = Markup("</b><b>").join(re.split(r"(?<=\w)(?=[./]\w)", f"{page}{PATH}"))
+    address = parts if page else t("the cluster's page, followed by %(path)s", path=PATH)
     return lines(
         page and link,
         t("On the hall's computer, open <b>%(address)s</b>", address=address),

@@ -14,13 +14,13 @@ from handlers.voting.conference.words import name_step
 from handlers.voting.outcome import results_words
 from handlers.voting.outcome.results_view import list_votes, name_verdict
 from handlers.voting.words import titled, until_words
-from models.voting.queries.conference import Conference
+from models.voting.queries.conference import Conference, Step
 from models.voting.queries.hall import choose_open_vote, list_last_ended, read_open_table
 from models.voting.queries.results import Result, results_of
 from models.voting.queries.running import OnRoll
 from models.voting.rules.conference import StepKind, StepState
-from models.voting.rules.motion import YES, Form, Method, read_options
-from models.voting.tables import Motion
+from models.voting.rules.motion import YES, Base, Form, Method, read_options
+from models.voting.tables import Motion, MotionState
 
 RESULT_STAYS = timedelta(minutes=2)
 """So long a result stands before a step that has something of its own to show."""
@@ -35,19 +35,32 @@ class Slide:
 
     layout: Layout
     entries_as: Literal["tiles", "chart"] = "chart"
+    step: StepKind | None = None
+    """The step of a result, which the meeting may have left already."""
 
 
-def list_agenda(conference: Conference, t: Translator) -> list[tuple[Markup, str]]:
-    """Return each step's title with its state, which is `current` for the running one."""
-    current = conference.current
+def list_agenda(
+    conference: Conference, t: Translator, shown: StepKind | None = None
+) -> list[tuple[Markup, str]]:
+    """Return each step's title with its state; `current` is the one shown, else the running one."""
+    current = shown or conference.current.kind
     return [
-        (name_step(conference, step.kind, t), "current" if step is current else step.state.value)
-        for step in conference.steps
+        (name_step(conference, x.kind, t), "current" if x.kind is current else _name_state(x))
+        for x in conference.steps
     ]
+
+
+def _name_state(step: Step) -> str:
+    """A step that was left after one of its votes was counted is not struck out."""
+    has_result = any(each.state is MotionState.CLOSED for each in step.motions)
+    return "partial" if step.state is StepState.SKIPPED and has_result else step.state.value
 
 
 def draw_slide(session: Session, conference: Conference, now: datetime, t: Translator) -> Slide:
     """Choose what the hall sees now."""
+    if conference.meeting.closed_at is not None:
+        closed = t("Meeting closed")
+        return _draw_ranking(session, conference, closed, now, t) or Slide(Layout(closed))
     step = conference.current
     if step.open_motions:
         return _draw_open_votes(session, conference, now, t)
@@ -56,7 +69,9 @@ def draw_slide(session: Session, conference: Conference, now: datetime, t: Trans
     is_decisive = ended and ended[0] in step.motions and step.state is StepState.PENDING
     own = None if is_fresh or is_decisive else _draw_step(session, conference, now, t)
     if own is None and ended:
-        return _draw_results(results_of(session, ended), t)
+        last = max(ended, key=lambda each: each.closed_at or now)
+        kind = next(each.kind for each in conference.steps if last in each.motions)
+        return replace(_draw_results(results_of(session, ended), t), step=kind)
     return own or Slide(Layout(name_step(conference, step.kind, t)))
 
 
@@ -66,9 +81,6 @@ def _draw_step(
     """Draw the current step, if it has anything to show. Members see no names of who is here."""
     kind, quorum, agreement = conference.current.kind, conference.quorum, conference.agreement
     title = name_step(conference, kind, t)
-    if conference.meeting.closed_at is not None:
-        closed = t("Meeting closed")
-        return _draw_ranking(session, conference, closed, now, t) or Slide(Layout(closed))
     if kind in _RANKING_STEPS:
         return _draw_ranking(session, conference, title, now, t)
     if kind is StepKind.ROLL:
@@ -149,9 +161,14 @@ def _draw_results(results: tuple[Result, ...], t: Translator) -> Slide:
     if entries and result.method in (Method.APPROVE, Method.RANK):  # the chart says the outcome
         needs = Markup("; ").join(results_words.needs(result, t))
         body = needs and t("To pass it takes %(needs)s", needs=needs)
+    context = [results_words.form_name(result.form, t)]
+    if entries and result.count and result.method is not Method.RANK:
+        base = result.count.needs[0].base if result.count.needs else Base.VALID
+        size, name = results_words.base_size(result), results_words.base_name(base, t)
+        context.append(t("Shares of %(size)s %(base)s", size=size, base=name))
     layout = Layout(
         results_words.title_of(result, t),
-        context=results_words.form_name(result.form, t),
+        context=Markup(" · ").join(context),
         status=name_verdict(result, t),
         body=body,
         entries=_fold_unchosen(entries, t),
@@ -169,7 +186,18 @@ def _fold_unchosen(entries: tuple[Entry, ...], t: Translator) -> tuple[Entry, ..
 
 def _summarize(result: Result, t: Translator) -> Entry:
     entry = Entry(results_words.title_of(result, t), note=results_words.short_outcome(result, t))
-    if result.count is None or result.few or result.method is not Method.APPROVE:
+    count, size = result.count, results_words.base_size(result)
+    if count is None or result.few:
         return entry
-    agreed = Progress(result.count.votes.get(YES, 0), results_words.base_size(result))
-    return replace(entry, progress=agreed)
+    if result.method is Method.APPROVE:
+        return replace(entry, progress=Progress(count.votes.get(YES, 0), size))
+    if result.method is not Method.CHOOSE or not result.elected or count.further:
+        return entry
+    votes = [(result.names[key].short_name, count.votes.get(key, 0)) for key in result.elected]
+    note = Markup("; ").join(
+        t("%(verdict)s, %(votes)s/%(size)s votes", verdict=name, votes=number, size=size)
+        for name, number in votes
+    )
+    return replace(
+        entry, note=note, progress=Progress(votes[0][1], size) if len(votes) == 1 else None
+    )

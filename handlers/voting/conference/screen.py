@@ -13,7 +13,12 @@ from handlers.turn import Turn
 from handlers.voting.conference import step_panels
 from handlers.voting.conference.panel import Panel, StepContext
 from handlers.voting.conference.score_panels import draw_scores
-from handlers.voting.conference.vote_panels import add_results, draw_running
+from handlers.voting.conference.vote_panels import (
+    add_results,
+    announce_results,
+    draw_running,
+    list_just_ended,
+)
 from handlers.voting.conference.way_back import remember_meeting
 from handlers.words import home_button
 from models.people.access import Right
@@ -78,10 +83,11 @@ def show_steps(turn: Turn, meeting_id: int) -> Screen:
 
 def _draw_step(context: StepContext) -> Screen:
     conference, step, t = context.conference, context.step, context.turn.t
+    ended = list_just_ended(context)
     if step.open_motions:
         panel = draw_running(context)
     else:
-        panel = add_results(context, _PANELS[step.kind](context))
+        panel = add_results(context, _PANELS[step.kind](context), ended)
     if (skip := step_panels.offer_going_on(context)) != panel.action:
         panel = replace(panel, links=(*panel.links, skip))
     if step is not conference.current:
@@ -93,13 +99,15 @@ def _draw_step(context: StepContext) -> Screen:
     rows = (
         *panel.list_rows(),
         # Roll call stays in reach for late arrivals; more lines would push the action off a phone.
-        *_list_steps(context, (*before[:1], *previous), "earlier"),
+        *_list_steps(context, (*before[:1], *previous), "menu" if ended else "earlier"),
         *_list_steps(context, after[:_STEPS_AHEAD], "menu"),
         (button(t("The whole programme"), "chair.steps", conference.meeting_id, role="menu"),),
         *_list_tools(context, panel),
         (replace(home_button(t), role="back"),),
     )
-    return _compose(context, panel.layout, rows, pack("chair.show", conference.meeting_id))
+    screen = _compose(context, panel.layout, rows, pack("chair.show", conference.meeting_id))
+    # Read from the votes, not the press: it outlasts a redraw, and the clock counts, too.
+    return replace(screen.noticing(announce_results(context, ended)), toast="") if ended else screen
 
 
 def _draw_aside(context: StepContext, panel: Panel) -> Screen:

@@ -2,20 +2,23 @@
 
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
+from datetime import timedelta
 from itertools import chain
 
 from markupsafe import Markup
 
+from handlers.i18n import Translator
 from handlers.layout import Figure, Layout, Progress, Status
 from handlers.route import pack
 from handlers.screen import Button, blocks, button, lines, plain, sharing
 from handlers.voting.conference.panel import Panel, StepContext
-from handlers.voting.outcome.results_words import short_outcome
-from handlers.voting.running_view import list_next_steps
+from handlers.voting.outcome.results_words import lead_in, short_outcome
+from handlers.voting.running_view import explain_wait, list_next_steps
 from handlers.voting.words import form_name, titled, unit_list, until_words
 from handlers.words import bold
 from models.people.access import Right
-from models.voting.queries.results import results_of
+from models.voting.queries.hall import list_last_ended
+from models.voting.queries.results import Result, results_of
 from models.voting.queries.running import Board, board_of
 from models.voting.queries.tellers import TELLERS, paper_counts
 from models.voting.rules.conference import StepKind, classify_motion
@@ -27,6 +30,9 @@ _NAMES_SHOWN = 8
 _RESULTS_AT_MOST = 12
 _ROOM = 1000
 """Characters that the titles of a list share."""
+_NOTICE_AT_MOST = 160
+"""Characters of results that leave the next action on a phone's screen."""
+_FRESH = timedelta(minutes=2)
 
 
 def draw_next_votes(context: StepContext) -> Panel | None:
@@ -37,14 +43,19 @@ def draw_next_votes(context: StepContext) -> Panel | None:
         return Panel(layout, button(t("Draw lots"), "lots.show", votes.lot.id))
     if not votes.can_open:
         return None
-    body = _describe_next(context) if context.may(Right.PREPARE) else ""
-    return Panel(Layout(context.title, body=body), offer_opening(context), (offer_rules(context),))
+    layout = Layout(context.title)
+    if context.may(Right.PREPARE) and not votes.again:  # their results say what is left to decide
+        titles, terms = _describe_next(context)
+        # Below a result there is no room for a list of candidates above the button.
+        is_crowded = bool(list_just_ended(context))
+        body, footnote = (titles, terms) if is_crowded else (lines(titles, terms), Markup())
+        layout = replace(layout, body=body, footnote=footnote)
+    return Panel(layout, offer_opening(context), (offer_rules(context),))
 
 
-def _describe_next(context: StepContext) -> Markup:
+def _describe_next(context: StepContext) -> tuple[Markup, Markup]:
+    """Return the titles of the next votes, and who stands and votes in which form."""
     t, votes = context.turn.t, context.next_votes
-    if votes.again:
-        return Markup()  # their results say what is left to decide
     planned = [(each.title, each.form, read_options(each.options)) for each in votes.drafts]
     planned += [(context.word_title(each), each.form, each.options) for each in votes.new]
     titles, forms, options = zip(*planned, strict=True)
@@ -57,8 +68,8 @@ def _describe_next(context: StepContext) -> Markup:
     ]
     if more := len(names[_NAMES_SHOWN:]):
         names = [*names[:_NAMES_SHOWN], t("%(count)s others on the list", count=more)]
-    return lines(
-        *(f"• {title}" if len(titles) > 1 else bold(title) for title in sharing(titles, _ROOM)),
+    named = (f"• {title}" if len(titles) > 1 else bold(title) for title in sharing(titles, _ROOM))
+    return lines(*named), lines(
         names and t("On the ballot: %(names)s", names=t.joined(sharing(names, _ROOM))),
         *(form_name(form, t) for form in dict.fromkeys(forms)),
         votes.new and quorum.present < quorum.units and t("Only the units present vote."),
@@ -100,6 +111,7 @@ def draw_running(context: StepContext) -> Panel:
         figure=Figure(str(vote.voted), t("/%(all)s have voted", all=len(entitled))),
         progress=Progress(vote.voted, len(entitled)),
         body=t("Still to vote: %(units)s", units=unit_list(missing, t)) if missing else "",
+        footnote=explain_wait(board, turn.now, t),
         ends_at=vote.closes_at,
     )
     ways = [each for each in _list_vote_actions(context, board) if each]
@@ -161,37 +173,65 @@ def _draw_paper_count(context: StepContext, motions: Sequence[Motion]) -> Panel:
     return Panel(layout, count, (ballots,))
 
 
-def add_results(context: StepContext, panel: Panel) -> Panel:
-    """Begin a panel with the results that concern it, and offer their details."""
+def list_just_ended(context: StepContext) -> list[Motion]:
+    """List the votes that ended last, while they are news on the current step's screen.
+
+    A quick vote or a rejection ends its step without a further press, so the next step keeps it.
+    """
+    conference, running = context.conference, context.step.open_motions
+    ends = [each.closed_at for each in conference.motions if each.closed_at]
+    if not ends or context.step is not conference.current or conference.meeting.closed_at:
+        return []
+    at = max(ends)
+    if any(each.opened_at and each.opened_at >= at for each in running):
+        return []
+    ended = [each for each in conference.motions if each.closed_at == at][-_RESULTS_AT_MOST:]
+    is_other = any(classify_motion(x.kind, x.subject) is StepKind.OTHER for x in ended)
+    passed = any(each.result and read_count(each.result).passed for each in ended)
+    stays = not running and (is_other or not passed)
+    return ended if stays or context.turn.now < at + _FRESH else []
+
+
+def announce_results(context: StepContext, motions: list[Motion]) -> Markup:
+    """Return the notice about votes that have just ended; a long one is folded."""
+    t, results = context.turn.t, results_of(context.turn.session, motions)
+    told = _describe_results(results, t)
+    if len(results) == 1 or len(told.striptags()) <= _NOTICE_AT_MOST:
+        return lines(t("Latest result:"), told)
+    passed = sum(each.passed for each in results)
+    summary = t("Latest results: <b>%(passed)s/%(all)s passed</b>", passed=passed, all=len(results))
+    return lines(summary, Markup("<blockquote expandable>{}</blockquote>").format(told))
+
+
+def add_results(context: StepContext, panel: Panel, announced: Sequence[Motion] = ()) -> Panel:
+    """Begin a panel with its step's results, except those `announced`; offer the details of all."""
     turn, t = context.turn, context.turn.t
-    results = results_of(turn.session, _choose_results(context))
-    if not results:
+    own = [each for each in _choose_results(context) if each not in announced]
+    motions = [*own, *announced]
+    if not motions:
         return panel
-    titles = sharing([each.title for each in results], _ROOM)
-    told = (
-        Markup("{}: {}").format(titled(title, each.round, t), bold(plain(short_outcome(each, t))))
-        for title, each in zip(titles, results, strict=True)
-    )
-    details = button(t("See the results"), "results.list", results[-1].session_id)
-    if len(results) == 1:
-        details = button(details.label, "results.show", results[0].motion_id)
-    layout = replace(panel.layout, body=blocks(lines(*told), panel.layout.body))
+    details = button(t("See the results"), "results.list", motions[-1].session_id)
+    if len(motions) == 1:
+        details = button(details.label, "results.show", motions[0].id)
+    told = _describe_results(results_of(turn.session, own), t) if own else ""
+    layout = replace(panel.layout, body=blocks(told, panel.layout.body))
     return Panel(layout, panel.action, (details, *panel.links))
 
 
-def _choose_results(context: StepContext) -> list[Motion]:
-    """Choose the votes that ended last, and those that are undecided; of a finished step, all.
+def _describe_results(results: Sequence[Result], t: Translator) -> Markup:
+    titles = sharing([each.title for each in results], _ROOM)
+    told = (
+        Markup("{} {}").format(lead_in(titled(title, x.round, t)), bold(plain(short_outcome(x, t))))
+        for title, x in zip(titles, results, strict=True)
+    )
+    return lines(*told)
 
-    A quick vote or a rejection ends its step without a further press, so the next step shows it.
-    """
+
+def _choose_results(context: StepContext) -> list[Motion]:
+    """Choose the step's votes that ended last or are undecided; of a finished step, all."""
     conference, step = context.conference, context.voting_step
-    ended = [each for each in conference.motions if each.closed_at is not None]
-    own = [each for each in ended if each in step.motions]
-    if not ended or context.step is not conference.current or conference.meeting.closed_at:
-        return own[-_RESULTS_AT_MOST:]
-    last = max(ended, key=lambda each: (each.closed_at, each.opening))
-    latest = [x for x in ended if (x.session_id, x.opening) == (last.session_id, last.opening)]
-    is_other = classify_motion(last.kind, last.subject) is StepKind.OTHER
-    passed = any(each.result and read_count(each.result).passed for each in latest)
-    shown = latest if last in own or is_other or not passed else []
-    return [each for each in ended if each in shown or each in step.undecided][-_RESULTS_AT_MOST:]
+    own = [each for each in step.motions if each.closed_at is not None]
+    if context.step is conference.current and conference.meeting.closed_at is None:
+        latest = list_last_ended(conference)
+        own = [each for each in own if each in latest or each in step.undecided]
+    return own[-_RESULTS_AT_MOST:]

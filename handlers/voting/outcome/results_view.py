@@ -89,11 +89,10 @@ def _share_button(found: SessionResults, t: Translator) -> Button:
 
 def result_line(result: Result, t: Translator) -> Markup:
     """A result in a line of a list."""
-    return t(
-        "%(mark)s %(place)s. %(title)s: <b>%(said)s</b>",
+    return Markup("{mark} {place}. {title} <b>{said}</b>").format(
         mark=results_words.mark_of(result),
         place=result.place,
-        title=plain(results_words.title_of(result, t), TITLE),
+        title=results_words.lead_in(plain(results_words.title_of(result, t), TITLE)),
         said=plain(results_words.short_outcome(result, t), TITLE),
     )
 

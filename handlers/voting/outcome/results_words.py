@@ -333,6 +333,11 @@ def short_outcome(result: Result, t: Translator) -> Markup:
     return Markup("{}").format("; ".join(map(str, said))) if said else t("nobody chosen")
 
 
+def lead_in(title: str) -> Markup:
+    """Return a title as it stands before its outcome: with a colon, unless it is a question."""
+    return Markup("{}{}").format(title, "" if title.endswith(("?", "!", ":")) else ":")
+
+
 def _verdict(result: Result, t: Translator) -> Markup:
     return t("adopted") if result.passed else t("not adopted")
 

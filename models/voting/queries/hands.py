@@ -10,12 +10,12 @@ from sqlmodel import Session, col, select
 
 from models.people.access import Actor, Right
 from models.people.tables import Person
-from models.voting.queries.motion import motion_for
+from models.voting.queries.motion import motion_for, there_now
 from models.voting.queries.running import Board, OnRoll, board_of
 from models.voting.refusals import NoHands
 from models.voting.rules.motion import Option, read_options
 from models.voting.rules.turnout import allows_hands
-from models.voting.tables import OpenVote
+from models.voting.tables import OpenVote, ReviewSession
 
 
 class Hand(NamedTuple):
@@ -33,6 +33,18 @@ class ShowOfHands:
     options: tuple[Option, ...]
     hands: Mapping[int, Hand]
     """By unit."""
+    there: frozenset[int] = frozenset()
+    """The units at the meeting."""
+
+    @property
+    def listed(self) -> list[OnRoll]:
+        """`units`, and those in the room that voted themselves: no row moves under a finger."""
+        units = self.units
+        return [
+            x
+            for x in self.board.progress.roll
+            if x in units or (x.voted and x.unit_id in self.there)
+        ]
 
     @property
     def units(self) -> list[OnRoll]:
@@ -48,7 +60,8 @@ def load_show_of_hands(session: Session, me: Actor, motion_id: int, now: datetim
     if not allows_hands(motion.form, board.progress.method):
         raise NoHands
     hands = load_hands(session, [motion_id])[motion_id]
-    return ShowOfHands(board, read_options(motion.options), hands)
+    there = there_now(session, session.get_one(ReviewSession, motion.session_id), now)
+    return ShowOfHands(board, read_options(motion.options), hands, there)
 
 
 def load_hands(session: Session, motion_ids: Sequence[int]) -> dict[int, dict[int, Hand]]:

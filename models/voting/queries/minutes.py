@@ -14,10 +14,10 @@ from models.people.tables import Cluster, ClusterKind, Mandate, Office, OfficeTe
 from models.record.tables import IssuedPaper, RecordEntry
 from models.shared.days import local_date
 from models.shared.tables import columns
-from models.voting.queries.motion import motions_of
+from models.voting.queries.motion import motions_of, roll_of, there_at_end
 from models.voting.queries.proceedings import Proceedings, read_proceedings
 from models.voting.queries.results import Result, results_in, results_of
-from models.voting.rules.motion import TieStep
+from models.voting.rules.motion import Form, TieStep
 from models.voting.tables import LotDraw, Motion, PaperCount, ReviewSession
 from models.year.queries.rollcall import Roll, RollUnit
 from models.year.tables import Meeting, MeetingKind, Reply
@@ -255,6 +255,7 @@ def count_minutes(session: Session, me: Actor, paper_id: int) -> CountMinutes:
     # Those who ran the vote sign, even if the minutes get their number after a handover.
     year = found.year if reviews else None
     signing = _signing(session, paper.cluster_id, local_date(begun_at), year)
+    results = _results(session, motions, paper.at)
     return CountMinutes(
         paper=_numbered(paper, who.sign),
         issuing=who,
@@ -266,11 +267,22 @@ def count_minutes(session: Session, me: Actor, paper_id: int) -> CountMinutes:
         head=signing[Office.HEAD],
         secretary=signing[Office.SECRETARY],
         tellers=_tellers(session, motions, paper.at),
-        results=_sort_as_held(_results(session, motions, paper.at)),
+        results=_sort_as_held(_add_roll_call(session, found, each) for each in results),
         checkpoint=_checkpoint(session, found, paper.chain_head),
         supplement=before is not None,
         earlier=tuple(x for x in numbered(session, found, who.sign) if x.paper_id < paper_id),
     )
+
+
+def _add_roll_call(session: Session, found: ReviewSession, result: Result) -> Result:
+    """Add how many units were in the room: a count takes every unit that voted as present."""
+    if result.closed_at is None or result.form is Form.PAPER:
+        return result
+    there = there_at_end(session, found, result.opened_at, result.closed_at)
+    if not there:
+        return result
+    entitled = {each.unit_id for each in roll_of(session, result.motion_id)}
+    return replace(result, by_roll_call=len(entitled & there))
 
 
 def _sort_as_held(results: Iterable[Result]) -> tuple[Result, ...]:

@@ -121,6 +121,8 @@ class Result:
     """The version of the score table that was voted on; 0 for anything else."""
     hands: tuple[tuple[str, str], ...] = ()
     """For each counted hand: the unit's name, and the name of who entered it."""
+    by_roll_call: int | None = None
+    """For count minutes: the units that the roll call had at the meeting when the vote ended."""
 
     @property
     def passed(self) -> bool:

@@ -1,0 +1,49 @@
+"""The chair's screen on a small phone: what has happened and the next action are both in sight."""
+
+from datetime import timedelta
+
+from playwright.async_api import expect
+
+from models.voting.rules.motion import Form
+from tests.browser import open_browser
+from tests.page.tour import PHONE
+from tests.page.visitor import served
+from tests.voting.assembly import Assembly
+
+TITLE = "Đề nghị tặng Bằng khen của Thủ tướng Chính phủ cho Sở Văn hóa, Thể thao và Du lịch"
+
+
+async def test_results_and_closing_are_in_sight_with_the_next_action(stage, tmp_path):
+    room = Assembly(stage, 9)
+    stage.app.dispatcher.page = "https://thidua.khoi-kinh-te.thanhhoa.example.vn"
+    async with served(stage) as url, open_browser() as browser:
+        page = await browser.new_page(viewport=PHONE, service_workers="block")
+        cookie = {"name": f"thidua-{url.rpartition(':')[2]}", "value": room.tokens[room.head]}
+        await page.context.add_cookies([cookie | {"url": url}])
+
+        async def check(picture, *selectors):
+            for each in selectors:
+                await expect(page.locator(f"#card {each}").first).to_be_in_viewport(ratio=0.99)
+            await page.screenshot(path=tmp_path / f"{picture}.png")
+
+        for together in (1, 3):
+            stage.clock.advance(timedelta(seconds=10))
+            motion_ids = [room.add(form=Form.OPEN, title=TITLE) for _ in range(together)]
+            room.open()
+            for motion_id in motion_ids:
+                room.cast_all(motion_id, *["yes"] * 9)
+            await stage.later(seconds=2)
+            await page.goto(f"{url}/s/chair.show:{room.meeting_id}")
+            await page.get_by_role("button", name="Kiểm phiếu").click()
+            await check(f"counted-{together}", ".notice", "h1", ".primary")
+
+        await page.goto(f"{url}/s/hall.link:{room.meeting_id}")
+        await page.get_by_role("button", name="Mở màn chiếu").click()
+        await check("address", ".secret b")
+        await expect(page.locator(".secret b").last).to_have_text("/chieu")
+
+        stage.clock.advance(timedelta(seconds=10))
+        await page.goto(f"{url}/s/chair.show:{room.meeting_id}:close")
+        await page.get_by_role("button", name="Bế mạc và nhận").click()
+        await check("closed", ".file", "h1")
+        await expect(page.locator("h1")).to_have_text("Đã bế mạc")
