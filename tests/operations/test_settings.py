@@ -101,7 +101,8 @@ def test_the_doctor_wants_plain_http_to_be_chosen(monkeypatch):
     chosen = run("doctor")
 
     assert (unchosen.exit_code, "PLAIN_HTTP=true" in unchosen.stdout) == (1, True)
-    assert (chosen.exit_code, "secret ballots can be read" in chosen.stdout) == (0, True)
+    assert chosen.exit_code == 0
+    assert "secret ballots can be read" in " ".join(chosen.stdout.split())
 
 
 def test_doctor_and_status_tell_of_the_nightly_backup(tmp_path):

@@ -19,7 +19,7 @@ PIN = "395712"
 @pytest.fixture(autouse=True)
 def quick_hashes(monkeypatch):
     """What a hash costs is held by `test_pin.py`; here only what follows from it counts."""
-    monkeypatch.setattr("models.people.rules.pin._COST", {"n": 2, "r": 8, "p": 1})
+    monkeypatch.setattr("models.people.rules.pin._COST", 6)
 
 
 @pytest.fixture
