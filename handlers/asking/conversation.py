@@ -125,6 +125,8 @@ def _catch_request(turn: Turn, place: Place, words: Words) -> str | Screen | Non
     threshold = find_threshold(field, text, words)
     if threshold is None or (request := read_request(Facts(turn), text)).score < threshold:
         return None
+    if place.takes_date and not request.is_sure and not grammar.is_addressed(text, words):
+        return None  # more likely a try at a date, whose refusal says how to write one
     sentence, ways = _word_reply(turn, request)
     screen = place.redraw()
     if field is not FieldKind.VALUE:

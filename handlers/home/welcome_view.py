@@ -103,7 +103,9 @@ def declined(t: Translator) -> Screen:
 def help_card(seat: Seat | None, t: Translator, *, by_page: bool = False) -> Screen:
     """How it is used, by what this person may do, and where: in a chat or on the page."""
     points = [
-        t("1. Press a button, or ask in your own words: “when is the deadline”, “our points”."),
+        t("1. Press a button, or ask in your own words: “when is the deadline”, “our points”.")
+        if seat is not None
+        else t("1. Press a button, or type the answer when a question is asked."),
         t(
             "2. Every answer is saved at once. It is safe to stop and to go on later, on any "
             "device."
