@@ -151,7 +151,7 @@ def test_every_route_in_a_button_exists():
             continue  # their dotted words are keys of a criteria table
         for node in ast.walk(tree):
             word = node.value if isinstance(node, ast.Constant) else None
-            if isinstance(word, str) and re.fullmatch(r"[a-z]+\.(?!po$)[a-z]+", word):
+            if isinstance(word, str) and re.fullmatch(r"[a-z]+\.(?!po$|toml$)[a-z]+", word):
                 named.add(word)
     shown = {*tables.ROUTES, *tables.ACTS, *tables.NODS}
     known = shown | {*tables.ANSWERS, *tables.FORMS, *tables.FILES, *GRIDS}
