@@ -78,6 +78,8 @@ def _serve_request(turn: Turn, place: Place, words: Words, *, is_control: bool) 
     request = read_request(facts, turn.text)
     if place.is_ballot and (facts.named_unit or not request.is_sure):
         raise NotUnderstood
+    if turn.text.lstrip()[0].isdigit() and not request.offers:  # a value: keep its screen
+        raise NotUnderstood
     if request.is_sure and not place.holds_input:
         return request.offers[0].to
     if place.holds_input:

@@ -321,7 +321,7 @@ async def test_no_unit_answers_what_is_said_about_its_own_points(stage):
     await head.tap_data(f"objections.objection:{objection}")
     await head.send("Đề nghị giữ nguyên điểm của đơn vị")
 
-    assert "không cần nhập chữ" in head.card, "its own unit's points: only to be read"
+    assert "Đồng chí cần việc nào" in head.card, "its own unit's points: no reply is asked for"
 
     await presses(head, f"objections.send:{objection}")
 

@@ -250,7 +250,7 @@ async def test_days_that_cannot_be_are_refused_where_they_are_typed(stage):
         ("Ngày báo cáo", "30/09", "không phù hợp với thời gian"),
         ("Ngày báo cáo", "31/02", "31/02"),
         ("Hạn đăng ký", "01/07/2027", "không phù hợp với thời gian"),
-        ("Hạn đăng ký", "hôm nào đó", "hôm nào đó"),
+        ("Hạn đăng ký", "ngày đẹp trời", "ngày đẹp trời"),
     ):
         await head.tap(label)
         await head.send(text)
