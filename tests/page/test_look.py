@@ -17,7 +17,7 @@ SET_TEXT_SIZE = "(size) => { document.documentElement.style.fontSize = size; }"
 ZALO = "Mozilla/5.0 (Linux; Android 13) Chrome/109.0 Mobile Safari/537.36 Zalo android/12100"
 IN_VIEW = {
     "score": {
-        "reminder": [".unread", "#unread", "#unread + .letter .row > :first-child"],
+        "reminder": ["#unread", "#unread + .letter .row > :first-child"],
         "sheet": ["h1", "#card .figure", PRIMARY, "#text"],
         "item": ["h1", ".ask", "#card .row > *", ".rules > summary", "#text"],
         "answered": ["h1", ".notice", ".ask", "#text"],

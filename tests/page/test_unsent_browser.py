@@ -32,6 +32,13 @@ def read_answers(stage):
     return {x.code: (float(x.answer["actual"]), x.version) for x in stage.rows(Entry) if x.answer}
 
 
+async def cut_off(target):
+    """Make sending fail; return a function that ends that. `unroute` can strand a request."""
+    down = [True]
+    await target.route("**/gui", lambda route: route.abort() if down else route.continue_())
+    return down.clear
+
+
 def make_photo(name, size=(60, 40)):
     """Return a noisy JPEG from a camera that was held upright."""
     exif, out = Image.Exif(), BytesIO()
@@ -82,7 +89,7 @@ async def test_text_waits_out_no_network_a_restart_and_a_lost_reply_and_counts_o
 
 
 async def test_two_other_tabs_send_a_closed_tabs_text_once_to_its_question(stage, page):
-    await page.context.route("**/gui", lambda route: route.abort())
+    reconnect = await cut_off(page.context)
     await say(page, "92")
     tabs = [await page.context.new_page() for _ in range(2)]
     await page.close()
@@ -90,7 +97,7 @@ async def test_two_other_tabs_send_a_closed_tabs_text_once_to_its_question(stage
         await tab.goto("/s/home.show")
         await expect(note(tab, "waiting")).to_be_visible()
     await press(tabs[0], "home.show")
-    await page.context.unroute("**/gui")
+    reconnect()
 
     for tab in tabs:
         await expect(tab.locator("#pending")).to_be_empty()
@@ -99,10 +106,10 @@ async def test_two_other_tabs_send_a_closed_tabs_text_once_to_its_question(stage
 
 
 async def test_text_refused_after_one_has_left_can_be_corrected(stage, page):
-    await page.route("**/gui", lambda route: route.abort())
+    reconnect = await cut_off(page)
     await say(page, "9x2")
     await page.goto("/s/home.show")
-    await page.unroute("**/gui")
+    reconnect()
     await expect(note(page, "refused")).to_contain_text("9x2")
     await page.reload()
     await page.get_by_role("button", name="Mở lại").click()
@@ -114,11 +121,11 @@ async def test_text_refused_after_one_has_left_can_be_corrected(stage, page):
 
 
 async def test_waiting_text_is_not_sent_as_the_next_person(stage, page):
-    await page.route("**/gui", lambda route: route.abort())
+    reconnect = await cut_off(page)
     await say(page, "92")
     await sign_in(stage, page.site, page.context, "Kho bạc")
     async with page.expect_response("**/gui") as attempt:
-        await page.unroute("**/gui")
+        reconnect()
     await page.goto("/")
 
     assert (await attempt.value).status == 401
