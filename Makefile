@@ -91,7 +91,7 @@ $(VENV)/bin/python:
 ifeq ($(UV),)
 	$(PYTHON) -m venv $(VENV) || { rm -rf $(VENV); exit 1; }
 else
-	uv venv -q --python $(PYTHON) $(VENV)
+	uv venv -q --seed --python $(PYTHON) $(VENV)
 endif
 
 $(VENV)/.run: requirements.lock | $(VENV)/bin/python

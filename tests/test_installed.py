@@ -31,7 +31,7 @@ SCRIPT = "from models.shared.text import fold; import bot.clock; print(fold('Cá»
 @pytest.fixture(scope="module")
 def wheel(tmp_path_factory):
     """Built as an index would; that takes the build's own library from one."""
-    if find_spec("pip") is None:
+    if find_spec("pip") is None and os.environ.get("CI") != "true":
         pytest.skip("this environment has no pip")
     folder = tmp_path_factory.mktemp("wheel")
     made = pip("wheel", "--no-deps", "--wheel-dir", folder, ROOT)
