@@ -41,6 +41,9 @@ WORDS = {
 SHEET = "sheet.typed"
 _TAKE_LINES = (SHEET, "evidence.typed", "filing.typed")
 """Questions at which `3=95` can only be meant for the sheet."""
+_ITEM = r"[\w.]{0,9}\d[\w.]{0,9} ?="
+_STARTS_WITH_ITEM = re.compile(_ITEM)
+_BEFORE_ITEM = re.compile(rf"(?:; ?|, )(?={_ITEM})")
 _CAPTION = re.compile(
     r"\s*(?:mục|muc|item)\s+([\w.]{0,19}\w)[\s.:,–-]*(.*)", re.IGNORECASE | re.DOTALL
 )
@@ -60,8 +63,15 @@ def answer(turn: Turn, event: Event, card: Card) -> Screen:
             return _press(turn, event, card, route, "")
         if key := _find_key(event, card, prompt):
             return _press(turn, event, card, *prompt.options[key])
+        if not card.asks or card.asks.startswith(SHEET):
+            event = replace(event, text=split_answers(event.text))
         _aim_text(turn, event, card, prompt)
     return handle(turn, event, card).screen
+
+
+def split_answers(text: str) -> str:
+    """Put each answer of `3=95; 4=90` on its own line: in Zalo on a PC, Enter sends."""
+    return _BEFORE_ITEM.sub("\n", text) if _STARTS_WITH_ITEM.match(text) else text
 
 
 def _is_late(event: Event, card: Card) -> bool:

@@ -25,7 +25,7 @@ FEW = 4
 SHORT_LINES, SHORT_LABEL = 6, 12
 """More lines than that, all of labels no longer than this, are run together."""
 LONGEST_NOTICE = 600
-_KEY = re.compile(r"\(?([A-Z]|X ?[0-9]{2})[.)]?")
+_KEY = re.compile(r"\(?([A-Z]|X ?[0-9]{2})[.)]?(?: Ạ| NHÉ)?")
 _TAG = re.compile(r"<[^>]*>")
 _OPTION_NUMBER = re.compile(r"^(\W*)[0-9]+\. ")
 _MINOR = ("link", "notice", "back")

@@ -16,6 +16,7 @@ from bot.bells.official import read_event
 from bot.bells.zalo_bot import ZaloBot, read_update
 from bot.channel import Away
 from bot.playground.zalo_bot import BotPlatform
+from bot.turns.zalo import split_answers
 from bot.turns.zalo_prompt import LONGEST, Prompt, compose_prompt, measure, read_key
 from bot.turns.zalo_scope import BINDING, OFFERED
 from handlers.i18n import translator
@@ -88,6 +89,21 @@ def test_a_letter_that_is_an_answer_itself_is_no_key_and_a_code_is_not_soon_used
     assert letters == ["C", "D"]
     assert len(codes) == 90
     assert [read_key(each) for each in ("95", "1", "x 47", "b.", "ab")] == ["", "", "X47", "B", ""]
+    assert [read_key(each) for each in ("a ạ", "X47 nhé", "ạ", "a b")] == ["A", "X47", "", ""]
+
+
+@pytest.mark.parametrize(
+    ("text", "answers"),
+    [
+        ("15=1; 18=1;19=1", ["15=1", "18=1", "19=1"]),
+        ("I.4.1=92,5, I.4.2=đạt", ["I.4.1=92,5", "I.4.2=đạt"]),
+        ("1=95; 2; 3=90", ["1=95; 2", "3=90"]),
+        ("3=9,5=8", ["3=9,5=8"]),
+        ("xem giúp, 3=90 đúng không", ["xem giúp, 3=90 đúng không"]),
+    ],
+)
+def test_answers_on_one_line_are_split_but_not_at_a_decimal_comma(text, answers):
+    assert split_answers(text).splitlines() == answers
 
 
 def test_what_zalo_offers_exists():
