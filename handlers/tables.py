@@ -46,10 +46,12 @@ from handlers.voting import (
     election,
     hands,
     honours,
+    meeting_minutes,
     motion,
     opening,
     paper_ballots,
     quick,
+    report_draft,
     table_votes,
 )
 from handlers.voting.conference import chair, hall_codes
@@ -120,6 +122,8 @@ FEATURES: tuple[Any, ...] = (
     dossier,
     election,
     consulted,
+    meeting_minutes,
+    report_draft,
     proxy,
     sheet_files,
     cancelling,

@@ -145,13 +145,13 @@ def test_every_flush_says_what_needs_it():
 
 
 def test_every_route_in_a_button_exists():
-    named = set()
+    named, workbooks = set(), {"criteria_layout", "criteria_workbook", "roster_workbook"}
     for path, tree in sources("handlers"):
-        if "documents" in path.parts:
-            continue  # their dotted words are keys of a criteria table
+        if "documents" in path.parts or path.stem in workbooks:
+            continue  # their dotted words are parts of a file format, or keys of a table
         for node in ast.walk(tree):
             word = node.value if isinstance(node, ast.Constant) else None
-            if isinstance(word, str) and re.fullmatch(r"[a-z]+\.(?!po$|toml$)[a-z]+", word):
+            if isinstance(word, str) and re.fullmatch(r"[a-z]+\.(?!po$|toml$|typ$)[a-z]+", word):
                 named.add(word)
     shown = {*tables.ROUTES, *tables.ACTS, *tables.NODS}
     known = shown | {*tables.ANSWERS, *tables.FORMS, *tables.FILES, *GRIDS}

@@ -8,8 +8,8 @@ from starlette.responses import Response
 
 from bot.admin.visit import Visit, attach, redirect
 from bot.backups.schedule import find_newest_backup
-from handlers.documents.all_results import results_workbook
 from handlers.documents.file_names import file_name
+from handlers.voting.papers.all_results import results_workbook
 from handlers.words import office_name, period_name
 from models.admin.queries.desk import list_years, load_desk
 from models.admin.queries.results import list_results

@@ -10,8 +10,8 @@ from bot.admin.clusters import find_cluster
 from bot.admin.links import find_address
 from bot.admin.visit import Visit, attach
 from handlers.documents.file_names import file_name
-from handlers.documents.invitations import WaysIn, invitations_list, message
-from handlers.documents.paper.slips import invitation_slips
+from handlers.people.invitation_files import WaysIn, invitations_list, message
+from handlers.people.slips import invitation_slips
 from models.admin.actions.invitations import describe_codes, invite_members
 from models.people.actions.inviting import Invited
 

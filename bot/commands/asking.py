@@ -41,7 +41,7 @@ class Asked:
 
     def write(self, name: str, path: Path) -> None:
         """All that is kept of them, into a new file for its owner's eyes only."""
-        from handlers.documents.personal_data import personal_workbook  # loads slowly
+        from handlers.home.personal_data import personal_workbook  # loads slowly
 
         one, t = self._one(name), translator()
         with path.open("xb") as file:

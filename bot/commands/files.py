@@ -127,7 +127,7 @@ def cluster_export(
     """Print a cluster as YAML, or write it into a file, the way it would be imported."""
     with told(), database_of(configured()) as database:
         from bot.files.imports import cluster_data
-        from handlers.documents.listbook.roster_workbook import roster_workbook
+        from handlers.people.roster_workbook import roster_workbook
 
         chosen = year or local_date(system_clock()).year
         data = database.do(lambda session: cluster_data(session, code, chosen))
@@ -139,7 +139,7 @@ def cluster_template(path: Template) -> None:
     """Make a file to start a cluster from: a sample, with instructions."""
     with told():
         from bot.files.imports import CLUSTER_SAMPLE
-        from handlers.documents.listbook.roster_workbook import roster_workbook
+        from handlers.people.roster_workbook import roster_workbook
 
         _make_template(path, CLUSTER_SAMPLE, roster_workbook)
 
@@ -226,7 +226,7 @@ def criteria_export(
     chosen = year or local_date(system_clock()).year
     with told(), database_of(configured()) as database:
         from bot.files.imports import criteria_data
-        from handlers.documents.listbook.criteria_workbook import criteria_workbook
+        from handlers.criteria.criteria_workbook import criteria_workbook
 
         data = database.do(lambda session: criteria_data(session, cluster, chosen))
         _give(data, form, output, criteria_workbook)
@@ -237,7 +237,7 @@ def criteria_template(path: Template) -> None:
     """Make a file to start a criteria table from: a sample, with instructions."""
     with told():
         from bot.files.imports import CRITERIA_SAMPLE
-        from handlers.documents.listbook.criteria_workbook import criteria_workbook
+        from handlers.criteria.criteria_workbook import criteria_workbook
 
         _make_template(path, CRITERIA_SAMPLE, criteria_workbook)
 

@@ -13,8 +13,8 @@ import typer
 from bot.channel import Trouble
 from bot.commands.terminal import err, say, translator
 from bot.config import Config
-from handlers.documents.invitations import WaysIn, invitations_list, invitations_text
-from handlers.documents.paper.slips import invitation_slips
+from handlers.people.invitation_files import WaysIn, invitations_list, invitations_text
+from handlers.people.slips import invitation_slips
 from models.people.actions.inviting import Invited
 
 EACH = "{cluster}"

@@ -11,7 +11,7 @@ from bot.demo.answers import typed
 from bot.demo.cast import Cast, Persona, actor
 from bot.demo.cluster import prove
 from bot.files.store import Store
-from handlers.documents.sheetbook.layout import sheet_stamp
+from handlers.criteria.sheetbook.layout import sheet_stamp
 from models.people.access import Actor
 from models.scoring import access
 from models.scoring.actions import appraisal, sheet, submission

@@ -16,14 +16,14 @@ from bot.files.own_tables import Ask, own_table
 from bot.files.workers import Workers
 from bot.files.yaml_file import load
 from bot.refusals import FaultyFileError
+from handlers.criteria.criteria_workbook import read_criteria_workbook
 from handlers.criteria.faults_view import cell_fault, fault_words
-from handlers.documents.listbook.criteria_workbook import read_criteria_workbook
+from handlers.criteria.table_text import holds_own_shape
 from handlers.documents.listbook.grids import MOST_BYTES
 from handlers.documents.listbook.reading import WorkbookDocument
-from handlers.documents.listbook.roster_workbook import read_roster_workbook
 from handlers.documents.other_kinds import is_legacy, refuse_other_kinds
-from handlers.documents.table_text import holds_own_shape
 from handlers.i18n import Translator
+from handlers.people.roster_workbook import read_roster_workbook
 from models.criteria.actions import add_version, adopt
 from models.criteria.queries import content_of, current_set, latest_content
 from models.criteria.refusals import NoCriteria

@@ -10,8 +10,8 @@ from bot.files.workers import Workers
 from bot.refusals import UnsettledError
 from handlers.criteria.import_report_view import LISTED, describe_entry, describe_sums
 from handlers.criteria.table_rules_view import describe_rules
+from handlers.criteria.table_text import read_tables
 from handlers.criteria.transcript_view import asked, offer
-from handlers.documents.table_text import read_tables
 from handlers.i18n import Translator
 from models.criteria.queries import Editable, OpenTranscript, understanding
 from models.criteria.rules.editing.lines import read_lines

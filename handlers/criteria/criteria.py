@@ -10,8 +10,8 @@ from typing import Any
 
 from handlers.arguments import with_args
 from handlers.criteria import criteria_view as view
+from handlers.criteria.criteria_workbook import criteria_workbook, read_criteria_workbook
 from handlers.documents.file_names import file_name
-from handlers.documents.listbook.criteria_workbook import criteria_workbook, read_criteria_workbook
 from handlers.screen import File, Screen
 from handlers.turn import Turn
 from models.criteria import actions as act

@@ -12,9 +12,9 @@ from handlers.arguments import with_args
 from handlers.criteria import criteria
 from handlers.criteria import transcript_view as view
 from handlers.criteria.criteria_view import faulty
+from handlers.criteria.criteria_workbook import criteria_workbook
+from handlers.criteria.table_text import holds_own_shape, read_tables
 from handlers.documents.file_names import file_name
-from handlers.documents.listbook.criteria_workbook import criteria_workbook
-from handlers.documents.table_text import holds_own_shape, read_tables
 from handlers.screen import File, Screen
 from handlers.turn import Turn
 from models.criteria import actions as act

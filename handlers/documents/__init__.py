@@ -1,1 +1,1 @@
-"""Frozen states to files that leave the chat: pictures, PDF and workbooks. Pure functions."""
+"""The toolkit that renders papers and reads files. Each paper lives with its subject."""

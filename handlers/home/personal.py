@@ -1,8 +1,8 @@
 """People have what is kept of them as a file."""
 
 from handlers.documents.file_names import file_name
-from handlers.documents.personal_data import personal_workbook
 from handlers.home import personal_view as view
+from handlers.home.personal_data import personal_workbook
 from handlers.screen import File, Screen
 from handlers.turn import Turn
 from models.personal import dossier_of

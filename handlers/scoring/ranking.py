@@ -8,12 +8,12 @@ from markupsafe import Markup
 
 from handlers.documents.file_names import file_name, of_period
 from handlers.documents.paper.letterhead import Letterhead, letterhead_of
-from handlers.documents.paper.pictures import score_picture_count, score_table_picture
-from handlers.documents.paper.score_paper import TEMPLATE, paper_data
-from handlers.documents.scorebook.book import score_table_workbook
 from handlers.documents.word import template_file
 from handlers.scoring import ranking_view as view
 from handlers.scoring.agreeing_view import next_steps
+from handlers.scoring.papers.score_paper import TEMPLATE, paper_data
+from handlers.scoring.papers.score_picture import score_picture_count, score_table_picture
+from handlers.scoring.scorebook.book import score_table_workbook
 from handlers.scoring.sheets.history_view import number_history
 from handlers.scoring.sheets.item_view import answer_words
 from handlers.screen import Button, File, Rows, Screen, button

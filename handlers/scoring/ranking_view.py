@@ -5,13 +5,13 @@ from decimal import Decimal
 
 from markupsafe import Markup
 
-from handlers.documents.paper.standing_words import has_unchecked_floor
 from handlers.i18n import Translator
 from handlers.layout import Details, Entry, Layout, Status
 from handlers.paging import Page, paged
 from handlers.route import pack
 from handlers.scoring.approval_words import describe_approval
 from handlers.scoring.buttons import as_role, back_row, lead_with_primary, link
+from handlers.scoring.papers.standing_words import has_unchecked_floor
 from handlers.scoring.sheets.proxy_words import (
     describe_proxy,
     name_proxy,

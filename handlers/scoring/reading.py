@@ -5,10 +5,10 @@ from functools import partial
 from typing import Any
 
 from handlers.criteria.criteria import default_year
-from handlers.documents.criteria_paper import criteria_pdf
 from handlers.documents.file_names import file_name
 from handlers.documents.paper.letterhead import letterhead_of
 from handlers.scoring import reading_view as view
+from handlers.scoring.papers.criteria_paper import criteria_pdf
 from handlers.screen import File, Screen
 from handlers.turn import Turn
 from models.criteria.queries import content_of, find_current, newest_before, outline, table_of

@@ -1,10 +1,10 @@
 """The stored files of numbered count minutes."""
 
-from handlers.documents.count_minutes import count_minutes_paper
 from handlers.documents.editions import in_cluster_language, store_edition
 from handlers.documents.file_names import file_name
 from handlers.documents.word import SUFFIXES, paper_file
 from handlers.turn import Turn
+from handlers.voting.papers.count_minutes import count_minutes_paper
 from models.shared.days import local_date
 from models.shared.papers import Edition, list_editions
 from models.voting.queries.minutes import count_minutes

@@ -4,7 +4,6 @@ from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from datetime import date, datetime
 
-from handlers.documents import cluster_report, dossier_papers
 from handlers.documents.editions import (
     in_cluster_language,
     load_edition,
@@ -19,8 +18,10 @@ from handlers.screen import File, plain
 from handlers.turn import Turn
 from handlers.voting.count_files import issue_count_minutes
 from handlers.voting.dossier_view import paper_name
-from handlers.year.meetings.rollcall import minutes_files
-from handlers.year.report import draft_report, list_annexes
+from handlers.voting.meeting_minutes import minutes_files
+from handlers.voting.papers import dossier_papers
+from handlers.voting.report_draft import draft_report, list_annexes
+from handlers.year import report_paper
 from models.scoring.queries.scores import ScoreTable
 from models.scoring.tables import PeriodCode
 from models.shared.papers import Edition
@@ -150,7 +151,7 @@ def draft_paper(turn: Turn, snapshot: Snapshot, paper: PaperState) -> Sequence[F
     table, then = snapshot.table, replace(turn, now=snapshot.at)
     match paper.kind:
         case PaperKind.REPORT:
-            return [draft_report(turn, snapshot.report, snapshot.head(cluster_report.CODE), table)]
+            return [draft_report(turn, snapshot.report, snapshot.head(report_paper.CODE), table)]
         case PaperKind.SCORES:
             return [table_file(then, table, snapshot.head())] if table else []
         case PaperKind.MINUTES:

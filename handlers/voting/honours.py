@@ -5,11 +5,11 @@ from dataclasses import replace
 from datetime import date
 from typing import Any
 
-from handlers.documents.dossier_papers import describe_unproposed
 from handlers.screen import NAMES_SHOWN, Screen, blocks, plain
 from handlers.turn import Turn
 from handlers.voting import honours_view as view
 from handlers.voting.dossier_files import issue_dossier, redraw_dossier
+from handlers.voting.papers.dossier_papers import describe_unproposed
 from models.people import access
 from models.people.access import Right, may
 from models.scoring.rules.evidence import Decision, parse_decision

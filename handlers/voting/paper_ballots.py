@@ -7,12 +7,12 @@ from typing import Any
 
 from handlers.arguments import with_args
 from handlers.documents.editions import in_cluster_language
-from handlers.documents.paper.ballots import print_ballots
 from handlers.screen import File, Screen, button
 from handlers.turn import Turn
 from handlers.voting import opening, slips
 from handlers.voting.following import follow_session
 from handlers.voting.opening_view import read_plan
+from handlers.voting.papers.ballots import print_ballots
 from models.people.access import Right
 from models.voting.actions.missing_voters import move_drafts_to_paper
 from models.voting.queries.agenda import agenda

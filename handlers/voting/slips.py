@@ -7,11 +7,11 @@ import segno
 from markupsafe import escape
 
 from handlers.arguments import with_args
-from handlers.documents.invitations import WaysIn
-from handlers.documents.paper.slips import invitation_slips
 from handlers.layout import Layout
 from handlers.paging import paged
+from handlers.people.invitation_files import WaysIn
 from handlers.people.people_view import stand_in
+from handlers.people.slips import invitation_slips
 from handlers.screen import File, Screen, button, compose, grid
 from handlers.turn import Turn
 from handlers.voting import opening

@@ -4,11 +4,11 @@ from functools import partial
 
 from handlers.documents.file_names import file_name
 from handlers.documents.paper.letterhead import letterhead_of
-from handlers.documents.year_plan import CODE, plan_file
 from handlers.screen import File, Screen
 from handlers.turn import Turn
 from handlers.year import basis_view as view
 from handlers.year import calendar
+from handlers.year.plan_paper import CODE, plan_file
 from models.people import access
 from models.people.access import Right
 from models.year.actions import basis as act

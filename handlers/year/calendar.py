@@ -9,13 +9,13 @@ from typing import Any
 from markupsafe import Markup
 
 from handlers.documents.file_names import file_name
-from handlers.documents.ics import calendar_file, events_of
 from handlers.route import stamp, stamped
 from handlers.scoring.schedule_words import warn_of_misfit
 from handlers.screen import File, Screen, blocks
 from handlers.turn import Turn
 from handlers.year import calendar_step_view
 from handlers.year import calendar_view as view
+from handlers.year.ics import calendar_file, events_of
 from handlers.year.pledges import registration
 from handlers.year.schedule import propose_for
 from handlers.year.schedule_view import warn_of_overrun

@@ -6,7 +6,6 @@ from typing import Any
 
 from handlers.documents.file_names import file_name
 from handlers.documents.paper.letterhead import letterhead_of
-from handlers.documents.practice_paper import practice_paper
 from handlers.documents.word import paper_file
 from handlers.forms import Field
 from handlers.forms_view import still_needed, with_faults
@@ -14,6 +13,7 @@ from handlers.screen import Screen
 from handlers.turn import Turn
 from handlers.year import practice_view as view
 from handlers.year.practice_form import PRACTICE, PracticeDraft
+from handlers.year.practice_paper import practice_paper
 from models.people import access
 from models.people.access import Right, draft_key, may, units_of
 from models.people.queries.members import unit_names

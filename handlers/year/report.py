@@ -1,25 +1,16 @@
 """Units' reports on the year: written or sent by the units, read by the offices."""
 
-from dataclasses import replace
 from datetime import datetime
 from functools import partial
 
-from handlers.documents.cluster_report import (
-    CODE,
-    cluster_report_paper,
-    number_annexes,
-)
 from handlers.documents.file_names import file_name
-from handlers.documents.paper.letterhead import Letterhead, letterhead_of
-from handlers.documents.unit_report import unit_report_docx
-from handlers.documents.word import paper_file
 from handlers.forms_view import with_faults
-from handlers.scoring.ranking import agreed_table
 from handlers.screen import File, Screen
 from handlers.turn import Turn
 from handlers.words import was_sent
 from handlers.year import report_view as view
 from handlers.year.report_form import REPORT
+from handlers.year.report_paper import unit_report_docx
 from models.people import access
 from models.people.access import Right, may
 from models.people.refusals import NotForYou
@@ -27,18 +18,15 @@ from models.reminders.actions.ladders import remind_now
 from models.reminders.owed.reports import thing_of
 from models.reminders.queries import books
 from models.reminders.rules.plan import mark_of
-from models.scoring.queries.scores import ScoreTable
 from models.scoring.tables import REVIEWS, PeriodCode
 from models.shared.refusals import FileNotExpected, Refusal, UnknownButton
-from models.voting.queries.cluster_report import ClusterReport, cluster_report
-from models.voting.queries.dossier import dossiers_sent
 from models.year.actions import report as act
 from models.year.queries.calendar import STEP_OF, year_calendar
 from models.year.queries.goal import goals_of, untold_by
 from models.year.queries.report import Half, Reports, ReportState, reports
 
 
-def _half(turn: Turn) -> Half:
+def read_half(turn: Turn) -> Half:
     """What the first three arguments name: this year's reports, or last year's."""
     access.seat_in(turn.me, turn.number(0))
     year, code = turn.number(1), turn.word(2)
@@ -48,7 +36,7 @@ def _half(turn: Turn) -> Half:
 
 
 def _found(turn: Turn) -> Reports:
-    return reports(turn.session, turn.me, _half(turn), turn.today)
+    return reports(turn.session, turn.me, read_half(turn), turn.today)
 
 
 def _one(turn: Turn) -> tuple[Reports, ReportState]:
@@ -92,48 +80,10 @@ def _owing(turn: Turn, half: Half) -> int:
 
 def remind(turn: Turn) -> Screen:
     """Remind everybody whose report is missing, once a day."""
-    half = _half(turn)
+    half = read_half(turn)
     mark = mark_of(thing_of(half.year, half.code))
     sent = remind_now(turn.session, turn.me, half.cluster_id, mark, turn.now)
     return listing(turn).noticing(was_sent(sent, turn.t))
-
-
-def draft(turn: Turn) -> Screen:
-    """The cluster's own report, drafted from all that is known."""
-    half = _half(turn)
-    access.require(access.in_year(turn.me, half.year), half.cluster_id, Right.RUN)
-    sent = dossiers_sent(turn.session, half.cluster_id, [half.year])
-    then = replace(turn, now=sent[0].at) if sent else turn  # a closed year keeps its members
-    found = cluster_report(turn.session, turn.me, half, then.now)
-    head = letterhead_of(turn.session, half.cluster_id, then.today, CODE, half.year)
-    screen = listing(turn)
-    if annexes := list_annexes(found):
-        name = file_name("phu-luc", found.cluster_name, str(half.year), "zip")
-        screen = screen.sending(File(name, parts=annexes))
-    return screen.sending(draft_report(turn, found, head, agreed_table(then, *half)))
-
-
-def draft_report(
-    turn: Turn, found: ClusterReport, head: Letterhead, table: ScoreTable | None
-) -> File:
-    """Return the cluster's report with these agreed points as a Word file."""
-    half = found.half
-    before = agreed_table(turn, half.cluster_id, half.year - 1, half.code)
-    what = "bao-cao-so-ket" if half.code is PeriodCode.MID_YEAR else "bao-cao-tong-ket"
-    name = file_name(what, found.cluster_name, str(half.year), "docx")
-    paper = cluster_report_paper(found, head, table, before, turn.t)
-    return paper_file(name, paper, turn.t, turn.now)
-
-
-def list_annexes(found: ClusterReport) -> tuple[File, ...]:
-    """Return the units' uploaded reports, named as the cluster's report cites them."""
-    numbers, files = number_annexes(found), []
-    for unit in found.units:
-        if number := numbers.get(unit.unit_id):
-            suffix = unit.file_name.rpartition(".")[2]
-            name = file_name(f"phu-luc-{number:02}", unit.short_name, "", suffix)
-            files.append(File(name, stored=unit.sha256))
-    return tuple(files)
 
 
 def show(turn: Turn) -> Screen:
@@ -186,7 +136,9 @@ def typed(turn: Turn) -> Screen:
 
 def more(turn: Turn) -> Screen:
     """More of the part that was written last."""
-    act.add(turn.session, turn.me, _half(turn), turn.number(3), turn.word(4), turn.text, turn.now)
+    act.add(
+        turn.session, turn.me, read_half(turn), turn.number(3), turn.word(4), turn.text, turn.now
+    )
     return show(turn).noticing(turn.t("✅ Added below what was there."))
 
 
@@ -197,7 +149,7 @@ def clear(turn: Turn) -> Screen:
 
 
 def _write(turn: Turn, name: str, text: str) -> None:
-    act.write(turn.session, turn.me, _half(turn), turn.number(3), name, text, turn.now)
+    act.write(turn.session, turn.me, read_half(turn), turn.number(3), name, text, turn.now)
 
 
 def filled(turn: Turn) -> Screen:
@@ -221,7 +173,7 @@ def filled(turn: Turn) -> Screen:
 
 def hand_in(turn: Turn) -> Screen:
     """Hand in what has been written."""
-    act.hand_in(turn.session, turn.me, _half(turn), turn.number(3), turn.now)
+    act.hand_in(turn.session, turn.me, read_half(turn), turn.number(3), turn.now)
     return show(turn).noticing(turn.t("✅ The report has been handed in."))
 
 
@@ -230,14 +182,14 @@ def take_file(turn: Turn) -> Screen:
     sent = turn.upload
     if sent is None:
         raise FileNotExpected
-    args = (turn.session, turn.me, _half(turn), turn.number(3))
+    args = (turn.session, turn.me, read_half(turn), turn.number(3))
     act.attach(*args, sent.sha256, sent.name, turn.now)
     return show(turn).noticing(turn.t("✅ The report has been handed in: %(name)s", name=sent.name))
 
 
 def drop_file(turn: Turn) -> Screen:
     """Without the file."""
-    act.detach(turn.session, turn.me, _half(turn), turn.number(3), turn.now)
+    act.detach(turn.session, turn.me, read_half(turn), turn.number(3), turn.now)
     return show(turn).noticing(turn.t("The file has been removed."))
 
 
@@ -266,7 +218,6 @@ ROUTES = {
     "report.part": part,
     "report.open": open_file,
     "report.word": word,
-    "report.draft": draft,
 }
 ACTS = {
     "report.given": hand_in,

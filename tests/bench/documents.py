@@ -49,7 +49,7 @@ def _makers():
         return replace(table, rows=(row, *table.rows[1:]), version=number)
 
     def picture(number):
-        from handlers.documents.paper.pictures import score_picture_count, score_table_picture
+        from handlers.scoring.papers.score_picture import score_picture_count, score_table_picture
 
         drawn = other(number)
         return b"".join(
@@ -57,12 +57,12 @@ def _makers():
         )
 
     def paper(number):
-        from handlers.documents.paper.score_paper import score_table_pdf
+        from handlers.scoring.papers.score_paper import score_table_pdf
 
         return score_table_pdf(other(number), t, NOW)
 
     def workbook(number):
-        from handlers.documents.scorebook.book import score_table_workbook
+        from handlers.scoring.scorebook.book import score_table_workbook
 
         return score_table_workbook(other(number), t, NOW)
 
@@ -70,12 +70,12 @@ def _makers():
         return replace(view, status=replace(view.status, unit_name=f"Cục Thuế {number}"))
 
     def sheet_picture(number):
-        from handlers.documents.paper import pictures
+        from handlers.scoring.papers import sheet_picture as pictures
 
         return pictures.sheet_picture(of_sheet(number), t, NOW)
 
     def sheet_paper(number):
-        from handlers.documents.paper.sheet_paper import sheet_pdf
+        from handlers.scoring.papers.sheet_paper import sheet_pdf
 
         return sheet_pdf(of_sheet(number), t, NOW)
 

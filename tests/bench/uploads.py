@@ -7,8 +7,8 @@ from time import perf_counter
 from bot.files.inspection import inspect
 from bot.files.workers import Workers, close_idle_workers
 from bot.playground.acts import say
+from handlers.criteria.table_text import holds_own_shape, read_tables
 from handlers.documents.formats.rows import read_rows
-from handlers.documents.table_text import holds_own_shape, read_tables
 from models.shared.refusals import TooMuchToRead
 from tests.databases import OTHER_CLUSTER, SqliteTemplate
 from tests.office_files import HEADINGS, make_docx, make_pdf, make_xls, make_xlsx, table

@@ -6,8 +6,8 @@ import json
 import pytest
 from openpyxl import load_workbook
 
-from handlers.documents.listbook.criteria_workbook import read_criteria_workbook
-from handlers.documents.listbook.roster_workbook import roster_workbook
+from handlers.criteria.criteria_workbook import read_criteria_workbook
+from handlers.people.roster_workbook import roster_workbook
 from models.criteria.actions import add_version, adopt
 from models.criteria.rules.table import read_table
 from models.criteria.tables import CriteriaSet, SetState

@@ -6,8 +6,8 @@ from io import BytesIO
 from openpyxl import load_workbook
 
 from bot.files.imports import import_criteria
-from handlers.documents.listbook.criteria_layout import ITEMS
-from handlers.documents.listbook.criteria_workbook import criteria_workbook, read_criteria_workbook
+from handlers.criteria.criteria_layout import ITEMS
+from handlers.criteria.criteria_workbook import criteria_workbook, read_criteria_workbook
 from handlers.documents.listbook.writing import FIRST, HEADINGS
 from handlers.home.group_view import status, votes
 from handlers.i18n import translator

@@ -4,7 +4,7 @@ from decimal import Decimal
 
 import pytest
 
-from handlers.documents.listbook.criteria_workbook import criteria_workbook, read_criteria_workbook
+from handlers.criteria.criteria_workbook import criteria_workbook, read_criteria_workbook
 from handlers.voting.words import wording
 from models.criteria.rules.answers import Answer
 from models.criteria.rules.check import check_table

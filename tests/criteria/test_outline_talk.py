@@ -6,7 +6,7 @@ from decimal import Decimal
 
 import pytest
 
-from handlers.documents.listbook.criteria_workbook import criteria_workbook
+from handlers.criteria.criteria_workbook import criteria_workbook
 from models.criteria import actions
 from models.criteria.queries import load
 from models.criteria.rules.source import Unused, UnusedKind

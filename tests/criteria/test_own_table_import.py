@@ -3,7 +3,7 @@
 import pytest
 
 from bot.files.own_tables import report_import
-from handlers.documents.table_text import read_tables
+from handlers.criteria.table_text import read_tables
 from handlers.i18n import translator
 from tests.criteria.rules.own_rows import HEADINGS, PARTS, SHAPE, TOTAL, read, shape, write_document
 

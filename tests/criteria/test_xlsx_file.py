@@ -14,24 +14,24 @@ from openpyxl.utils import get_column_letter
 
 from bot.files.imports import CLUSTER_SAMPLE, CRITERIA_SAMPLE, SAMPLES
 from bot.files.yaml_file import load
-from handlers.criteria.faults_view import SENTENCES, cell_fault
-from handlers.documents.listbook import grids
-from handlers.documents.listbook.criteria_layout import (
+from handlers.criteria.criteria_layout import (
     BANDS,
     CHECK_HEADING,
     INFORMATION,
     ITEMS,
     PERIODS,
 )
-from handlers.documents.listbook.criteria_workbook import (
+from handlers.criteria.criteria_workbook import (
     SHEETS,
     criteria_workbook,
     read_criteria_workbook,
 )
+from handlers.criteria.faults_view import SENTENCES, cell_fault
+from handlers.documents.listbook import grids
 from handlers.documents.listbook.reading import MARK_SHEET, XLSX_FAULT_CODES
-from handlers.documents.listbook.roster_workbook import read_roster_workbook, roster_workbook
 from handlers.documents.listbook.writing import FIRST, HEADINGS
 from handlers.i18n import LOCALES, translator
+from handlers.people.roster_workbook import read_roster_workbook, roster_workbook
 from models.criteria.rules.changes import compare, plain
 from models.criteria.rules.check import check_table
 from models.criteria.rules.table import read_table

@@ -7,8 +7,8 @@ from io import BytesIO
 
 from docx import Document
 
-from handlers.documents.cluster_report import cluster_report_docx
 from handlers.documents.paper.letterhead import letterhead_of
+from handlers.voting.papers.cluster_report import cluster_report_docx
 from models.people import access
 from models.people.tables import EmulationYear, Role
 from models.scoring.tables import PeriodCode

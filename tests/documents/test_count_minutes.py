@@ -10,9 +10,9 @@ from docx import Document
 from docx.oxml.ns import qn
 from pypdf import PdfReader
 
-from handlers.documents.count_minutes import count_minutes_docx, count_minutes_pdf
-from handlers.documents.minutes import minutes_docx, minutes_pdf
 from handlers.i18n import translator
+from handlers.voting.papers.count_minutes import count_minutes_docx, count_minutes_pdf
+from handlers.voting.papers.minutes import minutes_docx, minutes_pdf
 from models.people.refusals import NotForYou, NotYourCluster
 from models.record.tables import IssuedPaper, RecordEntry
 from models.voting.actions import counting, lots

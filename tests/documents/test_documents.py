@@ -6,17 +6,17 @@ from unicodedata import normalize
 import pytest
 from pypdf import PdfReader
 
-from handlers.documents.paper.letterhead import Letterhead
-from handlers.documents.paper.pictures import (
+from handlers.documents.paper.letterhead import Letterhead, roman
+from handlers.scoring import ranking_view
+from handlers.scoring.papers.score_paper import paper_data, score_table_pdf
+from handlers.scoring.papers.score_picture import (
     score_picture_count,
     score_picture_data,
     score_table_picture,
-    sheet_picture,
 )
-from handlers.documents.paper.score_paper import paper_data, roman, score_table_pdf
-from handlers.documents.paper.sheet_paper import sheet_pdf
-from handlers.documents.scorebook.book import score_table_workbook
-from handlers.scoring import ranking_view
+from handlers.scoring.papers.sheet_paper import sheet_pdf
+from handlers.scoring.papers.sheet_picture import sheet_picture
+from handlers.scoring.scorebook.book import score_table_workbook
 from models.criteria.rules.points import HeldBack
 from models.criteria.rules.settings import Layer
 from models.scoring.rules.stages import Stage

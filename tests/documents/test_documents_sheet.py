@@ -4,8 +4,8 @@ from unicodedata import normalize
 
 import pytest
 
-from handlers.documents.paper.pictures import sheet_picture
-from handlers.documents.paper.sheet_paper import sheet_pdf
+from handlers.scoring.papers.sheet_paper import sheet_pdf
+from handlers.scoring.papers.sheet_picture import sheet_picture
 from tests.papers import HOSTILE, VI, assert_telegram_takes_it, text_of
 from tests.scoring.score_tables import NOW, UNITS, sheet_view
 

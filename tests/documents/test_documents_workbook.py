@@ -7,8 +7,8 @@ import pytest
 from openpyxl import load_workbook
 from pypdf import PdfReader
 
-from handlers.documents.scorebook.book import score_table_workbook
-from handlers.documents.scorebook.parts import FIRST_COLUMN, READABLE, printed
+from handlers.scoring.scorebook.book import score_table_workbook
+from handlers.scoring.scorebook.parts import FIRST_COLUMN, READABLE, printed
 from models.criteria.rules.points import sum_points
 from models.criteria.rules.settings import Layer
 from models.shared.points import ZERO

@@ -5,7 +5,7 @@ from datetime import UTC, date, datetime, timedelta
 import icalendar
 import pytest
 
-from handlers.documents.ics import Event, calendar_file
+from handlers.year.ics import Event, calendar_file
 from models.shared.days import end_of_day
 
 NINE = datetime(2027, 1, 15, 2, 0, tzinfo=UTC)

@@ -12,8 +12,8 @@ from docx import Document
 from docx.oxml.ns import qn
 from pypdf import PdfReader
 
-from handlers.documents.minutes import minutes_docx, programme_points, quorum_sentence
 from handlers.i18n import translator
+from handlers.voting.papers.minutes import minutes_docx, programme_points, quorum_sentence
 from models.people.tables import Account, Mandate, Person, Role
 from models.shared.days import local_date
 from models.voting.queries.minutes import minutes_of

@@ -10,10 +10,10 @@ from docx import Document
 from pypdf import PdfReader
 
 from bot.files.imports import SAMPLES
-from handlers.documents.criteria_paper import criteria_pdf
 from handlers.documents.paper.letterhead import Letterhead, in_phrases
-from handlers.documents.paper.score_paper import score_table_pdf
 from handlers.documents.word import Official, as_docx, as_pdf
+from handlers.scoring.papers.criteria_paper import criteria_pdf
+from handlers.scoring.papers.score_paper import score_table_pdf
 from models.people.tables import Role
 from models.voting.queries.minutes import issuing
 from models.year.actions import practice

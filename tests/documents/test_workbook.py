@@ -9,11 +9,11 @@ from io import BytesIO
 import pytest
 from openpyxl import Workbook, load_workbook
 
-from handlers.documents.sheetbook.book import sheet_workbook, workbook_name
-from handlers.documents.sheetbook.file import ROWS, UNPACKED, open_workbook
-from handlers.documents.sheetbook.layout import MARK, MARKS, NOTE, TARGET, layout_of, sheet_stamp
-from handlers.documents.sheetbook.reading import Filled, read_workbook
+from handlers.criteria.sheetbook.file import ROWS, UNPACKED, open_workbook
+from handlers.criteria.sheetbook.layout import MARK, MARKS, NOTE, TARGET, layout_of, sheet_stamp
 from handlers.i18n import translator
+from handlers.scoring.sheetbook.book import sheet_workbook, workbook_name
+from handlers.scoring.sheetbook.reading import Filled, read_workbook
 from models.criteria.refusals import (
     NotAssignable,
     TargetNotPositive,

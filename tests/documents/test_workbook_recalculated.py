@@ -7,9 +7,9 @@ from io import BytesIO
 import pytest
 from openpyxl import load_workbook
 
-from handlers.documents.sheetbook.book import sheet_workbook
-from handlers.documents.sheetbook.layout import BEGUN, layout_of
+from handlers.criteria.sheetbook.layout import BEGUN, layout_of
 from handlers.i18n import translator
+from handlers.scoring.sheetbook.book import sheet_workbook
 from models.criteria.rules.answers import Answer
 from models.scoring.queries.sheet import late_in_table
 from models.scoring.tables import PeriodCode

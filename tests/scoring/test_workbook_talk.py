@@ -6,7 +6,7 @@ from io import BytesIO
 import pytest
 from openpyxl import load_workbook
 
-from handlers.documents.sheetbook.layout import KEY, NOTE, POINTS
+from handlers.criteria.sheetbook.layout import KEY, NOTE, POINTS
 from handlers.i18n import translator
 from models.criteria.rules.answers import Answer
 from models.people.tables import Role

@@ -2,7 +2,7 @@
 
 from sqlmodel import select
 
-from handlers.documents.sheetbook.layout import sheet_stamp
+from handlers.criteria.sheetbook.layout import sheet_stamp
 from models.people import access
 from models.people.queries.members import member_units, speakers
 from models.people.tables import Cluster

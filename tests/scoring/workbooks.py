@@ -8,7 +8,7 @@ from random import Random
 
 from openpyxl import load_workbook
 
-from handlers.documents.sheetbook.layout import MARK, NOTE, RESULT, TARGET, layout_of
+from handlers.criteria.sheetbook.layout import MARK, NOTE, RESULT, TARGET, layout_of
 from models.criteria.queries import load
 from models.criteria.rules.answers import Answer
 from models.criteria.rules.items import is_complete

@@ -5,10 +5,10 @@ from dataclasses import replace
 
 import pytest
 
-from handlers.documents.paper import pictures as picture_maker
-from handlers.documents.paper.pictures import vote_picture, vote_picture_count, vote_picture_data
 from handlers.i18n import translator
 from handlers.voting.outcome import results_words as words
+from handlers.voting.papers import vote_picture as picture_maker
+from handlers.voting.papers.vote_picture import vote_picture, vote_picture_count, vote_picture_data
 from models.people.refusals import NotForYou, NotYourCluster
 from models.voting.actions import casting, running
 from models.voting.actions import motion as order

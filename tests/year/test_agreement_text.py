@@ -4,7 +4,7 @@ from random import Random
 
 import pytest
 
-from handlers.documents.agreement_text import read_agreement
+from handlers.year.pledges.agreement_text import read_agreement
 from models.year.actions.agreement import note_paper
 from models.year.actions.calendar import put_in_force
 from models.year.queries.calendar import year_calendar

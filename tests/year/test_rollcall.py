@@ -5,8 +5,8 @@ from datetime import UTC, datetime, timedelta
 import pytest
 from sqlmodel import select
 
-from handlers.documents.minutes import _people
 from handlers.i18n import translator
+from handlers.voting.papers.minutes import _people
 from handlers.year.meetings import rollcall_view as view
 from models.people import access
 from models.people.queries.members import member_units, speakers

@@ -3,9 +3,9 @@
 from markupsafe import Markup
 
 from handlers.criteria.kinds.view import KindView, Offer, Offers
-from handlers.documents.sheetbook.cells import Check, one_of, text
-from handlers.documents.sheetbook.file import ItemRows, at, typed_text
-from handlers.documents.sheetbook.layout import MOST, RESULT, Block, met_words, plain_text
+from handlers.criteria.sheetbook.cells import Check, one_of, text
+from handlers.criteria.sheetbook.file import ItemRows, at, typed_text
+from handlers.criteria.sheetbook.layout import MOST, RESULT, Block, met_words, plain_text
 from handlers.i18n import Translator
 from models.criteria.rules.answers import Answer
 from models.criteria.rules.kinds.binary import read_met

@@ -5,10 +5,10 @@ from decimal import Decimal
 from markupsafe import Markup
 
 from handlers.criteria.kinds.view import HIGHEST, KindView, Offer, Offers, name_unit, unit_sign
+from handlers.criteria.sheetbook.cells import Check, a_count, if_number, plain
+from handlers.criteria.sheetbook.file import ItemRows, at, times_in
+from handlers.criteria.sheetbook.layout import MOST, RESULT, Block
 from handlers.documents.listbook.layout import NUMBER, Column
-from handlers.documents.sheetbook.cells import Check, a_count, if_number, plain
-from handlers.documents.sheetbook.file import ItemRows, at, times_in
-from handlers.documents.sheetbook.layout import MOST, RESULT, Block
 from handlers.i18n import Translator
 from handlers.screen import grid
 from handlers.words import most

@@ -3,9 +3,9 @@
 from decimal import Decimal
 
 from handlers.criteria.kinds.view import KindView
-from handlers.documents.sheetbook.cells import Check, an_amount
-from handlers.documents.sheetbook.file import ItemRows, WrongCell, amount_in, at, is_filled
-from handlers.documents.sheetbook.layout import Block
+from handlers.criteria.sheetbook.cells import Check, an_amount
+from handlers.criteria.sheetbook.file import ItemRows, WrongCell, amount_in, at, is_filled
+from handlers.criteria.sheetbook.layout import Block
 from handlers.i18n import Translator
 from models.criteria.rules.answers import Answer, target_for
 from models.criteria.rules.items import parse_answer

@@ -5,9 +5,9 @@ from decimal import Decimal
 from markupsafe import Markup
 
 from handlers.criteria.kinds.view import HIGHEST, KindView, Offer, Offers
-from handlers.documents.sheetbook.cells import Check, plain, points_up_to
-from handlers.documents.sheetbook.file import Cell, ItemRows, amount_in, at, typed_text
-from handlers.documents.sheetbook.layout import MOST, RESULT, Block
+from handlers.criteria.sheetbook.cells import Check, plain, points_up_to
+from handlers.criteria.sheetbook.file import Cell, ItemRows, amount_in, at, typed_text
+from handlers.criteria.sheetbook.layout import MOST, RESULT, Block
 from handlers.i18n import Translator
 from handlers.screen import grid
 from handlers.words import most

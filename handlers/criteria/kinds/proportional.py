@@ -15,9 +15,9 @@ from handlers.criteria.kinds.view import (
     taking,
     unit_sign,
 )
+from handlers.criteria.sheetbook.cells import if_number, plain, taken
+from handlers.criteria.sheetbook.layout import MOST, RESULT, TARGET, Block
 from handlers.documents.listbook.layout import NUMBER, SHARE, Column
-from handlers.documents.sheetbook.cells import if_number, plain, taken
-from handlers.documents.sheetbook.layout import MOST, RESULT, TARGET, Block
 from handlers.i18n import Translator
 from handlers.screen import grid, lines
 from handlers.words import most

@@ -3,9 +3,9 @@
 from markupsafe import Markup
 
 from handlers.criteria.kinds.view import TAKING, KindView, Offer, Offers, taking
-from handlers.documents.sheetbook.cells import Check, a_count, plain, taken
-from handlers.documents.sheetbook.file import ItemRows
-from handlers.documents.sheetbook.layout import MOST, RESULT, Block
+from handlers.criteria.sheetbook.cells import Check, a_count, plain, taken
+from handlers.criteria.sheetbook.file import ItemRows
+from handlers.criteria.sheetbook.layout import MOST, RESULT, Block
 from handlers.i18n import Translator
 from models.criteria.rules.answers import Answer
 from models.criteria.rules.kinds.rule import Working

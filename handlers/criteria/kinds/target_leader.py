@@ -4,9 +4,9 @@ from markupsafe import Markup
 
 from handlers.criteria.kinds.measured import MeasuredView
 from handlers.criteria.kinds.view import Offers, name_unit
+from handlers.criteria.sheetbook.cells import plain, text
+from handlers.criteria.sheetbook.layout import RESULT, Block, later_words
 from handlers.documents.listbook.layout import SHARE, Column, choice
-from handlers.documents.sheetbook.cells import plain, text
-from handlers.documents.sheetbook.layout import RESULT, Block, later_words
 from handlers.i18n import Translator
 from handlers.screen import lines
 from models.criteria.rules.kinds.rule import Working

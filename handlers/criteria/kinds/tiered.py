@@ -3,9 +3,9 @@
 from markupsafe import Markup
 
 from handlers.criteria.kinds.view import HIGHEST, KindView, Offer, Offers
-from handlers.documents.sheetbook.cells import Check, one_of
-from handlers.documents.sheetbook.file import Cell, ItemRows, at, typed_text
-from handlers.documents.sheetbook.layout import MARKS, RESULT, Block, level_words, plain_text
+from handlers.criteria.sheetbook.cells import Check, one_of
+from handlers.criteria.sheetbook.file import Cell, ItemRows, at, typed_text
+from handlers.criteria.sheetbook.layout import MARKS, RESULT, Block, level_words, plain_text
 from handlers.i18n import LOCALES, Translator, translator
 from models.criteria.rules.answers import LINE_LIMIT, Answer
 from models.criteria.rules.kinds.rule import Working

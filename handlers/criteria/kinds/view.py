@@ -7,10 +7,10 @@ from typing import ClassVar
 
 from markupsafe import Markup
 
+from handlers.criteria.sheetbook.cells import Check
+from handlers.criteria.sheetbook.file import ItemRows
+from handlers.criteria.sheetbook.layout import Block
 from handlers.documents.listbook.layout import NUMBER, Column
-from handlers.documents.sheetbook.cells import Check
-from handlers.documents.sheetbook.file import ItemRows
-from handlers.documents.sheetbook.layout import Block
 from handlers.i18n import Translator
 from handlers.screen import NO_WORDS, lines
 from models.criteria.rules.answers import Answer

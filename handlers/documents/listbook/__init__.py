@@ -1,1 +1,1 @@
-"""Documents made of lists (criteria tables, rosters) as workbooks that a clerk edits, and back."""
+"""Write lists and forms as workbooks that a clerk can edit, and read them back."""

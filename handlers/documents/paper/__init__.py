@@ -1,1 +1,1 @@
-"""Papers (PDF) and pictures (PNG), set by Typst from one state each."""
+"""The Typst renderer of PDFs and pictures, with its templates, fonts and letterhead."""

@@ -10,7 +10,7 @@ from datetime import date
 
 from sqlmodel import Session
 
-from handlers.documents.paper.typesetting import Data
+from handlers.documents.paper.typesetting import Data, said
 from handlers.i18n import Translator
 from handlers.words import office_name
 from models.people.tables import ClusterKind, Office
@@ -32,6 +32,7 @@ WORDS = re.compile(
     re.IGNORECASE,
 )
 """Frequent words of letterheads, which stay whole in a phrase that is too long for a line."""
+ROMAN = ((10, "X"), (9, "IX"), (5, "V"), (4, "IV"), (1, "I"))
 ABBREVIATED = {"UBND": "Ủy ban nhân dân", "HĐND": "Hội đồng nhân dân"}
 
 
@@ -170,3 +171,23 @@ def signatures(head: Letterhead, t: Translator) -> list[Data]:
             "post": head.head_post,
         },
     ]
+
+
+def recipients(head: Letterhead, t: Translator) -> list[str]:
+    """Who gets a paper that goes to the council."""
+    told = [
+        t("- %(council)s (for reporting);", council=head.parent) if head.parent else "",
+        t("- The units of the cluster;"),
+        t("- Kept: registry."),
+    ]
+    return [said(each) for each in told if each]
+
+
+def roman(number: int) -> str:
+    """1 or more in Roman figures: 4 -> "IV"."""
+    said_so_far = ""
+    for worth, letters in ROMAN:
+        while number >= worth:
+            said_so_far += letters
+            number -= worth
+    return said_so_far

@@ -3,6 +3,9 @@
 A template never holds words or data of its own: everything comes as one JSON document through
 `sys.inputs`, so that no name can be taken for markup. Fonts are the ones shipped here (their
 licences lie beside them); what the machine has installed changes nothing.
+
+Stored papers refer to their template by file name, so all templates stay in this folder and keep
+their names.
 """
 
 import json

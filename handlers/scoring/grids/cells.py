@@ -3,7 +3,7 @@
 from collections.abc import Mapping
 
 from handlers.criteria.kinds.view import goal_of
-from handlers.documents.sheetbook.layout import level_words, met_words
+from handlers.criteria.sheetbook.layout import level_words, met_words
 from handlers.grid import Cell, write_number
 from handlers.i18n import Translator
 from handlers.screen import plain

@@ -5,7 +5,7 @@ from decimal import Decimal
 from functools import cached_property
 
 from handlers.criteria.kinds.view import goal_of, unit_sign
-from handlers.documents.sheetbook.layout import sheet_stamp
+from handlers.criteria.sheetbook.layout import sheet_stamp
 from handlers.grid import Cell, Column, Correction, Detail, Edit, NotSavedError, Row, Summary
 from handlers.layout import Figure, Status
 from handlers.scoring.grids.base import SheetGrid, make_key

@@ -4,7 +4,7 @@ from collections.abc import Mapping
 from dataclasses import replace
 from typing import Any
 
-from handlers.documents.sheetbook.layout import sheet_stamp
+from handlers.criteria.sheetbook.layout import sheet_stamp
 from handlers.people import people
 from handlers.scoring.sheets import approval_view as view
 from handlers.scoring.sheets import sheet

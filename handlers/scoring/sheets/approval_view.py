@@ -3,7 +3,7 @@
 from dataclasses import replace
 from datetime import datetime
 
-from handlers.documents.sheetbook.layout import sheet_stamp
+from handlers.criteria.sheetbook.layout import sheet_stamp
 from handlers.i18n import Translator
 from handlers.layout import Layout
 from handlers.route import pack

@@ -5,10 +5,10 @@ from decimal import Decimal
 
 from markupsafe import Markup
 
+from handlers.criteria.sheetbook.file import OpenedWorkbook, open_workbook
 from handlers.documents.formats.rows import read_rows
-from handlers.documents.sheetbook.file import OpenedWorkbook, open_workbook
-from handlers.documents.sheetbook.reading import Change
 from handlers.i18n import Translator
+from handlers.scoring.sheetbook.reading import Change
 from handlers.screen import plain
 from handlers.turn import Turn, Upload
 from models.criteria.rules.answers import Answer

@@ -8,10 +8,10 @@ from functools import partial
 from typing import Any
 
 from handlers.arguments import with_args
-from handlers.documents.sheetbook.book import sheet_workbook, workbook_name
-from handlers.documents.sheetbook.file import OpenedWorkbook
-from handlers.documents.sheetbook.layout import sheet_stamp
-from handlers.documents.sheetbook.reading import compare
+from handlers.criteria.sheetbook.file import OpenedWorkbook
+from handlers.criteria.sheetbook.layout import sheet_stamp
+from handlers.scoring.sheetbook.book import sheet_workbook, workbook_name
+from handlers.scoring.sheetbook.reading import compare
 from handlers.scoring.sheets import proxy_view as view
 from handlers.scoring.sheets import sheet
 from handlers.scoring.sheets.filled_table import find_workbook, read_filled_table

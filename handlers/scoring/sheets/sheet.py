@@ -9,11 +9,11 @@ from markupsafe import Markup
 
 from handlers.arguments import with_args
 from handlers.documents.file_names import file_name, of_period
-from handlers.documents.paper.pictures import sheet_picture
-from handlers.documents.paper.sheet_paper import sheet_pdf
 from handlers.i18n import Translator
 from handlers.route import pack
 from handlers.scoring import board_view
+from handlers.scoring.papers.sheet_paper import sheet_pdf
+from handlers.scoring.papers.sheet_picture import sheet_picture
 from handlers.scoring.sheets import history_view, item_view, question_view, submission_view
 from handlers.scoring.sheets import sheet_view as view
 from handlers.screen import Field, File, Screen, lines, plain

@@ -9,10 +9,10 @@ from markupsafe import Markup
 
 from handlers.arguments import with_args
 from handlers.criteria import transcript
-from handlers.documents.sheetbook.book import sheet_workbook, workbook_name
-from handlers.documents.sheetbook.file import open_workbook
-from handlers.documents.sheetbook.layout import sheet_stamp
-from handlers.documents.sheetbook.reading import Change, Filled, compare
+from handlers.criteria.sheetbook.file import open_workbook
+from handlers.criteria.sheetbook.layout import sheet_stamp
+from handlers.scoring.sheetbook.book import sheet_workbook, workbook_name
+from handlers.scoring.sheetbook.reading import Change, Filled, compare
 from handlers.scoring.sheets import filing, workbook_view
 from handlers.scoring.sheets import sheet_view as view
 from handlers.scoring.sheets.filled_table import compare_table, find_workbook, read_filled_table

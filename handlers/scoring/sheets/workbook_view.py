@@ -5,10 +5,10 @@ from dataclasses import dataclass
 
 from markupsafe import Markup
 
-from handlers.documents.sheetbook.reading import Change
 from handlers.i18n import Translator
 from handlers.paging import paged
 from handlers.route import pack
+from handlers.scoring.sheetbook.reading import Change
 from handlers.scoring.sheets.item_view import answer_words
 from handlers.screen import Button, Rows, Screen, blocks, button, lines, plain
 from handlers.words import bold, sheet_title, sheet_topic, small

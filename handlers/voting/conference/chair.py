@@ -11,7 +11,7 @@ from handlers.layout import Layout
 from handlers.route import pack
 from handlers.screen import File, Screen, button, compose
 from handlers.turn import Turn
-from handlers.voting import agenda, motion
+from handlers.voting import agenda, meeting_minutes, motion
 from handlers.voting.conference.panel import StepContext
 from handlers.voting.conference.score_panels import get_period
 from handlers.voting.conference.screen import read_step, show_chair, show_step, show_steps
@@ -201,7 +201,7 @@ def send_papers(turn: Turn, meeting_id: int) -> Screen:
         for paper in papers_of(turn.session, turn.session.get_one(ReviewSession, session_id)):
             files = load_edition(turn, issue_count_minutes(turn, paper.id or 0))
             counts += _add_titles(files, turn.t("Count minutes %(number)s", number=paper.number))
-    minutes = _add_titles(rollcall.minutes(turn).files, turn.t("The meeting's minutes"))
+    minutes = _add_titles(meeting_minutes.minutes(turn).files, turn.t("The meeting's minutes"))
     return show_chair(turn, meeting_id).sending(*minutes, *counts)
 
 

@@ -7,9 +7,9 @@ from typing import Literal
 from markupsafe import Markup
 from sqlmodel import Session
 
-from handlers.documents.paper.standing_words import points_of
 from handlers.i18n import Translator
 from handlers.layout import Entry, Figure, Layout, Progress, Status
+from handlers.scoring.papers.standing_words import points_of
 from handlers.voting.conference.words import name_step
 from handlers.voting.outcome import results_words
 from handlers.voting.outcome.results_view import list_votes, name_verdict

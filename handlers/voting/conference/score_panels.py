@@ -2,8 +2,8 @@
 
 from dataclasses import replace
 
-from handlers.documents.paper.standing_words import points_of
 from handlers.layout import Entry, Figure, Layout, Progress, Status
+from handlers.scoring.papers.standing_words import points_of
 from handlers.screen import Button, button, lines, sharing
 from handlers.voting.conference.panel import Panel, StepContext
 from handlers.voting.conference.vote_panels import offer_rules

@@ -7,7 +7,6 @@ from typing import Any
 
 from handlers.documents.editions import load_edition
 from handlers.documents.file_names import file_name
-from handlers.documents.paper.pictures import vote_picture, vote_picture_count
 from handlers.record.record_view import describe_checkpoint
 from handlers.screen import File, Screen, blocks, button
 from handlers.turn import Turn
@@ -15,6 +14,7 @@ from handlers.voting.count_files import issue_count_minutes
 from handlers.voting.outcome import lots_view
 from handlers.voting.outcome import results_view as view
 from handlers.voting.outcome.results_view import Reader
+from handlers.voting.papers.vote_picture import vote_picture, vote_picture_count
 from models.people.access import Right, in_year, may, units_of
 from models.record.queries import find_chain_head
 from models.voting.actions import counting

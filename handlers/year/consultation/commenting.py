@@ -5,7 +5,6 @@ from dataclasses import replace
 from functools import partial
 from typing import Any
 
-from handlers.documents.consultation_paper import draft_file, table_file
 from handlers.documents.file_names import file_name
 from handlers.documents.paper.letterhead import letterhead_of
 from handlers.screen import File, Screen
@@ -13,6 +12,7 @@ from handlers.turn import Turn
 from handlers.year.consultation import commenting_view as view
 from handlers.year.consultation.answering_view import head_acts
 from handlers.year.consultation.commenting_view import Reader, Typed
+from handlers.year.consultation.consultation_paper import draft_file, table_file
 from handlers.year.consultation.words import vote_words
 from models.people import access
 from models.people.access import Right, draft_key, may, units_of

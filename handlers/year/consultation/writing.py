@@ -3,7 +3,6 @@
 from dataclasses import replace
 from datetime import datetime, timedelta
 
-from handlers.documents.consultation_paper import remove_our_title
 from handlers.documents.word_text import read_text
 from handlers.i18n import Translator, translator
 from handlers.screen import Screen
@@ -11,6 +10,7 @@ from handlers.turn import Turn
 from handlers.year.consultation import writing_view as view
 from handlers.year.consultation.commenting import found_in, shown
 from handlers.year.consultation.commenting_view import SHOWN
+from handlers.year.consultation.consultation_paper import remove_our_title
 from handlers.year.consultation.first_text import criteria_text, plan_text
 from handlers.year.consultation.word_view import report_reading
 from models.criteria.queries import find_current, newest_before, table_of

@@ -8,13 +8,13 @@ from typing import Any
 
 from markupsafe import Markup
 
-from handlers.documents.ics import Event, calendar_file
 from handlers.forms_view import page_fields
 from handlers.i18n import Translator
 from handlers.paging import paged
 from handlers.route import pack
 from handlers.screen import Button, File, Screen, blocks, button, lines
 from handlers.words import bold, home_button, quote, small
+from handlers.year.ics import Event, calendar_file
 from handlers.year.meetings.invited_form import ANSWER, AnswerDraft
 from handlers.year.meetings.meeting_letters_view import (
     answer_rows,

@@ -6,14 +6,14 @@ from datetime import datetime
 from functools import partial
 
 from handlers.documents.file_names import file_name
-from handlers.documents.guests_paper import CODE as LETTER_CODE
-from handlers.documents.guests_paper import guests_docx
 from handlers.documents.paper.letterhead import letterhead_of
 from handlers.forms_view import with_faults
 from handlers.screen import File, Screen, blocks
 from handlers.turn import Turn
 from handlers.year.meetings import invited_view, preparing_view
 from handlers.year.meetings import meeting_view as view
+from handlers.year.meetings.guests_paper import CODE as LETTER_CODE
+from handlers.year.meetings.guests_paper import guests_docx
 from handlers.year.meetings.meeting_form import MEETING
 from handlers.year.meetings.meeting_letters_view import files_of, proposed_title
 from handlers.year.meetings.meeting_view import with_agenda

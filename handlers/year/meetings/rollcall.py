@@ -1,27 +1,18 @@
-"""Roll call: the head opens it, units report themselves or are ticked, and minutes come of it."""
+"""Roll call: the head opens it, units report themselves or are ticked."""
 
 from collections.abc import Mapping
-from dataclasses import replace
 from datetime import datetime, timedelta
-from functools import partial
 from typing import Any
 
 from markupsafe import Markup
 
-from handlers.documents.file_names import file_name
-from handlers.documents.minutes import minutes as minutes_paper
-from handlers.documents.word import SUFFIXES, paper_file
-from handlers.scoring.ranking import agreed_table
-from handlers.screen import File, Screen
+from handlers.screen import Screen
 from handlers.turn import Turn
 from handlers.year.meetings import rollcall_view as view
 from models.people import access
 from models.people.access import Right
 from models.people.queries.members import Speaker, speakers
-from models.scoring.queries.scores import ScoreTable
 from models.shared.refusals import UnknownButton
-from models.voting.queries.conference import REVIEWED
-from models.voting.queries.minutes import minutes_of
 from models.year.actions import rollcall as act
 from models.year.actions.rollcall import Noted
 from models.year.queries.rollcall import Roll, RollUnit, Stay, roll
@@ -168,7 +159,8 @@ def leave(turn: Turn) -> Screen:
 # -- the list that is kept ------------------------------------------------------------------------
 
 
-def _kept(turn: Turn) -> Roll:
+def load_kept_roll(turn: Turn) -> Roll:
+    """Return the roll to somebody who keeps it, once roll call has been opened."""
     state = _roll(turn)
     if not state.may_tick:
         raise NotKeepingRoll
@@ -179,19 +171,19 @@ def _kept(turn: Turn) -> Roll:
 
 def tick(turn: Turn) -> Screen:
     """The units that are not there."""
-    return view.tick(_kept(turn), turn.page_at(1), turn.t)
+    return view.tick(load_kept_roll(turn), turn.page_at(1), turn.t)
 
 
 def there(turn: Turn) -> Screen:
     """The units that have been there."""
-    return view.there(_kept(turn), turn.page_at(1), turn.t)
+    return view.there(load_kept_roll(turn), turn.page_at(1), turn.t)
 
 
 def tick_in(turn: Turn) -> Screen:
     """Note that a unit is there."""
     meeting_id, unit_id, before = turn.number(0), turn.number(1), turn.number(2)
     noted = act.tick_in(turn.session, turn.me, meeting_id, unit_id, before, turn.now)
-    state = _kept(turn)
+    state = load_kept_roll(turn)
     said = _said(turn, state, _unit(state, unit_id), noted)
     return view.tick(state, turn.page_at(3), turn.t).noticing(said)
 
@@ -202,14 +194,14 @@ def _people(turn: Turn, state: Roll, unit_id: int) -> tuple[Speaker, ...]:
 
 def unit(turn: Turn) -> Screen:
     """One unit of the list."""
-    state = _kept(turn)
+    state = load_kept_roll(turn)
     row = _unit(state, turn.number(1))
     return view.unit(state, row, _people(turn, state, row.unit_id), turn.t)
 
 
 def more(turn: Turn) -> Screen:
     """Who else is there for a unit."""
-    state = _kept(turn)
+    state = load_kept_roll(turn)
     row = _unit(state, turn.number(1))
     if row.here is None or not state.going_on:
         return unit(turn)
@@ -218,7 +210,7 @@ def more(turn: Turn) -> Screen:
 
 def who(turn: Turn) -> Screen:
     """Say which of a unit's people stands for it; a fifth argument: beside the others."""
-    state, unit_id, wanted = _kept(turn), turn.number(1), turn.number(3)
+    state, unit_id, wanted = load_kept_roll(turn), turn.number(1), turn.number(3)
     named = {each.mandate_id: each.name for each in _people(turn, state, unit_id)}
     name = named.get(wanted) or (wanted == view.DELEGATE and _unit(state, unit_id).delegate)
     if not name:
@@ -246,7 +238,7 @@ def _last(unit_: RollUnit) -> Stay | None:
 
 def striking(turn: Turn) -> Screen:
     """Before a stay is taken out of the list."""
-    state = _kept(turn)
+    state = load_kept_roll(turn)
     row = _unit(state, turn.number(1))
     last = _last(row)
     if last is None or not state.going_on:
@@ -257,7 +249,7 @@ def striking(turn: Turn) -> Screen:
 def strike(turn: Turn) -> Screen:
     """Take a stay that was noted by mistake out of the list."""
     gone = act.strike(turn.session, turn.me, turn.number(0), turn.number(2), turn.now)
-    screen = view.there(_kept(turn), 0, turn.t)
+    screen = view.there(load_kept_roll(turn), 0, turn.t)
     return screen.noticing(turn.t("✖️ Taken out of the list.")) if gone else screen
 
 
@@ -270,7 +262,7 @@ def notes(turn: Turn) -> Screen:
 
 
 def _notes(turn: Turn, page: int | None = None) -> Screen:
-    state = _kept(turn)
+    state = load_kept_roll(turn)
     return view.notes(state, len(state.said) if page is None else page, turn.t)
 
 
@@ -286,27 +278,7 @@ def unsaid(turn: Turn) -> Screen:
     return _notes(turn)
 
 
-# -- minutes and the letter -----------------------------------------------------------------------
-
-
-def minutes(turn: Turn) -> Screen:
-    """The skeleton of the minutes, from what has happened so far."""
-    state = _kept(turn)
-    return _shown(turn).sending(*minutes_files(turn, state, _agreed(turn, state)))
-
-
-def minutes_files(turn: Turn, state: Roll, table: ScoreTable | None) -> list[File]:
-    """Return the minutes with these agreed points as Word and PDF."""
-    paper = minutes_paper(minutes_of(turn.session, state, turn.now), turn.t, table)
-    name = partial(file_name, "bien-ban", state.cluster_name, f"{view.day_of(state):%Y-%m-%d}")
-    return [paper_file(name(suffix), paper, turn.t, turn.now) for suffix in SUFFIXES]
-
-
-def _agreed(turn: Turn, state: Roll) -> ScoreTable | None:
-    """The points that the meeting is about, if they are agreed."""
-    code = REVIEWED.get(state.kind)
-    then = replace(turn, now=state.closed_at or turn.now)  # units keep the names of that day
-    return agreed_table(then, state.cluster_id, state.year, code) if code else None
+# -- the letter -----------------------------------------------------------------------------------
 
 
 def open_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
@@ -327,7 +299,6 @@ ROUTES = {
     "rollcall.unit": unit,
     "rollcall.more": more,
     "rollcall.striking": striking,
-    "rollcall.minutes": minutes,
     "rollcall.notes": notes,
 }
 ACTS = {

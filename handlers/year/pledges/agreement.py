@@ -6,13 +6,13 @@ from datetime import datetime, timedelta
 from typing import Any
 
 from handlers.arguments import with_args
-from handlers.documents.agreement_text import read_agreement
 from handlers.documents.editions import load_edition
 from handlers.screen import File, Screen, button
 from handlers.turn import Turn
 from handlers.year.consultation.word_view import report_reading
 from handlers.year.pledges import agreement_view as view
 from handlers.year.pledges.agreement_files import draft_agreement, issue_agreement
+from handlers.year.pledges.agreement_text import read_agreement
 from handlers.year.pledges.agreement_view import AgreementDraft
 from models.people import access
 from models.people.access import Right, may, units_of

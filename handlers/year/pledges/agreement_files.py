@@ -2,7 +2,6 @@
 
 from datetime import timedelta
 
-from handlers.documents.agreement_paper import agreement_paper
 from handlers.documents.editions import (
     describe_correction,
     in_cluster_language,
@@ -14,6 +13,7 @@ from handlers.documents.paper.letterhead import letterhead_of
 from handlers.documents.word import SUFFIXES, paper_file, said
 from handlers.screen import File
 from handlers.turn import Turn
+from handlers.year.pledges.agreement_paper import agreement_paper
 from models.record.rules import digest
 from models.shared.days import local_date
 from models.shared.papers import Edition, list_editions

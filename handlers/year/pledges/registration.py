@@ -7,7 +7,6 @@ from typing import Any
 
 from handlers.documents.file_names import file_name
 from handlers.documents.paper.letterhead import letterhead_of
-from handlers.documents.registration_paper import registration_file
 from handlers.i18n import translator
 from handlers.screen import File, Screen
 from handlers.turn import Turn
@@ -15,6 +14,7 @@ from handlers.words import was_sent
 from handlers.year.pledges import registration_draft_view as draft_view
 from handlers.year.pledges import registration_view as view
 from handlers.year.pledges.registration_draft_view import RegistrationDraft
+from handlers.year.pledges.registration_paper import registration_file
 from models.criteria.queries import find_current, table_of
 from models.people import access
 from models.people.access import Right, may, units_of

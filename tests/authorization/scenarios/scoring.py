@@ -1,7 +1,7 @@
 """A period, from its opening to the published table."""
 
 from bot.files.imports import import_criteria
-from handlers.documents.sheetbook.layout import sheet_stamp
+from handlers.criteria.sheetbook.layout import sheet_stamp
 from models.people.access import actor_of
 from models.people.tables import Cluster, Mandate, Membership, PointsVisible, Role
 from models.scoring.queries.sheet import my_sheet

@@ -2,8 +2,7 @@
 
 from collections.abc import Sequence
 
-from handlers.documents.cluster_report import recipients
-from handlers.documents.paper.letterhead import Letterhead, head_of_paper, signatures
+from handlers.documents.paper.letterhead import Letterhead, head_of_paper, recipients, signatures
 from handlers.documents.word import Column, Official, as_docx, said
 from handlers.i18n import Translator
 from handlers.year.calendar_words import owner, step_name, step_task, when

@@ -3,7 +3,7 @@
 from decimal import Decimal
 from typing import Any
 
-from handlers.documents.sheetbook.layout import RESULT, Block, plain_text
+from handlers.criteria.sheetbook.layout import RESULT, Block, plain_text
 from handlers.i18n import Translator
 from models.criteria.rules.answers import MOST_TIMES
 from models.criteria.rules.terms import Violation

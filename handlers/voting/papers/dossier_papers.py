@@ -6,14 +6,20 @@ Source of the form: Nghị định 30/2020/NĐ-CP, Phụ lục I and III (tờ t
 from collections.abc import Sequence
 from datetime import date
 
-from handlers.documents.cluster_report import proposed_lines, recipients
 from handlers.documents.editions import describe_correction
-from handlers.documents.paper import standing_words
-from handlers.documents.paper.letterhead import BLANK, Letterhead, head_of_paper, signatures
+from handlers.documents.paper.letterhead import (
+    BLANK,
+    Letterhead,
+    head_of_paper,
+    recipients,
+    signatures,
+)
 from handlers.documents.word import Column, Official, said
 from handlers.i18n import Translator
+from handlers.scoring.papers import standing_words
 from handlers.screen import plain
 from handlers.voting.honours_view import honour_name, vote_words
+from handlers.voting.papers.cluster_report import proposed_lines
 from models.scoring.queries.scores import ScoreTable
 from models.shared.papers import Edition
 from models.voting.queries.honours import HonourCard, LeftOut, Proposal

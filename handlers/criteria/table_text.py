@@ -17,7 +17,7 @@ def holds_own_shape(content: bytes, kind: str) -> bool:
         return True
     check_workbook_size(content)
     # Late: it imports most of the product, which would delay every refusal by a second.
-    from handlers.documents.listbook.criteria_workbook import read_criteria_workbook
+    from handlers.criteria.criteria_workbook import read_criteria_workbook
 
     read = read_criteria_workbook(content)
     return read.data is None and any(each.code == "xlsx_not_ours" for each in read.faults)

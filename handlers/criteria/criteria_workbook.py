@@ -8,7 +8,7 @@ from typing import Any
 from xlsxwriter.utility import xl_col_to_name
 from xlsxwriter.worksheet import Worksheet
 
-from handlers.documents.listbook.criteria_layout import (
+from handlers.criteria.criteria_layout import (
     BANDS,
     BONUS_PART,
     BREAKERS,

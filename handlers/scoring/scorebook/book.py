@@ -15,10 +15,12 @@ from xlsxwriter.format import Format
 from xlsxwriter.utility import xl_rowcol_to_cell
 from xlsxwriter.worksheet import Worksheet
 
-from handlers.documents.paper import standing_words
-from handlers.documents.paper.score_paper import roman
+from handlers.criteria.sheetbook.layout import height
+from handlers.documents.paper.letterhead import roman
 from handlers.documents.paper.typesetting import said
-from handlers.documents.scorebook.parts import (
+from handlers.i18n import Translator
+from handlers.scoring.papers import standing_words
+from handlers.scoring.scorebook.parts import (
     FINAL,
     LINE_HEIGHT,
     POINTS,
@@ -32,8 +34,6 @@ from handlers.documents.scorebook.parts import (
     new_sheet,
     scored,
 )
-from handlers.documents.sheetbook.layout import height
-from handlers.i18n import Translator
 from handlers.scoring.sheets.proxy_words import (
     name_proxy,
 )

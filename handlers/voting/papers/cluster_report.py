@@ -9,23 +9,27 @@ from dataclasses import replace
 from decimal import Decimal
 from itertools import groupby
 
-from handlers.documents.paper import standing_words
-from handlers.documents.paper.letterhead import BLANK, Letterhead, head_of_paper, signatures
-from handlers.documents.paper.score_paper import roman
+from handlers.documents.paper.letterhead import (
+    BLANK,
+    Letterhead,
+    head_of_paper,
+    recipients,
+    roman,
+    signatures,
+)
 from handlers.documents.word import Column, Official, as_docx, said
 from handlers.i18n import Translator
 from handlers.scoring.approval_words import describe_approval
+from handlers.scoring.papers import standing_words
 from handlers.screen import plain
 from handlers.voting.honours_view import honour_name, vote_words
+from handlers.year.report_paper import subject
 from models.scoring.queries.scores import ScoreTable
-from models.scoring.tables import PeriodCode
 from models.shared.text import fold
 from models.voting.queries.cluster_report import ClusterReport, Figures
 from models.voting.queries.honours import Proposal
-from models.year.queries.report import Half, ReportState
+from models.year.queries.report import ReportState
 
-CODE = "BC"
-"""The type of the paper in its number: *báo cáo*."""
 DOTS = " ".join([BLANK] * 4)
 """To be filled in; the line may break between them."""
 
@@ -70,23 +74,6 @@ def cluster_report_paper(
               before_signing=True)  # fmt: skip
     paper.closing(said(t("Recipients:")), recipients(head, t), signatures(head, t)[1])
     return paper
-
-
-def recipients(head: Letterhead, t: Translator) -> list[str]:
-    """Who gets a paper that goes to the council."""
-    told = [
-        t("- %(council)s (for reporting);", council=head.parent) if head.parent else "",
-        t("- The units of the cluster;"),
-        t("- Kept: registry."),
-    ]
-    return [said(each) for each in told if each]
-
-
-def subject(half: Half, t: Translator) -> str:
-    """What a report on that half or whole year is about."""
-    if half.code is PeriodCode.MID_YEAR:
-        return said(t("Review of emulation in the first half of %(year)s", year=half.year))
-    return said(t("Review of emulation in %(year)s", year=half.year))
 
 
 # -- the parts ------------------------------------------------------------------------------------

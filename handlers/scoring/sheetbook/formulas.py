@@ -9,8 +9,8 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 
 from handlers.criteria.kinds import view_of
-from handlers.documents.sheetbook.cells import plain, text
-from handlers.documents.sheetbook.layout import (
+from handlers.criteria.sheetbook.cells import plain, text
+from handlers.criteria.sheetbook.layout import (
     BEGUN,
     MARK,
     MOST,

@@ -9,11 +9,11 @@ from xlsxwriter.format import Format
 from xlsxwriter.utility import xl_rowcol_to_cell
 from xlsxwriter.worksheet import Worksheet
 
-from handlers.documents.paper import standing_words
-from handlers.documents.paper.score_paper import nodes
+from handlers.criteria.sheetbook.layout import height, write_max
 from handlers.documents.paper.typesetting import said
-from handlers.documents.sheetbook.layout import height, write_max
 from handlers.i18n import Translator
+from handlers.scoring.papers import standing_words
+from handlers.scoring.papers.score_paper import nodes
 from models.criteria.rules.points import Sums, counts_in_full, sum_points
 from models.criteria.rules.settings import Layer
 from models.criteria.rules.table import Group, Item

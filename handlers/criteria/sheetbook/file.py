@@ -11,7 +11,7 @@ from io import BytesIO
 from itertools import count
 from typing import Any, TypeVar
 
-from handlers.documents.sheetbook.layout import (
+from handlers.criteria.sheetbook.layout import (
     BEFORE,
     FORMAT,
     KEY,

@@ -6,13 +6,19 @@ from dataclasses import replace
 from datetime import datetime
 from itertools import count
 
-from handlers.documents.count_minutes import checkpoint_words, resolution
-from handlers.documents.paper import standing_words
-from handlers.documents.paper.letterhead import BLANK, Letterhead, head_of_paper, letterhead, post
-from handlers.documents.paper.score_paper import roman
+from handlers.documents.paper.letterhead import (
+    BLANK,
+    Letterhead,
+    head_of_paper,
+    letterhead,
+    post,
+    roman,
+)
 from handlers.documents.word import Column, Official, as_docx, as_pdf, said
 from handlers.i18n import Translator
+from handlers.scoring.papers import standing_words
 from handlers.voting.conference.words import list_step_names
+from handlers.voting.papers.count_minutes import checkpoint_words, resolution
 from handlers.words import office_name
 from handlers.year.meetings.rollcall_view import day_of, hour
 from models.people.tables import Office

@@ -2,17 +2,26 @@
 
 from dataclasses import replace
 
-from handlers.documents.cluster_report import CODE, subject
-from handlers.documents.paper.letterhead import BLANK, Letterhead, head_of_paper
-from handlers.documents.paper.score_paper import roman
+from handlers.documents.paper.letterhead import BLANK, Letterhead, head_of_paper, roman
 from handlers.documents.word import Official, as_docx, said
 from handlers.forms_view import PENCIL
 from handlers.i18n import Translator
 from handlers.screen import plain
 from handlers.year.report_form import REPORT
 from handlers.year.report_view import known_lines
+from models.scoring.tables import PeriodCode
 from models.shared.days import local_date
-from models.year.queries.report import ReportState
+from models.year.queries.report import Half, ReportState
+
+CODE = "BC"
+"""The type of the paper in its number: *báo cáo*."""
+
+
+def subject(half: Half, t: Translator) -> str:
+    """What a report on that half or whole year is about."""
+    if half.code is PeriodCode.MID_YEAR:
+        return said(t("Review of emulation in the first half of %(year)s", year=half.year))
+    return said(t("Review of emulation in %(year)s", year=half.year))
 
 
 def unit_report_docx(each: ReportState, t: Translator) -> bytes:

@@ -6,9 +6,9 @@ from itertools import groupby
 
 import segno
 
-from handlers.documents.invitations import WaysIn
 from handlers.documents.paper.typesetting import Data, paper
 from handlers.i18n import translator
+from handlers.people.invitation_files import WaysIn
 from handlers.people.invitation_view import is_unnamed, name_invited
 from handlers.words import comrade, role_name
 from models.people.actions.inviting import Invited

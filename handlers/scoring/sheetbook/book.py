@@ -11,10 +11,8 @@ from xlsxwriter import Workbook
 from xlsxwriter.worksheet import Worksheet
 
 from handlers.criteria.kinds import view_of
-from handlers.documents.file_names import file_name, of_period
-from handlers.documents.sheetbook.cells import a_count, an_amount, one_of, plain
-from handlers.documents.sheetbook.formulas import Formulas
-from handlers.documents.sheetbook.layout import (
+from handlers.criteria.sheetbook.cells import a_count, an_amount, one_of, plain
+from handlers.criteria.sheetbook.layout import (
     BEFORE,
     BEGUN,
     CODE,
@@ -46,7 +44,9 @@ from handlers.documents.sheetbook.layout import (
     sheet_stamp,
     write_max,
 )
+from handlers.documents.file_names import file_name, of_period
 from handlers.i18n import Translator
+from handlers.scoring.sheetbook.formulas import Formulas
 from handlers.scoring.sheets.item_view import violation_line
 from handlers.scoring.sheets.proxy_words import (
     describe_proxy,

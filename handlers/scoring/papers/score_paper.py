@@ -3,10 +3,10 @@
 from collections.abc import Iterator
 from datetime import datetime
 
-from handlers.documents.paper import standing_words
-from handlers.documents.paper.letterhead import Letterhead, head_of_paper, signatures
+from handlers.documents.paper.letterhead import Letterhead, head_of_paper, roman, signatures
 from handlers.documents.paper.typesetting import Data, breakable, paper, said
 from handlers.i18n import Translator
+from handlers.scoring.papers import standing_words
 from handlers.words import held_words, standard
 from models.criteria.rules.settings import Layer
 from models.criteria.rules.table import Group, Item
@@ -23,7 +23,6 @@ UNITS_AT_MOST = 10
 """Columns that fit across A4 with figures of a readable size."""
 UNIT_WORD = 10
 """Characters that fit the head of a unit's column."""
-ROMAN = ((10, "X"), (9, "IX"), (5, "V"), (4, "IV"), (1, "I"))
 
 
 def annexes(table: ScoreTable, number: str, t: Translator) -> list[Data]:
@@ -39,16 +38,6 @@ def annexes(table: ScoreTable, number: str, t: Translator) -> list[Data]:
         }
         for place, part in enumerate(table.table.parts, start=1)
     ]
-
-
-def roman(number: int) -> str:
-    """1 or more in Roman figures: 4 -> "IV"."""
-    said_so_far = ""
-    for worth, letters in ROMAN:
-        while number >= worth:
-            said_so_far += letters
-            number -= worth
-    return said_so_far
 
 
 def _with(table: ScoreTable, number: str, t: Translator) -> str:

@@ -9,7 +9,7 @@ from dataclasses import dataclass, replace
 from decimal import Decimal
 
 from handlers.criteria.kinds import view_of
-from handlers.documents.sheetbook.file import (
+from handlers.criteria.sheetbook.file import (
     Cell,
     ItemRows,
     OpenedWorkbook,
@@ -22,8 +22,7 @@ from handlers.documents.sheetbook.file import (
     typed_text,
     words_in,
 )
-from handlers.documents.sheetbook.formulas import Formulas
-from handlers.documents.sheetbook.layout import (
+from handlers.criteria.sheetbook.layout import (
     MARK,
     NOT_ASSIGNED,
     POINTS,
@@ -38,6 +37,7 @@ from handlers.documents.sheetbook.layout import (
     sheet_stamp,
 )
 from handlers.i18n import LOCALES, Translator, translator
+from handlers.scoring.sheetbook.formulas import Formulas
 from models.criteria.rules.answers import (
     NOTE_LIMIT,
     Answer,

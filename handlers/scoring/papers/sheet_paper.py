@@ -8,9 +8,9 @@ from markupsafe import Markup
 
 from handlers.criteria.kinds.view import unit_sign
 from handlers.documents.paper.letterhead import Letterhead, head_of_paper
-from handlers.documents.paper.pictures import about, state_words
 from handlers.documents.paper.typesetting import Data, breakable, paper, said
 from handlers.i18n import Translator
+from handlers.scoring.papers.sheet_picture import about, state_words
 from handlers.scoring.sheets.item_view import answer_words
 from handlers.words import period_of, standard
 from models.criteria.rules.table import Group, Item

@@ -1,0 +1,1 @@
+"""The criteria, sheets and score table as official papers and as pictures."""

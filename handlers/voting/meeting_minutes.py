@@ -1,0 +1,41 @@
+"""The minutes of a meeting, from its roll call and its votes."""
+
+from dataclasses import replace
+from functools import partial
+
+from handlers.documents.file_names import file_name
+from handlers.documents.word import SUFFIXES, paper_file
+from handlers.scoring.ranking import agreed_table
+from handlers.screen import File, Screen
+from handlers.turn import Turn
+from handlers.voting.papers.minutes import minutes as minutes_paper
+from handlers.year.meetings import rollcall_view as view
+from handlers.year.meetings.rollcall import load_kept_roll
+from models.scoring.queries.scores import ScoreTable
+from models.voting.queries.conference import REVIEWED
+from models.voting.queries.minutes import minutes_of
+from models.year.queries.rollcall import Roll
+
+
+def minutes(turn: Turn) -> Screen:
+    """The skeleton of the minutes, from what has happened so far."""
+    state = load_kept_roll(turn)
+    screen = view.show(state, 0, turn.now, turn.t)
+    return screen.sending(*minutes_files(turn, state, _agreed(turn, state)))
+
+
+def minutes_files(turn: Turn, state: Roll, table: ScoreTable | None) -> list[File]:
+    """Return the minutes with these agreed points as Word and PDF."""
+    paper = minutes_paper(minutes_of(turn.session, state, turn.now), turn.t, table)
+    name = partial(file_name, "bien-ban", state.cluster_name, f"{view.day_of(state):%Y-%m-%d}")
+    return [paper_file(name(suffix), paper, turn.t, turn.now) for suffix in SUFFIXES]
+
+
+def _agreed(turn: Turn, state: Roll) -> ScoreTable | None:
+    """The points that the meeting is about, if they are agreed."""
+    code = REVIEWED.get(state.kind)
+    then = replace(turn, now=state.closed_at or turn.now)  # units keep the names of that day
+    return agreed_table(then, state.cluster_id, state.year, code) if code else None
+
+
+ROUTES = {"rollcall.minutes": minutes}
