@@ -61,7 +61,7 @@ test-slow: $(VENV)/.dev ## only what make test leaves out
 pages: $(VENV)/.dev ## every talk of the tests once more, with everybody on the page in a browser
 	$(BIN)/python -m pytest -n 2 --dist loadfile --no-loadscope-reorder --page everybody $(TALKS)
 
-bench: $(VENV)/.dev ## measure, on SQLite and PostgreSQL, beside a bare echo bot
+bench: $(VENV)/.dev ## measure, on SQLite and PostgreSQL, beside a minimal aiohttp bot
 	$(BIN)/python -m tests.bench
 
 lint: $(VENV)/.dev ## style, types and contracts alone

@@ -1,4 +1,12 @@
-"""Measure: `python -m tests.bench [year|ticks|deluge|votes|pages|pair|…] [--quick] …`."""
+"""Run the benchmarks of docs/benchmarks.md. Without a part, measure its main tables.
+
+`compare` measures 200 simultaneous votes in this checkout, in another one, and in the baseline (a
+concurrent aiohttp bot with the same three commits). They alternate over several rounds; the median
+and range of wall time, processor time and their ratios are printed:
+
+    git worktree add --detach ../released <commit>
+    python -m tests.bench compare --other ../released --database sqlite --rounds 5
+"""
 
 import argparse
 import asyncio
@@ -11,6 +19,7 @@ from bot.database import Database
 from models.scoring.tables import Entry
 from tests.bench import (
     browser,
+    compare,
     conference,
     decade,
     documents,
@@ -90,16 +99,16 @@ async def measure_talks(found, plan, people, ours, others, scripts, database_url
             print(f"  {name} {crowd}: {figures}", flush=True)
 
 
-async def measure_echo(folder, plan, *kept):
-    """The bare echo bot, or the one that keeps as much as ours."""
+async def measure_echo(folder, plan):
+    """The baseline."""
     found = Found()
     ground, url = programs.playground(folder)
     try:
         people = await gather_people(url, max(plan.crowds))
         found.start = await first_answers(
-            folder, url, people[0], lambda: programs.echo(folder, url, *kept), plan.starts
+            folder, url, people[0], lambda: programs.echo(folder, url), plan.starts
         )
-        bot = programs.echo(folder, url, *kept)
+        bot = programs.echo(folder, url)
         try:
             await prepare(people[:1], EchoText())
             found.idle = bot.rss()
@@ -205,8 +214,6 @@ async def measure(kinds, plan, parts):
         if "talks" in parts:
             print("echo", flush=True)
             found["echo"] = await measure_echo(folder, plan)
-            print("keeping", flush=True)
-            found["keeping"] = await measure_echo(folder, plan, str(Path(folder) / "kept.db"))
         for kind in kinds:
             print(kind, flush=True)
             source = Source(kind, folder, plan.people)
@@ -223,15 +230,28 @@ async def measure(kinds, plan, parts):
     return found
 
 
+def parse_checkout(text):
+    """Return the absolute path of a checkout. A wrong one would measure the installed package."""
+    root = Path(text).resolve()
+    if not (root / "tests" / "bench" / "votes_talk.py").is_file():
+        raise argparse.ArgumentTypeError(f"{text} is not a checkout with the votes benchmark")
+    return root
+
+
 def main():
     """Measure, print, and write the page if asked."""
-    options = argparse.ArgumentParser(prog="python -m tests.bench", description=__doc__)
+    options = argparse.ArgumentParser(
+        prog="python -m tests.bench",
+        description=__doc__,
+        formatter_class=argparse.RawDescriptionHelpFormatter,
+    )
     options.add_argument(
         "part",
         nargs="?",
         choices=(
             *reminders.PARTS,
             "votes",
+            "compare",
             "pages",
             "pair",
             "profile",
@@ -250,6 +270,8 @@ def main():
     options.add_argument(
         "--write", action="store_true", help="put the tables into docs/benchmarks.md"
     )
+    options.add_argument("--other", type=parse_checkout, help="compare: path of another checkout")
+    options.add_argument("--rounds", type=int, help="compare: how many (5; with --quick, 2)")
     chosen = options.parse_args()
     kinds = ("sqlite", "postgresql") if chosen.database == "both" else (chosen.database,)
     parts = (chosen.only,) if chosen.only else ("talks", "turns", "letters", "documents")
@@ -260,6 +282,9 @@ def main():
                     print(
                         kind, profile_turns(kind, folder, 50 if chosen.quick else 400), sep="\n\n"
                     )
+            elif chosen.part == "compare":
+                rounds = chosen.rounds or (2 if chosen.quick else 5)
+                compare.run(kinds, Path(folder), other=chosen.other, rounds=rounds)
             elif chosen.part == "decade":
                 decade.run(Path(folder), quick=chosen.quick)
             elif chosen.part == "browser":

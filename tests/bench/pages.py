@@ -61,7 +61,7 @@ class Reader:
         self.seen = _SEEN.search(answer.text)[1]
         self._marks = {name: html.unescape(value) for name, value in _HIDDEN.findall(answer.text)}
 
-    async def answered(self, *, toast=False):
+    async def answered(self):
         """The answer has come with the press."""
 
     async def quiet(self):

@@ -48,12 +48,12 @@ class Person:
         before = self.messages.get(message["message_id"])
         return bool(before and before["buttons"] and not message["buttons"])
 
-    async def answered(self, *, toast=False):
-        """Wait until the bot's answer can be seen: a message, or the answer to a press."""
+    async def answered(self):
+        """Wait until a message of the bot's has come or changed."""
         async with asyncio.timeout(PATIENCE):
             while True:
-                changed, toasts = await self.look(wait=20)
-                if toasts if toast else changed:
+                changed, _ = await self.look(wait=20)
+                if changed:
                     return changed
 
     def offers(self, prefix):

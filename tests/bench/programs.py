@@ -96,9 +96,10 @@ def bot(folder, url, database_url, *arguments, start=Program, **environment):
     )
 
 
-def echo(folder, url, *kept):
-    """The bare echo bot that everything is compared with; `kept`: the file in which it keeps."""
-    return Program(folder, "echo", "-m", "tests.bench.echo", url, *kept)
+def echo(folder, url):
+    """Start the baseline, with an empty database."""
+    path = f"echo-{time.monotonic_ns()}.db"
+    return Program(folder, "echo", "-m", "tests.bench.echo", f"{url}/bot{TOKEN}", path)
 
 
 def wait_for(port, path, program, seconds=120):

@@ -13,12 +13,11 @@ from tests.databases import POSTGRES
 
 BEGIN, END = "<!-- figures: written by python -m tests.bench --write -->", "<!-- end of figures -->"
 NAMES = {
-    "echo": "echo bot",
-    "keeping": "echo bot that keeps as much",
+    "echo": "baseline",
     "sqlite": "Thi Đua Bot, SQLite",
     "postgresql": "Thi Đua Bot, PostgreSQL",
 }
-OTHERS = ("echo", "keeping")
+OTHERS = ("echo",)
 KINDS = {"text": "typed", "press": "pressed"}
 AIMS = {30: 150, 200: 800}
 
@@ -52,7 +51,7 @@ def machine(ours):
     cores = subprocess.run(["nproc"], capture_output=True, text=True, check=True).stdout.strip()
     libraries = ", ".join(
         f"{name} {version(name)}"
-        for name in ("python-telegram-bot", "httpx", "aiohttp", "sqlalchemy", "sqlmodel", "psycopg")
+        for name in ("python-telegram-bot", "aiohttp", "sqlalchemy", "sqlmodel", "psycopg")
     )
     databases = f"SQLite {sqlite3.sqlite_version}"
     if "postgresql" in ours:

@@ -6,8 +6,6 @@ from collections import Counter
 class EchoText:
     """Types; the bot says it again."""
 
-    waits_for_toast = False
-
     def __init__(self):
         self._acts = Counter()
 
@@ -23,14 +21,11 @@ class EchoText:
 
 
 class EchoPress(EchoText):
-    """Presses; the bot answers the press and does nothing else."""
-
-    waits_for_toast = True
+    """Presses; the bot answers the press and changes the message."""
 
     async def act(self, person):
-        """Press one of the two buttons."""
-        self._acts[person.id] += 1
-        await person.press(person.card["message_id"], "ab"[self._acts[person.id] % 2])
+        """Press the only button."""
+        await person.press(person.card["message_id"], person.payloads()[0])
 
 
 class SheetText(EchoText):

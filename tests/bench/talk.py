@@ -81,7 +81,7 @@ async def talk(people, script, seconds, watch):
 async def _loop(person, script, stop_at, answers):
     while (began := time.perf_counter()) < stop_at:
         await script.act(person)
-        await person.answered(toast=script.waits_for_toast)
+        await person.answered()
         answers.append((time.perf_counter(), time.perf_counter() - began))
 
 

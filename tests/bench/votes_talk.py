@@ -3,6 +3,7 @@
 import asyncio
 import time
 from collections import Counter
+from contextlib import closing
 from datetime import datetime, timedelta
 
 from sqlalchemy import update
@@ -30,6 +31,13 @@ PEAK = 75
 OPEN_FOR = 600
 
 
+async def make_group(url):
+    """Create a group chat of the first two people, and return its id."""
+    with closing(Wire(url)) as wire:
+        group = {"title": "Nhóm", "members": [FIRST_USER, FIRST_USER + 1]}
+        return (await wire.call("POST", "/playground/groups", group))["chat_id"]
+
+
 class Ground:
     """A bot, a playground, and clusters of thirty with an open vote each."""
 
@@ -42,13 +50,7 @@ class Ground:
         self.program, self.world = programs.playground(self.folder)
         self.people = await gather_people(self.world, self.count, FIRST_USER)
         self.wire = Wire(self.world)
-        self.group = (
-            await self.wire.call(
-                "POST",
-                "/playground/groups",
-                {"title": "Nhóm", "members": [FIRST_USER, FIRST_USER + 1]},
-            )
-        )["chat_id"]
+        self.group = await make_group(self.world)
         self.motions = await asyncio.to_thread(self.fill)
         self.bot = programs.bot(
             self.folder, self.world, self.url, KEYS_DIR=str(self.keys), LOG_LEVEL="WARNING"
