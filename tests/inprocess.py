@@ -11,10 +11,13 @@ from bot.playground.errors import ApiError, ConnectionCutError
 from bot.playground.methods import find_method
 from bot.playground.params import Params, Upload
 from bot.playground.replies import to_json
+from bot.telegram.request import AiohttpRequest
 
 
 class InProcess(BaseRequest):
     """As strict as the playground over HTTP, without sockets."""
+
+    parse_json_payload = staticmethod(AiohttpRequest.parse_json_payload)
 
     def __init__(self, world):
         self.side = BotSide(world)

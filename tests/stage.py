@@ -23,6 +23,7 @@ from bot.playground.state import DEFAULT_TOKEN, World
 from bot.sealing import KeyStore
 from bot.sending.letter_sender import Pace
 from bot.telegram.channel import Telegram
+from bot.telegram.payloads import get_raw_update
 from bot.timing.upkeep import SWEEP_EVERY
 from models.people import access
 from models.people.actions import joining
@@ -151,8 +152,7 @@ class Stage:
 
     async def pull(self):
         """Fetch what waits at Telegram, as polling does; the raw updates."""
-        request = InProcess(self.world)
-        raws = await request.post(f"https://x/bot1:x/getUpdates?offset={self.offset}")
+        raws = [get_raw_update(each) for each in await self.bot.get_updates(self.offset)]
         if raws:
             self.offset = raws[-1]["update_id"] + 1
         return raws

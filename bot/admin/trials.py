@@ -10,7 +10,7 @@ from bot.channel import NotSetUp, Trouble
 from bot.config import Config
 from bot.page.public_address import find_proxy_fault
 from bot.page.visits import LOOPBACK
-from bot.telegram.channel import make_bot, telling
+from bot.telegram.channel import make_bot, translate_errors
 from bot.telegram.service import TokenUnknownError, greet
 from handlers.i18n import Translator
 from models.people.tables import BellKind
@@ -65,7 +65,7 @@ async def _try_telegram(config: Config) -> str:
     token = config.telegram_token.get_secret_value() if config.telegram_token else ""
     bot = make_bot(token, config.telegram_api_url)
     try:
-        with telling():
+        with translate_errors():
             await greet(bot)
         return f"@{bot.username}"
     finally:

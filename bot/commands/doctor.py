@@ -28,7 +28,7 @@ from bot.home import home
 from bot.page.public_address import find_proxy_fault
 from bot.page.visits import LOOPBACK
 from bot.refusals import NewerDatabase, PortTaken
-from bot.telegram.channel import make_bot, telling
+from bot.telegram.channel import make_bot, translate_errors
 from bot.telegram.service import TokenUnknownError, greet
 from handlers.i18n import N_
 from models.people.tables import BellKind
@@ -236,7 +236,7 @@ async def _telegram(config: Config) -> list[Finding]:
         ]
     bot = make_bot(config.telegram_token.get_secret_value(), config.telegram_api_url)
     try:
-        with telling():
+        with translate_errors():
             await greet(bot)
     except TokenUnknownError:
         return [

@@ -96,12 +96,15 @@ async def _bot_name(config: Config) -> str:
     """What the bot is called at Telegram; empty if that cannot be known now."""
     if config.telegram_token is None:
         return ""
-    from bot.telegram.channel import make_bot, telling  # loads slowly, and is seldom needed here
+    from bot.telegram.channel import (  # loads slowly, and is seldom needed here
+        make_bot,
+        translate_errors,
+    )
     from bot.telegram.service import TokenUnknownError, greet
 
     bot = make_bot(config.telegram_token.get_secret_value(), config.telegram_api_url)
     try:
-        with telling():
+        with translate_errors():
             await greet(bot)
     except (TokenUnknownError, Trouble, TimeoutError):
         return ""

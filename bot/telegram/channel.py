@@ -33,7 +33,7 @@ from bot.channel import (
     Wait,
 )
 from bot.logs import LOG
-from bot.telegram.wire import AnswerTooLargeError, Wire, call
+from bot.telegram.request import AiohttpRequest, AnswerTooLargeError
 from models.shared.refusals import FileTooLarge
 
 CONNECTIONS = 128
@@ -51,35 +51,32 @@ def make_bot(token: str, api_url: str) -> Bot:
         token,
         base_url=f"{api_url}/bot",
         base_file_url=f"{api_url}/file/bot",
-        request=Wire(api_url, CONNECTIONS),
-        get_updates_request=Wire(api_url, 1, read_timeout=65.0),
+        request=AiohttpRequest(api_url, CONNECTIONS),
+        get_updates_request=AiohttpRequest(api_url, 1),
     )
 
 
-def plain(shown: Shown) -> dict[str, Any]:
-    """A stored screen's text and buttons as the Bot API takes them."""
+def _build_options(shown: Shown) -> dict[str, Any]:
+    """Return a screen's keyboard and link setting in the Bot API's form, for `api_kwargs`.
+
+    As `InlineKeyboardMarkup` and `LinkPreviewOptions` they nearly double a press's cost here.
+    """
     rows = [
-        [{_NAMES[key]: each[key] for key in each if key in _NAMES} for each in row]
+        [{_BUTTON_FIELDS[key]: each[key] for key in each if key in _BUTTON_FIELDS} for each in row]
         for row in shown["rows"]
     ]
-    buttons = {"reply_markup": {"inline_keyboard": rows}} if rows else {}
-    return {
-        "text": shown["text"],
-        "parse_mode": "HTML",
-        "link_preview_options": NO_LINKS,
-        **buttons,
-    }
+    keyboard = {"reply_markup": {"inline_keyboard": rows}} if rows else {}
+    return {"link_preview_options": {"is_disabled": True}, **keyboard}
 
 
-NO_LINKS = {"is_disabled": True}
-_NAMES = {"label": "text", "to": "callback_data", "url": "url", "style": "style"}
+_BUTTON_FIELDS = {"label": "text", "to": "callback_data", "url": "url", "style": "style"}
 
 
 @contextmanager
-def telling() -> Iterator[None]:
-    """Telegram's errors as the kinds of trouble that every channel has.
+def translate_errors() -> Iterator[None]:
+    """Raise the library's errors as those of `bot.channel`; "not modified" counts as success.
 
-    It tells some of them apart only by English words.
+    Telegram tells some of them apart only by their English text.
     """
     try:
         yield
@@ -93,7 +90,7 @@ def telling() -> Iterator[None]:
         said = error.message.lower()
         if "not modified" in said:
             return
-        raise _bad(said) from error
+        raise _classify_bad_request(said) from error
     except NetworkError as error:
         raise Away from error
     except TelegramError as error:
@@ -110,7 +107,7 @@ MEANINGS: tuple[tuple[type[Trouble], tuple[str, ...]], ...] = (
 that did not go out (“failed to send message #1 with the error message "USER_IS_BLOCKED"”)."""
 
 
-def _bad(said: str) -> Trouble:
+def _classify_bad_request(said: str) -> Trouble:
     for kind, words in MEANINGS:
         if any(each in said for each in words):
             return kind()
@@ -154,37 +151,43 @@ class Telegram:
         """The bot's number; 0 until Telegram has told it."""
         return self.bot.id if self.username else 0
 
-    async def _call(self, method: str, **values: Any) -> Any:
-        """What every press needs, without an object of PTB's for each of its parts."""
-        with telling():
-            url = f"{self.bot.base_url}/{method}"
-            return await self.bot.request.post(url, call(**values))
-
     async def send(self, chat: int, shown: Shown, *, silent: bool = False, letter: int = 0) -> int:
         """A new message; its id."""
         del letter  # it is a message like any other
-        message = await self._call(
-            "sendMessage", chat_id=chat, disable_notification=silent, **plain(shown)
-        )
-        return int(message["message_id"])
+        with translate_errors():
+            message = await self.bot.send_message(
+                chat,
+                shown["text"],
+                parse_mode=ParseMode.HTML,
+                disable_notification=silent,
+                api_kwargs=_build_options(shown),
+            )
+        return message.message_id
 
     async def edit(self, chat: int, message: int, shown: Shown) -> None:
         """Change a message in place."""
-        await self._call("editMessageText", chat_id=chat, message_id=message, **plain(shown))
+        with translate_errors():
+            await self.bot.edit_message_text(
+                shown["text"],
+                chat,
+                message,
+                parse_mode=ParseMode.HTML,
+                api_kwargs=_build_options(shown),
+            )
 
     async def disarm(self, chat: int, message: int) -> None:
         """Take the buttons from a message that is no longer the card."""
-        with telling():
+        with translate_errors():
             await self.bot.edit_message_reply_markup(chat, message)
 
     async def pin(self, chat: int, message: int) -> None:
         """Have a group's card at the top, without a sound."""
-        with telling():
+        with translate_errors():
             await self.bot.pin_chat_message(chat, message, disable_notification=True)
 
     async def remove(self, chat: int, message: int) -> None:
         """Delete what a person has typed or sent."""
-        with telling():
+        with translate_errors():
             await self.bot.delete_message(chat, message)
 
     async def say(self, chat: int, words: Markup) -> None:
@@ -194,20 +197,20 @@ class Telegram:
     async def answer(self, chat: int, press: str, words: str, *, loud: bool) -> None:
         """Ends the waiting of a pressed button, with a toast or an alert."""
         del chat  # the press says whose it was
-        said = {"text": words} if words else {}
-        await self._call("answerCallbackQuery", callback_query_id=press, show_alert=loud, **said)
+        with translate_errors():
+            await self.bot.answer_callback_query(press, words or None, show_alert=loud)
 
     async def announce(self, chat: int, kind: Literal["photo", "document"]) -> None:
         """“Sending a file …” on top of the chat."""
         photo = kind == "photo"
-        with telling():
+        with translate_errors():
             await self.bot.send_chat_action(
                 chat, ChatAction.UPLOAD_PHOTO if photo else ChatAction.UPLOAD_DOCUMENT
             )
 
     async def document(self, chat: int, name: str, content: bytes, caption: Markup) -> None:
         """A file."""
-        with telling():
+        with translate_errors():
             await self.bot.send_document(
                 chat,
                 content,
@@ -220,7 +223,7 @@ class Telegram:
 
     async def photos(self, chat: int, photos: Sequence[Photo]) -> None:
         """One picture, or an album of up to ten."""
-        with telling():
+        with translate_errors():
             if len(photos) == 1:
                 await self._photo(chat, photos[0])
                 return
@@ -245,7 +248,7 @@ class Telegram:
         """A file that was sent to the bot."""
         del chat  # a file's id is enough
         try:
-            with telling():
+            with translate_errors():
                 found = await self.bot.get_file(file)
                 if (found.file_size or 0) > LARGEST_FILE:
                     raise FileTooLarge(LARGEST_FILE >> 20)

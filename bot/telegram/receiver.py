@@ -5,7 +5,6 @@ import hmac
 import json
 from collections.abc import Awaitable, Callable, Mapping
 from typing import Any
-from urllib.parse import urlencode
 
 from starlette.applications import Starlette
 from starlette.requests import Request
@@ -13,12 +12,14 @@ from starlette.responses import PlainTextResponse, Response
 from starlette.routing import Route
 from telegram import Bot
 from telegram.error import Conflict, InvalidToken, NetworkError, RetryAfter
-from telegram.request import BaseRequest
 
 from bot.logs import LOG, log_trouble
+from bot.telegram.payloads import get_raw_update
 from bot.turns.events import ALLOWED_UPDATES
 
 POLL_SECONDS = 50
+READ_SECONDS = 10.0
+"""How long an answer may take beyond the seconds that a poll waits."""
 FIRST_PAUSE = 0.5
 LONGEST_PAUSE = 10.0
 LARGEST_BODY = 1 << 20
@@ -32,12 +33,11 @@ class Poller:
     def __init__(
         self,
         bot: Bot,
-        request: BaseRequest,
         accept: Accept,
         on_alive: Callable[[], None],
         on_token: Callable[[bool], None] = lambda _valid: None,
     ) -> None:
-        self._bot, self._request, self._accept = bot, request, accept
+        self._bot, self._accept = bot, accept
         self._on_alive, self._on_token = on_alive, on_token
         self._offset = 0
 
@@ -75,18 +75,15 @@ class Poller:
             await self._fetch(0, limit=1)
 
     async def _fetch(self, seconds: int, limit: int = 100) -> list[Mapping[str, Any]]:
-        """Raw updates: what is written down is what came, not what a library made of it."""
-        question = urlencode(
-            {
-                "offset": self._offset,
-                "timeout": seconds,
-                "limit": limit,
-                "allowed_updates": json.dumps(ALLOWED_UPDATES),
-            }
+        """Wait up to `seconds` for updates, and return them as Telegram sent them."""
+        updates = await self._bot.get_updates(
+            offset=self._offset,
+            limit=limit,
+            timeout=seconds,
+            allowed_updates=ALLOWED_UPDATES,
+            read_timeout=READ_SECONDS,
         )
-        url = f"{self._bot.base_url}/getUpdates?{question}"
-        answer = await self._request.post(url, read_timeout=seconds + 10.0)
-        return list(answer) if isinstance(answer, list) else []
+        return [get_raw_update(each) for each in updates]
 
 
 def webhook_app(accept: Accept, secret: str, is_ready: Callable[[], Awaitable[bool]]) -> Starlette:

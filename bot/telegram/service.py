@@ -15,7 +15,6 @@ from bot.channel import Channel
 from bot.logs import LOG, log_trouble
 from bot.telegram.channel import Telegram, read_retry_after
 from bot.telegram.receiver import Accept, Poller, webhook_app
-from bot.telegram.wire import Wire
 from bot.turns.events import ALLOWED_UPDATES
 from bot.web import served
 from handlers.home.welcome_view import commands
@@ -170,9 +169,7 @@ async def _told(bot: Bot, stop: asyncio.Event, how: Callable[[], Awaitable[objec
 
 async def poll(bot: Bot, ears: Ears, stop: asyncio.Event) -> None:
     """Receive by long polling until told to stop; then confirm what was taken."""
-    request = Wire(bot.base_url, 1, read_timeout=65.0)
-    await request.initialize()
-    poller = Poller(bot, request, ears.accept, ears.on_alive, ears.on_token)
+    poller = Poller(bot, ears.accept, ears.on_alive, ears.on_token)
     task = asyncio.create_task(poller.run())
     await stop.wait()
     task.cancel()
@@ -182,7 +179,6 @@ async def poll(bot: Bot, ears: Ears, stop: asyncio.Event) -> None:
             await poller.confirm()
     except (TelegramError, TimeoutError) as error:
         log_trouble("confirm", error)
-    await request.shutdown()
 
 
 def webhook_secret(token: str) -> str:

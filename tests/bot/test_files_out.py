@@ -14,7 +14,7 @@ from bot.playground.server import serve
 from bot.playground.state import DEFAULT_TOKEN, World
 from bot.sending.file_sender import AT_ONCE
 from bot.telegram.channel import Telegram, make_bot
-from bot.telegram.wire import AnswerTooLargeError, Wire
+from bot.telegram.request import AiohttpRequest, AnswerTooLargeError
 from bot.turns import inbox
 from handlers.screen import File, Screen, button
 from handlers.tables import ACTS, ROUTES
@@ -384,7 +384,7 @@ async def test_an_answer_without_end_is_not_read_to_its_end():
 
     server = await asyncio.start_server(endless, "127.0.0.1", 0)
     port = server.sockets[0].getsockname()[1]
-    async with server, Wire("http://127.0.0.1", 1) as request:
+    async with server, AiohttpRequest("http://127.0.0.1", 1) as request:
         with pytest.raises(NetworkError) as trouble:
             await request.retrieve(f"http://127.0.0.1:{port}/file")
 

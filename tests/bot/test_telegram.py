@@ -13,9 +13,9 @@ from bot.playground.server import serve
 from bot.playground.state import DEFAULT_TOKEN, World
 from bot.refusals import WebhookUnusable
 from bot.telegram import service
-from bot.telegram.channel import make_bot, telling
+from bot.telegram.channel import make_bot, translate_errors
+from bot.telegram.request import find_proxy
 from bot.telegram.service import Ears, Hook, Line
-from bot.telegram.wire import proxy_to
 from bot.turns.events import read
 from bot.web import bound
 
@@ -49,21 +49,21 @@ from bot.web import bound
     ],
 )
 def test_each_error_is_one_kind_of_trouble(error, kind):
-    with pytest.raises(channel.Trouble) as trouble, telling():
+    with pytest.raises(channel.Trouble) as trouble, translate_errors():
         raise error
 
     assert type(trouble.value) is kind
 
 
 def test_a_message_that_reads_so_already_is_no_trouble():
-    with telling():
+    with translate_errors():
         raise of_telegram.BadRequest("Message is not modified: same content")
 
 
 def test_what_has_to_be_known_of_a_trouble_comes_with_it():
-    with pytest.raises(channel.Wait) as waiting, telling():
+    with pytest.raises(channel.Wait) as waiting, translate_errors():
         raise of_telegram.RetryAfter(7)
-    with pytest.raises(channel.Moved) as moved, telling():
+    with pytest.raises(channel.Moved) as moved, translate_errors():
         raise of_telegram.ChatMigrated(-100)
 
     assert (waiting.value.seconds, moved.value.chat) == (7.0, -100)
@@ -115,14 +115,14 @@ async def test_telegram_is_reached_through_the_proxy_that_the_environment_names(
     monkeypatch.setenv("ALL_PROXY", f"127.0.0.1:{server.sockets[0].getsockname()[1]}")
     bot = make_bot(DEFAULT_TOKEN, "https://telegram.invalid")
     async with server:
-        with pytest.raises(channel.Away), telling():
+        with pytest.raises(channel.Away), translate_errors():
             await bot.initialize()
         await bot.shutdown()
 
     assert asked == [b"CONNECT telegram.invalid:443 HTTP/1.1\r\n"]
-    assert proxy_to("http://127.0.0.1:8081") is None
+    assert find_proxy("http://127.0.0.1:8081") is None
     monkeypatch.setenv("NO_PROXY", "telegram.invalid")
-    assert proxy_to("https://telegram.invalid") is None
+    assert find_proxy("https://telegram.invalid") is None
 
 
 async def test_at_the_start_telegram_is_not_asked_sooner_than_it_allows(monkeypatch):
@@ -154,11 +154,12 @@ async def test_with_a_revoked_token_the_bot_is_not_ready(stage, monkeypatch, rec
     assert await app.is_ready()
     async with serve(World(tokens=["777:new"])) as url, asyncio.timeout(60):
         bot = make_bot(DEFAULT_TOKEN, url)
-        await bot.request.initialize()
+        with pytest.raises(service.TokenUnknownError):
+            await service.greet(bot)
         await receive(
             bot, Ears(app.accept, app.on_alive, app.is_ready, app.on_telegram, on_token), stop
         )
-        await bot.request.shutdown()
+        await bot.shutdown()
 
     assert not await app.is_ready()
     app.on_token(valid=True)

@@ -16,7 +16,6 @@ from models.shared.audit import Audit
 from models.shared.post import Inbox
 from tests.bench.clusters import Source, name_of
 from tests.databases import POSTGRES, need_postgres
-from tests.inprocess import InProcess
 from tests.kills.storm import Storm
 
 PEOPLE = 10
@@ -132,7 +131,7 @@ def types_a_lot(phone, stage, lines=40):
 
 
 async def test_a_full_disk_keeps_polling_where_it_is(at_work, stage, disk):
-    poller = Poller(stage.bot, InProcess(stage.world), stage.app.accept, stage.app.on_alive)
+    poller = Poller(stage.bot, stage.app.accept, stage.app.on_alive)
     poller._offset = stage.offset
     types_a_lot(at_work, stage)
     with disk.full():

@@ -1,7 +1,6 @@
-"""PTB's requests over aiohttp: what comes between the two otherwise takes a fifth of a press."""
+"""python-telegram-bot's transport over aiohttp, which takes far less processor time than HTTPX."""
 
 import json
-from collections.abc import Mapping
 from functools import lru_cache
 from typing import Any, cast
 from urllib.parse import urlsplit
@@ -13,6 +12,7 @@ from telegram.request import BaseRequest, RequestData
 
 from bot.channel import LARGEST_FILE
 from bot.logs import LOG
+from bot.telegram.payloads import reduce_result
 
 HERE = {"127.0.0.1", "localhost", "::1"}
 LARGEST_ANSWER = LARGEST_FILE + 2**20
@@ -25,7 +25,7 @@ class AnswerTooLargeError(Exception):
     """More was sent than any answer of Telegram's may hold."""
 
 
-def proxy_to(url: str) -> str | None:
+def find_proxy(url: str) -> str | None:
     """The proxy that the environment names for this address.
 
     `HTTPS_PROXY` or `HTTP_PROXY`, else `ALL_PROXY`; none for this machine and what `NO_PROXY` has.
@@ -40,39 +40,11 @@ def proxy_to(url: str) -> str | None:
     return found if "://" in found else f"http://{found}"
 
 
-class _Call:
-    """As PTB's RequestData is read, without an object for each part of what is said."""
-
-    contains_files = False
-
-    def __init__(self, values: Mapping[str, Any]) -> None:
-        self._values = values
-        self.multipart_data: dict[str, Any] = {}
-
-    @property
-    def json_parameters(self) -> dict[str, str]:
-        """As a form has them."""
-        return {
-            name: value if isinstance(value, str) else json.dumps(value)
-            for name, value in self._values.items()
-        }
-
-    @property
-    def json_payload(self) -> bytes:
-        """As one document."""
-        return json.dumps(self._values, ensure_ascii=False).encode()
-
-
-def call(**values: Any) -> RequestData:
-    """What a call says, given as the Bot API has it."""
-    return cast("RequestData", _Call(values))
-
-
-class Wire(BaseRequest):
+class AiohttpRequest(BaseRequest):
     """One pool of kept connections to one address."""
 
     def __init__(self, api_url: str, connections: int, read_timeout: float = 15.0) -> None:
-        self._proxy, self._connections, self._read = proxy_to(api_url), connections, read_timeout
+        self._proxy, self._connections, self._read = find_proxy(api_url), connections, read_timeout
         self._session: aiohttp.ClientSession | None = None
 
     @property
@@ -92,6 +64,14 @@ class Wire(BaseRequest):
             await self._session.close()
             self._session = None
 
+    @staticmethod
+    def parse_json_payload(payload: bytes) -> dict[str, Any]:
+        """Decode an answer, and reduce its result to what the library cannot fail to parse."""
+        answer = BaseRequest.parse_json_payload(payload)
+        if "result" in answer:
+            answer["result"] = reduce_result(answer["result"])
+        return answer
+
     async def do_request(
         self,
         url: str,
@@ -107,9 +87,9 @@ class Wire(BaseRequest):
         if self._session is None:
             raise RuntimeError("not initialized")
         wait = read_timeout if isinstance(read_timeout, int | float) else self._read
-        said = _told(request_data, wait)
+        options = _build_options(request_data, wait)
         try:
-            async with self._session.request(method, url, **said) as answer:
+            async with self._session.request(method, url, **options) as answer:
                 return answer.status, await _read(answer)
         except TimeoutError as error:
             raise TimedOut from error
@@ -129,29 +109,31 @@ async def _read(answer: aiohttp.ClientResponse) -> bytes:
 
 
 @lru_cache
-def _whole(wait: float) -> aiohttp.ClientTimeout:
+def _total_timeout(wait: float) -> aiohttp.ClientTimeout:
     """One clock for what is short: each further one costs as much as the call's own words."""
     return aiohttp.ClientTimeout(total=wait, sock_connect=CONNECT_SECONDS)
 
 
 @lru_cache
-def _parts(wait: float) -> aiohttp.ClientTimeout:
+def _idle_timeout(wait: float) -> aiohttp.ClientTimeout:
     """A file may take as long as it likes, if only something comes."""
     return aiohttp.ClientTimeout(
         total=None, connect=FREE_SECONDS, sock_connect=CONNECT_SECONDS, sock_read=wait
     )
 
 
-def _told(said: RequestData | None, wait: float) -> dict[str, Any]:
-    """What a call says, and how long it may take."""
-    if said is None:
-        return {"timeout": _parts(wait)}
-    if not said.contains_files:  # in a form each letter of Vietnamese would be up to nine signs
-        return {"data": said.json_payload, "headers": _JSON, "timeout": _whole(wait)}
-    form = aiohttp.FormData(said.json_parameters, quote_fields=False)
-    for name, (file_name, content, kind) in (said.multipart_data or {}).items():
+def _build_options(data: RequestData | None, wait: float) -> dict[str, Any]:
+    """Return a request's body, headers and timeout, as aiohttp's keyword arguments."""
+    if data is None:
+        return {"timeout": _idle_timeout(wait)}
+    if not data.contains_files:
+        # `json_payload` would escape each Vietnamese letter to six bytes, and a form to nine.
+        body = json.dumps(data.parameters, ensure_ascii=False).encode()
+        return {"data": body, "headers": _JSON, "timeout": _total_timeout(wait)}
+    form = aiohttp.FormData(data.json_parameters, quote_fields=False)
+    for name, (file_name, content, kind) in (data.multipart_data or {}).items():
         form.add_field(name, cast("bytes", content), filename=file_name, content_type=kind)
-    return {"data": form, "timeout": _parts(wait)}
+    return {"data": form, "timeout": _idle_timeout(wait)}
 
 
 _JSON = {"Content-Type": "application/json"}
