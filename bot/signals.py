@@ -2,6 +2,11 @@
 
 import asyncio
 import signal
+import threading
+from collections.abc import Callable
+from typing import Any, TypeVar
+
+T = TypeVar("T")
 
 
 def listen_for_stop() -> asyncio.Event:
@@ -13,3 +18,31 @@ def listen_for_stop() -> asyncio.Event:
         except NotImplementedError:  # Windows
             signal.signal(name, lambda *_: loop.call_soon_threadsafe(stop.set))
     return stop
+
+
+async def run_unless_stopped(stop: asyncio.Event, work: Callable[[], T]) -> T | None:
+    """Run `work` in a daemon thread and return its result, or None as soon as `stop` is set."""
+    loop = asyncio.get_running_loop()
+    done: asyncio.Future[Any] = loop.create_future()
+
+    def give(result: T | None, error: BaseException | None) -> None:
+        if done.cancelled():
+            return
+        if error is None:
+            done.set_result(result)
+        else:
+            done.set_exception(error)
+
+    def run() -> None:
+        try:
+            result = work()
+        except BaseException as error:  # noqa: BLE001 - it is raised where it is waited for
+            loop.call_soon_threadsafe(give, None, error)
+        else:
+            loop.call_soon_threadsafe(give, result, None)
+
+    threading.Thread(target=run, daemon=True).start()
+    stopped = asyncio.create_task(stop.wait())
+    await asyncio.wait((done, stopped), return_when=asyncio.FIRST_COMPLETED)
+    stopped.cancel()
+    return done.result() if done.done() else None

@@ -16,7 +16,6 @@ from sqlmodel import Session, col, select
 from bot.app import App
 from bot.clock import MovableClock
 from bot.database import Database
-from bot.demo.beginning import unless
 from bot.demo.bloc import play_month
 from bot.demo.cast import PROVINCES, Cast, let_join
 from bot.demo.cluster import all_answered, let_write, link_groups, open_chats, play_first_week
@@ -35,6 +34,7 @@ from bot.files.store import Store
 from bot.playground.state import DEFAULT_TOKEN, World
 from bot.sealing import KeyStore
 from bot.serve import ears_of
+from bot.signals import run_unless_stopped
 from bot.telegram.channel import Telegram, make_bot
 from bot.telegram.service import greet, poll, set_commands
 from bot.turns.dispatch import READING
@@ -74,7 +74,7 @@ async def play_demo(
 
         world.preparing = "Đang chuẩn bị ba cụm: chấm điểm, thẩm định, bỏ phiếu…"
         with out.status("Preparing three clusters…"):
-            cast = await unless(stop, begin)
+            cast = await run_unless_stopped(stop, begin)
         gc.freeze()
         gc.enable()
         if cast:
