@@ -7,15 +7,18 @@ The catalogues are `locales/<locale>/messages.po`, read at first use.
 
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
-from datetime import date, datetime
+from datetime import date, datetime, time, tzinfo
 from decimal import Decimal
 from functools import cache, lru_cache
 from pathlib import Path
 from typing import BinaryIO
 
+from babel import Locale
+from babel.dates import format_date, format_time
+from babel.lists import format_list
 from babel.messages.pofile import read_po
 from babel.numbers import format_decimal
-from markupsafe import Markup
+from markupsafe import Markup, escape
 
 from models.shared.days import local, local_date
 from models.shared.points import rounded
@@ -26,16 +29,8 @@ SOURCE_LOCALE = "en"
 When = datetime | date
 
 _CATALOGUES = Path(__file__).parent / "locales"
-_DAYS = {
-    "vi": ("thứ Hai", "thứ Ba", "thứ Tư", "thứ Năm", "thứ Sáu", "thứ Bảy", "Chủ nhật"),
-    "en": ("Mon", "Tue", "Wed", "Thu", "Fri", "Sat", "Sun"),
-}
-_MONTHS = (
-    *("January", "February", "March", "April", "May", "June"),
-    *("July", "August", "September", "October", "November", "December"),
-)
-_AND = {"vi": " và ", "en": " and "}
-_AT_DATE = {"vi": "ngày", "en": "on"}
+_CLDR_NAMES = {"vi": "vi", "en": "en_GB"}
+"""British English puts the day first, and no comma before "and"."""
 _LAST_PADDED_MONTH = 2
 
 
@@ -58,8 +53,10 @@ class Translator:
 
     def n(self, singular: str, plural: str, count: int, /, **params: object) -> Markup:
         """The form of a message that goes with `count`, which it may show as `%(count)s`."""
-        forms = self._messages.get(singular) or [singular, plural]
-        message = forms[0 if count == 1 else -1] or (singular if count == 1 else plural)
+        forms, locale = self._messages.get(singular, []), self.locale
+        if not any(forms):
+            forms, locale = [singular, plural], SOURCE_LOCALE
+        message = forms[0 if _load_locale(locale).plural_form(count) == "one" else -1]
         return Markup(message) % {"count": count, **params}  # noqa: S704 - ids are our own
 
     def pick(self, vi: str | None, en: str | None) -> str:
@@ -82,7 +79,11 @@ class Translator:
 
     def date(self, moment: When) -> str:
         """The local day: "15/11/2026"."""
-        return f"{_day_of(moment):%d/%m/%Y}"
+        return _format_day(_day_of(moment), "dd/MM/y", self.locale)
+
+    def short_date(self, moment: When) -> str:
+        """The local day without its year: "15/11"."""
+        return _format_day(_day_of(moment), "dd/MM", self.locale)
 
     def day(self, moment: When, now: When | None = None) -> str:
         """The local day as people say it: "thứ Sáu 28/11", "Fri 28/11".
@@ -91,16 +92,21 @@ class Translator:
         """
         day = _day_of(moment)
         same_year = now is None or _day_of(now).year == day.year
-        shape = "%d/%m" if same_year else "%d/%m/%Y"
-        return f"{_DAYS[self.locale][day.weekday()]} {day.strftime(shape)}"
+        digits = self.short_date(day) if same_year else self.date(day)
+        if self.locale != "vi":
+            return f"{_format_day(day, 'EEE', self.locale)} {digits}"
+        # CLDR capitalises as for a heading; in a sentence it is "thứ Sáu" and "Chủ nhật".
+        weekday = _format_day(day, "EEEE", self.locale)
+        return f"{weekday.replace('Thứ', 'thứ').replace('Nhật', 'nhật')} {digits}"
 
-    def time(self, moment: datetime) -> str:
-        """The local hour and minute: "17:00"."""
-        return f"{local(moment):%H:%M}"
+    def time(self, moment: datetime, zone: tzinfo | None = None) -> str:
+        """The hour and minute in Vietnam, or in `zone`: "17:00"."""
+        there = moment.astimezone(zone) if zone else local(moment)
+        return _format_minute(there.hour, there.minute, self.locale)
 
     def moment(self, moment: datetime) -> str:
         """Hour and day: "17:00 ngày 15/11/2026", "17:00 on 15/11/2026"."""
-        return f"{self.time(moment)} {_AT_DATE[self.locale]} {self.date(moment)}"
+        return f"{self.time(moment)} {self.pick('ngày', 'on')} {self.date(moment)}"
 
     def long_date(self, moment: When) -> str:
         """The date of a document: "ngày 07 tháng 01 năm 2020", "7 January 2020".
@@ -110,20 +116,20 @@ class Translator:
         """
         day = _day_of(moment)
         if self.locale != "vi":
-            return f"{day.day} {_MONTHS[day.month - 1]} {day.year}"
-        month = f"{day.month:02}" if day.month <= _LAST_PADDED_MONTH else str(day.month)
-        return f"ngày {day.day:02} tháng {month} năm {day.year}"
+            return _format_day(day, "long", self.locale)
+        month = "MM" if day.month <= _LAST_PADDED_MONTH else "M"
+        return _format_day(day, f"'ngày' dd 'tháng' {month} 'năm' y", self.locale)
 
     def joined(self, names: Iterable[str]) -> str:
         """A list as it is said: "A, B và C".
 
         Plain text, unless one of the names is `Markup`: then the others are escaped.
         """
-        *most, last = list(names) or [""]
-        comma = Markup(", ") if any(isinstance(each, Markup) for each in (*most, last)) else ", "
-        if not most:
-            return last
-        return type(comma)(_AND[self.locale]).join([comma.join(most), last])
+        listed, locale = list(names), _load_locale(self.locale)
+        if any(isinstance(each, Markup) for each in listed):
+            escaped = [escape(each) for each in listed]
+            return Markup(format_list(escaped, locale=locale))  # noqa: S704 - escaped above
+        return format_list(listed, locale=locale)
 
     def _number(self, value: Decimal, pattern: str) -> str:
         """Half up like all points; Babel itself would round half to even."""
@@ -134,7 +140,24 @@ class Translator:
 @lru_cache(maxsize=4096)
 def _formatted(value: Decimal, pattern: str, locale: str) -> str:
     """A screen shows the same few dozen numbers again and again."""
-    return str(format_decimal(value, pattern, locale))
+    return str(format_decimal(value, pattern, _load_locale(locale)))
+
+
+@lru_cache(maxsize=4096)
+def _format_day(day: date, pattern: str, locale: str) -> str:
+    """Cached, because Babel is slower than `strftime` and screens repeat the same days."""
+    return format_date(day, pattern, _load_locale(locale))
+
+
+@cache
+def _format_minute(hour: int, minute: int, locale: str) -> str:
+    return format_time(time(hour, minute), "HH:mm", locale=_load_locale(locale))
+
+
+@cache
+def _load_locale(locale: str) -> Locale:
+    """Parse once: given a name, Babel would parse it again in every call."""
+    return Locale.parse(_CLDR_NAMES[locale])
 
 
 def translator(locale: str | None) -> Translator:

@@ -1,5 +1,6 @@
 from datetime import UTC, date, datetime
 from decimal import Decimal
+from zoneinfo import ZoneInfo
 
 import pytest
 from markupsafe import Markup
@@ -45,6 +46,13 @@ def test_plurals_follow_the_count(en):
 
     assert units(1) == "1 unit of &lt;A&gt;"
     assert units(8) == "8 units of &lt;A&gt;"
+
+
+def test_vietnamese_has_one_form_and_an_untranslated_message_has_englishs_two(vi):
+    late, unknown = ("%(count)s day late", "%(count)s days late"), ("one fig", "%(count)s figs")
+
+    assert vi.n(*late, 1).replace("1", "2") == vi.n(*late, 2) != "2 days late"
+    assert [vi.n(*unknown, count) for count in (0, 1, 2)] == ["0 figs", "one fig", "2 figs"]
 
 
 def test_marking_changes_nothing():
@@ -96,6 +104,14 @@ def test_moments_are_shown_as_on_vietnams_clocks(vi, en):
     assert en.moment(FIVE_IN_THE_AFTERNOON) == "17:00 on 27/11/2026"
     assert vi.date(datetime(2026, 12, 31, 17, tzinfo=UTC)) == "01/01/2027"
     assert vi.date(date(2026, 11, 5)) == "05/11/2026"
+    assert vi.short_date(datetime(2026, 11, 4, 17, tzinfo=UTC)) == "05/11"
+    assert vi.time(FIVE_IN_THE_AFTERNOON, ZoneInfo("Asia/Tokyo")) == "19:00"
+
+
+def test_vietnamese_weekdays_are_spelt_as_inside_a_sentence(vi):
+    week = [vi.day(date(2026, 11, day)).rpartition(" ")[0] for day in range(23, 30)]
+
+    assert week == ["thứ Hai", "thứ Ba", "thứ Tư", "thứ Năm", "thứ Sáu", "thứ Bảy", "Chủ nhật"]
 
 
 def test_a_moment_without_its_zone_is_a_mistake(vi):

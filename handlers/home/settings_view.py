@@ -127,10 +127,10 @@ def _hours(hours: tuple[int, int], t: Translator) -> Markup:
 
 def zone(rest: Rest, now: datetime, t: Translator) -> Screen:
     """By which clocks reminders come."""
-    there = now.astimezone(ZoneInfo(rest.zone))
+    there = t.time(now, ZoneInfo(rest.zone))
     text = blocks(
         bold(t("🕘 Time zone")),
-        t("Now: %(zone)s, %(time)s", zone=_zone(rest.zone, t), time=f"{there:%H:%M}"),
+        t("Now: %(zone)s, %(time)s", zone=_zone(rest.zone, t), time=there),
         t(
             "Reminders and quiet hours follow the clocks of this zone; deadlines are always in the "
             "time of Vietnam."

@@ -19,7 +19,6 @@ from handlers.year.calendar_words import step_name
 from models.people.tables import Office
 from models.reminders.plan import Desk, Owed, PlanState, SlotState, WeekState
 from models.reminders.rules.plan import Planned, mark_of
-from models.shared.days import local_date
 from models.shared.duties import Duty, DutyKind
 from models.year.queries.calendar import StepState
 
@@ -90,8 +89,8 @@ def _reach(planned: Planned, t: Translator) -> Markup:
 
 
 def _open(planned: Planned, desk: Desk, t: Translator, *, first: bool) -> Button:
-    words = Markup("{}{:%d/%m} · {}").format(
-        "⏸ " if planned.held else "", local_date(planned.at), thing_name(planned.duties[0], t)
+    words = Markup("{}{} · {}").format(
+        "⏸ " if planned.held else "", t.short_date(planned.at), thing_name(planned.duties[0], t)
     )
     style = "primary" if first else ""
     return button(plain(words, LABEL), "reminders.slot", *_address(desk, planned), style=style)
