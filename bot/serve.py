@@ -4,6 +4,7 @@ import asyncio
 from contextlib import AsyncExitStack
 from datetime import timedelta
 from functools import partial
+from typing import TYPE_CHECKING
 
 from sqlalchemy.exc import SQLAlchemyError
 
@@ -16,7 +17,7 @@ from bot.bells.chats import ZaloChats
 from bot.bells.incoming import Doorway
 from bot.bells.push import WebPusher
 from bot.bells.quota import Quota
-from bot.bells.service import bells_of, hooked
+from bot.bells.service import add_webhooks, bells_of, choose_zalo_webhook, select_webhook_bells
 from bot.bells.service import listening as bells_listening
 from bot.clock import system_clock
 from bot.config import Config
@@ -25,20 +26,33 @@ from bot.files.store import Store
 from bot.logs import LOG, log_trouble
 from bot.monitor import monitor_app
 from bot.page.channel import Page
-from bot.page.public_address import is_on_internet
 from bot.page.service import listening
 from bot.page.site import Site
 from bot.sealing import KeyStore
-from bot.signals import listen_for_stop
-from bot.telegram.channel import make_bot
-from bot.telegram.service import RETRY_SECONDS, Ears, Hook, Line, pause
+from bot.signals import listen_for_stop, pause
+from bot.telegram.interface import Callbacks, WebhookEndpoint
 from bot.web import bound, served
 from models.people.tables import BellKind
 
+if TYPE_CHECKING:
+    from bot.telegram.service import Connection
 
-def ears_of(app: App) -> Ears:
-    """What the app does with what comes in from Telegram."""
-    return Ears(app.accept, app.on_alive, app.is_ready, app.on_telegram, app.on_token)
+RETRY_SECONDS = 3.0
+
+
+def make_callbacks(app: App) -> Callbacks:
+    """Return the app's methods that the Telegram channel calls."""
+    return Callbacks(app.accept, app.on_alive, app.is_ready, app.on_telegram, app.on_token)
+
+
+def _make_telegram(config: Config) -> "Connection | None":
+    """Create the connection to Telegram. Without a token, its libraries are not even loaded."""
+    if not config.telegram_token:
+        return None
+    from bot.telegram.channel import make_bot
+    from bot.telegram.service import Connection
+
+    return Connection(make_bot(config.telegram_token.get_secret_value(), config.telegram_api_url))
 
 
 async def _started(app: App, stop: asyncio.Event) -> bool:
@@ -72,14 +86,14 @@ async def serve(config: Config, webhook: str | None = None) -> None:
     only way.
     """
     # A webhook's secret derives from the bot's token, so an administrator who entered that could
-    # forge messages. Such bots, Telegram's here and Zalo's below, are polled.
+    # forge messages. Such a bot is polled.
     url = webhook if config.is_fixed("telegram") else None
     await serve_with_stored_settings(config, partial(_serve, url), listen_for_stop())
 
 
 async def _serve(webhook: str | None, config: Config, stop: asyncio.Event, bind: Bind) -> None:
     token = config.telegram_token
-    hook = Hook(webhook, bound(config.webhook_listen)) if webhook and token else None
+    hook = WebhookEndpoint(webhook, bound(config.webhook_listen)) if webhook and token else None
     database, keys = Database(config.database_url), KeyStore(config.keys_dir)
     store = Store(config.files_dir, config.files_most_gb * 10**9)
     page = Page(database, system_clock, config.files_dir / "page") if config.web_listen else None
@@ -99,17 +113,15 @@ async def _serve(webhook: str | None, config: Config, stop: asyncio.Event, bind:
         zalo=chats,
         pusher=WebPusher(address) if config.offers_push else None,
     )
-    door, reachable_at = Doorway(database, system_clock, address, app.accept, quota), ""
-    line = Line(make_bot(token.get_secret_value(), config.telegram_api_url)) if token else None
-    polls_zalo = config.zalo_bot_polling or not config.is_fixed("zalo-bot")
-    called = {kind: x for kind, x in bells.items() if not polls_zalo or kind != BellKind.ZALO_BOT}
+    door = Doorway(database, system_clock, address, app.accept, quota)
+    telegram, zalo_webhook = _make_telegram(config), ""
     # An administrator who chooses the mail server could read the sign-in codes.
     app.dispatcher.mail_signs_in = config.is_fixed("mail")
     visits = AdminVisits(database, system_clock)
     admin = Services(config, database, store, system_clock, visits, lambda: app.ways.username)
     try:
-        if line is not None:
-            await line.greet_first(ears_of(app))
+        if telegram is not None:
+            await telegram.greet_first(make_callbacks(app))
         async with AsyncExitStack() as stack:
             if page is not None:
                 site = Site(
@@ -127,7 +139,7 @@ async def _serve(webhook: str | None, config: Config, stop: asyncio.Event, bind:
                 try:
                     url = await stack.enter_async_context(
                         listening(
-                            hooked(site.app(), called, door),
+                            add_webhooks(site.app(), select_webhook_bells(config, bells), door),
                             page,
                             config.web_listen,
                             config.trusted_proxies,
@@ -135,21 +147,20 @@ async def _serve(webhook: str | None, config: Config, stop: asyncio.Event, bind:
                         )
                     )
                     LOG.info("page at %s", url)
-                    if BellKind.ZALO_BOT in called and await is_on_internet(config.public_url):
-                        reachable_at = config.public_url
+                    zalo_webhook = await choose_zalo_webhook(config)
                 except OSError as error:
-                    if line is None:
+                    if telegram is None:
                         raise
                     log_trouble("page", error)
             if config.monitor_listen:
                 await _monitored(stack, app, config)
             if await _started(app, stop):
-                await stack.enter_async_context(bells_listening(bells, door, reachable_at))
+                await stack.enter_async_context(bells_listening(bells, door, zalo_webhook))
                 await stack.enter_async_context(schedule_backups(config, database, system_clock))
-                if line is not None:
-                    await line.listen(ears_of(app), stop, hook)
+                if telegram is not None:
+                    await telegram.listen(make_callbacks(app), stop, hook)
                 await stop.wait()
     finally:
         await app.stop()
-        if line is not None:
-            await line.close()
+        if telegram is not None:
+            await telegram.close()

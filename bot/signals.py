@@ -4,6 +4,7 @@ import asyncio
 import signal
 import threading
 from collections.abc import Callable
+from contextlib import suppress
 from typing import Any, TypeVar
 
 T = TypeVar("T")
@@ -46,3 +47,10 @@ async def run_unless_stopped(stop: asyncio.Event, work: Callable[[], T]) -> T | 
     await asyncio.wait((done, stopped), return_when=asyncio.FIRST_COMPLETED)
     stopped.cancel()
     return done.result() if done.done() else None
+
+
+async def pause(stop: asyncio.Event, seconds: float) -> None:
+    """Wait for so many seconds, or until `stop` is set."""
+    with suppress(TimeoutError):
+        async with asyncio.timeout(seconds):
+            await stop.wait()

@@ -7,8 +7,9 @@ from contextlib import contextmanager
 
 from bot.config import Config
 from bot.logs import LOG
+from bot.signals import pause
 from bot.stored_settings import read_groups
-from bot.telegram.service import TokenUnknownError, pause
+from bot.telegram.interface import TokenUnknownError
 from bot.web import bound
 
 POLL_SECONDS = 2.0

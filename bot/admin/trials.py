@@ -1,17 +1,16 @@
-"""Try a group of settings against the service that it names. Nothing is sent to anybody."""
+"""Try a group of settings against the service that it names. Nothing is sent to anybody.
+
+The HTTP clients are imported on first use, so that a server with only the page does not load them.
+"""
 
 from dataclasses import dataclass
-
-import httpx
 
 from bot.admin.visit import Services
 from bot.bells.service import bells_of
 from bot.channel import NotSetUp, Trouble
 from bot.config import Config
-from bot.page.public_address import find_proxy_fault
 from bot.page.visits import LOOPBACK
-from bot.telegram.channel import make_bot, translate_errors
-from bot.telegram.service import TokenUnknownError, greet
+from bot.telegram.interface import TokenUnknownError
 from handlers.i18n import Translator
 from models.people.tables import BellKind
 
@@ -26,6 +25,8 @@ class Trial:
 
 async def try_group(services: Services, config: Config, group: str, t: Translator) -> Trial:
     """Try a group that is set up in `config`."""
+    import httpx
+
     try:
         if group == "address":
             return await _try_address(config, t)
@@ -45,6 +46,8 @@ async def try_group(services: Services, config: Config, group: str, t: Translato
 
 
 async def _try_address(config: Config, t: Translator) -> Trial:
+    from bot.page.public_address import find_proxy_fault
+
     url = config.public_url
     if url.startswith("http://") and not config.plain_http and not _is_loopback(url):
         said = t("Nobody could sign in without HTTPS, unless the server has PLAIN_HTTP=true.")
@@ -62,6 +65,9 @@ def _is_loopback(url: str) -> bool:
 
 
 async def _try_telegram(config: Config) -> str:
+    from bot.telegram.channel import make_bot, translate_errors
+    from bot.telegram.service import greet
+
     token = config.telegram_token.get_secret_value() if config.telegram_token else ""
     bot = make_bot(token, config.telegram_api_url)
     try:

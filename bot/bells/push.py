@@ -1,14 +1,19 @@
-"""Web Push: the `webpush` library encrypts (RFC 8291) and signs (RFC 8292), httpx delivers."""
+"""Web Push: the `webpush` library encrypts (RFC 8291) and signs (RFC 8292), httpx delivers.
+
+Both are imported on first use: push is offered by default, but perhaps nobody subscribes.
+"""
 
 import json
 from functools import cached_property
 from http import HTTPStatus
+from typing import TYPE_CHECKING
 from urllib.parse import urlsplit
-
-import httpx
 
 from bot.channel import Away, Gone, NotSetUp, PushMessage, VapidKey, Wait
 from models.people.rules.push import is_known_endpoint
+
+if TYPE_CHECKING:
+    import httpx
 
 TIMEOUT = 8.0
 KEPT_SECONDS = 4 * 24 * 3600
@@ -19,12 +24,16 @@ BUSY_SECONDS = 60.0
 class WebPusher:
     """Sends to the push services of browser makers, and to no other host."""
 
-    def __init__(self, public_url: str, transport: httpx.AsyncBaseTransport | None = None) -> None:
+    def __init__(
+        self, public_url: str, transport: "httpx.AsyncBaseTransport | None" = None
+    ) -> None:
         self._contact = f"postmaster@{urlsplit(public_url).hostname}"
         self._transport = transport
 
     @cached_property
-    def _client(self) -> httpx.AsyncClient:
+    def _client(self) -> "httpx.AsyncClient":
+        import httpx
+
         return httpx.AsyncClient(timeout=TIMEOUT, transport=self._transport, follow_redirects=False)
 
     def make_key(self) -> VapidKey:
@@ -36,6 +45,8 @@ class WebPusher:
 
     async def push(self, message: PushMessage, key: VapidKey) -> None:
         """Hand a message to its push service. Raises Gone, Wait, Away or NotSetUp."""
+        import httpx
+
         if not is_known_endpoint(message.endpoint):
             raise Gone
         body, headers = self._seal(message, key)

@@ -1,65 +1,52 @@
-"""Which bells the operator has set up."""
+"""Sets up mail and Zalo as configured, and decides how Zalo's messages reach us.
+
+Each channel is imported only if it is configured: its libraries cost memory and start-up time.
+"""
 
 import asyncio
 from collections.abc import AsyncIterator, Mapping
 from contextlib import asynccontextmanager
 from functools import partial
+from ipaddress import ip_address
+from typing import TYPE_CHECKING, cast
+from urllib.parse import urlsplit
 
 from starlette.types import ASGIApp
 
 from bot.bells.incoming import Doorway
-from bot.bells.mail import Mail, MailServer
-from bot.bells.official import Hooked, OfficialAccount
-from bot.bells.tokens import OaApp
 from bot.bells.webhook import Webhook
-from bot.bells.zalo_bot import HOOK, ZaloBot
 from bot.channel import Ringer
 from bot.clock import Clock
 from bot.config import Config
 from bot.database import Database
 from models.people.tables import BellKind
 
+if TYPE_CHECKING:
+    from bot.bells.official import OfficialAccount
+    from bot.bells.zalo_bot import ZaloBot
+
+LOOKUP_SECONDS = 10
+
 
 def bells_of(config: Config, database: Database, clock: Clock) -> dict[BellKind, Ringer]:
-    """Each kind that has its settings; none of them, and nothing is started."""
+    """Create each channel that has its settings. Nothing is started."""
     found = dict[BellKind, Ringer]()
     if config.smtp_host:
-        found[BellKind.MAIL] = Mail(mail_server(config))
+        found[BellKind.MAIL] = _make_mail(config)
     if config.zalo_bot_token:
+        from bot.bells.zalo_bot import ZaloBot
+
         found[BellKind.ZALO_BOT] = ZaloBot(config.zalo_bot_token.get_secret_value())
-    if app := oa_app(config):
-        found[BellKind.ZALO_OA] = OfficialAccount(app, database, clock)
+    if config.zalo_oa_app_id:
+        found[BellKind.ZALO_OA] = _make_official_account(config, database, clock)
     return found
 
 
-@asynccontextmanager
-async def listening(
-    bells: Mapping[BellKind, Ringer], door: Doorway, public_url: str = ""
-) -> AsyncIterator[None]:
-    """Hear what people write there, for the length of a block.
+def _make_mail(config: Config) -> Ringer:
+    from bot.bells.mail import Mail, MailServer
 
-    `public_url`: where Zalo can reach the page; the bot is polled unless that is HTTPS.
-    """
-    webhook = public_url.rstrip("/") + HOOK if public_url.startswith("https://") else ""
-    tasks = [
-        asyncio.create_task(
-            bell.listen(door, webhook) if isinstance(bell, ZaloBot) else bell.listen(door)
-        )
-        for bell in bells.values()
-        if isinstance(bell, ZaloBot | OfficialAccount)
-    ]
-    try:
-        yield
-    finally:
-        for task in tasks:
-            task.cancel()
-        await asyncio.gather(*tasks, return_exceptions=True)
-
-
-def mail_server(config: Config) -> MailServer:
-    """The operator's mail server."""
     password = config.smtp_password
-    return MailServer(
+    server = MailServer(
         config.smtp_host,
         config.smtp_port,
         config.smtp_sender,
@@ -67,18 +54,81 @@ def mail_server(config: Config) -> MailServer:
         password.get_secret_value() if password else "",
         config.smtp_security,
     )
+    return Mail(server)
 
 
-def oa_app(config: Config) -> OaApp | None:
-    """The app of the operator's Official Account, if there is one."""
+def _make_official_account(config: Config, database: Database, clock: Clock) -> Ringer:
+    from bot.bells.official import OfficialAccount
+    from bot.bells.tokens import OaApp
+
     secrets = (config.zalo_oa_secret, config.zalo_oa_secret_key, config.zalo_oa_refresh_token)
-    told = [each.get_secret_value() for each in secrets if each is not None]
-    return OaApp(config.zalo_oa_app_id, *told) if config.zalo_oa_app_id else None
+    values = [each.get_secret_value() for each in secrets if each is not None]
+    return OfficialAccount(OaApp(config.zalo_oa_app_id, *values), database, clock)
 
 
-def hooked(page: ASGIApp, bells: Mapping[BellKind, Ringer], door: Doorway) -> ASGIApp:
-    """The page's server, which takes Zalo's calls, too."""
-    if isinstance(bot := bells.get(BellKind.ZALO_BOT), ZaloBot):
-        page = Webhook(page, HOOK, partial(bot.receive, door=door))
-    account = bells.get(BellKind.ZALO_OA)
-    return Hooked(page, account, door) if isinstance(account, OfficialAccount) else page
+def _allows_zalo_webhook(config: Config) -> bool:
+    """Tell whether there is a Zalo bot that need not be polled.
+
+    The webhook's secret derives from the token, so an administrator who entered that on the page
+    could forge messages. Only a token from the environment gets a webhook.
+    """
+    return config.is_fixed("zalo-bot") and not config.zalo_bot_polling
+
+
+def select_webhook_bells(
+    config: Config, bells: Mapping[BellKind, Ringer]
+) -> dict[BellKind, Ringer]:
+    """Return the channels whose webhook calls may be accepted."""
+    allowed = _allows_zalo_webhook(config)
+    return {kind: bell for kind, bell in bells.items() if allowed or kind != BellKind.ZALO_BOT}
+
+
+async def choose_zalo_webhook(config: Config) -> str:
+    """Return the URL that the Zalo bot registers for a running page; empty if it must poll."""
+    url = config.public_url
+    if _allows_zalo_webhook(config) and url.startswith("https://") and await _is_on_internet(url):
+        from bot.bells.zalo_bot import HOOK
+
+        return url.rstrip("/") + HOOK
+    return ""
+
+
+async def _is_on_internet(url: str) -> bool:
+    """Tell whether a URL's host has a public address, so that a webhook could reach it."""
+    try:
+        async with asyncio.timeout(LOOKUP_SECONDS):
+            found = await asyncio.get_running_loop().getaddrinfo(urlsplit(url).hostname, None)
+    except (OSError, UnicodeError):
+        return False
+    return any(ip_address(each[4][0]).is_global for each in found)
+
+
+def add_webhooks(page: ASGIApp, bells: Mapping[BellKind, Ringer], door: Doorway) -> ASGIApp:
+    """Wrap the page's application so that it also takes Zalo's calls for these channels."""
+    if bot := bells.get(BellKind.ZALO_BOT):
+        from bot.bells.zalo_bot import HOOK
+
+        page = Webhook(page, HOOK, partial(cast("ZaloBot", bot).receive, door=door))
+    if account := bells.get(BellKind.ZALO_OA):
+        from bot.bells.official import Hooked
+
+        page = Hooked(page, cast("OfficialAccount", account), door)
+    return page
+
+
+@asynccontextmanager
+async def listening(
+    bells: Mapping[BellKind, Ringer], door: Doorway, webhook: str = ""
+) -> AsyncIterator[None]:
+    """Receive Zalo's messages during a block. Without the URL `webhook`, the bot is polled."""
+    tasks = []
+    if bot := bells.get(BellKind.ZALO_BOT):
+        tasks.append(asyncio.create_task(cast("ZaloBot", bot).listen(door, webhook)))
+    if account := bells.get(BellKind.ZALO_OA):
+        tasks.append(asyncio.create_task(cast("OfficialAccount", account).listen(door)))
+    try:
+        yield
+    finally:
+        for task in tasks:
+            task.cancel()
+        await asyncio.gather(*tasks, return_exceptions=True)

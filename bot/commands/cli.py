@@ -148,7 +148,7 @@ def run(
                     print_first_link(config, database)
             from bot.commands.sharing import join_installation
             from bot.serve import serve
-            from bot.telegram.service import TokenUnknownError
+            from bot.telegram.interface import TokenUnknownError
 
             try:
                 with join_installation(config, adopt=adopt_folders):

@@ -29,7 +29,8 @@ from bot.page.public_address import find_proxy_fault
 from bot.page.visits import LOOPBACK
 from bot.refusals import NewerDatabase, PortTaken
 from bot.telegram.channel import make_bot, translate_errors
-from bot.telegram.service import TokenUnknownError, greet
+from bot.telegram.interface import TokenUnknownError
+from bot.telegram.service import greet
 from handlers.i18n import N_
 from models.people.tables import BellKind
 from models.shared.refusals import Refusal

@@ -13,6 +13,7 @@ import typer
 from bot.channel import Trouble
 from bot.commands.terminal import err, say, translator
 from bot.config import Config
+from bot.telegram.interface import TokenUnknownError
 from handlers.people.invitation_files import WaysIn, invitations_list, invitations_text
 from handlers.people.slips import invitation_slips
 from models.people.actions.inviting import Invited
@@ -100,7 +101,7 @@ async def _bot_name(config: Config) -> str:
         make_bot,
         translate_errors,
     )
-    from bot.telegram.service import TokenUnknownError, greet
+    from bot.telegram.service import greet
 
     bot = make_bot(config.telegram_token.get_secret_value(), config.telegram_api_url)
     try:

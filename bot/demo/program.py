@@ -33,7 +33,7 @@ from bot.files.imports import (
 from bot.files.store import Store
 from bot.playground.state import DEFAULT_TOKEN, World
 from bot.sealing import KeyStore
-from bot.serve import ears_of
+from bot.serve import make_callbacks
 from bot.signals import run_unless_stopped
 from bot.telegram.channel import Telegram, make_bot
 from bot.telegram.service import greet, poll, set_commands
@@ -142,7 +142,7 @@ async def _play(
         await app.start()
         begin_zalo_chats(world)
         await set_commands(bot)
-        receiving = asyncio.create_task(poll(bot, ears_of(app), stop))
+        receiving = asyncio.create_task(poll(bot, make_callbacks(app), stop))
         world.next_deadline = lambda: database.do(lambda session: next_deadline(session, clock()))
         world.next_reminder = lambda: database.do(lambda session: next_reminder(session, clock()))
         world.clock_moved.append(app.upkeep.clock_moved)

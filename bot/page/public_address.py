@@ -1,11 +1,8 @@
 """Tries PUBLIC_URL as a browser would, and names what the proxy before the page does wrong."""
 
-import asyncio
 import ssl
 from contextlib import suppress
 from http import HTTPStatus
-from ipaddress import ip_address
-from urllib.parse import urlsplit
 
 import httpx
 from markupsafe import Markup
@@ -15,16 +12,6 @@ from bot.page.guard import SEEN_SCHEME
 from handlers.i18n import Translator
 
 TIMEOUT_SECONDS = 10
-
-
-async def is_on_internet(url: str) -> bool:
-    """Tell whether a URL's host has a public address, so that a webhook could reach it."""
-    try:
-        async with asyncio.timeout(TIMEOUT_SECONDS):
-            found = await asyncio.get_running_loop().getaddrinfo(urlsplit(url).hostname, None)
-    except (OSError, UnicodeError):
-        return False
-    return any(ip_address(each[4][0]).is_global for each in found)
 
 
 async def find_proxy_fault(url: str, t: Translator) -> tuple[Markup, Markup] | None:

@@ -14,6 +14,7 @@ from telegram import Bot
 from telegram.error import Conflict, InvalidToken, NetworkError, RetryAfter
 
 from bot.logs import LOG, log_trouble
+from bot.telegram.interface import Accept
 from bot.telegram.payloads import get_raw_update
 from bot.turns.events import ALLOWED_UPDATES
 
@@ -23,8 +24,6 @@ READ_SECONDS = 10.0
 FIRST_PAUSE = 0.5
 LONGEST_PAUSE = 10.0
 LARGEST_BODY = 1 << 20
-
-Accept = Callable[[list[Mapping[str, Any]]], Awaitable[None]]
 
 
 class Poller:

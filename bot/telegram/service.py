@@ -5,16 +5,16 @@ import hashlib
 import hmac
 import socket
 from collections.abc import Awaitable, Callable
-from dataclasses import dataclass
 from urllib.parse import urlparse
 
 from telegram import Bot, BotCommand, BotCommandScopeAllPrivateChats
 from telegram.error import BadRequest, InvalidToken, RetryAfter, TelegramError
 
-from bot.channel import Channel
 from bot.logs import LOG, log_trouble
+from bot.signals import pause
 from bot.telegram.channel import Telegram, read_retry_after
-from bot.telegram.receiver import Accept, Poller, webhook_app
+from bot.telegram.interface import Callbacks, TokenUnknownError, WebhookEndpoint
+from bot.telegram.receiver import Poller, webhook_app
 from bot.turns.events import ALLOWED_UPDATES
 from bot.web import served
 from handlers.home.welcome_view import commands
@@ -23,23 +23,6 @@ from handlers.i18n import LOCALES, translator
 RETRY_SECONDS = 3.0
 GREET_SECONDS = 8.0
 WATCH_SECONDS = 300.0
-
-
-class TokenUnknownError(Exception):
-    """Telegram does not know the token. Says nothing more: PTB's own message holds it."""
-
-
-@dataclass(frozen=True, slots=True)
-class Ears:
-    """What is done with what comes in."""
-
-    accept: Accept
-    on_alive: Callable[[], None]
-    is_ready: Callable[[], Awaitable[bool]]
-    on_telegram: Callable[[Channel | None], None]
-    """Telegram has answered: from now on it is a way to people. None: it has not."""
-    on_token: Callable[[bool], None] = lambda _valid: None
-    """Telegram has accepted the token, or refused it."""
 
 
 async def greet(bot: Bot) -> None:
@@ -69,30 +52,13 @@ def _choose_pause(error: Exception) -> float:
     return max(RETRY_SECONDS, read_retry_after(error) if isinstance(error, RetryAfter) else 0)
 
 
-async def pause(stop: asyncio.Event, seconds: float) -> None:
-    """Wait, unless told to stop."""
-    try:
-        async with asyncio.timeout(seconds):
-            await stop.wait()
-    except TimeoutError:
-        return
-
-
-@dataclass(frozen=True, slots=True)
-class Hook:
-    """Where Telegram is to bring updates, and where they come in here."""
-
-    url: str
-    listener: socket.socket
-
-
-class Line:
+class Connection:
     """The bot's connection: tried again for as long as it takes, beside everything else."""
 
     def __init__(self, bot: Bot) -> None:
         self._bot = bot
 
-    async def greet_first(self, ears: Ears) -> None:
+    async def greet_first(self, callbacks: Callbacks) -> None:
         """Once, before anything begins. Raises TokenUnknownError; any other trouble may pass."""
         try:
             await greet(self._bot)
@@ -102,20 +68,22 @@ class Line:
                 "Telegram does not answer. It is tried again and again; the page serves meanwhile. "
                 "Check the network and, if there is one, HTTPS_PROXY or TELEGRAM_API_URL."
             )
-            ears.on_telegram(None)
+            callbacks.on_telegram(None)
         else:
-            ears.on_telegram(Telegram(self._bot))
+            callbacks.on_telegram(Telegram(self._bot))
 
-    async def listen(self, ears: Ears, stop: asyncio.Event, hook: "Hook | None") -> None:
+    async def listen(
+        self, callbacks: Callbacks, stop: asyncio.Event, hook: WebhookEndpoint | None
+    ) -> None:
         """Receive until told to stop."""
         try:
             if hook is not None:
-                await listen_at(self._bot, hook.url, hook.listener, ears, stop)
+                await listen_at(self._bot, hook.url, hook.listener, callbacks, stop)
             else:
-                await listen(self._bot, ears, stop)
+                await listen(self._bot, callbacks, stop)
         except TokenUnknownError:
             LOG.error("Telegram does not know this TELEGRAM_TOKEN")
-            ears.on_token(False)
+            callbacks.on_token(False)
 
     async def close(self) -> None:
         """Let go of the connections."""
@@ -133,20 +101,20 @@ async def set_commands(bot: Bot) -> None:
         )
 
 
-async def listen(bot: Bot, ears: Ears, stop: asyncio.Event) -> None:
+async def listen(bot: Bot, callbacks: Callbacks, stop: asyncio.Event) -> None:
     """Long polling, from the first hello until told to stop."""
-    if await _heard(bot, ears, stop) and await _told(bot, stop, bot.delete_webhook):
+    if await _heard(bot, callbacks, stop) and await _told(bot, stop, bot.delete_webhook):
         LOG.info("polling as @%s", bot.username)
-        await poll(bot, ears, stop)
+        await poll(bot, callbacks, stop)
 
 
-async def _heard(bot: Bot, ears: Ears, stop: asyncio.Event) -> bool:
+async def _heard(bot: Bot, callbacks: Callbacks, stop: asyncio.Event) -> bool:
     """Whether Telegram has answered before we were told to stop."""
     late = not Telegram(bot).username
     if not await greeted(bot, stop):
         return False
     if late:
-        ears.on_telegram(Telegram(bot))
+        callbacks.on_telegram(Telegram(bot))
     return True
 
 
@@ -167,9 +135,9 @@ async def _told(bot: Bot, stop: asyncio.Event, how: Callable[[], Awaitable[objec
     return False
 
 
-async def poll(bot: Bot, ears: Ears, stop: asyncio.Event) -> None:
+async def poll(bot: Bot, callbacks: Callbacks, stop: asyncio.Event) -> None:
     """Receive by long polling until told to stop; then confirm what was taken."""
-    poller = Poller(bot, ears.accept, ears.on_alive, ears.on_token)
+    poller = Poller(bot, callbacks.accept, callbacks.on_alive, callbacks.on_token)
     task = asyncio.create_task(poller.run())
     await stop.wait()
     task.cancel()
@@ -187,7 +155,7 @@ def webhook_secret(token: str) -> str:
 
 
 async def listen_at(
-    bot: Bot, url: str, listener: socket.socket, ears: Ears, stop: asyncio.Event
+    bot: Bot, url: str, listener: socket.socket, callbacks: Callbacks, stop: asyncio.Event
 ) -> None:
     """Webhooks: answers at `listener` behind your HTTPS proxy, and tells Telegram the address."""
     secret = webhook_secret(bot.token)
@@ -198,13 +166,13 @@ async def listen_at(
             address, secret_token=secret, allowed_updates=list(ALLOWED_UPDATES), max_connections=40
         )
 
-    async with served(webhook_app(ears.accept, secret, ears.is_ready), listener):
-        if await _heard(bot, ears, stop) and await _told(bot, stop, tell):
+    async with served(webhook_app(callbacks.accept, secret, callbacks.is_ready), listener):
+        if await _heard(bot, callbacks, stop) and await _told(bot, stop, tell):
             LOG.info("webhook at %s as @%s", urlparse(address).netloc, bot.username)
-            await watch_token(bot, ears, stop)
+            await watch_token(bot, callbacks, stop)
 
 
-async def watch_token(bot: Bot, ears: Ears, stop: asyncio.Event) -> None:
+async def watch_token(bot: Bot, callbacks: Callbacks, stop: asyncio.Event) -> None:
     """Ask now and then whether the token is valid: once it is revoked, a webhook falls silent."""
     while True:
         await pause(stop, WATCH_SECONDS)
@@ -215,8 +183,8 @@ async def watch_token(bot: Bot, ears: Ears, stop: asyncio.Event) -> None:
                 await bot.get_me()
         except InvalidToken:
             LOG.error("Telegram does not know this TELEGRAM_TOKEN")
-            ears.on_token(False)
+            callbacks.on_token(False)
         except (TelegramError, TimeoutError):
             continue
         else:
-            ears.on_token(True)
+            callbacks.on_token(True)

@@ -1,17 +1,19 @@
-"""Zalo is given a webhook only at an address that it can reach."""
+"""The Zalo bot gets a webhook only where Zalo can reach it and nobody can forge its calls."""
 
 import socket
 
 import pytest
 
-from bot.page.public_address import is_on_internet
+from bot.bells.service import choose_zalo_webhook, select_webhook_bells
+from bot.bells.zalo_bot import HOOK
+from bot.config import Config
+from models.people.tables import BellKind
+
+URL, TOKEN = "https://thidua.example.vn:8443", "123456:secret"
+PUBLIC = "14.160.0.1"
 
 
-@pytest.mark.parametrize(
-    ("address", "expected"),
-    [("14.160.0.1", True), ("10.1.2.3", False), ("127.0.0.1", False), (None, False)],
-)
-async def test_only_a_name_with_a_public_address_gets_a_webhook(monkeypatch, address, expected):
+def resolve_to(monkeypatch, address):
     def resolve(host, *_):
         assert host == "thidua.example.vn"
         if address is None:
@@ -20,4 +22,41 @@ async def test_only_a_name_with_a_public_address_gets_a_webhook(monkeypatch, add
 
     monkeypatch.setattr(socket, "getaddrinfo", resolve)
 
-    assert await is_on_internet("https://thidua.example.vn:8443") is expected
+
+@pytest.mark.parametrize(
+    ("url", "address", "expected"),
+    [
+        (URL, PUBLIC, URL + HOOK),
+        (URL, "10.1.2.3", ""),
+        (URL, "127.0.0.1", ""),
+        (URL, None, ""),
+        ("http://thidua.example.vn", PUBLIC, ""),
+        ("", PUBLIC, ""),
+    ],
+)
+async def test_only_https_at_a_public_address_gets_a_webhook(monkeypatch, url, address, expected):
+    resolve_to(monkeypatch, address)
+    config = Config(_env_file=None, public_url=url, zalo_bot_token=TOKEN)
+
+    assert await choose_zalo_webhook(config) == expected
+
+
+@pytest.mark.parametrize(
+    ("environment", "entered", "allowed"),
+    [
+        ({"zalo_bot_token": TOKEN}, {}, True),
+        ({"zalo_bot_token": TOKEN, "zalo_bot_polling": True}, {}, False),
+        ({}, {"zalo_bot_token": TOKEN}, False),
+    ],
+)
+async def test_a_polled_bot_neither_registers_nor_accepts_a_webhook(
+    monkeypatch, environment, entered, allowed
+):
+    resolve_to(monkeypatch, PUBLIC)
+    config = Config(_env_file=None, public_url=URL, **environment).with_values(entered)
+
+    selected = select_webhook_bells(config, dict.fromkeys(BellKind))
+
+    assert await choose_zalo_webhook(config) == (URL + HOOK if allowed else "")
+    assert (BellKind.ZALO_BOT in selected) is allowed
+    assert BellKind.ZALO_OA in selected

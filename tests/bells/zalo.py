@@ -7,7 +7,7 @@ import httpx
 
 from bot.bells.incoming import Doorway
 from bot.bells.official import OfficialAccount
-from bot.bells.service import hooked
+from bot.bells.service import add_webhooks
 from bot.bells.tokens import OaApp
 from bot.bells.zalo_bot import ZaloBot
 from bot.playground.zalo_bot import BotPlatform
@@ -54,7 +54,7 @@ class Zalo:
     async def call_webhook(self, body, headers):
         stage = self.stage
         door = Doorway(stage.database, stage.clock, PAGE, stage.app.accept, stage.quota)
-        transport = httpx.ASGITransport(hooked(stage.site, stage.bells, door))
+        transport = httpx.ASGITransport(add_webhooks(stage.site, stage.bells, door))
         async with httpx.AsyncClient(transport=transport) as wire:
             response = await wire.post(PAGE + self.path, content=body, headers=headers)
         await asyncio.gather(*getattr(self.ours, "_under_way", ()))

@@ -14,8 +14,9 @@ from bot.playground.state import DEFAULT_TOKEN, World
 from bot.refusals import WebhookUnusable
 from bot.telegram import service
 from bot.telegram.channel import make_bot, translate_errors
+from bot.telegram.interface import Callbacks, TokenUnknownError, WebhookEndpoint
 from bot.telegram.request import find_proxy
-from bot.telegram.service import Ears, Hook, Line
+from bot.telegram.service import Connection
 from bot.turns.events import read
 from bot.web import bound
 
@@ -154,10 +155,10 @@ async def test_with_a_revoked_token_the_bot_is_not_ready(stage, monkeypatch, rec
     assert await app.is_ready()
     async with serve(World(tokens=["777:new"])) as url, asyncio.timeout(60):
         bot = make_bot(DEFAULT_TOKEN, url)
-        with pytest.raises(service.TokenUnknownError):
+        with pytest.raises(TokenUnknownError):
             await service.greet(bot)
         await receive(
-            bot, Ears(app.accept, app.on_alive, app.is_ready, app.on_telegram, on_token), stop
+            bot, Callbacks(app.accept, app.on_alive, app.is_ready, app.on_telegram, on_token), stop
         )
         await bot.shutdown()
 
@@ -178,7 +179,7 @@ async def test_a_bad_moment_at_the_start_is_outlasted_and_the_first_update_finds
     async def is_ready():
         return True
 
-    ears = Ears(accept, lambda: None, is_ready, lambda _: None)
+    callbacks = Callbacks(accept, lambda: None, is_ready, lambda _: None)
     async with serve(world) as url:
         for fault in (
             {"method": "getMe", "drop": "before"},
@@ -188,13 +189,13 @@ async def test_a_bad_moment_at_the_start_is_outlasted_and_the_first_update_finds
         ):
             world.faults.order({**fault, "times": 1})
         say(world, person, world.chat_for(person), "/start")
-        line = Line(make_bot(DEFAULT_TOKEN, url))
-        await line.greet_first(ears)
+        connection = Connection(make_bot(DEFAULT_TOKEN, url))
+        await connection.greet_first(callbacks)
         listener = bound("127.0.0.1:0")
-        hook = Hook(f"http://127.0.0.1:{listener.getsockname()[1]}", listener)
+        hook = WebhookEndpoint(f"http://127.0.0.1:{listener.getsockname()[1]}", listener)
         async with asyncio.timeout(60):
-            await line.listen(ears, stop, hook)
-        await line.close()
+            await connection.listen(callbacks, stop, hook)
+        await connection.close()
     told = [row for row in world.calls.rows if row["method"] == "getMe"]
     codes = [row["error_code"] for row in world.calls.rows if row["method"] == "setWebhook"]
 

@@ -1,0 +1,35 @@
+"""The types that the program shares with its Telegram channel. Importing them loads no library."""
+
+import socket
+from collections.abc import Awaitable, Callable, Mapping
+from dataclasses import dataclass
+from typing import Any
+
+from bot.channel import Channel
+
+Accept = Callable[[list[Mapping[str, Any]]], Awaitable[None]]
+
+
+class TokenUnknownError(Exception):
+    """Telegram does not know the token. Has no message, because the library's holds the token."""
+
+
+@dataclass(frozen=True, slots=True)
+class Callbacks:
+    """What the channel calls when updates arrive or its state changes."""
+
+    accept: Accept
+    on_alive: Callable[[], None]
+    is_ready: Callable[[], Awaitable[bool]]
+    on_telegram: Callable[[Channel | None], None]
+    """Given the channel once Telegram has answered, or None if it has not."""
+    on_token: Callable[[bool], None] = lambda _valid: None
+    """Telegram has accepted the token, or refused it."""
+
+
+@dataclass(frozen=True, slots=True)
+class WebhookEndpoint:
+    """The URL to which Telegram posts updates, and the socket on which they arrive."""
+
+    url: str
+    listener: socket.socket
