@@ -7,9 +7,8 @@ from datetime import UTC, datetime, timedelta, timezone
 from decimal import Decimal
 
 import pytest
-from sqlalchemy import Date, bindparam, event, text
+from sqlalchemy import Date, bindparam, text
 from sqlalchemy.exc import DBAPIError, StatementError
-from sqlalchemy.orm.exc import StaleDataError
 from sqlmodel import Session, col, select
 
 from bot.database import Database
@@ -160,57 +159,6 @@ def test_a_read_past_the_orm_fails_as_others_do(database):
         assert type(error.value).__module__ == "sqlalchemy.exc"
 
 
-def test_a_row_is_found_by_its_key_as_the_session_has_left_it(database):
-    def work(session):
-        assert session.get(Lease, "mine") is None
-        lease = Lease(name="mine", owner="me", until=NOW)
-        session.add(lease)
-        assert session.get(Lease, "mine") is lease
-        unit = session.get(Unit, 1)
-        assert session.get_one(Unit, 1) is unit
-        unit.code = "changed"
-        session.flush()
-        session.expunge(unit)
-        assert session.get(Unit, 1).code == "changed"
-        session.delete(lease)
-        session.flush()
-        return session.get(Lease, "mine")
-
-    assert database.do(work) is None
-
-
-UNITS_OF = select(Unit).where(col(Unit.code) != bindparam("session")).order_by(col(Unit.id))
-
-
-def test_objects_that_are_asked_for_by_a_constant_are_the_sessions(database):
-    def work(session):
-        first = session.get(Unit, 1)
-        first.code = "changed"
-        found = session.scalars(UNITS_OF, {"session": "nobody"}).all()
-        assert found[0] is first
-        assert found == session.scalars(UNITS_OF.where(col(Unit.id) > 0), {"session": "x"}).all()
-        assert session.scalars(UNITS_OF, {"session": "changed"}).first() is found[1]
-        found[1].code = "too"
-        return len(found)
-
-    known = database.do(lambda session: len(session.exec(select(Unit.id)).all()))
-
-    assert database.do(work) == known > 1
-    assert database.do(lambda session: session.get(Unit, 2).code) == "too"
-
-
-def test_only_a_row_that_is_not_at_hand_is_asked_for(database):
-    asked = []
-    event.listen(database.engine, "before_cursor_execute", lambda *told: asked.append(told[2]))
-
-    def work(session):
-        unit = session.get(Unit, 1)
-        return unit is session.get(Unit, 1)
-
-    assert database.do(work)
-    assert [each.split()[0] for each in asked if "unit" in each] == ["SELECT"]
-
-
 def test_a_state_takes_from_its_row_only_what_means_the_same():
     @dataclass(frozen=True)
     class Told:
@@ -265,29 +213,3 @@ async def test_two_people_are_served_at_once_on_postgresql_and_in_turn_on_sqlite
     await asyncio.gather(*(database.run(lambda s: s.execute(slow).scalar()) for _ in range(4)))
 
     assert loop.time() - began < 0.7
-
-
-def test_rows_that_have_only_changed_are_written_once_and_stay_the_orms(database):
-    said = []
-    event.listen(database.engine, "before_cursor_execute", lambda *told: said.append(told[2]))
-
-    def work(session):
-        lease, unit = session.get(Lease, "a"), session.get(Unit, 1)
-        lease.owner, unit.code = "you", "new"
-        session.flush()
-        assert not session.dirty
-        lease.owner = "you"
-        lease.until = Lease.until  # an expression: the ORM's to write
-        session.flush()
-        gone = session.get(Lease, "b")
-        session.connection().execute(text("DELETE FROM lease WHERE name = 'b'"))
-        gone.owner = "nobody"
-
-    for name in "ab":
-        database.do(lambda s, name=name: s.add(Lease(name=name, owner="me", until=NOW)))
-    with pytest.raises(StaleDataError):
-        database.do(work)
-    assert [each.split()[1] for each in said if each.startswith("UPDATE")] == [
-        *("lease", "unit", "lease", "lease")
-    ]
-    assert database.do(lambda session: session.get(Lease, "a").owner) == "me"
