@@ -1,166 +1,173 @@
-"""A statement in the driver's own words: what every turn asks, at a fraction of the usual cost.
+"""Prepared statements: compiled once by SQLAlchemy, then run directly on the driver's cursor.
 
-SQLAlchemy compiles a statement once, but looks it up, binds its values and wraps its rows anew at
-each execution, which takes longer than SQLite needs to answer. Here that is settled once.
+`Connection.execute` looks a statement up, binds its values and wraps its rows anew each time, which
+takes longer than SQLite needs to answer. This module uses SQLAlchemy's compiler below its usual
+interface, so `pyproject.toml` pins the version and `tests/bot/test_prepared.py` compares the two.
+
+Statements are cached by identity: build them once. Python-side column defaults are not applied.
 """
 
 from collections import namedtuple
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from functools import lru_cache
-from typing import Any, cast
+from operator import attrgetter, methodcaller
+from typing import Any, TypeVar, cast
 
-from sqlalchemy import BindParameter, CompoundSelect, Connection, Dialect, Insert, Select, Update
+from sqlalchemy import CompoundSelect, Connection, Dialect, Insert, Select, Update
 from sqlalchemy.exc import DBAPIError, StatementError
 
+T = TypeVar("T")
 Query = Select[Any] | CompoundSelect[Any]
 Change = Insert | Update
-_SINGLE = (str, bytes, dict)
-"""Of what has a length, values that are no lists."""
 LONGEST = 100
-"""A longer list is left to SQLAlchemy: each length has words of its own, which are kept."""
+"""A longer IN list goes through `Connection.execute`: each length has its own cached SQL text."""
+_SCALARS = (str, bytes, dict)
+"""Values that have a length, but are not IN lists."""
+_NOT_A_LIST = -1
+_fetch_all, _count_rows = methodcaller("fetchall"), attrgetter("rowcount")
 
 
-def rows_of(connection: Connection, statement: Query, values: Mapping[str, Any]) -> Sequence[Any]:
-    """The rows of a statement that is a constant of its module."""
-    lengths = tuple([_length(each) for each in values.values()])
-    if max(lengths, default=0) > LONGEST:
+def fetch_rows(
+    connection: Connection, statement: Query, values: Mapping[str, Any]
+) -> Sequence[Any]:
+    """Run a SELECT and return its rows as named tuples."""
+    lengths = tuple(map(_measure_list, values.values()))
+    if lengths and max(lengths) > LONGEST:
         return connection.execute(statement, values).all()
-    return _prepared(statement, connection.dialect, tuple(values), lengths).run(connection, values)
+    prepared = _prepare(statement, connection.dialect, tuple(values), lengths)
+    rows = _execute(connection, prepared.sql, prepared.bind(values), _fetch_all)
+    return prepared.compiled.convert_rows(rows)
 
 
-def change(connection: Connection, statement: Change, values: Mapping[str, Any]) -> int:
-    """Do what a constant of its module says that has no lists in it; to how many rows."""
-    return _change(statement, connection.dialect, tuple(values)).do(connection, values)
+def execute_change(connection: Connection, statement: Change, values: Mapping[str, Any]) -> int:
+    """Run an INSERT or UPDATE without IN-list parameters; return the number of rows affected."""
+    prepared = _prepare(statement, connection.dialect, tuple(values), None)
+    count: int = _execute(connection, prepared.sql, prepared.bind(values), _count_rows)
+    return count
 
 
-def _length(value: Any) -> int:
-    return len(value) if hasattr(value, "__len__") and not isinstance(value, _SINGLE) else -1
+def execute_sql(connection: Connection, sql: str) -> None:
+    """Run SQL text that has neither parameters nor a result."""
+    _execute(connection, sql, (), _count_rows)
 
 
-@lru_cache(maxsize=1000)
-def _prepared(
-    statement: Query, dialect: Dialect, names: tuple[str, ...], lengths: tuple[int, ...]
-) -> "_Prepared":
-    given = zip(names, lengths, strict=True)
-    shape = {name: None if length < 0 else [None] * length for name, length in given}
-    return _Prepared(statement, dialect, shape)
+rows_of, change = fetch_rows, execute_change
+"""The names in version 0.2.0."""
 
 
-@lru_cache(maxsize=1000)
-def _change(statement: Change, dialect: Dialect, names: tuple[str, ...]) -> "_Words":
-    return _Words(statement, dialect, dict.fromkeys(names))
+def _measure_list(value: Any) -> int:
+    is_list = hasattr(value, "__len__") and not isinstance(value, _SCALARS)
+    return len(value) if is_list else _NOT_A_LIST
 
 
-class _Words:
-    """The words of a statement, and how values go into it."""
+class _Compiled:
+    """A compiled statement, with the type conversions of its parameters and result columns."""
 
-    def __init__(
-        self, statement: Query | Change, dialect: Dialect, shape: Mapping[str, Any]
-    ) -> None:
-        keys = None if isinstance(statement, Query) else list(shape)
-        compiled = cast("Any", statement.compile(dialect=dialect, column_keys=keys))
-        expanded = compiled.construct_expanded_state(dict(shape))
-        self._words: str = expanded.statement
-        self._order: Sequence[str] | None = expanded.positiontup
+    def __init__(self, statement: Query | Change, dialect: Dialect, names: Sequence[str]) -> None:
+        keys = None if isinstance(statement, Query) else list(names)
+        self.compiler = cast("Any", statement.compile(dialect=dialect, column_keys=keys))
+        self.bind_processors = {
+            name: parameter.type.dialect_impl(dialect).bind_processor(dialect)
+            for name, parameter in self.compiler.binds.items()
+        }
+        if isinstance(statement, Query):
+            columns = list(statement.selected_columns)
+            self._result_processors = [
+                (index, process)
+                for index, column in enumerate(columns)
+                if (process := column.type.dialect_impl(dialect).result_processor(dialect, None))
+            ]
+            fields = [str(column.key) for column in columns]
+            self._make_row: Any = namedtuple("Row", fields, rename=True)._make  # type: ignore[attr-defined] # noqa: PYI024
+
+    def convert_rows(self, rows: Iterable[Any]) -> list[Any]:
+        """Turn the driver's rows into named tuples of Python values."""
+        if self._result_processors:
+            rows = map(self._convert_cells, rows)
+        return list(map(self._make_row, rows))
+
+    def _convert_cells(self, row: Iterable[Any]) -> list[Any]:
+        cells = list(row)
+        for index, process in self._result_processors:
+            cells[index] = process(cells[index])
+        return cells
+
+
+class _Prepared:
+    """A compiled statement's SQL text for IN lists of given lengths."""
+
+    def __init__(self, compiled: _Compiled, lengths: Mapping[str, int]) -> None:
+        blanks = {name: None if n == _NOT_A_LIST else [None] * n for name, n in lengths.items()}
+        expanded = compiled.compiler.construct_expanded_state(blanks)
+        self.compiled = compiled
+        self.sql: str = expanded.statement
+        self._positions: Sequence[str] | None = expanded.positiontup
         lists: Mapping[str, Sequence[str]] = expanded.parameter_expansion
-        into = {name: _into(each, dialect) for name, each in compiled.binds.items()}
-        into |= {place: into[name] for name, places in lists.items() for place in places}
-        self._lists = [(name, lists[name], into[name]) for name in shape if name in lists]
-        self._single = [(name, into[name]) for name in shape if name in into and name not in lists]
-        given = {place for _, places, _ in self._lists for place in places} | shape.keys()
-        self._constant = {
-            name: _put(into[name], value)
+        processors = dict(compiled.bind_processors)
+        processors |= {slot: processors[name] for name, slots in lists.items() for slot in slots}
+        self._lists = [(name, lists[name], processors[name]) for name in lengths if name in lists]
+        self._scalars = [
+            (name, processors[name]) for name in lengths if name in processors and name not in lists
+        ]
+        given = {slot for _, slots, _ in self._lists for slot in slots} | lengths.keys()
+        self._constants = {
+            name: processors[name](value) if processors[name] else value
             for name, value in expanded.parameters.items()
             if name not in given
         }
 
-    def put(self, values: Mapping[str, Any]) -> Any:
-        """The values, as the driver takes them."""
-        given = self._constant | {name: _put(into, values[name]) for name, into in self._single}
-        for name, places, into in self._lists:
-            given.update(zip(places, [_put(into, each) for each in values[name]], strict=True))
-        return given if self._order is None else tuple([given[each] for each in self._order])
-
-    def do(self, connection: Connection, values: Mapping[str, Any]) -> int:
-        """How many rows it has changed."""
+    def bind(self, values: Mapping[str, Any]) -> Any:
+        """Convert the values to the driver's parameters: a tuple or a dictionary."""
+        bound = self._constants.copy()
         try:
-            put = self.put(values)
-        except (TypeError, ValueError) as error:  # as SQLAlchemy tells of what no column takes
-            raise StatementError(str(error), self._words, None, error) from error
-        count: int = _answer(connection, self._words, put, _count)
-        return count
+            for name, process in self._scalars:
+                bound[name] = process(values[name]) if process else values[name]
+            for name, slots, process in self._lists:
+                items = map(process, values[name]) if process else values[name]
+                bound.update(zip(slots, items, strict=True))
+        except (TypeError, ValueError) as error:  # as SQLAlchemy reports a value of the wrong type
+            raise StatementError(str(error), self.sql, None, error) from error
+        return bound if self._positions is None else tuple(map(bound.__getitem__, self._positions))
 
 
-class _Prepared(_Words):
-    """Of a statement that asks, also how its columns come out."""
-
-    def __init__(self, statement: Query, dialect: Dialect, shape: Mapping[str, Any]) -> None:
-        super().__init__(statement, dialect, shape)
-        chosen = list(statement.selected_columns)
-        self._out = [
-            (place, out)
-            for place, each in enumerate(chosen)
-            if (out := each.type.dialect_impl(dialect).result_processor(dialect, None))
-        ]
-        names = [str(each.key) for each in chosen]  # known only here
-        self._row: Any = namedtuple("Found", names, rename=True)._make  # type: ignore[attr-defined] # noqa: PYI024
-
-    def run(self, connection: Connection, values: Mapping[str, Any]) -> list[Any]:
-        """Its rows, as tuples whose parts have the columns' names."""
-        rows = _answer(connection, self._words, self.put(values), _all)
-        if not self._out:
-            return [self._row(row) for row in rows]
-        return [self._row(self._come_out(row)) for row in rows]
-
-    def _come_out(self, row: Iterable[Any]) -> list[Any]:
-        cells = list(row)
-        for place, out in self._out:
-            cells[place] = out(cells[place])
-        return cells
+_compile = lru_cache(maxsize=1000)(_Compiled)
 
 
-_Convert = Callable[[Any], Any] | None
+@lru_cache(maxsize=2000)
+def _prepare(
+    statement: Query | Change,
+    dialect: Dialect,
+    names: tuple[str, ...],
+    lengths: tuple[int, ...] | None,
+) -> _Prepared:
+    by_name = dict(zip(names, lengths or [_NOT_A_LIST] * len(names), strict=True))
+    return _Prepared(_compile(statement, dialect, names), by_name)
 
 
-def _into(parameter: BindParameter[Any], dialect: Dialect) -> _Convert:
-    return parameter.type.dialect_impl(dialect).bind_processor(dialect)
-
-
-def _put(into: _Convert, value: Any) -> Any:
-    return into(value) if into else value
-
-
-def _all(cursor: Any) -> list[Any]:
-    return list(cursor.fetchall())
-
-
-def _count(cursor: Any) -> int:
-    return int(cursor.rowcount)
-
-
-def _answer(connection: Connection, words: str, given: Any, take: Callable[[Any], Any]) -> Any:
-    """What the driver answers; events and errors are SQLAlchemy's, as everywhere."""
-    driver, dialect = connection.connection, connection.dialect
+def _execute(connection: Connection, sql: str, parameters: Any, read: Callable[[Any], T]) -> T:
+    """Run SQL on the driver's cursor, with SQLAlchemy's cursor events and exception classes."""
+    driver, dialect, events = connection.connection, connection.dialect, connection.dispatch
     cursor = driver.cursor()
-    heard = (connection, cursor, words, given, None, False)
     try:
-        connection.dispatch.before_cursor_execute(*heard)
-        cursor.execute(words, given)
-        connection.dispatch.after_cursor_execute(*heard)
-        return take(cursor)
+        if events.before_cursor_execute:
+            events.before_cursor_execute(connection, cursor, sql, parameters, None, False)
+        cursor.execute(sql, parameters)
+        if events.after_cursor_execute:
+            events.after_cursor_execute(connection, cursor, sql, parameters, None, False)
+        return read(cursor)
     except dialect.loaded_dbapi.Error as error:
-        lost = dialect.is_disconnect(error, driver, cursor)
-        said = DBAPIError.instance(
-            words,
-            None,  # what people typed is in no error
+        is_disconnect = dialect.is_disconnect(error, driver, cursor)
+        wrapped = DBAPIError.instance(
+            sql,
+            None,  # parameters hold what people typed
             error,
             dialect.loaded_dbapi.Error,
             hide_parameters=True,
-            connection_invalidated=lost,
+            connection_invalidated=is_disconnect,
             dialect=dialect,
         )
-        if lost:
+        if is_disconnect:
             connection.invalidate(error)
-        raise said from error
+        raise wrapped from error
     finally:
         cursor.close()

@@ -28,7 +28,7 @@ from sqlalchemy.dialects.sqlite import insert as sqlite_insert
 from sqlmodel import Session, SQLModel
 
 from models.shared.points import from_hundredths, to_hundredths
-from models.shared.prepared import Change, Query, change, rows_of
+from models.shared.prepared import Change, Query, execute_change, fetch_rows
 
 # Before the first table: migrations can only name what has a name.
 SQLModel.metadata.naming_convention = {
@@ -119,6 +119,11 @@ def put_row(session: Session, table: type[SQLModel], **values: Any) -> None:
     write(session, _in_place_in(table, session.get_bind().dialect.name), **values)
 
 
+def put_row_if_new(session: Session, table: type[SQLModel], **values: Any) -> None:
+    """Insert a row unless its key is taken. Faster than `insert_new`, but applies no defaults."""
+    write(session, _new_in(table, session.get_bind().dialect.name, told=False), **values)
+
+
 def _insert_into(table: type[SQLModel], dialect: str) -> Any:
     insert = sqlite_insert if dialect == "sqlite" else postgres_insert
     return insert(SQLModel.metadata.tables[str(table.__tablename__)])
@@ -156,12 +161,12 @@ def fetch(session: Session, statement: Query, **values: Any) -> Sequence[Row[Any
     What this session has changed is written first, as the ORM's own queries do.
     """
     session.flush()
-    return rows_of(session.connection(), statement, values)
+    return fetch_rows(session.connection(), statement, values)
 
 
 def write(session: Session, statement: Change, **values: Any) -> int:
     """Insert or update past the ORM, by a statement that was built once; how many rows."""
-    return change(session.connection(), statement, values)
+    return execute_change(session.connection(), statement, values)
 
 
 def new_row(table: type[SQLModel]) -> Insert:

@@ -1,0 +1,59 @@
+"""The most frequent requests as short conversations, for tests that watch the database."""
+
+from bot.sending.stored import unveiled
+from models.scoring.tables import Entry
+from models.shared.post import Card
+from models.voting.rules.motion import Form
+from tests.statements import record_statements
+from tests.voting.sessions import Sitting
+
+
+class Visitor:
+    """A representative who presses buttons; `counts` has each route's SQL statements."""
+
+    def __init__(self, stage, phone):
+        self.stage, self.phone, self.counts = stage, phone, {}
+
+    def read_card(self):
+        return self.stage.rows(Card, chat_id=self.phone.user_id)[0]
+
+    def find_button(self, prefix):
+        """Return the payload of the card's first button that begins with the prefix."""
+        rows = unveiled(self.read_card().screen, self.stage.keys)["rows"]
+        payloads = (each.get("to", "") for row in rows for each in row)
+        return next(each for each in payloads if each.startswith(prefix))
+
+    async def press(self, payload):
+        """Count the statements from storing the update to marking it as done."""
+        message_id = self.read_card().message_id
+        with record_statements(self.stage.database.engine) as statements:
+            await self.phone.tap_data(payload, message_id)
+        assert "⚠️" not in self.phone.card
+        done = [sql.startswith("UPDATE inbox") for sql in statements].index(True)
+        self.counts[payload.partition(":")[0]] = done + 1
+
+
+async def answer_item(stage):
+    """Open the sheet, open its first item and answer it."""
+    stage.open_period()
+    visitor = Visitor(stage, await stage.joins("Hải quan"))
+    sheet_id = visitor.find_button("sheet.").split(":")[1]
+    await visitor.press(f"sheet.show:{sheet_id}")
+    await visitor.press(f"sheet.item:{sheet_id}:1")
+    await visitor.press(visitor.find_button("sheet.set"))
+    assert len(stage.rows(Entry)) == 1
+    return visitor.counts
+
+
+async def cast_vote(stage, form=Form.SECRET):
+    """List three open motions, open the first, choose and confirm."""
+    visitor, sitting = Visitor(stage, await stage.joins("Hải quan")), Sitting(stage)
+    motion_id, *_ = [sitting.add(form=form) for _ in range(3)]
+    sitting.open()
+    await stage.later(seconds=2)
+    await visitor.press(f"ballot.list:{sitting.id}")
+    await visitor.press(f"ballot.show:{motion_id}")
+    await visitor.press(visitor.find_button("ballot.pick"))
+    await visitor.press(visitor.find_button("ballot.cast"))
+    assert len(sitting.envelopes(motion_id) + sitting.open_votes(motion_id)) == 1
+    return visitor.counts
