@@ -31,6 +31,7 @@ from models.voting.queries.ballot import (
     BallotState,
     Line,
     ballot_state,
+    list_ballots_beside,
     session_ballots,
     votes_to_cast,
 )
@@ -38,7 +39,6 @@ from models.voting.queries.motion import may_cast, votable
 from models.voting.queries.voters import find_opening_notes
 from models.voting.refusals import NotAnElector, PaperOnly
 from models.voting.rules.motion import Form, Method, read_terms
-from models.voting.tables import Motion
 
 # -- ballot ---------------------------------------------------------------------------------------
 # Casting a vote: the motions that are open to a voter, a choice, its confirmation, its receipt.
@@ -104,11 +104,10 @@ def _refusal(turn: Turn, state: BallotState, unit_id: int) -> Refusal | None:
     return None
 
 
-def _check(turn: Turn, motion_id: int, unit_id: int) -> Motion:
+def _check(turn: Turn, motion_id: int, unit_id: int) -> None:
     """Raises whatever `casting.cast` would refuse of who, for which unit, and when."""
     motion = votable(turn.session, turn.me, motion_id, turn.now)
     may_cast(turn.session, turn.me, motion, read_terms(motion.terms), unit_id, turn.now)
-    return motion
 
 
 def _mine(turn: Turn, state: BallotState) -> Line:
@@ -128,7 +127,7 @@ def _shown(turn: Turn, state: BallotState, line: Line) -> Screen:
 
 def _recorded(turn: Turn, state: BallotState, line: Line) -> Screen:
     """The receipt, as the vote is in now."""
-    _, states = session_ballots(turn.session, turn.me, state.session_id, turn.now)
+    states = list_ballots_beside(turn.session, turn.me, state.motion_id, turn.now)
     return _receipt(turn, states, state.motion_id, line.unit_id)
 
 
@@ -264,19 +263,24 @@ def sure(turn: Turn) -> Screen:
 
 
 def cast(turn: Turn) -> Screen:
-    """Cast what was read back."""
+    """Cast what was read back; the action locks the motion and checks who votes, and when."""
     motion_id, unit_id, word = turn.number(0), turn.number(1), turn.word(2)
-    agenda = _check(turn, motion_id, unit_id).session_id
-    _, states = session_ballots(turn.session, turn.me, agenda, turn.now)
+    states = list_ballots_beside(turn.session, turn.me, motion_id, turn.now)
     state = _of_motion(states, motion_id)
-    line = state.line(unit_id)
-    if line.voted and turn.kept.get("cast") == word:  # pressed twice
+    try:
+        line = state.line(unit_id)
+        is_repeated = line.voted and turn.kept.get("cast") == word
+        uncast = None if is_repeated else Paper(turn, state, line).to_cast(word)
+    except Refusal:
+        _check(turn, motion_id, unit_id)  # that the vote has ended or is not mine is said first
+        raise
+    if uncast is None:
+        _check(turn, motion_id, unit_id)
         return _receipt(turn, states, motion_id, unit_id)
-    uncast = Paper(turn, state, line).to_cast(word)
     args = (turn.session, turn.me, motion_id, unit_id)
     if state.method is Method.COMMENT:
         act.answer(*args, uncast.said, turn.now)
-        _, states = session_ballots(turn.session, turn.me, agenda, turn.now)
+        states = list_ballots_beside(turn.session, turn.me, motion_id, turn.now)
     else:
         mark = act.cast(*args, uncast.marks, turn.now, turn.chance, informed=True)
         told = state.once_cast(unit_id, mark, uncast.marks)

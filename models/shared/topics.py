@@ -6,11 +6,12 @@ The count is the topic's row plus its waiting marks: turns only add marks, and s
 from collections import Counter
 from collections.abc import Collection, Iterable
 
-from sqlalchemy import bindparam, func, union_all, update
+from sqlalchemy import bindparam, func, union_all
+from sqlalchemy.dialects import postgresql, sqlite
 from sqlmodel import Session, col
 
 from models.shared.post import Mark, Topic
-from models.shared.tables import columns, fetch, insert_new, write
+from models.shared.tables import columns, fetch
 
 _COUNTS = union_all(
     columns(Topic.name, Topic.changes).where(
@@ -20,11 +21,16 @@ _COUNTS = union_all(
     .where(col(Mark.topic).in_(bindparam("marked", expanding=True)))
     .group_by(col(Mark.topic)),
 )
-_ADD = (
-    update(Topic)
-    .where(col(Topic.name) == bindparam("topic"))
-    .values(changes=col(Topic.changes) + bindparam("more"))
-)
+_ADD = {
+    dialect: statement.on_conflict_do_update(
+        index_elements=[col(Topic.name)],
+        set_={"changes": col(Topic.changes) + statement.excluded.changes},
+    )
+    for dialect, statement in (
+        ("sqlite", sqlite.insert(Topic)),
+        ("postgresql", postgresql.insert(Topic)),
+    )
+}
 
 
 def count_by_topic(session: Session, topics: Collection[str]) -> Counter[str]:
@@ -42,10 +48,11 @@ def count_changes(session: Session, topics: Collection[str]) -> int:
 
 def add_changes(session: Session, topics: Iterable[str]) -> None:
     """Count one change for each time that a topic is named."""
-    for name, more in sorted(Counter(topics).items()):
-        if not write(session, _ADD, topic=name, more=more):
-            insert_new(session, Topic, name=name, changes=0)
-            write(session, _ADD, topic=name, more=more)
+    # Sorted, so that two transactions lock the rows in the same order.
+    rows = [{"name": name, "changes": more} for name, more in sorted(Counter(topics).items())]
+    if rows:
+        connection = session.connection()
+        connection.execute(_ADD[connection.dialect.name], rows)
 
 
 def chat_topic(chat_id: int) -> str:

@@ -215,8 +215,9 @@ def give(turn: Turn) -> Screen:
 
 def step(turn: Turn) -> Screen:
     """One more or one less; the item stays on screen."""
-    _record(turn, turn.word(1), turn.word(2), turn.number(3))
-    return _shown(turn)
+    saved = _record(turn, turn.word(1), turn.word(2), turn.number(3))
+    sheet = my_sheet(turn.session, turn.me, turn.number(0), turn.now, saved.rows)
+    return _item(turn, sheet, _code(sheet, turn.number(1)))
 
 
 def typed(turn: Turn) -> Screen:
@@ -361,7 +362,7 @@ def _record(turn: Turn, key: str, text: str, seen: int | None) -> act.Saved:
 
 def _after(turn: Turn, saved: act.Saved) -> Screen:
     """What was saved, and the next item without an answer (or this one, if it had one before)."""
-    sheet = named(turn)
+    sheet = my_sheet(turn.session, turn.me, turn.number(0), turn.now, saved.rows)
     words = question_view.confirm_answer(sheet, saved.code, turn.t)
     if saved.had_one:
         return _item(turn, sheet, saved.code).noticing(words)

@@ -1,13 +1,12 @@
 """Filling in a sheet: item by item, or from a workbook that was sent back."""
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from datetime import datetime
 from decimal import Decimal
 from typing import Any
 
-from sqlalchemy import bindparam
-from sqlmodel import Session, col, select
+from sqlmodel import Session, select
 
 from models.criteria.queries import Loaded, table_of
 from models.criteria.rules.answers import NOTE_LIMIT, Answer, from_json, to_json
@@ -19,14 +18,14 @@ from models.people.access import Actor
 from models.people.outbox import mark
 from models.scoring import access
 from models.scoring.access import OpenSheet
-from models.scoring.queries.evidence import unproven
+from models.scoring.queries.evidence import unproven_in
 from models.scoring.queries.period import (
     check_item_due,
     days_late,
     sheet_closes_at,
     sheet_over,
 )
-from models.scoring.queries.sheet import ANSWER, Loss, stated, totals_of
+from models.scoring.queries.sheet import Loss, SheetRows, load_sheet_rows, totals_of
 from models.scoring.refusals import (
     EnteredByProxy,
     NothingToUndo,
@@ -42,7 +41,6 @@ from models.scoring.tables import Entry, Period, Sheet, SheetState
 from models.shared.audit import Audit, note
 from models.shared.days import local_date
 from models.shared.refusals import Refusal
-from models.shared.tables import columns, fetch
 from models.shared.text import many_lines
 
 # -- desk -----------------------------------------------------------------------------------------
@@ -104,33 +102,26 @@ def desk_for(session: Session, me: Actor, found: OpenSheet, now: datetime) -> De
     return Desk(session, me, found, loaded, found.targets, now)
 
 
-def sum_up(desk: Desk) -> Totals:
+def sum_up(desk: Desk, rows: SheetRows | None = None) -> Totals:
     """Bring the sheet's own totals up to date.
 
     When: an answer has changed. Does: adds up all entries.
     """
     sheet = desk.sheet
+    rows = rows or load_sheet_rows(desk.session, sheet.id or 0)
     totals = totals_of(
         desk.loaded,
-        _answers(desk),
+        rows.answers,
         desk.targets,
         desk.days,
         desk.period,
         sheet.computed,
-        unproven(desk.session, desk.loaded, sheet.id or 0),
+        unproven_in(desk.loaded, rows.proofs),
     )
     if not (desk.found.entry and sheet.state == SheetState.SUBMITTED):  # else the entry's stand
         sheet.answered, sheet.countable = totals.answered, totals.countable
         sheet.points = totals.final
     return totals
-
-
-_ANSWERS = columns(Entry.code, ANSWER).where(col(Entry.sheet_id) == bindparam("sheet_id"))
-
-
-def _answers(desk: Desk) -> dict[str, Answer]:
-    rows = fetch(desk.session, _ANSWERS, sheet_id=desk.sheet.id)
-    return stated((row.code, row.answer) for row in rows)
 
 
 # -- entry ----------------------------------------------------------------------------------------
@@ -189,6 +180,8 @@ class Saved:
 
     code: str
     had_one: bool
+    rows: SheetRows | None = field(default=None, compare=False, repr=False)
+    """The sheet as it was read after the answer, so that the next screen need not read it."""
 
 
 def answer(
@@ -344,8 +337,9 @@ def _record(desk: Desk, item: Item, given: Answer, seen: int | None) -> Saved:
         return replace(saved, had_one=seen != 0)
     access.check_seen(desk.session, desk.me, entry, seen)
     _write(desk, item.code, entry, stored, entry.note if entry else "", "answered")
-    sum_up(desk)
-    return saved
+    rows = load_sheet_rows(desk.session, desk.sheet.id or 0)
+    sum_up(desk, rows)
+    return replace(saved, rows=rows)
 
 
 def annotate(

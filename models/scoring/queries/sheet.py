@@ -248,9 +248,28 @@ def _status(found: OpenSheet, now: datetime) -> SheetStatus:
     )
 
 
-def my_sheet(session: Session, me: Actor, sheet_id: int, now: datetime) -> SheetView:
+@dataclass(frozen=True, slots=True)
+class SheetRows:
+    """A sheet's stored answers and evidence counts, by item code."""
+
+    entries: Mapping[str, Row[Any]]
+    answers: Mapping[str, Answer]
+    proofs: Mapping[str, Proof]
+
+
+def load_sheet_rows(session: Session, sheet_id: int) -> SheetRows:
+    """Read what a sheet's totals and its view are both made from."""
+    entries = _entries(session, sheet_id)
+    answers = stated((code, row.answer) for code, row in entries.items())
+    return SheetRows(entries, answers, proofs_of(session, sheet_id))
+
+
+def my_sheet(
+    session: Session, me: Actor, sheet_id: int, now: datetime, rows: SheetRows | None = None
+) -> SheetView:
     """A sheet of a unit of mine, as I fill it in; refused as `own_sheet` does."""
-    return sheet_view(session, own_sheet(session, me, sheet_id, local_date(now)), now, me.person_id)
+    found = own_sheet(session, me, sheet_id, local_date(now))
+    return sheet_view(session, found, now, me.person_id, rows=rows)
 
 
 def sheet_view(
@@ -259,6 +278,7 @@ def sheet_view(
     now: datetime,
     viewer: int | None = None,
     part: frozenset[str] | None = None,
+    rows: SheetRows | None = None,
 ) -> SheetView:
     """A sheet with all its items; `viewer` (a person) is told what they can undo.
 
@@ -266,6 +286,7 @@ def sheet_view(
     unit, gets the draft that is to replace it.
 
     `part`: only these items, with sums of their own; nothing of the others is in the view.
+    `rows`: the sheet's rows, if this transaction has read them since its last change.
     """
     sheet, period = found.sheet, found.period
     receipt = _receipt(session, sheet)
@@ -279,9 +300,8 @@ def sheet_view(
     loaded = table_of(session, period.criteria_set_id, found.content_hash)
     if part is not None:
         loaded = narrowed(loaded, part)
-    entries = _entries(session, status.sheet_id)
-    answers = stated((code, row.answer) for code, row in entries.items())
-    proofs = proofs_of(session, status.sheet_id)
+    rows = rows or load_sheet_rows(session, status.sheet_id)
+    entries, answers, proofs = rows.entries, rows.answers, rows.proofs
     totals = totals_of(
         loaded,
         answers,

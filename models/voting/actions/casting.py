@@ -8,7 +8,7 @@ from sqlmodel import Session
 
 from models.people.access import Actor
 from models.people.outbox import mark, wake
-from models.shared.tables import insert_new, put_row
+from models.shared.tables import put_row, put_row_if_new
 from models.shared.text import many_lines
 from models.voting.keys import fingerprint, seal
 from models.voting.queries.motion import EDITION, has_read, may_cast, votable
@@ -85,7 +85,7 @@ def acknowledge(session: Session, me: Actor, now: datetime) -> None:
 
     Who: anybody. Does: keeps it; twice changes nothing.
     """
-    insert_new(session, Acknowledgement, person_id=me.person_id, edition=EDITION, at=now)
+    put_row_if_new(session, Acknowledgement, person_id=me.person_id, edition=EDITION, at=now)
 
 
 def _check_marks(motion: Motion, terms: Terms, marks: Sequence[str]) -> None:

@@ -1,21 +1,22 @@
 """A voter's side of open votes: what is asked, for which unit, whether its vote is in."""
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime
 from typing import Any
 
-from sqlalchemy import BindParameter, Row, bindparam
+from sqlalchemy import ColumnElement, Row, bindparam
+from sqlalchemy.orm import aliased
 from sqlmodel import Session, col
 
 from models.people import access
 from models.people.access import Actor, units_of
-from models.people.queries.members import unit_names
 from models.people.refusals import NotYourCluster
+from models.people.tables import UnitName
 from models.shared.days import local_date
-from models.shared.tables import columns, fetch, same_fields
+from models.shared.tables import TODAY, columns, fetch
 from models.voting.keys import fingerprint
-from models.voting.queries.motion import motions_of, session_for, there_now
+from models.voting.queries.motion import session_for, there_now
 from models.voting.refusals import NotAnElector, NotOpenYet
 from models.voting.rules.motion import (
     Absent,
@@ -23,6 +24,7 @@ from models.voting.rules.motion import (
     Method,
     Option,
     Receipt,
+    Terms,
     choices,
     method_of,
     read_options,
@@ -129,16 +131,49 @@ Vote = tuple[BallotState, Line]
 """One vote that is mine to cast, or cast."""
 
 
+_MOTIONS = (
+    columns(
+        Motion.id,
+        Motion.session_id,
+        Motion.cluster_id,
+        col(ReviewSession.title).label("session_title"),
+        Motion.place,
+        Motion.title,
+        Motion.round,
+        Motion.kind,
+        Motion.form,
+        Motion.subject,
+        Motion.options,
+        Motion.terms,
+        Motion.state,
+        Motion.opening,
+        Motion.closes_at,
+        Motion.closed_at,
+        Motion.seal,
+        Motion.sha256,
+        Motion.file_name,
+    )
+    .join(ReviewSession, col(ReviewSession.id) == Motion.session_id)
+    .order_by(col(Motion.place), col(Motion.id))
+)
+_BY_ID = _MOTIONS.where(col(Motion.id) == bindparam("motion"))
+_OPENED = _MOTIONS.where(col(Motion.state) != MotionState.DRAFT)
+_OF_SESSION = _OPENED.where(col(Motion.session_id) == bindparam("agenda"))
+_NAMED = aliased(Motion)
+_BESIDE = _OPENED.join(_NAMED, col(_NAMED.session_id) == Motion.session_id).where(
+    col(_NAMED.id) == bindparam("motion")
+)
+
+
 def ballot_state(session: Session, me: Actor, motion_id: int, now: datetime) -> BallotState:
     """A motion of a cluster of mine. NotYourCluster; NotOpenYet for a draft, whoever asks."""
-    motion = session.get(Motion, motion_id)
-    if motion is None:
+    motions = fetch(session, _BY_ID, motion=motion_id)
+    if not motions:
         raise NotYourCluster
-    access.seat_in(me, motion.cluster_id)
-    if motion.state is MotionState.DRAFT:
+    access.seat_in(me, motions[0].cluster_id)
+    if motions[0].state is MotionState.DRAFT:
         raise NotOpenYet
-    found = session.get_one(ReviewSession, motion.session_id)
-    return _states(session, me, found, [motion], now)[0]
+    return _load_states(session, me, motions, now)[0]
 
 
 def session_ballots(
@@ -146,10 +181,18 @@ def session_ballots(
 ) -> tuple[ReviewSession, tuple[BallotState, ...]]:
     """A session of a cluster of mine and all that was opened in it, in the agenda's order."""
     found = session_for(session, me, session_id)
-    opened = [
-        each for each in motions_of(session, session_id) if each.state is not MotionState.DRAFT
-    ]
-    return found, _states(session, me, found, opened, now)
+    return found, _load_states(session, me, fetch(session, _OF_SESSION, agenda=session_id), now)
+
+
+def list_ballots_beside(
+    session: Session, me: Actor, motion_id: int, now: datetime
+) -> tuple[BallotState, ...]:
+    """List a motion with all that was opened in its session. Refuses as `ballot_state` does."""
+    motions = fetch(session, _BESIDE, motion=motion_id)
+    if all(each.id != motion_id for each in motions):
+        return (ballot_state(session, me, motion_id, now),)  # says why it is not among them
+    access.seat_in(me, motions[0].cluster_id)
+    return _load_states(session, me, motions, now)
 
 
 def votes_to_cast(states: Iterable[BallotState], now: datetime) -> tuple[Vote, ...]:
@@ -162,103 +205,101 @@ def votes_to_cast(states: Iterable[BallotState], now: datetime) -> tuple[Vote, .
     )
 
 
-def _states(
-    session: Session, me: Actor, found: ReviewSession, motions: Sequence[Motion], now: datetime
-) -> tuple[BallotState, ...]:
-    own = sorted(units_of(me, found.cluster_id))
-    ids = [each.id or 0 for each in motions]
-    names = unit_names(session, own, local_date(now))
-    there = _there(session, found, motions, now)
-    blank = {
-        (each.motion_id, each.unit_id): Line(
-            each.unit_id, names[each.unit_id][0], _is_mine(each, me, there)
-        )
-        for each in fetch(session, _ELECTORS, motions=ids, units=own)
-    }
-    lines = {**blank, **_cast(session, ids, blank)}
-    return tuple(_state(found, motion, lines) for motion in motions)
+def _join_vote(table: type[Envelope | Turnout | OpenVote]) -> ColumnElement[bool]:
+    return (col(table.motion_id) == Elector.motion_id) & (col(table.unit_id) == Elector.unit_id)
 
 
-def _there(
-    session: Session, found: ReviewSession, motions: Sequence[Motion], now: datetime
-) -> dict[int, frozenset[int] | None]:
-    """Motion id -> the units that are there, if only those vote; none if that does not count."""
-    strict = {each.id or 0: read_terms(each.terms).absent is not Absent.CAST for each in motions}
-    units = there_now(session, found, now) if any(strict.values()) else frozenset()
-    return {motion_id: units if only else None for motion_id, only in strict.items()}
-
-
-_MOTIONS: BindParameter[int] = bindparam("motions", expanding=True)
-_UNITS: BindParameter[int] = bindparam("units", expanding=True)
-_ELECTORS = (
+_UNIT_NAME = (
+    columns(UnitName.name)
+    .where(col(UnitName.unit_id) == Elector.unit_id, col(UnitName.from_on) <= TODAY)
+    .order_by(col(UnitName.from_on).desc())
+    .limit(1)
+    .scalar_subquery()
+)
+_LINES = (
     columns(
-        Elector.motion_id, Elector.unit_id, Elector.person_id, Elector.excluded, Elector.present
+        Elector.motion_id,
+        Elector.unit_id,
+        Elector.person_id,
+        Elector.excluded,
+        Elector.present,
+        _UNIT_NAME.label("name"),
+        Envelope.sealed,
+        Turnout.fingerprint,
+        OpenVote.marks,
+        OpenVote.said,
+        OpenVote.written,
+        OpenVote.hand,
     )
-    .where(col(Elector.motion_id).in_(_MOTIONS), col(Elector.unit_id).in_(_UNITS))
+    .outerjoin(Envelope, _join_vote(Envelope))
+    .outerjoin(Turnout, _join_vote(Turnout))
+    .outerjoin(OpenVote, _join_vote(OpenVote))
+    .where(
+        col(Elector.motion_id).in_(bindparam("motions", expanding=True)),
+        col(Elector.unit_id).in_(bindparam("units", expanding=True)),
+    )
     .order_by(col(Elector.unit_id))
 )
+"""Units on the rolls, each with its vote: an envelope, an opened one, or a vote by name."""
 
 
-def _is_mine(each: Row[Any], me: Actor, there: Mapping[int, frozenset[int] | None]) -> bool:
-    units = there[each.motion_id]
-    may = units is None or each.present or each.unit_id in units
-    return each.person_id == me.person_id and not each.excluded and may
+def _load_states(
+    session: Session, me: Actor, motions: Sequence[Row[Any]], now: datetime
+) -> tuple[BallotState, ...]:
+    """Add my units' lines to motions of one session."""
+    if not motions:
+        return ()
+    terms = {each.id: read_terms(each.terms) for each in motions}
+    present: frozenset[int] = frozenset()
+    if any(each.absent is not Absent.CAST for each in terms.values()):
+        present = there_now(session, session.get_one(ReviewSession, motions[0].session_id), now)
+    units = sorted(units_of(me, motions[0].cluster_id))
+    lines: dict[int, list[Line]] = {motion_id: [] for motion_id in terms}
+    for row in fetch(session, _LINES, motions=list(terms), units=units, today=local_date(now)):
+        is_present = row.present or row.unit_id in present
+        admitted = is_present or terms[row.motion_id].absent is Absent.CAST
+        mine = row.person_id == me.person_id and not row.excluded and admitted
+        lines[row.motion_id].append(_read_line(row, mine=mine))
+    return tuple(_read_state(each, terms[each.id], lines[each.id]) for each in motions)
 
 
-_SEALED, _OPENED = (
-    columns(table.motion_id, table.unit_id, value).where(
-        col(table.motion_id).in_(_MOTIONS), col(table.unit_id).in_(_UNITS)
+def _read_line(row: Row[Any], *, mine: bool) -> Line:
+    mark = fingerprint(row.sealed) if row.sealed is not None else row.fingerprint
+    return Line(
+        row.unit_id,
+        row.name,
+        mine,
+        voted=mark is not None or row.marks is not None,
+        fingerprint=(mark or "")[:PRINT_DIGITS],
+        marks=None if row.marks is None else tuple(row.marks),
+        said=row.said or "",
+        written=bool(row.written),
+        by_hand=bool(row.hand),
     )
-    for table, value in ((Envelope, Envelope.sealed), (Turnout, Turnout.fingerprint))
-)
-_NAMED = columns(
-    OpenVote.motion_id,
-    OpenVote.unit_id,
-    OpenVote.marks,
-    OpenVote.said,
-    OpenVote.written,
-    OpenVote.hand,
-).where(col(OpenVote.motion_id).in_(_MOTIONS), col(OpenVote.unit_id).in_(_UNITS))
 
 
-def _cast(
-    session: Session, motion_ids: Sequence[int], lines: Mapping[tuple[int, int], Line]
-) -> dict[tuple[int, int], Line]:
-    """The lines of units whose vote is in: as an envelope, as one that was opened, or by name."""
-    of = {"motions": motion_ids, "units": sorted({unit_id for _, unit_id in lines})}
-    found = {}
-    for row in fetch(session, _SEALED, **of):
-        key = (row.motion_id, row.unit_id)
-        mark = fingerprint(row.sealed)[:PRINT_DIGITS]
-        found[key] = replace(lines[key], voted=True, fingerprint=mark)
-    for row in fetch(session, _OPENED, **of):
-        key, mark = (row.motion_id, row.unit_id), row.fingerprint[:PRINT_DIGITS]
-        found[key] = replace(lines[key], voted=True, fingerprint=mark)
-    for row in fetch(session, _NAMED, **of):
-        key, marks = (row.motion_id, row.unit_id), tuple(row.marks)
-        found[key] = replace(
-            lines[key],
-            voted=True,
-            marks=marks,
-            said=row.said,
-            written=bool(row.written),
-            by_hand=bool(row.hand),
-        )
-    return found
-
-
-def _state(
-    found: ReviewSession, motion: Motion, lines: Mapping[tuple[int, int], Line]
-) -> BallotState:
-    options, terms = read_options(motion.options), read_terms(motion.terms)
+def _read_state(motion: Row[Any], terms: Terms, lines: Sequence[Line]) -> BallotState:
+    options = read_options(motion.options)
     return BallotState(
-        **same_fields(BallotState, motion),
-        motion_id=motion.id or 0,
-        session_title=found.title,
+        motion_id=motion.id,
+        session_id=motion.session_id,
+        cluster_id=motion.cluster_id,
+        session_title=motion.session_title,
+        place=motion.place,
+        title=motion.title,
+        round=motion.round,
+        form=motion.form,
         method=method_of(motion.kind, options),
         options=options,
         seats=terms.seats,
         receipt=terms.receipt,
+        state=motion.state,
+        opening=motion.opening,
+        closes_at=motion.closes_at,
+        closed_at=motion.closed_at,
+        seal=motion.seal,
+        sha256=motion.sha256,
+        file_name=motion.file_name,
         comment_id=motion.subject.get("comment", 0),
-        lines=tuple(line for (motion_id, _), line in lines.items() if motion_id == motion.id),
+        lines=tuple(lines),
     )

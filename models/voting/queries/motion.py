@@ -333,9 +333,20 @@ def open_motion(session: Session, me: Actor, motion_id: int, now: datetime) -> M
     return motion
 
 
+_HELD = (
+    select(Motion)
+    .where(col(Motion.id) == bindparam("motion"))
+    .with_for_update(read=True)
+    .execution_options(populate_existing=True)
+)
+_ELECTOR = select(Elector).where(
+    col(Elector.motion_id) == bindparam("motion"), col(Elector.unit_id) == bindparam("unit")
+)
+
+
 def votable(session: Session, me: Actor, motion_id: int, now: datetime) -> Motion:
     """A motion that takes votes now. Held so that it cannot be counted in between; many may."""
-    motion = session.get(Motion, motion_id, with_for_update={"read": True}, populate_existing=True)
+    motion = session.scalar(_HELD, {"motion": motion_id})
     if motion is None:
         raise NotYourCluster
     access.seat_in(me, motion.cluster_id)
@@ -351,7 +362,7 @@ def may_cast(
     session: Session, me: Actor, motion: Motion, terms: Terms, unit_id: int, now: datetime
 ) -> Elector:
     """The unit's line on the roll, if its vote is mine to cast now."""
-    elector = session.get(Elector, (motion.id or 0, unit_id))
+    elector = session.scalar(_ELECTOR, {"motion": motion.id, "unit": unit_id})
     if elector is None or not speaks_for(me, motion.cluster_id, unit_id):
         raise NotAnElector
     if elector.excluded:

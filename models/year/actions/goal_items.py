@@ -76,4 +76,4 @@ def take_over(
     entry = session.get(Entry, (sheet_id, code))
     if offer.said and entry is not None and not entry.note:
         sheet.annotate(session, me, sheet_id, code, offer.said, now)
-    return saved
+    return Saved(saved.code, saved.had_one)  # without its rows, which lack the note

@@ -3,6 +3,7 @@
 from dataclasses import dataclass
 from datetime import date, datetime
 
+from sqlalchemy import bindparam
 from sqlmodel import Session, col, select
 
 from models.people import access
@@ -12,7 +13,7 @@ from models.people.refusals import NotYourCluster
 from models.people.tables import Cluster, Person
 from models.shared.days import local_date
 from models.shared.refusals import Refusal
-from models.shared.tables import columns, same_fields
+from models.shared.tables import columns, fetch, same_fields
 from models.year.queries.consultation import consulted_text
 from models.year.queries.registration import joined_on
 from models.year.rules.agreement import Content, as_contents, read_contents, sign_until
@@ -134,14 +135,23 @@ def agreement_state(session: Session, row: Agreement, today: date) -> AgreementS
     )
 
 
-def present_agreement(session: Session, cluster_id: int, year: int) -> int | None:
-    """The text that is to be signed, or was, for that year; none before one was put up."""
-    query = columns(Agreement.id).where(
-        col(Agreement.cluster_id) == cluster_id,
-        col(Agreement.year) == year,
+_PRESENT = (
+    columns(Agreement.id)
+    .where(
+        col(Agreement.cluster_id) == bindparam("cluster"),
+        col(Agreement.year) == bindparam("year"),
         col(Agreement.replaced_at).is_(None),
     )
-    return session.scalars(query.order_by(col(Agreement.id).desc()).limit(1)).first()
+    .order_by(col(Agreement.id).desc())
+    .limit(1)
+)
+_CONTENTS = _PRESENT.add_columns(col(Agreement.contents))
+
+
+def present_agreement(session: Session, cluster_id: int, year: int) -> int | None:
+    """The text that is to be signed, or was, for that year; none before one was put up."""
+    rows = fetch(session, _PRESENT, cluster=cluster_id, year=year)
+    return rows[0].id if rows else None
 
 
 def first_draft(session: Session, cluster_id: int, year: int) -> tuple[Content, ...]:
@@ -178,8 +188,5 @@ def put_up_before(session: Session, key: str) -> int | None:
 
 def agreed_contents(session: Session, cluster_id: int, year: int) -> tuple[Content, ...]:
     """What all units have agreed to in that year; nothing before a text was put up."""
-    query = columns(Agreement.contents).where(
-        col(Agreement.id) == present_agreement(session, cluster_id, year)
-    )
-    found = session.scalars(query).first()
-    return as_contents(found) if found else ()
+    rows = fetch(session, _CONTENTS, cluster=cluster_id, year=year)
+    return as_contents(rows[0].contents) if rows and rows[0].contents else ()
