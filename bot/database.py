@@ -19,6 +19,7 @@ from sqlmodel import Session, create_engine
 from bot.refusals import BusyDatabase, NewerDatabase, OldSqlite
 from bot.session import WorkSession
 from bot.together import Joining, Together
+from models.shared.prepared import execute_sql
 
 if TYPE_CHECKING:
     from alembic.config import Config as AlembicConfig
@@ -96,7 +97,7 @@ def _let_the_system_write(connection: Any, _record: Any) -> None:
 
 
 def _begin(connection: Any) -> None:
-    connection.exec_driver_sql(connection.connection.driver_connection.begins)
+    execute_sql(connection, connection.connection.driver_connection.begins)
 
 
 class Database:

@@ -35,10 +35,10 @@ from models.voting.queries.ballot import (
     session_ballots,
     votes_to_cast,
 )
-from models.voting.queries.motion import may_cast, votable
+from models.voting.queries.motion import check_casting
 from models.voting.queries.voters import find_opening_notes
 from models.voting.refusals import NotAnElector, PaperOnly
-from models.voting.rules.motion import Form, Method, read_terms
+from models.voting.rules.motion import Form, Method
 
 # -- ballot ---------------------------------------------------------------------------------------
 # Casting a vote: the motions that are open to a voter, a choice, its confirmation, its receipt.
@@ -106,8 +106,7 @@ def _refusal(turn: Turn, state: BallotState, unit_id: int) -> Refusal | None:
 
 def _check(turn: Turn, motion_id: int, unit_id: int) -> None:
     """Raises whatever `casting.cast` would refuse of who, for which unit, and when."""
-    motion = votable(turn.session, turn.me, motion_id, turn.now)
-    may_cast(turn.session, turn.me, motion, read_terms(motion.terms), unit_id, turn.now)
+    check_casting(turn.session, turn.me, motion_id, unit_id, turn.now)
 
 
 def _mine(turn: Turn, state: BallotState) -> Line:

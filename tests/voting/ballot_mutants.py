@@ -6,7 +6,7 @@
 import argparse
 import sys
 import tempfile
-from contextlib import ExitStack, contextmanager
+from contextlib import ExitStack, contextmanager, suppress
 from dataclasses import replace
 from datetime import timedelta
 from pathlib import Path
@@ -25,7 +25,7 @@ from models.voting.queries import running as due_votes
 from models.voting.refusals import NoSooner, OtherVotes, OwnUnitExcluded
 from models.voting.rules import tally
 from models.voting.rules.motion import Op, OwnUnit, Threshold
-from models.voting.tables import Elector, MotionState
+from models.voting.tables import MotionState
 from tests.databases import SqliteTemplate
 from tests.secrecy.machine import SHARES, UNITS, WRONG, VoteMachine, prepare
 
@@ -47,15 +47,13 @@ def _tally(change):
 
 def _blind_to(refusal):
     """An action that does not know one refusal: what it guards goes through."""
-    right = votable.may_cast
+    right = votable._check_elector
 
-    def wrong(session, me, motion, terms, unit_id, now):
-        try:
-            return right(session, me, motion, terms, unit_id, now)
-        except refusal:
-            return session.get(Elector, (motion.id, unit_id))
+    def wrong(*args):
+        with suppress(refusal):
+            right(*args)
 
-    return patch.object(casting, "may_cast", wrong)
+    return patch.object(votable, "_check_elector", wrong)
 
 
 def first_vote_wins():

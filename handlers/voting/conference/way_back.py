@@ -25,6 +25,8 @@ def recall_meeting(turn: Turn) -> int | None:
 
 def hide_way_back(turn: Turn) -> Turn:
     """Return the turn as a handler sees it, with only what handlers have kept."""
+    if _KEY not in turn.kept:
+        return turn
     return replace(turn, kept={key: each for key, each in turn.kept.items() if key != _KEY})
 
 

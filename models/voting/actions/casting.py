@@ -3,7 +3,9 @@
 from collections.abc import Sequence
 from datetime import datetime
 from random import Random
+from typing import Any
 
+from sqlalchemy import Row
 from sqlmodel import Session
 
 from models.people.access import Actor
@@ -11,7 +13,7 @@ from models.people.outbox import mark, wake
 from models.shared.tables import put_row, put_row_if_new
 from models.shared.text import many_lines
 from models.voting.keys import fingerprint, seal
-from models.voting.queries.motion import EDITION, has_read, may_cast, votable
+from models.voting.queries.motion import EDITION, check_casting, has_read
 from models.voting.refusals import MarksInvalid, ReadFirst
 from models.voting.rules.motion import (
     Form,
@@ -21,9 +23,8 @@ from models.voting.rules.motion import (
     is_valid,
     method_of,
     read_options,
-    read_terms,
 )
-from models.voting.tables import Acknowledgement, Envelope, Motion, OpenVote
+from models.voting.tables import Acknowledgement, Envelope, OpenVote
 
 
 def cast(
@@ -46,9 +47,7 @@ def cast(
     Refuses: NotYourCluster, NotAnElector, OtherVotes, OwnUnitExcluded, NotPresent, WrittenOnly,
     NotOpenYet, VoteClosed, VoteVoid, PaperOnly, ReadFirst, MarksInvalid.
     """
-    motion = votable(session, me, motion_id, now)
-    terms = read_terms(motion.terms)
-    may_cast(session, me, motion, terms, unit_id, now)
+    motion, terms = check_casting(session, me, motion_id, unit_id, now)
     _check_marks(motion, terms, marks)
     if motion.form is Form.SECRET:
         if informed:
@@ -72,8 +71,7 @@ def answer(
     Who: the person on the roll. When: as for `cast`. Does: keeps the words with the unit's name.
     Refuses: as `cast`, and NothingTyped, TextTooLong.
     """
-    motion = votable(session, me, motion_id, now)
-    may_cast(session, me, motion, read_terms(motion.terms), unit_id, now)
+    motion, _ = check_casting(session, me, motion_id, unit_id, now)
     if method_of(motion.kind, read_options(motion.options)) is not Method.COMMENT:
         raise MarksInvalid
     _put_open(session, me, motion_id, unit_id, (), many_lines(said), now)
@@ -88,7 +86,7 @@ def acknowledge(session: Session, me: Actor, now: datetime) -> None:
     put_row_if_new(session, Acknowledgement, person_id=me.person_id, edition=EDITION, at=now)
 
 
-def _check_marks(motion: Motion, terms: Terms, marks: Sequence[str]) -> None:
+def _check_marks(motion: Row[Any], terms: Terms, marks: Sequence[str]) -> None:
     options = read_options(motion.options)
     method = method_of(motion.kind, options)
     keys = choices(method, options)
@@ -123,7 +121,7 @@ def _put_open(
     )
 
 
-def _changed(session: Session, me: Actor, motion: Motion, now: datetime) -> None:
+def _changed(session: Session, me: Actor, motion: Row[Any], now: datetime) -> None:
     """Counters follow, and what the voter has open elsewhere; other voters' cards stay as they are.
 
     Those show nothing of this vote.

@@ -3,8 +3,9 @@
 from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import date, datetime
+from typing import Any
 
-from sqlalchemy import String, bindparam, cast, func
+from sqlalchemy import Row, String, bindparam, cast, func
 from sqlmodel import Session, col, select
 
 from models.people import access
@@ -38,6 +39,7 @@ from models.voting.rules.motion import (
     Terms,
     method_of,
     read_options,
+    read_terms,
 )
 from models.voting.rules.templates import unit_option
 from models.voting.rules.voters import VoterSeat, choose_voters
@@ -315,7 +317,7 @@ EDITION = 1
 """Of the explanation that is read before the first secret ballot; a new one is read again."""
 
 
-def check_open(motion: Motion, now: datetime) -> None:
+def check_open(motion: Motion | Row[Any], now: datetime) -> None:
     """Raises NotOpenYet, VoteVoid, VoteClosed: by the clock, whether or not it was counted yet."""
     if motion.state is MotionState.DRAFT:
         raise NotOpenYet
@@ -334,19 +336,59 @@ def open_motion(session: Session, me: Actor, motion_id: int, now: datetime) -> M
 
 
 _HELD = (
-    select(Motion)
+    columns(
+        Motion.id,
+        Motion.session_id,
+        Motion.cluster_id,
+        Motion.kind,
+        Motion.form,
+        Motion.options,
+        Motion.terms,
+        Motion.state,
+        Motion.opened_at,
+        Motion.closes_at,
+        Motion.closed_at,
+        Motion.void_why,
+        Motion.public_key,
+    )
     .where(col(Motion.id) == bindparam("motion"))
     .with_for_update(read=True)
-    .execution_options(populate_existing=True)
 )
-_ELECTOR = select(Elector).where(
+_ELECTOR = columns(Elector.person_id, Elector.excluded, Elector.present).where(
     col(Elector.motion_id) == bindparam("motion"), col(Elector.unit_id) == bindparam("unit")
 )
 
 
+def check_casting(
+    session: Session, me: Actor, motion_id: int, unit_id: int, now: datetime
+) -> tuple[Row[Any], Terms]:
+    """Refuse unless the unit's vote is mine to cast now; return the motion's row and its terms.
+
+    Takes a shared lock on the motion, so that it cannot be counted before this transaction ends.
+    The roll is read after the lock, in a statement of its own: a voter may have been replaced.
+    """
+    motion = _hold_votable(session, me, motion_id, now)
+    terms = read_terms(motion.terms)
+    _check_elector(session, me, motion, terms, unit_id, now)
+    return motion, terms
+
+
 def votable(session: Session, me: Actor, motion_id: int, now: datetime) -> Motion:
     """A motion that takes votes now. Held so that it cannot be counted in between; many may."""
-    motion = session.scalar(_HELD, {"motion": motion_id})
+    _hold_votable(session, me, motion_id, now)
+    return session.get_one(Motion, motion_id, populate_existing=True)
+
+
+def may_cast(
+    session: Session, me: Actor, motion: Motion, terms: Terms, unit_id: int, now: datetime
+) -> Elector:
+    """The unit's line on the roll, if its vote is mine to cast now."""
+    _check_elector(session, me, motion, terms, unit_id, now)
+    return session.get_one(Elector, (motion.id, unit_id))
+
+
+def _hold_votable(session: Session, me: Actor, motion_id: int, now: datetime) -> Row[Any]:
+    motion = next(iter(fetch(session, _HELD, motion=motion_id)), None)
     if motion is None:
         raise NotYourCluster
     access.seat_in(me, motion.cluster_id)
@@ -358,11 +400,15 @@ def votable(session: Session, me: Actor, motion_id: int, now: datetime) -> Motio
     return motion
 
 
-def may_cast(
-    session: Session, me: Actor, motion: Motion, terms: Terms, unit_id: int, now: datetime
-) -> Elector:
-    """The unit's line on the roll, if its vote is mine to cast now."""
-    elector = session.scalar(_ELECTOR, {"motion": motion.id, "unit": unit_id})
+def _check_elector(
+    session: Session,
+    me: Actor,
+    motion: Motion | Row[Any],
+    terms: Terms,
+    unit_id: int,
+    now: datetime,
+) -> None:
+    elector = next(iter(fetch(session, _ELECTOR, motion=motion.id, unit=unit_id)), None)
     if elector is None or not speaks_for(me, motion.cluster_id, unit_id):
         raise NotAnElector
     if elector.excluded:
@@ -370,22 +416,13 @@ def may_cast(
     if elector.person_id != me.person_id:
         voter = session.get(Person, elector.person_id) if elector.person_id else None
         raise OtherVotes(voter.name if voter else "")
-    _check_presence(session, motion, terms, elector, now)
+    if terms.absent is not Absent.CAST and not elector.present:
+        found = session.get_one(ReviewSession, motion.session_id)
+        if unit_id not in there_now(session, found, now):
+            raise WrittenOnly if terms.absent is Absent.WRITTEN else NotPresent
     opened_at = motion.opened_at if motion.form is Form.SECRET else None
     if opened_at and is_unproved(session, me, opened_at):
         raise NewHere
-    return elector
-
-
-def _check_presence(
-    session: Session, motion: Motion, terms: Terms, elector: Elector, now: datetime
-) -> None:
-    if terms.absent is Absent.CAST or elector.present:
-        return
-    found = session.get_one(ReviewSession, motion.session_id)
-    if elector.unit_id in there_now(session, found, now):
-        return
-    raise WrittenOnly if terms.absent is Absent.WRITTEN else NotPresent
 
 
 def has_read(session: Session, me: Actor) -> bool:
