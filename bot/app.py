@@ -14,7 +14,7 @@ from typing import Any
 from markupsafe import Markup
 from sqlalchemy.exc import DBAPIError
 
-from bot.channel import Channel, Pusher, Ringer, Trouble, Wait
+from bot.channel import Channel, ChannelError, Notifier, Pusher, RateLimited
 from bot.clock import Clock, system_clock
 from bot.database import TRANSIENT, Database
 from bot.disk import is_full
@@ -22,33 +22,33 @@ from bot.files.store import Store
 from bot.logs import log_trouble, log_turn, new_reference
 from bot.sealing import KeyStore
 from bot.sending import cards, letters
-from bot.sending.batch import GATHER_SECONDS, Batch
+from bot.sending.batch import GATHER_SECONDS, BatchWriter
 from bot.sending.card_sender import CardSender
-from bot.sending.file_sender import FileSender, Ready
-from bot.sending.letter_sender import LetterSender, Pace
+from bot.sending.channel_router import ChannelRouter
+from bot.sending.file_sender import FileSender, RenderedFile
+from bot.sending.letter_sender import LetterSender, RateLimiter
+from bot.sending.notification_sender import NotificationSender
 from bot.sending.papers import store_paper
 from bot.sending.push_sender import PushSender
-from bot.sending.ring_sender import RingSender
-from bot.sending.switchboard import Switchboard
-from bot.timing.counting import Counting
+from bot.timing.counting import VoteCounter
 from bot.timing.papers import PaperKeeper
-from bot.timing.processes import what_waits
-from bot.timing.reminders import Reminders
+from bot.timing.processes import find_jobs_with_work
+from bot.timing.reminders import ReminderJobs
 from bot.timing.scheduler import Scheduler
 from bot.timing.upkeep import Upkeep
 from bot.turns import inbox
-from bot.turns.browsers import Browsers
-from bot.turns.dispatch import READING, Dispatcher
-from bot.turns.events import lane_of
+from bot.turns.browsers import PageChannel
+from bot.turns.dispatch import MIN_READING_TIME, Dispatcher
+from bot.turns.events import get_lane_id
 from bot.turns.inbox import Lanes
 from bot.turns.outcome import (
+    DownloadNeeded,
     Effects,
-    Fetched,
-    FileWanted,
-    ParseWanted,
+    ParsingNeeded,
+    PreparationNeeded,
+    Prepared,
     TurnFailed,
     TurnRefused,
-    Wanted,
 )
 from bot.turns.replies import attach_files
 from bot.turns.uploads import Uploads
@@ -67,7 +67,7 @@ SECRET_TRIES = 5
 class Places(Mapping[str, str]):
     """Kinds of bells that are set up, and where people write to be bound, as it is known by now."""
 
-    def __init__(self, bells: Mapping[BellKind, Ringer], *, pushes: bool = False) -> None:
+    def __init__(self, bells: Mapping[BellKind, Notifier], *, pushes: bool = False) -> None:
         self._bells = bells
         self._push = (PUSH,) if pushes else ()
 
@@ -77,7 +77,7 @@ class Places(Mapping[str, str]):
         found = (bell for each, bell in self._bells.items() if each == kind)
         if (bell := next(found, None)) is None:
             raise KeyError(kind)
-        return bell.place
+        return bell.contact
 
     def __iter__(self) -> Iterator[str]:
         return iter((*self._bells, *self._push))
@@ -98,13 +98,13 @@ class App:
         clock: Clock = system_clock,
         chance: Random | None = None,
         machine: Clock = system_clock,
-        pace: Pace | None = None,
+        pace: RateLimiter | None = None,
         gather: float = GATHER_SECONDS,
         holder: str = "",
-        reading: timedelta = READING,
-        page: Browsers | None = None,
+        reading: timedelta = MIN_READING_TIME,
+        page: PageChannel | None = None,
         address: str = "",
-        bells: Mapping[BellKind, Ringer] | None = None,
+        bells: Mapping[BellKind, Notifier] | None = None,
         zalo: Channel | None = None,
         pusher: Pusher | None = None,
     ) -> None:
@@ -114,9 +114,9 @@ class App:
             self._data_paths.append(Path(str(database.engine.url.database)))
         self.holder = holder or uuid.uuid4().hex
         chance = chance or SystemRandom()
-        ways = self.ways = Switchboard(keys, telegram, page, zalo)
-        self.shown: Batch[cards.Shown] = Batch(self._write_shown, gather)
-        self.posted: Batch[letters.Posted] = Batch(self._write_posted, gather)
+        ways = self.ways = ChannelRouter(keys, telegram, page, zalo)
+        self.shown: BatchWriter[cards.CardResult] = BatchWriter(self._write_shown, gather)
+        self.posted: BatchWriter[letters.LetterResult] = BatchWriter(self._write_posted, gather)
         self.card_sender = CardSender(
             ways, clock, self.shown, self._gone, self._migrated, self._barred
         )
@@ -129,11 +129,13 @@ class App:
             self.posted,
             self._gone,
             self._migrated,
-            pace or Pace(),
+            pace or RateLimiter(),
             address,
         )
         self.bells = bells or {}
-        self.ring_sender = RingSender(database, self.bells, clock, chance, self.holder, address)
+        self.notification_sender = NotificationSender(
+            database, self.bells, clock, chance, self.holder, address
+        )
         self.push_sender = PushSender(database, pusher, clock, chance, address)
         places = Places(self.bells, pushes=pusher is not None)
         self.dispatcher = Dispatcher(ways, chance, self.holder, keys, reading, address, places)
@@ -147,26 +149,26 @@ class App:
         )
         self.papers = PaperKeeper(database, store, clock)
         self.lanes = Lanes(self._serve, self._fetch)
-        self._fetched: dict[int, Fetched] = {}
+        self._fetched: dict[int, Prepared] = {}
         self.upkeep = Upkeep(
             database, clock, machine, self.holder, self.dispatcher, self.card_sender, self.lanes
         )
-        self.reminders = Reminders(database, ways, clock, chance)
-        self.counting = Counting(database, keys, clock)
+        self.reminders = ReminderJobs(database, ways, clock, chance)
+        self.counting = VoteCounter(database, keys, clock)
         self._when_asked: dict[str, Callable[[], Awaitable[int]]] = {
-            "refresh": self.upkeep.refresh,
-            "remind": self.reminders.ring,
+            "refresh": self.upkeep.redraw_stale_cards,
+            "remind": self.reminders.enqueue_due_reminders,
             "letters": self.letter_sender.send_due,
-            "mend": self.reminders.mend,
+            "mend": self.reminders.edit_outdated_letters,
             "papers": self.papers.render_waiting,
             "push": self.push_sender.send_due,
         }
         always = {
-            "count": self.counting.count,
-            "bells": self.ring_sender.send_due,
+            "count": self.counting.count_due_votes,
+            "bells": self.notification_sender.send_due,
             "sweep": self.upkeep.sweep,
-            "beat": self.upkeep.beat,
-            "day": self.upkeep.new_day,
+            "beat": self.upkeep.record_heartbeat,
+            "day": self.upkeep.start_new_day,
             "editions": self.papers.issue_missing,
         }
         self.jobs = Scheduler(always, self._when_asked, self._what_waits)
@@ -176,24 +178,24 @@ class App:
 
     async def start(self) -> None:
         """Take up what an earlier life left, begin the jobs."""
-        await self.upkeep.take_up()
-        await self.reminders.take_up()
-        await self.ring_sender.take_up()
-        await self.papers.take_up()
-        await self.push_sender.prepare()
+        await self.upkeep.recover_at_start()
+        await self.reminders.create_missing_alarms()
+        await self.notification_sender.refresh_addresses()
+        await self.papers.load_backlog()
+        await self.push_sender.load_key()
         self.jobs.start()
 
     async def stop(self) -> None:
         """Finish what is under way and write down what came of it, within ten seconds."""
         self.letter_sender.stop()
-        self.ring_sender.stop()
+        self.notification_sender.stop()
         try:
             async with asyncio.timeout(STOP_WITHIN):
                 await self.jobs.stop()
                 await self.upkeep.stop()
                 self.uploads.stop()
                 await self.lanes.stop()
-                await self.card_sender.settle()
+                await self.card_sender.wait_until_idle()
                 await asyncio.gather(*self._effects, return_exceptions=True)
                 await self.shown.flush()
                 await self.posted.flush()
@@ -207,44 +209,44 @@ class App:
 
     async def tick(self) -> None:
         """Every job once, in turn: for tests, whose clock does not ring."""
-        await self.upkeep.new_day()
-        await self.upkeep.beat()
+        await self.upkeep.start_new_day()
+        await self.upkeep.record_heartbeat()
         await self.upkeep.sweep()
         await self.papers.issue_missing()
-        await self.counting.count()
-        await self.ring_sender.send_due()
+        await self.counting.count_due_votes()
+        await self.notification_sender.send_due()
         await self.settle()
 
     async def settle(self) -> None:
         """Wait until nothing is left to do now: every lane, card, mark and letter."""
         while True:
-            await self.lanes.settle()
+            await self.lanes.wait_until_idle()
             await asyncio.gather(*self._effects, return_exceptions=True)
-            await self.card_sender.settle()
+            await self.card_sender.wait_until_idle()
             await self.shown.flush()
-            await self.upkeep.settle()
+            await self.upkeep.wait_until_idle()
             waits = await self._what_waits()
-            done = await self.counting.count() if waits else 0
+            done = await self.counting.count_due_votes() if waits else 0
             for name, job in self._when_asked.items():
                 done += await job() if name in waits else 0
-            done += await self.ring_sender.send_due() if "bells" in waits else 0
+            done += await self.notification_sender.send_due() if "bells" in waits else 0
             if not (done or self.lanes.is_busy()):
                 return
 
     async def _what_waits(self) -> frozenset[str]:
-        return await self.database.run(partial(what_waits, now=self.clock()))
+        return await self.database.run(partial(find_jobs_with_work, now=self.clock()))
 
     def on_telegram(self, telegram: Channel | None) -> None:
         """Telegram has answered for the first time, or has not at the start."""
         self.ways.telegram = telegram
         if telegram is None:
-            self.upkeep.unheard()
+            self.upkeep.note_telegram_unavailable()
         else:
-            self.upkeep.clock_moved()  # cards may have been drawn without the bot's name
+            self.upkeep.force_daily_redraw()  # cards may have been drawn without the bot's name
 
     def on_alive(self) -> None:
         """Telegram has answered: the next beat may be written."""
-        self.upkeep.heard()
+        self.upkeep.note_poll_answered()
 
     def on_token(self, valid: bool) -> None:
         """Note whether Telegram accepts the bot's token."""
@@ -263,15 +265,15 @@ class App:
 
     async def accept(self, raws: list[Mapping[str, Any]]) -> None:
         """Write updates down; they may be acknowledged once this returns."""
-        write = partial(inbox.accept, raws=raws, now=self.clock())
+        write = partial(inbox.store_updates, raws=raws, now=self.clock())
         written = self.database.soon(partial(self.database.do, write))
         if self.database.is_sqlite:  # their turns come next, and are committed with them
-            for lane in filter(None, map(lane_of, raws)):
-                self.lanes.wake(lane)
+            for lane in filter(None, map(get_lane_id, raws)):
+                self.lanes.schedule_update(lane)
             await written
             return
         for lane in await written:
-            self.lanes.wake(lane)
+            self.lanes.schedule_update(lane)
 
     async def _serve(self, lane: int) -> bool:
         """One turn of a lane, and its effects; whether there was one."""
@@ -287,24 +289,26 @@ class App:
         elif outcome.files:
             self._begin(self._shelve(self._page, outcome))
         else:
-            self._page.finish(outcome.update_id)
+            self._page.wake_requests(outcome.update_id)
         return True
 
-    async def _fetch(self, lane: int, wanted: Wanted) -> None:
+    async def _fetch(self, lane: int, wanted: PreparationNeeded) -> None:
         """Fetch or parse what the lane's turn wants, while no transaction is open."""
         fetched = self._fetched.get(lane)
         if fetched is None or fetched.update_id != wanted.update_id:
-            fetched = self._fetched[lane] = Fetched(wanted.update_id)
-        if isinstance(wanted, FileWanted):
-            fetched.result = await self.uploads.bring(wanted.chat_id, wanted.file)
-        elif isinstance(wanted, ParseWanted) and (done := await self.uploads.parse(wanted.job)):
+            fetched = self._fetched[lane] = Prepared(wanted.update_id)
+        if isinstance(wanted, DownloadNeeded):
+            fetched.result = await self.uploads.fetch_file(wanted.chat_id, wanted.file)
+        elif isinstance(wanted, ParsingNeeded) and (
+            done := await self.uploads.run_parser(wanted.job)
+        ):
             fetched.parsed.append(done)
 
-    def _turn(self, lane: int, now: datetime, fetched: Fetched | None) -> Effects | None:
+    def _turn(self, lane: int, now: datetime, fetched: Prepared | None) -> Effects | None:
         """A turn in its transaction; if that was rolled back, the sentence in another one."""
         do, turns = self.database.do, self.dispatcher
         try:
-            return do(partial(turns.take, lane=lane, now=now, fetched=fetched))
+            return do(partial(turns.handle_next_update, lane=lane, now=now, fetched=fetched))
         except TurnRefused as end:
             return self._refuse(end, now)
         except TurnFailed as end:
@@ -313,11 +317,11 @@ class App:
     def _refuse(self, end: TurnRefused, now: datetime) -> Effects | None:
         """Say a refusal on the card. A bug in drawing that card must not block the lane."""
         refuse = partial(
-            self.dispatcher.refuse, update_id=end.update_id, refusal=end.refusal, now=now
+            self.dispatcher.show_refusal, update_id=end.update_id, refusal=end.refusal, now=now
         )
         try:
             return self.database.do(refuse)
-        except (*TRANSIENT, inbox.Busy):
+        except (*TRANSIENT, inbox.LaneBusy):
             raise
         except Exception as error:  # noqa: BLE001 - reported like any other bug
             return self._apologise(end.update_id, error, now)
@@ -327,7 +331,7 @@ class App:
         reference = new_reference()
         log_trouble("turn", bug, reference)
         apologise = partial(
-            self.dispatcher.apologise, update_id=update_id, reference=reference, now=now
+            self.dispatcher.show_error, update_id=update_id, reference=reference, now=now
         )
         try:
             return self.database.do(partial(apologise, plainly=False))
@@ -345,7 +349,7 @@ class App:
             self._begin(self._deliver(effects))
         shown = None
         if effects.showing and not effects.files:
-            shown = self.card_sender.bring(effects.showing)
+            shown = self.card_sender.deliver(effects.showing)
         if effects.secrets:
             self._begin(self._tell(shown, effects))
         if effects.callback_id:
@@ -360,14 +364,14 @@ class App:
 
     async def _answer(self, effects: Effects) -> None:
         toast = effects.toast[:TOAST_LIMIT]
-        with suppress(Trouble):  # too old, or answered already: the card says everything
-            await self.ways.answer(
+        with suppress(ChannelError):  # too old, or answered already: the card says everything
+            await self.ways.answer_callback(
                 effects.chat_id, effects.callback_id, toast, loud=effects.alert and bool(toast)
             )
 
     async def _remove(self, effects: Effects) -> None:
-        with suppress(Trouble):  # it stays in the chat, which harms nobody
-            await self.ways.remove(effects.chat_id, effects.remove)
+        with suppress(ChannelError):  # it stays in the chat, which harms nobody
+            await self.ways.delete_message(effects.chat_id, effects.remove)
 
     async def _deliver(self, effects: Effects) -> None:
         """The files, then the card below them; what did not go out is said on the card.
@@ -376,11 +380,13 @@ class App:
         it was, and the person presses again.
         """
         chat_id = effects.chat_id
-        notice = await self.file_sender.send(chat_id, effects.files)
+        notice = await self.file_sender.send_files(chat_id, effects.files)
         if notice is None:
-            work = partial(cards.lift, chat_id=chat_id, now=self.clock(), holder=self.holder)
+            work = partial(
+                cards.move_card_to_bottom, chat_id=chat_id, now=self.clock(), holder=self.holder
+            )
         else:
-            again = partial(self.dispatcher.redraw, chat_id=chat_id, now=self.clock())
+            again = partial(self.dispatcher.redraw_card, chat_id=chat_id, now=self.clock())
             work = partial(again, notice=notice, below=True)
         try:
             showing = await self.database.run(work)
@@ -388,29 +394,29 @@ class App:
             log_trouble("files", error)
             return
         if showing is not None:
-            self.card_sender.bring(showing)
+            self.card_sender.deliver(showing)
 
-    async def _shelve(self, page: Browsers, effects: Effects) -> None:
+    async def _shelve(self, page: PageChannel, effects: Effects) -> None:
         """Make a reply's files ready for downloading; what fails is said on the card."""
         chat_id, files = effects.chat_id, list[dict[str, Any]]()
 
-        async def keep(file: Ready) -> None:
+        async def keep(file: RenderedFile) -> None:
             about = {"name": file.name, "photo": file.as_photo, "caption": file.caption}
             files.append(
-                {"key": await page.shelve(file.content), "size": len(file.content), **about}
+                {"key": await page.store_download(file.content), "size": len(file.content), **about}
             )
 
         try:
-            if notice := await self.file_sender.send(chat_id, effects.files, keep):
-                redraw = partial(self.dispatcher.redraw, chat_id=chat_id, now=self.clock())
+            if notice := await self.file_sender.send_files(chat_id, effects.files, keep):
+                redraw = partial(self.dispatcher.redraw_card, chat_id=chat_id, now=self.clock())
                 if showing := await self.database.run(partial(redraw, notice=notice)):
-                    self.card_sender.bring(showing)
+                    self.card_sender.deliver(showing)
             await self.database.run(
                 partial(attach_files, update_id=effects.update_id, chat_id=chat_id, files=files)
             )
         except Exception as error:  # noqa: BLE001 - the page says that the file has not come
             log_trouble("files", error)
-        page.finish(effects.update_id)
+        page.wake_requests(effects.update_id)
 
     async def _tell(self, shown: asyncio.Task[None] | None, effects: Effects) -> None:
         """A secret stands below its card, and is told even if the card is not shown just now.
@@ -423,35 +429,42 @@ class App:
             await self._say(effects.chat_id, secret)
         if len(effects.secrets) > 1:
             lift = partial(
-                cards.lift, chat_id=effects.chat_id, now=self.clock(), holder=self.holder
+                cards.move_card_to_bottom,
+                chat_id=effects.chat_id,
+                now=self.clock(),
+                holder=self.holder,
             )
             if (showing := await self.database.run(lift)) is not None:
-                self.card_sender.bring(showing)
+                self.card_sender.deliver(showing)
 
     async def _say(self, chat_id: int, secret: Markup) -> None:
         """One of them, as soon as the chat takes it: nobody could send it later."""
         for _ in range(SECRET_TRIES):
             try:
-                await self.ways.say(chat_id, secret)
-            except Wait as wait:
+                await self.ways.send_secret(chat_id, secret)
+            except RateLimited as wait:
                 await asyncio.sleep(wait.seconds)
-            except Trouble as error:
+            except ChannelError as error:
                 log_trouble("secret", error)
                 return
             else:
                 return
 
-    async def _write_shown(self, results: list[cards.Shown]) -> None:
-        work = partial(cards.mark_shown, results=results, now=self.clock(), holder=self.holder)
+    async def _write_shown(self, results: list[cards.CardResult]) -> None:
+        work = partial(
+            cards.record_card_results, results=results, now=self.clock(), holder=self.holder
+        )
         for showing in await self.database.run(work):
-            self.card_sender.bring(showing)
+            self.card_sender.deliver(showing)
 
-    async def _write_posted(self, results: list[letters.Posted]) -> None:
-        await self.database.run(partial(letters.record, results=results, now=self.clock()))
+    async def _write_posted(self, results: list[letters.LetterResult]) -> None:
+        await self.database.run(
+            partial(letters.record_letter_results, results=results, now=self.clock())
+        )
 
     async def _gone(self, chat_id: int) -> None:
         """A chat that cannot be written to: a person blocked us, or a group threw us out."""
-        self.card_sender.forget(chat_id)
+        self.card_sender.forget_chat(chat_id)
         await self.database.run(partial(lost, chat_id=chat_id, now=self.clock()))
 
     async def _barred(self, chat_id: int, bar: Bar) -> None:
@@ -459,5 +472,5 @@ class App:
         await self.database.run(partial(barred, chat_id=chat_id, bar=bar, now=self.clock()))
 
     async def _migrated(self, old: int, new: int) -> None:
-        self.card_sender.forget(old)
+        self.card_sender.forget_chat(old)
         await self.database.run(partial(migrate, old=old, new=new, now=self.clock()))

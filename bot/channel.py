@@ -1,4 +1,6 @@
-"""What every way to people can do, and the kinds of trouble that it may have."""
+"""The interfaces of chat channels and notifiers, and the errors that they raise."""
+
+# ruff: noqa: N818 - the errors are named after the condition, like the Refusal classes
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
@@ -8,66 +10,66 @@ from typing import Any, Literal, NamedTuple, Protocol
 from markupsafe import Markup
 
 LARGEST_FILE = 20 * 2**20
-"""Bytes of a file that is taken, whichever way it comes."""
+"""The largest upload in bytes, on every channel."""
 LARGEST_SENT = 48 * 2**20
-"""Bytes of a file that can be sent, whichever way it goes: Telegram takes 50 MB from a bot."""
+"""The largest file that is sent, in bytes: Telegram accepts 50 MB from a bot."""
 
-Shown = Mapping[str, Any]
-"""A drawn screen as its card's row keeps it: `text`, and `rows` of buttons."""
+StoredScreen = Mapping[str, Any]
+"""A screen as the database stores it: `text`, and `rows` of buttons."""
 Photo = tuple[str, bytes, Markup]
-"""Name, content, caption."""
+"""File name, content and caption."""
 
 
-class Trouble(Exception):  # noqa: N818 - kinds of an expected end
-    """What a channel raises; by itself, one that it has no better word for."""
+class ChannelError(Exception):
+    """A call to a channel failed. Raised directly when no subclass fits."""
 
 
-class Wait(Trouble):
-    """This chat takes nothing for a while."""
+class RateLimited(ChannelError):
+    """The channel accepts nothing for this chat during the next `seconds`."""
 
     def __init__(self, seconds: float) -> None:
         super().__init__(str(seconds))
         self.seconds = seconds
 
 
-class Away(Trouble):
-    """No answer: whether it arrived, nobody knows."""
+class ChannelUnavailable(ChannelError):
+    """The channel did not answer, so the message may or may not have arrived."""
 
 
-class Gone(Trouble):
-    """The chat cannot be written to: its person has blocked us, or a group has thrown us out."""
+class ChatUnreachable(ChannelError):
+    """The person has blocked the bot, or the group has removed it."""
 
 
-class Barred(Trouble):
-    """In this group only who has been appointed may do that."""
+class PermissionDenied(ChannelError):
+    """The bot lacks the right to do this in the group."""
 
 
-class Moved(Trouble):
-    """The chat has another number."""
+class ChatMoved(ChannelError):
+    """The group has a new id, `chat`."""
 
     def __init__(self, chat: int) -> None:
         super().__init__(str(chat))
         self.chat = chat
 
 
-class Lost(Trouble):
-    """The message is no more: a new one is needed."""
+class MessageNotFound(ChannelError):
+    """The message was deleted or can no longer be edited."""
 
 
-class Refused(Trouble):
-    """What was sent is ill-formed: a bug of ours."""
+class MessageRejected(ChannelError):
+    """The channel found the message malformed, which is a bug of ours."""
 
 
-class Closed(Trouble):
-    """This person must write to us there first: they have not, or not for long."""
+class ConversationClosed(ChannelError):
+    """The channel lets the bot write only after the person has written again."""
 
 
-class Spent(Trouble):
-    """What may be sent there in a month is used up."""
+class QuotaExhausted(ChannelError):
+    """The channel's monthly message quota is used up."""
 
 
-class NotSetUp(Trouble):
-    """Nobody can be written to that way until the operator has mended something: `words`."""
+class NotConfigured(ChannelError):
+    """The operator must fix the channel's settings; `words` says how."""
 
     def __init__(self, words: str) -> None:
         super().__init__(words)
@@ -75,59 +77,62 @@ class NotSetUp(Trouble):
 
 
 class Channel(Protocol):
-    """One way to people. `chat` is our number of a chat, `message` the channel's of a message.
+    """A chat with screens: the page, Telegram or Zalo.
 
-    Every call may raise any Trouble. That a message reads so already is none.
+    `chat` is our id of a chat and `message` the channel's id of a message. Every call may raise
+    ChannelError. An edit that changes nothing is not an error.
     """
 
     @property
     def username(self) -> str:
-        """What people call us there; empty as long as nobody knows."""
+        """The bot's name on the channel; empty until it is known."""
 
     @property
     def account(self) -> int:
-        """Our own number there; 0 where there is none, or as long as nobody knows."""
+        """The bot's id on the channel; 0 if it has none or until it is known."""
 
-    async def send(self, chat: int, shown: Shown, *, silent: bool = False, letter: int = 0) -> int:
-        """A new message; its number. `letter`: which one it is; without that, it is the card."""
+    async def send(
+        self, chat: int, shown: StoredScreen, *, silent: bool = False, letter: int = 0
+    ) -> int:
+        """Send a message and return its id. `letter` is its outbox id, or 0 for the card."""
 
-    async def edit(self, chat: int, message: int, shown: Shown) -> None:
-        """Change a message in place."""
+    async def edit(self, chat: int, message: int, shown: StoredScreen) -> None:
+        """Replace a message's text and buttons."""
 
-    async def disarm(self, chat: int, message: int) -> None:
-        """Take the buttons from a message that is no longer the card."""
+    async def remove_buttons(self, chat: int, message: int) -> None:
+        """Remove the buttons from a message."""
 
     async def pin(self, chat: int, message: int) -> None:
-        """Have a group's card at hand."""
+        """Pin a message in a group."""
 
-    async def remove(self, chat: int, message: int) -> None:
-        """Delete what a person has typed or sent."""
+    async def delete_message(self, chat: int, message: int) -> None:
+        """Delete a message from the chat."""
 
-    async def say(self, chat: int, words: Markup) -> None:
-        """A message that is kept nowhere by us."""
+    async def send_secret(self, chat: int, words: Markup) -> None:
+        """Send a text that must not be stored, such as an invitation code."""
 
-    async def answer(self, chat: int, press: str, words: str, *, loud: bool) -> None:
-        """What a press has led to, in a line."""
+    async def answer_callback(self, chat: int, press: str, words: str, *, loud: bool) -> None:
+        """Acknowledge a button press with a toast, or with an alert if `loud`."""
 
-    async def announce(self, chat: int, kind: Literal["photo", "document"]) -> None:
-        """That a file is being made."""
+    async def show_upload_status(self, chat: int, kind: Literal["photo", "document"]) -> None:
+        """Show that a file is on its way."""
 
-    async def document(self, chat: int, name: str, content: bytes, caption: Markup) -> None:
-        """A file."""
+    async def send_document(self, chat: int, name: str, content: bytes, caption: Markup) -> None:
+        """Send a file."""
 
-    async def photos(self, chat: int, photos: Sequence[Photo]) -> None:
-        """One picture, or an album of up to ten."""
+    async def send_photos(self, chat: int, photos: Sequence[Photo]) -> None:
+        """Send one picture, or an album of up to ten."""
 
-    async def fetch(self, chat: int, file: str) -> bytes:
-        """A file that was sent in this chat. Raises FileTooLarge, too."""
+    async def download_file(self, chat: int, file: str) -> bytes:
+        """Return the content of a file that was sent in this chat. May raise FileTooLarge."""
 
     async def stop(self) -> None:
-        """Let go of what it holds."""
+        """Close the connections."""
 
 
 @dataclass(frozen=True, slots=True)
-class Sound:
-    """A short text that rings, as it leaves. Repeated, it has the same `key`."""
+class Notification:
+    """A short text for one address. A retry has the same `key`."""
 
     address: str = field(repr=False)
     subject: str = field(repr=False)
@@ -136,27 +141,27 @@ class Sound:
     at: datetime
 
 
-class Ringer(Protocol):
-    """One way to ring people whose messages make no sound: short texts, to an address of theirs.
+class Notifier(Protocol):
+    """Sends notifications by mail or Zalo, for people who read their messages on the page.
 
-    What its server says is told in kinds of trouble; no secret and no address is in their words.
+    Its errors contain no secret and no address.
     """
 
     pause: float
-    """Seconds between two texts."""
+    """Seconds between two notifications."""
 
     @property
-    def place(self) -> str:
-        """Where people write to be bound: a link or a name; empty where they need not."""
+    def contact(self) -> str:
+        """The link or name to which people write to subscribe; empty if they need not."""
 
-    async def ring(self, sound: Sound) -> None:
-        """Send it. May raise any Trouble."""
+    async def notify(self, notification: Notification) -> None:
+        """Send a notification. May raise ChannelError."""
 
-    async def check(self) -> str:
-        """Look whether it could be sent, without sending; what answered. May raise any Trouble."""
+    async def check_connection(self) -> str:
+        """Test the settings without sending, and return who answered. May raise ChannelError."""
 
     async def stop(self) -> None:
-        """Let go of what it holds."""
+        """Close the connections."""
 
 
 class VapidKey(NamedTuple):
@@ -184,7 +189,7 @@ class Pusher(Protocol):
         """Generate a key pair."""
 
     async def push(self, message: PushMessage, key: VapidKey) -> None:
-        """Hand a message to its push service. May raise any Trouble."""
+        """Hand a message to its push service. May raise ChannelError."""
 
     async def stop(self) -> None:
         """Close the connections."""

@@ -16,9 +16,10 @@ from sqlalchemy.exc import TimeoutError as PoolTimeout
 from sqlalchemy.pool import QueuePool
 from sqlmodel import Session, create_engine
 
+from bot.group_commit import GroupCommitter, SavepointConnection
 from bot.refusals import BusyDatabase, NewerDatabase, OldSqlite
 from bot.session import WorkSession
-from bot.together import Joining, Together
+from bot.together import SavepointConnection, GroupCommitter
 from models.shared.prepared import execute_sql
 
 if TYPE_CHECKING:
@@ -58,7 +59,7 @@ def make_engine(url: str, *, durable: bool = True) -> Engine:
     # Parameters hold what people typed: no error message may show them.
     engine = create_engine(
         url,
-        connect_args={"factory": Joining},
+        connect_args={"factory": SavepointConnection},
         poolclass=QueuePool,
         pool_size=2,
         max_overflow=2,
@@ -109,11 +110,11 @@ class Database:
         self.is_sqlite = self.engine.dialect.name == "sqlite"
         threads = 1 if self.is_sqlite else POSTGRES_THREADS
         self._threads = ThreadPoolExecutor(threads, thread_name_prefix="database")
-        self._together = Together(self.engine, self.in_thread)
+        self._committer = GroupCommitter(self.engine, self.in_thread)
 
     def do(self, work: Callable[[Session], T]) -> T:
         """Run `work` in one transaction, here and now (command line, tests, worker threads)."""
-        bind = self._together.connection or self.engine
+        bind = self._committer.connection or self.engine
         with WorkSession(bind, expire_on_commit=False) as session, session.begin():
             return work(session)
 
@@ -127,7 +128,7 @@ class Database:
         On SQLite it comes after all that was asked before, and may be committed with it. So nothing
         but the database is to change until this has an answer.
         """
-        return self._together.ask(work) if self.is_sqlite else self.in_thread(work)
+        return self._committer.submit(work) if self.is_sqlite else self.in_thread(work)
 
     def in_thread(self, work: Callable[[], T]) -> "asyncio.Future[T]":
         """Run something in a worker thread whose transactions are committed as they end."""
@@ -167,7 +168,7 @@ class Database:
 
     def close(self) -> None:
         """Let go of threads and connections."""
-        self._together.stop()
+        self._committer.cancel_queued()
         self._threads.shutdown(wait=True)
         self.engine.dispose()
 

@@ -10,7 +10,7 @@ from markupsafe import Markup
 from handlers import screen
 from handlers.forms import Field, Form, Offer, written
 from handlers.i18n import Translator
-from handlers.screen import Rows, Screen, button, grid, lines, plain
+from handlers.screen import Rows, Screen, button, lines, split_into_rows, to_plain_text
 from models.shared.refusals import Refusal
 
 SAID = 300
@@ -42,7 +42,7 @@ def offered(
 def field_rows(form: Form[Any], t: Translator, name: str, *args: object) -> Rows:
     """A button for each field, by which it is asked again."""
     fields = form.fields.values()
-    return grid([button(t(each.label), name, *args, each.name) for each in fields], 2)
+    return split_into_rows([button(t(each.label), name, *args, each.name) for each in fields], 2)
 
 
 def page_fields(
@@ -61,8 +61,8 @@ def _on_page(
     field: Field[Any], draft: Any, today: date, t: Translator, *, asked: bool
 ) -> screen.Field:
     kind, answer = _kind(field, draft), getattr(draft, field.name)
-    question = plain(t(field.question, limit=field.limit), SAID)
-    label = plain(t(field.label), SAID).removeprefix(PENCIL) if field.label else ""
+    question = to_plain_text(t(field.question, limit=field.limit), SAID)
+    label = to_plain_text(t(field.label), SAID).removeprefix(PENCIL) if field.label else ""
     return screen.Field(
         field.name,
         label or question,
@@ -72,7 +72,7 @@ def _on_page(
         offers=()
         if answer and not asked
         else tuple(
-            (text, plain(words)) for words, text in offered(field, draft, today, t, written)
+            (text, to_plain_text(words)) for words, text in offered(field, draft, today, t, written)
         ),
         needed=field.needed,
         asked=asked,
@@ -97,7 +97,10 @@ def with_faults(
     said = {name: refusal.said(t) for name, refusal in wrong.items()}
     fields = tuple(
         replace(
-            each, value=texts[each.key], wrong=plain(said[each.key], SAID), asked=each.key in said
+            each,
+            value=texts[each.key],
+            wrong=to_plain_text(said[each.key], SAID),
+            asked=each.key in said,
         )
         if each.key in said
         else replace(each, asked=False)
@@ -111,12 +114,12 @@ def with_faults(
         )
     )
     shown = replace(shown, fields=fields)
-    return shown.noticing(notice) if notice else shown
+    return shown.with_notice(notice) if notice else shown
 
 
 def still_needed(shown: Screen, field: Field[Any] | None, t: Translator) -> Screen:
     """A page's form again, because something is missing."""
     if field is None:
         return shown
-    what = plain(t(field.label or field.question)).removeprefix(PENCIL)
-    return shown.noticing(t("⚠️ Still needed: %(what)s", what=what))
+    what = to_plain_text(t(field.label or field.question)).removeprefix(PENCIL)
+    return shown.with_notice(t("⚠️ Still needed: %(what)s", what=what))

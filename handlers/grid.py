@@ -9,7 +9,7 @@ from typing import ClassVar, Literal
 
 from handlers.i18n import Translator
 from handlers.layout import Attachment, Figure, Status
-from handlers.screen import Button, plain
+from handlers.screen import Button, to_plain_text
 from handlers.turn import Turn, Upload
 from models.shared.refusals import FileNotExpected, UnknownButton
 
@@ -130,7 +130,7 @@ class NotSavedError(Exception):
         correction: Correction | None = None,
     ) -> None:
         super().__init__(kind)
-        self.why, self.kind, self.correction = plain(why, len(why)), kind, correction
+        self.why, self.kind, self.correction = to_plain_text(why, len(why)), kind, correction
 
 
 class Grid(ABC):
@@ -201,6 +201,6 @@ class Grid(ABC):
                 why = self.t(
                     "%(who)s has just changed this to “%(value)s”.",
                     who=before.changed_by or self.t("Another window"),
-                    value=plain(cell.label, 200),
+                    value=to_plain_text(cell.label, 200),
                 )
                 raise NotSavedError(why, "conflict")

@@ -1,4 +1,4 @@
-"""What is shown, before a platform shapes it."""
+"""Screens, buttons and files as handlers return them, independent of any channel."""
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
@@ -12,7 +12,7 @@ from handlers.route import pack
 LABEL_LIMIT = 60
 """Characters of a button's label; a phone shows about 40 on a full row."""
 TOAST_LIMIT = 200
-"""Characters of the answer to a press."""
+"""Characters of the toast that answers a button press."""
 NO_WORDS = Markup()
 T = TypeVar("T")
 Role = Literal["", "choice", "option", "link", "menu", "earlier", "tool", "notice", "back"]
@@ -23,7 +23,7 @@ the header's arrow."""
 
 @dataclass(frozen=True, slots=True)
 class Button:
-    """A labelled way on: a route of ours, or an address. `primary` is the obvious next step."""
+    """A button to a route (`to`) or a `url`. The style `primary` marks the obvious next step."""
 
     label: str
     to: str = ""
@@ -43,11 +43,10 @@ Rows = tuple[tuple[Button, ...], ...]
 
 @dataclass(frozen=True, slots=True)
 class File:
-    """A file to be sent: drawn by `make` (after the commit, in a worker thread), or `stored`.
+    """A file to send: either `stored` under this hash, or rendered by `make` after the commit.
 
-    `make` closes over frozen states, never over a session. `stored` is the hash under which the
-    store has it. A ZIP holds `parts`, in order. A photo that Telegram would not take as one goes as
-    a document.
+    `make` runs in a worker thread, so it must not use a session. A ZIP holds `parts`, in order. A
+    photo that Telegram would refuse is sent as a document.
     """
 
     name: str
@@ -64,29 +63,29 @@ class File:
 
 @dataclass(frozen=True, slots=True)
 class Field:
-    """One of the answers that a page asks for together."""
+    """One input of a form on the page."""
 
     key: str
     title: str
     hint: str = ""
     present: str = ""
-    """What is stored, in words."""
+    """The stored value, as text for display."""
     kind: Literal["line", "lines", "date", "moment"] = "line"
     value: str = ""
-    """What stands in it, as it would be typed."""
+    """The input's content, as it would be typed."""
     wrong: str = ""
-    """Why that was not taken."""
+    """Why the content was refused."""
     choices: tuple[tuple[str, str], ...] = ()
-    """What is typed and its words, where nothing else can be answered."""
+    """The only allowed answers, as (value, label)."""
     offers: tuple[tuple[str, str], ...] = ()
-    """The same for what is likely, where anything can."""
+    """Suggested answers, as (value, label); others are allowed too."""
     needed: bool = False
     asked: bool = False
-    """The one to begin with."""
+    """Whether this input gets the focus."""
 
 
 class Row(NamedTuple):
-    """A line of a table; `to` opens what it is about."""
+    """A row of a table; `to` is the route that opens it."""
 
     cells: tuple[str, ...]
     to: str = ""
@@ -94,9 +93,9 @@ class Row(NamedTuple):
 
 @dataclass(frozen=True, slots=True)
 class Table:
-    """What a wide screen shows as a table: everything, where a chat turns pages.
+    """A whole list for a wide screen, where a chat shows one page at a time.
 
-    The first column names the line. A column that is empty throughout is left out.
+    The first column names the row. A column that is empty throughout is left out.
     """
 
     columns: tuple[str, ...]
@@ -105,44 +104,50 @@ class Table:
 
 @dataclass(frozen=True, slots=True)
 class Screen:
-    """A card, or a letter. `route` draws it again; `asks` is what a typed reply to it means."""
+    """What a handler returns: a chat's current screen (its card), or an outbox message."""
 
     text: Markup
     rows: Rows = ()
     route: str = ""
+    """The route that draws this screen again."""
     topic: str = ""
+    """The screen is redrawn when an action invalidates this topic."""
     asks: str = ""
+    """The ANSWERS handler, with its arguments, that receives a typed reply."""
     expects: Literal["", "date", "moment", "text"] = ""
-    """What a page's picker gives as that reply; a text: of several pages, pasted at once."""
+    """The page's input for that reply; `text` is a field for several pages of text."""
     takes: str = ""
-    """What a file sent to it means."""
+    """The FILES handler, with its arguments, that receives a file."""
     kept: Mapping[str, Any] = field(default_factory=dict)
+    """Unconfirmed input, stored with the card and passed to the next turn."""
     toast: str = ""
-    """The answer to the press that led here."""
+    """The short answer to the button press that led here."""
     secrets: tuple[Markup, ...] = ()
-    """Messages sent once after the card and kept nowhere: invitations with their codes."""
+    """Messages sent once after the card and never stored, such as invitation codes."""
     files: tuple[File, ...] = ()
     """Sent once, in order, before the card, which then stands below them."""
     unasked: bool = False
-    """It came by itself, after the answer to something else: nobody has read it yet."""
+    """The screen follows an answer to something else, so nobody has read it yet."""
     below: bool = False
     """Shown as a new message at the bottom of the chat, not in place of the card."""
     silent: bool = False
-    """A letter that nothing presses about comes without a sound."""
+    """For a letter that is not urgent: send it without a sound or notification."""
     secretly: "tuple[str, Screen] | None" = field(default=None, repr=False)
-    """(a ballot's seal, what is really shown): a choice that is not cast yet. Only the ballot's key
-    brings it to light, when it is sent; what is stored beside it is this screen without it."""
+    """A ballot's seal, and the version of this screen that shows the uncast choice.
+
+    That version is stored only encrypted with the ballot's key.
+    """
     tells: tuple[tuple[str, str], ...] = ()
-    """What a letter tells of, as (a duty's key, words): once it is done the message says so."""
+    """The duties that a letter mentions, as (key, text); it is edited once one is done."""
 
     fields: tuple[Field, ...] = ()
-    """What a page asks all at once; a chat asks for it step by step."""
+    """A form that the page shows at once; a chat asks for it step by step."""
     table: Table | None = None
-    """For a page on a wide screen, in place of `listed`."""
+    """Shown on a wide page in place of `listed`."""
     listed: Markup = NO_WORDS
-    """The part of the text that lists the same."""
+    """The part of `text` that lists the same as `table`."""
     fills: str = ""
-    """What these fields mean once they are filled in."""
+    """The FORMS handler, with its arguments, that receives `fields`."""
     layout: Layout | None = None
     """The structure from which `text` was made; see `compose`."""
     notice: Markup = NO_WORDS
@@ -154,15 +159,15 @@ class Screen:
     per_device: bool = False
     """It speaks of the browser that shows it, so the page draws it anew for each one."""
 
-    def noticing(self, notice: Markup) -> "Screen":
-        """The same screen with what has just happened on top; it answers the press, too."""
+    def with_notice(self, notice: Markup) -> "Screen":
+        """Return a copy with a notice on top, which is also the toast for the press."""
         text = notice + Markup("\n\n") + self.text
-        secretly = self.secretly and (self.secretly[0], self.secretly[1].noticing(notice))
-        toast, notices = plain(notice, TOAST_LIMIT), blocks(notice, self.notice)
+        secretly = self.secretly and (self.secretly[0], self.secretly[1].with_notice(notice))
+        toast, notices = to_plain_text(notice, TOAST_LIMIT), blocks(notice, self.notice)
         return replace(self, text=text, secretly=secretly, toast=toast, notice=notices)
 
-    def sending(self, *files: File) -> "Screen":
-        """The same screen, below these files."""
+    def with_files(self, *files: File) -> "Screen":
+        """Return a copy that is shown after these files have been sent."""
         return replace(self, files=(*self.files, *files))
 
 
@@ -180,14 +185,14 @@ def button(
     selected: bool = False,
     badge: Status | None = None,
 ) -> Button:
-    """A button to a route."""
-    short, whole = plain(label), plain(label, len(label))
+    """Return a button that calls the route `name` with `args`."""
+    short, whole = to_plain_text(label), to_plain_text(label, len(label))
     full_label = whole if whole != short else ""
     return Button(short, pack(name, *args), "", style, role, selected, badge, full_label)
 
 
-def plain(words: str | Markup, limit: int = LABEL_LIMIT) -> str:
-    """Words for a label or a toast, which know no markup, cut to what fits."""
+def to_plain_text(words: str | Markup, limit: int = LABEL_LIMIT) -> str:
+    """Strip markup and cut to `limit` characters, for a label or a toast."""
     text = words.striptags() if isinstance(words, Markup) else words
     return text if len(text) <= limit else text[: limit - 1].rstrip() + "…"
 
@@ -196,27 +201,27 @@ NAMES_SHOWN = 2000
 """Characters that the names in a list share; a message holds twice as many."""
 
 
-def sharing(names: Sequence[str], room: int = NAMES_SHOWN) -> tuple[str, ...]:
-    """Names for the lines of a list: cut where they must be, so that the list itself never is."""
+def shorten_names(names: Sequence[str], room: int = NAMES_SHOWN) -> tuple[str, ...]:
+    """Shorten the names evenly so that all of them fit into `room` characters."""
     if sum(map(len, names)) <= room:
         return tuple(names)
-    return tuple(plain(name, room // len(names)) for name in names)
+    return tuple(to_plain_text(name, room // len(names)) for name in names)
 
 
 def lines(*parts: object) -> Markup:
-    """Join what is not empty, a line each; what is false or none is left out."""
-    return Markup("\n").join(_kept(parts))
+    """Join the non-empty strings with line breaks; False and None are skipped."""
+    return Markup("\n").join(_drop_empty(parts))
 
 
 def blocks(*parts: object) -> Markup:
-    """Join what is not empty, an empty line between; what is false or none is left out."""
-    return Markup("\n\n").join(_kept(parts))
+    """Join the non-empty strings as paragraphs; False and None are skipped."""
+    return Markup("\n\n").join(_drop_empty(parts))
 
 
-def _kept(parts: Iterable[object]) -> list[Markup | str]:
+def _drop_empty(parts: Iterable[object]) -> list[Markup | str]:
     return [part for part in parts if isinstance(part, str) and part]
 
 
-def grid(entries: Sequence[T], width: int) -> tuple[tuple[T, ...], ...]:
-    """Buttons, or what becomes one, in rows of `width`."""
+def split_into_rows(entries: Sequence[T], width: int) -> tuple[tuple[T, ...], ...]:
+    """Split entries, such as buttons, into rows of `width`."""
     return tuple(tuple(entries[start : start + width]) for start in range(0, len(entries), width))

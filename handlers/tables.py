@@ -1,4 +1,4 @@
-"""Every way into the handlers, gathered from the features once, in one readable list."""
+"""The routing tables: every feature's handlers and letter writers, collected by name."""
 
 from collections.abc import Callable, Mapping, Sequence
 from functools import partial
@@ -151,7 +151,7 @@ FEATURES: tuple[Any, ...] = (
 )
 
 
-def _gather(table: str) -> dict[str, Any]:
+def _merge_feature_tables(table: str) -> dict[str, Any]:
     found: dict[str, Any] = {}
     for feature in FEATURES:
         for name, handler in dict(getattr(feature, table, {})).items():
@@ -161,30 +161,30 @@ def _gather(table: str) -> dict[str, Any]:
     return found
 
 
-COMMANDS: dict[str, Handler] = _gather("COMMANDS")
-"""What `/word` shows."""
-ROUTES: dict[str, Handler] = _gather("ROUTES")
-"""What only shows: works from any message."""
-ACTS: dict[str, Handler] = _gather("ACTS")
-"""What changes something: works from the living card only."""
-NODS: dict[str, Handler] = _gather("NODS")
-"""What changes something and works from a letter, too: harmless late, and when it comes twice."""
-ANSWERS: dict[str, Handler] = _gather("ANSWERS")
-"""What a typed reply means to the card that asked."""
+COMMANDS: dict[str, Handler] = _merge_feature_tables("COMMANDS")
+"""Handlers of `/commands`."""
+ROUTES: dict[str, Handler] = _merge_feature_tables("ROUTES")
+"""Buttons that only show a screen; they work from any message."""
+ACTS: dict[str, Handler] = _merge_feature_tables("ACTS")
+"""Buttons that change something; they work only from the current screen."""
+IDEMPOTENT_ACTS: dict[str, Handler] = _merge_feature_tables("IDEMPOTENT_ACTS")
+"""Buttons that change something idempotently, so they also work from old messages."""
+ANSWERS: dict[str, Handler] = _merge_feature_tables("ANSWERS")
+"""Handlers of a typed reply, named by `Screen.asks`."""
 ACTS["ask.keep"] = partial(conversation.keep_as_answer, ANSWERS)
-FORMS: dict[str, Handler] = _gather("FORMS")
-"""What the fields of a page mean that were filled in together."""
-FILES: dict[str, Handler] = _gather("FILES")
-"""What a file that was sent means to the card that takes one."""
-LETTERS: dict[str, LetterWriter] = _gather("LETTERS")
-"""What a letter says when it is sent; none if it is no longer true."""
-GROUP_LETTERS: dict[str, LetterWriter] = _gather("GROUP_LETTERS")
-"""What a letter to a cluster's group says when it is sent; none if it is no longer true."""
-FOLLOW_UPS: dict[str, FollowUp] = _gather("FOLLOW_UPS")
-"""How a letter reads once something it told of is done; a kind without one stays as it is."""
-PATIENT: frozenset[str] = frozenset(_gather("PATIENT"))
-"""Kinds of letters that wait until nobody's rest is disturbed."""
-PARTING: frozenset[str] = frozenset(_gather("PARTING"))
-"""Kinds of letters that also reach who has no seat any more."""
+FORMS: dict[str, Handler] = _merge_feature_tables("FORMS")
+"""Handlers of a submitted form, named by `Screen.fills`."""
+FILES: dict[str, Handler] = _merge_feature_tables("FILES")
+"""Handlers of an uploaded file, named by `Screen.takes`."""
+LETTERS: dict[str, LetterWriter] = _merge_feature_tables("LETTERS")
+"""Writers that render an outbox message when it is sent; None drops it as no longer true."""
+GROUP_LETTERS: dict[str, LetterWriter] = _merge_feature_tables("GROUP_LETTERS")
+"""Like LETTERS, for messages to a cluster's group."""
+FOLLOW_UPS: dict[str, FollowUp] = _merge_feature_tables("FOLLOW_UPS")
+"""Writers of a sent letter's new text once a duty in it is done; other kinds stay as sent."""
+DAYTIME_LETTERS: frozenset[str] = frozenset(_merge_feature_tables("DAYTIME_LETTERS"))
+"""Kinds of letters that wait for the end of their reader's quiet hours."""
+FAREWELL_LETTERS: frozenset[str] = frozenset(_merge_feature_tables("FAREWELL_LETTERS"))
+"""Kinds of letters that also reach a person who has lost their seat."""
 GROUP_ROUTES = frozenset({"group.status", "group.link"})
-"""What may be pressed in a group."""
+"""The buttons that work in a group."""

@@ -1,4 +1,4 @@
-"""A turn: who acts, when, on what, and the session of its one transaction."""
+"""A turn: the context in which a handler serves one update, inside one transaction."""
 
 import re
 from collections.abc import Callable, Mapping
@@ -20,10 +20,10 @@ from models.shared.refusals import TextTooLong, UnknownButton
 from models.voting.keys import Keys, NoKeys
 
 _NUMBER = re.compile(r"-?[0-9]{1,9}")
-"""Ids and counts; nothing that a database could not hold."""
+"""Ids and counts, short enough for any integer column."""
 _PAIR = re.compile(r"^\s*([^\s=]{1,20})\s*=\s*(.+?)\s*$")
 LINES_AT_MOST = 60
-"""Lines such as `3=8` that are taken at once."""
+"""Lines such as `3=8` that one message may hold."""
 
 
 Parser = Callable[[Callable[..., Any], tuple[Any, ...]], Any]
@@ -34,7 +34,7 @@ Args = TypeVarTuple("Args")
 
 @dataclass(frozen=True, slots=True)
 class Turn:
-    """What a handler is given. A turn without an event (a redrawing) has no text and no user."""
+    """A handler's argument: who acts, when, with what input. A redraw has no text and no user."""
 
     session: Session
     now: datetime
@@ -49,18 +49,19 @@ class Turn:
     args: tuple[str, ...] = ()
     text: str = field(default="", repr=False)
     filled: Mapping[str, str] = field(default_factory=dict, repr=False)
-    """The fields that were filled in on a page, by their keys, to a FORMS handler."""
+    """For a FORMS handler: the submitted fields, by key."""
     kept: Mapping[str, Any] = field(default_factory=dict, repr=False)
+    """Unconfirmed input that the previous screen stored with the card."""
     upload: Upload | None = field(default=None, repr=False)
-    """The file that was sent, to a FILES handler; else none."""
+    """For a FILES handler: the file that was sent."""
     keys: Keys = field(default_factory=NoKeys, repr=False)
     """The keys of open secret ballots."""
     page: str = ""
-    """The address of our page for browsers; empty where there is none for others to open."""
+    """The page's public address; empty if it has none."""
     bells: Mapping[str, str] = field(default_factory=dict)
-    """Kinds of bells that are set up, and where people write to be bound to one."""
+    """The configured kinds of notification, each with the contact at which people subscribe."""
     read: dict[tuple[int, ...], Any] = field(default_factory=dict, repr=False)
-    """What letters that are worded together have in common: by clusters, what is owed there."""
+    """A cache of clusters' duties, shared by letters that are rendered together."""
     parser: Parser | None = field(default=None, repr=False)
     device: str = ""
     """Which of the person's browsers pressed the button; empty for anything else."""
@@ -80,7 +81,7 @@ class Turn:
 
     @property
     def today(self) -> date:
-        """The day it is in Vietnam."""
+        """The date in Vietnam."""
         return local_date(self.now)
 
     @property
@@ -95,60 +96,60 @@ class Turn:
 
     @property
     def me(self) -> Actor:
-        """The person who acts; Stranger if they hold no seat today, inside a cluster or outside."""
+        """The acting person. Raises Stranger if they hold no seat today."""
         if self.person is None or not self.person.everywhere:
             raise Stranger
         return self.person
 
     @property
     def seat(self) -> Seat:
-        """The seat at hand; Stranger without one."""
+        """The seat for which the person is acting. Raises Stranger if there is none."""
         seat = self.me.seat
         if seat is None:
             raise Stranger
         return seat
 
     @property
-    def stamp(self) -> str:
-        """Tells the drafts apart that a person begins."""
+    def draft_id(self) -> str:
+        """An id for a draft that is begun in this turn."""
         return self.now.strftime("%Y%m%d%H%M%S%f")
 
     def number(self, position: int) -> int:
-        """A numeric argument; UnknownButton if the payload was tampered with."""
+        """Return an integer argument. Raises UnknownButton if it is missing or malformed."""
         word = self.word(position)
         if not _NUMBER.fullmatch(word):
             raise UnknownButton
         return int(word)
 
     def page_at(self, position: int) -> int:
-        """Which page of a list is wanted; the first where the argument is missing."""
+        """Return the page number at this position of the arguments; 0 if it is missing."""
         return max(self.number(position), 0) if len(self.args) > position else 0
 
     def word(self, position: int) -> str:
-        """A textual argument; UnknownButton if it is missing."""
+        """Return a string argument. Raises UnknownButton if it is missing."""
         if position >= len(self.args):
             raise UnknownButton
         return self.args[position]
 
     def moment(self, position: int) -> datetime:
-        """An argument that is a moment; UnknownButton if the payload was tampered with."""
+        """Return a datetime argument. Raises UnknownButton if it is missing or malformed."""
         found = stamped(self.word(position))
         if found is None:
             raise UnknownButton
         return found
 
     def answer(self, position: int) -> str:
-        """What was typed; or the offer that was pressed instead, which is the argument there."""
+        """Return the suggested answer that a button carries at this position, or the typed text."""
         return self.args[position] if len(self.args) > position else self.text
 
     def kept_text(self, name: str) -> str:
-        """What was typed before and rests with the card; empty if nothing was."""
+        """Return a text from the unconfirmed input; empty if there is none."""
         return str(self.kept.get(name, ""))
 
-    def pairs(self, at_most: int) -> list[tuple[str, str]]:
-        """The keys and values of lines such as `3=8`; none if any line is something else.
+    def parse_pairs(self, at_most: int) -> list[tuple[str, str]]:
+        """Split lines such as `3=8` into keys and values; empty if any line is something else.
 
-        TextTooLong beyond `at_most` characters.
+        Raises TextTooLong beyond `at_most` characters.
         """
         if len(self.text) > at_most:
             raise TextTooLong(at_most)

@@ -5,7 +5,7 @@ from datetime import datetime
 from markupsafe import Markup
 
 from handlers.i18n import Translator
-from handlers.screen import NAMES_SHOWN, Button, button, lines, plain
+from handlers.screen import NAMES_SHOWN, Button, button, lines, to_plain_text
 from models.criteria.rules.points import HeldBack
 from models.criteria.rules.table import CriteriaTable, Group, Item
 from models.criteria.rules.terms import UNCAPPED, Terms
@@ -124,7 +124,7 @@ PART_SHOWN = 15
 
 def part_name(part: Group, table: CriteriaTable, t: Translator) -> str:
     """A part's name in the list of all parts."""
-    return plain(t.pick(part.name_vi, part.name_en), NAMES_SHOWN // len(table.parts))
+    return to_plain_text(t.pick(part.name_vi, part.name_en), NAMES_SHOWN // len(table.parts))
 
 
 def role_name(role: Role, t: Translator) -> Markup:

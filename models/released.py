@@ -1,7 +1,7 @@
-"""The names under which the first released version had its modules: scripts go on importing them.
+"""The compatibility table: modules and names of released versions, which scripts still import.
 
 `from models.queries.people import speakers` gives what stands in `models/people/queries` today.
-Nothing of ours imports the old names. Who moves something on adds its new place to the row.
+Our own code uses no old name. After moving or renaming something that was released, add it here.
 """
 
 import sys
@@ -11,7 +11,7 @@ from dataclasses import make_dataclass
 from functools import cache
 from importlib import import_module
 from importlib.abc import Loader
-from importlib.machinery import ModuleSpec
+from importlib.machinery import ModuleSpec, PathFinder, SourceFileLoader
 from inspect import Signature, signature
 from pathlib import Path
 from types import ModuleType
@@ -164,7 +164,71 @@ PLACES = {
     f"models.{old}": [f"models.{new}" for new in places.split()]
     for olds, places in (row.split(" -> ") for row in MOVED.splitlines())
     for old in olds.split()
+} | {
+    "bot.together": ["bot.group_commit"],
+    "bot.sending.switchboard": ["bot.sending.channel_router"],
+    "bot.sending.rings": ["bot.sending.notifications"],
+    "bot.sending.ring_sender": ["bot.sending.notification_sender"],
 }
+RENAMED_IN_PLACE = {
+    "bot.channel": """
+        Shown=StoredScreen Trouble=ChannelError Wait=RateLimited Away=ChannelUnavailable
+        Gone=ChatUnreachable Barred=PermissionDenied Moved=ChatMoved Lost=MessageNotFound
+        Refused=MessageRejected Closed=ConversationClosed Spent=QuotaExhausted
+        NotSetUp=NotConfigured Sound=Notification Ringer=Notifier""",
+    "bot.sending.batch": "Batch=BatchWriter",
+    "bot.sending.card_sender": "BARRED_PAUSE=NO_PERMISSION_PAUSE LATELY=RECENT_SECONDS",
+    "bot.sending.cards": """
+        Showing=CardDelivery Shown=CardResult card_for=lock_or_create_card draw=draw_card
+        lift=move_card_to_bottom claim=claim_card behind=claim_undelivered_cards
+        mark_shown=record_card_results bury=mark_cards_buried Stale=StaleCards
+        stale=find_stale_cards worked_off=delete_invalidations""",
+    "bot.sending.file_sender": "PATIENCE=MAX_RATE_LIMIT_SECONDS",
+    "bot.sending.letter_sender": """
+        Pace=RateLimiter BARRED_PAUSE=NO_PERMISSION_PAUSE LATELY=RECENT_SECONDS""",
+    "bot.sending.letters": """
+        LOOKED_UP=KINDS_KEPT_FOREVER Outgoing=OutgoingLetter Posted=LetterResult
+        let_go=release_held_letters claim=claim_due_letters stale=claim_outdated_letters
+        mended=record_edits record=record_letter_results forget=delete_old_letters""",
+    "bot.sending.notification_sender": """
+        RINGING=LEASE_NAME SPENT_FOR=QUOTA_RETRY_AFTER RingSender=NotificationSender""",
+    "bot.sending.notifications": """
+        OLD=GIVE_UP_AFTER Leaving=OutgoingNotification anything_due=is_any_notification_due
+        Desk=NotificationQueue sounded=record_delivery put_off=reschedule_notification
+        unanswered=record_no_answer refused=record_unreachable""",
+    "bot.sending.stored": """
+        to_stored=serialize_screen VEILED=PADDED_SIZE to_veiled=serialize_and_encrypt
+        unveiled=decrypt_screen fitting=truncate_to_message""",
+    "bot.sending.channel_router": "Switchboard=ChannelRouter",
+    "bot.timing.counting": """
+        YOUNG=PARTIAL_KEY_GRACE OLD=UNKNOWN_KEY_GRACE ASIDE=RETRY_AFTER Counting=VoteCounter""",
+    "bot.timing.processes": "Process=ProcessLiveness what_waits=find_jobs_with_work",
+    "bot.timing.reminders": "ASIDE=RETRY_AFTER Reminders=ReminderJobs",
+    "bot.timing.upkeep": "BEAT=HEARTBEAT_EVERY QUIET=POLL_SILENCE",
+    "bot.group_commit": """
+        LONGEST=MAX_GROUP_SECONDS WHOLE=BEGIN PART=SAVEPOINT Joining=SavepointConnection
+        Together=GroupCommitter""",
+    "bot.turns.dispatch": "READING=MIN_READING_TIME FORGOTTEN=IDLE_AFTER",
+    "bot.turns.events": """
+        parse=decode_update lane_of=get_lane_id kept_of=strip_quoted_messages read=parse_event""",
+    "bot.turns.inbox": """
+        Busy=LaneBusy accept=store_updates Waiting=PendingUpdate next_of=find_next_update
+        waiting=lock_pending_update done=mark_done waiting_lanes=list_pending_lanes
+        forget=delete_old_updates""",
+    "bot.turns.outcome": "Fetched=Prepared FileWanted=DownloadNeeded",
+    "bot.turns.routing": """
+        WORKBOOK=WORKBOOK_HANDLER LOOSE=UNASSIGNED_FILE_HANDLER PROOFS=EVIDENCE_HANDLERS
+        handle=handle_event drawn_again=render_card_route""",
+    "handlers.screen": """
+        plain=to_plain_text sharing=shorten_names grid=split_into_rows Screen.noticing=with_notice
+        Screen.sending=with_files""",
+    "handlers.tables": "NODS=IDEMPOTENT_ACTS PATIENT=DAYTIME_LETTERS PARTING=FAREWELL_LETTERS",
+    "handlers.turn": "Turn.pairs=parse_pairs Turn.stamp=draft_id",
+    "models.people.outbox": """
+        owe=enqueue_letters owe_at=enqueue_letter_at owe_group=enqueue_group_letter
+        owe_by_day=enqueue_daytime_letters mark=invalidate_screens wake=recheck_reminders""",
+}
+"""Module -> `old=new` for names that 0.2.0 had there. Importing the module adds the old ones."""
 RENAMED = {
     "models.actions.agreeing.TEXT_AT_LEAST": "REASON_AT_LEAST",
     "models.actions.agreeing.TEXT_AT_MOST": "WORDS_AT_MOST",
@@ -272,6 +336,28 @@ class _Finder(Loader):
         """Nothing to run."""
 
 
+class _AliasLoader(SourceFileLoader):
+    """Loads a module of RENAMED_IN_PLACE, then adds its old names, which mypy never sees."""
+
+    @classmethod
+    def find_spec(
+        cls, name: str, path: Sequence[str] | None, _target: ModuleType | None = None
+    ) -> ModuleSpec | None:
+        spec = PathFinder.find_spec(name, path) if name in RENAMED_IN_PLACE else None
+        if spec is not None and spec.origin is not None:
+            spec.loader = cls(name, spec.origin)
+        return spec
+
+    def exec_module(self, module: ModuleType) -> None:
+        super().exec_module(module)
+        for pair in RENAMED_IN_PLACE[self.name].split():
+            old, new = pair.split("=")
+            class_name, _, old = old.rpartition(".")
+            owner = getattr(module, class_name) if class_name else module
+            setattr(owner, old, getattr(owner, new))
+
+
 def keep_released_names() -> None:
     """Have the old names importable; once, when the package is imported."""
+    sys.meta_path.insert(0, _AliasLoader)
     sys.meta_path.append(_Finder())

@@ -21,7 +21,7 @@ from bot.page.channel import Page
 from bot.page.site import Site
 from bot.playground.state import DEFAULT_TOKEN, World
 from bot.sealing import KeyStore
-from bot.sending.letter_sender import Pace
+from bot.sending.letter_sender import RateLimiter
 from bot.telegram.channel import Telegram
 from bot.telegram.payloads import get_raw_update
 from bot.timing.upkeep import SWEEP_EVERY
@@ -80,7 +80,7 @@ class Stage:
         )
         self.page = Page(self.database, self.clock, self._folder / "page")
         self._lives += 1
-        pace = Pace(per_second=10_000, chat_seconds=0.0)
+        pace = RateLimiter(per_second=10_000, chat_seconds=0.0)
         chats = ZaloChats(self.database, self.clock, self.address, self.bells, self.quota)
         app = App(
             self.database,
@@ -118,11 +118,11 @@ class Stage:
     async def begin(self):
         """Start without the tick: tests settle by hand."""
         await self.bot.initialize()
-        await self.app.upkeep.take_up()
-        await self.app.reminders.take_up()
-        await self.app.ring_sender.take_up()
+        await self.app.upkeep.recover_at_start()
+        await self.app.reminders.create_missing_alarms()
+        await self.app.notification_sender.refresh_addresses()
         if self.pusher:
-            await self.app.push_sender.prepare()
+            await self.app.push_sender.load_key()
 
     async def end(self):
         """Stop as on SIGTERM."""

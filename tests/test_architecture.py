@@ -153,7 +153,7 @@ def test_every_route_in_a_button_exists():
             word = node.value if isinstance(node, ast.Constant) else None
             if isinstance(word, str) and re.fullmatch(r"[a-z]+\.(?!po$|toml$|typ$)[a-z]+", word):
                 named.add(word)
-    shown = {*tables.ROUTES, *tables.ACTS, *tables.NODS}
+    shown = {*tables.ROUTES, *tables.ACTS, *tables.IDEMPOTENT_ACTS}
     known = shown | {*tables.ANSWERS, *tables.FORMS, *tables.FILES, *GRIDS}
 
     assert named <= known
@@ -161,7 +161,7 @@ def test_every_route_in_a_button_exists():
 
 def test_what_shows_and_what_acts_are_told_apart():
     assert not set(tables.ROUTES) & set(tables.ACTS)
-    assert not {*tables.ROUTES, *tables.ACTS} & set(tables.NODS)
+    assert not {*tables.ROUTES, *tables.ACTS} & set(tables.IDEMPOTENT_ACTS)
 
 
 def test_every_letter_that_is_owed_can_be_worded():
@@ -176,7 +176,7 @@ def test_every_letter_that_is_owed_can_be_worded():
     }
 
     assert owed == set(tables.LETTERS)
-    assert tables.PATIENT | set(tables.FOLLOW_UPS) <= owed
+    assert tables.DAYTIME_LETTERS | set(tables.FOLLOW_UPS) <= owed
 
 
 def test_every_notice_that_a_group_is_owed_can_be_worded():

@@ -4,7 +4,7 @@ from dataclasses import replace
 
 from markupsafe import Markup
 
-from bot.sending.stored import to_stored
+from bot.sending.stored import serialize_screen
 from handlers.layout import Entry, Figure, Layout, Progress, Status
 from handlers.screen import blocks, button, compose
 
@@ -27,7 +27,7 @@ def test_a_chat_gets_the_parts_as_text():
 
 
 def test_the_page_gets_the_parts_with_names_escaped():
-    stored = to_stored(compose(SHEET))["layout"]
+    stored = serialize_screen(compose(SHEET))["layout"]
 
     assert stored["title"] == "Sở &lt;A&gt; &amp; B"
     assert stored["question"] == "Chấm <b>tiếp</b>?"
@@ -36,16 +36,16 @@ def test_the_page_gets_the_parts_with_names_escaped():
 
 def test_a_notice_and_added_paragraphs_reach_the_page():
     screen = compose(SHEET)
-    screen = replace(screen, text=blocks("Trước", screen.text, "Sau")).noticing(Markup("Đã lưu"))
+    screen = replace(screen, text=blocks("Trước", screen.text, "Sau")).with_notice(Markup("Đã lưu"))
 
-    stored = to_stored(screen)
+    stored = serialize_screen(screen)
 
     assert stored["notice"] == "Đã lưu"
     assert (stored["layout"]["before"], stored["layout"]["after"]) == ("Trước", "Sau")
 
 
 def test_a_replaced_text_is_not_hidden_by_its_old_layout():
-    assert "layout" not in to_stored(replace(compose(SHEET), text=Markup("Khác")))
+    assert "layout" not in serialize_screen(replace(compose(SHEET), text=Markup("Khác")))
 
 
 def test_the_page_gets_a_long_label_whole():

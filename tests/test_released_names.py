@@ -5,6 +5,7 @@ import sys
 from importlib import import_module
 from inspect import Parameter, signature, unwrap
 from pathlib import Path
+from symtable import symtable
 
 import pytest
 
@@ -46,6 +47,34 @@ def test_a_script_imports_the_released_names_before_any_other():
     )
 
     assert result.stdout == "same\n", result.stderr
+
+
+def test_renamed_modules_of_the_core_import_before_any_other():
+    script = """
+from bot.together import Together
+from bot.channel import Away, ChannelUnavailable
+from bot.sending import rings
+from bot.group_commit import GroupCommitter
+from handlers.screen import Screen
+from models.people.outbox import *
+
+assert Together is GroupCommitter and Away is ChannelUnavailable and owe is enqueue_letters
+assert rings.sounded.__name__ == "record_delivery" and Screen.noticing is Screen.with_notice
+print("same")
+"""
+    result = subprocess.run(
+        [sys.executable, "-c", script], cwd=ROOT, capture_output=True, text=True, check=False
+    )
+
+    assert result.stdout == "same\n", result.stderr
+
+
+@pytest.mark.parametrize(("module", "pairs"), released.RENAMED_IN_PLACE.items())
+def test_no_old_name_replaces_one_that_its_module_uses_today(module, pairs):
+    source = Path(import_module(module).__file__).read_text("utf-8")
+    used = symtable(source, module, "exec").get_identifiers()
+
+    assert not {pair.partition("=")[0] for pair in pairs.split()} & set(used)
 
 
 def test_every_released_name_is_there_and_takes_what_it_took():

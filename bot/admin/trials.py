@@ -7,7 +7,7 @@ from dataclasses import dataclass
 
 from bot.admin.visit import Services
 from bot.bells.service import bells_of
-from bot.channel import NotSetUp, Trouble
+from bot.channel import ChannelError, NotConfigured
 from bot.config import Config
 from bot.page.visits import LOOPBACK
 from bot.telegram.interface import TokenUnknownError
@@ -36,9 +36,9 @@ async def try_group(services: Services, config: Config, group: str, t: Translato
             answer = await _try_bell(services, config, BellKind(group))
     except TokenUnknownError:
         return Trial(good=False, said=t("Telegram does not know this token"))
-    except NotSetUp as error:
+    except NotConfigured as error:
         said = t("The service refuses these settings (%(why)s).", why=error.words)
-    except (Trouble, TimeoutError, httpx.HTTPError, httpx.InvalidURL, UnicodeError):
+    except (ChannelError, TimeoutError, httpx.HTTPError, httpx.InvalidURL, UnicodeError):
         said = t("There is no answer. Please check what was entered, and the server's network.")
     else:
         return Trial(good=True, said=t("It works: %(answer)s", answer=answer))
@@ -81,7 +81,7 @@ async def _try_telegram(config: Config) -> str:
 async def _try_bell(services: Services, config: Config, kind: BellKind) -> str:
     bells = bells_of(config, services.database, services.clock)
     try:
-        answer = await bells[kind].check()
+        answer = await bells[kind].check_connection()
     finally:
         for bell in bells.values():
             await bell.stop()

@@ -13,24 +13,24 @@ from sqlmodel import Session
 
 from bot.bells.quota import Quota, record_sent
 from bot.channel import (
-    Away,
-    Closed,
-    Gone,
-    Lost,
-    NotSetUp,
+    ChannelUnavailable,
+    ChatUnreachable,
+    ConversationClosed,
+    MessageNotFound,
+    MessageRejected,
+    NotConfigured,
+    Notification,
+    Notifier,
     Photo,
-    Refused,
-    Ringer,
-    Shown,
-    Sound,
-    Spent,
+    QuotaExhausted,
+    StoredScreen,
 )
 from bot.clock import Clock
 from bot.database import TRANSIENT, Database
 from bot.logs import LOG, log_trouble
-from bot.sending.cards import card_for
+from bot.sending.cards import lock_or_create_card
 from bot.turns import zalo_scope as scope
-from bot.turns.zalo_prompt import LETTERS, Prompt, to_plain
+from bot.turns.zalo_prompt import LETTERS, Prompt, strip_tags
 from handlers.home import zalo_view as view
 from handlers.i18n import translator
 from models.people import access
@@ -43,7 +43,7 @@ AT_WORK = timedelta(minutes=10)
 
 
 @runtime_checkable
-class Messenger(Ringer, Protocol):
+class Messenger(Notifier, Protocol):
     """One of Zalo's two platforms."""
 
     async def write(self, address: str, text: str) -> int:
@@ -64,50 +64,53 @@ class ZaloChats:
         database: Database,
         clock: Clock,
         page: str,
-        bells: Mapping[BellKind, Ringer],
+        bells: Mapping[BellKind, Notifier],
         quota: Quota,
     ) -> None:
         self._database, self._clock, self._page, self._quota = database, clock, page, quota
         self._messengers = {kind: x for kind, x in bells.items() if isinstance(x, Messenger)}
-        self.bells: Mapping[BellKind, Ringer] = {
+        self.bells: Mapping[BellKind, Notifier] = {
             **bells,
             **{kind: _Reminders(self, kind, each) for kind, each in self._messengers.items()},
         }
         """What the app rings by."""
 
-    async def send(self, chat: int, shown: Shown, *, silent: bool = False, letter: int = 0) -> int:
+    async def send(
+        self, chat: int, shown: StoredScreen, *, silent: bool = False, letter: int = 0
+    ) -> int:
         """Send a card. Its number is the time at which Zalo took it."""
         del silent, letter  # letters stay on the page, and ring
-        return await self._reply(chat, Prompt.read(shown).text)
+        return await self._reply(chat, Prompt.from_stored(shown).text)
 
-    async def say(self, chat: int, words: Markup) -> None:
+    async def send_secret(self, chat: int, words: Markup) -> None:
         """Send a message that is kept nowhere by us."""
-        await self._reply(chat, to_plain(words))
+        await self._reply(chat, strip_tags(words))
 
-    async def fetch(self, chat: int, file: str) -> bytes:
+    async def download_file(self, chat: int, file: str) -> bytes:
         """Download a photo by its address."""
         return await self._messengers[(await self._find(chat)).kind].fetch(file)
 
     async def _find(self, chat: int) -> ZaloLink:
         link = await self._database.run(partial(find_link, chat=chat))
         if link is None or link.kind not in self._messengers:
-            raise Refused
+            raise MessageRejected
         return link
 
     async def _reply(self, chat: int, text: str) -> int:
         link = await self._find(chat)
         try:
             return await self._write(link.kind, link.address, text)
-        except (Closed, Gone, Spent):
-            raise Refused from None  # given up soon; the person's next message gets a new reply
-        except NotSetUp as error:
+        except (ConversationClosed, ChatUnreachable, QuotaExhausted):
+            # Given up soon; the person's next message gets a new reply.
+            raise MessageRejected from None
+        except NotConfigured as error:
             LOG.error("bells kind=%s: %s; see `thidua doctor`", link.kind.value, error.words)
-            raise Away from None
+            raise ChannelUnavailable from None
 
     async def _write(self, kind: BellKind, address: str, text: str) -> int:
         try:
             taken_at = await self._messengers[kind].write(address, text)
-        except Spent:
+        except QuotaExhausted:
             await self._database.run(partial(self._quota.exhaust, kind=kind, now=self._clock()))
             raise
         now = self._clock()
@@ -117,14 +120,16 @@ class ZaloChats:
             log_trouble("zalo", error)
         return taken_at or int(now.timestamp() * 1000)
 
-    async def remind(self, kind: BellKind, sound: Sound) -> None:
+    async def remind(self, kind: BellKind, notification: Notification) -> None:
         """Send a reminder; to who works in Zalo, with a letter that opens its task."""
-        linked = re.search(rf"{re.escape(self._page.rstrip('/'))}/s/([\w.:%-]*\w)", sound.text)
-        chat, route = number_chat(kind, sound.address), unquote(linked[1]) if linked else ""
+        linked = re.search(
+            rf"{re.escape(self._page.rstrip('/'))}/s/([\w.:%-]*\w)", notification.text
+        )
+        chat, route = number_chat(kind, notification.address), unquote(linked[1]) if linked else ""
         offer = await self._database.run(
             partial(self._begin_task, kind=kind, chat=chat, route=route)
         )
-        await self._write(kind, sound.address, f"{sound.text}\n{offer}".strip())
+        await self._write(kind, notification.address, f"{notification.text}\n{offer}".strip())
 
     def _begin_task(self, session: Session, kind: BellKind, chat: int, route: str) -> str:
         """Close the chat's question, so that “ok” to a reminder answers nothing; offer the task."""
@@ -132,15 +137,15 @@ class ZaloChats:
         person = access.actor(session, chat, local_date(now))
         if person is None:
             return ""
-        card, t = card_for(session, chat), translator(person.locale)
+        card, t = lock_or_create_card(session, chat), translator(person.locale)
         is_secret = scope.invites_secret_choice(session, route)
         is_recent = card.used_at is not None and card.used_at <= now < card.used_at + AT_WORK
-        if not is_secret and is_recent and (card.asks or Prompt.read(card.screen).options):
+        if not is_secret and is_recent and (card.asks or Prompt.from_stored(card.screen).options):
             return ""
         can_reply = self._quota.allows_reply(session, kind, now)
         is_offered = can_reply and not is_secret and scope.is_offered(session, route)
         options = {LETTERS[0]: [route, "OK"]} if is_offered else {}
-        prompt = replace(Prompt.read(card.screen), options=options, after_photo=False)
+        prompt = replace(Prompt.from_stored(card.screen), options=options, after_photo=False)
         card.screen, card.person_id = prompt.store_in({"text": "", "rows": []}), person.person_id
         card.route = route if is_offered or is_secret else scope.HOME
         card.asks = card.takes = card.topic = ""
@@ -151,35 +156,35 @@ class ZaloChats:
 
     # -- what Zalo lacks ----------------------------------------------------------------------
 
-    async def edit(self, chat: int, message: int, shown: Shown) -> None:
+    async def edit(self, chat: int, message: int, shown: StoredScreen) -> None:
         """Have a new message sent instead."""
         del chat, message, shown
-        raise Lost
+        raise MessageNotFound
 
-    async def disarm(self, chat: int, message: int) -> None:
+    async def remove_buttons(self, chat: int, message: int) -> None:
         """Do nothing: there are no buttons."""
 
     async def pin(self, chat: int, message: int) -> None:
         """Do nothing: there are no groups."""
 
-    async def remove(self, chat: int, message: int) -> None:
+    async def delete_message(self, chat: int, message: int) -> None:
         """Do nothing: messages cannot be deleted."""
 
-    async def answer(self, chat: int, press: str, words: str, *, loud: bool) -> None:
+    async def answer_callback(self, chat: int, press: str, words: str, *, loud: bool) -> None:
         """Do nothing: there are no presses."""
 
-    async def announce(self, chat: int, kind: Literal["photo", "document"]) -> None:
+    async def show_upload_status(self, chat: int, kind: Literal["photo", "document"]) -> None:
         """Do nothing: no file will follow."""
 
-    async def document(self, chat: int, name: str, content: bytes, caption: Markup) -> None:
+    async def send_document(self, chat: int, name: str, content: bytes, caption: Markup) -> None:
         """Refuse: files are handed out on the page."""
         del chat, name, content, caption
-        raise Refused
+        raise MessageRejected
 
-    async def photos(self, chat: int, photos: Sequence[Photo]) -> None:
+    async def send_photos(self, chat: int, photos: Sequence[Photo]) -> None:
         """Refuse: pictures are handed out on the page."""
         del chat, photos
-        raise Refused
+        raise MessageRejected
 
     async def stop(self) -> None:
         """Do nothing: the connections are the bells'."""
@@ -193,14 +198,14 @@ class _Reminders:
         self.pause = messenger.pause
 
     @property
-    def place(self) -> str:
-        return self._messenger.place
+    def contact(self) -> str:
+        return self._messenger.contact
 
-    async def ring(self, sound: Sound) -> None:
-        await self._chats.remind(self._kind, sound)
+    async def notify(self, notification: Notification) -> None:
+        await self._chats.remind(self._kind, notification)
 
-    async def check(self) -> str:
-        return await self._messenger.check()
+    async def check_connection(self) -> str:
+        return await self._messenger.check_connection()
 
     async def stop(self) -> None:
         await self._messenger.stop()

@@ -13,7 +13,7 @@ from bot.bells.quota import Quota, record_sent
 from bot.clock import Clock
 from bot.database import Database
 from bot.turns.zalo import WORDS
-from bot.turns.zalo_prompt import Prompt, read_key
+from bot.turns.zalo_prompt import Prompt, parse_option_key
 from bot.turns.zalo_scope import invites_secret_choice
 from handlers.home import zalo_view
 from handlers.home.bells_view import answer
@@ -130,4 +130,7 @@ def _may_be_secret(session: Session, chat: int, text: str) -> bool:
     card = session.get(Card, chat)
     if card is None or not invites_secret_choice(session, card.route):
         return False
-    return fold(text) not in WORDS and read_key(text) not in Prompt.read(card.screen).options
+    return (
+        fold(text) not in WORDS
+        and parse_option_key(text) not in Prompt.from_stored(card.screen).options
+    )

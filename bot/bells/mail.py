@@ -12,7 +12,14 @@ from email.mime.text import MIMEText
 from email.utils import format_datetime, formataddr, parseaddr
 from typing import Literal, TypeVar
 
-from bot.channel import Away, Gone, NotSetUp, Sound, Trouble, Wait
+from bot.channel import (
+    ChannelError,
+    ChannelUnavailable,
+    ChatUnreachable,
+    NotConfigured,
+    Notification,
+    RateLimited,
+)
 
 T = TypeVar("T")
 TIMEOUT = 15.0
@@ -50,20 +57,20 @@ class MailServer:
     security: Literal["starttls", "tls", "none"] = "starttls"
 
 
-def letter(server: MailServer, sound: Sound) -> MIMEText:
+def letter(server: MailServer, notification: Notification) -> MIMEText:
     """The message: names and titles that people typed can add no line to its head.
 
     `Header` folds the subject: `EmailMessage` loses spaces where it breaks a Vietnamese one.
     """
     name, address = parseaddr(server.sender)
     domain = address.rpartition("@")[2]
-    message = MIMEText(sound.text, "plain", "utf-8")
-    subject = Header(" ".join(sound.subject.split()), "utf-8", header_name="Subject")
+    message = MIMEText(notification.text, "plain", "utf-8")
+    subject = Header(" ".join(notification.subject.split()), "utf-8", header_name="Subject")
     message["Subject"] = subject.encode()
     message["From"] = formataddr((name, address))
-    message["To"] = formataddr(("", sound.address))
-    message["Date"] = format_datetime(sound.at)
-    message["Message-ID"] = f"<{sound.key}@{domain}>"
+    message["To"] = formataddr(("", notification.address))
+    message["Date"] = format_datetime(notification.at)
+    message["Message-ID"] = f"<{notification.key}@{domain}>"
     message["Auto-Submitted"] = "auto-generated"
     return message
 
@@ -72,17 +79,17 @@ class Mail:
     """A connection for each text: they are few, and nothing has to be kept alive."""
 
     pause = 0.5
-    place = ""
+    contact = ""
 
     def __init__(self, server: MailServer) -> None:
         self._server = server
 
-    async def ring(self, sound: Sound) -> None:
+    async def notify(self, notification: Notification) -> None:
         """Hand it in."""
-        message = letter(self._server, sound)
+        message = letter(self._server, notification)
         await asyncio.to_thread(self._with_server, lambda wire: wire.send_message(message))
 
-    async def check(self) -> str:
+    async def check_connection(self) -> str:
         """Go through a delivery up to the recipient, and leave before anything is sent."""
         await asyncio.to_thread(self._with_server, self._probe)
         return f"{self._server.host} takes mail from {self._server.sender}"
@@ -97,7 +104,7 @@ class Mail:
         # A server that finds the address undeliverable would have relayed to a real one.
         undeliverable = _is_unknown_recipient(code, words) or _NO_ROUTE.search(_read(words))
         if code not in ACCEPTED and not undeliverable:
-            raise NotSetUp(_describe_refusal(code, words))
+            raise NotConfigured(_describe_refusal(code, words))
         wire.rset()
 
     async def stop(self) -> None:
@@ -114,11 +121,13 @@ class Mail:
         except smtplib.SMTPException as error:
             raise _trouble(error) from None
         except ssl.SSLEOFError:
-            raise Away from None
+            raise ChannelUnavailable from None
         except ssl.SSLError:
-            raise NotSetUp("no safe connection: SMTP_SECURITY, SMTP_PORT, certificate") from None
+            raise NotConfigured(
+                "no safe connection: SMTP_SECURITY, SMTP_PORT, certificate"
+            ) from None
         except OSError:
-            raise Away from None
+            raise ChannelUnavailable from None
 
     def _connected(self) -> smtplib.SMTP:
         server, safely = self._server, ssl.create_default_context()
@@ -138,30 +147,30 @@ class Mail:
         return wire
 
 
-def _trouble(error: smtplib.SMTPException) -> Trouble:
+def _trouble(error: smtplib.SMTPException) -> ChannelError:
     """What a server's answer means; its words may hold the address, so they go no further."""
     if isinstance(error, smtplib.SMTPRecipientsRefused):
         return _of_address(*next(iter(error.recipients.values())))
     if isinstance(error, smtplib.SMTPServerDisconnected):
-        return Away()
+        return ChannelUnavailable()
     if isinstance(error, smtplib.SMTPResponseException) and error.smtp_code in LATER:
-        return Wait(BUSY_SECONDS)
+        return RateLimited(BUSY_SECONDS)
     found = (words for kind, words in OPERATORS.items() if isinstance(error, kind))
     said = next(found, "the server has refused a text")
     if getattr(error, "smtp_code", 0) == LOGIN_NEEDED:
         said = "the server wants a login or encryption first: SMTP_USER, SMTP_SECURITY"
     if isinstance(error, smtplib.SMTPResponseException):
         said += f" ({_name_codes(error.smtp_code, error.smtp_error)})"
-    return NotSetUp(said)
+    return NotConfigured(said)
 
 
-def _of_address(code: int, words: bytes) -> Trouble:
+def _of_address(code: int, words: bytes) -> ChannelError:
     """Servers report their own faults at RCPT too, so only an unknown recipient ends an address."""
     if code in LATER:
-        return Wait(BUSY_SECONDS)
+        return RateLimited(BUSY_SECONDS)
     if _is_unknown_recipient(code, words):
-        return Gone()
-    return NotSetUp(_describe_refusal(code, words))
+        return ChatUnreachable()
+    return NotConfigured(_describe_refusal(code, words))
 
 
 def _read(words: bytes | str) -> str:

@@ -16,7 +16,15 @@ from bot.bells.messages import Message, pick, read_id, read_text, read_time
 from bot.bells.photos import fetch_photo
 from bot.bells.tokens import OaApp, Tokens
 from bot.bells.webhook import Webhook
-from bot.channel import Away, Closed, NotSetUp, Sound, Spent, Trouble, Wait
+from bot.channel import (
+    ChannelError,
+    ChannelUnavailable,
+    ConversationClosed,
+    NotConfigured,
+    Notification,
+    QuotaExhausted,
+    RateLimited,
+)
 from bot.clock import Clock
 from bot.database import TRANSIENT, Database
 from bot.logs import LOG, log_trouble
@@ -38,11 +46,11 @@ OLD, NEW = "/v2.0/oa/message", "/v3.0/oa/message/cs"
 OTHER_KIND = (-235, -240)
 DEAD_TOKEN = (-216, -220, -124)
 MINUTE, HOUR = 60.0, 3600.0
-TROUBLES: dict[int, Callable[[], Trouble]] = {
-    **dict.fromkeys((-32, -200), partial(Wait, MINUTE)),
-    **dict.fromkeys((-234, -133), partial(Wait, HOUR)),
-    **dict.fromkeys((-213, -217, -227, -230, -232, -244), Closed),
-    **dict.fromkeys((-211, -218, -320, -321), Spent),
+TROUBLES: dict[int, Callable[[], ChannelError]] = {
+    **dict.fromkeys((-32, -200), partial(RateLimited, MINUTE)),
+    **dict.fromkeys((-234, -133), partial(RateLimited, HOUR)),
+    **dict.fromkeys((-213, -217, -227, -230, -232, -244), ConversationClosed),
+    **dict.fromkeys((-211, -218, -320, -321), QuotaExhausted),
 }
 
 
@@ -65,24 +73,24 @@ class OfficialAccount:
         self._tokens = Tokens(database, clock, app, self._wire, f"{oauth}/v4/oa/access_token")
         self._way = NEW
         self._under_way = set[asyncio.Task[None]]()
-        self.place = ""
+        self.contact = ""
 
-    async def ring(self, sound: Sound) -> None:
+    async def notify(self, notification: Notification) -> None:
         """Send it."""
-        await self.write(sound.address, sound.text)
+        await self.write(notification.address, notification.text)
 
     async def fetch(self, url: str) -> bytes:
         """Download a photo that somebody has sent."""
         return await fetch_photo(self._wire, url)
 
-    async def check(self) -> str:
+    async def check_connection(self) -> str:
         """Ask who we are, which tells by which call we may write."""
         said = await self._call("GET", "/v2.0/oa/getoa")
         if said.get("error"):
             raise _trouble(said)
         about = said.get("data") or {}
         self._way = OLD if about.get("oa_type") == GOVERNMENT else NEW
-        self.place = f"https://zalo.me/{about.get('oa_id', '')}"
+        self.contact = f"https://zalo.me/{about.get('oa_id', '')}"
         return str(about.get("name") or "")
 
     async def stop(self) -> None:
@@ -93,8 +101,8 @@ class OfficialAccount:
 
     async def write(self, address: str, text: str) -> int:
         """Send a text; return when Zalo took it in milliseconds, or 0 if it does not say."""
-        if not self.place:
-            await self.check()
+        if not self.contact:
+            await self.check_connection()
         body = {"recipient": {"user_id": address}, "message": {"text": text}}
         said = await self._call("POST", self._way, body)
         if said.get("error") in OTHER_KIND:  # nothing has gone out: the other call is the right one
@@ -119,9 +127,9 @@ class OfficialAccount:
             answer = await self._wire.request(method, self._api + path, json=body, headers=headers)
             said = answer.json()
         except (httpx.HTTPError, ValueError):
-            raise Away from None
+            raise ChannelUnavailable from None
         if not isinstance(said, dict):
-            raise Away
+            raise ChannelUnavailable
         return said
 
     # -- what people do -----------------------------------------------------------------------
@@ -131,10 +139,10 @@ class OfficialAccount:
         del door  # Zalo calls us
         while True:
             try:
-                if not self.place:
-                    LOG.info("Zalo account %s", await self.check())
+                if not self.contact:
+                    LOG.info("Zalo account %s", await self.check_connection())
                 await self._tokens.access()
-            except NotSetUp as error:
+            except NotConfigured as error:
                 LOG.error("bells kind=zalo-oa: %s", error.words)
                 await asyncio.sleep(RENEWED_EVERY)
             except Exception as error:  # noqa: BLE001 - whatever it is, it is tried again
@@ -208,11 +216,11 @@ def read_event(event: object) -> Message | None:
     return Message(BellKind.ZALO_OA, address, number, text, sent_at, photo)
 
 
-def _trouble(said: dict[str, Any]) -> Trouble:
+def _trouble(said: dict[str, Any]) -> ChannelError:
     """What an error means; its words may hold anything, so only its number goes further."""
     code = said["error"]
     known = TROUBLES.get(code) if isinstance(code, int) else None
-    return known() if known else NotSetUp(f"Zalo answers with error {code!r:.10}")
+    return known() if known else NotConfigured(f"Zalo answers with error {code!r:.10}")
 
 
 class Hooked(Webhook):

@@ -2,7 +2,7 @@
 
 import httpx
 
-from bot.channel import LARGEST_FILE, Away, Refused
+from bot.channel import LARGEST_FILE, ChannelUnavailable, MessageRejected
 from models.shared.refusals import FileTooLarge
 
 PICTURE_HOSTS = (".zdn.vn", ".zadn.vn")
@@ -22,20 +22,20 @@ def is_picture_url(address: str) -> bool:
 async def fetch_photo(wire: httpx.AsyncClient, address: str) -> bytes:
     """Return the photo, following no redirect. Raises Away, Refused, FileTooLarge."""
     if not is_picture_url(address):
-        raise Refused
+        raise MessageRejected
     content, uncompressed = bytearray(), {"Accept-Encoding": "identity"}
     try:
         async with wire.stream(
             "GET", address, headers=uncompressed, follow_redirects=False
         ) as response:
             if response.is_server_error:
-                raise Away
+                raise ChannelUnavailable
             if response.status_code != httpx.codes.OK:
-                raise Refused
+                raise MessageRejected
             async for chunk in response.aiter_raw():
                 content += chunk
                 if len(content) > LARGEST_FILE:
                     raise FileTooLarge(LARGEST_FILE >> 20)
     except httpx.HTTPError:
-        raise Away from None
+        raise ChannelUnavailable from None
     return bytes(content)

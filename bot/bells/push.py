@@ -9,7 +9,14 @@ from http import HTTPStatus
 from typing import TYPE_CHECKING
 from urllib.parse import urlsplit
 
-from bot.channel import Away, Gone, NotSetUp, PushMessage, VapidKey, Wait
+from bot.channel import (
+    ChannelUnavailable,
+    ChatUnreachable,
+    NotConfigured,
+    PushMessage,
+    RateLimited,
+    VapidKey,
+)
 from models.people.rules.push import is_known_endpoint
 
 if TYPE_CHECKING:
@@ -44,24 +51,26 @@ class WebPusher:
         return VapidKey(private.decode(), public.decode(), application_server_key)
 
     async def push(self, message: PushMessage, key: VapidKey) -> None:
-        """Hand a message to its push service. Raises Gone, Wait, Away or NotSetUp."""
+        """Hand a message to its push service. May raise ChannelError."""
         import httpx
 
         if not is_known_endpoint(message.endpoint):
-            raise Gone
+            raise ChatUnreachable
         body, headers = self._seal(message, key)
         try:
             answer = await self._client.post(message.endpoint, content=body, headers=headers)
         except httpx.HTTPError:
-            raise Away from None
+            raise ChannelUnavailable from None
         status = answer.status_code
         if status in (HTTPStatus.NOT_FOUND, HTTPStatus.GONE):
-            raise Gone
+            raise ChatUnreachable
         if status == HTTPStatus.TOO_MANY_REQUESTS or answer.is_server_error:
             seconds = answer.headers.get("Retry-After", "")
-            raise Wait(float(seconds) if seconds.isdecimal() else BUSY_SECONDS)
+            raise RateLimited(float(seconds) if seconds.isdecimal() else BUSY_SECONDS)
         if not answer.is_success:
-            raise NotSetUp(f"{answer.url.host} answers {status}: check PUBLIC_URL and the clock")
+            raise NotConfigured(
+                f"{answer.url.host} answers {status}: check PUBLIC_URL and the clock"
+            )
 
     def _seal(self, message: PushMessage, key: VapidKey) -> tuple[bytes, dict[str, str]]:
         from webpush import WebPush

@@ -15,7 +15,7 @@ from starlette.types import ASGIApp
 
 from bot.bells.incoming import Doorway
 from bot.bells.webhook import Webhook
-from bot.channel import Ringer
+from bot.channel import Notifier
 from bot.clock import Clock
 from bot.config import Config
 from bot.database import Database
@@ -28,9 +28,9 @@ if TYPE_CHECKING:
 LOOKUP_SECONDS = 10
 
 
-def bells_of(config: Config, database: Database, clock: Clock) -> dict[BellKind, Ringer]:
+def bells_of(config: Config, database: Database, clock: Clock) -> dict[BellKind, Notifier]:
     """Create each channel that has its settings. Nothing is started."""
-    found = dict[BellKind, Ringer]()
+    found = dict[BellKind, Notifier]()
     if config.smtp_host:
         found[BellKind.MAIL] = _make_mail(config)
     if config.zalo_bot_token:
@@ -42,7 +42,7 @@ def bells_of(config: Config, database: Database, clock: Clock) -> dict[BellKind,
     return found
 
 
-def _make_mail(config: Config) -> Ringer:
+def _make_mail(config: Config) -> Notifier:
     from bot.bells.mail import Mail, MailServer
 
     password = config.smtp_password
@@ -57,7 +57,7 @@ def _make_mail(config: Config) -> Ringer:
     return Mail(server)
 
 
-def _make_official_account(config: Config, database: Database, clock: Clock) -> Ringer:
+def _make_official_account(config: Config, database: Database, clock: Clock) -> Notifier:
     from bot.bells.official import OfficialAccount
     from bot.bells.tokens import OaApp
 
@@ -76,8 +76,8 @@ def _allows_zalo_webhook(config: Config) -> bool:
 
 
 def select_webhook_bells(
-    config: Config, bells: Mapping[BellKind, Ringer]
-) -> dict[BellKind, Ringer]:
+    config: Config, bells: Mapping[BellKind, Notifier]
+) -> dict[BellKind, Notifier]:
     """Return the channels whose webhook calls may be accepted."""
     allowed = _allows_zalo_webhook(config)
     return {kind: bell for kind, bell in bells.items() if allowed or kind != BellKind.ZALO_BOT}
@@ -103,7 +103,7 @@ async def _is_on_internet(url: str) -> bool:
     return any(ip_address(each[4][0]).is_global for each in found)
 
 
-def add_webhooks(page: ASGIApp, bells: Mapping[BellKind, Ringer], door: Doorway) -> ASGIApp:
+def add_webhooks(page: ASGIApp, bells: Mapping[BellKind, Notifier], door: Doorway) -> ASGIApp:
     """Wrap the page's application so that it also takes Zalo's calls for these channels."""
     if bot := bells.get(BellKind.ZALO_BOT):
         from bot.bells.zalo_bot import HOOK
@@ -118,7 +118,7 @@ def add_webhooks(page: ASGIApp, bells: Mapping[BellKind, Ringer], door: Doorway)
 
 @asynccontextmanager
 async def listening(
-    bells: Mapping[BellKind, Ringer], door: Doorway, webhook: str = ""
+    bells: Mapping[BellKind, Notifier], door: Doorway, webhook: str = ""
 ) -> AsyncIterator[None]:
     """Receive Zalo's messages during a block. Without the URL `webhook`, the bot is polled."""
     tasks = []

@@ -13,7 +13,7 @@ import httpx
 from sqlalchemy import delete
 from sqlmodel import Session, col
 
-from bot.channel import Away, NotSetUp
+from bot.channel import ChannelUnavailable, NotConfigured
 from bot.clock import Clock
 from bot.database import Database
 from bot.sending.letters import LEASE, take_lease
@@ -77,7 +77,7 @@ class Tokens:
             found = await self._database.run(self._read)
             if found is not None and self._is_good(found, dead):
                 return found.access
-        raise Away
+        raise ChannelUnavailable
 
     async def settle(self) -> None:
         """Wait until what comes just now is kept."""
@@ -115,9 +115,9 @@ class Tokens:
                 answer = await self._wire.post(self._url, data=form, headers=headers)
             said = answer.json()
         except (httpx.HTTPError, TimeoutError, ValueError):
-            raise Away from None
+            raise ChannelUnavailable from None
         if not isinstance(said, dict) or "access_token" not in said:
-            raise NotSetUp(LOST)
+            raise NotConfigured(LOST)
         until = self._clock() + timedelta(seconds=int(said.get("expires_in", "90000")))
         access, following = str(said["access_token"]), str(said["refresh_token"])
         await self._database.run(lambda session: self._keep(session, access, following, until))

@@ -16,7 +16,16 @@ import httpx
 from bot.bells.incoming import Doorway
 from bot.bells.messages import Message, pick, read_id, read_text, read_time
 from bot.bells.photos import fetch_photo
-from bot.channel import Away, Closed, Gone, NotSetUp, Refused, Sound, Spent, Trouble
+from bot.channel import (
+    ChannelError,
+    ChannelUnavailable,
+    ChatUnreachable,
+    ConversationClosed,
+    MessageRejected,
+    NotConfigured,
+    Notification,
+    QuotaExhausted,
+)
 from bot.database import TRANSIENT
 from bot.logs import LOG, log_trouble
 from models.people.tables import BellKind
@@ -29,13 +38,13 @@ POLL_SECONDS = 30
 FIRST_PAUSE, LONGEST_PAUSE = 1.0, 300.0
 """Seconds after trouble until the next poll; twice as long each time."""
 NOTHING_NEW = 408
-TROUBLES: dict[object, Callable[[], Trouble]] = {
-    400: Refused,
-    401: partial(NotSetUp, "Zalo does not know ZALO_BOT_TOKEN"),
-    404: partial(NotSetUp, "Zalo has changed the calls of its bots"),
-    410: Gone,
-    422: Closed,
-    429: Spent,
+TROUBLES: dict[object, Callable[[], ChannelError]] = {
+    400: MessageRejected,
+    401: partial(NotConfigured, "Zalo does not know ZALO_BOT_TOKEN"),
+    404: partial(NotConfigured, "Zalo has changed the calls of its bots"),
+    410: ChatUnreachable,
+    422: ConversationClosed,
+    429: QuotaExhausted,
 }
 """Anything else passes, 403 (“internal server error”) included."""
 
@@ -51,13 +60,13 @@ class ZaloBot:
         self._wire = httpx.AsyncClient(
             base_url=f"{api}/bot{token}/", timeout=ANSWERED_WITHIN, transport=transport
         )
-        self.place, self._pause = "", FIRST_PAUSE
+        self.contact, self._pause = "", FIRST_PAUSE
         # Derived from the token, so that every process knows it without a setting of its own.
         self._secret = hmac.digest(token.encode(), b"webhook", "sha256").hex()
 
-    async def ring(self, sound: Sound) -> None:
+    async def notify(self, notification: Notification) -> None:
         """Send it."""
-        await self.write(sound.address, sound.text)
+        await self.write(notification.address, notification.text)
 
     async def write(self, address: str, text: str) -> int:
         """Send a text; return when Zalo took it in milliseconds, or 0 if it does not say."""
@@ -67,10 +76,10 @@ class ZaloBot:
         """Download a photo that somebody has sent."""
         return await fetch_photo(self._wire, url)
 
-    async def check(self) -> str:
+    async def check_connection(self) -> str:
         """Ask who we are."""
         me = await self._call("getMe")
-        self.place = f"https://zalo.me/{me['id']}"
+        self.contact = f"https://zalo.me/{me['id']}"
         return str(me.get("account_name") or me["id"])
 
     async def stop(self) -> None:
@@ -82,14 +91,14 @@ class ZaloBot:
             answer = await self._wire.post(method, json=body, timeout=seconds)
             said = answer.json()
         except (httpx.HTTPError, ValueError):
-            raise Away from None
+            raise ChannelUnavailable from None
         if not isinstance(said, dict):
-            raise Away
+            raise ChannelUnavailable
         if not said.get("ok"):
             code = said.get("error_code")
             if code == NOTHING_NEW and method == "getUpdates":
                 return None
-            trouble = TROUBLES.get(code, Away)()
+            trouble = TROUBLES.get(code, ChannelUnavailable)()
             raise trouble
         return said.get("result")
 
@@ -109,7 +118,7 @@ class ZaloBot:
                     await self._take_polled(update, door)
                 if is_repeated:  # Zalo has been seen to answer every poll at once, with the same
                     await asyncio.sleep(self.pause)
-            except Trouble as error:
+            except ChannelError as error:
                 await self._rest(error)
             except Exception as error:  # noqa: BLE001 - one odd update must not end the polling
                 log_trouble("zalo-bot", error)
@@ -122,8 +131,8 @@ class ZaloBot:
                 is_called = bool(webhook) and await self._register(webhook)
                 if not is_called:
                     await self._call("deleteWebhook")
-                LOG.info("Zalo bot %s", await self.check())
-            except Trouble as error:
+                LOG.info("Zalo bot %s", await self.check_connection())
+            except ChannelError as error:
                 await self._rest(error)
             else:
                 return is_called
@@ -131,14 +140,14 @@ class ZaloBot:
     async def _register(self, webhook: str) -> bool:
         try:
             await self._call("setWebhook", url=webhook, secret_token=self._secret)
-        except Refused:
+        except MessageRejected:
             LOG.warning("Zalo refuses the webhook %s: polling, which can lose messages", webhook)
             return False
         return True
 
-    async def _rest(self, error: Trouble) -> None:
+    async def _rest(self, error: ChannelError) -> None:
         """Say what is wrong, and wait."""
-        if isinstance(error, NotSetUp):
+        if isinstance(error, NotConfigured):
             LOG.error("bells kind=zalo-bot: %s", error.words)
         else:
             log_trouble("zalo-bot", error)
@@ -170,7 +179,7 @@ class ZaloBot:
         except TRANSIENT as error:
             log_trouble("zalo-bot", error)
             return 503
-        except Trouble as error:  # the message was taken, and only our reply has failed
+        except ChannelError as error:  # the message was taken, and only our reply has failed
             log_trouble("zalo-bot", error)
         return 200
 

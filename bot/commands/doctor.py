@@ -15,7 +15,7 @@ from sqlalchemy.exc import SQLAlchemyError
 
 from bot.backups.schedule import OVERDUE_AFTER, find_newest_backup
 from bot.bells.service import bells_of
-from bot.channel import NotSetUp, Ringer, Trouble
+from bot.channel import ChannelError, NotConfigured, Notifier
 from bot.clock import system_clock
 from bot.commands.beginning import need_port
 from bot.commands.sharing import check_folders, check_pooling
@@ -248,7 +248,7 @@ async def _telegram(config: Config) -> list[Finding]:
                 mend=t("copy it again from @BotFather; it looks like 123456:ABC…"),
             )
         ]
-    except (Trouble, TimeoutError) as error:
+    except (ChannelError, TimeoutError) as error:
         return [
             Finding(
                 t("token"),
@@ -295,16 +295,16 @@ async def _bells(config: Config) -> list[Finding]:
     return found
 
 
-async def examine_bells(bells: Mapping[BellKind, Ringer]) -> list[Finding]:
+async def examine_bells(bells: Mapping[BellKind, Notifier]) -> list[Finding]:
     """Whether each of them would take a text."""
     found = []
     for kind, bell in bells.items():
         what, mend = (t(each) for each in BELLS[kind])
         try:
-            good, said = True, await bell.check()
-        except NotSetUp as error:
+            good, said = True, await bell.check_connection()
+        except NotConfigured as error:
             good, said = False, error.words
-        except Trouble:
+        except ChannelError:
             good, said = False, t("no answer")
             mend = t("check that it can be reached from here")
         except SQLAlchemyError as error:

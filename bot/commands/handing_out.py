@@ -10,7 +10,7 @@ from pathlib import Path
 
 import typer
 
-from bot.channel import Trouble
+from bot.channel import ChannelError
 from bot.commands.terminal import err, say, translator
 from bot.config import Config
 from bot.telegram.interface import TokenUnknownError
@@ -107,7 +107,7 @@ async def _bot_name(config: Config) -> str:
     try:
         with translate_errors():
             await greet(bot)
-    except (TokenUnknownError, Trouble, TimeoutError):
+    except (TokenUnknownError, ChannelError, TimeoutError):
         return ""
     else:
         return bot.username

@@ -17,7 +17,7 @@ from bot.config import Config
 from bot.database import Database
 from bot.files.store import Store, write_durably
 from bot.refusals import FolderIncomplete, FolderNotShared, PooledByTransaction
-from bot.timing.processes import Process, is_any_running
+from bot.timing.processes import ProcessLiveness, is_any_running
 from models.schema import list_required_files
 from models.shared.post import SharedFolder
 from models.voting.rules.motion import Form
@@ -45,7 +45,7 @@ def join_installation(config: Config, *, adopt: bool = False) -> Iterator[None]:
             for setting, folder in check_folders(session, config, adopt=adopt).items():
                 session.merge(SharedFolder(setting=setting, mark=_write_mark(folder)))
             # Before the commit: whoever waits for the table must find this process running.
-            Process(database.engine, uuid.uuid4().hex).hold()
+            ProcessLiveness(database.engine, uuid.uuid4().hex).hold_lock()
 
         database.do(join)
         yield

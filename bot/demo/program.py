@@ -37,7 +37,7 @@ from bot.serve import make_callbacks
 from bot.signals import run_unless_stopped
 from bot.telegram.channel import Telegram, make_bot
 from bot.telegram.service import greet, poll, set_commands
-from bot.turns.dispatch import READING
+from bot.turns.dispatch import MIN_READING_TIME
 from handlers.i18n import translator
 from models.people.actions.features import set_features
 from models.people.rules.features import Feature
@@ -145,13 +145,15 @@ async def _play(
         receiving = asyncio.create_task(poll(bot, make_callbacks(app), stop))
         world.next_deadline = lambda: database.do(lambda session: next_deadline(session, clock()))
         world.next_reminder = lambda: database.do(lambda session: next_reminder(session, clock()))
-        world.clock_moved.append(app.upkeep.clock_moved)
+        world.clock_moved.append(app.upkeep.force_daily_redraw)
         let_write(world, cast)
         await app.settle()  # this Monday's digest lies above the cards
         open_chats(world, cast)
         await open_pages(cast, app.accept, clock)
         await _until_answered(app, world, cast)
-        await asyncio.sleep(READING.total_seconds())  # pressed sooner, it would be a second tap
+        await asyncio.sleep(
+            MIN_READING_TIME.total_seconds()
+        )  # pressed sooner, it would be a second tap
         link_groups(world, cast)
         world.open_with(cast.first())
         people = ",".join(str(person) for person in cast.first())

@@ -20,7 +20,7 @@ from bot.bells.quota import Quota
 from bot.bells.service import listening as bells_listening
 from bot.bells.tokens import OaApp
 from bot.bells.zalo_bot import ZaloBot
-from bot.channel import Ringer
+from bot.channel import Notifier
 from bot.clock import Clock
 from bot.database import Database
 from bot.demo.cast import AT_CONFERENCE, BY_PAGE, Cast, Persona, actor
@@ -59,7 +59,7 @@ class Ways:
     """What the app needs to reach them."""
 
     page: Page
-    bells: Mapping[BellKind, Ringer]
+    bells: Mapping[BellKind, Notifier]
     address: str
     """The page of whom Zalo tells of news: the links in its messages lead there."""
     zalo: ZaloChats | None = None
@@ -81,7 +81,7 @@ async def other_ways(
     came[BellKind.ZALO_OA] = office.arrivals
     async with AsyncExitStack() as stack:
         port = await stack.enter_async_context(post.listening())
-        bells: dict[BellKind, Ringer] = {
+        bells: dict[BellKind, Notifier] = {
             BellKind.MAIL: Mail(MailServer("127.0.0.1", port, SENDER, security="none")),
             BellKind.ZALO_BOT: ZaloBot(TOKEN, "http://zalo", httpx.ASGITransport(platform.app)),
             BellKind.ZALO_OA: account,

@@ -15,7 +15,7 @@ from weakref import WeakValueDictionary
 from markupsafe import Markup
 from sqlmodel import Session, col, select
 
-from bot.channel import Lost, Photo, Refused, Shown
+from bot.channel import MessageNotFound, MessageRejected, Photo, StoredScreen
 from bot.clock import Clock
 from bot.database import Database
 from bot.files.store import write_durably
@@ -79,18 +79,20 @@ class Page:
         """Return an event that is set if this process finishes the update."""
         return self._expected.setdefault(update_id, asyncio.Event())
 
-    def finish(self, update_id: int) -> None:
+    def wake_requests(self, update_id: int) -> None:
         """Wake the requests that wait for this update."""
         if finished := self._expected.get(update_id):
             finished.set()
 
-    async def shelve(self, content: bytes) -> str:
+    async def store_download(self, content: bytes) -> str:
         """Keep a file for downloading, and return its key."""
         return await asyncio.to_thread(self.out.put, content, self._clock())
 
     # -- the channel --------------------------------------------------------------------------
 
-    async def send(self, chat: int, shown: Shown, *, silent: bool = False, letter: int = 0) -> int:
+    async def send(
+        self, chat: int, shown: StoredScreen, *, silent: bool = False, letter: int = 0
+    ) -> int:
         """A letter is kept for its reader; the card's row is all that is known of a card."""
         del silent  # nothing makes a sound here
         number = CARD
@@ -99,47 +101,47 @@ class Page:
             number = await self._database.run(work)
         return number
 
-    async def edit(self, chat: int, message: int, shown: Shown) -> None:
+    async def edit(self, chat: int, message: int, shown: StoredScreen) -> None:
         """The same; a letter reads anew."""
         if message != CARD:
             work = partial(_reword, chat=chat, message=message, shown=shown)
             if not await self._database.run(work):
-                raise Lost
+                raise MessageNotFound
 
-    async def disarm(self, chat: int, message: int) -> None:
+    async def remove_buttons(self, chat: int, message: int) -> None:
         """There is no old card."""
 
     async def pin(self, chat: int, message: int) -> None:
         """There are no groups."""
 
-    async def remove(self, chat: int, message: int) -> None:
+    async def delete_message(self, chat: int, message: int) -> None:
         """There is no typed message to delete."""
 
-    async def say(self, chat: int, words: Markup) -> None:
+    async def send_secret(self, chat: int, words: Markup) -> None:
         """Secrets reach a browser only in the reply to its request."""
 
-    async def answer(self, chat: int, press: str, words: str, *, loud: bool) -> None:
+    async def answer_callback(self, chat: int, press: str, words: str, *, loud: bool) -> None:
         """A press is answered in the reply to its request."""
 
-    async def announce(self, chat: int, kind: Literal["photo", "document"]) -> None:
+    async def show_upload_status(self, chat: int, kind: Literal["photo", "document"]) -> None:
         """The browser itself says that it waits."""
 
-    async def document(self, chat: int, name: str, content: bytes, caption: Markup) -> None:
+    async def send_document(self, chat: int, name: str, content: bytes, caption: Markup) -> None:
         """Refuse: files reach a browser only in the reply to its request."""
         del chat, name, content, caption
-        raise Refused
+        raise MessageRejected
 
-    async def photos(self, chat: int, photos: Sequence[Photo]) -> None:
+    async def send_photos(self, chat: int, photos: Sequence[Photo]) -> None:
         """Refuse: pictures reach a browser only in the reply to its request."""
         del chat, photos
-        raise Refused
+        raise MessageRejected
 
-    async def fetch(self, chat: int, file: str) -> bytes:
+    async def download_file(self, chat: int, file: str) -> bytes:
         """A file that came by the page."""
         del chat
         content = await asyncio.to_thread(self.came.get, file, self._clock())
         if content is None:
-            raise Refused
+            raise MessageRejected
         return content
 
     async def stop(self) -> None:
@@ -147,13 +149,13 @@ class Page:
         self.changes.stop()
 
 
-def _keep(session: Session, chat: int, letter: int, shown: Shown, now: datetime) -> int:
+def _keep(session: Session, chat: int, letter: int, shown: StoredScreen, now: datetime) -> int:
     insert_new(session, PageLetter, chat_id=chat, letter_id=letter, screen=dict(shown), made_at=now)
     add_changes(session, [chat_topic(chat)])
     return session.exec(select(PageLetter.id).where(PageLetter.letter_id == letter)).one() or 0
 
 
-def _reword(session: Session, chat: int, message: int, shown: Shown) -> bool:
+def _reword(session: Session, chat: int, message: int, shown: StoredScreen) -> bool:
     row = session.exec(
         select(PageLetter).where(PageLetter.id == message, col(PageLetter.chat_id) == chat)
     ).first()

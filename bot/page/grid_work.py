@@ -3,7 +3,7 @@
 from collections.abc import Collection
 from dataclasses import dataclass, field, replace
 
-from bot.sending.cards import card_for
+from bot.sending.cards import lock_or_create_card
 from bot.turns.drafts import Drafts
 from handlers.criteria.outline_grid import OutlineGrid
 from handlers.grid import Column, Edit, Grid, Row, Summary
@@ -47,7 +47,7 @@ def open_grid(turn: Turn, route: str, *, lock: bool = False) -> Grid:
         raise UnknownButton
     kind, subject_id = GRIDS[name], replace(turn, args=args).number(0)
     if kind.draft_route:
-        card = card_for(turn.session, turn.chat_id)
+        card = lock_or_create_card(turn.session, turn.chat_id)
         turn = Drafts(replace(turn, kept=card.kept), card, pack(kind.draft_route, subject_id)).turn
     return kind(turn, subject_id, lock=lock)
 
@@ -84,14 +84,19 @@ def attach_file(turn: Turn, route: str, key: str, upload: Upload) -> Snapshot:
 
 def _outdate_card(turn: Turn) -> None:
     """Have the person's last screen drawn anew when it is next opened; it may show old totals."""
-    card = card_for(turn.session, turn.chat_id)  # locked first, as in every turn
+    card = lock_or_create_card(turn.session, turn.chat_id)  # locked first, as in every turn
     if card.screen and "veiled" not in card.screen:
         card.screen = {**card.screen, "outdated": True}
 
 
 def _keep_draft(turn: Turn, grid: Grid) -> None:
-    card, key = card_for(turn.session, turn.chat_id), pack(grid.draft_route, grid.subject_id)
-    Drafts(replace(turn, kept={}), card, "").save(Screen(NO_WORDS, route=key, kept=grid.turn.kept))
+    card, key = (
+        lock_or_create_card(turn.session, turn.chat_id),
+        pack(grid.draft_route, grid.subject_id),
+    )
+    Drafts(replace(turn, kept={}), card, "").save_changes(
+        Screen(NO_WORDS, route=key, kept=grid.turn.kept)
+    )
     if identify_draft(card.route, card.kept) == key:
         card.kept = dict(grid.turn.kept)
     parked = card.parked or ()

@@ -47,7 +47,7 @@ class Reader:
         """Return the turn of the browser's person; `chat` is given if it is identified already."""
         who, device = chat or self.identify(session, request), self._visits.device(request)
         event = Event("tap", who, private=True, user_id=who, device=device)
-        return self._page.dispatcher.reading_turn(session, event, self._clock())
+        return self._page.dispatcher.make_read_only_turn(session, event, self._clock())
 
     async def run(self, request: Request, work: Callable[[Turn], T], chat: int = 0) -> T:
         """Run work in one transaction, past the inbox."""

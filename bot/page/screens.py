@@ -12,9 +12,9 @@ from bot.browser_key import BrowserKey
 from bot.page.chat import Replies, add_replies, list_letters
 from bot.page.reading import rolled_back
 from bot.page.view import View
-from bot.sending.stored import fingerprint, to_veiled, unveiled
+from bot.sending.stored import checksum_screen, decrypt_screen, serialize_and_encrypt
 from bot.turns.replies import list_replies
-from bot.turns.tabs import HOME, digest_kept, draw_route
+from bot.turns.tabs import HOME, draw_route, hash_unconfirmed_input
 from handlers.i18n import Translator
 from handlers.route import pack, url_of
 from handlers.turn import Turn
@@ -120,7 +120,7 @@ class Screens:
         shown = None
         if stored := self._read_card(seen.route):
             unchanged = self._count_changes(stored)[0] == seen.screen_changes
-            if unchanged and fingerprint(stored.stored) == seen.screen_sum:
+            if unchanged and checksum_screen(stored.stored) == seen.screen_sum:
                 shown = self._show(stored)  # only the chat has changed: the notice stays
         shown = shown or self._show(self._draw_or_home(seen.route))
         if shown.version.openings == seen.openings:
@@ -156,13 +156,13 @@ class Screens:
             return None
         if card.screen.get("per_device") and not card.screen.get("notice"):
             return None
-        state, here = digest_kept(card.kept), card.kept.get("device", device) == device
+        state, here = hash_unconfirmed_input(card.kept), card.kept.get("device", device) == device
         return Position(card.screen, card.route, card.topic, card.asks, card.takes, state, here)
 
     def _draw(self, route: str) -> Position:
         with rolled_back(self._turn.session):
             screen, state = draw_route(self._turn, self._card, route)
-        stored = to_veiled(screen, self._turn.keys)
+        stored = serialize_and_encrypt(screen, self._turn.keys)
         return Position(stored, screen.route, screen.topic, screen.asks, screen.takes, state)
 
     def _draw_or_home(self, route: str) -> Position:
@@ -189,7 +189,7 @@ class Screens:
         changes = self._count_changes(position)
         seat = turn.person.seat if turn.person else None
         view = View(
-            unveiled(stored, turn.keys) if position.chosen_here else stored,
+            decrypt_screen(stored, turn.keys) if position.chosen_here else stored,
             position.route,
             {
                 "form": secrets.token_hex(12),
@@ -209,7 +209,7 @@ class Screens:
         replies = replies or list_replies(turn.session, turn.chat_id, turn.device)
         view = add_replies(turn, view, replies, self._key)
         chat = [each.screen["text"] for each in view.letters] + [each.url for each in view.files]
-        sums = fingerprint(stored), zlib.crc32("".join([*chat, position.state]).encode())
+        sums = checksum_screen(stored), zlib.crc32("".join([*chat, position.state]).encode())
         version = Version._make([*changes, *sums, position.route])
         topics = set[str]().union(*self._group_topics(position))
         return Shown(replace(view, version=str(version)), turn.t, version, stored, topics)

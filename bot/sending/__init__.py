@@ -1,1 +1,1 @@
-"""Everything that leaves: cards, letters, files, whichever way it takes."""
+"""Outgoing work: cards (each chat's current screen), letters (the outbox), notifications, files."""

@@ -1,4 +1,4 @@
-"""Gather small facts that arrive close together and commit them in one transaction."""
+"""Collects results that arrive close together, and writes them in one transaction."""
 
 import asyncio
 from collections.abc import Awaitable, Callable
@@ -9,13 +9,13 @@ from bot.logs import log_trouble
 T = TypeVar("T")
 
 GATHER_SECONDS = 0.01
-"""How long facts are gathered before they are written together."""
+"""How long items are collected before they are written."""
 
 
-class Batch(Generic[T]):
-    """Hands what was put in to `write`, everything waiting at once, one write at a time.
+class BatchWriter(Generic[T]):
+    """Passes all queued items to `write`, one call at a time.
 
-    A write that fails is tried again with everything: `write` must bear repetition.
+    A failed call is retried with the same items, so `write` must be idempotent.
     """
 
     def __init__(
@@ -26,31 +26,31 @@ class Batch(Generic[T]):
         self._waiting: list[T] = []
         self._task: asyncio.Task[None] | None = None
 
-    def put(self, fact: T) -> None:
-        """Remember a fact; it is written soon."""
-        self._waiting.append(fact)
+    def add(self, item: T) -> None:
+        """Queue an item to be written soon."""
+        self._waiting.append(item)
         if self._task is None:
-            self._task = asyncio.create_task(self._run())
+            self._task = asyncio.create_task(self._write_queued())
 
     async def flush(self) -> None:
-        """Wait until everything put in so far is written."""
+        """Wait until all items added so far are written."""
         while self._task is not None:
             await asyncio.shield(self._task)
 
-    async def _run(self) -> None:
+    async def _write_queued(self) -> None:
         try:
             while self._waiting:
                 await asyncio.sleep(self._gather)
-                facts, self._waiting = self._waiting, []
-                await self._try(facts)
+                items, self._waiting = self._waiting, []
+                await self._write_with_retries(items)
         finally:
             self._task = None
 
-    async def _try(self, facts: list[T]) -> None:
+    async def _write_with_retries(self, items: list[T]) -> None:
         pause = 0.1
         while True:
             try:
-                await self._write(facts)
+                await self._write(items)
             except Exception as error:  # noqa: BLE001 - whatever it is, the facts are kept
                 log_trouble("batch", error)
                 await asyncio.sleep(pause)

@@ -1,64 +1,74 @@
-"""Brings cards up to date in their chats: sends or edits until what is wanted is shown."""
+"""Sends or edits each chat's card until the chat shows its newest version."""
 
 import asyncio
 from collections.abc import Awaitable, Callable
 from dataclasses import dataclass
 from datetime import timedelta
 
-from bot.channel import Away, Barred, Channel, Gone, Lost, Moved, Refused, Trouble, Wait
+from bot.channel import (
+    Channel,
+    ChannelError,
+    ChannelUnavailable,
+    ChatMoved,
+    ChatUnreachable,
+    MessageNotFound,
+    MessageRejected,
+    PermissionDenied,
+    RateLimited,
+)
 from bot.clock import Clock
 from bot.logs import log_trouble
-from bot.sending.batch import Batch
-from bot.sending.cards import HOLD, Showing, Shown
+from bot.sending.batch import BatchWriter
+from bot.sending.cards import HOLD, CardDelivery, CardResult
 from models.people.queries.reach import Bar
 from models.people.tables import channel_of
 
 FIRST_PAUSE = timedelta(seconds=1)
 LONGEST_PAUSE = timedelta(seconds=60)
-BARRED_PAUSE = timedelta(hours=1)
-"""Until a group where we may not write is tried again: nobody tells us when all may once more."""
-LATELY = HOLD.total_seconds() / 2
-"""Seconds; so long nobody else can have shown anything that the database does not know of."""
+NO_PERMISSION_PAUSE = timedelta(hours=1)
+"""Telegram does not report that a group allows writing again, so it is retried this often."""
+RECENT_SECONDS = HOLD.total_seconds() / 2
+"""Within this time no other process can have shown a version that the database does not know."""
 GIVE_UP_AFTER = 3
-"""Tries at a screen that a channel finds ill-formed: a bug of ours, not to be repeated for ever."""
+"""Attempts at a screen that the channel rejects as malformed."""
 
 
 @dataclass(slots=True)
 class _Message:
-    """What this process knows of a chat's card before the database does."""
+    """The message that holds a chat's card, and the version with which it was sent."""
 
     message_id: int | None
     made: int
 
 
 @dataclass(frozen=True, slots=True)
-class _Lately:
-    """What this process has shown in a chat, as which version, and when."""
+class _RecentDelivery:
+    """The content hash and version that this process last showed in a chat, and when."""
 
-    reads: int
+    content_hash: int
     version: int
     at: float
 
 
-def _reads(showing: Showing) -> int | None:
-    """What a message in Telegram says and offers, as one number; none for what is told to nobody.
+def _hash_content(delivery: CardDelivery) -> int | None:
+    """Hash a Telegram card's text and buttons; None if the card must always be sent.
 
-    A page is told of everything: it waits for its answer.
+    A page waits for every answer, and an encrypted screen cannot be compared.
     """
-    stored = showing.stored
-    if channel_of(showing.chat_id) != "telegram" or "veiled" in stored:
+    stored = delivery.stored
+    if channel_of(delivery.chat_id) != "telegram" or "veiled" in stored:
         return None
     return hash((stored["text"], repr(stored["rows"])))
 
 
 class CardSender:
-    """One showing at a time per chat; a newer drawing replaces one that waits."""
+    """Delivers one card at a time to each chat; a newer version replaces one that is queued."""
 
     def __init__(
         self,
         channel: Channel,
         clock: Clock,
-        results: Batch[Shown],
+        results: BatchWriter[CardResult],
         on_gone: Callable[[int], Awaitable[None]],
         on_migrated: Callable[[int, int], Awaitable[None]],
         on_bar: Callable[[int, Bar], Awaitable[None]],
@@ -69,172 +79,176 @@ class CardSender:
         self._on_gone = on_gone
         self._on_migrated = on_migrated
         self._on_bar = on_bar
-        self._waiting: dict[int, Showing] = {}
+        self._waiting: dict[int, CardDelivery] = {}
         self._known: dict[int, _Message] = {}
-        self._lately: dict[int, _Lately] = {}
+        self._recent: dict[int, _RecentDelivery] = {}
         self._busy: dict[int, asyncio.Task[None]] = {}
         self._failures: dict[int, int] = {}
         self._courtesies: set[asyncio.Task[None]] = set()
 
-    def bring(self, showing: Showing) -> asyncio.Task[None]:
-        """Show this, or what is newer by then; the task ends when the chat is up to date."""
-        waiting = self._waiting.get(showing.chat_id)
-        if waiting is None or waiting.wanted < showing.wanted:
-            self._waiting[showing.chat_id] = showing
-        task = self._busy.get(showing.chat_id)
+    def deliver(self, delivery: CardDelivery) -> asyncio.Task[None]:
+        """Queue a card; the returned task ends when the chat shows it or a newer version."""
+        waiting = self._waiting.get(delivery.chat_id)
+        if waiting is None or waiting.wanted < delivery.wanted:
+            self._waiting[delivery.chat_id] = delivery
+        task = self._busy.get(delivery.chat_id)
         if task is None:
-            task = asyncio.create_task(self._serve(showing.chat_id))
-            self._busy[showing.chat_id] = task
+            task = asyncio.create_task(self._deliver_queued(delivery.chat_id))
+            self._busy[delivery.chat_id] = task
         return task
 
-    async def settle(self) -> None:
-        """Wait until nothing is being shown or tidied up."""
+    async def wait_until_idle(self) -> None:
+        """Wait until no card is being delivered."""
         while self._busy or self._courtesies:
             tasks = [*self._busy.values(), *self._courtesies]
             await asyncio.gather(*tasks, return_exceptions=True)
 
-    async def _serve(self, chat_id: int) -> None:
+    async def _deliver_queued(self, chat_id: int) -> None:
         try:
-            while showing := self._waiting.pop(chat_id, None):
-                self._results.put(self._stands(showing) or await self._attempt(showing))
+            while delivery := self._waiting.pop(chat_id, None):
+                self._results.add(
+                    self._skip_if_unchanged(delivery) or await self._try_delivery(delivery)
+                )
         except Exception as error:  # noqa: BLE001 - the sweep brings the card again
             log_trouble("cards", error)
         finally:
             del self._busy[chat_id]
 
-    def _stands(self, showing: Showing) -> Shown | None:
-        """What was shown a moment ago reads so already: who presses twice asks for it twice."""
-        last, known = self._lately.get(showing.chat_id), self._current(showing)
+    def _skip_if_unchanged(self, delivery: CardDelivery) -> CardResult | None:
+        """Report success without sending if the same content was just shown, as on a double tap."""
+        last, known = self._recent.get(delivery.chat_id), self._get_current_message(delivery)
         if (
             last is None
-            or last.reads != _reads(showing)
-            or last.version < showing.shown
-            or asyncio.get_running_loop().time() - last.at > LATELY
+            or last.content_hash != _hash_content(delivery)
+            or last.version < delivery.shown
+            or asyncio.get_running_loop().time() - last.at > RECENT_SECONDS
             or known.message_id is None
-            or known.made < showing.fresh_from
+            or known.made < delivery.fresh_from
         ):
             return None
-        return Shown(showing.chat_id, showing.wanted, known.message_id, known.made)
+        return CardResult(delivery.chat_id, delivery.wanted, known.message_id, known.made)
 
-    async def _attempt(self, showing: Showing) -> Shown:
-        """Show it once; every way in which that can end is a `Shown`."""
-        self._lately.pop(showing.chat_id, None)
+    async def _try_delivery(self, delivery: CardDelivery) -> CardResult:
+        """Deliver once, and turn each expected failure into a result."""
+        self._recent.pop(delivery.chat_id, None)
         try:
-            message = await self._show(showing)
-        except Wait as error:
-            return self._later(showing, timedelta(seconds=error.seconds))
-        except (Moved, Gone) as error:
-            if isinstance(error, Moved):
-                await self._on_migrated(showing.chat_id, error.chat)
+            message = await self._edit_or_send(delivery)
+        except RateLimited as error:
+            return self._retry_after(delivery, timedelta(seconds=error.seconds))
+        except (ChatMoved, ChatUnreachable) as error:
+            if isinstance(error, ChatMoved):
+                await self._on_migrated(delivery.chat_id, error.chat)
             else:
-                await self._on_gone(showing.chat_id)
-            return self._end(showing)
-        except Barred:
-            await self._on_bar(showing.chat_id, "write")
-            return self._later(showing, BARRED_PAUSE)
-        except (Lost, Refused) as error:
-            return self._refused(showing, error)
-        except Away:
-            return self._later(showing, self._pause(showing.chat_id))
-        self._failures.pop(showing.chat_id, None)
-        if (reads := _reads(showing)) is not None:
+                await self._on_gone(delivery.chat_id)
+            return self._give_up(delivery)
+        except PermissionDenied:
+            await self._on_bar(delivery.chat_id, "write")
+            return self._retry_after(delivery, NO_PERMISSION_PAUSE)
+        except (MessageNotFound, MessageRejected) as error:
+            return self._handle_rejection(delivery, error)
+        except ChannelUnavailable:
+            return self._retry_after(delivery, self._increase_backoff(delivery.chat_id))
+        self._failures.pop(delivery.chat_id, None)
+        if (reads := _hash_content(delivery)) is not None:
             at = asyncio.get_running_loop().time()
-            self._lately[showing.chat_id] = _Lately(reads, showing.wanted, at)
-        return Shown(showing.chat_id, showing.wanted, message.message_id, message.made)
+            self._recent[delivery.chat_id] = _RecentDelivery(reads, delivery.wanted, at)
+        return CardResult(delivery.chat_id, delivery.wanted, message.message_id, message.made)
 
-    async def _show(self, showing: Showing) -> _Message:
-        known = self._current(showing)
-        if known.message_id is not None and known.made >= showing.fresh_from:
+    async def _edit_or_send(self, delivery: CardDelivery) -> _Message:
+        known = self._get_current_message(delivery)
+        if known.message_id is not None and known.made >= delivery.fresh_from:
             try:
-                await self._channel.edit(showing.chat_id, known.message_id, showing.stored)
-            except Lost:
+                await self._channel.edit(delivery.chat_id, known.message_id, delivery.stored)
+            except MessageNotFound:
                 pass  # a new one takes its place
             else:
                 return known
-        return await self._send(showing, known)
+        return await self._send_new_message(delivery, known)
 
-    async def _send(self, showing: Showing, old: _Message) -> _Message:
-        covers = showing.stored.get("covers")
+    async def _send_new_message(self, delivery: CardDelivery, old: _Message) -> _Message:
+        covers = delivery.stored.get("covers")
         if covers and old.message_id is not None:
-            await self._cover(showing.chat_id, old.message_id, covers)
-        message_id = await self._channel.send(showing.chat_id, showing.stored)
-        fresh = _Message(message_id, showing.wanted)
-        self._known[showing.chat_id] = fresh
+            await self._hide_uncast_choice(delivery.chat_id, old.message_id, covers)
+        message_id = await self._channel.send(delivery.chat_id, delivery.stored)
+        fresh = _Message(message_id, delivery.wanted)
+        self._known[delivery.chat_id] = fresh
         if old.message_id is not None and not covers:
-            await self._put_away(showing.chat_id, old.message_id)
-        if showing.pin:
-            await self._pin(showing.chat_id, message_id)
+            await self._retire_old_message(delivery.chat_id, old.message_id)
+        if delivery.pin:
+            await self._pin_message(delivery.chat_id, message_id)
         return fresh
 
-    async def _put_away(self, chat_id: int, message_id: int) -> None:
-        """A group has one status card; a person may want to read what stood on theirs."""
+    async def _retire_old_message(self, chat_id: int, message_id: int) -> None:
+        """Delete a group's old card. A person's stays readable, without its buttons."""
         if chat_id < 0:
             try:
-                await self._channel.remove(chat_id, message_id)
-            except Trouble:
+                await self._channel.delete_message(chat_id, message_id)
+            except ChannelError:
                 pass  # too old to be deleted
             else:
                 return
-        await self._quietly(self._channel.disarm(chat_id, message_id))
+        await self._ignore_failure(self._channel.remove_buttons(chat_id, message_id))
 
-    async def _pin(self, chat_id: int, message_id: int) -> None:
-        """And say whether we may, as somebody has to appoint us."""
+    async def _pin_message(self, chat_id: int, message_id: int) -> None:
+        """Pin a group's card, and record whether the bot has the right to."""
         try:
             await self._channel.pin(chat_id, message_id)
-        except Barred:
+        except PermissionDenied:
             await self._on_bar(chat_id, "pin")
-        except Trouble as error:
+        except ChannelError as error:
             log_trouble("courtesy", error)
         else:
             await self._on_bar(chat_id, "")
 
-    async def _cover(self, chat_id: int, message_id: int, text: str) -> None:
-        """First of all: a choice that is not cast yet does not stay in the chat."""
+    async def _hide_uncast_choice(self, chat_id: int, message_id: int, text: str) -> None:
+        """Overwrite the old message, so that an uncast ballot choice does not stay in the chat."""
         try:
             await self._channel.edit(chat_id, message_id, {"text": text, "rows": []})
-        except Lost:
+        except MessageNotFound:
             return
-        except Refused as error:
+        except MessageRejected as error:
             log_trouble("cover", error)
 
-    def _current(self, showing: Showing) -> _Message:
-        """The newer of what the database said and what this process has sent since."""
-        known = self._known.get(showing.chat_id)
-        if known is None or known.made < showing.made:
-            return _Message(showing.message_id, showing.made)
+    def _get_current_message(self, delivery: CardDelivery) -> _Message:
+        """Return the newer of the database's message and the one that this process has sent."""
+        known = self._known.get(delivery.chat_id)
+        if known is None or known.made < delivery.made:
+            return _Message(delivery.message_id, delivery.made)
         return known
 
-    def _refused(self, showing: Showing, error: Trouble) -> Shown:
-        failures = self._failures.get(showing.chat_id, 0) + 1
-        self._failures[showing.chat_id] = failures
+    def _handle_rejection(self, delivery: CardDelivery, error: ChannelError) -> CardResult:
+        failures = self._failures.get(delivery.chat_id, 0) + 1
+        self._failures[delivery.chat_id] = failures
         log_trouble("card", error)
         if failures >= GIVE_UP_AFTER:
-            self._failures.pop(showing.chat_id, None)
-            known = self._current(showing)
-            return Shown(showing.chat_id, showing.wanted, known.message_id, known.made)
-        return self._later(showing, FIRST_PAUSE)
+            self._failures.pop(delivery.chat_id, None)
+            known = self._get_current_message(delivery)
+            return CardResult(delivery.chat_id, delivery.wanted, known.message_id, known.made)
+        return self._retry_after(delivery, FIRST_PAUSE)
 
-    def _later(self, showing: Showing, pause: timedelta) -> Shown:
-        known = self._current(showing)
-        return Shown(showing.chat_id, 0, known.message_id, known.made, later=self._clock() + pause)
+    def _retry_after(self, delivery: CardDelivery, pause: timedelta) -> CardResult:
+        known = self._get_current_message(delivery)
+        return CardResult(
+            delivery.chat_id, 0, known.message_id, known.made, later=self._clock() + pause
+        )
 
-    def _end(self, showing: Showing) -> Shown:
-        return Shown(showing.chat_id, 0, showing.message_id, showing.made, dead=True)
+    def _give_up(self, delivery: CardDelivery) -> CardResult:
+        return CardResult(delivery.chat_id, 0, delivery.message_id, delivery.made, dead=True)
 
-    def _pause(self, chat_id: int) -> timedelta:
+    def _increase_backoff(self, chat_id: int) -> timedelta:
         failures = self._failures.get(chat_id, 0) + 1
         self._failures[chat_id] = failures
         return min(FIRST_PAUSE * (1 << min(failures - 1, 6)), LONGEST_PAUSE)
 
-    def forget(self, chat_id: int) -> None:
-        """The chat is gone or has another id."""
+    def forget_chat(self, chat_id: int) -> None:
+        """Drop what is cached about a chat that is unreachable or has a new id."""
         self._known.pop(chat_id, None)
-        self._lately.pop(chat_id, None)
+        self._recent.pop(chat_id, None)
 
     @staticmethod
-    async def _quietly(call: Awaitable[object]) -> None:
-        """A courtesy: if it fails, nothing is lost."""
+    async def _ignore_failure(call: Awaitable[object]) -> None:
+        """Make a cosmetic call, and only log its failure."""
         try:
             await call
-        except Trouble as error:
+        except ChannelError as error:
             log_trouble("courtesy", error)

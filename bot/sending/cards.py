@@ -1,4 +1,4 @@
-"""Cards in the database: found, drawn, claimed for showing, marked as shown."""
+"""Cards in the database. A card is a chat's current screen, with a wanted and a shown version."""
 
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
@@ -8,7 +8,7 @@ from typing import Any
 from sqlalchemy import bindparam, delete, update
 from sqlmodel import Session, col, select
 
-from bot.sending.stored import to_veiled
+from bot.sending.stored import serialize_and_encrypt
 from handlers.screen import Screen
 from handlers.tables import ACTS
 from models.people.tables import PAGE_NUMBERS, Account
@@ -21,14 +21,14 @@ from models.voting.keys import Keys
 CARD = 0
 """The message id of a page's card; its letters have ids of their own."""
 HOLD = timedelta(seconds=20)
-"""How long a process may take to show a card before another one may."""
+"""How long a process may take to deliver a card before another one may claim it."""
 GROUP_PAUSE = timedelta(seconds=3)
 """Twenty edits a minute are allowed in a group."""
 
 
 @dataclass(frozen=True, slots=True)
-class Showing:
-    """A drawn card that is to be shown: what, as which version, in place of which message."""
+class CardDelivery:
+    """A claimed card that is ready to send: its content, version and current message."""
 
     chat_id: int
     stored: dict[str, Any] = field(repr=False)
@@ -42,8 +42,8 @@ class Showing:
 
 
 @dataclass(frozen=True, slots=True)
-class Shown:
-    """What came of it; `later` says when to try again, `dead` that it is no use."""
+class CardResult:
+    """The outcome of a delivery. `later` is when to retry; `dead` means an unreachable chat."""
 
     chat_id: int
     version: int
@@ -53,8 +53,8 @@ class Shown:
     dead: bool = False
 
 
-def card_for(session: Session, chat_id: int) -> Card:
-    """The chat's card, locked; a new one if the chat has none yet."""
+def lock_or_create_card(session: Session, chat_id: int) -> Card:
+    """Return the chat's card, locked; create it if there is none."""
     card = session.get(Card, chat_id, with_for_update=True)
     if card is None:
         card = Card(chat_id=chat_id)
@@ -62,7 +62,7 @@ def card_for(session: Session, chat_id: int) -> Card:
     return card
 
 
-def draw(
+def draw_card(
     card: Card,
     screen: Screen,
     now: datetime,
@@ -71,18 +71,21 @@ def draw(
     *,
     below: bool,
     only_if_changed: bool = False,
-) -> Showing | None:
-    """Put a screen on the card; what to show, unless another process is at it already."""
-    stored = to_veiled(screen, keys)
-    if came := _came_up(card, screen):
+) -> CardDelivery | None:
+    """Store a screen as the card's next version, and claim the card for delivery.
+
+    Returns None if the chat already shows it, another process is delivering, or it must wait.
+    """
+    stored = serialize_and_encrypt(screen, keys)
+    if came := _find_new_actions(card, screen):
         stored["unread"] = came
     if only_if_changed and stored == card.screen:
         return None
     card.drawn_at, card.holds_until = now, None
     if screen.unasked or screen.route != card.route:
         card.unasked_at = now
-    stands = not below and card.shown == card.wanted and _reads_so(card, stored)
-    if covers := _covers(card):
+    stands = not below and card.shown == card.wanted and _is_already_shown(card, stored)
+    if covers := _find_cover_text(card):
         stored["covers"] = covers
     card.route, card.topic = screen.route, screen.topic
     card.asks, card.takes = screen.asks, screen.takes
@@ -92,19 +95,19 @@ def draw(
     card.wanted += 1
     if below:
         card.fresh_from, card.buried = card.wanted, False
-    return claim(card, now, holder)
+    return claim_card(card, now, holder)
 
 
-def hand_to_browser(card: Card) -> None:
-    """Count a page's card as shown: the request that waits for the turn takes it along."""
+def mark_shown_in_browser(card: Card) -> None:
+    """Mark a page's card as shown, since the waiting request returns it."""
     card.shown = card.made = card.wanted
     card.message_id, card.held_by, card.held_until = CARD, None, None
 
 
-def _reads_so(card: Card, stored: Mapping[str, Any]) -> bool:
-    """Whether the card's message in Telegram reads so already. Of what is veiled nobody can tell.
+def _is_already_shown(card: Card, stored: Mapping[str, Any]) -> bool:
+    """Say whether the card's Telegram message already has this text and these buttons.
 
-    A page is told of everything: it waits for its answer.
+    Never true of a page, which waits for every answer, or of an encrypted screen.
     """
     veiled = "veiled" in card.screen or "veiled" in stored
     if veiled or card.chat_id >= PAGE_NUMBERS or card.message_id is None:
@@ -113,12 +116,12 @@ def _reads_so(card: Card, stored: Mapping[str, Any]) -> bool:
 
 
 UNASKED, OPENED = 1.0, 0.5
-"""Shares of the time for reading: a question that nobody asked for takes all of it. Who has opened
-a screen expects what is there; only a second tap of the same finger is as quick as this."""
+"""Shares of the minimum reading time: all of it for a screen that came by itself, and half for one
+that the person opened, where only a double tap is that quick."""
 
 
-def _came_up(card: Card, screen: Screen) -> dict[str, float]:
-    """What can be done on this screen and could not on the one before, and how long to read it."""
+def _find_new_actions(card: Card, screen: Screen) -> dict[str, float]:
+    """Map the actions that the previous screen lacked to their share of the reading time."""
     if screen.route == card.route and not screen.unasked:
         return dict(card.screen.get("unread", {}))
     shown = screen.secretly[1] if screen.secretly else screen
@@ -136,25 +139,27 @@ def _came_up(card: Card, screen: Screen) -> dict[str, float]:
     return dict.fromkeys(sorted((acts & ACTS.keys()) - before), OPENED)
 
 
-def _covers(card: Card) -> str:
-    """What is to stand on the message that the next one replaces, if it shows an uncast choice."""
+def _find_cover_text(card: Card) -> str:
+    """Return the text that must overwrite the old message if it shows an uncast choice."""
     if "veiled" in card.screen:
         return str(card.screen["text"])
     return str(card.screen.get("covers", "")) if card.shown < card.wanted else ""
 
 
-def lift(session: Session, chat_id: int, now: datetime, holder: str) -> Showing | None:
-    """Show the card as it is, as a new message below what has been sent meanwhile."""
+def move_card_to_bottom(
+    session: Session, chat_id: int, now: datetime, holder: str
+) -> CardDelivery | None:
+    """Have the unchanged card sent as a new message, below what was sent since."""
     card = session.get(Card, chat_id, with_for_update=True)
     if card is None or card.dead:
         return None
     card.wanted += 1
     card.fresh_from, card.buried = card.wanted, False
-    return claim(card, now, holder)
+    return claim_card(card, now, holder)
 
 
-def claim(card: Card, now: datetime, holder: str) -> Showing | None:
-    """Take the card for showing by this process; none if another one has it."""
+def claim_card(card: Card, now: datetime, holder: str) -> CardDelivery | None:
+    """Hold the card for delivery by this process; None if another holds it or it must wait."""
     until = card.held_until
     # A hold longer than any that we give was made before the clock stepped back.
     if card.held_by not in (None, holder) and until and now < until <= now + HOLD:
@@ -162,7 +167,7 @@ def claim(card: Card, now: datetime, holder: str) -> Showing | None:
     if card.not_before and card.not_before > now:
         return None
     card.held_by, card.held_until = holder, now + HOLD
-    return Showing(
+    return CardDelivery(
         card.chat_id,
         card.screen,
         card.wanted,
@@ -174,8 +179,10 @@ def claim(card: Card, now: datetime, holder: str) -> Showing | None:
     )
 
 
-def behind(session: Session, now: datetime, holder: str, most: int = 200) -> list[Showing]:
-    """Cards that show less than they should and that nobody is showing: after a crash, a 429."""
+def claim_undelivered_cards(
+    session: Session, now: datetime, holder: str, most: int = 200
+) -> list[CardDelivery]:
+    """Claim outdated cards that no process is delivering, as after a crash or a rate limit."""
     rows = session.exec(
         select(Card)
         .where(
@@ -190,25 +197,25 @@ def behind(session: Session, now: datetime, holder: str, most: int = 200) -> lis
         .limit(most)
         .with_for_update(skip_locked=True)
     ).all()
-    found = [claim(card, now, holder) for card in rows]
-    return [showing for showing in found if showing]
+    found = [claim_card(card, now, holder) for card in rows]
+    return [delivery for delivery in found if delivery]
 
 
-def mark_shown(
-    session: Session, results: Iterable[Shown], now: datetime, holder: str
-) -> list[Showing]:
-    """Record what was shown; returns what cards want more already, claimed for showing."""
+def record_card_results(
+    session: Session, results: Iterable[CardResult], now: datetime, holder: str
+) -> list[CardDelivery]:
+    """Record deliveries; claim and return the cards that have a newer version by now."""
     more = []
     for result in sorted(results, key=lambda each: each.chat_id):
-        if _is_all(session, result, holder):
+        if _mark_fully_shown(session, result, holder):
             continue
         card = session.get(Card, result.chat_id, with_for_update=True)
         if card is None:
             continue
-        _record(card, result, holder)
+        _apply_result(card, result, holder)
         if card.shown < card.wanted and not result.later and not result.dead:
-            more.append(claim(card, now, holder))
-    return [showing for showing in more if showing]
+            more.append(claim_card(card, now, holder))
+    return [delivery for delivery in more if delivery]
 
 
 _ALL_SHOWN = (
@@ -230,8 +237,8 @@ _ALL_SHOWN = (
 )
 
 
-def _is_all(session: Session, result: Shown, holder: str) -> bool:
-    """Whether the card wants no more than that: then its screen need not be read again."""
+def _mark_fully_shown(session: Session, result: CardResult, holder: str) -> bool:
+    """Record a delivery without loading the card; False unless it was the newest version."""
     if result.dead or result.later is not None:
         return False
     values = {"message": result.message_id, "made_for": result.made, "holder": holder}
@@ -240,8 +247,8 @@ def _is_all(session: Session, result: Shown, holder: str) -> bool:
     )
 
 
-def _record(card: Card, result: Shown, holder: str) -> None:
-    """An old result takes nothing back that a newer one, here or elsewhere, has brought."""
+def _apply_result(card: Card, result: CardResult, holder: str) -> None:
+    """Update the card, without letting an old result overwrite a newer one."""
     if card.held_by == holder and result.version >= card.wanted:
         card.held_by = card.held_until = None
     if result.dead:
@@ -256,23 +263,23 @@ def _record(card: Card, result: Shown, holder: str) -> None:
             card.message_id, card.made = result.message_id, result.made
 
 
-def bury(session: Session, chat_ids: Iterable[int]) -> None:
-    """Something now stands below these chats' cards."""
+def mark_cards_buried(session: Session, chat_ids: Iterable[int]) -> None:
+    """Note that newer messages stand below these chats' cards."""
     session.execute(update(Card).where(col(Card.chat_id).in_(list(chat_ids))).values(buried=True))
 
 
 @dataclass(frozen=True, slots=True)
-class Stale:
-    """Marks that wait (ids by topic), the chats to be drawn again, and those that must wait."""
+class StaleCards:
+    """Pending invalidations (`Mark` ids by topic), and the chats whose cards they outdate."""
 
     marks: dict[str, list[int]]
     chats: list[int]
     postponed: frozenset[str]
-    """Topics with a group that was drawn too lately."""
+    """Topics that must wait, because one of their groups was redrawn too recently."""
 
 
-def stale(session: Session, now: datetime, most: int = 1000) -> Stale | None:
-    """What the waiting marks make stale; none if there are no marks."""
+def find_stale_cards(session: Session, now: datetime, most: int = 1000) -> StaleCards | None:
+    """Find the cards that pending invalidations outdate; None if there is no invalidation."""
     rows = session.exec(select(Mark).order_by(col(Mark.id)).limit(most)).all()
     if not rows:
         return None
@@ -287,7 +294,11 @@ def stale(session: Session, now: datetime, most: int = 1000) -> Stale | None:
         )
     ).all()
     chats, postponed = [], set()
-    others = [*_homes(session, marks), *_own(session, marks), *_list_chairs(session, marks)]
+    others = [
+        *_list_home_cards(session, marks),
+        *_list_person_cards(session, marks),
+        *_list_chair_cards(session, marks),
+    ]
     for chat_id, topic, drawn_at in [*cards, *others]:
         if by[topic] == {chat_id}:
             continue  # it was changed only here, and the turn drew it
@@ -295,11 +306,13 @@ def stale(session: Session, now: datetime, most: int = 1000) -> Stale | None:
             postponed.add(topic)
         else:
             chats.append(chat_id)
-    return Stale(marks, chats, frozenset(postponed))
+    return StaleCards(marks, chats, frozenset(postponed))
 
 
-def _list_chairs(session: Session, topics: Iterable[str]) -> list[tuple[int, str, datetime | None]]:
-    """List the chair's screens of these clusters: they follow all that home and the group do."""
+def _list_chair_cards(
+    session: Session, topics: Iterable[str]
+) -> list[tuple[int, str, datetime | None]]:
+    """List the chairs' screens, which follow every change to their cluster or its group."""
     followed = {
         topic: f"chair:{topic.partition(':')[2]}"
         for topic in topics
@@ -320,8 +333,10 @@ def _list_chairs(session: Session, topics: Iterable[str]) -> list[tuple[int, str
     ]
 
 
-def _own(session: Session, topics: Iterable[str]) -> list[tuple[int, str, datetime | None]]:
-    """The cards of people of whom something changed, whatever they show: one for each account."""
+def _list_person_cards(
+    session: Session, topics: Iterable[str]
+) -> list[tuple[int, str, datetime | None]]:
+    """List the cards of all accounts of the invalidated people, whatever they show."""
     people = [int(each.partition(":")[2]) for each in topics if each.startswith("person:")]
     if not people:
         return []
@@ -333,8 +348,10 @@ def _own(session: Session, topics: Iterable[str]) -> list[tuple[int, str, dateti
     return [(chat, f"person:{person}", drawn) for chat, person, drawn in cards]
 
 
-def _homes(session: Session, topics: Iterable[str]) -> list[tuple[int, str, datetime | None]]:
-    """The home cards that tell how far these sheets are: they are about their whole cluster."""
+def _list_home_cards(
+    session: Session, topics: Iterable[str]
+) -> list[tuple[int, str, datetime | None]]:
+    """List the home screens that show the progress of the invalidated sheets."""
     sheets = [int(each.partition(":")[2]) for each in topics if each.startswith("sheet:")]
     chats = chats_of_sheets(session, sheets) if sheets else {}
     if not chats:
@@ -349,8 +366,8 @@ def _homes(session: Session, topics: Iterable[str]) -> list[tuple[int, str, date
     return [(chat, f"sheet:{chats[chat]}", drawn) for chat, drawn in cards]
 
 
-def worked_off(session: Session, found: Stale) -> int:
-    """Delete the marks whose cards are drawn; how many."""
+def delete_invalidations(session: Session, found: StaleCards) -> int:
+    """Delete the invalidations whose cards were redrawn, and return their number."""
     ids = [
         each
         for topic, of_topic in found.marks.items()

@@ -1,4 +1,4 @@
-"""Makes and sends the files that a screen promises, after its turn has been committed."""
+"""Renders and sends a screen's files after its turn has been committed."""
 
 import asyncio
 from collections.abc import Awaitable, Callable, Iterable, Iterator
@@ -8,7 +8,7 @@ from weakref import WeakValueDictionary
 
 from markupsafe import Markup
 
-from bot.channel import LARGEST_SENT, Channel, Gone, Moved, Trouble, Wait
+from bot.channel import LARGEST_SENT, Channel, ChannelError, ChatMoved, ChatUnreachable, RateLimited
 from bot.files.store import Store
 from bot.logs import log_trouble, new_reference
 from handlers import words
@@ -21,15 +21,15 @@ from models.shared.refusals import Refusal
 Notice = Callable[[Translator], Markup]
 
 AT_ONCE = 2
-"""Sendings whose files are being made or sent: what they hold, they hold in memory."""
+"""Chats whose files are being made or sent at one time; the contents are held in memory."""
 ALBUM = 10
 SEND_SECONDS = 120.0
-PATIENCE = 30.0
-"""Seconds that a sending waits where the channel asks it to; the person is looking."""
+MAX_RATE_LIMIT_SECONDS = 30.0
+"""The longest rate limit that is waited out, since the person is watching."""
 
 
 @dataclass(frozen=True, slots=True)
-class Ready:
+class RenderedFile:
     """A file with its content."""
 
     name: str
@@ -38,11 +38,11 @@ class Ready:
     caption: Markup
 
 
-Keep = Callable[[Ready], Awaitable[None]]
+Keep = Callable[[RenderedFile], Awaitable[None]]
 
 
 class FileSender:
-    """Sends each file once, in order. What fails is said: the person presses again."""
+    """Sends each file once, in order. A failure is reported, and the person can ask again."""
 
     def __init__(
         self,
@@ -60,22 +60,22 @@ class FileSender:
         # One sending at a time for a chat: who presses again and again takes nobody's slot.
         self._chats: WeakValueDictionary[int, asyncio.Lock] = WeakValueDictionary()
 
-    async def send(
+    async def send_files(
         self, chat_id: int, files: Iterable[File], keep: Keep | None = None
     ) -> Notice | None:
         """Send the files, or give them to `keep`; on failure, return what to tell the person."""
         chat = self._chats.setdefault(chat_id, asyncio.Lock())
         try:
             async with chat, self._slots:
-                for batch in _batches(files):
+                for batch in _group_into_albums(files):
                     await self._send_batch(chat_id, batch, keep)
         except Refusal as refusal:
             return refusal.said
-        except Gone:
+        except ChatUnreachable:
             await self._on_gone(chat_id)
-        except Moved as error:
+        except ChatMoved as error:
             await self._on_migrated(chat_id, error.chat)
-        except (Trouble, TimeoutError) as error:
+        except (ChannelError, TimeoutError) as error:
             log_trouble("file", error)
         except Exception as error:  # noqa: BLE001 - a bug in the making: say so, with its reference
             reference = new_reference()
@@ -86,44 +86,48 @@ class FileSender:
         return words.file_not_sent
 
     async def _send_batch(self, chat_id: int, batch: list[File], keep: Keep | None) -> None:
-        await self._announce(chat_id, batch[0])
-        batch = [await self._with_papers_stored(file) for file in batch]
-        ready = [each for file in batch for each in await asyncio.to_thread(self._make, file)]
+        await self._show_upload_status(chat_id, batch[0])
+        batch = [await self._store_issued_papers(file) for file in batch]
+        ready = [
+            each for file in batch for each in await asyncio.to_thread(self._render_file, file)
+        ]
         if keep:
             for each in ready:
                 await keep(each)
             return
         photos = [(each.name, each.content, each.caption) for each in ready if each.as_photo]
         if photos:
-            await self._patiently(partial(self._channel.photos, chat_id, photos))
+            await self._send_with_retry(partial(self._channel.send_photos, chat_id, photos))
         for each in ready:
             if not each.as_photo:
-                await self._patiently(
-                    partial(self._channel.document, chat_id, each.name, each.content, each.caption)
+                await self._send_with_retry(
+                    partial(
+                        self._channel.send_document, chat_id, each.name, each.content, each.caption
+                    )
                 )
 
-    async def _with_papers_stored(self, file: File) -> File:
-        """Nobody gets a rendering of an issued paper other than the one that is kept."""
+    async def _store_issued_papers(self, file: File) -> File:
+        """Store an issued paper first, so that everybody receives the same bytes."""
         if file.paper_id and not file.stored:
             return replace(file, stored=await self._store_paper(file.paper_id), wording=None)
-        return replace(file, parts=tuple([await self._with_papers_stored(x) for x in file.parts]))
+        return replace(file, parts=tuple([await self._store_issued_papers(x) for x in file.parts]))
 
-    def _make(self, file: File) -> list[Ready]:
+    def _render_file(self, file: File) -> list[RenderedFile]:
         if file.parts:
-            return self._packed(file)
-        content = self._content(file)
-        return [Ready(file.name, content, _is_photo(file, content), file.caption)]
+            return self._pack_archives(file)
+        content = self._load_content(file)
+        return [RenderedFile(file.name, content, _is_photo(file, content), file.caption)]
 
-    def _content(self, file: File) -> bytes:
+    def _load_content(self, file: File) -> bytes:
         if file.wording:
             return render(file.wording, self._store.get)
         return file.make() if file.make else self._store.get(file.stored)
 
-    def _packed(self, file: File) -> list[Ready]:
-        """The ZIP; where one would be too large to be sent, several, each with whole files."""
+    def _pack_archives(self, file: File) -> list[RenderedFile]:
+        """Pack the parts into a ZIP, or into several if one would be too large to send."""
         packed, left = list[list[tuple[str, bytes]]](), 0
         for part in file.parts:
-            content = self._content(part)
+            content = self._load_content(part)
             if not packed or len(content) > left:
                 packed.append([])
                 left = LARGEST_SENT
@@ -133,29 +137,29 @@ class FileSender:
         names = [f"{stem}_{n}.{suffix}" for n in range(1, len(packed) + 1)]
         names = names if packed[1:] else [file.name]
         return [
-            Ready(name, pack_zip(each), as_photo=False, caption=file.caption)
+            RenderedFile(name, pack_zip(each), as_photo=False, caption=file.caption)
             for name, each in zip(names, packed, strict=True)
         ]
 
-    async def _announce(self, chat_id: int, file: File) -> None:
-        """“Sending a file …” on top of the chat, while it is being made."""
+    async def _show_upload_status(self, chat_id: int, file: File) -> None:
+        """Show “Sending a file …” while the file is being made."""
         try:
-            await self._channel.announce(chat_id, file.kind)
-        except Trouble:
+            await self._channel.show_upload_status(chat_id, file.kind)
+        except ChannelError:
             return  # a courtesy; what is really the matter shows with the file
 
-    async def _patiently(self, send: Callable[[], Awaitable[None]]) -> None:
-        """Once; once more where we are asked to wait for a moment."""
+    async def _send_with_retry(self, send: Callable[[], Awaitable[None]]) -> None:
+        """Send, and retry once after a short rate limit."""
         try:
-            await self._within(send)
-        except Wait as error:
-            if error.seconds > PATIENCE:
+            await self._send_with_timeout(send)
+        except RateLimited as error:
+            if error.seconds > MAX_RATE_LIMIT_SECONDS:
                 raise
             await self.sleep(error.seconds)
-            await self._within(send)
+            await self._send_with_timeout(send)
 
     @staticmethod
-    async def _within(send: Callable[[], Awaitable[None]]) -> None:
+    async def _send_with_timeout(send: Callable[[], Awaitable[None]]) -> None:
         async with asyncio.timeout(SEND_SECONDS):
             await send()
 
@@ -166,8 +170,8 @@ def _is_photo(file: File, content: bytes) -> bool:
     return file.kind == "photo" and fits_photo(content)
 
 
-def _batches(files: Iterable[File]) -> Iterator[list[File]]:
-    """Photos that follow each other together, ten at most; documents one by one."""
+def _group_into_albums(files: Iterable[File]) -> Iterator[list[File]]:
+    """Yield consecutive photos in albums of up to ten, and documents one by one."""
     album: list[File] = []
     for file in files:
         if file.kind != "photo" or len(album) == ALBUM:

@@ -1,4 +1,4 @@
-"""Sends letters at the permitted pace. One process at a time has this job, by a lease."""
+"""Sends the outbox within the rate limits. A lease gives this job to one process at a time."""
 
 import asyncio
 import heapq
@@ -11,12 +11,22 @@ from random import Random
 
 from sqlmodel import Session
 
-from bot.channel import Away, Barred, Channel, Gone, Lost, Moved, Refused, Trouble, Wait
+from bot.channel import (
+    Channel,
+    ChannelError,
+    ChannelUnavailable,
+    ChatMoved,
+    ChatUnreachable,
+    MessageNotFound,
+    MessageRejected,
+    PermissionDenied,
+    RateLimited,
+)
 from bot.clock import Clock
 from bot.database import Database
 from bot.logs import log_trouble
-from bot.sending.batch import Batch
-from bot.sending.letters import SENDING, Outgoing, Posted, claim, take_lease
+from bot.sending.batch import BatchWriter
+from bot.sending.letters import SENDING, LetterResult, OutgoingLetter, claim_due_letters, take_lease
 from models.people.tables import channel_of
 from models.shared.post import LetterState
 
@@ -35,8 +45,8 @@ MINUTE = 60.0
 FORGET_AFTER = 10_000
 
 
-class Pace:
-    """Tells when a chat's next message may leave. Moments are seconds of one steady clock."""
+class RateLimiter:
+    """Says when a chat's next message may be sent. Times are seconds of a monotonic clock."""
 
     def __init__(
         self, per_second: float = OVERALL_PER_SECOND, chat_seconds: float = CHAT_SECONDS
@@ -48,20 +58,20 @@ class Pace:
         self._groups: dict[int, deque[float]] = {}
         self._paused: dict[int, float] = {}
 
-    def ready_at(self, chat_id: int, now: float) -> float:
-        """The earliest moment for this chat, `now` or later, the overall pace left aside."""
+    def get_chat_ready_time(self, chat_id: int, now: float) -> float:
+        """Return the earliest time for this chat, ignoring the overall limit."""
         moments = [now, self._chats.get(chat_id, 0.0), self._paused.get(chat_id, 0.0)]
         sent = self._groups.get(chat_id)
         if sent and len(sent) >= GROUP_PER_MINUTE:
             moments.append(sent[0] + MINUTE)
         return max(moments)
 
-    def overall_at(self, now: float) -> float:
-        """The earliest moment for any message."""
+    def get_overall_ready_time(self, now: float) -> float:
+        """Return the earliest time for any message."""
         return max(now, self._next)
 
-    def sent(self, chat_id: int, now: float) -> None:
-        """A message has left for the chat."""
+    def record_send(self, chat_id: int, now: float) -> None:
+        """Count a message against the limits."""
         self._next = max(self._next, now - CATCH_UP_SECONDS) + self._step
         self._chats[chat_id] = now + self._chat_seconds
         if chat_id < 0:
@@ -70,8 +80,8 @@ class Pace:
         if len(self._chats) > FORGET_AFTER:
             self._chats = {chat: at for chat, at in self._chats.items() if at > now}
 
-    def pause(self, chat_id: int, until: float) -> None:
-        """This chat is to wait."""
+    def pause_chat(self, chat_id: int, until: float) -> None:
+        """Send nothing to this chat before `until`."""
         self._paused[chat_id] = until
 
 
@@ -80,21 +90,21 @@ class Pace:
 
 IN_FLIGHT = 32
 AT_ONCE = 25
-"""Letters worded in one transaction: while it lasts, nothing is recorded on SQLite."""
+"""Letters rendered in one transaction, which on SQLite blocks all other writes."""
 LONGEST_BATCH = 6.0
-"""Seconds for a batch: well within the lease of the job and the hold of its letters."""
+"""Seconds for a batch: well within the job's lease and the hold on its letters."""
 FIRST_PAUSE = timedelta(seconds=2)
 LONGEST_PAUSE = timedelta(minutes=5)
-BARRED_PAUSE = timedelta(hours=6)
-"""Until a group where we may not write is tried again; sooner, if our rights change."""
+NO_PERMISSION_PAUSE = timedelta(hours=6)
+"""Until a group that forbids writing is retried; sooner if the bot's rights change."""
 GIVE_UP_AFTER = 50
-"""Tries without an answer, once others are answered again: an outage may last for days."""
-LATELY = 600.0
-"""Seconds; who was answered no longer ago has a connection."""
+"""Unanswered attempts at a letter. It is never given up during an outage, which may last days."""
+RECENT_SECONDS = 600.0
+"""A channel that has answered within this time counts as working."""
 
 
 class LetterSender:
-    """Claims letters, sends them paced, records what came of each."""
+    """Claims due letters, sends them within the rate limits, and records each outcome."""
 
     def __init__(
         self,
@@ -103,149 +113,155 @@ class LetterSender:
         clock: Clock,
         chance: Random,
         holder: str,
-        results: Batch[Posted],
+        results: BatchWriter[LetterResult],
         on_gone: Callable[[int], Awaitable[None]],
         on_migrated: Callable[[int, int], Awaitable[None]],
-        pace: Pace,
+        limiter: RateLimiter,
         address: str = "",
     ) -> None:
         self._database, self._channel, self._clock = database, channel, clock
         self._address = address
         self._chance, self._holder, self._results = chance, holder, results
-        self._on_gone, self._on_migrated, self._pace = on_gone, on_migrated, pace
+        self._on_gone, self._on_migrated, self._limiter = on_gone, on_migrated, limiter
         self._running = asyncio.Lock()
         self._slots = asyncio.Semaphore(IN_FLIGHT)
         self._stopping = False
         self._answered_at = dict[str, float]()
 
     def stop(self) -> None:
-        """Begin no further letter; those under way end and are recorded."""
+        """Start no further letter; those in flight finish and are recorded."""
         self._stopping = True
 
     async def send_due(self) -> int:
-        """Send everything whose time has come; how many letters were taken."""
+        """Send all letters that are due, and return how many were claimed."""
         if self._running.locked():
             return 0
         async with self._running:
-            taken = await self._send_and_claim(await self._claimed())
+            taken = await self._send_batches(await self._claim_batch())
             await self._results.flush()
         return taken
 
-    async def _send_and_claim(self, batch: list[Outgoing]) -> int:
-        """Send these, and whatever else waits: the next are worded while these are leaving."""
+    async def _send_batches(self, batch: list[OutgoingLetter]) -> int:
+        """Send batch after batch, rendering the next one while the last is being sent."""
         taken, under_way = 0, set[asyncio.Task[None]]()
         while batch:
             taken += len(batch)
-            sending = asyncio.create_task(self._send_all(batch))
+            sending = asyncio.create_task(self._send_batch(batch))
             try:
-                batch = await self._claimed()
+                batch = await self._claim_batch()
             finally:
                 under_way = {task for task in under_way | await sending if not task.done()}
         await asyncio.gather(*under_way)
         return taken
 
-    async def _claimed(self) -> list[Outgoing]:
-        return [] if self._stopping else await self._database.run(self._claim)
+    async def _claim_batch(self) -> list[OutgoingLetter]:
+        return [] if self._stopping else await self._database.run(self._claim_with_lease)
 
-    def _claim(self, session: Session) -> list[Outgoing]:
+    def _claim_with_lease(self, session: Session) -> list[OutgoingLetter]:
         now = self._clock()
         if not take_lease(session, SENDING, self._holder, now):
             return []
-        return claim(session, now, self._chance, self._channel.username, AT_ONCE, self._address)
+        return claim_due_letters(
+            session, now, self._chance, self._channel.username, AT_ONCE, self._address
+        )
 
-    async def _send_all(self, batch: list[Outgoing]) -> set[asyncio.Task[None]]:
-        """Send at the pace; what would have to wait long is put off: nothing waits for it.
+    async def _send_batch(self, batch: list[OutgoingLetter]) -> set[asyncio.Task[None]]:
+        """Send within the limits, and reschedule letters that would hold up the batch.
 
-        Returns what was sent and not answered yet.
+        Returns the tasks that are still in flight.
         """
         loop = asyncio.get_running_loop()
         end = loop.time() + LONGEST_BATCH
         waiting = [
-            (self._pace.ready_at(each.chat_id, loop.time()), each.letter_id, each) for each in batch
+            (self._limiter.get_chat_ready_time(each.chat_id, loop.time()), each.letter_id, each)
+            for each in batch
         ]
         heapq.heapify(waiting)
         tasks = set[asyncio.Task[None]]()
         while waiting:
             _, number, letter = heapq.heappop(waiting)
             now = loop.time()
-            ready = self._pace.ready_at(letter.chat_id, now)
+            ready = self._limiter.get_chat_ready_time(letter.chat_id, now)
             if self._stopping or max(ready, now) > end:
-                self._results.put(self._put_back(letter, ready - now))
+                self._results.add(self._reschedule(letter, ready - now))
             elif waiting and ready > max(waiting[0][0], now):
                 heapq.heappush(waiting, (ready, number, letter))
             else:
-                await asyncio.sleep(max(ready, self._pace.overall_at(now)) - now)
-                self._pace.sent(letter.chat_id, loop.time())
+                await asyncio.sleep(max(ready, self._limiter.get_overall_ready_time(now)) - now)
+                self._limiter.record_send(letter.chat_id, loop.time())
                 await self._slots.acquire()
-                tasks.add(asyncio.create_task(self._send(letter)))
+                tasks.add(asyncio.create_task(self._send_and_record(letter)))
         return tasks
 
-    def _put_back(self, letter: Outgoing, wait: float) -> Posted:
+    def _reschedule(self, letter: OutgoingLetter, wait: float) -> LetterResult:
         later = self._clock() + timedelta(seconds=max(wait, 0.0))
-        return Posted(
+        return LetterResult(
             letter.letter_id, letter.chat_id, LetterState.WAITING, later=later, tried=False
         )
 
-    async def _send(self, letter: Outgoing) -> None:
+    async def _send_and_record(self, letter: OutgoingLetter) -> None:
         try:
-            self._results.put(await self._attempt(letter))
+            self._results.add(await self._try_delivery(letter))
         except Exception as error:  # noqa: BLE001 - its hold ends, and it is tried again
             log_trouble("letters", error)
         finally:
             self._slots.release()
 
-    async def _attempt(self, letter: Outgoing) -> Posted:
-        way = channel_of(letter.chat_id)
+    async def _try_delivery(self, letter: OutgoingLetter) -> LetterResult:
+        channel = channel_of(letter.chat_id)
         result = partial(
-            Posted, letter.letter_id, letter.chat_id, silent=letter.silent, on_page=way == "page"
+            LetterResult,
+            letter.letter_id,
+            letter.chat_id,
+            silent=letter.silent,
+            on_page=channel == "page",
         )
-        answered = self._answered_at.get(way, -LATELY)
-        alone = asyncio.get_running_loop().time() - answered < LATELY
+        answered = self._answered_at.get(channel, -RECENT_SECONDS)
+        channel_works = asyncio.get_running_loop().time() - answered < RECENT_SECONDS
         if letter.page_id:  # first, as it may stand there however often this is tried
-            with suppress(Trouble):
+            with suppress(ChannelError):
                 await self._channel.send(letter.page_id, letter.stored, letter=letter.letter_id)
         try:
             message_id = await self._channel.send(
                 letter.chat_id, letter.stored, silent=letter.silent, letter=letter.letter_id
             )
-        except Wait as error:
-            return self._put_off(letter, error.seconds)
-        except Moved as error:
+        except RateLimited as error:
+            return self._handle_rate_limit(letter, error.seconds)
+        except ChatMoved as error:
             await self._on_migrated(letter.chat_id, error.chat)
             return result(LetterState.WAITING, later=self._clock())
-        except Gone:
+        except ChatUnreachable:
             await self._on_gone(letter.chat_id)
             state = LetterState.WAITING if letter.page_id else LetterState.DEAD  # another way
             return result(state, later=self._clock(), error="forbidden")
-        except (Barred, Lost, Refused) as error:
-            return self._refused(letter, error)
-        except Away:
-            return self._try_again(letter, alone=alone)
-        self._answered_at[way] = asyncio.get_running_loop().time()
+        except (PermissionDenied, MessageNotFound, MessageRejected) as error:
+            return self._handle_rejection(letter, error)
+        except ChannelUnavailable:
+            return self._handle_no_answer(letter, channel_works=channel_works)
+        self._answered_at[channel] = asyncio.get_running_loop().time()
         return result(LetterState.SENT, message_id=message_id)
 
-    def _put_off(self, letter: Outgoing, seconds: float) -> Posted:
-        """This chat is to wait: only this chat."""
-        self._pace.pause(letter.chat_id, asyncio.get_running_loop().time() + seconds)
-        return self._put_back(letter, seconds)
+    def _handle_rate_limit(self, letter: OutgoingLetter, seconds: float) -> LetterResult:
+        """Pause this chat only, and reschedule the letter."""
+        self._limiter.pause_chat(letter.chat_id, asyncio.get_running_loop().time() + seconds)
+        return self._reschedule(letter, seconds)
 
-    def _refused(self, letter: Outgoing, error: Trouble) -> Posted:
-        """Ill-formed, or for a group in which we may not write just now."""
-        if isinstance(error, Barred) and letter.attempts < GIVE_UP_AFTER:
-            later = self._clock() + BARRED_PAUSE
-            return Posted(letter.letter_id, letter.chat_id, LetterState.WAITING, later=later)
+    def _handle_rejection(self, letter: OutgoingLetter, error: ChannelError) -> LetterResult:
+        """Retry later if a group forbids writing; give up a malformed letter."""
+        if isinstance(error, PermissionDenied) and letter.attempts < GIVE_UP_AFTER:
+            later = self._clock() + NO_PERMISSION_PAUSE
+            return LetterResult(letter.letter_id, letter.chat_id, LetterState.WAITING, later=later)
         log_trouble("letter", error)
-        return Posted(letter.letter_id, letter.chat_id, LetterState.DEAD, error="bad request")
+        return LetterResult(letter.letter_id, letter.chat_id, LetterState.DEAD, error="bad request")
 
-    def _try_again(self, letter: Outgoing, *, alone: bool) -> Posted:
-        """No answer: sent or not, nobody knows. A letter twice is better than none.
-
-        `alone`: others had been answered just before, so it is not the connection.
-        """
-        if letter.attempts >= GIVE_UP_AFTER and alone:
-            return Posted(letter.letter_id, letter.chat_id, LetterState.DEAD, error="no answer")
+    def _handle_no_answer(self, letter: OutgoingLetter, *, channel_works: bool) -> LetterResult:
+        """Retry with backoff: the letter may have arrived, but twice is better than never."""
+        if letter.attempts >= GIVE_UP_AFTER and channel_works:
+            return LetterResult(
+                letter.letter_id, letter.chat_id, LetterState.DEAD, error="no answer"
+            )
         pause = min(FIRST_PAUSE * (1 << min(letter.attempts, 8)), LONGEST_PAUSE)
-        return Posted(
+        return LetterResult(
             letter.letter_id,
             letter.chat_id,
             LetterState.WAITING,

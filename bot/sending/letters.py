@@ -1,4 +1,4 @@
-"""Letters in the database: claimed, worded for their reader, marked with what came of them."""
+"""The outbox in the database. A letter is a queued message, rendered only when it is sent."""
 
 from collections import defaultdict
 from collections.abc import Iterable, Sequence
@@ -13,14 +13,14 @@ from sqlmodel.sql.expression import SelectOfScalar
 
 from bot.database import TRANSIENT
 from bot.logs import log_trouble
-from bot.sending.cards import bury
-from bot.sending.stored import to_stored
+from bot.sending.cards import mark_cards_buried
+from bot.sending.stored import serialize_screen
 from handlers.i18n import translator
 from handlers.screen import Screen
-from handlers.tables import FOLLOW_UPS, GROUP_LETTERS, LETTERS, PARTING, PATIENT
+from handlers.tables import DAYTIME_LETTERS, FAREWELL_LETTERS, FOLLOW_UPS, GROUP_LETTERS, LETTERS
 from handlers.turn import Turn
 from models.people import access
-from models.people.outbox import mark
+from models.people.outbox import invalidate_screens
 from models.people.rules.rest import allowed
 from models.people.tables import PAGE_NUMBERS, Account, Cluster, Person, channel_of
 from models.reminders.actions.reminding import over, tell_no_longer
@@ -35,13 +35,13 @@ from models.shared.tables import insert_new
 LEASE = timedelta(seconds=15)
 KEEP = timedelta(days=800)
 """Two emulation years and the reviews after them."""
-LOOKED_UP = ("announcement",)
-"""Kinds by which a screen says whom something has reached, however old it is."""
+KINDS_KEPT_FOREVER = ("announcement",)
+"""Screens use letters of these kinds to show who was reached, however long ago."""
 
 
 @dataclass(frozen=True, slots=True)
-class Outgoing:
-    """A worded letter on its way to a chat."""
+class OutgoingLetter:
+    """A claimed letter, rendered for one chat."""
 
     letter_id: int
     chat_id: int
@@ -49,18 +49,18 @@ class Outgoing:
     attempts: int = 0
     silent: bool = False
     message_id: int = 0
-    """The message that is to be edited; of a new letter, none."""
+    """The message to edit; 0 for a new letter."""
     tells: list[list[str]] = field(default_factory=list, repr=False)
-    """What an edited message tells of from then on."""
+    """The duties that the message mentions after the edit."""
     page_id: int = 0
-    """The reader's page, if it stands there, too."""
+    """The reader's page, if the letter is shown there as well."""
     on_page: int = 0
-    """Its number there, if it is to be edited."""
+    """The letter's message id on that page, for an edit."""
 
 
 @dataclass(frozen=True, slots=True)
-class Posted:
-    """What came of a letter."""
+class LetterResult:
+    """The outcome of an attempt to send a letter."""
 
     letter_id: int
     chat_id: int
@@ -69,20 +69,20 @@ class Posted:
     later: datetime | None = None
     error: str | None = None
     tried: bool = True
-    """Whether it was really tried; putting off is no try."""
+    """False if the letter was only rescheduled."""
     silent: bool = False
     on_page: bool = False
-    """It can be read on a page, which makes no sound."""
+    """The letter can be read on a page, which does not alert its reader."""
 
 
 UNANSWERED = 5
-"""Tries without an answer, about a minute, after which bells ring for what stands on a page."""
+"""After this many unanswered attempts, about a minute, a notification points to the page."""
 SENDING, REDRAWING = "carrier", "steward"
-"""Jobs that one process at a time has, as leases call them: an older process must know them."""
+"""Lease names. They are stored, and must match those of an older process during an upgrade."""
 
 
 def take_lease(session: Session, name: str, holder: str, now: datetime) -> bool:
-    """Have or keep a job; False while another process has it."""
+    """Acquire or renew a job's lease; return False while another process holds it."""
     lease = session.get(Lease, name, with_for_update=True)
     if lease is None:
         return insert_new(session, Lease, name=name, owner=holder, until=now + LEASE)
@@ -93,37 +93,37 @@ def take_lease(session: Session, name: str, holder: str, now: datetime) -> bool:
     return True
 
 
-def let_go(session: Session) -> None:
-    """Free the letters of a sender that is no more; one on its way is sent again."""
+def release_held_letters(session: Session) -> None:
+    """Release the letters of a sender that died. Those that were in flight are sent again."""
     session.execute(
         update(Letter).where(col(Letter.state) == LetterState.WAITING).values(held_until=None)
     )
 
 
-def claim(
+def claim_due_letters(
     session: Session,
     now: datetime,
     chance: Random,
     bot_name: str,
     most: int = 100,
     page: str = "",
-) -> list[Outgoing]:
-    """Letters whose time has come, worded; those no longer true are dropped on the way."""
+) -> list[OutgoingLetter]:
+    """Hold and render the letters that are due, dropping those that are no longer true."""
     waiting = select(Letter).where(
         Letter.state == LetterState.WAITING, col(Letter.not_before) <= now
     )
-    rows = _unheld(session, waiting.order_by(col(Letter.not_before)), now, most)
+    rows = _lock_unheld_letters(session, waiting.order_by(col(Letter.not_before)), now, most)
     blank = Turn(session, now, translator("vi"), chance, bot_name, 0, page=page)
-    found = [_word(blank, letter) for letter in rows]
+    found = [_prepare_letter(blank, letter) for letter in rows]
     return [outgoing for outgoing in found if outgoing]
 
 
-def _unheld(
+def _lock_unheld_letters(
     session: Session, query: SelectOfScalar[Letter], now: datetime, most: int
 ) -> Sequence[Letter]:
-    """Of these letters the first that nobody is sending just now, locked.
+    """Lock the first letters of the query that no process is sending.
 
-    Held for longer than anybody holds one, it was held by a clock that has been put back.
+    A hold that ends too far ahead was set before the clock stepped back, and is ignored.
     """
     held = col(Letter.held_until)
     free = query.where(held.is_(None) | (held <= now) | (held > now + HOLD))
@@ -132,20 +132,20 @@ def _unheld(
     ).all()
 
 
-def _word(blank: Turn, letter: Letter) -> Outgoing | None:
-    chats = _chats(blank.session, letter)
-    turn = _turn_for(blank, letter, chats)
+def _prepare_letter(blank: Turn, letter: Letter) -> OutgoingLetter | None:
+    chats = _list_reader_chats(blank.session, letter)
+    turn = _make_reader_turn(blank, letter, chats)
     if turn is None and letter.person_id is None:
         letter.state = LetterState.DROPPED  # the cluster has no group
         return None
     if turn is None:
         letter.state, letter.error = LetterState.DEAD, "unreachable"
         return None
-    if letter.kind in PATIENT and (later := _undisturbed(turn, letter)) > turn.now:
+    if letter.kind in DAYTIME_LETTERS and (later := _find_quiet_hours_end(turn, letter)) > turn.now:
         letter.not_before = later
         return None
     try:
-        screen = _written(turn, letter)
+        screen = _render_letter(turn, letter)
     except TRANSIENT:
         raise
     except Exception as error:  # noqa: BLE001 - one bad letter must not hold up the others
@@ -159,25 +159,25 @@ def _word(blank: Turn, letter: Letter) -> Outgoing | None:
     letter.tells = [list(each) for each in screen.tells]
     # Open already: what is done while it is on its way must be noticed, too.
     letter.open, letter.stale = bool(letter.tells), False
-    stored, page = to_stored(screen), _beside(chats)
-    return Outgoing(
+    stored, page = serialize_screen(screen), _find_page_chat(chats)
+    return OutgoingLetter(
         letter.id or 0, turn.chat_id, stored, letter.attempts, screen.silent, page_id=page
     )
 
 
-def _undisturbed(turn: Turn, letter: Letter) -> datetime:
-    """When the person may be written to: what waited for us may have come into their night."""
+def _find_quiet_hours_end(turn: Turn, letter: Letter) -> datetime:
+    """Return when the person may be disturbed; a delayed letter may have run into their night."""
     person = turn.session.get_one(Person, letter.person_id)
     return allowed(turn.now, person.zone, person.quiet_from, person.quiet_to)
 
 
-def stale(
+def claim_outdated_letters(
     session: Session, now: datetime, chance: Random, bot_name: str, most: int = 20
-) -> list[Outgoing]:
-    """Letters that tell of what is done by now, worded anew; the rest is let be."""
-    rows = _unheld(session, select(Letter).where(Letter.stale), now, most)
+) -> list[OutgoingLetter]:
+    """Hold and render again the sent letters that mention a duty which is done by now."""
+    rows = _lock_unheld_letters(session, select(Letter).where(Letter.stale), now, most)
     blank = Turn(session, now, translator("vi"), chance, bot_name, 0)
-    found = [each for each in (_word_anew(blank, letter) for letter in rows) if each]
+    found = [each for each in (_prepare_edit(blank, letter) for letter in rows) if each]
     keys = {key for each in found for key, _ in each.tells}
     if not keys:
         return found
@@ -188,11 +188,13 @@ def stale(
     ]
 
 
-def _word_anew(blank: Turn, letter: Letter) -> Outgoing | None:
-    """The message as it should read now; one that has no such wording stays as it is."""
-    stands = _stands(blank.session, letter)
-    chats = [each for each in _chats(blank.session, letter) if not stands or each in stands]
-    turn = _turn_for(blank, letter, chats)
+def _prepare_edit(blank: Turn, letter: Letter) -> OutgoingLetter | None:
+    """Render a sent letter's new text; None if its kind has none."""
+    stands = _find_sent_messages(blank.session, letter)
+    chats = [
+        each for each in _list_reader_chats(blank.session, letter) if not stands or each in stands
+    ]
+    turn = _make_reader_turn(blank, letter, chats)
     follow = FOLLOW_UPS.get(letter.kind)
     screen = None
     if turn and turn.person and turn.person.everywhere and follow and letter.message_id:
@@ -209,8 +211,8 @@ def _word_anew(blank: Turn, letter: Letter) -> Outgoing | None:
         return None
     letter.held_until = turn.now + HOLD
     tells = [list(each) for each in screen.tells]
-    stored, page = to_stored(screen), _beside(chats)
-    return Outgoing(
+    stored, page = serialize_screen(screen), _find_page_chat(chats)
+    return OutgoingLetter(
         letter.id or 0,
         turn.chat_id,
         stored,
@@ -221,24 +223,24 @@ def _word_anew(blank: Turn, letter: Letter) -> Outgoing | None:
     )
 
 
-def mended(session: Session, letters: Iterable[Outgoing], now: datetime) -> None:
-    """These messages read as they should; what they still tell of keeps them open.
+def record_edits(session: Session, letters: Iterable[OutgoingLetter], now: datetime) -> None:
+    """Record that these messages were edited, and which duties they still mention.
 
-    Only now is it forgotten what they told of before: an edit that failed says it again.
+    The old list is replaced only now, so that a failed edit is repeated in full.
     """
     clusters = set()
     for each in sorted(letters, key=lambda each: each.letter_id):
         letter = session.get_one(Letter, each.letter_id)
         letter.stale, letter.held_until, letter.open = False, None, bool(each.tells)
         letter.tells = each.tells
-        clusters |= _clusters(each.tells)
+        clusters |= _get_cluster_ids(each.tells)
     tell_no_longer(session, sorted(clusters), now)  # what was done while they were being edited
 
 
-def _written(turn: Turn, letter: Letter) -> Screen | None:
-    """None: no longer true, or no longer this reader's business."""
+def _render_letter(turn: Turn, letter: Letter) -> Screen | None:
+    """Call the letter's writer; None if it is no longer true or no longer concerns the reader."""
     seated = turn.person is not None and bool(turn.person.everywhere)
-    if turn.private and not seated and letter.kind not in PARTING:
+    if turn.private and not seated and letter.kind not in FAREWELL_LETTERS:
         return None
     try:
         return (LETTERS if turn.private else GROUP_LETTERS)[letter.kind](turn, letter.params)
@@ -246,8 +248,8 @@ def _written(turn: Turn, letter: Letter) -> Screen | None:
         return None
 
 
-def _chats(session: Session, letter: Letter) -> list[int]:
-    """Where its reader can be written to: first what sounds, and of that what was used last."""
+def _list_reader_chats(session: Session, letter: Letter) -> list[int]:
+    """List the reader's chats: those that alert them first, then by most recent use."""
     used_last = col(Card.used_at).desc().nulls_last()
     mine = (
         select(Account.user_id)
@@ -261,21 +263,21 @@ def _chats(session: Session, letter: Letter) -> list[int]:
     return list(session.exec(mine).all()) if letter.person_id else []
 
 
-def _beside(chats: Sequence[int]) -> int:
-    """The page on which a letter stands, too, if it is sent to the first of these chats."""
+def _find_page_chat(chats: Sequence[int]) -> int:
+    """Return the page that also shows a letter sent to the first of these chats; 0 if none."""
     return next((chat for chat in chats[1:] if channel_of(chat) == "page"), 0)
 
 
-def _stands(session: Session, letter: Letter) -> dict[int, int]:
-    """Chat -> message: where it is to be read. Nothing of a letter that an old version sent."""
+def _find_sent_messages(session: Session, letter: Letter) -> dict[int, int]:
+    """Map each chat that shows the letter to its message id; empty if 0.1.0 sent it."""
     found = {letter.chat_id: letter.message_id} if letter.chat_id and letter.message_id else {}
     page = session.exec(select(PageLetter).where(PageLetter.letter_id == letter.id)).first()
     return found | ({page.chat_id: page.id or 0} if page else {})
 
 
-def _turn_for(blank: Turn, letter: Letter, chats: Sequence[int]) -> Turn | None:
+def _make_reader_turn(blank: Turn, letter: Letter, chats: Sequence[int]) -> Turn | None:
     if letter.person_id is None:
-        return _turn_in_group(blank, letter)
+        return _make_group_turn(blank, letter)
     if not chats:
         return None
     person = access.actor_of(blank.session, letter.person_id, local_date(blank.now))
@@ -283,8 +285,8 @@ def _turn_for(blank: Turn, letter: Letter, chats: Sequence[int]) -> Turn | None:
     return replace(blank, t=words, chat_id=chats[0], user_id=chats[0], person=person)
 
 
-def _turn_in_group(blank: Turn, letter: Letter) -> Turn | None:
-    """A letter to a cluster's group is read by all its members: nobody's turn, nobody's rights."""
+def _make_group_turn(blank: Turn, letter: Letter) -> Turn | None:
+    """Return a turn without a person or rights, since all of the group's members read it."""
     cluster = blank.session.get_one(Cluster, letter.cluster_id, populate_existing=True)
     if cluster.group_chat_id is None:
         return None
@@ -292,17 +294,19 @@ def _turn_in_group(blank: Turn, letter: Letter) -> Turn | None:
     return replace(blank, t=words, chat_id=cluster.group_chat_id, private=False)
 
 
-def record(session: Session, results: Sequence[Posted], now: datetime) -> None:
-    """Mark what was sent, put off, or given up; sent ones stand below their chats' cards.
+def record_letter_results(session: Session, results: Sequence[LetterResult], now: datetime) -> None:
+    """Record which letters were sent, rescheduled or given up, and queue their notifications.
 
-    A letter whose way somebody follows names the topic of their cards in its parameters.
+    A letter with a `topic` parameter invalidates that topic, whose screens show its delivery.
     """
     followed, told = set(), dict[int, datetime]()
     ordered = sorted(results, key=lambda each: each.letter_id)
     posted = [(each, session.get_one(Letter, each.letter_id)) for each in ordered]
     # Lock order is card, alarm, letter: a turn holds its card while it waits for the reminder job,
     # which updates letters. A group's pinned card needs no place at the bottom.
-    bury(session, {x.chat_id for x, row in posted if x.state == LetterState.SENT and row.person_id})
+    mark_cards_buried(
+        session, {x.chat_id for x, row in posted if x.state == LetterState.SENT and row.person_id}
+    )
     for result, letter in posted:
         worded_at = letter.held_until - HOLD if letter.held_until else letter.made_at
         letter.state, letter.held_until, letter.error = result.state, None, result.error
@@ -312,20 +316,22 @@ def record(session: Session, results: Sequence[Posted], now: datetime) -> None:
             letter.sent_at, letter.message_id = now, result.message_id
             letter.chat_id = result.chat_id
             letter.open = bool(letter.tells)
-            for cluster in _clusters(letter.tells):
+            for cluster in _get_cluster_ids(letter.tells):
                 told[cluster] = min(worded_at, told.get(cluster, worded_at))
         elif result.later is not None:
             letter.not_before = result.later
             letter.attempts += result.tried
-    owe_rings(session, _unheard(session, results), now)
+    owe_rings(session, _find_letters_to_notify(session, results), now)
     if followed:
-        mark(session, *sorted(followed))
+        invalidate_screens(session, *sorted(followed))
     if told:  # a bell that rang while a letter was being worded did not know of it
         tell_no_longer(session, rung_since(session, told), now)
 
 
-def _unheard(session: Session, results: Sequence[Posted]) -> dict[int, set[int]]:
-    """Person -> letters that stand on their page, should have sounded, and have not."""
+def _find_letters_to_notify(
+    session: Session, results: Sequence[LetterResult]
+) -> dict[int, set[int]]:
+    """Map each person to the letters that reached only their page and should alert them."""
     found = defaultdict[int, set[int]](set)
     for result in results:
         letter = session.get_one(Letter, result.letter_id)
@@ -336,18 +342,18 @@ def _unheard(session: Session, results: Sequence[Posted]) -> dict[int, set[int]]
     return found
 
 
-def _clusters(tells: Iterable[Sequence[str]]) -> set[int]:
-    """The clusters of which a letter tells."""
+def _get_cluster_ids(tells: Iterable[Sequence[str]]) -> set[int]:
+    """Return the clusters of the duties that a letter mentions."""
     return {int(key.partition("/")[0]) for key, _ in tells}
 
 
-def forget(session: Session, now: datetime) -> None:
-    """Delete letters that are long over, also from their readers' pages.
+def delete_old_letters(session: Session, now: datetime) -> None:
+    """Delete old letters, also from their readers' pages.
 
-    What was done stays where it was done: in the record, the audit log and the thing itself.
+    The facts that they reported stay in the record, the audit log and their own tables.
     """
     old = now - KEEP
     over = col(Letter.state) != LetterState.WAITING
-    kind = col(Letter.kind).not_in(LOOKED_UP)
+    kind = col(Letter.kind).not_in(KINDS_KEPT_FOREVER)
     session.execute(delete(Letter).where(over, kind, col(Letter.made_at) < old))
     session.execute(delete(PageLetter).where(col(PageLetter.made_at) < old))

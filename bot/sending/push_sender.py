@@ -1,4 +1,4 @@
-"""Sends the push messages that are due, side by side. Any number of processes may run one."""
+"""Sends due Web Push messages concurrently. Any number of processes may do so."""
 
 import asyncio
 from datetime import timedelta
@@ -7,12 +7,19 @@ from random import Random
 
 from sqlmodel import Session
 
-from bot.channel import Away, Gone, NotSetUp, Pusher, VapidKey, Wait
+from bot.channel import (
+    ChannelUnavailable,
+    ChatUnreachable,
+    NotConfigured,
+    Pusher,
+    RateLimited,
+    VapidKey,
+)
 from bot.clock import Clock
 from bot.database import Database
 from bot.logs import LOG, log_trouble
 from bot.sending import pushes
-from bot.sending.ring_sender import ASKED_TO_WAIT, LONGEST_WAIT, NO_ANSWER
+from bot.sending.notification_sender import ASKED_TO_WAIT, LONGEST_WAIT, NO_ANSWER
 from handlers.i18n import translator
 from handlers.turn import Turn
 
@@ -27,12 +34,12 @@ class PushSender:
         self._chance, self._address = chance, address
         self._key: VapidKey | None = None
 
-    async def prepare(self) -> None:
-        """Load the key, making it at the first start. With push off, nobody is reached by it."""
+    async def load_key(self) -> None:
+        """Load the key, creating it at the first start; with push off, suspend subscriptions."""
         if self._pusher is None:
-            await self._database.run(pushes.suspend_all)
+            await self._database.run(pushes.suspend_subscriptions)
         else:
-            keep = partial(pushes.keep_key, fresh=self._pusher.make_key())
+            keep = partial(pushes.get_or_store_key, fresh=self._pusher.make_key())
             self._key = await self._database.run(keep)
 
     async def stop(self) -> None:
@@ -43,30 +50,34 @@ class PushSender:
     async def send_due(self) -> int:
         """Send one batch, and return its size."""
         if self._pusher is None or self._key is None:
-            await self.prepare()
+            await self.load_key()
             return 0
-        batch = await self._database.run(self._claim)
-        await asyncio.gather(*(self._send(self._pusher, each, self._key) for each in batch))
+        batch = await self._database.run(self._claim_batch)
+        await asyncio.gather(
+            *(self._send_and_record(self._pusher, each, self._key) for each in batch)
+        )
         return len(batch)
 
-    def _claim(self, session: Session) -> list[pushes.Claimed]:
+    def _claim_batch(self, session: Session) -> list[pushes.OutgoingPush]:
         t = translator("vi")
         blank = Turn(session, self._clock(), t, self._chance, "", 0, page=self._address)
-        return pushes.claim_due(blank)
+        return pushes.claim_due_pushes(blank)
 
-    async def _send(self, pusher: Pusher, claimed: pushes.Claimed, key: VapidKey) -> None:
-        record = partial(pushes.record_failed, fault=NO_ANSWER)
+    async def _send_and_record(
+        self, pusher: Pusher, claimed: pushes.OutgoingPush, key: VapidKey
+    ) -> None:
+        record = partial(pushes.record_failure, fault=NO_ANSWER)
         try:
             await pusher.push(claimed.message, key)
-        except Gone:
-            record = partial(pushes.record_gone)
-        except Wait as error:
+        except ChatUnreachable:
+            record = partial(pushes.delete_expired_subscription)
+        except RateLimited as error:
             wait = timedelta(seconds=min(error.seconds, LONGEST_WAIT))
-            record = partial(pushes.record_failed, fault=ASKED_TO_WAIT, wait=wait)
-        except NotSetUp as error:
+            record = partial(pushes.record_failure, fault=ASKED_TO_WAIT, wait=wait)
+        except NotConfigured as error:
             LOG.error("push: %s", error.words)
-            record = partial(pushes.record_failed, fault=error.words)
-        except Away:
+            record = partial(pushes.record_failure, fault=error.words)
+        except ChannelUnavailable:
             pass
         except Exception as error:  # noqa: BLE001 - one message must not hold up the others
             log_trouble("push", error)

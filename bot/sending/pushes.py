@@ -1,4 +1,4 @@
-"""Push messages in the database: claimed, worded for their reader, marked with their outcome."""
+"""Web Push messages in the database: claiming, rendering, and recording their outcome."""
 
 from collections.abc import Iterator
 from dataclasses import dataclass, field
@@ -8,18 +8,18 @@ from sqlalchemy import update
 from sqlmodel import Session, col, select
 
 from bot.channel import PushMessage, VapidKey
-from bot.sending.rings import (
+from bot.sending.notifications import (
     FIRST_PAUSE,
     FURTHEST,
+    GIVE_UP_AFTER,
     HOLD,
     LONGEST_PAUSE,
-    OLD,
-    find_wake_time,
-    make_turn,
-    word_alert,
+    find_quiet_hours_end,
+    make_reader_turn,
+    render_alert,
 )
 from handlers.home import bells_view
-from handlers.tables import PATIENT
+from handlers.tables import DAYTIME_LETTERS
 from handlers.turn import Turn
 from models.people.actions.bells import FAULT_LENGTH, show_reach
 from models.people.queries.reach import is_reached
@@ -34,8 +34,8 @@ CONFIRM_WITHIN = timedelta(days=1)
 
 
 @dataclass(frozen=True, slots=True)
-class Claimed:
-    """A worded message on its way to one browser. Without `letters` it is a trial."""
+class OutgoingPush:
+    """A claimed message for one browser. Without `letters` it is a test."""
 
     device: str = field(repr=False)
     person_id: int
@@ -43,22 +43,22 @@ class Claimed:
     message: PushMessage
 
 
-def keep_key(session: Session, fresh: VapidKey) -> VapidKey:
+def get_or_store_key(session: Session, fresh: VapidKey) -> VapidKey:
     """Return the installation's key; the first process to ask stores its fresh one."""
     insert_new(session, PushKey, number=1, **fresh._asdict())
     row = session.get_one(PushKey, 1)
     return VapidKey(row.private_pem, row.public_pem, row.application_server_key)
 
 
-def suspend_all(session: Session) -> None:
-    """Owe nothing while push is switched off. Subscriptions stay for when it is on again."""
+def suspend_subscriptions(session: Session) -> None:
+    """Drop pending messages while push is off. Subscriptions stay for when it is on again."""
     session.execute(
         update(PushSubscription).values(confirmed=False, confirm_by=None, letters=[], due_at=None)
     )
 
 
-def claim_due(blank: Turn) -> list[Claimed]:
-    """Word and hold the messages that are due, and give up on reports that have not come."""
+def claim_due_pushes(blank: Turn) -> list[OutgoingPush]:
+    """Hold and render the messages that are due, and expire receipts that have not come."""
     session, now = blank.session, blank.now
     due_at, confirm_by = col(PushSubscription.due_at), col(PushSubscription.confirm_by)
     rows = session.exec(
@@ -70,25 +70,29 @@ def claim_due(blank: Turn) -> list[Claimed]:
         .limit(AT_ONCE)
         .with_for_update(of=PushSubscription, skip_locked=True)
     ).all()
-    return [each for row, person_id in rows for each in _claim(make_turn(blank, person_id), row)]
+    return [
+        each
+        for row, person_id in rows
+        for each in _prepare_push(make_reader_turn(blank, person_id), row)
+    ]
 
 
-def _claim(turn: Turn, row: PushSubscription) -> Iterator[Claimed]:
+def _prepare_push(turn: Turn, row: PushSubscription) -> Iterator[OutgoingPush]:
     session, now = turn.session, turn.now
     person_id = _find_owner(session, row)
     if row.confirm_by is not None and row.confirm_by <= now:
         row.confirmed, row.confirm_by = False, None
-        _report_silence(session, person_id, now)
+        _report_unreached(session, person_id, now)
     if row.due_at is None or now < row.due_at <= now + FURTHEST:
         return
     mine = select(Letter).where(col(Letter.id).in_(row.letters), Letter.person_id == person_id)
     letters = session.exec(mine.order_by(col(Letter.id))).all()
-    alert = word_alert(turn, letters) if row.letters else bells_view.word_trial_push(turn.t)
-    if alert is None or (row.attempts and row.since <= now - OLD):
+    alert = render_alert(turn, letters) if row.letters else bells_view.word_trial_push(turn.t)
+    if alert is None or (row.attempts and row.since <= now - GIVE_UP_AFTER):
         row.letters, row.due_at, row.attempts = [], None, 0
         return
-    later = find_wake_time(session, person_id, now)
-    if letters and later > now and all(each.kind in PATIENT for each in letters):
+    later = find_quiet_hours_end(session, person_id, now)
+    if letters and later > now and all(each.kind in DAYTIME_LETTERS for each in letters):
         row.due_at = later
         return
     # Set before sending: the browser's report may overtake the push service's answer.
@@ -101,7 +105,7 @@ def _claim(turn: Turn, row: PushSubscription) -> Iterator[Claimed]:
         "device": row.device[:SHOWN],
     }
     message = PushMessage(row.endpoint, row.p256dh, row.auth, payload)
-    yield Claimed(row.device, person_id, tuple(row.letters), message)
+    yield OutgoingPush(row.device, person_id, tuple(row.letters), message)
 
 
 def _find_owner(session: Session, row: PushSubscription) -> int:
@@ -112,7 +116,7 @@ def _find_owner(session: Session, row: PushSubscription) -> int:
     ).one()
 
 
-def _report_silence(session: Session, person_id: int, now: datetime) -> None:
+def _report_unreached(session: Session, person_id: int, now: datetime) -> None:
     """Ask the head to pass the word on, unless something else reaches the person."""
     session.flush()
     show_reach(session, person_id, now)
@@ -120,32 +124,36 @@ def _report_silence(session: Session, person_id: int, now: datetime) -> None:
         unheard(session, person_id, now)
 
 
-def _lock(session: Session, claimed: Claimed) -> PushSubscription | None:
+def _lock_subscription(session: Session, claimed: OutgoingPush) -> PushSubscription | None:
     """Return the subscription, unless it has been ended or replaced since the claim."""
     row = session.get(PushSubscription, claimed.device, with_for_update=True)
     return row if row is not None and row.endpoint == claimed.message.endpoint else None
 
 
-def record_sent(session: Session, claimed: Claimed, now: datetime) -> None:
-    """Note that the push service has taken a message; letters that came since stay owed."""
-    if row := _lock(session, claimed):
+def record_sent(session: Session, claimed: OutgoingPush, now: datetime) -> None:
+    """Record that the push service took a message; letters that came since stay pending."""
+    if row := _lock_subscription(session, claimed):
         row.letters = [each for each in row.letters if each not in claimed.letters]
         row.due_at = now + GATHERED if row.letters else None
         row.attempts, row.fault, row.fault_at = 0, "", None
 
 
-def record_gone(session: Session, claimed: Claimed, now: datetime) -> None:
-    """Forget a subscription that its push service no longer knows."""
-    if row := _lock(session, claimed):
+def delete_expired_subscription(session: Session, claimed: OutgoingPush, now: datetime) -> None:
+    """Delete a subscription that its push service no longer knows."""
+    if row := _lock_subscription(session, claimed):
         session.delete(row)
-        _report_silence(session, claimed.person_id, now)
+        _report_unreached(session, claimed.person_id, now)
 
 
-def record_failed(
-    session: Session, claimed: Claimed, now: datetime, fault: str, wait: timedelta = timedelta()
+def record_failure(
+    session: Session,
+    claimed: OutgoingPush,
+    now: datetime,
+    fault: str,
+    wait: timedelta = timedelta(),
 ) -> None:
     """Try again after a growing pause, or after the longer one that the service asks for."""
-    if row := _lock(session, claimed):
+    if row := _lock_subscription(session, claimed):
         if not row.fault:
             show_reach(session, claimed.person_id, now)
         row.attempts += 1

@@ -1,4 +1,4 @@
-"""A drawn screen as rows keep it: its text and buttons, and an uncast choice only encrypted."""
+"""Converts screens to the JSON that the database stores; an uncast choice is encrypted."""
 
 import base64
 import json
@@ -14,11 +14,11 @@ from handlers.screen import Screen
 from models.voting.keys import KeyLost, Keys, StoreAway
 
 
-def to_stored(screen: Screen) -> dict[str, Any]:
-    """What a card's row keeps of a drawn screen: its text, its buttons, a page's fields."""
+def serialize_screen(screen: Screen) -> dict[str, Any]:
+    """Convert a screen's text, buttons and page-only parts to JSON values."""
     return {
-        **_for_pages(screen),
-        "text": fitting(screen.text),
+        **_serialize_page_parts(screen),
+        "text": truncate_to_message(screen.text),
         "rows": [
             [
                 {
@@ -30,7 +30,7 @@ def to_stored(screen: Screen) -> dict[str, Any]:
                         ("style", each.style),
                         ("role", each.role),
                         ("selected", each.selected),
-                        ("badge", _serialize(each.badge)),
+                        ("badge", _serialize_layout(each.badge)),
                         ("full_label", each.full_label),
                     )
                     if value
@@ -42,8 +42,8 @@ def to_stored(screen: Screen) -> dict[str, Any]:
     }
 
 
-def _for_pages(screen: Screen) -> dict[str, Any]:
-    """What only a page draws: fields, a picker, a table; as JSON gives it back."""
+def _serialize_page_parts(screen: Screen) -> dict[str, Any]:
+    """Convert what only the page shows: layout, fields, date picker and table."""
     found: dict[str, Any] = {}
     body = screen.text
     if screen.notice and body.startswith(screen.notice):
@@ -53,7 +53,7 @@ def _for_pages(screen: Screen) -> dict[str, Any]:
         before, composed, after = body.partition(screen.layout.to_text())
         if composed:
             added = {"before": before.strip(), "after": after.strip()}
-            found["layout"] = _serialize(screen.layout) | added
+            found["layout"] = _serialize_layout(screen.layout) | added
     if screen.grid:
         found["grid"], found["opens_grid"] = screen.grid, not screen.grid_is_optional
     if screen.per_device:
@@ -71,48 +71,50 @@ def _for_pages(screen: Screen) -> dict[str, Any]:
     return json.loads(json.dumps(found)) if found else found
 
 
-def _serialize(part: Any) -> Any:
+def _serialize_layout(part: Any) -> Any:
     """Convert a part of a layout to JSON values, with every string as escaped HTML."""
     if isinstance(part, str):
         return str(escape(part))
     if isinstance(part, tuple):
-        return [_serialize(each) for each in part]
+        return [_serialize_layout(each) for each in part]
     if isinstance(part, datetime):
         return part.isoformat()
     if is_dataclass(part):
         values = ((each.name, getattr(part, each.name)) for each in fields(part))
-        return {name: _serialize(value) for name, value in values if value not in (None, "", ())}
+        return {
+            name: _serialize_layout(value) for name, value in values if value not in (None, "", ())
+        }
     return part
 
 
-def fingerprint(stored: Mapping[str, Any]) -> int:
+def checksum_screen(stored: Mapping[str, Any]) -> int:
     """Return a checksum of what a screen says, apart from its notice and any secret choice."""
     text = stored.get("text", "").removeprefix(stored.get("notice", "")).strip()
     buttons = [x for row in stored.get("rows", ()) for x in row if x.get("role") != "notice"]
     return zlib.crc32(json.dumps([text, buttons, stored.get("table")]).encode())
 
 
-VEILED = 16_000
-"""Bytes of a screen before it is veiled: whatever is chosen on it, it is as long."""
+PADDED_SIZE = 16_000
+"""A screen is padded to this many bytes before encryption, so its length reveals no choice."""
 
 
-def to_veiled(screen: Screen, keys: Keys) -> dict[str, Any]:
-    """What a card's row keeps of a screen; an uncast choice that it shows, encrypted.
+def serialize_and_encrypt(screen: Screen, keys: Keys) -> dict[str, Any]:
+    """Serialize a screen, and encrypt the version of it that shows an uncast choice.
 
-    Beside that stands the screen without the choice, for when the key is gone. Raises KeyLost,
-    StoreAway for a screen that shows one.
+    The version without the choice is stored in clear, for when the ballot's key is gone. Encrypting
+    may raise KeyLost or StoreAway.
     """
-    stored = to_stored(screen)
+    stored = serialize_screen(screen)
     if screen.secretly:
         stored["seal"], shown = screen.secretly
-        plain = json.dumps(to_stored(shown), ensure_ascii=False).encode()
-        veiled = keys.veil(stored["seal"], plain.ljust(VEILED))
+        plain = json.dumps(serialize_screen(shown), ensure_ascii=False).encode()
+        veiled = keys.veil(stored["seal"], plain.ljust(PADDED_SIZE))
         stored["veiled"] = base64.b64encode(veiled).decode()
     return stored
 
 
-def unveiled(stored: Mapping[str, Any], keys: Keys) -> Mapping[str, Any]:
-    """What is really shown; what was stored openly, where no key brings it to light any more."""
+def decrypt_screen(stored: Mapping[str, Any], keys: Keys) -> Mapping[str, Any]:
+    """Return the screen with its uncast choice; the clear version if the key is gone."""
     if "veiled" not in stored:
         return stored
     try:
@@ -126,11 +128,10 @@ def unveiled(stored: Mapping[str, Any], keys: Keys) -> Mapping[str, Any]:
 TEXT_LIMIT = 4096
 
 
-def fitting(text: Markup) -> str:
-    """The text, cut at whole lines to what a message holds. Tags do not cross lines' ends.
+def truncate_to_message(text: Markup) -> str:
+    """Cut a text at a line's end so that it fits one message. Tags never span lines.
 
-    Views page what may grow; this is the net below them: a screen cut short is better than one
-    that is never shown.
+    Views paginate whatever can grow. This is the fallback: a cut screen is better than none.
     """
     if len(text) <= TEXT_LIMIT:
         return str(text)

@@ -20,17 +20,17 @@ from telegram.error import (
 
 from bot.channel import (
     LARGEST_FILE,
-    Away,
-    Barred,
-    Gone,
-    Lost,
-    Moved,
-    NotSetUp,
+    ChannelError,
+    ChannelUnavailable,
+    ChatMoved,
+    ChatUnreachable,
+    MessageNotFound,
+    MessageRejected,
+    NotConfigured,
+    PermissionDenied,
     Photo,
-    Refused,
-    Shown,
-    Trouble,
-    Wait,
+    RateLimited,
+    StoredScreen,
 )
 from bot.logs import LOG
 from bot.telegram.request import AiohttpRequest, AnswerTooLargeError
@@ -56,7 +56,7 @@ def make_bot(token: str, api_url: str) -> Bot:
     )
 
 
-def _build_options(shown: Shown) -> dict[str, Any]:
+def _build_options(shown: StoredScreen) -> dict[str, Any]:
     """Return a screen's keyboard and link setting in the Bot API's form, for `api_kwargs`.
 
     As `InlineKeyboardMarkup` and `LinkPreviewOptions` they nearly double a press's cost here.
@@ -81,37 +81,43 @@ def translate_errors() -> Iterator[None]:
     try:
         yield
     except RetryAfter as error:
-        raise Wait(read_retry_after(error)) from error
+        raise RateLimited(read_retry_after(error)) from error
     except ChatMigrated as error:
-        raise Moved(error.new_chat_id) from error
+        raise ChatMoved(error.new_chat_id) from error
     except Forbidden as error:
-        raise Gone from error
+        raise ChatUnreachable from error
     except BadRequest as error:
         said = error.message.lower()
         if "not modified" in said:
             return
         raise _classify_bad_request(said) from error
     except NetworkError as error:
-        raise Away from error
+        raise ChannelUnavailable from error
     except TelegramError as error:
-        raise Trouble(type(error).__name__) from error
+        raise ChannelError(type(error).__name__) from error
 
 
-MEANINGS: tuple[tuple[type[Trouble], tuple[str, ...]], ...] = (
-    (Gone, ("chat not found", "user_is_blocked", "input_user_deactivated", "peer_id_invalid")),
-    (Lost, ("message to edit not found", "message can't be edited", "message_id_invalid")),
-    (Barred, ("not enough rights", "chat_write_forbidden", "chat_admin_required")),
-    (Barred, ("topic_closed", "have no rights to send", "need administrator rights")),
+MEANINGS: tuple[tuple[type[ChannelError], tuple[str, ...]], ...] = (
+    (
+        ChatUnreachable,
+        ("chat not found", "user_is_blocked", "input_user_deactivated", "peer_id_invalid"),
+    ),
+    (
+        MessageNotFound,
+        ("message to edit not found", "message can't be edited", "message_id_invalid"),
+    ),
+    (PermissionDenied, ("not enough rights", "chat_write_forbidden", "chat_admin_required")),
+    (PermissionDenied, ("topic_closed", "have no rights to send", "need administrator rights")),
 )
 """What a bad request means, by the words in it. An album tells Telegram's own word for a message
 that did not go out (“failed to send message #1 with the error message "USER_IS_BLOCKED"”)."""
 
 
-def _classify_bad_request(said: str) -> Trouble:
+def _classify_bad_request(said: str) -> ChannelError:
     for kind, words in MEANINGS:
         if any(each in said for each in words):
             return kind()
-    return Refused()
+    return MessageRejected()
 
 
 def read_retry_after(error: RetryAfter) -> float:
@@ -123,13 +129,13 @@ def read_retry_after(error: RetryAfter) -> float:
 async def _content(found: File) -> bytes:
     """Telegram has files at an address; a server of one's own, started with `--local`, on its disk.
 
-    Raises NotSetUp where such a server has neither for us.
+    Raises NotConfigured where such a server has neither for us.
     """
     try:
         return bytes(await found.download_as_bytearray())
     except (InvalidToken, OSError) as error:  # PTB's word for every 404
         LOG.error(NO_FILES)
-        raise NotSetUp(NO_FILES) from error
+        raise NotConfigured(NO_FILES) from error
 
 
 class Telegram:
@@ -151,7 +157,9 @@ class Telegram:
         """The bot's number; 0 until Telegram has told it."""
         return self.bot.id if self.username else 0
 
-    async def send(self, chat: int, shown: Shown, *, silent: bool = False, letter: int = 0) -> int:
+    async def send(
+        self, chat: int, shown: StoredScreen, *, silent: bool = False, letter: int = 0
+    ) -> int:
         """A new message; its id."""
         del letter  # it is a message like any other
         with translate_errors():
@@ -164,7 +172,7 @@ class Telegram:
             )
         return message.message_id
 
-    async def edit(self, chat: int, message: int, shown: Shown) -> None:
+    async def edit(self, chat: int, message: int, shown: StoredScreen) -> None:
         """Change a message in place."""
         with translate_errors():
             await self.bot.edit_message_text(
@@ -175,7 +183,7 @@ class Telegram:
                 api_kwargs=_build_options(shown),
             )
 
-    async def disarm(self, chat: int, message: int) -> None:
+    async def remove_buttons(self, chat: int, message: int) -> None:
         """Take the buttons from a message that is no longer the card."""
         with translate_errors():
             await self.bot.edit_message_reply_markup(chat, message)
@@ -185,22 +193,22 @@ class Telegram:
         with translate_errors():
             await self.bot.pin_chat_message(chat, message, disable_notification=True)
 
-    async def remove(self, chat: int, message: int) -> None:
+    async def delete_message(self, chat: int, message: int) -> None:
         """Delete what a person has typed or sent."""
         with translate_errors():
             await self.bot.delete_message(chat, message)
 
-    async def say(self, chat: int, words: Markup) -> None:
+    async def send_secret(self, chat: int, words: Markup) -> None:
         """A message that is kept nowhere by us."""
         await self.send(chat, {"text": str(words), "rows": ()})
 
-    async def answer(self, chat: int, press: str, words: str, *, loud: bool) -> None:
+    async def answer_callback(self, chat: int, press: str, words: str, *, loud: bool) -> None:
         """Ends the waiting of a pressed button, with a toast or an alert."""
         del chat  # the press says whose it was
         with translate_errors():
             await self.bot.answer_callback_query(press, words or None, show_alert=loud)
 
-    async def announce(self, chat: int, kind: Literal["photo", "document"]) -> None:
+    async def show_upload_status(self, chat: int, kind: Literal["photo", "document"]) -> None:
         """“Sending a file …” on top of the chat."""
         photo = kind == "photo"
         with translate_errors():
@@ -208,7 +216,7 @@ class Telegram:
                 chat, ChatAction.UPLOAD_PHOTO if photo else ChatAction.UPLOAD_DOCUMENT
             )
 
-    async def document(self, chat: int, name: str, content: bytes, caption: Markup) -> None:
+    async def send_document(self, chat: int, name: str, content: bytes, caption: Markup) -> None:
         """A file."""
         with translate_errors():
             await self.bot.send_document(
@@ -221,7 +229,7 @@ class Telegram:
                 read_timeout=SEND_SECONDS,
             )
 
-    async def photos(self, chat: int, photos: Sequence[Photo]) -> None:
+    async def send_photos(self, chat: int, photos: Sequence[Photo]) -> None:
         """One picture, or an album of up to ten."""
         with translate_errors():
             if len(photos) == 1:
@@ -244,7 +252,7 @@ class Telegram:
             read_timeout=SEND_SECONDS,
         )
 
-    async def fetch(self, chat: int, file: str) -> bytes:
+    async def download_file(self, chat: int, file: str) -> bytes:
         """A file that was sent to the bot."""
         del chat  # a file's id is enough
         try:
@@ -253,7 +261,7 @@ class Telegram:
                 if (found.file_size or 0) > LARGEST_FILE:
                     raise FileTooLarge(LARGEST_FILE >> 20)
                 content = await _content(found)
-        except Trouble as error:
+        except ChannelError as error:
             said = error.__cause__
             endless = isinstance(said and said.__cause__, AnswerTooLargeError)
             if endless or "too big" in str(said).lower():

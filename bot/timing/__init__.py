@@ -1,1 +1,1 @@
-"""What the clock does: redraws, reminders, counts, and takes up what was left."""
+"""Periodic jobs: redrawing, reminders, counting votes, storing papers, and crash recovery."""

@@ -1,4 +1,4 @@
-"""The clock's part in votes: counts those whose time is over, and forgets their keys."""
+"""The job that counts votes whose deadline has passed, and destroys their keys."""
 
 from datetime import datetime, timedelta
 from functools import partial
@@ -15,36 +15,36 @@ from models.voting.keys import StoreAway
 from models.voting.queries.running import due_motions
 from models.voting.tables import Motion, MotionState
 
-YOUNG = timedelta(hours=1)
-"""A file that is not whole may still be being written."""
-OLD = LONGEST + timedelta(days=1)
-"""A key that no vote knows may be another database's, as long as any vote may be open."""
-ASIDE = timedelta(seconds=30)
-"""Until a vote that could not be counted (its key is out of reach) is tried again."""
+PARTIAL_KEY_GRACE = timedelta(hours=1)
+"""An incomplete key file that is younger than this may still be being written."""
+UNKNOWN_KEY_GRACE = LONGEST + timedelta(days=1)
+"""A key without a vote may belong to another database, for as long as a vote can stay open."""
+RETRY_AFTER = timedelta(seconds=30)
+"""Until a vote that could not be counted, as when its key is unavailable, is tried again."""
 
 
-class Counting:
-    """Any number of processes may have one: a vote is locked while it is counted."""
+class VoteCounter:
+    """Safe in any number of processes: a vote is locked while it is counted."""
 
     def __init__(self, database: Database, keys: KeyStore, clock: Clock) -> None:
         self._database, self._keys, self._clock = database, keys, clock
-        self._aside: dict[int, datetime] = {}
+        self._retry_at: dict[int, datetime] = {}
         self._since = clock()
 
-    async def count(self) -> int:
-        """Count what is due, each in its own transaction; how many. Then destroy idle keys."""
+    async def count_due_votes(self) -> int:
+        """Count each due vote in its own transaction, destroy unused keys; return how many."""
         now = self._clock()
         self._since = min(self._since, now)  # the clock may step back
         found = await self._database.run(partial(due_motions, now=now, since=self._since))
         counted = 0
         for motion_id in found:
-            if not now < self._aside.get(motion_id, now) <= now + ASIDE:
-                counted += await self._count_one(motion_id, now)
-        await self._database.in_thread(self._destroy_idle)
+            if not now < self._retry_at.get(motion_id, now) <= now + RETRY_AFTER:
+                counted += await self._count_vote(motion_id, now)
+        await self._database.in_thread(self._destroy_unused_keys)
         return counted
 
-    async def _count_one(self, motion_id: int, now: datetime) -> bool:
-        """One that fails holds up no other."""
+    async def _count_vote(self, motion_id: int, now: datetime) -> bool:
+        """Count one vote; after a failure it is retried later, and delays no other."""
         work = partial(close_due, keys=self._keys, motion_id=motion_id, now=now)
         try:
             done = await self._database.run(work)
@@ -52,19 +52,19 @@ class Counting:
             raise
         except Exception as error:  # noqa: BLE001 - as said
             log_trouble("count", error)
-            self._aside[motion_id] = now + ASIDE
+            self._retry_at[motion_id] = now + RETRY_AFTER
             return False
-        self._aside.pop(motion_id, None)
+        self._retry_at.pop(motion_id, None)
         return done
 
-    def _destroy_idle(self) -> None:
-        """Forget the keys of votes that have ended, and of openings that never came to be."""
-        self._keys.sweep(YOUNG)
+    def _destroy_unused_keys(self) -> None:
+        """Destroy the keys of votes that have ended, and of openings that were rolled back."""
+        self._keys.sweep(PARTIAL_KEY_GRACE)
         here = self._keys.seals()
         if not here:
             return
-        known = self._database.do(partial(_states, seals=here))
-        lost = set(self._keys.seals(OLD)) - known.keys()
+        known = self._database.do(partial(_load_states_by_seal, seals=here))
+        lost = set(self._keys.seals(UNKNOWN_KEY_GRACE)) - known.keys()
         ended = {seal for seal, state in known.items() if state is not MotionState.OPEN}
         for seal in sorted(ended | lost):
             try:
@@ -73,6 +73,6 @@ class Counting:
                 log_trouble("keys", error)
 
 
-def _states(session: Session, seals: list[str]) -> dict[str, MotionState]:
+def _load_states_by_seal(session: Session, seals: list[str]) -> dict[str, MotionState]:
     rows = session.exec(select(Motion.seal, Motion.state).where(col(Motion.seal).in_(seals))).all()
     return {row[0]: MotionState(row[1]) for row in rows}

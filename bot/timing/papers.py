@@ -43,8 +43,8 @@ class PaperKeeper:
         self._backlog: list[Unstored] = []
         self._retry_at: dict[int, datetime] = {}
 
-    async def take_up(self) -> None:
-        """At start: find papers that an earlier version or an outage left without an edition."""
+    async def load_backlog(self) -> None:
+        """Find papers that an earlier version or an outage left without an edition."""
         self._backlog = await self._database.run(list_unstored)
 
     async def render_waiting(self) -> int:
@@ -53,7 +53,7 @@ class PaperKeeper:
         waiting = await self._database.run(list_unrendered)
         due = [each for each in waiting if self._retry_at.get(each, now) <= now][:AT_ONCE]
         for file_id in due:
-            if not await _attempt(store_paper(self._database, self._store, file_id)):
+            if not await _run_and_log_failure(store_paper(self._database, self._store, file_id)):
                 self._retry_at[file_id] = now + RETRY_AFTER
         return len(due)
 
@@ -64,11 +64,13 @@ class PaperKeeper:
             self._backlog += await self._database.run(partial(list_expired, since=since, until=now))
             self._looked_at = now
         for paper in self._backlog[:AT_ONCE]:
-            await _attempt(self._database.run(partial(_issue, paper=paper, now=now)))
+            await _run_and_log_failure(
+                self._database.run(partial(_issue_paper, paper=paper, now=now))
+            )
             self._backlog.remove(paper)
 
 
-def _issue(session: Session, paper: Unstored, now: datetime) -> None:
+def _issue_paper(session: Session, paper: Unstored, now: datetime) -> None:
     """Draw the paper as its issuer could see it on its day."""
     issuer = actor_of(session, paper.by, local_date(paper.at))
     turn = Turn(session, now, translator("vi"), SystemRandom(), "", 0, person=issuer)
@@ -76,7 +78,7 @@ def _issue(session: Session, paper: Unstored, now: datetime) -> None:
         ISSUERS[paper.kind](turn, *paper.key)
 
 
-async def _attempt(work: Awaitable[object]) -> bool:
+async def _run_and_log_failure(work: Awaitable[object]) -> bool:
     try:
         await work
     except Exception as error:  # noqa: BLE001 - one bad paper must not hold up the others

@@ -1,4 +1,4 @@
-"""Which processes live, and whether anything waits for their jobs."""
+"""Detects dead processes and frees what they held; finds the jobs that have work."""
 
 from datetime import datetime
 from typing import TYPE_CHECKING, Any, LiteralString
@@ -36,48 +36,50 @@ from models.shared.tables import columns, fetch
 if TYPE_CHECKING:
     import psycopg
 
-_LIVES = 7_001
-"""The first number of such locks; lanes are locked by a single number and do not collide."""
+_LIVENESS_LOCK = 7_001
+"""The first key of these advisory locks. Lanes use single-key locks, which cannot collide."""
 
 
-class Process:
-    """This process, as others on the same database see it."""
+class ProcessLiveness:
+    """Shows other processes on the same database that this one is alive."""
 
     def __init__(self, engine: Engine, holder: str) -> None:
         self._engine, self._holder = engine, holder
         self._connection: psycopg.Connection[Any] | None = None
-        event.listen(engine, "engine_disposed", self._end)
+        event.listen(engine, "engine_disposed", self._close_connection)
 
-    def hold(self) -> None:
-        """Have the lock; have it again after the server was away. Raises DBAPIError while it is."""
+    def hold_lock(self) -> None:
+        """Take the liveness lock unless it is held. Raises DBAPIError while the server is down."""
         if self._engine.dialect.name == "sqlite" or self._is_held():
             return
-        self._end()
+        self._close_connection()
         pooled = self._engine.raw_connection()
         self._connection = pooled.driver_connection
         pooled.detach()  # no longer the pool's: the lock goes when this connection is closed
-        self._lock("SELECT pg_advisory_lock(%s, %s)", _LIVES, _number(self._holder))
+        self._execute(
+            "SELECT pg_advisory_lock(%s, %s)", _LIVENESS_LOCK, _make_lock_key(self._holder)
+        )
 
     def _is_held(self) -> bool:
         try:
-            self._lock("SELECT 1")
+            self._execute("SELECT 1")
         except self._engine.dialect.loaded_dbapi.Error:
             return False
         return self._connection is not None
 
-    def _lock(self, statement: LiteralString, *numbers: int) -> None:
+    def _execute(self, statement: LiteralString, *numbers: int) -> None:
         if self._connection is not None:
             self._connection.autocommit = True
             self._connection.execute(statement, numbers or None)
 
-    def _end(self, *_engine: Engine) -> None:
+    def _close_connection(self, *_engine: Engine) -> None:
         if self._connection is not None:
             self._connection.close()
             self._connection = None
 
-    def free_the_dead(self, session: Session) -> None:
-        """Free what processes held that do not live any more."""
-        dead = [each for each in self._others(session) if not _lives(session, each)]
+    def release_dead_holders(self, session: Session) -> None:
+        """Release the cards, leases and letters that dead processes held."""
+        dead = [each for each in self._list_other_holders(session) if not _is_alive(session, each)]
         if not dead:
             return
         cards = update(Card).where(col(Card.held_by).in_(dead))
@@ -88,9 +90,9 @@ class Process:
             .returning(col(Lease.name))
         )
         if letters.SENDING in jobs.scalars().all():
-            letters.let_go(session)
+            letters.release_held_letters(session)
 
-    def _others(self, session: Session) -> set[str]:
+    def _list_other_holders(self, session: Session) -> set[str]:
         holders = select(col(Card.held_by)).where(col(Card.held_by).is_not(None)).distinct()
         owners = select(col(Lease.owner)).where(col(Lease.name) != "alive")
         found = {*session.execute(holders).scalars(), *session.execute(owners).scalars()}
@@ -104,18 +106,18 @@ def is_any_running(session: Session) -> bool:
         "WHERE datname = current_database() AND locktype = 'advisory' AND classid = :lives "
         "AND objsubid = 2"
     )
-    return bool(session.execute(held, {"lives": _LIVES}).scalar_one())
+    return bool(session.execute(held, {"lives": _LIVENESS_LOCK}).scalar_one())
 
 
-def _number(holder: str) -> int:
-    """A holder as the second number of a lock: 31 bits of its random name."""
+def _make_lock_key(holder: str) -> int:
+    """Return the lock's second key: 31 bits of the holder's random name."""
     return int(holder[:8], 16) >> 1
 
 
-def _lives(session: Session, holder: str) -> bool:
+def _is_alive(session: Session, holder: str) -> bool:
     if session.get_bind().dialect.name == "sqlite":
         return False
-    lock = func.pg_try_advisory_xact_lock(_LIVES, _number(holder))
+    lock = func.pg_try_advisory_xact_lock(_LIVENESS_LOCK, _make_lock_key(holder))
     return not session.execute(select(lock)).scalar_one()
 
 
@@ -125,29 +127,31 @@ def _lives(session: Session, holder: str) -> bool:
 
 _NOW = bindparam("now", type_=UTCDateTime())
 _NO_LATER = bindparam("no_later", type_=UTCDateTime())
-"""Every alarm lies before; one that does not was set before the clock stepped back."""
+"""No alarm is later than this, unless it was set before the clock stepped back."""
 
 
-def _for(job: str, row: Any, *conditions: Any) -> Select[Any]:
+def _select_job_if_any(job: str, row: Any, *conditions: Any) -> Select[Any]:
     return columns(literal(job).label("job")).where(columns(row).where(*conditions).exists())
 
 
 _WAITING = union_all(
-    _for("refresh", Mark.id),
-    _for("remind", Alarm.cluster_id, col(Alarm.at) <= _NOW),
-    _for("remind", Alarm.cluster_id, col(Alarm.at) > _NO_LATER),
-    _for("papers", PaperFile.id, col(PaperFile.sha256) == ""),
-    _for("mend", Letter.id, col(Letter.stale)),
-    _for("letters", Letter.id, Letter.state == LetterState.WAITING, col(Letter.not_before) <= _NOW),
-    _for("bells", Ring.person_id, col(Ring.due_at) <= _NOW),
-    _for("bells", Bell.person_id, col(Bell.due_at) <= _NOW),
-    _for("push", PushSubscription.device, col(PushSubscription.due_at) <= _NOW),
-    _for("push", PushSubscription.device, col(PushSubscription.due_at) > _NO_LATER),
-    _for("push", PushSubscription.device, col(PushSubscription.confirm_by) <= _NOW),
+    _select_job_if_any("refresh", Mark.id),
+    _select_job_if_any("remind", Alarm.cluster_id, col(Alarm.at) <= _NOW),
+    _select_job_if_any("remind", Alarm.cluster_id, col(Alarm.at) > _NO_LATER),
+    _select_job_if_any("papers", PaperFile.id, col(PaperFile.sha256) == ""),
+    _select_job_if_any("mend", Letter.id, col(Letter.stale)),
+    _select_job_if_any(
+        "letters", Letter.id, Letter.state == LetterState.WAITING, col(Letter.not_before) <= _NOW
+    ),
+    _select_job_if_any("bells", Ring.person_id, col(Ring.due_at) <= _NOW),
+    _select_job_if_any("bells", Bell.person_id, col(Bell.due_at) <= _NOW),
+    _select_job_if_any("push", PushSubscription.device, col(PushSubscription.due_at) <= _NOW),
+    _select_job_if_any("push", PushSubscription.device, col(PushSubscription.due_at) > _NO_LATER),
+    _select_job_if_any("push", PushSubscription.device, col(PushSubscription.confirm_by) <= _NOW),
 )
 
 
-def what_waits(session: Session, now: datetime) -> frozenset[str]:
-    """Which jobs have work: cards to draw again, alarms to ring, letters and rings to send."""
+def find_jobs_with_work(session: Session, now: datetime) -> frozenset[str]:
+    """Return the names of the jobs that have something to do now, in one query."""
     found = fetch(session, _WAITING, now=now, no_later=now + AT_LEAST)
     return frozenset(each.job for each in found)

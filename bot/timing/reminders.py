@@ -1,4 +1,4 @@
-"""The clock's part in reminders: rings them, and edits the messages that are true no longer."""
+"""The jobs that queue due reminders, and edit those whose duty is done."""
 
 import asyncio
 from contextlib import suppress
@@ -8,46 +8,55 @@ from random import Random
 
 from sqlmodel import Session
 
-from bot.channel import Channel, Gone, Lost, Refused, Trouble, Wait
+from bot.channel import (
+    Channel,
+    ChannelError,
+    ChatUnreachable,
+    MessageNotFound,
+    MessageRejected,
+    RateLimited,
+)
 from bot.clock import Clock
 from bot.database import TRANSIENT, Database
 from bot.logs import log_trouble
-from bot.sending.letters import Outgoing, mended, stale
+from bot.sending.letters import OutgoingLetter, claim_outdated_letters, record_edits
 from models.reminders.actions.reminding import due_clusters, ring, set_alarms
 
 PAUSE = 0.05
-"""Seconds between two edits that nobody asked for."""
+"""Seconds between two edits, to stay within the rate limit."""
 AT_ONCE = 10
-"""Clusters in one transaction: nobody waits long for it."""
-ASIDE = timedelta(minutes=10)
-"""Until a cluster whose reminders have met a bug is looked at again."""
+"""Clusters in one transaction; few, so that nobody waits long for it."""
+RETRY_AFTER = timedelta(minutes=10)
+"""Until a cluster whose reminders hit a bug is tried again."""
 
 
-class Reminders:
-    """Any number of processes may have one: what is due is claimed in the database."""
+class ReminderJobs:
+    """Safe in any number of processes: what is due is claimed in the database."""
 
     def __init__(self, database: Database, channel: Channel, clock: Clock, chance: Random) -> None:
         self._database, self._channel = database, channel
         self._clock, self._chance = clock, chance
         self._not_before = 0.0
-        self._aside: dict[int, datetime] = {}
+        self._retry_at: dict[int, datetime] = {}
 
-    async def take_up(self) -> None:
-        """At start: every cluster has its alarm."""
+    async def create_missing_alarms(self) -> None:
+        """Make sure that every cluster has a time at which its reminders are checked."""
         await self._database.run(partial(set_alarms, now=self._clock()))
 
-    async def ring(self) -> int:
-        """Owe what is due; how many clusters were looked at."""
+    async def enqueue_due_reminders(self) -> int:
+        """Put due reminders into the outbox; return how many clusters were checked."""
         looked = 0
-        while found := await self._ring_some():
+        while found := await self._check_some_clusters():
             looked += found
         return looked
 
-    async def _ring_some(self) -> int:
-        """Some clusters at once; where one of them has a bug, each by itself."""
+    async def _check_some_clusters(self) -> int:
+        """Check several clusters in one transaction; after a bug, each in its own."""
         now = self._clock()
         aside = [
-            cluster_id for cluster_id, until in self._aside.items() if now < until <= now + ASIDE
+            cluster_id
+            for cluster_id, until in self._retry_at.items()
+            if now < until <= now + RETRY_AFTER
         ]
         try:
             return await self._database.run(partial(ring, now=now, most=AT_ONCE, but=aside))
@@ -56,47 +65,53 @@ class Reminders:
         except Exception as error:  # noqa: BLE001 - one bad cluster must not hold up the others
             log_trouble("remind", error)
         found = partial(due_clusters, now=now, most=AT_ONCE, but=aside)
-        return sum([await self._ring_one(each, now) for each in await self._database.run(found)])
+        return sum(
+            [await self._check_cluster(each, now) for each in await self._database.run(found)]
+        )
 
-    async def _ring_one(self, cluster_id: int, now: datetime) -> int:
-        """One with a bug is put aside for a while; its steps wait for it."""
+    async def _check_cluster(self, cluster_id: int, now: datetime) -> int:
+        """Check one cluster; after a bug its reminders wait for the next attempt."""
         try:
             return await self._database.run(partial(ring, now=now, only=cluster_id))
         except TRANSIENT:
             raise
         except Exception as error:  # noqa: BLE001 - as above
             log_trouble("remind", error)
-            self._aside[cluster_id] = now + ASIDE
+            self._retry_at[cluster_id] = now + RETRY_AFTER
             return 0
 
-    async def mend(self) -> int:
-        """Edit the messages that tell of what is done; how many."""
-        if self._must_wait():
+    async def edit_outdated_letters(self) -> int:
+        """Edit sent letters that mention a duty which is done; return how many."""
+        if self._is_rate_limited():
             return 0
-        letters = await self._database.run(self._claim)
-        done = [each for each in letters if not self._must_wait() and await self._edit(each)]
+        letters = await self._database.run(self._claim_outdated)
+        done = [
+            each
+            for each in letters
+            if not self._is_rate_limited() and await self._edit_letter(each)
+        ]
         if done:
-            await self._database.run(partial(mended, letters=done, now=self._clock()))
+            await self._database.run(partial(record_edits, letters=done, now=self._clock()))
         return len(done)
 
-    def _must_wait(self) -> bool:
+    def _is_rate_limited(self) -> bool:
         return asyncio.get_running_loop().time() < self._not_before
 
-    def _claim(self, session: Session) -> list[Outgoing]:
-        return stale(session, self._clock(), self._chance, self._channel.username)
+    def _claim_outdated(self, session: Session) -> list[OutgoingLetter]:
+        return claim_outdated_letters(session, self._clock(), self._chance, self._channel.username)
 
-    async def _edit(self, letter: Outgoing) -> bool:
-        """Whether it reads as it should, or never will; else it is tried again."""
+    async def _edit_letter(self, letter: OutgoingLetter) -> bool:
+        """Edit a letter's messages; return False if this should be retried."""
         if letter.on_page:
-            with suppress(Trouble):
+            with suppress(ChannelError):
                 await self._channel.edit(letter.page_id, letter.on_page, letter.stored)
         try:
             await self._channel.edit(letter.chat_id, letter.message_id, letter.stored)
             await asyncio.sleep(PAUSE)
-        except Wait as error:
+        except RateLimited as error:
             self._not_before = asyncio.get_running_loop().time() + error.seconds
             return False
-        except (Lost, Refused, Gone):
+        except (MessageNotFound, MessageRejected, ChatUnreachable):
             return True  # deleted: nobody misses anything
         except Exception as error:  # noqa: BLE001 - its hold ends, and it is tried again
             log_trouble("follow-up", error)

@@ -1,4 +1,4 @@
-"""Keeps house: redraws what has changed, takes up what was left, notices days and outages."""
+"""Maintenance jobs: redraw stale cards, recover after crashes, notice new days and outages."""
 
 import asyncio
 from collections.abc import Callable
@@ -13,10 +13,10 @@ from bot.database import TRANSIENT, Database
 from bot.logs import log_trouble
 from bot.sending import cards, letters
 from bot.sending.card_sender import CardSender
-from bot.sending.cards import Showing
+from bot.sending.cards import CardDelivery
 from bot.sending.file_sender import Notice
 from bot.sending.letters import REDRAWING, take_lease
-from bot.timing.processes import Process
+from bot.timing.processes import ProcessLiveness
 from bot.turns import inbox, replies
 from bot.turns.dispatch import Dispatcher
 from bot.turns.inbox import Lanes
@@ -29,27 +29,26 @@ from models.shared.post import Card, Lease
 from models.shared.tables import insert_new
 
 OUTAGE = timedelta(seconds=150)
-"""After this long Telegram has thrown away the presses that waited."""
-BEAT = timedelta(seconds=20)
-QUIET = timedelta(seconds=75)
-"""A long poll is answered within 50 s; after this long without one, Telegram is away."""
+"""After this long, Telegram has discarded the button presses that were waiting."""
+HEARTBEAT_EVERY = timedelta(seconds=20)
+POLL_SILENCE = timedelta(seconds=75)
+"""A long poll ends within 50 s; after this long without one, Telegram counts as unavailable."""
 AFTER_OUTAGE = timedelta(days=3)
-"""Cards drawn this long before an outage are still being looked at."""
+"""Cards drawn within this time before an outage get a notice about it."""
 EACH_DAY = timedelta(days=400)
-"""Cards that changed this long ago follow the day: what is due comes round once a year."""
+"""Cards drawn within this time are redrawn daily; deadlines recur once a year."""
 MEANWHILE, AHEAD = timedelta(days=3), timedelta(days=7)
-"""A card that would say the same on both days, too, is left alone until the later one."""
+"""A card that would look the same on both of these days is skipped until the later one."""
 SWEEP_EVERY = 5
 FORGET_EVERY = 3600
 ROUND_PAUSE = 0.05
-"""Seconds between two edits that nobody asked for."""
+"""Seconds between two background edits, to stay within the rate limit."""
 AT_ONCE = 50
-"""Cards of a round that are drawn without a pause; those of a whole country leave room for people.
-"""
+"""Cards that are redrawn without a pause; beyond them, people's requests get room."""
 
 
 class Upkeep:
-    """Only the holder of the lease redraws what is marked; every process sweeps."""
+    """Only the lease holder redraws stale cards; every process does the other jobs."""
 
     def __init__(
         self,
@@ -64,50 +63,52 @@ class Upkeep:
         self._database, self._clock, self._machine = database, clock, machine
         self._holder, self._dispatcher = holder, dispatcher
         self._card_sender, self._lanes = card_sender, lanes
-        self._life = Process(database.engine, holder)
+        self._liveness = ProcessLiveness(database.engine, holder)
         self._rings = 0
         self._last_beat: datetime | None = None
         self._heard_at: datetime | None = None
         self._day: date | None = None
         self._aligned_on: date | None = None
-        self._rounds: set[asyncio.Task[None]] = set()
+        self._redraws: set[asyncio.Task[None]] = set()
 
-    async def take_up(self) -> None:
-        """At start: tell of an outage, wake the lanes that wait, show what is behind."""
-        await self._note_account()
-        await self._sweep()
-        await self.beat()
-        await self.new_day()
+    async def recover_at_start(self) -> None:
+        """Resume unfinished work, report an outage, and redraw cards for today."""
+        await self._record_bot_account()
+        await self.recover_abandoned_work()
+        await self.record_heartbeat()
+        await self.start_new_day()
 
     # -- what has changed ---------------------------------------------------------------------
 
-    async def refresh(self) -> int:
-        """Draw again the cards whose topic was marked; how many marks were worked off."""
+    async def redraw_stale_cards(self) -> int:
+        """Redraw the cards of invalidated topics; return how many invalidations were handled."""
         now = self._clock()
-        found = await self._database.run(partial(_stale, holder=self._holder, now=now))
+        found = await self._database.run(
+            partial(_find_stale_with_lease, holder=self._holder, now=now)
+        )
         if found is None:
             return 0
         for chat_id in found.chats:
-            await self._redraw(chat_id, now)
-        return await self._database.run(partial(cards.worked_off, found=found))
+            await self._redraw_card(chat_id, now)
+        return await self._database.run(partial(cards.delete_invalidations, found=found))
 
-    async def _redraw(self, chat_id: int, now: datetime, notice: Notice | None = None) -> bool:
-        """Draw a card again; whether there was something new to show."""
-        return await self._drawn(
-            partial(self._dispatcher.redraw, chat_id=chat_id, now=now, notice=notice)
+    async def _redraw_card(self, chat_id: int, now: datetime, notice: Notice | None = None) -> bool:
+        """Redraw a card, and say whether it changed."""
+        return await self._draw_and_deliver(
+            partial(self._dispatcher.redraw_card, chat_id=chat_id, now=now, notice=notice)
         )
 
-    async def _drawn(self, work: Callable[[Session], Showing | None]) -> bool:
+    async def _draw_and_deliver(self, work: Callable[[Session], CardDelivery | None]) -> bool:
         try:
-            showing = await self._database.run(work)
+            delivery = await self._database.run(work)
         except TRANSIENT:
             raise
         except Exception as error:  # noqa: BLE001 - one bad card must not hold up the others
             log_trouble("redraw", error)
             return False
-        if showing is not None:
-            self._card_sender.bring(showing)
-        return showing is not None
+        if delivery is not None:
+            self._card_sender.deliver(delivery)
+        return delivery is not None
 
     # -- what was left ------------------------------------------------------------------------
 
@@ -115,36 +116,41 @@ class Upkeep:
         """Every few rings: what a crash or another process left; now and then, forget."""
         self._rings += 1
         if self._rings % SWEEP_EVERY == 0:
-            await self._sweep()
+            await self.recover_abandoned_work()
         if self._rings % FORGET_EVERY == 0:
-            for forget in (inbox.forget, letters.forget, replies.forget):
+            for forget in (
+                inbox.delete_old_updates,
+                letters.delete_old_letters,
+                replies.delete_old_replies,
+            ):
                 await self._database.run(partial(forget, now=self._clock()))
 
-    async def _sweep(self) -> None:
+    async def recover_abandoned_work(self) -> None:
+        """Resume the cards, leases and updates that a crash or another process left."""
         now = self._clock()
-        await self._database.in_thread(self._life.hold)
-        await self._database.run(self._life.free_the_dead)
-        work = partial(cards.behind, now=now, holder=self._holder)
-        for showing in await self._database.run(work):
-            self._card_sender.bring(showing)
-        for lane in await self._database.run(inbox.waiting_lanes):
-            if not self._lanes.is_served(lane):
-                self._lanes.wake_all(lane)
+        await self._database.in_thread(self._liveness.hold_lock)
+        await self._database.run(self._liveness.release_dead_holders)
+        work = partial(cards.claim_undelivered_cards, now=now, holder=self._holder)
+        for delivery in await self._database.run(work):
+            self._card_sender.deliver(delivery)
+        for lane in await self._database.run(inbox.list_pending_lanes):
+            if not self._lanes.is_running(lane):
+                self._lanes.schedule_backlog(lane)
 
     # -- rounds through all living cards --------------------------------------------------------
 
-    async def new_day(self) -> None:
-        """Cards say how many days are left: each local day they are drawn again."""
+    async def start_new_day(self) -> None:
+        """Once each local day, redraw the cards, since they say how many days are left."""
         now = self._clock()
         await self._align_sheets(now)
         if self._day == local_date(now):
             return
         self._day = local_date(now)
-        await self._note_account()
-        self._begin_round(None, EACH_DAY)
+        await self._record_bot_account()
+        self._start_redrawing_all(None, EACH_DAY)
 
     async def _align_sheets(self, now: datetime) -> None:
-        """At each start and each day: memberships begin and end long after they were entered."""
+        """Once a day, match sheets to memberships, which begin and end on dates set earlier."""
         if self._aligned_on == local_date(now):
             return
         for cluster_id in await self._database.run(list_scoring_clusters):
@@ -156,95 +162,99 @@ class Upkeep:
                 log_trouble("membership", error)
         self._aligned_on = local_date(now)
 
-    async def _note_account(self) -> None:
-        """At each start, or once Telegram answers: whether its people know this bot."""
+    async def _record_bot_account(self) -> None:
+        """Record the Telegram bot's id: people who knew another bot cannot be reached by it."""
         if account := self._dispatcher.channel.account:
             await self._database.run(partial(known_as, account=account, now=self._clock()))
 
-    def clock_moved(self) -> None:
-        """A person has moved the clock (in the demo): what cards say of days is no longer true."""
+    def force_daily_redraw(self) -> None:
+        """Have the cards redrawn as on a new day, as after the demo's clock was moved."""
         self._day = None
 
-    def _begin_round(self, notice: Notice | None, drawn_within: timedelta) -> None:
-        task = asyncio.create_task(self._round(notice, drawn_within))
-        self._rounds.add(task)
-        task.add_done_callback(self._rounds.discard)
+    def _start_redrawing_all(self, notice: Notice | None, drawn_within: timedelta) -> None:
+        task = asyncio.create_task(self._redraw_all(notice, drawn_within))
+        self._redraws.add(task)
+        task.add_done_callback(self._redraws.discard)
 
-    async def _round(self, notice: Notice | None, drawn_within: timedelta) -> None:
-        """Draw living cards again, at a pace that leaves room for people, here and at Telegram.
+    async def _redraw_all(self, notice: Notice | None, drawn_within: timedelta) -> None:
+        """Redraw active cards, slowly enough to leave room for people's requests.
 
-        With a notice: all of them; else those that may say something else today.
+        With a notice, every Telegram card is redrawn; without, those that may differ today.
         """
         now = self._clock()
-        work = partial(_living, since=now - drawn_within, day=None if notice else local_date(now))
+        work = partial(
+            _list_active_chats, since=now - drawn_within, day=None if notice else local_date(now)
+        )
         try:
             for number, chat_id in enumerate(await self._database.run(work)):
                 if notice:
-                    changed = await self._redraw(chat_id, self._clock(), notice)
+                    changed = await self._redraw_card(chat_id, self._clock(), notice)
                 else:
-                    changed = await self._drawn(partial(self._of_the_day, chat_id=chat_id))
+                    changed = await self._draw_and_deliver(
+                        partial(self._redraw_for_today, chat_id=chat_id)
+                    )
                 if changed or number >= AT_ONCE:
                     await asyncio.sleep(ROUND_PAUSE)
         except TRANSIENT as error:
             log_trouble("round", error)
 
-    def _of_the_day(self, session: Session, chat_id: int) -> Showing | None:
-        """Draw a card for today; one that says what it said is looked at for the days to come."""
+    def _redraw_for_today(self, session: Session, chat_id: int) -> CardDelivery | None:
+        """Redraw a card; if it is unchanged, work out whether the next days can be skipped."""
         now = self._clock()
-        showing = self._dispatcher.redraw(session, chat_id, now)
-        if showing is None:
+        delivery = self._dispatcher.redraw_card(session, chat_id, now)
+        if delivery is None:
             trial = session.begin_nested()
             days = (now + MEANWHILE, now + AHEAD)
-            changes = any(self._dispatcher.redraw(session, chat_id, day) for day in days)
+            changes = any(self._dispatcher.redraw_card(session, chat_id, day) for day in days)
             trial.rollback()
             if not changes and (card := session.get(Card, chat_id)):
                 card.holds_until = local_date(now + AHEAD)
-        return showing
+        return delivery
 
-    async def settle(self) -> None:
-        """Wait until the rounds under way are done."""
-        while self._rounds:
-            await asyncio.gather(*self._rounds, return_exceptions=True)
+    async def wait_until_idle(self) -> None:
+        """Wait until background redrawing has finished."""
+        while self._redraws:
+            await asyncio.gather(*self._redraws, return_exceptions=True)
 
     async def stop(self) -> None:
-        """Give up the rounds under way."""
-        for task in self._rounds:
+        """Cancel background redrawing."""
+        for task in self._redraws:
             task.cancel()
-        await self.settle()
+        await self.wait_until_idle()
 
     # -- outages ------------------------------------------------------------------------------
 
-    def heard(self) -> None:
-        """Telegram has answered a poll. A poll that stays unanswered stops the beat."""
+    def note_poll_answered(self) -> None:
+        """Note that Telegram answered a poll. Heartbeats stop while polls go unanswered."""
         self._heard_at = self._machine()
 
-    def unheard(self) -> None:
-        """Telegram does not answer at the start: nobody has been there for its people yet."""
-        self._heard_at = self._machine() - QUIET
+    def note_telegram_unavailable(self) -> None:
+        """Note that Telegram did not answer at the start, so that no heartbeat is written."""
+        self._heard_at = self._machine() - POLL_SILENCE
 
-    async def beat(self) -> None:
-        """Say that we live; if nobody has said so for long, redraw the cards and say that."""
+    async def record_heartbeat(self) -> None:
+        """Record that the bot is serving; after a long gap, tell people of the outage."""
         now = self._machine()
-        if self._last_beat is not None and now - self._last_beat < BEAT:
+        if self._last_beat is not None and now - self._last_beat < HEARTBEAT_EVERY:
             return
-        if self._heard_at is not None and now - self._heard_at >= QUIET:
+        if self._heard_at is not None and now - self._heard_at >= POLL_SILENCE:
             return
-        since = await self._database.run(partial(_beat, holder=self._holder, now=now))
+        since = await self._database.run(partial(_write_heartbeat, holder=self._holder, now=now))
         first, self._last_beat = self._last_beat is None, now
         if since is not None and now - since > OUTAGE:
             self._day = local_date(self._clock())  # this round brings the day as well
-            self._begin_round(partial(words.outage, since=since, until=now), AFTER_OUTAGE)
+            self._start_redrawing_all(partial(words.outage, since=since, until=now), AFTER_OUTAGE)
         elif first and since is not None and local_date(since) == local_date(now):
             self._day = local_date(self._clock())  # an earlier life has drawn this day
 
 
-def _stale(session: Session, holder: str, now: datetime) -> cards.Stale | None:
-    found = cards.stale(session, now)
+def _find_stale_with_lease(session: Session, holder: str, now: datetime) -> cards.StaleCards | None:
+    found = cards.find_stale_cards(session, now)
     return found if found and take_lease(session, REDRAWING, holder, now) else None
 
 
-def _beat(session: Session, holder: str, now: datetime) -> datetime | None:
-    """Write down that we live; returns when somebody last did."""
+def _write_heartbeat(session: Session, holder: str, now: datetime) -> datetime | None:
+    """Store a heartbeat, and return the time of the previous one."""
     lease = session.get(Lease, "alive", with_for_update=True)
     if lease is None:
         insert_new(session, Lease, name="alive", owner=holder, until=now)
@@ -253,10 +263,10 @@ def _beat(session: Session, holder: str, now: datetime) -> datetime | None:
     return before
 
 
-def _living(session: Session, since: datetime, day: date | None) -> list[int]:
-    """Chats whose card has changed since then, and, if a day is given, may change with that day.
+def _list_active_chats(session: Session, since: datetime, day: date | None) -> list[int]:
+    """List chats whose card was drawn after `since`, and may look different on `day`.
 
-    Without one it is about Telegram: presses that waited there were thrown away.
+    Without a day, list all such Telegram chats: their presses were lost in an outage.
     """
     living = select(Card.chat_id).where(
         col(Card.dead).is_(False),

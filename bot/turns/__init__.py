@@ -1,1 +1,1 @@
-"""One update after another: written down, put in order, served in one transaction."""
+"""Incoming updates: the inbox, and the transaction (a turn) that handles each of them."""

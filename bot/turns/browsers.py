@@ -1,4 +1,4 @@
-"""What the running bot needs of the page beyond a channel: a browser waits for its answer."""
+"""The page's interface beyond `Channel`: a browser's request waits for its turn."""
 
 from typing import Protocol
 
@@ -6,14 +6,14 @@ from bot.channel import Channel
 from bot.turns.dispatch import Dispatcher
 
 
-class Browsers(Channel, Protocol):
-    """The page's side of a turn."""
+class PageChannel(Channel, Protocol):
+    """A channel whose requests receive the result of their turn directly."""
 
     dispatcher: Dispatcher
     """Set by the bot: the page draws screens with it outside any turn."""
 
-    async def shelve(self, content: bytes) -> str:
-        """Keep a file for downloading, and return its key."""
+    async def store_download(self, content: bytes) -> str:
+        """Store a file for downloading, and return its key."""
 
-    def finish(self, update_id: int) -> None:
+    def wake_requests(self, update_id: int) -> None:
         """Wake the requests that wait for this update."""

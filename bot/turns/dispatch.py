@@ -1,6 +1,6 @@
-"""One update, one transaction: the inbox row, the change, the card and the letters together.
+"""Handles one update in one transaction: inbox row, change, card and outbox commit together.
 
-The only place that knows how a Refusal becomes a screen.
+This is the only place that turns a Refusal into a screen.
 """
 
 from collections.abc import Mapping
@@ -13,20 +13,20 @@ from sqlmodel import Session
 
 from bot.channel import Channel
 from bot.database import TRANSIENT
-from bot.sending.cards import Showing, card_for, draw, hand_to_browser
+from bot.sending.cards import CardDelivery, draw_card, lock_or_create_card, mark_shown_in_browser
 from bot.sending.file_sender import Notice
-from bot.sending.stored import fingerprint
+from bot.sending.stored import checksum_screen
 from bot.turns import inbox, zalo
 from bot.turns.attachments import check_file_count, find_unused_text
-from bot.turns.events import Event, parse, read
-from bot.turns.outcome import Effects, Fetched, TurnFailed, TurnRefused, Wanted
+from bot.turns.events import Event, decode_update, parse_event
+from bot.turns.outcome import Effects, PreparationNeeded, Prepared, TurnFailed, TurnRefused
 from bot.turns.replies import Echo, describe_answer, record_reply
-from bot.turns.routing import drawn_again, handle
-from bot.turns.tabs import drop_overtaken, enter_tab
+from bot.turns.routing import handle_event, render_card_route
+from bot.turns.tabs import drop_superseded_input, move_card_to_tab
 from handlers import words
 from handlers.home import group, home
 from handlers.i18n import Translator, translator
-from handlers.screen import Screen, plain
+from handlers.screen import Screen, to_plain_text
 from handlers.tables import COMMANDS
 from handlers.turn import Turn
 from models.people import access
@@ -40,12 +40,12 @@ from models.shared.refusals import Refusal, StaleCard, Unread
 from models.shared.topics import add_changes, chat_topic
 from models.voting.keys import Keys, NoKeys
 
-READING = timedelta(seconds=1)
-"""Nobody has read a question sooner than this after it came up: a press on it is a second tap."""
+MIN_READING_TIME = timedelta(seconds=1)
+"""A press sooner than this after its button appeared counts as an accidental double tap."""
 
 
 class Dispatcher:
-    """Takes turns. Holds what every turn is given: chance, the bot's name, who we are."""
+    """Builds a `Turn` for an update, runs its handler, and stores the resulting screen."""
 
     def __init__(
         self,
@@ -53,7 +53,7 @@ class Dispatcher:
         chance: Random,
         holder: str,
         keys: Keys | None = None,
-        reading: timedelta = READING,
+        reading: timedelta = MIN_READING_TIME,
         page: str = "",
         bells: Mapping[str, str] | None = None,
     ) -> None:
@@ -64,100 +64,104 @@ class Dispatcher:
         self.holder = holder
         self.reading = reading
 
-    def take(
-        self, session: Session, lane: int, now: datetime, fetched: Fetched | None = None
+    def handle_next_update(
+        self, session: Session, lane: int, now: datetime, fetched: Prepared | None = None
     ) -> Effects | None:
-        """Serve the lane's next update; none when there is none.
+        """Handle the lane's oldest pending update; return None if there is none.
 
-        Raises `inbox.Busy`, TurnRefused, and TurnFailed for a bug: the transaction is rolled back,
-        and `refuse` or `apologise` follows in one of its own. Raises Wanted if a file has to be
-        fetched or parsed: the turn is taken again with what has been `fetched`.
+        After an exception the caller rolls back. TurnRefused is then followed by `show_refusal` and
+        TurnFailed by `show_error`, each in a new transaction. After PreparationNeeded the caller
+        downloads or parses the file, and calls again with `fetched`. Also raises LaneBusy.
         """
-        row = inbox.next_of(session, lane)
+        row = inbox.find_next_update(session, lane)
         if row is None:
             return None
         if fetched is None or fetched.update_id != row.update_id:
-            fetched = Fetched(row.update_id)
+            fetched = Prepared(row.update_id)
         try:
-            event = _with_file(read(parse(row.body)), fetched)
+            event = _attach_upload(parse_event(decode_update(row.body)), fetched)
             # What came in time is in time, however long it waited here.
             moment = min(now, row.received_at)
-            effects = self._serve(session, event, moment, now, fetched) if event else Effects()
+            effects = (
+                self._handle_event(session, event, moment, now, fetched) if event else Effects()
+            )
             session.flush()  # what the database refuses is refused here, with the update's id
         except Refusal as refusal:
             raise TurnRefused(row.update_id, refusal) from None
-        except Wanted as wanted:
+        except PreparationNeeded as wanted:
             wanted.update_id = row.update_id
             raise
         except TRANSIENT:
             raise
         except Exception as error:
             raise TurnFailed(row.update_id) from error
-        inbox.done(session, row.update_id, now)
+        inbox.mark_done(session, row.update_id, now)
         return replace(effects, update_id=row.update_id)
 
-    def refuse(
+    def show_refusal(
         self, session: Session, update_id: int, refusal: Refusal, now: datetime
     ) -> Effects | None:
-        """The card again, with the sentence on top: what was typed stays in the chat above it."""
-        row = inbox.waiting(session, update_id)
-        event = read(parse(row.body)) if row else None
+        """Mark a refused update as done, and redraw the card with the reason on top."""
+        row = inbox.lock_pending_update(session, update_id)
+        event = parse_event(decode_update(row.body)) if row else None
         if row is None or event is None:
             return None
-        inbox.done(session, update_id, now)
+        inbox.mark_done(session, update_id, now)
         if isinstance(refusal, WrongInvitation):
             count_wrong_code(session, event.user_id, now)
         moment = min(now, row.received_at)
-        turn, card = self._turn_and_card(session, event, moment)
-        enter_tab(turn, event, card)
+        turn, card = self._load_turn_and_card(session, event, moment)
+        move_card_to_tab(turn, event, card)
         sentence = refusal.said(turn.t)
         living = card.message_id in (None, event.message_id)
         screen = group.greet(turn)
         if event.private:
-            screen = drawn_again(turn, card).noticing(Markup("⚠️ ") + sentence)
+            screen = render_card_route(turn, card).with_notice(Markup("⚠️ ") + sentence)
         if turn.by_zalo:
-            return zalo.reply(turn, event, card, screen, now, self.holder)
+            return zalo.store_reply(turn, event, card, screen, now, self.holder)
         below = event.kind != "tap" or (event.private and not living)
-        showing = self._draw(card, screen, moment, now, below=below)
+        showing = self._draw_card(card, screen, moment, now, below=below)
         alert = not refusal.aside or bool(turn.person and turn.person.loud)
         if event.update_id:
-            return _reply(turn, event, card, screen, Echo(loud=alert))
+            return _finish_page_turn(turn, event, card, screen, Echo(loud=alert))
         return Effects(
             update_id,
             event.kind,
             "",
             showing,
             event.callback_id,
-            plain(sentence, 200),
+            to_plain_text(sentence, 200),
             alert=alert,
             chat_id=event.chat_id,
         )
 
-    def apologise(
+    def show_error(
         self, session: Session, update_id: int, reference: str, now: datetime, *, plainly: bool
     ) -> Effects | None:
-        """A bug met this update: put it aside and tell the person, with the reference."""
-        row = inbox.waiting(session, update_id)
+        """Mark an update that hit a bug as done, and show the person the log's reference."""
+        row = inbox.lock_pending_update(session, update_id)
         if row is None:
             return None
-        inbox.done(session, update_id, now, error=reference)
+        inbox.mark_done(session, update_id, now, error=reference)
         try:
-            event = read(parse(row.body))
+            event = parse_event(decode_update(row.body))
         except (KeyError, TypeError, ValueError):
             return Effects(update_id)
         if event is None or not event.private or not event.user_id:
             return Effects(update_id)
-        turn, card = self._turn_and_card(session, event, now)
+        turn, card = self._load_turn_and_card(session, event, now)
         sorry = words.bug(reference, turn.t)
-        screen = Screen(sorry) if plainly else home.home(turn).noticing(sorry)
+        screen = Screen(sorry) if plainly else home.home(turn).with_notice(sorry)
         if turn.by_zalo:
-            return zalo.reply(turn, event, card, replace(screen, notice=sorry), now, self.holder)
-        showing = self._draw(card, screen, now, now, below=True)
+            return zalo.store_reply(
+                turn, event, card, replace(screen, notice=sorry), now, self.holder
+            )
+        showing = self._draw_card(card, screen, now, now, below=True)
         if event.update_id:
-            return _reply(turn, event, card, screen, Echo(loud=True))
+            return _finish_page_turn(turn, event, card, screen, Echo(loud=True))
         return Effects(update_id, event.kind, "", showing, event.callback_id, chat_id=event.chat_id)
 
-    def redraw(
+    def redraw_card(
         self,
         session: Session,
         chat_id: int,
@@ -165,36 +169,36 @@ class Dispatcher:
         notice: Notice | None = None,
         *,
         below: bool = False,
-    ) -> Showing | None:
-        """Draw a card again from what is true now; none if nothing has changed.
+    ) -> CardDelivery | None:
+        """Redraw a chat's card from current data; return None if there is nothing to send.
 
-        `below`: as a new message at the bottom of the chat, changed or not.
+        With `below` it becomes a new message at the bottom of the chat, changed or not.
         """
         if channel_of(chat_id) == "zalo":  # it has no edits, and every new message is counted
             return None
         card = session.get(Card, chat_id, with_for_update=True)
         if card is None or card.dead or not card.route or _confirms_code(card):
             return None
-        turn = self._turn_of_card(session, card, now)
-        screen = drawn_again(turn, card)
+        turn = self._make_redraw_turn(session, card, now)
+        screen = render_card_route(turn, card)
         if notice:
-            screen = screen.noticing(notice(turn.t))
+            screen = screen.with_notice(notice(turn.t))
         before = card.screen
-        showing = draw(
+        showing = draw_card(
             card, screen, now, self.holder, self.keys, below=below, only_if_changed=not below
         )
-        if turn.by_page and fingerprint(before) != fingerprint(card.screen):
+        if turn.by_page and checksum_screen(before) != checksum_screen(card.screen):
             add_changes(session, [chat_topic(chat_id)])
         return showing
 
-    def reading_turn(self, session: Session, event: Event, now: datetime) -> Turn:
-        """Return a turn that only draws for the event's person; like a redrawing it has no user."""
-        return replace(self._turn(session, event, now), user_id=0)
+    def make_read_only_turn(self, session: Session, event: Event, now: datetime) -> Turn:
+        """Return a turn that only draws for the event's person; like a redraw it has no user."""
+        return replace(self._make_turn(session, event, now), user_id=0)
 
     # -- one event ----------------------------------------------------------------------------
 
-    def _serve(
-        self, session: Session, event: Event, now: datetime, drawn: datetime, fetched: Fetched
+    def _handle_event(
+        self, session: Session, event: Event, now: datetime, drawn: datetime, fetched: Prepared
     ) -> Effects:
         if event.kind in ("blocked", "unblocked"):
             set_reachable(session, event.user_id, now, reachable=event.kind == "unblocked")
@@ -206,50 +210,54 @@ class Dispatcher:
             unlink(session, event.chat_id, now)
             return Effects(kind=event.kind)
         if event.kind == "rights":
-            return self._try_again(session, event, now)
-        if not event.private and not self._concerns_us(event):
+            return self._resend_group_card(session, event, now)
+        if not event.private and not self._is_for_bot(event):
             return Effects(kind=event.kind)
-        return self._answer(session, event, now, drawn, fetched)
+        return self._run_handler(session, event, now, drawn, fetched)
 
-    def _try_again(self, session: Session, event: Event, now: datetime) -> Effects:
-        """What was refused to us in a group may be allowed now: its card comes anew."""
+    def _resend_group_card(self, session: Session, event: Event, now: datetime) -> Effects:
+        """Send a group's card again, because the bot's rights there have changed."""
         if not revive(session, event.chat_id, now):
             return Effects(kind=event.kind)
-        showing = self.redraw(session, event.chat_id, now, below=True)
+        showing = self.redraw_card(session, event.chat_id, now, below=True)
         return Effects(kind=event.kind, showing=showing, chat_id=event.chat_id)
 
-    def _concerns_us(self, event: Event) -> bool:
-        """In a group: presses, our being added, and commands to us; all else is theirs."""
+    def _is_for_bot(self, event: Event) -> bool:
+        """Say whether a group event is a press, a command to this bot, or the bot being added."""
         if event.kind == "command":
             return event.mention.lower() in ("", self.channel.username.lower()) and (
                 event.command in COMMANDS or bool(event.mention)
             )
         return event.kind in ("tap", "added")
 
-    def _answer(
-        self, session: Session, event: Event, now: datetime, drawn: datetime, fetched: Fetched
+    def _run_handler(
+        self, session: Session, event: Event, now: datetime, drawn: datetime, fetched: Prepared
     ) -> Effects:
-        turn, card = self._turn_and_card(session, event, now)
+        turn, card = self._load_turn_and_card(session, event, now)
         if turn.by_zalo:
-            screen = zalo.answer(replace(turn, parser=fetched.look_up), event, card)
-            return zalo.reply(turn, event, card, screen, drawn, self.holder)
-        if not enter_tab(turn, event, card):
-            event = _as_outdated(event)
+            screen = zalo.handle_message(
+                replace(turn, parser=fetched.get_parse_result), event, card
+            )
+            return zalo.store_reply(turn, event, card, screen, drawn, self.holder)
+        if not move_card_to_tab(turn, event, card):
+            event = _mark_outdated(event)
         check_file_count(event, card)
         said, unused = describe_answer(event, card), find_unused_text(event, card)
-        if event.kind == "tap" and self._is_unread(event, card, now):
+        if event.kind == "tap" and self._is_double_tap(event, card, now):
             raise Unread
-        result = handle(replace(turn, kept=card.kept, parser=fetched.look_up), event, card)
+        result = handle_event(
+            replace(turn, kept=card.kept, parser=fetched.get_parse_result), event, card
+        )
         if event.private and not (turn.person and turn.person.everywhere):
-            self._know(turn, card)
+            self._update_card_owner(turn, card)
         below = result.below or result.screen.below or (card.buried and event.kind != "tap")
-        showing = self._draw(card, result.screen, now, drawn, below=below)
+        showing = self._draw_card(card, result.screen, now, drawn, below=below)
         alert = bool(turn.person and turn.person.loud)
         if event.update_id:
-            return _reply(turn, event, card, result.screen, Echo(said, unused, alert))
+            return _finish_page_turn(turn, event, card, result.screen, Echo(said, unused, alert))
         return Effects(
             kind=event.kind,
-            route=_name(event) if event.kind == "tap" else "",
+            route=_get_route_name(event) if event.kind == "tap" else "",
             showing=showing,
             callback_id=event.callback_id,
             chat_id=event.chat_id,
@@ -260,51 +268,56 @@ class Dispatcher:
             files=result.screen.files,
         )
 
-    def _is_unread(self, event: Event, card: Card, now: datetime) -> bool:
-        """Whether this does what came up too lately to have been read.
+    def _is_double_tap(self, event: Event, card: Card, now: datetime) -> bool:
+        """Say whether the pressed button appeared too recently to have been read.
 
-        A press that was made on the screen before it names what was there, and is none of these.
+        A press that was made on the previous screen carries that screen's payload, and passes.
         """
-        came, share = card.unasked_at, card.screen.get("unread", {}).get(_name(event), 0.0)
+        came, share = (
+            card.unasked_at,
+            card.screen.get("unread", {}).get(_get_route_name(event), 0.0),
+        )
         if came is None or not came <= now < came + self.reading * share:
             return False
         there = {each.get("to") for row in card.screen["rows"] for each in row}
         return event.text in there or "veiled" in card.screen  # whose buttons nobody reads here
 
     @staticmethod
-    def _know(turn: Turn, card: Card) -> None:
-        """Who had no seat may have joined in this turn: the card is theirs from now on."""
+    def _update_card_owner(turn: Turn, card: Card) -> None:
+        """Assign the card to its person, who may have joined during this turn."""
         person = access.actor(turn.session, turn.user_id, turn.today)
         card.person_id = person.person_id if person else None
 
-    def _turn_and_card(self, session: Session, event: Event, now: datetime) -> tuple[Turn, Card]:
+    def _load_turn_and_card(
+        self, session: Session, event: Event, now: datetime
+    ) -> tuple[Turn, Card]:
         # The card first: who waits here behind another turn acts on what that one has left.
-        card = card_for(session, event.chat_id)
-        turn = self._turn(session, event, now)
+        card = lock_or_create_card(session, event.chat_id)
+        turn = self._make_turn(session, event, now)
         if turn.person is not None and event.private:
             card.person_id = turn.person.person_id
             if not turn.person.reachable:
                 set_reachable(session, event.user_id, now, reachable=True)
-        if event.kind != "tap" and _is_forgotten(card, now):
+        if event.kind != "tap" and _is_idle(card, now):
             card.buried = True
         return replace(turn, kept=card.kept), card
 
-    def _draw(
+    def _draw_card(
         self, card: Card, screen: Screen, used: datetime, drawn: datetime, *, below: bool
-    ) -> Showing | None:
+    ) -> CardDelivery | None:
         """What a person's act leads to. At the turn's end, so that the card is written once."""
         card.dead, card.used_at = False, used  # whoever writes can be written to
-        return draw(card, screen, drawn, self.holder, self.keys, below=below)
+        return draw_card(card, screen, drawn, self.holder, self.keys, below=below)
 
     # -- the turn -----------------------------------------------------------------------------
 
-    def _turn(self, session: Session, event: Event, now: datetime) -> Turn:
+    def _make_turn(self, session: Session, event: Event, now: datetime) -> Turn:
         today = local_date(now)
         person = access.actor(session, event.user_id, today) if event.user_id else None
         return Turn(
             session,
             now,
-            self._words(person, event),
+            self._choose_translator(person, event),
             self.chance,
             self.channel.username,
             event.chat_id,
@@ -319,7 +332,7 @@ class Dispatcher:
             device=event.device,
         )
 
-    def _turn_of_card(self, session: Session, card: Card, now: datetime) -> Turn:
+    def _make_redraw_turn(self, session: Session, card: Card, now: datetime) -> Turn:
         today = local_date(now)
         person = access.actor_of(session, card.person_id, today) if card.person_id else None
         return Turn(
@@ -339,15 +352,15 @@ class Dispatcher:
         )
 
     @staticmethod
-    def _words(person: access.Actor | None, event: Event) -> Translator:
-        """A person's own choice; a stranger reads Vietnamese unless Telegram says English."""
+    def _choose_translator(person: access.Actor | None, event: Event) -> Translator:
+        """Use the person's language; for a stranger Vietnamese, unless Telegram says English."""
         if person is not None:
             return translator(person.locale)
         return translator("en" if event.language.startswith("en") else "vi")
 
 
-def _name(event: Event) -> str:
-    """What a button does, without its arguments."""
+def _get_route_name(event: Event) -> str:
+    """Return a button's route without its arguments."""
     return event.text.partition(":")[0]
 
 
@@ -356,38 +369,38 @@ def _confirms_code(card: Card) -> bool:
     return card.route == "home.show" and not card.kept.keys().isdisjoint({"invitation", "way"})
 
 
-FORGOTTEN = timedelta(minutes=10)
+IDLE_AFTER = timedelta(minutes=10)
 
 
-def _is_forgotten(card: Card, now: datetime) -> bool:
-    """Whether its person may not see the card any more: what comes is then shown at the bottom.
+def _is_idle(card: Card, now: datetime) -> bool:
+    """Say whether the card has been unused so long that the reply should be a new message.
 
-    Telegram tells nobody who has deleted a message for themselves, and goes on editing it.
+    Telegram does not report a message that its reader deleted, and goes on accepting edits to it.
     """
     in_telegram = card.chat_id < PAGE_NUMBERS
-    return in_telegram and card.used_at is not None and now - card.used_at > FORGOTTEN
+    return in_telegram and card.used_at is not None and now - card.used_at > IDLE_AFTER
 
 
-def _as_outdated(event: Event) -> Event:
+def _mark_outdated(event: Event) -> Event:
     """Treat what was done on an outdated screen as done on an old message."""
     if event.kind not in ("tap", "command"):
         raise StaleCard  # an answer to another question
     return replace(event, message_id=-1)
 
 
-def _reply(turn: Turn, event: Event, card: Card, screen: Screen, echo: Echo) -> Effects:
-    """End a browser's turn: all but its files is stored, and nothing has to be sent."""
-    hand_to_browser(card)
-    drop_overtaken(card)
+def _finish_page_turn(turn: Turn, event: Event, card: Card, screen: Screen, echo: Echo) -> Effects:
+    """End a browser's turn: its reply is stored, so only files remain to be made."""
+    mark_shown_in_browser(card)
+    drop_superseded_input(card)
     record_reply(turn.session, event, screen, turn.now, echo)
-    route = _name(event) if event.kind == "tap" else ""
+    route = _get_route_name(event) if event.kind == "tap" else ""
     return Effects(
         event.update_id, event.kind, route, chat_id=card.chat_id, files=screen.files, awaited=True
     )
 
 
-def _with_file(event: Event | None, fetched: Fetched) -> Event | None:
-    """The event with its file, if that has been fetched; why it could not be is a refusal."""
+def _attach_upload(event: Event | None, fetched: Prepared) -> Event | None:
+    """Add the downloaded file to the event, or raise the refusal that its download ended in."""
     if event is None or fetched.result is None:
         return event
     if isinstance(fetched.result, Refusal):

@@ -1,6 +1,6 @@
-"""Saves typed work beside the card, and brings it back when its screen is opened again.
+"""Saves typed work beside the card, and restores it when its screen is opened again.
 
-Handlers know nothing of it: they read `turn.kept`, and check rights as ever.
+Handlers do not know of drafts: they read `turn.kept`, and check rights as usual.
 """
 
 from dataclasses import replace
@@ -31,7 +31,7 @@ class Drafts:
         self._key = opened if self._resumes else shown
         self.turn = replace(turn, kept=self._saved[opened]["kept"]) if self._resumes else turn
 
-    def save(self, screen: Screen) -> Screen:
+    def save_changes(self, screen: Screen) -> Screen:
         """Save what the event changed, or forget what it sent; return the screen to show."""
         key, t = identify_draft(screen.route, screen.kept), self.turn.t
         # A draft that was merely opened is not saved: it would hide a newer text later.
@@ -51,8 +51,8 @@ class Drafts:
             self._card.drafts = drafts
         if self._resumes and key == self._key:
             return offer_discard(screen, key, t, is_intact=not changed)
-        return self.offer(screen)
+        return self.add_resume_buttons(screen)
 
-    def offer(self, screen: Screen) -> Screen:
-        """Return the screen with its ways to the saved drafts."""
+    def add_resume_buttons(self, screen: Screen) -> Screen:
+        """Return the screen with buttons that open the saved drafts."""
         return offer_draft(screen, list(self._saved), self.turn.t)

@@ -1,4 +1,4 @@
-"""What has happened in a chat, in our words, read from a raw update."""
+"""Parses raw updates into events that do not depend on the channel."""
 
 import json
 from collections.abc import Mapping
@@ -24,7 +24,7 @@ Kind = Literal[
 
 @dataclass(frozen=True, slots=True)
 class FileRef:
-    """A file that rests at its channel. `size` in bytes and `mime` are what the update claims."""
+    """A file that is still at its channel. `size` (bytes) and `mime` are the sender's claims."""
 
     id: str
     unique_id: str
@@ -34,7 +34,7 @@ class FileRef:
     mime: str = ""
     caption: str = field(default="", repr=False)
     album: str = ""
-    """What the files of one sending have in common; empty for a file that came alone."""
+    """The id shared by files that were sent together; empty for a single file."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -47,7 +47,7 @@ class Tab:
 
 @dataclass(frozen=True, slots=True)
 class Event:
-    """One thing that a person (or a channel) did. Ids are the channel's."""
+    """One thing that a person or a channel did. Ids are the channel's."""
 
     kind: Kind
     chat_id: int
@@ -61,7 +61,7 @@ class Event:
     """The typed text, a command's argument, or a button's payload."""
     command: str = ""
     mention: str = ""
-    """Whose command it is, where that was said: `/start@our_bot`."""
+    """The bot that a command addresses, as in `/start@our_bot`."""
     callback_id: str = ""
     new_chat_id: int = 0
     file: FileRef | None = None
@@ -69,9 +69,9 @@ class Event:
     filled: Mapping[str, str] = field(default_factory=dict, repr=False)
     """The fields of a page's form, by their keys."""
     seen: str = ""
-    """What the page showed when this was done on it; empty where nothing says so."""
+    """The route that the page showed when this happened; empty if unknown."""
     upload: Upload | None = field(default=None, repr=False)
-    """The file itself, once it has been fetched and looked into."""
+    """The file itself, once it has been downloaded and inspected."""
     device: str = ""
     """Which of the person's browsers sent it; empty for anything else."""
     tab: Tab | None = None
@@ -95,17 +95,14 @@ PRIVATE = "private"
 Json = Mapping[str, Any]
 
 
-def parse(body: str) -> dict[str, Any]:
-    """A stored update."""
+def decode_update(body: str) -> dict[str, Any]:
+    """Decode the JSON body of an inbox row."""
     loaded: dict[str, Any] = json.loads(body)
     return loaded
 
 
-def lane_of(raw: Mapping[str, Any]) -> int:
-    """Whose update it is: its person's, or its chat's where there is no person.
-
-    An update that we have no use for is told by lane 0.
-    """
+def get_lane_id(raw: Mapping[str, Any]) -> int:
+    """Return the id of the update's sender, or else of its chat; 0 if the bot ignores it."""
     for kind in ALLOWED_UPDATES:
         body = raw.get(kind)
         if isinstance(body, Mapping):
@@ -114,36 +111,37 @@ def lane_of(raw: Mapping[str, Any]) -> int:
     return 0
 
 
-_OF_A_MESSAGE = ("message_id", "chat", "date")
-"""What a press needs of the message that it was made on."""
+_PRESSED_MESSAGE_FIELDS = ("message_id", "chat", "date")
+"""All that a press needs of the message that held the button."""
 
 
-_OF_OTHERS = frozenset({"reply_to_message", "external_reply", "quote", "pinned_message"})
-"""What a message brings of another one, which may be our own card."""
+_QUOTING_FIELDS = frozenset({"reply_to_message", "external_reply", "quote", "pinned_message"})
+"""Fields in which a message contains another one, which may be our own card."""
 
 
-def kept_of(raw: Mapping[str, Any]) -> Mapping[str, Any]:
-    """An update as it is written down: nothing of what the message pressed or answered shows.
+def strip_quoted_messages(raw: Mapping[str, Any]) -> Mapping[str, Any]:
+    """Remove the content of the pressed or quoted message before the update is stored.
 
-    It may show a choice that is not cast yet, and what is written down may end in a backup.
+    That message may show an uncast ballot choice, and the inbox may end up in a backup.
     """
-    if isinstance(said := raw.get("message"), Mapping) and not _OF_OTHERS.isdisjoint(said):
-        said = {key: value for key, value in said.items() if key not in _OF_OTHERS}
+    if isinstance(said := raw.get("message"), Mapping) and not _QUOTING_FIELDS.isdisjoint(said):
+        said = {key: value for key, value in said.items() if key not in _QUOTING_FIELDS}
         return {**raw, "message": said}
     query = raw.get("callback_query")
     if not isinstance(query, Mapping) or not isinstance(query.get("message"), Mapping):
         return raw
-    message = {key: query["message"][key] for key in _OF_A_MESSAGE if key in query["message"]}
+    message = {
+        key: query["message"][key] for key in _PRESSED_MESSAGE_FIELDS if key in query["message"]
+    }
     return {**raw, "callback_query": {**query, "message": message}}
 
 
-def read(raw: Mapping[str, Any]) -> Event | None:
-    """The event in a raw update; none for what does not concern us.
+def parse_event(raw: Mapping[str, Any]) -> Event | None:
+    """Return the event in a raw update; None if the bot ignores it.
 
-    Read by hand: of a press we need six fields, and building the whole tree of objects for them
-    (message, keyboard, entities) costs more than the rest of the turn.
+    A press needs six fields; building the library's objects for it costs more than its turn.
     """
-    event = _read_update(raw)
+    event = _parse_update(raw)
     if event is not None and "zalo" in raw:
         return replace(event, **raw["zalo"])
     if event is None or "page" not in raw:
@@ -153,17 +151,17 @@ def read(raw: Mapping[str, Any]) -> Event | None:
     return replace(event, **{**page, "tab": tab}, update_id=raw["update_id"])
 
 
-def _read_update(raw: Json) -> Event | None:
+def _parse_update(raw: Json) -> Event | None:
     if "callback_query" in raw:
-        return _tap(raw["callback_query"])
+        return _parse_callback(raw["callback_query"])
     if "message" in raw:
-        return _message(raw["message"])
+        return _parse_message(raw["message"])
     if "my_chat_member" in raw:
-        return _membership(raw["my_chat_member"])
+        return _parse_membership_change(raw["my_chat_member"])
     return None
 
 
-def _event(kind: Kind, chat: Json, user: Json, message_id: int = 0, **more: Any) -> Event:
+def _make_event(kind: Kind, chat: Json, user: Json, message_id: int = 0, **more: Any) -> Event:
     return Event(
         kind,
         chat["id"],
@@ -176,11 +174,11 @@ def _event(kind: Kind, chat: Json, user: Json, message_id: int = 0, **more: Any)
     )
 
 
-def _tap(query: Json) -> Event | None:
+def _parse_callback(query: Json) -> Event | None:
     message = query.get("message")
     if message is None or "data" not in query:
         return None
-    return _event(
+    return _make_event(
         "tap",
         message["chat"],
         query["from"],
@@ -192,7 +190,7 @@ def _tap(query: Json) -> Event | None:
     )
 
 
-def _message(message: Json) -> Event | None:
+def _parse_message(message: Json) -> Event | None:
     chat, user = message["chat"], message.get("from")
     if "migrate_to_chat_id" in message:
         return Event(
@@ -203,37 +201,37 @@ def _message(message: Json) -> Event | None:
     text, place = message.get("text"), (chat, user, message["message_id"])
     seen = message.get("seen", "")
     if text is None:
-        return _wordless(message, place, seen)
+        return _parse_form_or_file(message, place, seen)
     if text.startswith("/"):
         word = text.split(maxsplit=1)[0]
         rest = text.removeprefix(word)
         command, _, mention = word[1:].partition("@")
-        return _event(
+        return _make_event(
             "command", *place, text=rest.strip(), command=command.lower(), mention=mention
         )
-    return _event("text", *place, text=text, seen=seen)
+    return _make_event("text", *place, text=text, seen=seen)
 
 
-def _wordless(message: Json, place: tuple[Json, Json, int], seen: str) -> Event | None:
-    """A page's form, or a file; none for what brings neither."""
+def _parse_form_or_file(message: Json, place: tuple[Json, Json, int], seen: str) -> Event | None:
+    """Parse a message without text; None unless it is a page's form or an attachment."""
     if "filled" in message:
-        return _event("filled", *place, filled=message["filled"], seen=seen)
+        return _make_event("filled", *place, filled=message["filled"], seen=seen)
     if not _ATTACHMENTS & message.keys():
         return None
-    return _event("file", *place, file=_file(message), seen=seen)
+    return _make_event("file", *place, file=_find_file(message), seen=seen)
 
 
-def _file(message: Json) -> FileRef | None:
-    """The photo, in its largest size, or the document; none for what is neither."""
+def _find_file(message: Json) -> FileRef | None:
+    """Return the document, or the photo in its largest size; None for other attachments."""
     if photos := message.get("photo"):
         largest = max(photos, key=lambda each: each["width"] * each["height"])
-        return _reference("photo", largest, message)
+        return _make_file_ref("photo", largest, message)
     if "document" in message and "animation" not in message:
-        return _reference("document", message["document"], message)
+        return _make_file_ref("document", message["document"], message)
     return None
 
 
-def _reference(kind: Literal["photo", "document"], file: Json, message: Json) -> FileRef:
+def _make_file_ref(kind: Literal["photo", "document"], file: Json, message: Json) -> FileRef:
     return FileRef(
         file["file_id"],
         file["file_unique_id"],
@@ -267,17 +265,17 @@ _ATTACHMENTS = frozenset(
 )
 
 
-def _membership(change: Json) -> Event | None:
+def _parse_membership_change(change: Json) -> Event | None:
     chat, user = change["chat"], change["from"]
     here = _is_present(change["new_chat_member"])
     if here == _is_present(change["old_chat_member"]):
-        return _event("rights", chat, user) if here and chat["type"] != PRIVATE else None
+        return _make_event("rights", chat, user) if here and chat["type"] != PRIVATE else None
     if chat["type"] == PRIVATE:
-        return _event("unblocked" if here else "blocked", chat, user)
-    return _event("added" if here else "removed", chat, user)
+        return _make_event("unblocked" if here else "blocked", chat, user)
+    return _make_event("added" if here else "removed", chat, user)
 
 
 def _is_present(member: Json) -> bool:
-    """Who is restricted may be there, or have gone."""
+    """Say whether a chat member is in the chat; a restricted one may have left."""
     there = member["status"] in {"member", "administrator"}
     return there or (member["status"] == "restricted" and bool(member.get("is_member")))

@@ -1,4 +1,7 @@
-"""The durable inbox, and the order in which it is served: one person's updates after another."""
+"""The transactional inbox: updates are committed before they are acknowledged.
+
+A lane is one person's queue of updates. It is handled in order; different lanes run concurrently.
+"""
 
 import asyncio
 import json
@@ -12,8 +15,8 @@ from sqlalchemy.dialects import postgresql, sqlite
 from sqlmodel import Session, col, select
 
 from bot.logs import log_trouble
-from bot.turns.events import kept_of, lane_of
-from bot.turns.outcome import Wanted
+from bot.turns.events import get_lane_id, strip_quoted_messages
+from bot.turns.outcome import PreparationNeeded
 from models.people.tables import channel_of
 from models.shared.post import Inbox
 from models.shared.tables import columns, fetch, write
@@ -23,7 +26,7 @@ from models.shared.tables import columns, fetch, write
 
 
 KEEP_DONE = timedelta(days=9)
-"""Telegram's ids restart after a week of silence; until then a repeated delivery is known."""
+"""How long duplicates are recognised. Telegram's ids restart after a week of silence."""
 
 _NEW = (col(Inbox.update_id), col(Inbox.lane))
 _INSERT = {
@@ -32,16 +35,16 @@ _INSERT = {
 }
 
 
-class Busy(Exception):  # noqa: N818 - a state of the lane, not an error
-    """Another process is serving this lane just now."""
+class LaneBusy(Exception):  # noqa: N818 - a state of the lane, not an error
+    """Another process is handling this lane."""
 
 
-def accept(session: Session, raws: Iterable[Mapping[str, Any]], now: datetime) -> list[int]:
-    """Write updates down; returns the lanes of those that are new.
+def store_updates(session: Session, raws: Iterable[Mapping[str, Any]], now: datetime) -> list[int]:
+    """Insert updates, ignoring duplicates, and return the lanes of the new ones.
 
-    A repeated delivery is one row. An update that is none of ours is written down as done.
+    An update that the bot ignores is stored as done.
     """
-    rows = [_row(raw, now) for raw in raws]
+    rows = [_make_row(raw, now) for raw in raws]
     if not rows:
         return []
     connection = session.connection()
@@ -49,13 +52,15 @@ def accept(session: Session, raws: Iterable[Mapping[str, Any]], now: datetime) -
     return [lane for _, lane in sorted((each.update_id, each.lane) for each in new) if lane]
 
 
-def _row(raw: Mapping[str, Any], now: datetime) -> dict[str, Any]:
-    lane = lane_of(raw)
+def _make_row(raw: Mapping[str, Any], now: datetime) -> dict[str, Any]:
+    lane = get_lane_id(raw)
     return {
         "update_id": raw["update_id"],
         "lane": lane,
         "received_at": now,
-        "body": json.dumps(kept_of(raw), ensure_ascii=False, separators=(",", ":")) if lane else "",
+        "body": json.dumps(strip_quoted_messages(raw), ensure_ascii=False, separators=(",", ":"))
+        if lane
+        else "",
         "done_at": None if lane else now,
     }
 
@@ -77,41 +82,41 @@ _DONE = (
 )
 
 
-class Waiting(Protocol):
-    """An update that is not done."""
+class PendingUpdate(Protocol):
+    """An inbox row that has not been handled."""
 
     update_id: int
     body: str
     received_at: datetime
 
 
-def next_of(session: Session, lane: int) -> Waiting | None:
-    """The lane's oldest update that is not done. Raises Busy if another process has the lane."""
+def find_next_update(session: Session, lane: int) -> PendingUpdate | None:
+    """Return the lane's oldest pending update. Raises LaneBusy if another process has the lane."""
     if session.get_bind().dialect.name == "postgresql":
         free = session.execute(columns(func.pg_try_advisory_xact_lock(lane))).scalar_one()
         if not free:
-            raise Busy
+            raise LaneBusy
     return next(iter(fetch(session, _NEXT[channel_of(lane)], lane=lane)), None)
 
 
-def waiting(session: Session, update_id: int) -> Waiting | None:
-    """One update, unless it is done by now."""
+def lock_pending_update(session: Session, update_id: int) -> PendingUpdate | None:
+    """Lock and return an update; None if it has been handled meanwhile."""
     return next(iter(fetch(session, _ONE, update_id=update_id)), None)
 
 
-def done(session: Session, update_id: int, now: datetime, error: str | None = None) -> None:
-    """The update has had its effect, or met a bug: its body, a personal message, is emptied."""
+def mark_done(session: Session, update_id: int, now: datetime, error: str | None = None) -> None:
+    """Mark an update as handled, and erase its body, which is a personal message."""
     write(session, _DONE, of=update_id, now=now, reference=error)
 
 
-def waiting_lanes(session: Session) -> list[int]:
-    """Lanes with updates that are not done: after a restart, or from another process."""
+def list_pending_lanes(session: Session) -> list[int]:
+    """List the lanes with pending updates, such as those left by a restart or another process."""
     rows = session.exec(select(Inbox.lane).where(col(Inbox.done_at).is_(None)).distinct()).all()
     return list(rows)
 
 
-def forget(session: Session, now: datetime) -> None:
-    """Delete rows whose repetition Telegram has long given up."""
+def delete_old_updates(session: Session, now: datetime) -> None:
+    """Delete handled updates that are too old to be delivered again."""
     session.execute(delete(Inbox).where(col(Inbox.done_at) < now - KEEP_DONE))
 
 
@@ -126,15 +131,16 @@ LONGEST_PAUSE = 5.0
 
 
 class Lanes:
-    """Serves each lane by one task at a time; `serve` takes one turn and says if there was one.
+    """Runs one task for each lane that has pending updates.
 
-    Where a turn wants a file fetched or parsed, `fetch` does it, and the turn is taken again.
+    `serve` handles one update and says whether there was one. If it raises PreparationNeeded,
+    `fetch` downloads or parses the file and the update is handled again.
     """
 
     def __init__(
         self,
         serve: Callable[[int], Awaitable[bool]],
-        fetch: Callable[[int, Wanted], Awaitable[None]],
+        fetch: Callable[[int, PreparationNeeded], Awaitable[None]],
     ) -> None:
         self._serve = serve
         self._fetch = fetch
@@ -143,50 +149,50 @@ class Lanes:
         self._slots = asyncio.Semaphore(AT_ONCE)
         self._stopping = False
 
-    def wake(self, lane: int) -> None:
-        """An update of this lane is in the inbox."""
+    def schedule_update(self, lane: int) -> None:
+        """Have one more update of this lane handled."""
         self._due[lane] += 1
         if lane not in self._tasks and not self._stopping:
-            self._tasks[lane] = asyncio.create_task(self._run(lane))
+            self._tasks[lane] = asyncio.create_task(self._run_lane(lane))
 
-    def wake_all(self, lane: int) -> None:
-        """Updates of this lane wait, nobody knows how many: serve until there are none."""
+    def schedule_backlog(self, lane: int) -> None:
+        """Have this lane's updates handled until none is left."""
         self._due[lane] += 1_000_000
-        self.wake(lane)
+        self.schedule_update(lane)
 
     def is_busy(self) -> bool:
-        """Whether any lane is being served."""
+        """Say whether any lane is being handled."""
         return bool(self._tasks)
 
-    def is_served(self, lane: int) -> bool:
-        """Whether this process is at it."""
+    def is_running(self, lane: int) -> bool:
+        """Say whether this process is handling the lane."""
         return lane in self._tasks
 
-    async def settle(self) -> None:
-        """Wait until every lane that was woken is served."""
+    async def wait_until_idle(self) -> None:
+        """Wait until all scheduled updates have been handled."""
         while self._tasks:
             await asyncio.gather(*self._tasks.values(), return_exceptions=True)
 
     async def stop(self) -> None:
-        """Finish the turns under way; what has not begun stays in the inbox."""
+        """Finish the running turns; the other updates stay in the inbox."""
         self._stopping = True
-        await self.settle()
+        await self.wait_until_idle()
 
-    async def _run(self, lane: int) -> None:
+    async def _run_lane(self, lane: int) -> None:
         try:
             while self._due[lane] > 0 and not self._stopping:
-                await self._turn(lane)
+                await self._handle_with_retries(lane)
         finally:
             del self._tasks[lane]
             if self._due[lane] <= 0 or self._stopping:
                 del self._due[lane]
             elif lane not in self._tasks:
-                self._tasks[lane] = asyncio.create_task(self._run(lane))
+                self._tasks[lane] = asyncio.create_task(self._run_lane(lane))
 
-    async def _turn(self, lane: int) -> None:
-        """One turn, however often the database has to be asked for it."""
+    async def _handle_with_retries(self, lane: int) -> None:
+        """Handle one update, retrying with backoff until the database takes it."""
         pause = FIRST_PAUSE
-        wanted: Wanted | None = None
+        wanted: PreparationNeeded | None = None
         while not self._stopping:
             due = self._due[lane]
             try:
@@ -195,10 +201,10 @@ class Lanes:
                     wanted = None
                 async with self._slots:  # not held while the lane has to wait
                     found = await self._serve(lane)
-            except Wanted as error:
+            except PreparationNeeded as error:
                 wanted = error
                 continue
-            except Busy:
+            except LaneBusy:
                 await asyncio.sleep(BUSY_PAUSE)
                 continue
             except Exception as error:  # noqa: BLE001 - the row is still there: try again

@@ -1,4 +1,4 @@
-"""How a turn ends: what is to be done after the commit, or why it was rolled back."""
+"""How a turn ends: with effects to perform after its commit, or with a rollback."""
 
 from collections.abc import Callable
 from dataclasses import dataclass, field
@@ -7,7 +7,7 @@ from typing import Any
 from markupsafe import Markup
 
 from bot.files.worker import Job
-from bot.sending.cards import Showing
+from bot.sending.cards import CardDelivery
 from bot.turns.events import FileRef
 from handlers.screen import File
 from handlers.turn import Upload
@@ -16,17 +16,17 @@ from models.shared.refusals import Refusal
 
 @dataclass(frozen=True, slots=True)
 class Effects:
-    """What is to be done after the commit. All of it is repeatable or worthless later."""
+    """What to send after the commit. Each part is either retried or harmless to lose."""
 
     update_id: int = 0
     kind: str = ""
     route: str = ""
-    showing: Showing | None = None
+    showing: CardDelivery | None = None
     callback_id: str = ""
     toast: str = ""
     alert: bool = False
     remove: int = 0
-    """What was typed or sent, and taken: the card stays the last message."""
+    """The id of the person's message to delete, so that the card stays the last one."""
     chat_id: int = 0
     secrets: tuple[Markup, ...] = field(default=(), repr=False)
     files: tuple[File, ...] = field(default=(), repr=False)
@@ -40,7 +40,7 @@ MOST_JOBS = 12
 
 
 @dataclass(slots=True)
-class Fetched:
+class Prepared:
     """What has been prepared for an update outside the transaction."""
 
     update_id: int
@@ -49,8 +49,8 @@ class Fetched:
     parsed: list[tuple[Job, Any]] = field(default_factory=list, repr=False)
     """The finished jobs, each with its result or exception."""
 
-    def look_up(self, function: Callable[..., Any], args: tuple[Any, ...]) -> Any:
-        """Return a job's result or raise its exception; ParseWanted if it has not run yet."""
+    def get_parse_result(self, function: Callable[..., Any], args: tuple[Any, ...]) -> Any:
+        """Return a job's result or raise its exception; ParsingNeeded if it has not run yet."""
         job = Job(function, args)
         for done, outcome in self.parsed:
             if done == job:
@@ -59,16 +59,16 @@ class Fetched:
                 return outcome
         if len(self.parsed) >= MOST_JOBS:
             raise RuntimeError("a turn keeps asking for new parsing jobs")
-        raise ParseWanted(job)
+        raise ParsingNeeded(job)
 
 
-class Wanted(Exception):  # noqa: N818 - a state of the turn, not an error
-    """The turn needs slow work: it is rolled back, and taken again when that is done."""
+class PreparationNeeded(Exception):  # noqa: N818 - a state of the turn, not an error
+    """The turn needs slow work: it is rolled back, and run again when that is done."""
 
     update_id = 0
 
 
-class FileWanted(Wanted):
+class DownloadNeeded(PreparationNeeded):
     """The turn needs the file that was sent."""
 
     def __init__(self, chat_id: int, file: FileRef) -> None:
@@ -76,7 +76,7 @@ class FileWanted(Wanted):
         self.chat_id, self.file = chat_id, file
 
 
-class ParseWanted(Wanted):
+class ParsingNeeded(PreparationNeeded):
     """The turn needs the result of a parsing job."""
 
     def __init__(self, job: Job) -> None:
@@ -85,7 +85,7 @@ class ParseWanted(Wanted):
 
 
 class TurnRefused(Exception):  # noqa: N818 - an expected end of a turn
-    """A handler refused: what it did is rolled back, and the card is drawn again with why."""
+    """A handler raised a Refusal: the turn is rolled back, and the card shows the reason."""
 
     def __init__(self, update_id: int, refusal: Refusal) -> None:
         super().__init__(type(refusal).__name__)
@@ -93,7 +93,7 @@ class TurnRefused(Exception):  # noqa: N818 - an expected end of a turn
 
 
 class TurnFailed(Exception):  # noqa: N818 - carries a bug out of the transaction
-    """A bug of ours in this update."""
+    """A handler raised an unexpected exception, which is this one's cause."""
 
     def __init__(self, update_id: int) -> None:
         super().__init__(str(update_id))

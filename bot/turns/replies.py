@@ -1,4 +1,4 @@
-"""Records what came of a browser's request in the turn's transaction, for any process to show."""
+"""Stores the reply to a browser's request in the turn's transaction, for any process to show."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -12,7 +12,7 @@ from bot.browser_key import encrypt_for
 from bot.turns.events import Event
 from bot.turns.inbox import KEEP_DONE
 from handlers.home.home import holds_code
-from handlers.screen import TOAST_LIMIT, Screen, plain
+from handlers.screen import TOAST_LIMIT, Screen, to_plain_text
 from handlers.tables import ACTS
 from models.shared.post import Card, Inbox, PageReply
 from models.shared.tables import columns, fetch, new_row, write
@@ -47,10 +47,12 @@ def describe_answer(event: Event, card: Card) -> str:
     if not event.reply_key or card.route.startswith("ballot."):
         return ""
     if event.file:
-        return plain(f"📎 {event.file.name}\n{event.file.caption}".strip(), BUBBLE_LIMIT)
+        return to_plain_text(f"📎 {event.file.name}\n{event.file.caption}".strip(), BUBBLE_LIMIT)
     if event.kind == "text":
         may_be_pin = not card.asks and event.text.replace(" ", "").isdecimal()
-        return "" if may_be_pin or holds_code(event.text) else plain(event.text, BUBBLE_LIMIT)
+        return (
+            "" if may_be_pin or holds_code(event.text) else to_plain_text(event.text, BUBBLE_LIMIT)
+        )
     if event.text.partition(":")[0] not in ACTS:
         return ""
     buttons = (each for row in card.screen.get("rows", ()) for each in row)
@@ -75,7 +77,7 @@ def record_reply(session: Session, event: Event, screen: Screen, now: datetime, 
         typed = event.text if event.kind == "text" else event.file and event.file.caption
         content |= {"typed": typed, "filled": event.filled, "file": event.file and event.file.name}
     elif echo.said:
-        content |= {"said": echo.said, "notice": plain(screen.notice, TOAST_LIMIT)}
+        content |= {"said": echo.said, "notice": to_plain_text(screen.notice, TOAST_LIMIT)}
     content = {key: value for key, value in content.items() if value}
     write(
         session,
@@ -127,6 +129,6 @@ def is_complete(session: Session, update_id: int) -> bool:
     return reply is None or reply.files is not None
 
 
-def forget(session: Session, now: datetime) -> None:
+def delete_old_replies(session: Session, now: datetime) -> None:
     """Delete the replies to requests that the inbox no longer recognises."""
     session.execute(delete(PageReply).where(col(PageReply.made_at) < now - KEEP_DONE))

@@ -1,4 +1,4 @@
-"""Which handler an event means, from the card that it met; a button, a text, a command, a file."""
+"""Finds and calls the handler for a button, a text, a command, a form or a file."""
 
 from dataclasses import dataclass, replace
 from functools import partial
@@ -8,13 +8,22 @@ from markupsafe import Markup
 from bot.channel import LARGEST_FILE
 from bot.turns.drafts import Drafts
 from bot.turns.events import Event, FileRef
-from bot.turns.outcome import FileWanted
+from bot.turns.outcome import DownloadNeeded
 from handlers.asking.conversation import TYPED, Place, interpret
 from handlers.home import group, home
 from handlers.route import unpack
 from handlers.scoring.sheets import filing, workbook
 from handlers.screen import Button, Screen
-from handlers.tables import ACTS, ANSWERS, COMMANDS, FILES, FORMS, GROUP_ROUTES, NODS, ROUTES
+from handlers.tables import (
+    ACTS,
+    ANSWERS,
+    COMMANDS,
+    FILES,
+    FORMS,
+    GROUP_ROUTES,
+    IDEMPOTENT_ACTS,
+    ROUTES,
+)
 from handlers.turn import Turn
 from handlers.voting.conference.chair import lead_back
 from handlers.voting.conference.way_back import hide_way_back, keep_way_back
@@ -28,55 +37,60 @@ from models.shared.refusals import (
     UnknownButton,
 )
 
-WORKBOOK = "workbook.take"
-"""Takes a workbook where the screen asks for no file."""
-LOOSE = "filing.take"
-"""Takes all else there, if the unit's sheet has a use for it."""
-PROOFS = (LOOSE, "evidence.take", "explaining.take", "explaining.enclose")
-"""Take what proves an item; the unit's own workbook is read instead, wherever the card stands."""
-_OF_ONE_ITEM = ("sheet.item", "evidence.", "explaining.item")
-"""Where an item is on screen that takes no file, it is no other item's either."""
-_ABOUT_SHEETS = ("sheet.", "evidence.", "explaining.")
-"""What a screen may ask for in words while a file still belongs to the sheet."""
+WORKBOOK_HANDLER = "workbook.take"
+"""Receives a workbook that is sent to a screen which asks for no file."""
+UNASSIGNED_FILE_HANDLER = "filing.take"
+"""Receives any other such file, if the unit's sheet is open for evidence."""
+EVIDENCE_HANDLERS = (
+    UNASSIGNED_FILE_HANDLER,
+    "evidence.take",
+    "explaining.take",
+    "explaining.enclose",
+)
+"""These receive evidence. The unit's own filled-in workbook is imported instead."""
+_ITEM_ROUTES = ("sheet.item", "evidence.", "explaining.item")
+"""If the item on screen takes no file, the file is not meant for another item either."""
+_SHEET_QUESTIONS = ("sheet.", "evidence.", "explaining.")
+"""While a screen asks one of these, a file still belongs to the sheet."""
 
 
 @dataclass(frozen=True, slots=True)
 class Result:
-    """A handler's screen, how it is to be placed, and whether what was sent was taken."""
+    """A handler's screen, whether it is a new message, and whether the input was consumed."""
 
     screen: Screen
     below: bool
     taken: bool = False
 
 
-def handle(turn: Turn, event: Event, card: Card) -> Result:
-    """What the event leads to. Raises Refusal, or FileWanted for a file not fetched yet."""
-    if event.kind == "text" and (result := _requested(turn, event, card)):
+def handle_event(turn: Turn, event: Event, card: Card) -> Result:
+    """Call the event's handler. Raises Refusal, or DownloadNeeded for a file not yet here."""
+    if event.kind == "text" and (result := _handle_typed_request(turn, event, card)):
         return result
     if not (event.kind == "tap" and event.text.startswith("ask.")):
         turn = replace(turn, kept={key: x for key, x in turn.kept.items() if key != TYPED})
     drafts = Drafts(hide_way_back(turn), card, event.text if event.kind == "tap" else "")
-    result = _route(drafts.turn, event, card)
+    result = _dispatch_by_kind(drafts.turn, event, card)
     request = {"tap": event.text, "file": card.takes}.get(event.kind, "")
-    return replace(result, screen=lead_back(turn, request, drafts.save(result.screen)))
+    return replace(result, screen=lead_back(turn, request, drafts.save_changes(result.screen)))
 
 
-def _route(turn: Turn, event: Event, card: Card) -> Result:
+def _dispatch_by_kind(turn: Turn, event: Event, card: Card) -> Result:
     if event.kind == "tap":
-        return _tapped(turn, event, card)
+        return _handle_tap(turn, event, card)
     if event.kind == "added":
         return Result(group.greet(turn), below=True)
     if event.kind == "command":
-        return _commanded(turn, event)
+        return _handle_command(turn, event)
     if event.kind == "file":
-        return _sent(turn, event, card)
+        return _handle_file(turn, event, card)
     if event.kind == "filled":
-        return _filled(turn, event, card)
-    return _typed(turn, event, card)
+        return _handle_form(turn, event, card)
+    return _handle_text(turn, event, card)
 
 
-def drawn_again(turn: Turn, card: Card) -> Screen:
-    """The card's route; the home screen where that is refused now, or nothing was shown."""
+def render_card_route(turn: Turn, card: Card) -> Screen:
+    """Render the card's route; the home screen if it has none or is now refused."""
     if not card.route:
         return home.home(turn)
     try:
@@ -87,7 +101,7 @@ def drawn_again(turn: Turn, card: Card) -> Screen:
         return home.home(turn)
 
 
-def _tapped(turn: Turn, event: Event, card: Card) -> Result:
+def _handle_tap(turn: Turn, event: Event, card: Card) -> Result:
     name, args = unpack(event.text)
     if not event.private and name not in GROUP_ROUTES:
         raise PrivateOnly
@@ -96,26 +110,26 @@ def _tapped(turn: Turn, event: Event, card: Card) -> Result:
         if not living and event.private:
             raise StaleCard
         return Result(ACTS[name](replace(turn, args=args)), below=False)
-    shows = ROUTES.get(name) or NODS.get(name)
+    shows = ROUTES.get(name) or IDEMPOTENT_ACTS.get(name)
     if shows is None:
         raise UnknownButton
     return Result(shows(replace(turn, args=args)), below=not living)
 
 
-def _commanded(turn: Turn, event: Event) -> Result:
+def _handle_command(turn: Turn, event: Event) -> Result:
     if not event.private:
         return Result(group.greet(turn), below=True)
     handler = COMMANDS.get(event.command, COMMANDS["start"])
     return Result(handler(replace(turn, text=event.text)), below=True)
 
 
-def _requested(turn: Turn, event: Event, card: Card) -> Result | None:
+def _handle_typed_request(turn: Turn, event: Event, card: Card) -> Result | None:
     """Serve a text that asks for something; None for a code or the answer to the open question."""
     if turn.person is None or not turn.person.everywhere:
         return None
     if not card.asks and "veiled" in card.screen:  # it may be the secret choice: never read it
         sentence = Markup("⚠️ ") + turn.t("On a secret ballot, use the buttons.")
-        return Result(drawn_again(turn, card).noticing(sentence), below=False, taken=True)
+        return Result(render_card_route(turn, card).with_notice(sentence), below=False, taken=True)
     if not card.asks and home.holds_code(event.text):
         return None
     found = interpret(replace(turn, text=event.text), _describe_place(turn, card))
@@ -125,7 +139,7 @@ def _requested(turn: Turn, event: Event, card: Card) -> Result | None:
         return Result(keep_way_back(turn, found), below=True)
     if unpack(found)[0] not in ROUTES:
         raise UnknownButton
-    return replace(handle(turn, replace(event, kind="tap", text=found), card), below=True)
+    return replace(handle_event(turn, replace(event, kind="tap", text=found), card), below=True)
 
 
 def _describe_place(turn: Turn, card: Card) -> Place:
@@ -142,11 +156,11 @@ def _describe_place(turn: Turn, card: Card) -> Place:
         [each.label for each in buttons if each not in showing],
         takes_date=card.screen.get("expects") in ("date", "moment"),
         holds_input=bool(hide_way_back(turn).kept.keys() - {TYPED, "cast"}),
-        redraw=partial(drawn_again, turn, card),
+        redraw=partial(render_card_route, turn, card),
     )
 
 
-def _typed(turn: Turn, event: Event, card: Card) -> Result:
+def _handle_text(turn: Turn, event: Event, card: Card) -> Result:
     if turn.person is None or not turn.person.everywhere or not card.asks:
         return Result(home.take_code(replace(turn, text=event.text)), below=True)
     name, args = unpack(card.asks)
@@ -154,47 +168,48 @@ def _typed(turn: Turn, event: Event, card: Card) -> Result:
     return Result(screen, below=False, taken=True)
 
 
-def _filled(turn: Turn, event: Event, card: Card) -> Result:
-    """The fields that stood on the card, all at once."""
+def _handle_form(turn: Turn, event: Event, card: Card) -> Result:
+    """Pass all fields of the card's form to its handler."""
     if not (fills := card.screen.get("fills")):
         raise StaleCard
     name, args = unpack(fills)
     return Result(FORMS[name](replace(turn, args=args, filled=event.filled)), below=False)
 
 
-def _sent(turn: Turn, event: Event, card: Card) -> Result:
-    """A file is fetched only where one is expected, and only from a person with a seat."""
+def _handle_file(turn: Turn, event: Event, card: Card) -> Result:
+    """Pass a file to its handler. It is downloaded only if expected, and only from a member."""
     if turn.person is None or not turn.person.everywhere:
         raise FileNotExpected
-    name, args = _taker(turn, event.file, card)
+    name, args = _find_file_handler(turn, event.file, card)
     if not name or event.file is None:
         raise FileNotExpected
     if event.file.size > LARGEST_FILE:
         raise FileTooLarge(LARGEST_FILE >> 20)
     if event.upload is None:
-        raise FileWanted(event.chat_id, event.file)
-    if name in PROOFS and workbook.is_filled_in(turn, event.upload):
-        name, args = WORKBOOK, ()
-    if name == WORKBOOK and not card.takes and event.upload.kind != "xlsx":
+        raise DownloadNeeded(event.chat_id, event.file)
+    if name in EVIDENCE_HANDLERS and workbook.is_filled_in(turn, event.upload):
+        name, args = WORKBOOK_HANDLER, ()
+    if name == WORKBOOK_HANDLER and not card.takes and event.upload.kind != "xlsx":
         raise FileNotExpected
     return Result(
         FILES[name](replace(turn, args=args, upload=event.upload)), below=False, taken=True
     )
 
 
-def _taker(turn: Turn, file: FileRef | None, card: Card) -> tuple[str, tuple[str, ...]]:
-    """What takes the file, with which arguments; empty where nothing has a use for it.
+def _find_file_handler(turn: Turn, file: FileRef | None, card: Card) -> tuple[str, tuple[str, ...]]:
+    """Return the name and arguments of the file's handler; an empty name if there is none.
 
-    What the card says; else the workbook's reader; else the unit's sheet, which asks for the item.
+    The card's own handler comes first, then the workbook import, then the unit's sheet, which asks
+    which item the file proves.
     """
     if card.takes:
         return unpack(card.takes)
     if file is None:
         return "", ()
     if file.name.lower().endswith(".xlsx") or "spreadsheet" in file.mime:
-        return WORKBOOK, ()
-    elsewhere = card.asks and not card.asks.startswith(_ABOUT_SHEETS)
-    if elsewhere or card.route.startswith(_OF_ONE_ITEM):
+        return WORKBOOK_HANDLER, ()
+    elsewhere = card.asks and not card.asks.startswith(_SHEET_QUESTIONS)
+    if elsewhere or card.route.startswith(_ITEM_ROUTES):
         return "", ()
     sheet_id = filing.awaited(turn, card.topic)
-    return (LOOSE, (str(sheet_id),)) if sheet_id else ("", ())
+    return (UNASSIGNED_FILE_HANDLER, (str(sheet_id),)) if sheet_id else ("", ())

@@ -12,11 +12,11 @@ from dataclasses import replace
 from datetime import date, timedelta
 from typing import Any
 
-from bot.sending.stored import to_stored
+from bot.sending.stored import serialize_screen
 from bot.turns.drafts import Drafts
 from bot.turns.events import Event
 from bot.turns.replies import list_replies
-from bot.turns.routing import drawn_again
+from bot.turns.routing import render_card_route
 from handlers.home.drafts import identify_draft
 from handlers.route import unpack
 from handlers.screen import Screen
@@ -34,7 +34,7 @@ _CHOICES = frozenset({"veiled", "uncast"})
 Kept = Mapping[str, Any]
 
 
-def digest_kept(kept: Kept) -> str:
+def hash_unconfirmed_input(kept: Kept) -> str:
     """Return the name by which a form refers to unconfirmed input; empty if there is none."""
     if not kept:
         return ""
@@ -55,42 +55,46 @@ def draw_route(turn: Turn, card: Card, route: str) -> tuple[Screen, str]:
     # Like a button of an earlier message, Back takes the present input along.
     carried = drafts.turn.kept if _CHOICES.isdisjoint(drafts.turn.kept) else {}
     kept = here[0] if here else carried
-    screen = drafts.offer(ROUTES[name](replace(turn, args=args, kept=kept)))
-    return screen, digest_kept(kept) if kept.keys() & screen.kept.keys() else ""
+    screen = drafts.add_resume_buttons(ROUTES[name](replace(turn, args=args, kept=kept)))
+    return screen, hash_unconfirmed_input(kept) if kept.keys() & screen.kept.keys() else ""
 
 
-def enter_tab(turn: Turn, event: Event, card: Card) -> bool:
+def move_card_to_tab(turn: Turn, event: Event, card: Card) -> bool:
     """Move the card to the screen on which the event happened; False if that is outdated."""
     if event.tab is None:  # Telegram, a letter's button, or a form of an earlier release
         if event.device and event.message_id:
-            _park(turn, card, _list_parked(turn, card))
+            _park_input(turn, card, _list_parked(turn, card))
         return event.seen in ("", card.route)
-    is_here = (event.seen, event.tab.state) == (card.route, digest_kept(card.kept))
+    is_here = (event.seen, event.tab.state) == (card.route, hash_unconfirmed_input(card.kept))
     if (is_here and _is_same_question(event, card)) or _continues_upload(turn, event, card):
         return True
-    kept = _take_kept(turn, card, event.seen, event.tab.state)
+    kept = _swap_input(turn, card, event.seen, event.tab.state)
     if kept is None and event.seen == card.route:
         return False
     card.route, card.kept = event.seen, dict(kept or {})
     if event.kind == "tap" and event.seen == HOME and event.text.partition(":")[0] not in ACTS:
         return True  # home is costly to draw, and hands nothing on to the screens that it opens
-    screen = drawn_again(replace(turn, user_id=0), card)
+    screen = render_card_route(replace(turn, user_id=0), card)
     card.route, card.asks, card.takes = screen.route, screen.asks, screen.takes
-    card.kept, card.screen = dict(screen.kept), to_stored(screen)
+    card.kept, card.screen = dict(screen.kept), serialize_screen(screen)
     if kept is None or screen.route != event.seen:
         return False
-    return _offers(screen, event.text) if event.kind == "tap" else _is_same_question(event, card)
+    return (
+        _has_button(screen, event.text) if event.kind == "tap" else _is_same_question(event, card)
+    )
 
 
-def drop_overtaken(card: Card) -> None:
+def drop_superseded_input(card: Card) -> None:
     """Forget parked input for the work that the card shows now: it cannot be confirmed twice."""
     if card.parked:
-        work = _name_work(card.route, card.kept)
-        others = [each for each in card.parked if _name_work(each["route"], each["kept"]) != work]
+        work = _identify_work(card.route, card.kept)
+        others = [
+            each for each in card.parked if _identify_work(each["route"], each["kept"]) != work
+        ]
         card.parked = others or None
 
 
-def _name_work(route: str, kept: Kept) -> str:
+def _identify_work(route: str, kept: Kept) -> str:
     return identify_draft(route, kept) or route
 
 
@@ -98,7 +102,7 @@ def _is_same_question(event: Event, card: Card) -> bool:
     return event.kind != "text" or (event.tab is not None and event.tab.asks == card.asks)
 
 
-def _offers(screen: Screen, pressed: str) -> bool:
+def _has_button(screen: Screen, pressed: str) -> bool:
     shown = screen.secretly[1] if screen.secretly else screen
     return any(each.to == pressed for row in shown.rows for each in row)
 
@@ -125,18 +129,20 @@ def _list_positions(turn: Turn, card: Card) -> list[tuple[str, Kept]]:
     return [(card.route, card.kept), *parked]
 
 
-def _take_kept(turn: Turn, card: Card, route: str, state: str) -> Kept | None:
+def _swap_input(turn: Turn, card: Card, route: str, state: str) -> Kept | None:
     """Hand over the input with this digest and park the card's; None if it is gone."""
     draft = Drafts(turn, card, route).turn.kept
     positions = [*_list_positions(turn, card), ("", draft), ("", {})]
     usable = [kept for at, kept in positions if at == route or _CHOICES.isdisjoint(kept)]
-    found = next((kept for kept in usable if digest_kept(kept) == state), None)
+    found = next((kept for kept in usable if hash_unconfirmed_input(kept) == state), None)
     if found is not card.kept:
-        _park(turn, card, [each for each in _list_parked(turn, card) if each["kept"] != found])
+        _park_input(
+            turn, card, [each for each in _list_parked(turn, card) if each["kept"] != found]
+        )
     return found
 
 
-def _park(turn: Turn, card: Card, others: list[dict[str, Any]]) -> None:
+def _park_input(turn: Turn, card: Card, others: list[dict[str, Any]]) -> None:
     if card.kept:
         owner = {"person": card.person_id, "on": turn.today.isoformat()}
         others = [{"route": card.route, "kept": card.kept, **owner}, *others]

@@ -1,10 +1,10 @@
-"""Fetches the files that people send: downloaded, looked into, stored, and parsed."""
+"""Downloads, inspects, stores and parses the files that people send, outside any transaction."""
 
 import asyncio
 from collections.abc import Awaitable, Callable, Coroutine
 from typing import Any, TypeVar
 
-from bot.channel import Away, Channel, Trouble, Wait
+from bot.channel import Channel, ChannelError, ChannelUnavailable, RateLimited
 from bot.files.inspection import inspect
 from bot.files.store import Store
 from bot.files.worker import Job
@@ -15,16 +15,16 @@ from handlers.turn import Upload
 from models.shared.refusals import FileUnavailable, Refusal
 
 AT_ONCE = 4
-"""Files under way: each may need some hundred megabytes while it is looked into."""
+"""Files in progress; inspecting one may take some hundred megabytes."""
 PAUSES = (0.5, 2.0, 5.0)
-"""Seconds between the tries; after the last one the person is asked to send again."""
+"""Seconds between attempts; after the last one the person is asked to send the file again."""
 TRY_SECONDS = 90.0
 
 Result = TypeVar("Result")
 
 
 class Uploads:
-    """Brings files. Repeating it is harmless: the store knows contents, not deliveries."""
+    """Prepares uploads for their turns. Repeating it is harmless: files are stored by hash."""
 
     def __init__(
         self,
@@ -37,13 +37,13 @@ class Uploads:
         self._tasks: set[asyncio.Task[Any]] = set()
         self._workers = Workers()
 
-    async def bring(self, chat_id: int, file: FileRef) -> Upload | Refusal | None:
-        """The file, or why there is none; None when it was broken off by `stop`."""
-        return await self._run_until_stopped(self._bring(chat_id, file))
+    async def fetch_file(self, chat_id: int, file: FileRef) -> Upload | Refusal | None:
+        """Return the inspected file or why it was refused; None if `stop` cancelled it."""
+        return await self._run_until_stopped(self._download_and_store(chat_id, file))
 
-    async def parse(self, job: Job) -> tuple[Job, Any] | None:
-        """Return the job with its result or exception; None when it was broken off by `stop`."""
-        return await self._run_until_stopped(self._parse(job))
+    async def run_parser(self, job: Job) -> tuple[Job, Any] | None:
+        """Return the job with its result or exception; None if `stop` cancelled it."""
+        return await self._run_until_stopped(self._run_in_worker(job))
 
     async def _run_until_stopped(self, work: Coroutine[Any, Any, Result]) -> Result | None:
         task = asyncio.create_task(work)
@@ -56,30 +56,30 @@ class Uploads:
         return None if task.cancelled() else task.result()
 
     def stop(self) -> None:
-        """Break off what is under way: the updates are still there and are served after a start."""
+        """Cancel running work. Its updates stay in the inbox for the next start."""
         for task in self._tasks:
             task.cancel()
         self._workers.abort()
 
-    async def _parse(self, job: Job) -> tuple[Job, Any]:
+    async def _run_in_worker(self, job: Job) -> tuple[Job, Any]:
         try:
             async with self._slots:
                 return job, await asyncio.to_thread(self._workers.run, job.function, *job.args)
         except Exception as error:  # noqa: BLE001 - raised in the handler when the turn is replayed
             return job, error
 
-    async def _bring(self, chat_id: int, file: FileRef) -> Upload | Refusal:
+    async def _download_and_store(self, chat_id: int, file: FileRef) -> Upload | Refusal:
         try:
             async with self._slots:
                 content = await self._download(chat_id, file)
-                return await asyncio.to_thread(self._keep, file, content)
+                return await asyncio.to_thread(self._inspect_and_store, file, content)
         except Refusal as refusal:
             return refusal
         except Exception as error:  # noqa: BLE001 - a full disk, a bug: the lane must go on
             log_trouble("upload", error)
             return FileUnavailable()
 
-    def _keep(self, file: FileRef, content: bytes) -> Upload:
+    def _inspect_and_store(self, file: FileRef, content: bytes) -> Upload:
         upload = self._workers.run(inspect, file.name, content, file.caption)
         self._store.put(upload.content)
         return upload
@@ -88,19 +88,19 @@ class Uploads:
         for pause in (*PAUSES, None):
             try:
                 async with asyncio.timeout(TRY_SECONDS):
-                    return await self._channel.fetch(chat_id, file.id)
-            except (Trouble, TimeoutError) as error:
-                wait = _worth_waiting(error, pause)
+                    return await self._channel.download_file(chat_id, file.id)
+            except (ChannelError, TimeoutError) as error:
+                wait = _choose_retry_delay(error, pause)
             await self.sleep(wait)
         raise FileUnavailable
 
 
-def _worth_waiting(error: Exception, pause: float | None) -> float:
-    """Seconds until the next try; a Refusal where none would help, or none is left."""
-    if pause is None or not isinstance(error, Away | Wait | TimeoutError):
+def _choose_retry_delay(error: Exception, pause: float | None) -> float:
+    """Return the seconds until the next attempt; raise FileUnavailable if none would help."""
+    if pause is None or not isinstance(error, ChannelUnavailable | RateLimited | TimeoutError):
         log_trouble("download", error)
         raise FileUnavailable from None
-    seconds = error.seconds if isinstance(error, Wait) else 0.0
+    seconds = error.seconds if isinstance(error, RateLimited) else 0.0
     if seconds > TRY_SECONDS:
         raise FileUnavailable from None
     return max(pause, seconds)

@@ -9,12 +9,12 @@ import re
 from dataclasses import replace
 from datetime import datetime, timedelta
 
-from bot.sending.cards import draw
+from bot.sending.cards import draw_card
 from bot.turns import zalo_scope as scope
 from bot.turns.events import Event
 from bot.turns.outcome import Effects
-from bot.turns.routing import handle
-from bot.turns.zalo_prompt import Prompt, compose_prompt, is_code, read_key
+from bot.turns.routing import handle_event
+from bot.turns.zalo_prompt import Prompt, compose_prompt, is_code, parse_option_key
 from handlers.home import zalo_view as view
 from handlers.route import pack
 from handlers.scoring.sheets import filing
@@ -49,24 +49,24 @@ _CAPTION = re.compile(
 )
 
 
-def answer(turn: Turn, event: Event, card: Card) -> Screen:
-    """Return the screen that a message leads to. Raises what `handle` raises."""
+def handle_message(turn: Turn, event: Event, card: Card) -> Screen:
+    """Return the screen that a message leads to. Raises what `handle_event` raises."""
     if turn.person is None or not turn.person.everywhere:
         raise Stranger
-    prompt = Prompt.read(card.screen)
+    prompt = Prompt.from_stored(card.screen)
     if event.withheld:
         return view.refer_secret_ballot(turn.page, card.route, turn.t)
     if event.kind == "file":
-        event = _aim_photo(turn, event, card, prompt)
+        event = _route_photo(turn, event, card, prompt)
     elif event.kind == "text":
         if route := WORDS.get(fold(event.text)):
-            return _press(turn, event, card, route, "")
+            return _press_button(turn, event, card, route, "")
         if key := _find_key(event, card, prompt):
-            return _press(turn, event, card, *prompt.options[key])
+            return _press_button(turn, event, card, *prompt.options[key])
         if not card.asks or card.asks.startswith(SHEET):
             event = replace(event, text=split_answers(event.text))
-        _aim_text(turn, event, card, prompt)
-    return handle(turn, event, card).screen
+        _route_text(turn, event, card, prompt)
+    return handle_event(turn, event, card).screen
 
 
 def split_answers(text: str) -> str:
@@ -81,7 +81,7 @@ def _is_late(event: Event, card: Card) -> bool:
 
 def _find_key(event: Event, card: Card, prompt: Prompt) -> str:
     """Return the option that a text chooses; empty if it is meant as something else."""
-    key = read_key(event.text) or ("" if card.asks else prompt.find_label(event.text))
+    key = parse_option_key(event.text) or ("" if card.asks else prompt.find_label(event.text))
     if not key:
         return ""
     if is_code(key):  # it belongs to one question, whenever it comes
@@ -90,33 +90,35 @@ def _find_key(event: Event, card: Card, prompt: Prompt) -> str:
     elif _is_late(event, card):
         raise LateReply
     elif key not in prompt.options:
-        if scope.name_of(card.asks) != SHEET:  # there a letter may be a grade
+        if scope.get_route_name(card.asks) != SHEET:  # there a letter may be a grade
             raise NoSuchChoice
         return ""
     return key
 
 
-def _press(turn: Turn, event: Event, card: Card, route: str, label: str) -> Screen:
+def _press_button(turn: Turn, event: Event, card: Card, route: str, label: str) -> Screen:
     if not scope.is_offered(turn.session, route):
-        place = route if scope.name_of(route) in ROUTES else card.route
+        place = route if scope.get_route_name(route) in ROUTES else card.route
         return scope.refer_to_page(turn, label, place, card.route)
     tap = replace(event, kind="tap", text=route, message_id=card.message_id or 0)
-    return handle(turn, tap, card).screen
+    return handle_event(turn, tap, card).screen
 
 
-def _aim_text(turn: Turn, event: Event, card: Card, prompt: Prompt) -> None:
+def _route_text(turn: Turn, event: Event, card: Card, prompt: Prompt) -> None:
     """Refuse an answer that is late; direct lines such as `3=95` to the unit's sheet."""
     is_for_sheet = not card.asks or card.asks.startswith(_TAKE_LINES)
-    if is_for_sheet and replace(turn, text=event.text).pairs(TYPED_AT_MOST):
+    if is_for_sheet and replace(turn, text=event.text).parse_pairs(TYPED_AT_MOST):
         if event.sent_at < prompt.heard:  # it could overwrite its own correction
             raise LateReply
-        if scope.name_of(card.asks) != SHEET and (sheet_id := filing.awaited(turn, card.topic)):
+        if scope.get_route_name(card.asks) != SHEET and (
+            sheet_id := filing.awaited(turn, card.topic)
+        ):
             card.asks = pack(SHEET, sheet_id)
     elif card.asks and _is_late(event, card):
         raise LateReply
 
 
-def _aim_photo(turn: Turn, event: Event, card: Card, prompt: Prompt) -> Event:
+def _route_photo(turn: Turn, event: Event, card: Card, prompt: Prompt) -> Event:
     """Direct a photo to the item that its caption names; have a late one ask for its item."""
     if event.file is None:
         raise PhotosOnly(view.link_to(turn.page, card.route))
@@ -138,7 +140,7 @@ def _aim_photo(turn: Turn, event: Event, card: Card, prompt: Prompt) -> Event:
     return event
 
 
-def reply(
+def store_reply(
     turn: Turn, event: Event, card: Card, screen: Screen, now: datetime, holder: str
 ) -> Effects:
     """End a turn: put the screen on the card as the chat's next message."""
@@ -146,9 +148,12 @@ def reply(
         return Effects(kind=event.kind)
     if screen.secrets:  # a sign-in code: it is the whole reply, and is stored nowhere
         return Effects(kind=event.kind, chat_id=card.chat_id, secrets=screen.secrets)
-    screen, before = scope.confine(turn, screen, card.route), Prompt.read(card.screen)
+    screen, before = (
+        scope.restrict_to_zalo(turn, screen, card.route),
+        Prompt.from_stored(card.screen),
+    )
     if event.withheld:
-        screen = screen.noticing(view.say_withheld(turn.t))
+        screen = screen.with_notice(view.say_withheld(turn.t))
     unsent = before.warnings if card.made < card.wanted else ""
     prompt = replace(
         compose_prompt(screen, before, turn.page, turn.t, unsent),
@@ -158,7 +163,7 @@ def reply(
     card.dead, card.used_at = False, turn.now
     if event.file:
         card.not_before = now + ALBUM_PAUSE
-    showing = draw(card, screen, now, holder, turn.keys, below=True)
+    showing = draw_card(card, screen, now, holder, turn.keys, below=True)
     card.screen = prompt.store_in(card.screen)
     return Effects(
         kind=event.kind,

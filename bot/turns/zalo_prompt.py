@@ -9,10 +9,10 @@ from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import asdict, dataclass, field, replace
 from typing import Any, Self
 
-from bot.turns.zalo_scope import BINDING, HOME, OFFERED, name_of
+from bot.turns.zalo_scope import BINDING, HOME, OFFERED, get_route_name
 from handlers.home import zalo_view as view
 from handlers.i18n import Translator
-from handlers.screen import Button, Screen, plain
+from handlers.screen import Button, Screen, to_plain_text
 from models.shared.text import fold
 
 LONGEST = 2000
@@ -48,8 +48,8 @@ class Prompt:
     """It answers a photo that was filed, so the rest of an album goes to the same place."""
 
     @classmethod
-    def read(cls, stored: Mapping[str, Any]) -> Self:
-        """Take it from what a card keeps of its screen."""
+    def from_stored(cls, stored: Mapping[str, Any]) -> Self:
+        """Load the prompt from a card's stored screen."""
         return cls(**stored.get("zalo", {}))
 
     def store_in(self, stored: Mapping[str, Any]) -> dict[str, Any]:
@@ -72,7 +72,7 @@ def _strip_signs(text: str) -> str:
     return " ".join(re.findall(r"\w+", text))
 
 
-def read_key(text: str) -> str:
+def parse_option_key(text: str) -> str:
     """Return the letter or code that a whole message is; empty for any other text."""
     found = _KEY.fullmatch(text.strip().upper())
     return found[1].replace(" ", "") if found else ""
@@ -83,12 +83,12 @@ def is_code(key: str) -> bool:
     return len(key) > 1
 
 
-def to_plain(markup: str) -> str:
+def strip_tags(markup: str) -> str:
     """Return formatted text without its tags, keeping its lines."""
     return html.unescape(_TAG.sub("", str(markup))).strip()
 
 
-def measure(text: str) -> int:
+def count_utf16_units(text: str) -> int:
     """Return a text's length in the strictest way that Zalo may count it."""
     return len(text.encode("utf-16-le", "replace")) // 2
 
@@ -98,7 +98,7 @@ def compose_prompt(screen: Screen, before: Prompt, page: str, t: Translator, uns
     every, url = _list_buttons(screen), view.link_to(page, screen.route)
     buttons = [each for each in every if len(every) <= FEW or _deserves_key(each)]
     prompt, keyed = _assign_keys(buttons, before)
-    notice, text = to_plain(screen.notice), to_plain(screen.text)
+    notice, text = strip_tags(screen.notice), strip_tags(screen.text)
 
     # What a notice offers stands right below it, not behind the answers to the question.
     is_split = bool(notice) and text.startswith(notice) and len(notice) <= LONGEST_NOTICE
@@ -108,27 +108,29 @@ def compose_prompt(screen: Screen, before: Prompt, page: str, t: Translator, uns
     codes = [is_code(key) for key, _ in keyed]
     parts = (
         *_write_menu([each for each in keyed if each not in above]),
-        to_plain(view.point_to_others(url, t)) if len(keyed) < len(every) else "",
-        to_plain(view.hint(t, has_letters=not all(codes), has_code=any(codes))),
+        strip_tags(view.point_to_others(url, t)) if len(keyed) < len(every) else "",
+        strip_tags(view.hint(t, has_letters=not all(codes), has_code=any(codes))),
     )
     ending = "\n".join(filter(None, parts))
 
     fresh = [line for line in notice.splitlines() if line.startswith("⚠️")]
     earlier = [line for line in unsent.splitlines() if line not in fresh]
-    body, room = "\n".join([*earlier, text]), LONGEST - measure(ending) - len("\n\n")
-    if measure(body) > room:
-        rest = to_plain(view.point_to_rest(url, t))
-        body = f"{_shorten(body, room - measure(rest) - 1)}\n{rest}"
+    body, room = "\n".join([*earlier, text]), LONGEST - count_utf16_units(ending) - len("\n\n")
+    if count_utf16_units(body) > room:
+        rest = strip_tags(view.point_to_rest(url, t))
+        body = f"{_shorten(body, room - count_utf16_units(rest) - 1)}\n{rest}"
     warnings = _shorten("\n".join([*earlier, *fresh]), LONGEST_NOTICE)
     return replace(prompt, text=f"{body}\n\n{ending}", warnings=warnings)
 
 
 def _deserves_key(button: Button) -> bool:
-    return name_of(button.to) in OFFERED or button.style == "primary" or button.role == "notice"
+    return (
+        get_route_name(button.to) in OFFERED or button.style == "primary" or button.role == "notice"
+    )
 
 
 def _write_lines(keyed: Iterable[tuple[str, Button]]) -> list[str]:
-    return [f"{key}. {_label(each)}" for key, each in keyed]
+    return [f"{key}. {_format_label(each)}" for key, each in keyed]
 
 
 def _write_menu(keyed: list[tuple[str, Button]]) -> list[str]:
@@ -154,35 +156,35 @@ def _assign_keys(buttons: list[Button], before: Prompt) -> tuple[Prompt, list[tu
     standing = {to: key for key, (to, _) in before.options.items() if is_code(key)}
     letters, codes, keyed = _list_letters(buttons), before.codes, []
     for each in buttons:
-        if name_of(each.to) not in BINDING:
+        if get_route_name(each.to) not in BINDING:
             key = next(letters, "")
         elif not (key := standing.get(each.to, "")):
             codes += 1
             key = f"X{10 + codes * 37 % 90}"  # 37 and 90 are coprime: all 90 come in turn
         if key:
             keyed.append((key, each))
-    options = {key: [each.to, _label(each)] for key, each in keyed}
+    options = {key: [each.to, _format_label(each)] for key, each in keyed}
     return replace(before, options=options, codes=codes), keyed
 
 
 def _list_letters(buttons: list[Button]) -> Iterator[str]:
     """Leave out letters that are answers themselves, as in “Loại B”."""
-    answers = " ".join(_label(each) for each in buttons if each.role in ("choice", "option"))
+    answers = " ".join(_format_label(each) for each in buttons if each.role in ("choice", "option"))
     return (each for each in LETTERS if each not in re.findall(r"\b[A-Z]\b", answers))
 
 
-def _label(button: Button) -> str:
+def _format_label(button: Button) -> str:
     label = button.full_label or button.label
     if button.role == "option":
         label = _OPTION_NUMBER.sub(r"\1", label)
         if button.selected and button.full_label:
             label = f"☑️ {label}"
-    return plain(" ".join(label.split()), LABEL)
+    return to_plain_text(" ".join(label.split()), LABEL)
 
 
 def _shorten(text: str, room: int) -> str:
     """Cut a text to fit, at the end of a line if there is one."""
-    if measure(text) <= room:
+    if count_utf16_units(text) <= room:
         return text
     cut = text.encode("utf-16-le", "replace")[: 2 * max(room, 0)].decode("utf-16-le", "ignore")
     return cut.rpartition("\n")[0].rstrip() or cut

@@ -51,14 +51,14 @@ BINDING = frozenset(
 _BALLOT = re.compile(r"ballot\.(\w+):([0-9]{1,9})(?::|$)")
 
 
-def name_of(route: str) -> str:
+def get_route_name(route: str) -> str:
     """Return a route without its arguments."""
     return route.partition(":")[0]
 
 
 def is_offered(session: Session, route: str) -> bool:
     """Say whether a screen may be shown, or a button pressed, in Zalo."""
-    return name_of(route) in OFFERED and not is_secret_ballot(session, route)
+    return get_route_name(route) in OFFERED and not is_secret_ballot(session, route)
 
 
 def is_secret_ballot(session: Session, route: str) -> bool:
@@ -84,16 +84,16 @@ def refer_to_page(turn: Turn, title: str, route: str, origin: str) -> Screen:
     return replace(screen, kept=turn.kept)
 
 
-def confine(turn: Turn, screen: Screen, origin: str) -> Screen:
+def restrict_to_zalo(turn: Turn, screen: Screen, origin: str) -> Screen:
     """Return the screen if Zalo may show it, and otherwise the link to it."""
     if turn.person is None or not turn.person.everywhere:
         return view.refer_to_page("", turn.page, HOME, turn.t)
     is_public = not screen.secretly and not is_secret_ballot(turn.session, screen.route)
-    if name_of(screen.route) == "help.show":
+    if get_route_name(screen.route) == "help.show":
         shown = view.explain(turn.page, turn.t)
-    elif is_public and not screen.files and name_of(screen.route) in OFFERED:
+    elif is_public and not screen.files and get_route_name(screen.route) in OFFERED:
         return screen
     else:
         title = screen.layout.title if screen.layout and is_public else ""
         shown = refer_to_page(turn, title, screen.route, origin)
-    return shown.noticing(screen.notice) if screen.notice and is_public else shown
+    return shown.with_notice(screen.notice) if screen.notice and is_public else shown

@@ -13,7 +13,7 @@ from handlers.i18n import Translator
 from handlers.reminders.duty_view import describe_time_left, duty_button, duty_name, duty_until
 from handlers.route import pack
 from handlers.scoring.ranking import read_table
-from handlers.screen import Button, Screen, button, lines, plain
+from handlers.screen import Button, Screen, button, lines, to_plain_text
 from handlers.turn import Turn
 from handlers.words import comrade, office_name, period_of
 from models.people.queries.members import speakers
@@ -223,7 +223,7 @@ def _tell_turnout(facts: Facts) -> Answer:
     sentence = lines(
         t(
             "“%(title)s” is open until <b>%(when)s</b>.",
-            title=plain(vote.title, 120),
+            title=to_plain_text(vote.title, 120),
             when=t.moment(vote.closes_at),
         ),
         waiting and t("Not voted yet: %(names)s.", names=_name_some(waiting, t)),
@@ -266,7 +266,9 @@ def _tell_offices(facts: Facts) -> Answer:
         if office in unit.offices
     )
     names = ", ".join(each.short_name for each in facts.units)
-    members = t("Units (%(count)s): %(names)s.", count=len(facts.units), names=plain(names, 900))
+    members = t(
+        "Units (%(count)s): %(names)s.", count=len(facts.units), names=to_plain_text(names, 900)
+    )
     return lines(*holders, members), button(t("The cluster"), "menu.cluster", facts.cluster)
 
 

@@ -18,7 +18,7 @@ from handlers.asking.reply_view import explain_words, list_examples, say, say_as
 from handlers.asking.request import Request, read_request, read_words
 from handlers.asking.spelling import Words
 from handlers.route import unpack
-from handlers.screen import Button, Screen, button, lines, plain
+from handlers.screen import Button, Screen, button, lines, to_plain_text
 from handlers.turn import Turn
 from handlers.words import office_name
 from models.people.tables import Office
@@ -100,11 +100,11 @@ def _obey(turn: Turn, place: Place, control: Control) -> str | Screen | None:
                 x for x in place.buttons if grammar.find_control(read_words(x.label)) is control
             )
             sentence = t("Nothing was saved. Choose a button, or type “back”.")
-            return next((each.to for each in skips), "") or place.redraw().noticing(sentence)
+            return next((each.to for each in skips), "") or place.redraw().with_notice(sentence)
         case Control.HELP:
-            return place.redraw().noticing(explain_words(t)) if is_busy else "help.show"
+            return place.redraw().with_notice(explain_words(t)) if is_busy else "help.show"
         case Control.THANKS if not place.asks:
-            return place.redraw().noticing(t("You are welcome."))
+            return place.redraw().with_notice(t("You are welcome."))
     return None
 
 
@@ -132,7 +132,7 @@ def _catch_request(turn: Turn, place: Place, words: Words) -> str | Screen | Non
     sentence, ways = _word_reply(turn, request)
     screen = place.redraw()
     if field is not FieldKind.VALUE:
-        sentence = lines(sentence, turn.t("“%(text)s” was not saved.", text=plain(text)))
+        sentence = lines(sentence, turn.t("“%(text)s” was not saved.", text=to_plain_text(text)))
         ways = [
             *ways,
             button(turn.t("Use it as my answer"), "ask.keep", digest_text(place.asks + turn.text)),

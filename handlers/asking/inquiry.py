@@ -12,7 +12,7 @@ from handlers.i18n import Translator
 from handlers.layout import Layout, Status
 from handlers.paging import page_menu
 from handlers.route import pack
-from handlers.screen import Button, Screen, blocks, button, compose, lines, plain
+from handlers.screen import Button, Screen, blocks, button, compose, lines, to_plain_text
 from handlers.turn import Turn
 from handlers.words import bold, comrade, home_button, office_name, quote
 from models.people.access import Right, may, seat_in
@@ -73,7 +73,7 @@ def send_question(turn: Turn, cluster_id: int, digest: str) -> Screen:
     if not text or digest_text(text) != digest:
         raise StaleCard
     inquiry_id = ask_head(turn.session, turn.me, cluster_id, text, turn.now)
-    return _draw_inquiry(turn, inquiry_id).noticing(turn.t("✅ The question has been sent."))
+    return _draw_inquiry(turn, inquiry_id).with_notice(turn.t("✅ The question has been sent."))
 
 
 def _quote_exchange(found: InquiryState, t: Translator) -> Markup:
@@ -134,7 +134,7 @@ def send_reply(turn: Turn, inquiry_id: int, digest: str) -> Screen:
     if not text or digest_text(text) != digest:
         raise StaleCard
     reply_to(turn.session, turn.me, inquiry_id, text, turn.now)
-    return _draw_inquiry(turn, inquiry_id).noticing(turn.t("✅ The reply has been sent."))
+    return _draw_inquiry(turn, inquiry_id).with_notice(turn.t("✅ The reply has been sent."))
 
 
 @with_args
@@ -143,7 +143,7 @@ def show_list(turn: Turn, cluster_id: int, page: int = 0) -> Screen:
     t, is_head = turn.t, may(turn.me, cluster_id, Right.RUN)
     found = [
         button(
-            plain(
+            to_plain_text(
                 f"{'✓ ' if x.reply else ''}{x.unit + ': ' if is_head and x.unit else ''}{x.text}"
             ),
             "ask.inquiry",

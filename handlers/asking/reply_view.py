@@ -25,7 +25,7 @@ def say_aside(screen: Screen, sentence: Markup, ways: Sequence[Button]) -> Scree
     there = {each.to for row in screen.rows for each in row}
     added = tuple((replace(x, role="notice", style=""),) for x in ways if x.to not in there)
     rows = (*screen.rows[:-1], *added, *screen.rows[-1:])
-    return replace(screen, rows=rows).noticing(sentence)
+    return replace(screen, rows=rows).with_notice(sentence)
 
 
 def list_examples(t: Translator) -> Markup:

@@ -103,7 +103,7 @@ def file(turn: Turn) -> Screen:
     whose = access.seat_in(turn.me, cluster_id).cluster_name
     name = file_name("bang-tieu-chi", whose, str(year), "xlsx")
     sent = File(name, partial(criteria_workbook, data))
-    return _show(turn, cluster_id, year).sending(sent)
+    return _show(turn, cluster_id, year).with_files(sent)
 
 
 def drafted(turn: Turn) -> Screen:
@@ -112,7 +112,7 @@ def drafted(turn: Turn) -> Screen:
     data = content_of(row)
     whose = access.seat_in(turn.me, row.cluster_id).cluster_name
     name = file_name("bang-tieu-chi-du-thao", whose, str(row.year), "xlsx")
-    return preview(turn).sending(File(name, partial(criteria_workbook, data)))
+    return preview(turn).with_files(File(name, partial(criteria_workbook, data)))
 
 
 def take(turn: Turn) -> Screen:
@@ -137,7 +137,7 @@ def take(turn: Turn) -> Screen:
     data = credit_changed_rules(move_to_year(document.data, year), fetched)
     current = find_current(turn.session, cluster_id, year)
     if current and compare(content_of(current), data).nothing:
-        return _show(turn, cluster_id, year).noticing(view.nothing_new(current.version, turn.t))
+        return _show(turn, cluster_id, year).with_notice(view.nothing_new(current.version, turn.t))
     row = act.draft(turn.session, turn.me, cluster_id, data, turn.now)
     return previewed(turn, row)
 
@@ -214,7 +214,7 @@ def adopt(turn: Turn, set_id: int, stamp: str = "") -> Screen:
     """Adopt the draft on screen."""
     row = act.adopt_draft(turn.session, turn.me, set_id, turn.now, stamp)
     done = view.adopted(row.version, row.year, turn.t)
-    return _show(turn, row.cluster_id, row.year).noticing(done)
+    return _show(turn, row.cluster_id, row.year).with_notice(done)
 
 
 ROUTES = {

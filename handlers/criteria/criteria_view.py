@@ -12,7 +12,7 @@ from handlers.criteria.table_rules_view import describe_rules, warn_of_added_rul
 from handlers.i18n import Translator
 from handlers.paging import paged
 from handlers.route import pack
-from handlers.screen import Button, Screen, blocks, button, lines, plain, sharing
+from handlers.screen import Button, Screen, blocks, button, lines, shorten_names, to_plain_text
 from handlers.words import bold, home_button, period_name, small, standard
 from models.criteria.queries import Editable, Outline, Part, Version
 from models.criteria.rules.changes import Comparison
@@ -100,7 +100,7 @@ def _describe_part(part: Part, name: str, t: Translator) -> Markup:
 
 
 def _outline(state: Outline, t: Translator) -> Markup:
-    names = sharing(
+    names = shorten_names(
         [_brief(t.pick(each.name_vi, each.name_en)) for each in state.parts], PARTS_ROOM
     )
     parts = [_describe_part(*pair, t) for pair in zip(state.parts, names, strict=True)]
@@ -215,7 +215,7 @@ def faulty(
 def _told(found: Fault) -> dict[str, str]:
     """What a fault's sentence needs; cut, unless it is ours: a cell may hold 30,000 letters."""
     return {
-        name: value if name == "choices" else plain(value, VALUE_SHOWN)
+        name: value if name == "choices" else to_plain_text(value, VALUE_SHOWN)
         for name, value in found.params.items()
     }
 

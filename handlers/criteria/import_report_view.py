@@ -7,7 +7,7 @@ from markupsafe import Markup
 
 from handlers.i18n import N_, Translator
 from handlers.paging import paged
-from handlers.screen import Button, Screen, blocks, button, grid, lines, plain
+from handlers.screen import Button, Screen, blocks, button, lines, split_into_rows, to_plain_text
 from handlers.words import bold, small
 from models.criteria.queries import Editable
 from models.criteria.rules.editing.lines import Line
@@ -83,7 +83,7 @@ def describe_unused(table: Editable, t: Translator) -> Markup:
 
 def describe_entry(line: Line, limit: int, t: Translator) -> Markup:
     """One thing that was not used, with its number."""
-    words = plain(f"{line.code} {line.name}".strip(), limit)
+    words = to_plain_text(f"{line.code} {line.name}".strip(), limit)
     said = Markup("{}: “{}”").format(t(KINDS[line.unused]), words)
     return said if line.points is None else said + " · " + bold(t.points(line.points))
 
@@ -109,5 +109,5 @@ def unused(table: Editable, page: int, t: Translator) -> Screen:
         and small(t("Page %(page)s of %(pages)s", page=here.number + 1, pages=here.last + 1)),
         entries and t("If one of these should count, press its number."),
     )
-    rows = (*grid(buttons, 4), *here.turning, (back_to_table(table, t),))
+    rows = (*split_into_rows(buttons, 4), *here.turning, (back_to_table(table, t),))
     return Screen(text, rows, route=here.route)

@@ -109,7 +109,7 @@ def apply_edit(turn: Turn, set_id: int, stamp: str, index: int, edit: str) -> Sc
     before, typed = open_table(turn, set_id, stamp), turn.filled.get("text", turn.text)
     edited, index = edit_row(before.data, index, _read_edit(edit), typed)
     after = save_table(turn, before, edited)
-    return view.row(after, index, turn.t).noticing(view.saved(before, after, turn.t))
+    return view.row(after, index, turn.t).with_notice(view.saved(before, after, turn.t))
 
 
 @with_args
@@ -117,7 +117,7 @@ def undo_edit(turn: Turn, set_id: int, stamp: str, page: int) -> Screen:
     """Take the last edit back, then list the rows."""
     act.undo_edit(turn.session, turn.me, set_id, stamp, turn.now)
     done = turn.t("↩️ The last edit has been undone.")
-    return view.outline(open_table(turn, set_id), page, turn.t).noticing(done)
+    return view.outline(open_table(turn, set_id), page, turn.t).with_notice(done)
 
 
 ROUTES = {

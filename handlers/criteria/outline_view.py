@@ -25,10 +25,10 @@ from handlers.screen import (
     Screen,
     blocks,
     button,
-    grid,
     lines,
-    plain,
-    sharing,
+    shorten_names,
+    split_into_rows,
+    to_plain_text,
 )
 from handlers.words import bold, small
 from models.criteria.queries import Editable
@@ -119,8 +119,8 @@ def outline(table: Editable, page: int, t: Translator) -> Screen:
     rows = (
         *_row_buttons(table, here.rows, t),
         (*here.back, done, *here.on),
-        *grid(parts, 4),
-        *grid(undo_button(table, "outline.undo", t, here.number), 1),
+        *split_into_rows(parts, 4),
+        *split_into_rows(undo_button(table, "outline.undo", t, here.number), 1),
     )
     return Screen(
         text,
@@ -190,8 +190,10 @@ def _label(line: Line, t: Translator) -> str:
         sign = "⚠️ " if _find_difference(line) else "📁 "
     else:
         sign = _SIGNS[line.area]
-    points = "" if line.points is None else f" · {plain(t.points(line.points), 12)}"
-    return plain(sign + f"{line.code} {line.name}".strip(), LABEL_LIMIT - len(points)) + points
+    points = "" if line.points is None else f" · {to_plain_text(t.points(line.points), 12)}"
+    return (
+        to_plain_text(sign + f"{line.code} {line.name}".strip(), LABEL_LIMIT - len(points)) + points
+    )
 
 
 def _find_difference(line: Line) -> StatedSum | None:
@@ -235,7 +237,7 @@ def row(table: Editable, index: int, t: Translator) -> Screen:
         *(button("▶️", "outline.row", *table.key, n) for n in after[:1]),
     )
     last = (*undo_button(table, "outline.undo", t, page), back_to_table(table, t))
-    return Screen(text, (*grid(changes, 2), ways, last), route=pack("outline.row", *key))
+    return Screen(text, (*split_into_rows(changes, 2), ways, last), route=pack("outline.row", *key))
 
 
 def describe_role(at: Cursor, t: Translator) -> Markup:
@@ -270,7 +272,7 @@ def describe_rule(line: Line, t: Translator) -> list[Markup]:
         return [t(MENUS["rule"][Edit.EACH]) + f": {t.points(price)}"]
     rule = Edit.LEVELS if line.node.get("tiers") else _RULES.get(line.node["kind"], Edit.FREE)
     entries = _list_entries(line, rule)
-    names = sharing([name for name, _ in entries], ENTRIES_ROOM)
+    names = shorten_names([name for name, _ in entries], ENTRIES_ROOM)
     listed = zip(names, (t.points(points) for _, points in entries), strict=True)
     return [t(MENUS["rule"][rule]), *(Markup("• {}: {}").format(*each) for each in listed)]
 
@@ -348,5 +350,5 @@ def ask_to_rewrite(screen: Screen, asked: Markup, present: str, *, by_page: bool
             "text", asked.striptags(), kind="lines", value=present, needed=True, asked=True
         )
         return replace(screen, fields=(field,), fills=screen.asks)
-    copy = present and Markup("<code>{}</code>").format(plain(present, NAMES_SHOWN))
+    copy = present and Markup("<code>{}</code>").format(to_plain_text(present, NAMES_SHOWN))
     return replace(screen, text=blocks(screen.text, copy, bold(asked)))

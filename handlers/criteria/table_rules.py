@@ -52,7 +52,7 @@ def set_rule(turn: Turn, set_id: int, stamp: str, key: str, pressed: str = "") -
         if pressed
         else view.rules(after, turn.t)
     )
-    return screen.noticing(saved(before, after, turn.t))
+    return screen.with_notice(saved(before, after, turn.t))
 
 
 @with_args
@@ -62,7 +62,7 @@ def remove_rule(turn: Turn, set_id: int, stamp: str, key: str) -> Screen:
     if key not in RULE_KEYS:
         raise UnknownButton
     after = save_table(turn, before, settings.remove_rule(before.data, key))
-    return view.rules(after, turn.t).noticing(saved(before, after, turn.t))
+    return view.rules(after, turn.t).with_notice(saved(before, after, turn.t))
 
 
 @with_args
@@ -70,7 +70,7 @@ def undo_edit(turn: Turn, set_id: int, stamp: str) -> Screen:
     """Take the last edit back, then show the rules."""
     act.undo_edit(turn.session, turn.me, set_id, stamp, turn.now)
     done = turn.t("↩️ The last edit has been undone.")
-    return view.rules(open_table(turn, set_id), turn.t).noticing(done)
+    return view.rules(open_table(turn, set_id), turn.t).with_notice(done)
 
 
 ROUTES = {"rules.show": show_rules, "rules.one": show_rule}

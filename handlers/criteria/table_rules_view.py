@@ -15,7 +15,16 @@ from handlers.criteria.outline_view import (
 )
 from handlers.i18n import N_, Translator
 from handlers.route import pack
-from handlers.screen import Button, Rows, Screen, blocks, button, grid, lines, sharing
+from handlers.screen import (
+    Button,
+    Rows,
+    Screen,
+    blocks,
+    button,
+    lines,
+    shorten_names,
+    split_into_rows,
+)
 from handlers.words import bold, small
 from models.criteria.queries import Editable
 from models.criteria.rules.editing.settings import NO_GRADES
@@ -111,7 +120,7 @@ def _describe_rule(table: Editable, key: str, t: Translator, room: int = ROOM) -
     if not entries:
         return t("%(name)s: none", name=bold(t(NAMES[key])))
     return lines(
-        _name_with_origin(table, key, t), *(f"• {each}" for each in sharing(entries, room))
+        _name_with_origin(table, key, t), *(f"• {each}" for each in shorten_names(entries, room))
     )
 
 
@@ -177,7 +186,9 @@ def rules(table: Editable, t: Translator) -> Screen:
         button("✏️ " + t(NAMES[key]), "rules.one", table.set_id, key) for key in (*keys, TITLE)
     ]
     last = (*undo_button(table, "rules.undo", t), back_to_table(table, t))
-    return Screen(text, (*grid(changes, 2), last), route=pack("rules.show", table.set_id))
+    return Screen(
+        text, (*split_into_rows(changes, 2), last), route=pack("rules.show", table.set_id)
+    )
 
 
 def rule(table: Editable, key: str, t: Translator, *, by_page: bool) -> Screen:

@@ -75,7 +75,7 @@ def _show(turn: Turn, row: Transcription) -> Screen:
     if found.doubt:
         return view.question(found, turn.t)
     made = act.draft(turn.session, turn.me, found.cluster_id, data, turn.now)
-    return criteria.previewed(turn, made).noticing(view.done(found, turn.t))
+    return criteria.previewed(turn, made).with_notice(view.done(found, turn.t))
 
 
 def _document(turn: Turn, found: OpenTranscript, draft: Draft) -> dict[str, Any]:
@@ -130,7 +130,7 @@ def _points(typed: str) -> Decimal:
 def _corrected(turn: Turn, found: OpenTranscript, group: int) -> Said:
     """“3=12”: the line of a group that its number or its place names, and its points."""
     places = view.below(found, group)
-    for key, value in turn.pairs(LINE_AT_MOST)[:1]:
+    for key, value in turn.parse_pairs(LINE_AT_MOST)[:1]:
         numbers = [found.table.lines[at].number for at in places] if found.table else []
         known = dict(zip(map(str, range(1, len(places) + 1)), places, strict=True))
         known |= {number: at for number, at in zip(numbers, places, strict=True) if number}
@@ -166,7 +166,7 @@ def file(turn: Turn) -> Screen:
     whose = access.seat_in(turn.me, row.cluster_id).cluster_name
     name = file_name("bang-tieu-chi", whose, str(data["year"]), "xlsx")
     sent = File(name, partial(criteria_workbook, data))
-    return view.question(found, turn.t).sending(sent)
+    return view.question(found, turn.t).with_files(sent)
 
 
 def _restore_subtotals(entries: list[dict[str, Any]]) -> None:

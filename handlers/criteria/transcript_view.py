@@ -7,7 +7,7 @@ from markupsafe import Markup
 
 from handlers.i18n import N_, Translator
 from handlers.route import pack
-from handlers.screen import Button, Screen, blocks, button, lines, plain
+from handlers.screen import Button, Screen, blocks, button, lines, to_plain_text
 from handlers.words import bold, small
 from models.criteria.queries import OpenTranscript
 from models.criteria.rules.transcript.doubts import Doubt, Draft, Open, Said, Say
@@ -126,7 +126,7 @@ def _line(found: OpenTranscript, at: int) -> Line:
 def _name(found: OpenTranscript, at: int) -> Markup:
     line = _line(found, at)
     number = f"{line.number}. " if line.number else ""
-    return Markup("{}").format(plain(f"{number}{line.name}", NAME_SHOWN))
+    return Markup("{}").format(to_plain_text(f"{number}{line.name}", NAME_SHOWN))
 
 
 def below(found: OpenTranscript, at: int) -> list[int]:
@@ -147,7 +147,7 @@ def _inside(found: OpenTranscript, at: int, t: Translator) -> list[Markup]:
     for place in below(found, at)[:MOST_LISTED]:
         points = typed.get(place, _line(found, place).points)
         if points is not None:
-            name = plain(str(_name(found, place)), room)
+            name = to_plain_text(str(_name(found, place)), room)
             shown.append(small(Markup("{}: {}").format(name, t.points(points))))
     return [*shown, Markup("…")] if below(found, at)[MOST_LISTED:] else shown
 
@@ -167,12 +167,12 @@ def offer(found: OpenTranscript, doubt: Doubt, said: Said, t: Translator) -> Mar
     value = said.value or doubt.found or ZERO
     if said.what is Say.TABLE:
         table = found.tables[int(said.value or 0)]
-        name = plain(table.title or table.lines[0].name, NAME_SHOWN // 2)
+        name = to_plain_text(table.title or table.lines[0].name, NAME_SHOWN // 2)
         return t.n(
             "%(name)s (%(count)s line)", "%(name)s (%(count)s lines)", len(table.lines), name=name
         )
     if said.what is Say.POINTS and said.line != doubt.line:
-        name = plain(str(_name(found, said.line)), NAME_SHOWN // 4)
+        name = to_plain_text(str(_name(found, said.line)), NAME_SHOWN // 4)
         return t("%(name)s: %(points)s points", name=name, points=t.points(value))
     if said.what is Say.ONE_ITEM:
         return t("Score as one item, at most %(points)s", points=t.points(doubt.given or ZERO))

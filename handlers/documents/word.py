@@ -12,7 +12,7 @@ from typing import Any
 
 from handlers.documents.paper.typesetting import Data, as_plain, paper
 from handlers.i18n import Translator
-from handlers.screen import File, plain
+from handlers.screen import File, to_plain_text
 from models.shared.papers import Wording
 
 SUFFIXES = ("docx", "pdf")
@@ -103,7 +103,7 @@ class Official:
 
 def said(words: str) -> str:
     """Words as plain text of any length, for paper knows no markup."""
-    return plain(words, LONGEST)
+    return to_plain_text(words, LONGEST)
 
 
 def as_file(made: Official, suffix: str, t: Translator, now: datetime) -> bytes:

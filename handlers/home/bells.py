@@ -54,7 +54,7 @@ def explain_push(turn: Turn) -> Screen:
 def stop_push(turn: Turn, device_id: str) -> Screen:
     """Switch off the notifications of one of my browsers."""
     unsubscribe(turn.session, turn.me, device_id, turn.now)
-    return show(turn).noticing(view.removed(turn.t))
+    return show(turn).with_notice(view.removed(turn.t))
 
 
 def mail(turn: Turn) -> Screen:
@@ -75,14 +75,14 @@ def take_code(turn: Turn) -> Screen:
     if "@" in turn.text:
         return take_mail(turn)
     good = act.confirm_mail(turn.session, turn.me, turn.text, turn.now)
-    return show(turn).noticing(view.bound(turn.t) if good else view.wrong_code(turn.t))
+    return show(turn).with_notice(view.bound(turn.t) if good else view.wrong_code(turn.t))
 
 
 def bind(turn: Turn) -> Screen:
     """A code to be sent from Zalo."""
     kind = _kind(turn)
     if not turn.bells[kind]:
-        return show(turn).noticing(view.zalo_away(turn.t))
+        return show(turn).with_notice(view.zalo_away(turn.t))
     code = act.code_for_zalo(turn.session, turn.me, kind, turn.now, turn.chance)
     return view.binding(kind, turn.bells[kind], code, _topic(turn), turn.t)
 
@@ -90,7 +90,7 @@ def bind(turn: Turn) -> Screen:
 def ring_once(turn: Turn) -> Screen:
     """See whether it rings."""
     owed = act.ring_once(turn.session, turn.me, _kind(turn), turn.now)
-    return show(turn).noticing(view.tried(turn.t, owed=owed))
+    return show(turn).with_notice(view.tried(turn.t, owed=owed))
 
 
 def remove(turn: Turn) -> Screen:
@@ -99,7 +99,7 @@ def remove(turn: Turn) -> Screen:
     if kind is None:
         raise UnknownButton
     act.remove(turn.session, turn.me, kind, turn.now)
-    return show(turn).noticing(view.removed(turn.t))
+    return show(turn).with_notice(view.removed(turn.t))
 
 
 def ask_sign_in(turn: Turn) -> Screen:

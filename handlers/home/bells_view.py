@@ -7,7 +7,7 @@ from markupsafe import Markup
 
 from handlers.i18n import Translator
 from handlers.reminders.ringing import Alert
-from handlers.screen import Button, Screen, blocks, button, lines, plain
+from handlers.screen import Button, Screen, blocks, button, lines, to_plain_text
 from handlers.words import bold, small
 from models.people.queries.push import PushDevice, PushState
 from models.people.queries.reach import BellState
@@ -239,7 +239,7 @@ def binding(kind: BellKind, place: str, code: str, topic: str, t: Translator) ->
         small(t("If nothing happens within a minute, please send the code once more.")),
     )
     rows = (
-        (Button(plain(t("Open Zalo")), url=place, style="primary"),),
+        (Button(to_plain_text(t("Open Zalo")), url=place, style="primary"),),
         (button(t("🔄 Another code"), "bells.bind", kind.value),),
         (button(t("◀️ Back"), "bells.show"),),
     )
@@ -286,19 +286,23 @@ def code_mail(code: str, t: Translator) -> tuple[str, str]:
         "emulation cluster within 30 minutes. If you did not ask for it, nothing needs to be done.",
         code=code,
     )
-    return plain(t("Code: %(code)s", code=code)), plain(text, 300)
+    return to_plain_text(t("Code: %(code)s", code=code)), to_plain_text(text, 300)
 
 
 def trial(page: str, t: Translator) -> tuple[str, str]:
     """The text of “ring once now”."""
     subject = t("The reminders of the emulation cluster reach you here")
     opens = t("Open: %(page)s", page=page) if page else ""
-    return plain(subject, 200), f"{plain(subject, 200)}. {plain(opens, 90)}".strip()
+    return to_plain_text(
+        subject, 200
+    ), f"{to_plain_text(subject, 200)}. {to_plain_text(opens, 90)}".strip()
 
 
 def word_trial_push(t: Translator) -> Alert:
     """Return the notification that shows that a browser gets them."""
-    return Alert("", plain(t("Reminders will appear like this on this device."), 200), "", "")
+    return Alert(
+        "", to_plain_text(t("Reminders will appear like this on this device."), 200), "", ""
+    )
 
 
 def answer(page: str, t: Translator, *, bound: bool) -> str:
@@ -308,4 +312,4 @@ def answer(page: str, t: Translator, *, bound: bool) -> str:
         said = t("✅ Connected. News of the emulation cluster is told here from now on.")
     else:
         said = t("Only short reminders are sent here; everything is done on the page.")
-    return plain(f"{said.striptags()} {opens}".strip(), 300)
+    return to_plain_text(f"{said.striptags()} {opens}".strip(), 300)

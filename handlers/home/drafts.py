@@ -7,7 +7,7 @@ from typing import Any
 from handlers.i18n import Translator
 from handlers.route import pack, unpack
 from handlers.scoring.sheets import proxy
-from handlers.screen import Button, Screen, button, plain
+from handlers.screen import Button, Screen, button, to_plain_text
 from handlers.turn import Turn
 from handlers.year import announcement, movement, practice
 from handlers.year.consultation import commenting
@@ -74,7 +74,7 @@ def offer_discard(screen: Screen, key: str, t: Translator, *, is_intact: bool) -
     name, args = unpack(key)
     discard = button(t("🗑 Discard it, begin anew"), DISCARD, name, *args, style="danger")
     screen = replace(screen, rows=(*screen.rows, (discard,)))
-    return screen.noticing(t("📝 This is the unsent draft.")) if is_intact else screen
+    return screen.with_notice(t("📝 This is the unsent draft.")) if is_intact else screen
 
 
 def offer_draft(screen: Screen, keys: Sequence[str], t: Translator) -> Screen:
@@ -87,7 +87,7 @@ def offer_draft(screen: Screen, keys: Sequence[str], t: Translator) -> Screen:
     for key in reversed(keys):
         name, args = unpack(key)
         if shown in KINDS[name].offered_on and about[0] == args[0]:
-            resume = Button(plain(t("📝 Go on with the unsent draft")), key)
+            resume = Button(to_plain_text(t("📝 Go on with the unsent draft")), key)
             return replace(screen, rows=(*screen.rows[:-1], (resume,), *screen.rows[-1:]))
     return screen
 
@@ -95,7 +95,7 @@ def offer_draft(screen: Screen, keys: Sequence[str], t: Translator) -> Screen:
 def _mark_unsent(way: Button, keys: Sequence[str], t: Translator) -> Button:
     if find_opened(way.to) not in keys:
         return way
-    return replace(way, label=f"{way.label} {plain(t('(unsent draft)'))}")
+    return replace(way, label=f"{way.label} {to_plain_text(t('(unsent draft)'))}")
 
 
 def discard_draft(turn: Turn) -> Screen:
@@ -104,7 +104,7 @@ def discard_draft(turn: Turn) -> Screen:
     if kind is None:
         raise UnknownButton
     fresh = kind.show(replace(turn, args=turn.args[1:], kept={}))
-    return fresh.noticing(turn.t("🗑 The unsent draft has been discarded."))
+    return fresh.with_notice(turn.t("🗑 The unsent draft has been discarded."))
 
 
 ACTS = {DISCARD: discard_draft}

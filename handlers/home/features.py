@@ -6,7 +6,7 @@ from handlers.arguments import with_args
 from handlers.i18n import N_, Translator
 from handlers.layout import Entry, Layout, Status
 from handlers.route import pack
-from handlers.screen import Screen, button, compose, grid, lines
+from handlers.screen import Screen, button, compose, lines, split_into_rows
 from handlers.turn import Turn
 from handlers.words import home_button
 from models.people.access import Right, require
@@ -57,7 +57,7 @@ def list_features(turn: Turn, cluster_id: int) -> Screen:
             for each, way in ways.items()
         ),
     )
-    rows = (*grid([*ways.values()], 2), (replace(home_button(t), role="back"),))
+    rows = (*split_into_rows([*ways.values()], 2), (replace(home_button(t), role="back"),))
     return compose(
         layout, rows, route=pack("features.list", cluster_id), topic=f"cluster:{cluster_id}"
     )
@@ -108,7 +108,7 @@ def switch(turn: Turn, cluster_id: int, code: str, wanted: int) -> Screen:
         if on
         else t("✅ Switched off: %(name)s.", name=name)
     )
-    return list_features(turn, cluster_id).noticing(notice)
+    return list_features(turn, cluster_id).with_notice(notice)
 
 
 def _describe_state(t: Translator, *, on: bool) -> Status:

@@ -8,7 +8,7 @@ from markupsafe import Markup
 
 from handlers.i18n import Translator
 from handlers.scoring.board_view import heading
-from handlers.screen import NAMES_SHOWN, Button, Screen, blocks, button, lines, sharing
+from handlers.screen import NAMES_SHOWN, Button, Screen, blocks, button, lines, shorten_names
 from handlers.voting.words import form_words, titled, until_words, voted_line
 from handlers.words import bold, bot_button, small
 from models.people.queries.reach import Bar
@@ -29,7 +29,7 @@ def status(state: Board, bot_name: str, now: datetime, t: Translator) -> Screen:
     """The pinned card of the cluster's group: who has submitted; never points."""
     whole = [row.name for row in state.rows]
     fits = sum(map(len, whole)) <= NAMES_SHOWN
-    called = whole if fits else sharing([row.short_name for row in state.rows])
+    called = whole if fits else shorten_names([row.short_name for row in state.rows])
     names = [
         t(
             "%(mark)s %(unit)s%(returned)s",
@@ -73,7 +73,9 @@ def votes(
 def _list(votes: Sequence[Progress], t: Translator) -> Markup:
     """Many votes: title, how many of the units have voted."""
     listed = votes[:VOTES_SHOWN]
-    titles = sharing([str(titled(each.title, each.round, t, TITLE).unescape()) for each in listed])
+    titles = shorten_names(
+        [str(titled(each.title, each.round, t, TITLE).unescape()) for each in listed]
+    )
     return lines(
         *(
             Markup("• {}").format(title)
@@ -106,7 +108,7 @@ def _missing(votes: Sequence[Progress], t: Translator) -> Markup | str:
     units = [found[each] for each in sorted(found)]
     if not units:
         return ""
-    names = t.joined(sharing([unit.short_name for unit in units], UNITS_ROOM))
+    names = t.joined(shorten_names([unit.short_name for unit in units], UNITS_ROOM))
     return t("Not voted yet (%(count)s): %(units)s", count=len(units), units=names)
 
 

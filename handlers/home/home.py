@@ -73,7 +73,7 @@ def adopt_deadlines(
     """Adopt the proposed deadlines, and lead on from the home card."""
     review = read_review(code)
     adopt_schedule(turn.session, turn.me, cluster_id, review, conference_at, shown, turn.now)
-    return home(turn).noticing(turn.t("✅ The deadlines are set."))
+    return home(turn).with_notice(turn.t("✅ The deadlines are set."))
 
 
 def help_card(turn: Turn) -> Screen:
@@ -112,7 +112,7 @@ def _take_way(turn: Turn) -> Screen:
         raise Stranger
     offer = ways.offered(turn.session, turn.user_id, code, turn.now, turn.today)
     if turn.person is not None and turn.person.person_id == offer.person_id:
-        return home(turn).noticing(turn.t("This account is one of your ways in already."))
+        return home(turn).with_notice(turn.t("This account is one of your ways in already."))
     return welcome_view.confirm_way(offer, turn.t)
 
 
@@ -123,7 +123,7 @@ def add_way(turn: Turn) -> Screen:
         return home(turn)  # pressed twice
     ways.add(turn.session, turn.user_id, code_hash, turn.now, turn.today)
     turn = _as_now(turn)
-    return home(turn).noticing(
+    return home(turn).with_notice(
         turn.t("✅ You can go on here. Everything is the same as where the code came from.")
     )
 
@@ -148,7 +148,7 @@ def accept(turn: Turn) -> Screen:
     turn = _as_now(turn)
     silent = turn.by_page and bool(turn.bells) and not is_reached(turn.session, turn.me.person_id)
     first = bells.show(turn) if silent else _first_screen(turn)
-    return first.noticing(welcome_view.confirmed(turn.t, silent=silent))
+    return first.with_notice(welcome_view.confirmed(turn.t, silent=silent))
 
 
 def _first_screen(turn: Turn) -> Screen:

@@ -20,7 +20,7 @@ from handlers.home.unit_tasks import (
 from handlers.i18n import Translator
 from handlers.layout import Details, Layout, Status
 from handlers.paging import MENU_LIMIT
-from handlers.screen import Button, Rows, Screen, button, compose, grid
+from handlers.screen import Button, Rows, Screen, button, compose, split_into_rows
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import SheetState
 
@@ -50,9 +50,9 @@ def draw_home(here: Situation, seats: Mapping[int, str]) -> Screen:
     )
     rows = (
         (replace(restyle(first.action, ""), style="primary"),),
-        *grid([restyle(each, "link") for each in links], 2),
+        *split_into_rows([restyle(each, "link") for each in links], 2),
         *((replace(restyle(each.action), badge=each.layout.status),) for each in listed),
-        *grid([restyle(each) for each in menus], 2),
+        *split_into_rows([restyle(each) for each in menus], 2),
         *elsewhere,
     )
     return compose(layout, rows, route="home.show", topic=f"cluster:{here.cluster_id}")

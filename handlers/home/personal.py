@@ -17,7 +17,7 @@ def file(turn: Turn) -> Screen:
     """All of it as a workbook."""
     found, now, t = dossier_of(turn.session, turn.me.person_id, turn.now), turn.now, turn.t
     name = file_name("du-lieu-ca-nhan", found.name, f"{turn.today:%Y-%m-%d}", "xlsx")
-    return view.mine(found, t).sending(File(name, lambda: personal_workbook(found, now, t)))
+    return view.mine(found, t).with_files(File(name, lambda: personal_workbook(found, now, t)))
 
 
 ROUTES = {"personal.show": show, "personal.file": file}

@@ -60,7 +60,7 @@ def name(turn: Turn) -> Screen:
 def take_name(turn: Turn) -> Screen:
     """My name, typed."""
     call_me(turn.session, turn.me, turn.text, turn.now)
-    return home(_anew(turn)).noticing(turn.t("✅ The name has been saved."))
+    return home(_anew(turn)).with_notice(turn.t("✅ The name has been saved."))
 
 
 def quiet(turn: Turn) -> Screen:

@@ -30,7 +30,9 @@ def code(turn: Turn) -> Screen:
 def forget(turn: Turn) -> Screen:
     """Have no PIN any more."""
     pins.forget_by(turn.session, turn.me, turn.now)
-    return show(turn).noticing(turn.t("You have no PIN any more. A new one is chosen on the page."))
+    return show(turn).with_notice(
+        turn.t("You have no PIN any more. A new one is chosen on the page.")
+    )
 
 
 def end(turn: Turn) -> Screen:
@@ -38,7 +40,7 @@ def end(turn: Turn) -> Screen:
     if turn.device and turn.device == turn.word(0):
         return view.own_browser(turn.t)
     ways.end_browser(turn.session, turn.me, turn.word(0))
-    return show(turn).noticing(turn.t("✅ Your page is closed in that browser."))
+    return show(turn).with_notice(turn.t("✅ Your page is closed in that browser."))
 
 
 # -- letters --------------------------------------------------------------------------------------
@@ -64,6 +66,6 @@ def seat_taken(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
 
 ROUTES = {"ways.show": show}
 ACTS = {"ways.code": code, "ways.forget": forget}
-NODS = {"ways.end": end}
+IDEMPOTENT_ACTS = {"ways.end": end}
 LETTERS = {"new-way": new_way, "seat-taken": seat_taken}
-PARTING = {"seat-taken": True}
+FAREWELL_LETTERS = {"seat-taken": True}

@@ -7,7 +7,7 @@ from datetime import datetime
 from markupsafe import Markup
 
 from handlers.i18n import Translator
-from handlers.screen import Screen, blocks, button, lines, plain
+from handlers.screen import Screen, blocks, button, lines, to_plain_text
 from handlers.words import bold, home_button, small
 from models.people.queries.ways import Way
 
@@ -36,7 +36,7 @@ def ways(found: Collection[str], t: Translator, *, may_forget: bool) -> Screen:
 
 def made(screen: Screen, code: str, page: str, bot: str, t: Translator) -> Screen:
     """The card, and below it, once, the code with all places where it can be used."""
-    noticed = screen.noticing(t("📲 The code stands in the message below."))
+    noticed = screen.with_notice(t("📲 The code stands in the message below."))
     return replace(noticed, secrets=(way_in(code, page, bot, t),))
 
 
@@ -67,7 +67,9 @@ def back_in(code: str, page: str, t: Translator) -> tuple[str, str]:
     )
     opens = t("Open: %(page)s", page=f"{page}/vao#{code}") if page else ""
     other = t("If you did not ask for it, nothing needs to be done.")
-    return plain(t("Code: %(code)s", code=code)), plain(lines(text, opens, other), 300)
+    return to_plain_text(t("Code: %(code)s", code=code)), to_plain_text(
+        lines(text, opens, other), 300
+    )
 
 
 # -- letters --------------------------------------------------------------------------------------

@@ -4,7 +4,7 @@ from markupsafe import Markup
 
 from handlers.i18n import Translator
 from handlers.route import url_of
-from handlers.screen import Button, Screen, blocks, lines, plain
+from handlers.screen import Button, Screen, blocks, lines, to_plain_text
 
 
 def link_to(page: str, route: str) -> str:
@@ -15,7 +15,7 @@ def link_to(page: str, route: str) -> str:
 def refer_to_page(title: str, url: str, back: str, t: Translator) -> Screen:
     """Give the link to what cannot be done in Zalo; `back` is where the conversation goes on."""
     text = lines(title, t("Please do this on the page:"), url)
-    return Screen(text, ((Button(plain(t("Go back")), back),),), route=back)
+    return Screen(text, ((Button(to_plain_text(t("Go back")), back),),), route=back)
 
 
 def refer_secret_ballot(page: str, route: str, t: Translator) -> Screen:

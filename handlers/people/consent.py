@@ -119,6 +119,6 @@ def rewrite_request_letter(turn: Turn, params: Mapping[str, Any], _told: object)
 
 
 ROUTES = {"consent.show": with_args(_show)}
-NODS = {"consent.give": confirm_request, "consent.decline": decline_request}
+IDEMPOTENT_ACTS = {"consent.give": confirm_request, "consent.decline": decline_request}
 LETTERS = {"consent-asked": write_request_letter, "consent-answered": write_request_letter}
 FOLLOW_UPS = {"consent-asked": rewrite_request_letter}

@@ -34,7 +34,7 @@ def name(turn: Turn) -> Screen:
     """It was the same person."""
     _, speaker, _ = managed(turn, turn.number(0))
     correct_name(turn.session, turn.me, speaker.person_id, _kept(turn), turn.now)
-    return show_person(turn, speaker.mandate_id).noticing(turn.t("✅ The name has been saved."))
+    return show_person(turn, speaker.mandate_id).with_notice(turn.t("✅ The name has been saved."))
 
 
 def other(turn: Turn) -> Screen:
@@ -82,7 +82,7 @@ def move(turn: Turn) -> Screen:
     except ConsentNeeded as needed:
         return request_consent(turn, needed)
     done = turn.t("🔁 The person now represents another unit.")
-    return show_person(turn, new).noticing(done)
+    return show_person(turn, new).with_notice(done)
 
 
 def unit_changed_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:

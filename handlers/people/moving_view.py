@@ -8,7 +8,7 @@ from handlers.i18n import Translator
 from handlers.paging import paged
 from handlers.people.people_view import topic
 from handlers.route import pack
-from handlers.screen import Button, Screen, blocks, button, grid, lines
+from handlers.screen import Button, Screen, blocks, button, lines, split_into_rows
 from handlers.words import bold, comrade, home_button, role_name, small
 from models.people.queries.members import MemberUnit, Speaker
 
@@ -86,7 +86,7 @@ def units(
     text = blocks(bold(each.name), t("For which unit does this person speak from today on?"))
     return Screen(
         text,
-        (*grid(buttons, 2), *here.turning, _back(each, t)),
+        (*split_into_rows(buttons, 2), *here.turning, _back(each, t)),
         route=here.route,
         topic=topic(cluster_id),
     )

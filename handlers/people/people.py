@@ -134,7 +134,7 @@ def revoke(turn: Turn) -> Screen:
     _, speaker, _ = managed(turn, turn.number(0))
     act.revoke(turn.session, turn.me, speaker.mandate_id, turn.now)
     done = turn.t("The codes that were out open nothing any more.")
-    return show_person(turn, speaker.mandate_id).noticing(done)
+    return show_person(turn, speaker.mandate_id).with_notice(done)
 
 
 def inviting(turn: Turn) -> Screen:
@@ -183,8 +183,8 @@ def end(turn: Turn) -> Screen:
         return request_consent(turn, needed)
     done = turn.t("The person no longer represents the unit.")
     if speaker.unit_id is None or speaker.role == Role.APPRAISER:
-        return _units_of(turn, cluster_id).noticing(done)
-    return _show_unit(turn, cluster_id, speaker.unit_id).noticing(done)
+        return _units_of(turn, cluster_id).with_notice(done)
+    return _show_unit(turn, cluster_id, speaker.unit_id).with_notice(done)
 
 
 def _units_of(turn: Turn, cluster_id: int) -> Screen:

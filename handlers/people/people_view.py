@@ -9,7 +9,17 @@ from markupsafe import Markup
 from handlers.i18n import LOCALES, Translator, translator
 from handlers.paging import paged
 from handlers.route import pack
-from handlers.screen import Button, Row, Screen, Table, blocks, button, grid, lines, plain
+from handlers.screen import (
+    Button,
+    Row,
+    Screen,
+    Table,
+    blocks,
+    button,
+    lines,
+    split_into_rows,
+    to_plain_text,
+)
 from handlers.words import bold, comrade, home_button, office_name, role_name, small
 from models.people.queries.members import MemberUnit, Speaker
 from models.people.queries.ways import Unrepresented
@@ -81,7 +91,7 @@ def units(
         text,
         (
             *(((_invite_all(cluster_id, fresh, t)),) if fresh else ()),
-            *grid(buttons, 2),
+            *split_into_rows(buttons, 2),
             *here.turning,
             (button(t("✏️ Add, rename, merge units"), "units.show", cluster_id),),
             (_approval(cluster_id, t, on=approve),),
@@ -102,7 +112,7 @@ def as_table(
     """Every unit with its people."""
     of_unit = {each.unit_id: [p for p in people if p.unit_id == each.unit_id] for each in found}
     return Table(
-        (plain(t("Unit")), plain(t("Represented by"))),
+        (to_plain_text(t("Unit")), to_plain_text(t("Represented by"))),
         tuple(
             Row(
                 (
@@ -174,7 +184,7 @@ def _invitee(each: Unrepresented, t: Translator) -> Markup:
 
 def all_invited(screen: Screen, messages: Sequence[Markup], t: Translator) -> Screen:
     """The card, and above it a message for each unit."""
-    noticed = screen.noticing(
+    noticed = screen.with_notice(
         t.n(
             "🎟 %(count)s message with a code has come. Please pass it on to its unit; the code is "
             "kept nowhere else.",
@@ -318,7 +328,7 @@ def ending(each: Speaker, t: Translator, *, waits: bool = False) -> Screen:
 
 def stand_in(unit: str, t: Translator) -> str:
     """Who is invited for a unit before anybody there has been named."""
-    return plain(t("Representative of %(unit)s", unit=unit), NAME_AT_MOST)
+    return to_plain_text(t("Representative of %(unit)s", unit=unit), NAME_AT_MOST)
 
 
 def is_stand_in(name: str, unit: str) -> bool:
@@ -360,7 +370,7 @@ def ask_name(
 
 def invited(screen: Screen, message: Markup, t: Translator) -> Screen:
     """The card, and below it, once, the code to be passed on."""
-    noticed = screen.noticing(
+    noticed = screen.with_notice(
         t(
             "🎟 The code stands in the message below. It is not kept anywhere; "
             "if it is lost, make a new one."

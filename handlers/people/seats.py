@@ -122,4 +122,4 @@ LETTERS = {
     "seat-ended": write_end_letter,
     "seat-given": write_admission_letter,
 }
-PARTING = {"seat-ended": True}
+FAREWELL_LETTERS = {"seat-ended": True}

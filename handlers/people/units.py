@@ -115,7 +115,7 @@ def confirm_change(turn: Turn, cluster_id: int, shown: str) -> Screen:
         return request_consent(turn, needed)
     new_unit = change.unit_id if request.founds_unit and request.day <= turn.today else None
     screen = view.draw_menu(cluster_id, list_changes(turn.session, cluster_id), turn.t, new_unit)
-    return replace(screen, kept=turn.kept).noticing(turn.t("✅ Recorded."))
+    return replace(screen, kept=turn.kept).with_notice(turn.t("✅ Recorded."))
 
 
 @with_args
@@ -130,7 +130,7 @@ def confirm_undo(turn: Turn, change_id: int) -> Screen:
     """Take a change back."""
     cluster_id = undo_change(turn.session, turn.me, change_id, turn.now).cluster_id
     screen = view.draw_menu(cluster_id, list_changes(turn.session, cluster_id), turn.t)
-    return screen.noticing(turn.t("↩️ Taken back."))
+    return screen.with_notice(turn.t("↩️ Taken back."))
 
 
 def write_change_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
@@ -151,4 +151,4 @@ ROUTES = {
 ACTS = {"units.change": confirm_change, "units.undone": confirm_undo}
 ANSWERS = {"units.name": take_name, "units.day": take_day}
 LETTERS = {"units-changed": write_change_letter}
-PARTING = {"units-changed": True}
+FAREWELL_LETTERS = {"units-changed": True}

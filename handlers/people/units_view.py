@@ -7,7 +7,7 @@ from markupsafe import Markup
 from handlers.i18n import Translator
 from handlers.paging import paged
 from handlers.route import pack
-from handlers.screen import Button, Screen, blocks, button, grid, lines
+from handlers.screen import Button, Screen, blocks, button, lines, split_into_rows
 from handlers.words import bold, office_name, small
 from models.people.queries.members import MemberUnit
 from models.people.rules.unit_change import ChangeKind, UnitRequest
@@ -64,7 +64,7 @@ def draw_menu(
     kinds = [
         button(_name_kind(each, t), "units.ask", cluster_id, each.value) for each in ChangeKind
     ]
-    rows = [*grid(kinds, 2)]
+    rows = [*split_into_rows(kinds, 2)]
     if new_unit:
         label = t("👥 Invite representatives")
         rows.insert(0, (button(label, "people.unit", cluster_id, new_unit, style="primary"),))
@@ -96,7 +96,7 @@ def ask_unit(
     )
     return Screen(
         blocks(bold(_name_kind(request.kind, t)), question),
-        (*grid(buttons, 2), *here.turning, _make_back_row(cluster_id, t)),
+        (*split_into_rows(buttons, 2), *here.turning, _make_back_row(cluster_id, t)),
         route=here.route,
     )
 

@@ -33,7 +33,7 @@ def take(turn: Turn) -> Screen:
     state = _state(turn)
     content = export(turn.session, _cluster(turn), state.year, turn.now)
     name = view.file_name(content["cluster"], state.year)
-    return view.card(state, turn.t).sending(
+    return view.card(state, turn.t).with_files(
         File(name, partial(as_file, content), caption=view.export_caption(state, turn.t)),
         File(view.VERIFIER, verifier, caption=view.verifier_caption(name, state, turn.t)),
     )

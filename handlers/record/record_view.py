@@ -5,7 +5,7 @@ from markupsafe import Markup
 from handlers.i18n import Translator
 from handlers.paging import paged
 from handlers.route import pack
-from handlers.screen import Rows, Screen, blocks, button, lines, plain
+from handlers.screen import Rows, Screen, blocks, button, lines, to_plain_text
 from handlers.words import bold, bot_button, home_button, small
 from models.record.queries import ChainHead
 from models.record.rules import SHORT
@@ -18,7 +18,7 @@ TITLE = 80
 
 def milestone_words(each: Milestone, t: Translator) -> Markup:
     """What was done, as a person would say it."""
-    title, number = plain(each.title, TITLE), each.number
+    title, number = to_plain_text(each.title, TITLE), each.number
     return {
         "opened": t("Vote opened: %(title)s", title=title),
         "extended": t("Vote given more time: %(title)s", title=title),

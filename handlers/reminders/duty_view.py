@@ -9,7 +9,7 @@ from markupsafe import Markup
 from handlers.i18n import Translator
 from handlers.layout import Figure, Layout, Progress, Status
 from handlers.route import pack, url_of
-from handlers.screen import LABEL_LIMIT, Button, button, lines, plain
+from handlers.screen import LABEL_LIMIT, Button, button, lines, to_plain_text
 from handlers.words import deadline, period_name
 from handlers.year.calendar_words import step_name
 from handlers.year.consultation.words import document
@@ -247,9 +247,9 @@ def duty_button(duty: Duty, names: Names, t: Translator, *, first: bool) -> Butt
     cluster = names.clusters.get(duty.cluster_id, "")
     label = _verb(duty, names, t)
     if cluster:
-        if len(plain(label, 1000)) + len(cluster) + 3 > LABEL_LIMIT:
+        if len(to_plain_text(label, 1000)) + len(cluster) + 3 > LABEL_LIMIT:
             cluster = names.short.get(duty.cluster_id, cluster)
-        verb = plain(label, max(LABEL_LIMIT - len(cluster) - 3, LABEL_LIMIT // 2))
+        verb = to_plain_text(label, max(LABEL_LIMIT - len(cluster) - 3, LABEL_LIMIT // 2))
         label = Markup("{} · {}").format(verb, cluster)
     name, *args = _way(duty)
     return button(label, name, *args, style=style)

@@ -8,7 +8,7 @@ from markupsafe import Markup
 from handlers.i18n import Translator
 from handlers.paging import page_menu
 from handlers.route import pack
-from handlers.screen import Button, Rows, Screen, blocks, button, grid, lines
+from handlers.screen import Button, Rows, Screen, blocks, button, lines, split_into_rows
 from handlers.words import bold, office_name, small
 from models.people.tables import ClusterKind, Office
 from models.reminders.plan import Desk
@@ -146,7 +146,7 @@ def listed(
     back = (button(t("◀️ The reminders to come"), "reminders.plan", desk.cluster_id),)
     return Screen(
         text,
-        (*grid(here.rows, 2), *here.turning, back),
+        (*split_into_rows(here.rows, 2), *here.turning, back),
         route=here.route,
         topic=f"reminders:{desk.cluster_id}",
     )
@@ -202,7 +202,7 @@ def _change_rows(state: LadderState, t: Translator) -> Rows:
     )
     days = (button(t("✏️ Change the days"), "ladders.days", *state.at, style="primary"),)
     usual = (button(t("↩️ The usual steps"), "ladders.sure", *state.at),)
-    return (days, *grid(numbers, 4), other, *((usual,) if state.own else ()))
+    return (days, *split_into_rows(numbers, 4), other, *((usual,) if state.own else ()))
 
 
 def _back(state: LadderState, t: Translator) -> tuple[Button, ...]:
@@ -241,7 +241,7 @@ def choose_hour(state: LadderState, t: Translator) -> Screen:
         bold(t("At which hour are reminders to come?")),
         small(t("It is the hour of each reader's own time zone; quiet hours are kept.")),
     )
-    rows = (*grid(buttons, 4), _back(state, t))
+    rows = (*split_into_rows(buttons, 4), _back(state, t))
     return Screen(text, rows, route=pack("ladders.hours", *state.at))
 
 
@@ -261,7 +261,7 @@ def choose_after(state: LadderState, t: Translator) -> Screen:
         bold(t("On how many working days after the deadline is the unit still reminded?")),
         small(t("0: not any more once the deadline has passed.")),
     )
-    rows = (*grid(buttons, 4), _back(state, t))
+    rows = (*split_into_rows(buttons, 4), _back(state, t))
     return Screen(text, rows, route=pack("ladders.afters", *state.at))
 
 

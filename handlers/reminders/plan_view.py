@@ -13,7 +13,7 @@ from handlers.reminders.duty_view import Names, thing_name
 from handlers.reminders.ladders_view import step_days, tone_name
 from handlers.reminders.reminders_view import LISTED, Reminder, reminder
 from handlers.route import pack
-from handlers.screen import Button, Screen, blocks, button, lines, plain
+from handlers.screen import Button, Screen, blocks, button, lines, to_plain_text
 from handlers.words import bold, home_button, office_name, quote, small
 from handlers.year.calendar_words import step_name
 from models.people.tables import Office
@@ -93,7 +93,9 @@ def _open(planned: Planned, desk: Desk, t: Translator, *, first: bool) -> Button
         "⏸ " if planned.held else "", t.short_date(planned.at), thing_name(planned.duties[0], t)
     )
     style = "primary" if first else ""
-    return button(plain(words, LABEL), "reminders.slot", *_address(desk, planned), style=style)
+    return button(
+        to_plain_text(words, LABEL), "reminders.slot", *_address(desk, planned), style=style
+    )
 
 
 def _address(desk: Desk, planned: Planned) -> tuple[object, ...]:

@@ -145,7 +145,7 @@ def put_off(turn: Turn) -> Screen:
     except ValueError as error:
         raise UnknownButton from error
     until = snooze(turn.session, turn.me, how_long, turn.now)
-    return mine(turn).noticing(view.snoozed(until, turn.t))
+    return mine(turn).with_notice(view.snoozed(until, turn.t))
 
 
 def mine(turn: Turn) -> Screen:
@@ -183,20 +183,20 @@ def slot(turn: Turn) -> Screen:
 def hold(turn: Turn) -> Screen:
     """Nobody is reminded at that moment."""
     act.hold(turn.session, turn.me, *_address(turn), turn.now)
-    return slot(turn).noticing(plan_view.was_held(turn.t))
+    return slot(turn).with_notice(plan_view.was_held(turn.t))
 
 
 def release(turn: Turn) -> Screen:
     """It goes out after all."""
     act.release(turn.session, turn.me, *_address(turn), turn.now)
-    return slot(turn).noticing(plan_view.was_released(turn.t))
+    return slot(turn).with_notice(plan_view.was_released(turn.t))
 
 
 def send_now(turn: Turn) -> Screen:
     """Whoever owes it is reminded now."""
     cluster_id, _, mark = _address(turn)
     sent = act.remind_now(turn.session, turn.me, cluster_id, mark, turn.now)
-    return plan(replace(turn, args=turn.args[:1])).noticing(was_sent(sent, turn.t))
+    return plan(replace(turn, args=turn.args[:1])).with_notice(was_sent(sent, turn.t))
 
 
 def week_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
@@ -280,7 +280,7 @@ def _change(turn: Turn, edit: Callable[[Ladder], Ladder]) -> None:
 
 def _changed(turn: Turn, edit: Callable[[Ladder], Ladder]) -> Screen:
     _change(turn, edit)
-    return show(turn).noticing(turn.t("✅ The steps of the reminders have been changed."))
+    return show(turn).with_notice(turn.t("✅ The steps of the reminders have been changed."))
 
 
 def take_days(turn: Turn) -> Screen:
@@ -325,7 +325,7 @@ def audience(turn: Turn) -> Screen:
 def reset(turn: Turn) -> Screen:
     """The usual steps again."""
     act.reset_ladder(turn.session, turn.me, turn.number(0), _kind(turn), turn.now)
-    return show(turn).noticing(turn.t("✅ The usual steps apply again."))
+    return show(turn).with_notice(turn.t("✅ The usual steps apply again."))
 
 
 COMMANDS = {
@@ -347,7 +347,7 @@ ROUTES = {
 }
 
 
-NODS = {
+IDEMPOTENT_ACTS = {
     "reminders.snooze": put_off,
 }
 
@@ -365,7 +365,7 @@ FOLLOW_UPS = {
 }
 
 
-PATIENT = {
+DAYTIME_LETTERS = {
     "remind": True,
     "reminder": True,
     "cross-reminder": True,

@@ -18,7 +18,7 @@ from handlers.reminders.duty_view import (
     lay_out_duty,
     thing_name,
 )
-from handlers.screen import Button, Screen, blocks, button, compose, lines, plain
+from handlers.screen import Button, Screen, blocks, button, compose, lines, to_plain_text
 from handlers.words import bold, deadline, home_button, quote
 from models.reminders.rules.ladder import Tone
 from models.reminders.rules.plan import Item, loudest
@@ -128,8 +128,8 @@ def _pasted(state: Silent, now: datetime, t: Translator) -> str:
     opens = t("Open: %(page)s", page=state.page) if state.page else ""
     what = thing_name(state.nearest, t)
     said = Markup("{}: {}. {}.").format(state.cluster_name, what, duty_until(state.nearest, now, t))
-    ending = ". ".join(filter(None, (state.checkpoint, plain(opens, PASTED_AT_MOST))))
-    return f"{plain(said, PASTED_AT_MOST - len(ending) - 1)} {ending}".strip()
+    ending = ". ".join(filter(None, (state.checkpoint, to_plain_text(opens, PASTED_AT_MOST))))
+    return f"{to_plain_text(said, PASTED_AT_MOST - len(ending) - 1)} {ending}".strip()
 
 
 def followed_up(
@@ -151,7 +151,7 @@ def followed_up(
     if not state.items:
         return Screen(told, ((home_button(t),),))
     left = reminder(state, now, t)
-    return left.noticing(told) if told else left
+    return left.with_notice(told) if told else left
 
 
 def overtaken(slot: datetime, told: Sequence[str], t: Translator) -> Screen:

@@ -11,7 +11,7 @@ from handlers.i18n import N_, Translator
 from handlers.record.record_view import describe_checkpoint
 from handlers.reminders.duty_view import link_to_duty, thing_name
 from handlers.route import pack, url_of
-from handlers.screen import plain
+from handlers.screen import to_plain_text
 from handlers.turn import Turn
 from models.people.access import Actor
 from models.reminders.queries import books, own_duties
@@ -197,9 +197,9 @@ class Alert:
     def to_text(self, t: Translator) -> tuple[str, str]:
         """Return subject and text. Only the cluster's name is cut to make them fit."""
         opens = t("Open: %(page)s", page=self.link) if self.link else Markup()
-        where = ". ".join(filter(None, (self.checkpoint, plain(opens, RINGS_AT_MOST))))
+        where = ". ".join(filter(None, (self.checkpoint, to_plain_text(opens, RINGS_AT_MOST))))
         room = RINGS_AT_MOST - len(self.what) - len(where) - len(": . ")
-        name = plain(self.cluster, room) if self.cluster and room > 1 else ""
+        name = to_plain_text(self.cluster, room) if self.cluster and room > 1 else ""
         subject = f"{name}: {self.what}" if name else self.what
         return subject, f"{subject}. {where}".strip()
 
@@ -217,7 +217,7 @@ def make_alert(
     cluster = _cluster(turn.person, duty, [each for _, each in letters]) if turn.person else ""
     heads = (find_head_for_letter(turn.session, *letter) for letter in reversed(letters))
     checkpoint = describe_checkpoint(next(filter(None, heads), None), turn.t)
-    return Alert(cluster, plain(what, RINGS_AT_MOST), checkpoint, link)
+    return Alert(cluster, to_plain_text(what, RINGS_AT_MOST), checkpoint, link)
 
 
 def _choose_subject(

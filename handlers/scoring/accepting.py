@@ -67,14 +67,14 @@ def accept_acceptable(turn: Turn, period_id: int, fingerprint: str) -> Screen:
     sheets = _list_acceptable(turn, period_id)
     if sheets and fingerprint != _take_fingerprint(sheets):
         changed = turn.t("⚠️ The sheet has changed meanwhile. Please look at it again.")
-        return show_acceptable(turn).noticing(changed)
+        return show_acceptable(turn).with_notice(changed)
     for row, _ in sheets:
         agree_rest(turn.session, turn.me, row.sheet_id, "", turn.now)
         send_result(turn, row.sheet_id)
     screen = show_period(replace(turn, args=turn.args[:1]))
     if names := [row.short_name for row, _ in sheets if row.unreachable]:
         t = turn.t
-        return screen.noticing(
+        return screen.with_notice(
             t("Please tell these units their result yourself: %(units)s.", units=t.joined(names))
         )
     return screen
@@ -84,7 +84,7 @@ def accept_acceptable(turn: Turn, period_id: int, fingerprint: str) -> Screen:
 def begin_appraisal(turn: Turn, period_id: int) -> Screen:
     """Close self-scoring, and list the sheets that wait."""
     close_scoring(turn.session, turn.me, period_id, turn.now)
-    return show_acceptable(turn).noticing(turn.t("✅ Self-scoring is closed; appraisal begins."))
+    return show_acceptable(turn).with_notice(turn.t("✅ Self-scoring is closed; appraisal begins."))
 
 
 ROUTES = {"appraisal.acceptable": show_acceptable}

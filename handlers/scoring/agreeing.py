@@ -98,7 +98,7 @@ def close(turn: Turn) -> Screen:
 def closed(turn: Turn) -> Screen:
     """Close self-scoring."""
     stage.close_scoring(turn.session, turn.me, turn.number(0), turn.now)
-    return show(turn).noticing(turn.t("✅ Self-scoring is closed; appraisal begins."))
+    return show(turn).with_notice(turn.t("✅ Self-scoring is closed; appraisal begins."))
 
 
 def following(turn: Turn) -> Screen:
@@ -153,19 +153,19 @@ def _unappraised(state: ScoreTable) -> tuple[str, ...]:
 def opened(turn: Turn) -> Screen:
     """Open the table to the members."""
     stage.open_table(turn.session, turn.me, turn.number(0), turn.moment(1), turn.now)
-    return show(turn).noticing(turn.t("📂 The table is open; every unit is being told."))
+    return show(turn).with_notice(turn.t("📂 The table is open; every unit is being told."))
 
 
 def agreed(turn: Turn) -> Screen:
     """Lock what was agreed."""
     stage.agree(turn.session, turn.me, turn.number(0), turn.now)
-    return show(turn).noticing(turn.t("🔒 The table is agreed and locked."))
+    return show(turn).with_notice(turn.t("🔒 The table is agreed and locked."))
 
 
 def published(turn: Turn) -> Screen:
     """Publish."""
     publish_table(turn.session, turn.me, turn.number(0), turn.now)
-    return show(turn).noticing(turn.t("📣 The result has been published."))
+    return show(turn).with_notice(turn.t("📣 The result has been published."))
 
 
 # -- reopening ------------------------------------------------------------------------------------
@@ -193,7 +193,7 @@ def ask(turn: Turn) -> Screen:
     """Ask the second office."""
     why = turn.kept_text("why")
     stage.ask_reopening(turn.session, turn.me, turn.number(0), why, turn.now)
-    return show(turn).noticing(turn.t("🔓 The request waits for the second confirmation."))
+    return show(turn).with_notice(turn.t("🔓 The request waits for the second confirmation."))
 
 
 def second(turn: Turn) -> Screen:
@@ -232,13 +232,13 @@ def _warn_of_reopening(turn: Turn, period: Period, shown: Screen) -> Screen:
 def reopened(turn: Turn) -> Screen:
     """Reopen, as the second office."""
     stage.confirm_reopening(turn.session, turn.me, turn.number(0), turn.moment(1), turn.now)
-    return show(turn).noticing(turn.t("🔓 The table is under review again; every unit is told."))
+    return show(turn).with_notice(turn.t("🔓 The table is under review again; every unit is told."))
 
 
 def dropped(turn: Turn) -> Screen:
     """Leave the table as agreed."""
     stage.drop_reopening(turn.session, turn.me, turn.number(0), turn.now)
-    return show(turn).noticing(turn.t("The table stays as agreed."))
+    return show(turn).with_notice(turn.t("The table stays as agreed."))
 
 
 # -- grounds --------------------------------------------------------------------------------------
@@ -278,7 +278,7 @@ def grounded(turn: Turn) -> Screen:
     act = agreeing.lift if found.code in row.grounds else agreeing.block
     period_id = state.period.period_id
     act(turn.session, turn.me, period_id, row.unit_id, found.code, turn.text, turn.now)
-    return all_grounds(turn).noticing(turn.t("✅ Recorded."))
+    return all_grounds(turn).with_notice(turn.t("✅ Recorded."))
 
 
 # -- letters --------------------------------------------------------------------------------------
@@ -376,7 +376,7 @@ def objected(turn: Turn) -> Screen:
     agreeing.object_to(turn.session, turn.me, row.sheet_id, item.code, words, turn.now)
     found = access.any_sheet(turn.session, turn.me, row.sheet_id, turn.today)
     notice = turn.t("📨 The objection has been received; its answer comes as a message.")
-    return _list(turn, found.period.id or 0).noticing(notice)
+    return _list(turn, found.period.id or 0).with_notice(notice)
 
 
 def _list(turn: Turn, period_id: int, page: int = 0) -> Screen:
@@ -455,7 +455,7 @@ def send(turn: Turn) -> Screen:
     else:
         agreeing.keep(turn.session, turn.me, turn.number(0), why, turn.now)
     found, _ = _objection(turn, turn.number(0))
-    return _list(turn, found.period_id).noticing(
+    return _list(turn, found.period_id).with_notice(
         turn.t("📨 The answer has been recorded; the unit is being told.")
     )
 
@@ -495,7 +495,7 @@ def record(turn: Turn) -> Screen:
     row, item = _at(turn)
     final = row.items[item.code].final
     points = turn.t.points(final) if final is not None else "–"
-    return view.changing(row, item, turn.number(1), turn.t).noticing(
+    return view.changing(row, item, turn.number(1), turn.t).with_notice(
         turn.t("✅ Recorded: %(points)s points.", points=Markup("{}").format(points))
     )
 

@@ -124,8 +124,8 @@ def _after(turn: Turn, code: str) -> Screen:
     words = turn.t("✅ Saved %(code)s: %(points)s", code=code, points=points)
     following = seen.after(code)
     if following is None:
-        return replace(_front(turn, seen).noticing(words), unasked=True)
-    return replace(_item_screen(turn, seen, following).noticing(words), unasked=True)
+        return replace(_front(turn, seen).with_notice(words), unasked=True)
+    return replace(_item_screen(turn, seen, following).with_notice(words), unasked=True)
 
 
 def why(turn: Turn) -> Screen:
@@ -171,10 +171,10 @@ def rest(turn: Turn) -> Screen:
     waiting = len(seen.to_agree(part))
     if waiting != turn.number(2):
         changed = turn.t("⚠️ The number of items has changed meanwhile. Please check again.")
-        return sure(turn).noticing(changed)
+        return sure(turn).with_notice(changed)
     done = act.agree_rest(turn.session, turn.me, turn.number(0), part, turn.now)
     words = turn.t.n("✅ Agreed: %(count)s item.", "✅ Agreed: %(count)s items.", done)
-    return _front(turn, _seen(turn)).noticing(words)
+    return _front(turn, _seen(turn)).with_notice(words)
 
 
 def whole(turn: Turn) -> Screen:
@@ -208,7 +208,7 @@ def accept(turn: Turn) -> Screen:
     now = len(seen.to_agree()), to_hundredths(seen.sheet.points)
     if seen.told_at is None and now != (turn.number(1), turn.number(2)):
         changed = turn.t("⚠️ The sheet has changed meanwhile. Please look at it again.")
-        return _whole(turn, sheet_id).noticing(changed)
+        return _whole(turn, sheet_id).with_notice(changed)
     if seen.told_at is None:
         act.agree_rest(turn.session, turn.me, sheet_id, "", turn.now)
         if not seen.awaited and not seen.from_outside:
@@ -216,8 +216,8 @@ def accept(turn: Turn) -> Screen:
     period_id, words = seen.sheet.status.period.period_id, view.accepted(seen, turn.t)
     following = _next(_untold(turn, period_id), sheet_id)
     if following is None:
-        return view.overview(read_overview(turn, period_id), 0, turn.t).noticing(words)
-    return replace(_whole(turn, following).noticing(words), unasked=True)
+        return view.overview(read_overview(turn, period_id), 0, turn.t).with_notice(words)
+    return replace(_whole(turn, following).with_notice(words), unasked=True)
 
 
 def send_result(turn: Turn, sheet_id: int) -> bool:
@@ -234,10 +234,10 @@ def tell(turn: Turn) -> Screen:
     seen = _seen(turn)
     screen = _front(turn, seen)
     if seen.unreachable:
-        return screen.noticing(turn.t("✅ The result is recorded."))
+        return screen.with_notice(turn.t("✅ The result is recorded."))
     if not new:
-        return screen.noticing(turn.t("The unit has received this result already."))
-    return screen.noticing(turn.t("📨 The result is being sent to the unit."))
+        return screen.with_notice(turn.t("The unit has received this result already."))
+    return screen.with_notice(turn.t("📨 The result is being sent to the unit."))
 
 
 def changes(turn: Turn) -> Screen:
@@ -263,12 +263,12 @@ def asked(turn: Turn) -> Screen:
     """A typed question."""
     explaining.ask(turn.session, turn.me, turn.number(0), turn.word(1), turn.text, turn.now)
     if _seen(turn).unreachable:
-        return question(turn).noticing(
+        return question(turn).with_notice(
             turn.t(
                 "✅ The question is recorded. The unit gets no messages: please ask it yourself."
             )
         )
-    return question(turn).noticing(turn.t("✅ The question is being sent to the unit."))
+    return question(turn).with_notice(turn.t("✅ The question is being sent to the unit."))
 
 
 def _exchange(turn: Turn, exchange_id: int) -> tuple[AppraisalView, AppraisedItem, Said]:
@@ -321,7 +321,7 @@ def _concede(turn: Turn, given: str, why: str) -> Screen:
 
 
 def _answered(turn: Turn) -> Screen:
-    return show_question(turn).noticing(turn.t("✅ The answer is being sent to the unit."))
+    return show_question(turn).with_notice(turn.t("✅ The answer is being sent to the unit."))
 
 
 def replied_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:

@@ -16,7 +16,17 @@ from handlers.scoring.sheets.proxy_words import (
     offer_files,
 )
 from handlers.scoring.sheets.submission_view import late_line
-from handlers.screen import Button, Rows, Screen, blocks, button, compose, grid, lines, plain
+from handlers.screen import (
+    Button,
+    Rows,
+    Screen,
+    blocks,
+    button,
+    compose,
+    lines,
+    split_into_rows,
+    to_plain_text,
+)
 from handlers.words import (
     PART_SHOWN,
     bold,
@@ -190,7 +200,7 @@ def _unit_buttons(state: Overview, rows: Sequence[UnitAppraisal]) -> Rows:
         for row in rows
         if row.mine and row.submitted
     ]
-    return grid(buttons, 2)
+    return split_into_rows(buttons, 2)
 
 
 def _below(state: Overview, t: Translator) -> Rows:
@@ -222,7 +232,7 @@ def answers(state: Overview, t: Translator) -> Screen:
     back = (button(t("◀️ All units"), "appraisal.show", period_id),)
     return Screen(
         text,
-        (*grid(buttons, 1), back),
+        (*split_into_rows(buttons, 1), back),
         route=pack("appraisal.answers", period_id),
         topic=topic(period_id),
     )
@@ -255,7 +265,7 @@ def team(
     outside = button(t("🏛 Bodies from outside"), "outside.show", *where)
     return Screen(
         text,
-        (*grid(buttons, 2), (outside,), back),
+        (*split_into_rows(buttons, 2), (outside,), back),
         route=pack("appraisal.team", period_id),
         topic=topic(period_id),
     )
@@ -394,7 +404,7 @@ def _awaited(view: AppraisalView, t: Translator) -> Markup | str:
         t(
             "🏛 %(bodies)s still scores: %(items)s.",
             bodies=t.joined(list(dict.fromkeys(each.scored_by for each in found))),
-            items=plain(", ".join(each.code for each in found), SAID),
+            items=to_plain_text(", ".join(each.code for each in found), SAID),
         ),
         t("If it does not, agree in the part itself, or appraise the items."),
     )
@@ -424,7 +434,7 @@ def changed_line(item: AppraisedItem, t: Translator) -> Markup:
         "≠ %(code)s: %(points)s – %(reason)s",
         code=item.code,
         points=pair(item, t),
-        reason=plain(reason, SAID),
+        reason=to_plain_text(reason, SAID),
     )
 
 
@@ -489,7 +499,7 @@ def _part_buttons(view: AppraisalView, t: Translator) -> Rows:
         )
         for number, part in enumerate(view.sheet.loaded.table.parts)
     ]
-    return grid(buttons, 3)
+    return split_into_rows(buttons, 3)
 
 
 def _ways(view: AppraisalView, *, may_run: bool, t: Translator) -> Rows:
@@ -529,7 +539,7 @@ def part(view: AppraisalView, number: int, page: int, t: Translator) -> Screen:
         layout,
         (
             *((rest,) if waiting and can_appraise(view) else ()),
-            *grid(buttons, 3),
+            *split_into_rows(buttons, 3),
             *as_role("link", (*items.turning, _turning(view, number, t))),
             back_row(t("📋 Sheet"), "appraisal.sheet", status.sheet_id),
         ),
@@ -554,7 +564,7 @@ def item_line(item: AppraisedItem, t: Translator) -> Markup:
         mark=MARKS[item.mark],
         number=item.state.number,
         code=item.code,
-        name=plain(t.pick(item.state.item.name_vi, item.state.item.name_en), SAID),
+        name=to_plain_text(t.pick(item.state.item.name_vi, item.state.item.name_en), SAID),
         points=pair(item, t) + highest,
         hung=(f" 📎{pieces}" if pieces else "") + (" ❓" if waits else ""),
     )
@@ -563,7 +573,7 @@ def item_line(item: AppraisedItem, t: Translator) -> Markup:
 def _turning(view: AppraisalView, number: int, t: Translator) -> tuple[Button, ...]:
     sheet_id = view.sheet.status.sheet_id
     ways = [
-        (plain(t("Part %(code)s", code=code)), pack("appraisal.sheet", sheet_id, n))
+        (to_plain_text(t("Part %(code)s", code=code)), pack("appraisal.sheet", sheet_id, n))
         for n, code in enumerate(_parts(view))
     ]
     return neighbours(ways, number)

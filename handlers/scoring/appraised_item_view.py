@@ -37,9 +37,9 @@ from handlers.screen import (
     blocks,
     button,
     compose,
-    grid,
     lines,
-    plain,
+    split_into_rows,
+    to_plain_text,
 )
 from handlers.words import (
     PART_SHOWN,
@@ -120,7 +120,8 @@ def _recognised(found: AppraisedItem, computed: Decimal | None, t: Translator) -
         ),
         computed is not None
         and t("→ <b>%(points)s points</b> in the whole cluster", points=t.points(computed)),
-        judgement.reason and t("Reason: %(reason)s", reason=plain(judgement.reason, SAID_AT_MOST)),
+        judgement.reason
+        and t("Reason: %(reason)s", reason=to_plain_text(judgement.reason, SAID_AT_MOST)),
         t("%(who)s, %(when)s", who=comrade(judgement.by, t), when=t.moment(judgement.at)),
         found.stale and t("⚠️ The unit has changed its answer since; please appraise it again."),
     )
@@ -228,7 +229,7 @@ def history(
 
 
 def _change_words(found: AppraisedItem, change: Change, t: Translator) -> Markup:
-    reason = plain(change.why, SAID_IN_HISTORY)
+    reason = to_plain_text(change.why, SAID_IN_HISTORY)
     return t(
         "• %(when)s, %(who)s: %(old)s → %(new)s%(why)s",
         when=t.moment(change.at),
@@ -245,7 +246,7 @@ SAID_IN_HISTORY = 150
 
 def _value(found: AppraisedItem, answer: Answer | None, points: str, t: Translator) -> str:
     if answer is not None:
-        return plain(answer_words(found.state.item, answer, t))
+        return to_plain_text(answer_words(found.state.item, answer, t))
     return t.points(Decimal(points)) if points else "–"
 
 
@@ -381,7 +382,7 @@ def sheets(period_id: int, rows: Sequence[tuple[int, str]], t: Translator) -> Sc
     buttons = [button(short, "cross.results", sheet_id, 0) for sheet_id, short in rows]
     return Screen(
         text,
-        (*grid(buttons, 2), (home_button(t),)),
+        (*split_into_rows(buttons, 2), (home_button(t),)),
         route=pack("cross.sheets", period_id),
         topic=topic(period_id),
     )
@@ -414,7 +415,12 @@ def part(
     ]  # fmt: skip
     return Screen(
         text,
-        (*grid(buttons, 3), *items.turning, *_parts(found, parts, place, t), _back(found, t)),
+        (
+            *split_into_rows(buttons, 3),
+            *items.turning,
+            *_parts(found, parts, place, t),
+            _back(found, t),
+        ),
         route=items.route,
         topic=topic(found.period_id),
     )
@@ -428,7 +434,7 @@ def _parts(
         for number, each in enumerate(parts)
         if number != place
     ]
-    return grid(others, 3)
+    return split_into_rows(others, 3)
 
 
 def _back(found: SheetResults, t: Translator) -> tuple[Button, ...]:
@@ -443,7 +449,7 @@ def _item_lines(item: ItemResult, t: Translator) -> Markup:
         t(
             "<b>%(code)s</b> %(name)s",
             code=item.item.code,
-            name=plain(t.pick(item.item.name_vi, item.item.name_en), SAID),
+            name=to_plain_text(t.pick(item.item.name_vi, item.item.name_en), SAID),
         ),
         summary(item, t),
         *(_score_line(each, t) for each in item.remarkable if each.outlying),
@@ -473,7 +479,7 @@ def summary(item: ItemResult, t: Translator) -> Markup:
 
 
 def _score_line(score: PeerScore, t: Translator) -> Markup:
-    said = plain(score.comment, SAID)
+    said = to_plain_text(score.comment, SAID)
     return t(
         "⚠️ %(rater)s: %(points)s%(comment)s",
         rater=score.rater,
@@ -518,5 +524,5 @@ def _whole_score(score: PeerScore, result: ItemResult, t: Translator) -> Markup:
             points=t.points(score.points),
             left=Markup(" ") + t("(left out as an extreme)") if score.trimmed else "",
         ),
-        score.comment and quote(plain(score.comment, limit)),
+        score.comment and quote(to_plain_text(score.comment, limit)),
     )

@@ -26,9 +26,9 @@ from handlers.screen import (
     blocks,
     button,
     compose,
-    grid,
     lines,
-    plain,
+    split_into_rows,
+    to_plain_text,
 )
 from handlers.words import deadline, period_of, standard
 from models.people.queries.members import Speaker
@@ -81,13 +81,13 @@ def board(state: Board, page: int, now: datetime, t: Translator) -> Screen:
 def as_table(state: Board, t: Translator) -> Table:
     """All units at once."""
     return Table(
-        tuple(map(plain, (t("Unit"), t("State"), t("Points")))),
+        tuple(map(to_plain_text, (t("Unit"), t("State"), t("Points")))),
         tuple(
             Row(
                 (
                     row.name,
                     f"{MARKS[row.standing]} "
-                    + plain(standing_words(replace(row, points=None), t), 200),
+                    + to_plain_text(standing_words(replace(row, points=None), t), 200),
                     "" if row.points is None else t.points(row.points),
                 ),
                 "" if row.points is None else pack("board.unit", row.sheet_id),
@@ -174,7 +174,7 @@ def _unit_buttons(rows: Sequence[UnitRow]) -> Rows:
         for row in rows
         if row.points is not None
     ]
-    return grid(buttons, 2)
+    return split_into_rows(buttons, 2)
 
 
 def _head_buttons(state: Board, t: Translator) -> Rows:
@@ -292,7 +292,7 @@ def _unit_rows(state: Board, row: UnitRow, t: Translator, *, undoable: bool) -> 
         words = t("✍️ Correct the entry") if row.proxy else t("✍️ Enter for a unit")
         rows.append((button(words, "proxy.show", row.sheet_id),))
     if state.may_run and state.period.stage.is_running and not state.period.of_periods:
-        rows += grid(_decisions(row, t, undoable=undoable), 1)
+        rows += split_into_rows(_decisions(row, t, undoable=undoable), 1)
     return tuple(rows)
 
 
@@ -353,7 +353,7 @@ def _proofs(view: SheetView, shown: Sequence[ItemState]) -> Rows:
         for state in shown
         if state.proof.pieces
     ]
-    return grid(buttons, 3)
+    return split_into_rows(buttons, 3)
 
 
 def _read_line(view: SheetView, code: str, t: Translator) -> Markup:

@@ -5,7 +5,7 @@ from dataclasses import replace
 
 from handlers.i18n import Translator
 from handlers.layout import Progress, Status
-from handlers.screen import Button, Role, Rows, button, plain
+from handlers.screen import Button, Role, Rows, button, to_plain_text
 from models.criteria.rules.table import Group
 
 
@@ -34,7 +34,7 @@ def lead_with_primary(rows: Iterable[tuple[Button, ...]]) -> Rows:
 
 def offer_part(part: Group, progress: Progress | None, to: str, t: Translator) -> Button:
     """Return a menu line for a part of a sheet; the page adds its name and progress."""
-    label, badge = plain(t("Part %(code)s", code=part.code)), None
+    label, badge = to_plain_text(t("Part %(code)s", code=part.code)), None
     if progress:
         is_done = progress.done == progress.total
         badge = Status(f"{progress.done}/{progress.total}", "good" if is_done else "neutral")

@@ -96,8 +96,8 @@ def _after(turn: Turn, code: str) -> Screen:
     words = turn.t("✅ Saved %(code)s: %(points)s", code=code, points=points)
     following = found.after(code)
     if following is None:
-        return replace(view.front(found, turn.t).noticing(words), unasked=True)
-    return replace(view.item(found, following, turn.t).noticing(words), unasked=True)
+        return replace(view.front(found, turn.t).with_notice(words), unasked=True)
+    return replace(view.item(found, following, turn.t).with_notice(words), unasked=True)
 
 
 def why(turn: Turn) -> Screen:
@@ -130,10 +130,10 @@ def rest(turn: Turn) -> Screen:
     """The declared points for what the confirmation has counted; else confirm again."""
     if len(_task(turn).missing) != turn.number(1):
         changed = turn.t("⚠️ The number of items has changed meanwhile. Please check again.")
-        return sure(turn).noticing(changed)
+        return sure(turn).with_notice(changed)
     done = act.agree_rest(turn.session, turn.me, turn.number(0), turn.now)
     words = turn.t.n("✅ Saved: %(count)s item.", "✅ Saved: %(count)s items.", done)
-    return view.front(_task(turn), turn.t).noticing(words)
+    return view.front(_task(turn), turn.t).with_notice(words)
 
 
 def submit(turn: Turn) -> Screen:
@@ -141,16 +141,16 @@ def submit(turn: Turn) -> Screen:
     found = _task(turn)
     if found.submitted_at is None and found.seal != turn.number(1):
         changed = turn.t("⚠️ A score has changed meanwhile. Please check again before submitting.")
-        return view.front(found, turn.t).noticing(changed)
+        return view.front(found, turn.t).with_notice(changed)
     act.submit(turn.session, turn.me, turn.number(0), turn.now)
-    return view.front(_task(turn), turn.t).noticing(turn.t("📤 The cross-scores are submitted."))
+    return view.front(_task(turn), turn.t).with_notice(turn.t("📤 The cross-scores are submitted."))
 
 
 def withdraw(turn: Turn) -> Screen:
     """Take back."""
     act.withdraw(turn.session, turn.me, turn.number(0), turn.now)
     words = turn.t("↩️ The cross-scores have been withdrawn and can be changed.")
-    return view.front(_task(turn), turn.t).noticing(words)
+    return view.front(_task(turn), turn.t).with_notice(words)
 
 
 # -- letters --------------------------------------------------------------------------------------

@@ -9,7 +9,17 @@ from handlers.scoring.sheets.item_view import (
     declared_lines,
 )
 from handlers.scoring.sheets.proxy_words import name_proxy
-from handlers.screen import NO_WORDS, Button, Rows, Screen, blocks, button, grid, lines, plain
+from handlers.screen import (
+    NO_WORDS,
+    Button,
+    Rows,
+    Screen,
+    blocks,
+    button,
+    lines,
+    split_into_rows,
+    to_plain_text,
+)
 from handlers.words import (
     PART_SHOWN,
     bar,
@@ -181,7 +191,7 @@ def _part_buttons(task: TaskView, t: Translator) -> Rows:
         button(t("Part %(code)s", code=part.code), "cross.task", task.task_id, _place(task, part))
         for part in _parts(task)
     ]
-    return grid(buttons, 3)
+    return split_into_rows(buttons, 3)
 
 
 def _last(task: TaskView, t: Translator) -> tuple[Button, ...]:
@@ -207,7 +217,7 @@ def part(task: TaskView, number: int, page: int, t: Translator) -> Screen:
     ]
     return Screen(
         text,
-        (*grid(buttons, 3), *items.turning, _turning(task, here, t)),
+        (*split_into_rows(buttons, 3), *items.turning, _turning(task, here, t)),
         route=items.route,
         topic=topic(task.task_id),
         asks=pack("cross.typed", task.task_id) if task.editable else "",
@@ -225,7 +235,7 @@ def _item_line(item: CrossItem, t: Translator) -> Markup:
         mark=_mark(item),
         number=item.state.number,
         code=item.code,
-        name=plain(t.pick(item.state.item.name_vi, item.state.item.name_en), SAID),
+        name=to_plain_text(t.pick(item.state.item.name_vi, item.state.item.name_en), SAID),
         points=pair(item, t),
         max=standard(item.state.item, t),
         hung=f" 📎{pieces}" if pieces else "",
@@ -430,7 +440,7 @@ def ways(state: Crossing, *, appraises: bool, t: Translator) -> list[tuple[Butto
 def _task_button(task: TaskView, t: Translator) -> Button:
     words = t(
         "🔎 Cross-scoring: %(unit)s (%(done)s/%(all)s)",
-        unit=plain(task.short_name, STANDING),
+        unit=to_plain_text(task.short_name, STANDING),
         done=task.done,
         all=len(task.items),
     )

@@ -129,7 +129,7 @@ def open_it(turn: Turn) -> Screen:
     per_unit = int(kept.get("per", 0))
     crossing.open_round(turn.session, turn.me, period.id or 0, per_unit, due_at, pairs, turn.now)
     words = turn.t("🔎 Cross-scoring is open; every unit is being told whom it scores.")
-    return show(turn).noticing(words)
+    return show(turn).with_notice(words)
 
 
 # -- conflicts ------------------------------------------------------------------------------------
@@ -171,14 +171,14 @@ def conflicted(turn: Turn) -> Screen:
             "✅ Recorded; %(count)s assignments have been ended.",
             ended,
         )
-    return conflicts(turn).noticing(words)
+    return conflicts(turn).with_notice(words)
 
 
 def reconcile(turn: Turn) -> Screen:
     """Take a conflict back."""
     pair = (turn.number(1), turn.number(2))
     cross.lift_conflict(turn.session, turn.me, turn.number(0), *pair, turn.now)
-    return conflicts(turn).noticing(turn.t("✅ Recorded."))
+    return conflicts(turn).with_notice(turn.t("✅ Recorded."))
 
 
 # -- the open round -------------------------------------------------------------------------------
@@ -205,7 +205,7 @@ def remind(turn: Turn) -> Screen:
     words = turn.t.n(
         "🔔 %(count)s unit has been reminded.", "🔔 %(count)s units have been reminded.", count
     )
-    return _first_page(turn).noticing(words)
+    return _first_page(turn).with_notice(words)
 
 
 def _first_page(turn: Turn) -> Screen:
@@ -232,7 +232,7 @@ def moved(turn: Turn) -> Screen:
     """Move the deadline."""
     crossing.move_round(turn.session, turn.me, turn.number(0), turn.moment(1), turn.now)
     words = turn.t("✅ The deadline has been moved; the units are being told.")
-    return _first_page(turn).noticing(words)
+    return _first_page(turn).with_notice(words)
 
 
 def closing(turn: Turn) -> Screen:
@@ -250,7 +250,7 @@ def closing(turn: Turn) -> Screen:
 def closed(turn: Turn, period_id: int, early: bool = False) -> Screen:
     """Close the round; `early` once the head has seen who still has time."""
     crossing.close_round(turn.session, turn.me, period_id, turn.now, early=early)
-    return _first_page(turn).noticing(turn.t("🔒 Cross-scoring is closed."))
+    return _first_page(turn).with_notice(turn.t("🔒 Cross-scoring is closed."))
 
 
 ROUTES = {

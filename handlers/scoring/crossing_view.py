@@ -9,7 +9,16 @@ from markupsafe import Markup
 from handlers.i18n import Translator
 from handlers.paging import paged
 from handlers.route import pack, stamp
-from handlers.screen import Button, Rows, Screen, blocks, button, grid, lines, plain
+from handlers.screen import (
+    Button,
+    Rows,
+    Screen,
+    blocks,
+    button,
+    lines,
+    split_into_rows,
+    to_plain_text,
+)
 from handlers.words import bar, bold, deadline, home_button, period_of, small, whose
 from models.scoring.queries.cross import TaskView
 from models.scoring.queries.crossing import Progress, SetUp, TaskRow
@@ -136,7 +145,7 @@ def moving(
         route = pack("cross.move", period_id, chosen)
     else:
         dates = [button(t.day(each, now), "cross.move", period_id, each) for each in offers]
-        rows, route = grid(dates, 2), pack("cross.move", period_id)
+        rows, route = split_into_rows(dates, 2), pack("cross.move", period_id)
     back = (button(t("◀️ Back"), "cross.progress", period_id),)
     asks = pack("cross.move", period_id)
     where = topic(period_id)
@@ -293,8 +302,8 @@ def _setup_rows(
     words = t("⚖️ Conflicts of interest (%(count)s)", count=len(state.conflicts))
     return (
         (button(t("✅ Open cross-scoring"), "cross.open", period_id, style="primary"),),
-        *grid(numbers, 5),
-        *grid(dates, 2),
+        *split_into_rows(numbers, 5),
+        *split_into_rows(dates, 2),
         (button(t("🎲 Assign again"), "cross.again", period_id),),
         (button(words, "cross.conflicts", period_id),),
         (home_button(t),),
@@ -320,7 +329,7 @@ def conflicts(state: SetUp, *, opened: bool, t: Translator) -> Screen:
                     "• %(a)s – %(b)s: %(why)s",
                     a=each.name_a,
                     b=each.name_b,
-                    why=plain(each.why, SAID),
+                    why=to_plain_text(each.why, SAID),
                 )
                 for each in state.conflicts
             )
@@ -380,7 +389,7 @@ def choose(state: SetUp, chosen: tuple[int, ...], t: Translator) -> Screen:
     question = t("Between %(unit)s and which unit?", unit=names[0]) if names else t("Which unit?")
     return Screen(
         blocks(title, bold(question)),
-        (*grid(buttons, 2), back),
+        (*split_into_rows(buttons, 2), back),
         route=where,
         topic=topic(period_id),
     )

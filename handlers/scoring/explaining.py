@@ -55,7 +55,7 @@ def send(turn: Turn) -> Screen:
     """Send the explanation on screen."""
     said = turn.kept_text("said")
     act.explain(turn.session, turn.me, turn.number(0), turn.word(1), said, turn.now)
-    return show(turn).noticing(turn.t("✅ The explanation has been sent."))
+    return show(turn).with_notice(turn.t("✅ The explanation has been sent."))
 
 
 def take(turn: Turn) -> Screen:
@@ -64,7 +64,7 @@ def take(turn: Turn) -> Screen:
     caption = turn.upload.caption if turn.upload else ""
     act.add_later(turn.session, turn.me, turn.number(0), turn.word(1), given, caption, turn.now)
     said = turn.kept_text("said") or (many_lines(caption) if says_something(caption) else "")
-    return _confirm(turn, said).noticing(_added(turn, given.name))
+    return _confirm(turn, said).with_notice(_added(turn, given.name))
 
 
 def enclose(turn: Turn) -> Screen:
@@ -74,13 +74,13 @@ def enclose(turn: Turn) -> Screen:
     seen, found, _ = _exchange(turn, turn.number(0))
     sheet_id = seen.sheet.status.sheet_id
     act.add_later(turn.session, turn.me, sheet_id, found.code, given, caption, turn.now)
-    return question(turn).noticing(_added(turn, given.name))
+    return question(turn).with_notice(_added(turn, given.name))
 
 
 def added(turn: Turn, sheet_id: int, code: str, name: str) -> Screen:
     """An item of a sheet that is handed in, after a file was put to it."""
     seen = own(turn.session, turn.me, sheet_id, turn.now)
-    return view.item(seen, seen.items[code], turn.now, turn.t).noticing(_added(turn, name))
+    return view.item(seen, seen.items[code], turn.now, turn.t).with_notice(_added(turn, name))
 
 
 def _added(turn: Turn, name: str) -> Markup:
@@ -96,7 +96,7 @@ def _given(upload: Upload | None) -> Given:
 def accept(turn: Turn) -> Screen:
     """The unit agrees."""
     act.accept(turn.session, turn.me, turn.number(0), turn.now)
-    return show(turn).noticing(turn.t("✅ The unit's agreement has been recorded."))
+    return show(turn).with_notice(turn.t("✅ The unit's agreement has been recorded."))
 
 
 def _exchange(turn: Turn, exchange_id: int) -> tuple[AppraisalView, AppraisedItem, Said]:
@@ -111,7 +111,7 @@ def question(turn: Turn) -> Screen:
 def replied(turn: Turn) -> Screen:
     """A typed answer to it."""
     act.reply(turn.session, turn.me, turn.number(0), turn.text, turn.now)
-    return question(turn).noticing(turn.t("✅ The answer has been sent to the appraiser."))
+    return question(turn).with_notice(turn.t("✅ The answer has been sent to the appraiser."))
 
 
 # -- letters ----------------------------------------------------------------------------------

@@ -15,7 +15,16 @@ from handlers.scoring.appraisal_view import (
     recognised_words,
 )
 from handlers.scoring.sheets.item_view import item_title
-from handlers.screen import Button, Rows, Screen, blocks, button, grid, lines, plain
+from handlers.screen import (
+    Button,
+    Rows,
+    Screen,
+    blocks,
+    button,
+    lines,
+    split_into_rows,
+    to_plain_text,
+)
 from handlers.words import (
     bold,
     comrade,
@@ -58,7 +67,7 @@ def said_words(said: Said, t: Translator, limit: int = 1000) -> Markup:
     title = t("❓ Question") if question else t("💬 Explanation of the unit")
     return lines(
         bold(title) + Markup(" ") + small(_who(said.by, t.moment(said.at), t)),
-        quote(plain(said.said, limit)),
+        quote(to_plain_text(said.said, limit)),
         *_answer(said, t, limit),
     )
 
@@ -72,7 +81,7 @@ def _answer(said: Said, t: Translator, limit: int) -> list[Markup]:
         False: t("Kept as appraised"),
     }[said.accepted]
     who = small(_who(said.answered_by, t.moment(said.answered_at), t))
-    return [bold(title) + Markup(" ") + who, quote(plain(said.answer, limit))]
+    return [bold(title) + Markup(" ") + who, quote(to_plain_text(said.answer, limit))]
 
 
 def _who(name: str, when: str, t: Translator) -> Markup:
@@ -137,7 +146,7 @@ def result(view: AppraisalView, now: datetime, t: Translator) -> Screen:
         text,
         (
             *_questions(view, t),
-            *grid(buttons, 3),
+            *split_into_rows(buttons, 3),
             *_agreeing(view, t),
             (back, home_button(t)),
         ),
@@ -174,10 +183,10 @@ def _line(item: AppraisedItem, t: Translator) -> Markup:
             "%(sign)s %(code)s %(name)s: %(points)s",
             sign=_sign(item),
             code=item.code,
-            name=plain(t.pick(item.state.item.name_vi, item.state.item.name_en), SAID),
+            name=to_plain_text(t.pick(item.state.item.name_vi, item.state.item.name_en), SAID),
             points=pair(item, t),
         ),
-        reason and small(t("Reason: %(reason)s", reason=plain(reason, SAID))),
+        reason and small(t("Reason: %(reason)s", reason=to_plain_text(reason, SAID))),
     )
 
 
@@ -250,7 +259,7 @@ def compared(found: AppraisedItem, t: Translator) -> Markup:
         judgement and t("Recognised: <b>%(value)s</b>", value=recognised_words(found, t)),
         judgement
         and judgement.reason
-        and t("Reason: %(reason)s", reason=plain(judgement.reason, SAID_AT_MOST)),
+        and t("Reason: %(reason)s", reason=to_plain_text(judgement.reason, SAID_AT_MOST)),
     )
 
 

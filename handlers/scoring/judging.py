@@ -20,12 +20,12 @@ def typed(
 
     Of several lines all are taken or none: the first that cannot be refuses the whole.
     """
-    pairs = turn.pairs(TYPED_AT_MOST)
+    pairs = turn.parse_pairs(TYPED_AT_MOST)
     if pairs and len(pairs) <= LINES_AT_MOST:
         for key, text in pairs:
             save(turn, key, read_verdict(text), None)
         words = turn.t.n("✅ Saved: %(count)s item.", "✅ Saved: %(count)s items.", len(pairs))
-        return front(turn).noticing(words)
+        return front(turn).with_notice(words)
     if len(turn.args) < 3:  # noqa: PLR2004 - no item is on screen
         raise UnknownItem(turn.text)
     return one(turn, turn.number(1), turn.number(2))

@@ -84,7 +84,7 @@ def typed(turn: Turn) -> Screen:
     if not codes:
         raise NothingTyped
     _charge(turn, here, codes)
-    return _body(turn, here.unit_id).noticing(turn.t("✅ The part has been saved."))
+    return _body(turn, here.unit_id).with_notice(turn.t("✅ The part has been saved."))
 
 
 def _charge(turn: Turn, here: Known, codes: list[str]) -> None:

@@ -8,7 +8,17 @@ from handlers.i18n import Translator
 from handlers.layout import Layout
 from handlers.route import pack
 from handlers.scoring.appraisal_view import how_far, one_by_one
-from handlers.screen import Button, Rows, Screen, blocks, button, compose, grid, lines, plain
+from handlers.screen import (
+    Button,
+    Rows,
+    Screen,
+    blocks,
+    button,
+    compose,
+    lines,
+    split_into_rows,
+    to_plain_text,
+)
 from handlers.words import bold, comrade, home_button, period_of, role_name, small
 from models.criteria.rules.parts import items_under
 from models.criteria.rules.table import Group
@@ -57,7 +67,7 @@ def bodies(state: Outside, t: Translator) -> Screen:
     back = (button(t("👥 Units and people"), "people.show", state.cluster_id),)
     return Screen(
         text,
-        (*grid(buttons, 2), (*back, home_button(t))),
+        (*split_into_rows(buttons, 2), (*back, home_button(t))),
         route=pack("outside.show", *where),
         topic=_topic(state),
         asks="" if state.loaded is None else pack("outside.named", *where),
@@ -76,7 +86,7 @@ def _line(each: Known, t: Translator) -> Markup:
 def _part(codes: tuple[str, ...], t: Translator) -> Markup:
     if not codes:
         return t("no part yet")
-    return Markup("{}").format(plain(", ".join(codes), CODES_SHOWN))
+    return Markup("{}").format(to_plain_text(", ".join(codes), CODES_SHOWN))
 
 
 def body(state: Outside, here: Known, t: Translator) -> Screen:
@@ -119,7 +129,7 @@ def body(state: Outside, here: Known, t: Translator) -> Screen:
     return Screen(
         text,
         (
-            *grid(parts, 3),
+            *split_into_rows(parts, 3),
             *people,
             (button(words, "outside.invite", *where, style="primary" if fresh else ""),),
             last,

@@ -363,7 +363,7 @@ def remind(turn: Turn) -> Screen:
     done = turn.t.n(
         "🔔 %(count)s unit has been reminded.", "🔔 %(count)s units have been reminded.", reminded
     )
-    return board_view.board(_board(turn, period_id), 0, turn.now, turn.t).noticing(done)
+    return board_view.board(_board(turn, period_id), 0, turn.now, turn.t).with_notice(done)
 
 
 def _mine_to_return(turn: Turn) -> SheetView:
@@ -399,7 +399,9 @@ def returned(turn: Turn) -> Screen:
     """Return the sheet with the reason on screen."""
     why = turn.kept_text("why")
     act.return_sheet(turn.session, turn.me, turn.number(0), why, turn.moment(1), turn.now)
-    return unit(turn).noticing(turn.t("↩️ The sheet has been returned and the unit is being told."))
+    return unit(turn).with_notice(
+        turn.t("↩️ The sheet has been returned and the unit is being told.")
+    )
 
 
 ROUTES = {

@@ -209,7 +209,7 @@ def picture(turn: Turn) -> Screen:
         )
         for leaf in range(score_picture_count(state))
     ]
-    return show(turn).sending(*files)
+    return show(turn).with_files(*files)
 
 
 def pdf(turn: Turn) -> Screen:
@@ -217,7 +217,7 @@ def pdf(turn: Turn) -> Screen:
     period = access.period_for(turn.session, turn.me, turn.number(0))
     state, day = _table(turn, period), find_table_day(turn.session, period, turn.today)
     head = letterhead_of(turn.session, period.cluster_id, day, year=period.year)
-    return show(turn).sending(table_file(turn, state, head))
+    return show(turn).with_files(table_file(turn, state, head))
 
 
 def table_file(turn: Turn, state: ScoreTable, head: Letterhead) -> File:
@@ -230,7 +230,7 @@ def excel(turn: Turn) -> Screen:
     """The table with its formulas."""
     state = _drawn(turn)
     make = partial(score_table_workbook, state, turn.t, turn.now)
-    return show(turn).sending(File(_named(state, "xlsx"), make=make))
+    return show(turn).with_files(File(_named(state, "xlsx"), make=make))
 
 
 # -- what if --------------------------------------------------------------------------------------

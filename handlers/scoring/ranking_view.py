@@ -16,7 +16,18 @@ from handlers.scoring.sheets.proxy_words import (
     describe_proxy,
     name_proxy,
 )
-from handlers.screen import Row, Rows, Screen, Table, blocks, button, compose, grid, lines, plain
+from handlers.screen import (
+    Row,
+    Rows,
+    Screen,
+    Table,
+    blocks,
+    button,
+    compose,
+    lines,
+    split_into_rows,
+    to_plain_text,
+)
 from handlers.words import (
     bold,
     held_words,
@@ -93,7 +104,7 @@ def as_table(state: ScoreTable, t: Translator) -> Table:
     layers = [layer_name(layer, t).capitalize() for layer in state.layers]
     names = (t("Unit"), t("Rank"), t("Points"), *layers, t("Grade"), t("Proposal"), t("Note"))
     return Table(
-        tuple(map(plain, names)),
+        tuple(map(to_plain_text, names)),
         tuple(
             Row(
                 _cells(row, state, t),
@@ -106,7 +117,7 @@ def as_table(state: ScoreTable, t: Translator) -> Table:
 
 def _cells(row: TableRow, state: ScoreTable, t: Translator) -> tuple[str, ...]:
     if not row.submitted:
-        return (row.listed_name, *[""] * (len(state.layers) + 4), plain(t("no sheet")))
+        return (row.listed_name, *[""] * (len(state.layers) + 4), to_plain_text(t("no sheet")))
     held_back = row.held_back and state.ranked and held_words(row.held_back, t)
     notes = (
         row.tied and t("tied"),
@@ -118,11 +129,11 @@ def _cells(row: TableRow, state: ScoreTable, t: Translator) -> tuple[str, ...]:
     return (
         row.listed_name,
         str(row.rank or "") if state.ranked else "",
-        t.points(row.final) if row.final is not None else plain(_explain_no_final(row, t)),
+        t.points(row.final) if row.final is not None else to_plain_text(_explain_no_final(row, t)),
         *(t.points(row.layers[layer]) if layer in row.layers else "–" for layer in state.layers),
         row.grade if state.ranked else "",
         _shorten_proposal(row, state, t) if row.honour else "",
-        "; ".join(plain(each, 200) for each in notes if each),
+        "; ".join(to_plain_text(each, 200) for each in notes if each),
     )
 
 
@@ -216,7 +227,9 @@ def _proposal(row: TableRow, state: ScoreTable, t: Translator) -> Markup:
 
 def _shorten_proposal(row: TableRow, state: ScoreTable, t: Translator) -> str:
     """Name the honours without the words that their column's heading already says."""
-    return plain(_proposal(row, state, t), 200).removeprefix("→ ").replace("Đề nghị tặng ", "")
+    return (
+        to_plain_text(_proposal(row, state, t), 200).removeprefix("→ ").replace("Đề nghị tặng ", "")
+    )
 
 
 def _honour(state: ScoreTable, code: str, t: Translator) -> str:
@@ -269,7 +282,7 @@ def _open_units(here: Page[TableRow], state: ScoreTable) -> Rows:
         for n, row in enumerate(here.rows, here.first)
         if _opens(row, state)
     ]
-    return grid(buttons, 2)
+    return split_into_rows(buttons, 2)
 
 
 def _opens(row: TableRow, state: ScoreTable) -> bool:
@@ -322,7 +335,7 @@ def unit(state: ScoreTable, row: TableRow, page: int, ways: Rows, t: Translator)
     return compose(
         layout,
         (
-            *grid(buttons, 3),
+            *split_into_rows(buttons, 3),
             *here.turning,
             *as_role("link", ways),
             back_row(t("◀️ Back to the table"), "ranking.show", state.period.period_id, 0),
@@ -340,7 +353,7 @@ def _parts(row: TableRow, t: Translator) -> Markup:
 
 
 def _list_item(found: Item, item: TableItem, state: ScoreTable, to: str, t: Translator) -> Entry:
-    code = plain(f"{found.code} {t.pick(found.name_vi, found.name_en)}", NAMED)
+    code = to_plain_text(f"{found.code} {t.pick(found.name_vi, found.name_en)}", NAMED)
     if item.not_assigned:
         return Entry(code, note=t("not assigned"), to=to)
     points = " → ".join(

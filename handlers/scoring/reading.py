@@ -66,7 +66,7 @@ def paper(turn: Turn) -> Screen:
     make = partial(criteria_pdf, found, head, _changes(turn, row), turn.t, turn.now)
     whose = access.seat_in(turn.me, row.cluster_id).cluster_name
     name = file_name("bang-tieu-chi", whose, str(row.year), "pdf")
-    return _read(turn, row, 0, 0).sending(File(name, make))
+    return _read(turn, row, 0, 0).with_files(File(name, make))
 
 
 def _changes(turn: Turn, row: CriteriaSet) -> tuple[int, Comparison] | None:

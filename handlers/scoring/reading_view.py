@@ -7,7 +7,7 @@ from markupsafe import Markup
 from handlers.i18n import Translator
 from handlers.paging import paged
 from handlers.scoring.sheets.item_view import terms
-from handlers.screen import Screen, blocks, button, grid, lines
+from handlers.screen import Screen, blocks, button, lines, split_into_rows
 from handlers.words import bold, home_button, most, small, with_code
 from models.criteria.queries import Outline
 from models.criteria.rules.kinds import RuleKind
@@ -51,7 +51,7 @@ def part(
         text,
         (
             *shown.turning,
-            *grid(others, 4),
+            *split_into_rows(others, 4),
             (button(t("📄 To print and sign"), "criteria.paper", set_id),),
             (*((back,) if runs else ()), home_button(t)),
         ),

@@ -75,7 +75,7 @@ def _meeting(turn: Turn, meeting_id: int) -> Meeting | None:
 
 def _new(turn: Turn, cluster_id: int, meeting: Meeting | None) -> Screen:
     about = meeting.title if meeting else access.seat_in(turn.me, cluster_id).cluster_name
-    return view.new(cluster_id, (meeting.id or 0) if meeting else 0, about, turn.stamp, turn.t)
+    return view.new(cluster_id, (meeting.id or 0) if meeting else 0, about, turn.draft_id, turn.t)
 
 
 def make(turn: Turn) -> Screen:
@@ -118,8 +118,8 @@ def _filled(turn: Turn, session_id: int) -> Screen:
     if waiting:
         names = turn.t.joined([turn.t.pick(each.vi, each.en) for each in waiting])
         later = turn.t("To be added after the first result: %(names)s.", names=names)
-        return _show(turn, session_id).noticing(done + " " + later)
-    return _show(turn, session_id).noticing(done)
+        return _show(turn, session_id).with_notice(done + " " + later)
+    return _show(turn, session_id).with_notice(done)
 
 
 # -- the agenda -------------------------------------------------------------------------------
@@ -179,7 +179,7 @@ def way(turn: Turn) -> Screen:
     except ValueError:
         raise UnknownButton from None
     act.choose_way(turn.session, turn.me, turn.number(0), chosen, turn.now)
-    return ways(turn).noticing(turn.t("✅ The list of those who stand has been drawn up."))
+    return ways(turn).with_notice(turn.t("✅ The list of those who stand has been drawn up."))
 
 
 def name(turn: Turn) -> Screen:
@@ -201,14 +201,14 @@ def drop(turn: Turn) -> Screen:
 def dropped(turn: Turn) -> Screen:
     """Give it up; pressed twice it is given up once."""
     cluster_id = act.drop(turn.session, turn.me, turn.number(0), turn.now)
-    return _listing(turn, cluster_id).noticing(turn.t("🗑 The session has been given up."))
+    return _listing(turn, cluster_id).with_notice(turn.t("🗑 The session has been given up."))
 
 
 def deleted(turn: Turn) -> Screen:
     """A draft is taken from the agenda; pressed twice it is deleted once."""
     session_id, motion_id, version = (turn.number(position) for position in range(3))
     motion.delete(turn.session, turn.me, session_id, motion_id, version, turn.now)
-    return _show(turn, session_id).noticing(turn.t("🗑 The item has been deleted."))
+    return _show(turn, session_id).with_notice(turn.t("🗑 The item has been deleted."))
 
 
 # -- who votes --------------------------------------------------------------------------------
@@ -243,7 +243,7 @@ def stand(turn: Turn) -> Screen:
         act.appoint(turn.session, turn.me, session_id, unit_id, person_id or None, turn.now)
     except ConsentNeeded as needed:
         return request_consent(turn, needed)
-    return voter(turn).noticing(turn.t("✅ Recorded: who votes for the unit."))
+    return voter(turn).with_notice(turn.t("✅ Recorded: who votes for the unit."))
 
 
 def _voter_letter(turn: Turn, params: Mapping[str, Any], *, votes: bool) -> Screen | None:

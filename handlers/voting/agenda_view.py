@@ -7,7 +7,7 @@ from markupsafe import Markup
 from handlers.i18n import Translator
 from handlers.paging import paged
 from handlers.route import pack
-from handlers.screen import Button, Screen, blocks, button, grid, lines, plain
+from handlers.screen import Button, Screen, blocks, button, lines, split_into_rows, to_plain_text
 from handlers.voting.words import form_name, missing_words, state_name, titled, warning_lines
 from handlers.words import bold, comrade, home_button, role_name, small
 from handlers.year.meetings.meeting_view import to_session
@@ -74,7 +74,7 @@ def listing(
 
 def _open(each: ListedSession, *, primary: bool) -> Button:
     style = "primary" if primary else ""
-    return button(plain(each.title, LABEL), "agenda.show", each.session_id, style=style)
+    return button(to_plain_text(each.title, LABEL), "agenda.show", each.session_id, style=style)
 
 
 def _listed(each: ListedSession, t: Translator) -> Markup:
@@ -137,7 +137,7 @@ def office(
     )
     rows = (
         *_first_rows(found, t, runs=runs, votes=votes),
-        *grid([_to_motion(each, t) for each in here.rows], 4),
+        *split_into_rows([_to_motion(each, t) for each in here.rows], 4),
         *here.turning,
         (
             button(t("➕ Add an item"), "agenda.kinds", number),
@@ -220,7 +220,7 @@ def _more_rows(found: Agenda, t: Translator, *, runs: bool) -> tuple[tuple[Butto
         row.append(button(t("🗑 Give up"), "agenda.drop", number))
     if found.motions:
         row.append(button(t("📋 Take the usual items"), "agenda.fill", number))
-    return grid(row, 2)
+    return split_into_rows(row, 2)
 
 
 def member(
@@ -370,7 +370,7 @@ def voters(found: Agenda, page: int, t: Translator, *, chooses: bool) -> Screen:
         small(_explained(found, t)),
     )
     rows = [
-        (button(plain(each.short_name, LABEL), "agenda.voter", number, each.unit_id),)
+        (button(to_plain_text(each.short_name, LABEL), "agenda.voter", number, each.unit_id),)
         for each in here.rows
         if chooses
     ]

@@ -76,7 +76,7 @@ def paper(turn: Turn) -> Screen:
     state = _state(turn)
     if not state.sha256:
         return show(turn)
-    return show(turn).sending(File(state.file_name, stored=state.sha256))
+    return show(turn).with_files(File(state.file_name, stored=state.sha256))
 
 
 def _state(turn: Turn) -> BallotState:
@@ -120,7 +120,7 @@ def _shown(turn: Turn, state: BallotState, line: Line) -> Screen:
     if line.by_hand and line.mine and state.takes(turn.now):
         answer = view.marks_words(state, line.marks or (), turn.t)
         entered = turn.t("Your unit's raised hand was entered: <b>%(answer)s</b>.", answer=answer)
-        return Paper(turn, state, line).choosing().noticing(entered)
+        return Paper(turn, state, line).choosing().with_notice(entered)
     return _recorded(turn, state, line) if line.voted else Paper(turn, state, line).choosing()
 
 
@@ -225,7 +225,7 @@ def toggle(turn: Turn) -> Screen:
     marks = after_toggle(before.marks, choice)
     if len(marks) > paper.state.seats:
         full = choosing_view.too_many(paper.state, turn.t)
-        return paper.choosing(replace(before, nonce="")).noticing(full)
+        return paper.choosing(replace(before, nonce="")).with_notice(full)
     return paper.choosing(replace(before, marks=marks, nonce=""))
 
 
@@ -352,7 +352,7 @@ ACTS = {
 }
 
 
-NODS = {
+IDEMPOTENT_ACTS = {
     "ballot.read": read,
 }
 

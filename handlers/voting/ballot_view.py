@@ -10,7 +10,7 @@ from handlers.i18n import Translator
 from handlers.layout import Details, Layout, Status
 from handlers.paging import paged
 from handlers.route import pack
-from handlers.screen import Button, Screen, blocks, button, compose, lines, plain
+from handlers.screen import Button, Screen, blocks, button, compose, lines, to_plain_text
 from handlers.voting.words import titled
 from handlers.words import bold, home_button, small
 from models.voting.queries.ballot import BallotState, Line, Vote
@@ -77,7 +77,7 @@ def option_name(state: BallotState, key: str, t: Translator) -> Markup:
 def marks_words(state: BallotState, marks: Sequence[str], t: Translator) -> Markup:
     """A whole choice in words."""
     room = NAMES // max(len(marks), 1)
-    names = [bold(plain(option_name(state, key, t), room)) for key in marks]
+    names = [bold(to_plain_text(option_name(state, key, t), room)) for key in marks]
     if not names:
         return bold(t("Blank ballot (no opinion)") if state.secret else t("No opinion"))
     if state.method is Method.RANK:
@@ -115,7 +115,7 @@ def count_words(done: int, whole: int, t: Translator) -> Markup:
 
 def cut(sign: str, words: str) -> str:
     """A label that a small phone shows whole."""
-    return plain(f"{sign} {words}".strip(), LABEL)
+    return to_plain_text(f"{sign} {words}".strip(), LABEL)
 
 
 # -- ballot ---------------------------------------------------------------------------------------

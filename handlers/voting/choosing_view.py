@@ -11,7 +11,7 @@ from markupsafe import Markup
 from handlers.i18n import Translator
 from handlers.paging import page_of
 from handlers.route import pack
-from handlers.screen import Button, Screen, blocks, button, compose, lines, plain
+from handlers.screen import Button, Screen, blocks, button, compose, lines, to_plain_text
 from handlers.voting.ballot_view import (
     ON_A_PAGE,
     Rows,
@@ -149,9 +149,12 @@ def _page(
         lambda to: pack("ballot.page", *_args(state, line), words[turned(to)]),
     )
     left = len(among) - here.first - len(here.rows) + 1
-    back = (replace(each, label=plain(t("◀️ Earlier options")), role="choice") for each in here.back)
+    back = (
+        replace(each, label=to_plain_text(t("◀️ Earlier options")), role="choice")
+        for each in here.back
+    )
     on = (
-        replace(each, label=plain(t("▶️ %(count)s more options", count=left)), role="choice")
+        replace(each, label=to_plain_text(t("▶️ %(count)s more options", count=left)), role="choice")
         for each in here.on
     )
     return here.rows, ((*back, *on),) if here.last else ()

@@ -3,7 +3,7 @@
 from dataclasses import replace
 
 from handlers.i18n import Translator, translator
-from handlers.screen import Screen, plain
+from handlers.screen import Screen, to_plain_text
 from handlers.turn import Turn
 from handlers.voting.agenda import show
 from handlers.voting.words import session_title, wording
@@ -28,7 +28,7 @@ def vote(turn: Turn) -> Screen:
         found.consultation_id,
         turn.number(1),
         session_title(cluster.locale, year),
-        turn.stamp,
+        turn.draft_id,
         _titled(translator(cluster.locale)),
         source,
         turn.now,
@@ -38,7 +38,7 @@ def vote(turn: Turn) -> Screen:
     screen = show(replace(turn, args=(str(session_id),)))
     if not added:
         return screen
-    return screen.noticing(
+    return screen.with_notice(
         turn.t.n(
             "🗳 %(count)s comment is on the agenda, to be voted on.",
             "🗳 %(count)s comments are on the agenda, to be voted on.",
@@ -56,7 +56,7 @@ def _titled(t: Translator) -> Titled:
             document=document(found.kind, found.year, t),
             said=" ".join(each.said.split()),
         )
-        return plain(words.unescape(), TITLE_LIMIT)
+        return to_plain_text(words.unescape(), TITLE_LIMIT)
 
     return title
 

@@ -51,8 +51,8 @@ def take_file(turn: Turn) -> Screen:
     args = (turn.session, turn.me, found.cluster_id, found.year, each.kind)
     act.finish_paper(*args, sent.sha256, sent.name, turn.now)
     if found.sent_on:
-        return correct(turn).noticing(turn.t("✅ The file is in the draft of the correction."))
-    return show(turn).noticing(turn.t("✅ The finished file is in the dossier."))
+        return correct(turn).with_notice(turn.t("✅ The file is in the draft of the correction."))
+    return show(turn).with_notice(turn.t("✅ The finished file is in the dossier."))
 
 
 def again(turn: Turn) -> Screen:
@@ -60,14 +60,14 @@ def again(turn: Turn) -> Screen:
     found, each = _one(turn)
     args = (turn.session, turn.me, found.cluster_id, found.year, each.kind)
     act.drafted_again(*args, turn.now)
-    return paper(turn).noticing(turn.t("The dossier holds the draft again."))
+    return paper(turn).with_notice(turn.t("The dossier holds the draft again."))
 
 
 def finished(turn: Turn) -> Screen:
     """The finished file."""
     _, each = _one(turn)
     shown = paper(turn)
-    return shown.sending(File(each.file_name, stored=each.sha256)) if each.sha256 else shown
+    return shown.with_files(File(each.file_name, stored=each.sha256)) if each.sha256 else shown
 
 
 # -- drafts -----------------------------------------------------------------------------------
@@ -77,7 +77,7 @@ def draft(turn: Turn) -> Screen:
     """A draft, to be finished by hand."""
     found, each = _one(turn)
     snapshot = files.take_snapshot(turn, found, turn.today)
-    return paper(turn).sending(*files.draft_paper(turn, snapshot, each))
+    return paper(turn).with_files(*files.draft_paper(turn, snapshot, each))
 
 
 @with_args
@@ -90,7 +90,7 @@ def whole(turn: Turn, _cluster_id: int, _year: int, number: int = 0) -> Screen:
         file = files.pack_edition(turn, found, found.editions[number - 1])
     else:
         file = files.pack_draft(turn, found)
-    return view.show(found, turn.t).sending(file)
+    return view.show(found, turn.t).with_files(file)
 
 
 # -- corrections ------------------------------------------------------------------------------
@@ -112,7 +112,7 @@ def open_correction(turn: Turn, _cluster_id: int, _year: int, confirming: int = 
 
 def preview_correction(turn: Turn) -> Screen:
     """Send the draft of the correction as one ZIP."""
-    return correct(turn).sending(files.pack_draft(turn, _found(turn, Right.RUN)))
+    return correct(turn).with_files(files.pack_draft(turn, _found(turn, Right.RUN)))
 
 
 @with_args
@@ -122,7 +122,7 @@ def send_correction(turn: Turn, cluster_id: int, year: int, number: int) -> Scre
         return show(turn)
     honours.forward(turn.session, turn.me, cluster_id, year, turn.today, turn.now)
     files.issue_dossier(turn, cluster_id, year, turn.today)
-    return show(turn).noticing(turn.t("✅ The correction is recorded as sent."))
+    return show(turn).with_notice(turn.t("✅ The correction is recorded as sent."))
 
 
 # -- the receipt ------------------------------------------------------------------------------
@@ -138,13 +138,13 @@ def received(turn: Turn) -> Screen:
     key = (turn.number(0), turn.number(1))
     number, on = parse_receipt(turn.text, turn.today)
     act.received(turn.session, turn.me, *key, number, on, turn.now)
-    return show(turn).noticing(turn.t("✅ The receipt has been recorded."))
+    return show(turn).with_notice(turn.t("✅ The receipt has been recorded."))
 
 
 def unsent(turn: Turn) -> Screen:
     """It has not gone after all."""
     honours.not_forwarded(turn.session, turn.me, turn.number(0), turn.number(1), turn.now)
-    return show(turn).noticing(turn.t("The dossier is recorded as not sent."))
+    return show(turn).with_notice(turn.t("The dossier is recorded as not sent."))
 
 
 ROUTES = {

@@ -14,7 +14,7 @@ from handlers.documents.file_names import file_name
 from handlers.documents.paper.letterhead import Letterhead, letterhead
 from handlers.documents.word import paper_file
 from handlers.scoring.ranking import agreed_table, table_file
-from handlers.screen import File, plain
+from handlers.screen import File, to_plain_text
 from handlers.turn import Turn
 from handlers.voting.count_files import issue_count_minutes
 from handlers.voting.dossier_view import paper_name
@@ -130,7 +130,9 @@ def draft_all(turn: Turn, snapshot: Snapshot) -> tuple[File, ...]:
             for file in _list_enclosed(turn, snapshot, paper)
         ]
         parts += files
-        contents.append((plain(paper_name(paper.kind, t)), "\n".join(x.name for x in files)))
+        contents.append(
+            (to_plain_text(paper_name(paper.kind, t)), "\n".join(x.name for x in files))
+        )
     corrects = found.editions[-1] if found.editions else None
     listing = dossier_papers.contents_paper(contents, found.year, snapshot.head(), t, corrects)
     return paper_file("00_muc-luc.docx", listing, t, turn.now), *parts
@@ -176,7 +178,7 @@ def _draft_proposals(turn: Turn, snapshot: Snapshot, kind: PaperKind) -> File:
         paper = dossier_papers.submission_paper(
             proposals,
             basis_of(turn.session, found.cluster_id, found.year, snapshot.dated).lines,
-            [plain(paper_name(each, t)).lower() for each in others],
+            [to_plain_text(paper_name(each, t)).lower() for each in others],
             found.year,
             snapshot.head(dossier_papers.CODE),
             t,

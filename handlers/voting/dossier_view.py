@@ -6,7 +6,7 @@ from markupsafe import Markup
 
 from handlers.i18n import Translator
 from handlers.route import pack
-from handlers.screen import Button, Screen, blocks, button, grid, lines
+from handlers.screen import Button, Screen, blocks, button, lines, split_into_rows
 from handlers.words import bold, home_button, small
 from models.scoring.tables import PeriodCode
 from models.shared.papers import Edition
@@ -211,7 +211,7 @@ def _sent_rows(found: DossierState, t: Translator) -> list[tuple[Button, ...]]:
         return [
             (button(correct, "dossier.correct", *key, style="primary"),),
             (whole,),
-            *grid(earlier, 4),
+            *split_into_rows(earlier, 4),
         ]
     return [
         *([(decide,)] if found.received_on else []),
@@ -219,7 +219,7 @@ def _sent_rows(found: DossierState, t: Translator) -> list[tuple[Button, ...]]:
             whole,
             button(t("📬 Receipt: number, day"), "dossier.receipt", *key, style=style),
         ),
-        *grid(earlier, 4),
+        *split_into_rows(earlier, 4),
         (button(correct, "dossier.correct", *key),),
     ]
 

@@ -99,7 +99,7 @@ def record(turn: Turn) -> Screen:
     said = turn.t("✅ The term has been recorded. All units are being told.")
     if not new:
         said = turn.t("The term of this election is recorded already.")
-    return show(turn).noticing(said)
+    return show(turn).with_notice(said)
 
 
 def elected_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
@@ -167,7 +167,7 @@ def noted(turn: Turn) -> Screen:
     if not notes:
         raise HandoverLine(len(_mine(turn).lines))
     act.explain(turn.session, turn.me, turn.number(0), notes, turn.now)
-    return _list(turn).noticing(turn.t("✅ Noted."))
+    return _list(turn).with_notice(turn.t("✅ Noted."))
 
 
 def more(turn: Turn) -> Screen:
@@ -178,20 +178,20 @@ def more(turn: Turn) -> Screen:
 def added(turn: Turn) -> Screen:
     """A typed line."""
     act.add(turn.session, turn.me, turn.number(0), turn.text, turn.now)
-    return _list(turn).noticing(turn.t("✅ The line has been added."))
+    return _list(turn).with_notice(turn.t("✅ The line has been added."))
 
 
 def give(turn: Turn) -> Screen:
     """The outgoing head's word."""
     act.confirm_given(turn.session, turn.me, turn.number(0), turn.number(1), turn.now)
     said = turn.t("✅ Confirmed. The unit that takes over is being asked to confirm.")
-    return _list(turn).noticing(said)
+    return _list(turn).with_notice(said)
 
 
 def take(turn: Turn) -> Screen:
     """The incoming head's word."""
     act.confirm_taken(turn.session, turn.me, turn.number(0), turn.number(1), turn.now)
-    return _list(turn).noticing(turn.t("✅ The handover is complete. Everybody is being told."))
+    return _list(turn).with_notice(turn.t("✅ The handover is complete. Everybody is being told."))
 
 
 def given_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
@@ -240,7 +240,7 @@ LETTERS = {
 }
 
 
-PATIENT = {
+DAYTIME_LETTERS = {
     "elected": True,
     "handover-given": True,
     "handover-done": True,

@@ -6,7 +6,16 @@ from markupsafe import Markup
 
 from handlers.i18n import Translator
 from handlers.route import pack
-from handlers.screen import Button, Rows, Screen, blocks, button, grid, lines, plain
+from handlers.screen import (
+    Button,
+    Rows,
+    Screen,
+    blocks,
+    button,
+    lines,
+    split_into_rows,
+    to_plain_text,
+)
 from handlers.words import bold, home_button, office_name, small
 from models.people.tables import Office
 from models.voting.queries.election import Election, HandoverState, TermState, eve
@@ -218,9 +227,13 @@ def _handover_heading(found: HandoverState, t: Translator) -> Markup:
 
 def _line(number: int, each: Line, t: Translator) -> Markup:
     mark = "✅" if each.given else "➖" if each.note else "⬜"
-    name = plain(item_name(each.code, each.title, t), SAID)
+    name = to_plain_text(item_name(each.code, each.title, t), SAID)
     words = Markup("{} {}. {}").format(mark, number, name)
-    return Markup("{}: {}").format(words, small(plain(each.note, SAID))) if each.note else words
+    return (
+        Markup("{}: {}").format(words, small(to_plain_text(each.note, SAID)))
+        if each.note
+        else words
+    )
 
 
 def _standing(found: HandoverState, t: Translator) -> Markup:
@@ -265,7 +278,7 @@ def _giving(found: HandoverState, t: Translator) -> Rows:
     )
     return (
         *(((confirm,),) if ready else ()),
-        *grid(ticks, PER_ROW),
+        *split_into_rows(ticks, PER_ROW),
         *(((everything,),) if missing else ()),
         more,
     )

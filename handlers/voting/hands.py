@@ -57,7 +57,7 @@ def set_remaining(turn: Turn, motion_id: int, answer: str = YES) -> Screen:
     count = enter_remaining_hands(turn.session, turn.me, motion_id, marks, turn.now)
     screen = follow_vote(turn, motion_id)
     done = turn.t.n("%(count)s hand entered.", "%(count)s hands entered.", count)
-    return screen.noticing(done) if count else screen
+    return screen.with_notice(done) if count else screen
 
 
 def write_hand_notice(turn: Turn, params: Mapping[str, Any]) -> Screen | None:

@@ -5,7 +5,7 @@ from collections.abc import Mapping, Sequence
 from handlers.i18n import Translator
 from handlers.layout import Layout
 from handlers.route import pack
-from handlers.screen import Button, Screen, button, compose, grid, plain
+from handlers.screen import Button, Screen, button, compose, split_into_rows, to_plain_text
 from handlers.voting.words import draw_choice, titled
 from models.voting.queries.hands import ShowOfHands
 from models.voting.queries.running import OnRoll
@@ -18,9 +18,9 @@ _ANSWER_SHOWN = 30
 
 def name_answers(method: Method, options: Sequence[Option], t: Translator) -> dict[str, str]:
     """Map everything that a hand can be raised for to its words."""
-    abstain = plain(t("No opinion"))
+    abstain = to_plain_text(t("No opinion"))
     if method is Method.APPROVE:
-        return {YES: plain(t("Agree")), NO: plain(t("Disagree")), ABSTAIN: abstain}
+        return {YES: to_plain_text(t("Agree")), NO: to_plain_text(t("Disagree")), ABSTAIN: abstain}
     return {each.key: each.label for each in options} | {NO_OPTION: abstain}
 
 
@@ -65,7 +65,7 @@ def draw_hands(
     ]
     done = button(t("Done"), "voting.follow", motion_id, style="" if rest else "primary")
     back = button(t("◀️ Back"), "voting.follow", motion_id, role="back")
-    rows = (*grid(switches, 3), *grid([*units, *rest, done, back], 1))
+    rows = (*split_into_rows(switches, 3), *split_into_rows([*units, *rest, done, back], 1))
     route = pack("hands.show", motion_id, answer)
     return compose(layout, rows, route=route, topic=f"votes:{motion_id}")
 
@@ -79,7 +79,7 @@ def _draw_unit(
         return button(label, "hands.show", state.board.progress.motion_id, answer, role="option")
     is_raised = hand is not None and answer in (hand.marks or [NO_OPTION])
     if hand:
-        label = f"{label}: {plain(describe_marks(hand.marks, answers), _ANSWER_SHOWN)}"
+        label = f"{label}: {to_plain_text(describe_marks(hand.marks, answers), _ANSWER_SHOWN)}"
     args = (state.board.progress.motion_id, answer, unit.unit_id, int(not is_raised))
     return button("✅ " * is_raised + label, "hands.set", *args, role="option", selected=is_raised)
 

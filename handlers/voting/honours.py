@@ -5,7 +5,7 @@ from dataclasses import replace
 from datetime import date
 from typing import Any
 
-from handlers.screen import NAMES_SHOWN, Screen, blocks, plain
+from handlers.screen import NAMES_SHOWN, Screen, blocks, to_plain_text
 from handlers.turn import Turn
 from handlers.voting import honours_view as view
 from handlers.voting.dossier_files import issue_dossier, redraw_dossier
@@ -81,13 +81,13 @@ def pick(turn: Turn) -> Screen:
 
 def _proposed(turn: Turn, new: int) -> Screen:
     if not new:
-        return show(turn).noticing(turn.t("These proposals are recorded already."))
+        return show(turn).with_notice(turn.t("These proposals are recorded already."))
     said = turn.t.n(
         "✅ %(count)s proposal has been recorded.",
         "✅ %(count)s proposals have been recorded.",
         new,
     )
-    return show(turn).noticing(said)
+    return show(turn).with_notice(said)
 
 
 def _day(turn: Turn) -> date | None:
@@ -111,7 +111,9 @@ def _sending(turn: Turn, day: date | None) -> Screen:
     screen = view.sending(found, day, papers, turn.t)
     proposals = [each for card in found.honours for each in card.proposals]
     left = describe_unproposed(proposals, found.honours, turn.t)
-    return replace(screen, text=blocks(left and f"⚠️ {plain(left, NAMES_SHOWN // 2)}", screen.text))
+    return replace(
+        screen, text=blocks(left and f"⚠️ {to_plain_text(left, NAMES_SHOWN // 2)}", screen.text)
+    )
 
 
 def sent(turn: Turn) -> Screen:
@@ -122,7 +124,7 @@ def sent(turn: Turn) -> Screen:
     day, first = _day(turn) or turn.today, dossier_sent(turn.session, *key) is None
     if act.forward(turn.session, turn.me, *key, day, turn.now) or first:
         issue_dossier(turn, *key, day)
-    return show(turn).noticing(turn.t("✅ The dossier is recorded as sent."))
+    return show(turn).with_notice(turn.t("✅ The dossier is recorded as sent."))
 
 
 def sent_on(turn: Turn) -> Screen:
@@ -156,7 +158,7 @@ def sourced(turn: Turn) -> Screen:
     """The typed source; the number holds."""
     key = (turn.number(0), turn.number(1), turn.word(2))
     act.set_quota(turn.session, turn.me, *key, turn.number(3), turn.text, turn.now)
-    return one(turn).noticing(turn.t("✅ The number of places has been recorded."))
+    return one(turn).with_notice(turn.t("✅ The number of places has been recorded."))
 
 
 # -- one proposal -----------------------------------------------------------------------------
@@ -206,7 +208,7 @@ def award(turn: Turn) -> Screen:
         return proposal(turn)
     given = parse_decision(said, turn.today)
     act.award(turn.session, turn.me, turn.number(0), given, turn.now)
-    return proposal(turn).noticing(turn.t("✅ The decision has been recorded."))
+    return proposal(turn).with_notice(turn.t("✅ The decision has been recorded."))
 
 
 def refused(turn: Turn) -> Screen:
@@ -231,7 +233,7 @@ def withdrawn(turn: Turn) -> Screen:
 
 def _ended(turn: Turn, end: Callable[..., None]) -> Screen:
     end(turn.session, turn.me, turn.number(0), turn.text, turn.now)
-    return proposal(turn).noticing(turn.t("✅ Recorded. The unit is being told."))
+    return proposal(turn).with_notice(turn.t("✅ Recorded. The unit is being told."))
 
 
 # -- history and letters ----------------------------------------------------------------------
@@ -284,4 +286,4 @@ ANSWERS = {
     "honours.withdrawn": withdrawn,
 }
 LETTERS = {"honour": letter}
-PATIENT = {"honour": True}
+DAYTIME_LETTERS = {"honour": True}

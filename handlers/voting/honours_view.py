@@ -8,7 +8,16 @@ from markupsafe import Markup
 from handlers.i18n import Translator
 from handlers.paging import paged
 from handlers.route import pack
-from handlers.screen import Button, Rows, Screen, blocks, button, grid, lines, plain
+from handlers.screen import (
+    Button,
+    Rows,
+    Screen,
+    blocks,
+    button,
+    lines,
+    split_into_rows,
+    to_plain_text,
+)
 from handlers.voting.dossier_view import paper_name
 from handlers.words import bold, home_button, quote, small
 from models.voting.queries.dossier import DossierState
@@ -63,8 +72,10 @@ def state_words(each: Proposal, t: Translator) -> Markup:
     return {
         HonourState.PROPOSED: t("proposed"),
         HonourState.FORWARDED: t("proposed; dossier sent on %(day)s", day=day),
-        HonourState.NOT_AWARDED: t("proposed, not awarded: %(why)s", why=plain(each.why, SAID)),
-        HonourState.WITHDRAWN: t("proposal withdrawn: %(why)s", why=plain(each.why, SAID)),
+        HonourState.NOT_AWARDED: t(
+            "proposed, not awarded: %(why)s", why=to_plain_text(each.why, SAID)
+        ),
+        HonourState.WITHDRAWN: t("proposal withdrawn: %(why)s", why=to_plain_text(each.why, SAID)),
     }[each.state]
 
 
@@ -187,7 +198,7 @@ def _rows(found: YearHonours, t: Translator) -> Rows:
         sent = button(t("📨 The dossier has been sent"), "honours.sending", *key)
         rows += [(dossier,), (sent,)]
     rows += [
-        (button(plain(honour_name(card, t), LABEL), "honours.one", *key, card.code),)
+        (button(to_plain_text(honour_name(card, t), LABEL), "honours.one", *key, card.code),)
         for card in found.honours
     ]
     if not sends:
@@ -196,7 +207,7 @@ def _rows(found: YearHonours, t: Translator) -> Rows:
         button(t("🏅 Year %(year)s", year=year), "honours.show", found.cluster_id, year)
         for year in found.other_years
     ]
-    rows += grid(years, 2)
+    rows += split_into_rows(years, 2)
     agenda = button(t("🗳 Scoring sessions"), "agenda.list", found.cluster_id)
     return (*rows, (agenda, home_button(t)))
 
@@ -243,17 +254,23 @@ def _block(heading: Markup, found: Iterable[Markup]) -> Markup:
 def _one_rows(found: YearHonours, card: HonourCard, t: Translator) -> Rows:
     key = (found.cluster_id, found.year, card.code)
     rows = [
-        (button(plain(each.unit_name, LABEL), "honours.proposal", each.proposal_id),)
+        (button(to_plain_text(each.unit_name, LABEL), "honours.proposal", each.proposal_id),)
         for each in card.proposals
     ]
     if not (found.may_run and found.agreed):
         return tuple(rows)
     tied = [each for each in card.left_out if each.why in {Why.TIED, Why.LOWER}]
     rows += [
-        (button(plain(t("➕ Propose %(unit)s", unit=each.unit_name), LABEL), "honours.pick", *key,
-                each.unit_id),)
+        (
+            button(
+                to_plain_text(t("➕ Propose %(unit)s", unit=each.unit_name), LABEL),
+                "honours.pick",
+                *key,
+                each.unit_id,
+            ),
+        )
         for each in (*card.open, *tied)
-    ]  # fmt: skip
+    ]
     return (*rows, (button(t("🔢 Change the number of places"), "honours.quota", *key),))
 
 

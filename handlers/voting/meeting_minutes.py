@@ -21,7 +21,7 @@ def minutes(turn: Turn) -> Screen:
     """The skeleton of the minutes, from what has happened so far."""
     state = load_kept_roll(turn)
     screen = view.show(state, 0, turn.now, turn.t)
-    return screen.sending(*minutes_files(turn, state, _agreed(turn, state)))
+    return screen.with_files(*minutes_files(turn, state, _agreed(turn, state)))
 
 
 def minutes_files(turn: Turn, state: Roll, table: ScoreTable | None) -> list[File]:

@@ -238,7 +238,7 @@ def take(turn: Turn) -> Screen:
         raise FileNotExpected
     motion_id, upload = turn.number(0), turn.upload
     act.enclose(turn.session, turn.me, motion_id, upload.sha256, upload.name, turn.now)
-    return _show(turn, motion_id).noticing(turn.t("📎 Added: %(name)s", name=upload.name))
+    return _show(turn, motion_id).with_notice(turn.t("📎 Added: %(name)s", name=upload.name))
 
 
 def move(turn: Turn) -> Screen:

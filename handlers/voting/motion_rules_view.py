@@ -8,7 +8,7 @@ from markupsafe import Markup
 
 from handlers.i18n import Translator
 from handlers.route import pack
-from handlers.screen import Button, Rows, Screen, blocks, button, grid, lines
+from handlers.screen import Button, Rows, Screen, blocks, button, lines, split_into_rows
 from handlers.voting.agenda_view import topic
 from handlers.voting.motion_view import back, list_rules
 from handlers.voting.words import (
@@ -112,7 +112,7 @@ def seats(item: MotionItem, _units: int, _today: date, t: Translator) -> Screen:
         _heading(item, t("🔢 How many are chosen?")),
         t("Press a number, or type it. There are %(count)s options.", count=len(item.options)),
     )
-    return _screen(item, "seats", text, grid(buttons, 4), t, asks=Part.SEATS)
+    return _screen(item, "seats", text, split_into_rows(buttons, 4), t, asks=Part.SEATS)
 
 
 # -- majorities -------------------------------------------------------------------------------
@@ -137,7 +137,7 @@ def share(item: MotionItem, units: int, today: date, t: Translator) -> Screen:
         button(t("Share of what"), "agenda.part", item.motion_id, "base"),
         button(t("A second condition"), "agenda.part", item.motion_id, "second"),
     )
-    rows = (*grid(buttons, 2), *_no_least(item, t), more)
+    rows = (*split_into_rows(buttons, 2), *_no_least(item, t), more)
     return _screen(item, "share", text, rows, t, asks=Part.SHARE)
 
 

@@ -9,7 +9,17 @@ from handlers.i18n import Translator
 from handlers.layout import Details, Layout
 from handlers.paging import paged
 from handlers.route import pack
-from handlers.screen import Button, Rows, Screen, blocks, button, compose, grid, lines, plain
+from handlers.screen import (
+    Button,
+    Rows,
+    Screen,
+    blocks,
+    button,
+    compose,
+    lines,
+    split_into_rows,
+    to_plain_text,
+)
 from handlers.voting.agenda_view import topic
 from handlers.voting.outcome.results_words import honour_name
 from handlers.voting.words import (
@@ -61,7 +71,7 @@ def kinds(found: Agenda, t: Translator) -> Screen:
     ]
     return Screen(
         text,
-        (*grid(buttons, 2), (to_session(number, t), home_button(t))),
+        (*split_into_rows(buttons, 2), (to_session(number, t), home_button(t))),
         route=pack("agenda.kinds", number),
         topic=topic(number),
     )
@@ -156,7 +166,7 @@ def _rows(item: MotionItem, last: int, t: Translator) -> Rows:
     if item.kind is not MotionKind.QUESTION:
         parts.append(_part(t("🗳 Form"), item, "form"))
     parts.append(_part(t("Change the rules"), item, "rules", lacks=ShareNeeded))
-    return (*grid(parts, 2), _order(item, last, t))
+    return (*split_into_rows(parts, 2), _order(item, last, t))
 
 
 def list_rules(item: MotionItem, units: int, _today: date, t: Translator) -> Screen:
@@ -171,7 +181,7 @@ def list_rules(item: MotionItem, units: int, _today: date, t: Translator) -> Scr
         parts.append(_part(t("🤝 Equal votes"), item, "ties"))
     return compose(
         Layout(t("Voting rules"), context=item.title, body=_rules(item, units, t)),
-        (*grid(parts, 2), (back(item, t), home_button(t))),
+        (*split_into_rows(parts, 2), (back(item, t), home_button(t))),
         route=pack("agenda.part", item.motion_id, "rules"),
         topic=topic(item.session_id),
     )
@@ -252,7 +262,7 @@ def options(item: MotionItem, members: Sequence[MemberUnit], page: int, t: Trans
     return Screen(
         text,
         (
-            *grid(marks, 2),
+            *split_into_rows(marks, 2),
             *here.turning,
             *((_typed_ones(item, t),) if gone else ()),
             (done, home_button(t)),
@@ -279,7 +289,7 @@ def others(item: MotionItem, page: int, t: Translator) -> Screen:
     rows = [
         (
             button(
-                Markup("🗑 {}").format(plain(each.label, LABEL)),
+                Markup("🗑 {}").format(to_plain_text(each.label, LABEL)),
                 "agenda.out",
                 item.motion_id,
                 item.version,
@@ -309,13 +319,15 @@ def units(item: MotionItem, members: Sequence[MemberUnit], page: int, t: Transla
     """Which unit is proposed."""
     here = paged(members, page, PER_PAGE, "agenda.units", item.motion_id)
     rows = [
-        button(plain(each.short_name, LABEL), "agenda.honours", item.motion_id, each.unit_id)
+        button(
+            to_plain_text(each.short_name, LABEL), "agenda.honours", item.motion_id, each.unit_id
+        )
         for each in here.rows
     ]
     return Screen(
         bold(t("🏅 Which unit is proposed?")),
         (
-            *grid(rows, 2),
+            *split_into_rows(rows, 2),
             *here.turning,
             (back(item, t), home_button(t)),
         ),

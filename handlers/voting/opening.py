@@ -185,7 +185,7 @@ def opened(turn: Turn, session_id: int, before: int, stamp: str, is_warned: bool
         "✅ Voting on %(count)s motions is open; the units are being told.",
         len(plan.versions),
     )
-    return follow_session(turn, session_id).noticing(done)
+    return follow_session(turn, session_id).with_notice(done)
 
 
 def run(turn: Turn) -> Screen:
@@ -255,7 +255,7 @@ def remind(turn: Turn) -> Screen:
     votes = opened_together(turn.session, vote.session_id, vote.opening, turn.now)
     units = {x.unit_id: x for each in votes for x in owing(turn.session, each, turn.now)}
     done = turn.t("🔔 Reminding: %(units)s.", units=unit_list([*units.values()], turn.t))
-    return follow(turn).noticing(done)
+    return follow(turn).with_notice(done)
 
 
 # -- more time ------------------------------------------------------------------------------------
@@ -293,7 +293,7 @@ def extend(turn: Turn) -> Screen:
         raise DateInPast(closes_at)
     running.extend(turn.session, turn.me, turn.number(0), closes_at, turn.now)
     done = turn.t("⏰ The vote is open until %(when)s.", when=turn.t.moment(closes_at))
-    return follow(turn).noticing(done)
+    return follow(turn).with_notice(done)
 
 
 # -- the end --------------------------------------------------------------------------------------
@@ -345,7 +345,7 @@ def end_all(turn: Turn) -> Screen:
     if not named:
         return shown
     done = turn.t.n("✅ %(count)s vote counted.", "✅ %(count)s votes counted.", len(named))
-    return shown.noticing(done)
+    return shown.with_notice(done)
 
 
 def voiding(turn: Turn) -> Screen:
@@ -375,7 +375,7 @@ def typed_why(turn: Turn) -> Screen:
         why = checked_reason(" ".join(turn.text.split()), running.WHY_AT_MOST)
     except ReasonNeeded:
         more = turn.t("⚠️ Please give the reason in words: all units are told it.")
-        return running_view.voiding(state, turn.t).noticing(more)
+        return running_view.voiding(state, turn.t).with_notice(more)
     return running_view.confirm_void(state, why, turn.t)
 
 

@@ -12,7 +12,17 @@ from handlers.i18n import Translator
 from handlers.layout import Details, Entry, Figure, Layout, Status
 from handlers.paging import paged
 from handlers.route import pack
-from handlers.screen import Button, Rows, Screen, blocks, button, compose, grid, lines, plain
+from handlers.screen import (
+    Button,
+    Rows,
+    Screen,
+    blocks,
+    button,
+    compose,
+    lines,
+    split_into_rows,
+    to_plain_text,
+)
 from handlers.voting.voters_view import list_voter_lines
 from handlers.voting.words import (
     cast_line,
@@ -77,7 +87,7 @@ def _incomplete(state: Opening, t: Translator) -> list[Markup]:
         t(
             "⚠️ Motion %(place)s (%(title)s) is not complete: %(why)s",
             place=each.place,
-            title=plain(each.title, SHORT),
+            title=to_plain_text(each.title, SHORT),
             why=each.missing.said(t),
         )
         for each in state.drafts
@@ -335,7 +345,9 @@ def _list_remedies(
         ways.append(button(t("Invite the rest by QR code"), "voting.missing", session_id))
     args = (session_id, state.openings, plan.stamp, 1)
     anyway = button(t("Open anyway"), "voting.opened", *args, role="link")
-    return grid([*(replace(each, style="primary") for each in ways[:1]), *ways[1:], anyway], 1)
+    return split_into_rows(
+        [*(replace(each, style="primary") for each in ways[:1]), *ways[1:], anyway], 1
+    )
 
 
 def _closing(plan: Plan, now: datetime, t: Translator) -> Markup:
@@ -459,7 +471,7 @@ def _listed(draft: MotionToOpen, t: Translator) -> Markup:
 def _toggle(state: Opening, plan: Plan, draft: MotionToOpen, page: int) -> Button:
     on = draft.motion_id in plan.versions
     mark = "✅" if on else "⚠️" if draft.missing else "⬜"
-    label = f"{mark} {draft.place}. {plain(draft.title, LABEL)}"
+    label = f"{mark} {draft.place}. {to_plain_text(draft.title, LABEL)}"
     return button(label, "voting.pick", state.session_id, draft.motion_id, int(not on), page)
 
 

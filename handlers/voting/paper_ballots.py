@@ -37,15 +37,17 @@ def move_to_paper(turn: Turn, session_id: int, opens: bool = False) -> Screen:
     state = opening_of(turn.session, turn.me, session_id, turn.now)
     plan = replace(plan, versions={x.motion_id: x.version for x in plan.list_chosen(state)})
     preview = opening.open_plan(turn, state, plan) if opens else opening.show(turn)
-    screen = (preview or follow_session(turn, session_id)).sending(_make_ballots(turn, session_id))
-    return screen.noticing(turn.t("Changed to paper. Print the ballots and hand them out."))
+    screen = (preview or follow_session(turn, session_id)).with_files(
+        _make_ballots(turn, session_id)
+    )
+    return screen.with_notice(turn.t("Changed to paper. Print the ballots and hand them out."))
 
 
 @with_args
 def send_ballots(turn: Turn, session_id: int) -> Screen:
     """Send the ballots of every paper motion that has not ended."""
     ballots = _make_ballots(turn, session_id)
-    return follow_session(turn, session_id).sending(ballots)
+    return follow_session(turn, session_id).with_files(ballots)
 
 
 def _make_ballots(turn: Turn, session_id: int) -> File:

@@ -5,7 +5,7 @@ from typing import NamedTuple
 from handlers.i18n import Translator
 from handlers.layout import Details, Entry, Layout
 from handlers.route import pack
-from handlers.screen import Screen, button, compose, lines, sharing
+from handlers.screen import Screen, button, compose, lines, shorten_names
 from handlers.voting.words import (
     absent_name,
     describe_span,
@@ -49,7 +49,7 @@ def draw_preview(
     """Read the question back; one press opens it, by name or in secret."""
     spans, cluster_id, terms = AT_MEETING if meeting else REMOTE, question.cluster_id, content.terms
     minutes = minutes if minutes in spans else spans[1]
-    labels = sharing([each.label for each in content.options])
+    labels = shorten_names([each.label for each in content.options])
     rules = lines(
         t("Passes with %(majority)s", majority=threshold_words(terms.thresholds[0], t)),
         t("At least %(share)s of the units must vote", share=share_text(*terms.quorum)),

@@ -33,8 +33,8 @@ def draft(turn: Turn) -> Screen:
     screen = listing(turn)
     if annexes := list_annexes(found):
         name = file_name("phu-luc", found.cluster_name, str(half.year), "zip")
-        screen = screen.sending(File(name, parts=annexes))
-    return screen.sending(draft_report(turn, found, head, agreed_table(then, *half)))
+        screen = screen.with_files(File(name, parts=annexes))
+    return screen.with_files(draft_report(turn, found, head, agreed_table(then, *half)))
 
 
 def draft_report(

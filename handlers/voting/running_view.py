@@ -21,9 +21,9 @@ from handlers.screen import (
     blocks,
     button,
     compose,
-    grid,
     lines,
-    plain,
+    split_into_rows,
+    to_plain_text,
 )
 from handlers.voting.opening_view import next_minute
 from handlers.voting.words import (
@@ -123,8 +123,10 @@ def as_table(state: Board, t: Translator) -> Table | None:
     """Every unit on the roll and whether its vote is in; none for paper ballots."""
     if not state.progress.is_open or state.progress.form is Form.PAPER:
         return None
-    rows = (Row((each.name, plain(_whether(each, state, t)))) for each in state.progress.roll)
-    return Table((plain(t("Unit")), plain(t("State"))), tuple(rows))
+    rows = (
+        Row((each.name, to_plain_text(_whether(each, state, t)))) for each in state.progress.roll
+    )
+    return Table((to_plain_text(t("Unit")), to_plain_text(t("State"))), tuple(rows))
 
 
 def _whether(unit: OnRoll, state: Board, t: Translator) -> Markup:
@@ -208,7 +210,10 @@ def list_next_steps(state: Board, now: datetime, t: Translator) -> Rows:
         if state.may_remind and state.missing:
             steps.append(button(t("🔔 Remind who has not voted"), "voting.remind", motion_id))
     first = [replace(each, style="primary") for each in steps[:1]]
-    return (*grid(first, 1), *grid([replace(each, role="link") for each in steps[1:]], 2))
+    return (
+        *split_into_rows(first, 1),
+        *split_into_rows([replace(each, role="link") for each in steps[1:]], 2),
+    )
 
 
 def _list_hand_steps(state: Board, t: Translator) -> list[Button]:
@@ -239,7 +244,9 @@ def _further(state: Board, now: datetime, t: Translator) -> Rows:
             links["voting.ending"] = t("End early")
     if state.may_run:
         links["voting.voiding"] = t("✖️ Declare void")
-    return grid([button(x, to, progress.motion_id, role="link") for to, x in links.items()], 2)
+    return split_into_rows(
+        [button(x, to, progress.motion_id, role="link") for to, x in links.items()], 2
+    )
 
 
 def _takes_written(progress: Progress) -> bool:
@@ -327,7 +334,9 @@ def run(
 
 def _open(each: Progress) -> Button:
     """With its place: titles of honours begin alike, and a label shows no more than that."""
-    return button(plain(f"{each.place}. {each.title}", LABEL), "voting.show", each.motion_id)
+    return button(
+        to_plain_text(f"{each.place}. {each.title}", LABEL), "voting.show", each.motion_id
+    )
 
 
 def _draw_entry(vote: Progress, now: datetime, t: Translator) -> Entry:
@@ -564,7 +573,7 @@ def _at_length(number: int, vote: Progress, t: Translator) -> Markup:
 
 
 def _briefly(number: int, vote: Progress) -> Markup:
-    head = Markup("{}. {}").format(number, plain(vote.title, SHORT))
+    head = Markup("{}. {}").format(number, to_plain_text(vote.title, SHORT))
     return lines(head, _hash(vote))
 
 

@@ -12,7 +12,7 @@ from handlers.paging import paged
 from handlers.people.invitation_files import WaysIn
 from handlers.people.people_view import stand_in
 from handlers.people.slips import invitation_slips
-from handlers.screen import File, Screen, button, compose, grid
+from handlers.screen import File, Screen, button, compose, split_into_rows
 from handlers.turn import Turn
 from handlers.voting import opening
 from handlers.voting.opening_view import read_plan
@@ -36,7 +36,7 @@ def show(turn: Turn, session_id: int, page: int = 0) -> Screen:
     )
     act = ("voting.slips", session_id, here.number)
     rows = (
-        *grid([button(each.short_name, *act, each.unit_id) for each in here.rows], 1),
+        *split_into_rows([button(each.short_name, *act, each.unit_id) for each in here.rows], 1),
         *here.turning,
         (
             button(t("Print all slips"), *act, role="link"),
@@ -57,8 +57,8 @@ def invite(turn: Turn, session_id: int, _page: int = 0, unit_id: int = 0) -> Scr
         return screen
     if unit_id and (links := ways.links(made[0].code)):
         draw, caption = partial(_draw_qr, links[0]), escape(made[0].place)
-        return screen.sending(File("ma-qr.png", draw, kind="photo", caption=caption))
-    return screen.sending(File("phieu-moi.pdf", partial(invitation_slips, made, ways, turn.now)))
+        return screen.with_files(File("ma-qr.png", draw, kind="photo", caption=caption))
+    return screen.with_files(File("phieu-moi.pdf", partial(invitation_slips, made, ways, turn.now)))
 
 
 def _draw_qr(link: str) -> bytes:

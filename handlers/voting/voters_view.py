@@ -8,7 +8,7 @@ from datetime import date
 from markupsafe import Markup
 
 from handlers.i18n import Translator
-from handlers.screen import Screen, blocks, lines, plain
+from handlers.screen import Screen, blocks, lines, to_plain_text
 from models.voting.rules.voters import VoterNote
 
 _ROOM = 300
@@ -48,7 +48,7 @@ def describe_hands(hands: Sequence[tuple[str, str]], t: Translator) -> list[Mark
 
 def list_voter_lines(notes: Sequence[VoterNote], t: Translator) -> Markup:
     """Word the notes for a message."""
-    return lines(*(f"👤 {plain(each, _ROOM)}" for each in describe_voters(notes, t)))
+    return lines(*(f"👤 {to_plain_text(each, _ROOM)}" for each in describe_voters(notes, t)))
 
 
 def add_voter_lines(notice: Screen, notes: Sequence[VoterNote], t: Translator) -> Screen:

@@ -8,7 +8,7 @@ from fractions import Fraction
 from markupsafe import Markup
 
 from handlers.i18n import Translator, translator
-from handlers.screen import Button, button, lines, plain
+from handlers.screen import Button, button, lines, to_plain_text
 from handlers.words import bar, bold, home_button, office_name
 from models.people.tables import ClusterKind, Office
 from models.shared.days import local_date
@@ -273,7 +273,7 @@ def form_words(form: Form, t: Translator) -> Markup:
 
 def titled(title: str, round_: int, t: Translator, limit: int = 300) -> Markup:
     """A motion's title, with the round if it is not the first."""
-    shown = plain(title, limit)
+    shown = to_plain_text(title, limit)
     return (
         t("%(title)s (round %(n)s)", title=shown, n=round_)
         if round_ > 1

@@ -51,7 +51,7 @@ def _draft(turn: Turn) -> AnnouncementDraft:
     cluster_id = turn.number(0)
     access.require(turn.me, cluster_id, Right.RUN)
     found = view.read_draft(turn.kept, cluster_id)
-    return found or AnnouncementDraft(cluster_id, turn.stamp)
+    return found or AnnouncementDraft(cluster_id, turn.draft_id)
 
 
 def new(turn: Turn) -> Screen:
@@ -156,7 +156,7 @@ def send(turn: Turn) -> Screen:
             raise UnknownButton
         before = act.send(turn.session, turn.me, cluster_id, _given(draft), turn.now)
     done = turn.t("✅ The announcement has been sent.")
-    return _show(turn, before).noticing(done)
+    return _show(turn, before).with_notice(done)
 
 
 def _given(draft: AnnouncementDraft) -> act.ToSend:
@@ -220,13 +220,13 @@ def file(turn: Turn) -> Screen:
     """Send me its file."""
     found = _readable(turn, turn.number(0))
     screen = _show(turn, found.announcement_id)
-    return screen.sending(view.attached(found, turn.t)) if found.sha256 else screen
+    return screen.with_files(view.attached(found, turn.t)) if found.sha256 else screen
 
 
 def seen(turn: Turn) -> Screen:
     """Confirmed, however often and however late."""
     act.confirm(turn.session, turn.me, turn.number(0), turn.now)
-    return _show(turn, turn.number(0)).noticing(turn.t("✅ Recorded: the unit has received it."))
+    return _show(turn, turn.number(0)).with_notice(turn.t("✅ Recorded: the unit has received it."))
 
 
 def remind(turn: Turn) -> Screen:
@@ -235,7 +235,7 @@ def remind(turn: Turn) -> Screen:
     done = turn.t.n(
         "🔔 %(count)s person is being reminded.", "🔔 %(count)s people are being reminded.", asked
     )
-    return _show(turn, turn.number(0)).noticing(done)
+    return _show(turn, turn.number(0)).with_notice(done)
 
 
 # -- correcting and withdrawing ---------------------------------------------------------------
@@ -272,7 +272,7 @@ def amend(turn: Turn) -> Screen:
         return _show(turn, turn.number(0))  # pressed twice
     act.correct(turn.session, turn.me, turn.number(0), said, turn.now, anew=anew)
     done = turn.t("✅ The announcement has been corrected; the messages sent are being changed.")
-    return _show(turn, turn.number(0)).noticing(done)
+    return _show(turn, turn.number(0)).with_notice(done)
 
 
 def withdraw(turn: Turn) -> Screen:
@@ -346,7 +346,7 @@ ACTS = {
     "announce.amend": amend,
     "announce.withdrawn": withdrawn,
 }
-NODS = {"announce.seen": seen}
+IDEMPOTENT_ACTS = {"announce.seen": seen}
 ANSWERS = {
     "announce.typed": typed,
     "announce.corrected": corrected,
@@ -355,4 +355,4 @@ ANSWERS = {
 FILES = {"announce.take": take}
 LETTERS = {"announcement": letter, "announcement-again": again_letter}
 FOLLOW_UPS = {"announcement": confirmed_letter, "announcement-again": confirmed_letter}
-PATIENT = {"announcement": True, "announcement-again": True}
+DAYTIME_LETTERS = {"announcement": True, "announcement-again": True}

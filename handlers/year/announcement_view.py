@@ -10,7 +10,17 @@ from markupsafe import Markup
 from handlers.i18n import Translator
 from handlers.paging import paged
 from handlers.route import pack
-from handlers.screen import Button, File, Rows, Screen, blocks, button, grid, lines, plain
+from handlers.screen import (
+    Button,
+    File,
+    Rows,
+    Screen,
+    blocks,
+    button,
+    lines,
+    split_into_rows,
+    to_plain_text,
+)
 from handlers.words import bar, bold, comrade, home_button, office_name, quote, small
 from models.people.queries.members import MemberUnit
 from models.people.tables import Office
@@ -91,11 +101,11 @@ def _listed(each: Listed, t: Translator, *, sees_all: bool) -> Markup:
 
 def title(said: str, file_name: str) -> str:
     """An announcement in a list: how it begins, or its file's name."""
-    return plain(said.splitlines()[0] if said else file_name, 60)
+    return to_plain_text(said.splitlines()[0] if said else file_name, 60)
 
 
 def _open(each: Listed, t: Translator) -> Button:
-    words = plain(f"{t.day(each.at)} · {title(each.said, each.file_name)}", LABEL)
+    words = to_plain_text(f"{t.day(each.at)} · {title(each.said, each.file_name)}", LABEL)
     style = "primary" if each.mine else ""
     return button(words, "announce.show", each.announcement_id, style=style)
 
@@ -385,7 +395,7 @@ def choose(
         t("Chosen: %(count)s/%(all)s units", count=count, all=len(members)),
     )
     rows = (
-        *grid(buttons, 2),
+        *split_into_rows(buttons, 2),
         (
             button(t("All units"), "announce.all", *args, 1, here.number),
             button(t("No unit"), "announce.all", *args, 0, here.number),
@@ -438,7 +448,7 @@ def progress(
         return show(found, (), 0, t)
     here = paged(units, page, UNITS_PER_PAGE, "announce.show", found.announcement_id)
     text = blocks(
-        content(found, plain(found.said, EXCERPT), t),
+        content(found, to_plain_text(found.said, EXCERPT), t),
         _numbers(units, now, t),
         lines(*(_unit(each, now, t) for each in here.rows)),
         small(_legend(t)),

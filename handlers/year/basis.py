@@ -35,7 +35,7 @@ def usual(turn: Turn) -> Screen:
 
 def _set(turn: Turn, typed: str) -> Screen:
     act.set_basis(turn.session, turn.me, turn.number(0), turn.number(1), typed, turn.now)
-    return show(turn).noticing(turn.t("✅ Papers made from now on begin with these texts."))
+    return show(turn).with_notice(turn.t("✅ Papers made from now on begin with these texts."))
 
 
 def plan(turn: Turn) -> Screen:
@@ -46,7 +46,7 @@ def plan(turn: Turn) -> Screen:
     texts = basis_of(turn.session, cluster_id, found.year, turn.today).lines
     name = file_name("ke-hoach-thi-dua", found.cluster_name, str(found.year), "docx")
     make = partial(plan_file, found, texts, head, turn.t)
-    return calendar.show(turn).sending(File(name, make))
+    return calendar.show(turn).with_files(File(name, make))
 
 
 ROUTES = {"basis.show": show, "basis.plan": plan}

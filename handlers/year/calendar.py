@@ -114,7 +114,7 @@ def file(turn: Turn) -> Screen:
     name, events = events_of(calendar, turn.now, turn.bot_name, turn.t)
     called = file_name("lich-thi-dua", calendar.cluster_name, str(calendar.year), "ics")
     made = File(called, make=partial(calendar_file, name, events))
-    return view.show(calendar, _reader(turn), turn.now, turn.t).sending(made)
+    return view.show(calendar, _reader(turn), turn.now, turn.t).with_files(made)
 
 
 def done(turn: Turn) -> Screen:
@@ -128,7 +128,7 @@ def done(turn: Turn) -> Screen:
     unit = turn.number(4) if len(turn.args) > 4 else None  # noqa: PLR2004 - positions
     act.set_done(turn.session, turn.me, *key, state.step, unit, done=wanted == 1, now=turn.now)
     words = turn.t("✅ Noted.") if wanted else turn.t("↩️ Taken back.")
-    return step(turn).noticing(words)
+    return step(turn).with_notice(words)
 
 
 # -- the head: in force, last year's dates, theme -------------------------------------------------
@@ -148,7 +148,7 @@ def made(turn: Turn) -> Screen:
     """Put it in force."""
     act.put_in_force(turn.session, turn.me, turn.number(0), _year(turn), turn.now)
     words = turn.t("✅ The calendar is in force, and everybody is being told.")
-    return show(turn).noticing(words)
+    return show(turn).with_notice(words)
 
 
 def copying(turn: Turn) -> Screen:
@@ -166,7 +166,7 @@ def copied(turn: Turn) -> Screen:
         "✅ %(count)s dates have been taken over.",
         len(found),
     )
-    return show(turn).noticing(words)
+    return show(turn).with_notice(words)
 
 
 def theme(turn: Turn) -> Screen:
@@ -177,7 +177,7 @@ def theme(turn: Turn) -> Screen:
 def take_theme(turn: Turn) -> Screen:
     """A typed theme."""
     act.set_theme(turn.session, turn.me, turn.number(0), _year(turn), turn.text, turn.now)
-    return show(turn).noticing(turn.t("✅ The theme of the year has been saved."))
+    return show(turn).with_notice(turn.t("✅ The theme of the year has been saved."))
 
 
 # -- the head: moving -----------------------------------------------------------------------------
@@ -270,7 +270,7 @@ def moved(turn: Turn) -> Screen:
         "✅ %(count)s date has been moved.", "✅ %(count)s dates have been moved.", len(act_)
     )
     screen = show(turn)
-    return screen.noticing(words) if act_ else screen
+    return screen.with_notice(words) if act_ else screen
 
 
 def _shown(stored: Iterable[Iterable[str]]) -> tuple[Change, ...]:
@@ -328,5 +328,5 @@ ACTS = {
     "calendar.done": done,
 }
 ANSWERS = {"calendar.move": take_move, "calendar.theme": take_theme}
-PATIENT = {"plan-made": True, "plan-moved": True}
+DAYTIME_LETTERS = {"plan-made": True, "plan-moved": True}
 LETTERS = {"plan-made": made_letter, "plan-moved": moved_letter}

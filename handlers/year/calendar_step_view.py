@@ -7,7 +7,7 @@ from markupsafe import Markup
 
 from handlers.i18n import Translator
 from handlers.route import pack
-from handlers.screen import Button, Screen, blocks, button, grid, lines
+from handlers.screen import Button, Screen, blocks, button, lines, split_into_rows
 from handlers.words import bold, home_button, small
 from handlers.year.calendar_view import Reader, back, key, topic
 from handlers.year.calendar_words import (
@@ -184,7 +184,7 @@ def ask(
     ]
     return Screen(
         text,
-        (*grid(dates, 2), _back(calendar, state, t)),
+        (*split_into_rows(dates, 2), _back(calendar, state, t)),
         route=pack("calendar.move", *_args(calendar, state)),
         asks=pack("calendar.move", *_args(calendar, state)),
         expects="date",

@@ -8,7 +8,16 @@ from markupsafe import Markup
 
 from handlers.i18n import Translator
 from handlers.route import pack
-from handlers.screen import Button, Rows, Screen, blocks, button, grid, lines, plain
+from handlers.screen import (
+    Button,
+    Rows,
+    Screen,
+    blocks,
+    button,
+    lines,
+    split_into_rows,
+    to_plain_text,
+)
 from handlers.words import bold, home_button, quote, small
 from handlers.year.calendar_words import (
     day_off,
@@ -192,7 +201,7 @@ def _work_rows(
         button(str(number), "calendar.step", *key(calendar), state.step.value)
         for number, state in enumerate(calendar.steps, start=1)
     ]
-    rows += grid(numbers, NUMBERS)
+    rows += split_into_rows(numbers, NUMBERS)
     if calendar.scheduled:
         rows.append((button(t("📅 Day of the conference"), "schedule.show", calendar.cluster_id),))
     if reader.may_run and calendar.planned_at is None:
@@ -220,7 +229,7 @@ def _first_row(calendar: YearCalendar, reader: Reader, now: datetime, t: Transla
     state = next_step(calendar, reader, now)
     if state is None:
         return ()
-    label = plain(t("▶️ %(step)s", step=step_name(state.step, t)), LABEL)
+    label = to_plain_text(t("▶️ %(step)s", step=step_name(state.step, t)), LABEL)
     return ((button(label, "calendar.step", *key(calendar), state.step.value, style="primary"),),)
 
 

@@ -142,7 +142,7 @@ def register(turn: Turn) -> Screen:
     if not said:  # pressed twice: the first press has taken it
         return show(turn)
     act.register(turn.session, turn.me, movement_id, unit_id, said, turn.now)
-    return _show(turn, movement_id).noticing(turn.t("✅ The unit has registered."))
+    return _show(turn, movement_id).with_notice(turn.t("✅ The unit has registered."))
 
 
 def _to_report(turn: Turn) -> tuple[MovementState, UnitProgress]:
@@ -186,7 +186,7 @@ def _report(turn: Turn, share: int, words: str) -> Screen:
     movement_id, unit_id = turn.number(0), turn.number(1)
     act.report(turn.session, turn.me, movement_id, unit_id, share, words, turn.now)
     done = turn.t("✅ Progress recorded: %(percent)s%%.", percent=share)
-    return _show(turn, movement_id).noticing(done)
+    return _show(turn, movement_id).with_notice(done)
 
 
 # -- ending it --------------------------------------------------------------------------------
@@ -227,7 +227,7 @@ def end(turn: Turn) -> Screen:
     reason = turn.kept_text("why")
     act.end(turn.session, turn.me, turn.number(0), reason, turn.now)
     done = turn.t("⏹ The movement has been ended. Everybody is being told.")
-    return _show(turn, turn.number(0)).noticing(done)
+    return _show(turn, turn.number(0)).with_notice(done)
 
 
 # -- letters ----------------------------------------------------------------------------------
@@ -272,7 +272,7 @@ def _draft(turn: Turn) -> MovementDraft:
         access.require(turn.me, cluster_id, Right.RUN)
     found = movement_draft_view.read_draft(turn.kept, cluster_id)
     theme = theme_of(turn.session, cluster_id, turn.today.year)
-    return found or MovementDraft(cluster_id, turn.stamp, theme)
+    return found or MovementDraft(cluster_id, turn.draft_id, theme)
 
 
 def new(turn: Turn) -> Screen:
@@ -352,7 +352,7 @@ def launch(turn: Turn) -> Screen:
             raise UnknownButton
         movement_id = act.launch(turn.session, turn.me, cluster_id, draft.plan(), turn.now)
     done = turn.t("✅ The movement has been launched. Everybody is being told.")
-    return _show(turn, movement_id).noticing(done)
+    return _show(turn, movement_id).with_notice(done)
 
 
 def propose(turn: Turn) -> Screen:
@@ -362,7 +362,7 @@ def propose(turn: Turn) -> Screen:
     if draft is not None and draft.stamp == stamp and not MOVEMENT.missing(draft):
         act.propose(turn.session, turn.me, cluster_id, draft.plan(), turn.now)
     done = turn.t("📤 The head of the cluster is being asked to launch it.")
-    return show_list(replace(turn, args=turn.args[:1])).noticing(done)
+    return show_list(replace(turn, args=turn.args[:1])).with_notice(done)
 
 
 def proposed(turn: Turn) -> Screen:
@@ -455,7 +455,7 @@ FOLLOW_UPS = {
 }
 
 
-PATIENT = {
+DAYTIME_LETTERS = {
     "movement": True,
     "movement-ended": True,
     "movement-proposed": True,

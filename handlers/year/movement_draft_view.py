@@ -10,7 +10,7 @@ from handlers.forms import Field
 from handlers.forms_view import field_rows, offered, page_fields
 from handlers.i18n import Translator
 from handlers.route import pack
-from handlers.screen import Rows, Screen, blocks, button, grid, lines
+from handlers.screen import Rows, Screen, blocks, button, lines, split_into_rows
 from handlers.words import bold, small
 from handlers.year.movement_form import MOVEMENT, MovementDraft
 from handlers.year.movement_view import days_words, facts, launched_words
@@ -98,7 +98,7 @@ def _offers(draft: MovementDraft, field: Field[MovementDraft], today: date, t: T
         several = [(label, int("," in text)) for label, text in offers]
         return tuple((button(label, "movement.reports", cluster_id, n),) for label, n in several)
     days = [button(label, "movement.day", cluster_id, field.name, text) for label, text in offers]
-    return grid(days, 2)
+    return split_into_rows(days, 2)
 
 
 def preview(

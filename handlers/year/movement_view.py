@@ -8,7 +8,16 @@ from markupsafe import Markup
 from handlers.i18n import Translator
 from handlers.paging import paged
 from handlers.route import pack
-from handlers.screen import Button, Rows, Screen, blocks, button, grid, lines, plain
+from handlers.screen import (
+    Button,
+    Rows,
+    Screen,
+    blocks,
+    button,
+    lines,
+    split_into_rows,
+    to_plain_text,
+)
 from handlers.words import bar, bold, comrade, home_button, quote, small
 from models.shared.duties import Duty, DutyKind
 from models.year.queries.movement import MovementCard, MovementState, Report, UnitProgress
@@ -69,7 +78,7 @@ def listing(
         (
             *((new,),) * may_run,
             *(
-                (button(plain(each.name, LABEL), "movement.show", each.movement_id),)
+                (button(to_plain_text(each.name, LABEL), "movement.show", each.movement_id),)
                 for each in here.rows
             ),
             *here.turning,
@@ -83,7 +92,7 @@ def listing(
 
 
 def _listed(each: MovementState, today: date, t: Translator) -> Markup:
-    facts = {"name": plain(each.name, 60), "day": t.date(each.ends_on)}
+    facts = {"name": to_plain_text(each.name, 60), "day": t.date(each.ends_on)}
     if each.withdrawn:
         return t("• %(name)s (withdrawn)", name=facts["name"])
     if not each.runs(today):
@@ -166,7 +175,7 @@ def _own(found: MovementState, unit: UnitProgress, today: date, t: Translator) -
     wanted = unit.next_report(found.report_on, today) if found.takes_reports(today) else None
     return lines(
         bold(unit.name),
-        t("Sets out to do: %(pledge)s", pledge=plain(unit.pledge, SAID)),
+        t("Sets out to do: %(pledge)s", pledge=to_plain_text(unit.pledge, SAID)),
         _progress(unit.last, t),
         wanted and t("Next report: by %(day)s", day=t.day(wanted, today)),
     )
@@ -185,7 +194,7 @@ def _progress(last: Report | None, t: Translator) -> Markup:
 
 def _excerpt(words: str, limit: int) -> str:
     """How it begins, in one line."""
-    return plain(" ".join(words.split()), limit)
+    return to_plain_text(" ".join(words.split()), limit)
 
 
 def _own_rows(
@@ -195,13 +204,15 @@ def _own_rows(
     args, name = (found.movement_id, unit.unit_id), f" · {unit.short_name}" if many else ""
     rows: list[tuple[Button, ...]] = []
     if unit.registered_at is None and found.runs(today):
-        words = plain(t("✍️ Register") + name)
+        words = to_plain_text(t("✍️ Register") + name)
         rows.append((button(words, "movement.join", *args, style="primary"),))
     if unit.registered_at is not None and found.takes_reports(today):
-        words = plain(t("📈 Report progress") + name)
+        words = to_plain_text(t("📈 Report progress") + name)
         rows.append((button(words, "movement.report", *args, style="primary"),))
     if unit.registered_at is not None and found.runs(today):
-        rows.append((button(plain(t("✏️ Change the pledge") + name), "movement.join", *args),))
+        rows.append(
+            (button(to_plain_text(t("✏️ Change the pledge") + name), "movement.join", *args),)
+        )
     return tuple(rows)
 
 
@@ -227,7 +238,7 @@ def board(
     return Screen(
         text,
         (
-            *grid(buttons, 2),
+            *split_into_rows(buttons, 2),
             *here.turning,
             _back(found, t),
         ),

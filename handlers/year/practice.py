@@ -50,7 +50,7 @@ def paper(turn: Turn) -> Screen:
     head = letterhead_of(turn.session, cluster_id, turn.today, year=year)
     name = file_name("cach-lam-hay", head.issuer, str(year), suffix)
     file = paper_file(name, practice_paper(rows, year, head, turn.t), turn.t, turn.now)
-    return _listing(turn, cluster_id).sending(file)
+    return _listing(turn, cluster_id).with_files(file)
 
 
 def _found(turn: Turn) -> PracticeState:
@@ -71,20 +71,20 @@ def _shown(turn: Turn) -> Screen:
 def file(turn: Turn) -> Screen:
     """Its picture or file."""
     found = _found(turn)
-    return _shown(turn).sending(view.attached(found)) if found.sha256 else _shown(turn)
+    return _shown(turn).with_files(view.attached(found)) if found.sha256 else _shown(turn)
 
 
 def follow(turn: Turn) -> Screen:
     """One press; from a letter, too."""
     act.follow(turn.session, turn.me, turn.number(0), turn.now, wanted=True)
     done = turn.t("📗 Recorded: the unit follows it. Later please say how it went.")
-    return _shown(turn).noticing(done)
+    return _shown(turn).with_notice(done)
 
 
 def unfollow(turn: Turn) -> Screen:
     """No more."""
     act.follow(turn.session, turn.me, turn.number(0), turn.now, wanted=False)
-    return _shown(turn).noticing(turn.t("↩️ Taken back."))
+    return _shown(turn).with_notice(turn.t("↩️ Taken back."))
 
 
 def say(turn: Turn) -> Screen:
@@ -95,7 +95,7 @@ def say(turn: Turn) -> Screen:
 def said(turn: Turn) -> Screen:
     """The typed words."""
     act.report(turn.session, turn.me, turn.number(0), turn.text, turn.now)
-    return _shown(turn).noticing(turn.t("✅ Recorded: all units can read how it went."))
+    return _shown(turn).with_notice(turn.t("✅ Recorded: all units can read how it went."))
 
 
 def commend(turn: Turn) -> Screen:
@@ -103,7 +103,7 @@ def commend(turn: Turn) -> Screen:
     wanted = turn.number(1) == 1
     act.commend(turn.session, turn.me, turn.number(0), turn.now, wanted=wanted)
     done = turn.t("⭐ Commended. All units are being told.") if wanted else turn.t("↩️ Taken back.")
-    return _shown(turn).noticing(done)
+    return _shown(turn).with_notice(done)
 
 
 def leave(turn: Turn) -> Screen:
@@ -114,7 +114,7 @@ def leave(turn: Turn) -> Screen:
 def withdraw(turn: Turn) -> Screen:
     """Withdraw it."""
     cluster_id = act.withdraw(turn.session, turn.me, turn.number(0), turn.now)
-    return _listing(turn, cluster_id).noticing(turn.t("🗑 It has been withdrawn."))
+    return _listing(turn, cluster_id).with_notice(turn.t("🗑 It has been withdrawn."))
 
 
 # -- telling of one ---------------------------------------------------------------------------
@@ -126,7 +126,7 @@ def _draft(turn: Turn) -> PracticeDraft:
     access.seat_in(turn.me, cluster_id)
     if unit_for(turn.me, cluster_id) is None:
         raise UnitsShare
-    return view.read_draft(turn.kept, cluster_id) or PracticeDraft(cluster_id, turn.stamp)
+    return view.read_draft(turn.kept, cluster_id) or PracticeDraft(cluster_id, turn.draft_id)
 
 
 def new(turn: Turn) -> Screen:
@@ -192,7 +192,7 @@ def tell(turn: Turn) -> Screen:
             raise UnknownButton
         practice_id = act.tell(turn.session, turn.me, cluster_id, draft.to_tell(), turn.now)
     done = turn.t("✅ All units of the cluster can read it now.")
-    return show(replace(turn, args=(str(practice_id),))).noticing(done)
+    return show(replace(turn, args=(str(practice_id),))).with_notice(done)
 
 
 # -- letters ----------------------------------------------------------------------------------
@@ -233,10 +233,10 @@ ACTS = {
     "practice.withdraw": withdraw,
     "practice.tell": tell,
 }
-NODS = {"practice.follow": follow}
+IDEMPOTENT_ACTS = {"practice.follow": follow}
 ANSWERS = {"practice.said": said, "practice.typed": typed}
 FORMS = {"practice.filled": filled}
 FILES = {"practice.take": take}
 LETTERS = {"practice": letter}
 FOLLOW_UPS = {"practice": letter_again}
-PATIENT = {"practice": True}
+DAYTIME_LETTERS = {"practice": True}

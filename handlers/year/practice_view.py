@@ -12,7 +12,7 @@ from handlers.forms_view import field_rows, page_fields
 from handlers.i18n import Translator
 from handlers.paging import paged
 from handlers.route import pack
-from handlers.screen import File, Rows, Screen, blocks, button, lines, plain
+from handlers.screen import File, Rows, Screen, blocks, button, lines, to_plain_text
 from handlers.words import bold, home_button, quote, small
 from handlers.year.practice_form import PRACTICE, PracticeDraft
 from models.year.queries.practice import Follower, PracticeState
@@ -57,7 +57,9 @@ def listing(
         button(t("⭐ Commended, PDF"), "practice.paper", cluster_id, "pdf"),
         button(t("⭐ Commended, Word"), "practice.paper", cluster_id, "docx"),
     )
-    opened = ((button(plain(each.name), "practice.show", each.practice_id),) for each in here.rows)
+    opened = (
+        (button(to_plain_text(each.name), "practice.show", each.practice_id),) for each in here.rows
+    )
     starred = any(each.commended_at for each in rows)
     last = [home_button(t)]
     if scored_in is not None:
@@ -73,7 +75,7 @@ def listing(
 
 def _listed(each: PracticeState, t: Translator) -> Markup:
     star = "⭐" if each.commended_at else "•"
-    said = Markup("{} {} ({})").format(star, bold(plain(each.name, SHORT)), each.short_name)
+    said = Markup("{} {} ({})").format(star, bold(to_plain_text(each.name, SHORT)), each.short_name)
     count = len(each.followers)
     followed = t.n("%(count)s unit follows", "%(count)s units follow", count)
     return Markup("{}: {}").format(said, followed) if count else said

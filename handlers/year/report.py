@@ -83,7 +83,7 @@ def remind(turn: Turn) -> Screen:
     half = read_half(turn)
     mark = mark_of(thing_of(half.year, half.code))
     sent = remind_now(turn.session, turn.me, half.cluster_id, mark, turn.now)
-    return listing(turn).noticing(was_sent(sent, turn.t))
+    return listing(turn).with_notice(was_sent(sent, turn.t))
 
 
 def show(turn: Turn) -> Screen:
@@ -116,7 +116,7 @@ def from_goals(turn: Turn) -> Screen:
     if each.words.results or not (told := _told(turn, each)):
         return show(turn)
     _write(turn, "results", told)
-    return show(turn).noticing(turn.t("✅ Taken over. More may be typed below it."))
+    return show(turn).with_notice(turn.t("✅ Taken over. More may be typed below it."))
 
 
 def part(turn: Turn) -> Screen:
@@ -131,7 +131,7 @@ def part(turn: Turn) -> Screen:
 def typed(turn: Turn) -> Screen:
     """A part that was typed."""
     _write(turn, turn.word(4), turn.text)
-    return show(turn).noticing(turn.t("✅ Saved."))
+    return show(turn).with_notice(turn.t("✅ Saved."))
 
 
 def more(turn: Turn) -> Screen:
@@ -139,13 +139,13 @@ def more(turn: Turn) -> Screen:
     act.add(
         turn.session, turn.me, read_half(turn), turn.number(3), turn.word(4), turn.text, turn.now
     )
-    return show(turn).noticing(turn.t("✅ Added below what was there."))
+    return show(turn).with_notice(turn.t("✅ Added below what was there."))
 
 
 def clear(turn: Turn) -> Screen:
     """Without that part."""
     _write(turn, turn.word(4), "")
-    return _show(turn, *_one(turn)).noticing(turn.t("✅ Saved."))
+    return _show(turn, *_one(turn)).with_notice(turn.t("✅ Saved."))
 
 
 def _write(turn: Turn, name: str, text: str) -> None:
@@ -168,13 +168,13 @@ def filled(turn: Turn) -> Screen:
     if wrong:
         shown = view.fill_in(each, next(iter(wrong)), turn.today, turn.t)
         return with_faults(shown, turn.filled, wrong, turn.t)
-    return show(turn).noticing(turn.t("✅ Saved."))
+    return show(turn).with_notice(turn.t("✅ Saved."))
 
 
 def hand_in(turn: Turn) -> Screen:
     """Hand in what has been written."""
     act.hand_in(turn.session, turn.me, read_half(turn), turn.number(3), turn.now)
-    return show(turn).noticing(turn.t("✅ The report has been handed in."))
+    return show(turn).with_notice(turn.t("✅ The report has been handed in."))
 
 
 def take_file(turn: Turn) -> Screen:
@@ -184,27 +184,29 @@ def take_file(turn: Turn) -> Screen:
         raise FileNotExpected
     args = (turn.session, turn.me, read_half(turn), turn.number(3))
     act.attach(*args, sent.sha256, sent.name, turn.now)
-    return show(turn).noticing(turn.t("✅ The report has been handed in: %(name)s", name=sent.name))
+    return show(turn).with_notice(
+        turn.t("✅ The report has been handed in: %(name)s", name=sent.name)
+    )
 
 
 def drop_file(turn: Turn) -> Screen:
     """Without the file."""
     act.detach(turn.session, turn.me, read_half(turn), turn.number(3), turn.now)
-    return show(turn).noticing(turn.t("The file has been removed."))
+    return show(turn).with_notice(turn.t("The file has been removed."))
 
 
 def open_file(turn: Turn) -> Screen:
     """The file that was handed in."""
     found, each = _one(turn)
     shown = _show(turn, found, each)
-    return shown.sending(File(each.file_name, stored=each.sha256)) if each.sha256 else shown
+    return shown.with_files(File(each.file_name, stored=each.sha256)) if each.sha256 else shown
 
 
 def word(turn: Turn) -> Screen:
     """What was written, as a paper to be signed."""
     found, each = _one(turn)
     name = file_name("bao-cao", each.unit_name, _when(found.half), "docx")
-    return _show(turn, found, each).sending(File(name, partial(unit_report_docx, each, turn.t)))
+    return _show(turn, found, each).with_files(File(name, partial(unit_report_docx, each, turn.t)))
 
 
 def _when(half: Half) -> str:

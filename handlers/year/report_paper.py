@@ -6,7 +6,7 @@ from handlers.documents.paper.letterhead import BLANK, Letterhead, head_of_paper
 from handlers.documents.word import Official, as_docx, said
 from handlers.forms_view import PENCIL
 from handlers.i18n import Translator
-from handlers.screen import plain
+from handlers.screen import to_plain_text
 from handlers.year.report_form import REPORT
 from handlers.year.report_view import known_lines
 from models.scoring.tables import PeriodCode
@@ -38,7 +38,7 @@ def unit_report_docx(each: ReportState, t: Translator) -> bytes:
     for line in known_lines(replace(known, state=state, signed=known.signed or None), t):
         paper.say(f"- {said(line)}.")
     for number, field in enumerate(REPORT.fields.values(), start=1):
-        label = plain(t(field.label)).removeprefix(PENCIL)
+        label = to_plain_text(t(field.label)).removeprefix(PENCIL)
         paper.heading(f"{roman(number)}. {label.upper()}")
         if text := getattr(each.words, field.name):
             for row in text.splitlines():

@@ -11,7 +11,7 @@ from handlers.forms_view import PENCIL, page_fields
 from handlers.i18n import Translator
 from handlers.paging import paged
 from handlers.route import pack
-from handlers.screen import Button, Screen, blocks, button, grid, lines, plain
+from handlers.screen import Button, Screen, blocks, button, lines, split_into_rows, to_plain_text
 from handlers.words import bold, deadline, home_button, small
 from handlers.year.report_form import REPORT
 from models.scoring.tables import PeriodCode, SheetState
@@ -142,9 +142,9 @@ def results_told(goals: Iterable[Goal], t: Translator) -> str:
 def _result(goal: Goal, t: Translator) -> str:
     said = [goal.told.amount, goal.told.said] if goal.told else []
     if goal.percent is not None:
-        said.insert(1, plain(t("%(percent)s%% of the plan", percent=goal.percent)))
+        said.insert(1, to_plain_text(t("%(percent)s%% of the plan", percent=goal.percent)))
     elif goal.done or not any(said):
-        said.insert(0, plain(t("done") if goal.done else t("under way")))
+        said.insert(0, to_plain_text(t("done") if goal.done else t("under way")))
     return f"- {goal.content.text}: {'; '.join(filter(None, said))}"
 
 
@@ -164,8 +164,10 @@ def _standing(
 
 def _part(field: Field[Words], words: Words, t: Translator) -> Markup | str:
     said = getattr(words, field.name)
-    name = plain(t(field.label)).removeprefix(PENCIL)
-    return said and Markup("<b>{}</b>: {}").format(name, plain(" ".join(said.split()), SHORT))
+    name = to_plain_text(t(field.label)).removeprefix(PENCIL)
+    return said and Markup("<b>{}</b>: {}").format(
+        name, to_plain_text(" ".join(said.split()), SHORT)
+    )
 
 
 def _rows(
@@ -180,7 +182,7 @@ def _rows(
         for field in REPORT.fields.values()
         if mine or getattr(each.words, field.name)
     ]
-    rows += grid(parts, 2)
+    rows += split_into_rows(parts, 2)
     files = []
     if each.words.results:
         files.append(button(t("📝 Word"), "report.word", *args))
@@ -192,7 +194,7 @@ def _rows(
 
 
 def _label(field: Field[Words], t: Translator, *, mine: bool) -> str:
-    label = plain(t(field.label))
+    label = to_plain_text(t(field.label))
     return label if mine else label.replace(PENCIL, "📄 ")
 
 
@@ -297,7 +299,7 @@ def listing(
         ),
         t("Press a number to read that report."),
     )
-    reports = grid(
+    reports = split_into_rows(
         [
             button(f"📄 {n}", "report.show", *_key(found.half), each.unit_id)
             for n, each in enumerate(here.rows, here.first)

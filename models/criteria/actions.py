@@ -30,7 +30,7 @@ from models.criteria.tables import CriteriaSet, DraftRevision, SetState, Transcr
 from models.people import access
 from models.people.access import Actor, Right
 from models.people.actions.outside import name_body, put_charge
-from models.people.outbox import mark, owe_by_day
+from models.people.outbox import enqueue_daytime_letters, invalidate_screens
 from models.people.queries.members import others
 from models.people.refusals import MemberAlready
 from models.shared.audit import note
@@ -105,9 +105,9 @@ def adopt_draft(
         raise StaleCard
     if row.state == SetState.DRAFT:
         people = others(session, me, row.cluster_id, local_date(now))
-        owe_by_day(session, now, "criteria-adopted", str(row.id), people, set=row.id)
+        enqueue_daytime_letters(session, now, "criteria-adopted", str(row.id), people, set=row.id)
     adopt(session, row, now, by=me.person_id)
-    mark(session, f"cluster:{row.cluster_id}", but=me.chat)
+    invalidate_screens(session, f"cluster:{row.cluster_id}", but=me.chat)
     return row
 
 

@@ -1,4 +1,8 @@
-"""Owing letters, marking cards, waking reminders: how an action reaches anybody but its actor."""
+"""How an action reaches other people: letters, screen invalidation, and reminders.
+
+A letter is a message in the transactional outbox. It is stored as a kind with parameters, and
+rendered in its reader's language when it is sent.
+"""
 
 from collections.abc import Iterable, Mapping
 from datetime import datetime
@@ -25,20 +29,21 @@ _WAKE = (
 )
 
 
-def owe(
+def enqueue_letters(
     session: Session, now: datetime, kind: str, key: str, people: Iterable[int], **params: Any
 ) -> int:
-    """Owe each of `people` a letter, once: `key` and the person make it unique.
+    """Queue a letter for each person, and return how many are new.
 
-    Adds rows, worded later in each reader's language; returns how many are new. A repeated key adds
-    nothing.
+    A letter with the same kind, key and person is queued only once.
     """
     return insert_all_new(
-        session, Letter, [_letter(now, now, kind, key, person, params) for person in people]
+        session,
+        Letter,
+        [_make_letter_row(now, now, kind, key, person, params) for person in people],
     )
 
 
-def owe_at(
+def enqueue_letter_at(
     session: Session,
     now: datetime,
     not_before: datetime,
@@ -47,14 +52,13 @@ def owe_at(
     person_id: int,
     params: Mapping[str, Any],
 ) -> bool:
-    """Owe one person a letter, once, to be sent from `not_before` on.
+    """Queue one person's letter to be sent from `not_before` on; False if it is a duplicate."""
+    return insert_new(
+        session, Letter, **_make_letter_row(now, not_before, kind, key, person_id, params)
+    )
 
-    As `owe`; whether it is new.
-    """
-    return insert_new(session, Letter, **_letter(now, not_before, kind, key, person_id, params))
 
-
-def _letter(
+def _make_letter_row(
     now: datetime,
     not_before: datetime,
     kind: str,
@@ -75,13 +79,12 @@ def _letter(
     }
 
 
-def owe_group(
+def enqueue_group_letter(
     session: Session, now: datetime, kind: str, key: str, cluster_id: int, **params: Any
 ) -> bool:
-    """Owe a cluster's group a letter, once; without a group at its time it is dropped.
+    """Queue a letter to a cluster's group; False if it is a duplicate.
 
-    Adds a row, worded later in the cluster's language; whether it is new. A repeated key adds
-    nothing.
+    It is rendered in the cluster's language, and dropped if the cluster has no group by then.
     """
     return insert_new(
         session,
@@ -98,40 +101,39 @@ def owe_group(
     )
 
 
-def owe_by_day(
+def enqueue_daytime_letters(
     session: Session, now: datetime, kind: str, key: str, people: Iterable[int], **params: Any
 ) -> int:
-    """Owe each of `people` a letter, once, that does not come in their quiet hours.
+    """Queue a letter for each person, to be sent outside their quiet hours; return how many.
 
-    As `owe`, each not before their own first moment; returns how many are new.
+    A letter with the same kind, key and person is queued only once.
     """
     moments = awake(session, list(people), now)
     return insert_all_new(
         session,
         Letter,
-        [_letter(now, moments[each], kind, key, each, params) for each in sorted(moments)],
+        [_make_letter_row(now, moments[each], kind, key, each, params) for each in sorted(moments)],
     )
 
 
-def mark(session: Session, *topics: str, but: int | None = None, by: int | None = None) -> None:
-    """Have every card about these topics drawn again.
+def invalidate_screens(
+    session: Session, *topics: str, but: int | None = None, by: int | None = None
+) -> None:
+    """Have all cards about these topics redrawn, at most once a second each.
 
-    When: something that cards show has changed. Does: adds a mark; the refresher draws the cards,
-    at most once a second each, but not the one of the chat `but`: the turn there draws it. Who acts
-    by one of their ways sees it on the others, too. Scripts of 0.1.0 name the person who acts
-    (`by`): nobody's card is left out for that.
+    The card of the chat `but` is skipped, since its own turn draws it. `by` is ignored, and is
+    accepted for scripts written for 0.1.0.
     """
     del by
     for topic in topics:
         write(session, _MARK, topic=topic, by=but)
 
 
-def wake(session: Session, cluster_id: int, now: datetime) -> None:
-    """Have the cluster's reminders looked at anew: something is owed, moved, or done.
+def recheck_reminders(session: Session, cluster_id: int, now: datetime) -> None:
+    """Have the cluster's reminders checked now, because a duty was added, moved or done.
 
-    When: always; last in its transaction, as it waits for the bell that looks at this cluster.
-    Does: brings the alarm forward; steps that are over by now under the old dates do not ring under
-    the new ones.
+    Call it last in a transaction: it waits for a reminder job that is checking this cluster.
+    Reminders that were already past under the old dates are not sent under the new ones.
     """
     known = session.connection().execute(_WAKE, {"cluster": cluster_id, "now": now})
     if not known.rowcount:

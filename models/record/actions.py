@@ -7,7 +7,7 @@ from typing import Any
 from sqlmodel import Session, col, select
 
 from models.people.access import Actor, Right, has
-from models.people.outbox import mark, owe_group
+from models.people.outbox import enqueue_group_letter, invalidate_screens
 from models.people.tables import Cluster, Unit
 from models.record.rules import FIRST, canonical, chained
 from models.record.tables import RecordEntry
@@ -63,9 +63,9 @@ def append(
         at=now,
     )
     session.add(entry)
-    mark(session, f"record:{cluster_id}")
+    invalidate_screens(session, f"record:{cluster_id}")
     if told:
-        owe_group(
+        enqueue_group_letter(
             session,
             now,
             "checkpoint",

@@ -8,6 +8,6 @@ def with_turn(stage, phone, work):
     def run(session):
         event = Event("text", phone.user_id, private=True, user_id=phone.user_id)
         with rolled_back(session):
-            return work(stage.app.dispatcher.reading_turn(session, event, stage.clock()))
+            return work(stage.app.dispatcher.make_read_only_turn(session, event, stage.clock()))
 
     return stage.do(run)

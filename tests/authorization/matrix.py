@@ -11,7 +11,7 @@ from handlers import tables
 from handlers.screen import File
 from tests.authorization.cast import ACCOUNTS
 
-WRITING = ("ACTS", "NODS", "ANSWERS", "FORMS", "FILES")
+WRITING = ("ACTS", "IDEMPOTENT_ACTS", "ANSWERS", "FORMS", "FILES")
 
 
 @dataclass(frozen=True)

@@ -60,7 +60,9 @@ class Player:
     def press(self, *payloads, **options):
         for payload in payloads:
             route = payload.partition(":")[0]
-            table = next((t for t in ("ACTS", "NODS") if route in getattr(tables, t)), "ROUTES")
+            table = next(
+                (t for t in ("ACTS", "IDEMPOTENT_ACTS") if route in getattr(tables, t)), "ROUTES"
+            )
             self.play.step(self, table, self.find(payload), {}, **options)
 
     def type(self, payload, text=WORDS, **options):

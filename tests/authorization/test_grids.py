@@ -40,7 +40,7 @@ def write(route, code, **values):
 def preview(content):
     def handle(turn):
         is_open = may_see_file(turn.session, turn.me, sha256(content).hexdigest(), turn.now)
-        return DONE.sending(File("preview")) if is_open else DONE
+        return DONE.with_files(File("preview")) if is_open else DONE
 
     return handle
 

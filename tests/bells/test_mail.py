@@ -8,7 +8,7 @@ from email.header import decode_header, make_header
 import pytest
 
 from bot.bells.mail import Mail, MailServer, letter
-from bot.channel import Sound
+from bot.channel import Notification
 from bot.playground import mailbox
 from handlers.reminders.ringing import ABOUT, RINGS_AT_MOST
 from handlers.tables import LETTERS
@@ -244,7 +244,7 @@ def test_every_letter_has_words_for_its_ring():
 def test_names_that_people_typed_add_no_line_to_the_head(stage):
     server = MailServer("localhost", 25, "Thi đua <thidua@tinh.gov.vn>")
     subject = "Cụm số 10\r\nBcc: ai@do.vn\nX-More: 1"
-    sound = Sound(ADDRESS, subject, "Chữ có dấu", "ring-1", stage.clock())
+    sound = Notification(ADDRESS, subject, "Chữ có dấu", "ring-1", stage.clock())
     parsed = message_from_string(letter(server, sound).as_string())
 
     assert parsed["Bcc"] is None
@@ -256,7 +256,7 @@ def test_names_that_people_typed_add_no_line_to_the_head(stage):
 
 def test_no_space_of_a_long_subject_is_lost():
     said = "Cụm thi đua số 10: Bảng tự chấm điểm Tổng kết năm 2026, hạn 23:59 ngày 15/11/2026"
-    sound = Sound(ADDRESS, said, "Chữ có dấu", "ring-1", datetime(2026, 11, 9, tzinfo=UTC))
+    sound = Notification(ADDRESS, said, "Chữ có dấu", "ring-1", datetime(2026, 11, 9, tzinfo=UTC))
     server = MailServer("localhost", 25, "thidua@tinh.gov.vn")
     parsed = message_from_bytes(letter(server, sound).as_bytes())
 

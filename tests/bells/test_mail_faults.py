@@ -8,7 +8,7 @@ import pytest
 from aiosmtpd.smtp import SMTP
 
 from bot.bells.mail import Mail, MailServer
-from bot.channel import Gone, NotSetUp, Sound, Wait
+from bot.channel import ChatUnreachable, NotConfigured, Notification, RateLimited
 from bot.commands.status import status_lines
 from bot.disk import Room
 from handlers.i18n import translator
@@ -21,7 +21,7 @@ from tests.bells.test_rings import with_bells
 from tests.reminders.test_reminding import until
 
 ADDRESS = "user.unknown.sender@tinh.gov.vn"
-SOUND = Sound(ADDRESS, "Nhắc", "Nhắc việc", "ring-1", datetime(2026, 11, 9, tzinfo=UTC))
+SOUND = Notification(ADDRESS, "Nhắc", "Nhắc việc", "ring-1", datetime(2026, 11, 9, tzinfo=UTC))
 FAULTS = (
     "550 relay not permitted",
     "554 5.7.1 <a@b.vn>: Relay access denied",
@@ -68,17 +68,17 @@ async def mailing(handler, security="none", **options):
 @pytest.mark.parametrize(
     ("reply", "trouble"),
     [
-        *((each, NotSetUp) for each in FAULTS),
-        ("450 4.1.1 User unknown, for now", Wait),
-        (f"550 5.1.1 <{ADDRESS}>: Recipient address rejected: User unknown", Gone),
-        ("550 5.1.10 RESOLVER.ADR.RecipientNotFound", Gone),
-        ("550 No such user here", Gone),
+        *((each, NotConfigured) for each in FAULTS),
+        ("450 4.1.1 User unknown, for now", RateLimited),
+        (f"550 5.1.1 <{ADDRESS}>: Recipient address rejected: User unknown", ChatUnreachable),
+        ("550 5.1.10 RESOLVER.ADR.RecipientNotFound", ChatUnreachable),
+        ("550 No such user here", ChatUnreachable),
     ],
 )
 async def test_only_an_unknown_recipient_ends_an_address(reply, trouble):
     async with mailing(Handler(reply)) as mail:
         with pytest.raises(trouble) as raised:
-            await mail.ring(SOUND)
+            await mail.notify(SOUND)
     assert "@" not in str(raised.value)
 
 
@@ -95,15 +95,15 @@ async def test_only_an_unknown_recipient_ends_an_address(reply, trouble):
 )
 async def test_the_check_finds_a_server_that_would_take_no_mail(handler, options, named):
     async with mailing(handler, **options) as mail:
-        with pytest.raises(NotSetUp, match=named):
-            await mail.check()
+        with pytest.raises(NotConfigured, match=named):
+            await mail.check_connection()
 
 
 @pytest.mark.parametrize("reply", ["", "556 5.1.10 null MX", "550 Unrouteable address"])
 async def test_the_check_passes_a_good_server_and_sends_nothing(reply):
     handler = Handler(reply)
     async with mailing(handler) as mail:
-        assert "takes mail" in await mail.check()
+        assert "takes mail" in await mail.check_connection()
     assert not handler.taken
 
 

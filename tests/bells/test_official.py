@@ -12,7 +12,13 @@ from starlette.responses import PlainTextResponse
 from bot.bells.incoming import Doorway
 from bot.bells.official import HOOK, Hooked, OfficialAccount
 from bot.bells.tokens import OaApp
-from bot.channel import Away, Closed, NotSetUp, Sound, Wait
+from bot.channel import (
+    ChannelUnavailable,
+    ConversationClosed,
+    NotConfigured,
+    Notification,
+    RateLimited,
+)
 from bot.playground.zalo_oa import A_MINUTE, AccountPlatform
 from models.people.tables import Bell, BellKind, BellTrouble
 from models.shared.post import Lease, ZaloToken
@@ -51,7 +57,7 @@ class Official:
         return answer.status_code
 
     def sound(self, person="84a"):
-        return Sound(person, "", "Cụm 10: có việc", "ring-1", self.stage.clock())
+        return Notification(person, "", "Cụm 10: có việc", "ring-1", self.stage.clock())
 
 
 @pytest.fixture(params=[False, True], ids=["business", "government"])
@@ -72,7 +78,7 @@ async def either(either_stage):
 
 async def test_a_code_binds_a_ring_comes_and_unfollowing_ends_it(stage, official):
     platform = official.platform
-    await official.account.check()
+    await official.account.check_connection()
     async with served(stage) as url:
         visitor = await Visitor(stage, url).joins("Kho bạc")
         await to_bells(visitor)
@@ -132,14 +138,18 @@ async def test_what_is_not_signed_by_zalo_is_not_taken(stage, official):
 async def test_tokens_rotate_and_the_newest_is_found_by_every_process(either):
     other = either.begin()
     await either.platform.write("84a", "chào")
-    asked = (either.account.check(), either.account.check(), other.check())
+    asked = (
+        either.account.check_connection(),
+        either.account.check_connection(),
+        other.check_connection(),
+    )
     names = await asyncio.gather(*asked)
-    await either.account.ring(either.sound())
+    await either.account.notify(either.sound())
     either.platform.revoke()
-    await asyncio.gather(either.account.ring(either.sound()), other.ring(either.sound()))
+    await asyncio.gather(either.account.notify(either.sound()), other.notify(either.sound()))
     either.stage.clock.advance(timedelta(hours=25))
     later = either.begin()
-    await later.ring(either.sound())
+    await later.notify(either.sound())
     for each in (other, later):
         await each.stop()
 
@@ -151,20 +161,20 @@ async def test_tokens_rotate_and_the_newest_is_found_by_every_process(either):
 
 async def test_a_lost_refresh_token_needs_a_new_one_from_the_accounts_admin(either):
     either.platform.lost_answers = 1
-    with pytest.raises(Away):
-        await either.account.check()
-    with pytest.raises(NotSetUp, match="allow the app again"):
-        await either.account.check()
+    with pytest.raises(ChannelUnavailable):
+        await either.account.check_connection()
+    with pytest.raises(NotConfigured, match="allow the app again"):
+        await either.account.check_connection()
     again = either.begin(either.platform.first_refresh_token())
 
-    assert await again.check() == "Thi đua tỉnh"
+    assert await again.check_connection() == "Thi đua tỉnh"
 
     await again.stop()
 
 
 async def test_who_is_stopped_in_the_middle_keeps_the_tokens(either):
     either.platform.may_answer.clear()
-    asking = asyncio.create_task(either.account.check())
+    asking = asyncio.create_task(either.account.check_connection())
     await either.platform.asked_anew.wait()
     asking.cancel()
     await asyncio.gather(asking, return_exceptions=True)
@@ -172,19 +182,19 @@ async def test_who_is_stopped_in_the_middle_keeps_the_tokens(either):
     await either.account.stop()
     next_life = either.begin()
 
-    assert await next_life.check() == "Thi đua tỉnh"
+    assert await next_life.check_connection() == "Thi đua tỉnh"
 
     await next_life.stop()
 
 
 async def test_windows_quotas_and_rates_are_told_apart(either):
-    with pytest.raises(Closed):
-        await either.account.ring(either.sound())
+    with pytest.raises(ConversationClosed):
+        await either.account.notify(either.sound())
     await either.platform.write("84a", "chào")
     for _ in range(A_MINUTE + 2):
         try:
-            await either.account.ring(either.sound())
-        except Wait:
+            await either.account.notify(either.sound())
+        except RateLimited:
             break
     else:
         pytest.fail("no end to what may be sent in a minute")
@@ -196,7 +206,7 @@ async def test_no_secret_stands_in_a_log(either, caplog):
     told = ""
     for _ in range(2):
         try:
-            await either.account.check()
+            await either.account.check_connection()
         except Exception as error:  # noqa: BLE001 - whatever it says
             told += "".join(traceback.format_exception(error))
     told += caplog.text

@@ -8,11 +8,18 @@ import pytest
 import yaml
 from sqlalchemy.exc import OperationalError
 
-from bot.channel import Away, Closed, Gone, NotSetUp, Spent, Wait
+from bot.channel import (
+    ChannelUnavailable,
+    ChatUnreachable,
+    ConversationClosed,
+    NotConfigured,
+    QuotaExhausted,
+    RateLimited,
+)
 from bot.database import Database
 from bot.files.imports import SAMPLES
-from bot.sending.ring_sender import RingSender
-from bot.sending.rings import HOLD, OLD, TRIES
+from bot.sending.notification_sender import NotificationSender
+from bot.sending.notifications import GIVE_UP_AFTER, HOLD, TRIES
 from handlers.i18n import LOCALES, translator
 from handlers.reminders.ringing import ABOUT, RINGS_AT_MOST, ring
 from handlers.turn import Turn
@@ -32,13 +39,13 @@ GATHERED_BY = {"seconds": GATHERED.seconds}
 class Ringer:
     """Rings in a list; says what it was told to say, one trouble after the other."""
 
-    pause, place = 0.0, "https://zalo.me/1"
+    pause, contact = 0.0, "https://zalo.me/1"
 
     def __init__(self):
         self.arrived, self.troubles = [], []
 
-    async def ring(self, sound):
-        if self.troubles and self.troubles[0] is not Away:
+    async def notify(self, sound):
+        if self.troubles and self.troubles[0] is not ChannelUnavailable:
             raise self.troubles.pop(0)
         self.arrived.append(sound)
         if self.troubles:  # it has arrived, and nobody says so
@@ -100,7 +107,7 @@ async def test_a_kill_between_any_two_steps_loses_nothing(stage, step):
     try:
         await stage.app.letter_sender.send_due()
         stage.clock.advance(GATHERED)
-        await stage.app.ring_sender.send_due()
+        await stage.app.notification_sender.send_due()
     except KilledError:
         await stage.restart()
     await stage.later(minutes=1)
@@ -118,13 +125,13 @@ async def test_two_processes_ring_once(postgresql_stage):
     person = await with_bells(stage, BellKind.MAIL)
     bell = stage.bells[BellKind.MAIL]
     database = Database(stage.url)
-    other = RingSender(database, stage.bells, stage.clock, stage.chance, "b" * 32, "")
+    other = NotificationSender(database, stage.bells, stage.clock, stage.chance, "b" * 32, "")
     for number in range(5):
         stage.do(
             lambda session, number=number: owe_rings(session, {person: [number]}, stage.clock())
         )
         stage.clock.advance(timedelta(minutes=1))
-        await asyncio.gather(stage.app.ring_sender.send_due(), other.send_due())
+        await asyncio.gather(stage.app.notification_sender.send_due(), other.send_due())
     database.close()
 
     assert len(bell.arrived) == len({each.key for each in bell.arrived}) == 5
@@ -134,7 +141,7 @@ async def test_letters_that_come_while_one_rings_ring_again(either_stage):
     stage = either_stage
     person = await with_bells(stage, BellKind.MAIL)
     bell = stage.bells[BellKind.MAIL]
-    real = bell.ring
+    real = bell.notify
 
     async def slowly(sound):
         await real(sound)
@@ -142,7 +149,7 @@ async def test_letters_that_come_while_one_rings_ring_again(either_stage):
             now = stage.clock()
             stage.do(lambda session: owe_rings(session, {person: [99]}, now))
 
-    bell.ring = slowly
+    bell.notify = slowly
     await hears(stage, person)
 
     assert len(bell.arrived) == 1
@@ -156,10 +163,10 @@ async def test_letters_that_come_while_one_rings_ring_again(either_stage):
 @pytest.mark.parametrize(
     ("trouble", "kept"),
     [
-        (Gone(), BellTrouble.GONE),
-        (Closed(), BellTrouble.CLOSED),
-        (Spent(), BellTrouble.SPENT),
-        (NotSetUp("no such thing"), None),
+        (ChatUnreachable(), BellTrouble.GONE),
+        (ConversationClosed(), BellTrouble.CLOSED),
+        (QuotaExhausted(), BellTrouble.SPENT),
+        (NotConfigured("no such thing"), None),
     ],
 )
 async def test_where_one_address_cannot_be_rung_the_next_one_is(stage, trouble, kept):
@@ -178,7 +185,7 @@ async def test_where_one_address_cannot_be_rung_the_next_one_is(stage, trouble, 
 async def test_a_bell_that_rings_again_when_tried_works_again(stage):
     person = await with_bells(stage, BellKind.MAIL)
     [mail] = stage.bells.values()
-    mail.troubles = [Gone()]
+    mail.troubles = [ChatUnreachable()]
     await hears(stage, person)
 
     assert stage.rows(Bell)[0].trouble is BellTrouble.GONE
@@ -216,7 +223,7 @@ async def test_a_database_that_is_away_for_a_moment_doubles_nothing(stage):
 async def test_what_is_used_up_is_tried_again_the_next_day(stage):
     person = await with_bells(stage, BellKind.ZALO_BOT)
     [zalo] = stage.bells.values()
-    zalo.troubles = [Spent()]
+    zalo.troubles = [QuotaExhausted()]
     await hears(stage, person)
 
     assert stage.rows(Bell)[0].trouble is BellTrouble.SPENT
@@ -232,13 +239,13 @@ async def test_a_bell_that_gives_no_answer_for_a_day_is_told_to_the_head(stage):
     person = await with_bells(stage, BellKind.MAIL)
     [mail] = stage.bells.values()
     await until(stage, 20, 8)
-    mail.troubles = [Wait(60)] * 1000
+    mail.troubles = [RateLimited(60)] * 1000
     await until(stage, 20, 10)
 
     assert stage.rows(Ring)[0].due_at
     assert not passed_on(stage)
 
-    await stage.later(seconds=OLD.total_seconds())
+    await stage.later(seconds=GIVE_UP_AFTER.total_seconds())
 
     assert passed_on(stage)[0].params["people"] == [person]
     assert "Kho bạc" in "\n".join(head.texts)

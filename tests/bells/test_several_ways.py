@@ -2,7 +2,7 @@
 
 import pytest
 
-from bot.channel import Gone
+from bot.channel import ChatUnreachable
 from bot.sending.letters import UNANSWERED
 from models.people.tables import PAGE_NUMBERS, Account, Bell, BellKind, Role
 from models.shared.post import Letter, LetterState, PageLetter, Ring
@@ -61,7 +61,7 @@ async def test_who_has_blocked_the_bot_reads_it_on_the_page_and_is_rung(stage, b
 
     async def gone(chat, *shown, **more):
         if chat == phone.user_id:
-            raise Gone
+            raise ChatUnreachable
         return await real(chat, *shown, **more)
 
     stage.app.ways.telegram.send = gone

@@ -26,7 +26,7 @@ async def zalo(stage):
     stage.bells, stage.address = {BellKind.ZALO_BOT: bot}, PAGE
     await stage.restart()
     async with listening(stage.bells, Doorway(stage.database, stage.clock, PAGE)):
-        await sees(lambda: bot.place)
+        await sees(lambda: bot.contact)
         yield platform
 
 
@@ -151,7 +151,7 @@ async def test_no_token_stands_in_a_log(stage, url, zalo, caplog):
     await opens_a_period(stage)
     wrong = ZaloBot(TOKEN[::-1], "http://zalo", httpx.ASGITransport(zalo.app))
     with pytest.raises(Exception, match="ZALO_BOT_TOKEN") as raised:
-        await wrong.check()
+        await wrong.check_connection()
     await wrong.stop()
 
     told = caplog.text + "".join(traceback.format_exception(raised.value))

@@ -14,14 +14,20 @@ from bot.bells.incoming import Doorway
 from bot.bells.messages import read_time
 from bot.bells.official import read_event
 from bot.bells.zalo_bot import ZaloBot, read_update
-from bot.channel import Away
+from bot.channel import ChannelUnavailable
 from bot.playground.zalo_bot import BotPlatform
 from bot.turns.zalo import split_answers
-from bot.turns.zalo_prompt import LONGEST, Prompt, compose_prompt, measure, read_key
+from bot.turns.zalo_prompt import (
+    LONGEST,
+    Prompt,
+    compose_prompt,
+    count_utf16_units,
+    parse_option_key,
+)
 from bot.turns.zalo_scope import BINDING, OFFERED
 from handlers.i18n import translator
 from handlers.screen import Button, Screen
-from handlers.tables import ACTS, NODS, ROUTES
+from handlers.tables import ACTS, IDEMPOTENT_ACTS, ROUTES
 from models.people.tables import BellKind
 from models.shared.refusals import FileTooLarge
 from tests.bells.test_mail import PAGE
@@ -72,9 +78,9 @@ def test_a_message_fits_and_holds_every_choice_that_it_takes(text, times, labels
     screen = Screen(escape(text * times), (*rows, (Button("Nộp", "sheet.submit:1:0"),)))
     prompt = compose_prompt(screen, Prompt(), PAGE, translator("vi"), "")
 
-    assert measure(prompt.text) <= LONGEST
+    assert count_utf16_units(prompt.text) <= LONGEST
     assert "X47" in prompt.options
-    assert all(f"{key}. " in prompt.text and read_key(key) == key for key in prompt.options)
+    assert all(f"{key}. " in prompt.text and parse_option_key(key) == key for key in prompt.options)
 
 
 def test_a_letter_that_is_an_answer_itself_is_no_key_and_a_code_is_not_soon_used_again():
@@ -88,8 +94,19 @@ def test_a_letter_that_is_an_answer_itself_is_no_key_and_a_code_is_not_soon_used
 
     assert letters == ["C", "D"]
     assert len(codes) == 90
-    assert [read_key(each) for each in ("95", "1", "x 47", "b.", "ab")] == ["", "", "X47", "B", ""]
-    assert [read_key(each) for each in ("a ạ", "X47 nhé", "ạ", "a b")] == ["A", "X47", "", ""]
+    assert [parse_option_key(each) for each in ("95", "1", "x 47", "b.", "ab")] == [
+        "",
+        "",
+        "X47",
+        "B",
+        "",
+    ]
+    assert [parse_option_key(each) for each in ("a ạ", "X47 nhé", "ạ", "a b")] == [
+        "A",
+        "X47",
+        "",
+        "",
+    ]
 
 
 @pytest.mark.parametrize(
@@ -107,7 +124,7 @@ def test_answers_on_one_line_are_split_but_not_at_a_decimal_comma(text, answers)
 
 
 def test_what_zalo_offers_exists():
-    assert BINDING <= OFFERED <= {*ROUTES, *ACTS, *NODS}
+    assert BINDING <= OFFERED <= {*ROUTES, *ACTS, *IDEMPOTENT_ACTS}
 
 
 def test_only_plain_https_at_zalos_picture_hosts_is_a_photos_address():
@@ -148,7 +165,7 @@ async def test_a_message_that_timed_out_does_not_count_as_delivered(bot):
     platform, ours = bot
     platform.compose("a", "chào")
     platform.timeouts = 1
-    with pytest.raises(Away):
+    with pytest.raises(ChannelUnavailable):
         await ours.write("a", "một")
 
     assert await ours.write("a", "hai") > 0

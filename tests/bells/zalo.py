@@ -42,7 +42,7 @@ class Zalo:
             self.ours = OfficialAccount(
                 self.app, self, stage.clock, "http://oa", "http://oauth", transport
             )
-            await self.ours.check()
+            await self.ours.check_connection()
         self.ours.pause = 0.0
         stage.bells = {self.kind: self.ours}
         await stage.restart()

@@ -26,7 +26,7 @@ from bot.files.store import Store
 from bot.playground.state import World
 from bot.sealing import KeyStore
 from bot.sending import cards
-from bot.timing.processes import what_waits
+from bot.timing.processes import find_jobs_with_work
 from bot.turns.outcome import TurnRefused
 from handlers.tables import ROUTES
 from models.schema import METADATA
@@ -125,8 +125,8 @@ def run(folder, *, quick):
     screens = [_compared(desks, data, times) for data in _screens(desks)]
     _tell(f"{len(screens)} screens of a head", screens)
     for name, work in (
-        ("a look for work", what_waits),
-        ("what was left", partial(cards.behind, holder="bench")),
+        ("a look for work", find_jobs_with_work),
+        ("what was left", partial(cards.claim_undelivered_cards, holder="bench")),
     ):
         _tell(name, [_alternating([partial(_timed, each, work) for each in desks], 20 * times)])
     desks = [_desk(path, LEADER) for path in (small, large)]

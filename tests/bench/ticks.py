@@ -10,7 +10,7 @@ from statistics import median
 from sqlalchemy import func, insert, select, update
 
 from bot.database import Database
-from bot.sending.letters import claim
+from bot.sending.letters import claim_due_letters
 from bot.timing.reminders import AT_ONCE
 from models.reminders.actions.reminding import ring, set_alarms
 from models.scoring.rules.stages import Stage
@@ -106,7 +106,9 @@ def _letters(session):
 def _claiming(database, batches=5):
     """Milliseconds of processor time for claiming and wording one reminder."""
     chance = Random(1)  # noqa: S311 - nobody's code
-    work = partial(claim, now=NINE + timedelta(seconds=1), chance=chance, bot_name="bench")
+    work = partial(
+        claim_due_letters, now=NINE + timedelta(seconds=1), chance=chance, bot_name="bench"
+    )
     cpu, letters = time.process_time(), 0
     for _ in range(batches):
         letters += len(database.do(work))

@@ -46,14 +46,16 @@ class Desk:
         self._updates += 1
         now = self.clock()
         raw = self._raw(data)
-        self.database.do(lambda session: inbox.accept(session, [raw], now))
+        self.database.do(lambda session: inbox.store_updates(session, [raw], now))
         began = time.perf_counter()
         try:
             effects = self.database.do(
-                lambda session: self.dispatcher.take(session, self.person, now)
+                lambda session: self.dispatcher.handle_next_update(session, self.person, now)
             )
         except TurnRefused as end:
-            refuse = partial(self.dispatcher.refuse, update_id=end.update_id, refusal=end.refusal)
+            refuse = partial(
+                self.dispatcher.show_refusal, update_id=end.update_id, refusal=end.refusal
+            )
             self.database.do(partial(refuse, now=now))
             raise
         took = time.perf_counter() - began

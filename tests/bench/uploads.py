@@ -45,7 +45,7 @@ async def time_answer(stage, phone):
     began = perf_counter()
     await asyncio.sleep(0)  # a turn that holds the thread is waited for here
     await stage.app.accept(await stage.pull())
-    while stage.app.lanes.is_served(phone.user_id):  # noqa: ASYNC110 - only this lane
+    while stage.app.lanes.is_running(phone.user_id):  # noqa: ASYNC110 - only this lane
         await asyncio.sleep(0.001)
     return (perf_counter() - began) * 1000
 
@@ -61,7 +61,7 @@ async def measure_waits(folder):
         await head.seeks("Bảng tiêu chí")
         await head.send_file(f"a.{kind}", make_file(kind, count), settle=False)
         times = waits[f".{kind} of {count} rows"] = [await time_answer(stage, other)]
-        while stage.app.lanes.is_served(head.user_id):
+        while stage.app.lanes.is_running(head.user_id):
             times.append(await time_answer(stage, other))
     await stage.end()
     return waits

@@ -12,7 +12,14 @@ from random import Random
 from sqlalchemy import func, select
 
 from bot.database import Database
-from bot.sending.letters import Posted, claim, let_go, mended, record, stale
+from bot.sending.letters import (
+    LetterResult,
+    claim_due_letters,
+    claim_outdated_letters,
+    record_edits,
+    record_letter_results,
+    release_held_letters,
+)
 from bot.timing.reminders import AT_ONCE
 from models.people.actions.joining import lost
 from models.reminders.actions import reminding
@@ -165,7 +172,7 @@ class Run:
             self.found.kills[self.point] += 1
             now += timedelta(seconds=self.chance.uniform(1, 90))
             if self.chance.random() < 0.5:
-                self.database.do(let_go)
+                self.database.do(release_held_letters)
         if off:
             now += self.offs.pop(0)[1]
             self.found.outages.append((began, now))
@@ -177,18 +184,20 @@ class Run:
             self.database.do(partial(self.year.happen, now=now))
         self._ring(now)
         while batch := self.database.do(
-            partial(claim, now=now, chance=self.chance, bot_name="bench")
+            partial(claim_due_letters, now=now, chance=self.chance, bot_name="bench")
         ):
             self._die("after claim")
             self._send(batch, now)
         while self.mends and (
-            batch := self.database.do(partial(stale, now=now, chance=self.chance, bot_name="bench"))
+            batch := self.database.do(
+                partial(claim_outdated_letters, now=now, chance=self.chance, bot_name="bench")
+            )
         ):
             self._die("after stale")
             for each in batch:
                 self._edit(each, now)
             self._die("after edit")
-            self.database.do(partial(mended, letters=batch, now=now))
+            self.database.do(partial(record_edits, letters=batch, now=now))
 
     def _edit(self, letter, now):
         self.edits[letter.letter_id].append((now, tuple(key for key, _ in letter.tells)))
@@ -225,7 +234,7 @@ class Run:
             results.append(self._arrive(each, *said[each.letter_id], now))
         if self.point in ("after sending", "in record"):
             self._lose(results)
-        self.database.do(partial(record, results=results, now=now))
+        self.database.do(partial(record_letter_results, results=results, now=now))
 
     def _lose(self, results):
         """Sent, and dead before that is written down."""
@@ -243,9 +252,11 @@ class Run:
         if person.blocked:
             person.gone_at = person.gone_at or now
             self.database.do(partial(lost, chat_id=letter.chat_id, now=now))
-            return Posted(letter.letter_id, letter.chat_id, LetterState.DEAD, error="forbidden")
+            return LetterResult(
+                letter.letter_id, letter.chat_id, LetterState.DEAD, error="forbidden"
+            )
         message = 1_000_000 + letter.letter_id
-        return Posted(letter.letter_id, letter.chat_id, LetterState.SENT, message_id=message)
+        return LetterResult(letter.letter_id, letter.chat_id, LetterState.SENT, message_id=message)
 
     def _note(self, person, letter, tells, now):
         for each in self.sends[person.id][-3:]:

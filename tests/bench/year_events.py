@@ -6,7 +6,7 @@ from decimal import Decimal
 
 from sqlalchemy import insert, update
 
-from models.people.outbox import wake
+from models.people.outbox import recheck_reminders
 from models.people.tables import EmulationYear
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import CrossRound, CrossTask, Period, PeriodCode, Sheet, SheetState
@@ -67,7 +67,7 @@ class Year(Gatherings):
             act(session, now, cluster, *args)
             woken.add(cluster.id)
         for cluster_id in sorted(woken):
-            wake(session, cluster_id, now)
+            recheck_reminders(session, cluster_id, now)
 
     def _id(self):
         self._ids += 1

@@ -18,7 +18,7 @@ from bot.database import Database
 from bot.files.store import Store
 from bot.refusals import DatabaseInUse, NotABackup
 from bot.sealing import KeyStore
-from bot.timing.counting import Counting
+from bot.timing.counting import VoteCounter
 from handlers.i18n import translator
 from handlers.record.record import as_file
 from models.people.actions.roster import assign_target
@@ -129,9 +129,9 @@ async def the_secret_ballot_ends_void_with_a_word(there, secret, named, now, fol
     database = Database(there.database_url)
     before = database.do(lambda session: session.get(Motion, secret))
     later = before.closes_at + timedelta(seconds=150)
-    counting = Counting(database, KeyStore(there.keys_dir), lambda: later)
+    counting = VoteCounter(database, KeyStore(there.keys_dir), lambda: later)
     assert before.state is MotionState.OPEN
-    assert await counting.count() == 2
+    assert await counting.count_due_votes() == 2
     found = database.do(lambda session: [session.get(Motion, each) for each in (secret, named)])
     (folder / "record.json").write_bytes(
         as_file(database.do(lambda s: export(s, s.get(Cluster, before.cluster_id), 2026, now)))

@@ -5,7 +5,7 @@ from datetime import timedelta
 import pytest
 
 from bot.database import Database
-from bot.sending.cards import HOLD, Shown, claim, mark_shown
+from bot.sending.cards import HOLD, CardResult, claim_card, record_card_results
 from models.shared.post import Card
 from tests.stage import MONDAY
 
@@ -18,7 +18,7 @@ def card(either_url):
     database = Database(either_url, durable=False)
 
     def noted(result, holder="first"):
-        more = database.do(lambda session: mark_shown(session, [result], MONDAY, holder))
+        more = database.do(lambda session: record_card_results(session, [result], MONDAY, holder))
         with_it = database.do(lambda session: session.get_one(Card, CHAT).model_dump())
         return more, with_it
 
@@ -27,7 +27,7 @@ def card(either_url):
             Card(chat_id=CHAT, wanted=3, message_id=7, made=1, screen={"text": "…", "rows": []})
         )
         session.flush()
-        assert claim(session.get_one(Card, CHAT), MONDAY, "first")
+        assert claim_card(session.get_one(Card, CHAT), MONDAY, "first")
 
     database.do(begin)
     yield noted
@@ -35,27 +35,27 @@ def card(either_url):
 
 
 def test_a_card_that_shows_all_it_wants_is_let_go(card):
-    more, now = card(Shown(CHAT, 3, 8, 3))
+    more, now = card(CardResult(CHAT, 3, 8, 3))
 
     assert not more
     assert (now["shown"], now["message_id"], now["made"], now["held_by"]) == (3, 8, 3, None)
 
 
 def test_a_card_that_wants_more_meanwhile_is_shown_again(card):
-    more, now = card(Shown(CHAT, 2, 7, 1))
+    more, now = card(CardResult(CHAT, 2, 7, 1))
 
     assert [(each.wanted, each.message_id) for each in more] == [(3, 7)]
     assert (now["shown"], now["held_by"]) == (2, "first")
 
 
 def test_a_result_that_is_late_brings_no_older_message_back(card):
-    _, now = card(Shown(CHAT, 3, 6, 0))
+    _, now = card(CardResult(CHAT, 3, 6, 0))
 
     assert (now["shown"], now["message_id"], now["made"]) == (3, 7, 1)
 
 
 def test_another_process_keeps_its_hold(card):
-    _, now = card(Shown(CHAT, 3, 7, 1), holder="second")
+    _, now = card(CardResult(CHAT, 3, 7, 1), holder="second")
 
     assert (now["shown"], now["held_by"]) == (3, "first")
     assert now["held_until"] == MONDAY + HOLD
@@ -63,7 +63,7 @@ def test_another_process_keeps_its_hold(card):
 
 def test_a_card_that_is_to_wait_is_not_taken_for_shown(card):
     until = MONDAY + timedelta(seconds=5)
-    more, now = card(Shown(CHAT, 3, 7, 1, later=until))
+    more, now = card(CardResult(CHAT, 3, 7, 1, later=until))
 
     assert not more
     assert (now["shown"], now["not_before"], now["attempts"]) == (0, until, 1)

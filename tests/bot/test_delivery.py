@@ -7,12 +7,12 @@ import pytest
 
 from bot import logs
 from bot.playground.acts import delete
-from bot.sending.letter_sender import GROUP_PER_MINUTE, Pace
+from bot.sending.letter_sender import GROUP_PER_MINUTE, RateLimiter
 from bot.sending.letters import SENDING, take_lease
 from bot.timing.upkeep import OUTAGE
 from bot.turns import inbox
 from handlers import tables
-from models.people.outbox import owe
+from models.people.outbox import enqueue_letters
 from models.people.tables import Role
 from models.scoring.tables import Entry, PeriodCode
 from models.shared.post import Card, Inbox, Letter, LetterState
@@ -68,7 +68,7 @@ async def test_whoever_presses_twice_has_their_card_edited_once(either_stage):
 async def test_what_was_accepted_before_a_crash_is_served_after_it(either_stage):
     phone = await at_item(either_stage, 1)
     raws = await unserved(either_stage, phone, "95%")
-    either_stage.do(lambda session: inbox.accept(session, raws, either_stage.clock()))
+    either_stage.do(lambda session: inbox.store_updates(session, raws, either_stage.clock()))
     await either_stage.restart()
 
     assert entries(either_stage, phone)["I.1.1"].version == 1
@@ -79,9 +79,11 @@ async def test_a_card_that_was_not_shown_before_a_crash_is_shown_after_it(either
     phone = await at_item(either_stage, 1)
     raws = await unserved(either_stage, phone, "95%")
     app = either_stage.app
-    either_stage.do(lambda session: inbox.accept(session, raws, either_stage.clock()))
+    either_stage.do(lambda session: inbox.store_updates(session, raws, either_stage.clock()))
     either_stage.do(
-        lambda session: app.dispatcher.take(session, phone.user_id, either_stage.clock())
+        lambda session: app.dispatcher.handle_next_update(
+            session, phone.user_id, either_stage.clock()
+        )
     )
 
     assert "✓ I.1.1" not in phone.card
@@ -102,7 +104,7 @@ async def test_done_updates_keep_no_message(stage):
 async def test_done_updates_are_forgotten_after_telegram_has(stage):
     phone = await at_item(stage, 1)
     await phone.tap("95%")
-    stage.do(lambda session: inbox.forget(session, stage.clock() + timedelta(days=10)))
+    stage.do(lambda session: inbox.delete_old_updates(session, stage.clock() + timedelta(days=10)))
 
     assert not stage.rows(Inbox)
 
@@ -181,7 +183,7 @@ async def test_who_blocks_the_bot_is_marked_and_the_head_is_told_once(either_sta
     phone.person.blocked = True  # and Telegram's own notice of it never came
     for key in ("one", "two"):
         either_stage.do(
-            lambda session, key=key: owe(
+            lambda session, key=key: enqueue_letters(
                 session,
                 either_stage.clock(),
                 "moved",
@@ -230,7 +232,7 @@ async def test_a_letter_owed_twice_is_sent_once(either_stage):
 
     def work(session):
         return [
-            owe(session, either_stage.clock(), "moved", "x", [person], period=period)
+            enqueue_letters(session, either_stage.clock(), "moved", "x", [person], period=period)
             for _ in range(3)
         ]
 
@@ -247,7 +249,7 @@ async def test_letters_survive_an_outage_of_telegram(either_stage):
     person = either_stage.rows(Card, chat_id=phone.user_id)[0].person_id
     either_stage.world.faults.order({"method": "sendMessage", "error_code": 503})
     either_stage.do(
-        lambda session: owe(
+        lambda session: enqueue_letters(
             session, either_stage.clock(), "moved", "y", [person], period=either_stage.period().id
         )
     )
@@ -319,8 +321,8 @@ async def test_a_card_that_says_the_same_all_week_is_drawn_once_a_week(stage, mo
     upkeep, days = stage.app.upkeep, []
     for _ in range(9):
         stage.clock.advance(timedelta(days=1))
-        await upkeep.new_day()
-        await upkeep.settle()
+        await upkeep.start_new_day()
+        await upkeep.wait_until_idle()
         days.append(len(drawn))
         drawn.clear()
 
@@ -362,11 +364,11 @@ async def test_a_bug_is_logged_without_what_was_typed(stage, caplog, monkeypatch
 
 
 def test_the_pace_keeps_all_three_limits():
-    pace, now, sent = Pace(), 0.0, {}
+    pace, now, sent = RateLimiter(), 0.0, {}
     for number in range(400):
         chat = -1 if number % 4 == 0 else number % 7 + 1
-        now = max(pace.ready_at(chat, now), pace.overall_at(now))
-        pace.sent(chat, now)
+        now = max(pace.get_chat_ready_time(chat, now), pace.get_overall_ready_time(now))
+        pace.record_send(chat, now)
         sent.setdefault(chat, []).append(now)
     moments = sorted(moment for each in sent.values() for moment in each)
 

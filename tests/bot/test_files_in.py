@@ -16,7 +16,7 @@ from bot.playground.acts import new_group, say, send_file
 from bot.playground.params import Upload
 from bot.telegram.channel import Telegram
 from bot.turns import inbox, uploads
-from bot.turns.events import read
+from bot.turns.events import parse_event
 from handlers.screen import Screen, button
 from handlers.tables import FILES, ROUTES
 from models.people.tables import Mandate, Role
@@ -37,7 +37,7 @@ class Desk:
 
     def take(self, turn):
         self.taken.append((turn.args, turn.upload))
-        return self.show(turn).noticing(Markup("Đã nhận {}").format(turn.upload.name))
+        return self.show(turn).with_notice(Markup("Đã nhận {}").format(turn.upload.name))
 
     @property
     def names(self):
@@ -148,7 +148,7 @@ async def test_the_largest_size_of_a_photo_is_taken():
         {"file_id": name, "file_unique_id": name, "width": side, "height": side, "file_size": side}
         for name, side in (("s", 90), ("l", 1280), ("m", 320))
     ]
-    event = read(message_with(photo=sizes, media_group_id="7", caption="x"))
+    event = parse_event(message_with(photo=sizes, media_group_id="7", caption="x"))
 
     assert (event.file.id, event.file.kind, event.file.size) == ("l", "photo", 1280)
     assert (event.file.album, event.file.caption) == ("7", "x")
@@ -164,7 +164,7 @@ async def test_the_largest_size_of_a_photo_is_taken():
     ],
 )
 async def test_other_attachments_are_no_file_that_could_be_taken(content):
-    event = read(message_with(**content))
+    event = parse_event(message_with(**content))
 
     assert event.kind == "file"
     assert event.file is None
@@ -187,7 +187,9 @@ async def test_nothing_that_a_log_could_show_holds_what_was_sent(stage, desk):
     phone = await at_desk(stage)
     await phone.send_file("Đơn tố cáo.pdf", sample.pdf(), caption="mật")
     ((_, upload),) = desk.taken
-    event = read(message_with(document={"file_id": "d", "file_unique_id": "d", "file_name": "mật"}))
+    event = parse_event(
+        message_with(document={"file_id": "d", "file_unique_id": "d", "file_name": "mật"})
+    )
 
     assert "tố cáo" not in repr(upload)
     assert "mật" not in repr(upload) + repr(event)
@@ -419,9 +421,11 @@ async def test_a_restart_between_fetching_and_turn_loses_nothing(either_stage, d
     phone = await at_desk(either_stage)
     await phone.send_file("a.pdf", sample.pdf(), settle=False)
     raws = await either_stage.pull()
-    either_stage.do(lambda session: inbox.accept(session, raws, either_stage.clock()))
-    event = read(json.loads(either_stage.rows(Inbox, update_id=raws[0]["update_id"])[0].body))
-    await either_stage.app.uploads.bring(event.chat_id, event.file)
+    either_stage.do(lambda session: inbox.store_updates(session, raws, either_stage.clock()))
+    event = parse_event(
+        json.loads(either_stage.rows(Inbox, update_id=raws[0]["update_id"])[0].body)
+    )
+    await either_stage.app.uploads.fetch_file(event.chat_id, event.file)
 
     assert not desk.taken
 
@@ -442,7 +446,7 @@ async def test_stopping_breaks_a_fetch_off_and_the_next_life_takes_it_up(stage, 
 
     await phone.send_file("a.pdf", sample.pdf(), settle=False)
     with monkeypatch.context() as patch:
-        patch.setattr(Telegram, "fetch", slow)
+        patch.setattr(Telegram, "download_file", slow)
         await stage.app.accept(await stage.pull())
         await begun.wait()
         await stage.app.stop()
@@ -459,14 +463,14 @@ async def test_stopping_breaks_a_fetch_off_and_the_next_life_takes_it_up(stage, 
 async def test_a_slow_fetch_holds_up_nobody_else(stage, desk, monkeypatch):
     slow_one, other = await at_desk(stage), await stage.joins("Cục Thuế", Role.OFFICER)
     begun, go_on = asyncio.Event(), asyncio.Event()
-    fetch = Telegram.fetch
+    fetch = Telegram.download_file
 
     async def slow(self, chat, file):
         begun.set()
         await go_on.wait()
         return await fetch(self, chat, file)
 
-    monkeypatch.setattr(Telegram, "fetch", slow)
+    monkeypatch.setattr(Telegram, "download_file", slow)
     stage.app.lanes._slots = asyncio.Semaphore(1)
     await slow_one.send_file("a.pdf", sample.pdf(), settle=False)
     await stage.app.accept(await stage.pull())

@@ -37,7 +37,7 @@ class Shelf:
 
     def send(self, turn):
         self.pressed += 1
-        return self.show(turn).noticing(Markup("Văn bản gửi kèm")).sending(*self.files)
+        return self.show(turn).with_notice(Markup("Văn bản gửi kèm")).with_files(*self.files)
 
 
 @pytest.fixture
@@ -77,7 +77,7 @@ def calls(stage, name):
 
 async def hangs_for(monkeypatch, chat_id):
     """Documents to this chat wait for the event that is returned; how many wait is counted."""
-    go_on, waiting, document = asyncio.Event(), [], Telegram.document
+    go_on, waiting, document = asyncio.Event(), [], Telegram.send_document
 
     async def hang(self, to, *rest):
         if to == chat_id:
@@ -85,7 +85,7 @@ async def hangs_for(monkeypatch, chat_id):
             await go_on.wait()
         await document(self, to, *rest)
 
-    monkeypatch.setattr(Telegram, "document", hang)
+    monkeypatch.setattr(Telegram, "send_document", hang)
     return go_on, waiting
 
 
@@ -241,7 +241,7 @@ async def test_who_asks_again_and_again_holds_up_nobody_else(stage, shelf, monke
     for _ in range(2 * AT_ONCE):
         await eager.tap("Tải tệp", settle=False)
         await stage.app.accept(await stage.pull())
-        await stage.app.lanes.settle()
+        await stage.app.lanes.wait_until_idle()
     await other.tap("Tải tệp", settle=False)
     await stage.app.accept(await stage.pull())
     async with asyncio.timeout(60):
@@ -328,9 +328,11 @@ async def test_killed_before_sending_the_card_is_shown_and_the_button_works(eith
     shelf.files = [made()]
     await phone.tap("Tải tệp", settle=False)
     app, (raw,) = either_stage.app, await either_stage.pull()
-    either_stage.do(lambda session: inbox.accept(session, [raw], either_stage.clock()))
+    either_stage.do(lambda session: inbox.store_updates(session, [raw], either_stage.clock()))
     either_stage.do(
-        lambda session: app.dispatcher.take(session, phone.user_id, either_stage.clock())
+        lambda session: app.dispatcher.handle_next_update(
+            session, phone.user_id, either_stage.clock()
+        )
     )
     await either_stage.restart()
     await either_stage.later(seconds=30)
@@ -353,8 +355,10 @@ async def test_files_go_out_and_come_in_over_http():
     async with serve(world, 0) as url:
         bot = make_bot(DEFAULT_TOKEN, url)
         async with bot:
-            await Telegram(bot).document(person, "Biên bản.pdf", sample.pdf(), Markup("<i>x</i>"))
-            await Telegram(bot).photos(
+            await Telegram(bot).send_document(
+                person, "Biên bản.pdf", sample.pdf(), Markup("<i>x</i>")
+            )
+            await Telegram(bot).send_photos(
                 person, [(f"{n}.png", sample.picture("PNG"), Markup()) for n in range(2)]
             )
             posts = list(world.chats[person].posts.values())

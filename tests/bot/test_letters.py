@@ -12,7 +12,7 @@ from bot.turns import inbox
 from handlers.tables import LETTERS
 from models.people import access
 from models.people.actions.joining import end_mandate
-from models.people.outbox import owe
+from models.people.outbox import enqueue_letters
 from models.scoring.tables import Sheet, SheetState
 from models.shared.post import Card, Letter, LetterState
 from tests.people.consents import do_with_consent
@@ -25,7 +25,7 @@ def person_of(stage, phone):
 
 def owe_all(stage, people, key, kind="moved", **params):
     params = params or {"period": stage.period().id}
-    stage.do(lambda session: owe(session, stage.clock(), kind, key, people, **params))
+    stage.do(lambda session: enqueue_letters(session, stage.clock(), kind, key, people, **params))
 
 
 async def test_a_letter_that_is_no_longer_its_readers_business_is_dropped(either_stage):
@@ -94,7 +94,7 @@ async def test_what_came_in_time_is_in_time_however_long_it_waited(stage):
     stage.clock.set(due - timedelta(seconds=2))
     await phone.tap("Vẫn nộp", settle=False)
     raws = await stage.pull()
-    stage.do(lambda session: inbox.accept(session, raws, stage.clock()))
+    stage.do(lambda session: inbox.store_updates(session, raws, stage.clock()))
     stage.clock.advance(timedelta(hours=3))
     await stage.restart()
     sheet = stage.rows(Sheet, id=sheet_of(phone))[0]
@@ -157,7 +157,7 @@ def test_letters_end_after_two_years_but_for_what_waits_or_is_looked_up(flat):
             ]
         )
         session.flush()
-        letters.forget(session, now)
+        letters.delete_old_letters(session, now)
 
     flat.do(work)
 

@@ -16,8 +16,8 @@ async def test_recording_a_letter_holds_nothing_while_it_waits_for_a_card(postgr
     stage.open_period()
     await stage.later(seconds=5)
     letter = stage.rows(Letter, chat_id=phone.user_id)[-1]
-    sent = letters.Posted(letter.id, phone.user_id, LetterState.SENT, message_id=999)
-    record = partial(letters.record, results=[sent], now=stage.clock())
+    sent = letters.LetterResult(letter.id, phone.user_id, LetterState.SENT, message_id=999)
+    record = partial(letters.record_letter_results, results=[sent], now=stage.clock())
 
     with Session(stage.database.engine) as turn:
         turn.get(Card, phone.user_id, with_for_update=True)

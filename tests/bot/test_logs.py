@@ -4,13 +4,17 @@ import pytest
 from sqlalchemy.exc import IntegrityError
 
 from bot.logs import LOG, RepeatFilter, log_trouble, log_turn
-from models.people.outbox import owe
+from models.people.outbox import enqueue_letters
 
 
 def test_an_error_inside_a_library_is_logged_with_our_frames_and_no_values(flat, caplog):
     unknown_person = 987_654
     with pytest.raises(IntegrityError) as raised:
-        flat.do(lambda session: owe(session, flat.clock(), "opened", "private", [unknown_person]))
+        flat.do(
+            lambda session: enqueue_letters(
+                session, flat.clock(), "opened", "private", [unknown_person]
+            )
+        )
 
     log_trouble("turn", raised.value)
 

@@ -10,7 +10,7 @@ from bot.monitor import monitor_app
 from bot.playground.acts import set_blocked
 from handlers.home.personal_view import about
 from handlers.i18n import translator
-from models.people.outbox import owe
+from models.people.outbox import enqueue_letters
 from models.people.tables import Account, Person
 from models.personal import dossier_of
 from models.shared.days import local
@@ -75,7 +75,11 @@ async def test_the_operator_reads_what_somebody_was_sent_and_why_not(stage):
 
     assert told()[-1].endswith(": đã gửi")
 
-    stage.do(lambda session: owe(session, stage.clock(), "opened", "again", [person], period=0))
+    stage.do(
+        lambda session: enqueue_letters(
+            session, stage.clock(), "opened", "again", [person], period=0
+        )
+    )
     assert "đang chờ gửi" in "".join(told())
 
     set_blocked(stage.world, phone.person, True)

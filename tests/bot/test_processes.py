@@ -103,7 +103,7 @@ async def test_the_card_ends_as_the_database_wants_it(both):
         await press(phone, card, f"sheet.step:{sheet}:7:{version + 1} 0:{version}")
     await serve(apps, await stage.pull())
     for app in apps:
-        await app.upkeep._sweep()
+        await app.upkeep.recover_abandoned_work()
         await app.settle()
     row = stage.rows(Card, chat_id=phone.user_id)[0]
 

@@ -17,36 +17,36 @@ from bot.telegram.channel import make_bot, translate_errors
 from bot.telegram.interface import Callbacks, TokenUnknownError, WebhookEndpoint
 from bot.telegram.request import find_proxy
 from bot.telegram.service import Connection
-from bot.turns.events import read
+from bot.turns.events import parse_event
 from bot.web import bound
 
 
 @pytest.mark.parametrize(
     ("error", "kind"),
     [
-        (of_telegram.RetryAfter(7), channel.Wait),
-        (of_telegram.ChatMigrated(-100), channel.Moved),
-        (of_telegram.Forbidden("bot was blocked by the user"), channel.Gone),
-        (of_telegram.BadRequest("Chat not found"), channel.Gone),
-        (of_telegram.BadRequest("Message to edit not found"), channel.Lost),
+        (of_telegram.RetryAfter(7), channel.RateLimited),
+        (of_telegram.ChatMigrated(-100), channel.ChatMoved),
+        (of_telegram.Forbidden("bot was blocked by the user"), channel.ChatUnreachable),
+        (of_telegram.BadRequest("Chat not found"), channel.ChatUnreachable),
+        (of_telegram.BadRequest("Message to edit not found"), channel.MessageNotFound),
         (
             of_telegram.BadRequest(
                 'Failed to send message #1 with the error message "USER_IS_BLOCKED"'
             ),
-            channel.Gone,
+            channel.ChatUnreachable,
         ),
-        (of_telegram.BadRequest("Message can't be edited"), channel.Lost),
-        (of_telegram.BadRequest("Message_id_invalid"), channel.Lost),
+        (of_telegram.BadRequest("Message can't be edited"), channel.MessageNotFound),
+        (of_telegram.BadRequest("Message_id_invalid"), channel.MessageNotFound),
         (
             of_telegram.BadRequest("Not enough rights to manage pinned messages in the chat"),
-            channel.Barred,
+            channel.PermissionDenied,
         ),
-        (of_telegram.BadRequest("Chat_write_forbidden"), channel.Barred),
-        (of_telegram.BadRequest("Topic_closed"), channel.Barred),
-        (of_telegram.BadRequest("Have no rights to send a message"), channel.Barred),
-        (of_telegram.BadRequest("Can't parse entities"), channel.Refused),
-        (of_telegram.TimedOut(), channel.Away),
-        (of_telegram.InvalidToken(), channel.Trouble),
+        (of_telegram.BadRequest("Chat_write_forbidden"), channel.PermissionDenied),
+        (of_telegram.BadRequest("Topic_closed"), channel.PermissionDenied),
+        (of_telegram.BadRequest("Have no rights to send a message"), channel.PermissionDenied),
+        (of_telegram.BadRequest("Can't parse entities"), channel.MessageRejected),
+        (of_telegram.TimedOut(), channel.ChannelUnavailable),
+        (of_telegram.InvalidToken(), channel.ChannelError),
     ],
 )
 def test_each_error_is_one_kind_of_trouble(error, kind):
@@ -88,7 +88,7 @@ def test_who_is_restricted_is_there_if_telegram_says_so(before, after, kind):
         "new_chat_member": after,
     }
 
-    assert read({"my_chat_member": change}).kind == kind
+    assert parse_event({"my_chat_member": change}).kind == kind
 
 
 @pytest.mark.parametrize(

@@ -203,7 +203,7 @@ async def test_older_papers_are_redrawn_as_of_their_day_and_say_so(stage, by_job
     year.merge()
     await year.hand_over()
     if by_job:
-        await stage.app.papers.take_up()
+        await stage.app.papers.load_backlog()
         await stage.later(seconds=1)
         overwrite_names(stage)
     redrawn = await read_papers()

@@ -7,7 +7,7 @@ from pathlib import Path
 
 from bot.clock import system_clock
 from bot.database import Database
-from models.people.outbox import owe
+from models.people.outbox import enqueue_letters
 from tests.bench import programs
 from tests.bench.clusters import UNITS
 from tests.bench.people import gather_people
@@ -128,7 +128,7 @@ class Storm:
         def work(session):
             for person in people:
                 period = 1 + (person - 1) // UNITS
-                owe(session, now, "opened", f"storm-{number}", [person], period=period)
+                enqueue_letters(session, now, "opened", f"storm-{number}", [person], period=period)
 
         self.database.do(work)
 

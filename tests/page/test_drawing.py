@@ -9,7 +9,7 @@ from markupsafe import Markup
 
 from bot.page import drawing
 from bot.page.view import Bubble, Download, Letter, View
-from bot.sending.stored import to_stored
+from bot.sending.stored import serialize_screen
 from handlers.i18n import translator
 from handlers.layout import Attachment, Details, Entry, Figure, Layout, Progress, Status
 from handlers.screen import Button, Field, Row, Screen, Table, compose
@@ -21,7 +21,7 @@ WORDS = Markup("Nội dung")
 
 
 def draw(screen, **view):
-    stored = to_stored(screen)
+    stored = serialize_screen(screen)
     page = fromstring(drawing.talk(View(stored, "a.b", {"form": "1"}, **view), translator("vi")))
     assert_shows(page.get_element_by_id("card"), stored, "press")
     assert len(page.xpath("//h1")) == 1
@@ -45,7 +45,7 @@ def column(*labels, **options):
     ],
 )
 def test_a_bold_first_line_is_the_heading_but_a_bold_first_word_is_not(text, heading):
-    page = draw(Screen(text).noticing(Markup("<b>Đã lưu</b>")), cluster="Cụm thi đua")
+    page = draw(Screen(text).with_notice(Markup("<b>Đã lưu</b>")), cluster="Cụm thi đua")
 
     assert texts(page, "//h1") == [heading]
     assert texts(page, "//*[@class='bubble notice']") == ["Đã lưu"]
@@ -93,13 +93,13 @@ def test_the_way_back_moves_to_the_header_unless_it_is_an_answer(label, on_card)
 
 def test_one_button_is_filled_at_most_even_below_a_letter():
     screen = Screen(WORDS, column("Một", "Hai", style="primary"))
-    page = draw(screen, letters=[Letter(1, to_stored(screen), NOW, unread=True)])
+    page = draw(screen, letters=[Letter(1, serialize_screen(screen), NOW, unread=True)])
 
     assert [each.get("form") for each in page.find_class("primary")] == ["press"]
 
 
 def test_unread_letters_are_open_and_announced_in_the_header():
-    stored = to_stored(Screen(WORDS))
+    stored = serialize_screen(Screen(WORDS))
     page = draw(Screen(WORDS), letters=[Letter(1, stored, NOW), Letter(2, stored, NOW, True)])
 
     assert page.xpath("//details//article/@id") == ["letter-1"]

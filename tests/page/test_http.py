@@ -62,7 +62,7 @@ async def test_a_slow_turn_is_not_reported_as_saved(stage, head, monkeypatch):
     tab = await Tab(head).open("announce.new:1")
     with monkeypatch.context() as patch:
         patch.setattr(talk, "SERVED_WITHIN", 0)
-        patch.setattr(stage.app.lanes, "wake", Mock())
+        patch.setattr(stage.app.lanes, "schedule_update", Mock())
         await tab.say("Mời họp")
     assert tab.outcome == "retry"
     assert "đang xử lý" in tab.answer.text

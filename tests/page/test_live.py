@@ -9,7 +9,7 @@ from hypothesis import strategies as st
 
 from bot.page import changes, talk
 from bot.page.screens import Version
-from models.people.outbox import mark
+from models.people.outbox import invalidate_screens
 from models.shared.topics import count_changes
 from models.year.tables import Meeting, MeetingKind
 from tests.page.tab import Tab
@@ -43,7 +43,7 @@ async def open_vote(sitting):
 
 async def test_a_change_is_counted_once_before_and_after_cards_are_redrawn(either_stage):
     for expected in (2, 4):
-        either_stage.do(lambda session: mark(session, "a:1", "a:1", "a:2"))
+        either_stage.do(lambda session: invalidate_screens(session, "a:1", "a:1", "a:2"))
         assert either_stage.do(lambda session: count_changes(session, ["a:1"])) == expected
         await either_stage.settle()
         assert either_stage.do(lambda session: count_changes(session, ["a:1"])) == expected

@@ -6,7 +6,7 @@ from sqlalchemy import inspect, text
 from bot.playground.acts import set_blocked
 from models.people import access
 from models.people.actions import joining as act
-from models.people.outbox import owe
+from models.people.outbox import enqueue_letters
 from models.people.tables import Account, Mandate, Person, Role
 from models.shared.post import Card, Letter, LetterState
 from tests.databases import OTHER_CLUSTER
@@ -248,7 +248,7 @@ async def test_a_letter_about_what_is_not_theirs_any_more_is_dropped_and_stops_n
         now, today = stage.clock(), stage.clock().date()
         me = access.actor_of(session, person, today)
         act.end_mandate(session, me, mandate, now, today)
-        owe(session, now, "joined", "x", [person], mandate=mandate)
+        enqueue_letters(session, now, "joined", "x", [person], mandate=mandate)
 
     stage.do(work)
     await stage.settle()

@@ -12,7 +12,7 @@ from bot import verify
 from bot.playground.acts import migrate, set_member
 from handlers.record.record import as_file
 from models.people.access import actor_of
-from models.people.outbox import owe_group
+from models.people.outbox import enqueue_group_letter
 from models.people.tables import Cluster
 from models.record.actions import append
 from models.record.rules import FIRST, canonical
@@ -331,7 +331,9 @@ async def test_a_notice_with_a_bug_is_put_aside_and_the_others_go(stage):
     _, group = await linked(stage)
 
     def owed(session):
-        owe_group(session, stage.clock(), "checkpoint", "x", cluster_of(session).id, cluster=1)
+        enqueue_group_letter(
+            session, stage.clock(), "checkpoint", "x", cluster_of(session).id, cluster=1
+        )
 
     stage.do(owed)
     add(stage)
@@ -344,7 +346,9 @@ async def test_a_notice_with_a_bug_is_put_aside_and_the_others_go(stage):
 async def test_the_same_notice_is_owed_once(either_stage):
     def owed(session):
         cluster = cluster_of(session).id
-        return owe_group(session, either_stage.clock(), "checkpoint", "x", cluster, cluster=1)
+        return enqueue_group_letter(
+            session, either_stage.clock(), "checkpoint", "x", cluster, cluster=1
+        )
 
     assert [either_stage.do(owed), either_stage.do(owed)] == [True, False]
 

@@ -6,7 +6,7 @@ from sqlalchemy import update
 from sqlmodel import select
 
 from models.people import access
-from models.people.outbox import owe
+from models.people.outbox import enqueue_letters
 from models.people.tables import Account, OfficeTerm, Role
 from models.reminders.rules.plan import mark_of
 from models.reminders.tables import ReminderHold
@@ -262,7 +262,9 @@ async def test_who_is_no_longer_head_when_it_leaves_is_not_told(stage):
     me = person_id(stage, head)
     await until(stage, 13, 12)
     stage.do(_offices_end)
-    stage.do(lambda session: owe(session, stage.clock(), "week", "x", [me], **week_of(stage)))
+    stage.do(
+        lambda session: enqueue_letters(session, stage.clock(), "week", "x", [me], **week_of(stage))
+    )
     await until(stage, 16, 8)
 
     assert weeks(head) == []

@@ -8,11 +8,11 @@ import pytest
 from sqlalchemy import update
 from sqlmodel import select
 
-from bot.sending.letters import Posted, claim, record
+from bot.sending.letters import LetterResult, claim_due_letters, record_letter_results
 from handlers.i18n import translator
 from handlers.reminders.reminders_view import Names, Reminder, reminder
 from models.people import access
-from models.people.outbox import owe_at, wake
+from models.people.outbox import enqueue_letter_at, recheck_reminders
 from models.people.tables import Cluster, Membership, Role
 from models.reminders.actions.ladders import PUT_OFF, Snooze, snooze
 from models.reminders.queries import books
@@ -58,9 +58,9 @@ async def test_what_the_head_asks_for_is_not_lost_among_other_reminders(stage):
     await stage.later(hours=2)
     person, now = person_of(stage, officer), stage.clock()
     asked = {"asked": [[meeting.cluster_id, f"invite:{meeting.id}"]]}
-    stage.do(lambda s: owe_at(s, now, now, "remind", "one", person, when(now)))
+    stage.do(lambda s: enqueue_letter_at(s, now, now, "remind", "one", person, when(now)))
     before = when(now - timedelta(hours=1)) | asked
-    stage.do(lambda s: owe_at(s, now, now, "remind", "other", person, before))
+    stage.do(lambda s: enqueue_letter_at(s, now, now, "remind", "other", person, before))
     await stage.settle()
 
     assert meeting.row.title in officer.text
@@ -81,7 +81,7 @@ async def test_a_letter_on_its_way_is_not_put_off_again_but_another_one_is_owed(
         )
 
     stage.do(
-        lambda s: owe_at(
+        lambda s: enqueue_letter_at(
             s, now, now + timedelta(seconds=1), "remind", "put-off:x", person, when(now)
         )
     )
@@ -160,13 +160,13 @@ async def test_old_messages_are_not_edited_while_telegram_asks_to_wait(stage):
     period = stage.open_period(DUE_IN)
     await until(stage, 20, 9)
     stage.do(lambda s: setattr(s.get(Period, period), "stage", Stage.PUBLISHED))
-    stage.do(lambda s: wake(s, 1, stage.clock()))
-    await stage.app.reminders.ring()
+    stage.do(lambda s: recheck_reminders(s, 1, stage.clock()))
+    await stage.app.reminders.enqueue_due_reminders()
     before = len(stage.world.calls.after(0))
     fault = {"method": "editMessageText", "times": 1, "error_code": 429, "retry_after": 1}
     stage.world.faults.order(fault)
 
-    assert await stage.app.reminders.mend() == 0
+    assert await stage.app.reminders.edit_outdated_letters() == 0
     assert len(stage.world.calls.after(0)) == before + 1
 
     await asyncio.sleep(1.0)
@@ -181,16 +181,16 @@ async def test_what_is_done_while_its_reminder_is_being_worded_is_said_to_be_don
     period = stage.open_period(DUE_IN)
     await until(stage, 20, 8)
     stage.clock.advance(timedelta(hours=1))
-    await stage.app.reminders.ring()
-    claimed = stage.do(lambda s: claim(s, stage.clock(), stage.chance, "bot"))
+    await stage.app.reminders.enqueue_due_reminders()
+    claimed = stage.do(lambda s: claim_due_letters(s, stage.clock(), stage.chance, "bot"))
     (letter,) = [each for each in claimed if each.chat_id == officer.user_id]
     stage.do(lambda s: s.execute(update(Letter).values(open=False)))
     stage.clock.advance(timedelta(seconds=1))
     stage.do(lambda s: setattr(s.get(Period, period), "stage", Stage.PUBLISHED))
-    stage.do(lambda s: wake(s, 1, stage.clock()))
-    await stage.app.reminders.ring()
-    sent = Posted(letter.letter_id, letter.chat_id, LetterState.SENT, message_id=1)
-    stage.do(lambda s: record(s, [sent], stage.clock()))
+    stage.do(lambda s: recheck_reminders(s, 1, stage.clock()))
+    await stage.app.reminders.enqueue_due_reminders()
+    sent = LetterResult(letter.letter_id, letter.chat_id, LetterState.SENT, message_id=1)
+    stage.do(lambda s: record_letter_results(s, [sent], stage.clock()))
 
     assert stage.rows(Letter, id=letter.letter_id)[0].stale
 

@@ -164,7 +164,7 @@ async def test_a_restart_between_sending_and_taking_loses_nothing(stage):
     phone = await at_evidence(stage, B4)
     await phone.send_file("qd.pdf", sample.pdf(), settle=False)
     raws = await stage.pull()
-    stage.do(lambda session: inbox.accept(session, raws, stage.clock()))
+    stage.do(lambda session: inbox.store_updates(session, raws, stage.clock()))
     await stage.restart()
 
     assert "1. 📄 qd.pdf" in phone.card

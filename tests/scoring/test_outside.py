@@ -7,7 +7,7 @@ from decimal import Decimal
 import pytest
 
 from handlers.i18n import translator
-from handlers.tables import NODS, ROUTES
+from handlers.tables import IDEMPOTENT_ACTS, ROUTES
 from handlers.turn import Turn
 from models.criteria.actions import add_version, adopt
 from models.criteria.queries import content_of, current_set
@@ -220,7 +220,7 @@ async def test_nothing_but_their_part_is_open_to_who_comes_from_outside(stage):
     def opened(session):
         now = stage.clock()
         me, turn_words = access.actor_of(session, person_id, local_date(now)), translator("vi")
-        for name, handler in {**ROUTES, **NODS}.items():
+        for name, handler in {**ROUTES, **IDEMPOTENT_ACTS}.items():
             for args in several:
                 turn = Turn(
                     session, now, turn_words, stage.chance, "", 5, 5, person=me, args=tuple(args)

@@ -12,7 +12,7 @@ from sqlmodel import col, select
 from bot.database import Database
 from bot.files.imports import import_cluster
 from bot.sealing import KeyStore
-from bot.timing.counting import Counting
+from bot.timing.counting import VoteCounter
 from models.people import access
 from models.people.tables import Account, Cluster, Mandate, Membership, Role, Unit
 from models.shared.days import local_date
@@ -247,7 +247,7 @@ class Town:
 
     async def tick(self):
         """What the bot's clock does each second."""
-        return await Counting(self.database, self.keys, self.clock).count()
+        return await VoteCounter(self.database, self.keys, self.clock).count()
 
     def motion(self, motion_id):
         return self.do(lambda session: session.get_one(Motion, motion_id))

@@ -4,7 +4,7 @@ from datetime import timedelta
 
 from sqlmodel import Session, col, select
 
-from bot.timing.counting import Counting
+from bot.timing.counting import VoteCounter
 from models.people import access
 from models.people.queries.members import member_units, speakers
 from models.people.tables import Account, Cluster, Mandate, Person, Role
@@ -189,7 +189,7 @@ class Sitting:
 
     async def count(self):
         """What the bot's clock does each second."""
-        return await Counting(self.stage.database, self.stage.keys, self.stage.clock).count()
+        return await VoteCounter(self.stage.database, self.stage.keys, self.stage.clock).count()
 
     async def run_out(self, motion_id):
         """Time passes until the motion's closing time, and it is counted; the motion."""

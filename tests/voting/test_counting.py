@@ -9,7 +9,7 @@ import pytest
 from sqlalchemy import event
 from sqlalchemy.exc import DBAPIError
 
-from bot.timing.counting import ASIDE, Counting
+from bot.timing.counting import RETRY_AFTER, VoteCounter
 from models.record.tables import RecordEntry
 from models.shared.post import Inbox, Letter
 from models.voting.actions.running import extend
@@ -249,7 +249,7 @@ async def test_a_press_that_came_too_late_holds_nothing_up(town):
 
 
 async def test_nothing_is_waited_for_for_ever(town):
-    clock = Counting(town.database, town.keys, town.clock)
+    clock = VoteCounter(town.database, town.keys, town.clock)
     motion_id = voted(town)
     town.now = town.motion(motion_id).closes_at
     waiting(town, town.now - timedelta(seconds=1))
@@ -263,7 +263,7 @@ async def test_after_an_outage_what_was_written_down_in_time_is_served_first(tow
     motion_id = voted(town)
     town.now = town.motion(motion_id).closes_at + timedelta(hours=1)
     serve = waiting(town, town.motion(motion_id).closes_at - timedelta(seconds=1))
-    clock = Counting(town.database, town.keys, town.clock)
+    clock = VoteCounter(town.database, town.keys, town.clock)
     assert await clock.count() == 0
     serve()
     assert await clock.count() == 1
@@ -288,7 +288,7 @@ async def test_a_store_that_is_away_is_waited_for(town):
     motion_id = voted(town)
     town.now += timedelta(minutes=61)
     away = town.keys.root.rename(town.keys.root.with_name("away"))
-    clock = Counting(town.database, town.keys, town.clock)
+    clock = VoteCounter(town.database, town.keys, town.clock)
 
     with pytest.raises(KeysUnavailable):
         town.close_early(motion_id)
@@ -296,7 +296,7 @@ async def test_a_store_that_is_away_is_waited_for(town):
     assert town.motion(motion_id).state is MotionState.OPEN
     away.rename(town.keys.root)
     assert await clock.count() == 0  # it is put aside for a while
-    town.now += ASIDE
+    town.now += RETRY_AFTER
     assert await clock.count() == 1
     assert len(town.rows(Ballot)) == UNITS
 

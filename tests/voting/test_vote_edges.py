@@ -60,7 +60,7 @@ def test_of_what_a_message_answers_nothing_is_written_down(stage):
     pinned = {**{key: message[key] for key in ("message_id", "chat", "from", "date")},
               "pinned_message": card}  # fmt: skip
     raws = [{"update_id": 901, "message": message}, {"update_id": 902, "message": pinned}]
-    stage.do(lambda session: inbox.accept(session, raws, stage.clock()))
+    stage.do(lambda session: inbox.store_updates(session, raws, stage.clock()))
 
     bodies = [row.body for row in stage.rows(Inbox) if row.update_id in (901, 902)]
     assert len(bodies) == 2
@@ -81,7 +81,7 @@ async def test_of_the_card_that_is_pressed_nothing_is_written_down(stage):
     raws = await stage.pull()
     assert "Không đồng ý" in json.dumps(raws, ensure_ascii=False)  # so it comes from Telegram
 
-    stage.do(lambda session: inbox.accept(session, raws, stage.clock()))
+    stage.do(lambda session: inbox.store_updates(session, raws, stage.clock()))
 
     (body,) = [row.body for row in stage.rows(Inbox) if row.done_at is None]
     assert json.loads(body)["callback_query"]["data"].startswith("ballot.cast:")

@@ -10,7 +10,7 @@ from handlers.criteria.sheetbook.file import ItemRows, at, times_in
 from handlers.criteria.sheetbook.layout import MOST, RESULT, Block
 from handlers.documents.listbook.layout import NUMBER, Column
 from handlers.i18n import Translator
-from handlers.screen import grid
+from handlers.screen import split_into_rows
 from handlers.words import most
 from models.criteria.rules.answers import Answer
 from models.criteria.rules.kinds.rule import Working
@@ -72,7 +72,7 @@ class CountView(KindView):
     def offers(self, state: ItemState, t: Translator) -> Offers:
         given = state.answer.count if state.answer else None
         offers = [Offer(str(n), str(n), chosen=n == given) for n in _counts(state.item)]
-        return grid(offers, QUICK_COUNTS)
+        return split_into_rows(offers, QUICK_COUNTS)
 
     def formula(self, block: Block, working: Working, t: Translator) -> str:
         item, result = block.item, f"{RESULT}{block.row}"

@@ -9,7 +9,7 @@ from handlers.criteria.sheetbook.cells import Check, plain, points_up_to
 from handlers.criteria.sheetbook.file import Cell, ItemRows, amount_in, at, typed_text
 from handlers.criteria.sheetbook.layout import MOST, RESULT, Block
 from handlers.i18n import Translator
-from handlers.screen import grid
+from handlers.screen import split_into_rows
 from handlers.words import most
 from models.criteria.rules.answers import Answer
 from models.criteria.rules.kinds.rule import Working
@@ -41,7 +41,7 @@ class PointsView(KindView):
 
     def offers(self, state: ItemState, t: Translator) -> Offers:
         given = state.answer.actual if state.answer else None
-        return grid(
+        return split_into_rows(
             [
                 Offer(
                     t("%(points)s points", points=t.points(each)),

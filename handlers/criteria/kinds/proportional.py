@@ -19,7 +19,7 @@ from handlers.criteria.sheetbook.cells import if_number, plain, taken
 from handlers.criteria.sheetbook.layout import MOST, RESULT, TARGET, Block
 from handlers.documents.listbook.layout import NUMBER, SHARE, Column
 from handlers.i18n import Translator
-from handlers.screen import grid, lines
+from handlers.screen import lines, split_into_rows
 from handlers.words import most
 from models.criteria.rules.answers import PERCENT
 from models.criteria.rules.kinds.rule import Working
@@ -71,7 +71,7 @@ class ProportionalView(MeasuredView):
         quick = QUICK_RATES if state.item.unit == PERCENT else (_shortest(goal),)
         given = state.answer.actual if state.answer and state.answer.target is None else None
         offers = [Offer(f"{each}{sign}", each, chosen=Decimal(each) == given) for each in quick]
-        return grid(offers, 4)
+        return split_into_rows(offers, 4)
 
     def formula(self, block: Block, working: Working, t: Translator) -> str:
         item, row = block.item, block.row

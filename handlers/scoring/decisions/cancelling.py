@@ -46,7 +46,7 @@ def cancel_period(turn: Turn, period_id: int) -> Screen:
 def restore_period(turn: Turn, period_id: int) -> Screen:
     """Bring a cancelled period back."""
     act.restore_period(turn.session, turn.me, period_id, turn.now)
-    return show_board(turn, period_id).noticing(turn.t("✅ The period has been restored."))
+    return show_board(turn, period_id).with_notice(turn.t("✅ The period has been restored."))
 
 
 @with_args
@@ -55,7 +55,7 @@ def undo_return(turn: Turn, sheet_id: int) -> Screen:
     act.undo_return(turn.session, turn.me, sheet_id, turn.now)
     sheet = access.run_sheet(turn.session, turn.me, sheet_id, turn.today).sheet
     done = turn.t("✅ The return is taken back; the sheet counts as it was submitted.")
-    return show_board(turn, sheet.period_id).noticing(done)
+    return show_board(turn, sheet.period_id).with_notice(done)
 
 
 def write_cancelled_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:

@@ -4,7 +4,7 @@ from handlers.i18n import Translator
 from handlers.route import pack
 from handlers.scoring.board_view import topic
 from handlers.scoring.decisions.timer_view import NAMES_AT_MOST, offer_timer
-from handlers.screen import Screen, blocks, button, grid, lines, plain
+from handlers.screen import Screen, blocks, button, lines, split_into_rows, to_plain_text
 from handlers.words import bold, home_button, period_of, small, whose
 from models.scoring.queries.board import Board, Standing
 from models.scoring.queries.period import PeriodState
@@ -29,7 +29,7 @@ def list_changes(period: PeriodState, t: Translator) -> Screen:
         lines(bold(t("⚙️ Adjust the period")), small(period_of(period, t))),
         stage.is_running and t("To give one unit more time, press its name on the board."),
     )
-    return Screen(text, grid(buttons, 1), route=pack("period.manage", period_id))
+    return Screen(text, split_into_rows(buttons, 1), route=pack("period.manage", period_id))
 
 
 def confirm_cancelling(state: Board, t: Translator) -> Screen:
@@ -40,8 +40,12 @@ def confirm_cancelling(state: Board, t: Translator) -> Screen:
         f"{row.short_name} ({row.answered}/{row.countable})" for row in state.owing if row.answered
     ]
     work = lines(
-        done and t("⚠️ Already submitted: %(units)s.", units=plain(t.joined(done), NAMES_AT_MOST)),
-        begun and t("⚠️ Already scoring: %(units)s.", units=plain(t.joined(begun), NAMES_AT_MOST)),
+        done
+        and t(
+            "⚠️ Already submitted: %(units)s.", units=to_plain_text(t.joined(done), NAMES_AT_MOST)
+        ),
+        begun
+        and t("⚠️ Already scoring: %(units)s.", units=to_plain_text(t.joined(begun), NAMES_AT_MOST)),
     )
     text = blocks(
         lines(bold(t("Cancel this period?")), small(period_of(state.period, t))),
@@ -67,7 +71,7 @@ def show_cancelled(period: PeriodState, t: Translator) -> Screen:
         button(t("↩️ Restore the cancelled period"), "period.restore", period.period_id),
         home_button(t),
     )
-    return Screen(text, grid(buttons, 1), route="home.show")
+    return Screen(text, split_into_rows(buttons, 1), route="home.show")
 
 
 def tell_cancelled(period: PeriodState, t: Translator) -> Screen:

@@ -104,7 +104,7 @@ def grant_time(turn: Turn, sheet_id: int, due_at: datetime) -> Screen:
     done = turn.t(
         "✅ %(unit)s has until %(when)s.", unit=found.unit_name, when=turn.t.moment(due_at)
     )
-    return show_board(turn, found.sheet.period_id).noticing(done)
+    return show_board(turn, found.sheet.period_id).with_notice(done)
 
 
 @with_args
@@ -112,7 +112,7 @@ def decline_time(turn: Turn, sheet_id: int) -> Screen:
     """Decline the request that waits."""
     act.decline_time(turn.session, turn.me, sheet_id, turn.now)
     done = turn.t("The deadline stays. The unit is being told.")
-    return show_board(turn, _open_sheet(turn, sheet_id).sheet.period_id).noticing(done)
+    return show_board(turn, _open_sheet(turn, sheet_id).sheet.period_id).with_notice(done)
 
 
 def write_request_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:

@@ -7,7 +7,7 @@ from markupsafe import Markup
 
 from handlers.i18n import Translator
 from handlers.route import pack
-from handlers.screen import Button, Screen, blocks, button, grid, lines
+from handlers.screen import Button, Screen, blocks, button, lines, split_into_rows
 from handlers.words import bold, deadline, period_of, quote, small
 from models.scoring.queries.sheet import SheetStatus
 
@@ -69,7 +69,9 @@ def ask_date(
         buttons.append(button(t("✖️ Give no more time"), "extension.decline", sheet_id))
     buttons.append(button(t("◀️ Back to the unit"), "board.unit", sheet_id))
     here = pack("extension.date", sheet_id)
-    return Screen(text, grid(buttons, 1), here, asks=here)  # a picker would insist on an hour
+    return Screen(
+        text, split_into_rows(buttons, 1), here, asks=here
+    )  # a picker would insist on an hour
 
 
 def confirm_grant(

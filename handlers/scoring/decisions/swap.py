@@ -41,7 +41,7 @@ def apply_swap(turn: Turn, period_id: int, fingerprint: str, due_at: datetime) -
     why = str(turn.t("The criteria table has changed. Please check the sheet and submit it again."))
     swap_table(turn.session, turn.me, period_id, fingerprint, why, due_at, turn.now)
     done = turn.t("✅ The period has the new criteria table. The units are being told.")
-    return show_board(turn, period_id).noticing(done)
+    return show_board(turn, period_id).with_notice(done)
 
 
 def write_swap_letter(turn: Turn, params: Mapping[str, Any]) -> Screen:

@@ -9,7 +9,7 @@ from markupsafe import Markup
 from handlers.i18n import Translator
 from handlers.paging import paged
 from handlers.route import pack
-from handlers.screen import Screen, blocks, button, lines, plain
+from handlers.screen import Screen, blocks, button, lines, to_plain_text
 from handlers.words import bold, deadline, period_of, small, whose
 from models.scoring.queries.period import PeriodState
 from models.scoring.queries.sheet import SheetStatus
@@ -88,7 +88,7 @@ def _list_warnings(plan: SwapPlan, due_at: datetime, t: Translator) -> Markup:
         plan.moved_targets
         and t(
             "⚠️ Assigned targets stay with their item codes. Check those of: %(codes)s.",
-            codes=plain(t.joined(plan.moved_targets), 300),
+            codes=to_plain_text(t.joined(plan.moved_targets), 300),
         ),
     )
 
@@ -122,7 +122,7 @@ def _list_losses(plan: SwapPlan, t: Translator) -> Iterator[Markup]:
                 "✖️ Not kept: %(code)s %(name)s (%(count)s units)",
                 units[code],
                 code=code,
-                name=plain(t.pick(item.name_vi, item.name_en)),
+                name=to_plain_text(t.pick(item.name_vi, item.name_en)),
             )
 
 

@@ -69,7 +69,7 @@ def set_moment(turn: Turn, period_id: int, name: str, until: datetime) -> Screen
     """Set the end that was confirmed."""
     timer = _read_timer(name)
     set_timer(turn.session, turn.me, period_id, timer, until, turn.now)
-    return show_board(turn, period_id).noticing(view.say_limit(timer, until, turn.now, turn.t))
+    return show_board(turn, period_id).with_notice(view.say_limit(timer, until, turn.now, turn.t))
 
 
 @with_args
@@ -79,8 +79,10 @@ def end_now(turn: Turn, period_id: int, name: str) -> Screen:
     end_timer(turn.session, turn.me, period_id, _read_timer(name), turn.now)
     turn = replace(turn, args=(str(period_id),))
     if stage is Stage.SCORING:
-        return agreeing.show(turn).noticing(turn.t("✅ Self-scoring is closed; appraisal begins."))
-    return agreeing.following(turn).noticing(
+        return agreeing.show(turn).with_notice(
+            turn.t("✅ Self-scoring is closed; appraisal begins.")
+        )
+    return agreeing.following(turn).with_notice(
         turn.t("✅ Ended. The units concerned are being told.")
     )
 

@@ -7,7 +7,7 @@ from markupsafe import Markup
 
 from handlers.i18n import Translator
 from handlers.route import pack
-from handlers.screen import Button, Screen, blocks, button, lines, plain
+from handlers.screen import Button, Screen, blocks, button, lines, to_plain_text
 from handlers.words import bold, home_button, period_of, small, whose
 from models.scoring.queries.period import PeriodState
 from models.scoring.queries.timers import Timer, UnitLimit
@@ -49,7 +49,7 @@ def list_units(timer: Timer, limits: Sequence[UnitLimit], t: Translator) -> Mark
             t(
                 "• Until %(when)s: %(units)s",
                 when=t.moment(until),
-                units=plain(t.joined(units), NAMES_AT_MOST),
+                units=to_plain_text(t.joined(units), NAMES_AT_MOST),
             )
             for until, units in sorted(names.items())
         ),

@@ -6,7 +6,7 @@ from handlers.criteria.kinds.view import goal_of
 from handlers.criteria.sheetbook.layout import level_words, met_words
 from handlers.grid import Cell, write_number
 from handlers.i18n import Translator
-from handlers.screen import plain
+from handlers.screen import to_plain_text
 from models.criteria.rules.answers import Answer, read_times, says_not_assigned
 from models.criteria.rules.kinds import RuleKind
 from models.criteria.rules.kinds.measured import Measured
@@ -42,7 +42,7 @@ def _make_result(state: ItemState, t: Translator) -> Cell:
     item, value = state.item, write_result(state.answer or Answer(), t)
     if choices := _list_choices(item, t):
         if item.na_allowed:
-            choices.append((NOT_ASSIGNED, plain(t("Not assigned"))))
+            choices.append((NOT_ASSIGNED, to_plain_text(t("Not assigned"))))
         if item.kind is RuleKind.SUBTRACT and state.answer == Answer():
             value = "0"
         return Cell("result", value, choices=tuple(choices))
@@ -56,7 +56,7 @@ def _list_choices(item: Item, t: Translator) -> list[tuple[str, str]]:
         return [(str(n), words) for n, words in enumerate(level_words(item, t), start=1)]
     if item.kind is RuleKind.BINARY:
         return list(zip("10", met_words(t), strict=True))
-    return [("0", plain(t("nothing happened")))] if item.kind is RuleKind.SUBTRACT else []
+    return [("0", to_plain_text(t("nothing happened")))] if item.kind is RuleKind.SUBTRACT else []
 
 
 def join_cells(item: Item, values: Mapping[str, str]) -> str:

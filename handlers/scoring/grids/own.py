@@ -14,7 +14,7 @@ from handlers.scoring.sheets.evidence import given
 from handlers.scoring.sheets.item_view import answer_words, asked_line, terms, violation_line
 from handlers.scoring.sheets.question_view import describe_doubt
 from handlers.scoring.sheets.submission_view import approval_lines, late_line
-from handlers.screen import button, lines, plain
+from handlers.screen import button, lines, to_plain_text
 from handlers.turn import Upload
 from handlers.words import period_of, quote
 from models.criteria.refusals import UnknownLevel, YesOrNoNeeded
@@ -187,7 +187,7 @@ class OwnGrid(SheetGrid):
             if doubt.likely is None:
                 raise NotSavedError(t("Is “%(read)s” meant?", read=read), "doubt")
             likely = t.points(doubt.likely) + unit_sign(item)
-            label = plain(t("Save %(value)s", value=likely))
+            label = to_plain_text(t("Save %(value)s", value=likely))
             correction = Correction("result", replace_result(typed, doubt.likely), label)
             question = t("%(read)s or %(likely)s?", read=read, likely=likely)
             raise NotSavedError(question, "doubt", correction)

@@ -32,12 +32,12 @@ def hand(turn: Turn) -> Screen:
     sheet_id = turn.number(0)
     if to_hundredths(_sheet(turn, sheet_id).points) != turn.number(1):
         changed = turn.t("⚠️ The total has changed meanwhile. Please check again before submitting.")
-        return sheet.check(turn).noticing(changed)
+        return sheet.check(turn).with_notice(changed)
     leader = act.hand_up(turn.session, turn.me, sheet_id, turn.now)
     if not leader:  # nobody needs to approve it any more
         return sheet.check(turn)
     sent = turn.t("📨 The sheet has been sent to %(leader)s for approval.", leader=leader)
-    return sheet.show(turn).noticing(sent)
+    return sheet.show(turn).with_notice(sent)
 
 
 def approve(turn: Turn) -> Screen:
@@ -47,9 +47,9 @@ def approve(turn: Turn) -> Screen:
         return sheet.show(turn)
     if sheet_stamp(found) != turn.word(1):
         changed = turn.t("⚠️ The sheet has changed since it was sent to you. Please check it again.")
-        return sheet.check(turn).noticing(changed)
+        return sheet.check(turn).with_notice(changed)
     submission.submit(turn.session, turn.me, turn.number(0), turn.now)
-    return sheet.show(turn).noticing(turn.t("✅ The sheet has been received."))
+    return sheet.show(turn).with_notice(turn.t("✅ The sheet has been received."))
 
 
 def back(turn: Turn) -> Screen:
@@ -61,7 +61,7 @@ def back(turn: Turn) -> Screen:
 def why(turn: Turn) -> Screen:
     """A typed reason gives the sheet back."""
     act.hand_back(turn.session, turn.me, turn.number(0), turn.text, turn.now)
-    return sheet.show(turn).noticing(turn.t("↩️ The officer is being told what to correct."))
+    return sheet.show(turn).with_notice(turn.t("↩️ The officer is being told what to correct."))
 
 
 def asked_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
@@ -81,6 +81,6 @@ def back_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
 
 ROUTES = {"approval.back": back}
 ACTS = {"approval.choose": choose, "approval.hand": hand}
-NODS = {"approval.submit": approve}
+IDEMPOTENT_ACTS = {"approval.submit": approve}
 ANSWERS = {"approval.why": why}
 LETTERS = {"approval": asked_letter, "handed-back": back_letter}

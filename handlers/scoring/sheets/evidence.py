@@ -136,16 +136,16 @@ def _answer_with_file(
         )
     except ChangedMeanwhile as refusal:  # the colleague's answer stands; mine describes the file
         act.attach(turn.session, turn.me, sheet_id, code, given(upload), text, turn.now)
-        return received(turn, sheet_id, attached).noticing(refusal.said(turn.t))
+        return received(turn, sheet_id, attached).with_notice(refusal.said(turn.t))
     if saved is None:
         return _read_back(turn, state.number, text, seen)
     confirmation = question_view.confirm_answer(_mine(turn, sheet_id)[1], code, turn.t)
-    return received(turn, sheet_id, attached).noticing(confirmation)
+    return received(turn, sheet_id, attached).with_notice(confirmation)
 
 
 def _read_back(turn: Turn, number: int, text: str, seen: int) -> Screen:
     screen = ask_if_meant(turn, number, text, seen)
-    return screen.noticing(turn.t("✅ The evidence has been received."))
+    return screen.with_notice(turn.t("✅ The evidence has been received."))
 
 
 def typed(turn: Turn) -> Screen:
@@ -178,7 +178,7 @@ def received(turn: Turn, sheet_id: int, attached: act.Attached) -> Screen:
         loaded = table_of(turn.session, found.period.criteria_set_id, found.content_hash)
         other = view.other_format(loaded.table, piece, turn.t)
         said = lines(said, other, *view.use_lines(piece, uses, turn.t))
-    return _list(turn, sheet_id, attached.code).noticing(said)
+    return _list(turn, sheet_id, attached.code).with_notice(said)
 
 
 def _named(turn: Turn, sheet_id: int, piece: Piece) -> Screen:
@@ -187,7 +187,7 @@ def _named(turn: Turn, sheet_id: int, piece: Piece) -> Screen:
     now = piece_of(turn.session, piece.evidence_id) or piece
     said = turn.t("✅ Saved: %(decision)s", decision=view.decision_words(now, turn.t))
     notice = lines(said, *view.use_lines(now, uses, turn.t))
-    return _list(turn, sheet_id, piece.code).noticing(notice)
+    return _list(turn, sheet_id, piece.code).with_notice(notice)
 
 
 # -- one piece --------------------------------------------------------------------------------
@@ -218,7 +218,7 @@ def see(turn: Turn) -> Screen:
     """Send me my own file."""
     piece = _piece(turn)
     screen = one(turn)
-    return screen.sending(view.file_of(piece, turn.t)) if piece.is_file else screen
+    return screen.with_files(view.file_of(piece, turn.t)) if piece.is_file else screen
 
 
 def ask(turn: Turn) -> Screen:
@@ -249,7 +249,7 @@ def remove(turn: Turn) -> Screen:
     piece = _piece(turn)
     act.remove(turn.session, turn.me, piece.evidence_id, turn.now)
     done = turn.t("🗑 The evidence has been removed.")
-    return _list(turn, piece.sheet_id, piece.code).noticing(done)
+    return _list(turn, piece.sheet_id, piece.code).with_notice(done)
 
 
 def ask_destination(turn: Turn) -> Screen:
@@ -267,7 +267,7 @@ def move(turn: Turn, evidence_id: int, pressed: str = "") -> Screen:
         raise UnknownItem(key)
     act.move(turn.session, turn.me, evidence_id, item.code, turn.now)
     done = turn.t("✓ The evidence is now with %(code)s.", code=item.code)
-    return _list(turn, piece.sheet_id, item.code).noticing(done)
+    return _list(turn, piece.sheet_id, item.code).with_notice(done)
 
 
 # -- for those who check ----------------------------------------------------------------------
@@ -349,7 +349,7 @@ def send(turn: Turn) -> Screen:
         raise NotForYou
     page = (_number(turn, piece) - 1) // view.SENT_AT_ONCE
     screen = _proofs(turn, found, sheet, piece.code, page)
-    return screen.sending(view.file_of(piece, turn.t)) if piece.is_file else screen
+    return screen.with_files(view.file_of(piece, turn.t)) if piece.is_file else screen
 
 
 def send_all(turn: Turn) -> Screen:
@@ -359,7 +359,7 @@ def send_all(turn: Turn) -> Screen:
     screen = _proofs(turn, found, sheet, code, page)
     start = page * view.SENT_AT_ONCE
     shown = _list_pieces(turn, sheet, code)[start:][: view.SENT_AT_ONCE]
-    return screen.sending(*(view.file_of(piece, turn.t) for piece in shown if piece.is_file))
+    return screen.with_files(*(view.file_of(piece, turn.t) for piece in shown if piece.is_file))
 
 
 ROUTES = {

@@ -28,7 +28,7 @@ from handlers.screen import (
     button,
     compose,
     lines,
-    plain,
+    to_plain_text,
 )
 from handlers.words import comrade, period_name, sheet_topic, with_code
 from models.criteria.rules.table import CriteriaTable
@@ -74,7 +74,7 @@ KILO = 1024
 def piece_lines(number: int, piece: Piece, uses: Sequence[Use], t: Translator) -> Markup:
     """A piece in a list: what it is, which decision, who sent it, where else it is used."""
     return lines(
-        Markup("{}. {} {}").format(number, MARKS[piece.kind], plain(title(piece), SAID))
+        Markup("{}. {} {}").format(number, MARKS[piece.kind], to_plain_text(title(piece), SAID))
         + (Markup(" ({})").format(size_words(piece.size, t)) if piece.is_file else Markup("")),
         decision_words(piece, t, SAID),
         piece.caption,
@@ -86,10 +86,10 @@ def piece_lines(number: int, piece: Piece, uses: Sequence[Use], t: Translator) -
 def _list_piece(number: int, piece: Piece, uses: Uses, route: str, t: Translator) -> Entry:
     used = use_lines(piece, uses.get(piece.evidence_id, ()), t)
     return Entry(
-        f"{number}. {MARKS[piece.kind]} {plain(title(piece), SAID)}",
+        f"{number}. {MARKS[piece.kind]} {to_plain_text(title(piece), SAID)}",
         note=lines(
             decision_words(piece, t, SAID),
-            plain(piece.caption or "", 2 * SAID),
+            to_plain_text(piece.caption or "", 2 * SAID),
             piece.later and t("added later"),
             *used,
         ),
@@ -158,7 +158,7 @@ def decision_words(piece: Piece, t: Translator, limit: int = 200) -> Markup:
         "No. %(number)s of %(date)s, %(issuer)s",
         number=piece.number,
         date=t.date(piece.on),
-        issuer=plain(piece.issuer, limit),
+        issuer=to_plain_text(piece.issuer, limit),
     )
 
 
@@ -195,7 +195,7 @@ def _used_words(piece: Piece, own: Sequence[Use], t: Translator) -> Markup:
 def _place(use: Use, t: Translator) -> str:
     aside = [use.unit] if use.unit else []
     if use.period is not None:
-        aside.append(plain(period_name(use.period, use.year, t)))
+        aside.append(to_plain_text(period_name(use.period, use.year, t)))
     return f"{use.code} ({', '.join(aside)})" if aside else use.code
 
 
@@ -208,7 +208,7 @@ def file_of(piece: Piece, t: Translator) -> File:
         caption=lines(
             Markup("{}. {}").format(piece.code, piece.name),
             decision_words(piece, t),
-            plain(piece.caption or "", CAPTION_SENT),
+            to_plain_text(piece.caption or "", CAPTION_SENT),
         ),
     )
 
@@ -373,7 +373,11 @@ def _see(piece: Piece, t: Translator) -> Rows:
 
 def visit(piece: Piece, t: Translator) -> tuple[Button, ...]:
     """A button that leads to the page."""
-    return (Button(plain(t("🔗 Open %(link)s", link=plain(piece.url, SAID))), url=piece.url),)
+    return (
+        Button(
+            to_plain_text(t("🔗 Open %(link)s", link=to_plain_text(piece.url, SAID))), url=piece.url
+        ),
+    )
 
 
 def _changes(view: SheetView, piece: Piece, t: Translator) -> Rows:
@@ -395,7 +399,7 @@ def ask_destination(view: SheetView, piece: Piece, t: Translator) -> Screen:
     ]
     layout = Layout(
         t("Move to another item"),
-        context=f"{piece.code} · {plain(title(piece), SAID)}",
+        context=f"{piece.code} · {to_plain_text(title(piece), SAID)}",
         question=t("Choose the item, or type its code."),
         section=t("Self-assessment"),
     )

@@ -9,7 +9,7 @@ from handlers.i18n import Translator
 from handlers.layout import Layout, Status
 from handlers.route import pack
 from handlers.scoring.buttons import as_role
-from handlers.screen import Screen, button, compose, lines, plain
+from handlers.screen import Screen, button, compose, lines, to_plain_text
 from handlers.words import sheet_topic, with_code
 from models.scoring.queries.sheet import ItemState, SheetView
 
@@ -46,7 +46,7 @@ def where(
         )
         for each in takers[:OFFERED]
     ]
-    away = button(plain(t("✖️ It is no evidence")), "sheet.show", sheet_id)
+    away = button(to_plain_text(t("✖️ It is no evidence")), "sheet.show", sheet_id)
     return compose(
         layout,
         as_role(

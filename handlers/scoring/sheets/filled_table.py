@@ -9,7 +9,7 @@ from handlers.criteria.sheetbook.file import OpenedWorkbook, open_workbook
 from handlers.documents.formats.rows import read_rows
 from handlers.i18n import Translator
 from handlers.scoring.sheetbook.reading import Change
-from handlers.screen import plain
+from handlers.screen import to_plain_text
 from handlers.turn import Turn, Upload
 from models.criteria.rules.answers import Answer
 from models.criteria.rules.items import work_out
@@ -39,7 +39,11 @@ def read_filled_table(content: bytes, kind: str, table: CriteriaTable) -> Filled
 def describe_refused(found: FilledTable, t: Translator) -> dict[str, Markup]:
     """Map each code whose cell was refused to the reason."""
     return {
-        code: t("“%(cell)s” was not taken. %(why)s", cell=plain(cell, CELL_SHOWN), why=why.said(t))
+        code: t(
+            "“%(cell)s” was not taken. %(why)s",
+            cell=to_plain_text(cell, CELL_SHOWN),
+            why=why.said(t),
+        )
         for code, cell, why in found.refused
     }
 
@@ -47,7 +51,7 @@ def describe_refused(found: FilledTable, t: Translator) -> dict[str, Markup]:
 def describe_unmatched(found: FilledTable, t: Translator) -> Iterator[tuple[str, Markup]]:
     """Yield the words of each filled row that fits no item, with a sentence about it."""
     for label, cell in found.unmatched:
-        shown = plain(cell, CELL_SHOWN)
+        shown = to_plain_text(cell, CELL_SHOWN)
         yield f"“{label}”", t("this row matches no item; “%(cell)s” was not taken.", cell=shown)
 
 

@@ -12,7 +12,7 @@ from handlers.screen import (
     blocks,
     button,
     lines,
-    plain,
+    to_plain_text,
 )
 from handlers.words import (
     bold,
@@ -54,7 +54,7 @@ def _evidence_words(change: Change, t: Translator) -> Markup:
     facts = {
         "when": t.moment(change.at),
         "who": comrade(change.by, t),
-        "name": plain(change.what, SAID),
+        "name": to_plain_text(change.what, SAID),
     }
     if change.verb == "removed":
         return t("• %(when)s, %(who)s: evidence “%(name)s” removed", **facts)
@@ -87,7 +87,7 @@ def _number_words(change: Change, t: Translator) -> Markup:
             "accepted": t("accepted the objection"),
         }[change.verb]
         return t("• %(when)s, %(who)s: %(said)s. %(why)s", when=when, who=who, said=said,
-                 why=plain(change.why, SAID))  # fmt: skip
+                 why=to_plain_text(change.why, SAID))  # fmt: skip
     layer = {
         Layer.SELF: t("computed"),
         Layer.CROSS: t("cross-scored"),
@@ -102,7 +102,7 @@ def _number_words(change: Change, t: Translator) -> Markup:
         old=t.points(Decimal(change.old_points)) if change.old_points else "–",
         new=t.points(Decimal(change.new_points)) if change.new_points else "–",
     )
-    why = plain(change.why, SAID)
+    why = to_plain_text(change.why, SAID)
     return Markup("{}. {}").format(said, why) if why else said
 
 
@@ -112,8 +112,8 @@ def _change_words(item: Item, change: Change, t: Translator) -> Markup:
     if change.verb in EVIDENCE_VERBS:
         return _evidence_words(change, t)
     nothing = t("no answer")
-    old = plain(answer_words(item, change.old, t), SAID) if change.old else nothing
-    new = plain(answer_words(item, change.new, t), SAID) if change.new else nothing
+    old = to_plain_text(answer_words(item, change.old, t), SAID) if change.old else nothing
+    new = to_plain_text(answer_words(item, change.new, t), SAID) if change.new else nothing
     when, who = t.moment(change.at), comrade(change.by, t)
     if change.verb == "annotated":
         return t(

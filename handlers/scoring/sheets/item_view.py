@@ -15,7 +15,7 @@ from handlers.screen import (
     NO_WORDS,
     Field,
     lines,
-    plain,
+    to_plain_text,
 )
 from handlers.words import bold, most, with_code
 from models.criteria.rules.answers import Answer
@@ -169,15 +169,15 @@ def fields(view: SheetView, t: Translator) -> tuple[Field, ...]:
         found.append(
             Field(
                 str(state.number),
-                plain(with_code(item, t), 300),
+                to_plain_text(with_code(item, t), 300),
                 "\n".join(
-                    plain(each, 300)
+                    to_plain_text(each, 300)
                     for each in (*counted, kind.question(state, t), kind.hint(state, t))
                     if each
                 ),
-                plain(answer_words(item, state.answer, t), 300) if state.answer else "",
+                to_plain_text(answer_words(item, state.answer, t), 300) if state.answer else "",
                 choices=tuple(
-                    (each.typed, plain(each.label, 200)) for row in offers for each in row
+                    (each.typed, to_plain_text(each.label, 200)) for row in offers for each in row
                 ),
             )
         )
@@ -239,7 +239,7 @@ def asked_line(view: SheetView, state: ItemState, t: Translator) -> Markup:
     asked = asked_types(view.loaded.table, state.item)
     if not asked:
         return Markup("")
-    kinds = [plain(t.pick(each.vi, each.en)) for each in asked[:KINDS_SAID]]
+    kinds = [to_plain_text(t.pick(each.vi, each.en)) for each in asked[:KINDS_SAID]]
     more = "; …" if len(asked) > KINDS_SAID else ""
     return t("Evidence asked for: %(kinds)s", kinds="; ".join(kinds) + more)
 

@@ -142,7 +142,7 @@ def take_file(turn: Turn, sheet_id: int) -> Screen:
         except Refusal as refusal:
             kept = turn.t("📎 The file is attached as the original; no points were read from it.")
             why = not (draft.answers or draft.totals) and refusal.said(turn.t)
-            return _read_back(turn, found, draft).noticing(lines(kept, why))
+            return _read_back(turn, found, draft).with_notice(lines(kept, why))
         draft.take_table(filled, turn.t)
     return _read_back(turn, found, draft)
 
@@ -172,7 +172,7 @@ def send_workbook(turn: Turn, sheet_id: int) -> Screen:
     found, draft = open_draft(turn, sheet_id)
     blank = _view_blank(turn, found)
     file = File(workbook_name(blank), partial(sheet_workbook, blank, turn.t, turn.now))
-    return _read_back(turn, found, draft).sending(file)
+    return _read_back(turn, found, draft).with_files(file)
 
 
 @with_args
@@ -228,7 +228,7 @@ def save_draft(turn: Turn, sheet_id: int, stamp: str) -> Screen:
     saved = turn.t(
         "✅ Entered for %(unit)s: %(points)s points.", unit=found.unit_name, points=points
     )
-    return _list_units(turn, found.sheet.period_id).noticing(saved)
+    return _list_units(turn, found.sheet.period_id).with_notice(saved)
 
 
 @with_args
@@ -243,14 +243,14 @@ def remove_entry(turn: Turn, sheet_id: int, number: int) -> Screen:
     """Remove the entry that was on screen."""
     act.remove_entry(turn.session, turn.me, sheet_id, number, turn.now)
     status = sheet_status(open_draft(turn, sheet_id)[0], turn.now)
-    return _list_units(turn, status.period.period_id).noticing(view.say_removed(status, turn.t))
+    return _list_units(turn, status.period.period_id).with_notice(view.say_removed(status, turn.t))
 
 
 @with_args
 def confirm_entry(turn: Turn, sheet_id: int, number: int) -> Screen:
     """Confirm, for the unit, the entry that was on screen."""
     act.confirm_entry(turn.session, turn.me, sheet_id, number, turn.now)
-    return sheet.show(turn).noticing(turn.t("✅ Recorded."))
+    return sheet.show(turn).with_notice(turn.t("✅ Recorded."))
 
 
 @with_args

@@ -12,7 +12,7 @@ from pydantic import BaseModel
 
 from handlers.i18n import Translator
 from handlers.scoring.sheets.filled_table import describe_refused, describe_unmatched
-from handlers.screen import plain
+from handlers.screen import to_plain_text
 from models.criteria.rules.answers import Answer
 from models.criteria.rules.items import parse_answer
 from models.criteria.rules.kinds.measured import Measured
@@ -100,7 +100,7 @@ class Draft(BaseModel):
 
     def _warn(self, found: FilledTable, t: Translator) -> None:
         said = describe_refused(found, t) | dict(describe_unmatched(found, t))
-        self.warnings |= {about: plain(why, WARNING_AT_MOST) for about, why in said.items()}
+        self.warnings |= {about: to_plain_text(why, WARNING_AT_MOST) for about, why in said.items()}
 
 
 def read_typed(item: Item, text: str, target: Decimal | None) -> Answer:

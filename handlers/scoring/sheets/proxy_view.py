@@ -13,7 +13,16 @@ from handlers.scoring.sheets.item_view import answer_words
 from handlers.scoring.sheets.proxy_draft import Draft
 from handlers.scoring.sheets.sheet_view import part_line
 from handlers.scoring.sheets.submission_view import late_line, receipt_lines
-from handlers.screen import Button, Field, Screen, blocks, button, grid, lines, plain
+from handlers.screen import (
+    Button,
+    Field,
+    Screen,
+    blocks,
+    button,
+    lines,
+    split_into_rows,
+    to_plain_text,
+)
 from handlers.words import bold, most, period_of, sheet_title, small, with_code
 from models.criteria.rules.answers import Answer
 from models.criteria.rules.table import CriteriaTable
@@ -56,7 +65,7 @@ def list_units(state: Board, page: int, t: Translator) -> Screen:
     )
     return Screen(
         text,
-        (*grid(units, 2), *here.turning, *([(close,)] if is_complete else []), (back,)),
+        (*split_into_rows(units, 2), *here.turning, *([(close,)] if is_complete else []), (back,)),
         route=here.route,
         topic=f"board:{period_id}",
     )
@@ -90,7 +99,7 @@ def read_back(
             t("Received on %(day)s", day=t.date(draft.received_on)),
             late_line(status, t),
         ),
-        t("📎 Original: %(names)s", names=plain(", ".join(draft.files.values()), 200))
+        t("📎 Original: %(names)s", names=to_plain_text(", ".join(draft.files.values()), 200))
         if draft.files
         else has_points and t("📎 No original yet: send its file or a photo here."),
         _explain_saving(status, table, draft, t) if has_points else _ask_points(table, t),
@@ -110,7 +119,7 @@ def read_back(
         (
             *(((save,),) if has_points else ()),
             *here.turning,
-            *grid([*form, *_offer_changes(status, draft, t)], 2),
+            *split_into_rows([*form, *_offer_changes(status, draft, t)], 2),
         ),
         route=here.route,
         asks=pack("proxy.typed", status.sheet_id),
@@ -165,7 +174,7 @@ def _list_warnings(
             "⚠️ %(count)s items have no answer and will count 0 points:",
             len(missing),
         )
-        yield words + " " + plain(", ".join(missing), 120)
+        yield words + " " + to_plain_text(", ".join(missing), 120)
 
 
 def _list_points(view: SheetView, draft: Draft, t: Translator) -> Iterator[Markup]:
@@ -174,8 +183,8 @@ def _list_points(view: SheetView, draft: Draft, t: Translator) -> Iterator[Marku
             yield part_line(view, part, t)
     for code, state in view.items.items():
         if code in draft.answers:
-            answer = plain(answer_words(state.item, draft.answers[code], t))
-            yield Markup("• {}: {}").format(plain(with_code(state.item, t), 40), answer)
+            answer = to_plain_text(answer_words(state.item, draft.answers[code], t))
+            yield Markup("• {}: {}").format(to_plain_text(with_code(state.item, t), 40), answer)
 
 
 def _offer_changes(status: SheetStatus, draft: Draft, t: Translator) -> Iterator[Button]:
@@ -198,9 +207,9 @@ def ask_all(status: SheetStatus, table: CriteriaTable, draft: Draft, t: Translat
     fields = tuple(
         Field(
             code,
-            plain(with_code(item, t), 300),
-            plain(t("at most %(max)s", max=most(item, t))),
-            plain(answer_words(item, given[code], t)) if code in given else "",
+            to_plain_text(with_code(item, t), 300),
+            to_plain_text(t("at most %(max)s", max=most(item, t))),
+            to_plain_text(answer_words(item, given[code], t)) if code in given else "",
             wrong=draft.warnings.get(code, ""),
         )
         for code, item in list_scorable(table).items()
@@ -228,7 +237,7 @@ def ask_day(status: SheetStatus, draft: Draft, today: date, t: Translator) -> Sc
     )
     return Screen(
         text,
-        (*grid(offers, 2), (button(t("◀️ Back"), "proxy.show", status.sheet_id),)),
+        (*split_into_rows(offers, 2), (button(t("◀️ Back"), "proxy.show", status.sheet_id),)),
         route=pack("proxy.day", status.sheet_id),
         asks=pack("proxy.dated", status.sheet_id),
         expects="date",

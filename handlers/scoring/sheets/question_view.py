@@ -23,7 +23,7 @@ from handlers.scoring.sheets.item_view import (
     unproven_line,
     working_words,
 )
-from handlers.screen import NO_WORDS, Button, Rows, Screen, button, compose, lines, plain
+from handlers.screen import NO_WORDS, Button, Rows, Screen, button, compose, lines, to_plain_text
 from handlers.words import PART_SHOWN, comrade, sheet_topic, standard
 from models.criteria.rules.answers import Answer
 from models.criteria.rules.kinds import RuleKind
@@ -105,7 +105,7 @@ def ask_item(
 
 
 def _name_file_target(state: ItemState, t: Translator) -> Markup:
-    name = plain(t.pick(state.item.name_vi, state.item.name_en), FILE_TARGET_LIMIT)
+    name = to_plain_text(t.pick(state.item.name_vi, state.item.name_en), FILE_TARGET_LIMIT)
     return t("Evidence for %(code)s: %(name)s", code=state.item.code, name=name)
 
 
@@ -124,7 +124,7 @@ def _explain_typing(state: ItemState, t: Translator) -> Markup:
 
 def _name_goal(goal: GoalOffer, t: Translator) -> Markup:
     if goal.practices:
-        return t("💡 Good practices: %(names)s", names=plain(goal.name, PRACTICES_LIMIT))
+        return t("💡 Good practices: %(names)s", names=to_plain_text(goal.name, PRACTICES_LIMIT))
     return t("🎯 Target: %(name)s", name=goal.name)
 
 

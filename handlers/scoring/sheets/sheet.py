@@ -16,7 +16,7 @@ from handlers.scoring.papers.sheet_paper import sheet_pdf
 from handlers.scoring.papers.sheet_picture import sheet_picture
 from handlers.scoring.sheets import history_view, item_view, question_view, submission_view
 from handlers.scoring.sheets import sheet_view as view
-from handlers.screen import Field, File, Screen, lines, plain
+from handlers.screen import Field, File, Screen, lines, to_plain_text
 from handlers.turn import Turn
 from models.criteria.rules.kinds import RuleKind
 from models.criteria.rules.plausibility import Doubt, find_doubt, replace_result
@@ -185,14 +185,14 @@ def paper(turn: Turn) -> Screen:
     """The sheet for print."""
     state = _readable(turn)
     make = partial(sheet_pdf, state, turn.t, turn.now)
-    return _behind(turn, state).sending(File(_file_name(state, "pdf"), make))
+    return _behind(turn, state).with_files(File(_file_name(state, "pdf"), make))
 
 
 def picture(turn: Turn) -> Screen:
     """The sheet in short, as a picture."""
     state = _readable(turn)
     make = partial(sheet_picture, state, turn.t, turn.now)
-    return _behind(turn, state).sending(File(_file_name(state, "png"), make, kind="photo"))
+    return _behind(turn, state).with_files(File(_file_name(state, "png"), make, kind="photo"))
 
 
 def _behind(turn: Turn, state: SheetView) -> Screen:
@@ -222,7 +222,7 @@ def step(turn: Turn) -> Screen:
 
 def typed(turn: Turn) -> Screen:
     """A typed answer: for the item on screen, or `3=8` for any, several lines at once."""
-    if pairs := turn.pairs(TYPED_AT_MOST):
+    if pairs := turn.parse_pairs(TYPED_AT_MOST):
         return _read_back(turn) or _give_several(turn, pairs)
     if len(turn.args) < 2:  # noqa: PLR2004 - a section is on screen, not an item
         raise UnknownItem(turn.text)
@@ -277,12 +277,12 @@ def filled(turn: Turn) -> Screen:
     turn = replace(turn, text="\n".join(answers))
     if asked := _read_back(turn):
         return replace(asked, kept={**asked.kept, "whole": True})
-    return _give_several(turn, turn.pairs(TYPED_AT_MOST), whole=True)
+    return _give_several(turn, turn.parse_pairs(TYPED_AT_MOST), whole=True)
 
 
 def _read_back(turn: Turn) -> Screen | None:
     """Ask before storing lines that are implausible or take points from answered items."""
-    pairs = turn.pairs(TYPED_AT_MOST)
+    pairs = turn.parse_pairs(TYPED_AT_MOST)
     lost = act.losses(turn.session, turn.me, turn.number(0), pairs, turn.now)
     sheet = named(turn)
     doubts = _find_doubts(sheet, pairs)
@@ -298,7 +298,7 @@ def ask_again(turn: Turn) -> Screen:
 def sure(turn: Turn) -> Screen:
     """Save the lines that were read back."""
     again = replace(turn, text=turn.kept_text("typed"))
-    pairs = again.pairs(TYPED_AT_MOST)
+    pairs = again.parse_pairs(TYPED_AT_MOST)
     whole = bool(turn.kept.get("whole"))
     return _give_several(again, pairs, whole=whole) if pairs else show(turn)
 
@@ -315,13 +315,13 @@ def _give_several(turn: Turn, pairs: list[tuple[str, str]], *, whole: bool = Fal
     missed = (
         turn.t(
             "⚠️ Not saved: “%(line)s”. %(why)s",
-            line=plain(f"{key}={text}"),
+            line=to_plain_text(f"{key}={text}"),
             why=refusal.said(turn.t),
         )
         for key, text, refusal in left[:MISSED_SHOWN]
     )
     taken = {key for key, _ in pairs} - {key for key, _, _ in left}
-    screen = show(turn).noticing(lines(words, *_describe_counts(turn, taken), *missed))
+    screen = show(turn).with_notice(lines(words, *_describe_counts(turn, taken), *missed))
     return replace(screen, fields=_with_faults(screen.fields, left, turn.t))
 
 
@@ -351,7 +351,7 @@ def _with_faults(
 ) -> tuple[Field, ...]:
     """What was not taken stands in its field again, with the reason beside it."""
     faults: dict[str, dict[str, Any]] = {
-        key: {"value": text, "wrong": plain(why.said(t), WHY)} for key, text, why in left
+        key: {"value": text, "wrong": to_plain_text(why.said(t), WHY)} for key, text, why in left
     }
     return tuple(replace(each, **faults.get(each.key, {})) for each in fields)
 
@@ -365,14 +365,14 @@ def _after(turn: Turn, saved: act.Saved) -> Screen:
     sheet = my_sheet(turn.session, turn.me, turn.number(0), turn.now, saved.rows)
     words = question_view.confirm_answer(sheet, saved.code, turn.t)
     if saved.had_one:
-        return _item(turn, sheet, saved.code).noticing(words)
+        return _item(turn, sheet, saved.code).with_notice(words)
     if following := sheet.after(saved.code):
         screen = _item(turn, sheet, following.item.code, sheet.items[saved.code].number)
     else:
         screen = _check(turn, sheet)
     *rows, back = screen.rows
     follow_ups = question_view.offer_follow_ups(sheet, saved.code, turn.t, by_page=turn.by_page)
-    return replace(screen, rows=(*rows, *follow_ups, back), unasked=True).noticing(words)
+    return replace(screen, rows=(*rows, *follow_ups, back), unasked=True).with_notice(words)
 
 
 def noted(turn: Turn) -> Screen:
@@ -381,7 +381,7 @@ def noted(turn: Turn) -> Screen:
     code = _code(sheet, turn.number(1))
     text = " ".join(turn.text.split())
     act.annotate(turn.session, turn.me, sheet.status.sheet_id, code, text, turn.now)
-    return _shown(turn).noticing(turn.t("✅ The note has been saved."))
+    return _shown(turn).with_notice(turn.t("✅ The note has been saved."))
 
 
 def unnote(turn: Turn) -> Screen:
@@ -394,7 +394,7 @@ def undo(turn: Turn) -> Screen:
     code = act.undo(turn.session, turn.me, turn.number(0), turn.number(1), turn.now)
     sheet = named(turn)
     screen = _item(turn, sheet, code)
-    return screen.noticing(turn.t("↩️ The last change of %(code)s has been undone.", code=code))
+    return screen.with_notice(turn.t("↩️ The last change of %(code)s has been undone.", code=code))
 
 
 def submit(turn: Turn) -> Screen:
@@ -402,15 +402,15 @@ def submit(turn: Turn) -> Screen:
     sheet = named(turn)
     if to_hundredths(sheet.points) != turn.number(1):
         changed = turn.t("⚠️ The total has changed meanwhile. Please check again before submitting.")
-        return check(turn).noticing(changed)
+        return check(turn).with_notice(changed)
     submission.submit(turn.session, turn.me, turn.number(0), turn.now)
-    return show(turn).noticing(turn.t("✅ The sheet has been received."))
+    return show(turn).with_notice(turn.t("✅ The sheet has been received."))
 
 
 def withdraw(turn: Turn) -> Screen:
     """Take back."""
     submission.withdraw(turn.session, turn.me, turn.number(0), turn.now)
-    return show(turn).noticing(turn.t("↩️ The sheet has been withdrawn and is a draft again."))
+    return show(turn).with_notice(turn.t("↩️ The sheet has been withdrawn and is a draft again."))
 
 
 def receipt_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:

@@ -2,7 +2,7 @@
 
 from handlers.arguments import with_args
 from handlers.route import pack
-from handlers.screen import Button, File, Screen, blocks, button, lines, plain
+from handlers.screen import Button, File, Screen, blocks, button, lines, to_plain_text
 from handlers.turn import Turn
 from handlers.words import bold, sheet_title, sheet_topic
 from models.people.access import speaks_for
@@ -44,7 +44,11 @@ def show_files(turn: Turn, sheet_id: int) -> Screen:
             bold(t("📎 Original, signed copy")),
             *(
                 f"• {each.name} ({t.moment(each.at)})"
-                + (f" – {plain(t('attached with the entry on behalf'))}" if each.by_proxy else "")
+                + (
+                    f" – {to_plain_text(t('attached with the entry on behalf'))}"
+                    if each.by_proxy
+                    else ""
+                )
                 for each in files
             ),
         ),
@@ -57,7 +61,7 @@ def show_files(turn: Turn, sheet_id: int) -> Screen:
         rows.append((fetch, remove) if takes and not each.by_proxy else (fetch,))
     return Screen(
         text,
-        (*rows, (Button(plain(t("◀️ Back to the sheet")), _find_way_back(turn, found)),)),
+        (*rows, (Button(to_plain_text(t("◀️ Back to the sheet")), _find_way_back(turn, found)),)),
         route=pack("sheetfiles.show", sheet_id),
         topic=sheet_topic(sheet_id),
         takes=pack("sheetfiles.take", sheet_id) if takes else "",
@@ -79,7 +83,7 @@ def send_file(turn: Turn, sheet_id: int, file_id: int) -> Screen:
     file = next((each for each in _open(turn, sheet_id)[1] if each.id == file_id), None)
     if file is None:
         raise EvidenceGone
-    return show_files(turn).sending(File(file.name, stored=file.sha256))
+    return show_files(turn).with_files(File(file.name, stored=file.sha256))
 
 
 @with_args
@@ -93,7 +97,7 @@ def attach_file(turn: Turn, sheet_id: int) -> Screen:
 def attach_signed(turn: Turn, sheet_id: int, files: act.Files) -> Screen:
     """Attach files to my unit's sheet and show the list."""
     act.attach_files(turn.session, turn.me, sheet_id, files, turn.now)
-    return show_files(turn).noticing(turn.t("✅ Attached to the sheet."))
+    return show_files(turn).with_notice(turn.t("✅ Attached to the sheet."))
 
 
 @with_args

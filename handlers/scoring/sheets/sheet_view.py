@@ -36,9 +36,9 @@ from handlers.screen import (
     Screen,
     button,
     compose,
-    grid,
     lines,
-    plain,
+    split_into_rows,
+    to_plain_text,
 )
 from handlers.words import (
     PART_SHOWN,
@@ -226,7 +226,7 @@ def _offer_proxy_steps(view: SheetView, t: Translator) -> Rows:
         found.append(button(t("✅ Confirm these points"), "proxy.confirm", *seen, style="primary"))
     if proxy and status.replaceable:
         found.append(button(t("✏️ Replace it with our own"), "proxy.replace", status.sheet_id))
-    return grid(found, 1)
+    return split_into_rows(found, 1)
 
 
 def _offer_attaching(view: SheetView, t: Translator) -> Rows:
@@ -261,7 +261,7 @@ def _part_buttons(view: SheetView, t: Translator) -> Rows:
         for number, part in enumerate(view.loaded.table.parts)
         if part.code not in view.items
     ]
-    return grid(buttons, 3)
+    return split_into_rows(buttons, 3)
 
 
 def _count_answered(view: SheetView, part: Group) -> Progress | None:
@@ -282,7 +282,7 @@ def _offer_secondary(view: SheetView, now: datetime, t: Translator) -> Rows:
     if view.status.withdrawable:
         links.append(button(t("↩️ Withdraw to change"), "sheet.recall", sheet_id))
     paper = [(button(t("Download the PDF"), "sheet.paper", sheet_id),)] if view.receipt else []
-    return (*paper, *as_role("link", grid(links, 2)))
+    return (*paper, *as_role("link", split_into_rows(links, 2)))
 
 
 def list_downloads(view: SheetView, t: Translator) -> Screen:
@@ -338,7 +338,7 @@ def part(view: SheetView, number: int, page: int, t: Translator) -> Screen:
     return compose(
         layout,
         (
-            *grid(buttons, 3),
+            *split_into_rows(buttons, 3),
             *as_role("link", (*items.turning, _turning(view, number, t))),
             back_row(t("📋 Sheet"), "sheet.show", status.sheet_id),
         ),
@@ -350,7 +350,7 @@ def part(view: SheetView, number: int, page: int, t: Translator) -> Screen:
 
 def _list_item(state: ItemState, view: SheetView, t: Translator) -> Entry:
     item = state.item
-    name = plain(t.pick(item.name_vi, item.name_en), NAMES_SHOWN // PART_SHOWN)
+    name = to_plain_text(t.pick(item.name_vi, item.name_en), NAMES_SHOWN // PART_SHOWN)
     return Entry(
         f"{item.code} {name}",
         note=_points_said(state, view, t),
@@ -378,7 +378,7 @@ def _points_said(item: ItemState, view: SheetView, t: Translator) -> Markup:
 def _turning(view: SheetView, number: int, t: Translator) -> tuple[Button, ...]:
     sheet_id, parts = view.status.sheet_id, view.loaded.table.parts
     ways = [
-        (plain(t("Part %(code)s", code=each.code)), pack("sheet.part", sheet_id, n))
+        (to_plain_text(t("Part %(code)s", code=each.code)), pack("sheet.part", sheet_id, n))
         for n, each in enumerate(parts)
     ]
     return neighbours(ways, number)

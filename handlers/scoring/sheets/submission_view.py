@@ -24,9 +24,9 @@ from handlers.screen import (
     blocks,
     button,
     compose,
-    grid,
     lines,
-    plain,
+    split_into_rows,
+    to_plain_text,
 )
 from handlers.words import (
     bold,
@@ -159,7 +159,7 @@ def proof_buttons(view: SheetView, t: Translator) -> Rows:
         )
         for item in wanting
     ]
-    return grid(buttons, 2)
+    return split_into_rows(buttons, 2)
 
 
 def _evidence_lines(view: SheetView, uses: Uses, t: Translator) -> Markup:
@@ -282,7 +282,9 @@ def _join_first(names: Sequence[str], count: int) -> Markup:
 def _name_required_papers(view: SheetView, t: Translator) -> Markup:
     table = view.loaded.table
     papers = [table.evidence_types[each.evidence] for each in table.package if each.required]
-    return _join_first([plain(t.pick(each.vi, each.en), 60) for each in papers], PAPERS_NAMED)
+    return _join_first(
+        [to_plain_text(t.pick(each.vi, each.en), 60) for each in papers], PAPERS_NAMED
+    )
 
 
 def warn_unattached(view: SheetView, t: Translator) -> Markup:
@@ -352,7 +354,7 @@ def _paper_line(piece: PackagePiece, paper: EvidenceType, t: Translator) -> Mark
 
 
 def _missing_line(item: ItemState, t: Translator) -> Markup:
-    name = plain(t.pick(item.item.name_vi, item.item.name_en), NAMES_SHOWN // LISTED)
+    name = to_plain_text(t.pick(item.item.name_vi, item.item.name_en), NAMES_SHOWN // LISTED)
     return Markup("• {} {}").format(item.item.code, name)
 
 

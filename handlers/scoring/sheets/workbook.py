@@ -17,7 +17,7 @@ from handlers.scoring.sheets import filing, workbook_view
 from handlers.scoring.sheets import sheet_view as view
 from handlers.scoring.sheets.filled_table import compare_table, find_workbook, read_filled_table
 from handlers.scoring.sheets.sheet import WHY, check, named
-from handlers.screen import File, Screen, plain
+from handlers.screen import File, Screen, to_plain_text
 from handlers.turn import Turn, Upload
 from models.criteria.refusals import NoTableFound
 from models.criteria.rules.answers import from_json, to_json
@@ -40,7 +40,7 @@ def get(turn: Turn) -> Screen:
     sheet = named(turn)
     make = partial(sheet_workbook, sheet, turn.t, turn.now)
     words = workbook_view.caption(turn.t) if sheet.status.editable else turn.t("A copy.")
-    return workbook_view.card(sheet, turn.t).sending(
+    return workbook_view.card(sheet, turn.t).with_files(
         File(workbook_name(sheet), make, caption=words)
     )
 
@@ -93,7 +93,7 @@ def _preview_table(turn: Turn, sheet_id: int) -> Screen | None:
             raise NoWorkbookChanges
         return None
     kept = _kept(sheet, Filled(changes, ()), turn) | {
-        "faults": [["", about, plain(why, WHY)] for about, why in warnings],
+        "faults": [["", about, to_plain_text(why, WHY)] for about, why in warnings],
         "original": {upload.sha256: upload.name},
     }
     return _preview(replace(turn, kept=kept), sheet, 0)
@@ -126,7 +126,8 @@ def _kept(sheet: SheetView, filled: Filled, turn: Turn) -> dict[str, Any]:
         "changes": _written(filled.changes),
         "both": _written(filled.both),
         "faults": [
-            [each.cell, each.code, plain(each.refusal.said(turn.t), WHY)] for each in filled.faults
+            [each.cell, each.code, to_plain_text(each.refusal.said(turn.t), WHY)]
+            for each in filled.faults
         ],
     }
 
@@ -166,7 +167,7 @@ def _gone(turn: Turn, sheet: SheetView) -> Screen:
     screen = workbook_view.card(sheet, turn.t)
     if turn.kept.get("workbook") != sheet.status.sheet_id:
         return screen
-    return screen.noticing(Markup("⚠️ ") + WorkbookAgain().said(turn.t))
+    return screen.with_notice(Markup("⚠️ ") + WorkbookAgain().said(turn.t))
 
 
 def _holds(kept: Mapping[str, Any], sheet: SheetView) -> bool:
@@ -202,14 +203,14 @@ def apply(turn: Turn) -> Screen:
     )
     if "original" in kept:
         attach_files(turn.session, turn.me, sheet_id, kept["original"], turn.now)
-        return check(turn).noticing(
+        return check(turn).with_notice(
             turn.t.n("✅ Saved: %(count)s item.", "✅ Saved: %(count)s items.", count)
         )
     sheet = named(turn)
     if not any(cell for cell, *_ in kept["faults"]):
-        return view.sheet(sheet, turn.now, turn.t).noticing(said)
+        return view.sheet(sheet, turn.now, turn.t).with_notice(said)
     again = turn.t("Please mend the wrong cells in the same file and send it again.")
-    return workbook_view.card(sheet, turn.t).noticing(said + " " + again)
+    return workbook_view.card(sheet, turn.t).with_notice(said + " " + again)
 
 
 ROUTES = {

@@ -10,7 +10,7 @@ from handlers.paging import paged
 from handlers.route import pack
 from handlers.scoring.sheetbook.reading import Change
 from handlers.scoring.sheets.item_view import answer_words
-from handlers.screen import Button, Rows, Screen, blocks, button, lines, plain
+from handlers.screen import Button, Rows, Screen, blocks, button, lines, to_plain_text
 from handlers.words import bold, sheet_title, sheet_topic, small
 from models.criteria.rules.answers import Answer
 from models.criteria.rules.table import Item
@@ -149,14 +149,14 @@ def _change_lines(view: SheetView, changes: Sequence[Change], t: Translator) -> 
                 )
             )
         if change.note_old != change.note_new:
-            note = plain(change.note_new, SAID) or t("(removed)")
+            note = to_plain_text(change.note_new, SAID) or t("(removed)")
             told.append(t("• <b>%(code)s</b>, note: %(note)s", code=change.code, note=note))
     return told
 
 
 def _said(item: Item, answer: Answer | None, t: Translator) -> str:
     words = t("no answer") if answer is None else answer_words(item, answer, t)
-    return plain(words, SAID)
+    return to_plain_text(words, SAID)
 
 
 def _confirm(view: SheetView, found: Preview, t: Translator) -> Rows:

@@ -61,7 +61,7 @@ def _guard(act: StepAct, right: Right = Right.RUN) -> Callable[[Turn], Screen]:
         context = read_step(turn, meeting_id, kind)
         if (kind, fingerprint) != (context.step.kind, context.conference.fingerprint):
             moved_on = turn.t("The meeting has moved on. This is where it stands.")
-            return show_chair(turn, meeting_id).noticing(moved_on)
+            return show_chair(turn, meeting_id).with_notice(moved_on)
         return act(turn, context) or show_chair(turn, meeting_id)
 
     return handle
@@ -202,7 +202,7 @@ def send_papers(turn: Turn, meeting_id: int) -> Screen:
             files = load_edition(turn, issue_count_minutes(turn, paper.id or 0))
             counts += _add_titles(files, turn.t("Count minutes %(number)s", number=paper.number))
     minutes = _add_titles(meeting_minutes.minutes(turn).files, turn.t("The meeting's minutes"))
-    return show_chair(turn, meeting_id).sending(*minutes, *counts)
+    return show_chair(turn, meeting_id).with_files(*minutes, *counts)
 
 
 def _add_titles(files: Iterable[File], title: Markup) -> list[File]:
@@ -221,7 +221,7 @@ def lead_back(turn: Turn, request: str, screen: Screen) -> Screen:
     """Return to the chair's screen if this request ended an errand from it; else offer the way."""
     meeting_id = recall_meeting(turn)
     if meeting_id and request.partition(":")[0] in _ERRANDS:
-        return show_chair(turn, meeting_id).noticing(screen.notice).sending(*screen.files)
+        return show_chair(turn, meeting_id).with_notice(screen.notice).with_files(*screen.files)
     return keep_way_back(turn, screen)
 
 

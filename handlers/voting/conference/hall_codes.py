@@ -39,7 +39,7 @@ def make(turn: Turn, meeting_id: int) -> Screen:
 def revoke(turn: Turn, meeting_id: int) -> Screen:
     """Close every hall screen of the meeting."""
     revoke_codes(turn.session, turn.me, meeting_id, turn.now)
-    return show(turn).noticing(turn.t("The codes are revoked, and the hall screen is closed."))
+    return show(turn).with_notice(turn.t("The codes are revoked, and the hall screen is closed."))
 
 
 def _draw(turn: Turn, meeting_id: int, body: str = "", rows: Rows = ()) -> Screen:

@@ -7,7 +7,7 @@ from markupsafe import Markup
 
 from handlers.i18n import translator
 from handlers.layout import Layout
-from handlers.screen import Button, Rows, button, grid
+from handlers.screen import Button, Rows, button, split_into_rows
 from handlers.turn import Turn
 from handlers.voting.conference.words import name_step
 from handlers.voting.words import wording
@@ -29,7 +29,9 @@ class Panel:
 
     def list_rows(self) -> Rows:
         """Return the action as the primary button, and the links two in a row."""
-        links = grid([replace(each, role="link", style="") for each in self.links if each], 2)
+        links = split_into_rows(
+            [replace(each, role="link", style="") for each in self.links if each], 2
+        )
         return ((replace(self.action, style="primary", role=""),), *links) if self.action else links
 
 

@@ -4,7 +4,7 @@ from dataclasses import replace
 
 from handlers.layout import Entry, Figure, Layout, Progress, Status
 from handlers.scoring.papers.standing_words import points_of
-from handlers.screen import Button, button, lines, sharing
+from handlers.screen import Button, button, lines, shorten_names
 from handlers.voting.conference.panel import Panel, StepContext
 from handlers.voting.conference.vote_panels import offer_rules
 from models.criteria.rules.settings import Layer
@@ -97,7 +97,7 @@ def _draw_unfinished(context: StepContext, period: Period) -> Panel:
 def _name_unscored(context: StepContext, period: Period) -> str:
     turn, t = context.turn, context.turn.t
     owing = board(turn.session, period, turn.me, turn.now, turn.today).owing
-    names = t.joined(sharing([row.short_name for row in owing]))
+    names = t.joined(shorten_names([row.short_name for row in owing]))
     return t("No scores, so no rank: %(units)s", units=names) if owing else ""
 
 

@@ -8,7 +8,7 @@ from markupsafe import Markup
 from handlers.arguments import with_args
 from handlers.layout import Layout, Status
 from handlers.route import pack
-from handlers.screen import Role, Rows, Screen, button, compose, grid
+from handlers.screen import Role, Rows, Screen, button, compose, split_into_rows
 from handlers.turn import Turn
 from handlers.voting.conference import step_panels
 from handlers.voting.conference.panel import Panel, StepContext
@@ -107,7 +107,9 @@ def _draw_step(context: StepContext) -> Screen:
     )
     screen = _compose(context, panel.layout, rows, pack("chair.show", conference.meeting_id))
     # Read from the votes, not the press: it outlasts a redraw, and the clock counts, too.
-    return replace(screen.noticing(announce_results(context, ended)), toast="") if ended else screen
+    return (
+        replace(screen.with_notice(announce_results(context, ended)), toast="") if ended else screen
+    )
 
 
 def _draw_aside(context: StepContext, panel: Panel) -> Screen:
@@ -136,7 +138,7 @@ def _list_tools(context: StepContext, panel: Panel) -> Rows:
     quick = context.offer(t("Quick vote"), "quick.new", meeting.cluster_id)
     hall = context.offer(t("Hall screen"), "hall.link", meeting.id, right=Right.PREPARE)
     tools = (quick if has_roll(meeting) else None, hall)
-    return grid([replace(x, role="tool") for x in tools if x and x != panel.action], 2)
+    return split_into_rows([replace(x, role="tool") for x in tools if x and x != panel.action], 2)
 
 
 def _list_steps(context: StepContext, steps: Iterable[Step], role: Role) -> Rows:

@@ -6,7 +6,7 @@ from markupsafe import Markup
 
 from handlers.i18n import Translator
 from handlers.layout import Entry, Figure, Layout, Progress, Status
-from handlers.screen import Button, button, plain, sharing
+from handlers.screen import Button, button, shorten_names, to_plain_text
 from handlers.voting.conference.panel import Panel, StepContext
 from handlers.voting.conference.score_panels import get_period
 from handlers.voting.conference.vote_panels import draw_next_votes
@@ -36,7 +36,7 @@ def draw_roll(context: StepContext) -> Panel:
     )
     if not (is_open or is_due):
         return _draw_unstarted(context)
-    away = sharing([unit.short_name for unit in conference.units if unit.here is None])
+    away = shorten_names([unit.short_name for unit in conference.units if unit.here is None])
     needed = t("At least %(needed)s units needed", needed=quorum.needed)
     layout = Layout(
         context.title,
@@ -173,7 +173,7 @@ def draw_closing(context: StepContext) -> Panel:
     """Name what is unfinished and offer to close; afterwards lead to the papers."""
     t, conference = context.turn.t, context.conference
     unfinished = [
-        plain(name_step(conference, step.kind, t))
+        to_plain_text(name_step(conference, step.kind, t))
         for step in conference.steps[:-1]
         if step.state is not StepState.DONE
     ]

@@ -10,7 +10,7 @@ from markupsafe import Markup
 from handlers.i18n import Translator
 from handlers.layout import Figure, Layout, Progress, Status
 from handlers.route import pack
-from handlers.screen import Button, blocks, button, lines, plain, sharing
+from handlers.screen import Button, blocks, button, lines, shorten_names, to_plain_text
 from handlers.voting.conference.panel import Panel, StepContext
 from handlers.voting.outcome.results_words import lead_in, short_outcome
 from handlers.voting.running_view import explain_wait, list_next_steps
@@ -68,9 +68,11 @@ def _describe_next(context: StepContext) -> tuple[Markup, Markup]:
     ]
     if more := len(names[_NAMES_SHOWN:]):
         names = [*names[:_NAMES_SHOWN], t("%(count)s others on the list", count=more)]
-    named = (f"• {title}" if len(titles) > 1 else bold(title) for title in sharing(titles, _ROOM))
+    named = (
+        f"• {title}" if len(titles) > 1 else bold(title) for title in shorten_names(titles, _ROOM)
+    )
     return lines(*named), lines(
-        names and t("On the ballot: %(names)s", names=t.joined(sharing(names, _ROOM))),
+        names and t("On the ballot: %(names)s", names=t.joined(shorten_names(names, _ROOM))),
         *(form_name(form, t) for form in dict.fromkeys(forms)),
         votes.new and quorum.present < quorum.units and t("Only the units present vote."),
     )
@@ -219,9 +221,11 @@ def add_results(context: StepContext, panel: Panel, announced: Sequence[Motion] 
 
 
 def _describe_results(results: Sequence[Result], t: Translator) -> Markup:
-    titles = sharing([each.title for each in results], _ROOM)
+    titles = shorten_names([each.title for each in results], _ROOM)
     told = (
-        Markup("{} {}").format(lead_in(titled(title, x.round, t)), bold(plain(short_outcome(x, t))))
+        Markup("{} {}").format(
+            lead_in(titled(title, x.round, t)), bold(to_plain_text(short_outcome(x, t)))
+        )
         for title, x in zip(titles, results, strict=True)
     )
     return lines(*told)

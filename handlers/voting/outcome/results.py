@@ -87,14 +87,14 @@ def next_round(turn: Turn) -> Screen:
     """Prepare the round that the result asks for; the card then leads to its opening."""
     further_round(turn.session, turn.me, turn.number(0))
     done = turn.t("✅ The next round has been prepared. It is still to be opened.")
-    return _show(turn, turn.number(0)).noticing(done)
+    return _show(turn, turn.number(0)).with_notice(done)
 
 
 def again(turn: Turn) -> Screen:
     """Put a vote without a result on the agenda again; pressed twice, once."""
     repeat(turn.session, turn.me, turn.number(0), turn.now)
     done = turn.t("✅ It is on the agenda again, as a new item. It is still to be opened.")
-    return _show(turn, turn.number(0)).noticing(done)
+    return _show(turn, turn.number(0)).with_notice(done)
 
 
 # -- a session ------------------------------------------------------------------------------------
@@ -122,7 +122,7 @@ def picture(turn: Turn) -> Screen:
         )
         for leaf in leaves
     ]
-    return _listing(turn).sending(*files)
+    return _listing(turn).with_files(*files)
 
 
 # -- papers ---------------------------------------------------------------------------------------
@@ -159,7 +159,7 @@ def number(turn: Turn) -> Screen:
     state = count_minutes(turn.session, turn.me, paper_id)
     done = turn.t("✅ The minutes have number %(n)s.", n=state.paper.full)
     files = load_edition(turn, issue_count_minutes(turn, paper_id))
-    return _papers(turn, session_id).noticing(done).sending(*files)
+    return _papers(turn, session_id).with_notice(done).with_files(*files)
 
 
 def docx(turn: Turn) -> Screen:
@@ -175,7 +175,7 @@ def pdf(turn: Turn) -> Screen:
 def _send_minutes(turn: Turn, paper_id: int, suffix: str) -> Screen:
     state = count_minutes(turn.session, turn.me, paper_id)
     files = load_edition(turn, issue_count_minutes(turn, paper_id), suffix)
-    return _papers(turn, state.results[0].session_id).sending(*files)
+    return _papers(turn, state.results[0].session_id).with_files(*files)
 
 
 # -- letters --------------------------------------------------------------------------------------
@@ -264,7 +264,7 @@ def commit(turn: Turn) -> Screen:
     if not said:
         return _shown(turn, motion_id)
     act.announce(turn.session, turn.me, motion_id, said, turn.now)
-    return _shown(turn, motion_id).noticing(turn.t("✅ The lot has been announced."))
+    return _shown(turn, motion_id).with_notice(turn.t("✅ The lot has been announced."))
 
 
 def drawn(turn: Turn) -> Screen:
@@ -272,14 +272,14 @@ def drawn(turn: Turn) -> Screen:
     motion_id = turn.number(0)
     act.drawn(turn.session, turn.me, motion_id, turn.text, turn.now)
     done = turn.t("✅ Noted. The deputy head and the secretary are asked to confirm it.")
-    return _shown(turn, motion_id).noticing(done)
+    return _shown(turn, motion_id).with_notice(done)
 
 
 def confirm(turn: Turn) -> Screen:
     """It is what was drawn; the lot decides."""
     act.confirm(turn.session, turn.me, turn.number(0), turn.word(1), turn.now)
     done = turn.t("✅ Confirmed. The lot has decided.")
-    return _shown(turn, turn.number(0)).noticing(done)
+    return _shown(turn, turn.number(0)).with_notice(done)
 
 
 # -- letters --------------------------------------------------------------------------------------
@@ -348,7 +348,7 @@ GROUP_LETTERS = {
 }
 
 
-NODS = {
+IDEMPOTENT_ACTS = {
     "lots.confirm": confirm,
 }
 

@@ -10,7 +10,17 @@ from handlers.i18n import Translator
 from handlers.layout import Details, Entry, Layout, Progress, Status
 from handlers.paging import Page, paged
 from handlers.route import pack
-from handlers.screen import Button, Rows, Screen, blocks, button, compose, grid, lines, plain
+from handlers.screen import (
+    Button,
+    Rows,
+    Screen,
+    blocks,
+    button,
+    compose,
+    lines,
+    split_into_rows,
+    to_plain_text,
+)
 from handlers.voting.outcome import results_words
 from handlers.voting.outcome.lots_view import confirm_button, drawn_line
 from handlers.words import bold, bot_button, home_button, quote, small
@@ -66,7 +76,9 @@ def listing(found: SessionResults, page: int, reader: Reader, t: Translator) -> 
 
 def _numbered_buttons(shown: Sequence[Result]) -> Rows:
     ended = [each for each in shown if each.state is not MotionState.OPEN]
-    return grid([button(f"{each.place}", "results.show", each.motion_id) for each in ended], 5)
+    return split_into_rows(
+        [button(f"{each.place}", "results.show", each.motion_id) for each in ended], 5
+    )
 
 
 def _session_rows(found: SessionResults, reader: Reader, t: Translator) -> Rows:
@@ -92,8 +104,8 @@ def result_line(result: Result, t: Translator) -> Markup:
     return Markup("{mark} {place}. {title} <b>{said}</b>").format(
         mark=results_words.mark_of(result),
         place=result.place,
-        title=results_words.lead_in(plain(results_words.title_of(result, t), TITLE)),
-        said=plain(results_words.short_outcome(result, t), TITLE),
+        title=results_words.lead_in(to_plain_text(results_words.title_of(result, t), TITLE)),
+        said=to_plain_text(results_words.short_outcome(result, t), TITLE),
     )
 
 
@@ -198,7 +210,7 @@ def name_verdict(result: Result, t: Translator) -> Status:
 
 def _short(outcome: Markup) -> Markup | str:
     """Thirty long names must not push the numbers off the screen."""
-    return outcome if len(outcome.striptags()) <= OUTCOME else plain(outcome, OUTCOME)
+    return outcome if len(outcome.striptags()) <= OUTCOME else to_plain_text(outcome, OUTCOME)
 
 
 def _counted(result: Result, t: Translator) -> Markup:
@@ -219,7 +231,7 @@ def list_votes(result: Result, room: int, t: Translator) -> tuple[Entry, ...]:
 
 def _describe_option(result: Result, count: Count, key: str, room: int, t: Translator) -> Entry:
     votes, size = count.votes.get(key, 0), results_words.base_size(result)
-    name = plain(results_words.choice_name(result, key, t, short=True), room)
+    name = to_plain_text(results_words.choice_name(result, key, t, short=True), room)
     if result.method is Method.RANK:
         return Entry(
             f"{count.places.get(key, '–')}. {name}",
@@ -369,7 +381,8 @@ def _named_line(result: Result, vote: NamedVote, t: Translator) -> Markup:
         return lines(bold(unit), quote(vote.said))
     room = NAME if len(vote.marks) <= MANY else NAME // 2
     named = [
-        plain(results_words.choice_name(result, key, t, short=True), room) for key in vote.marks
+        to_plain_text(results_words.choice_name(result, key, t, short=True), room)
+        for key in vote.marks
     ]
     said = " → ".join(named) if result.method is Method.RANK else ", ".join(named)
     chosen = said or str(t("No opinion"))
@@ -451,7 +464,7 @@ def _told(results: Sequence[Result], t: Translator) -> list[Markup]:
     return [
         lines(
             bold(f"{each.place}. {results_words.title_of(each, t).unescape()}"),
-            plain(results_words.outcome(each, t), SENTENCE),
+            to_plain_text(results_words.outcome(each, t), SENTENCE),
         )
         for each in results
     ]
@@ -461,7 +474,8 @@ def _in_lines(result: Result, t: Translator) -> Markup:
     """Of what the head declared void, the reason, too: everybody is to be told it."""
     by_head = result.state is MotionState.VOID and result.void_why.startswith(results_words.BY_HEAD)
     return lines(
-        result_line(result, t), by_head and small(plain(results_words.outcome(result, t), REASON))
+        result_line(result, t),
+        by_head and small(to_plain_text(results_words.outcome(result, t), REASON)),
     )
 
 

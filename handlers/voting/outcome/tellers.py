@@ -105,7 +105,7 @@ def typed(turn: Turn) -> Screen:
     """One number, several in their order, or corrections such as 3=8."""
     state = _mine(turn)
     said = _said(turn, state)
-    pairs = turn.pairs(TYPED_AT_MOST)
+    pairs = turn.parse_pairs(TYPED_AT_MOST)
     if pairs:
         for key, value in pairs:
             said[_line(key, said)] = _fitting(read_times(value))
@@ -152,19 +152,19 @@ def _store_count(turn: Turn, state: PaperCounts, numbers: dict[str, int]) -> Scr
     act.put_count(turn.session, turn.me, state.motion_id, numbers, turn.now)
     state, done = _state(turn), turn.t("✅ Your count has been entered.")
     if state.units > 1 and not state.agreed:
-        return view.show(state, turn.t).noticing(done)
+        return view.show(state, turn.t).with_notice(done)
     for each in list_open_counts(turn.session, turn.me, state.session_id, turn.now):
         if each.may_count and each.mine is None and not each.agreed:
             # `unasked` keeps a double tap from entering the next motion's count as well.
-            return replace(view.show(each, turn.t), unasked=True).noticing(done)
-    return (find_chair_screen(turn, state.session_id) or view.show(state, turn.t)).noticing(done)
+            return replace(view.show(each, turn.t), unasked=True).with_notice(done)
+    return (find_chair_screen(turn, state.session_id) or view.show(state, turn.t)).with_notice(done)
 
 
 def back(turn: Turn) -> Screen:
     """Take my count back."""
     gone = act.take_back(turn.session, turn.me, turn.number(0), turn.now)
     screen = show(turn)
-    return screen.noticing(turn.t("↩️ Your count has been taken back.")) if gone else screen
+    return screen.with_notice(turn.t("↩️ Your count has been taken back.")) if gone else screen
 
 
 def close(turn: Turn) -> Screen:
@@ -211,7 +211,7 @@ def paper(turn: Turn) -> Screen:
     found = state.opinion(turn.number(1))
     if found is None:
         raise UnknownButton
-    return view.opinion(state, found, turn.t).sending(view.file_of(found))
+    return view.opinion(state, found, turn.t).with_files(view.file_of(found))
 
 
 # -- entering -------------------------------------------------------------------------------------
@@ -290,7 +290,7 @@ def heard(turn: Turn) -> Screen:
     args = (state.motion_id, unit_id, entry.marks, entry.said, given, turn.now)
     act.put_written(turn.session, turn.me, *args)
     done = turn.t("✅ The written opinion has been entered.")
-    return show_written(replace(turn, args=turn.args[:1])).noticing(done)
+    return show_written(replace(turn, args=turn.args[:1])).with_notice(done)
 
 
 ROUTES = {

@@ -10,7 +10,18 @@ from handlers.i18n import Translator
 from handlers.layout import Details, Layout, Status
 from handlers.paging import paged
 from handlers.route import pack
-from handlers.screen import Button, File, Rows, Screen, blocks, button, compose, grid, lines, plain
+from handlers.screen import (
+    Button,
+    File,
+    Rows,
+    Screen,
+    blocks,
+    button,
+    compose,
+    lines,
+    split_into_rows,
+    to_plain_text,
+)
 from handlers.voting.words import cast_line, list_exits, titled
 from handlers.words import bold, home_button, quote
 from models.voting.queries.running import OnRoll
@@ -49,7 +60,7 @@ def line_name(name: str, state: PaperCounts, t: Translator) -> Markup:
         OPTION + ABSTAIN: t("No opinion"),
     }
     if name in state.labels and name not in fixed:
-        return Markup("{}").format(plain(state.labels[name], LABEL))
+        return Markup("{}").format(to_plain_text(state.labels[name], LABEL))
     return fixed.get(name, Markup("{}").format(name))
 
 
@@ -131,7 +142,7 @@ def _list_links(state: PaperCounts, t: Translator) -> Rows:
         links.append(button(t("▶️ Count the next motion"), "tellers.show", state.next_id))
     if state.may_print and state.state is MotionState.OPEN:
         links.append(button(t("Print the ballots"), "voting.ballots", state.session_id))
-    return grid([replace(each, role="link") for each in links], 2)
+    return split_into_rows([replace(each, role="link") for each in links], 2)
 
 
 def _told(state: PaperCounts, t: Translator) -> Markup:
@@ -372,7 +383,7 @@ def _written_heading(state: Writing, t: Translator) -> Markup:
 
 def _unit_button(state: Writing, unit: OnRoll) -> Button:
     mark = "✅" if state.opinion(unit.unit_id) else "⬜"
-    label = f"{mark} {plain(unit.short_name, WRITTEN_LABEL)}"
+    label = f"{mark} {to_plain_text(unit.short_name, WRITTEN_LABEL)}"
     return button(label, "tellers.opinion", state.motion_id, unit.unit_id)
 
 
@@ -406,7 +417,7 @@ def file_of(found: Opinion) -> File:
 
 def _chosen_words(state: Writing, marks: Sequence[str], said: str, t: Translator) -> Markup:
     if state.method is Method.COMMENT:
-        return Markup("{}").format(plain(said, SAID_SHOWN))
+        return Markup("{}").format(to_plain_text(said, SAID_SHOWN))
     names = choices_of(state, t)
     chosen = [names.get(mark, Markup("{}").format(mark)) for mark in marks]
     if state.method is Method.RANK:
@@ -455,7 +466,7 @@ def is_complete(state: Writing, entry: Entry) -> bool:
 def _asking(state: Writing, entry: Entry, t: Translator) -> Markup:
     if state.method is Method.COMMENT:
         asked = t("Please type what the unit has written.")
-        return blocks(asked, entry.said and quote(plain(entry.said, SAID_SHOWN)))
+        return blocks(asked, entry.said and quote(to_plain_text(entry.said, SAID_SHOWN)))
     asked = {
         Method.APPROVE: t("What has the unit chosen?"),
         Method.CHOOSE: t("Whom has the unit chosen? At most %(seats)s.", seats=state.seats),
@@ -483,7 +494,7 @@ def _choice_rows(state: Writing, entry: Entry, page: int, t: Translator) -> Rows
 def _choice(state: Writing, entry: Entry, key: str, name: Markup, page: int) -> Button:
     on = key in entry.marks
     mark = "✅ " if on else "" if state.method is Method.RANK else "⬜ "
-    label = f"{mark}{plain(name, WRITTEN_LABEL)}"
+    label = f"{mark}{to_plain_text(name, WRITTEN_LABEL)}"
     args = (state.motion_id, entry.unit_id, key, int(not on), page)
     return button(label, "tellers.mark", *args)
 

@@ -21,7 +21,7 @@ from handlers.documents.word import Column, Official, as_docx, said
 from handlers.i18n import Translator
 from handlers.scoring.approval_words import describe_approval
 from handlers.scoring.papers import standing_words
-from handlers.screen import plain
+from handlers.screen import to_plain_text
 from handlers.voting.honours_view import honour_name, vote_words
 from handlers.year.report_paper import subject
 from models.scoring.queries.scores import ScoreTable
@@ -199,7 +199,7 @@ def proposed_lines(proposals: Sequence[Proposal], t: Translator) -> Iterator[str
     for name, group in groupby(proposals, key=lambda each: honour_name(each, t)):
         units = []
         for each in group:
-            votes = plain(vote_words(each.vote, t))
+            votes = to_plain_text(vote_words(each.vote, t))
             units.append(f"{each.unit_name} ({votes})" if votes else each.unit_name)
         yield f"- {name}: {'; '.join(units)}."
 

@@ -17,7 +17,7 @@ from handlers.documents.paper.letterhead import (
 from handlers.documents.word import Column, Official, said
 from handlers.i18n import Translator
 from handlers.scoring.papers import standing_words
-from handlers.screen import plain
+from handlers.screen import to_plain_text
 from handlers.voting.honours_view import honour_name, vote_words
 from handlers.voting.papers.cluster_report import proposed_lines
 from models.scoring.queries.scores import ScoreTable
@@ -97,7 +97,7 @@ def proposals_paper(
             honour_name(each, t),
             str(each.rank or standing_words.NONE),
             standing_words.points_of(points.get(each.unit_id), t),
-            plain(vote_words(each.vote, t)) or standing_words.NONE,
+            to_plain_text(vote_words(each.vote, t)) or standing_words.NONE,
         ]
         for number, each in enumerate(proposals, start=1)
     ]

@@ -27,7 +27,7 @@ def waiting(turn: Turn) -> Screen:
 def accept(turn: Turn) -> Screen:
     """Taken over as it is."""
     act.answer(turn.session, turn.me, turn.number(0), Verdict.ACCEPTED, "", turn.now)
-    return comment_shown(turn, turn.number(0)).noticing(turn.t("✅ Recorded: taken over."))
+    return comment_shown(turn, turn.number(0)).with_notice(turn.t("✅ Recorded: taken over."))
 
 
 def _verdict(turn: Turn) -> Verdict:
@@ -47,7 +47,9 @@ def why(turn: Turn) -> Screen:
 def because(turn: Turn) -> Screen:
     """The typed reason is the answer."""
     act.answer(turn.session, turn.me, turn.number(0), _verdict(turn), turn.text, turn.now)
-    return comment_shown(turn, turn.number(0)).noticing(turn.t("✅ The answer has been recorded."))
+    return comment_shown(turn, turn.number(0)).with_notice(
+        turn.t("✅ The answer has been recorded.")
+    )
 
 
 def anew(turn: Turn) -> Screen:
@@ -64,7 +66,7 @@ def ending(turn: Turn) -> Screen:
 def end(turn: Turn) -> Screen:
     """End it and tell everybody."""
     act.end(turn.session, turn.me, turn.number(0), turn.now)
-    return shown(turn, found_in(turn)).noticing(
+    return shown(turn, found_in(turn)).with_notice(
         turn.t("🏁 The consultation has ended. Everybody is told what was taken over.")
     )
 

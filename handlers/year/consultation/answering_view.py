@@ -6,7 +6,7 @@ from markupsafe import Markup
 
 from handlers.i18n import Translator
 from handlers.route import pack
-from handlers.screen import Button, Rows, Screen, blocks, button, lines, plain
+from handlers.screen import Button, Rows, Screen, blocks, button, lines, to_plain_text
 from handlers.words import bold, quote
 from handlers.year.consultation.commenting_view import back_to, counts, standing
 from handlers.year.consultation.words import about_words, is_taken, title, topic, warn_unapplied
@@ -67,7 +67,7 @@ def ask_why(
     text = blocks(
         title(found, each.draft, t),
         lines(bold(about_words(each, found, t)), Markup("{}:").format(each.name)),
-        quote(plain(each.said, LONG)),
+        quote(to_plain_text(each.said, LONG)),
         bold(asked),
     )
     args = (each.comment_id, verdict.value)

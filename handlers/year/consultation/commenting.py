@@ -127,7 +127,7 @@ def typing(turn: Turn) -> Screen:
 
 
 def _confirm(turn: Turn, found: ConsultationState, said: str) -> Screen:
-    typed = Typed(said, turn.stamp, found.draft.number)
+    typed = Typed(said, turn.draft_id, found.draft.number)
     return view.confirm(found, turn.number(1), typed, turn.now, turn.t)
 
 
@@ -144,7 +144,7 @@ def send(turn: Turn) -> Screen:
         comment_id = act.comment(*args, proposes=turn.number(3) == 1)
     found = consultation_with(turn.session, turn.me, comment_id, turn.today)
     done = turn.t("✅ The comment has been sent. The head's answer will stand beside it.")
-    return read(replace(turn, args=(str(found.consultation_id), turn.word(2)))).noticing(done)
+    return read(replace(turn, args=(str(found.consultation_id), turn.word(2)))).with_notice(done)
 
 
 def withdraw(turn: Turn) -> Screen:
@@ -155,7 +155,7 @@ def withdraw(turn: Turn) -> Screen:
     act.withdraw(turn.session, turn.me, comment_id, turn.now)
     place = (str(found.consultation_id), str(each.article))
     turn = replace(turn, args=place)
-    return _confirm(turn, found_in(turn), each.said).noticing(
+    return _confirm(turn, found_in(turn), each.said).with_notice(
         turn.t("↩️ The comment has been taken back.")
     )
 
@@ -165,13 +165,13 @@ def second(turn: Turn) -> Screen:
     wanted = turn.number(1) == 1
     act.second(turn.session, turn.me, turn.number(0), turn.now, wanted=wanted)
     done = turn.t("👍 Recorded: the unit seconds it.") if wanted else turn.t("↩️ Taken back.")
-    return comment_shown(turn, turn.number(0)).noticing(done)
+    return comment_shown(turn, turn.number(0)).with_notice(done)
 
 
 def agree(turn: Turn) -> Screen:
     """Agree to all of the draft, from its card or its letter."""
     act.agree(turn.session, turn.me, turn.number(0), turn.number(1), turn.now, wanted=True)
-    return shown(turn, found_in(turn)).noticing(
+    return shown(turn, found_in(turn)).with_notice(
         turn.t("✅ Recorded: the unit agrees to all of the draft.")
     )
 
@@ -179,7 +179,7 @@ def agree(turn: Turn) -> Screen:
 def disagree(turn: Turn) -> Screen:
     """Not to all of it, after all."""
     act.agree(turn.session, turn.me, turn.number(0), turn.number(1), turn.now, wanted=False)
-    return shown(turn, found_in(turn)).noticing(turn.t("↩️ Taken back."))
+    return shown(turn, found_in(turn)).with_notice(turn.t("↩️ Taken back."))
 
 
 # -- papers -----------------------------------------------------------------------------------
@@ -210,7 +210,7 @@ def _sent(turn: Turn, found: ConsultationState, what: str, make: Any) -> Screen:
     head = letterhead_of(turn.session, found.cluster_id, turn.today)
     name = file_name(f"{what}-{NAMED[found.kind]}", found.cluster_name, str(found.year), suffix)
     made = partial(make, head, suffix, turn.t, turn.now)
-    return view.papers(found, turn.t).sending(File(name, made))
+    return view.papers(found, turn.t).with_files(File(name, made))
 
 
 def file(turn: Turn) -> Screen:
@@ -219,7 +219,7 @@ def file(turn: Turn) -> Screen:
     screen = view.papers(found, turn.t)
     if not found.draft.sha256:
         return screen
-    return screen.sending(File(found.draft.file_name, stored=found.draft.sha256))
+    return screen.with_files(File(found.draft.file_name, stored=found.draft.sha256))
 
 
 # -- letters ----------------------------------------------------------------------------------
@@ -273,8 +273,8 @@ ACTS = {
     "consult.second": second,
     "consult.disagree": disagree,
 }
-NODS = {"consult.agree": agree}
+IDEMPOTENT_ACTS = {"consult.agree": agree}
 ANSWERS = {"consult.typed": typed}
 LETTERS = {"consultation": letter, "consultation-ended": ended_letter}
 FOLLOW_UPS = {"consultation": letter_again}
-PATIENT = {"consultation": True, "consultation-ended": True}
+DAYTIME_LETTERS = {"consultation": True, "consultation-ended": True}

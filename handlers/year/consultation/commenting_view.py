@@ -10,7 +10,16 @@ from markupsafe import Markup
 from handlers.i18n import Translator
 from handlers.paging import neighbours, paged
 from handlers.route import pack
-from handlers.screen import Button, Rows, Screen, blocks, button, grid, lines, plain
+from handlers.screen import (
+    Button,
+    Rows,
+    Screen,
+    blocks,
+    button,
+    lines,
+    split_into_rows,
+    to_plain_text,
+)
 from handlers.words import bold, deadline, home_button, quote, small
 from handlers.year.consultation.words import (
     LEAF,
@@ -140,7 +149,7 @@ def show(
     asks = found.takes(now) and not reader.runs
     return Screen(
         text,
-        (*grid(read, 3), *acts, aside, turning),
+        (*split_into_rows(read, 3), *acts, aside, turning),
         route=here.route,
         topic=topic(number),
         asks=pack("consult.typed", number, WHOLE) if asks else "",
@@ -300,7 +309,7 @@ def _beside(found: ConsultationState, key: int, t: Translator) -> tuple[Button, 
     if key not in keys:
         return ()
     named = [
-        (plain(called(each, t)), pack("consult.read", found.consultation_id, each.key))
+        (to_plain_text(called(each, t)), pack("consult.read", found.consultation_id, each.key))
         for each in found.draft.articles
     ]
     return neighbours(named, keys.index(key))
@@ -327,7 +336,7 @@ def comments(found: ConsultationState, key: int | None, page: int, t: Translator
     opened = [button(f"💬 {at}", "consult.comment", each.comment_id) for at, each in numbered]
     return Screen(
         text,
-        (*grid(opened, COMMENTS), *here.turning, back_to(found, t)),
+        (*split_into_rows(opened, COMMENTS), *here.turning, back_to(found, t)),
         route=here.route,
         topic=topic(number),
     )
@@ -338,7 +347,7 @@ def _comment_lines(at: int, each: CommentState, found: ConsultationState, t: Tra
     head = Markup("{}. {} · {}{}").format(
         at, bold(about_words(each, found, t)), each.short_name, seconds
     )
-    words = plain(" ".join(each.said.split()), FIRST_WORDS * 2)
+    words = to_plain_text(" ".join(each.said.split()), FIRST_WORDS * 2)
     return lines(head, Markup("“{}”").format(words), verdict_words(each.verdict, t))
 
 
@@ -529,7 +538,8 @@ def letter(found: ConsultationState, reader: Reader, now: datetime, t: Translato
     name = document(found.kind, found.year, t)
     thing = f"consultation:{draft.draft_id}"
     tells = tuple(
-        (key_of(found.cluster_id, thing, number, unit_id), plain(name)) for unit_id in waiting
+        (key_of(found.cluster_id, thing, number, unit_id), to_plain_text(name))
+        for unit_id in waiting
     )
     changed = [called(each, t) for each in draft.articles if _change(found, each)]
     more = [t("… and %(count)s more", count=len(changed) - NAMED)] * (len(changed) > NAMED)

@@ -19,7 +19,7 @@ def report_reading(screen: Screen, text: WordText, articles: int, t: Translator)
     quoted = " · ".join(" ".join(line.split()) for line in text.left_out)
     if len(quoted) > QUOTED_AT_MOST:
         listing = "\ufeff" + "\r\n".join(text.left_out)  # as Notepad expects it
-        screen = screen.sending(File(LEFT_OUT_FILE, listing.encode))
+        screen = screen.with_files(File(LEFT_OUT_FILE, listing.encode))
         notice += "\n" + t(
             "What was left out (letterhead, signatures, notes, hidden or struck-out text) is "
             "listed in the file %(name)s.",
@@ -29,4 +29,4 @@ def report_reading(screen: Screen, text: WordText, articles: int, t: Translator)
         notice += "\n" + t("Left out of the draft: “%(words)s”", words=quoted)
     if text.has_pictures:
         notice += "\n" + t("Pictures, charts and embedded objects were not read.")
-    return screen.noticing(notice)
+    return screen.with_notice(notice)

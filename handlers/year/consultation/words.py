@@ -7,7 +7,7 @@ from itertools import groupby
 from markupsafe import Markup
 
 from handlers.i18n import Translator
-from handlers.screen import lines, plain
+from handlers.screen import lines, to_plain_text
 from handlers.words import bold
 from models.voting.queries.consulted import Outcome
 from models.year.queries.consultation import CommentState, ConsultationState
@@ -52,7 +52,7 @@ def short(each: Article, t: Translator) -> Markup:
 
 def article_line(each: Article, at_most: int, t: Translator) -> Markup:
     """An article and its first words."""
-    words = plain(each.text.partition("\n")[0], at_most)
+    words = to_plain_text(each.text.partition("\n")[0], at_most)
     return Markup("{}. {}").format(bold(called(each, t)), words)
 
 

@@ -155,7 +155,7 @@ def enclose(turn: Turn) -> Screen:
         except OldWordUnreadable as refusal:
             notice += "\n" + refusal.said(turn.t)
     act.enclose(turn.session, turn.me, turn.number(0), sent.sha256, sent.name)
-    return _write(turn, turn.number(0)).noticing(notice)
+    return _write(turn, turn.number(0)).with_notice(notice)
 
 
 def edit(turn: Turn) -> Screen:
@@ -192,7 +192,7 @@ def take(turn: Turn) -> Screen:
     article = found.writing.article(each.article) if found.writing else None
     words = put_in(article.text, each.said) if article else each.said
     args = (found.consultation_id, turn.number(1), each.article, words)
-    return _changed(turn, *args).noticing(done)
+    return _changed(turn, *args).with_notice(done)
 
 
 # -- putting it up ----------------------------------------------------------------------------
@@ -253,7 +253,7 @@ def extended(turn: Turn) -> Screen:
 def _extended(turn: Turn, comment_by: datetime) -> Screen:
     act.extend(turn.session, turn.me, turn.number(0), comment_by, turn.now)
     done = turn.t("🗓 The units may comment until %(when)s.", when=turn.t.moment(comment_by))
-    return shown(turn, found_in(turn)).noticing(done)
+    return shown(turn, found_in(turn)).with_notice(done)
 
 
 def put(turn: Turn) -> Screen:
@@ -261,7 +261,7 @@ def put(turn: Turn) -> Screen:
     numbers = (turn.number(0), turn.number(1), turn.number(2))
     act.put_up(turn.session, turn.me, *numbers, turn.moment(3), turn.now)
     done = turn.t("✅ The units are being asked for comments.")
-    return shown(turn, found_in(turn)).noticing(done)
+    return shown(turn, found_in(turn)).with_notice(done)
 
 
 ROUTES = {

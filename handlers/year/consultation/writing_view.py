@@ -8,7 +8,7 @@ from markupsafe import Markup
 from handlers.i18n import Translator
 from handlers.paging import paged
 from handlers.route import pack
-from handlers.screen import Button, Rows, Screen, blocks, button, grid, lines
+from handlers.screen import Button, Rows, Screen, blocks, button, lines, split_into_rows
 from handlers.words import bold, deadline, small
 from handlers.year.consultation.commenting_view import FIRST_WORDS, SHOWN
 from handlers.year.consultation.words import (
@@ -39,7 +39,7 @@ def kinds(cluster_id: int, name: str, year: int, other: int, t: Translator) -> S
         button(each.said(t), "consult.begin", cluster_id, year, each.value) for each in DraftKind
     ]
     rows = (
-        *grid(offered, 2),
+        *split_into_rows(offered, 2),
         (button(t("🗓 For %(year)s", year=other), "consult.new", cluster_id, other),),
         (button(t("◀️ All drafts"), "consult.list", cluster_id),),
     )
@@ -88,7 +88,7 @@ def write(found: ConsultationState, draft: DraftState, page: int, t: Translator)
         button(Markup("✏️ {}").format(short(each, t)), "consult.edit", number, each.key)
         for each in here.rows
     ]
-    rows: list[tuple[Button, ...]] = [*grid(edits, 3), *here.turning]
+    rows: list[tuple[Button, ...]] = [*split_into_rows(edits, 3), *here.turning]
     if draft.articles or draft.sha256:
         rows.append(
             (
@@ -193,7 +193,7 @@ def ask_date(found: ConsultationState, offers: Sequence[datetime], t: Translator
     back = button(t("◀️ Back to the text"), "consult.write", number)
     return Screen(
         text,
-        (*grid(days, 2), (back,)),
+        (*split_into_rows(days, 2), (back,)),
         route=pack("consult.date", number),
         asks=pack("consult.dated", number),
         expects="date",
@@ -212,7 +212,7 @@ def ask_more_time(found: ConsultationState, offers: Sequence[datetime], t: Trans
     back = button(t("◀️ Back"), "consult.ending", number)
     return Screen(
         text,
-        (*grid(days, 2), (back,)),
+        (*split_into_rows(days, 2), (back,)),
         route=pack("consult.time", number),
         asks=pack("consult.extended", number),
         expects="date",

@@ -68,14 +68,14 @@ def programme(turn: Turn) -> Screen:
 
 def papers(turn: Turn) -> Screen:
     """Send me the papers."""
-    return show(turn).sending(*files_of(_own(turn)[1].papers))
+    return show(turn).with_files(*files_of(_own(turn)[1].papers))
 
 
 def ics(turn: Turn) -> Screen:
     """Send me the meeting for my calendar."""
     meeting, state, _ = _own(turn)
     stamped_at = meeting.cancelled_at or meeting.called_at or meeting.made_at
-    return show(turn).sending(view.calendar_of(state, turn.bot_name, stamped_at, turn.t))
+    return show(turn).with_files(view.calendar_of(state, turn.bot_name, stamped_at, turn.t))
 
 
 # -- answers ----------------------------------------------------------------------------------
@@ -121,7 +121,7 @@ def _answer(turn: Turn, given: act.Answer) -> Screen:
         moved = turn.t(
             "⚠️ The meeting has been moved. Please answer again for the time shown below."
         )
-        return show(turn).noticing(moved)
+        return show(turn).with_notice(moved)
     number, version, unit_id = turn.number(0), turn.number(1), _unit(turn)
     act.answer(turn.session, turn.me, number, given, version, turn.now, unit_id=unit_id)
     screen, (_, _, own) = show(turn), _own(turn)
@@ -130,7 +130,7 @@ def _answer(turn: Turn, given: act.Answer) -> Screen:
     answered = turn.t(
         "✅ Recorded: %(unit)s, %(answer)s.", unit=own.name, answer=reply_words(own, turn.t)
     )
-    return screen.noticing(answered)
+    return screen.with_notice(answered)
 
 
 def _said(turn: Turn) -> AnswerDraft:
@@ -231,7 +231,7 @@ def take_proof(turn: Turn) -> Screen:
     proof = Given(EvidenceKind(sent.kind), sent.sha256, sent.name, sent.size)
     number, unit_id = turn.number(0), _unit(turn)
     act.authorise(turn.session, turn.me, number, proof, turn.now, unit_id=unit_id)
-    return show(turn).noticing(turn.t("✅ The authorisation has been received."))
+    return show(turn).with_notice(turn.t("✅ The authorisation has been received."))
 
 
 # -- letters ----------------------------------------------------------------------------------
@@ -344,7 +344,7 @@ ROUTES = {
     "invited.sure": sure,
 }
 ACTS = {"invited.send": send, "invited.instead": instead}
-NODS = {"invited.comes": comes}
+IDEMPOTENT_ACTS = {"invited.comes": comes}
 FORMS = {"invited.filled": filled}
 ANSWERS = {"invited.named": named, "invited.titled": titled, "invited.excused": excused}
 FILES = {"invited.proof": take_proof}
@@ -375,4 +375,4 @@ FOLLOW_UPS = dict.fromkeys(
     ),
     answered_letter,
 )
-PATIENT = dict.fromkeys(set(LETTERS) - _SOON, True)
+DAYTIME_LETTERS = dict.fromkeys(set(LETTERS) - _SOON, True)

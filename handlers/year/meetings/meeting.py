@@ -157,7 +157,7 @@ def call(turn: Turn) -> Screen:
     """Call the meeting; pressed twice it is called once."""
     act.call(turn.session, turn.me, turn.number(0), turn.now)
     done = turn.t("📨 The meeting has been called. Each unit is being sent its invitation.")
-    return _show(turn, turn.number(0)).noticing(done)
+    return _show(turn, turn.number(0)).with_notice(done)
 
 
 def ask_cancel(turn: Turn) -> Screen:
@@ -185,7 +185,7 @@ def cancel(turn: Turn) -> Screen:
     why = turn.kept_text("why")
     act.cancel(turn.session, turn.me, turn.number(0), why, turn.now)
     done = turn.t("🚫 The meeting has been cancelled. Everybody invited is being told.")
-    return _show(turn, turn.number(0)).noticing(done)
+    return _show(turn, turn.number(0)).with_notice(done)
 
 
 def ask_drop(turn: Turn) -> Screen:
@@ -200,7 +200,7 @@ def drop(turn: Turn) -> Screen:
     name = access.seat_in(turn.me, cluster_id).cluster_name
     found = meetings_of(turn.session, cluster_id, turn.now, runs=True)
     screen = view.listing(cluster_id, name, found, 0, turn.now, turn.t, runs=True)
-    return screen.noticing(turn.t("🗑 The draft has been discarded."))
+    return screen.with_notice(turn.t("🗑 The draft has been discarded."))
 
 
 # -- answers ----------------------------------------------------------------------------------
@@ -236,7 +236,7 @@ def proof(turn: Turn) -> Screen:
     screen, each = _reply(turn)
     if not each.proof:
         raise UnknownButton
-    return screen.sending(invited_view.proof_of(each))
+    return screen.with_files(invited_view.proof_of(each))
 
 
 def remind(turn: Turn) -> Screen:
@@ -245,7 +245,7 @@ def remind(turn: Turn) -> Screen:
     done = turn.t.n(
         "🔔 %(count)s unit has been reminded.", "🔔 %(count)s units have been reminded.", reminded
     )
-    return _answers(turn, 0).noticing(done)
+    return _answers(turn, 0).with_notice(done)
 
 
 # -- preparing ------------------------------------------------------------------------------------
@@ -276,7 +276,7 @@ def like(turn: Turn) -> Screen:
         "📋 Prepared like the last one. Please check the time, the place and the programme; “Back” "
         "changes them."
     )
-    return shown.noticing(said)
+    return shown.with_notice(said)
 
 
 def _kind(turn: Turn) -> tuple[int, MeetingKind]:
@@ -391,7 +391,7 @@ def share(turn: Turn) -> Screen:
     if state.is_draft:
         return screen
     said = turn.t("✅ Quorum: at least %(share)s.", share=turn.word(1))
-    return (more(turn) if changes else _changed(turn)).noticing(said)
+    return (more(turn) if changes else _changed(turn)).with_notice(said)
 
 
 def sure(turn: Turn) -> Screen:
@@ -448,7 +448,7 @@ def take_paper(turn: Turn) -> Screen:
         if new_one
         else turn.t("This paper is with the meeting already.")
     )
-    return papers(turn).noticing(said)
+    return papers(turn).with_notice(said)
 
 
 def remove(turn: Turn) -> Screen:
@@ -467,13 +467,13 @@ def letter(turn: Turn) -> Screen:
     head = letterhead_of(turn.session, state.cluster_id, turn.today, LETTER_CODE)
     name = file_name("giay-moi", state.cluster_name, str(state.year), "docx")
     paper = File(name, partial(guests_docx, state, head, turn.t))
-    return preparing_view.papers(state, turn.t).sending(paper)
+    return preparing_view.papers(state, turn.t).with_files(paper)
 
 
 def fetch(turn: Turn) -> Screen:
     """Send me the papers."""
     _, state = _mine(turn)
-    return preparing_view.papers(state, turn.t).sending(*files_of(state.papers))
+    return preparing_view.papers(state, turn.t).with_files(*files_of(state.papers))
 
 
 def units(turn: Turn) -> Screen:

@@ -10,7 +10,16 @@ from handlers.forms_view import field_rows
 from handlers.i18n import Translator
 from handlers.paging import paged
 from handlers.route import pack
-from handlers.screen import Button, Rows, Screen, blocks, button, grid, lines, plain
+from handlers.screen import (
+    Button,
+    Rows,
+    Screen,
+    blocks,
+    button,
+    lines,
+    split_into_rows,
+    to_plain_text,
+)
 from handlers.words import bar, bold, home_button, quote, small
 from handlers.year.meetings.meeting_form import MEETING
 from handlers.year.meetings.meeting_letters_view import (
@@ -477,7 +486,7 @@ def answers(
     remind = button(t("🔔 Remind who has not answered"), "meeting.remind", number, style="primary")
     rows = (
         *(((remind,),) if ahead and waiting and powers.reminds else ()),
-        *grid(opening, 2),
+        *split_into_rows(opening, 2),
         *here.turning,
         _back(state, t),
     )
@@ -513,7 +522,9 @@ def _line(each: Invited, t: Translator) -> Markup:
     if not each.why:
         return said
     return t(
-        "%(line)s. Reason: %(why)s", line=said, why=plain(" ".join(each.why.split()), WHY_SHOWN)
+        "%(line)s. Reason: %(why)s",
+        line=said,
+        why=to_plain_text(" ".join(each.why.split()), WHY_SHOWN),
     )
 
 

@@ -12,7 +12,16 @@ from handlers.forms_view import field_rows, offered, page_fields
 from handlers.i18n import Translator
 from handlers.paging import paged
 from handlers.route import pack
-from handlers.screen import Button, Rows, Screen, blocks, button, grid, lines, plain
+from handlers.screen import (
+    Button,
+    Rows,
+    Screen,
+    blocks,
+    button,
+    lines,
+    split_into_rows,
+    to_plain_text,
+)
 from handlers.words import bold, quote, small
 from handlers.year.meetings.meeting_form import MEETING
 from handlers.year.meetings.meeting_letters_view import (
@@ -221,7 +230,9 @@ def papers(state: MeetingState, t: Translator) -> Screen:
     )
     removing = [
         button(
-            t("🗑 Remove %(name)s", name=plain(name, NAME_SHOWN)), "meeting.remove", each.paper_id
+            t("🗑 Remove %(name)s", name=to_plain_text(name, NAME_SHOWN)),
+            "meeting.remove",
+            each.paper_id,
         )
         for name, each in zip(named, state.papers, strict=True)
     ]
@@ -230,7 +241,7 @@ def papers(state: MeetingState, t: Translator) -> Screen:
     letter = (button(t("📄 Letter of invitation (Word)"), "meeting.letter", number),)
     return Screen(
         text,
-        (letter, *fetch, *grid(removing, 2), back),
+        (letter, *fetch, *split_into_rows(removing, 2), back),
         route=pack("meeting.papers", number),
         takes=pack("meeting.paper", number),
         topic=topic_of(number),
@@ -264,7 +275,7 @@ def units(
     ]
     rows = (
         (button(t("◀️ Back"), "meeting.show", number, style="primary"),),
-        *grid(picks, 2),
+        *split_into_rows(picks, 2),
         *here.turning,
         *(_all_or_none(number, t) if state.is_draft else ()),
     )

@@ -71,13 +71,13 @@ def _minute(moment: datetime) -> datetime:
 def opened(turn: Turn) -> Screen:
     """Open the roll call; the same moment again changes nothing."""
     act.open_roll(turn.session, turn.me, turn.number(0), turn.moment(1), turn.now)
-    return _shown(turn).noticing(turn.t("🟢 Roll call is open; the units are being told."))
+    return _shown(turn).with_notice(turn.t("🟢 Roll call is open; the units are being told."))
 
 
 def closed(turn: Turn) -> Screen:
     """Close the roll call."""
     act.close_roll(turn.session, turn.me, turn.number(0), turn.now)
-    return _shown(turn).noticing(turn.t("⏹ Roll call is closed."))
+    return _shown(turn).with_notice(turn.t("⏹ Roll call is closed."))
 
 
 def ending(turn: Turn) -> Screen:
@@ -89,7 +89,7 @@ def ending(turn: Turn) -> Screen:
 def end(turn: Turn) -> Screen:
     """End the meeting."""
     act.end(turn.session, turn.me, turn.number(0), turn.now)
-    return _shown(turn).noticing(turn.t("🏁 The meeting has ended; the list is fixed."))
+    return _shown(turn).with_notice(turn.t("🏁 The meeting has ended; the list is fixed."))
 
 
 # -- coming and leaving ---------------------------------------------------------------------------
@@ -100,7 +100,7 @@ def here(turn: Turn) -> Screen:
     meeting_id, unit_id, before = turn.number(0), turn.number(1), turn.number(2)
     noted = act.come(turn.session, turn.me, meeting_id, unit_id, before, turn.now)
     state = _roll(turn)
-    return _shown(turn).noticing(_said(turn, state, _unit(state, unit_id), noted))
+    return _shown(turn).with_notice(_said(turn, state, _unit(state, unit_id), noted))
 
 
 def _said(turn: Turn, state: Roll, unit: RollUnit, noted: Noted) -> Markup:
@@ -153,7 +153,7 @@ def leave(turn: Turn) -> Screen:
     state = _roll(turn)
     when = view.hour(noted.left_at, state, turn.t)
     name = _unit(state, unit_id).name
-    return screen.noticing(turn.t("🚪 Noted: %(unit)s left at %(when)s.", unit=name, when=when))
+    return screen.with_notice(turn.t("🚪 Noted: %(unit)s left at %(when)s.", unit=name, when=when))
 
 
 # -- the list that is kept ------------------------------------------------------------------------
@@ -185,7 +185,7 @@ def tick_in(turn: Turn) -> Screen:
     noted = act.tick_in(turn.session, turn.me, meeting_id, unit_id, before, turn.now)
     state = load_kept_roll(turn)
     said = _said(turn, state, _unit(state, unit_id), noted)
-    return view.tick(state, turn.page_at(3), turn.t).noticing(said)
+    return view.tick(state, turn.page_at(3), turn.t).with_notice(said)
 
 
 def _people(turn: Turn, state: Roll, unit_id: int) -> tuple[Speaker, ...]:
@@ -229,7 +229,7 @@ def _named(turn: Turn, said: str, *, more: bool) -> Screen:
     screen, row = unit(turn), _unit(_roll(turn), turn.number(1))
     if turn.number(2) not in {stay.presence_id for stay in row.stays}:
         return screen  # somebody has just taken that stay out of the list
-    return screen.noticing(turn.t("✅ Noted: %(who)s.", who=said.strip()))
+    return screen.with_notice(turn.t("✅ Noted: %(who)s.", who=said.strip()))
 
 
 def _last(unit_: RollUnit) -> Stay | None:
@@ -250,7 +250,7 @@ def strike(turn: Turn) -> Screen:
     """Take a stay that was noted by mistake out of the list."""
     gone = act.strike(turn.session, turn.me, turn.number(0), turn.number(2), turn.now)
     screen = view.there(load_kept_roll(turn), 0, turn.t)
-    return screen.noticing(turn.t("✖️ Taken out of the list.")) if gone else screen
+    return screen.with_notice(turn.t("✖️ Taken out of the list.")) if gone else screen
 
 
 # -- what is said ---------------------------------------------------------------------------------
@@ -269,7 +269,7 @@ def _notes(turn: Turn, page: int | None = None) -> Screen:
 def said(turn: Turn) -> Screen:
     """A typed note."""
     act.note_said(turn.session, turn.me, turn.number(0), turn.text, turn.now)
-    return _notes(turn).noticing(turn.t("✅ Noted for the minutes."))
+    return _notes(turn).with_notice(turn.t("✅ Noted for the minutes."))
 
 
 def unsaid(turn: Turn) -> Screen:
@@ -311,6 +311,6 @@ ACTS = {
     "rollcall.strike": strike,
     "rollcall.unsaid": unsaid,
 }
-NODS = {"rollcall.here": here}
+IDEMPOTENT_ACTS = {"rollcall.here": here}
 ANSWERS = {"rollcall.name": name, "rollcall.said": said}
 LETTERS = {"roll-open": open_letter}

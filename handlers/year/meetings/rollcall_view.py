@@ -7,7 +7,16 @@ from markupsafe import Markup
 from handlers.i18n import Translator
 from handlers.paging import Page, paged
 from handlers.route import pack
-from handlers.screen import Button, Rows, Screen, blocks, button, grid, lines, plain
+from handlers.screen import (
+    Button,
+    Rows,
+    Screen,
+    blocks,
+    button,
+    lines,
+    split_into_rows,
+    to_plain_text,
+)
 from handlers.words import bar, bold, home_button, small
 from models.people.queries.members import Speaker
 from models.shared.days import local_date
@@ -140,7 +149,7 @@ def answer_words(unit: RollUnit, t: Translator) -> Markup:
     """What a unit that is not there has answered."""
     if unit.reply is Reply.EXCUSED:
         why = " ".join(unit.why.split())  # in the line of a list, whatever was typed
-        return t("excused: %(why)s", why=plain(why, WHY_SHOWN))
+        return t("excused: %(why)s", why=to_plain_text(why, WHY_SHOWN))
     if unit.reply is Reply.SUBSTITUTE:
         return t("sends %(who)s", who=unit.delegate)
     if unit.reply is Reply.COMES:
@@ -265,7 +274,7 @@ def notes(state: Roll, page: int, t: Translator) -> Screen:
     here = paged(state.said, page, NOTES, "rollcall.notes", state.meeting_id)
     text = blocks(
         heading(state, t),
-        lines(*(Markup("• {}").format(plain(each, NOTE_SHOWN)) for each in here.rows)),
+        lines(*(Markup("• {}").format(to_plain_text(each, NOTE_SHOWN)) for each in here.rows)),
         bold(t("Who says what? Please type it; it stands in the minutes.")),
     )
     drop = button(t("🗑 Without the last one"), "rollcall.unsaid", state.meeting_id, len(state.said))
@@ -410,7 +419,7 @@ def tick(state: Roll, page: int, t: Translator) -> Screen:
         else t("Every unit that is invited is there."),
     )
     rows = (
-        *grid(buttons, 2),
+        *split_into_rows(buttons, 2),
         *here.turning,
         back(state, t),
     )
@@ -436,7 +445,7 @@ def there(state: Roll, page: int, t: Translator) -> Screen:
         else t("No unit is there yet."),
     )
     rows = (
-        *grid(buttons, 2),
+        *split_into_rows(buttons, 2),
         *here.turning,
         back(state, t),
     )
@@ -512,7 +521,7 @@ def _names(
         for name, number in named.items()
         if name not in (guests(here.name) if more else (here.name,))
     ]
-    return grid(buttons, 2)
+    return split_into_rows(buttons, 2)
 
 
 def _changes(state: Roll, row: RollUnit, t: Translator) -> Rows:

@@ -100,13 +100,13 @@ def paper(turn: Turn, agreement_id: int, form: str, number: int = 0) -> Screen:
     if not 0 <= number <= len(editions):
         raise UnknownButton
     if not editions:
-        return screen.sending(draft_agreement(turn, _found(turn), suffix))
+        return screen.with_files(draft_agreement(turn, _found(turn), suffix))
     edition = editions[number - 1]
     if before := edition.number - 1:
         label = turn.t("📄 Earlier edition (%(number)s)", number=before)
         earlier = button(label, "agreement.paper", agreement_id, suffix, before)
         screen = replace(screen, rows=(*screen.rows[:-1], (earlier,), screen.rows[-1]))
-    return screen.sending(*load_edition(turn, edition, suffix))
+    return screen.with_files(*load_edition(turn, edition, suffix))
 
 
 # -- signing ----------------------------------------------------------------------------------
@@ -127,11 +127,11 @@ def sign(turn: Turn) -> Screen:
     new = found.replaced and present_agreement(turn.session, found.cluster_id, found.year)
     if new:
         said = turn.t("The text has been changed. Please read it below, then sign.")
-        return _show(turn, new).noticing(said)
+        return _show(turn, new).with_notice(said)
     args = (turn.session, turn.me, agreement_id, turn.number(1), turn.word(2), turn.now)
     act.speak(*args, signed=True)
     issue_agreement(turn, agreement_id)
-    return _show(turn, agreement_id).noticing(turn.t("✅ The unit has signed the agreement."))
+    return _show(turn, agreement_id).with_notice(turn.t("✅ The unit has signed the agreement."))
 
 
 def say(turn: Turn) -> Screen:
@@ -172,7 +172,7 @@ def speak(turn: Turn) -> Screen:
         if signed
         else turn.t("The head and the units can read why the unit does not sign.")
     )
-    return _show(turn, agreement_id).noticing(done)
+    return _show(turn, agreement_id).with_notice(done)
 
 
 def unit(turn: Turn) -> Screen:
@@ -190,7 +190,7 @@ def take_page(turn: Turn) -> Screen:
     args = (turn.session, turn.me, turn.number(0), turn.number(1))
     act.note_paper(*args, sent.sha256, sent.name, turn.now)
     issue_agreement(turn, turn.number(0))
-    return units(replace(turn, args=turn.args[:1])).noticing(
+    return units(replace(turn, args=turn.args[:1])).with_notice(
         turn.t("✅ The signature on paper has been noted.")
     )
 
@@ -202,14 +202,14 @@ def signed_page(turn: Turn) -> Screen:
     if not each.sha256:
         return units(replace(turn, args=turn.args[:1]))
     screen = view.signed_page(found, each, turn.t, runs=runs)
-    return screen.sending(File(each.file_name, stored=each.sha256))
+    return screen.with_files(File(each.file_name, stored=each.sha256))
 
 
 def forget_page(turn: Turn) -> Screen:
     """It was noted by mistake."""
     act.forget_paper(turn.session, turn.me, turn.number(0), turn.number(1), turn.now)
     issue_agreement(turn, turn.number(0))
-    return units(replace(turn, args=turn.args[:1])).noticing(
+    return units(replace(turn, args=turn.args[:1])).with_notice(
         turn.t("↩️ Taken back. The unit is asked to sign again.")
     )
 
@@ -225,7 +225,7 @@ def _draft(turn: Turn) -> AgreementDraft:
         over = found.sign_by is None or found.sign_by <= turn.now  # it has lain here for days
         return replace(found, sign_by=_usual_day(turn, year)) if over else found
     contents = first_draft(turn.session, cluster_id, year)
-    return AgreementDraft(cluster_id, year, turn.stamp, contents, _usual_day(turn, year))
+    return AgreementDraft(cluster_id, year, turn.draft_id, contents, _usual_day(turn, year))
 
 
 def _usual_day(turn: Turn, year: int) -> datetime:
@@ -344,7 +344,7 @@ def put(turn: Turn) -> Screen:
             raise UnknownButton
         args = (turn.session, turn.me, cluster_id, year, stamp)
         agreement_id = act.put_up(*args, draft.contents, draft.sign_by, turn.now)
-    return _show(turn, agreement_id).noticing(turn.t("✅ The units are being asked to sign."))
+    return _show(turn, agreement_id).with_notice(turn.t("✅ The units are being asked to sign."))
 
 
 # -- letters ----------------------------------------------------------------------------------
@@ -402,4 +402,4 @@ ANSWERS = {
 FILES = {"agreement.page": take_page, "agreement.word": read_word}
 LETTERS = {"agreement": put_up_letter, "agreement-signed": signed_letter}
 FOLLOW_UPS = {"agreement": put_up_again}
-PATIENT = {"agreement": True, "agreement-signed": True}
+DAYTIME_LETTERS = {"agreement": True, "agreement-signed": True}

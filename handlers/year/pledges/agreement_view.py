@@ -10,7 +10,7 @@ from markupsafe import Markup
 from handlers.i18n import Translator
 from handlers.paging import paged
 from handlers.route import pack
-from handlers.screen import Button, Screen, blocks, button, grid, lines
+from handlers.screen import Button, Screen, blocks, button, lines, split_into_rows
 from handlers.words import bold, comrade, deadline, home_button, quote, small
 from models.shared.duties import key_of
 from models.year.queries.agreement import AgreementState, UnitWord
@@ -115,7 +115,7 @@ def show(
         rows.append(
             (button(words, "agreement.show", found.agreement_id, here.number + 1, style="primary"),)
         )
-        turning = grid(here.back, 1)
+        turning = split_into_rows(here.back, 1)
     if found.replaced:
         rows.append((_to_new_text(found, t),))
     rows.append((button(t("👥 Who has signed"), "agreement.units", found.agreement_id),))
@@ -236,7 +236,7 @@ def units(found: AgreementState, page: int, t: Translator, *, runs: bool) -> Scr
         runs and not found.complete and t("Signed on paper? Press the unit and send the page."),
     )
     waiting = [each for each in here.rows if runs and not each.signed and not found.replaced]
-    rows = grid(
+    rows = split_into_rows(
         [
             button(f"📎 {each.short_name}", "agreement.unit", found.agreement_id, each.unit_id)
             for each in waiting
@@ -333,7 +333,7 @@ def draft(each: AgreementDraft, name: str, page: int, now: datetime, t: Translat
         bold(t("Please type the contents, each on a line of its own.")),
         t("Or send the agreement as a Word file."),
     )
-    edits = grid(
+    edits = split_into_rows(
         [button(f"✏️ {number}", "agreement.content", *place, number) for number, _ in numbered], 4
     )
     rows: list[tuple[Button, ...]] = [*edits, *here.turning]
@@ -379,7 +379,7 @@ def ask_date(each: AgreementDraft, offers: Sequence[datetime], t: Translator) ->
     place = (each.cluster_id, each.year)
     text = bold(t("Until when are the units to sign? Press a day, or type it: 15/03."))
     days = [button(t.day(day), "agreement.day", *place, f"{day:%Y-%m-%d}") for day in offers]
-    rows = (*grid(days, 2), (button(t("◀️ Back"), "agreement.new", *place),))
+    rows = (*split_into_rows(days, 2), (button(t("◀️ Back"), "agreement.new", *place),))
     route, asks = pack("agreement.date", *place), pack("agreement.dated", *place)
     return Screen(text, rows, route=route, asks=asks, kept=each.kept())
 

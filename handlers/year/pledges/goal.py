@@ -80,14 +80,14 @@ def one(turn: Turn) -> Screen:
 def told(turn: Turn) -> Screen:
     """A typed number, or words."""
     act.tell(turn.session, turn.me, _place(turn), turn.word(3), turn.text, turn.now)
-    return one(turn).noticing(turn.t("✅ Recorded."))
+    return one(turn).with_notice(turn.t("✅ Recorded."))
 
 
 def done(turn: Turn) -> Screen:
     """It is done, or not yet."""
     wanted = turn.number(4) == 1
     act.say_done(turn.session, turn.me, _place(turn), turn.word(3), turn.now, done=wanted)
-    return one(turn).noticing(turn.t("✅ Recorded."))
+    return one(turn).with_notice(turn.t("✅ Recorded."))
 
 
 def proof(turn: Turn) -> Screen:
@@ -96,7 +96,7 @@ def proof(turn: Turn) -> Screen:
     if sent is None:
         raise FileNotExpected
     act.prove(turn.session, turn.me, _place(turn), turn.word(3), given(sent), turn.now)
-    return one(turn).noticing(turn.t("📎 The file is kept with the target."))
+    return one(turn).with_notice(turn.t("📎 The file is kept with the target."))
 
 
 def file(turn: Turn) -> Screen:
@@ -105,7 +105,7 @@ def file(turn: Turn) -> Screen:
     goal: Goal = unit.goal(turn.word(3))
     if goal.told is None or not goal.told.sha256:
         return one(turn)
-    return one(turn).sending(File(goal.told.file_name, stored=goal.told.sha256))
+    return one(turn).with_files(File(goal.told.file_name, stored=goal.told.sha256))
 
 
 def _board(turn: Turn, found: GoalsState, page: int = 0) -> Screen:
@@ -133,7 +133,7 @@ def remind(turn: Turn) -> Screen:
     said = turn.t.n(
         "📨 %(count)s person is being reminded.", "📨 %(count)s people are being reminded.", told
     )
-    return _board(turn, _found(turn)).noticing(said)
+    return _board(turn, _found(turn)).with_notice(said)
 
 
 def untold_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
@@ -157,4 +157,4 @@ ACTS = {"goal.done": done, "goal.remind": remind}
 ANSWERS = {"goal.told": told}
 FILES = {"goal.proof": proof}
 LETTERS = {"goals": untold_letter}
-PATIENT = {"goals": True}
+DAYTIME_LETTERS = {"goals": True}

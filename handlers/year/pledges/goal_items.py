@@ -38,7 +38,7 @@ def bind(turn: Turn) -> Screen:
     place = (turn.number(0), turn.number(1))
     act.bind(turn.session, turn.me, *place, turn.word(2), key, turn.now)
     done = view.saved(turn.word(2), key, all_goals(_found(turn)), turn.t)
-    return _items(turn).noticing(done)
+    return _items(turn).with_notice(done)
 
 
 ROUTES = {"goal.items": items, "goal.item": item}

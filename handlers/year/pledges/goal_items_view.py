@@ -6,7 +6,7 @@ from markupsafe import Markup
 
 from handlers.i18n import N_, Translator
 from handlers.paging import paged
-from handlers.screen import Button, Screen, blocks, button, grid, lines, plain
+from handlers.screen import Button, Screen, blocks, button, lines, split_into_rows, to_plain_text
 from handlers.words import bold, with_code
 from models.year.queries.goal import Goal, GoalsState
 from models.year.queries.goal_items import Bound
@@ -28,8 +28,8 @@ NAMED = {
 def goal_name(key: str, goals: Mapping[str, Goal], t: Translator) -> str:
     """A target by its key; a gone one has no name any more."""
     if key in NAMED:
-        return plain(t(NAMED[key]))
-    return goals[key].content.text if key in goals else plain(t("(no target any more)"))
+        return to_plain_text(t(NAMED[key]))
+    return goals[key].content.text if key in goals else to_plain_text(t("(no target any more)"))
 
 
 def items(
@@ -57,13 +57,13 @@ def items(
     )
     rows: list[tuple[Button, ...]] = []
     for likely in [each for each in bound if not each.key and each.alike][:LIKELY]:
-        name = plain(goal_name(likely.alike[0], goals, t), LABEL)
+        name = to_plain_text(goal_name(likely.alike[0], goals, t), LABEL)
         words = t("🔗 %(code)s ← %(name)s", code=likely.item.code, name=name)
         to = (*args, likely.item.code, likely.alike[0])
         rows.append((button(words, "goal.bind", *to, style="primary"),))
     looks = [button(each.item.code, "goal.item", *args, each.item.code) for each in here.rows]
     back = (button(t("◀️ All units"), "goal.board", *args),)
-    return Screen(text, (*rows, *grid(looks, 3), *here.turning, back), route=here.route)
+    return Screen(text, (*rows, *split_into_rows(looks, 3), *here.turning, back), route=here.route)
 
 
 def _explain_share(t: Translator) -> Markup:
@@ -78,10 +78,10 @@ def saved(code: str, key: str, goals: Mapping[str, Goal], t: Translator) -> Mark
 
 
 def _line(each: Bound, goals: Mapping[str, Goal], t: Translator) -> Markup:
-    name = plain(t.pick(each.item.name_vi, each.item.name_en), NAME)
+    name = to_plain_text(t.pick(each.item.name_vi, each.item.name_en), NAME)
     if not each.key:
         return Markup("⬜ {}. {}").format(each.item.code, name)
-    target = plain(goal_name(each.key, goals, t), NAME)
+    target = to_plain_text(goal_name(each.key, goals, t), NAME)
     return Markup("🎯 {}. {} ← <b>{}</b>").format(each.item.code, name, target)
 
 

@@ -7,7 +7,17 @@ from markupsafe import Markup
 from handlers.i18n import Translator
 from handlers.paging import paged
 from handlers.route import pack
-from handlers.screen import Button, Row, Screen, Table, blocks, button, grid, lines, plain
+from handlers.screen import (
+    Button,
+    Row,
+    Screen,
+    Table,
+    blocks,
+    button,
+    lines,
+    split_into_rows,
+    to_plain_text,
+)
 from handlers.words import bar, bold, comrade, home_button, quote, small
 from models.year.queries.goal import WHOLE, Goal, GoalsState, Told, UnitGoals
 from models.year.rules.agreement import Content
@@ -91,7 +101,7 @@ def listing(
         ),
     )
     looks = [button(f"🎯 {number}", "goal.one", *args, each.key) for number, each in numbered]
-    rows = [*grid(looks, 3), *here.turning]
+    rows = [*split_into_rows(looks, 3), *here.turning]
     if own and left:
         rows.insert(0, (_next(found, unit, t),))
     rows += _back_to_sheet(sheet, t)
@@ -106,7 +116,7 @@ def _back_to_sheet(sheet: int, t: Translator) -> list[tuple[Button, ...]]:
 
 def _next(found: GoalsState, unit: UnitGoals, t: Translator) -> Button:
     each = unit.untold[0]
-    words = t("▶️ Tell: %(name)s", name=plain(each.content.text, NEXT))
+    words = t("▶️ Tell: %(name)s", name=to_plain_text(each.content.text, NEXT))
     args = (found.cluster_id, found.year, unit.unit_id, each.key)
     return button(words, "goal.one", *args, style="primary")
 
@@ -118,7 +128,7 @@ def _line(number: int, goal: Goal, t: Translator) -> Markup:
     return Markup("{} {}. {}{}: {}{}").format(
         _mark(goal),
         number,
-        plain(content.text, NAME),
+        to_plain_text(content.text, NAME),
         plan,
         told_words(goal, t),
         small(Markup(" ({})").format(t.date(goal.told.at))) if stale and goal.told else "",
@@ -208,7 +218,7 @@ def board(found: GoalsState, page: int, t: Translator, *, runs: bool) -> Screen:
         for each in here.rows
         if each.goals
     ]
-    rows = [*grid(looks, 2), *here.turning]
+    rows = [*split_into_rows(looks, 2), *here.turning]
     if found.common:
         words = t("🎯 Target by target")
         rows.insert(0, (button(words, "goal.across", *args, 0, style="primary"),))
@@ -261,17 +271,17 @@ def untold_letter(found: GoalsState, units: Sequence[UnitGoals], t: Translator) 
 def as_table(found: GoalsState, t: Translator) -> Table:
     """Unit by unit what is reached of each target of the agreement, all at once."""
     names = (
-        plain(Markup("{}. {}").format(number, each.content.text), HEADING)
+        to_plain_text(Markup("{}. {}").format(number, each.content.text), HEADING)
         for number, each in enumerate(found.common, start=1)
     )
     return Table(
-        (plain(t("Unit")), plain(t("Told")), *names),
+        (to_plain_text(t("Unit")), to_plain_text(t("Told")), *names),
         tuple(
             Row(
                 (
                     unit.name,
                     f"{len(unit.goals) - len(unit.untold)}/{len(unit.goals)}",
-                    *(plain(told_words(unit.goal(each.key), t)) for each in found.common),
+                    *(to_plain_text(told_words(unit.goal(each.key), t)) for each in found.common),
                 ),
                 pack("goal.list", found.cluster_id, found.year, unit.unit_id),
             )

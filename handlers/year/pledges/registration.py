@@ -116,7 +116,7 @@ def _after(turn: Turn, registration_id: int) -> Screen:
                 "for their invitation, so that they can confirm it."
             )
         )
-    return _show(turn, found, unit_id).noticing(done)
+    return _show(turn, found, unit_id).with_notice(done)
 
 
 # -- typing it ------------------------------------------------------------------------------------
@@ -132,7 +132,7 @@ def _draft(turn: Turn) -> tuple[RegistrationDraft, RegistrationState]:
     last = found.unit(at[2]).last
     said = last.said if last else ((), ())
     seen = last.registration_id if last else 0
-    return RegistrationDraft(*at, turn.stamp, *said, seen=seen), found
+    return RegistrationDraft(*at, turn.draft_id, *said, seen=seen), found
 
 
 def titles(turn: Turn) -> Screen:
@@ -334,7 +334,7 @@ def remind(turn: Turn) -> Screen:
     found = _seen(turn)
     mark = mark_of(_thing(found))
     sent = remind_now(turn.session, turn.me, found.cluster_id, mark, turn.now)
-    return units(turn).noticing(was_sent(sent, turn.t))
+    return units(turn).with_notice(was_sent(sent, turn.t))
 
 
 def missing(turn: Turn) -> Screen:
@@ -359,7 +359,7 @@ def take_page(turn: Turn) -> Screen:
     place = (turn.number(0), turn.number(1), turn.number(2))
     act.note_paper(turn.session, turn.me, place, sent.sha256, sent.name, turn.now)
     done = turn.t("✅ The registration on paper has been noted.")
-    return _show(turn, _found(turn), place[2]).noticing(done)
+    return _show(turn, _found(turn), place[2]).with_notice(done)
 
 
 def page(turn: Turn) -> Screen:
@@ -369,7 +369,7 @@ def page(turn: Turn) -> Screen:
     screen = _show(turn, found, turn.number(2))
     if last is None or not last.sha256:
         return screen
-    return screen.sending(File(last.file_name, stored=last.sha256))
+    return screen.with_files(File(last.file_name, stored=last.sha256))
 
 
 def paper(turn: Turn) -> Screen:
@@ -378,7 +378,7 @@ def paper(turn: Turn) -> Screen:
     head = letterhead_of(turn.session, found.cluster_id, turn.today, year=found.year)
     name = file_name("tong-hop-dang-ky-thi-dua", found.cluster_name, str(found.year), suffix)
     make = partial(registration_file, found, head, suffix, turn.t, turn.now)
-    return units(replace(turn, args=turn.args[:2])).sending(File(name, make))
+    return units(replace(turn, args=turn.args[:2])).with_files(File(name, make))
 
 
 # -- letters --------------------------------------------------------------------------------------
@@ -427,4 +427,4 @@ ANSWERS = {
 }
 FILES = {"registration.take": take_page}
 LETTERS = {"registration": typed_letter}
-PATIENT = {"registration": True}
+DAYTIME_LETTERS = {"registration": True}

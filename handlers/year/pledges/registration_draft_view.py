@@ -10,7 +10,7 @@ from markupsafe import Markup
 from handlers.i18n import Translator
 from handlers.paging import paged
 from handlers.route import pack
-from handlers.screen import Button, Screen, blocks, button, grid, lines
+from handlers.screen import Button, Screen, blocks, button, lines, split_into_rows
 from handlers.words import bold, comrade, quote, small
 from handlers.year.pledges.agreement_view import content_line
 from handlers.year.pledges.registration_view import SHOWN, targets_lines, title, titles_lines
@@ -141,7 +141,7 @@ def targets(draft: RegistrationDraft, unit: str, common: int, page: int, t: Tran
     last = (back, on) if draft.titles or draft.targets else (back,)
     return Screen(
         text,
-        (*grid(edits, 3), *here.turning, last),
+        (*split_into_rows(edits, 3), *here.turning, last),
         route=here.route,
         asks=pack("registration.typed", *draft.at),
         expects="text",

@@ -9,7 +9,17 @@ from markupsafe import Markup
 from handlers.i18n import Translator
 from handlers.paging import paged
 from handlers.route import pack
-from handlers.screen import Button, Row, Screen, Table, blocks, button, grid, lines, plain
+from handlers.screen import (
+    Button,
+    Row,
+    Screen,
+    Table,
+    blocks,
+    button,
+    lines,
+    split_into_rows,
+    to_plain_text,
+)
 from handlers.words import bold, comrade, deadline, home_button, quote, small
 from handlers.year.pledges.agreement_view import content_line
 from models.year.queries.registration import Registered, RegistrationState, UnitRegistration
@@ -197,7 +207,7 @@ def units(
         for each in here.rows
         if each.last
     ]
-    rows = [*grid(looks, 2), *here.turning]
+    rows = [*split_into_rows(looks, 2), *here.turning]
     if reminds:
         count = len(found.missing)
         words = t.n("📨 Remind %(count)s unit", "📨 Remind %(count)s units", count)
@@ -225,7 +235,7 @@ def missing(found: RegistrationState, page: int, t: Translator) -> Screen:
     )
     looks = [button(each.short_name, "registration.on", *args, each.unit_id) for each in here.rows]
     back = (button(t("◀️ Back"), "registration.units", *args),)
-    return Screen(text, (*grid(looks, 2), *here.turning, back), route=here.route)
+    return Screen(text, (*split_into_rows(looks, 2), *here.turning, back), route=here.route)
 
 
 def on_paper(found: RegistrationState, unit: UnitRegistration, t: Translator) -> Screen:
@@ -245,7 +255,7 @@ def as_table(found: RegistrationState, t: Translator) -> Table:
     """What every unit has registered, all at once."""
     heads = (t("Unit"), t("State"), t("Titles and awards"), t("Targets"))
     return Table(
-        tuple(map(plain, heads)), tuple(_table_row(found, each, t) for each in found.units)
+        tuple(map(to_plain_text, heads)), tuple(_table_row(found, each, t) for each in found.units)
     )
 
 
@@ -258,7 +268,7 @@ def _table_row(found: RegistrationState, unit: UnitRegistration, t: Translator) 
         state = t("reported as done")
     said = ("; ".join(counts.titles), str(len(counts.targets))) if counts else ("", "")
     to = pack("registration.show", found.cluster_id, found.year, unit.unit_id) if unit.last else ""
-    return Row((unit.name, plain(state), *said), to)
+    return Row((unit.name, to_plain_text(state), *said), to)
 
 
 def _unit_line(unit: UnitRegistration, t: Translator) -> Markup:

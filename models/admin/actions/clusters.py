@@ -22,7 +22,7 @@ from models.admin.rules.unit_list import ListedUnit, describe_cluster, make_slug
 from models.admin.tables import Administration
 from models.people.actions.joining import revoke
 from models.people.actions.roster import take_roster
-from models.people.outbox import mark, wake
+from models.people.outbox import invalidate_screens, recheck_reminders
 from models.people.queries.members import member_units, speakers
 from models.people.queries.ways import codes_out
 from models.people.rules.roster import read_roster
@@ -186,5 +186,5 @@ def set_archived(session: Session, cluster_id: int, now: datetime, *, archived: 
         revoke(session, None, mandate_id, now)
     verb = "archived" if archived else "brought back"
     note(session, now, verb, f"cluster:{cluster_id}", cluster_id=cluster_id, person_id=by)
-    mark(session, f"cluster:{cluster_id}")
-    wake(session, cluster_id, now)
+    invalidate_screens(session, f"cluster:{cluster_id}")
+    recheck_reminders(session, cluster_id, now)

@@ -6,7 +6,7 @@ from sqlmodel import Session
 
 from models.admin.actions.clusters import lock_administration
 from models.admin.refusals import DossierChanged
-from models.people.outbox import mark, owe_by_day
+from models.people.outbox import enqueue_daytime_letters, invalidate_screens
 from models.people.queries.members import office_people
 from models.people.tables import Cluster
 from models.shared.audit import note
@@ -65,5 +65,5 @@ def _announce(session: Session, row: Dossier, verb: str, now: datetime, **facts:
     answer = {"why": row.returned_why, "number": row.receipt_no}
     key = f"{row.cluster_id}:{row.year}:{now.timestamp()}:{bool(row.returned_why):d}"
     where = {"cluster": row.cluster_id, "year": row.year}
-    owe_by_day(session, now, "dossier-answered", key, people, **where, **answer)
-    mark(session, thing, f"cluster:{row.cluster_id}")
+    enqueue_daytime_letters(session, now, "dossier-answered", key, people, **where, **answer)
+    invalidate_screens(session, thing, f"cluster:{row.cluster_id}")

@@ -18,7 +18,7 @@ from models.admin.refusals import ConferenceOfOtherYear
 from models.criteria.actions import add_version, adopt
 from models.criteria.tables import SetState
 from models.people.access import Actor, Seat
-from models.people.outbox import mark, owe_by_day
+from models.people.outbox import enqueue_daytime_letters, invalidate_screens
 from models.people.queries.members import joined_people, member_units, office_people
 from models.people.queries.reach import awake
 from models.people.tables import Office, Role
@@ -64,12 +64,12 @@ def offer_criteria(
     row = add_version(session, cluster_id, data, now)
     if row.state is not SetState.DRAFT:
         return Outcome.KNOWN
-    mark(session, f"cluster:{cluster_id}")
+    invalidate_screens(session, f"cluster:{cluster_id}")
     if not has_head_joined(session, cluster_id, local_date(now)):
         adopt(session, row, now, by)
         return Outcome.APPLIED
     heads = office_people(session, cluster_id, local_date(now))
-    owe_by_day(session, now, "criteria-offered", str(row.id), heads, set=row.id)
+    enqueue_daytime_letters(session, now, "criteria-offered", str(row.id), heads, set=row.id)
     return _describe_delivery(session, heads, now)
 
 
@@ -93,7 +93,7 @@ def offer_conference(
     heads = office_people(session, cluster_id, local_date(now))
     key = f"{cluster_id}:{at:%y%m%d%H%M}"
     facts = {"cluster": cluster_id, "code": code.value, "at": at.isoformat()}
-    owe_by_day(session, now, "conference-offered", key, heads, **facts)
+    enqueue_daytime_letters(session, now, "conference-offered", key, heads, **facts)
     return _describe_delivery(session, heads, now)
 
 
@@ -101,7 +101,7 @@ def send_notice(session: Session, cluster_id: int, text: str, key: str, now: dat
     """Write to everybody who has joined; with one `key`, once to a person in several clusters."""
     by = lock_administration(session)
     people = joined_people(session, cluster_id, local_date(now))
-    if owe_by_day(session, now, "standing-notice", key, people, text=text):
+    if enqueue_daytime_letters(session, now, "standing-notice", key, people, text=text):
         thing = f"cluster:{cluster_id}"
         note(session, now, "notice sent", thing, cluster_id=cluster_id, person_id=by, new=text)
     return _describe_delivery(session, people, now)

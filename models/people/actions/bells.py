@@ -13,7 +13,7 @@ from models.people import access
 from models.people.access import Actor
 from models.people.actions.joining import CODE_LETTERS, hash_of
 from models.people.actions.zalo import end_chat
-from models.people.outbox import mark
+from models.people.outbox import invalidate_screens
 from models.people.refusals import NoSuchBell, TooManyCodes
 from models.people.rules.addresses import read_address
 from models.people.tables import Account, Bell, BellKind, BellTrouble, Device
@@ -55,12 +55,12 @@ def _changed(session: Session, person_id: int, now: datetime, but: int | None = 
 
     `but`: the chat whose turn draws its card itself.
     """
-    mark(session, topic(person_id), but=but)
+    invalidate_screens(session, topic(person_id), but=but)
     me = access.actor_of(session, person_id, local_date(now))
     clusters = {seat.cluster_id for seat in me.everywhere} if me else set()
     mark_people = [f"people:{each}" for each in sorted(clusters)]
     if mark_people:
-        mark(session, *mark_people)
+        invalidate_screens(session, *mark_people)
 
 
 def show_reach(session: Session, person_id: int, now: datetime) -> None:
@@ -311,7 +311,7 @@ def undelivered(session: Session, bell: Bell) -> None:
     """
     bell.code_hash, bell.code_until, bell.due_at, bell.attempts = "", None, None, 0
     bell.wants_in = False
-    mark(session, topic(bell.person_id))
+    invalidate_screens(session, topic(bell.person_id))
 
 
 def keep_up(session: Session, offered: Collection[BellKind], now: datetime) -> None:

@@ -5,7 +5,7 @@ from datetime import datetime
 from sqlalchemy import delete, update
 from sqlmodel import Session, col, select
 
-from models.people.outbox import mark, owe
+from models.people.outbox import enqueue_letters, invalidate_screens
 from models.people.queries.members import office_people
 from models.people.queries.reach import bot_account
 from models.people.tables import PAGE_NUMBERS, Account, Cluster
@@ -46,7 +46,7 @@ def known_as(session: Session, account: int, now: datetime) -> None:
     # Its updates have numbers of their own, which may be those of earlier ones.
     session.execute(delete(Inbox).where(col(Inbox.done_at).is_not(None)))
     for cluster_id in session.exec(select(Cluster.id).order_by(col(Cluster.id))).all():
-        mark(session, f"people:{cluster_id}")
+        invalidate_screens(session, f"people:{cluster_id}")
         tell_who_is_missing(
             session, cluster_id or 0, office_people(session, cluster_id or 0, local_date(now)), now
         )
@@ -65,4 +65,6 @@ def tell_who_is_missing(session: Session, cluster_id: int, heads: list[int], now
         col(Account.person_id).in_(heads), col(Account.unreachable_at).is_(None)
     )
     people = sorted(set(session.exec(reached).all()))
-    owe(session, now, "missing", f"{cluster_id}:{known.number}", people, cluster=cluster_id)
+    enqueue_letters(
+        session, now, "missing", f"{cluster_id}:{known.number}", people, cluster=cluster_id
+    )

@@ -13,7 +13,7 @@ from sqlmodel import Session, col, select
 from models.people import access
 from models.people.access import Actor
 from models.people.actions.seats import has_joined
-from models.people.outbox import mark, owe
+from models.people.outbox import enqueue_letters, invalidate_screens
 from models.people.queries.consent import (
     find_approvers,
     is_waiting,
@@ -67,7 +67,9 @@ def ask_consent(session: Session, change: SeatChange, now: datetime) -> ConsentR
     if change.kind is ConsentKind.TAKE and has_joined(session, change.asked_by):
         told.add(change.asked_by)
     _log(session, request, "consent-asked", change.asked_by, now)
-    owe(session, now, "consent-asked", str(request.id), sorted(told), **_point_to(request))
+    enqueue_letters(
+        session, now, "consent-asked", str(request.id), sorted(told), **_point_to(request)
+    )
     return request
 
 
@@ -152,7 +154,9 @@ def _close(
     joined = state is ConsentState.GIVEN and request.kind is ConsentKind.TAKE
     if state is not ConsentState.WITHDRAWN and not joined and has_joined(session, request.asked_by):
         key = str(request.id)
-        owe(session, now, "consent-answered", key, [request.asked_by], **_point_to(request))
+        enqueue_letters(
+            session, now, "consent-answered", key, [request.asked_by], **_point_to(request)
+        )
 
 
 def _point_to(request: ConsentRequest) -> dict[str, int | None]:
@@ -173,4 +177,4 @@ def _redraw(session: Session, request: ConsentRequest) -> None:
     people = session.exec(select(Mandate.person_id).where(Mandate.cluster_id == cluster_id))
     keys = [f"consent-asked:{request.id}:{each}" for each in people]
     session.execute(update(Letter).where(col(Letter.key).in_(keys)).values(stale=True))
-    mark(session, f"people:{cluster_id}", f"cluster:{cluster_id}")
+    invalidate_screens(session, f"people:{cluster_id}", f"cluster:{cluster_id}")

@@ -7,7 +7,7 @@ from sqlmodel import Session, col, select
 
 from models.people import access
 from models.people.access import Actor, Right
-from models.people.outbox import mark, owe
+from models.people.outbox import enqueue_letters, invalidate_screens
 from models.people.queries.members import office_people
 from models.people.queries.reach import Bar, bar_in
 from models.people.refusals import GroupTaken
@@ -41,7 +41,7 @@ def link(session: Session, me: Actor, cluster_id: int, chat_id: int, now: dateti
         new=chat_id,
     )
     cluster.group_chat_id = chat_id
-    mark(session, f"group:{cluster_id}")  # the card in a former group says so no more
+    invalidate_screens(session, f"group:{cluster_id}")  # the card in a former group says so no more
 
 
 def _cluster_of(session: Session, chat_id: int) -> Cluster | None:
@@ -104,7 +104,7 @@ def barred(session: Session, chat_id: int, bar: Bar, now: datetime) -> None:
     cluster_id = cluster.id if cluster else None
     note(session, now, "barred", f"chat:{chat_id}", cluster_id=cluster_id, new=bar)
     if cluster_id is not None:
-        mark(session, f"group:{cluster_id}")
+        invalidate_screens(session, f"group:{cluster_id}")
     if bar:
         people = (
             office_people(session, cluster_id, local_date(now))
@@ -112,7 +112,7 @@ def barred(session: Session, chat_id: int, bar: Bar, now: datetime) -> None:
             else _who_added(session, chat_id)
         )
         key = f"{chat_id}:{bar}:{now:%y%m%d%H%M}"
-        owe(session, now, "barred", key, people, chat=chat_id, cluster=cluster_id)
+        enqueue_letters(session, now, "barred", key, people, chat=chat_id, cluster=cluster_id)
 
 
 def _who_added(session: Session, chat_id: int) -> list[int]:
@@ -151,4 +151,4 @@ def _follow(session: Session, chat_id: int) -> None:
     if cluster is not None:
         topic = f"group:{cluster.id}"
         session.execute(update(Card).where(col(Card.chat_id) == chat_id).values(topic=topic))
-        mark(session, topic)
+        invalidate_screens(session, topic)

@@ -5,7 +5,7 @@ from datetime import datetime
 from sqlmodel import Session, col, select
 
 from models.people.access import Actor, Right, row_for, seat_in
-from models.people.outbox import mark, owe_by_day
+from models.people.outbox import enqueue_daytime_letters, invalidate_screens
 from models.people.queries.members import office_people
 from models.people.refusals import AlreadyReplied, NobodyToAsk, TooManyInquiries
 from models.people.tables import Inquiry, Office
@@ -37,7 +37,7 @@ def ask_head(session: Session, me: Actor, cluster_id: int, text: str, now: datet
     )
     session.add(row)
     session.flush()  # the letters name its id
-    owe_by_day(session, now, "inquiry", _name_letter(row), heads, inquiry=row.id)
+    enqueue_daytime_letters(session, now, "inquiry", _name_letter(row), heads, inquiry=row.id)
     return row.id or 0
 
 
@@ -49,8 +49,10 @@ def reply_to(session: Session, me: Actor, inquiry_id: int, text: str, now: datet
             raise AlreadyReplied
         return
     row.reply, row.replied_by, row.replied_at = text, me.person_id, now
-    owe_by_day(session, now, "inquiry-reply", _name_letter(row), [row.person_id], inquiry=row.id)
-    mark(session, f"inquiry:{row.id}", but=me.chat)
+    enqueue_daytime_letters(
+        session, now, "inquiry-reply", _name_letter(row), [row.person_id], inquiry=row.id
+    )
+    invalidate_screens(session, f"inquiry:{row.id}", but=me.chat)
 
 
 def _name_letter(row: Inquiry) -> str:

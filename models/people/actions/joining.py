@@ -20,7 +20,7 @@ from models.people.actions.seats import (
     has_joined,
     tell_holder,
 )
-from models.people.outbox import mark, owe, wake
+from models.people.outbox import enqueue_letters, invalidate_screens, recheck_reminders
 from models.people.queries.members import MemberUnit, office_people
 from models.people.queries.ways import InvitationState, invitation_state, unrepresented
 from models.people.refusals import (
@@ -287,7 +287,9 @@ def admit(session: Session, consent: ConsentRequest, now: datetime) -> None:
     session.execute(
         update(Card).where(col(Card.chat_id) == user_id).values(person_id=mandate.person_id)
     )
-    owe(session, now, "seat-given", str(consent.id), [mandate.person_id], mandate=mandate.id)
+    enqueue_letters(
+        session, now, "seat-given", str(consent.id), [mandate.person_id], mandate=mandate.id
+    )
 
 
 def _person_behind(session: Session, user_id: int) -> int | None:
@@ -336,7 +338,9 @@ def tell_former(
     joined = session.exec(select(Account.id).where(Account.person_id == before)).first()
     if before != mandate.person_id and joined is not None:
         told = {"mandate": mandate.id, "by": made_by, "at": now.isoformat()}
-        owe(session, now, "seat-taken", f"{mandate.id}:{now:%y%m%d%H%M%S}", [before], **told)
+        enqueue_letters(
+            session, now, "seat-taken", f"{mandate.id}:{now:%y%m%d%H%M%S}", [before], **told
+        )
 
 
 def use_invitation(
@@ -392,9 +396,9 @@ def seated(
         new={"invitation": invitation_id},
     )
     if made_by and has_joined(session, made_by):
-        owe(session, now, "joined", str(invitation_id), [made_by], mandate=mandate.id)
+        enqueue_letters(session, now, "joined", str(invitation_id), [made_by], mandate=mandate.id)
     topics = f"people:{mandate.cluster_id}", f"cluster:{mandate.cluster_id}"
-    mark(session, *topics, but=user_id)
+    invalidate_screens(session, *topics, but=user_id)
 
 
 def _check_sides(session: Session, mandate: Mandate, today: date) -> None:
@@ -479,7 +483,7 @@ def add_speaker(
         person_id=me.person_id,
         new={"name": name, "role": role.value},
     )
-    mark(session, f"people:{cluster_id}", but=me.chat)
+    invalidate_screens(session, f"people:{cluster_id}", but=me.chat)
     return mandate.id or 0
 
 
@@ -509,7 +513,7 @@ def end_mandate(
     _end(session, mandate, cause, today)
     announce_end(session, mandate, cause)
     topics = f"people:{mandate.cluster_id}", f"cluster:{mandate.cluster_id}"
-    mark(session, *topics, but=me.chat)
+    invalidate_screens(session, *topics, but=me.chat)
 
 
 def _end(session: Session, mandate: Mandate, cause: Cause, today: date) -> None:
@@ -586,12 +590,12 @@ def choose_zone(session: Session, me: Actor, typed: str, now: datetime) -> None:
     session.get_one(Person, me.person_id).zone = read_zone(typed)
     _shown_elsewhere(session, me)
     for cluster_id in sorted({seat.cluster_id for seat in me.everywhere}):
-        wake(session, cluster_id, now)
+        recheck_reminders(session, cluster_id, now)
 
 
 def _shown_elsewhere(session: Session, me: Actor) -> None:
     """The person's cards on their other ways follow."""
-    mark(session, f"person:{me.person_id}", but=me.chat)
+    invalidate_screens(session, f"person:{me.person_id}", but=me.chat)
 
 
 def set_reachable(session: Session, user_id: int, now: datetime, *, reachable: bool) -> int | None:
@@ -614,12 +618,12 @@ def _tell_heads(session: Session, person_id: int, now: datetime, *, lost: bool) 
     today = local_date(now)
     person = access.actor_of(session, person_id, today)
     for seat in person.everywhere if person else ():
-        mark(session, f"people:{seat.cluster_id}")
+        invalidate_screens(session, f"people:{seat.cluster_id}")
         if not lost and Office.HEAD in seat.offices:
             tell_who_is_missing(session, seat.cluster_id, [person_id], now)
         if lost:
             heads = office_people(session, seat.cluster_id, today)
-            owe(
+            enqueue_letters(
                 session,
                 now,
                 "unreachable",

@@ -9,7 +9,7 @@ from models.people.access import Actor, Right
 from models.people.actions.consent import require_consent
 from models.people.actions.joining import add_speaker, cease, end_mandate, revoke
 from models.people.actions.seats import Cause, announce_end, announce_start, has_joined
-from models.people.outbox import mark, owe, wake
+from models.people.outbox import enqueue_letters, invalidate_screens, recheck_reminders
 from models.people.queries.members import member_units
 from models.people.refusals import ConsentNeeded, MandateOver, NotYourCluster, SameUnit
 from models.people.rules.consent import ConsentKind, SeatChange
@@ -64,12 +64,14 @@ def move(
     place = {"cluster_id": old.cluster_id, "unit_id": unit_id, "person_id": me.person_id}
     note(session, now, "moved", f"mandate:{new.id}", **place, **facts)
     if old.person_id != me.person_id:
-        owe(session, now, "unit-changed", str(new.id), [old.person_id], mandate=new.id)
+        enqueue_letters(session, now, "unit-changed", str(new.id), [old.person_id], mandate=new.id)
     cause = Cause(now, me.person_id, consent)
     announce_end(session, old, cause, moved=True)
     announce_start(session, new, cause)
-    mark(session, f"people:{old.cluster_id}", f"cluster:{old.cluster_id}", but=me.chat)
-    wake(session, old.cluster_id, now)
+    invalidate_screens(
+        session, f"people:{old.cluster_id}", f"cluster:{old.cluster_id}", but=me.chat
+    )
+    recheck_reminders(session, old.cluster_id, now)
     return new.id or 0
 
 

@@ -5,7 +5,7 @@ from datetime import datetime
 from sqlmodel import Session, col, select
 
 from models.people.access import Actor, Right, require
-from models.people.outbox import mark
+from models.people.outbox import invalidate_screens
 from models.people.refusals import NotForYou
 from models.people.tables import NAME_AT_MOST, Mandate, Person
 from models.shared.audit import note
@@ -52,4 +52,4 @@ def _rename(session: Session, me: Actor, person_id: int, name: str, now: datetim
     ).all()
     facts = {"old": {"name": old}, "new": {"name": name}}
     note(session, now, "renamed", f"person:{person_id}", person_id=me.person_id, **facts)
-    mark(session, *(f"people:{each}" for each in sorted(clusters)), but=me.chat)
+    invalidate_screens(session, *(f"people:{each}" for each in sorted(clusters)), but=me.chat)

@@ -12,7 +12,7 @@ from models.people.actions.seats import (
     Cause,
     announce_end,
 )
-from models.people.outbox import mark, wake
+from models.people.outbox import invalidate_screens, recheck_reminders
 from models.people.queries.members import member_units, seated_bodies, unit_names
 from models.people.refusals import MemberAlready
 from models.people.rules.unit_change import SHORT_NAME_LIMIT, shorten_name
@@ -155,5 +155,5 @@ def _noted(
     who = {"person_id": me.person_id if me else None, "unit_id": unit_id, "cluster_id": cluster_id}
     note(session, now, verb, f"cluster:{cluster_id}", **who, **facts)
     topics = f"people:{cluster_id}", f"cluster:{cluster_id}"
-    mark(session, *topics, but=me.chat if me else None)
-    wake(session, cluster_id, now)
+    invalidate_screens(session, *topics, but=me.chat if me else None)
+    recheck_reminders(session, cluster_id, now)

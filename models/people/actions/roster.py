@@ -11,7 +11,7 @@ from models.people.actions.outside import add_body, put_charge
 from models.people.actions.roster_people import take_people
 from models.people.actions.roster_units import refuse_outdated
 from models.people.actions.units import end_term
-from models.people.outbox import wake
+from models.people.outbox import recheck_reminders
 from models.people.rules.roster import BodyEntry, OfficeEntry, Roster, UnitEntry
 from models.people.tables import (
     RIVALS,
@@ -78,7 +78,7 @@ def take_roster(
             target.value,
         )
     note(session, now, "imported", f"cluster:{cluster.id}", cluster_id=cluster.id)
-    wake(session, cluster.id or 0, now)
+    recheck_reminders(session, cluster.id or 0, now)
     return cluster.id or 0
 
 

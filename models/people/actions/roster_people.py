@@ -7,7 +7,7 @@ from sqlmodel import Session, col, select
 
 from models.people.actions.joining import cease, revoke
 from models.people.actions.seats import Cause, announce_end, announce_start
-from models.people.outbox import mark
+from models.people.outbox import invalidate_screens
 from models.people.rules.roster import PersonEntry, Roster
 from models.people.rules.roster_people import DAY, Held, PeopleChanges, compare
 from models.people.tables import Cluster, EmulationYear, Mandate, Person, Role, Unit
@@ -77,7 +77,7 @@ def take_people(
         new.from_on = max(entry.start, changes.since)
         session.flush()  # the letters need the mandate's id
         announce_start(session, new, Cause(now))
-    mark(session, f"people:{cluster.id}", f"cluster:{cluster.id}")
+    invalidate_screens(session, f"people:{cluster.id}", f"cluster:{cluster.id}")
 
 
 def _correct(session: Session, row: Mandate, name: str, now: datetime) -> None:

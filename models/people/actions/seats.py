@@ -6,7 +6,7 @@ from datetime import date, datetime, timedelta
 from sqlmodel import Session, select
 
 from models.people import access
-from models.people.outbox import owe
+from models.people.outbox import enqueue_letters
 from models.people.queries.consent import list_past_holders
 from models.people.queries.members import joined_people, speakers
 from models.people.tables import ConsentRequest, Mandate, Role, Unit, has_account
@@ -64,7 +64,7 @@ def announce_end(session: Session, mandate: Mandate, cause: Cause, *, moved: boo
 def tell_holder(session: Session, mandate: Mandate, cause: Cause, day: date) -> None:
     """Write to a mandate's holder that it is theirs no more from `day` on."""
     facts, key = _describe(mandate, cause, day), f"{mandate.id}:{cause.now:%y%m%d%H%M%S}"
-    owe(session, cause.now, "seat-ended", key, [mandate.person_id], **facts)
+    enqueue_letters(session, cause.now, "seat-ended", key, [mandate.person_id], **facts)
 
 
 def record_voter(
@@ -107,7 +107,9 @@ def _tell_unit(
     people = joined_people(session, mandate.cluster_id, local_date(now), unit_id=mandate.unit_id)
     told = [each for each in people if each not in (came, left, cause.by)]
     facts = _describe(mandate, cause, day) | {"came": came, "left": left}
-    owe(session, now, "seat-changed", f"{mandate.id}:{came}:{now:%y%m%d%H%M%S}", told, **facts)
+    enqueue_letters(
+        session, now, "seat-changed", f"{mandate.id}:{came}:{now:%y%m%d%H%M%S}", told, **facts
+    )
 
 
 def _describe(mandate: Mandate, cause: Cause, day: date) -> dict[str, object]:

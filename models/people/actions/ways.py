@@ -12,7 +12,7 @@ from models.people import access
 from models.people.access import Actor
 from models.people.actions.devices import end, hash_of_token, new_number, take_code
 from models.people.actions.joining import CODE_LETTERS, hash_of, not_guessing
-from models.people.outbox import mark, owe
+from models.people.outbox import enqueue_letters, invalidate_screens
 from models.people.queries.ways import SHOWN, Offer, offer_of
 from models.people.refusals import SomebodyElse, WrongInvitation
 from models.people.tables import Account, Device, channel_of
@@ -73,7 +73,9 @@ def add(session: Session, user_id: int, code_hash: str, now: datetime, today: da
     _added(session, offer.person_id, user_id, now)
     session.flush()  # the letter names the account
     told = {"chat": account.id, "but": user_id}
-    owe(session, now, "new-way", f"{account.id}:{now:%y%m%d%H%M%S}", [offer.person_id], **told)
+    enqueue_letters(
+        session, now, "new-way", f"{account.id}:{now:%y%m%d%H%M%S}", [offer.person_id], **told
+    )
 
 
 def _added(session: Session, person_id: int, user_id: int, now: datetime) -> None:
@@ -85,7 +87,7 @@ def _added(session: Session, person_id: int, user_id: int, now: datetime) -> Non
         person_id=person_id,
         new={"channel": channel_of(user_id)},
     )
-    mark(session, f"person:{person_id}", but=user_id)
+    invalidate_screens(session, f"person:{person_id}", but=user_id)
 
 
 def page_of(session: Session, person_id: int, now: datetime, chance: Random) -> int:
@@ -111,7 +113,7 @@ def tell_of_browser(session: Session, number: int, token: str, now: datetime) ->
     """
     browser = hash_of_token(token)[:SHOWN]
     people = session.exec(select(Account.person_id).where(Account.user_id == number)).all()
-    owe(session, now, "new-way", browser, people, browser=browser, page=number)
+    enqueue_letters(session, now, "new-way", browser, people, browser=browser, page=number)
 
 
 def end_browser(session: Session, me: Actor, browser: str) -> None:
@@ -150,7 +152,7 @@ def end_chat(session: Session, user_id: int, account_id: int, now: datetime) -> 
     person_id = account.person_id
     session.delete(account)
     note(session, now, "way-ended", f"person:{person_id}", person_id=person_id)
-    mark(session, topic, f"person:{person_id}")
+    invalidate_screens(session, topic, f"person:{person_id}")
 
 
 def opened_by(session: Session, code: str, now: datetime, chance: Random) -> int | None:

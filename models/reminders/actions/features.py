@@ -6,7 +6,7 @@ from sqlmodel import Session
 
 from models.people.access import Actor, Right, require
 from models.people.actions.features import set_features
-from models.people.outbox import mark, wake
+from models.people.outbox import invalidate_screens, recheck_reminders
 from models.people.rules.features import Feature
 from models.reminders.owed.survey import Survey
 from models.reminders.refusals import ConsultationRunning, CrossScoringRunning
@@ -27,8 +27,8 @@ def switch_feature(
         check_can_hide(session, cluster_id, feature, now)
     topic, change = f"cluster:{cluster_id}", {feature.value: on}
     note(session, now, "switched", topic, cluster_id=cluster_id, person_id=me.person_id, new=change)
-    mark(session, topic, but=me.chat)
-    wake(session, cluster_id, now)
+    invalidate_screens(session, topic, but=me.chat)
+    recheck_reminders(session, cluster_id, now)
 
 
 def check_can_hide(session: Session, cluster_id: int, feature: Feature, now: datetime) -> None:

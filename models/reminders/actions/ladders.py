@@ -9,7 +9,7 @@ from sqlmodel import Session, col, select
 
 from models.people import access
 from models.people.access import Actor, Right
-from models.people.outbox import mark, owe_at, wake
+from models.people.outbox import enqueue_letter_at, invalidate_screens, recheck_reminders
 from models.people.rules.rest import allowed
 from models.people.tables import Person
 from models.reminders.queries import books, own_duties
@@ -118,8 +118,8 @@ def _noted(
 
 
 def _told(session: Session, me: Actor, cluster_id: int, now: datetime) -> None:
-    mark(session, f"reminders:{cluster_id}", but=me.chat)
-    wake(session, cluster_id, now)
+    invalidate_screens(session, f"reminders:{cluster_id}", but=me.chat)
+    recheck_reminders(session, cluster_id, now)
 
 
 def hold(
@@ -221,7 +221,7 @@ def _reminded(
 ) -> bool:
     meant = _may_come(person, now)
     day = local_date(now).isoformat()
-    return owe_at(
+    return enqueue_letter_at(
         session,
         now,
         meant,
@@ -284,7 +284,9 @@ def _put_off(session: Session, person_id: int, until: datetime, now: datetime) -
     if waiting is not None:
         waiting.not_before, waiting.params = until, params
         return
-    owe_at(session, now, until, "remind", f"put-off:{now.isoformat()}", person_id, params)
+    enqueue_letter_at(
+        session, now, until, "remind", f"put-off:{now.isoformat()}", person_id, params
+    )
 
 
 def _until(how_long: Snooze, person: Person, now: datetime) -> datetime:

@@ -7,7 +7,7 @@ from sqlmodel import Session, col, select
 
 from models.people import access
 from models.people.actions.push import owe_pushes
-from models.people.outbox import owe_at
+from models.people.outbox import enqueue_letter_at
 from models.people.queries.reach import awake
 from models.people.tables import Bell
 from models.reminders.queries import books
@@ -75,7 +75,7 @@ def unheard(session: Session, person_id: int, now: datetime) -> None:
         facts = {"cluster": cluster_id, "people": [person_id]}
         for each in sorted(moments):
             key = f"{cluster_id}:{today.isoformat()}:{person_id}"
-            owe_at(session, now, moments[each], "pass-on", key, each, facts)
+            enqueue_letter_at(session, now, moments[each], "pass-on", key, each, facts)
 
 
 def desk_of(book: Book) -> list[Recipient]:

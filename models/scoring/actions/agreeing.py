@@ -11,7 +11,7 @@ from models.criteria.rules.kinds.rule import Compared
 from models.criteria.rules.settings import Layer
 from models.criteria.rules.table import Item
 from models.people.access import Actor
-from models.people.outbox import mark, owe, wake
+from models.people.outbox import enqueue_letters, invalidate_screens, recheck_reminders
 from models.people.queries.members import joined_people, office_people
 from models.people.refusals import NotYourCluster
 from models.people.tables import Office, Role
@@ -238,7 +238,7 @@ def _tell(
     if moved is None:
         return
     before, after = (_said(each)["points"] for each in moved)
-    owe(
+    enqueue_letters(
         session,
         now,
         "points-agreed",
@@ -297,7 +297,7 @@ def mark_table(session: Session, found: OpenSheet, me: Actor) -> None:
     """
     period = found.period
     topics = (f"table:{period.id}", f"sheet:{found.sheet.id}", f"cluster:{period.cluster_id}")
-    mark(session, *topics, but=me.chat)
+    invalidate_screens(session, *topics, but=me.chat)
 
 
 # -- objecting ------------------------------------------------------------------------------------
@@ -344,9 +344,9 @@ def object_to(
     theirs = _people_of(session, found, now) if unit_id != found.sheet.unit_id else []
     wanted = dict.fromkeys([*heads, *deputies, *theirs])
     people = [person for person in wanted if person != me.person_id]
-    owe(session, now, "objected", str(objection.id), people, exchange=objection.id)
+    enqueue_letters(session, now, "objected", str(objection.id), people, exchange=objection.id)
     mark_table(session, found, me)
-    wake(session, period.cluster_id, now)
+    recheck_reminders(session, period.cluster_id, now)
 
 
 def _waiting(session: Session, sheet_id: int, code: str, unit_id: int) -> bool:
@@ -420,9 +420,11 @@ def _close(
     note_item(session, me, found, verb, objection.code, now, why=reason)
     where = found.period.cluster_id, local_date(now)
     people = joined_people(session, *where, unit_id=objection.unit_id)
-    owe(session, now, "objection-answered", str(objection.id), people, exchange=objection.id)
+    enqueue_letters(
+        session, now, "objection-answered", str(objection.id), people, exchange=objection.id
+    )
     mark_table(session, found, me)
-    wake(session, found.period.cluster_id, now)
+    recheck_reminders(session, found.period.cluster_id, now)
 
 
 # -- grounds --------------------------------------------------------------------------------------
@@ -525,4 +527,4 @@ def _note_ground(
         cluster_id=period.cluster_id,
         why=why,
     )
-    mark(session, f"table:{period.id}", but=me.chat)
+    invalidate_screens(session, f"table:{period.id}", but=me.chat)

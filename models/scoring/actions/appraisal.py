@@ -13,7 +13,7 @@ from sqlmodel import Session, select
 from models.criteria.rules.answers import to_json, with_target
 from models.criteria.rules.items import given_points, parse_answer
 from models.people.access import Actor
-from models.people.outbox import mark, owe, wake
+from models.people.outbox import enqueue_letters, invalidate_screens, recheck_reminders
 from models.people.queries.members import joined_people, member_units
 from models.people.refusals import NotForYou, NotYourCluster
 from models.people.tables import Office
@@ -181,7 +181,7 @@ def agree_rest(session: Session, me: Actor, sheet_id: int, part: str, now: datet
 def _wake_head(desk: AppraisalDesk) -> None:
     """What a body from outside has scored may be the last that the head has waited for."""
     if desk.view.from_outside:
-        wake(desk.session, desk.found.period.cluster_id, desk.now)
+        recheck_reminders(desk.session, desk.found.period.cluster_id, desk.now)
 
 
 def recognition(item: AppraisedItem, typed: str) -> Recognition:
@@ -283,7 +283,7 @@ def _audit(desk: AppraisalDesk, verb: str, code: str, **facts: Any) -> None:
 def _mark_cards(desk: AppraisalDesk) -> None:
     period = desk.found.period
     topics = (f"sheet:{desk.sheet_id}", f"appraisal:{period.id}", f"cluster:{period.cluster_id}")
-    mark(desk.session, *topics, but=desk.me.chat)
+    invalidate_screens(desk.session, *topics, but=desk.me.chat)
 
 
 # -- telling the unit -------------------------------------------------------------------------
@@ -318,8 +318,10 @@ def tell(
     note_appraisal(desk, "told", "", new=new)
     people = joined_people(session, period.cluster_id, local_date(now), unit_id=sheet.unit_id)
     told = now.isoformat()
-    owe(session, now, "appraised", f"{sheet_id}:{told}", people, sheet=sheet_id, told=told)
-    wake(session, period.cluster_id, now)
+    enqueue_letters(
+        session, now, "appraised", f"{sheet_id}:{told}", people, sheet=sheet_id, told=told
+    )
+    recheck_reminders(session, period.cluster_id, now)
     return True
 
 
@@ -344,8 +346,8 @@ def appoint(session: Session, me: Actor, period_id: int, unit_id: int, now: date
     _note_team(session, me, period, unit_id, "appointed", now)
     people = joined_people(session, period.cluster_id, today, unit_id=unit_id)
     key = f"{period_id}:{unit_id}:{now.isoformat()}"
-    owe(session, now, "appointed", key, people, period=period_id, unit=unit_id)
-    wake(session, period.cluster_id, now)
+    enqueue_letters(session, now, "appointed", key, people, period=period_id, unit=unit_id)
+    recheck_reminders(session, period.cluster_id, now)
 
 
 def dismiss(session: Session, me: Actor, period_id: int, unit_id: int, now: datetime) -> None:
@@ -359,7 +361,7 @@ def dismiss(session: Session, me: Actor, period_id: int, unit_id: int, now: date
     if row is not None:
         session.delete(row)
         _note_team(session, me, period, unit_id, "dismissed", now)
-        wake(session, period.cluster_id, now)
+        recheck_reminders(session, period.cluster_id, now)
 
 
 def _note_team(
@@ -375,4 +377,4 @@ def _note_team(
         cluster_id=period.cluster_id,
     )
     topics = (f"appraisal:{period.id}", f"board:{period.id}", f"cluster:{period.cluster_id}")
-    mark(session, *topics, but=me.chat)
+    invalidate_screens(session, *topics, but=me.chat)

@@ -5,7 +5,7 @@ from datetime import datetime
 from sqlmodel import Session
 
 from models.people.access import Actor, Right, cluster_for
-from models.people.outbox import mark, owe
+from models.people.outbox import enqueue_letters, invalidate_screens
 from models.people.queries.members import Speaker, speakers
 from models.people.tables import Cluster, Role
 from models.scoring.access import OpenSheet
@@ -28,7 +28,7 @@ def choose(session: Session, me: Actor, cluster_id: int, now: datetime, *, wante
         verb = "leaders-approve" if wanted else "leaders-need-not-approve"
         note(session, now, verb, f"cluster:{cluster_id}", cluster_id=cluster_id,
              person_id=me.person_id)  # fmt: skip
-        mark(session, f"people:{cluster_id}", but=me.chat)
+        invalidate_screens(session, f"people:{cluster_id}", but=me.chat)
 
 
 def approver(session: Session, me: Actor, found: OpenSheet, now: datetime) -> Speaker | None:
@@ -72,7 +72,9 @@ def hand_up(session: Session, me: Actor, sheet_id: int, now: datetime) -> str:
     if desk.sheet.handed_up_at is None:
         desk.sheet.handed_up_at, desk.sheet.handed_back_why = now, ""
         key = f"{sheet_id}:{now.isoformat()}"
-        owe(session, now, "approval", key, [leader.person_id], sheet=sheet_id, at=now.isoformat())
+        enqueue_letters(
+            session, now, "approval", key, [leader.person_id], sheet=sheet_id, at=now.isoformat()
+        )
         _note(desk, "handed-up")
     return leader.name
 
@@ -89,7 +91,7 @@ def hand_back(session: Session, me: Actor, sheet_id: int, why: str, now: datetim
     desk.sheet.handed_up_at, desk.sheet.handed_back_why = None, reason
     people = speakers(session, desk.period.cluster_id, local_date(now), unit_id=desk.sheet.unit_id)
     others = {each.person_id for each in people if each.reachable} - {me.person_id}
-    owe(
+    enqueue_letters(
         session, now, "handed-back", f"{sheet_id}:{now.isoformat()}", sorted(others), sheet=sheet_id
     )
     _note(desk, "handed-back", why=reason)
@@ -107,4 +109,4 @@ def _note(desk: Desk, verb: str, **facts: str) -> None:
         cluster_id=desk.period.cluster_id,
         **facts,
     )
-    mark(session, f"sheet:{sheet.id}", but=desk.me.chat)
+    invalidate_screens(session, f"sheet:{sheet.id}", but=desk.me.chat)

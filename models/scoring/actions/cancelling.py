@@ -5,7 +5,7 @@ from datetime import datetime
 from sqlmodel import Session, col, select
 
 from models.people.access import Actor, Right, row_for
-from models.people.outbox import owe
+from models.people.outbox import enqueue_letters
 from models.people.queries.members import others
 from models.scoring import access
 from models.scoring.actions.changes import (
@@ -39,7 +39,7 @@ def cancel_period(session: Session, me: Actor, period_id: int, now: datetime) ->
     log_change(session, me, period, "cancelled", now, old={"stage": period.stage.value})
     period.stage = Stage.CANCELLED
     people = others(session, me, period.cluster_id, local_date(now))
-    owe(
+    enqueue_letters(
         session, now, "period-cancelled", f"{period_id}:{now.isoformat()}", people, period=period_id
     )
     refresh_period(session, me, period, now)
@@ -59,7 +59,9 @@ def restore_period(session: Session, me: Actor, period_id: int, now: datetime) -
     period.stage = Stage.APPRAISAL if period.closed_at else Stage.SCORING
     log_change(session, me, period, "restored", now, new={"stage": period.stage.value})
     people = others(session, me, period.cluster_id, local_date(now))
-    owe(session, now, "period-restored", f"{period_id}:{now.isoformat()}", people, period=period_id)
+    enqueue_letters(
+        session, now, "period-restored", f"{period_id}:{now.isoformat()}", people, period=period_id
+    )
     align_sheets(session, period.cluster_id, now)
     refresh_period(session, me, period, now)
 
@@ -88,7 +90,7 @@ def undo_return(session: Session, me: Actor, sheet_id: int, now: datetime) -> No
         compute_leaders(session, period, now)
     log_change(session, me, period, "undid-return", now, sheet)
     people = list_recipients(session, me, period, [sheet.unit_id], now)
-    owe(session, now, "return-undone", str(returned.id), people, sheet=sheet_id)
+    enqueue_letters(session, now, "return-undone", str(returned.id), people, sheet=sheet_id)
     refresh_period(session, me, period, now)
 
 

@@ -7,7 +7,7 @@ from typing import Any
 from sqlmodel import Session, col, select
 
 from models.people.access import Actor
-from models.people.outbox import mark, wake
+from models.people.outbox import invalidate_screens, recheck_reminders
 from models.people.queries.members import speakers
 from models.scoring.queries.board import sheets_in
 from models.scoring.refusals import WrongStage
@@ -65,11 +65,11 @@ def log_change(
 
 def refresh_period(session: Session, me: Actor | None, period: Period, now: datetime) -> None:
     """Have every card about the period redrawn and its reminders planned again. Call it last."""
-    mark(
+    invalidate_screens(
         session,
         *(f"sheet:{sheet.id}" for sheet in sheets_in(session, period)),
         *(f"{about}:{period.id}" for about in ("board", "table", "appraisal", "cross")),
         *(f"{about}:{period.cluster_id}" for about in ("cluster", "group")),
         but=me.chat if me else None,
     )
-    wake(session, period.cluster_id, now)
+    recheck_reminders(session, period.cluster_id, now)

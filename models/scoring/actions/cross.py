@@ -9,7 +9,7 @@ from sqlmodel import Session, col, delete, select
 
 from models.criteria.rules.items import given_points
 from models.people.access import Actor
-from models.people.outbox import mark, owe, wake
+from models.people.outbox import enqueue_letters, invalidate_screens, recheck_reminders
 from models.scoring.access import check_seen, crossed_task
 from models.scoring.actions.crossing import (
     locked_tasks,
@@ -202,7 +202,7 @@ def submit(session: Session, me: Actor, task_id: int, now: datetime) -> None:
         raise CrossMissing(tuple(item.code for item in missing))
     desk.task.submitted_at, desk.task.submitted_by = now, me.person_id
     _note(desk, "cross-submitted", "", new={"items": len(desk.view.items)})
-    wake(session, desk.cluster_id, now)
+    recheck_reminders(session, desk.cluster_id, now)
 
 
 def withdraw(session: Session, me: Actor, task_id: int, now: datetime) -> None:
@@ -217,7 +217,7 @@ def withdraw(session: Session, me: Actor, task_id: int, now: datetime) -> None:
         return
     desk.task.submitted_at = desk.task.submitted_by = None
     _note(desk, "cross-withdrawn", "")
-    wake(session, desk.cluster_id, now)
+    recheck_reminders(session, desk.cluster_id, now)
 
 
 def _note(desk: CrossDesk, verb: str, code: str, **facts: Any) -> None:
@@ -235,7 +235,7 @@ def _audit(desk: CrossDesk, verb: str, code: str, **facts: Any) -> None:
 def _mark_cards(desk: CrossDesk) -> None:
     task = desk.task
     topics = (f"cross:{task.period_id}", f"cross-task:{task.id}", f"cluster:{desk.cluster_id}")
-    mark(desk.session, *topics, but=desk.me.chat)
+    invalidate_screens(desk.session, *topics, but=desk.me.chat)
 
 
 # -- cross conflicts ------------------------------------------------------------------------------
@@ -271,7 +271,7 @@ def declare_conflict(
     said = {"units": [first, second], "ended": ended}
     note_crossing(session, me, period, "declared-conflict", now, new=said, why=reason)
     if ended:
-        wake(session, period.cluster_id, now)
+        recheck_reminders(session, period.cluster_id, now)
     return ended
 
 
@@ -318,9 +318,11 @@ def _end_task(
         old=old,
         why=why,
     )
-    mark(session, f"cross-task:{task_id}", but=me.chat)
+    invalidate_screens(session, f"cross-task:{task_id}", but=me.chat)
     people = people_of(session, period, rater, now)
-    owe(session, now, "cross-ended", str(task_id), people, period=period.id, unit=scored)
+    enqueue_letters(
+        session, now, "cross-ended", str(task_id), people, period=period.id, unit=scored
+    )
 
 
 def lift_conflict(

@@ -8,7 +8,7 @@ from sqlmodel import Session, col
 
 from models.people.access import Actor, Right
 from models.people.actions.features import set_features
-from models.people.outbox import mark, owe, wake
+from models.people.outbox import enqueue_letters, invalidate_screens, recheck_reminders
 from models.people.queries.members import joined_people
 from models.people.refusals import NotYourCluster
 from models.people.rules.features import Feature
@@ -112,8 +112,8 @@ def open_round(
     for unit_id in dict.fromkeys(rater for rater, _ in pairs):
         people = people_of(session, period, unit_id, now)
         key = f"{period_id}:{unit_id}"
-        owe(session, now, "cross-opened", key, people, period=period_id, unit=unit_id)
-    wake(session, period.cluster_id, now)
+        enqueue_letters(session, now, "cross-opened", key, people, period=period_id, unit=unit_id)
+    recheck_reminders(session, period.cluster_id, now)
 
 
 def _give_tasks(session: Session, period: Period, pairs: Iterable[tuple[int, int]]) -> None:
@@ -157,8 +157,10 @@ def move_round(
     for unit_id in dict.fromkeys(task.rater_unit_id for task in tasks):
         people = people_of(session, period, unit_id, now)
         key = f"{period_id}:{unit_id}:{now.isoformat()}"
-        owe(session, now, "cross-moved", key, people, period=period_id, unit=unit_id, due=new)
-    wake(session, period.cluster_id, now)
+        enqueue_letters(
+            session, now, "cross-moved", key, people, period=period_id, unit=unit_id, due=new
+        )
+    recheck_reminders(session, period.cluster_id, now)
 
 
 def remind(session: Session, me: Actor, period_id: int, now: datetime) -> int:
@@ -188,7 +190,7 @@ def _remind_unit(session: Session, period: Period, unit_id: int, now: datetime) 
     people = people_of(session, period, unit_id, now)
     key = f"{period.id}:{unit_id}:{local_date(now).isoformat()}"
     params = {"period": period.id, "unit": unit_id}
-    return owe(session, now, "cross-reminder", key, people, **params) > 0
+    return enqueue_letters(session, now, "cross-reminder", key, people, **params) > 0
 
 
 def close_round(
@@ -211,9 +213,11 @@ def close_round(
     note_crossing(session, me, period, "closed-cross", now, tasks, new={"missing": len(missing)})
     for unit_id in dict.fromkeys(task.rater_unit_id for task in tasks):
         people = [each for each in people_of(session, period, unit_id, now) if each != me.person_id]
-        owe(session, now, "cross-closed", f"{period_id}:{unit_id}", people, period=period_id)
-    mark(session, f"table:{period_id}", f"appraisal:{period_id}", but=me.chat)
-    wake(session, period.cluster_id, now)
+        enqueue_letters(
+            session, now, "cross-closed", f"{period_id}:{unit_id}", people, period=period_id
+        )
+    invalidate_screens(session, f"table:{period_id}", f"appraisal:{period_id}", but=me.chat)
+    recheck_reminders(session, period.cluster_id, now)
     return len(missing)
 
 
@@ -257,4 +261,4 @@ def note_crossing(
         **facts,
     )
     topics = (f"cross:{period.id}", f"cluster:{period.cluster_id}")
-    mark(session, *topics, *(f"cross-task:{task.id}" for task in tasks), but=me.chat)
+    invalidate_screens(session, *topics, *(f"cross-task:{task.id}" for task in tasks), but=me.chat)

@@ -10,7 +10,7 @@ from sqlmodel import Session, col, select
 from models.criteria.queries import table_of
 from models.criteria.rules.answers import NOTE_LIMIT
 from models.people.access import Actor
-from models.people.outbox import mark
+from models.people.outbox import invalidate_screens
 from models.scoring import access
 from models.scoring.access import OpenSheet
 from models.scoring.actions.sheet import Desk, desk_for, sum_up
@@ -324,4 +324,4 @@ def _note(
         cluster_id=period.cluster_id,
         **change,
     )
-    mark(session, f"sheet:{sheet.id}", f"board:{period.id}", but=me.chat)
+    invalidate_screens(session, f"sheet:{sheet.id}", f"board:{period.id}", but=me.chat)

@@ -5,7 +5,7 @@ from datetime import datetime
 from sqlmodel import Session, col, select
 
 from models.people.access import Actor
-from models.people.outbox import owe, wake
+from models.people.outbox import enqueue_letters, recheck_reminders
 from models.people.queries.members import joined_people, office_people
 from models.people.refusals import NotYourCluster
 from models.people.tables import Charge, Office
@@ -48,8 +48,8 @@ def ask(session: Session, me: Actor, sheet_id: int, key: str, text: str, now: da
     item = desk.item(key)
     question = _keep(desk, item.code, ExchangeKind.QUESTION, many_lines(text), desk.my_unit)
     note_appraisal(desk, "asked", item.code, why=question.said)
-    owe(session, now, "asked", str(question.id), _people_of(desk), exchange=question.id)
-    wake(session, desk.found.period.cluster_id, now)
+    enqueue_letters(session, now, "asked", str(question.id), _people_of(desk), exchange=question.id)
+    recheck_reminders(session, desk.found.period.cluster_id, now)
     return item.code
 
 
@@ -64,8 +64,8 @@ def reply(session: Session, me: Actor, exchange_id: int, text: str, now: datetim
     desk = _own(session, me, question.sheet_id, now)
     _answer(desk, question, many_lines(text), accepted=None)
     note_appraisal(desk, "replied", question.code, why=question.answer)
-    owe(session, now, "replied", str(exchange_id), [question.by], exchange=exchange_id)
-    wake(session, desk.found.period.cluster_id, now)
+    enqueue_letters(session, now, "replied", str(exchange_id), [question.by], exchange=exchange_id)
+    recheck_reminders(session, desk.found.period.cluster_id, now)
 
 
 # -- the unit explains, the appraiser answers -------------------------------------------------
@@ -88,8 +88,8 @@ def explain(session: Session, me: Actor, sheet_id: int, key: str, text: str, now
     if alone and item.judgement is not None:
         # One letter for what comes in one after the other; the overview counts them all.
         appraisers = _appraisers(desk, item.judgement.unit_id)
-        owe(session, now, "explained", str(given.id), appraisers, sheet=sheet_id)
-    wake(session, desk.found.period.cluster_id, now)
+        enqueue_letters(session, now, "explained", str(given.id), appraisers, sheet=sheet_id)
+    recheck_reminders(session, desk.found.period.cluster_id, now)
     return item.code
 
 
@@ -182,8 +182,10 @@ def _tell_answer(desk: AppraisalDesk, explanation: Exchange) -> None:
     )
     people = _people_of(desk)
     key = str(explanation.id)
-    owe(desk.session, desk.now, "explanation-answered", key, people, exchange=explanation.id)
-    wake(desk.session, desk.found.period.cluster_id, desk.now)
+    enqueue_letters(
+        desk.session, desk.now, "explanation-answered", key, people, exchange=explanation.id
+    )
+    recheck_reminders(desk.session, desk.found.period.cluster_id, desk.now)
 
 
 # -- what they share --------------------------------------------------------------------------

@@ -5,7 +5,7 @@ from datetime import datetime
 from sqlmodel import Session
 
 from models.people.access import Actor
-from models.people.outbox import owe
+from models.people.outbox import enqueue_letters
 from models.people.queries.members import office_people
 from models.people.tables import Office
 from models.scoring import access
@@ -58,7 +58,9 @@ def ask_for_time(session: Session, me: Actor, sheet_id: int, why: str, now: date
     sheet.time_asked_why = checked_reason(why)
     log_change(session, me, period, "asked-time", now, sheet, why=sheet.time_asked_why)
     heads = office_people(session, period.cluster_id, local_date(now), Office.HEAD)
-    owe(session, now, "time-asked", f"{sheet_id}:{now.isoformat()}", heads, sheet=sheet_id)
+    enqueue_letters(
+        session, now, "time-asked", f"{sheet_id}:{now.isoformat()}", heads, sheet=sheet_id
+    )
     refresh_period(session, me, period, now)
 
 
@@ -85,7 +87,7 @@ def grant_time(
     log_change(session, me, period, "granted-time", now, sheet, old=old, new=new, why=why)
     people = list_recipients(session, me, period, [sheet.unit_id], now)
     key = f"{sheet_id}:{new}:{now.isoformat()}"
-    owe(session, now, "time-granted", key, people, sheet=sheet_id, due=new, why=why)
+    enqueue_letters(session, now, "time-granted", key, people, sheet=sheet_id, due=new, why=why)
     refresh_period(session, me, period, now)
 
 
@@ -103,7 +105,7 @@ def decline_time(session: Session, me: Actor, sheet_id: int, now: datetime) -> N
     log_change(session, me, period, "declined-time", now, sheet)
     people = list_recipients(session, me, period, [sheet.unit_id], now)
     key, due = f"{sheet_id}:{now.isoformat()}", sheet_due(sheet, period).isoformat()
-    owe(session, now, "time-declined", key, people, sheet=sheet_id, due=due)
+    enqueue_letters(session, now, "time-declined", key, people, sheet=sheet_id, due=due)
     refresh_period(session, me, period, now)
 
 

@@ -5,7 +5,7 @@ from datetime import date, datetime
 
 from sqlmodel import Session, col, select
 
-from models.people.outbox import owe_by_day
+from models.people.outbox import enqueue_daytime_letters
 from models.people.tables import Membership, valid_on
 from models.scoring.actions.changes import list_recipients, lock_sheets, log_change, refresh_period
 from models.scoring.queries.board import latest_period, table_for
@@ -107,4 +107,4 @@ def _add_sheet(session: Session, period: Period, unit_id: int, now: datetime) ->
     session.flush()  # the log and the letter need the sheet's id
     log_change(session, None, period, "added", now, sheet)
     people = list_recipients(session, None, period, [unit_id], now)
-    owe_by_day(session, now, "reminder", f"{sheet.id}:added", people, sheet=sheet.id)
+    enqueue_daytime_letters(session, now, "reminder", f"{sheet.id}:added", people, sheet=sheet.id)

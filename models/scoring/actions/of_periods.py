@@ -15,7 +15,7 @@ from models.criteria.rules.settings import AVERAGE
 from models.criteria.tables import CriteriaSet, SetState
 from models.people import access
 from models.people.access import Actor, Right
-from models.people.outbox import mark, wake
+from models.people.outbox import invalidate_screens, recheck_reminders
 from models.people.queries.members import member_units
 from models.scoring.queries.board import period_sheets
 from models.scoring.queries.of_periods import PeriodParts, parts_of
@@ -76,8 +76,8 @@ def add_up(
         cluster_id=cluster_id,
         new={"code": period.code.value, "from_periods": [part.value for part in parts.agreed]},
     )
-    mark(session, f"cluster:{cluster_id}", f"group:{cluster_id}", but=me.chat)
-    wake(session, cluster_id, now)
+    invalidate_screens(session, f"cluster:{cluster_id}", f"group:{cluster_id}", but=me.chat)
+    recheck_reminders(session, cluster_id, now)
     return period.id or 0
 
 

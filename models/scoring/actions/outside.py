@@ -9,7 +9,7 @@ from models.criteria.queries import current_set, table_of
 from models.criteria.rules.parts import items_under
 from models.people.access import Actor, Right, require
 from models.people.actions.outside import put_charge
-from models.people.outbox import mark, owe
+from models.people.outbox import enqueue_letters, invalidate_screens
 from models.people.queries.members import joined_people
 from models.people.refusals import NotYourCluster
 from models.people.tables import Charge
@@ -53,7 +53,7 @@ def charge(
         )
     ).all()
     for period in periods:
-        mark(session, f"appraisal:{period.id}", but=me.chat)
+        invalidate_screens(session, f"appraisal:{period.id}", but=me.chat)
         if wanted:
             _tell(session, period, unit_id, now)
 
@@ -73,4 +73,4 @@ def tell_bodies(session: Session, period: Period, now: datetime) -> None:
 
 def _tell(session: Session, period: Period, unit_id: int, now: datetime) -> None:
     people = joined_people(session, period.cluster_id, local_date(now), unit_id=unit_id)
-    owe(session, now, "charged", f"{period.id}:{unit_id}", people, period=period.id)
+    enqueue_letters(session, now, "charged", f"{period.id}:{unit_id}", people, period=period.id)

@@ -9,7 +9,7 @@ from models.criteria.queries import current_set, table_of
 from models.criteria.rules.points import late_rule
 from models.people import access
 from models.people.access import Actor, Right
-from models.people.outbox import mark, owe, wake
+from models.people.outbox import enqueue_letters, invalidate_screens, recheck_reminders
 from models.people.queries.members import joined_people, member_units
 from models.scoring import access as scoring_access
 from models.scoring.actions.evidence import take_in
@@ -106,9 +106,9 @@ def open_period(
         new={"code": code.value, "due_at": due_at.isoformat(), "grace_days": grace_days},
     )
     people = joined_people(session, cluster_id, local_date(now))
-    owe(session, now, "opened", str(period.id), people, period=period.id)
-    mark(session, f"cluster:{cluster_id}", f"group:{cluster_id}", but=me.chat)
-    wake(session, cluster_id, now)
+    enqueue_letters(session, now, "opened", str(period.id), people, period=period.id)
+    invalidate_screens(session, f"cluster:{cluster_id}", f"group:{cluster_id}", but=me.chat)
+    recheck_reminders(session, cluster_id, now)
     return period.id or 0
 
 
@@ -156,11 +156,13 @@ def move_deadline(
     period.due_at = due_at
     people = joined_people(session, period.cluster_id, local_date(now))
     due = due_at.isoformat()
-    owe(session, now, "moved", f"{period_id}:{now.isoformat()}", people, period=period_id, due=due)
+    enqueue_letters(
+        session, now, "moved", f"{period_id}:{now.isoformat()}", people, period=period_id, due=due
+    )
     sheets = session.exec(select(Sheet.id).where(Sheet.period_id == period_id)).all()
-    mark(session, *(f"sheet:{sheet_id}" for sheet_id in sheets), but=me.chat)
+    invalidate_screens(session, *(f"sheet:{sheet_id}" for sheet_id in sheets), but=me.chat)
     _mark_period(session, period, me)
-    wake(session, period.cluster_id, now)
+    recheck_reminders(session, period.cluster_id, now)
 
 
 def return_sheet(
@@ -204,10 +206,12 @@ def return_sheet(
         why=why,
     )
     people = joined_people(session, period.cluster_id, local_date(now), unit_id=sheet.unit_id)
-    owe(session, now, "returned", f"{sheet_id}:{now.isoformat()}", people, sheet=sheet_id)
-    mark(session, f"sheet:{sheet_id}", but=me.chat)
+    enqueue_letters(
+        session, now, "returned", f"{sheet_id}:{now.isoformat()}", people, sheet=sheet_id
+    )
+    invalidate_screens(session, f"sheet:{sheet_id}", but=me.chat)
     _mark_period(session, period, me)
-    wake(session, period.cluster_id, now)
+    recheck_reminders(session, period.cluster_id, now)
 
 
 def remind(session: Session, me: Actor, period_id: int, sheet_id: int | None, now: datetime) -> int:
@@ -241,7 +245,7 @@ def remind(session: Session, me: Actor, period_id: int, sheet_id: int | None, no
         cluster_id=period.cluster_id,
         new={"units": reminded},
     )
-    mark(session, f"board:{period_id}", but=me.chat)
+    invalidate_screens(session, f"board:{period_id}", but=me.chat)
     return reminded
 
 
@@ -255,12 +259,14 @@ def _remind_unit(session: Session, period: Period, sheet: Sheet, now: datetime) 
     people = joined_people(session, period.cluster_id, today, unit_id=sheet.unit_id)
     if people:
         sheet.reminded_at = now
-        owe(session, now, "reminder", f"{sheet.id}:{today.isoformat()}", people, sheet=sheet.id)
+        enqueue_letters(
+            session, now, "reminder", f"{sheet.id}:{today.isoformat()}", people, sheet=sheet.id
+        )
     return bool(people)
 
 
 def _mark_period(session: Session, period: Period, me: Actor) -> None:
-    mark(
+    invalidate_screens(
         session,
         f"board:{period.id}",
         f"cluster:{period.cluster_id}",

@@ -11,7 +11,7 @@ from models.criteria.rules.answers import Answer, to_json
 from models.criteria.rules.items import check_answer
 from models.criteria.rules.kinds.rule import Compared
 from models.people.access import Actor
-from models.people.outbox import mark, owe, wake
+from models.people.outbox import enqueue_letters, invalidate_screens, recheck_reminders
 from models.people.queries.members import joined_people, office_people
 from models.scoring import access
 from models.scoring.access import OpenSheet
@@ -113,7 +113,7 @@ def enter_sheet(
     new = {"receipt": receipt.receipt, "points": str(sheet.points), "on": received.on.isoformat()}
     note_item(session, me, found, "proxy-entered", "", now, new=new)
     people = _list_concerned(session, me, found, now)
-    owe(
+    enqueue_letters(
         session,
         now,
         "proxy-entered",
@@ -170,7 +170,9 @@ def discard_entry(session: Session, me: Actor, found: OpenSheet, now: datetime) 
     loaded = table_of(session, found.period.criteria_set_id, found.content_hash)
     sum_up(Desk(session, me, found, loaded, found.targets, now))
     people = _list_concerned(session, me, found, now)
-    owe(session, now, "proxy-removed", f"{sheet.id}:{found.entry_number}", people, sheet=sheet.id)
+    enqueue_letters(
+        session, now, "proxy-removed", f"{sheet.id}:{found.entry_number}", people, sheet=sheet.id
+    )
     _update_period(session, me, found, now)
 
 
@@ -260,7 +262,7 @@ def _update_period(session: Session, me: Actor, found: OpenSheet, now: datetime)
     if period.stage is Stage.REVIEW:
         begin_version(session, period, now)
     _refresh(session, me, found)
-    wake(session, period.cluster_id, now)
+    recheck_reminders(session, period.cluster_id, now)
 
 
 def _refresh(session: Session, me: Actor, found: OpenSheet) -> None:
@@ -269,4 +271,4 @@ def _refresh(session: Session, me: Actor, found: OpenSheet) -> None:
     period = found.period
     topics = [f"{about}:{period.id}" for about in ("board", "table", "appraisal")]
     topics += [f"{about}:{period.cluster_id}" for about in ("cluster", "group")]
-    mark(session, f"sheet:{found.sheet.id}", *topics, but=me.chat)
+    invalidate_screens(session, f"sheet:{found.sheet.id}", *topics, but=me.chat)

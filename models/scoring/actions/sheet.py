@@ -15,7 +15,7 @@ from models.criteria.rules.plausibility import find_doubt
 from models.criteria.rules.points import Totals
 from models.criteria.rules.table import Item
 from models.people.access import Actor
-from models.people.outbox import mark
+from models.people.outbox import invalidate_screens
 from models.scoring import access
 from models.scoring.access import OpenSheet
 from models.scoring.queries.evidence import unproven_in
@@ -247,7 +247,7 @@ def answer_many(
         except Refusal as refusal:  # raised before anything is written
             refused.append((key, text, refusal))
     sum_up(desk)
-    mark(session, f"sheet:{sheet_id}", f"board:{desk.period.id}", but=me.chat)
+    invalidate_screens(session, f"sheet:{sheet_id}", f"board:{desk.period.id}", but=me.chat)
     return refused
 
 
@@ -391,7 +391,9 @@ def _write(
     verb: str,
 ) -> None:
     put(desk, code, entry, stored, text, verb)
-    mark(desk.session, f"sheet:{desk.sheet.id}", f"board:{desk.period.id}", but=desk.me.chat)
+    invalidate_screens(
+        desk.session, f"sheet:{desk.sheet.id}", f"board:{desk.period.id}", but=desk.me.chat
+    )
 
 
 # -- workbook -------------------------------------------------------------------------------------
@@ -437,7 +439,7 @@ def apply(
     for code, wanted in new.items():
         _take(desk, code, entries.get(code), wanted)
     sum_up(desk)
-    mark(session, f"sheet:{sheet_id}", f"board:{desk.period.id}", but=me.chat)
+    invalidate_screens(session, f"sheet:{sheet_id}", f"board:{desk.period.id}", but=me.chat)
     return len(new)
 
 

@@ -6,7 +6,7 @@ from datetime import datetime
 from sqlmodel import Session
 
 from models.people.access import Actor
-from models.people.outbox import mark
+from models.people.outbox import invalidate_screens
 from models.scoring import access
 from models.scoring.access import OpenSheet
 from models.scoring.actions.agreeing import note_item
@@ -79,4 +79,4 @@ def set_files(
             )
         )
         note_item(session, me, found, "attached-file", "", now, new={"sha256": sha256})
-    mark(session, f"sheet:{sheet_id}", but=me.chat)
+    invalidate_screens(session, f"sheet:{sheet_id}", but=me.chat)

@@ -9,7 +9,7 @@ from sqlmodel import Session, col, select
 
 from models.people import access as people_access
 from models.people.access import Actor, Right
-from models.people.outbox import mark, owe, wake
+from models.people.outbox import enqueue_letters, invalidate_screens, recheck_reminders
 from models.people.queries.members import codes_of, joined_people, office_people, others
 from models.people.refusals import NotForYou
 from models.record.actions import append
@@ -251,7 +251,7 @@ def ask_reopening(session: Session, me: Actor, period_id: int, why: str, now: da
     session.flush()  # the letter's key needs the id
     _note(session, me, period, "asked-reopening", now, why=why)
     people = joined_people(session, period.cluster_id, local_date(now))
-    owe(session, now, "reopening", str(asked.id), people, period=period_id)
+    enqueue_letters(session, now, "reopening", str(asked.id), people, period=period_id)
     _mark(session, period, me)
 
 
@@ -300,8 +300,16 @@ def drop_reopening(session: Session, me: Actor, period_id: int, now: datetime) -
         raise NoReopening
     asked.dropped_at = now
     people = {asked.by, *office_people(session, period.cluster_id, local_date(now))}
-    owe(session, now, "reopening-declined", str(asked.id), sorted(people - {me.person_id}),
-        period=period_id, why=asked.why, by=me.person_id)  # fmt: skip
+    enqueue_letters(
+        session,
+        now,
+        "reopening-declined",
+        str(asked.id),
+        sorted(people - {me.person_id}),
+        period=period_id,
+        why=asked.why,
+        by=me.person_id,
+    )
     _note(session, me, period, "dropped-reopening", now)
     _mark(session, period, me)
 
@@ -351,14 +359,14 @@ def _moved(
     key = f"{verb}:{period.id}:{period.version}"
     params = {"step": verb, "period": period.id, "version": period.version}
     until = {"until": new["until"]} if "until" in new else {}
-    owe(session, now, "stage", key, people, **params, **until)
+    enqueue_letters(session, now, "stage", key, people, **params, **until)
     sheets = session.exec(select(Sheet.id).where(Sheet.period_id == period.id))
-    mark(session, *(f"sheet:{sheet_id}" for sheet_id in sheets), but=me.chat)
+    invalidate_screens(session, *(f"sheet:{sheet_id}" for sheet_id in sheets), but=me.chat)
     _mark(session, period, me)
-    wake(session, period.cluster_id, now)
+    recheck_reminders(session, period.cluster_id, now)
 
 
 def _mark(session: Session, period: Period, me: Actor) -> None:
     topics = [f"{about}:{period.id}" for about in ("board", "table", "appraisal")]
     topics += [f"{about}:{period.cluster_id}" for about in ("cluster", "group")]
-    mark(session, *topics, but=me.chat)
+    invalidate_screens(session, *topics, but=me.chat)

@@ -12,7 +12,7 @@ from models.criteria.rules.points import Totals, late_points
 from models.criteria.rules.table import Item
 from models.criteria.tables import CriteriaSet, SetState
 from models.people.access import Actor
-from models.people.outbox import mark, owe, wake
+from models.people.outbox import enqueue_letters, invalidate_screens, recheck_reminders
 from models.people.queries.members import joined_people, office_people
 from models.scoring import access
 from models.scoring.actions.approval import require_approval
@@ -125,14 +125,16 @@ def submit(session: Session, me: Actor, sheet_id: int, now: datetime) -> str:
             *office_people(session, period.cluster_id, local_date(now)),
         }
         key = f"{sheet_id}:{found.entry_number}"
-        owe(session, now, "proxy-replaced", key, sorted(people - {me.person_id}), sheet=sheet_id)
-        mark(session, f"appraisal:{period.id}", f"table:{period.id}")
+        enqueue_letters(
+            session, now, "proxy-replaced", key, sorted(people - {me.person_id}), sheet=sheet_id
+        )
+        invalidate_screens(session, f"appraisal:{period.id}", f"table:{period.id}")
     submission = keep_submission(desk, totals, entries, desk.days)
     if period.stage is Stage.APPRAISAL:
         compute_leaders(session, period, now)
         _to_be_told_again(session, sheet)
     _announce(desk, submission)
-    wake(session, period.cluster_id, now)
+    recheck_reminders(session, period.cluster_id, now)
     return submission.receipt
 
 
@@ -249,7 +251,7 @@ def _announce(desk: Desk, submission: Submission) -> None:
         },
     )
     people = joined_people(session, period.cluster_id, local_date(now), unit_id=sheet.unit_id)
-    owe(
+    enqueue_letters(
         session,
         now,
         "receipt",
@@ -295,7 +297,7 @@ def withdraw(session: Session, me: Actor, sheet_id: int, now: datetime) -> None:
         old={"receipt": submission.receipt},
     )
     people = joined_people(session, period.cluster_id, local_date(now), unit_id=sheet.unit_id)
-    owe(
+    enqueue_letters(
         session,
         now,
         "withdrawn",
@@ -305,12 +307,12 @@ def withdraw(session: Session, me: Actor, sheet_id: int, now: datetime) -> None:
         receipt=submission.receipt,
     )
     _mark_all(session, sheet, period, me)
-    wake(session, period.cluster_id, now)
+    recheck_reminders(session, period.cluster_id, now)
 
 
 def _mark_all(session: Session, sheet: Sheet, period: Period, me: Actor) -> None:
     cluster = period.cluster_id
-    mark(
+    invalidate_screens(
         session,
         f"sheet:{sheet.id}",
         f"board:{period.id}",

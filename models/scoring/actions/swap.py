@@ -10,7 +10,7 @@ from models.criteria.queries import targets_of
 from models.criteria.rules.answers import from_json, to_json
 from models.criteria.tables import SetState
 from models.people.access import Actor, Right
-from models.people.outbox import owe
+from models.people.outbox import enqueue_letters
 from models.scoring import access
 from models.scoring.actions.changes import list_recipients, lock_sheets, log_change, refresh_period
 from models.scoring.actions.evidence import take_in
@@ -88,7 +88,7 @@ def swap_table(
         people = list_recipients(session, me, period, [sheet.unit_id], now)
         counts = {"kept": outcome.kept, "lost": len(outcome.lost)}
         key = f"{sheet.id}:{plan.criteria.id}"
-        owe(session, now, "table-swapped", key, people, sheet=sheet.id, **counts)
+        enqueue_letters(session, now, "table-swapped", key, people, sheet=sheet.id, **counts)
     if any(each.state == SheetState.SUBMITTED for each in sheets) and not plan.criteria.frozen_at:
         plan.criteria.state, plan.criteria.frozen_at = SetState.FROZEN, now
     _update_totals(session, period, sheets, now)

@@ -6,7 +6,7 @@ from datetime import datetime, timedelta
 from sqlmodel import Session
 
 from models.people.access import Actor
-from models.people.outbox import owe
+from models.people.outbox import enqueue_letters
 from models.scoring import access
 from models.scoring.actions.changes import list_recipients, lock_sheets, log_change, refresh_period
 from models.scoring.actions.stage import close_scoring
@@ -62,7 +62,7 @@ def _change_limit(
     log_change(session, me, period, "set-timer", now, old=old, new={**facts, "units": units})
     people = list_recipients(session, me, period, units, now)
     key = f"{period.id}:{timer}:{until.timestamp()}:{now.timestamp()}"
-    owe(session, now, "timer-set", key, people, period=period.id, **facts)
+    enqueue_letters(session, now, "timer-set", key, people, period=period.id, **facts)
     refresh_period(session, me, period, now)
 
 

@@ -4,7 +4,7 @@ from datetime import datetime
 
 from sqlmodel import Session, select
 
-from models.people.outbox import owe
+from models.people.outbox import enqueue_letters
 from models.people.queries.members import joined_people
 from models.people.tables import Target
 from models.scoring.tables import Period
@@ -20,7 +20,7 @@ def begin_version(session: Session, period: Period, now: datetime) -> None:
     if period.voted_version == period.version:
         people = joined_people(session, period.cluster_id, local_date(now))
         key = f"{period.id}:{period.version}"
-        owe(session, now, "table-changed", key, people, period=period.id)
+        enqueue_letters(session, now, "table-changed", key, people, period=period.id)
     period.version += 1
 
 

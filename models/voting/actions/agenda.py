@@ -10,7 +10,7 @@ from models.people import access
 from models.people.access import Actor, Right, draft_key, may
 from models.people.actions.consent import require_consent
 from models.people.actions.seats import Cause, record_voter
-from models.people.outbox import mark, owe
+from models.people.outbox import enqueue_letters, invalidate_screens
 from models.people.queries.members import member_units, speakers
 from models.people.refusals import NotForYou
 from models.people.rules.consent import ConsentKind, SeatChange
@@ -88,7 +88,7 @@ def new(
     found = made_before(session, me, stamp) or 0
     if made:
         _note(session, me, found, cluster_id, "session-made", now, new=title)
-        mark(session, f"cluster:{cluster_id}", but=me.chat)
+        invalidate_screens(session, f"cluster:{cluster_id}", but=me.chat)
     return found
 
 
@@ -212,7 +212,7 @@ def _put(
         session.add(motion_of(me, found, draft, place, words(draft)))
     if drafts:
         _note(session, me, session_id, found.cluster_id, "motions-added", now, new=len(drafts))
-        mark(session, f"session:{session_id}", but=me.chat)
+        invalidate_screens(session, f"session:{session_id}", but=me.chat)
 
 
 def motion_of(
@@ -259,7 +259,7 @@ def choose_way(session: Session, me: Actor, session_id: int, way: Way, now: date
             changed += _stand(motion, draft)
     if changed:
         _note(session, me, session_id, found.cluster_id, "nominees", now, new=way.value)
-        mark(session, f"session:{session_id}", but=me.chat)
+        invalidate_screens(session, f"session:{session_id}", but=me.chat)
     return changed
 
 
@@ -287,7 +287,7 @@ def rename(session: Session, me: Actor, session_id: int, title: str, now: dateti
     _note(
         session, me, session_id, found.cluster_id, "session-named", now, old=before, new=found.title
     )
-    mark(session, f"session:{session_id}", f"cluster:{found.cluster_id}", but=me.chat)
+    invalidate_screens(session, f"session:{session_id}", f"cluster:{found.cluster_id}", but=me.chat)
 
 
 def drop(session: Session, me: Actor, session_id: int, now: datetime) -> int:
@@ -303,7 +303,7 @@ def drop(session: Session, me: Actor, session_id: int, now: datetime) -> int:
         raise SessionHasVotes
     found.dropped_at = now
     _note(session, me, session_id, found.cluster_id, "session-dropped", now, old=found.title)
-    mark(session, f"session:{session_id}", f"cluster:{found.cluster_id}", but=me.chat)
+    invalidate_screens(session, f"session:{session_id}", f"cluster:{found.cluster_id}", but=me.chat)
     return found.cluster_id
 
 
@@ -354,10 +354,10 @@ def appoint(
     named, released = (
         [person] if person and person != me.person_id else [] for person in (wanted, before)
     )
-    owe(session, now, "voter-named", key, named, **about)
-    owe(session, now, "voter-released", key, released, **about)
+    enqueue_letters(session, now, "voter-named", key, named, **about)
+    enqueue_letters(session, now, "voter-released", key, released, **about)
     rest = sorted({each.person_id for each in voters} - {wanted, before, me.person_id})
-    owe(session, now, "voter-registered", key, rest, by=me.person_id, **about)
+    enqueue_letters(session, now, "voter-registered", key, rest, by=me.person_id, **about)
     how, cause = "proxy" if wanted else "proxy-ended", Cause(now, me.person_id, consent)
     record_voter(session, found.cluster_id, unit_id, how, local_date(now), cause)
     facts = {"unit_id": unit_id, "old": before, "new": wanted}
@@ -370,7 +370,7 @@ def appoint(
         cluster_id=found.cluster_id,
         **facts,
     )
-    mark(session, f"session:{session_id}", but=me.chat)
+    invalidate_screens(session, f"session:{session_id}", but=me.chat)
 
 
 def _is_second_vote(

@@ -9,7 +9,7 @@ from sqlalchemy import Row
 from sqlmodel import Session
 
 from models.people.access import Actor
-from models.people.outbox import mark, wake
+from models.people.outbox import invalidate_screens, recheck_reminders
 from models.shared.tables import put_row, put_row_if_new
 from models.shared.text import many_lines
 from models.voting.keys import fingerprint, seal
@@ -127,5 +127,5 @@ def _changed(session: Session, me: Actor, motion: Row[Any], now: datetime) -> No
     Those show nothing of this vote.
     """
     topics = f"votes:{motion.id}", f"group:{motion.cluster_id}", f"person:{me.person_id}"
-    mark(session, *topics, but=me.chat)
-    wake(session, motion.cluster_id, now)
+    invalidate_screens(session, *topics, but=me.chat)
+    recheck_reminders(session, motion.cluster_id, now)

@@ -9,7 +9,7 @@ from sqlalchemy import delete, func, insert
 from sqlmodel import Session, SQLModel, col, select
 
 from models.people.access import Actor, Right, in_year
-from models.people.outbox import mark
+from models.people.outbox import invalidate_screens
 from models.people.queries.members import codes_of
 from models.people.tables import Cluster
 from models.record.actions import append
@@ -317,7 +317,7 @@ def number_count_minutes(session: Session, me: Actor, session_id: int, now: date
         return made[-1].id or 0
     subject = f"session:{session_id}:count-minutes" + (f":{len(made) + 1}" if made else "")
     paper = number_paper(session, me, found.cluster_id, found.year, MINUTES, subject, now)
-    mark(session, f"session:{session_id}", but=me.chat)
+    invalidate_screens(session, f"session:{session_id}", but=me.chat)
     return paper.id or 0
 
 

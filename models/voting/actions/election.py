@@ -6,7 +6,7 @@ from datetime import date, datetime
 from sqlmodel import Session, col, select
 
 from models.people.access import Actor, Right, speaks_for
-from models.people.outbox import mark, owe, wake
+from models.people.outbox import enqueue_letters, invalidate_screens, recheck_reminders
 from models.people.queries.members import codes_of, joined_people, member_units, others
 from models.people.refusals import NotForYou
 from models.people.tables import Cluster, Office, OfficeTerm
@@ -196,10 +196,12 @@ def _tell(
         new=facts,
     )
     people = others(session, me, cluster_id, local_date(now))
-    owe(session, now, "elected", str(motion.id), people, motion=motion.id)
+    enqueue_letters(session, now, "elected", str(motion.id), people, motion=motion.id)
     topics = (f"cluster:{cluster_id}", f"group:{cluster_id}", f"session:{motion.session_id}")
-    mark(session, *topics, f"election:{motion.id}", f"year:{cluster_id}:{year}", but=me.chat)
-    wake(session, cluster_id, now)
+    invalidate_screens(
+        session, *topics, f"election:{motion.id}", f"year:{cluster_id}:{year}", but=me.chat
+    )
+    recheck_reminders(session, cluster_id, now)
 
 
 # -- handing over ---------------------------------------------------------------------------------
@@ -286,7 +288,7 @@ def _changed(session: Session, me: Actor, row: Handover, now: datetime) -> None:
     if row.outgoing_at is not None:
         row.outgoing_by = row.outgoing_at = None
         _note(session, me, row, "handover-taken-back", now)
-        wake(session, row.cluster_id, now)
+        recheck_reminders(session, row.cluster_id, now)
     _mark(session, me, row)
 
 
@@ -315,9 +317,11 @@ def confirm_given(
     today = local_date(now)
     people = joined_people(session, row.cluster_id, today, unit_id=row.incoming_id)
     key = f"{row.id}:{row.version}"
-    owe(session, now, "handover-given", key, people, handover=row.id, version=row.version)
+    enqueue_letters(
+        session, now, "handover-given", key, people, handover=row.id, version=row.version
+    )
     _mark(session, me, row)
-    wake(session, row.cluster_id, now)
+    recheck_reminders(session, row.cluster_id, now)
 
 
 def confirm_taken(
@@ -356,9 +360,9 @@ def _finish(session: Session, me: Actor, row: Handover, now: datetime) -> None:
     append(session, row.cluster_id, row.year, "handover", facts, now, me)
     _end_step(session, me, row.cluster_id, row.year, row.outgoing_id, now)
     people = others(session, me, row.cluster_id, local_date(now))
-    owe(session, now, "handover-done", str(row.id), people, handover=row.id)
+    enqueue_letters(session, now, "handover-done", str(row.id), people, handover=row.id)
     _mark(session, me, row)
-    wake(session, row.cluster_id, now)
+    recheck_reminders(session, row.cluster_id, now)
 
 
 def _end_step(
@@ -383,4 +387,4 @@ def _note(session: Session, me: Actor, row: Handover, verb: str, now: datetime) 
 
 
 def _mark(session: Session, me: Actor, row: Handover) -> None:
-    mark(session, f"handover:{row.id}", f"cluster:{row.cluster_id}", but=me.chat)
+    invalidate_screens(session, f"handover:{row.id}", f"cluster:{row.cluster_id}", but=me.chat)

@@ -8,7 +8,7 @@ from sqlmodel import Session, col
 
 from models.people.access import Actor, Right
 from models.people.actions.joining import CODE_LETTERS, hash_of
-from models.people.outbox import mark
+from models.people.outbox import invalidate_screens
 from models.year.actions.meeting import record
 from models.year.queries.meeting import meeting_for
 from models.year.refusals import MeetingCancelled
@@ -43,4 +43,4 @@ def revoke_codes(session: Session, me: Actor, meeting_id: int, now: datetime) ->
     revoked = delete(HallCode).where(col(HallCode.meeting_id) == meeting_id)
     if session.connection().execute(revoked).rowcount:
         record(session, me, meeting, "hall-codes-revoked", now)
-        mark(session, f"chair:{meeting.cluster_id}", but=me.chat)
+        invalidate_screens(session, f"chair:{meeting.cluster_id}", but=me.chat)

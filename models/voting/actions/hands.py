@@ -10,7 +10,7 @@ from datetime import datetime
 from sqlmodel import Session
 
 from models.people.access import Actor, Right, has
-from models.people.outbox import mark, owe, wake
+from models.people.outbox import enqueue_letters, invalidate_screens, recheck_reminders
 from models.people.tables import Unit
 from models.record.rules import digest
 from models.shared.audit import note
@@ -132,7 +132,11 @@ def _announce(
         note(session, now, "hand-entered", f"motion:{motion.id}", new=marks, **who)
         people = people_of(session, cluster_id, frozenset({unit_id}), local_date(now))
         key, readers = f"{motion.id}:{unit_id}:{change}", sorted({*people} - {me.person_id})
-        owe(session, now, "hand-entered", key, readers, motion=motion.id, unit=unit_id, marks=marks)
-        mark(session, *(f"person:{each}" for each in people), but=me.chat)
-    mark(session, f"votes:{motion.id}", f"ballot:{motion.id}", f"group:{cluster_id}", but=me.chat)
-    wake(session, cluster_id, now)
+        enqueue_letters(
+            session, now, "hand-entered", key, readers, motion=motion.id, unit=unit_id, marks=marks
+        )
+        invalidate_screens(session, *(f"person:{each}" for each in people), but=me.chat)
+    invalidate_screens(
+        session, f"votes:{motion.id}", f"ballot:{motion.id}", f"group:{cluster_id}", but=me.chat
+    )
+    recheck_reminders(session, cluster_id, now)

@@ -13,7 +13,7 @@ from sqlmodel import Session, select
 from models.criteria.rules.settings import Honour
 from models.people import access
 from models.people.access import Actor, Right
-from models.people.outbox import mark, owe
+from models.people.outbox import enqueue_letters, invalidate_screens
 from models.people.queries.members import codes_of, joined_people
 from models.people.tables import Cluster
 from models.record.actions import append
@@ -313,7 +313,7 @@ def _tell(session: Session, row: HonourProposal, now: datetime) -> None:
     """A letter to the unit, worded when it leaves by what holds then."""
     people = joined_people(session, row.cluster_id, local_date(now), unit_id=row.unit_id)
     key = f"{row.id}:{row.state.value}:{now.isoformat()}"
-    owe(session, now, "honour", key, people, proposal=row.id, state=row.state.value)
+    enqueue_letters(session, now, "honour", key, people, proposal=row.id, state=row.state.value)
 
 
 def _note(
@@ -321,4 +321,4 @@ def _note(
 ) -> None:
     thing = f"honours:{key[0]}:{key[1]}"
     note(session, now, verb, thing, person_id=me.person_id, cluster_id=key[0], **facts)
-    mark(session, thing, f"cluster:{key[0]}", but=me.chat)
+    invalidate_screens(session, thing, f"cluster:{key[0]}", but=me.chat)

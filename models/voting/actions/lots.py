@@ -7,7 +7,7 @@ from datetime import datetime
 from sqlmodel import Session
 
 from models.people.access import Actor, Right, seat_in, units_of
-from models.people.outbox import owe, owe_group
+from models.people.outbox import enqueue_group_letter, enqueue_letters
 from models.people.queries.members import member_units, speakers
 from models.people.refusals import NotForYou
 from models.people.tables import Office
@@ -57,7 +57,9 @@ def announce(session: Session, me: Actor, motion_id: int, source: str, now: date
     )
     facts = {"ballot": motion.seal, "source": said, "keys": keys, "commitment": mark}
     append(session, motion.cluster_id, _year(session, motion), "lot-committed", facts, now, me)
-    owe_group(session, now, "lot-announced", str(motion_id), motion.cluster_id, motion=motion_id)
+    enqueue_group_letter(
+        session, now, "lot-announced", str(motion_id), motion.cluster_id, motion=motion_id
+    )
     mark_motions(session, [motion], by=me.chat)
 
 
@@ -93,7 +95,9 @@ def drawn(session: Session, me: Actor, motion_id: int, text: str, now: datetime)
     lot.drawn, lot.drawn_at, lot.by = said, now, me.person_id
     people = _confirmers(session, motion, me, now)
     key = f"{motion_id}:{drawn_mark(said)}"
-    owe(session, now, "lot-confirm", key, people, motion=motion_id, mark=drawn_mark(said))
+    enqueue_letters(
+        session, now, "lot-confirm", key, people, motion=motion_id, mark=drawn_mark(said)
+    )
     mark_motions(session, [motion], by=me.chat)
 
 
@@ -139,9 +143,11 @@ def confirm(session: Session, me: Actor, motion_id: int, mark: str, now: datetim
         cluster_id=motion.cluster_id,
         new={"drawn": lot.drawn, "typed_by": lot.by},
     )
-    owe(session, now, "lot-drawn", str(motion_id), result_readers(session, motion, now),
+    enqueue_letters(session, now, "lot-drawn", str(motion_id), result_readers(session, motion, now),
         motion=motion_id)  # fmt: skip
-    owe_group(session, now, "lot-result", str(motion_id), motion.cluster_id, motion=motion_id)
+    enqueue_group_letter(
+        session, now, "lot-result", str(motion_id), motion.cluster_id, motion=motion_id
+    )
     mark_motions(session, [motion], by=me.chat)
 
 

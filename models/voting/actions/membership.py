@@ -12,7 +12,7 @@ from models.people.access import Actor, Right
 from models.people.actions.consent import require_consent
 from models.people.actions.seats import Cause, announce_start
 from models.people.actions.units import revert_edits, write_change
-from models.people.outbox import mark, owe_by_day, wake
+from models.people.outbox import enqueue_daytime_letters, invalidate_screens, recheck_reminders
 from models.people.queries.consent import list_past_holders
 from models.people.queries.members import member_units, others
 from models.people.queries.unit_changes import list_changes
@@ -157,9 +157,11 @@ def _announce(
         new=change.request,
     )
     key = f"{change.id}:{undone:d}"
-    owe_by_day(session, now, "units-changed", key, set(people), change=change.id, undone=undone)
+    enqueue_daytime_letters(
+        session, now, "units-changed", key, set(people), change=change.id, undone=undone
+    )
     settle_agreement(session, me, cluster_id, now)
     align_sheets(session, cluster_id, now)
     topics = (f"{topic}:{cluster_id}" for topic in ("people", "cluster", "group"))
-    mark(session, *topics, but=me.chat)
-    wake(session, cluster_id, now)
+    invalidate_screens(session, *topics, but=me.chat)
+    recheck_reminders(session, cluster_id, now)

@@ -7,7 +7,7 @@ from datetime import datetime
 from sqlmodel import Session
 
 from models.people.access import Actor, Right
-from models.people.outbox import mark
+from models.people.outbox import invalidate_screens
 from models.people.queries.members import member_units, unit_names
 from models.scoring.actions.versions import bind_version
 from models.scoring.rules.evidence import shown_name
@@ -118,7 +118,7 @@ def note_motion(
         cluster_id=motion.cluster_id,
         **facts,
     )
-    mark(session, f"session:{motion.session_id}", but=me.chat)
+    invalidate_screens(session, f"session:{motion.session_id}", but=me.chat)
 
 
 def draft_of(session: Session, me: Actor, motion_id: int) -> Motion:

@@ -8,7 +8,12 @@ from random import Random
 from sqlmodel import Session, col, select
 
 from models.people.access import Actor, Right
-from models.people.outbox import mark, owe, owe_group, wake
+from models.people.outbox import (
+    enqueue_group_letter,
+    enqueue_letters,
+    invalidate_screens,
+    recheck_reminders,
+)
 from models.record.actions import append
 from models.record.rules import canonical, digest
 from models.shared.audit import note
@@ -109,7 +114,7 @@ def open_motions(
     if notes:
         _record_voters(session, me, found, fresh, notes, now)
     _tell(session, me, found, fresh, now)
-    wake(session, found.cluster_id, now)
+    recheck_reminders(session, found.cluster_id, now)
     return found.openings
 
 
@@ -259,13 +264,17 @@ def _tell(
     key = f"{found.id}:{found.openings}"
     people = sorted({each for each in voters if each is not None})
     if not paper:
-        owe(session, now, "ballot-open", key, people, agenda=found.id, opening=found.openings)
+        enqueue_letters(
+            session, now, "ballot-open", key, people, agenda=found.id, opening=found.openings
+        )
         if found.meeting_id:
-            mark(session, opening_topic(found.cluster_id))
+            invalidate_screens(session, opening_topic(found.cluster_id))
     for motion in (each for each in opened if each.form is Form.PAPER):
         tellers = {x.person_id or 0 for x in propose_tellers(session, motion, now)} - {me.person_id}
-        owe(session, now, "tellers-called", key, tellers, agenda=found.id, opening=found.openings)
-    owe_group(
+        enqueue_letters(
+            session, now, "tellers-called", key, tellers, agenda=found.id, opening=found.openings
+        )
+    enqueue_group_letter(
         session,
         now,
         "ballot-opened",
@@ -306,5 +315,5 @@ def _copied(session: Session, me: Actor, motion: Motion, now: datetime) -> int:
     about = f"motion:{again.id}"
     who = {"person_id": me.person_id, "cluster_id": motion.cluster_id}
     note(session, now, "motion-repeated", about, **who)
-    mark(session, f"session:{motion.session_id}", f"ballot:{motion.id}", but=me.chat)
+    invalidate_screens(session, f"session:{motion.session_id}", f"ballot:{motion.id}", but=me.chat)
     return again.id or 0

@@ -7,7 +7,13 @@ from sqlalchemy import delete
 from sqlmodel import Session, col, select
 
 from models.people.access import Actor, Right
-from models.people.outbox import mark, owe, owe_by_day, owe_group, wake
+from models.people.outbox import (
+    enqueue_daytime_letters,
+    enqueue_group_letter,
+    enqueue_letters,
+    invalidate_screens,
+    recheck_reminders,
+)
 from models.record.actions import append
 from models.shared.audit import Audit, note
 from models.shared.text import checked_reason
@@ -63,7 +69,7 @@ def mark_motions(session: Session, motions: Sequence[Motion], by: int | None) ->
     topics |= {f"group:{each.cluster_id}" for each in motions}
     tables = (each for each in motions if "version" in each.subject)
     topics |= {f"table:{each.subject['period']}" for each in tables}
-    mark(session, *sorted(topics), but=by)
+    invalidate_screens(session, *sorted(topics), but=by)
 
 
 def extend(session: Session, me: Actor, motion_id: int, closes_at: datetime, now: datetime) -> None:
@@ -85,7 +91,7 @@ def extend(session: Session, me: Actor, motion_id: int, closes_at: datetime, now
     facts = {"ballot": motion.seal, "closes_at": closes_at.isoformat()}
     append(session, motion.cluster_id, found.year, "extended", facts, now, me)
     mark_motions(session, [motion], by=me.chat)
-    wake(session, motion.cluster_id, now)
+    recheck_reminders(session, motion.cluster_id, now)
 
 
 def void(session: Session, me: Actor, motion_id: int, why: str, now: datetime) -> None:
@@ -127,8 +133,10 @@ def _owe_results(session: Session, motion: Motion, now: datetime, *, alone: bool
     params = {"agenda": motion.session_id, "opening": motion.opening}
     if alone:
         key, params = f"{key}:{motion.id}", {**params, "motion": motion.id or 0}
-    owe(session, now, "ballot-results", key, result_readers(session, motion, now), **params)
-    owe_group(session, now, "ballot-counted", key, motion.cluster_id, **params)
+    enqueue_letters(
+        session, now, "ballot-results", key, result_readers(session, motion, now), **params
+    )
+    enqueue_group_letter(session, now, "ballot-counted", key, motion.cluster_id, **params)
 
 
 def declare_void(
@@ -180,7 +188,7 @@ def tell_result(session: Session, motion: Motion, now: datetime) -> None:
     motion of its opening, owes everybody on a roll a letter and the group one, too.
     """
     mark_motions(session, [motion], by=None)
-    wake(session, motion.cluster_id, now)
+    recheck_reminders(session, motion.cluster_id, now)
     if not _others_open(session, motion):
         _owe_results(session, motion, now)
 
@@ -220,7 +228,7 @@ def further_round(session: Session, me: Actor, motion_id: int) -> int:
     )
     session.add(following)
     session.flush()  # its id
-    mark(session, f"session:{motion.session_id}", f"ballot:{motion.id}", but=me.chat)
+    invalidate_screens(session, f"session:{motion.session_id}", f"ballot:{motion.id}", but=me.chat)
     return following.id or 0
 
 
@@ -268,12 +276,12 @@ def remind(session: Session, me: Actor, motion_id: int, now: datetime) -> int:
     key = f"{motion.session_id}:{motion.opening}:{now:%Y%m%dT%H%M%S}"
     params = {"agenda": motion.session_id, "opening": motion.opening}
     if motion.closes_at is not None and motion.closes_at <= now + SOON:
-        owe(session, now, "ballot-remind", key, people, **params)
+        enqueue_letters(session, now, "ballot-remind", key, people, **params)
     else:
-        owe_by_day(session, now, "ballot-remind", key, people, **params)
+        enqueue_daytime_letters(session, now, "ballot-remind", key, people, **params)
     facts = {"person_id": me.person_id, "cluster_id": motion.cluster_id, "new": len(people)}
     note(session, now, "votes-reminded", thing, part=part, **facts)
-    mark(session, f"votes:{motion_id}", but=me.chat)
+    invalidate_screens(session, f"votes:{motion_id}", but=me.chat)
     return len(people)
 
 

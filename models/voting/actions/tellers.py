@@ -7,7 +7,7 @@ from sqlmodel import Session, select
 
 from models.people import access
 from models.people.access import Actor, Right, units_of
-from models.people.outbox import mark, wake
+from models.people.outbox import invalidate_screens, recheck_reminders
 from models.scoring.actions.evidence import Given
 from models.shared.audit import note
 from models.shared.text import many_lines
@@ -146,7 +146,7 @@ def put_written(
     row.person_id, row.at, row.written_name = me.person_id, now, paper.name[:100]
     new = {"marks": list(marks), "said": words, "paper": paper.sha256}
     _note(session, me, motion, "written-opinion", now, unit_id=unit_id, new=new)
-    wake(session, motion.cluster_id, now)
+    recheck_reminders(session, motion.cluster_id, now)
 
 
 def _check_written(
@@ -187,4 +187,4 @@ def _note(
     """A line of the audit log, and fresh counters for everybody else."""
     who = {"person_id": me.person_id, "cluster_id": motion.cluster_id}
     note(session, now, verb, f"motion:{motion.id}", **who, **facts)
-    mark(session, f"votes:{motion.id}", f"group:{motion.cluster_id}", but=me.chat)
+    invalidate_screens(session, f"votes:{motion.id}", f"group:{motion.cluster_id}", but=me.chat)

@@ -8,7 +8,7 @@ from sqlmodel import Session, col
 
 from models.people import access
 from models.people.access import Actor, Right
-from models.people.outbox import mark, owe_by_day, wake
+from models.people.outbox import enqueue_daytime_letters, invalidate_screens, recheck_reminders
 from models.people.queries.members import others
 from models.people.tables import Cluster, Role
 from models.record.rules import digest
@@ -93,7 +93,9 @@ def put_up(
     session.flush()  # letters and cards need its id
     agreement_id = row.id or 0
     people = others(session, me, cluster_id, local_date(now))
-    owe_by_day(session, now, "agreement", str(agreement_id), people, agreement=agreement_id)
+    enqueue_daytime_letters(
+        session, now, "agreement", str(agreement_id), people, agreement=agreement_id
+    )
     facts = {"year": year, "contents": len(rows), "text": row.text_hash}
     _noted(session, me, cluster_id, agreement_id, "put up", now, new=facts)
     return agreement_id
@@ -241,7 +243,9 @@ def _completed(
     )
     people = others(session, me, found.cluster_id, local_date(now))
     key = str(found.agreement_id)
-    owe_by_day(session, now, "agreement-signed", key, people, agreement=found.agreement_id)
+    enqueue_daytime_letters(
+        session, now, "agreement-signed", key, people, agreement=found.agreement_id
+    )
 
 
 def _noted(
@@ -255,5 +259,5 @@ def _noted(
 ) -> None:
     thing = f"agreement:{agreement_id}"
     note(session, now, verb, thing, cluster_id=cluster_id, person_id=me.person_id, **facts)
-    mark(session, thing, f"cluster:{cluster_id}", but=me.chat)
-    wake(session, cluster_id, now)
+    invalidate_screens(session, thing, f"cluster:{cluster_id}", but=me.chat)
+    recheck_reminders(session, cluster_id, now)

@@ -9,7 +9,7 @@ from sqlmodel import Session, col, select
 
 from models.people import access
 from models.people.access import Actor, Right, draft_key, units_of
-from models.people.outbox import mark, owe_by_day, wake
+from models.people.outbox import enqueue_daytime_letters, invalidate_screens, recheck_reminders
 from models.people.queries.members import member_units
 from models.scoring.actions.evidence import Given
 from models.scoring.rules.evidence import shown_name
@@ -106,10 +106,10 @@ def _spread(session: Session, me: Actor, sent: Announcement, draft: ToSend, now:
     _read(session, me, sent_id, units & units_of(me, cluster_id), now)
     people = people_of(session, cluster_id, units, local_date(now), me.person_id)
     facts = {"announcement": sent_id, "topic": f"announce:{sent_id}"}
-    owe_by_day(session, now, "announcement", str(sent_id), people, **facts)
+    enqueue_daytime_letters(session, now, "announcement", str(sent_id), people, **facts)
     _note(session, me, cluster_id, sent_id, "announced", now, new={"units": sorted(units)})
     _mark(session, me, cluster_id, sent_id)
-    wake(session, cluster_id, now)
+    recheck_reminders(session, cluster_id, now)
 
 
 def confirm(session: Session, me: Actor, announcement_id: int, now: datetime) -> bool:
@@ -129,7 +129,7 @@ def confirm(session: Session, me: Actor, announcement_id: int, now: datetime) ->
         return False
     _note(session, me, found.cluster_id, announcement_id, "confirmed", now, unit_id=min(units))
     _mark(session, me, found.cluster_id, announcement_id)
-    wake(session, found.cluster_id, now)
+    recheck_reminders(session, found.cluster_id, now)
     return True
 
 
@@ -155,7 +155,7 @@ def correct(
         _ask_anew(session, me, row, now)
     _edit_messages(session, announcement_id)
     _mark(session, me, row.cluster_id, announcement_id)
-    wake(session, row.cluster_id, now)
+    recheck_reminders(session, row.cluster_id, now)
     return True
 
 
@@ -167,7 +167,7 @@ def _ask_anew(session: Session, me: Actor, row: Announcement, now: datetime) -> 
     people = people_of(session, row.cluster_id, units, local_date(now), me.person_id)
     people = [each for each in people if each not in still_coming(session, number, people)]
     key = f"{number}:{now.isoformat()}"
-    owe_by_day(session, now, "announcement-again", key, people, announcement=number)
+    enqueue_daytime_letters(session, now, "announcement-again", key, people, announcement=number)
 
 
 def withdraw(session: Session, me: Actor, announcement_id: int, why: str, now: datetime) -> bool:
@@ -186,7 +186,7 @@ def withdraw(session: Session, me: Actor, announcement_id: int, why: str, now: d
     _note(session, me, row.cluster_id, announcement_id, "withdrawn", now, why=row.withdrawn_why)
     _edit_messages(session, announcement_id)
     _mark(session, me, row.cluster_id, announcement_id)
-    wake(session, row.cluster_id, now)
+    recheck_reminders(session, row.cluster_id, now)
     return True
 
 
@@ -233,13 +233,13 @@ def remind(session: Session, me: Actor, announcement_id: int, now: datetime) -> 
         raise NotArrivedYet(min(coming.values()))
     people = [each for each in people if each not in coming]
     key = f"{announcement_id}:{today.isoformat()}"
-    asked = owe_by_day(
+    asked = enqueue_daytime_letters(
         session, now, "announcement-again", key, people, announcement=announcement_id
     )
     if not asked:
         raise RemindedToday
     _note(session, me, found.cluster_id, announcement_id, "reminded", now, new={"people": asked})
-    mark(session, f"announce:{announcement_id}", but=me.chat)
+    invalidate_screens(session, f"announce:{announcement_id}", but=me.chat)
     return asked
 
 
@@ -278,4 +278,4 @@ def _note(
 
 def _mark(session: Session, me: Actor, cluster_id: int, announcement_id: int) -> None:
     topics = (f"announce:{announcement_id}", f"news:{cluster_id}", f"cluster:{cluster_id}")
-    mark(session, *topics, but=me.chat)
+    invalidate_screens(session, *topics, but=me.chat)

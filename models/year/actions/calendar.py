@@ -7,7 +7,7 @@ from sqlmodel import Session, col, delete
 
 from models.people import access
 from models.people.access import Actor, Right, Seat
-from models.people.outbox import mark, owe, wake
+from models.people.outbox import enqueue_letters, invalidate_screens, recheck_reminders
 from models.people.queries.members import joined_people, office_people, others
 from models.people.refusals import NotForYou
 from models.people.tables import EmulationYear
@@ -69,7 +69,7 @@ def changed(session: Session, me: Actor, cluster_id: int) -> None:
 
     When: something has changed. Does: marks them.
     """
-    mark(session, f"cluster:{cluster_id}", but=me.chat)
+    invalidate_screens(session, f"cluster:{cluster_id}", but=me.chat)
 
 
 def put_in_force(session: Session, me: Actor, cluster_id: int, year: int, now: datetime) -> None:
@@ -87,9 +87,11 @@ def put_in_force(session: Session, me: Actor, cluster_id: int, year: int, now: d
     thing = f"year:{cluster_id}:{year}"
     note(session, now, "planned", thing, person_id=me.person_id, cluster_id=cluster_id)
     told = others(session, me, cluster_id, local_date(now))
-    owe(session, now, "plan-made", f"{cluster_id}:{year}", told, cluster=cluster_id, year=year)
+    enqueue_letters(
+        session, now, "plan-made", f"{cluster_id}:{year}", told, cluster=cluster_id, year=year
+    )
     changed(session, me, cluster_id)
-    wake(session, cluster_id, now)
+    recheck_reminders(session, cluster_id, now)
 
 
 def set_date(
@@ -159,7 +161,7 @@ def copy_year(
         new={each.step.value: each.at.isoformat() for each in found},
     )
     changed(session, me, cluster_id)
-    wake(session, cluster_id, now)  # an appraisal is due by its step, in force or not
+    recheck_reminders(session, cluster_id, now)  # an appraisal is due by its step, in force or not
     return found
 
 
@@ -246,7 +248,7 @@ def set_done(
         part=step.value,
     )
     changed(session, me, cluster_id)
-    wake(session, cluster_id, now)
+    recheck_reminders(session, cluster_id, now)
 
 
 def _ticked(
@@ -374,7 +376,7 @@ def move_step(
     if row.planned_at is not None:
         _tell(session, me, calendar, step, changes, now)
     changed(session, me, cluster_id)
-    wake(session, cluster_id, now)
+    recheck_reminders(session, cluster_id, now)
     return changes
 
 
@@ -423,7 +425,7 @@ def _tell(
         ([each for each in everybody if each not in heads], common),
     ):
         if theirs:
-            owe(
+            enqueue_letters(
                 session,
                 now,
                 "plan-moved",

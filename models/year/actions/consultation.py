@@ -9,7 +9,7 @@ from sqlmodel import Session, col, select
 from models.people import access
 from models.people.access import Actor, Right
 from models.people.actions.features import set_features
-from models.people.outbox import mark, owe_by_day, wake
+from models.people.outbox import enqueue_daytime_letters, invalidate_screens, recheck_reminders
 from models.people.queries.members import others
 from models.people.rules.features import Feature
 from models.scoring.rules.evidence import shown_name
@@ -117,7 +117,7 @@ def _edit(
     rows = stored(edit(as_articles(draft.articles), known))
     if rows != draft.articles:
         draft.articles, draft.version = rows, draft.version + 1
-        mark(session, f"consultation:{row.id}", but=me.chat)
+        invalidate_screens(session, f"consultation:{row.id}", but=me.chat)
 
 
 def write_on(session: Session, me: Actor, consultation_id: int, typed: str) -> None:
@@ -202,7 +202,7 @@ def put_up(
     draft.comment_by, draft.unit_id, row.ended_at = comment_by, seat.unit_id, None
     people = others(session, me, row.cluster_id, local_date(now))
     facts = {"consultation": consultation_id, "draft": draft.number}
-    owe_by_day(session, now, "consultation", str(draft_id), people, **facts)
+    enqueue_daytime_letters(session, now, "consultation", str(draft_id), people, **facts)
     noted(session, me, row, "draft put up", now, new=facts)
 
 
@@ -227,8 +227,8 @@ def noted(
     """
     thing = f"consultation:{row.id}"
     note(session, now, verb, thing, cluster_id=row.cluster_id, person_id=me.person_id, **facts)
-    mark(session, thing, f"cluster:{row.cluster_id}", but=me.chat)
-    wake(session, row.cluster_id, now)
+    invalidate_screens(session, thing, f"cluster:{row.cluster_id}", but=me.chat)
+    recheck_reminders(session, row.cluster_id, now)
 
 
 def extend(
@@ -345,7 +345,9 @@ def end(session: Session, me: Actor, consultation_id: int, now: datetime) -> Non
     row.ended_at = now
     people = others(session, me, row.cluster_id, local_date(now))
     key = f"{consultation_id}:{newest.number}"
-    owe_by_day(session, now, "consultation-ended", key, people, consultation=consultation_id)
+    enqueue_daytime_letters(
+        session, now, "consultation-ended", key, people, consultation=consultation_id
+    )
     noted(session, me, row, "consultation ended", now, new=len(found.comments))
 
 

@@ -7,7 +7,7 @@ from sqlmodel import Session
 
 from models.people import access
 from models.people.access import Actor, Right
-from models.people.outbox import mark, owe_by_day, wake
+from models.people.outbox import enqueue_daytime_letters, invalidate_screens, recheck_reminders
 from models.people.queries.members import speakers
 from models.people.tables import Cluster, Role
 from models.shared.audit import note
@@ -120,7 +120,9 @@ def announce_edition(session: Session, cluster_id: int, year: int, now: datetime
     observers = [x.person_id for x in people if x.role is Role.OBSERVER and x.reachable]
     subject = f"dossier:{cluster_id}:{year}"
     key = f"{subject}:{len(list_editions(session, subject))}"
-    owe_by_day(session, now, "dossier-sent", key, observers, cluster=cluster_id, year=year)
+    enqueue_daytime_letters(
+        session, now, "dossier-sent", key, observers, cluster=cluster_id, year=year
+    )
 
 
 def note_unfinished(
@@ -180,7 +182,7 @@ def _noted(
     session: Session, me: Actor, row: Dossier, verb: str, now: datetime, **facts: object
 ) -> None:
     _changed(session, me, (row.cluster_id, row.year), verb, now, **facts)
-    wake(session, row.cluster_id, now)
+    recheck_reminders(session, row.cluster_id, now)
 
 
 def _changed(
@@ -188,4 +190,4 @@ def _changed(
 ) -> None:
     thing = f"dossier:{key[0]}:{key[1]}"
     note(session, now, verb, thing, person_id=me.person_id, cluster_id=key[0], **facts)
-    mark(session, thing, f"cluster:{key[0]}", but=me.chat)
+    invalidate_screens(session, thing, f"cluster:{key[0]}", but=me.chat)

@@ -7,7 +7,7 @@ from sqlmodel import Session
 
 from models.people import access
 from models.people.access import Actor, Right, units_of
-from models.people.outbox import mark, owe_by_day
+from models.people.outbox import enqueue_daytime_letters, invalidate_screens
 from models.scoring.actions.evidence import Given
 from models.scoring.rules.evidence import shown_name
 from models.shared.audit import note
@@ -82,7 +82,7 @@ def remind(session: Session, me: Actor, cluster_id: int, year: int, now: datetim
     people = people_of(session, cluster_id, silent, today, me.person_id)
     place = {"cluster": cluster_id, "year": year}
     key = f"{cluster_id}:{year}:{today}"
-    told = owe_by_day(session, now, "goals", key, people, **place)
+    told = enqueue_daytime_letters(session, now, "goals", key, people, **place)
     if not told:
         raise RemindedToday
     facts = {"person_id": me.person_id, "cluster_id": cluster_id, "new": {"people": told}}
@@ -136,4 +136,4 @@ def _keep(
     facts = {"person_id": me.person_id, "unit_id": unit_id, "cluster_id": cluster_id}
     new = {"amount": standing.amount, "done": standing.done, "file": file.sha256 if file else ""}
     note(session, now, "told", thing, part=goal.key, new=new, **facts)
-    mark(session, thing, f"cluster:{cluster_id}", but=me.chat)
+    invalidate_screens(session, thing, f"cluster:{cluster_id}", but=me.chat)

@@ -7,7 +7,7 @@ from sqlmodel import Session
 
 from models.people import access
 from models.people.access import Actor, Right
-from models.people.outbox import mark
+from models.people.outbox import invalidate_screens
 from models.scoring.actions import evidence, sheet
 from models.scoring.actions.evidence import Given
 from models.scoring.actions.sheet import Saved
@@ -48,7 +48,7 @@ def bind(
     thing = f"goals:{cluster_id}:{year}"
     facts = {"person_id": me.person_id, "cluster_id": cluster_id}
     note(session, now, "bound", thing, part=code, old=before, new=key, **facts)
-    mark(session, thing, but=me.chat)
+    invalidate_screens(session, thing, but=me.chat)
 
 
 def take_over(

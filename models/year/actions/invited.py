@@ -7,7 +7,7 @@ from typing import Any
 from sqlmodel import Session
 
 from models.people.access import Actor
-from models.people.outbox import mark, owe, wake
+from models.people.outbox import enqueue_letters, invalidate_screens, recheck_reminders
 from models.scoring.actions.evidence import Given
 from models.scoring.rules.evidence import shown_name
 from models.shared.days import local_date
@@ -68,8 +68,8 @@ def answer(
     _tell_delegates(session, me, meeting, row, before["delegate"], now)
     change = {"old": _kept(before), "new": _kept(wanted)}
     record(session, me, meeting, "answered", now, unit_id=row.unit_id, **change)
-    mark(session, f"meeting:{meeting_id}", but=me.chat)
-    wake(session, meeting.cluster_id, now)
+    invalidate_screens(session, f"meeting:{meeting_id}", but=me.chat)
+    recheck_reminders(session, meeting.cluster_id, now)
     return True
 
 
@@ -84,8 +84,8 @@ def _tell_delegates(
     named, released = (
         _known(session, me, meeting, row, name, now) for name in (row.delegate, before)
     )
-    owe(session, now, "delegate-named", key, named, name=row.delegate, **about)
-    owe(session, now, "delegate-released", key, released, name=before, **about)
+    enqueue_letters(session, now, "delegate-named", key, named, name=row.delegate, **about)
+    enqueue_letters(session, now, "delegate-released", key, released, name=before, **about)
 
 
 def _known(
@@ -130,7 +130,7 @@ def authorise(
     row.authorisation, row.authorisation_name = proof.sha256, shown_name(proof.name)
     new = {"name": row.authorisation_name}
     record(session, me, meeting, "authorised", now, unit_id=row.unit_id, new=new)
-    mark(session, f"meeting:{meeting_id}", but=me.chat)
+    invalidate_screens(session, f"meeting:{meeting_id}", but=me.chat)
 
 
 def _open(

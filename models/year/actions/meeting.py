@@ -10,7 +10,12 @@ from models.criteria.queries import current_set, table_of
 from models.criteria.refusals import NoCriteria
 from models.people import access
 from models.people.access import Actor, Right
-from models.people.outbox import mark, owe, owe_at, wake
+from models.people.outbox import (
+    enqueue_letter_at,
+    enqueue_letters,
+    invalidate_screens,
+    recheck_reminders,
+)
 from models.people.queries.members import member_units, speakers
 from models.people.tables import Cluster, Role
 from models.scoring.actions.evidence import Given
@@ -79,7 +84,7 @@ def choose(
     if added and meeting.called_at is not None:
         record(session, me, meeting, "invited", now, new={"units": added})
         _invite(session, meeting, added, now)
-        wake(session, meeting.cluster_id, now)
+        recheck_reminders(session, meeting.cluster_id, now)
 
 
 def call(session: Session, me: Actor, meeting_id: int, now: datetime) -> bool:
@@ -105,7 +110,7 @@ def call(session: Session, me: Actor, meeting_id: int, now: datetime) -> bool:
     _invite(session, meeting, units, now)
     _tell_observers(session, meeting, [meeting.starts_at], now)
     show_anew(session, me, meeting)
-    wake(session, meeting.cluster_id, now)
+    recheck_reminders(session, meeting.cluster_id, now)
     return True
 
 
@@ -124,9 +129,9 @@ def _invite(session: Session, meeting: Meeting, units: Sequence[int], now: datet
     for unit_id, people in readers(session, meeting, units, now):
         key, about = f"{meeting.id}:{unit_id}", {"meeting": meeting.id, "unit": unit_id}
         if soon:  # the morning may be too late
-            owe(session, now, "invitation-soon", key, people, **about)
+            enqueue_letters(session, now, "invitation-soon", key, people, **about)
         else:
-            owe(session, now, "invitation", key, people, **about)
+            enqueue_letters(session, now, "invitation", key, people, **about)
 
 
 def _tell_observers(
@@ -137,9 +142,9 @@ def _tell_observers(
     people = [each.person_id for each in found if each.role == Role.OBSERVER and each.reachable]
     key = f"{meeting.id}:{meeting.version}"
     if is_soon(moments, now):
-        owe(session, now, "meeting-observed-soon", key, people, meeting=meeting.id)
+        enqueue_letters(session, now, "meeting-observed-soon", key, people, meeting=meeting.id)
     else:
-        owe(session, now, "meeting-observed", key, people, meeting=meeting.id)
+        enqueue_letters(session, now, "meeting-observed", key, people, meeting=meeting.id)
 
 
 def readers(
@@ -185,7 +190,9 @@ def _remind(
     session: Session, meeting: Meeting, unit_id: int, people: Sequence[int], now: datetime
 ) -> bool:
     key = f"{meeting.id}:{unit_id}:{local_date(now)}"
-    new = owe(session, now, "invitation-reminder", key, people, meeting=meeting.id, unit=unit_id)
+    new = enqueue_letters(
+        session, now, "invitation-reminder", key, people, meeting=meeting.id, unit=unit_id
+    )
     return new > 0
 
 
@@ -211,12 +218,12 @@ def cancel(session: Session, me: Actor, meeting_id: int, why: str, now: datetime
     for unit_id, people in readers(session, meeting, invited_ids(session, meeting), now):
         key, about = f"{meeting_id}:{unit_id}", {"meeting": meeting_id, "unit": unit_id}
         if is_soon([meeting.starts_at], now):
-            owe(session, now, "meeting-cancelled-soon", key, people, **about)
+            enqueue_letters(session, now, "meeting-cancelled-soon", key, people, **about)
         else:
-            owe(session, now, "meeting-cancelled", key, people, **about)
+            enqueue_letters(session, now, "meeting-cancelled", key, people, **about)
     _tell_observers(session, meeting, [meeting.starts_at], now)
     show_anew(session, me, meeting)
-    wake(session, meeting.cluster_id, now)
+    recheck_reminders(session, meeting.cluster_id, now)
     return True
 
 
@@ -242,7 +249,7 @@ def show_anew(session: Session, me: Actor, meeting: Meeting) -> None:
     """
     cluster = meeting.cluster_id
     topics = (f"meeting:{meeting.id}", f"roll:{meeting.id}", f"cluster:{cluster}")
-    mark(session, *topics, but=me.chat)
+    invalidate_screens(session, *topics, but=me.chat)
 
 
 def record(
@@ -379,7 +386,7 @@ def change(
         _tell_change(session, meeting, old, now)
     show_anew(session, me, meeting)
     if meeting.called_at is not None:
-        wake(session, meeting.cluster_id, now)
+        recheck_reminders(session, meeting.cluster_id, now)
     return True
 
 
@@ -430,9 +437,11 @@ def _tell_change(session: Session, meeting: Meeting, old: Changes, now: datetime
     for unit_id, people in readers(session, meeting, invited_ids(session, meeting), now):
         key = f"{meeting.id}:{unit_id}:{meeting.version}"
         if soon:
-            owe(session, now, "meeting-changed-soon", key, people, unit=unit_id, **about)
+            enqueue_letters(
+                session, now, "meeting-changed-soon", key, people, unit=unit_id, **about
+            )
         else:
-            owe(session, now, "meeting-changed", key, people, unit=unit_id, **about)
+            enqueue_letters(session, now, "meeting-changed", key, people, unit=unit_id, **about)
     _tell_observers(session, meeting, [before, meeting.starts_at], now)
 
 
@@ -475,10 +484,10 @@ def _tell_paper(
     tomorrow = today + timedelta(days=1)
     key, next_key = (f"{meeting.id}:{unit_id}:{day}" for day in (today, tomorrow))
     told = _had(session, "meeting-papers", key, people)
-    owe(session, now, "meeting-papers", key, people, **about)
+    enqueue_letters(session, now, "meeting-papers", key, people, **about)
     for person in told:
         morning = at_hour(tomorrow, MORNING)
-        owe_at(session, now, morning, "meeting-papers", next_key, person, about)
+        enqueue_letter_at(session, now, morning, "meeting-papers", next_key, person, about)
 
 
 def _had(session: Session, kind: str, key: str, people: Sequence[int]) -> Sequence[int]:

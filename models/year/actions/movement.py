@@ -8,7 +8,7 @@ from sqlmodel import Session, select
 from models.people import access
 from models.people.access import Actor, Right, draft_key, units_of
 from models.people.actions.features import set_features
-from models.people.outbox import mark, owe_by_day, wake
+from models.people.outbox import enqueue_daytime_letters, invalidate_screens, recheck_reminders
 from models.people.queries.members import office_people, others
 from models.people.rules.features import Feature
 from models.shared.audit import note
@@ -73,7 +73,9 @@ def launch(session: Session, me: Actor, cluster_id: int, plan: Plan, now: dateti
     if new:
         set_features(session, cluster_id, Feature.MOVEMENTS)
         people = others(session, me, cluster_id, local_date(now))
-        owe_by_day(session, now, "movement", str(movement_id), people, movement=movement_id)
+        enqueue_daytime_letters(
+            session, now, "movement", str(movement_id), people, movement=movement_id
+        )
         facts = {"name": plan.name, "ends_on": plan.ends_on.isoformat()}
         _note(session, me, cluster_id, movement_id, "launched", now, new=facts)
         _changed(session, me, cluster_id, movement_id, now)
@@ -95,7 +97,7 @@ def propose(session: Session, me: Actor, cluster_id: int, plan: Plan, now: datet
     people = office_people(session, cluster_id, today)
     about = {"cluster": cluster_id, "unit": unit_id, "by": me.person_id, "plan": stored(plan)}
     key = draft_key(me, plan.stamp)
-    if owe_by_day(session, now, "movement-proposed", key, people, **about):
+    if enqueue_daytime_letters(session, now, "movement-proposed", key, people, **about):
         facts = {"cluster_id": cluster_id, "person_id": me.person_id, "unit_id": unit_id}
         note(session, now, "movement proposed", f"cluster:{cluster_id}", new=plan.name, **facts)
 
@@ -224,7 +226,9 @@ def end(session: Session, me: Actor, movement_id: int, why: str, now: datetime) 
     reason = checked_reason(why)
     row.ended_at, row.ended_why = now, reason
     people = others(session, me, found.cluster_id, local_date(now))
-    owe_by_day(session, now, "movement-ended", str(movement_id), people, movement=movement_id)
+    enqueue_daytime_letters(
+        session, now, "movement-ended", str(movement_id), people, movement=movement_id
+    )
     _note(session, me, found.cluster_id, movement_id, "ended", now, why=reason)
     _changed(session, me, found.cluster_id, movement_id, now)
 
@@ -253,5 +257,5 @@ def _note(
 
 def _changed(session: Session, me: Actor, cluster_id: int, movement_id: int, now: datetime) -> None:
     """What cards show, and what units owe."""
-    mark(session, f"movement:{movement_id}", f"cluster:{cluster_id}", but=me.chat)
-    wake(session, cluster_id, now)
+    invalidate_screens(session, f"movement:{movement_id}", f"cluster:{cluster_id}", but=me.chat)
+    recheck_reminders(session, cluster_id, now)

@@ -8,7 +8,7 @@ from sqlmodel import Session, col
 
 from models.people import access
 from models.people.access import Actor, Right, draft_key, units_of
-from models.people.outbox import mark, owe_by_day
+from models.people.outbox import enqueue_daytime_letters, invalidate_screens
 from models.people.queries.members import others
 from models.scoring.queries.period import find_period
 from models.scoring.rules.evidence import shown_name
@@ -100,7 +100,7 @@ def _noted(
 ) -> None:
     thing = f"practice:{practice_id}"
     note(session, now, verb, thing, cluster_id=cluster_id, person_id=me.person_id, **facts)
-    mark(session, thing, f"practices:{cluster_id}", but=me.chat)
+    invalidate_screens(session, thing, f"practices:{cluster_id}", but=me.chat)
 
 
 def _standing(
@@ -188,7 +188,9 @@ def commend(session: Session, me: Actor, practice_id: int, now: datetime, *, wan
     row.commended_at = now if wanted else None
     if wanted:
         people = others(session, me, row.cluster_id, local_date(now))
-        owe_by_day(session, now, "practice", str(practice_id), people, practice=practice_id)
+        enqueue_daytime_letters(
+            session, now, "practice", str(practice_id), people, practice=practice_id
+        )
     _edit_messages(session, practice_id)
     verb = "practice commended" if wanted else "practice no longer commended"
     _noted(session, me, row.cluster_id, practice_id, verb, now)

@@ -7,7 +7,7 @@ from sqlmodel import Session, col, select
 
 from models.people import access
 from models.people.access import Actor, Right, may, units_of
-from models.people.outbox import mark, owe_by_day, wake
+from models.people.outbox import enqueue_daytime_letters, invalidate_screens, recheck_reminders
 from models.people.queries.members import speakers
 from models.scoring.rules.evidence import shown_name
 from models.shared.audit import note
@@ -189,7 +189,9 @@ def _ask_leader(
         if each.joined and each.role in CONFIRM
     ]
     key = str(registration_id)
-    owe_by_day(session, now, "registration", key, leaders, registration=registration_id)
+    enqueue_daytime_letters(
+        session, now, "registration", key, leaders, registration=registration_id
+    )
 
 
 def confirm(session: Session, me: Actor, registration_id: int, now: datetime) -> None:
@@ -245,10 +247,10 @@ def _noted(session: Session, me: Actor, row: Registration, verb: str, now: datet
         new={"titles": len(row.titles), "targets": len(row.targets)},
         why=row.why,
     )
-    mark(
+    invalidate_screens(
         session,
         f"registration:{row.cluster_id}:{row.year}",
         f"cluster:{row.cluster_id}",
         but=me.chat,
     )
-    wake(session, row.cluster_id, now)
+    recheck_reminders(session, row.cluster_id, now)

@@ -7,7 +7,7 @@ from sqlmodel import Session
 
 from models.people import access
 from models.people.access import Actor, units_of
-from models.people.outbox import mark, wake
+from models.people.outbox import invalidate_screens, recheck_reminders
 from models.shared.audit import note
 from models.shared.refusals import UnknownButton
 from models.shared.tables import insert_new
@@ -116,5 +116,5 @@ def _change(session: Session, me: Actor, row: UnitReport, now: datetime, **value
     else:
         [part] = values
         note(session, now, "written", thing, part=part, old=old[part], new=values[part], **facts)
-    mark(session, thing, f"cluster:{row.cluster_id}", but=me.chat)
-    wake(session, row.cluster_id, now)
+    invalidate_screens(session, thing, f"cluster:{row.cluster_id}", but=me.chat)
+    recheck_reminders(session, row.cluster_id, now)

@@ -8,7 +8,7 @@ from sqlmodel import Session, col, select
 
 from models.people import access
 from models.people.access import Actor, Right
-from models.people.outbox import mark, owe, wake
+from models.people.outbox import enqueue_letters, invalidate_screens, recheck_reminders
 from models.people.refusals import NotForYou, NotYourCluster
 from models.people.tables import Role
 from models.shared.days import local_date
@@ -135,7 +135,9 @@ def begin(
     session.add(stay)
     session.flush()  # the screen that follows names the stay by its id
     note_stay(session, me, meeting, stay, "came", now, new=told(stay))
-    wake(session, meeting.cluster_id, now)  # it owes no answer to the invitation any more
+    recheck_reminders(
+        session, meeting.cluster_id, now
+    )  # it owes no answer to the invitation any more
     return _noted(stay, new=True)
 
 
@@ -193,7 +195,7 @@ def note_stay(
     """
     about = {"part": f"unit:{stay.unit_id}", "unit_id": stay.unit_id}
     record(session, me, meeting, verb, now, **about, **values)
-    mark(session, f"roll:{meeting.id}", f"chair:{meeting.cluster_id}", but=me.chat)
+    invalidate_screens(session, f"roll:{meeting.id}", f"chair:{meeting.cluster_id}", but=me.chat)
 
 
 # -- rollcall -------------------------------------------------------------------------------------
@@ -228,7 +230,7 @@ def open_roll(
     _note_window(session, me, meeting, "roll-opened", old, now)
     _tell(session, me, meeting, until, now)
     _mark_window(session, me, meeting)
-    wake(session, meeting.cluster_id, now)
+    recheck_reminders(session, meeting.cluster_id, now)
 
 
 def _since(session: Session, me: Actor, meeting: Meeting, now: datetime) -> datetime:
@@ -248,7 +250,7 @@ def _tell(session: Session, me: Actor, meeting: Meeting, until: datetime, now: d
     people = people_of(session, meeting.cluster_id, units, local_date(now), me.person_id)
     stamp = until.isoformat()
     key = f"{meeting.id}:{meeting.time_version}:{stamp}"
-    owe(session, now, "roll-open", key, people, meeting=meeting.id, until=stamp)
+    enqueue_letters(session, now, "roll-open", key, people, meeting=meeting.id, until=stamp)
 
 
 def close_roll(session: Session, me: Actor, meeting_id: int, now: datetime) -> None:
@@ -287,7 +289,7 @@ def end(session: Session, me: Actor, meeting_id: int, now: datetime) -> None:
     new = {"at": meeting.closed_at.isoformat(), "present": present}
     record(session, me, meeting, "meeting-ended", now, new=new)
     _mark_window(session, me, meeting)
-    wake(session, meeting.cluster_id, now)
+    recheck_reminders(session, meeting.cluster_id, now)
 
 
 # -- one's own unit -------------------------------------------------------------------------------
@@ -368,7 +370,7 @@ def _note_window(
 
 def _mark_window(session: Session, me: Actor, meeting: Meeting) -> None:
     topics = (f"roll:{meeting.id}", f"meeting:{meeting.id}", f"cluster:{meeting.cluster_id}")
-    mark(session, *topics, but=me.chat)
+    invalidate_screens(session, *topics, but=me.chat)
 
 
 # -- ticking --------------------------------------------------------------------------------------
@@ -455,7 +457,7 @@ def note_said(session: Session, me: Actor, meeting_id: int, text: str, now: date
         raise TooManyNotes(NOTES_AT_MOST)
     meeting.discussion = [*meeting.discussion, said]
     record(session, me, meeting, "said", now, new=said)
-    mark(session, f"roll:{meeting.id}", but=me.chat)
+    invalidate_screens(session, f"roll:{meeting.id}", but=me.chat)
 
 
 def drop_said(session: Session, me: Actor, meeting_id: int, number: int, now: datetime) -> None:
@@ -469,7 +471,7 @@ def drop_said(session: Session, me: Actor, meeting_id: int, number: int, now: da
         return
     old, meeting.discussion = meeting.discussion[-1], meeting.discussion[:-1]
     record(session, me, meeting, "said no more", now, old=old)
-    mark(session, f"roll:{meeting.id}", but=me.chat)
+    invalidate_screens(session, f"roll:{meeting.id}", but=me.chat)
 
 
 def _minuted(session: Session, me: Actor, meeting_id: int) -> Meeting:
@@ -492,7 +494,7 @@ def strike(session: Session, me: Actor, meeting_id: int, presence_id: int, now: 
     if stay is None:
         return False
     strike_stay(session, me, meeting, stay, now)
-    wake(session, meeting.cluster_id, now)
+    recheck_reminders(session, meeting.cluster_id, now)
     return True
 
 

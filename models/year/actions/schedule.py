@@ -6,7 +6,7 @@ from sqlmodel import Session
 
 from models.people import access
 from models.people.access import Actor, Right
-from models.people.outbox import owe, owe_by_day, wake
+from models.people.outbox import enqueue_daytime_letters, enqueue_letters, recheck_reminders
 from models.people.queries.members import member_units, others
 from models.scoring.access import period_locked
 from models.scoring.actions.period import move_deadline
@@ -129,11 +129,11 @@ def adopt_schedule(
     key = f"{cluster_id}:{shown}:{now.isoformat()}"
     facts = {"cluster": cluster_id, "year": year, "code": code.value, "at": now.isoformat()}
     if is_soon([conference_at], now):
-        owe(session, now, "schedule", key, people, **facts)
+        enqueue_letters(session, now, "schedule", key, people, **facts)
     else:
-        owe_by_day(session, now, "schedule", key, people, **facts)
+        enqueue_daytime_letters(session, now, "schedule", key, people, **facts)
     changed(session, me, cluster_id)
-    wake(session, cluster_id, now)
+    recheck_reminders(session, cluster_id, now)
 
 
 def _move_limits(

@@ -1,4 +1,8 @@
-"""Rings in the database: claimed, worded for their reader, marked with what came of them."""
+"""Notifications in the database.
+
+A notification is a short mail or Zalo text saying that letters wait on the page. A `Ring` row is a
+person's pending notification, and a `Bell` row is one of their addresses.
+"""
 
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass, field, replace
@@ -8,13 +12,13 @@ from random import Random
 from sqlalchemy import ColumnElement
 from sqlmodel import Session, col, select
 
-from bot.channel import Sound
+from bot.channel import Notification
 from bot.database import TRANSIENT
 from bot.logs import log_trouble
 from handlers.home import bells_view, ways_view
 from handlers.i18n import translator
 from handlers.reminders import ringing
-from handlers.tables import PARTING, PATIENT
+from handlers.tables import DAYTIME_LETTERS, FAREWELL_LETTERS
 from handlers.turn import Turn
 from models.people import access
 from models.people.actions.bells import (
@@ -28,7 +32,7 @@ from models.people.actions.bells import (
 )
 from models.people.actions.devices import code_for_another
 from models.people.actions.ways import page_of
-from models.people.outbox import mark
+from models.people.outbox import invalidate_screens
 from models.people.queries.push import is_pushed
 from models.people.rules.rest import allowed
 from models.people.tables import Bell, BellKind, BellTrouble, Person
@@ -38,24 +42,24 @@ from models.shared.post import Letter, Ring
 from models.shared.tables import columns
 
 HOLD = timedelta(minutes=2)
-"""So long a text is its sender's; one whose sender has died leaves again after it."""
+"""How long a sender holds a notification; if it dies, another sends it after this time."""
 FURTHEST = timedelta(days=2)
-"""Nothing is due later than this, unless the clock has been put back."""
-OLD = timedelta(days=1)
-"""So long a ring is tried; then somebody is told to call."""
+"""Nothing is due later than this, unless the clock has stepped back."""
+GIVE_UP_AFTER = timedelta(days=1)
+"""How long a notification is retried before the head is asked to pass the word on."""
 FIRST_PAUSE = timedelta(seconds=10)
 LONGEST_PAUSE = timedelta(minutes=10)
 TRIES = 4
-"""Without an answer, until the next bell is tried."""
+"""Unanswered attempts before the person's next address is tried."""
 
 
 @dataclass(frozen=True, slots=True)
-class Leaving:
-    """A worded text on its way to a bell. Without `letters` it is a code, or a trial."""
+class OutgoingNotification:
+    """A claimed notification for one address. Without `letters` it is a code or a test."""
 
     person_id: int
     kind: BellKind
-    sound: Sound = field(repr=False)
+    content: Notification = field(repr=False)
     letters: tuple[int, ...] = ()
 
 
@@ -63,22 +67,22 @@ def _is_due(table: type[Bell | Ring], now: datetime) -> ColumnElement[bool]:
     return (col(table.due_at) <= now) | (col(table.due_at) > now + FURTHEST)
 
 
-def anything_due(session: Session, now: datetime) -> bool:
-    """Whether a text's time has come: looking costs less than taking the job."""
+def is_any_notification_due(session: Session, now: datetime) -> bool:
+    """Check for due notifications, which is cheaper than taking the lease."""
     found = [columns(table.person_id).where(_is_due(table, now)).exists() for table in (Bell, Ring)]
     return any(session.execute(columns(*found)).one())
 
 
 @dataclass(frozen=True, slots=True)
-class Desk:
-    """What every text needs: the chances of its codes, the page's address, the bells there are."""
+class NotificationQueue:
+    """Claims and renders notifications for the configured `kinds` of address."""
 
     chance: Random
     page: str
     kinds: Collection[BellKind]
 
-    def claim(self, session: Session, now: datetime, most: int) -> list[Leaving]:
-        """Texts whose time has come, worded, theirs who asks; what is true no longer is ended."""
+    def claim_due(self, session: Session, now: datetime, most: int) -> list[OutgoingNotification]:
+        """Hold and render the notifications that are due, dropping those no longer true."""
         bells = session.exec(
             select(Bell)
             .where(_is_due(Bell, now), col(Bell.kind).in_(self.kinds))
@@ -94,13 +98,13 @@ class Desk:
             .with_for_update(skip_locked=True)
         ).all()
         blank = Turn(session, now, translator("vi"), self.chance, "", 0, page=self.page)
-        own = [self._own(blank, bell) for bell in bells]
-        owed = [found for ring in rings for found in self._owed(blank, ring)]
+        own = [self._prepare_code_or_test(blank, bell) for bell in bells]
+        owed = [found for ring in rings for found in self._prepare_alert(blank, ring)]
         return [*own, *owed]
 
-    def _own(self, blank: Turn, bell: Bell) -> Leaving:
-        """The code that confirms an address, or opens the page again; else a trial."""
-        turn = make_turn(blank, bell.person_id)
+    def _prepare_code_or_test(self, blank: Turn, bell: Bell) -> OutgoingNotification:
+        """Render a sign-in code, the code that confirms an address, or a test message."""
+        turn = make_reader_turn(blank, bell.person_id)
         if bell.wants_in:
             address = bell.address
             number = page_of(blank.session, bell.person_id, blank.now, self.chance)
@@ -113,21 +117,23 @@ class Desk:
             address, words = bell.address, bells_view.trial(self.page, turn.t)
         bell.due_at = blank.now + HOLD
         key = f"bell-{bell.person_id}-{blank.now:%Y%m%d%H%M%S%f}"
-        return Leaving(bell.person_id, bell.kind, Sound(address, *words, key, blank.now))
+        return OutgoingNotification(
+            bell.person_id, bell.kind, Notification(address, *words, key, blank.now)
+        )
 
-    def _owed(self, blank: Turn, ring: Ring) -> Iterator[Leaving]:
+    def _prepare_alert(self, blank: Turn, ring: Ring) -> Iterator[OutgoingNotification]:
         now, session = blank.now, blank.session
-        letters = _letters(session, ring)
-        turn = make_turn(blank, ring.person_id)
-        alert = word_alert(turn, letters)
+        letters = _load_letters(session, ring)
+        turn = make_reader_turn(blank, ring.person_id)
+        alert = render_alert(turn, letters)
         if alert is None:
             rung(ring, ring.letters, now)
             return
-        later = find_wake_time(session, ring.person_id, now)
-        if later > now and all(each.kind in PATIENT for each in letters):
+        later = find_quiet_hours_end(session, ring.person_id, now)
+        if later > now and all(each.kind in DAYTIME_LETTERS for each in letters):
             ring.due_at = later
             return
-        bell = self._next_bell(session, ring, now)
+        bell = self._choose_address(session, ring, now)
         if bell is None:
             rung(ring, ring.letters, now)
             if not is_pushed(session, ring.person_id):
@@ -135,12 +141,12 @@ class Desk:
             return
         ring.due_at = now + HOLD
         key = f"ring-{ring.person_id}-{ring.number}-{ring.since:%Y%m%d%H%M%S}"
-        sound = Sound(bell.address, *alert.to_text(turn.t), key, now)
-        yield Leaving(ring.person_id, bell.kind, sound, tuple(ring.letters))
+        sound = Notification(bell.address, *alert.to_text(turn.t), key, now)
+        yield OutgoingNotification(ring.person_id, bell.kind, sound, tuple(ring.letters))
 
-    def _next_bell(self, session: Session, ring: Ring, now: datetime) -> Bell | None:
-        """The one that rang last, else the next; where all were passed over, the first again."""
-        if ring.since <= now - OLD:
+    def _choose_address(self, session: Session, ring: Ring, now: datetime) -> Bell | None:
+        """Choose the address that worked last, then the others, then start again."""
+        if ring.since <= now - GIVE_UP_AFTER:
             return None
         found = session.exec(
             select(Bell)
@@ -158,22 +164,25 @@ class Desk:
         return next(iter(fresh or found), None)
 
 
-def make_turn(blank: Turn, person_id: int) -> Turn:
-    """Return the turn in which a text is worded for this person, in their language."""
+def make_reader_turn(blank: Turn, person_id: int) -> Turn:
+    """Return the turn in which a text is rendered for this person, in their language."""
     person = access.actor_of(blank.session, person_id, local_date(blank.now))
     return replace(blank, t=translator(person.locale if person else "vi"), person=person)
 
 
-def _letters(session: Session, ring: Ring) -> Sequence[Letter]:
+def _load_letters(session: Session, ring: Ring) -> Sequence[Letter]:
     return session.exec(
         select(Letter).where(col(Letter.id).in_(ring.letters)).order_by(col(Letter.id))
     ).all()
 
 
-def word_alert(turn: Turn, letters: Sequence[Letter]) -> ringing.Alert | None:
-    """What to say; without a seat, only of its loss. A bug rings without details."""
+def render_alert(turn: Turn, letters: Sequence[Letter]) -> ringing.Alert | None:
+    """Summarise the letters; None if none of them concerns the person any more.
+
+    After a bug the alert has no details, so that the person still hears of the letters.
+    """
     if turn.person is None or not turn.person.everywhere:
-        letters = [each for each in letters if each.kind in PARTING]
+        letters = [each for each in letters if each.kind in FAREWELL_LETTERS]
         if not letters:
             return None
     try:
@@ -186,8 +195,8 @@ def word_alert(turn: Turn, letters: Sequence[Letter]) -> ringing.Alert | None:
         return ringing.make_alert(turn, [])
 
 
-def find_wake_time(session: Session, person_id: int, now: datetime) -> datetime:
-    """When the person may be disturbed: what waited for a server may have come into their night."""
+def find_quiet_hours_end(session: Session, person_id: int, now: datetime) -> datetime:
+    """Return when the person may be disturbed; a delayed text may have run into their night."""
     person = session.get_one(Person, person_id)
     return allowed(now, person.zone, person.quiet_from, person.quiet_to)
 
@@ -195,64 +204,68 @@ def find_wake_time(session: Session, person_id: int, now: datetime) -> datetime:
 # -- what came of it ------------------------------------------------------------------------------
 
 
-def _row(session: Session, leaving: Leaving) -> Ring | Bell:
-    """What owed the text, locked."""
-    if leaving.letters:
-        return session.get_one(Ring, leaving.person_id, with_for_update=True)
-    return session.get_one(Bell, (leaving.person_id, leaving.kind), with_for_update=True)
+def _lock_source_row(session: Session, outgoing: OutgoingNotification) -> Ring | Bell:
+    """Lock the row that asked for this notification."""
+    if outgoing.letters:
+        return session.get_one(Ring, outgoing.person_id, with_for_update=True)
+    return session.get_one(Bell, (outgoing.person_id, outgoing.kind), with_for_update=True)
 
 
-def sounded(session: Session, leaving: Leaving, now: datetime) -> None:
-    """It has arrived."""
-    row = _row(session, leaving)
-    bell = session.get_one(Bell, (leaving.person_id, leaving.kind), with_for_update=True)
+def record_delivery(session: Session, outgoing: OutgoingNotification, now: datetime) -> None:
+    """Record that a notification was sent."""
+    row = _lock_source_row(session, outgoing)
+    bell = session.get_one(Bell, (outgoing.person_id, outgoing.kind), with_for_update=True)
     if isinstance(row, Ring):
-        rung(row, leaving.letters, now)
-    elif leaving.sound.address == (bell.asked or bell.address):
+        rung(row, outgoing.letters, now)
+    elif outgoing.content.address == (bell.asked or bell.address):
         bell.due_at, bell.attempts, bell.wants_in = None, 0, False
-        mark(session, topic(bell.person_id))
-    if leaving.sound.address == bell.address:
+        invalidate_screens(session, topic(bell.person_id))
+    if outgoing.content.address == bell.address:
         rang(session, bell, now)
     elif not bell.address:
         bell.fault, bell.fault_at = "", None
 
 
-def record_fault(session: Session, leaving: Leaving, fault: str, now: datetime) -> None:
-    """Keep why an attempt failed. A code for a new address says nothing about the old one."""
-    bell = session.get_one(Bell, (leaving.person_id, leaving.kind), with_for_update=True)
-    if (bell.address or bell.asked) == leaving.sound.address:
+def record_fault(
+    session: Session, outgoing: OutgoingNotification, fault: str, now: datetime
+) -> None:
+    """Store why an attempt failed. A code for a new address says nothing about the old one."""
+    bell = session.get_one(Bell, (outgoing.person_id, outgoing.kind), with_for_update=True)
+    if (bell.address or bell.asked) == outgoing.content.address:
         note_fault(session, bell, fault, now)
 
 
-def put_off(session: Session, leaving: Leaving, until: datetime) -> None:
-    """Nothing was tried, or the server wants to be asked later."""
-    _row(session, leaving).due_at = until
+def reschedule_notification(
+    session: Session, outgoing: OutgoingNotification, until: datetime
+) -> None:
+    """Set a new due time without counting an attempt."""
+    _lock_source_row(session, outgoing).due_at = until
 
 
-def unanswered(session: Session, leaving: Leaving, now: datetime) -> None:
-    """No answer, or none that says anything of this address: later again, or by the next bell."""
-    row = _row(session, leaving)
+def record_no_answer(session: Session, outgoing: OutgoingNotification, now: datetime) -> None:
+    """Schedule a retry with backoff, or move on to the person's next address."""
+    row = _lock_source_row(session, outgoing)
     row.attempts += 1
     row.due_at = now + min(FIRST_PAUSE * (1 << min(row.attempts, 8)), LONGEST_PAUSE)
     if isinstance(row, Bell):
         if row.attempts > TRIES:  # its person sees that nothing has come, and asks again
             undelivered(session, row)
     elif row.attempts % TRIES == 0:
-        row.passed, row.due_at = [*row.passed, leaving.kind.value], now
+        row.passed, row.due_at = [*row.passed, outgoing.kind.value], now
 
 
-def refused(
+def record_unreachable(
     session: Session,
-    leaving: Leaving,
+    outgoing: OutgoingNotification,
     trouble: BellTrouble,
     now: datetime,
     again_at: datetime | None,
 ) -> None:
-    """This address cannot be rung: the next bell is tried at once."""
-    row = _row(session, leaving)
+    """Suspend an address that cannot be reached; the next one is tried at once."""
+    row = _lock_source_row(session, outgoing)
     row.due_at = now if isinstance(row, Ring) else None
-    bell = session.get_one(Bell, (leaving.person_id, leaving.kind), with_for_update=True)
-    if leaving.sound.address == bell.address:
+    bell = session.get_one(Bell, (outgoing.person_id, outgoing.kind), with_for_update=True)
+    if outgoing.content.address == bell.address:
         silence(session, bell, trouble, now, again_at)
-    elif leaving.sound.address == bell.asked:
+    elif outgoing.content.address == bell.asked:
         undelivered(session, bell)

@@ -9,7 +9,7 @@ from sqlalchemy import event, text
 from sqlalchemy.exc import DBAPIError, OperationalError
 from sqlmodel import select
 
-from bot import together
+from bot import group_commit
 from bot.database import Database
 from models.shared.post import Lease
 
@@ -18,7 +18,7 @@ NOW = datetime(2026, 11, 9, 1, 30, tzinfo=UTC)
 
 @pytest.fixture
 def database(sqlite_url, monkeypatch):
-    monkeypatch.setattr(together, "LONGEST", 60)
+    monkeypatch.setattr(group_commit, "MAX_GROUP_SECONDS", 60)
     each = Database(sqlite_url)
     yield each
     each.close()

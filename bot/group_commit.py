@@ -1,0 +1,159 @@
+"""Group commit for SQLite, where one commit costs as much as half a turn.
+
+Queued units of work run in one transaction, each in a savepoint, so an exception rolls back only
+its own unit. Results are reported after the commit: nobody hears of what could still be lost.
+"""
+
+import asyncio
+import sqlite3
+import threading
+import time
+from collections import deque
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
+from dataclasses import dataclass
+from typing import Any, TypeVar, cast
+
+from sqlalchemy import Connection, Engine
+from sqlalchemy.exc import DBAPIError, OperationalError
+
+T = TypeVar("T")
+
+MAX_GROUP_SECONDS = 0.05
+"""No more work joins a group after this long, since its first unit waits for its last."""
+
+
+BEGIN, SAVEPOINT = "BEGIN IMMEDIATE", "SAVEPOINT part"
+"""IMMEDIATE takes the write lock at once, so that nothing changes between a read and a write."""
+
+
+class SavepointConnection(sqlite3.Connection):
+    """A connection that turns transactions into savepoints inside `group_transactions`."""
+
+    begin_statement = BEGIN
+    """The SQL with which the next transaction begins."""
+
+    @contextmanager
+    def group_transactions(self) -> Iterator[None]:
+        """Run the block's transactions as savepoints of one, and commit that at the end."""
+        self.execute(BEGIN)
+        self.begin_statement = SAVEPOINT
+        try:
+            yield
+        finally:
+            self.begin_statement = BEGIN
+        if not self.in_transaction:
+            raise sqlite3.OperationalError("everything was taken back")
+        self.commit()
+
+    def commit(self) -> None:
+        """Commit the transaction, or release the savepoint inside a group."""
+        if self.begin_statement == SAVEPOINT:
+            self.execute("RELEASE part")
+        else:
+            super().commit()
+
+    def rollback(self) -> None:
+        """Roll back the transaction, or only the savepoint inside a group."""
+        if self.begin_statement == BEGIN:
+            super().rollback()
+        elif self.in_transaction:
+            self.execute("ROLLBACK TO part")
+            self.execute("RELEASE part")
+
+
+@dataclass(slots=True)
+class _QueuedWork:
+    """A unit of work, and the future that receives its outcome."""
+
+    work: Callable[[], Any]
+    future: asyncio.Future[Any]
+    result: Any = None
+    error: Exception | None = None
+
+    def run(self) -> None:
+        try:
+            self.result = self.work()
+        except Exception as error:  # noqa: BLE001 - it is for who asked
+            self.error = error
+
+    def resolve_future(self) -> None:
+        if self.future.cancelled():
+            return
+        if self.error is None:
+            self.future.set_result(self.result)
+        else:
+            self.future.set_exception(self.error)
+
+
+class _ThreadState(threading.local):
+    connection: Connection | None = None
+
+
+class GroupCommitter:
+    """Runs queued work in the writer thread, and commits it in groups."""
+
+    def __init__(
+        self, engine: Engine, visit: Callable[[Callable[[], Any]], asyncio.Future[Any]]
+    ) -> None:
+        self._engine, self._run_in_thread = engine, visit
+        self._queue: deque[_QueuedWork] = deque()
+        self._thread = _ThreadState()
+        self._is_running = False
+
+    @property
+    def connection(self) -> Connection | None:
+        """The connection of the group that this thread is running; None outside a group."""
+        return self._thread.connection
+
+    def submit(self, work: Callable[[], T]) -> asyncio.Future[T]:
+        """Queue work behind all earlier work; the future resolves after its commit."""
+        queued = _QueuedWork(work, asyncio.get_running_loop().create_future())
+        self._queue.append(queued)
+        if not self._is_running:
+            self._start_group()
+        return queued.future
+
+    def cancel_queued(self) -> None:
+        """Cancel the work that has not started."""
+        while self._queue:
+            self._queue.popleft().future.cancel()
+
+    def _start_group(self) -> None:
+        self._run_in_thread(self._run_group).add_done_callback(self._finish_group)
+        self._is_running = True
+
+    def _finish_group(self, visit: asyncio.Future[list[_QueuedWork]]) -> None:
+        self._is_running = False
+        if self._queue:
+            self._start_group()
+        for queued in visit.result():
+            queued.resolve_future()
+
+    def _run_group(self) -> list[_QueuedWork]:
+        """Run queued work, including what arrives meanwhile, in one transaction."""
+        until = time.perf_counter() + MAX_GROUP_SECONDS
+        done = [self._queue.popleft()]
+        try:
+            with self._open_group() as driver:
+                done[0].run()
+                # A full disk makes SQLite take back everything: then there is nothing to join.
+                while self._queue and time.perf_counter() < until and driver.in_transaction:
+                    done.append(self._queue.popleft())
+                    done[-1].run()
+        except (sqlite3.Error, DBAPIError) as error:  # nothing of all this was kept
+            lost = error if isinstance(error, DBAPIError) else OperationalError("", None, error)
+            for queued in done:
+                queued.error = lost
+        return done
+
+    @contextmanager
+    def _open_group(self) -> Iterator[SavepointConnection]:
+        with self._engine.connect() as connection:
+            driver = cast("SavepointConnection", connection.connection.driver_connection)
+            with driver.group_transactions():
+                self._thread.connection = connection
+                try:
+                    yield driver
+                finally:
+                    self._thread.connection = None
