@@ -19,7 +19,6 @@ from sqlmodel import Session, create_engine
 from bot.group_commit import GroupCommitter, SavepointConnection
 from bot.refusals import BusyDatabase, NewerDatabase, OldSqlite
 from bot.session import WorkSession
-from bot.together import SavepointConnection, GroupCommitter
 from models.shared.prepared import execute_sql
 
 if TYPE_CHECKING:
@@ -98,7 +97,7 @@ def _let_the_system_write(connection: Any, _record: Any) -> None:
 
 
 def _begin(connection: Any) -> None:
-    execute_sql(connection, connection.connection.driver_connection.begins)
+    execute_sql(connection, connection.connection.driver_connection.begin_statement)
 
 
 class Database:
