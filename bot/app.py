@@ -1,4 +1,4 @@
-"""Everything wired by hand, in order; and how the whole starts, settles and stops."""
+"""Wires the inbox, the senders and the jobs together, and starts and stops them."""
 
 import asyncio
 import time
@@ -11,6 +11,7 @@ from pathlib import Path
 from random import Random, SystemRandom
 from typing import Any
 
+from apscheduler.triggers.cron import CronTrigger
 from markupsafe import Markup
 from sqlalchemy.exc import DBAPIError
 
@@ -20,6 +21,7 @@ from bot.database import TRANSIENT, Database
 from bot.disk import is_full
 from bot.files.store import Store
 from bot.logs import log_trouble, log_turn, new_reference
+from bot.scheduler import PeriodicJob, Scheduler, repeat_every
 from bot.sealing import KeyStore
 from bot.sending import cards, letters
 from bot.sending.batch import GATHER_SECONDS, BatchWriter
@@ -27,15 +29,14 @@ from bot.sending.card_sender import CardSender
 from bot.sending.channel_router import ChannelRouter
 from bot.sending.file_sender import FileSender, RenderedFile
 from bot.sending.letter_sender import LetterSender, RateLimiter
-from bot.sending.notification_sender import NotificationSender
+from bot.sending.notification_sender import REFRESH_ADDRESSES_EVERY, NotificationSender
 from bot.sending.papers import store_paper
 from bot.sending.push_sender import PushSender
 from bot.timing.counting import VoteCounter
 from bot.timing.papers import PaperKeeper
 from bot.timing.processes import find_jobs_with_work
 from bot.timing.reminders import ReminderJobs
-from bot.timing.scheduler import Scheduler
-from bot.timing.upkeep import Upkeep
+from bot.timing.upkeep import HEARTBEAT_EVERY, Upkeep
 from bot.turns import inbox
 from bot.turns.browsers import PageChannel
 from bot.turns.dispatch import MIN_READING_TIME, Dispatcher
@@ -59,13 +60,14 @@ from models.people.queries.push import PUSH
 from models.people.queries.reach import Bar
 from models.people.tables import BellKind
 
+SECOND = timedelta(seconds=1)
 STOP_WITHIN = 8.0
 SECRET_TRIES = 5
-"""How often a message that is kept nowhere is offered to a chat that takes nothing just then."""
+"""Attempts at a secret while its chat is rate-limited; it is not stored for a later retry."""
 
 
-class Places(Mapping[str, str]):
-    """Kinds of bells that are set up, and where people write to be bound, as it is known by now."""
+class NotifierContacts(Mapping[str, str]):
+    """Maps each configured kind of notification to its contact, which may be learned late."""
 
     def __init__(self, bells: Mapping[BellKind, Notifier], *, pushes: bool = False) -> None:
         self._bells = bells
@@ -87,7 +89,7 @@ class Places(Mapping[str, str]):
 
 
 class App:
-    """The running bot: inbox, lanes, cards, letters, and the tick that keeps them going."""
+    """The running bot: inbox, dispatcher, senders and periodic jobs."""
 
     def __init__(
         self,
@@ -115,10 +117,17 @@ class App:
         self.holder = holder or uuid.uuid4().hex
         chance = chance or SystemRandom()
         ways = self.ways = ChannelRouter(keys, telegram, page, zalo)
-        self.shown: BatchWriter[cards.CardResult] = BatchWriter(self._write_shown, gather)
-        self.posted: BatchWriter[letters.LetterResult] = BatchWriter(self._write_posted, gather)
+        self.shown: BatchWriter[cards.CardResult] = BatchWriter(self._record_card_results, gather)
+        self.posted: BatchWriter[letters.LetterResult] = BatchWriter(
+            self._record_letter_results, gather
+        )
         self.card_sender = CardSender(
-            ways, clock, self.shown, self._gone, self._migrated, self._barred
+            ways,
+            clock,
+            self.shown,
+            self._mark_unreachable,
+            self._record_new_chat_id,
+            self._record_missing_right,
         )
         self.letter_sender = LetterSender(
             database,
@@ -127,17 +136,17 @@ class App:
             chance,
             self.holder,
             self.posted,
-            self._gone,
-            self._migrated,
+            self._mark_unreachable,
+            self._record_new_chat_id,
             pace or RateLimiter(),
             address,
         )
         self.bells = bells or {}
-        self.notification_sender = NotificationSender(
+        notifications = self.notification_sender = NotificationSender(
             database, self.bells, clock, chance, self.holder, address
         )
         self.push_sender = PushSender(database, pusher, clock, chance, address)
-        places = Places(self.bells, pushes=pusher is not None)
+        places = NotifierContacts(self.bells, pushes=pusher is not None)
         self.dispatcher = Dispatcher(ways, chance, self.holder, keys, reading, address, places)
         self._page = page
         self._token_is_valid = True
@@ -145,48 +154,58 @@ class App:
             page.dispatcher = self.dispatcher
         self.uploads = Uploads(ways, store)
         self.file_sender = FileSender(
-            ways, store, self._gone, self._migrated, partial(store_paper, database, store)
+            ways,
+            store,
+            self._mark_unreachable,
+            self._record_new_chat_id,
+            partial(store_paper, database, store),
         )
         self.papers = PaperKeeper(database, store, clock)
-        self.lanes = Lanes(self._serve, self._fetch)
+        self.lanes = Lanes(self._serve_lane, self._prepare_turn)
         self._fetched: dict[int, Prepared] = {}
         self.upkeep = Upkeep(
             database, clock, machine, self.holder, self.dispatcher, self.card_sender, self.lanes
         )
         self.reminders = ReminderJobs(database, ways, clock, chance)
         self.counting = VoteCounter(database, keys, clock)
-        self._when_asked: dict[str, Callable[[], Awaitable[int]]] = {
+        self._on_demand: dict[str, Callable[[], Awaitable[int]]] = {
             "refresh": self.upkeep.redraw_stale_cards,
             "remind": self.reminders.enqueue_due_reminders,
             "letters": self.letter_sender.send_due,
-            "mend": self.reminders.edit_outdated_letters,
+            "edit": self.reminders.edit_outdated_letters,
             "papers": self.papers.render_waiting,
             "push": self.push_sender.send_due,
         }
-        always = {
-            "count": self.counting.count_due_votes,
-            "bells": self.notification_sender.send_due,
-            "sweep": self.upkeep.sweep,
-            "beat": self.upkeep.record_heartbeat,
-            "day": self.upkeep.start_new_day,
-            "editions": self.papers.issue_missing,
+        self._periodic: dict[str, PeriodicJob] = {
+            "day": (self.upkeep.start_new_day, repeat_every(SECOND)),
+            "heartbeat": (self.upkeep.record_heartbeat, repeat_every(HEARTBEAT_EVERY)),
+            "recover": (self.upkeep.recover_abandoned_work, repeat_every(5 * SECOND)),
+            # By the clock, so that frequent restarts do not keep postponing it.
+            "retention": (self.upkeep.delete_old_rows, CronTrigger(minute=30, timezone="UTC")),
+            "editions": (self.papers.issue_missing, repeat_every(SECOND)),
+            "count": (self.counting.count_due_votes, repeat_every(SECOND)),
+            "addresses": (notifications.refresh_addresses, repeat_every(REFRESH_ADDRESSES_EVERY)),
+            "notify": (notifications.send_due, repeat_every(SECOND)),
         }
-        self.jobs = Scheduler(always, self._when_asked, self._what_waits)
+        self.jobs = Scheduler()
         self._effects: set[asyncio.Task[None]] = set()
 
-    # -- life ---------------------------------------------------------------------------------
+    # -- lifecycle ----------------------------------------------------------------------------
 
     async def start(self) -> None:
-        """Take up what an earlier life left, begin the jobs."""
+        """Resume what the previous process left, and start the jobs."""
         await self.upkeep.recover_at_start()
         await self.reminders.create_missing_alarms()
         await self.notification_sender.refresh_addresses()
         await self.papers.load_backlog()
         await self.push_sender.load_key()
+        for name, (job, trigger) in self._periodic.items():
+            self.jobs.add_job(name, job, trigger)
+        self.jobs.add_job("poll", self._start_jobs_with_work, repeat_every(SECOND))
         self.jobs.start()
 
     async def stop(self) -> None:
-        """Finish what is under way and write down what came of it, within ten seconds."""
+        """Finish running work and record its results, within ten seconds."""
         self.letter_sender.stop()
         self.notification_sender.stop()
         try:
@@ -208,36 +227,37 @@ class App:
         self.database.close()
 
     async def tick(self) -> None:
-        """Every job once, in turn: for tests, whose clock does not ring."""
-        await self.upkeep.start_new_day()
-        await self.upkeep.record_heartbeat()
-        await self.upkeep.sweep()
-        await self.papers.issue_missing()
-        await self.counting.count_due_votes()
-        await self.notification_sender.send_due()
+        """Run every job once, in order: for tests, which have no running scheduler."""
+        for job, _ in self._periodic.values():
+            await job()
         await self.settle()
 
     async def settle(self) -> None:
-        """Wait until nothing is left to do now: every lane, card, mark and letter."""
+        """Wait until no update, card, invalidation or letter is pending."""
         while True:
             await self.lanes.wait_until_idle()
             await asyncio.gather(*self._effects, return_exceptions=True)
             await self.card_sender.wait_until_idle()
             await self.shown.flush()
             await self.upkeep.wait_until_idle()
-            waits = await self._what_waits()
+            waits = await self._find_jobs_with_work()
             done = await self.counting.count_due_votes() if waits else 0
-            for name, job in self._when_asked.items():
+            for name, job in self._on_demand.items():
                 done += await job() if name in waits else 0
             done += await self.notification_sender.send_due() if "bells" in waits else 0
             if not (done or self.lanes.is_busy()):
                 return
 
-    async def _what_waits(self) -> frozenset[str]:
+    async def _start_jobs_with_work(self) -> None:
+        """Poll for all on-demand jobs with one query: in most seconds none has work."""
+        for name in await self._find_jobs_with_work() & self._on_demand.keys():
+            self.jobs.add_job(name, self._on_demand[name])
+
+    async def _find_jobs_with_work(self) -> frozenset[str]:
         return await self.database.run(partial(find_jobs_with_work, now=self.clock()))
 
     def on_telegram(self, telegram: Channel | None) -> None:
-        """Telegram has answered for the first time, or has not at the start."""
+        """Use Telegram once it has answered; None if it did not at the start."""
         self.ways.telegram = telegram
         if telegram is None:
             self.upkeep.note_telegram_unavailable()
@@ -245,8 +265,11 @@ class App:
             self.upkeep.force_daily_redraw()  # cards may have been drawn without the bot's name
 
     def on_alive(self) -> None:
-        """Telegram has answered: the next beat may be written."""
+        """Note that Telegram has answered a poll."""
+        was_silent = self.upkeep.is_telegram_silent()
         self.upkeep.note_poll_answered()
+        if was_silent:  # people whose presses were lost should not wait for the next heartbeat
+            self.jobs.add_job("outage", self.upkeep.record_heartbeat)
 
     def on_token(self, valid: bool) -> None:
         """Note whether Telegram accepts the bot's token."""
@@ -261,10 +284,10 @@ class App:
         except DBAPIError:
             return False
 
-    # -- in -----------------------------------------------------------------------------------
+    # -- incoming -----------------------------------------------------------------------------
 
     async def accept(self, raws: list[Mapping[str, Any]]) -> None:
-        """Write updates down; they may be acknowledged once this returns."""
+        """Store updates in the inbox; they may be acknowledged once this returns."""
         write = partial(inbox.store_updates, raws=raws, now=self.clock())
         written = self.database.soon(partial(self.database.do, write))
         if self.database.is_sqlite:  # their turns come next, and are committed with them
@@ -275,25 +298,25 @@ class App:
         for lane in await written:
             self.lanes.schedule_update(lane)
 
-    async def _serve(self, lane: int) -> bool:
-        """One turn of a lane, and its effects; whether there was one."""
+    async def _serve_lane(self, lane: int) -> bool:
+        """Handle a lane's next update and start its effects; False if there was none."""
         began = time.perf_counter()
         fetched = self._fetched.get(lane)
-        outcome = await self.database.soon(partial(self._turn, lane, self.clock(), fetched))
+        outcome = await self.database.soon(partial(self._run_turn, lane, self.clock(), fetched))
         self._fetched.pop(lane, None)
         if outcome is None:
             return False
         log_turn(outcome.kind, outcome.route, (time.perf_counter() - began) * 1000)
         if not outcome.awaited or self._page is None:
-            self._carry_out(outcome)
+            self._start_effects(outcome)
         elif outcome.files:
-            self._begin(self._shelve(self._page, outcome))
+            self._start_task(self._store_downloads(self._page, outcome))
         else:
             self._page.wake_requests(outcome.update_id)
         return True
 
-    async def _fetch(self, lane: int, wanted: PreparationNeeded) -> None:
-        """Fetch or parse what the lane's turn wants, while no transaction is open."""
+    async def _prepare_turn(self, lane: int, wanted: PreparationNeeded) -> None:
+        """Download or parse what the lane's turn needs, while no transaction is open."""
         fetched = self._fetched.get(lane)
         if fetched is None or fetched.update_id != wanted.update_id:
             fetched = self._fetched[lane] = Prepared(wanted.update_id)
@@ -304,17 +327,17 @@ class App:
         ):
             fetched.parsed.append(done)
 
-    def _turn(self, lane: int, now: datetime, fetched: Prepared | None) -> Effects | None:
-        """A turn in its transaction; if that was rolled back, the sentence in another one."""
+    def _run_turn(self, lane: int, now: datetime, fetched: Prepared | None) -> Effects | None:
+        """Run a turn in one transaction; after a rollback, show why in a second one."""
         do, turns = self.database.do, self.dispatcher
         try:
             return do(partial(turns.handle_next_update, lane=lane, now=now, fetched=fetched))
         except TurnRefused as end:
-            return self._refuse(end, now)
+            return self._show_refusal(end, now)
         except TurnFailed as end:
-            return self._apologise(end.update_id, end.__cause__ or end, now)
+            return self._show_error(end.update_id, end.__cause__ or end, now)
 
-    def _refuse(self, end: TurnRefused, now: datetime) -> Effects | None:
+    def _show_refusal(self, end: TurnRefused, now: datetime) -> Effects | None:
         """Say a refusal on the card. A bug in drawing that card must not block the lane."""
         refuse = partial(
             self.dispatcher.show_refusal, update_id=end.update_id, refusal=end.refusal, now=now
@@ -324,10 +347,10 @@ class App:
         except (*TRANSIENT, inbox.LaneBusy):
             raise
         except Exception as error:  # noqa: BLE001 - reported like any other bug
-            return self._apologise(end.update_id, error, now)
+            return self._show_error(end.update_id, error, now)
 
-    def _apologise(self, update_id: int, bug: BaseException, now: datetime) -> Effects | None:
-        """A bug: say so on the home card; where even that fails, on a card of its own."""
+    def _show_error(self, update_id: int, bug: BaseException, now: datetime) -> Effects | None:
+        """Log a bug and report it on the home screen, or on a bare one if that fails too."""
         reference = new_reference()
         log_trouble("turn", bug, reference)
         apologise = partial(
@@ -341,43 +364,43 @@ class App:
             log_trouble("apology", error, reference)
             return self.database.do(partial(apologise, plainly=True))
 
-    # -- out ----------------------------------------------------------------------------------
+    # -- outgoing -----------------------------------------------------------------------------
 
-    def _carry_out(self, effects: Effects) -> None:
-        """After the commit: show the card, answer the press, tidy up, tell the secret."""
+    def _start_effects(self, effects: Effects) -> None:
+        """After the commit: send the card, files and secrets, and answer the press."""
         if effects.files:
-            self._begin(self._deliver(effects))
+            self._start_task(self._send_files(effects))
         shown = None
         if effects.showing and not effects.files:
             shown = self.card_sender.deliver(effects.showing)
         if effects.secrets:
-            self._begin(self._tell(shown, effects))
+            self._start_task(self._send_secrets(shown, effects))
         if effects.callback_id:
-            self._begin(self._answer(effects))
+            self._start_task(self._answer_callback(effects))
         if effects.remove:
-            self._begin(self._remove(effects))
+            self._start_task(self._delete_input(effects))
 
-    def _begin(self, work: Any) -> None:
+    def _start_task(self, work: Any) -> None:
         task = asyncio.create_task(work)
         self._effects.add(task)
         task.add_done_callback(self._effects.discard)
 
-    async def _answer(self, effects: Effects) -> None:
+    async def _answer_callback(self, effects: Effects) -> None:
         toast = effects.toast[:TOAST_LIMIT]
         with suppress(ChannelError):  # too old, or answered already: the card says everything
             await self.ways.answer_callback(
                 effects.chat_id, effects.callback_id, toast, loud=effects.alert and bool(toast)
             )
 
-    async def _remove(self, effects: Effects) -> None:
+    async def _delete_input(self, effects: Effects) -> None:
         with suppress(ChannelError):  # it stays in the chat, which harms nobody
             await self.ways.delete_message(effects.chat_id, effects.remove)
 
-    async def _deliver(self, effects: Effects) -> None:
-        """The files, then the card below them; what did not go out is said on the card.
+    async def _send_files(self, effects: Effects) -> None:
+        """Send the files, then the card below them; a failure is reported on the card.
 
-        The card is drawn and committed already: if we are killed here, the sweep shows it where
-        it was, and the person presses again.
+        The card is already committed. If the process dies here, recovery shows it in its old place,
+        and the person presses again.
         """
         chat_id = effects.chat_id
         notice = await self.file_sender.send_files(chat_id, effects.files)
@@ -390,13 +413,13 @@ class App:
             work = partial(again, notice=notice, below=True)
         try:
             showing = await self.database.run(work)
-        except Exception as error:  # noqa: BLE001 - the sweep shows the card where it was
+        except Exception as error:  # noqa: BLE001 - recovery shows the card in its old place
             log_trouble("files", error)
             return
         if showing is not None:
             self.card_sender.deliver(showing)
 
-    async def _shelve(self, page: PageChannel, effects: Effects) -> None:
+    async def _store_downloads(self, page: PageChannel, effects: Effects) -> None:
         """Make a reply's files ready for downloading; what fails is said on the card."""
         chat_id, files = effects.chat_id, list[dict[str, Any]]()
 
@@ -418,15 +441,12 @@ class App:
             log_trouble("files", error)
         page.wake_requests(effects.update_id)
 
-    async def _tell(self, shown: asyncio.Task[None] | None, effects: Effects) -> None:
-        """A secret stands below its card, and is told even if the card is not shown just now.
-
-        Below several of them the card comes once more, so that one can go on.
-        """
+    async def _send_secrets(self, shown: asyncio.Task[None] | None, effects: Effects) -> None:
+        """Send secrets after their card, even if that failed; repeat the card below several."""
         if shown is not None:
             await asyncio.wait([shown])
         for secret in effects.secrets:
-            await self._say(effects.chat_id, secret)
+            await self._send_secret(effects.chat_id, secret)
         if len(effects.secrets) > 1:
             lift = partial(
                 cards.move_card_to_bottom,
@@ -437,8 +457,8 @@ class App:
             if (showing := await self.database.run(lift)) is not None:
                 self.card_sender.deliver(showing)
 
-    async def _say(self, chat_id: int, secret: Markup) -> None:
-        """One of them, as soon as the chat takes it: nobody could send it later."""
+    async def _send_secret(self, chat_id: int, secret: Markup) -> None:
+        """Send one secret, waiting out rate limits."""
         for _ in range(SECRET_TRIES):
             try:
                 await self.ways.send_secret(chat_id, secret)
@@ -450,27 +470,27 @@ class App:
             else:
                 return
 
-    async def _write_shown(self, results: list[cards.CardResult]) -> None:
+    async def _record_card_results(self, results: list[cards.CardResult]) -> None:
         work = partial(
             cards.record_card_results, results=results, now=self.clock(), holder=self.holder
         )
         for showing in await self.database.run(work):
             self.card_sender.deliver(showing)
 
-    async def _write_posted(self, results: list[letters.LetterResult]) -> None:
+    async def _record_letter_results(self, results: list[letters.LetterResult]) -> None:
         await self.database.run(
             partial(letters.record_letter_results, results=results, now=self.clock())
         )
 
-    async def _gone(self, chat_id: int) -> None:
-        """A chat that cannot be written to: a person blocked us, or a group threw us out."""
+    async def _mark_unreachable(self, chat_id: int) -> None:
+        """Record that a person has blocked the bot, or a group has removed it."""
         self.card_sender.forget_chat(chat_id)
         await self.database.run(partial(lost, chat_id=chat_id, now=self.clock()))
 
-    async def _barred(self, chat_id: int, bar: Bar) -> None:
-        """What a group's rights keep us from; empty when they do not any more."""
+    async def _record_missing_right(self, chat_id: int, bar: Bar) -> None:
+        """Record which right the bot lacks in a group; empty if it lacks none."""
         await self.database.run(partial(barred, chat_id=chat_id, bar=bar, now=self.clock()))
 
-    async def _migrated(self, old: int, new: int) -> None:
+    async def _record_new_chat_id(self, old: int, new: int) -> None:
         self.card_sender.forget_chat(old)
         await self.database.run(partial(migrate, old=old, new=new, now=self.clock()))

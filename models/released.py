@@ -165,6 +165,7 @@ PLACES = {
     for olds, places in (row.split(" -> ") for row in MOVED.splitlines())
     for old in olds.split()
 } | {
+    "bot.timing.scheduler": ["bot.scheduler"],
     "bot.together": ["bot.group_commit"],
     "bot.sending.switchboard": ["bot.sending.channel_router"],
     "bot.sending.rings": ["bot.sending.notifications"],

@@ -24,7 +24,6 @@ from bot.sealing import KeyStore
 from bot.sending.letter_sender import RateLimiter
 from bot.telegram.channel import Telegram
 from bot.telegram.payloads import get_raw_update
-from bot.timing.upkeep import SWEEP_EVERY
 from models.people import access
 from models.people.actions import joining
 from models.people.queries.members import member_units, speakers
@@ -172,8 +171,7 @@ class Stage:
     async def later(self, **by):
         """Time passes, and the bot's tick comes round."""
         self.clock.advance(timedelta(**by))
-        for _ in range(SWEEP_EVERY):
-            await self.app.tick()
+        await self.app.tick()
         await self.settle()
 
     def do(self, work):

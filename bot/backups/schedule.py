@@ -12,7 +12,6 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 from pathlib import Path
 
-from apscheduler.schedulers.asyncio import AsyncIOScheduler
 from filelock import FileLock, Timeout
 
 from bot.backups.copying import Told, is_empty
@@ -21,7 +20,8 @@ from bot.clock import Clock
 from bot.config import Config
 from bot.database import Database
 from bot.disk import LOW_BELOW
-from bot.logs import LOG, log_trouble
+from bot.logs import LOG
+from bot.scheduler import Scheduler, repeat_every
 from models.shared.days import ZONE, local
 
 NIGHT_HOUR = 2
@@ -81,33 +81,24 @@ def back_up_if_due(config: Config, database: Database, now: datetime, told: Told
 @asynccontextmanager
 async def schedule_backups(config: Config, database: Database, clock: Clock) -> AsyncIterator[None]:
     """Make nightly backups for the length of a block; one under way at its end is given up."""
-    stopping, running = threading.Event(), threading.Lock()
+    stopping = threading.Event()
 
     def check_stop(_done: int, _whole: int) -> None:
         if stopping.is_set():
             raise InterruptedError
 
-    def run() -> None:
-        with running:
-            try:
-                check_stop(0, 0)
-                back_up_if_due(config, database, clock(), check_stop)
-            except Exception as error:  # noqa: BLE001 - the scheduler would log its message
-                if not stopping.is_set():
-                    log_trouble("backup", error)
+    async def run() -> None:
+        with suppress(InterruptedError):
+            await asyncio.to_thread(back_up_if_due, config, database, clock(), check_stop)
 
-    scheduler = AsyncIOScheduler(timezone="UTC")
-    every = CHECK_EVERY.total_seconds()
-    scheduler.add_job(run, "interval", seconds=every, coalesce=True, misfire_grace_time=None)
+    scheduler = Scheduler()
+    scheduler.add_job("backup", run, repeat_every(CHECK_EVERY))
     scheduler.start()
     try:
         yield
     finally:
         stopping.set()
-        scheduler.pause()
-        await asyncio.to_thread(running.acquire)
-        running.release()
-        scheduler.shutdown(wait=False)
+        await scheduler.stop()
 
 
 def _is_due(config: Config, now: datetime) -> bool:

@@ -44,7 +44,7 @@ LONGEST_BATCH = 8.0
 LONGEST_WAIT = 3600.0
 FIRST_PAUSE, LONGEST_PAUSE = 0.1, 5.0
 """Seconds between attempts to record a result while the database is unavailable."""
-LOOKED_EVERY = timedelta(minutes=5)
+REFRESH_ADDRESSES_EVERY = timedelta(minutes=5)
 QUOTA_RETRY_AFTER = timedelta(days=1)
 """Zalo does not say when its monthly quota resets, so one notification is tried each day."""
 ASKED_TO_WAIT = "the server asks to try later"
@@ -68,13 +68,11 @@ class NotificationSender:
         self._queue = NotificationQueue(chance, address, notifiers.keys())
         self._running = asyncio.Lock()
         self._stopping = False
-        self._looked_at: datetime | None = None
         self._not_before = dict[BellKind, float]()
 
     async def refresh_addresses(self) -> None:
         """Update the state of notification addresses to the channels that are configured now."""
-        now = self._looked_at = self._clock()
-        await self._database.run(partial(keep_up, offered=list(self._notifiers), now=now))
+        await self._database.run(partial(keep_up, offered=list(self._notifiers), now=self._clock()))
 
     def stop(self) -> None:
         """Start no further notification."""
@@ -86,12 +84,6 @@ class NotificationSender:
             return 0
         taken = 0
         async with self._running:
-            now = self._clock()
-            if (
-                self._looked_at is None
-                or not self._looked_at <= now < self._looked_at + LOOKED_EVERY
-            ):
-                await self.refresh_addresses()
             while not self._stopping and (
                 batch := await self._database.run(self._claim_with_lease)
             ):

@@ -139,7 +139,7 @@ _WAITING = union_all(
     _select_job_if_any("remind", Alarm.cluster_id, col(Alarm.at) <= _NOW),
     _select_job_if_any("remind", Alarm.cluster_id, col(Alarm.at) > _NO_LATER),
     _select_job_if_any("papers", PaperFile.id, col(PaperFile.sha256) == ""),
-    _select_job_if_any("mend", Letter.id, col(Letter.stale)),
+    _select_job_if_any("edit", Letter.id, col(Letter.stale)),
     _select_job_if_any(
         "letters", Letter.id, Letter.state == LetterState.WAITING, col(Letter.not_before) <= _NOW
     ),

@@ -39,8 +39,6 @@ EACH_DAY = timedelta(days=400)
 """Cards drawn within this time are redrawn daily; deadlines recur once a year."""
 MEANWHILE, AHEAD = timedelta(days=3), timedelta(days=7)
 """A card that would look the same on both of these days is skipped until the later one."""
-SWEEP_EVERY = 5
-FORGET_EVERY = 3600
 ROUND_PAUSE = 0.05
 """Seconds between two background edits, to stay within the rate limit."""
 AT_ONCE = 50
@@ -64,8 +62,7 @@ class Upkeep:
         self._holder, self._dispatcher = holder, dispatcher
         self._card_sender, self._lanes = card_sender, lanes
         self._liveness = ProcessLiveness(database.engine, holder)
-        self._rings = 0
-        self._last_beat: datetime | None = None
+        self._has_heartbeat = False
         self._heard_at: datetime | None = None
         self._day: date | None = None
         self._aligned_on: date | None = None
@@ -78,7 +75,7 @@ class Upkeep:
         await self.record_heartbeat()
         await self.start_new_day()
 
-    # -- what has changed ---------------------------------------------------------------------
+    # -- invalidation -------------------------------------------------------------------------
 
     async def redraw_stale_cards(self) -> int:
         """Redraw the cards of invalidated topics; return how many invalidations were handled."""
@@ -110,20 +107,16 @@ class Upkeep:
             self._card_sender.deliver(delivery)
         return delivery is not None
 
-    # -- what was left ------------------------------------------------------------------------
+    # -- recovery -----------------------------------------------------------------------------
 
-    async def sweep(self) -> None:
-        """Every few rings: what a crash or another process left; now and then, forget."""
-        self._rings += 1
-        if self._rings % SWEEP_EVERY == 0:
-            await self.recover_abandoned_work()
-        if self._rings % FORGET_EVERY == 0:
-            for forget in (
-                inbox.delete_old_updates,
-                letters.delete_old_letters,
-                replies.delete_old_replies,
-            ):
-                await self._database.run(partial(forget, now=self._clock()))
+    async def delete_old_rows(self) -> None:
+        """Delete the updates, letters and replies that are past their retention."""
+        for delete in (
+            inbox.delete_old_updates,
+            letters.delete_old_letters,
+            replies.delete_old_replies,
+        ):
+            await self._database.run(partial(delete, now=self._clock()))
 
     async def recover_abandoned_work(self) -> None:
         """Resume the cards, leases and updates that a crash or another process left."""
@@ -137,7 +130,7 @@ class Upkeep:
             if not self._lanes.is_running(lane):
                 self._lanes.schedule_backlog(lane)
 
-    # -- rounds through all living cards --------------------------------------------------------
+    # -- redrawing all active cards -----------------------------------------------------------
 
     async def start_new_day(self) -> None:
         """Once each local day, redraw the cards, since they say how many days are left."""
@@ -232,20 +225,22 @@ class Upkeep:
         """Note that Telegram did not answer at the start, so that no heartbeat is written."""
         self._heard_at = self._machine() - POLL_SILENCE
 
+    def is_telegram_silent(self) -> bool:
+        """Say whether Telegram is polled and has stopped answering."""
+        return self._heard_at is not None and self._machine() - self._heard_at >= POLL_SILENCE
+
     async def record_heartbeat(self) -> None:
         """Record that the bot is serving; after a long gap, tell people of the outage."""
         now = self._machine()
-        if self._last_beat is not None and now - self._last_beat < HEARTBEAT_EVERY:
-            return
-        if self._heard_at is not None and now - self._heard_at >= POLL_SILENCE:
+        if self.is_telegram_silent():
             return
         since = await self._database.run(partial(_write_heartbeat, holder=self._holder, now=now))
-        first, self._last_beat = self._last_beat is None, now
+        first, self._has_heartbeat = not self._has_heartbeat, True
         if since is not None and now - since > OUTAGE:
-            self._day = local_date(self._clock())  # this round brings the day as well
+            self._day = local_date(self._clock())  # this redraw covers the new day too
             self._start_redrawing_all(partial(words.outage, since=since, until=now), AFTER_OUTAGE)
         elif first and since is not None and local_date(since) == local_date(now):
-            self._day = local_date(self._clock())  # an earlier life has drawn this day
+            self._day = local_date(self._clock())  # the previous process redrew today
 
 
 def _find_stale_with_lease(session: Session, holder: str, now: datetime) -> cards.StaleCards | None:
@@ -276,6 +271,6 @@ def _list_active_chats(session: Session, since: datetime, day: date | None) -> l
     if day is None:
         return list(session.exec(living.where(col(Card.chat_id) < PAGE_NUMBERS)).all())
     holds = col(Card.holds_until)
-    # One that holds for longer than we ever look ahead was drawn before the clock stepped back.
+    # A date beyond what is ever looked ahead was set before the clock stepped back.
     due = or_(holds.is_(None), holds <= day, holds > day + AHEAD)
     return list(session.exec(living.where(due)).all())

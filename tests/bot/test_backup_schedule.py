@@ -92,7 +92,7 @@ async def test_the_scheduler_tries_again_after_a_failure(flat, config, monkeypat
     assert "trouble where=backup" in caplog.text
 
 
-async def test_stopping_gives_up_a_backup_under_way(flat, config, monkeypatch):
+async def test_stopping_gives_up_a_backup_under_way(flat, config, monkeypatch, caplog):
     began, pause = threading.Event(), threading.Event()
 
     def copy_for_ever(_config, _database, _path, told, reserve):
@@ -106,5 +106,6 @@ async def test_stopping_gives_up_a_backup_under_way(flat, config, monkeypatch):
         assert await asyncio.to_thread(began.wait, 120)
 
     assert list_backups(config, at(9, 3)) == []
+    assert "trouble" not in caplog.text
     with FileLock(config.backup_dir / ".lock", blocking=False):
         pass

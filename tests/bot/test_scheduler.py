@@ -1,24 +1,90 @@
-"""The scheduler stops quietly."""
+"""Jobs run side by side, survive their failures, and finish before the scheduler stops."""
 
 import asyncio
+from datetime import timedelta
 
-from bot.timing.scheduler import Scheduler
+import pytest
+
+from bot.scheduler import Scheduler, repeat_every
+
+OFTEN = timedelta(milliseconds=10)
 
 
-async def test_stopping_during_a_look_for_work_logs_no_error(caplog):
-    looking, ended = asyncio.Event(), asyncio.Event()
+class BlockedJob:
+    def __init__(self):
+        self.started, self.may_end = asyncio.Event(), asyncio.Event()
+        self.starts = self.ends = 0
 
-    async def look():
-        looking.set()
-        try:
-            await asyncio.Future()
-        finally:
-            ended.set()
+    async def run(self):
+        self.starts += 1
+        self.started.set()
+        await self.may_end.wait()
+        self.ends += 1
 
-    scheduler = Scheduler({}, {}, look)
+
+@pytest.fixture
+async def scheduler():
+    scheduler = Scheduler()
     scheduler.start()
-    await looking.wait()
+    yield scheduler
     await scheduler.stop()
-    await ended.wait()
 
+
+async def test_a_slow_job_runs_once_at_a_time_and_delays_no_other(scheduler):
+    slow, runs = BlockedJob(), asyncio.Queue()
+
+    async def ask_for_the_slow_job():
+        scheduler.add_job("slow", slow.run)
+        await runs.put(None)
+
+    scheduler.add_job("quick", ask_for_the_slow_job, repeat_every(OFTEN))
+    await slow.started.wait()
+    for _ in range(runs.qsize() + 5):
+        await runs.get()
+
+    assert slow.starts == 1
+    slow.started.clear()
+    slow.may_end.set()
+    await slow.started.wait()
+    assert slow.starts == 2
+
+
+async def test_a_failed_job_runs_again_and_its_message_is_not_logged(scheduler, caplog):
+    runs = asyncio.Queue()
+
+    async def fail():
+        await runs.put(None)
+        raise ValueError("Không đồng ý")
+
+    scheduler.add_job("count", fail, repeat_every(OFTEN))
+    await runs.get()
+    await runs.get()
+
+    assert "trouble where=count" in caplog.text
+    assert "Không đồng ý" not in caplog.text
+
+
+async def test_stopping_waits_for_a_running_job_and_starts_no_other(scheduler):
+    running, late = BlockedJob(), BlockedJob()
+    scheduler.add_job("running", running.run)
+    await running.started.wait()
+
+    stopping = asyncio.create_task(scheduler.stop())
+    await asyncio.sleep(0)
+    scheduler.add_job("late", late.run)
+    running.may_end.set()
+    await stopping
+
+    assert (running.ends, late.starts) == (1, 0)
+
+
+async def test_a_stop_that_times_out_cancels_the_job_and_logs_no_error(scheduler, caplog):
+    endless = BlockedJob()
+    scheduler.add_job("endless", endless.run)
+    await endless.started.wait()
+
+    with pytest.raises(TimeoutError):
+        await asyncio.wait_for(scheduler.stop(), 0.01)
+
+    assert endless.ends == 0
     assert [each.getMessage() for each in caplog.records if each.levelname == "ERROR"] == []
