@@ -371,8 +371,8 @@ class App:
         if effects.files:
             self._start_task(self._send_files(effects))
         shown = None
-        if effects.showing and not effects.files:
-            shown = self.card_sender.deliver(effects.showing)
+        if effects.delivery and not effects.files:
+            shown = self.card_sender.deliver(effects.delivery)
         if effects.secrets:
             self._start_task(self._send_secrets(shown, effects))
         if effects.callback_id:
@@ -412,12 +412,12 @@ class App:
             again = partial(self.dispatcher.redraw_card, chat_id=chat_id, now=self.clock())
             work = partial(again, notice=notice, below=True)
         try:
-            showing = await self.database.run(work)
+            delivery = await self.database.run(work)
         except Exception as error:  # noqa: BLE001 - recovery shows the card in its old place
             log_trouble("files", error)
             return
-        if showing is not None:
-            self.card_sender.deliver(showing)
+        if delivery is not None:
+            self.card_sender.deliver(delivery)
 
     async def _store_downloads(self, page: PageChannel, effects: Effects) -> None:
         """Make a reply's files ready for downloading; what fails is said on the card."""
@@ -432,8 +432,8 @@ class App:
         try:
             if notice := await self.file_sender.send_files(chat_id, effects.files, keep):
                 redraw = partial(self.dispatcher.redraw_card, chat_id=chat_id, now=self.clock())
-                if showing := await self.database.run(partial(redraw, notice=notice)):
-                    self.card_sender.deliver(showing)
+                if delivery := await self.database.run(partial(redraw, notice=notice)):
+                    self.card_sender.deliver(delivery)
             await self.database.run(
                 partial(attach_files, update_id=effects.update_id, chat_id=chat_id, files=files)
             )
@@ -454,8 +454,8 @@ class App:
                 now=self.clock(),
                 holder=self.holder,
             )
-            if (showing := await self.database.run(lift)) is not None:
-                self.card_sender.deliver(showing)
+            if (delivery := await self.database.run(lift)) is not None:
+                self.card_sender.deliver(delivery)
 
     async def _send_secret(self, chat_id: int, secret: Markup) -> None:
         """Send one secret, waiting out rate limits."""
@@ -474,8 +474,8 @@ class App:
         work = partial(
             cards.record_card_results, results=results, now=self.clock(), holder=self.holder
         )
-        for showing in await self.database.run(work):
-            self.card_sender.deliver(showing)
+        for delivery in await self.database.run(work):
+            self.card_sender.deliver(delivery)
 
     async def _record_letter_results(self, results: list[letters.LetterResult]) -> None:
         await self.database.run(

@@ -43,7 +43,7 @@ class SavepointConnection(sqlite3.Connection):
         finally:
             self.begin_statement = BEGIN
         if not self.in_transaction:
-            raise sqlite3.OperationalError("everything was taken back")
+            raise sqlite3.OperationalError("the whole group was rolled back")
         self.commit()
 
     def commit(self) -> None:
@@ -74,7 +74,7 @@ class _QueuedWork:
     def run(self) -> None:
         try:
             self.result = self.work()
-        except Exception as error:  # noqa: BLE001 - it is for who asked
+        except Exception as error:  # noqa: BLE001 - raised in the caller, through its future
             self.error = error
 
     def resolve_future(self) -> None:
@@ -137,11 +137,11 @@ class GroupCommitter:
         try:
             with self._open_group() as driver:
                 done[0].run()
-                # A full disk makes SQLite take back everything: then there is nothing to join.
+                # On a full disk SQLite rolls back the whole transaction, which ends the group.
                 while self._queue and time.perf_counter() < until and driver.in_transaction:
                     done.append(self._queue.popleft())
                     done[-1].run()
-        except (sqlite3.Error, DBAPIError) as error:  # nothing of all this was kept
+        except (sqlite3.Error, DBAPIError) as error:  # the whole group was rolled back
             lost = error if isinstance(error, DBAPIError) else OperationalError("", None, error)
             for queued in done:
                 queued.error = lost

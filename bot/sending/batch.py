@@ -51,7 +51,7 @@ class BatchWriter(Generic[T]):
         while True:
             try:
                 await self._write(items)
-            except Exception as error:  # noqa: BLE001 - whatever it is, the facts are kept
+            except Exception as error:  # noqa: BLE001 - the items must not be lost
                 log_trouble("batch", error)
                 await asyncio.sleep(pause)
                 pause = min(pause * 2, 5.0)

@@ -109,7 +109,7 @@ class CardSender:
                 self._results.add(
                     self._skip_if_unchanged(delivery) or await self._try_delivery(delivery)
                 )
-        except Exception as error:  # noqa: BLE001 - the sweep brings the card again
+        except Exception as error:  # noqa: BLE001 - the recovery job delivers it again
             log_trouble("cards", error)
         finally:
             del self._busy[chat_id]

@@ -129,7 +129,7 @@ def _find_new_actions(card: Card, screen: Screen) -> dict[str, float]:
         each.to.partition(":")[0]
         for row in shown.rows
         for each in row
-        # Which others a ballot paper has could tell what is marked on it.
+        # A secret ballot's other buttons could reveal what is marked on it.
         if each.style == "primary" or not screen.secretly
     }
     if screen.unasked:
@@ -161,7 +161,7 @@ def move_card_to_bottom(
 def claim_card(card: Card, now: datetime, holder: str) -> CardDelivery | None:
     """Hold the card for delivery by this process; None if another holds it or it must wait."""
     until = card.held_until
-    # A hold longer than any that we give was made before the clock stepped back.
+    # A hold that ends too far ahead was set before the clock stepped back.
     if card.held_by not in (None, holder) and until and now < until <= now + HOLD:
         return None
     if card.not_before and card.not_before > now:
@@ -301,7 +301,7 @@ def find_stale_cards(session: Session, now: datetime, most: int = 1000) -> Stale
     ]
     for chat_id, topic, drawn_at in [*cards, *others]:
         if by[topic] == {chat_id}:
-            continue  # it was changed only here, and the turn drew it
+            continue  # only this chat changed it, and its turn drew the card
         if chat_id < 0 and drawn_at is not None and drawn_at <= now < drawn_at + GROUP_PAUSE:
             postponed.add(topic)
         else:

@@ -57,7 +57,7 @@ class FileSender:
         self._on_gone, self._on_migrated = on_gone, on_migrated
         self._store_paper = store_paper
         self._slots = asyncio.Semaphore(AT_ONCE)
-        # One sending at a time for a chat: who presses again and again takes nobody's slot.
+        # One send at a time for each chat, so that repeated presses do not occupy every slot.
         self._chats: WeakValueDictionary[int, asyncio.Lock] = WeakValueDictionary()
 
     async def send_files(
@@ -77,7 +77,7 @@ class FileSender:
             await self._on_migrated(chat_id, error.chat)
         except (ChannelError, TimeoutError) as error:
             log_trouble("file", error)
-        except Exception as error:  # noqa: BLE001 - a bug in the making: say so, with its reference
+        except Exception as error:  # noqa: BLE001 - a rendering bug is reported to the person
             reference = new_reference()
             log_trouble("file", error, reference)
             return partial(words.bug, reference)
@@ -146,7 +146,7 @@ class FileSender:
         try:
             await self._channel.show_upload_status(chat_id, file.kind)
         except ChannelError:
-            return  # a courtesy; what is really the matter shows with the file
+            return  # cosmetic; a real fault shows when the file is sent
 
     async def _send_with_retry(self, send: Callable[[], Awaitable[None]]) -> None:
         """Send, and retry once after a short rate limit."""
@@ -165,7 +165,7 @@ class FileSender:
 
 
 def _is_photo(file: File, content: bytes) -> bool:
-    from bot.files.pictures import fits_photo  # see there
+    from bot.files.pictures import fits_photo  # Pillow is slow to import
 
     return file.kind == "photo" and fits_photo(content)
 

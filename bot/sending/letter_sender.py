@@ -30,11 +30,11 @@ from bot.sending.letters import SENDING, LetterResult, OutgoingLetter, claim_due
 from models.people.tables import channel_of
 from models.shared.post import LetterState
 
-# -- pace -----------------------------------------------------------------------------------------
-# How fast unasked messages may leave: 25/s overall, 1/s per chat, 20/min per group.
+# -- rate limits ----------------------------------------------------------------------------------
+# Outbox messages are limited to 25/s overall, 1/s per chat and 20/min per group.
 #
-# Telegram allows about 30/s, 1/s and 20/min; replies to a person are not bound by it. What a busy
-# moment has cost is caught up, by five messages at most: never more than 30 in a second.
+# Telegram allows about 30/s, 1/s and 20/min; replies to a person are not counted. After a
+# delay the sender catches up by five messages at most, so no second has more than 30.
 
 
 OVERALL_PER_SECOND = 25
@@ -218,7 +218,7 @@ class LetterSender:
         )
         answered = self._answered_at.get(channel, -RECENT_SECONDS)
         channel_works = asyncio.get_running_loop().time() - answered < RECENT_SECONDS
-        if letter.page_id:  # first, as it may stand there however often this is tried
+        if letter.page_id:  # the page first: it ignores a repeated letter
             with suppress(ChannelError):
                 await self._channel.send(letter.page_id, letter.stored, letter=letter.letter_id)
         try:
@@ -232,7 +232,7 @@ class LetterSender:
             return result(LetterState.WAITING, later=self._clock())
         except ChatUnreachable:
             await self._on_gone(letter.chat_id)
-            state = LetterState.WAITING if letter.page_id else LetterState.DEAD  # another way
+            state = LetterState.WAITING if letter.page_id else LetterState.DEAD  # try the page
             return result(state, later=self._clock(), error="forbidden")
         except (PermissionDenied, MessageNotFound, MessageRejected) as error:
             return self._handle_rejection(letter, error)

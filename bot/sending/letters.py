@@ -86,7 +86,7 @@ def take_lease(session: Session, name: str, holder: str, now: datetime) -> bool:
     lease = session.get(Lease, name, with_for_update=True)
     if lease is None:
         return insert_new(session, Lease, name=name, owner=holder, until=now + LEASE)
-    # A lease longer than any that we give was taken before the clock stepped back.
+    # A lease that ends too far ahead was taken before the clock stepped back.
     if lease.owner != holder and now < lease.until <= now + LEASE:
         return False
     lease.owner, lease.until = holder, now + LEASE
@@ -157,7 +157,7 @@ def _prepare_letter(blank: Turn, letter: Letter) -> OutgoingLetter | None:
         return None
     letter.held_until = turn.now + HOLD
     letter.tells = [list(each) for each in screen.tells]
-    # Open already: what is done while it is on its way must be noticed, too.
+    # Marked open before sending, so that a duty done meanwhile is noticed.
     letter.open, letter.stale = bool(letter.tells), False
     stored, page = serialize_screen(screen), _find_page_chat(chats)
     return OutgoingLetter(
@@ -181,7 +181,7 @@ def claim_outdated_letters(
     keys = {key for each in found for key, _ in each.tells}
     if not keys:
         return found
-    # Where the new words still tell of what is done, another edit would say the same for ever.
+    # If the new text still mentions a finished duty, the same edit would repeat for ever.
     done = over(session, keys, now)
     return [
         replace(each, tells=[tell for tell in each.tells if tell[0] not in done]) for each in found
@@ -234,7 +234,7 @@ def record_edits(session: Session, letters: Iterable[OutgoingLetter], now: datet
         letter.stale, letter.held_until, letter.open = False, None, bool(each.tells)
         letter.tells = each.tells
         clusters |= _get_cluster_ids(each.tells)
-    tell_no_longer(session, sorted(clusters), now)  # what was done while they were being edited
+    tell_no_longer(session, sorted(clusters), now)  # duties finished during the edit
 
 
 def _render_letter(turn: Turn, letter: Letter) -> Screen | None:
@@ -255,10 +255,10 @@ def _list_reader_chats(session: Session, letter: Letter) -> list[int]:
         select(Account.user_id)
         .outerjoin(Card, col(Card.chat_id) == Account.user_id)
         .where(Account.person_id == letter.person_id, col(Account.unreachable_at).is_(None))
-        .where(Account.channel != "zalo")  # there a letter only rings, in fewer messages
+        .where(Account.channel != "zalo")  # Zalo gets notifications instead, to save quota
         .order_by(col(Account.user_id) >= PAGE_NUMBERS, used_last, col(Account.id))
     )
-    if "but" in letter.params:  # it tells of this very account
+    if "but" in letter.params:  # the letter is about that account
         mine = mine.where(Account.user_id != letter.params["but"])
     return list(session.exec(mine).all()) if letter.person_id else []
 
@@ -324,7 +324,7 @@ def record_letter_results(session: Session, results: Sequence[LetterResult], now
     owe_rings(session, _find_letters_to_notify(session, results), now)
     if followed:
         invalidate_screens(session, *sorted(followed))
-    if told:  # a bell that rang while a letter was being worded did not know of it
+    if told:  # a reminder check that ran while a letter was being rendered did not see it
         tell_no_longer(session, rung_since(session, told), now)
 
 

@@ -190,7 +190,7 @@ def render_alert(turn: Turn, letters: Sequence[Letter]) -> ringing.Alert | None:
         return ringing.make_alert(turn, [(each.kind, each.params) for each in letters], told)
     except TRANSIENT:
         raise
-    except Exception as error:  # noqa: BLE001 - whoever is to hear something must hear it
+    except Exception as error:  # noqa: BLE001 - the person must still be notified
         log_trouble("ring", error)
         return ringing.make_alert(turn, [])
 
@@ -201,7 +201,7 @@ def find_quiet_hours_end(session: Session, person_id: int, now: datetime) -> dat
     return allowed(now, person.zone, person.quiet_from, person.quiet_to)
 
 
-# -- what came of it ------------------------------------------------------------------------------
+# -- outcomes -------------------------------------------------------------------------------------
 
 
 def _lock_source_row(session: Session, outgoing: OutgoingNotification) -> Ring | Bell:
@@ -248,7 +248,7 @@ def record_no_answer(session: Session, outgoing: OutgoingNotification, now: date
     row.attempts += 1
     row.due_at = now + min(FIRST_PAUSE * (1 << min(row.attempts, 8)), LONGEST_PAUSE)
     if isinstance(row, Bell):
-        if row.attempts > TRIES:  # its person sees that nothing has come, and asks again
+        if row.attempts > TRIES:  # the person sees that no code came, and asks again
             undelivered(session, row)
     elif row.attempts % TRIES == 0:
         row.passed, row.due_at = [*row.passed, outgoing.kind.value], now

@@ -50,7 +50,7 @@ class VoteCounter:
             done = await self._database.run(work)
         except TRANSIENT:
             raise
-        except Exception as error:  # noqa: BLE001 - as said
+        except Exception as error:  # noqa: BLE001 - one bad vote must not hold up the others
             log_trouble("count", error)
             self._retry_at[motion_id] = now + RETRY_AFTER
             return False
@@ -69,7 +69,7 @@ class VoteCounter:
         for seal in sorted(ended | lost):
             try:
                 self._keys.destroy(seal)
-            except StoreAway as error:  # one that cannot be removed keeps no other
+            except StoreAway as error:  # the other keys must still be destroyed
                 log_trouble("keys", error)
 
 

@@ -26,11 +26,11 @@ from models.shared.papers import PaperFile
 from models.shared.post import Alarm, Card, Lease, Letter, LetterState, Mark, Ring
 from models.shared.tables import columns, fetch
 
-# -- life -----------------------------------------------------------------------------------------
-# Which processes live. On PostgreSQL each holds a lock that the server frees when it dies.
+# -- liveness -------------------------------------------------------------------------------------
+# On PostgreSQL each process holds an advisory lock, which the server frees when the process dies.
 #
-# What a dead process held (cards, jobs, letters on their way) is free at once: nobody has to wait
-# until its time is over. On SQLite there is one process, and what an earlier one held is free.
+# So its cards, leases and letters can be released at once instead of after their timeouts. SQLite
+# has one process, and every other holder is dead.
 
 
 if TYPE_CHECKING:
@@ -121,8 +121,7 @@ def _is_alive(session: Session, holder: str) -> bool:
     return not session.execute(select(lock)).scalar_one()
 
 
-# -- waiting --------------------------------------------------------------------------------------
-# For which of the clock's jobs something waits, in one look: most seconds there is nothing.
+# -- jobs with work -------------------------------------------------------------------------------
 
 
 _NOW = bindparam("now", type_=UTCDateTime())

@@ -75,7 +75,7 @@ class ReminderJobs:
             return await self._database.run(partial(ring, now=now, only=cluster_id))
         except TRANSIENT:
             raise
-        except Exception as error:  # noqa: BLE001 - as above
+        except Exception as error:  # noqa: BLE001 - one bad cluster must not hold up the others
             log_trouble("remind", error)
             self._retry_at[cluster_id] = now + RETRY_AFTER
             return 0
@@ -112,7 +112,7 @@ class ReminderJobs:
             self._not_before = asyncio.get_running_loop().time() + error.seconds
             return False
         except (MessageNotFound, MessageRejected, ChatUnreachable):
-            return True  # deleted: nobody misses anything
+            return True  # it can never be edited
         except Exception as error:  # noqa: BLE001 - its hold ends, and it is tried again
             log_trouble("follow-up", error)
             return False

@@ -80,12 +80,12 @@ class Dispatcher:
             fetched = Prepared(row.update_id)
         try:
             event = _attach_upload(parse_event(decode_update(row.body)), fetched)
-            # What came in time is in time, however long it waited here.
+            # Deadlines are judged by the time of arrival, however long the update was queued.
             moment = min(now, row.received_at)
             effects = (
                 self._handle_event(session, event, moment, now, fetched) if event else Effects()
             )
-            session.flush()  # what the database refuses is refused here, with the update's id
+            session.flush()  # so that a database error is caught here, with the update's id
         except Refusal as refusal:
             raise TurnRefused(row.update_id, refusal) from None
         except PreparationNeeded as wanted:
@@ -120,7 +120,7 @@ class Dispatcher:
         if turn.by_zalo:
             return zalo.store_reply(turn, event, card, screen, now, self.holder)
         below = event.kind != "tap" or (event.private and not living)
-        showing = self._draw_card(card, screen, moment, now, below=below)
+        delivery = self._draw_card(card, screen, moment, now, below=below)
         alert = not refusal.aside or bool(turn.person and turn.person.loud)
         if event.update_id:
             return _finish_page_turn(turn, event, card, screen, Echo(loud=alert))
@@ -128,7 +128,7 @@ class Dispatcher:
             update_id,
             event.kind,
             "",
-            showing,
+            delivery,
             event.callback_id,
             to_plain_text(sentence, 200),
             alert=alert,
@@ -156,10 +156,12 @@ class Dispatcher:
             return zalo.store_reply(
                 turn, event, card, replace(screen, notice=sorry), now, self.holder
             )
-        showing = self._draw_card(card, screen, now, now, below=True)
+        delivery = self._draw_card(card, screen, now, now, below=True)
         if event.update_id:
             return _finish_page_turn(turn, event, card, screen, Echo(loud=True))
-        return Effects(update_id, event.kind, "", showing, event.callback_id, chat_id=event.chat_id)
+        return Effects(
+            update_id, event.kind, "", delivery, event.callback_id, chat_id=event.chat_id
+        )
 
     def redraw_card(
         self,
@@ -184,12 +186,12 @@ class Dispatcher:
         if notice:
             screen = screen.with_notice(notice(turn.t))
         before = card.screen
-        showing = draw_card(
+        delivery = draw_card(
             card, screen, now, self.holder, self.keys, below=below, only_if_changed=not below
         )
         if turn.by_page and checksum_screen(before) != checksum_screen(card.screen):
             add_changes(session, [chat_topic(chat_id)])
-        return showing
+        return delivery
 
     def make_read_only_turn(self, session: Session, event: Event, now: datetime) -> Turn:
         """Return a turn that only draws for the event's person; like a redraw it has no user."""
@@ -219,8 +221,8 @@ class Dispatcher:
         """Send a group's card again, because the bot's rights there have changed."""
         if not revive(session, event.chat_id, now):
             return Effects(kind=event.kind)
-        showing = self.redraw_card(session, event.chat_id, now, below=True)
-        return Effects(kind=event.kind, showing=showing, chat_id=event.chat_id)
+        delivery = self.redraw_card(session, event.chat_id, now, below=True)
+        return Effects(kind=event.kind, delivery=delivery, chat_id=event.chat_id)
 
     def _is_for_bot(self, event: Event) -> bool:
         """Say whether a group event is a press, a command to this bot, or the bot being added."""
@@ -251,14 +253,14 @@ class Dispatcher:
         if event.private and not (turn.person and turn.person.everywhere):
             self._update_card_owner(turn, card)
         below = result.below or result.screen.below or (card.buried and event.kind != "tap")
-        showing = self._draw_card(card, result.screen, now, drawn, below=below)
+        delivery = self._draw_card(card, result.screen, now, drawn, below=below)
         alert = bool(turn.person and turn.person.loud)
         if event.update_id:
             return _finish_page_turn(turn, event, card, result.screen, Echo(said, unused, alert))
         return Effects(
             kind=event.kind,
             route=_get_route_name(event) if event.kind == "tap" else "",
-            showing=showing,
+            delivery=delivery,
             callback_id=event.callback_id,
             chat_id=event.chat_id,
             toast=result.screen.toast,
@@ -280,7 +282,9 @@ class Dispatcher:
         if came is None or not came <= now < came + self.reading * share:
             return False
         there = {each.get("to") for row in card.screen["rows"] for each in row}
-        return event.text in there or "veiled" in card.screen  # whose buttons nobody reads here
+        return (
+            event.text in there or "veiled" in card.screen
+        )  # an encrypted screen hides its buttons
 
     @staticmethod
     def _update_card_owner(turn: Turn, card: Card) -> None:
@@ -291,7 +295,7 @@ class Dispatcher:
     def _load_turn_and_card(
         self, session: Session, event: Event, now: datetime
     ) -> tuple[Turn, Card]:
-        # The card first: who waits here behind another turn acts on what that one has left.
+        # Lock the card first, so that this turn sees what a concurrent one has written.
         card = lock_or_create_card(session, event.chat_id)
         turn = self._make_turn(session, event, now)
         if turn.person is not None and event.private:
@@ -306,7 +310,7 @@ class Dispatcher:
         self, card: Card, screen: Screen, used: datetime, drawn: datetime, *, below: bool
     ) -> CardDelivery | None:
         """What a person's act leads to. At the turn's end, so that the card is written once."""
-        card.dead, card.used_at = False, used  # whoever writes can be written to
+        card.dead, card.used_at = False, used  # a chat that writes is reachable again
         return draw_card(card, screen, drawn, self.holder, self.keys, below=below)
 
     # -- the turn -----------------------------------------------------------------------------

@@ -86,8 +86,7 @@ class Event:
 
 
 # -- updates --------------------------------------------------------------------------------------
-# A raw update becomes an Event; it is read by hand, as most of it does not concern us. Whichever
-# way it came, it is written down in the shape in which Telegram sends it.
+# The inbox stores the updates of every channel in Telegram's format.
 
 
 ALLOWED_UPDATES = ("message", "callback_query", "my_chat_member")

@@ -21,10 +21,6 @@ from models.people.tables import channel_of
 from models.shared.post import Inbox
 from models.shared.tables import columns, fetch, write
 
-# -- inbox ----------------------------------------------------------------------------------------
-# The durable inbox: raw updates are committed here before they are acknowledged.
-
-
 KEEP_DONE = timedelta(days=9)
 """How long duplicates are recognised. Telegram's ids restart after a week of silence."""
 
@@ -121,7 +117,6 @@ def delete_old_updates(session: Session, now: datetime) -> None:
 
 
 # -- lanes ----------------------------------------------------------------------------------------
-# Lanes: one person's updates in order, different people side by side.
 
 
 AT_ONCE = 64
@@ -212,5 +207,5 @@ class Lanes:
                 await asyncio.sleep(pause)
                 pause = min(pause * 2, LONGEST_PAUSE)
                 continue
-            self._due[lane] -= 1 if found else due  # what was woken meanwhile stays due
+            self._due[lane] -= 1 if found else due  # updates scheduled meanwhile stay due
             return

@@ -21,7 +21,7 @@ class Effects:
     update_id: int = 0
     kind: str = ""
     route: str = ""
-    showing: CardDelivery | None = None
+    delivery: CardDelivery | None = None
     callback_id: str = ""
     toast: str = ""
     alert: bool = False

@@ -51,7 +51,7 @@ class Uploads:
         try:
             await asyncio.wait([task])
         finally:
-            task.cancel()  # it has ended, unless we ourselves are broken off
+            task.cancel()  # no effect unless this coroutine was cancelled
             self._tasks.discard(task)
         return None if task.cancelled() else task.result()
 

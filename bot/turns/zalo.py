@@ -163,10 +163,10 @@ def store_reply(
     card.dead, card.used_at = False, turn.now
     if event.file:
         card.not_before = now + ALBUM_PAUSE
-    showing = draw_card(card, screen, now, holder, turn.keys, below=True)
+    delivery = draw_card(card, screen, now, holder, turn.keys, below=True)
     card.screen = prompt.store_in(card.screen)
     return Effects(
         kind=event.kind,
-        showing=showing and replace(showing, stored=card.screen),
+        delivery=delivery and replace(delivery, stored=card.screen),
         chat_id=card.chat_id,
     )

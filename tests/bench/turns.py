@@ -59,7 +59,7 @@ class Desk:
             self.database.do(partial(refuse, now=now))
             raise
         took = time.perf_counter() - began
-        if effects is None or effects.showing is None:
+        if effects is None or effects.delivery is None:
             raise RuntimeError("the turn showed nothing")
         return took
 
