@@ -130,6 +130,35 @@ class Channel(Protocol):
         """Close the connections."""
 
 
+class TextOnlyChannel:
+    """Base of the page and Zalo, which have no groups and cannot push files or change a chat."""
+
+    async def remove_buttons(self, chat: int, message: int) -> None:
+        """Do nothing: old messages have no buttons."""
+
+    async def pin(self, chat: int, message: int) -> None:
+        """Do nothing: there are no groups."""
+
+    async def delete_message(self, chat: int, message: int) -> None:
+        """Do nothing: messages cannot be deleted."""
+
+    async def answer_callback(self, chat: int, press: str, words: str, *, loud: bool) -> None:
+        """Do nothing: the reply itself answers a press."""
+
+    async def show_upload_status(self, chat: int, kind: Literal["photo", "document"]) -> None:
+        """Do nothing: there is no status line."""
+
+    async def send_document(self, chat: int, name: str, content: bytes, caption: Markup) -> None:
+        """Refuse: a file is handed out only in the reply to a browser's request."""
+        del chat, name, content, caption
+        raise MessageRejected
+
+    async def send_photos(self, chat: int, photos: Sequence[Photo]) -> None:
+        """Refuse: a picture is handed out only in the reply to a browser's request."""
+        del chat, photos
+        raise MessageRejected
+
+
 @dataclass(frozen=True, slots=True)
 class Notification:
     """A short text for one address. A retry has the same `key`."""

@@ -1,11 +1,11 @@
 """Zalo chats as a channel: cards leave as plain messages, and a reminder can begin a talk."""
 
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Mapping
 from dataclasses import replace
 from datetime import timedelta
 from functools import partial
-from typing import Literal, Protocol, runtime_checkable
+from typing import Protocol, runtime_checkable
 from urllib.parse import unquote
 
 from markupsafe import Markup
@@ -21,9 +21,9 @@ from bot.channel import (
     NotConfigured,
     Notification,
     Notifier,
-    Photo,
     QuotaExhausted,
     StoredScreen,
+    TextOnlyChannel,
 )
 from bot.clock import Clock
 from bot.database import TRANSIENT, Database
@@ -53,7 +53,7 @@ class Messenger(Notifier, Protocol):
         """Download a photo that somebody has sent."""
 
 
-class ZaloChats:
+class ZaloChats(TextOnlyChannel):
     """The channel of all Zalo chats. Every message to Zalo is counted here."""
 
     username = ""
@@ -160,31 +160,6 @@ class ZaloChats:
         """Have a new message sent instead."""
         del chat, message, shown
         raise MessageNotFound
-
-    async def remove_buttons(self, chat: int, message: int) -> None:
-        """Do nothing: there are no buttons."""
-
-    async def pin(self, chat: int, message: int) -> None:
-        """Do nothing: there are no groups."""
-
-    async def delete_message(self, chat: int, message: int) -> None:
-        """Do nothing: messages cannot be deleted."""
-
-    async def answer_callback(self, chat: int, press: str, words: str, *, loud: bool) -> None:
-        """Do nothing: there are no presses."""
-
-    async def show_upload_status(self, chat: int, kind: Literal["photo", "document"]) -> None:
-        """Do nothing: no file will follow."""
-
-    async def send_document(self, chat: int, name: str, content: bytes, caption: Markup) -> None:
-        """Refuse: files are handed out on the page."""
-        del chat, name, content, caption
-        raise MessageRejected
-
-    async def send_photos(self, chat: int, photos: Sequence[Photo]) -> None:
-        """Refuse: pictures are handed out on the page."""
-        del chat, photos
-        raise MessageRejected
 
     async def stop(self) -> None:
         """Do nothing: the connections are the bells'."""

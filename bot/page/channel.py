@@ -4,18 +4,16 @@ import asyncio
 import os
 import re
 import secrets
-from collections.abc import Sequence
 from contextlib import suppress
 from datetime import datetime, timedelta
 from functools import partial
 from pathlib import Path
-from typing import Literal
 from weakref import WeakValueDictionary
 
 from markupsafe import Markup
 from sqlmodel import Session, col, select
 
-from bot.channel import MessageNotFound, MessageRejected, Photo, StoredScreen
+from bot.channel import MessageNotFound, MessageRejected, StoredScreen, TextOnlyChannel
 from bot.clock import Clock
 from bot.database import Database
 from bot.files.store import write_durably
@@ -61,7 +59,7 @@ class Shelf:
             return None
 
 
-class Page:
+class Page(TextOnlyChannel):
     """Cards need no sending: whoever waits for news is woken, and asks."""
 
     username = ""
@@ -108,33 +106,8 @@ class Page:
             if not await self._database.run(work):
                 raise MessageNotFound
 
-    async def remove_buttons(self, chat: int, message: int) -> None:
-        """There is no old card."""
-
-    async def pin(self, chat: int, message: int) -> None:
-        """There are no groups."""
-
-    async def delete_message(self, chat: int, message: int) -> None:
-        """There is no typed message to delete."""
-
     async def send_secret(self, chat: int, words: Markup) -> None:
         """Secrets reach a browser only in the reply to its request."""
-
-    async def answer_callback(self, chat: int, press: str, words: str, *, loud: bool) -> None:
-        """A press is answered in the reply to its request."""
-
-    async def show_upload_status(self, chat: int, kind: Literal["photo", "document"]) -> None:
-        """The browser itself says that it waits."""
-
-    async def send_document(self, chat: int, name: str, content: bytes, caption: Markup) -> None:
-        """Refuse: files reach a browser only in the reply to its request."""
-        del chat, name, content, caption
-        raise MessageRejected
-
-    async def send_photos(self, chat: int, photos: Sequence[Photo]) -> None:
-        """Refuse: pictures reach a browser only in the reply to its request."""
-        del chat, photos
-        raise MessageRejected
 
     async def download_file(self, chat: int, file: str) -> bytes:
         """A file that came by the page."""
