@@ -186,7 +186,8 @@ def button(
     badge: Status | None = None,
 ) -> Button:
     """Return a button that calls the route `name` with `args`."""
-    short, whole = to_plain_text(label), to_plain_text(label, len(label))
+    whole = to_plain_text(label, len(label))
+    short = to_plain_text(whole)
     full_label = whole if whole != short else ""
     return Button(short, pack(name, *args), "", style, role, selected, badge, full_label)
 

@@ -228,6 +228,7 @@ RENAMED_IN_PLACE = {
     "models.people.outbox": """
         owe=enqueue_letters owe_at=enqueue_letter_at owe_group=enqueue_group_letter
         owe_by_day=enqueue_daytime_letters mark=invalidate_screens wake=recheck_reminders""",
+    "models.shared.prepared": "rows_of=fetch_rows change=execute_change",
 }
 """Module -> `old=new` for names that 0.2.0 had there. Importing the module adds the old ones."""
 RENAMED = {

@@ -11,10 +11,10 @@ from sqlmodel import Session, col, select
 from bot.sending.stored import serialize_and_encrypt
 from handlers.screen import Screen
 from handlers.tables import ACTS
-from models.people.tables import PAGE_NUMBERS, Account
+from models.people.tables import PAGE_NUMBERS, Account, channel_of
 from models.scoring.queries.board import chats_of_sheets
 from models.shared.post import Card, Mark
-from models.shared.tables import write
+from models.shared.tables import columns, fetch, write
 from models.shared.topics import add_changes
 from models.voting.keys import Keys
 
@@ -53,9 +53,17 @@ class CardResult:
     dead: bool = False
 
 
+_LOCKED_CARD = (
+    select(Card)
+    .where(col(Card.chat_id) == bindparam("chat"))
+    .with_for_update()
+    .execution_options(populate_existing=True)
+)
+
+
 def lock_or_create_card(session: Session, chat_id: int) -> Card:
     """Return the chat's card, locked; create it if there is none."""
-    card = session.get(Card, chat_id, with_for_update=True)
+    card = session.scalar(_LOCKED_CARD, {"chat": chat_id})  # `get` would build its query anew
     if card is None:
         card = Card(chat_id=chat_id)
         session.add(card)
@@ -76,7 +84,7 @@ def draw_card(
 
     Returns None if the chat already shows it, another process is delivering, or it must wait.
     """
-    stored = serialize_and_encrypt(screen, keys)
+    stored = serialize_and_encrypt(screen, keys, with_layout=channel_of(card.chat_id) != "telegram")
     if came := _find_new_actions(card, screen):
         stored["unread"] = came
     if only_if_changed and stored == card.screen:
@@ -278,15 +286,20 @@ class StaleCards:
     """Topics that must wait, because one of their groups was redrawn too recently."""
 
 
+_OLDEST_MARKS = (
+    columns(Mark.id, Mark.topic, Mark.by).order_by(col(Mark.id)).limit(bindparam("most"))
+)
+
+
 def find_stale_cards(session: Session, now: datetime, most: int = 1000) -> StaleCards | None:
     """Find the cards that pending invalidations outdate; None if there is no invalidation."""
-    rows = session.exec(select(Mark).order_by(col(Mark.id)).limit(most)).all()
+    rows = fetch(session, _OLDEST_MARKS, most=most)
     if not rows:
         return None
     marks: dict[str, list[int]] = {}
     by: dict[str, set[int | None]] = {}
     for row in rows:
-        marks.setdefault(row.topic, []).append(row.id or 0)
+        marks.setdefault(row.topic, []).append(row.id)
         by.setdefault(row.topic, set()).add(row.by)
     cards = session.exec(
         select(Card.chat_id, Card.topic, Card.drawn_at).where(

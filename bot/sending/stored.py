@@ -14,10 +14,10 @@ from handlers.screen import Screen
 from models.voting.keys import KeyLost, Keys, StoreAway
 
 
-def serialize_screen(screen: Screen) -> dict[str, Any]:
+def serialize_screen(screen: Screen, *, with_layout: bool = True) -> dict[str, Any]:
     """Convert a screen's text, buttons and page-only parts to JSON values."""
     return {
-        **_serialize_page_parts(screen),
+        **_serialize_page_parts(screen, with_layout=with_layout),
         "text": truncate_to_message(screen.text),
         "rows": [
             [
@@ -42,13 +42,13 @@ def serialize_screen(screen: Screen) -> dict[str, Any]:
     }
 
 
-def _serialize_page_parts(screen: Screen) -> dict[str, Any]:
+def _serialize_page_parts(screen: Screen, *, with_layout: bool) -> dict[str, Any]:
     """Convert what only the page shows: layout, fields, date picker and table."""
     found: dict[str, Any] = {}
     body = screen.text
     if screen.notice and body.startswith(screen.notice):
         found["notice"], body = screen.notice, body[len(screen.notice) :]
-    if screen.layout:
+    if screen.layout and with_layout:
         # Handlers may add paragraphs around a composed screen; the page must show those too.
         before, composed, after = body.partition(screen.layout.to_text())
         if composed:
@@ -98,16 +98,20 @@ PADDED_SIZE = 16_000
 """A screen is padded to this many bytes before encryption, so its length reveals no choice."""
 
 
-def serialize_and_encrypt(screen: Screen, keys: Keys) -> dict[str, Any]:
+def serialize_and_encrypt(
+    screen: Screen, keys: Keys, *, with_layout: bool = True
+) -> dict[str, Any]:
     """Serialize a screen, and encrypt the version of it that shows an uncast choice.
 
     The version without the choice is stored in clear, for when the ballot's key is gone. Encrypting
-    may raise KeyLost or StoreAway.
+    may raise KeyLost or StoreAway. Only the page needs the layout, which is costly to convert.
     """
-    stored = serialize_screen(screen)
+    stored = serialize_screen(screen, with_layout=with_layout)
     if screen.secretly:
         stored["seal"], shown = screen.secretly
-        plain = json.dumps(serialize_screen(shown), ensure_ascii=False).encode()
+        plain = json.dumps(
+            serialize_screen(shown, with_layout=with_layout), ensure_ascii=False
+        ).encode()
         veiled = keys.veil(stored["seal"], plain.ljust(PADDED_SIZE))
         stored["veiled"] = base64.b64encode(veiled).decode()
     return stored

@@ -7,6 +7,7 @@ from collections.abc import Mapping
 from dataclasses import replace
 from datetime import datetime, timedelta
 from random import Random
+from typing import Any
 
 from markupsafe import Markup
 from sqlmodel import Session
@@ -195,7 +196,7 @@ class Dispatcher:
 
     def make_read_only_turn(self, session: Session, event: Event, now: datetime) -> Turn:
         """Return a turn that only draws for the event's person; like a redraw it has no user."""
-        return replace(self._make_turn(session, event, now), user_id=0)
+        return replace(self._make_turn(session, event, now, {}), user_id=0)
 
     # -- one event ----------------------------------------------------------------------------
 
@@ -297,14 +298,15 @@ class Dispatcher:
     ) -> tuple[Turn, Card]:
         # Lock the card first, so that this turn sees what a concurrent one has written.
         card = lock_or_create_card(session, event.chat_id)
-        turn = self._make_turn(session, event, now)
+        turn = self._make_turn(session, event, now, card.kept)
         if turn.person is not None and event.private:
-            card.person_id = turn.person.person_id
+            if card.person_id != turn.person.person_id:  # even an equal value causes a flush
+                card.person_id = turn.person.person_id
             if not turn.person.reachable:
                 set_reachable(session, event.user_id, now, reachable=True)
         if event.kind != "tap" and _is_idle(card, now):
             card.buried = True
-        return replace(turn, kept=card.kept), card
+        return turn, card
 
     def _draw_card(
         self, card: Card, screen: Screen, used: datetime, drawn: datetime, *, below: bool
@@ -315,7 +317,9 @@ class Dispatcher:
 
     # -- the turn -----------------------------------------------------------------------------
 
-    def _make_turn(self, session: Session, event: Event, now: datetime) -> Turn:
+    def _make_turn(
+        self, session: Session, event: Event, now: datetime, kept: Mapping[str, Any]
+    ) -> Turn:
         today = local_date(now)
         person = access.actor(session, event.user_id, today) if event.user_id else None
         return Turn(
@@ -329,6 +333,7 @@ class Dispatcher:
             event.first_name,
             event.private,
             person,
+            kept=kept,
             keys=self.keys,
             page=self.page,
             bells=self.bells,

@@ -67,7 +67,7 @@ def handle_event(turn: Turn, event: Event, card: Card) -> Result:
     """Call the event's handler. Raises Refusal, or DownloadNeeded for a file not yet here."""
     if event.kind == "text" and (result := _handle_typed_request(turn, event, card)):
         return result
-    if not (event.kind == "tap" and event.text.startswith("ask.")):
+    if TYPED in turn.kept and not (event.kind == "tap" and event.text.startswith("ask.")):
         turn = replace(turn, kept={key: x for key, x in turn.kept.items() if key != TYPED})
     drafts = Drafts(hide_way_back(turn), card, event.text if event.kind == "tap" else "")
     result = _dispatch_by_kind(drafts.turn, event, card)

@@ -6,9 +6,10 @@ rendered in its reader's language when it is sent.
 
 from collections.abc import Iterable, Mapping
 from datetime import datetime
+from functools import lru_cache
 from typing import Any
 
-from sqlalchemy import bindparam, case, update
+from sqlalchemy import BigInteger, Insert, bindparam, case, update
 from sqlmodel import Session, col
 from sqlmodel.sql.sqltypes import UTCDateTime
 
@@ -16,7 +17,6 @@ from models.people.queries.reach import awake
 from models.shared.post import Alarm, Letter, LetterState, Mark
 from models.shared.tables import insert_all_new, insert_new, new_row, write
 
-_MARK = new_row(Mark)
 _NOW = bindparam("now", type_=UTCDateTime())
 _LIES_AHEAD = col(Alarm.at) > _NOW
 _WAKE = (
@@ -125,8 +125,17 @@ def invalidate_screens(
     accepted for scripts written for 0.1.0.
     """
     del by
-    for topic in topics:
-        write(session, _MARK, topic=topic, by=but)
+    if topics:
+        values = {f"topic_{index}": topic for index, topic in enumerate(topics)}
+        write(session, _build_marks_insert(len(topics)), chat=but, **values)
+
+
+@lru_cache(maxsize=50)
+def _build_marks_insert(count: int) -> Insert:
+    chat = bindparam("chat", type_=BigInteger())
+    return new_row(Mark).values(
+        [{"topic": bindparam(f"topic_{index}"), "by": chat} for index in range(count)]
+    )
 
 
 def recheck_reminders(session: Session, cluster_id: int, now: datetime) -> None:
@@ -135,6 +144,5 @@ def recheck_reminders(session: Session, cluster_id: int, now: datetime) -> None:
     Call it last in a transaction: it waits for a reminder job that is checking this cluster.
     Reminders that were already past under the old dates are not sent under the new ones.
     """
-    known = session.connection().execute(_WAKE, {"cluster": cluster_id, "now": now})
-    if not known.rowcount:
+    if not write(session, _WAKE, cluster=cluster_id, now=now):
         insert_new(session, Alarm, cluster_id=cluster_id, at=now, ran_until=now)

@@ -51,10 +51,6 @@ def execute_sql(connection: Connection, sql: str) -> None:
     _execute(connection, sql, (), _count_rows)
 
 
-rows_of, change = fetch_rows, execute_change
-"""The names in version 0.2.0."""
-
-
 def _measure_list(value: Any) -> int:
     is_list = hasattr(value, "__len__") and not isinstance(value, _SCALARS)
     return len(value) if is_list else _NOT_A_LIST

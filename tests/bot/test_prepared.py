@@ -89,7 +89,7 @@ async def test_conversations_get_the_same_rows_types_and_counts(either_stage, co
     assert comparison.differences == []
     assert MotionState.OPEN not in {motion.state for motion in stage.rows(Motion)}
     assert len(comparison.with_rows) >= 30
-    assert comparison.changes >= {"audit", "card", "envelope", "inbox", "mark", "openvote"}
+    assert comparison.changes >= {"alarm", "audit", "card", "envelope", "inbox", "mark", "openvote"}
 
 
 def test_the_tested_version_of_sqlalchemy_is_pinned():

@@ -7,9 +7,9 @@ import pytest
 from models.voting.rules.motion import Form
 from tests.journeys import answer_item, cast_vote
 
-SCORING = {"sheet.show": 14, "sheet.item": 12, "sheet.set": 18}
-OPEN_VOTE = {"ballot.list": 9, "ballot.show": 8, "ballot.pick": 10, "ballot.cast": 15}
-SECRET_VOTE = {"ballot.list": 9, "ballot.show": 11, "ballot.pick": 11, "ballot.cast": 17}
+SCORING = {"sheet.show": 14, "sheet.item": 12, "sheet.set": 17}
+OPEN_VOTE = {"ballot.list": 9, "ballot.show": 8, "ballot.pick": 10, "ballot.cast": 13}
+SECRET_VOTE = {"ballot.list": 9, "ballot.show": 11, "ballot.pick": 11, "ballot.cast": 15}
 
 
 @pytest.mark.parametrize(
