@@ -191,7 +191,7 @@ def added_up(period: PeriodState, t: Translator) -> Screen:
     """Made: where to look at it, and to go on."""
     text = t("✅ The score table of %(period)s has been made.", period=period_of(period, t))
     look = button(t("🏆 See the score table"), "ranking.show", period.period_id, 0, style="primary")
-    return Screen(text, ((look,), (home_button(t),)), route="home.show")
+    return Screen(text, ((look,), (home_button(t),)), route=look.to)
 
 
 def preview(plan: Plan, now: datetime, t: Translator, warning: Markup = NO_WORDS) -> Screen:
@@ -284,7 +284,9 @@ def was_opened(period: PeriodState, t: Translator) -> Screen:
         ),
         t("Everybody is being told. The board follows by itself."),
     )
-    return Screen(text, (_board(period, t), (home_button(t),)), route="home.show")
+    return Screen(
+        text, (_board(period, t), (home_button(t),)), route=pack("board.show", period.period_id)
+    )
 
 
 def was_moved(period: PeriodState, t: Translator) -> Screen:
@@ -294,7 +296,9 @@ def was_moved(period: PeriodState, t: Translator) -> Screen:
         period=period_of(period, t),
         when=t.moment(period.due_at),
     )
-    return Screen(text, (_board(period, t), (home_button(t),)), route="home.show")
+    return Screen(
+        text, (_board(period, t), (home_button(t),)), route=pack("board.show", period.period_id)
+    )
 
 
 def _board(period: PeriodState, t: Translator) -> tuple[Button, ...]:

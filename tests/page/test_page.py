@@ -410,3 +410,18 @@ async def test_a_file_stands_only_on_the_card_that_brought_it(visitor):
 
     await visitor.tap("Trang chính")
     assert visitor.files == []
+
+
+async def test_the_home_link_leads_home_right_after_a_period_is_opened(stage):
+    async with served(stage) as url:
+        head = await Visitor(stage, url).joins("Cục Thuế")
+        await head.look("/s/period.new:1")
+        await head.tap("Tổng kết")
+        await head.tap("23/11")
+        await head.tap("Mở đợt")
+        assert "Đã mở đợt" in head.card
+
+        await head.look("/s/home.show")
+
+        assert "Đã mở đợt" not in head.card
+        assert "Thêm" in head.buttons

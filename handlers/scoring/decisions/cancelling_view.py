@@ -71,7 +71,7 @@ def show_cancelled(period: PeriodState, t: Translator) -> Screen:
         button(t("↩️ Restore the cancelled period"), "period.restore", period.period_id),
         home_button(t),
     )
-    return Screen(text, split_into_rows(buttons, 1), route="home.show")
+    return Screen(text, split_into_rows(buttons, 1), route=buttons[0].to)
 
 
 def tell_cancelled(period: PeriodState, t: Translator) -> Screen:
