@@ -35,10 +35,10 @@ PYTEST = $(BIN)/python -m pytest -n 3 --dist loadfile --no-loadscope-reorder $(S
 TALKS := $(addprefix tests/,home people criteria scoring year voting reminders record)
 
 .DEFAULT_GOAL := help
-.PHONY: help demo run install test test-all test-slow pages bench lint lock words migration clean
+.PHONY: help demo run install test test-all test-slow pages bench screenshots lint lock words migration clean
 
 help: ## this list
-	@grep -E '^[a-z-]+:.*## ' $(MAKEFILE_LIST) | sed 's/:.*## /\t/' | expand -t 12
+	@grep -E '^[a-z-]+:.*## ' $(MAKEFILE_LIST) | sed 's/:.*## /\t/' | expand -t 13
 
 demo: $(BIN)/thidua ## three clusters in the browser, without a token (PORT=8080)
 	$(BIN)/thidua demo --port $(PORT)
@@ -63,6 +63,9 @@ pages: $(VENV)/.dev ## every talk of the tests once more, with everybody on the 
 
 bench: $(VENV)/.dev ## measure, on SQLite and PostgreSQL, beside a minimal aiohttp bot
 	$(BIN)/python -m tests.bench
+
+screenshots: $(VENV)/.dev ## make the pictures of the guides and the docs anew (needs Chromium)
+	$(BIN)/python -m tests.page.picture
 
 lint: $(VENV)/.dev ## style, types and contracts alone
 	$(BIN)/python -m pytest -q tests/test_style.py

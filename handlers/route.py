@@ -6,6 +6,8 @@ from urllib.parse import quote
 from models.shared.days import end_of_day, local_date
 from models.shared.refusals import UnknownButton
 
+GUIDES_PATH = "/huong-dan/"
+"""Where the page serves the guides."""
 LIMIT = 64
 STAMP = "%Y%m%dT%H%MZ"
 """A moment inside a button: minutes are enough, :59 seconds end a day."""

@@ -13,10 +13,11 @@ from typer.main import get_command
 
 from bot import __version__
 from bot.commands.cli import app
+from bot.page.guides import MANUAL
 from models.schema import METADATA
 
 ROOT = Path(__file__).parent.parent
-PAGES = sorted([*ROOT.glob("*.md"), *(ROOT / "docs").rglob("*.md")])
+PAGES = sorted([*ROOT.glob("*.md"), *(ROOT / "docs").rglob("*.md"), *MANUAL.glob("*.md")])
 ROOMS = "bot|handlers|models|tests|docs"
 NAMED = re.compile(rf"(?<![\w./-])(?:{ROOMS})/[\w./-]*\w")
 SOURCES = [path for room in ROOMS.split("|") for path in (ROOT / room).rglob("*.py")]
@@ -78,7 +79,8 @@ def test_every_page_and_picture_is_linked():
         links = re.findall(r"\]\((?!https?:)([^)#\s]+)", page.read_text("utf-8"))
         linked |= {(page.parent / link).resolve() for link in links}
 
-    assert {path.resolve() for path in (ROOT / "docs").rglob("*") if path.is_file()} <= linked
+    files = [*(ROOT / "docs").rglob("*"), *MANUAL.iterdir()]
+    assert {path.resolve() for path in files if path.is_file()} <= linked
 
 
 def test_commands_that_are_named_exist():

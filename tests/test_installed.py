@@ -17,6 +17,7 @@ from playwright.async_api import expect
 
 from bot import __version__
 from bot.clock import system_clock
+from bot.page.guides import MANUAL
 from tests.admin.clerk import NAME, UNITS
 from tests.bench.programs import free_port
 from tests.browser import open_browser, script_errors
@@ -77,6 +78,12 @@ def test_a_wheel_has_one_package_of_a_name_that_is_ours(wheel):
         "thidua_bot",
         "thidua_bot.pth",
     }
+
+
+def test_a_wheel_holds_the_guides_with_their_pictures(wheel):
+    wanted = {f"thidua_bot/{path.relative_to(ROOT)}" for path in MANUAL.iterdir()}
+    with ZipFile(wheel) as archive:
+        assert wanted <= set(archive.namelist())
 
 
 def test_the_command_runs_and_finds_the_folder_beside_its_environment(installed):

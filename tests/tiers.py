@@ -19,7 +19,7 @@ QUICK = {
     "criteria": "kinds transcript_talk",
     "documents": "count_minutes word word_text",
     "home": "home",
-    "page": "ballots",
+    "page": "ballots guides",
     "people": "joining people",
     "playground": "methods",
     "record": "record record_talk",

@@ -9,6 +9,7 @@ from typing import Any
 from bot.page.richtext import sanitize, split_sign
 from handlers.i18n import Translator
 from handlers.layout import Status
+from handlers.route import GUIDES_PATH
 
 HOME = "home.show"
 _STATE_SIGNS = frozenset("✅☑✔✓⬜☐🔘⚪●○🟢🟡🔴⚠")
@@ -133,7 +134,7 @@ def _read_button(
         style = ""
     elif style == "primary" and not filled:
         style = "secondary"
-    if url and not url.startswith(("https://", "http://")):
+    if url and not url.startswith(("https://", "http://", GUIDES_PATH)):
         url = "/"
     selected, badge = stored.get("selected", False), stored.get("badge")
     badge = badge and Status(sanitize(badge.get("label", "")), badge["tone"])

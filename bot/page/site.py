@@ -24,11 +24,13 @@ from bot.page.errors import FRAGMENT, SignedOutError, answer_error
 from bot.page.forms import Posted, to_updates
 from bot.page.grid import Grids
 from bot.page.guard import SEEN_SCHEME, Guarded
+from bot.page.guides import serve_guide
 from bot.page.hall import Hall
 from bot.page.push import PushRoutes
 from bot.page.reading import Reader
 from bot.page.talk import Accept, Talk
 from bot.page.visits import Visits
+from handlers.route import GUIDES_PATH
 from models.voting.keys import Keys
 
 GZIP_LEVEL = 4
@@ -80,6 +82,7 @@ class Site:
             Route("/f/{key}/{name:path}", download),
             Route("/look/{name}", serve_asset),
             Route("/look/{hash}/{name}", serve_asset),
+            Route(GUIDES_PATH + "{name}", serve_guide),
             Route("/live", _say_live),
         ]
         if self._store:

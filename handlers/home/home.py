@@ -79,7 +79,7 @@ def adopt_deadlines(
 def help_card(turn: Turn) -> Screen:
     """How to use the bot."""
     seat = turn.person.seat if turn.person else None
-    return welcome_view.help_card(seat, turn.t, by_page=turn.by_page)
+    return welcome_view.help_card(seat, turn.t, by_page=turn.by_page, page=turn.page)
 
 
 # -- start ----------------------------------------------------------------------------------------

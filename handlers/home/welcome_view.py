@@ -3,7 +3,8 @@
 from markupsafe import Markup
 
 from handlers.i18n import Translator
-from handlers.screen import Screen, blocks, button, lines
+from handlers.route import GUIDES_PATH
+from handlers.screen import Button, Screen, blocks, button, lines, to_plain_text
 from handlers.words import bold, comrade, home_button, role_name
 from models.people.access import Seat
 from models.people.queries.ways import InvitationState, Offer
@@ -100,7 +101,26 @@ def declined(t: Translator) -> Screen:
     )
 
 
-def help_card(seat: Seat | None, t: Translator, *, by_page: bool = False) -> Screen:
+def list_guides(seat: Seat | None, t: Translator) -> list[tuple[Markup, str]]:
+    """Return the title and the path of each guide that this person needs."""
+    if seat is None:
+        return []
+    guides = [(t("Guide for representatives"), f"{GUIDES_PATH}dai-dien")]
+    if Office.HEAD in seat.offices:
+        guides.append((t("Guide for the head of the cluster"), f"{GUIDES_PATH}cum-truong"))
+    return guides
+
+
+def link_guides(seat: Seat | None, page: str, t: Translator) -> Markup:
+    """Return a line with the address of each guide; nothing if the page has no address.
+
+    Text, not buttons: Telegram refuses a whole message whose button has a local address.
+    """
+    guides = list_guides(seat, t) if page else []
+    return lines(*(Markup("{}: {}{}").format(name, page.rstrip("/"), to) for name, to in guides))
+
+
+def help_card(seat: Seat | None, t: Translator, *, by_page: bool = False, page: str = "") -> Screen:
     """How it is used, by what this person may do, and where: in a chat or on the page."""
     points = [
         t("1. Press a button, or ask in your own words: “when is the deadline”, “our points”.")
@@ -126,8 +146,13 @@ def help_card(seat: Seat | None, t: Translator, *, by_page: bool = False) -> Scr
                 "invites with the buttons of the home card."
             )
         )
-    back = (home_button(t),)
-    return Screen(blocks(bold(t("Help")), lines(*points)), (back,), route="help.show")
+    guides = list_guides(seat, t) if by_page else []
+    rows = (
+        *((Button(to_plain_text(name), url=path, role="tool"),) for name, path in guides),
+        (home_button(t),),
+    )
+    links = "" if by_page else link_guides(seat, page, t)
+    return Screen(blocks(bold(t("Help")), lines(*points), links), rows, route="help.show")
 
 
 def confirmed(t: Translator, *, silent: bool) -> Markup:

@@ -2,9 +2,11 @@
 
 from markupsafe import Markup
 
+from handlers.home.welcome_view import link_guides
 from handlers.i18n import Translator
 from handlers.route import url_of
 from handlers.screen import Button, Screen, blocks, lines, to_plain_text
+from models.people.access import Seat
 
 
 def link_to(page: str, route: str) -> str:
@@ -28,7 +30,7 @@ def say_withheld(t: Translator) -> Markup:
     return t("⚠️ That message was neither kept nor counted as a vote.")
 
 
-def explain(page: str, t: Translator) -> Screen:
+def explain(page: str, t: Translator, seat: Seat | None = None) -> Screen:
     """Say what can be done in Zalo, and how."""
     text = blocks(
         lines(
@@ -39,6 +41,7 @@ def explain(page: str, t: Translator) -> Screen:
             t("• Send “sign in” for a code that opens the page."),
         ),
         lines(t("Secret ballots, files and everything else are on the page:"), page),
+        link_guides(seat, page, t),
     )
     return Screen(text, route="help.show")
 

@@ -1,0 +1,75 @@
+"""Plays the demo as docs/demo.md describes it, for the pictures of the docs."""
+
+from types import SimpleNamespace
+
+from playwright.async_api import expect
+
+from tests.bot.test_demo import PICTURE, card, phone, press, program
+from tests.browser import open_browser
+
+OFFICER = "Cán bộ thi đua · Kho bạc Nhà nước (Cụm 10)"
+
+
+async def photograph_demo():
+    """Return the pictures by name."""
+    async with program() as (address, url), open_browser() as browser:
+        page = await browser.new_page(viewport={"width": 1400, "height": 900}, base_url=url)
+        await page.goto(address)
+        people = await (await page.request.get("/playground/people")).json()
+        demo, shots = SimpleNamespace(page=page, url=url, people=people), {}
+
+        [head] = await show_only(demo, "Trưởng khối · bảng điểm")
+        shots["score-table"] = await fetch_picture(head, "Bảng tổng hợp điểm")
+
+        [chair] = await show_only(demo, "điều hành phiên bỏ phiếu")
+        shots["results"] = await fetch_picture(
+            chair, "Hội nghị, bình xét", "Bình xét, bỏ phiếu", "Phiên bình xét thi đua", "Kết quả"
+        )
+
+        late, done, head = await show_only(
+            demo, OFFICER, "đang tự chấm điểm", "Cụm trưởng · theo dõi"
+        )
+        reminder = page.get_by_test_id("next-reminder")
+        for day in ("11/11", "12/11"):
+            await expect(reminder).to_contain_text(day)
+            await reminder.click()
+        for column in (late, done):
+            await expect(card(column)).to_contain_text("Kính nhắc")
+        for label in ("Tự chấm điểm", "Kiểm tra và nộp", "Vẫn nộp"):
+            await press(done, label)
+        await expect(done).to_contain_text("Mã tiếp nhận")
+        for label in ("Chấm điểm", "Bảng theo dõi tiến độ"):
+            await press(head, label)
+        await expect(card(head)).to_contain_text("4/8 đơn vị đã nộp")
+        await card(head).evaluate("(each) => each.scrollIntoView()")
+        shots["reminders"] = await take_screenshot(page)
+
+        _, by_mail, by_zalo = await show_only(demo, OFFICER, "thư điện tử", "tin qua Zalo ·")
+        await expect(by_mail.frame_locator("iframe").locator("#card")).to_contain_text("Chưa nộp")
+        await by_zalo.get_by_test_id("arrivals-tab").click()
+        await expect(by_zalo.get_by_test_id("arrivals")).to_contain_text("15/11/2026")
+        shots["without-telegram"] = await take_screenshot(page)
+        return shots
+
+
+async def show_only(demo, *notes):
+    """Open the phones of the people with these notes, and no others."""
+    ids = [next(str(who["id"]) for who in demo.people if note in who["note"]) for note in notes]
+    await demo.page.goto("about:blank")
+    await demo.page.goto(f"/#people={','.join(ids)}")
+    await expect(demo.page.get_by_test_id("column")).to_have_count(len(ids))
+    return [await phone(demo, note) for note in notes]
+
+
+async def fetch_picture(column, *labels):
+    """Go to a screen, ask for its picture and return the first that the bot sends."""
+    for label in (*labels, "Ảnh"):
+        await press(column, label)
+    address = await column.locator(PICTURE).first.get_attribute("src")
+    return await (await column.page.request.get(address)).body()
+
+
+async def take_screenshot(page):
+    await page.mouse.move(0, 0)
+    await page.wait_for_timeout(3000)  # until the toasts have gone
+    return await page.screenshot(animations="disabled")
