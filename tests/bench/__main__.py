@@ -262,7 +262,7 @@ def main():
         ),
         help="one part by itself",
     )
-    options.add_argument("--quick", action="store_true", help="a minute instead of a quarter hour")
+    options.add_argument("--quick", action="store_true", help="fewer people, shorter windows")
     options.add_argument("--database", choices=("sqlite", "postgresql", "both"), default="both")
     options.add_argument(
         "--only", choices=("talks", "turns", "letters", "documents"), help="one part alone"

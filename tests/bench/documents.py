@@ -4,11 +4,12 @@ Each kind is made in a process of its own, so that its peak memory is its own.
 """
 
 import json
-import resource
 import subprocess
 import sys
 import time
 from statistics import median
+
+from tests.bench.memory import read_peak_mib
 
 UNITS, ITEMS = 30, 60
 KINDS = ("picture", "paper", "workbook", "sheet picture", "sheet paper")
@@ -96,7 +97,7 @@ def main():
     make = _makers()[kind]
     first, size = _timed(make, 0)
     later = [_timed(make, number)[0] for number in range(1, times + 1)]
-    peak = resource.getrusage(resource.RUSAGE_SELF).ru_maxrss / 1024
+    peak = read_peak_mib()
     figures = {"first": first, "median": median(later or [first]), "size": size / 1024}
     print(json.dumps(figures | {"peak": peak}))
 

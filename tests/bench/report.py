@@ -19,7 +19,6 @@ NAMES = {
 }
 OTHERS = ("echo",)
 KINDS = {"text": "typed", "press": "pressed"}
-AIMS = {30: 150, 200: 800}
 
 
 def table(head, rows):
@@ -138,7 +137,6 @@ def bursts(ours):
             crowd,
             "{:.0f} / {:.0f}".format(*answered),
             "{:.0f} / {:.0f}".format(*edited),
-            f"≤ {AIMS[crowd]}",
             missing,
         ]
         for name, bot in ours.items()
@@ -149,7 +147,6 @@ def bursts(ours):
         "presses at once",
         "press answered, p50 / p95 ms",
         "card edited, p50 / p95 ms",
-        "aim for p95",
         "without an answer",
     ]
     wrong = [

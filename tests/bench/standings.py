@@ -1,7 +1,6 @@
 """What the score table costs: from the database for one reader, and ranking alone, in bulk."""
 
 import json
-import resource
 import subprocess
 import sys
 import time
@@ -11,6 +10,8 @@ from pathlib import Path
 from random import Random
 from statistics import median
 from tempfile import TemporaryDirectory
+
+from tests.bench.memory import read_peak_mib
 
 UNITS, ITEMS, CLUSTERS, MEMBERS = 30, 60, 3000, 8
 
@@ -209,5 +210,5 @@ def _points(table, chance):
 if __name__ == "__main__":
     kind, times = sys.argv[1], int(sys.argv[2])
     took = {"table": table, "ranking": ranking}[kind](times) if kind != "nothing" else 0
-    peak = resource.getrusage(resource.RUSAGE_SELF).ru_maxrss / 1024
+    peak = read_peak_mib()
     print(json.dumps({"ms": took, "peak": peak}))
