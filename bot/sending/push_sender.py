@@ -39,7 +39,7 @@ class PushSender:
         if self._pusher is None:
             await self._database.run(pushes.suspend_subscriptions)
         else:
-            keep = partial(pushes.get_or_store_key, fresh=self._pusher.make_key())
+            keep = partial(pushes.get_or_store_key, make_key=self._pusher.make_key)
             self._key = await self._database.run(keep)
 
     async def stop(self) -> None:

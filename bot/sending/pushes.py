@@ -1,6 +1,6 @@
 """Web Push messages in the database: claiming, rendering, and recording their outcome."""
 
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 
@@ -43,9 +43,10 @@ class OutgoingPush:
     message: PushMessage
 
 
-def get_or_store_key(session: Session, fresh: VapidKey) -> VapidKey:
-    """Return the installation's key; the first process to ask stores its fresh one."""
-    insert_new(session, PushKey, number=1, **fresh._asdict())
+def get_or_store_key(session: Session, make_key: Callable[[], VapidKey]) -> VapidKey:
+    """Return the installation's key; the first process to ask generates and stores it."""
+    if session.get(PushKey, 1) is None:  # generating loads a large library
+        insert_new(session, PushKey, number=1, **make_key()._asdict())
     row = session.get_one(PushKey, 1)
     return VapidKey(row.private_pem, row.public_pem, row.application_server_key)
 

@@ -21,22 +21,12 @@ def list_loaded(program):
     return LIBRARIES.intersection(re.findall(r"^import time:.*\| +(\w+)$", log, re.MULTILINE))
 
 
-@pytest.mark.parametrize(
-    ("settings", "expected"),
-    [
-        pytest.param({}, set(), id="page"),
-        pytest.param({"PUBLIC_URL": "https://localhost"}, {"webpush"}, id="push"),
-        pytest.param({"SMTP_HOST": "127.0.0.1", "SMTP_SENDER": "a@b.vn"}, {"smtplib"}, id="mail"),
-        pytest.param(
-            {"TELEGRAM_TOKEN": programs.TOKEN}, {"telegram", "aiohttp", "httpx"}, id="telegram"
-        ),
-    ],
-)
-def test_a_running_server_has_loaded_only_its_channels(sqlite_url, tmp_path, settings, expected):
+def run_server(folder, database_url, **settings):
+    """Start the server, open its page, stop it, and return the libraries that it loaded."""
     port, monitor = programs.free_port(), programs.free_port()
     program = programs.Program(
-        tmp_path, "bot", "-X", "importtime", "-m", "bot", "run",
-        DATABASE_URL=sqlite_url, WEB_LISTEN=f"127.0.0.1:{port}",
+        folder, "bot", "-X", "importtime", "-m", "bot", "run",
+        DATABASE_URL=database_url, WEB_LISTEN=f"127.0.0.1:{port}",
         MONITOR_LISTEN=f"127.0.0.1:{monitor}",
         TELEGRAM_API_URL=f"http://127.0.0.1:{programs.free_port()}", **settings,
     )  # fmt: skip
@@ -47,7 +37,27 @@ def test_a_running_server_has_loaded_only_its_channels(sqlite_url, tmp_path, set
         program.stop()
 
     assert program.process.returncode == 0
-    assert list_loaded(program) == expected
+    return list_loaded(program)
+
+
+@pytest.mark.parametrize(
+    ("settings", "expected"),
+    [
+        pytest.param({}, set(), id="page"),
+        pytest.param({"SMTP_HOST": "127.0.0.1", "SMTP_SENDER": "a@b.vn"}, {"smtplib"}, id="mail"),
+        pytest.param(
+            {"TELEGRAM_TOKEN": programs.TOKEN}, {"telegram", "aiohttp", "httpx"}, id="telegram"
+        ),
+    ],
+)
+def test_a_running_server_has_loaded_only_its_channels(sqlite_url, tmp_path, settings, expected):
+    assert run_server(tmp_path, sqlite_url, **settings) == expected
+
+
+def test_web_push_is_loaded_only_at_the_first_start_to_make_its_key(sqlite_url, tmp_path):
+    assert run_server(tmp_path, sqlite_url, PUBLIC_URL="https://localhost") == {"webpush"}
+    (tmp_path / "bot.log").unlink()
+    assert run_server(tmp_path, sqlite_url, PUBLIC_URL="https://localhost") == set()
 
 
 @pytest.mark.parametrize(
