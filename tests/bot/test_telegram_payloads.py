@@ -112,8 +112,8 @@ async def test_what_was_sent_counts_as_sent_whatever_else_the_answer_holds():
         telegram = Telegram(bot)
         message_id = await telegram.send(7, shown, silent=True)
         await telegram.edit(7, message_id, {"text": "Xong", "rows": []})
-        await telegram.document(7, "a.pdf", b"paper", Markup(""))
-        await telegram.photos(7, [photo, photo])
+        await telegram.send_document(7, "a.pdf", b"paper", Markup(""))
+        await telegram.send_photos(7, [photo, photo])
 
     assert message_id == 5
     common = {"chat_id": 7, "parse_mode": "HTML", "link_preview_options": {"is_disabled": True}}
