@@ -189,7 +189,9 @@ class Sitting:
 
     async def count(self):
         """What the bot's clock does each second."""
-        return await VoteCounter(self.stage.database, self.stage.keys, self.stage.clock).count()
+        return await VoteCounter(
+            self.stage.database, self.stage.keys, self.stage.clock
+        ).count_due_votes()
 
     async def run_out(self, motion_id):
         """Time passes until the motion's closing time, and it is counted; the motion."""
