@@ -24,7 +24,8 @@ from bot.page.grid_form import read_edits
 from bot.page.grid_work import Snapshot, attach_file, open_grid, save_edit, take_snapshot
 from bot.page.previews import Previews
 from bot.page.reading import Reader
-from bot.page.screens import name_person
+from bot.page.screens import find_ballot_url, name_person
+from bot.page.talk import FOLLOW
 from bot.page.templating import render
 from bot.page.visits import Visits, html
 from handlers.grid import Edit, NotSavedError
@@ -66,19 +67,23 @@ class Grids:
         return response
 
     async def list_stamps(self, request: Request) -> Response:
-        """Send a stamp for each row, unless the browser shows the present revision."""
+        """Send a stamp for each row, unless the browser shows the present revision.
+
+        Either way, a header names the ballot that waits for the person.
+        """
         route = request.path_params["route"]
 
-        def read(turn: Turn) -> Snapshot | None:
+        def read(turn: Turn) -> tuple[Snapshot | None, str]:
             grid = open_grid(turn, route)
             is_current = grid.read_revision() == request.query_params.get("seen")
-            return None if is_current else take_snapshot(grid, route)
+            return None if is_current else take_snapshot(grid, route), find_ballot_url(turn)
 
-        snapshot = await self._reader.read(request, read)
+        snapshot, ballot_url = await self._reader.read(request, read)
+        headers = {FOLLOW: ballot_url}
         if snapshot is None:
-            return Response(status_code=204)
+            return Response(status_code=204, headers=headers)
         stamps = {row.key: row.stamp for row in snapshot.rows}
-        return JSONResponse({"revision": snapshot.revision, "stamps": stamps})
+        return JSONResponse({"revision": snapshot.revision, "stamps": stamps}, headers=headers)
 
     async def show_rows(self, request: Request) -> Response:
         """Send the summary and the rows that are asked for."""

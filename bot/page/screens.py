@@ -87,6 +87,12 @@ def name_person(chat: int) -> str:
     return hashlib.sha256(f"person {chat}".encode()).hexdigest()[:16]
 
 
+def find_ballot_url(turn: Turn) -> str:
+    """Return the address of the ballot that a running meeting awaits from the person, if any."""
+    motion_id = find_vote_to_follow(turn.session, turn.me, turn.now)
+    return url_of(pack("ballot.show", motion_id)) if motion_id else ""
+
+
 def _widen(topic: str) -> list[str]:
     """Return the topics that a screen follows: the chair's follows its whole cluster."""
     kind, _, cluster = topic.partition(":")
@@ -135,8 +141,7 @@ class Screens:
             return ""
         if count_changes(turn.session, self._list_opening_topics()) == seen.openings:
             return ""
-        motion_id = find_vote_to_follow(turn.session, turn.person, turn.now)
-        return url_of(pack("ballot.show", motion_id)) if motion_id else ""
+        return find_ballot_url(turn)
 
     def _list_opening_topics(self) -> set[str]:
         person = self._turn.person

@@ -16,6 +16,7 @@ from bot.page.assets import asset_url
 from models.people.tables import Role
 from models.scoring.tables import Appraisal, Entry, Evidence, Sheet
 from tests.page.browsing import PHONE, UNIT, press, read_storage, sign_in, signed_in_page
+from tests.page.test_live_browser import TITLE, open_vote
 from tests.page.test_unsent_browser import make_photo, read_answers
 from tests.page.tour import PC
 from tests.page.visitor import Visitor
@@ -354,3 +355,23 @@ async def test_the_appraiser_has_each_items_evidence_beside_it(stage, way, page)
     await row(page, THIRD).get_by_role("button", name="Giữ 70").click()
     await expect_saved(page, "990")
     assert {each.code for each in stage.rows(Appraisal)} == {FIRST, THIRD}
+
+
+async def test_an_opened_vote_is_announced_and_what_is_being_typed_is_kept(stage, page):
+    line, note = page.locator("#vote"), cell(page, FIRST, "note")
+    await note.fill("Báo cáo")
+    await expect(line).to_be_hidden()
+    sitting, motion = await open_vote(stage)
+
+    await expect(line).to_be_in_viewport(ratio=1, timeout=15_000)
+    await page.keyboard.type(" số 12")
+    await line.get_by_role("button").click()
+
+    await expect(page.locator("h1")).to_have_text(TITLE)
+    assert [each.note for each in stage.rows(Entry)] == ["Báo cáo số 12"]
+
+    await open_grid(page, f"sheet.show:{page.sheet_id}")
+    await expect(line).to_be_visible(timeout=15_000)
+    sitting.cast(motion, UNIT, "yes")
+
+    await expect(line).to_be_hidden(timeout=15_000)

@@ -76,10 +76,18 @@ function handleClick(event) {
   } else if (rowOf(event.target)) followRow(rowOf(event.target));
 }
 
+/** Point to the ballot that waits. Opening it unasked would interrupt the typing. */
+function showVote(url) {
+  const line = document.getElementById("vote");
+  line.querySelector("button").dataset.url = url;
+  line.hidden = !url;
+}
+
 async function fetchChanges() {
   const seen = form.dataset.revision;
   const reply = await request(`${gridUrl()}/moi?seen=${seen}`);
   if ([401, 403].includes(reply.status)) location.reload();
+  if (reply.follow !== null) showVote(reply.follow);
   if (reply.status !== 200) return;
   const { revision, stamps } = JSON.parse(reply.text);
   const keys = Object.keys(stamps);

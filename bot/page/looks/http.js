@@ -22,6 +22,7 @@ export function request(url, body = null, onProgress = () => {}) {
         status: xhr.status,
         text: xhr.responseText,
         outcome: xhr.getResponseHeader("X-Outcome"),
+        follow: xhr.getResponseHeader("X-Follow"),
         isFragment: xhr.status === 200 && xhr.getResponseHeader("X-Fragment") !== null,
       });
     };
