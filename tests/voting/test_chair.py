@@ -320,6 +320,23 @@ async def test_closing_hands_over_minutes_in_the_order_held(stage, election):
     assert "đến muộn: không" in minutes, "the roll call itself began ten minutes late"
 
 
+@pytest.mark.parametrize(
+    ("votes", "line"),
+    [
+        (1, "Bầu Cụm trưởng (kết quả tại phần III; chưa bầu Cụm phó)."),
+        (2, "Bầu Cụm trưởng, Cụm phó (kết quả tại phần III)."),
+    ],
+)
+async def test_the_minutes_name_only_the_elections_that_were_held(election, votes, line):
+    for _ in range(votes):
+        await election.follow("Mở bỏ phiếu")
+        await election.vote(*[0] * 8)
+    await election.tap("Bỏ qua bước", "Bỏ qua bước")
+    await election.follow("Bế mạc và nhận biên bản")
+    minutes, _ = (read_word(x) for name, x in election.phone.files if name.endswith(".docx"))
+    assert line in minutes
+
+
 async def test_her_own_secret_ballot_leads_back_to_those_who_are_missing(election):
     await election.follow("Mở bỏ phiếu", "Bỏ phiếu của đơn vị mình")
     await election.tap("Kho bạc", "Xác nhận", BACK)

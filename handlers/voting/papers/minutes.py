@@ -100,7 +100,12 @@ def _add_proceedings(paper: Official, state: Minutes, votes_part: int, t: Transl
     held = state.proceedings
     if not any(step.kind.is_movable for step in held.steps):
         return
+    voted, skipped = (
+        ", ".join(said(office_name(office, state.issuing.kind, t)) for office in offices)
+        for offices in (held.voted_offices, held.skipped_offices)
+    )
     names = list_step_names(state.issuing.kind, held.agreement_year, t) | {
+        StepKind.ELECTION: t("Election of %(offices)s", offices=voted),
         StepKind.TABLE: t("Review of the score table"),
         StepKind.CLOSE: t("Closing of the meeting"),
     }
@@ -116,6 +121,8 @@ def _add_proceedings(paper: Official, state: Minutes, votes_part: int, t: Transl
     for step in held.steps:
         name = t("Vote on “%(title)s”", title=step.title) if step.title else names[step.kind]
         note = see_votes if step.has_votes and state.results else notes.get(step.kind)
+        if step.kind is StepKind.ELECTION and skipped:
+            note = t("%(note)s; no vote was held on the %(office)s", note=note, office=skipped)
         remark = f" ({said(note)})" if note else ""
         paper.say(f"- {hour(step.at, state.roll, t)}: {said(name)}{remark}.")
 

@@ -6,8 +6,10 @@ from datetime import datetime
 
 from sqlmodel import Session, select
 
+from models.people.tables import Office
 from models.scoring.tables import TableVersion
-from models.voting.queries.conference import Conference, load_conference
+from models.voting.queries.conference import Conference, find_won_elections, load_conference
+from models.voting.queries.election import OFFICE_OF
 from models.voting.queries.honours import proposals_of
 from models.voting.rules.conference import StepKind
 from models.year.tables import Meeting
@@ -32,6 +34,10 @@ class Proceedings:
     agreement_year: int = 0
     signed: int = 0
     signers: int = 0
+    voted_offices: tuple[Office, ...] = ()
+    """The offices on which the meeting voted, whatever the result."""
+    skipped_offices: tuple[Office, ...] = ()
+    """The others, unless an earlier meeting of the year had filled them."""
 
 
 def read_proceedings(session: Session, meeting_id: int, until: datetime) -> Proceedings:
@@ -51,6 +57,22 @@ def read_proceedings(session: Session, meeting_id: int, until: datetime) -> Proc
         conference.agreement_year,
         sum(bool(unit.signed and unit.at and unit.at <= until) for unit in units),
         len(units),
+        *_divide_offices(session, conference, until),
+    )
+
+
+def _divide_offices(
+    session: Session, conference: Conference, until: datetime
+) -> tuple[tuple[Office, ...], tuple[Office, ...]]:
+    """Return the offices that were voted on, and those whose election was still to be held."""
+    won = find_won_elections(session, conference.meeting).values()
+    voted, filled = (
+        {each.kind for each in motions if each.closed_at and each.closed_at <= until}
+        for motions in (conference.motions, won)
+    )
+    return (
+        tuple(office for kind, office in OFFICE_OF.items() if kind in voted),
+        tuple(office for kind, office in OFFICE_OF.items() if kind not in voted | filled),
     )
 
 
