@@ -1,6 +1,6 @@
 """The most frequent requests as short conversations, for tests that watch the database."""
 
-from bot.sending.stored import unveiled
+from bot.sending.stored import decrypt_screen
 from models.scoring.tables import Entry
 from models.shared.post import Card
 from models.voting.rules.motion import Form
@@ -19,7 +19,7 @@ class Visitor:
 
     def find_button(self, prefix):
         """Return the payload of the card's first button that begins with the prefix."""
-        rows = unveiled(self.read_card().screen, self.stage.keys)["rows"]
+        rows = decrypt_screen(self.read_card().screen, self.stage.keys)["rows"]
         payloads = (each.get("to", "") for row in rows for each in row)
         return next(each for each in payloads if each.startswith(prefix))
 

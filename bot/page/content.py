@@ -72,7 +72,7 @@ class Content:
 
 
 def read_content(screen: Mapping[str, Any], header: str = "") -> Content:
-    """Read the result of `bot.sending.stored.to_stored`, without repeating the `header`."""
+    """Read the result of `bot.sending.stored.serialize_screen`, without repeating the `header`."""
     notice = screen.get("notice", "")
     if "layout" in screen:
         stored = dict(screen["layout"])

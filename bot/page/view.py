@@ -48,7 +48,7 @@ class View:
     """One tab: its screen, the chat above it, and what its forms send back."""
 
     screen: Mapping[str, Any]
-    """In the form of `bot.sending.stored.to_stored`."""
+    """In the form of `bot.sending.stored.serialize_screen`."""
     route: str
     hidden: Mapping[str, str]
     """The hidden fields of the screen's forms."""

@@ -253,9 +253,9 @@ async def test_nothing_is_waited_for_for_ever(town):
     motion_id = voted(town)
     town.now = town.motion(motion_id).closes_at
     waiting(town, town.now - timedelta(seconds=1))
-    assert await clock.count() == 0
+    assert await clock.count_due_votes() == 0
     town.now += running.LATE_UPDATES
-    assert await clock.count() == 1
+    assert await clock.count_due_votes() == 1
 
 
 async def test_after_an_outage_what_was_written_down_in_time_is_served_first(town):
@@ -264,9 +264,9 @@ async def test_after_an_outage_what_was_written_down_in_time_is_served_first(tow
     town.now = town.motion(motion_id).closes_at + timedelta(hours=1)
     serve = waiting(town, town.motion(motion_id).closes_at - timedelta(seconds=1))
     clock = VoteCounter(town.database, town.keys, town.clock)
-    assert await clock.count() == 0
+    assert await clock.count_due_votes() == 0
     serve()
-    assert await clock.count() == 1
+    assert await clock.count_due_votes() == 1
 
 
 # -- keys -----------------------------------------------------------------------------------------
@@ -292,12 +292,12 @@ async def test_a_store_that_is_away_is_waited_for(town):
 
     with pytest.raises(KeysUnavailable):
         town.close_early(motion_id)
-    assert await clock.count() == 0
+    assert await clock.count_due_votes() == 0
     assert town.motion(motion_id).state is MotionState.OPEN
     away.rename(town.keys.root)
-    assert await clock.count() == 0  # it is put aside for a while
+    assert await clock.count_due_votes() == 0  # it is put aside for a while
     town.now += RETRY_AFTER
-    assert await clock.count() == 1
+    assert await clock.count_due_votes() == 1
     assert len(town.rows(Ballot)) == UNITS
 
 

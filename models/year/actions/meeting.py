@@ -245,7 +245,7 @@ def drop(session: Session, me: Actor, meeting_id: int, now: datetime) -> None:
 def show_anew(session: Session, me: Actor, meeting: Meeting) -> None:
     """Have every card redrawn that shows the meeting.
 
-    Who: the actions on meetings. When: something has changed. Does: as `mark`.
+    Who: the actions on meetings. When: something has changed. Does: as `invalidate_screens`.
     """
     cluster = meeting.cluster_id
     topics = (f"meeting:{meeting.id}", f"roll:{meeting.id}", f"cluster:{cluster}")
