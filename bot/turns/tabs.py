@@ -22,6 +22,7 @@ from handlers.route import unpack
 from handlers.screen import Screen
 from handlers.tables import ACTS, ROUTES
 from handlers.turn import Turn
+from handlers.voting.conference.way_back import hide_way_back, keep_way_back
 from models.shared.post import Card
 from models.shared.refusals import UnknownButton
 
@@ -55,7 +56,8 @@ def draw_route(turn: Turn, card: Card, route: str) -> tuple[Screen, str]:
     # Like a button of an earlier message, Back takes the present input along.
     carried = drafts.turn.kept if _CHOICES.isdisjoint(drafts.turn.kept) else {}
     kept = here[0] if here else carried
-    screen = drafts.add_resume_buttons(ROUTES[name](replace(turn, args=args, kept=kept)))
+    shown = replace(turn, args=args, kept=kept)
+    screen = keep_way_back(shown, drafts.add_resume_buttons(ROUTES[name](hide_way_back(shown))))
     return screen, hash_unconfirmed_input(kept) if kept.keys() & screen.kept.keys() else ""
 
 

@@ -12,7 +12,9 @@ from models.voting.rules.motion import Form, MotionKind
 from models.voting.tables import HonourProposal, Motion, MotionState
 from models.year.actions.invited import Answer
 from models.year.tables import Meeting, MeetingKind, Presence, Reply
+from tests.page.tab import Tab
 from tests.scoring.way import Way
+from tests.stage import EVERYBODY
 from tests.test_late_starter import read_word
 from tests.voting.sessions import Sitting
 from tests.year.meetings import STARTS, Gathering, living
@@ -372,3 +374,12 @@ async def test_many_results_are_summed_up_and_folded(election):
     await election.vote(*["yes"] * 8)
     assert election.text.startswith("Kết quả vừa rồi: 3/3 nội dung đạt")
     assert "<blockquote expandable>" in election.card.screen["notice"]
+
+
+@pytest.mark.parametrize("by_page", [EVERYBODY])
+async def test_the_way_back_survives_a_reload_of_a_side_screen(stage, election):
+    await election.tap("Thể lệ")
+    tab = await Tab(election.phone).open(election.card.route)
+    (back,) = tab.tree.xpath(f"//button[contains(., '{BACK}') or contains(@title, '{BACK}')]")
+    await tab.press(back.get("value"))
+    assert tab.route == f"chair.show:{election.meeting.id}"

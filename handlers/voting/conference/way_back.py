@@ -38,7 +38,7 @@ def keep_way_back(turn: Turn, screen: Screen) -> Screen:
     has_arrow = any(each.role == "back" for row in screen.rows for each in row)
     role: Role = "link" if has_arrow else "back"
     back = button(turn.t("Back to the conference"), "chair.show", meeting_id, role=role)
-    # A show of hands has its own way back; a link that a live update drops would move its rows.
+    # A show of hands has its own way back.
     has_way = any(each.to == back.to for row in screen.rows for each in row)
     if not (has_way or screen.route.startswith("hands.")):
         secretly = screen.secretly and (screen.secretly[0], keep_way_back(turn, screen.secretly[1]))
