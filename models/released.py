@@ -190,7 +190,7 @@ RENAMED_IN_PLACE = {
     "bot.sending.letters": """
         LOOKED_UP=KINDS_KEPT_FOREVER Outgoing=OutgoingLetter Posted=LetterResult
         let_go=release_held_letters claim=claim_due_letters stale=claim_outdated_letters
-        mended=record_edits record=record_letter_results forget=delete_old_letters""",
+        mended=record_letter_edits record=record_letter_results forget=delete_old_letters""",
     "bot.sending.notification_sender": """
         RINGING=LEASE_NAME SPENT_FOR=QUOTA_RETRY_AFTER RingSender=NotificationSender""",
     "bot.sending.notifications": """

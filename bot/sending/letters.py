@@ -223,7 +223,7 @@ def _prepare_edit(blank: Turn, letter: Letter) -> OutgoingLetter | None:
     )
 
 
-def record_edits(session: Session, letters: Iterable[OutgoingLetter], now: datetime) -> None:
+def record_letter_edits(session: Session, letters: Iterable[OutgoingLetter], now: datetime) -> None:
     """Record that these messages were edited, and which duties they still mention.
 
     The old list is replaced only now, so that a failed edit is repeated in full.

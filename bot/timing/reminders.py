@@ -19,7 +19,7 @@ from bot.channel import (
 from bot.clock import Clock
 from bot.database import TRANSIENT, Database
 from bot.logs import log_trouble
-from bot.sending.letters import OutgoingLetter, claim_outdated_letters, record_edits
+from bot.sending.letters import OutgoingLetter, claim_outdated_letters, record_letter_edits
 from models.reminders.actions.reminding import due_clusters, ring, set_alarms
 
 PAUSE = 0.05
@@ -91,7 +91,7 @@ class ReminderJobs:
             if not self._is_rate_limited() and await self._edit_letter(each)
         ]
         if done:
-            await self._database.run(partial(record_edits, letters=done, now=self._clock()))
+            await self._database.run(partial(record_letter_edits, letters=done, now=self._clock()))
         return len(done)
 
     def _is_rate_limited(self) -> bool:

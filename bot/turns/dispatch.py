@@ -243,7 +243,7 @@ class Dispatcher:
             )
             return zalo.store_reply(turn, event, card, screen, drawn, self.holder)
         if not move_card_to_tab(turn, event, card):
-            event = _mark_outdated(event)
+            event = _treat_as_old_message(event)
         check_file_count(event, card)
         said, unused = describe_answer(event, card), find_unused_text(event, card)
         if event.kind == "tap" and self._is_double_tap(event, card, now):
@@ -390,7 +390,7 @@ def _is_idle(card: Card, now: datetime) -> bool:
     return in_telegram and card.used_at is not None and now - card.used_at > IDLE_AFTER
 
 
-def _mark_outdated(event: Event) -> Event:
+def _treat_as_old_message(event: Event) -> Event:
     """Treat what was done on an outdated screen as done on an old message."""
     if event.kind not in ("tap", "command"):
         raise StaleCard  # an answer to another question

@@ -266,15 +266,15 @@ _ATTACHMENTS = frozenset(
 
 def _parse_membership_change(change: Json) -> Event | None:
     chat, user = change["chat"], change["from"]
-    here = _is_present(change["new_chat_member"])
-    if here == _is_present(change["old_chat_member"]):
+    here = _is_chat_member(change["new_chat_member"])
+    if here == _is_chat_member(change["old_chat_member"]):
         return _make_event("rights", chat, user) if here and chat["type"] != PRIVATE else None
     if chat["type"] == PRIVATE:
         return _make_event("unblocked" if here else "blocked", chat, user)
     return _make_event("added" if here else "removed", chat, user)
 
 
-def _is_present(member: Json) -> bool:
+def _is_chat_member(member: Json) -> bool:
     """Say whether a chat member is in the chat; a restricted one may have left."""
     there = member["status"] in {"member", "administrator"}
     return there or (member["status"] == "restricted" and bool(member.get("is_member")))

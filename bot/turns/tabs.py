@@ -89,14 +89,16 @@ def move_card_to_tab(turn: Turn, event: Event, card: Card) -> bool:
 def drop_superseded_input(card: Card) -> None:
     """Forget parked input for the work that the card shows now: it cannot be confirmed twice."""
     if card.parked:
-        work = _identify_work(card.route, card.kept)
+        work = _get_draft_key_or_route(card.route, card.kept)
         others = [
-            each for each in card.parked if _identify_work(each["route"], each["kept"]) != work
+            each
+            for each in card.parked
+            if _get_draft_key_or_route(each["route"], each["kept"]) != work
         ]
         card.parked = others or None
 
 
-def _identify_work(route: str, kept: Kept) -> str:
+def _get_draft_key_or_route(route: str, kept: Kept) -> str:
     return identify_draft(route, kept) or route
 
 

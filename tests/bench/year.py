@@ -16,7 +16,7 @@ from bot.sending.letters import (
     LetterResult,
     claim_due_letters,
     claim_outdated_letters,
-    record_edits,
+    record_letter_edits,
     record_letter_results,
     release_held_letters,
 )
@@ -197,7 +197,7 @@ class Run:
             for each in batch:
                 self._edit(each, now)
             self._die("after edit")
-            self.database.do(partial(record_edits, letters=batch, now=now))
+            self.database.do(partial(record_letter_edits, letters=batch, now=now))
 
     def _edit(self, letter, now):
         self.edits[letter.letter_id].append((now, tuple(key for key, _ in letter.tells)))

@@ -50,7 +50,7 @@ from bot.web import bound
     ],
 )
 def test_each_error_is_one_kind_of_trouble(error, kind):
-    with pytest.raises(channel.Trouble) as trouble, translate_errors():
+    with pytest.raises(channel.ChannelError) as trouble, translate_errors():
         raise error
 
     assert type(trouble.value) is kind
@@ -62,9 +62,9 @@ def test_a_message_that_reads_so_already_is_no_trouble():
 
 
 def test_what_has_to_be_known_of_a_trouble_comes_with_it():
-    with pytest.raises(channel.Wait) as waiting, translate_errors():
+    with pytest.raises(channel.RateLimited) as waiting, translate_errors():
         raise of_telegram.RetryAfter(7)
-    with pytest.raises(channel.Moved) as moved, translate_errors():
+    with pytest.raises(channel.ChatMoved) as moved, translate_errors():
         raise of_telegram.ChatMigrated(-100)
 
     assert (waiting.value.seconds, moved.value.chat) == (7.0, -100)
@@ -116,7 +116,7 @@ async def test_telegram_is_reached_through_the_proxy_that_the_environment_names(
     monkeypatch.setenv("ALL_PROXY", f"127.0.0.1:{server.sockets[0].getsockname()[1]}")
     bot = make_bot(DEFAULT_TOKEN, "https://telegram.invalid")
     async with server:
-        with pytest.raises(channel.Away), translate_errors():
+        with pytest.raises(channel.ChannelUnavailable), translate_errors():
             await bot.initialize()
         await bot.shutdown()
 

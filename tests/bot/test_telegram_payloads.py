@@ -13,7 +13,7 @@ from bot.playground.acts import say
 from bot.playground.state import DEFAULT_TOKEN
 from bot.telegram.channel import Telegram, make_bot
 from bot.telegram.receiver import Poller
-from bot.turns.events import read
+from bot.turns.events import parse_event
 from models.shared.post import Inbox
 
 USER = {"id": 7, "is_bot": False, "first_name": "An"}
@@ -71,7 +71,7 @@ async def test_polling_stores_unknown_and_unparsable_updates_as_they_came_and_go
         await poller.confirm()
 
     assert accepted == updates
-    assert [event and (event.kind, event.text) for event in map(read, accepted)] == [
+    assert [event and (event.kind, event.text) for event in map(parse_event, accepted)] == [
         ("text", "trước"),
         ("text", "92,5"),
         None,
