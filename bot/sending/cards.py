@@ -5,7 +5,7 @@ from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 from typing import Any
 
-from sqlalchemy import bindparam, delete, update
+from sqlalchemy import bindparam, delete, inspect, update
 from sqlmodel import Session, col, select
 
 from bot.sending.stored import serialize_and_encrypt
@@ -68,6 +68,22 @@ def lock_or_create_card(session: Session, chat_id: int) -> Card:
         card = Card(chat_id=chat_id)
         session.add(card)
     return card
+
+
+_CARD_FIELDS = frozenset(Card.model_fields)
+_UPDATE_CARD = update(Card).where(col(Card.chat_id) == bindparam("of_chat"))
+
+
+def save_and_detach_card(session: Session, card: Card) -> None:
+    """Write a locked card's changes at the end of a turn; later changes to the object are lost.
+
+    Most turns change no other object, and this spares them the ORM's flush, a sixth of their time.
+    """
+    state: Any = inspect(card)
+    if state.persistent:
+        changed = {name: getattr(card, name) for name in sorted(_CARD_FIELDS - state.unmodified)}
+        if changed and write(session, _UPDATE_CARD, of_chat=card.chat_id, **changed):
+            session.expunge(card)
 
 
 def draw_card(

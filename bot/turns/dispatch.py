@@ -14,7 +14,13 @@ from sqlmodel import Session
 
 from bot.channel import Channel
 from bot.database import TRANSIENT
-from bot.sending.cards import CardDelivery, draw_card, lock_or_create_card, mark_shown_in_browser
+from bot.sending.cards import (
+    CardDelivery,
+    draw_card,
+    lock_or_create_card,
+    mark_shown_in_browser,
+    save_and_detach_card,
+)
 from bot.sending.file_sender import Notice
 from bot.sending.stored import checksum_screen
 from bot.turns import inbox, zalo
@@ -258,6 +264,7 @@ class Dispatcher:
         alert = bool(turn.person and turn.person.loud)
         if event.update_id:
             return _finish_page_turn(turn, event, card, result.screen, Echo(said, unused, alert))
+        save_and_detach_card(session, card)
         return Effects(
             kind=event.kind,
             route=_get_route_name(event) if event.kind == "tap" else "",
@@ -401,6 +408,7 @@ def _finish_page_turn(turn: Turn, event: Event, card: Card, screen: Screen, echo
     """End a browser's turn: its reply is stored, so only files remain to be made."""
     mark_shown_in_browser(card)
     drop_superseded_input(card)
+    save_and_detach_card(turn.session, card)
     record_reply(turn.session, event, screen, turn.now, echo)
     route = _get_route_name(event) if event.kind == "tap" else ""
     return Effects(

@@ -5,9 +5,17 @@ from datetime import timedelta
 import pytest
 
 from bot.database import Database
-from bot.sending.cards import HOLD, CardResult, claim_card, record_card_results
+from bot.sending.cards import (
+    HOLD,
+    CardResult,
+    claim_card,
+    lock_or_create_card,
+    record_card_results,
+    save_and_detach_card,
+)
 from models.shared.post import Card
 from tests.stage import MONDAY
+from tests.statements import record_statements
 
 CHAT = 1_000_001
 
@@ -67,3 +75,21 @@ def test_a_card_that_is_to_wait_is_not_taken_for_shown(card):
 
     assert not more
     assert (now["shown"], now["not_before"], now["attempts"]) == (0, until, 1)
+
+
+async def test_a_saved_card_is_written_once_and_keeps_its_other_columns(either_stage):
+    stage, phone = either_stage, await either_stage.joins("Kho bạc")
+    changes = {"kept": {"typed": "ả"}, "drafts": None, "used_at": MONDAY + HOLD, "buried": True}
+    (before,) = stage.rows(Card, chat_id=phone.user_id)
+
+    def work(session):
+        card = lock_or_create_card(session, phone.user_id)
+        for name, value in changes.items():
+            setattr(card, name, value)
+        save_and_detach_card(session, card)
+
+    with record_statements(stage.database.engine) as statements:
+        stage.do(work)
+
+    assert [each.split()[0] for each in statements] == ["SELECT", "UPDATE"]
+    assert stage.rows(Card, chat_id=phone.user_id)[0].model_dump() == before.model_dump() | changes
