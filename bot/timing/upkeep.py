@@ -120,15 +120,18 @@ class Upkeep:
 
     async def recover_abandoned_work(self) -> None:
         """Resume the cards, leases and updates that a crash or another process left."""
-        now = self._clock()
         await self._database.in_thread(self._liveness.hold_lock)
         await self._database.run(self._liveness.release_dead_holders)
-        work = partial(cards.claim_undelivered_cards, now=now, holder=self._holder)
-        for delivery in await self._database.run(work):
+        for delivery in await self._database.run(self._claim_undelivered_cards):
             self._card_sender.deliver(delivery)
         for lane in await self._database.run(inbox.list_pending_lanes):
             if not self._lanes.is_running(lane):
                 self._lanes.schedule_backlog(lane)
+
+    def _claim_undelivered_cards(self, session: Session) -> list[CardDelivery]:
+        # Read the clock only now. To an earlier time, the claims of turns that ran meanwhile would
+        # look like those from before a clock step, and their cards would be delivered twice.
+        return cards.claim_undelivered_cards(session, self._clock(), self._holder)
 
     # -- redrawing all active cards -----------------------------------------------------------
 

@@ -93,3 +93,26 @@ async def test_a_saved_card_is_written_once_and_keeps_its_other_columns(either_s
 
     assert [each.split()[0] for each in statements] == ["SELECT", "UPDATE"]
     assert stage.rows(Card, chat_id=phone.user_id)[0].model_dump() == before.model_dump() | changes
+
+
+async def test_recovery_leaves_a_card_that_a_turn_claimed_while_it_waited(stage, monkeypatch):
+    phone, upkeep = await stage.joins("Kho bạc"), stage.app.upkeep
+
+    def turn_runs_first(session):
+        stage.clock.advance(timedelta(seconds=1))
+        card = lock_or_create_card(session, phone.user_id)
+        card.wanted += 1
+        assert claim_card(card, stage.clock(), stage.app.holder)
+
+    async def recover():
+        await upkeep.recover_abandoned_work()
+        await stage.settle()
+        (card,) = stage.rows(Card, chat_id=phone.user_id)
+        return card.shown == card.wanted
+
+    with monkeypatch.context() as patch:
+        patch.setattr(upkeep._liveness, "release_dead_holders", turn_runs_first)
+        assert not await recover()
+
+    stage.clock.advance(HOLD)
+    assert await recover()
