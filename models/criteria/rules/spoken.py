@@ -14,10 +14,12 @@ _LEAD_IN = (
     r"^((don vi|chung toi|toi|ket qua|ty le|ti le|tu cham|thuc hien|hoan thanh|vi pham"
     r"|da|dat|duoc|dc|la|co|bi|we|got|reached|achieved):? )+(?=[0-9])"
 )
+_PARTICLES = "a|nhe|nha|roi|thoi|oi|chau|em|anh|chi|dong chi"
+"""Closing words that change nothing. Not “đâu” or “chưa”: “đạt đâu” denies, “đạt chưa” asks."""
 _REWRITES = tuple(
     (re.compile(pattern), replacement)
     for pattern, replacement in (
-        (r"^(da|vang),? (?=[0-9])|( (a|nhe|nha|roi|thoi))+[.!]?$|[.!]$", ""),
+        (rf"^(da|vang),? (?=[0-9]|dat|da dat|co|chua|khong)|(,? ({_PARTICLES}))+[.!]?$|[.!]$", ""),
         (_LEAD_IN, ""),
         (r"(?<=[0-9]) ?(phan tram|per ?cent)\b", "%"),
         (r"(?<=[0-9]) phay (?=[0-9])", ","),

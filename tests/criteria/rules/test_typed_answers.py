@@ -193,6 +193,24 @@ def test_a_level_may_be_named_by_its_number():
     assert read("level", "Mức 2") == Answer(tier=2)
 
 
+@pytest.mark.parametrize("text", ["đạt rồi cháu", "Dạ, có ạ!", "dat roi nhe em", "đã đạt rồi"])
+def test_met_may_come_with_particles(text):
+    assert read("met", text) == Answer(met=True)
+
+
+@pytest.mark.parametrize("text", ["chưa đạt đâu", "dạ chưa ạ", "không đâu cháu", "vâng, không đạt"])
+def test_not_met_may_come_with_particles(text):
+    assert read("met", text) == Answer(met=False)
+
+
+@pytest.mark.parametrize(
+    "text",
+    ["đã đạt đâu", "có đâu em", "đâu có", "đạt chưa", "đạt rồi?", "không, đạt rồi", "dạ"],
+)
+def test_a_denial_a_question_or_a_bare_particle_is_not_taken_for_met(text):
+    assert isinstance(refusal("met", text), YesOrNoNeeded)
+
+
 def test_neither_met_nor_not_met_is_refused():
     assert refusal("met", "có lẽ").text == "có lẽ"
     assert isinstance(refusal("met", "2"), YesOrNoNeeded)

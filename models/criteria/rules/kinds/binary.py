@@ -11,6 +11,7 @@ _YES = frozenset({"dat", "da dat", "d", "co", "1", "yes", "y", "met", "true"})
 _YES |= {"hoan thanh", "x", "✓", "✔", "✅"}
 _NO = frozenset({"khong dat", "chua dat", "kd", "cd", "khong", "chua", "0", "no", "n", "not met"})
 _NO |= {"khong hoan thanh", "chua hoan thanh", "ko", "ko dat", "false"}
+_NO |= {"chua dau", "khong dau", "chua dat dau", "khong dat dau", "van chua", "van chua dat"}
 
 
 class Binary(Rule):
