@@ -114,7 +114,7 @@ def _find_labelled(buttons: Sequence[Button], words: Words) -> str:
 
 
 def _catch_request(turn: Turn, place: Place, words: Words) -> str | Screen | None:
-    """Keep a request out of the open field; the question stays on screen."""
+    """Keep a request out of the open field; None if the text is its answer."""
     text, line = turn.text.strip(), f" {' '.join(words)} "
     if not words or any(sign in text for sign in ("=", "\n", "@", "://")):
         return None
@@ -129,6 +129,16 @@ def _catch_request(turn: Turn, place: Place, words: Words) -> str | Screen | Non
         return None
     if place.takes_date and not request.is_sure and not grammar.is_addressed(text, words):
         return None  # more likely a try at a date, whose refusal says how to write one
+    return _reply_in_field(turn, place, request, field)
+
+
+def _reply_in_field(turn: Turn, place: Place, request: Request, field: FieldKind) -> str | Screen:
+    """Reply above the open question; in Zalo, return the route of a clear command instead."""
+    text = turn.text.strip()
+    # In Zalo an offer costs a further message each way, and a sentence is never a value.
+    may_leave = turn.by_zalo and field is FieldKind.VALUE and not place.holds_input
+    if may_leave and request.is_sure and unpack(request.offers[0].to)[0] != "ask.answer":
+        return request.offers[0].to
     sentence, ways = _word_reply(turn, request)
     screen = place.redraw()
     if field is not FieldKind.VALUE:

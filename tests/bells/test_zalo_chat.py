@@ -93,6 +93,57 @@ async def test_from_the_reminder_to_the_receipt_without_leaving_zalo(stage, kind
     assert len(chat.messages) - reminder <= 20  # the receipt's copy on the page may ring once
 
 
+async def test_a_clear_request_opens_its_screen_but_handing_in_needs_the_code(stage):
+    chat = await at_first_item(stage)
+    await chat.send("95")
+
+    assert "I.1.2 · tối đa" in await chat.send("hạn nộp khi nào")
+
+    await chat.send("nộp bài")
+    code = chat.key("Vẫn nộp")
+    for text in ("nộp bài", "vẫn nộp", "đồng ý ạ"):
+        await chat.send(text)
+
+    assert not stage.rows(Submission)
+
+    await chat.send(code)
+
+    assert len(stage.rows(Submission)) == 1
+
+
+async def test_an_item_is_corrected_by_naming_it_and_sending_the_value(stage):
+    chat = await at_first_item(stage)
+    await chat.send("95")
+    await chat.send("sửa mục 1")
+
+    assert "I.1.1: 80/100" in await chat.send("80")
+    assert list(answered(stage)) == ["I.1.1"]
+
+
+async def test_yes_and_no_are_understood_with_their_particles(stage):
+    chat = await at_first_item(stage)
+    await chat.send("12=không")
+    await chat.send("mục 12")
+    for text, met in (
+        ("đạt rồi cháu", True),
+        ("chưa đạt đâu", False),
+        ("Dạ, đạt rồi ạ", True),
+        ("dạ chưa em", False),
+        ("đã đạt đâu", False),  # refused, so the earlier answer stands
+    ):
+        await chat.send(text)
+        (answer,) = answered(stage).values()
+        assert answer["met"] is met, text
+
+
+async def test_no_reply_speaks_of_buttons(stage):
+    chat = await reminded(stage)
+    for text in ("menu", "50", "bỏ qua", "mục 12", "95", "trợ giúp", "mục 5", "99"):
+        await chat.send(text)
+
+    assert [x for x in chat.received if re.search("bấm|nút", x, re.IGNORECASE)] == []
+
+
 @both
 async def test_one_receipt_despite_repeated_late_and_lost_events_and_a_restart(either_stage, kind):
     stage, chat = either_stage, await at_first_item(either_stage, kind)
@@ -164,9 +215,8 @@ async def test_questions_are_answered_and_keep_the_place(stage, kind):
 
     assert "23/11" in await chat.send("han nop khi nao")
     assert "✓ I.1.1" in await chat.send("đạt 95%")
-    assert "Kiểm tra và nộp" in (await chat.send("nộp bảng")).splitlines()[1]
+    assert "Vẫn nộp" in await chat.send("nộp bảng")
 
-    await chat.choose("Kiểm tra và nộp")
     for eager in ("nộp", "vẫn nộp", "ok"):
         await chat.send(eager)
 
