@@ -5,8 +5,10 @@ from datetime import timedelta
 from playwright.async_api import expect
 
 from models.voting.rules.motion import Form
+from models.voting.tables import Motion
 from tests.browser import open_browser
-from tests.page.tour import PHONE
+from tests.page.browsing import press
+from tests.page.tour import PC, PHONE
 from tests.page.visitor import served
 from tests.voting.assembly import Assembly
 
@@ -47,3 +49,30 @@ async def test_results_and_closing_are_in_sight_with_the_next_action(stage, tmp_
         await page.get_by_role("button", name="Bế mạc và nhận").click()
         await check("closed", ".file", "h1")
         await expect(page.locator("h1")).to_have_text("Đã bế mạc")
+
+
+async def test_long_lists_of_candidates_and_voters_leave_the_next_action_in_sight(stage):
+    room = Assembly(stage, 12)
+    async with served(stage) as url, open_browser() as browser:
+        page = await browser.new_page(service_workers="block")
+        cookie = {"name": f"thidua-{url.rpartition(':')[2]}", "value": room.tokens[room.head]}
+        await page.context.add_cookies([cookie | {"url": url}])
+
+        async def check(step=""):
+            for viewport in (PC, PHONE):
+                await page.set_viewport_size(viewport)
+                await page.goto(f"{url}/s/chair.show:{room.meeting_id}{step}")
+                await expect(page.locator("#card")).to_contain_text(room.names[3])
+                for each in ("h1", ".primary"):
+                    await expect(page.locator(f"#card {each}")).to_be_in_viewport(ratio=0.99)
+
+        await check()
+        await press(page, "chair.open")
+        await check()  # those who have yet to vote
+        (head,) = stage.rows(Motion)
+        room.cast_all(head.id, *[head.options[0]["key"]] * 12)
+        await room.run_out(head.id)
+        await stage.later(seconds=2)
+        await check()  # the deputy's candidates, while the head's result is news
+        await stage.later(minutes=3)
+        await check(":election")  # drawn anew, with that result inside the panel

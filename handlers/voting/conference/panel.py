@@ -7,7 +7,7 @@ from markupsafe import Markup
 
 from handlers.i18n import translator
 from handlers.layout import Layout
-from handlers.screen import Button, Rows, button, split_into_rows
+from handlers.screen import Button, Rows, button, lines, split_into_rows
 from handlers.turn import Turn
 from handlers.voting.conference.words import name_step
 from handlers.voting.words import wording
@@ -17,6 +17,9 @@ from models.voting.queries.conference_plan import NextVotes, plan_votes
 from models.voting.rules.conference import StepKind
 from models.voting.rules.templates import MotionDraft
 from models.year.tables import MeetingKind
+
+_NAMES_ABOVE_ACTION = 130
+"""Characters: about four lines on a small phone."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -87,3 +90,10 @@ class StepContext:
             return None
         args = (conference.meeting_id, self.step.kind, conference.fingerprint)
         return self.offer(label, route, *args, right=right)
+
+
+def add_names(layout: Layout, names: str) -> Layout:
+    """Add a list of units to a panel: below its action if it would push that off a phone."""
+    if len(names) > _NAMES_ABOVE_ACTION:
+        return replace(layout, footnote=lines(names, layout.footnote))
+    return replace(layout, body=lines(layout.body, names))

@@ -7,7 +7,7 @@ from markupsafe import Markup
 from handlers.i18n import Translator
 from handlers.layout import Entry, Figure, Layout, Progress, Status
 from handlers.screen import Button, button, shorten_names, to_plain_text
-from handlers.voting.conference.panel import Panel, StepContext
+from handlers.voting.conference.panel import Panel, StepContext, add_names
 from handlers.voting.conference.score_panels import get_period
 from handlers.voting.conference.vote_panels import draw_next_votes
 from handlers.voting.conference.words import name_step
@@ -43,13 +43,14 @@ def draw_roll(context: StepContext) -> Panel:
         status=None if quorum.met else Status(needed, "waiting"),
         figure=Figure(str(quorum.present), t("/%(all)s units present", all=quorum.units)),
         progress=Progress(quorum.present, quorum.units),
-        body=t("Not here: %(units)s", units=t.joined(away)) if is_open and away else "",
     )
     expected = quorum.present + sum(unit.is_expected for unit in conference.units)
     label = t("All %(count)s units are here", count=expected)
     if expected < quorum.units:
         label = t("%(count)s units are here", count=expected)
         layout = replace(layout, footnote=t("Without the units that are excused or have left."))
+    if is_open and away:
+        layout = add_names(layout, t("Not here: %(units)s", units=t.joined(away)))
     right = Right.REMIND if is_open else Right.RUN
     everybody = context.offer_act(label, "chair.all", right) if expected > quorum.present else None
     one_by_one = context.offer_act(t("Unit by unit"), "chair.tick", right) if away else None
@@ -149,11 +150,11 @@ def draw_agreement(context: StepContext) -> Panel:
         context.title,
         figure=Figure(str(agreement.signed), t("/%(all)s units have signed", all=total)),
         progress=Progress(agreement.signed, total),
-        body=t("Still to sign: %(units)s", units=t.joined([*silent.values()])) if silent else "",
     )
     read = button(t("Read the agreement"), "agreement.show", agreement.agreement_id)
     if not silent:
         return Panel(layout, None, (read,))
+    layout = add_names(layout, t("Still to sign: %(units)s", units=t.joined([*silent.values()])))
     paper = context.offer(t("They signed on paper"), "agreement.unit", agreement.agreement_id, 0)
     for seat in context.turn.me.seats:
         if seat.cluster_id == cluster_id and seat.unit_id in silent and seat.role in SIGNERS:

@@ -11,7 +11,7 @@ from handlers.i18n import Translator
 from handlers.layout import Figure, Layout, Progress, Status
 from handlers.route import pack
 from handlers.screen import Button, blocks, button, lines, shorten_names, to_plain_text
-from handlers.voting.conference.panel import Panel, StepContext
+from handlers.voting.conference.panel import Panel, StepContext, add_names
 from handlers.voting.outcome.results_words import lead_in, short_outcome
 from handlers.voting.running_view import explain_wait, list_next_steps
 from handlers.voting.words import form_name, titled, unit_list, until_words
@@ -46,10 +46,10 @@ def draw_next_votes(context: StepContext) -> Panel | None:
     layout = Layout(context.title)
     if context.may(Right.PREPARE) and not votes.again:  # their results say what is left to decide
         titles, terms = _describe_next(context)
-        # Below a result there is no room for a list of candidates above the button.
-        is_crowded = bool(list_just_ended(context))
-        body, footnote = (titles, terms) if is_crowded else (lines(titles, terms), Markup())
-        layout = replace(layout, body=body, footnote=footnote)
+        layout = replace(layout, body=titles)
+        # Below a result there is no room for any list of candidates above the button.
+        is_crowded = list_just_ended(context) or _choose_results(context)
+        layout = replace(layout, footnote=terms) if is_crowded else add_names(layout, terms)
     return Panel(layout, offer_opening(context), (offer_rules(context),))
 
 
@@ -112,10 +112,11 @@ def draw_running(context: StepContext) -> Panel:
         due=until_words(vote.closes_at, turn.now, t),
         figure=Figure(str(vote.voted), t("/%(all)s have voted", all=len(entitled))),
         progress=Progress(vote.voted, len(entitled)),
-        body=t("Still to vote: %(units)s", units=unit_list(missing, t)) if missing else "",
         footnote=explain_wait(board, turn.now, t),
         ends_at=vote.closes_at,
     )
+    if missing:
+        layout = add_names(layout, t("Still to vote: %(units)s", units=unit_list(missing, t)))
     ways = [each for each in _list_vote_actions(context, board) if each]
     ways.append(button(t("More about this vote"), "voting.show", vote.motion_id))
     if not (board.has_quorum or board.missing or board.hands_missing):
