@@ -55,7 +55,7 @@ from bot.turns.replies import attach_files
 from bot.turns.uploads import Uploads
 from handlers.screen import TOAST_LIMIT
 from models.people.actions.group import barred, migrate
-from models.people.actions.joining import lost
+from models.people.actions.reachability import lost
 from models.people.queries.push import PUSH
 from models.people.queries.reach import Bar
 from models.people.tables import BellKind

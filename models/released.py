@@ -231,6 +231,8 @@ RENAMED_IN_PLACE = {
     "models.shared.prepared": "rows_of=fetch_rows change=execute_change",
 }
 """Module -> `old=new` for names that 0.2.0 had there. Importing the module adds the old ones."""
+SPLIT = {"models.people.actions.joining": "codes mandates preferences reachability"}
+"""Module -> the modules beside it that took over names of 0.2.0. Importing it adds these names."""
 RENAMED = {
     "models.actions.agreeing.TEXT_AT_LEAST": "REASON_AT_LEAST",
     "models.actions.agreeing.TEXT_AT_MOST": "WORDS_AT_MOST",
@@ -339,20 +341,23 @@ class _Finder(Loader):
 
 
 class _AliasLoader(SourceFileLoader):
-    """Loads a module of RENAMED_IN_PLACE, then adds its old names, which mypy never sees."""
+    """Loads a module of RENAMED_IN_PLACE or SPLIT, then adds its old names, unseen by mypy."""
 
     @classmethod
     def find_spec(
         cls, name: str, path: Sequence[str] | None, _target: ModuleType | None = None
     ) -> ModuleSpec | None:
-        spec = PathFinder.find_spec(name, path) if name in RENAMED_IN_PLACE else None
+        spec = PathFinder.find_spec(name, path) if name in RENAMED_IN_PLACE | SPLIT else None
         if spec is not None and spec.origin is not None:
             spec.loader = cls(name, spec.origin)
         return spec
 
     def exec_module(self, module: ModuleType) -> None:
         super().exec_module(module)
-        for pair in RENAMED_IN_PLACE[self.name].split():
+        for part in SPLIT.get(self.name, "").split():
+            for name, value in vars(import_module(f".{part}", module.__package__)).items():
+                vars(module).setdefault(name, value)
+        for pair in RENAMED_IN_PLACE.get(self.name, "").split():
             old, new = pair.split("=")
             class_name, _, old = old.rpartition(".")
             owner = getattr(module, class_name) if class_name else module

@@ -25,7 +25,7 @@ from bot.sending.letter_sender import RateLimiter
 from bot.telegram.channel import Telegram
 from bot.telegram.payloads import get_raw_update
 from models.people import access
-from models.people.actions import joining
+from models.people.actions import joining, mandates
 from models.people.queries.members import member_units, speakers
 from models.people.tables import Cluster, Role
 from models.reminders.queries import books
@@ -185,7 +185,7 @@ class Stage:
 
         def work(session):
             mandate = self._mandate(session, unit, role, cluster)
-            return joining.invite(session, None, mandate, self.clock(), self.chance)
+            return mandates.invite(session, None, mandate, self.clock(), self.chance)
 
         return self.do(work)
 
@@ -219,7 +219,7 @@ class Stage:
     def _seat(self, session, user_id, unit, role, cluster):
         """What using an invitation does, without the talk about it (which has tests of its own)."""
         now, mandate = self.clock(), self._mandate(session, unit, role, cluster)
-        code = joining.invite(session, None, mandate, now, self.chance)
+        code = mandates.invite(session, None, mandate, now, self.chance)
         found = joining.present_code(session, user_id, code, now, local_date(now))
         joining.accept(session, user_id, found.invitation_id, now)
         session.execute(

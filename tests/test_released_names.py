@@ -77,6 +77,21 @@ def test_no_old_name_replaces_one_that_its_module_uses_today(module, pairs):
     assert not {pair.partition("=")[0] for pair in pairs.split()} & set(used)
 
 
+@pytest.mark.parametrize(
+    ("part", "name"),
+    [
+        ("codes", "MAX_TRIES"),
+        ("mandates", "invite"),
+        ("preferences", "choose_zone"),
+        ("reachability", "lost"),
+    ],
+)
+def test_a_module_that_was_split_still_offers_its_names(part, name):
+    old, new = (import_module(f"models.people.actions.{each}") for each in ("joining", part))
+
+    assert getattr(old, name) is getattr(new, name)
+
+
 def test_every_released_name_is_there_and_takes_what_it_took():
     wrong = []
     for line in NAMES:

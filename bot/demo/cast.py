@@ -11,7 +11,7 @@ from sqlmodel import Session, col, select
 from bot.playground.state import World
 from models.people import access
 from models.people.access import Actor
-from models.people.actions import joining
+from models.people.actions import joining, mandates
 from models.people.queries.members import MemberUnit, Speaker, member_units, speakers
 from models.people.tables import (
     PAGE_NUMBERS,
@@ -155,7 +155,7 @@ def let_join(
             user_id = world.add_person(seat.speaker.name, note=seat.note)
         waits = seat.cluster.code == OTHER or seat.key[1] == NEVER_JOINED
         moment = now if waits else begun
-        code = joining.invite(session, None, seat.speaker.mandate_id, moment, chance)
+        code = mandates.invite(session, None, seat.speaker.mandate_id, moment, chance)
         if waits:
             world.person(user_id).note += f" · mã tham gia {code}"
             continue

@@ -27,7 +27,7 @@ from bot.page.wrong_tries import WrongTries
 from handlers.i18n import Translator, translator
 from handlers.route import unpack, url_of
 from models.people import access
-from models.people.actions import bells, devices, joining, pins, ways, zalo
+from models.people.actions import bells, codes, devices, pins, ways, zalo
 from models.people.queries.ways import (
     SHOWN,
     browsers_of,
@@ -126,7 +126,7 @@ class Door:
             sent = {name: str(value)[:PASTED] for name, value in form.items()}
         typed, t = sent.get("code", ""), self._visits.words(request)
         known = None if "new" in sent else await self._visits.who(request)
-        code = joining.code_in(typed)
+        code = codes.code_in(typed)
         if code and "new" not in sent and "same" not in sent:
             asked = await self._asked(request, code, known, sent.get("pin", ""), t)
             if asked is not None:
@@ -157,11 +157,11 @@ class Door:
         An invitation is only looked at: the person takes it by a button of the card that follows.
         """
         now = self._clock()
-        code = joining.code_in(typed)
+        code = codes.code_in(typed)
         if code:
-            state = invitation_state(session, joining.hash_of(code), now, local_date(now))
+            state = invitation_state(session, codes.hash_of(code), now, local_date(now))
             if state is None or not state[1]:
-                if known and is_own_invitation(session, joining.hash_of(code), known):
+                if known and is_own_invitation(session, codes.hash_of(code), known):
                     return known, "", False
                 return None
             if known is not None:
@@ -399,7 +399,7 @@ def _whose(pin: str, known: list[pins.Known]) -> int | None:
 def _two_names(session: Session, known: int, code: str, now: datetime) -> tuple[str, str] | None:
     """Whose page is open, and for whom a good code is, if these seem to be two people."""
     me = access.actor(session, known, local_date(now))
-    state = invitation_state(session, joining.hash_of(code), now, local_date(now))
+    state = invitation_state(session, codes.hash_of(code), now, local_date(now))
     if me is None or not me.everywhere or state is None or not state[1]:
         return None
     names = me.name, state[0].person_name

@@ -37,8 +37,9 @@ from handlers.screen import Screen, to_plain_text
 from handlers.tables import COMMANDS
 from handlers.turn import Turn
 from models.people import access
+from models.people.actions.codes import count_wrong_code
 from models.people.actions.group import migrate, revive, unlink
-from models.people.actions.joining import count_wrong_code, set_reachable
+from models.people.actions.reachability import set_reachable
 from models.people.refusals import WrongInvitation
 from models.people.tables import PAGE_NUMBERS, channel_of
 from models.shared.days import local_date

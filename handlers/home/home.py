@@ -16,7 +16,7 @@ from handlers.turn import Turn
 from handlers.year.schedule import read_review
 from models.people import access as people_access
 from models.people.access import Seat
-from models.people.actions import joining, ways
+from models.people.actions import codes, joining, preferences, ways
 from models.people.queries.members import unit_names
 from models.people.queries.reach import is_reached
 from models.people.refusals import ConsentNeeded, InvitationOver, Stranger
@@ -62,7 +62,7 @@ def seat_names(turn: Turn) -> dict[int, str]:
 
 def take_seat(turn: Turn) -> Screen:
     """Go on in another cluster, or for another unit."""
-    joining.take_seat(turn.session, turn.me, turn.number(0))
+    preferences.take_seat(turn.session, turn.me, turn.number(0))
     return home(_as_now(turn))
 
 
@@ -93,7 +93,7 @@ def begin(turn: Turn) -> Screen:
 
 def take_code(turn: Turn) -> Screen:
     """Show what a code invites to, for its holder to confirm."""
-    code = joining.code_in(turn.text)
+    code = codes.code_in(turn.text)
     if not code:
         return _take_way(turn)
     state = joining.present_code(turn.session, turn.user_id, code, turn.now, turn.today)
@@ -102,7 +102,7 @@ def take_code(turn: Turn) -> Screen:
 
 def holds_code(text: str) -> bool:
     """Whether a text is meant as a code, though nothing asks for one."""
-    return bool(joining.code_in(text) or ways.code_in(text))
+    return bool(codes.code_in(text) or ways.code_in(text))
 
 
 def _take_way(turn: Turn) -> Screen:

@@ -8,7 +8,7 @@ from handlers.i18n import translator
 from handlers.screen import Screen
 from handlers.turn import Turn
 from models.people import access
-from models.people.actions import joining as act
+from models.people.actions import preferences as act
 from models.people.actions.naming import call_me
 from models.people.queries.reach import rest_of
 from models.people.refusals import Stranger

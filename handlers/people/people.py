@@ -13,7 +13,7 @@ from handlers.screen import Screen, blocks
 from handlers.turn import Turn
 from models.people import access
 from models.people.access import Right
-from models.people.actions import joining as act
+from models.people.actions import mandates as act
 from models.people.actions.naming import read_name
 from models.people.queries.consent import is_turned_away, list_guarded_units
 from models.people.queries.members import (

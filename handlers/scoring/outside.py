@@ -10,7 +10,7 @@ from handlers.screen import Screen
 from handlers.turn import Turn
 from models.people.access import Seat
 from models.people.actions import outside as people_act
-from models.people.actions.joining import add_speaker
+from models.people.actions.mandates import add_speaker
 from models.people.queries.members import unit_names
 from models.people.tables import Role
 from models.scoring import access

@@ -10,7 +10,7 @@ from handlers.asking.request import read_words
 from handlers.asking.spelling import remove_keys
 from models.criteria.rules.kinds import RuleKind
 from models.criteria.rules.spoken import read_spoken
-from models.people.actions.joining import looks_like_code
+from models.people.actions.codes import looks_like_code
 from models.shared.text import fold
 from tests.asking.spellings import in_telex, in_vni
 

@@ -16,6 +16,7 @@ from bot.files.imports import SAMPLES, import_cluster, import_criteria, read_cri
 from handlers.i18n import translator
 from models.people import access
 from models.people.actions import joining as invitation_act
+from models.people.actions import mandates
 from models.people.queries.members import member_units, speakers
 from models.people.tables import Cluster
 from models.scoring.actions import period as period_act
@@ -100,7 +101,7 @@ def _cluster(session, number, table, codes, now, chance):
     user_id = FIRST_PERSON + (number - 1) * UNITS
     for unit in member_units(session, cluster.id, today):
         (speaker,) = speakers(session, cluster.id, today, unit_id=unit.unit_id)
-        code = invitation_act.invite(session, None, speaker.mandate_id, now, chance)
+        code = mandates.invite(session, None, speaker.mandate_id, now, chance)
         state = invitation_act.present_code(session, user_id, code, now, today)
         invitation_act.accept(session, user_id, state.invitation_id, now)
         session.flush()

@@ -11,7 +11,7 @@ from bot.sending.letter_sender import GIVE_UP_AFTER, LONGEST_BATCH
 from bot.turns import inbox
 from handlers.tables import LETTERS
 from models.people import access
-from models.people.actions.joining import end_mandate
+from models.people.actions.mandates import end_mandate
 from models.people.outbox import enqueue_letters
 from models.scoring.tables import Sheet, SheetState
 from models.shared.post import Card, Letter, LetterState

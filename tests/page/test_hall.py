@@ -8,7 +8,7 @@ from datetime import timedelta
 import pytest
 from lxml import html
 
-from models.people.actions.joining import hash_of
+from models.people.actions.codes import hash_of
 from models.voting.actions import hall
 from models.voting.rules.motion import Form, MotionKind
 from models.year.actions import rollcall

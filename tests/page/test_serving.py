@@ -12,7 +12,7 @@ from sqlmodel import select
 from bot.clock import system_clock
 from bot.database import Database
 from bot.playground.mailbox import MailServer
-from models.people.actions import joining
+from models.people.actions import mandates
 from models.people.queries.members import speakers
 from models.people.tables import Cluster
 from models.shared.days import local_date
@@ -30,7 +30,7 @@ def installation(sqlite_url, tmp_path):
         now = system_clock()
         cluster = session.exec(select(Cluster)).first()
         who = speakers(session, cluster.id, local_date(now))[0]
-        return joining.invite(session, None, who.mandate_id, now, SystemRandom())
+        return mandates.invite(session, None, who.mandate_id, now, SystemRandom())
 
     code = database.do(work)
     database.close()

@@ -2,8 +2,8 @@
 
 import pytest
 
-from models.people.actions import joining
-from models.people.actions.joining import VALID_FOR
+from models.people.actions import mandates
+from models.people.rules.invitation import VALID_FOR
 from models.people.tables import Account, Invitation, Role, WrongCode
 
 
@@ -94,7 +94,7 @@ async def test_an_expired_and_a_revoked_code_are_refused(stage):
     phone = stage.stranger()
     old = stage.code_for("Cục Hải quan")
     revoked = stage.rows(Invitation)[-1].mandate_id
-    stage.do(lambda session: joining.revoke(session, None, revoked, stage.clock()))
+    stage.do(lambda session: mandates.revoke(session, None, revoked, stage.clock()))
     new = stage.code_for("Cục Hải quan")
     await phone.send(f"/start {old}")
 

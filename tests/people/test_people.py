@@ -5,7 +5,7 @@ from sqlalchemy import inspect, text
 
 from bot.playground.acts import set_blocked
 from models.people import access
-from models.people.actions import joining as act
+from models.people.actions import mandates as act
 from models.people.outbox import enqueue_letters
 from models.people.tables import Account, Mandate, Person, Role
 from models.shared.post import Card, Letter, LetterState

@@ -11,7 +11,7 @@ from bot.commands import consenting
 from bot.files.imports import SAMPLES, import_cluster
 from handlers.i18n import translator
 from models.people import access
-from models.people.actions import joining, pins
+from models.people.actions import mandates, pins
 from models.people.actions.consent import ask_consent
 from models.people.refusals import ChangeBuiltOn, ConsentNeeded, RequestOver
 from models.people.rules.consent import ConsentState
@@ -71,7 +71,7 @@ def mandate_of(stage, name):
 
 def invite(head, mandate_id):
     stage, me = head.stage, actor(head)
-    return stage.do(lambda s: joining.invite(s, me, mandate_id, stage.clock(), stage.chance))
+    return stage.do(lambda s: mandates.invite(s, me, mandate_id, stage.clock(), stage.chance))
 
 
 async def use(phone, code):

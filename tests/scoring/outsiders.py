@@ -1,7 +1,7 @@
 """Somebody of a body from outside the cluster, who has joined without the talk about it."""
 
 from models.people import access
-from models.people.actions import joining
+from models.people.actions import joining, mandates
 from models.people.actions.outside import name_body, put_charge
 from models.people.queries.members import speakers
 from models.people.tables import Role
@@ -24,8 +24,8 @@ def _seat(session, stage, number, codes, body, cluster_id):
     put_charge(session, None, cluster_id, today.year, unit_id, codes, now)
     head = _head(session, cluster_id, today)
     who = (f"Người của {body}", Role.APPRAISER)
-    mandate = joining.add_speaker(session, head, cluster_id, unit_id, *who, now, today)
-    code = joining.invite(session, None, mandate, now, stage.chance)
+    mandate = mandates.add_speaker(session, head, cluster_id, unit_id, *who, now, today)
+    code = mandates.invite(session, None, mandate, now, stage.chance)
     found = joining.present_code(session, number, code, now, today)
     joining.accept(session, number, found.invitation_id, now)
 

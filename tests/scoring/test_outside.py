@@ -13,7 +13,7 @@ from models.criteria.actions import add_version, adopt
 from models.criteria.queries import content_of, current_set
 from models.criteria.rules.answers import Answer
 from models.people import access
-from models.people.actions import joining
+from models.people.actions import mandates
 from models.people.tables import Charge, Mandate, Role
 from models.reminders.queries import duties
 from models.scoring.queries.outside import appraised_codes
@@ -187,7 +187,7 @@ async def test_who_represents_a_member_scores_nobody_from_outside(stage):
 
     def invite(session):
         seat = session.get_one(Mandate, stage.rows(Mandate, role=Role.APPRAISER)[0].id)
-        return joining.invite(session, None, seat.id, stage.clock(), stage.chance)
+        return mandates.invite(session, None, seat.id, stage.clock(), stage.chance)
 
     await unit.send(stage.do(invite))
     await unit.tap("Đúng")

@@ -7,7 +7,7 @@ from sqlmodel import select
 
 from handlers.i18n import translator
 from handlers.year.announcement_view import AnnouncementDraft, choose, preview, progress, read_draft
-from models.people.actions import joining
+from models.people.actions import mandates
 from models.people.queries.members import MemberUnit, member_units
 from models.people.tables import Account, ClusterKind, Mandate, Membership, Person, Role
 from models.schema import known_files
@@ -382,7 +382,7 @@ async def test_an_observer_reads_and_confirms_nothing(stage):
         )
         session.add(mandate)
         session.flush()
-        return joining.invite(session, None, mandate.id, stage.clock(), stage.chance)
+        return mandates.invite(session, None, mandate.id, stage.clock(), stage.chance)
 
     phone = stage.stranger()
     await phone.send(f"/start {stage.do(observer)}")

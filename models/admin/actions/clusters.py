@@ -20,7 +20,7 @@ from models.admin.refusals import (
 )
 from models.admin.rules.unit_list import ListedUnit, describe_cluster, make_slug
 from models.admin.tables import Administration
-from models.people.actions.joining import revoke
+from models.people.actions.mandates import revoke
 from models.people.actions.roster import take_roster
 from models.people.outbox import invalidate_screens, recheck_reminders
 from models.people.queries.members import member_units, speakers

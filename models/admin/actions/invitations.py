@@ -12,8 +12,9 @@ from sqlmodel import Session, col, select
 
 from models.admin.actions.clusters import lock_administration
 from models.admin.refusals import InvitationsOutdated, NobodyToInvite
+from models.people.actions.codes import hash_of
 from models.people.actions.inviting import Invited
-from models.people.actions.joining import hash_of, invite
+from models.people.actions.mandates import invite
 from models.people.queries.members import member_units, speakers
 from models.people.tables import Cluster, Invitation, Office
 from models.shared.days import local_date

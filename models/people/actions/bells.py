@@ -11,7 +11,7 @@ from sqlmodel import Session, col, select
 
 from models.people import access
 from models.people.access import Actor
-from models.people.actions.joining import CODE_LETTERS, hash_of
+from models.people.actions.codes import CODE_LETTERS, hash_of
 from models.people.actions.zalo import end_chat
 from models.people.outbox import invalidate_screens
 from models.people.refusals import NoSuchBell, TooManyCodes

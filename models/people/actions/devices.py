@@ -7,7 +7,7 @@ from random import Random
 from sqlalchemy import delete
 from sqlmodel import Session, col
 
-from models.people.actions.joining import CODE_LETTERS, hash_of
+from models.people.actions.codes import CODE_LETTERS, hash_of
 from models.people.queries.ways import SHOWN
 from models.people.tables import PAGE_NUMBERS, Device
 

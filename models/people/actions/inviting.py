@@ -6,7 +6,7 @@ from random import Random
 
 from sqlmodel import Session
 
-from models.people.actions.joining import invite, revoke
+from models.people.actions.mandates import invite, revoke
 from models.people.queries.members import MemberUnit, Speaker, member_units, speakers, unit_names
 from models.people.queries.ways import codes_out
 from models.people.rules.invitation import VALID_FOR

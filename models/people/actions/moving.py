@@ -7,7 +7,7 @@ from sqlmodel import Session, select
 from models.people import access
 from models.people.access import Actor, Right
 from models.people.actions.consent import require_consent
-from models.people.actions.joining import add_speaker, cease, end_mandate, revoke
+from models.people.actions.mandates import add_speaker, cease, end_mandate, revoke
 from models.people.actions.seats import Cause, announce_end, announce_start, has_joined
 from models.people.outbox import enqueue_letters, invalidate_screens, recheck_reminders
 from models.people.queries.members import member_units

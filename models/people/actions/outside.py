@@ -7,7 +7,7 @@ from datetime import date, datetime, timedelta
 from sqlmodel import Session, col, select
 
 from models.people.access import Actor, Right, require
-from models.people.actions.joining import cease, revoke
+from models.people.actions.mandates import cease, revoke
 from models.people.actions.seats import (
     Cause,
     announce_end,

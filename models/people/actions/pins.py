@@ -7,9 +7,10 @@ from sqlalchemy import delete, update
 from sqlmodel import Session, col, select
 
 from models.people.access import Actor
+from models.people.actions.codes import hash_of
 from models.people.actions.consent import ask_consent
 from models.people.actions.devices import LASTS, hash_of_token
-from models.people.actions.joining import accept, hash_of
+from models.people.actions.joining import accept
 from models.people.actions.ways import page_of
 from models.people.refusals import ConsentNeeded
 from models.people.rules.pin import MOST_TRIES

@@ -5,7 +5,7 @@ from datetime import date, datetime
 
 from sqlmodel import Session, col, select
 
-from models.people.actions.joining import cease, revoke
+from models.people.actions.mandates import cease, revoke
 from models.people.actions.seats import Cause, announce_end, announce_start
 from models.people.outbox import invalidate_screens
 from models.people.rules.roster import PersonEntry, Roster

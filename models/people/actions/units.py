@@ -10,7 +10,7 @@ from typing import Any
 from sqlmodel import Session, col, select
 
 from models.people.access import Actor
-from models.people.actions.joining import cease
+from models.people.actions.mandates import cease
 from models.people.actions.outside import create_unit
 from models.people.queries.unit_changes import list_other_clusters, list_terms, load_memberships
 from models.people.refusals import ChangeBuiltOn

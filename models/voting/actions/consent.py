@@ -7,7 +7,8 @@ from sqlmodel import Session
 from models.people import access
 from models.people.access import Actor
 from models.people.actions.consent import agree
-from models.people.actions.joining import admit, end_mandate
+from models.people.actions.joining import admit
+from models.people.actions.mandates import end_mandate
 from models.people.actions.moving import move
 from models.people.refusals import ConsentNeeded, NotForYou, NotYourCluster, RequestOutdated
 from models.people.rules.consent import ConsentKind

@@ -7,7 +7,7 @@ from sqlalchemy import delete
 from sqlmodel import Session, col
 
 from models.people.access import Actor, Right
-from models.people.actions.joining import CODE_LETTERS, hash_of
+from models.people.actions.codes import CODE_LETTERS, hash_of
 from models.people.outbox import invalidate_screens
 from models.year.actions.meeting import record
 from models.year.queries.meeting import meeting_for

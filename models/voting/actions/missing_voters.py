@@ -8,7 +8,7 @@ from sqlmodel import Session
 
 from models.people.access import Actor, Right
 from models.people.actions.inviting import Invited
-from models.people.actions.joining import add_speaker, invite
+from models.people.actions.mandates import add_speaker, invite
 from models.people.queries.members import Speaker, member_units, speakers
 from models.people.rules.invitation import VALID_FOR
 from models.people.tables import Cluster, Role

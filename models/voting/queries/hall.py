@@ -6,7 +6,7 @@ from datetime import datetime
 from sqlmodel import Session, col, select
 
 from models.people.access import Seat
-from models.people.actions.joining import hash_of
+from models.people.actions.codes import hash_of
 from models.people.tables import Role
 from models.scoring.queries.period import find_period
 from models.scoring.queries.ranking import score_table

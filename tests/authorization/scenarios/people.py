@@ -2,7 +2,7 @@
 
 from random import SystemRandom
 
-from models.people.actions import bells, devices, joining, pins, ways
+from models.people.actions import bells, devices, mandates, pins, ways
 from models.people.tables import Bell, BellKind, Invitation, PushSubscription
 from tests.authorization.cast import ROLES
 from tests.authorization.scenarios.scoring import open_period
@@ -51,7 +51,7 @@ def play_seats(play):
     head.press("people.end:7", case="joined")
     play.leader.press("consent.give:1", "consent.decline:1", keep=False)
 
-    code = play.database.do(lambda s: joining.invite(s, None, 11, play.now, CHANCE))
+    code = play.database.do(lambda s: mandates.invite(s, None, 11, play.now, CHANCE))
     play.stranger.start(code)
     play.stranger.press("join.accept:*", keep=False)
     play.removed.press(play.stranger.find("join.accept:*"), case="no-code", keep=False)

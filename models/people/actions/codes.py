@@ -1,0 +1,86 @@
+"""Invitation codes: recognising and hashing them, and limiting wrong tries."""
+
+import hashlib
+import re
+from datetime import datetime, timedelta
+
+from sqlmodel import Session
+
+from models.people.refusals import (
+    TooManyTries,
+)
+from models.people.tables import (
+    WrongCode,
+)
+
+CODE_LETTERS = "23456789ABCDEFGHJKMNPQRSTVWXYZ"
+"""No 0/O, 1/I/L, U: codes are read aloud and typed by hand."""
+
+
+CODE_LENGTH = 10
+_PRINTED = re.compile(rf"(?<!\w)[{CODE_LETTERS}]{{5}}\s?[-–—]?\s?[{CODE_LETTERS}]{{5}}(?!\w)")
+
+
+MAX_TRIES = 5
+
+
+TRY_WINDOW = timedelta(hours=1)
+
+
+def _letters(code: str) -> str:
+    return "".join(letter for letter in code.upper() if letter.isalnum())
+
+
+def looks_like_code(text: str) -> bool:
+    """Whether a text may be meant as a code; a greeting is not, and is no wrong try."""
+    letters = _letters(text)
+    if len(letters) != CODE_LENGTH or not letters.isascii():
+        return False
+    if re.fullmatch(r"[A-Za-z0-9]{5}[-–—][A-Za-z0-9]{5}", text.strip()):
+        return True
+    # “xin chao ban” and “han nop 2026” have ten letters, too.
+    is_one_word = len(text.split()) == 1
+    if text.isupper() or not letters.isalpha():
+        return is_one_word or set(letters) <= set(CODE_LETTERS)
+    return bool(_PRINTED.search(text.upper()))
+
+
+def code_in(text: str) -> str:
+    """The code that a text holds, with whatever words around it; empty if there is none.
+
+    Who: anybody without a seat. When: a text came. Does: looks.
+    """
+    if looks_like_code(text):
+        return text
+    found = _PRINTED.search(text.upper())
+    # Two words of five letters each are no code, and no wrong try.
+    return found[0] if found and not found[0].replace(" ", "").isalpha() else ""
+
+
+def hash_of(code: str) -> str:
+    """What rests in the database of a code, however it was typed (case, dashes, spaces)."""
+    return hashlib.sha256(_letters(code).encode()).hexdigest()
+
+
+def not_guessing(session: Session, user_id: int, now: datetime) -> None:
+    """Raises TooManyTries for an account that has offered too many wrong codes within an hour.
+
+    Who: anybody. When: before a code is looked up. Does: looks.
+    """
+    tries = session.get(WrongCode, user_id)
+    if tries and tries.tries >= MAX_TRIES and now < tries.since + TRY_WINDOW:
+        raise TooManyTries(tries.since + TRY_WINDOW)
+
+
+def count_wrong_code(session: Session, user_id: int, now: datetime) -> None:
+    """Remember a wrong try (outside the refused change, which is rolled back).
+
+    Who: anybody. When: a code was refused. Does: counts within an hour.
+    """
+    tries = session.get(WrongCode, user_id)
+    if tries is None:
+        session.add(WrongCode(user_id=user_id, since=now, tries=1))
+    elif now >= tries.since + TRY_WINDOW:
+        tries.since, tries.tries = now, 1
+    else:
+        tries.tries += 1

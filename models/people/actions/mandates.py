@@ -1,0 +1,225 @@
+"""Naming and inviting somebody to a seat, and ending the seat or its invitations."""
+
+from collections.abc import Callable
+from datetime import date, datetime, timedelta
+from random import Random
+
+from sqlalchemy import update
+from sqlmodel import Session, col
+
+from models.people import access
+from models.people.access import Actor, Right
+from models.people.actions.codes import CODE_LENGTH, CODE_LETTERS, hash_of
+from models.people.actions.consent import require_consent
+from models.people.actions.seats import (
+    Cause,
+    announce_end,
+    has_joined,
+)
+from models.people.outbox import invalidate_screens
+from models.people.queries.members import MemberUnit
+from models.people.queries.ways import unrepresented
+from models.people.refusals import (
+    NotYourCluster,
+)
+from models.people.rules.consent import ConsentKind, SeatChange
+from models.people.rules.invitation import VALID_FOR
+from models.people.tables import (
+    ConsentRequest,
+    Invitation,
+    Mandate,
+    Person,
+    Role,
+)
+from models.shared.audit import note
+from models.shared.days import local_date
+from models.shared.post import Card
+
+
+def invite(
+    session: Session,
+    me: Actor | None,
+    mandate_id: int,
+    now: datetime,
+    chance: Random,
+    valid_for: timedelta = VALID_FOR,
+    *,
+    made_by: int | None = None,
+) -> str:
+    """Make a one-time code for somebody who has a mandate; codes that are out stay good.
+
+    Who: the cluster's head; the operator (`me` is none). When: the mandate exists. Does: stores the
+    code's hash and returns the code, which is not kept anywhere. The first of a person's codes that
+    is used ends the others. `made_by` names an inviter who has no seat; their codes need consent,
+    as the head's do. Refuses: NotForYou, NotYourCluster.
+    """
+    mandate = session.get(Mandate, mandate_id)
+    if mandate is None:
+        raise NotYourCluster
+    if me is not None:
+        access.require(me, mandate.cluster_id, Right.INVITE)
+    code = "".join(chance.choice(CODE_LETTERS) for _ in range(CODE_LENGTH))
+    session.add(
+        Invitation(
+            code_hash=hash_of(code),
+            mandate_id=mandate_id,
+            made_by=me.person_id if me else made_by,
+            made_at=now,
+            expires_at=now + valid_for,
+        )
+    )
+    note(
+        session,
+        now,
+        "invited",
+        f"mandate:{mandate_id}",
+        cluster_id=mandate.cluster_id,
+        unit_id=mandate.unit_id,
+        person_id=me.person_id if me else made_by,
+    )
+    return f"{code[:5]}-{code[5:]}"
+
+
+def invite_all(
+    session: Session,
+    me: Actor,
+    cluster_id: int,
+    unnamed: Callable[[MemberUnit], str],
+    now: datetime,
+    chance: Random,
+) -> tuple[tuple[MemberUnit, int, str], ...]:
+    """Make a code for one person of each unit of which nobody has joined or been invited.
+
+    Who: the cluster's head. When: any time. Does: invites the first by rank; where a unit has
+    nobody yet, names somebody by what `unnamed` calls them. Returns each unit, the mandate and its
+    code. Codes that are still good stay so. Refuses: NotForYou, NotYourCluster.
+    """
+    access.require(me, cluster_id, Right.INVITE)
+    today, made = local_date(now), []
+    for each in unrepresented(session, cluster_id, now, today):
+        if each.invited:
+            continue
+        if each.speaker is None:
+            who = (unnamed(each.unit), Role.LEADER)
+            mandate = add_speaker(session, me, cluster_id, each.unit.unit_id, *who, now, today)
+        else:
+            mandate = each.speaker.mandate_id
+        made.append((each.unit, mandate, invite(session, me, mandate, now, chance)))
+    return tuple(made)
+
+
+def revoke(session: Session, me: Actor | None, mandate_id: int, now: datetime) -> None:
+    """End every open invitation to a mandate.
+
+    Who: the cluster's head; the operator. Does: marks them revoked. Refuses: NotForYou,
+    NotYourCluster.
+    """
+    mandate = session.get(Mandate, mandate_id)
+    if mandate is None:
+        raise NotYourCluster
+    if me is not None:
+        access.require(me, mandate.cluster_id, Right.INVITE)
+    revoke_open_codes(session, mandate_id, now)
+
+
+def revoke_open_codes(session: Session, mandate_id: int, now: datetime) -> None:
+    """Revoke a mandate's unused codes. The caller checks the right."""
+    session.execute(
+        update(Invitation)
+        .where(
+            col(Invitation.mandate_id) == mandate_id,
+            col(Invitation.used_at).is_(None),
+            col(Invitation.revoked_at).is_(None),
+        )
+        .values(revoked_at=now)
+    )
+
+
+def add_speaker(
+    session: Session,
+    me: Actor,
+    cluster_id: int,
+    unit_id: int,
+    name: str,
+    role: Role,
+    now: datetime,
+    today: date,
+) -> int:
+    """Name a new person who speaks for a unit; they still have to be invited.
+
+    Who: the cluster's head. When: the unit is a member. Does: adds person and mandate, returns the
+    mandate's id. Refuses: NotForYou, NotYourCluster.
+    """
+    cluster = access.cluster_for(session, me, cluster_id, Right.INVITE)
+    person = Person(name=name, locale=cluster.locale)
+    session.add(person)
+    session.flush()  # the mandate needs the person's id
+    mandate = Mandate(
+        person_id=person.id or 0, cluster_id=cluster_id, unit_id=unit_id, role=role, from_on=today
+    )
+    session.add(mandate)
+    session.flush()  # the screen's button needs the mandate's id
+    note(
+        session,
+        now,
+        "named",
+        f"mandate:{mandate.id}",
+        cluster_id=cluster_id,
+        unit_id=unit_id,
+        person_id=me.person_id,
+        new={"name": name, "role": role.value},
+    )
+    invalidate_screens(session, f"people:{cluster_id}", but=me.chat)
+    return mandate.id or 0
+
+
+def end_mandate(
+    session: Session,
+    me: Actor,
+    mandate_id: int,
+    now: datetime,
+    today: date,
+    consent: ConsentRequest | None = None,
+) -> None:
+    """A person stops speaking for a unit; what they did stays.
+
+    Who: the cluster's head; with `consent` for somebody of another unit who has joined. Does: ends
+    the mandate yesterday (a mandate of today never began) and its invitations; the person and the
+    unit are told. Twice changes nothing. Refuses: NotForYou, NotYourCluster, ConsentNeeded.
+    """
+    mandate = access.row_for(session, me, Mandate, mandate_id, Right.INVITE, lock=True)
+    if mandate.to_on is not None and mandate.to_on < today:
+        return
+    holder = mandate.person_id
+    if mandate.unit_id and holder != me.person_id and has_joined(session, holder):
+        asked = ConsentKind.END, mandate.cluster_id, me.person_id, [mandate.unit_id]
+        change = SeatChange(*asked, mandate_id, details={"holder": holder})
+        require_consent(session, change, now, consent)
+    cause = Cause(now, me.person_id, consent)
+    close_mandate(session, mandate, cause, today)
+    announce_end(session, mandate, cause)
+    topics = f"people:{mandate.cluster_id}", f"cluster:{mandate.cluster_id}"
+    invalidate_screens(session, *topics, but=me.chat)
+
+
+def close_mandate(session: Session, mandate: Mandate, cause: Cause, today: date) -> None:
+    """End a mandate as of yesterday, and log it. The caller checks the right."""
+    revoke_open_codes(session, mandate.id or 0, cause.now)
+    cease(session, mandate, today - timedelta(days=1))
+    place = {"cluster_id": mandate.cluster_id, "unit_id": mandate.unit_id}
+    note(session, cause.now, "ended", f"mandate:{mandate.id}", person_id=cause.by, **place)
+
+
+def cease(session: Session, mandate: Mandate, last: date) -> None:
+    """Let `last` be a mandate's last day; one that has not begun by then never did.
+
+    Who: as `end_mandate` and `take_roster`, which also mark the cluster's cards. Does: whatever the
+    person's card shows, it is drawn again without what is no longer theirs.
+    """
+    mandate.from_on = min(mandate.from_on, last)
+    mandate.to_on = last
+    session.execute(
+        update(Card)
+        .where(col(Card.person_id) == mandate.person_id)
+        .values(topic=f"cluster:{mandate.cluster_id}")
+    )

@@ -1,0 +1,76 @@
+"""A person's own choices: seat, language, alerts, quiet hours and time zone."""
+
+from datetime import datetime
+
+from sqlmodel import Session
+
+from models.people.access import Actor
+from models.people.outbox import invalidate_screens, recheck_reminders
+from models.people.refusals import (
+    NotYourCluster,
+)
+from models.people.rules.rest import QUIET_HOURS, read_zone
+from models.people.tables import (
+    Person,
+)
+from models.shared.refusals import UnknownButton
+
+
+def take_seat(session: Session, me: Actor, mandate_id: int) -> None:
+    """Speak from another of one's seats.
+
+    Who: a person with several seats. When: the seat is valid today. Does: remembers the choice.
+    Refuses: NotYourCluster.
+    """
+    if all(seat.mandate_id != mandate_id for seat in me.everywhere):
+        raise NotYourCluster
+    session.get_one(Person, me.person_id).seat_id = mandate_id
+    _shown_elsewhere(session, me)
+
+
+def choose_language(session: Session, me: Actor, locale: str) -> None:
+    """Read the bot in another language.
+
+    Who: anybody with a seat. Does: stores `vi` or `en`.
+    """
+    session.get_one(Person, me.person_id).locale = "en" if locale == "en" else "vi"
+    _shown_elsewhere(session, me)
+
+
+def choose_loudness(session: Session, me: Actor, *, loud: bool) -> None:
+    """Have answers to presses as alerts that stay, or as short toasts.
+
+    Who: anybody with a seat. Does: stores the choice.
+    """
+    session.get_one(Person, me.person_id).loud = loud
+    _shown_elsewhere(session, me)
+
+
+def choose_quiet_hours(session: Session, me: Actor, quiet_from: int, quiet_to: int) -> None:
+    """Have what can wait not sent in these hours of one's own clocks.
+
+    Who: anybody with a seat. Does: stores the hours; equal ones mean none. Refuses: UnknownButton
+    for hours that are not offered.
+    """
+    if (quiet_from, quiet_to) not in QUIET_HOURS:
+        raise UnknownButton
+    person = session.get_one(Person, me.person_id)
+    person.quiet_from, person.quiet_to = quiet_from, quiet_to
+    _shown_elsewhere(session, me)
+
+
+def choose_zone(session: Session, me: Actor, typed: str, now: datetime) -> None:
+    """Have reminders and quiet hours by the clocks of another zone.
+
+    Who: anybody with a seat. Does: stores the zone (an IANA name, in any case of letters);
+    reminders still to come follow it. Refuses: UnknownZone.
+    """
+    session.get_one(Person, me.person_id).zone = read_zone(typed)
+    _shown_elsewhere(session, me)
+    for cluster_id in sorted({seat.cluster_id for seat in me.everywhere}):
+        recheck_reminders(session, cluster_id, now)
+
+
+def _shown_elsewhere(session: Session, me: Actor) -> None:
+    """The person's cards on their other ways follow."""
+    invalidate_screens(session, f"person:{me.person_id}", but=me.chat)

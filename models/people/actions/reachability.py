@@ -1,0 +1,61 @@
+"""Noting that an account can or cannot be written to, and telling the heads."""
+
+from datetime import datetime
+
+from sqlalchemy import update
+from sqlmodel import Session, col
+
+from models.people import access
+from models.people.actions.bot_account import tell_who_is_missing
+from models.people.outbox import enqueue_letters, invalidate_screens
+from models.people.queries.members import office_people
+from models.people.tables import (
+    Office,
+)
+from models.shared.days import local_date
+from models.shared.post import Card
+
+
+def set_reachable(session: Session, user_id: int, now: datetime, *, reachable: bool) -> int | None:
+    """An account has blocked the bot or come back; returns its person.
+
+    Who: Telegram. When: it says so. Does: marks the account; when it is lost, owes each head of its
+    clusters a letter, once a day at most. The same again changes nothing.
+    """
+    account = access.account_of(session, user_id)
+    if account is None:
+        return None
+    if reachable != (account.unreachable_at is None):
+        account.unreachable_at = None if reachable else now
+        _tell_heads(session, account.person_id, now, lost=not reachable)
+    return account.person_id
+
+
+def _tell_heads(session: Session, person_id: int, now: datetime, *, lost: bool) -> None:
+    """Heads see on their cards who can be written to, and are told of who is lost."""
+    today = local_date(now)
+    person = access.actor_of(session, person_id, today)
+    for seat in person.everywhere if person else ():
+        invalidate_screens(session, f"people:{seat.cluster_id}")
+        if not lost and Office.HEAD in seat.offices:
+            tell_who_is_missing(session, seat.cluster_id, [person_id], now)
+        if lost:
+            heads = office_people(session, seat.cluster_id, today)
+            enqueue_letters(
+                session,
+                now,
+                "unreachable",
+                f"{person_id}:{today.isoformat()}",
+                [each for each in heads if each != person_id],
+                mandate=seat.mandate_id,
+            )
+
+
+def lost(session: Session, chat_id: int, now: datetime) -> None:
+    """A chat cannot be written to: the person is unreachable and their clusters' heads are told.
+
+    Who: Telegram, by refusing a message. When: a message was refused. Does: puts the chat's card
+    aside; a person is unreachable from now on.
+    """
+    session.execute(update(Card).where(col(Card.chat_id) == chat_id).values(dead=True))
+    set_reachable(session, chat_id, now, reachable=False)
