@@ -165,7 +165,12 @@ def test_what_shows_and_what_acts_are_told_apart():
 
 
 def test_every_letter_that_is_owed_can_be_worded():
-    kind_stands = {"owe": 2, "owe_by_day": 2, "owe_at": 3, "_letter": 0}
+    kind_stands = {
+        "enqueue_letters": 2,
+        "enqueue_daytime_letters": 2,
+        "enqueue_letter_at": 3,
+        "_letter": 0,
+    }
     owed = {
         node.args[place].value
         for _path, tree in sources("models")
@@ -184,7 +189,7 @@ def test_every_notice_that_a_group_is_owed_can_be_worded():
         node.args[2].value
         for _path, tree in sources("models")
         for node in ast.walk(tree)
-        if isinstance(node, ast.Call) and getattr(node.func, "id", "") == "owe_group"
+        if isinstance(node, ast.Call) and getattr(node.func, "id", "") == "enqueue_group_letter"
     }
 
     assert owed == set(tables.GROUP_LETTERS)

@@ -211,7 +211,7 @@ async def test_no_secret_stands_in_a_log(either, caplog):
             told += "".join(traceback.format_exception(error))
     told += caplog.text
 
-    assert "NotSetUp" in told
+    assert "NotConfigured" in told
     assert not [each for each in (SECRET, KEY, either.first) if each in told]
 
 
