@@ -28,6 +28,7 @@ LONGEST_NOTICE = 600
 _KEY = re.compile(r"\(?([A-Z]|X ?[0-9]{2})[.)]?(?: Ạ| NHÉ)?")
 _TAG = re.compile(r"<[^>]*>")
 _OPTION_NUMBER = re.compile(r"^(\W*)[0-9]+\. ")
+_NUMBERED_LINE = re.compile(r"^[^\w\n]*([A-Z])\. ", re.MULTILINE)
 _MINOR = ("link", "notice", "back")
 
 
@@ -97,8 +98,8 @@ def compose_prompt(screen: Screen, before: Prompt, page: str, t: Translator, uns
     """Write a screen as a message. `unsent`: the warnings of one that it replaces unread."""
     every, url = _list_buttons(screen), view.link_to(page, screen.route)
     buttons = [each for each in every if len(every) <= FEW or _deserves_key(each)]
-    prompt, keyed = _assign_keys(buttons, before)
     notice, text = strip_tags(screen.notice), strip_tags(screen.text)
+    prompt, keyed = _assign_keys(buttons, before, text)
 
     # What a notice offers stands right below it, not behind the answers to the question.
     is_split = bool(notice) and text.startswith(notice) and len(notice) <= LONGEST_NOTICE
@@ -151,10 +152,12 @@ def _list_buttons(screen: Screen) -> list[Button]:
     return sorted(found.values(), key=lambda each: each.role in _MINOR)
 
 
-def _assign_keys(buttons: list[Button], before: Prompt) -> tuple[Prompt, list[tuple[str, Button]]]:
+def _assign_keys(
+    buttons: list[Button], before: Prompt, text: str
+) -> tuple[Prompt, list[tuple[str, Button]]]:
     """Give each button a key. A code stays while its question does, and is not used again soon."""
     standing = {to: key for key, (to, _) in before.options.items() if is_code(key)}
-    letters, codes, keyed = _list_letters(buttons), before.codes, []
+    letters, codes, keyed = _list_letters(buttons, text), before.codes, []
     for each in buttons:
         if get_route_name(each.to) not in BINDING:
             key = next(letters, "")
@@ -167,10 +170,12 @@ def _assign_keys(buttons: list[Button], before: Prompt) -> tuple[Prompt, list[tu
     return replace(before, options=options, codes=codes), keyed
 
 
-def _list_letters(buttons: list[Button]) -> Iterator[str]:
-    """Leave out letters that are answers themselves, as in “Loại B”."""
+def _list_letters(buttons: list[Button], text: str) -> Iterator[str]:
+    """Leave out letters that are answers (“Loại B”) or number a line (“B. Điểm thưởng”)."""
     answers = " ".join(_format_label(each) for each in buttons if each.role in ("choice", "option"))
-    return (each for each in LETTERS if each not in re.findall(r"\b[A-Z]\b", answers))
+    lines = "\n".join([text, *map(_format_label, buttons)])
+    taken = {*re.findall(r"\b[A-Z]\b", answers), *_NUMBERED_LINE.findall(lines)}
+    return (each for each in LETTERS if each not in taken)
 
 
 def _format_label(button: Button) -> str:
