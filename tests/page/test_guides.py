@@ -81,6 +81,15 @@ async def test_help_on_the_page_links_by_role_without_a_public_address(stage, un
         assert person.tree.xpath("//section[@id='card']//a[@target]/@href") == paths
 
 
+async def test_the_menu_of_every_screen_leads_to_help(stage):
+    async with served(stage) as url:
+        person = await Visitor(stage, url).joins("Hải quan")
+        (path,) = person.tree.xpath("//*[@id='menu']//a[.='Hướng dẫn']/@href")
+        await person.look(path)
+
+        assert person.tree.xpath("//section[@id='card']//a[@target]/@href") == [MEMBER]
+
+
 @pytest.mark.telegram
 @pytest.mark.parametrize("address", ["", PAGE])
 @pytest.mark.parametrize(("unit", "paths"), BY_ROLE)
