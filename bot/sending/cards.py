@@ -22,6 +22,8 @@ CARD = 0
 """The message id of a page's card; its letters have ids of their own."""
 HOLD = timedelta(seconds=20)
 """How long a process may take to deliver a card before another one may claim it."""
+SKEW = timedelta(seconds=10)
+"""How far another process's time may be ahead without the clock having stepped back."""
 GROUP_PAUSE = timedelta(seconds=3)
 """Twenty edits a minute are allowed in a group."""
 
@@ -186,7 +188,7 @@ def claim_card(card: Card, now: datetime, holder: str) -> CardDelivery | None:
     """Hold the card for delivery by this process; None if another holds it or it must wait."""
     until = card.held_until
     # A hold that ends too far ahead was set before the clock stepped back.
-    if card.held_by not in (None, holder) and until and now < until <= now + HOLD:
+    if card.held_by not in (None, holder) and until and now < until <= now + HOLD + SKEW:
         return None
     if card.not_before and card.not_before > now:
         return None
@@ -214,7 +216,7 @@ def claim_undelivered_cards(
             col(Card.dead).is_(False),
             (col(Card.held_until).is_(None))
             | (col(Card.held_until) <= now)
-            | (col(Card.held_until) > now + HOLD),
+            | (col(Card.held_until) > now + HOLD + SKEW),
             (col(Card.not_before).is_(None)) | (col(Card.not_before) <= now),
         )
         .order_by(col(Card.chat_id))

@@ -13,7 +13,7 @@ from sqlmodel.sql.expression import SelectOfScalar
 
 from bot.database import TRANSIENT
 from bot.logs import log_trouble
-from bot.sending.cards import mark_cards_buried
+from bot.sending.cards import SKEW, mark_cards_buried
 from bot.sending.stored import serialize_screen
 from handlers.i18n import translator
 from handlers.screen import Screen
@@ -87,7 +87,7 @@ def take_lease(session: Session, name: str, holder: str, now: datetime) -> bool:
     if lease is None:
         return insert_new(session, Lease, name=name, owner=holder, until=now + LEASE)
     # A lease that ends too far ahead was taken before the clock stepped back.
-    if lease.owner != holder and now < lease.until <= now + LEASE:
+    if lease.owner != holder and now < lease.until <= now + LEASE + SKEW:
         return False
     lease.owner, lease.until = holder, now + LEASE
     return True
@@ -126,7 +126,7 @@ def _lock_unheld_letters(
     A hold that ends too far ahead was set before the clock stepped back, and is ignored.
     """
     held = col(Letter.held_until)
-    free = query.where(held.is_(None) | (held <= now) | (held > now + HOLD))
+    free = query.where(held.is_(None) | (held <= now) | (held > now + HOLD + SKEW))
     return session.exec(
         free.order_by(col(Letter.id)).limit(most).with_for_update(skip_locked=True)
     ).all()

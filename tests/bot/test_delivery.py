@@ -7,6 +7,7 @@ import pytest
 
 from bot import logs
 from bot.playground.acts import delete
+from bot.sending.cards import claim_card
 from bot.sending.letter_sender import GROUP_PER_MINUTE, RateLimiter
 from bot.sending.letters import SENDING, take_lease
 from bot.timing.upkeep import OUTAGE
@@ -392,3 +393,14 @@ async def test_different_people_are_served_side_by_side(either_stage, count):
 
     assert len(either_stage.rows(Entry)) == count
     assert either_stage.moment == MONDAY
+
+
+async def test_a_process_whose_clock_is_a_little_behind_takes_no_lease_or_card(stage):
+    now, card = stage.clock(), Card(chat_id=1)
+    assert stage.do(lambda session: take_lease(session, "job", "one", now))
+    assert claim_card(card, now, "one")
+
+    behind = now - timedelta(seconds=2)
+    assert not stage.do(lambda session: take_lease(session, "job", "two", behind))
+    assert not claim_card(card, behind, "two")
+    assert claim_card(card, now - timedelta(hours=1), "two")
