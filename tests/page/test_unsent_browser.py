@@ -120,6 +120,18 @@ async def test_text_refused_after_one_has_left_can_be_corrected(stage, page):
     assert read_answers(stage) == {FIRST: (92, 1)}
 
 
+async def test_a_refused_text_is_forgotten_once_its_question_is_answered(stage, page):
+    reconnect = await cut_off(page)
+    await say(page, "9x2")
+    await expect(note(page, "waiting")).to_contain_text("9x2")
+    await say(page, "92")
+    reconnect()
+
+    await expect(page.locator("#card")).to_contain_text("I.1.2")
+    await expect(page.locator("#pending")).to_be_empty()
+    assert read_answers(stage) == {FIRST: (92, 1)}
+
+
 async def test_waiting_text_is_not_sent_as_the_next_person(stage, page):
     reconnect = await cut_off(page)
     await say(page, "92")

@@ -60,11 +60,20 @@ function mayShowReply(entry) {
   return !(isTyping() && (delayed.has(entry) || entry.fileName));
 }
 
+/** Once a question is answered and left behind, a mistyped earlier answer to it needs no warning. */
+function forgetCorrected(accepted) {
+  for (const entry of entries(TOPIC)) {
+    const isEarlierTry = entry.id < accepted.id && entry.meta.question === accepted.meta.question;
+    if (isEarlierTry && entry.state === "refused" && !entry.fileName) forget(entry);
+  }
+}
+
 function onReply(entry, reply) {
   const refused = reply && entry.state === "refused";
   const fresh = reply?.isFragment && parse(reply.text);
   if (!refused) removeNote(entry.id);
   else if (fresh) describe(entry, fresh.querySelector('#log [role="alert"]')?.textContent);
+  if (!refused && fresh && questionOf(fresh) !== entry.meta.question) forgetCorrected(entry);
   if (!fresh || !mayShowReply(entry)) return;
   // A fast typist is into the next answer before its question appears.
   const typedAhead = document.querySelector("#text[data-unsaved]:focus");

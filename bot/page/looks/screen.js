@@ -68,6 +68,8 @@ function scrollToQuestion() {
   const log = byId("log");
   log.scrollTop = log.scrollHeight;
   log.scrollTop += Math.min(0, byId("now").getBoundingClientRect().top - log.getBoundingClientRect().top);
+  // Codes are shown only once, so a long list above them must not hide them.
+  talk().querySelector(".secret")?.scrollIntoView({ block: "nearest" });
 }
 
 function presentQuestion(wasWriting) {
