@@ -2,6 +2,7 @@
 
 from functools import partial
 
+from handlers.arguments import with_args
 from handlers.documents.file_names import file_name
 from handlers.documents.paper.letterhead import letterhead_of
 from handlers.screen import File, Screen
@@ -15,27 +16,31 @@ from models.year.actions import basis as act
 from models.year.queries.basis import basis_of
 
 
-def show(turn: Turn) -> Screen:
-    """The texts; a typed list takes their place."""
-    cluster_id, year = turn.number(0), turn.number(1)
+@with_args
+def show_basis(turn: Turn, cluster_id: int, year: int) -> Screen:
+    """Show the legal texts that the year's papers cite, and ask for another list."""
     access.require(turn.me, cluster_id, Right.RUN)
     found = basis_of(turn.session, cluster_id, year, turn.today)
     return view.show(cluster_id, year, found, turn.t)
 
 
-def take(turn: Turn) -> Screen:
-    """A typed list."""
-    return _set(turn, turn.text)
+@with_args
+def save_typed_basis(turn: Turn, cluster_id: int, year: int) -> Screen:
+    """Replace the texts with the typed list."""
+    act.set_basis(turn.session, turn.me, cluster_id, year, turn.text, turn.now)
+    return _confirm_saved(turn)
 
 
-def usual(turn: Turn) -> Screen:
-    """The laws of the day again."""
-    return _set(turn, "")
+@with_args
+def reset_basis(turn: Turn, cluster_id: int, year: int) -> Screen:
+    """Go back to the laws that are in force on a paper's date."""
+    act.set_basis(turn.session, turn.me, cluster_id, year, "", turn.now)
+    return _confirm_saved(turn)
 
 
-def _set(turn: Turn, typed: str) -> Screen:
-    act.set_basis(turn.session, turn.me, turn.number(0), turn.number(1), typed, turn.now)
-    return show(turn).with_notice(turn.t("✅ Papers made from now on begin with these texts."))
+def _confirm_saved(turn: Turn) -> Screen:
+    notice = turn.t("✅ Papers made from now on begin with these texts.")
+    return show_basis(turn).with_notice(notice)
 
 
 def plan(turn: Turn) -> Screen:
@@ -49,6 +54,6 @@ def plan(turn: Turn) -> Screen:
     return calendar.show(turn).with_files(File(name, make))
 
 
-ROUTES = {"basis.show": show, "basis.plan": plan}
-ACTS = {"basis.usual": usual}
-ANSWERS = {"basis.show": take}
+ROUTES = {"basis.show": show_basis, "basis.plan": plan}
+ACTS = {"basis.usual": reset_basis}
+ANSWERS = {"basis.show": save_typed_basis}
