@@ -180,8 +180,6 @@ class App:
             "day": (self.upkeep.start_new_day, repeat_every(SECOND)),
             "heartbeat": (self.upkeep.record_heartbeat, repeat_every(HEARTBEAT_EVERY)),
             "recover": (self.upkeep.recover_abandoned_work, repeat_every(5 * SECOND)),
-            # By the clock, so that frequent restarts do not keep postponing it.
-            "retention": (self.upkeep.delete_old_rows, CronTrigger(minute=30, timezone="UTC")),
             "editions": (self.papers.issue_missing, repeat_every(SECOND)),
             "count": (self.counting.count_due_votes, repeat_every(SECOND)),
             "addresses": (notifications.refresh_addresses, repeat_every(REFRESH_ADDRESSES_EVERY)),
@@ -202,6 +200,10 @@ class App:
         for name, (job, trigger) in self._periodic.items():
             self.jobs.add_job(name, job, trigger)
         self.jobs.add_job("poll", self._start_jobs_with_work, repeat_every(SECOND))
+        # By the clock, so that frequent restarts do not keep postponing it.
+        self.jobs.add_job(
+            "retention", self.upkeep.delete_old_rows, CronTrigger(minute=30, timezone="UTC")
+        )
         self.jobs.start()
 
     async def stop(self) -> None:
@@ -227,7 +229,7 @@ class App:
         self.database.close()
 
     async def tick(self) -> None:
-        """Run every job once, in order: for tests, which have no running scheduler."""
+        """Run the frequent jobs once, in order: for tests, which have no running scheduler."""
         for job, _ in self._periodic.values():
             await job()
         await self.settle()

@@ -19,7 +19,7 @@ def test_an_error_inside_a_library_is_logged_with_our_frames_and_no_values(flat,
     log_trouble("turn", raised.value)
 
     (line,) = caplog.messages
-    assert re.search(r"models/people/outbox.py:\d+ owe < .*bot/database.py:\d+ ", line)
+    assert re.search(r"models/people/outbox.py:\d+ enqueue_letters < .*bot/database.py:\d+ ", line)
     assert "sqlalchemy" not in line
     assert "private" not in line
 

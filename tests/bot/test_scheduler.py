@@ -2,10 +2,13 @@
 
 import asyncio
 from datetime import timedelta
+from unittest.mock import Mock
 
 import pytest
 
 from bot.scheduler import Scheduler, repeat_every
+from bot.turns.inbox import KEEP_DONE
+from models.shared.post import Inbox
 
 OFTEN = timedelta(milliseconds=10)
 
@@ -88,3 +91,18 @@ async def test_a_stop_that_times_out_cancels_the_job_and_logs_no_error(scheduler
 
     assert endless.ends == 0
     assert [each.getMessage() for each in caplog.records if each.levelname == "ERROR"] == []
+
+
+async def test_the_started_bot_deletes_updates_once_they_can_no_longer_repeat(stage, monkeypatch):
+    await stage.joins("Kho bạc")
+    monkeypatch.setattr(stage.app, "jobs", Mock(spec=Scheduler))
+    await stage.app.start()
+    jobs = {call.args[0]: call.args[1] for call in stage.app.jobs.add_job.call_args_list}
+
+    stage.clock.advance(KEEP_DONE - timedelta(hours=1))
+    await jobs["retention"]()
+    assert stage.rows(Inbox)
+
+    stage.clock.advance(timedelta(hours=2))
+    await jobs["retention"]()
+    assert not stage.rows(Inbox)
