@@ -4,6 +4,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
+from handlers.arguments import with_args
 from handlers.scoring import appraisal_view as view
 from handlers.scoring import appraised_item_view, explaining_view, judging
 from handlers.scoring.decisions.common import cap_dates
@@ -27,6 +28,7 @@ from models.scoring.queries.appraisal import (
     appraised,
     exchange_in,
 )
+from models.scoring.queries.appraised_total import sum_appraised
 from models.scoring.queries.appraising import Overview, overview
 from models.scoring.queries.evidence import cross_duplicates, pieces_of
 from models.scoring.queries.scores import scores_of
@@ -177,9 +179,10 @@ def rest(turn: Turn) -> Screen:
     return _front(turn, _seen(turn)).with_notice(words)
 
 
-def whole(turn: Turn) -> Screen:
+@with_args
+def whole(turn: Turn, sheet_id: int) -> Screen:
     """A whole sheet, to be accepted as declared; its front page once that is done."""
-    return _whole(turn, turn.number(0))
+    return _whole(turn, sheet_id)
 
 
 def _whole(turn: Turn, sheet_id: int) -> Screen:
@@ -188,7 +191,10 @@ def _whole(turn: Turn, sheet_id: int) -> Screen:
     if not view.can_appraise(seen) or seen.told_at is not None or done:
         return _front(turn, seen)
     left = _untold(turn, seen.sheet.status.period.period_id)
-    return whole_sheet_view.whole(seen, len(left), _next(left, sheet_id), turn.t)
+    # A body from outside sees only its own items, which add up to no total.
+    is_changed = seen.differing and not seen.from_outside
+    total = sum_appraised(turn.session, seen).total if is_changed else None
+    return whole_sheet_view.whole(seen, len(left), _next(left, sheet_id), turn.t, total)
 
 
 def _untold(turn: Turn, period_id: int) -> list[int]:

@@ -227,3 +227,15 @@ async def test_an_appraiser_changes_points_once_and_only_with_a_reason(office):
     assert (row.points, row.version) == (Decimal(90), 1)
     assert (await grid.wire.get(f"{grid.url}/moi", params=seen)).status_code == 200
     assert (await grid.load()).total == "990"
+
+
+async def test_points_and_their_reason_can_be_typed_into_one_cell(office):
+    office.way.submit_all()
+    office.way.close()
+    grid = await office.open("appraisal", HEAD)
+
+    assert (await grid.save(FIRST, points="tám vì thiếu minh chứng"))["kind"] == "refused"
+    for points, reason in (("8", "thiếu minh chứng"), ("9", "đã bổ sung một phần")):
+        assert await grid.save(FIRST, points=f"{points} vì {reason}") is None
+        await grid.load()
+        assert (grid.value(FIRST, "points"), grid.value(FIRST, "note")) == (points, reason)

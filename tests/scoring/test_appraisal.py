@@ -737,6 +737,16 @@ async def test_a_second_tap_accepts_no_sheet_that_nobody_has_seen(stage):
     assert "vừa hiện ra" in head.toast
 
 
+async def test_the_check_of_a_changed_sheet_begins_with_the_appraised_total(stage):
+    head, way = await closed(stage)
+    sheet_id = way.sheet_of(UNIT)
+    await head.tap_data(f"appraisal.sheet:{sheet_id}")
+    await head.send("I.1.1=90 vì thiếu minh chứng")
+    await head.tap_data(f"appraisal.whole:{sheet_id}")
+
+    assert "990 điểm sau thẩm định (tự chấm 995)" in head.card.partition("Minh chứng")[0]
+
+
 async def test_a_sheet_can_be_left_for_later_or_looked_at_item_by_item(stage):
     head, way = await closed(stage)
     first = way.sheet_of(UNIT)

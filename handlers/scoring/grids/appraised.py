@@ -10,15 +10,13 @@ from handlers.scoring.grids.base import SheetGrid, make_key
 from handlers.scoring.grids.cells import write_result
 from handlers.scoring.sheets.item_view import asked_line, declared_lines, terms
 from handlers.screen import button, lines
-from models.criteria.rules.points import Sums, sum_points
-from models.criteria.rules.settings import Layer
 from models.criteria.rules.table import CriteriaTable, Item
 from models.scoring import access
 from models.scoring.actions import appraisal as act
 from models.scoring.queries.appraisal import AppraisalView, AppraisedItem, Mark, appraised
+from models.scoring.queries.appraised_total import sum_appraised
 from models.scoring.queries.evidence import cross_duplicates
-from models.scoring.queries.scores import scores_of
-from models.shared.points import ZERO
+from models.scoring.rules.stages import read_verdict
 
 
 class AppraisalGrid(SheetGrid):
@@ -53,8 +51,7 @@ class AppraisalGrid(SheetGrid):
         }
 
     def summarize(self) -> Summary:
-        t, view, sums = self.t, self.view, self._add_up()
-        late_points = view.sheet.totals.final - view.sheet.points
+        t, view, sums = self.t, self.view, sum_appraised(self.turn.session, self.view)
         is_told = view.told_at is not None and not view.changed_since_told
         links = [button(t("Other actions"), "appraisal.sheet", self.subject_id)]
         if can_appraise(view) and not is_told:
@@ -69,28 +66,9 @@ class AppraisalGrid(SheetGrid):
                 all=len(view.items),
                 points=t.points(view.sheet.points),
             ),
-            Figure(t.points(max(sums.final - late_points, ZERO)), t("provisional")),
+            Figure(t.points(sums.total), t("provisional")),
             tuple(links),
             self.write_subtotals(sums.by_part),
-        )
-
-    def _add_up(self) -> Sums:
-        """Add up what is recognised, counting the items that still wait as they were declared."""
-        items, reachable = self.view.items, self.view.sheet.totals.assigned_by_part
-        blank = frozenset(part for part, most in reachable.items() if not most)
-        points = {code: each.declared or ZERO for code, each in items.items()}
-        for each in self.view.differing:
-            if each.judgement and each.judgement.points is not None:
-                points[each.code] = each.judgement.points
-        if computed := [code for code, each in items.items() if each.computed and each.judgement]:
-            layers = scores_of(self.turn.session, self.found.period).layers.get(self.subject_id, {})
-            standing = layers.get(Layer.STANDING, {})
-            points |= {code: standing[code] for code in computed if code in standing}
-        return sum_points(
-            self.table,
-            {code: each for code, each in points.items() if items[code].state.part not in blank},
-            not_assigned=frozenset(code for code in items if items[code].working.not_assigned),
-            optional_parts=blank,
         )
 
     def read_item(self, item: Item) -> Row:
@@ -134,7 +112,8 @@ class AppraisalGrid(SheetGrid):
 
     def write(self, edit: Edit, values: Mapping[str, str]) -> None:
         turn, found = self.turn, self.view.items[self.find_item(edit.key).code]
-        points, reason = values["points"], values["note"]
+        verdict = read_verdict(values["points"])
+        points, reason = verdict.value, verdict.reason or values["note"]
         if not points:
             raise NotSavedError(self.t("Enter the recognised points."))
         differs = act.recognition(found, points).differs

@@ -1,10 +1,12 @@
 """Whole sheets before their appraiser, one after the other: what is accepted with one press."""
 
 from dataclasses import replace
+from decimal import Decimal
 
 from markupsafe import Markup
 
 from handlers.i18n import Translator
+from handlers.layout import Figure
 from handlers.route import pack
 from handlers.scoring.appraisal_view import (
     lay_out_appraisal,
@@ -28,10 +30,17 @@ LISTED = 16
 """Items that are named one by one."""
 
 
-def whole(view: AppraisalView, left: int, following: int | None, t: Translator) -> Screen:
+def whole(
+    view: AppraisalView,
+    left: int,
+    following: int | None,
+    t: Translator,
+    total: Decimal | None = None,
+) -> Screen:
     """All that a unit declares, and what an appraiser looks at first: where points are missing.
 
-    `left`: how many sheets wait, this one among them; `following`: the next of them.
+    `left`: how many sheets wait, this one among them; `following`: the next of them; `total`: the
+    appraised total, if the appraiser has changed any item.
     """
     sheet, status = view.sheet, view.sheet.status
     if not view.items:
@@ -50,9 +59,13 @@ def whole(view: AppraisalView, left: int, following: int | None, t: Translator) 
         "Other points may be typed here, a line each: %(code)s=0 vì chưa có minh chứng",
         code=next(iter(view.items)),
     )
+    figure = show_total(sheet, t)
+    if total is not None:
+        caption = t("points after appraisal (self-scored %(points)s)", points=figure.value)
+        figure = Figure(t.points(total), caption)
     layout = replace(
         lay_out_appraisal(view, t, *body),
-        figure=show_total(sheet, t),
+        figure=figure,
         details=fold_parts(sheet, t),
         footnote=typing if outside else _describe_delivery(view, t),
     )

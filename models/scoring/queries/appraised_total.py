@@ -1,0 +1,45 @@
+"""The total of a sheet while it is being appraised."""
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+from decimal import Decimal
+
+from sqlmodel import Session
+
+from models.criteria.rules.points import sum_points
+from models.criteria.rules.settings import Layer
+from models.scoring.queries.appraisal import AppraisalView
+from models.scoring.queries.scores import scores_of
+from models.scoring.tables import Period
+from models.shared.points import ZERO
+
+
+@dataclass(frozen=True, slots=True)
+class AppraisedSums:
+    """The points of each part, and the total after the deduction for lateness."""
+
+    by_part: Mapping[str, Decimal]
+    total: Decimal
+
+
+def sum_appraised(session: Session, view: AppraisalView) -> AppraisedSums:
+    """Add up what is recognised, counting the items that still wait as they were declared."""
+    items, sheet = view.items, view.sheet
+    blank = frozenset(part for part, most in sheet.totals.assigned_by_part.items() if not most)
+    points = {code: each.declared or ZERO for code, each in items.items()}
+    for each in view.differing:
+        if each.judgement and each.judgement.points is not None:
+            points[each.code] = each.judgement.points
+    if computed := [code for code, each in items.items() if each.computed and each.judgement]:
+        period = session.get_one(Period, sheet.status.period.period_id)
+        layers = scores_of(session, period).layers.get(sheet.status.sheet_id, {})
+        standing = layers.get(Layer.STANDING, {})
+        points |= {code: standing[code] for code in computed if code in standing}
+    sums = sum_points(
+        sheet.loaded.table,
+        {code: each for code, each in points.items() if items[code].state.part not in blank},
+        not_assigned=frozenset(code for code in items if items[code].working.not_assigned),
+        optional_parts=blank,
+    )
+    late_points = sheet.totals.final - sheet.points
+    return AppraisedSums(sums.by_part, max(sums.final - late_points, ZERO))
