@@ -5,6 +5,7 @@ from handlers.screen import File, Screen
 from handlers.turn import Turn
 from handlers.voting import dossier_files as files
 from handlers.voting import dossier_view as view
+from handlers.voting.unrecorded import offer_proposing
 from models.people import access
 from models.people.access import Right
 from models.shared.refusals import FileNotExpected, UnknownButton
@@ -26,9 +27,10 @@ def _found(turn: Turn, right: Right | None = None) -> DossierState:
     return dossier_state(turn.session, turn.me, cluster_id, year, turn.now)
 
 
-def show(turn: Turn) -> Screen:
-    """The papers, and what is missing."""
-    return view.show(_found(turn), turn.t)
+@with_args
+def show(turn: Turn, cluster_id: int, year: int) -> Screen:
+    """Show the papers, and what is missing."""
+    return view.show(_found(turn), turn.t, offer_proposing(turn, cluster_id, year))
 
 
 def _one(turn: Turn) -> tuple[DossierState, PaperState]:
@@ -90,7 +92,7 @@ def whole(turn: Turn, _cluster_id: int, _year: int, number: int = 0) -> Screen:
         file = files.pack_edition(turn, found, found.editions[number - 1])
     else:
         file = files.pack_draft(turn, found)
-    return view.show(found, turn.t).with_files(file)
+    return show(turn).with_files(file)
 
 
 # -- corrections ------------------------------------------------------------------------------

@@ -65,8 +65,11 @@ def describe_return(why: str, t: Translator) -> Markup:
     return t("↩️ The standing body has returned the dossier: %(why)s", why=why) if why else Markup()
 
 
-def show(found: DossierState, t: Translator) -> Screen:
-    """Its papers; for the head, the way to each that is missing, and the whole as a ZIP."""
+def show(found: DossierState, t: Translator, propose: Button | None = None) -> Screen:
+    """Its papers; for the head, the way to each that is missing, and the whole as a ZIP.
+
+    `propose` leads to honours that have passed their vote and are not in the dossier yet.
+    """
     key = (found.cluster_id, found.year)
     if found.sent_on:
         text = blocks(
@@ -84,7 +87,7 @@ def show(found: DossierState, t: Translator) -> Screen:
             t("It has not been sent yet."),
             found.may_run and small(t("Press a number to read a paper or to replace the draft.")),
         )
-        rows = _head_rows(found, t)
+        rows = _head_rows(found, t, propose)
     shown = (*(rows if found.may_run else ()), (home_button(t),))
     return Screen(text, shown, route=pack("dossier.show", *key), topic=topic(*key))
 
@@ -187,15 +190,18 @@ def _missing(each: PaperState, t: Translator) -> Markup:
     }[each.kind]
 
 
-def _head_rows(found: DossierState, t: Translator) -> list[tuple[Button, ...]]:
+def _head_rows(
+    found: DossierState, t: Translator, propose: Button | None
+) -> list[tuple[Button, ...]]:
     key = (found.cluster_id, found.year)
     missing = [each for each in map(found.paper, WORK) if not each.whole]
     ways = dict.fromkeys(_way(found, each, t) for each in missing)
-    style = "" if ways else "primary"
+    style = "" if ways or propose else "primary"
     pack_ = button(t("📦 The whole dossier (ZIP)"), "dossier.zip", *key, style=style)
     last = button(t("📨 The dossier has been sent"), "honours.sending", *key)
     first = tuple(ways)[:WAYS_SHOWN]
-    return [*([first] if first else []), _number_buttons(found), (pack_, last)]
+    rows = [(propose,) if propose else (), first, _number_buttons(found), (pack_, last)]
+    return [row for row in rows if row]
 
 
 def _sent_rows(found: DossierState, t: Translator) -> list[tuple[Button, ...]]:

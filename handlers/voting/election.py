@@ -5,9 +5,11 @@ from collections.abc import Mapping
 from datetime import date, datetime, timedelta
 from typing import Any
 
+from handlers.arguments import with_args
 from handlers.screen import Screen
 from handlers.turn import Turn
 from handlers.voting import election_view as view
+from handlers.voting.unrecorded import offer_term
 from models.people import access
 from models.people.access import Right
 from models.people.refusals import NotForYou
@@ -112,13 +114,13 @@ def elected_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
 # The handover from one head to the next: its list, and the word of both.
 
 
-def show_handover(turn: Turn) -> Screen:
-    """The list of a year."""
-    cluster_id, year = turn.number(0), turn.number(1)
+@with_args
+def show_handover(turn: Turn, cluster_id: int, year: int) -> Screen:
+    """Show a year's handover list, or the way to the term that has to be recorded first."""
     try:
         found = of_year(turn.session, turn.me, cluster_id, year, turn.today)
     except ElectionFirst:
-        return view.none_yet(cluster_id, year, turn.t)
+        return view.none_yet(cluster_id, year, turn.t, offer_term(turn, cluster_id, year))
     return view.show_handover(found, turn.t)
 
 

@@ -317,8 +317,8 @@ def _asking(found: HandoverState, text: Markup, route: str, asks: str, t: Transl
     )
 
 
-def none_yet(cluster_id: int, year: int, t: Translator) -> Screen:
-    """No other unit has been elected, so nothing is handed over."""
+def none_yet(cluster_id: int, year: int, t: Translator, record: Button | None = None) -> Screen:
+    """Say that there is no handover yet; `record` leads to a term that is still to be recorded."""
     text = blocks(
         bold(t("🤝 Handover of the year %(year)s", year=year)),
         t(
@@ -329,7 +329,7 @@ def none_yet(cluster_id: int, year: int, t: Translator) -> Screen:
     agenda = button(t("🗳 Scoring sessions"), "agenda.list", cluster_id)
     return Screen(
         text,
-        ((agenda, home_button(t)),),
+        ((record or agenda,), (home_button(t),)),
         route=pack("handover.show", cluster_id, year),
         topic=f"cluster:{cluster_id}",
     )

@@ -9,7 +9,7 @@ from models.scoring.rules.stages import Stage
 from models.scoring.tables import Period, PeriodCode
 from models.shared.post import Card
 from models.voting.rules.motion import Form, MotionKind
-from models.voting.tables import HonourProposal, Motion, MotionState
+from models.voting.tables import Handover, HonourProposal, Motion, MotionState
 from models.year.actions.invited import Answer
 from models.year.tables import Meeting, MeetingKind, Presence, Reply
 from tests.page.tab import Tab
@@ -176,6 +176,51 @@ async def test_a_tie_leads_to_another_round_and_the_winner_does_not_stand_for_de
     assert (terms["head"], terms["deputy"]) == (winner["unit_id"], deputy.options[0]["unit_id"])
 
 
+async def elect_head_and_skip_deputy(hall):
+    await hall.follow("Mở bỏ phiếu")
+    winner = hall.open_motions[0].options[-1]
+    await hall.vote(*[winner["key"]] * 8)
+    await hall.tap("Bỏ qua bước", "Bỏ qua bước")
+    return winner["unit_id"]
+
+
+async def test_a_head_elected_in_a_skipped_step_is_recorded_before_closing(stage, election):
+    winner = await elect_head_and_skip_deputy(election)
+    await election.follow("Ghi nhận nhiệm kỳ", "Ghi nhận từ ngày")
+    assert [x.unit_id for x in stage.rows(OfficeTerm, office="head") if x.motion_id] == [winner]
+    await election.tap(BACK)
+    await election.follow("Bế mạc")
+
+
+async def test_after_closing_the_handover_leads_the_head_to_the_unrecorded_term(stage, election):
+    member = await stage.joins("Kho bạc")
+    await elect_head_and_skip_deputy(election)
+    await election.tap("Bế mạc và nhận")
+    assert "Ghi nhận nhiệm kỳ" in election.action
+    for phone in (member, election.phone):
+        await phone.send("/start")
+        await phone.tap_data("handover.show:1:2026")
+    assert "Ghi nhận" not in "".join(member.buttons)
+    await election.follow("Ghi nhận nhiệm kỳ", "Ghi nhận từ ngày")
+    assert len(stage.rows(Handover)) == 1
+
+
+@pytest.mark.parametrize("closes_first", [False, True])
+async def test_an_honour_passed_in_a_skipped_step_is_still_proposed(stage, scored, closes_first):
+    await scored.tap("3. Thông qua", "Bỏ qua bước")
+    await scored.follow("Khóa bảng điểm", "Mở bỏ phiếu")
+    winner = scored.open_motions[0].options[0]
+    await scored.vote(*[0] * 8)
+    await scored.tap(*["Bỏ qua bước"] * 3)
+    if closes_first:
+        await scored.tap("Bế mạc và nhận")
+        await scored.phone.tap_data("dossier.show:1:2026", scored.card.message_id)
+    await scored.follow("Lập đề nghị (1)", "Lập đề nghị")
+    assert [each.unit_id for each in stage.rows(HonourProposal)] == [winner["unit_id"]]
+    await scored.show()
+    assert "Lập đề nghị" not in "".join(scored.phone.buttons)
+
+
 async def test_a_tie_that_needs_a_lot_leads_to_it(stage, election):
     await election.tap("Thể lệ")
     for part, value in (("share", "1/2"), ("ties", "lot")):
@@ -308,7 +353,8 @@ async def test_closing_hands_over_minutes_in_the_order_held(stage, election):
     await election.vote(*[0] * 8)
     await election.tap("Bỏ qua bước", "Bỏ qua bước")
     assert "Chưa xong: Bầu Cụm trưởng, Cụm phó; Ký giao ước năm 2027" in election.text
-    await election.follow("Bế mạc và nhận biên bản")
+    assert "Ghi nhận nhiệm kỳ" in election.action
+    await election.tap("Bế mạc và nhận biên bản")
     minutes, count = (read_word(x) for name, x in election.phone.files if name.endswith(".docx"))
     for paper in (minutes, count):
         assert paper.index("Sầm Sơn") < paper.index("Bầu Cụm trưởng")
@@ -334,7 +380,8 @@ async def test_the_minutes_name_only_the_elections_that_were_held(election, vote
         await election.follow("Mở bỏ phiếu")
         await election.vote(*[0] * 8)
     await election.tap("Bỏ qua bước", "Bỏ qua bước")
-    await election.follow("Bế mạc và nhận biên bản")
+    assert "Ghi nhận nhiệm kỳ" in election.action
+    await election.tap("Bế mạc và nhận biên bản")
     minutes, _ = (read_word(x) for name, x in election.phone.files if name.endswith(".docx"))
     assert line in minutes
 

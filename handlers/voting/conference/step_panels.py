@@ -12,6 +12,7 @@ from handlers.voting.conference.score_panels import get_period
 from handlers.voting.conference.vote_panels import draw_next_votes
 from handlers.voting.conference.words import name_step
 from handlers.voting.outcome.results_words import honour_name
+from handlers.voting.unrecorded import offer_proposing, offer_term
 from handlers.words import office_name
 from models.people.access import Right
 from models.people.queries.members import unit_names
@@ -194,12 +195,25 @@ def draw_closing(context: StepContext) -> Panel:
         # Such a meeting has only just begun when its roll call is done.
         quick = context.offer(t("Quick vote"), "quick.new", meeting.cluster_id)
         return Panel(replace(layout, title=meeting.title), quick, (notes, close))
-    return Panel(layout, close, (notes,))
+    ways = (*_list_unrecorded(context), close, notes)
+    return Panel(layout, ways[0], ways[1:])
+
+
+def _list_unrecorded(context: StepContext) -> list[Button]:
+    """List the ways to record what was voted for in steps that were then skipped."""
+    conference, meeting = context.conference, context.conference.meeting
+    offers = {StepKind.HONOURS: offer_proposing, StepKind.ELECTION: offer_term}
+    ways = (
+        offers[step.kind](context.turn, meeting.cluster_id, meeting.year)
+        for step in conference.steps
+        if step.kind in offers and step.state is StepState.SKIPPED
+    )
+    return [each for each in ways if each]
 
 
 def _draw_closed(context: StepContext, body: str) -> Panel:
     t, meeting, period = context.turn.t, context.conference.meeting, context.conference.period
-    ways = []
+    ways = _list_unrecorded(context)
     if period and period.code is PeriodCode.YEAR_END:
         ways.append(
             button(t("On to the dossier"), "dossier.show", meeting.cluster_id, meeting.year)

@@ -147,11 +147,18 @@ def load_conference(session: Session, meeting: Meeting, now: datetime) -> Confer
 
 def find_won_elections(session: Session, meeting: Meeting) -> dict[MotionKind, Motion]:
     """Return the last vote that filled each office, head first, at any meeting of the year."""
-    won = {
-        each.kind: each
-        for each in _list_motions(session, cluster_id=meeting.cluster_id, year=meeting.year)
-        if _has_winner(each)
-    }
+    return _find_winners(session, meeting.cluster_id, meeting.year)
+
+
+def find_unrecorded_election(session: Session, cluster_id: int, year: int) -> Motion | None:
+    """Return a vote of the year that filled an office and has no term yet, the head's first."""
+    won = _find_winners(session, cluster_id, year).values()
+    return next((each for each in won if not term_given(session, each.id or 0)), None)
+
+
+def _find_winners(session: Session, cluster_id: int, year: int) -> dict[MotionKind, Motion]:
+    motions = _list_motions(session, cluster_id=cluster_id, year=year)
+    won = {each.kind: each for each in motions if _has_winner(each)}
     return {kind: won[kind] for kind in OFFICE_OF if kind in won}
 
 
