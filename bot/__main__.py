@@ -20,6 +20,7 @@ from bot.commands.cli import app  # noqa: E402 - see above
 def main() -> None:
     """Run the command line."""
     gc.freeze()
+    gc.set_threshold(10_000)  # a burst of requests holds many young objects, and none is garbage
     gc.enable()
     for stream in (sys.stdout, sys.stderr):
         if isinstance(stream, io.TextIOWrapper):  # Windows' code pages lack Vietnamese letters

@@ -3,6 +3,7 @@
 Commands import what they need when they run: the help needs none of it, and must come at once.
 """
 
+import gc
 import os
 from datetime import timedelta
 from pathlib import Path
@@ -150,6 +151,8 @@ def run(
             from bot.serve import serve
             from bot.telegram.interface import TokenUnknownError
 
+            # A full collection of the modules just loaded would stall every request for 0.2 s.
+            gc.freeze()
             try:
                 with join_installation(config, adopt=adopt_folders):
                     asyncio.run(serve(config, webhook))
