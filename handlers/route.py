@@ -32,6 +32,11 @@ def unpack(payload: str) -> tuple[str, tuple[str, ...]]:
     return name, tuple(args)
 
 
+def get_route_name(route: str) -> str:
+    """Return a route without its arguments."""
+    return route.partition(":")[0]
+
+
 def stamp(moment: datetime) -> str:
     """A moment as a button holds it."""
     return moment.astimezone(UTC).strftime(STAMP)

@@ -25,7 +25,7 @@ from bot.page.arrival import Arrival, keep_local
 from bot.page.visits import Visits, address_of, html, in_zalo, kind_of
 from bot.page.wrong_tries import WrongTries
 from handlers.i18n import Translator, translator
-from handlers.route import unpack, url_of
+from handlers.route import get_route_name, unpack, url_of
 from models.people import access
 from models.people.actions import bells, codes, devices, pins, ways, zalo
 from models.people.queries.ways import (
@@ -234,7 +234,7 @@ class Door:
 
     async def asks_pin(self, request: Request, sent: Mapping[str, str]) -> Response | None:
         """The question that comes before this press, in a browser that is new; else none."""
-        pressed = sent.get("to", "").partition(":")[0]
+        pressed = get_route_name(sent.get("to", ""))
         if pressed != "ways.code" and not PAPERS.fullmatch(pressed):
             return None
         token = self._visits.token(request)
@@ -419,7 +419,7 @@ def _secret_since(session: Session, to: str) -> datetime | None:
 
 def _is_to_prove(session: Session, token: str, to: str, now: datetime) -> bool:
     """Whether the PIN is asked first: at a secret vote, and before one more way is opened."""
-    if to.partition(":")[0] == "ways.code":
+    if get_route_name(to) == "ways.code":
         return pins.is_to_prove(session, token, now)
     since = _secret_since(session, to)
     return since is not None and pins.is_to_prove(session, token, now, since)

@@ -9,6 +9,7 @@ from sqlalchemy import bindparam, delete, inspect, update
 from sqlmodel import Session, col, select
 
 from bot.sending.stored import serialize_and_encrypt
+from handlers.route import get_route_name
 from handlers.screen import Screen
 from handlers.tables import ACTS
 from models.people.tables import PAGE_NUMBERS, Account, channel_of
@@ -152,7 +153,7 @@ def _find_new_actions(card: Card, screen: Screen) -> dict[str, float]:
         return dict(card.screen.get("unread", {}))
     shown = screen.secretly[1] if screen.secretly else screen
     acts = {
-        each.to.partition(":")[0]
+        get_route_name(each.to)
         for row in shown.rows
         for each in row
         # A secret ballot's other buttons could reveal what is marked on it.
@@ -161,7 +162,7 @@ def _find_new_actions(card: Card, screen: Screen) -> dict[str, float]:
     if screen.unasked:
         return dict.fromkeys(sorted(acts & ACTS.keys()), UNASKED)
     there = card.screen.get("rows", ())
-    before = {each.get("to", "").partition(":")[0] for row in there for each in row}
+    before = {get_route_name(each.get("to", "")) for row in there for each in row}
     return dict.fromkeys(sorted((acts & ACTS.keys()) - before), OPENED)
 
 

@@ -2,6 +2,7 @@
 
 from bot.turns.events import Event
 from bot.turns.routing import EVIDENCE_HANDLERS, UNASSIGNED_FILE_HANDLER
+from handlers.route import get_route_name
 from models.shared.post import Card
 from models.shared.refusals import OneFileOnly
 
@@ -30,4 +31,4 @@ def find_unused_text(event: Event, card: Card) -> str:
 
 
 def _get_file_handler_name(card: Card) -> str:
-    return card.takes.partition(":")[0] or UNASSIGNED_FILE_HANDLER
+    return get_route_name(card.takes) or UNASSIGNED_FILE_HANDLER

@@ -33,6 +33,7 @@ from bot.turns.tabs import drop_superseded_input, move_card_to_tab
 from handlers import words
 from handlers.home import group, home
 from handlers.i18n import Translator, translator
+from handlers.route import get_route_name
 from handlers.screen import Screen, to_plain_text
 from handlers.tables import COMMANDS
 from handlers.turn import Turn
@@ -268,7 +269,7 @@ class Dispatcher:
         save_and_detach_card(session, card)
         return Effects(
             kind=event.kind,
-            route=_get_route_name(event) if event.kind == "tap" else "",
+            route=get_route_name(event.text) if event.kind == "tap" else "",
             delivery=delivery,
             callback_id=event.callback_id,
             chat_id=event.chat_id,
@@ -284,16 +285,13 @@ class Dispatcher:
 
         A press that was made on the previous screen carries that screen's payload, and passes.
         """
-        came, share = (
-            card.unasked_at,
-            card.screen.get("unread", {}).get(_get_route_name(event), 0.0),
-        )
+        came = card.unasked_at
+        share = card.screen.get("unread", {}).get(get_route_name(event.text), 0.0)
         if came is None or not came <= now < came + self.reading * share:
             return False
         there = {each.get("to") for row in card.screen["rows"] for each in row}
-        return (
-            event.text in there or "veiled" in card.screen
-        )  # an encrypted screen hides its buttons
+        # An encrypted screen hides its buttons.
+        return event.text in there or "veiled" in card.screen
 
     @staticmethod
     def _update_card_owner(turn: Turn, card: Card) -> None:
@@ -376,11 +374,6 @@ class Dispatcher:
         return translator("en" if event.language.startswith("en") else "vi")
 
 
-def _get_route_name(event: Event) -> str:
-    """Return a button's route without its arguments."""
-    return event.text.partition(":")[0]
-
-
 def _confirms_code(card: Card) -> bool:
     """Say whether the card asks to confirm a code, which no route could draw again."""
     return card.route == "home.show" and not card.kept.keys().isdisjoint({"invitation", "way"})
@@ -411,7 +404,7 @@ def _finish_page_turn(turn: Turn, event: Event, card: Card, screen: Screen, echo
     drop_superseded_input(card)
     save_and_detach_card(turn.session, card)
     record_reply(turn.session, event, screen, turn.now, echo)
-    route = _get_route_name(event) if event.kind == "tap" else ""
+    route = get_route_name(event.text) if event.kind == "tap" else ""
     return Effects(
         event.update_id, event.kind, route, chat_id=card.chat_id, files=screen.files, awaited=True
     )

@@ -12,6 +12,7 @@ from bot.browser_key import encrypt_for
 from bot.turns.events import Event
 from bot.turns.inbox import KEEP_DONE
 from handlers.home.home import holds_code
+from handlers.route import get_route_name
 from handlers.screen import TOAST_LIMIT, Screen, to_plain_text
 from handlers.tables import ACTS
 from models.shared.post import Card, Inbox, PageReply
@@ -53,7 +54,7 @@ def describe_answer(event: Event, card: Card) -> str:
         return (
             "" if may_be_pin or holds_code(event.text) else to_plain_text(event.text, BUBBLE_LIMIT)
         )
-    if event.text.partition(":")[0] not in ACTS:
+    if get_route_name(event.text) not in ACTS:
         return ""
     buttons = (each for row in card.screen.get("rows", ()) for each in row)
     answers = (x for x in buttons if x.get("role") == "choice" or x.get("style") == "primary")

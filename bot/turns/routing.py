@@ -11,7 +11,7 @@ from bot.turns.events import Event, FileRef
 from bot.turns.outcome import DownloadNeeded
 from handlers.asking.conversation import TYPED, Place, interpret
 from handlers.home import group, home
-from handlers.route import unpack
+from handlers.route import get_route_name, unpack
 from handlers.scoring.sheets import filing, workbook
 from handlers.screen import Button, Screen
 from handlers.tables import (
@@ -148,7 +148,7 @@ def _describe_place(turn: Turn, card: Card) -> Place:
         for row in card.screen.get("rows", ())
         for each in row
     ]
-    showing = [each for each in buttons if each.to.partition(":")[0] in ROUTES]
+    showing = [each for each in buttons if get_route_name(each.to) in ROUTES]
     return Place(
         card.route,
         card.asks,

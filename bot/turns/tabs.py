@@ -18,7 +18,7 @@ from bot.turns.events import Event
 from bot.turns.replies import list_replies
 from bot.turns.routing import render_card_route
 from handlers.home.drafts import identify_draft
-from handlers.route import unpack
+from handlers.route import get_route_name, unpack
 from handlers.screen import Screen
 from handlers.tables import ACTS, ROUTES
 from handlers.turn import Turn
@@ -74,7 +74,7 @@ def move_card_to_tab(turn: Turn, event: Event, card: Card) -> bool:
     if kept is None and event.seen == card.route:
         return False
     card.route, card.kept = event.seen, dict(kept or {})
-    if event.kind == "tap" and event.seen == HOME and event.text.partition(":")[0] not in ACTS:
+    if event.kind == "tap" and event.seen == HOME and get_route_name(event.text) not in ACTS:
         return True  # home is costly to draw, and hands nothing on to the screens that it opens
     screen = render_card_route(replace(turn, user_id=0), card)
     card.route, card.asks, card.takes = screen.route, screen.asks, screen.takes

@@ -16,7 +16,7 @@ from bot.turns.outcome import Effects
 from bot.turns.routing import handle_event
 from bot.turns.zalo_prompt import Prompt, compose_prompt, is_code, parse_option_key
 from handlers.home import zalo_view as view
-from handlers.route import pack
+from handlers.route import get_route_name, pack
 from handlers.scoring.sheets import filing
 from handlers.scoring.sheets.sheet import TYPED_AT_MOST
 from handlers.screen import Screen
@@ -90,7 +90,7 @@ def _find_key(event: Event, card: Card, prompt: Prompt) -> str:
     elif _is_late(event, card):
         raise LateReply
     elif key not in prompt.options:
-        if scope.get_route_name(card.asks) != SHEET:  # there a letter may be a grade
+        if get_route_name(card.asks) != SHEET:  # there a letter may be a grade
             raise NoSuchChoice
         return ""
     return key
@@ -98,7 +98,7 @@ def _find_key(event: Event, card: Card, prompt: Prompt) -> str:
 
 def _press_button(turn: Turn, event: Event, card: Card, route: str, label: str) -> Screen:
     if not scope.is_offered(turn.session, route):
-        place = route if scope.get_route_name(route) in ROUTES else card.route
+        place = route if get_route_name(route) in ROUTES else card.route
         return scope.refer_to_page(turn, label, place, card.route)
     tap = replace(event, kind="tap", text=route, message_id=card.message_id or 0)
     return handle_event(turn, tap, card).screen
@@ -110,9 +110,7 @@ def _route_text(turn: Turn, event: Event, card: Card, prompt: Prompt) -> None:
     if is_for_sheet and replace(turn, text=event.text).parse_pairs(TYPED_AT_MOST):
         if event.sent_at < prompt.heard:  # it could overwrite its own correction
             raise LateReply
-        if scope.get_route_name(card.asks) != SHEET and (
-            sheet_id := filing.awaited(turn, card.topic)
-        ):
+        if get_route_name(card.asks) != SHEET and (sheet_id := filing.awaited(turn, card.topic)):
             card.asks = pack(SHEET, sheet_id)
     elif card.asks and _is_late(event, card):
         raise LateReply

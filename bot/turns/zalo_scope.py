@@ -6,6 +6,7 @@ from dataclasses import replace
 from sqlmodel import Session
 
 from handlers.home import zalo_view as view
+from handlers.route import get_route_name
 from handlers.screen import Screen
 from handlers.turn import Turn
 from models.voting.queries.secrecy import has_open_secret, is_open_secret, is_secret
@@ -49,11 +50,6 @@ BINDING = frozenset(
 """What is confirmed by a code of its own instead of a letter."""
 
 _BALLOT = re.compile(r"ballot\.(\w+):([0-9]{1,9})(?::|$)")
-
-
-def get_route_name(route: str) -> str:
-    """Return a route without its arguments."""
-    return route.partition(":")[0]
 
 
 def is_offered(session: Session, route: str) -> bool:

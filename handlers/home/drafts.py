@@ -5,7 +5,7 @@ from dataclasses import dataclass, replace
 from typing import Any
 
 from handlers.i18n import Translator
-from handlers.route import pack, unpack
+from handlers.route import get_route_name, pack, unpack
 from handlers.scoring.sheets import proxy
 from handlers.screen import Button, Screen, button, to_plain_text
 from handlers.turn import Turn
@@ -66,7 +66,7 @@ def find_opened(pressed: str) -> str:
 def is_ended(key: str, pressed: str) -> bool:
     """Say whether a button sends or discards this draft."""
     ending = KINDS[unpack(key)[0]].ended_by
-    return pressed == f"{DISCARD}:{key}" or pressed.partition(":")[0] in ending
+    return pressed == f"{DISCARD}:{key}" or get_route_name(pressed) in ending
 
 
 def offer_discard(screen: Screen, key: str, t: Translator, *, is_intact: bool) -> Screen:

@@ -8,7 +8,7 @@ from markupsafe import Markup
 from handlers.arguments import with_args
 from handlers.documents.editions import load_edition
 from handlers.layout import Layout
-from handlers.route import pack
+from handlers.route import get_route_name, pack
 from handlers.screen import File, Screen, button, compose
 from handlers.turn import Turn
 from handlers.voting import agenda, meeting_minutes, motion
@@ -220,7 +220,7 @@ _ERRANDS = frozenset({"agreement.put", "agreement.page"})
 def lead_back(turn: Turn, request: str, screen: Screen) -> Screen:
     """Return to the chair's screen if this request ended an errand from it; else offer the way."""
     meeting_id = recall_meeting(turn)
-    if meeting_id and request.partition(":")[0] in _ERRANDS:
+    if meeting_id and get_route_name(request) in _ERRANDS:
         return show_chair(turn, meeting_id).with_notice(screen.notice).with_files(*screen.files)
     return keep_way_back(turn, screen)
 
