@@ -84,7 +84,6 @@ class CardSender:
         self._recent: dict[int, _RecentDelivery] = {}
         self._busy: dict[int, asyncio.Task[None]] = {}
         self._failures: dict[int, int] = {}
-        self._courtesies: set[asyncio.Task[None]] = set()
 
     def deliver(self, delivery: CardDelivery) -> asyncio.Task[None]:
         """Queue a card; the returned task ends when the chat shows it or a newer version."""
@@ -99,9 +98,8 @@ class CardSender:
 
     async def wait_until_idle(self) -> None:
         """Wait until no card is being delivered."""
-        while self._busy or self._courtesies:
-            tasks = [*self._busy.values(), *self._courtesies]
-            await asyncio.gather(*tasks, return_exceptions=True)
+        while self._busy:
+            await asyncio.gather(*self._busy.values(), return_exceptions=True)
 
     async def _deliver_queued(self, chat_id: int) -> None:
         try:
