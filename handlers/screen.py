@@ -132,7 +132,7 @@ class Screen:
     """Shown as a new message at the bottom of the chat, not in place of the card."""
     silent: bool = False
     """For a letter that is not urgent: send it without a sound or notification."""
-    secretly: "tuple[str, Screen] | None" = field(default=None, repr=False)
+    secret_version: "tuple[str, Screen] | None" = field(default=None, repr=False)
     """A ballot's seal, and the version of this screen that shows the uncast choice.
 
     That version is stored only encrypted with the ballot's key.
@@ -162,9 +162,10 @@ class Screen:
     def with_notice(self, notice: Markup) -> "Screen":
         """Return a copy with a notice on top, which is also the toast for the press."""
         text = notice + Markup("\n\n") + self.text
-        secretly = self.secretly and (self.secretly[0], self.secretly[1].with_notice(notice))
+        secret = self.secret_version
+        secret = secret and (secret[0], secret[1].with_notice(notice))
         toast, notices = to_plain_text(notice, TOAST_LIMIT), blocks(notice, self.notice)
-        return replace(self, text=text, secretly=secretly, toast=toast, notice=notices)
+        return replace(self, text=text, secret_version=secret, toast=toast, notice=notices)
 
     def with_files(self, *files: File) -> "Screen":
         """Return a copy that is shown after these files have been sent."""

@@ -222,7 +222,7 @@ RENAMED_IN_PLACE = {
         handle=handle_event drawn_again=render_card_route""",
     "handlers.screen": """
         plain=to_plain_text sharing=shorten_names grid=split_into_rows Screen.noticing=with_notice
-        Screen.sending=with_files""",
+        Screen.sending=with_files Screen.secretly=secret_version""",
     "handlers.tables": "NODS=IDEMPOTENT_ACTS PATIENT=DAYTIME_LETTERS PARTING=FAREWELL_LETTERS",
     "handlers.turn": "Turn.pairs=parse_pairs Turn.stamp=draft_id",
     "models.people.outbox": """

@@ -151,13 +151,13 @@ def _find_new_actions(card: Card, screen: Screen) -> dict[str, float]:
     """Map the actions that the previous screen lacked to their share of the reading time."""
     if screen.route == card.route and not screen.unasked:
         return dict(card.screen.get("unread", {}))
-    shown = screen.secretly[1] if screen.secretly else screen
+    shown = screen.secret_version[1] if screen.secret_version else screen
     acts = {
         get_route_name(each.to)
         for row in shown.rows
         for each in row
         # A secret ballot's other buttons could reveal what is marked on it.
-        if each.style == "primary" or not screen.secretly
+        if each.style == "primary" or not screen.secret_version
     }
     if screen.unasked:
         return dict.fromkeys(sorted(acts & ACTS.keys()), UNASKED)

@@ -107,8 +107,8 @@ def serialize_and_encrypt(
     may raise KeyLost or StoreAway. Only the page needs the layout, which is costly to convert.
     """
     stored = serialize_screen(screen, with_layout=with_layout)
-    if screen.secretly:
-        stored["seal"], shown = screen.secretly
+    if screen.secret_version:
+        stored["seal"], shown = screen.secret_version
         plain = json.dumps(
             serialize_screen(shown, with_layout=with_layout), ensure_ascii=False
         ).encode()

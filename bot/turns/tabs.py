@@ -107,7 +107,7 @@ def _is_same_question(event: Event, card: Card) -> bool:
 
 
 def _has_button(screen: Screen, pressed: str) -> bool:
-    shown = screen.secretly[1] if screen.secretly else screen
+    shown = screen.secret_version[1] if screen.secret_version else screen
     return any(each.to == pressed for row in shown.rows for each in row)
 
 

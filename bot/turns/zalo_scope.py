@@ -84,7 +84,7 @@ def restrict_to_zalo(turn: Turn, screen: Screen, origin: str) -> Screen:
     """Return the screen if Zalo may show it, and otherwise the link to it."""
     if turn.person is None or not turn.person.everywhere:
         return view.refer_to_page("", turn.page, HOME, turn.t)
-    is_public = not screen.secretly and not is_secret_ballot(turn.session, screen.route)
+    is_public = not screen.secret_version and not is_secret_ballot(turn.session, screen.route)
     if get_route_name(screen.route) == "help.show":
         shown = view.explain(turn.page, turn.t, turn.person.seat)
     elif is_public and not screen.files and get_route_name(screen.route) in OFFERED:

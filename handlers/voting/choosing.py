@@ -140,7 +140,7 @@ class Paper:
         open_ = shown = shown if self.turn.by_page else view.list_cut_names(shown)
         if self.state.secret:
             open_ = replace(
-                public(self.state, self.line, self.turn.t), secretly=(self.state.seal, shown)
+                public(self.state, self.line, self.turn.t), secret_version=(self.state.seal, shown)
             )
         kept = self._kept(uncast)
         return replace(open_, route=route, asks=asks, topic=topic_of(self.state), kept=kept)

@@ -81,7 +81,7 @@ class Player:
         self.play.step(self, "COMMANDS", "start", {"text": code})
 
     def list_buttons(self):
-        shown = self.card.secretly[1] if self.card.secretly else self.card
+        shown = self.card.secret_version[1] if self.card.secret_version else self.card
         return [button.to for row in shown.rows for button in row if button.to]
 
     def find(self, pattern):

@@ -279,8 +279,8 @@ def test_no_error_of_the_database_shows_a_parameter(town):
 
 def test_no_screen_shows_in_its_repr_what_is_chosen_but_not_cast():
     shown = Screen("chim-bói-cá")
-    assert "chim" not in repr(Screen("Đang chọn", secretly=("0" * 32, shown)))
-    assert "chim" not in str(Screen("Đang chọn", secretly=("0" * 32, shown)).with_notice("!"))
+    assert "chim" not in repr(Screen("Đang chọn", secret_version=("0" * 32, shown)))
+    assert "chim" not in str(Screen("Đang chọn", secret_version=("0" * 32, shown)).with_notice("!"))
 
 
 def test_casting_logs_nothing(town, caplog):

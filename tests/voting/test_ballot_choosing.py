@@ -242,6 +242,8 @@ async def test_what_rests_is_as_long_for_any_marks_of_a_long_list(stage):
 
 def test_a_choice_is_not_written_out_by_accident():
     shown = Screen(Markup("Lựa chọn: chim hoàng yến"))
-    written = repr([Uncast(("hoàng yến",), "hoàng yến"), Screen(Markup(), secretly=("s", shown))])
+    written = repr(
+        [Uncast(("hoàng yến",), "hoàng yến"), Screen(Markup(), secret_version=("s", shown))]
+    )
 
     assert "hoàng yến" not in written

@@ -41,6 +41,7 @@ def keep_way_back(turn: Turn, screen: Screen) -> Screen:
     # A show of hands has its own way back.
     has_way = any(each.to == back.to for row in screen.rows for each in row)
     if not (has_way or screen.route.startswith("hands.")):
-        secretly = screen.secretly and (screen.secretly[0], keep_way_back(turn, screen.secretly[1]))
-        screen = replace(screen, rows=(*screen.rows, (back,)), secretly=secretly)
+        secret = screen.secret_version
+        secret = secret and (secret[0], keep_way_back(turn, secret[1]))
+        screen = replace(screen, rows=(*screen.rows, (back,)), secret_version=secret)
     return remember_meeting(turn, screen, meeting_id)
