@@ -159,12 +159,53 @@ rules.year_steps -> year.rules.steps
 rules.zones -> people.rules.rest
 """
 """Old modules -> where their contents are looked for, in this order."""
+MOVED_PAPERS = """\
+agreement_paper -> year.pledges.agreement_paper
+cluster_report -> voting.papers.cluster_report
+consultation_paper -> year.consultation.consultation_paper
+count_minutes -> voting.papers.count_minutes
+criteria_paper -> scoring.papers.criteria_paper
+dossier_papers -> voting.papers.dossier_papers
+guests_paper -> year.meetings.guests_paper
+ics -> year.ics
+invitations -> people.invitation_files
+listbook.criteria_layout -> criteria.criteria_layout
+listbook.criteria_workbook -> criteria.criteria_workbook
+listbook.roster_workbook -> people.roster_workbook
+minutes -> voting.papers.minutes
+paper.pictures -> scoring.papers.score_picture scoring.papers.sheet_picture \
+voting.papers.vote_picture
+paper.score_paper -> scoring.papers.score_paper documents.paper.letterhead
+paper.sheet_paper -> scoring.papers.sheet_paper
+paper.slips -> people.slips
+paper.standing_words -> scoring.papers.standing_words
+personal_data -> home.personal_data
+practice_paper -> year.practice_paper
+registration_paper -> year.pledges.registration_paper
+scorebook.book -> scoring.scorebook.book
+scorebook.parts -> scoring.scorebook.parts
+sheetbook.book -> scoring.sheetbook.book
+sheetbook.cells -> criteria.sheetbook.cells
+sheetbook.file -> criteria.sheetbook.file
+sheetbook.formulas -> scoring.sheetbook.formulas
+sheetbook.layout -> criteria.sheetbook.layout
+sheetbook.reading -> scoring.sheetbook.reading
+table_text -> criteria.table_text
+unit_report -> year.report_paper
+year_plan -> year.plan_paper
+"""
+"""Old modules of `handlers.documents` -> the modules of `handlers` that hold their contents."""
 
 PLACES = {
-    f"models.{old}": [f"models.{new}" for new in places.split()]
-    for olds, places in (row.split(" -> ") for row in MOVED.splitlines())
+    f"{old_root}.{old}": [f"{new_root}.{new}" for new in places.split()]
+    for old_root, new_root, table in (
+        ("models", "models", MOVED),
+        ("handlers.documents", "handlers", MOVED_PAPERS),
+    )
+    for olds, places in (row.split(" -> ") for row in table.splitlines())
     for old in olds.split()
 } | {
+    "bot.commands.copying": ["bot.backups.copying"],
     "bot.timing.scheduler": ["bot.scheduler"],
     "bot.together": ["bot.group_commit"],
     "bot.sending.switchboard": ["bot.sending.channel_router"],
@@ -266,7 +307,13 @@ INSERTED_FIELDS: dict[str, dict[str, object]] = {
     "models.queries.ballot.BallotState": {"sha256": "", "file_name": "", "comment_id": 0},
 }
 """Required fields that the second release put between older ones, with a value for old callers."""
-GROUPS = {"models.actions", "models.queries", "models.rules"}
+GROUPS = {
+    "models.actions",
+    "models.queries",
+    "models.rules",
+    "handlers.documents.scorebook",
+    "handlers.documents.sheetbook",
+}
 NAMES = Path(__file__).with_name("released_names.txt")
 """Every public name of the first release; functions with their parameters."""
 
@@ -347,7 +394,9 @@ class _AliasLoader(SourceFileLoader):
     def find_spec(
         cls, name: str, path: Sequence[str] | None, _target: ModuleType | None = None
     ) -> ModuleSpec | None:
-        spec = PathFinder.find_spec(name, path) if name in RENAMED_IN_PLACE | SPLIT else None
+        if name not in RENAMED_IN_PLACE and name not in SPLIT:
+            return None
+        spec = PathFinder.find_spec(name, path)
         if spec is not None and spec.origin is not None:
             spec.loader = cls(name, spec.origin)
         return spec

@@ -3,6 +3,7 @@
 import subprocess
 import sys
 from importlib import import_module
+from importlib.util import find_spec
 from inspect import Parameter, signature, unwrap
 from pathlib import Path
 from symtable import symtable
@@ -67,6 +68,29 @@ print("same")
     )
 
     assert result.stdout == "same\n", result.stderr
+
+
+def test_moved_papers_import_before_any_other():
+    script = """
+from handlers.documents.sheetbook import file
+from handlers.documents.paper.pictures import score_table_picture
+from handlers.criteria.sheetbook import file as moved
+from handlers.scoring.papers import score_picture
+
+assert score_table_picture is score_picture.score_table_picture and file.Cell is moved.Cell
+print("same")
+"""
+    result = subprocess.run(
+        [sys.executable, "-c", script], cwd=ROOT, capture_output=True, text=True, check=False
+    )
+
+    assert result.stdout == "same\n", result.stderr
+
+
+def test_every_moved_module_leads_to_modules_that_exist():
+    places = {place for each in released.PLACES.values() for place in each}
+
+    assert [place for place in sorted(places) if not find_spec(place).has_location] == []
 
 
 @pytest.mark.parametrize(("module", "pairs"), released.RENAMED_IN_PLACE.items())
