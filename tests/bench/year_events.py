@@ -106,7 +106,9 @@ class Year(Gatherings):
         for code, (month, day) in ((PeriodCode.MID_YEAR, (6, 15)), (PeriodCode.YEAR_END, (11, 15))):
             due = self._day(month, day, 5)
             self.at(self._hour(due - timedelta(days=28)), self._open, cluster, code, day_end(due))
-        for month, day in ((6, 24), (12, 10)):  # a conference during appraisal would shorten it
+        # A conference soon after the sheets are due brings the head's later deadlines forward,
+        # which the oracle does not model.
+        for month, day in ((5, 28), (12, 10)):
             starts = self._day(month, day, 4)
             self.at(self._hour(starts - timedelta(days=20)), self._call, cluster, starts)
         if self.chance.random() < 0.5:
