@@ -137,7 +137,7 @@ def format_results(results):
             wall = format_spread([one.wall / two.wall for one, two in pairs])
             cpu = format_spread([one.cpu / two.cpu for one, two in pairs])
             rows.append([f"{name} / {other}", wall, cpu, "–"])
-    return table(["median (range)", "wall time, s", "processor time, s", "foreign cores"], rows)
+    return table(["median (range)", "wall time, s", "processor time, s", "other load, cores"], rows)
 
 
 def run(kinds, folder, *, other, rounds):

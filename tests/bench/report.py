@@ -82,29 +82,29 @@ def talks(found):
     ]
     head = [
         "bot",
-        "each",
+        "input",
         "people",
         "updates/s",
         "p50 / p95 / p99 ms",
         "CPU µs per update",
         "database CPU µs",
-        "foreign cores",
+        "other load, cores",
     ]
-    return "### Act and wait for the answer\n\n" + table(head, rows)
+    return "### Throughput and latency\n\n" + table(head, rows)
 
 
 def ratios(found):
     """Ours against the other bots of the same run."""
     rows = [
-        [NAMES[other], KINDS[kind], crowd, *_beside(found, (kind, crowd), its)]
+        [KINDS[kind], crowd, *_beside(found, (kind, crowd), its)]
         for other in OTHERS
         if other in found
         for (kind, crowd), its in found[other].talks.items()
     ]
     parts = ("updates/s", "p95", "CPU")
     databases = [f"{name}: {part}" for name in ("SQLite", "PostgreSQL") for part in parts]
-    head = ["beside", "each", "people", *databases]
-    return "### The same as ratios: ours / other\n\n" + table(head, rows)
+    head = ["input", "people", *databases]
+    return "### Ours divided by the baseline\n\n" + table(head, rows)
 
 
 def _beside(found, talk, its):
@@ -146,7 +146,7 @@ def bursts(ours):
         "bot",
         "presses at once",
         "press answered, p50 / p95 ms",
-        "card edited, p50 / p95 ms",
+        "screen edited, p50 / p95 ms",
         "without an answer",
     ]
     wrong = [
@@ -187,7 +187,7 @@ def letters(ours):
         for name, each in ours.items()
         if each.letters
     ]
-    return "### Letters\n\n" + table(["bot", "letters", "a second", "of the permitted 25"], rows)
+    return "### The outbox\n\n" + table(["bot", "messages", "a second", "of the limit of 25"], rows)
 
 
 STANDINGS = {
@@ -202,7 +202,7 @@ def standings(found):
         [STANDINGS[kind], f"{ms:,.0f}", f"{peak - bare:.0f}"]
         for kind, (ms, peak, bare) in found.items()
     ]
-    return "### The score table\n\n" + table(["what", "ms", "MiB on top"], rows)
+    return "### The score table\n\n" + table(["what", "ms", "extra peak MiB"], rows)
 
 
 def papers(found):
@@ -213,7 +213,7 @@ def papers(found):
     ]
     return (
         "### Pictures and papers\n\n"
-        + table(["what", "first, ms", "later, median ms", "KiB", "MiB on top"], rows)
+        + table(["what", "first, ms", "later, median ms", "KiB", "extra peak MiB"], rows)
         + "\n\nThe table is one of 30 units and 60 items (three pictures); “first” includes "
         "imports and fonts."
     )

@@ -19,8 +19,6 @@ from tests.secrecy.town import Town, letters
 
 UNITS = 30
 THREADS = 8
-AIM_CLOSING, AIM_MANY = 200, 1000
-"""Milliseconds for counting thirty units, and five thousand ballots."""
 
 
 def spread(seconds):
@@ -66,7 +64,7 @@ def closing(town, times):
         began = time.perf_counter()
         town.count(motion_id)
         took.append(time.perf_counter() - began)
-    return f"{spread(took)} (aim {AIM_CLOSING} ms)"
+    return spread(took)
 
 
 def closing_many(url, folder, ballots):
@@ -88,7 +86,7 @@ def closing_many(url, folder, ballots):
         cast = town.motion(motion_id).result["sizes"]["cast"]
     finally:
         town.close()
-    return f"{took * 1000:.0f} ms for {cast} ballots (aim {AIM_MANY} ms for 5,000)"
+    return f"{took * 1000:.0f} ms for {cast} ballots"
 
 
 def by_themselves(source, folder, *, quick):

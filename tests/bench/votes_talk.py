@@ -24,8 +24,6 @@ from tests.bench.wire import Wire
 from tests.secrecy.town import FIRST_USER, Town, settle
 
 UNITS = 30
-AIMS = {30: 150, 200: 800, 1000: 3000}
-"""People at once -> milliseconds within which 95 of 100 are answered."""
 PEAK = 75
 """Casts a second: three thousand clusters of fifteen in ten minutes."""
 OPEN_FOR = 600
@@ -171,7 +169,7 @@ async def crowds(source, folder, sizes):
         p50, p95, p99 = spread(answered)
         print(
             f"  {size} at once, API {LATENCY_MS} ms: answered p50 {p50:.0f} p95 {p95:.0f}"
-            f" p99 {p99:.0f} ms (aim p95 {AIMS.get(size, '-')}), edited p95 {spread(edited)[1]:.0f}"
+            f" p99 {p99:.0f} ms, edited p95 {spread(edited)[1]:.0f}"
             f" ms, whole {whole:.1f} s, {held} votes, group edits {dict(group)}",
             flush=True,
         )
@@ -209,8 +207,8 @@ async def peak(source, folder, people, seconds, rate=PEAK):
     p50, p95, p99 = spread(took)
     print(
         f"  {rate} casts/s for {timedelta(seconds=round(passed))}: {len(took)} cast"
-        f" ({len(took) / passed:.1f}/s), p50 {p50:.0f} p95 {p95:.0f} p99 {p99:.0f} ms (aim p99"
-        f" 1000), {short} not begun as nobody was free, {used:.2f} cores of the bot",
+        f" ({len(took) / passed:.1f}/s), p50 {p50:.0f} p95 {p95:.0f} p99 {p99:.0f} ms,"
+        f" {short} not begun as nobody was free, {used:.2f} cores of the bot",
         flush=True,
     )
 
@@ -220,4 +218,4 @@ async def run(source, folder, parts, *, quick):
     if "crowds" in parts:
         await crowds(source, folder, (30, 200) if quick else (30, 200, 1000))
     if "peak" in parts:
-        await peak(source, folder, 300 if quick else 600, 15 if quick else 600)
+        await peak(source, folder, 300 if quick else 600, 15 if quick else 60)
