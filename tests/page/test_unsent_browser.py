@@ -132,7 +132,20 @@ async def test_a_refused_text_is_forgotten_once_its_question_is_answered(stage, 
     assert read_answers(stage) == {FIRST: (92, 1)}
 
 
+@pytest.mark.parametrize(("typed", "notes"), [("9x2", 0), ("92", 1)])
+async def test_a_refused_text_is_called_unsent_only_after_a_change(page, typed, notes):
+    await say(page, "9x2")
+    await expect(page.locator("#text[data-unsaved]")).to_have_value("9x2")
+    await page.locator("#text").fill(typed)
+    await press(page, "sheet.item")
+
+    await expect(page.locator("#text")).to_have_value("")
+    await expect(note(page, "draft")).to_have_count(notes)
+
+
 async def test_waiting_text_is_not_sent_as_the_next_person(stage, page):
+    # A poll would notice the new person and reload the page, sometimes before the next attempt.
+    await page.route("**/moi?*", lambda route: route.abort())
     reconnect = await cut_off(page)
     await say(page, "92")
     await sign_in(stage, page.site, page.context, "Kho bạc")

@@ -62,9 +62,12 @@ function chooseFiles(input, message, hint) {
   });
 }
 
+/** A refused answer was sent, and the person has read why it was not taken. */
+const isUnsent = (field) => field.matches("[data-unsaved]") && field.value.trim() && field.value !== field.dataset.refused;
+
 /** The draft stays with its question; this only says so, and leads back to it. */
 function noteUnsentText() {
-  const fields = findFields().filter((field) => field.matches("[data-unsaved]") && field.value.trim());
+  const fields = findFields().filter(isUnsent);
   if (!fields.length) return;
   const id = `draft ${questionOf()}`;
   const { url } = talk().dataset;

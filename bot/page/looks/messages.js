@@ -38,6 +38,7 @@ function putBack(entry) {
   if (!isForThisScreen(entry) || !fields.length || fields.some((field) => field.matches("[data-unsaved]"))) return;
   for (const field of fields) {
     field.value = entry.fields[field.name];
+    field.dataset.refused = field.value;
     keepDraft(field, { always: field.value !== "" });
   }
   forget(entry);
