@@ -178,7 +178,7 @@ async def measure(link, sheet, token, folder, count, repeats):
         saves = await measure_grid(page, link, sheet, count, repeats)
         if taps:
             ratio = median(each[0] for each in saves) / median(each[0] for each in taps)
-            print(f"  a cell takes {ratio:.2f} of a tap's time (target: 1, and under 3 KB)")
+            print(f"  a cell takes {ratio:.2f} of a tap's time")
     await asyncio.sleep(4 * ROUND_TRIP)  # the closing of the connections crosses the link, too
 
 
