@@ -158,6 +158,8 @@ class Screen:
     """The page only links to the worksheet."""
     per_device: bool = False
     """It speaks of the browser that shows it, so the page draws it anew for each one."""
+    under_finger: str = field(default="", repr=False)
+    """The payload of the action that has taken the place of the one just pressed."""
 
     def with_notice(self, notice: Markup) -> "Screen":
         """Return a copy with a notice on top, which is also the toast for the press."""

@@ -18,6 +18,7 @@ def serialize_screen(screen: Screen, *, with_layout: bool = True) -> dict[str, A
     """Convert a screen's text, buttons and page-only parts to JSON values."""
     return {
         **_serialize_page_parts(screen, with_layout=with_layout),
+        **({"under_finger": screen.under_finger} if screen.under_finger else {}),
         "text": truncate_to_message(screen.text),
         "rows": [
             [

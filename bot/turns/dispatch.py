@@ -25,6 +25,7 @@ from bot.sending.file_sender import Notice
 from bot.sending.stored import checksum_screen
 from bot.turns import inbox, zalo
 from bot.turns.attachments import check_file_count, find_unused_text
+from bot.turns.double_taps import is_double_tap, mark_button_under_finger, repeat_first_notice
 from bot.turns.events import Event, decode_update, parse_event
 from bot.turns.outcome import Effects, PreparationNeeded, Prepared, TurnFailed, TurnRefused
 from bot.turns.replies import Echo, describe_answer, record_reply
@@ -125,7 +126,10 @@ class Dispatcher:
         living = card.message_id in (None, event.message_id)
         screen = group.greet(turn)
         if event.private:
-            screen = render_card_route(turn, card).with_notice(Markup("⚠️ ") + sentence)
+            screen = render_card_route(turn, card)
+            if isinstance(refusal, Unread):
+                screen = repeat_first_notice(screen, card)
+            screen = screen.with_notice(Markup("⚠️ ") + sentence)
         if turn.by_zalo:
             return zalo.store_reply(turn, event, card, screen, now, self.holder)
         below = event.kind != "tap" or (event.private and not living)
@@ -254,22 +258,26 @@ class Dispatcher:
             event = _treat_as_old_message(event)
         check_file_count(event, card)
         said, unused = describe_answer(event, card), find_unused_text(event, card)
-        if event.kind == "tap" and self._is_double_tap(event, card, now):
+        is_tap = event.kind == "tap"
+        if is_tap and is_double_tap(event.text, card, now, self.reading, self.keys):
             raise Unread
         result = handle_event(
             replace(turn, kept=card.kept, parser=fetched.get_parse_result), event, card
         )
         if event.private and not (turn.person and turn.person.everywhere):
             self._update_card_owner(turn, card)
-        below = result.below or result.screen.below or (card.buried and event.kind != "tap")
-        delivery = self._draw_card(card, result.screen, now, drawn, below=below)
+        below = result.below or result.screen.below or (card.buried and not is_tap)
+        screen = result.screen
+        if is_tap:
+            screen = mark_button_under_finger(screen, event.text, card, self.keys)
+        delivery = self._draw_card(card, screen, now, drawn, below=below)
         alert = bool(turn.person and turn.person.loud)
         if event.update_id:
             return _finish_page_turn(turn, event, card, result.screen, Echo(said, unused, alert))
         save_and_detach_card(session, card)
         return Effects(
             kind=event.kind,
-            route=get_route_name(event.text) if event.kind == "tap" else "",
+            route=get_route_name(event.text) if is_tap else "",
             delivery=delivery,
             callback_id=event.callback_id,
             chat_id=event.chat_id,
@@ -279,19 +287,6 @@ class Dispatcher:
             secrets=result.screen.secrets,
             files=result.screen.files,
         )
-
-    def _is_double_tap(self, event: Event, card: Card, now: datetime) -> bool:
-        """Say whether the pressed button appeared too recently to have been read.
-
-        A press that was made on the previous screen carries that screen's payload, and passes.
-        """
-        came = card.unasked_at
-        share = card.screen.get("unread", {}).get(get_route_name(event.text), 0.0)
-        if came is None or not came <= now < came + self.reading * share:
-            return False
-        there = {each.get("to") for row in card.screen["rows"] for each in row}
-        # An encrypted screen hides its buttons.
-        return event.text in there or "veiled" in card.screen
 
     @staticmethod
     def _update_card_owner(turn: Turn, card: Card) -> None:

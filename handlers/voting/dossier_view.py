@@ -6,7 +6,7 @@ from markupsafe import Markup
 
 from handlers.i18n import Translator
 from handlers.route import pack
-from handlers.screen import Button, Screen, blocks, button, lines, split_into_rows
+from handlers.screen import Button, Screen, blocks, button, lines, split_into_rows, to_plain_text
 from handlers.words import bold, home_button, small
 from models.scoring.tables import PeriodCode
 from models.shared.papers import Edition
@@ -166,7 +166,10 @@ def _describe_edition(found: DossierState, edition: Edition, t: Translator) -> M
 def _line(number: int, each: PaperState, t: Translator) -> Markup:
     mark = "✅" if each.whole else "⚠️" if each.there else "⬜"
     said = Markup("{} {}. {}").format(mark, number, paper_name(each.kind, t))
-    why = t("finished file") if each.sha256 else "" if each.whole else _missing(each, t)
+    why = "" if each.whole else _missing(each, t)
+    if each.sha256:
+        name = to_plain_text(each.file_name)
+        why = Markup("{} ({})").format(t("finished file"), name) if name else t("finished file")
     return Markup("{}: {}").format(said, why) if why else said
 
 

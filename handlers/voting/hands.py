@@ -4,7 +4,7 @@ from collections.abc import Mapping
 from typing import Any
 
 from handlers.arguments import with_args
-from handlers.screen import Screen
+from handlers.screen import Screen, lines
 from handlers.turn import Turn
 from handlers.voting import hands_view as view
 from handlers.voting.following import follow_vote
@@ -56,8 +56,11 @@ def set_remaining(turn: Turn, motion_id: int, answer: str = YES) -> Screen:
     marks = [] if answer == view.NO_OPTION else [answer]
     count = enter_remaining_hands(turn.session, turn.me, motion_id, marks, turn.now)
     screen = follow_vote(turn, motion_id)
+    if not count:
+        return screen
+    state = load_show_of_hands(turn.session, turn.me, motion_id, turn.now)
     done = turn.t.n("%(count)s hand entered.", "%(count)s hands entered.", count)
-    return screen.with_notice(done) if count else screen
+    return screen.with_notice(lines(done, view.summarise_hands(state, turn.t)))
 
 
 def write_hand_notice(turn: Turn, params: Mapping[str, Any]) -> Screen | None:

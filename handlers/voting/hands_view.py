@@ -1,6 +1,9 @@
 """The screen for a show of hands, and the notice to a unit whose hand was entered."""
 
+from collections import Counter
 from collections.abc import Mapping, Sequence
+
+from markupsafe import Markup
 
 from handlers.i18n import Translator
 from handlers.layout import Layout
@@ -27,6 +30,18 @@ def name_answers(method: Method, options: Sequence[Option], t: Translator) -> di
 def describe_marks(marks: Sequence[str], answers: Mapping[str, str]) -> str:
     """Return a hand in words."""
     return "; ".join(answers[each] for each in marks or [NO_OPTION])
+
+
+def summarise_hands(state: ShowOfHands, t: Translator) -> Markup:
+    """Count the entered hands by answer, so that a slip shows before the votes are counted."""
+    answers = name_answers(state.board.progress.method, state.options, t)
+    counts = Counter(key for hand in state.hands.values() for key in hand.marks or [NO_OPTION])
+    told = (
+        f"{to_plain_text(label, _ANSWER_SHOWN)} {counts[key]}"
+        for key, label in answers.items()
+        if counts[key]
+    )
+    return t("All hands: %(counts)s.", counts="; ".join(told))
 
 
 def draw_hands(

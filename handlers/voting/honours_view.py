@@ -331,8 +331,11 @@ def sending(found: YearHonours, day: date | None, papers: DossierState, t: Trans
         yes = button(words, "honours.sent", *key, day.isoformat(), style="primary")
     text = blocks(
         bold(t("📨 When was the dossier sent?")),
-        lines(*(_proposed(each, t) for each in found.to_forward)),
+        lines(
+            *(Markup("• {}: {}").format(x.unit_name, honour_name(x, t)) for x in found.to_forward)
+        ),
         _lacking(papers, t),
+        small(t("Once sent, the dossier is kept as it is; a change needs a correction.")),
         asked,
     )
     shown = (*key, day.isoformat()) if day else key

@@ -1,4 +1,4 @@
-"""Sentences about changed voters, proxies and hands, for notices and minutes."""
+"""Sentences about changed voters and proxies, for notices and minutes."""
 
 from collections import defaultdict
 from collections.abc import Sequence
@@ -33,17 +33,6 @@ def describe_voters(notes: Sequence[VoterNote], t: Translator) -> list[Markup]:
     if proxies:
         said.append(t("Voting by a registered proxy: %(units)s.", units=t.joined(proxies)))
     return said
-
-
-def describe_hands(hands: Sequence[tuple[str, str]], t: Translator) -> list[Markup]:
-    """Say which units raised their hands, in a sentence for each person who entered some."""
-    units = defaultdict[str, list[str]](list)
-    for unit, entered_by in hands:
-        units[entered_by].append(unit)
-    return [
-        t("By show of hands, entered by %(name)s: %(units)s.", name=name, units="; ".join(each))
-        for name, each in units.items()
-    ]
 
 
 def list_voter_lines(notes: Sequence[VoterNote], t: Translator) -> Markup:

@@ -60,12 +60,9 @@ class UnknownButton(Refusal):
 
 
 class Unread(Refusal):
-    """A second tap of the same finger: the question below it came up a moment ago."""
+    """The second tap of a double tap: its button appeared a moment ago."""
 
-    words = (
-        "This question has only just come up, so that press was not counted. Please read it, then "
-        "answer."
-    )
+    words = "The second press was not counted, as this has only just come up."
     aside = True
 
 

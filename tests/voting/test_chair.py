@@ -112,6 +112,7 @@ async def test_tied_honours_are_chosen_one_after_the_other(stage, scored):
     await scored.follow("Mở bỏ phiếu")
     await scored.vote(*[tuple(x["key"] for x in scored.open_motions[0].options[:2])] * 8)
     await scored.follow("Ghi nhận 4 đề nghị")
+    assert "Đã ghi nhận 4 đề nghị" in scored.text
     assert len({each.unit_id for each in stage.rows(HonourProposal)}) == 4
     assert "\n\n5. Bầu" in scored.text
 
@@ -279,6 +280,7 @@ async def test_neither_kind_of_double_tap_takes_the_following_step(stage, electi
     stage.mind_reading()
     await election.tap("Bỏ qua bước")
     await election.phone.tap("Bỏ qua bước")  # the same place on the next screen
+    assert election.text.count("Đã bỏ qua bước: Bầu") == 1
     stage.clock.advance(timedelta(seconds=5))
     await election.phone.tap_data(repeated, election.card.message_id)
     assert election.meeting.row.skipped_steps == ["election"]

@@ -55,7 +55,7 @@ async def test_the_head_sees_what_is_missing_and_takes_all_as_one_file(either_st
     await head.tap("1")
     finished = docx()
     await head.send_file("Tờ trình đã ký.docx", finished)
-    assert "✅ 1. Tờ trình: bản hoàn chỉnh" in head.card
+    assert "✅ 1. Tờ trình: bản hoàn chỉnh (Tờ trình đã ký.docx)" in head.card
 
     await head.tap("ZIP")
     name, content = head.files[-1]

@@ -1,5 +1,6 @@
 """A show of hands, mixed with votes by phone."""
 
+import re
 from dataclasses import replace
 
 import pytest
@@ -45,15 +46,18 @@ async def test_hands_and_phones_are_counted_together_and_told_apart(either_stage
     await head.tap("Không đồng ý")
     await head.tap("Hải quan")
     await head.tap("6 đơn vị còn lại: Đồng ý")
+    assert "Tổng số giơ tay: Đồng ý 6; Không đồng ý 1." in living(head)
     await head.tap_data(f"hands.all:{motion}")
     assert room.motion(motion).state is MotionState.OPEN
     await head.tap("Kiểm phiếu")
 
     assert room.motion(motion).result["votes"] == {"yes": 6, "no": 1, "abstain": 1}
     assert "thư ký ghi: 7." in checked(either_stage)
-    by_hand = said_in(room, numbered(room)).split(f"{room.meeting.person('Cục Thuế')} ghi: ")[1]
-    assert "Hải quan" in by_hand
-    assert "Kho bạc" not in by_hand.partition("Kết luận")[0]
+    entered = rf"giơ tay “(.+?)”, do đồng chí {room.meeting.person('Cục Thuế')} ghi: (.+?)\."
+    by_hand = dict(re.findall(entered, said_in(room, numbered(room))))
+    assert by_hand["Không đồng ý"] == "Cục Hải quan Thanh Hóa"
+    assert len(by_hand["Đồng ý"].split("; ")) == 6
+    assert "Kho bạc" not in by_hand["Đồng ý"]
     for unit, is_named in (("Cục Thuế", True), ("Kho bạc", False)):
         kept = room.by(lambda session, me, now: dossier_of(session, me.person_id, now), who=unit)
         assert ("tellers" in kept.papers) is is_named

@@ -183,6 +183,7 @@ async def test_the_head_proposes_what_seed_001_tells_of(either_stage):
 
     await presses(head, f"honours.show:{honours.cluster_id}:2026")
     await head.tap("📨 Đã gửi hồ sơ")
+    assert "• Liên minh Hợp tác xã tỉnh: Cờ thi đua" in living(head)
     await head.tap("✅ Hôm nay")
     assert "đề nghị tặng, đã gửi hồ sơ ngày 09/11/2026" in living(head)
     assert {each.state for each in stage.rows(HonourProposal)} == {HonourState.FORWARDED}

@@ -10,6 +10,7 @@ from models.voting.refusals import OptionsNeeded, OptionTwice, SingleOption
 from models.voting.rules.motion import USUAL_BALLOT, Form, MotionKind, check_motion
 from models.voting.rules.quick import parse_question
 from models.voting.tables import Motion, MotionState, ReviewSession
+from tests.documents.test_count_minutes import numbered, said_in
 from tests.record.test_record import checked
 from tests.voting.room import Room, call_roll
 from tests.voting.sessions import Sitting
@@ -74,6 +75,7 @@ async def test_at_a_meeting_it_joins_the_session_once_and_runs_for_minutes(eithe
     await head.tap("Kiểm phiếu")
     assert room.motion(motion.id).result["elected"] == ["yes"]
     assert "ĐẠT" in checked(stage)
+    assert "thống nhất: Nghỉ <15> phút." in said_in(room, numbered(room))
 
 
 async def test_outside_a_meeting_a_years_quick_votes_share_one_session(either_stage):

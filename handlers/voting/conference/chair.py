@@ -18,6 +18,7 @@ from handlers.voting.conference.screen import read_step, show_chair, show_step, 
 from handlers.voting.conference.step_panels import list_elected
 from handlers.voting.conference.vote_panels import list_boards
 from handlers.voting.conference.way_back import keep_way_back, recall_meeting
+from handlers.voting.conference.words import name_step
 from handlers.voting.count_files import issue_count_minutes
 from handlers.voting.opening import open_or_warn
 from handlers.voting.paper_ballots import send_ballots
@@ -115,8 +116,14 @@ def _tick_one_by_one(turn: Turn, context: StepContext) -> Screen:
     return rollcall.tick(replace(turn, args=turn.args[:1]))
 
 
-def _skip(turn: Turn, context: StepContext) -> None:
+def _skip(turn: Turn, context: StepContext) -> Screen:
     skip_step(turn.session, turn.me, context.conference, context.step, turn.now)
+    step = name_step(context.conference, context.step.kind, turn.t)
+    return _show_with_notice(turn, context, turn.t("Skipped: %(step)s.", step=step))
+
+
+def _show_with_notice(turn: Turn, context: StepContext, notice: Markup) -> Screen:
+    return show_chair(turn, context.conference.meeting_id).with_notice(notice)
 
 
 def _take(turn: Turn, context: StepContext) -> None:
@@ -170,10 +177,16 @@ def _count_votes(turn: Turn, context: StepContext) -> None:
             )
 
 
-def _propose_honours(turn: Turn, context: StepContext) -> None:
+def _propose_honours(turn: Turn, context: StepContext) -> Screen:
     key = (context.conference.meeting.cluster_id, context.conference.meeting.year)
     picks = [(unit_id, honour.code) for unit_id, honour in list_proposable(turn.session, *key)]
     propose(turn.session, turn.me, *key, picks, turn.now)
+    done = turn.t.n(
+        "✅ %(count)s proposal has been recorded.",
+        "✅ %(count)s proposals have been recorded.",
+        len(picks),
+    )
+    return _show_with_notice(turn, context, done)
 
 
 def _record_terms(turn: Turn, context: StepContext) -> None:

@@ -1,5 +1,6 @@
 """Results of votes as official papers: the minutes of a count, a meeting's resolution."""
 
+from collections import defaultdict
 from collections.abc import Sequence
 from dataclasses import replace
 
@@ -7,9 +8,10 @@ from handlers.documents.paper.letterhead import BLANK, Letterhead, head_of_paper
 from handlers.documents.word import Column, Official, as_docx, as_pdf, said
 from handlers.i18n import Translator
 from handlers.voting.outcome import results_words
-from handlers.voting.voters_view import describe_hands, describe_voters
+from handlers.voting.voters_view import describe_voters
 from models.record.rules import SHORT
 from models.shared.days import local_date
+from models.voting.queries.hands import Hand
 from models.voting.queries.minutes import Checkpoint, CountMinutes, Member
 from models.voting.queries.results import Result
 from models.voting.rules.motion import Form, Method
@@ -33,8 +35,25 @@ def resolution(paper: Official, results: Sequence[Result], t: Translator) -> Non
 
 def _summarise(result: Result, t: Translator) -> str:
     outcome = said(results_words.outcome(result, t))
-    hands = map(said, describe_hands(result.hands, t))
-    return " ".join([outcome, _in_a_sentence(result, t), *hands]).strip()
+    return " ".join([outcome, _in_a_sentence(result, t), *_describe_hands(result, t)]).strip()
+
+
+def _describe_hands(result: Result, t: Translator) -> list[str]:
+    """Name the units by the answer that was entered for them, so that each can check its own."""
+    units = defaultdict[Hand, list[str]](list)
+    for unit, hand in result.hands:
+        units[hand].append(unit)
+    sentences = []
+    for hand, names in units.items():
+        answers = [results_words.choice_name(result, key, t) for key in hand.marks]
+        sentence = t(
+            "By show of hands for “%(answer)s”, entered by %(name)s: %(units)s.",
+            answer="; ".join(answers) or t("No opinion"),
+            name=hand.entered_by,
+            units="; ".join(names),
+        )
+        sentences.append(said(sentence))
+    return sentences
 
 
 def questions(results: Sequence[Result]) -> list[list[Result]]:
@@ -118,8 +137,9 @@ def _counted(paper: Official, result: Result, t: Translator) -> None:
         _table(paper, result, t)
         for title, value in _declared(result, t):
             paper.point(title, value)
-    for sentence in (*describe_hands(result.hands, t), *describe_voters(result.voter_notes, t)):
-        paper.say(said(sentence))
+    voters = map(said, describe_voters(result.voter_notes, t))
+    for sentence in (*_describe_hands(result, t), *voters):
+        paper.say(sentence)
     paper.point(said(t("Conclusion:")), said(results_words.outcome(result, t)))
 
 

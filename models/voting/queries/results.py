@@ -119,8 +119,8 @@ class Result:
     voter_notes: tuple[VoterNote, ...] = ()
     table_version: int = 0
     """The version of the score table that was voted on; 0 for anything else."""
-    hands: tuple[tuple[str, str], ...] = ()
-    """For each counted hand: the unit's name, and the name of who entered it."""
+    hands: tuple[tuple[str, Hand], ...] = ()
+    """Each counted hand, with its unit's name."""
     by_roll_call: int | None = None
     """For count minutes: the units that the roll call had at the meeting when the vote ended."""
 
@@ -391,7 +391,7 @@ def _result(motion: Motion, around: _Around) -> Result:
         closed_at=_ended(motion),
         seal=motion.seal,
         voter_notes=read_notes(motion),
-        hands=tuple((units[key].name, x.entered_by) for key, x in around.hands[motion_id].items()),
+        hands=tuple((units[key].name, x) for key, x in around.hands[motion_id].items()),
         options=options,
         names={each.key: _named(each, units) for each in options},
         terms=read_terms(motion.terms),

@@ -1,0 +1,64 @@
+"""Recognises the second tap of a double tap, which lands on a button that has just appeared."""
+
+from collections.abc import Mapping
+from dataclasses import replace
+from datetime import datetime, timedelta
+from typing import Any
+
+from markupsafe import Markup
+
+from bot.sending.cards import OPENED
+from bot.sending.stored import decrypt_screen
+from handlers.route import get_route_name
+from handlers.screen import Screen
+from handlers.tables import ROUTES
+from models.shared.post import Card
+from models.voting.keys import Keys
+
+
+def is_double_tap(pressed: str, card: Card, now: datetime, reading: timedelta, keys: Keys) -> bool:
+    """Say whether the pressed button appeared too recently to have been read.
+
+    A press that was made on the previous screen carries that screen's payload, and passes.
+    """
+    is_fresh = _is_within(now, card.drawn_at, reading * OPENED)
+    if is_fresh and decrypt_screen(card.screen, keys).get("under_finger") == pressed:
+        return True
+    share = card.screen.get("unread", {}).get(get_route_name(pressed), 0.0)
+    if not _is_within(now, card.unasked_at, reading * share):
+        return False
+    # An encrypted screen hides its buttons.
+    return pressed in _list_payloads(card.screen) or "veiled" in card.screen
+
+
+def mark_button_under_finger(screen: Screen, pressed: str, card: Card, keys: Keys) -> Screen:
+    """Note the action that takes the pressed one's place: its undo, or the next line of a list.
+
+    `card` still holds the previous screen. Of a secret ballot only the encrypted version is marked.
+    """
+    if screen.secret_version:
+        seal, shown = screen.secret_version
+        marked = mark_button_under_finger(shown, pressed, card, keys)
+        return replace(screen, secret_version=(seal, marked))
+    name = get_route_name(pressed)
+    after = [each.to for row in screen.rows for each in row if get_route_name(each.to) == name]
+    if name in ROUTES or not after:
+        return screen
+    previous = _list_payloads(decrypt_screen(card.screen, keys))
+    before = [each for each in previous if get_route_name(each) == name]
+    successor = dict(zip(before, after, strict=False)).get(pressed, pressed)
+    return screen if successor == pressed else replace(screen, under_finger=successor)
+
+
+def repeat_first_notice(screen: Screen, card: Card) -> Screen:
+    """Keep what the first tap's screen said, so that its action does not seem to have failed."""
+    notice = str(card.screen.get("notice", "")).removesuffix(screen.notice).strip()
+    return screen.with_notice(Markup(notice)) if notice else screen  # noqa: S704 - stored as HTML
+
+
+def _is_within(now: datetime, since: datetime | None, length: timedelta) -> bool:
+    return since is not None and since <= now < since + length
+
+
+def _list_payloads(stored: Mapping[str, Any]) -> list[str]:
+    return [each.get("to", "") for row in stored.get("rows", ()) for each in row]
