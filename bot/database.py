@@ -34,7 +34,10 @@ OLDEST_SQLITE = (3, 35)
 MIGRATIONS = Path(__file__).parent.parent / "models" / "migrations"
 NEWEST = max(path.name.partition("_")[0] for path in (MIGRATIONS / "versions").glob("0*.py"))
 """The revision that this program works with."""
-POSTGRES_THREADS = 8
+POSTGRES_THREADS = 4
+"""Enough to overlap waits for the server; more only compete for Python's interpreter lock."""
+POSTGRES_POOL = 8
+"""Backups, the readiness check and other callers of `do` connect beside those threads."""
 BUSY_MILLISECONDS = 5_000
 """For as long SQLite waits for a lock of another program."""
 _PRIVATE = 0o600
@@ -48,7 +51,7 @@ def make_engine(url: str, *, durable: bool = True) -> Engine:
     if make_url(url).get_backend_name() != "sqlite":
         return create_engine(
             url,
-            pool_size=POSTGRES_THREADS,
+            pool_size=POSTGRES_POOL,
             max_overflow=2,
             hide_parameters=True,
             pool_pre_ping=True,  # or the first request after the server's restart would fail
