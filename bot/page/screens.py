@@ -6,12 +6,14 @@ import secrets
 import zlib
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
+from datetime import timedelta
 from typing import Any, NamedTuple
 
 from bot.browser_key import BrowserKey
 from bot.page.chat import Replies, add_replies, list_letters
 from bot.page.reading import rolled_back
 from bot.page.view import View
+from bot.sending.cards import OPENED
 from bot.sending.stored import checksum_screen, decrypt_screen, serialize_and_encrypt
 from bot.turns.replies import list_replies
 from bot.turns.tabs import HOME, draw_route, hash_unconfirmed_input
@@ -102,8 +104,8 @@ def _widen(topic: str) -> list[str]:
 class Screens:
     """A person's screens during one reading transaction."""
 
-    def __init__(self, turn: Turn, key: BrowserKey) -> None:
-        self._turn, self._key = turn, key
+    def __init__(self, turn: Turn, key: BrowserKey, reading: timedelta = timedelta()) -> None:
+        self._turn, self._key, self._reading = turn, key, reading
         self._card = turn.session.get(Card, turn.chat_id) or Card(chat_id=turn.chat_id)
         self.latest_route = self._card.route
 
@@ -210,6 +212,7 @@ class Screens:
             takes=bool(position.takes),
             veiled="veiled" in stored,
             letters=list_letters(turn, self._card.used_at),
+            double_tap_ms=round(self._reading.total_seconds() * OPENED * 1000),
         )
         replies = replies or list_replies(turn.session, turn.chat_id, turn.device)
         view = add_replies(turn, view, replies, self._key)

@@ -98,7 +98,7 @@ class Talk:
         ids = [each["update_id"] for each in updates]
 
         def read(turn: Turn) -> tuple[Replies, Shown | str]:
-            replies, screens = _list_replies_from(turn, ids), Screens(turn, key)
+            replies, screens = _list_replies_from(turn, ids), self._make_screens(turn, key)
             route = replies[0].route if replies else screens.latest_route
             joins = posted.marks.get("to", "").startswith("join.accept:")
             if joins and turn.person and (wanted := self._visits.get_postponed(request)):
@@ -167,7 +167,10 @@ class Talk:
 
     async def _read(self, request: Request, work: Callable[[Screens], T]) -> T:
         key = BrowserKey(self._visits.token(request))
-        return await self._reader.run(request, lambda turn: work(Screens(turn, key)))
+        return await self._reader.run(request, lambda turn: work(self._make_screens(turn, key)))
+
+    def _make_screens(self, turn: Turn, key: BrowserKey) -> Screens:
+        return Screens(turn, key, self._page.dispatcher.reading)
 
     async def _respond(self, request: Request, shown: Shown) -> Response:
         view = replace(

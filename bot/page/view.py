@@ -84,6 +84,8 @@ class View:
     """The server's time in ISO format, from which countdowns run."""
     unencrypted: bool = False
     """The page came over plain HTTP."""
+    double_tap_ms: int = 0
+    """For so long after a press has drawn this screen, a tap on the same spot is ignored."""
 
     @property
     def url(self) -> str:

@@ -1,6 +1,6 @@
 """The screen for a show of hands, and the notice to a unit whose hand was entered."""
 
-from collections import Counter
+from collections import defaultdict
 from collections.abc import Mapping, Sequence
 
 from markupsafe import Markup
@@ -17,6 +17,7 @@ from models.voting.rules.motion import ABSTAIN, NO, YES, Method, Option
 NO_OPTION = "-"
 """Stands for abstaining in a choice between options, which is a vote without marks."""
 _ANSWER_SHOWN = 30
+_UNITS_NAMED = 3
 
 
 def name_answers(method: Method, options: Sequence[Option], t: Translator) -> dict[str, str]:
@@ -35,12 +36,16 @@ def describe_marks(marks: Sequence[str], answers: Mapping[str, str]) -> str:
 def summarise_hands(state: ShowOfHands, t: Translator) -> Markup:
     """Count the entered hands by answer, so that a slip shows before the votes are counted."""
     answers = name_answers(state.board.progress.method, state.options, t)
-    counts = Counter(key for hand in state.hands.values() for key in hand.marks or [NO_OPTION])
-    told = (
-        f"{to_plain_text(label, _ANSWER_SHOWN)} {counts[key]}"
-        for key, label in answers.items()
-        if counts[key]
-    )
+    units = defaultdict[str, list[str]](list)
+    for unit in state.board.progress.roll:
+        if hand := state.hands.get(unit.unit_id):
+            for key in hand.marks or [NO_OPTION]:
+                units[key].append(unit.short_name)
+    told = []
+    for key in filter(units.get, answers):
+        names = to_plain_text(", ".join(units[key]))
+        few = f" ({names})" if len(units[key]) <= _UNITS_NAMED else ""
+        told.append(f"{to_plain_text(answers[key], _ANSWER_SHOWN)} {len(units[key])}{few}")
     return t("All hands: %(counts)s.", counts="; ".join(told))
 
 

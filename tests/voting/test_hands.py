@@ -46,7 +46,7 @@ async def test_hands_and_phones_are_counted_together_and_told_apart(either_stage
     await head.tap("Không đồng ý")
     await head.tap("Hải quan")
     await head.tap("6 đơn vị còn lại: Đồng ý")
-    assert "Tổng số giơ tay: Đồng ý 6; Không đồng ý 1." in living(head)
+    assert "Tổng số giơ tay: Đồng ý 6; Không đồng ý 1 (Cục Hải quan)." in living(head)
     await head.tap_data(f"hands.all:{motion}")
     assert room.motion(motion).state is MotionState.OPEN
     await head.tap("Kiểm phiếu")

@@ -75,7 +75,7 @@ async def test_at_a_meeting_it_joins_the_session_once_and_runs_for_minutes(eithe
     await head.tap("Kiểm phiếu")
     assert room.motion(motion.id).result["elected"] == ["yes"]
     assert "ĐẠT" in checked(stage)
-    assert "thống nhất: Nghỉ <15> phút." in said_in(room, numbered(room))
+    assert "đồng ý với nội dung “Nghỉ <15> phút?”." in said_in(room, numbered(room))
 
 
 async def test_outside_a_meeting_a_years_quick_votes_share_one_session(either_stage):

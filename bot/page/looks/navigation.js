@@ -8,8 +8,9 @@ import { announce, isPrivate, parse, questionOf, refresh, show, talk } from "./s
 import { person } from "./storage.js";
 
 const DOUBLE_TAP_MS = 500;
+const SAME_SPOT_PX = 24;
 let latest = null;
-let lastPressAt = -Infinity;
+let lastPress = { at: -Infinity, answeredAt: -Infinity, x: 0, y: 0 };
 
 export const isNavigating = () => latest !== null;
 
@@ -53,6 +54,7 @@ async function press(button) {
     return request("/bam", body);
   });
   if (!reply) return;
+  if (reply.isFragment) lastPress.answeredAt = performance.now();
   if (reply.isFragment) showPressed(parse(reply.text), button);
   else if (reply.status === 200) submitNatively(button); // a page of its own asks for the PIN
   else if (reply.status === 401) location.reload();
@@ -60,14 +62,21 @@ async function press(button) {
   else showNote("press", "press-failed", { detail: reply.outcome && !isTemporary(reply) ? reply.text : "" });
 }
 
+/** The next screen can arrive between the halves of a double tap, with another button under the finger. */
+function isSecondTap({ detail, timeStamp, clientX, clientY }) {
+  // iOS does not count taps, and Android counts only quick ones.
+  const mayBeSecond = detail > 1 || "GestureEvent" in window;
+  if (mayBeSecond && timeStamp - lastPress.at < DOUBLE_TAP_MS) return true;
+  const isSameSpot = detail > 0 && Math.hypot(clientX - lastPress.x, clientY - lastPress.y) < SAME_SPOT_PX;
+  return isSameSpot && Math.max(timeStamp - lastPress.answeredAt, 0) < Number(talk().dataset.doubleTap);
+}
+
 function onClick(event) {
   const button = event.target.closest('button[name="to"]');
   if (button?.form?.getAttribute("action") !== "/bam" || event.defaultPrevented) return;
   event.preventDefault();
-  // The next question can arrive between the halves of a double tap. iOS does not count taps.
-  const mayBeSecond = event.detail > 1 || "GestureEvent" in window;
-  if (isNavigating() || (mayBeSecond && event.timeStamp - lastPressAt < DOUBLE_TAP_MS)) return;
-  lastPressAt = event.timeStamp;
+  if (isNavigating() || isSecondTap(event)) return;
+  lastPress = { at: event.timeStamp, answeredAt: -Infinity, x: event.clientX, y: event.clientY };
   press(button);
 }
 

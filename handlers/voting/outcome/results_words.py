@@ -240,7 +240,9 @@ def _adopted(result: Result, t: Translator) -> Markup:
         )
     if result.method is Method.CHOOSE:
         return t("%(cluster)s chooses %(units)s.", cluster=cluster, units=t.joined(names))
-    title = title_of(result, t) if result.table_version else result.title.rstrip(".?! ")
+    if result.title.endswith("?"):
+        return t("%(cluster)s votes yes on “%(title)s”.", cluster=cluster, title=result.title)
+    title = title_of(result, t) if result.table_version else result.title.rstrip(".")
     return t("%(cluster)s adopts: %(title)s.", cluster=cluster, title=title)
 
 
