@@ -125,6 +125,18 @@ def draw_card(
     return claim_card(card, now, holder)
 
 
+def is_current_message(card: Card, message_id: int) -> bool:
+    """Say whether a pressed message is the card.
+
+    A new message's id is recorded after it is sent, so on a busy server its press can come first.
+    Telegram's ids grow within a chat.
+    """
+    if card.message_id is None or card.message_id == message_id:
+        return True
+    is_unrecorded = card.chat_id < PAGE_NUMBERS and card.made < card.fresh_from
+    return is_unrecorded and message_id > card.message_id
+
+
 def mark_shown_in_browser(card: Card) -> None:
     """Mark a page's card as shown, since the waiting request returns it."""
     card.shown = card.made = card.wanted

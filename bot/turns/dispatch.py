@@ -17,6 +17,7 @@ from bot.database import TRANSIENT
 from bot.sending.cards import (
     CardDelivery,
     draw_card,
+    is_current_message,
     lock_or_create_card,
     mark_shown_in_browser,
     save_and_detach_card,
@@ -123,7 +124,7 @@ class Dispatcher:
         turn, card = self._load_turn_and_card(session, event, moment)
         move_card_to_tab(turn, event, card)
         sentence = refusal.said(turn.t)
-        living = card.message_id in (None, event.message_id)
+        living = is_current_message(card, event.message_id)
         screen = group.greet(turn)
         if event.private:
             screen = render_card_route(turn, card)

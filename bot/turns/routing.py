@@ -6,6 +6,7 @@ from functools import partial
 from markupsafe import Markup
 
 from bot.channel import LARGEST_FILE
+from bot.sending.cards import is_current_message
 from bot.turns.drafts import Drafts
 from bot.turns.events import Event, FileRef
 from bot.turns.outcome import DownloadNeeded
@@ -105,7 +106,7 @@ def _handle_tap(turn: Turn, event: Event, card: Card) -> Result:
     name, args = unpack(event.text)
     if not event.private and name not in GROUP_ROUTES:
         raise PrivateOnly
-    living = card.message_id in (None, event.message_id)
+    living = is_current_message(card, event.message_id)
     if name in ACTS:
         if not living and event.private:
             raise StaleCard

@@ -3,6 +3,7 @@
 from datetime import timedelta
 
 import pytest
+from sqlalchemy import update
 
 from bot.database import Database
 from bot.sending.cards import (
@@ -13,6 +14,7 @@ from bot.sending.cards import (
     record_card_results,
     save_and_detach_card,
 )
+from models.people.tables import Person
 from models.shared.post import Card
 from tests.stage import MONDAY
 from tests.statements import record_statements
@@ -116,3 +118,17 @@ async def test_recovery_leaves_a_card_that_a_turn_claimed_while_it_waited(stage,
 
     stage.clock.advance(HOLD)
     assert await recover()
+
+
+@pytest.mark.parametrize("is_new", [True, False])
+async def test_a_press_counts_before_its_message_is_recorded(stage, is_new):
+    phone = await stage.joins("Kho bạc")
+    (old,) = stage.rows(Card, chat_id=phone.user_id)
+    await phone.send("/start")
+    (new,) = stage.rows(Card, chat_id=phone.user_id)
+    unrecorded = update(Card).where(Card.chat_id == phone.user_id)
+    stage.do(lambda s: s.execute(unrecorded.values(message_id=old.message_id, made=old.made)))
+
+    await phone.tap_data("settings.loud:1", new.message_id if is_new else old.message_id - 1)
+
+    assert stage.rows(Person, id=new.person_id)[0].loud is is_new
