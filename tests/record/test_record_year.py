@@ -4,7 +4,7 @@ from datetime import timedelta
 
 from models.people.tables import Person
 from models.record.tables import RecordEntry
-from models.voting.actions import counting, election, lots, running
+from models.voting.actions import counting, handover, lots, running
 from models.voting.actions import honours as act
 from models.voting.rules.handover import ITEMS
 from models.voting.rules.motion import MotionKind, OwnUnit, TieStep
@@ -70,11 +70,11 @@ def hand_over(year):
     motion = year.elected(MotionKind.HEAD, HEIR, "Cục Hải quan")
     assert year.records(motion)
     (row,) = year.stage.rows(Handover)
-    year.by(lambda session, me, now: election.give(
+    year.by(lambda session, me, now: handover.give(
         session, me, row.id, list(range(len(ITEMS))), now, given=True))  # fmt: skip
     version = year.stage.rows(Handover)[0].version
-    year.by(election.confirm_given, row.id, version)
-    year.by(election.confirm_taken, row.id, version, who=HEIR)
+    year.by(handover.confirm_given, row.id, version)
+    year.by(handover.confirm_taken, row.id, version, who=HEIR)
 
 
 async def test_a_whole_year_is_good_and_names_nobody(either_stage):

@@ -11,8 +11,8 @@ from models.record.tables import RecordEntry
 from models.reminders.owed.calendar import owed
 from models.shared.days import local_date
 from models.shared.post import Letter
-from models.voting.actions import election as act
-from models.voting.queries.election import of_year
+from models.voting.actions import handover as act
+from models.voting.queries.handover import of_year
 from models.voting.refusals import (
     HandoverChanged,
     HandoverDone,
