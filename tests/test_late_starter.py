@@ -109,9 +109,7 @@ async def hold_the_conference(stage, users):
     await head.tap(HOME, "Điều hành hội nghị", "Có mặt đủ 8", "Trình bảng điểm")
     await approve_the_table(head)
     await stage.later(minutes=5)
-    await head.tap("Mở bỏ phiếu")
-    assert "5/8 đơn vị bỏ phiếu được" in living(head.phone)
-    await head.tap("phiếu giấy")
+    await head.tap("Phiếu giấy", "Mở bỏ phiếu")
     await count_open_ballots(stage, users)
     await head.tap("Ghi nhận 3 đề nghị")
     for _office in ("head", "deputy"):

@@ -339,6 +339,8 @@ def _list_remedies(
     session_id, ways = state.session_id, []
     if any(map(state.needs_paper, short)):
         ways.append(button(t("Change to paper and open"), "voting.paper", session_id, 1))
+    if all(map(state.needs_hands, short)):
+        ways.append(button(t("Change to hands and open"), "voting.hands", session_id, plan.stamp))
     if state.meeting_id and state.present < len(state.units):
         ways.append(button(t("📝 Roll call"), "rollcall.show", state.meeting_id))
     if any(unit.must_join for unit in state.units):

@@ -357,6 +357,10 @@ class KeysUnavailable(Refusal):
 # -- paper and writing -----------------------------------------------------------------------------
 
 
+class MannerNotAllowed(Refusal):
+    words = "The rules of this vote do not allow that manner of voting."
+
+
 class NotOnPaper(Refusal):
     words = (
         "Counts of paper ballots are entered only for votes on paper, and not for rankings. Please "

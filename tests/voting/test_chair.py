@@ -7,74 +7,15 @@ import pytest
 from models.people.tables import OfficeTerm
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Period, PeriodCode
-from models.shared.post import Card
 from models.voting.rules.motion import Form, MotionKind
-from models.voting.tables import Handover, HonourProposal, Motion, MotionState
+from models.voting.tables import Handover, HonourProposal, Motion
 from models.year.actions.invited import Answer
 from models.year.tables import Meeting, MeetingKind, Presence, Reply
 from tests.page.tab import Tab
 from tests.scoring.way import Way
 from tests.stage import EVERYBODY
 from tests.test_late_starter import read_word
-from tests.voting.sessions import Sitting
-from tests.year.meetings import STARTS, Gathering, living
-
-BACK = "Về điều hành"
-
-
-class Hall:
-    """A called year-end conference of eight joined units, seen on the head's phone."""
-
-    def __init__(self, stage, phone):
-        self.stage, self.phone, self.meeting = stage, phone, Gathering(stage)
-        self.votes = Sitting(stage, meeting_id=self.meeting.id)
-        self.votes.everybody_joins()
-
-    @property
-    def card(self):
-        return self.stage.rows(Card, chat_id=self.phone.user_id)[0]
-
-    @property
-    def text(self):
-        return living(self.phone)
-
-    @property
-    def action(self):
-        """The label of the one primary button."""
-        rows = self.card.screen["rows"]
-        (label,) = [x["label"] for row in rows for x in row if x.get("style") == "primary"]
-        return label
-
-    @property
-    def open_motions(self):
-        return self.stage.rows(Motion, state=MotionState.OPEN)
-
-    async def show(self):
-        await self.phone.send("/start")
-        await self.phone.tap_data(f"chair.show:{self.meeting.id}", self.card.message_id)
-
-    async def arrive(self):
-        self.stage.clock.advance(STARTS + timedelta(minutes=10) - self.stage.clock())
-        await self.show()
-
-    async def tap(self, *labels):
-        for label in labels:
-            self.stage.clock.advance(timedelta(seconds=20))
-            await self.phone.tap(label, message_id=self.card.message_id)
-
-    async def follow(self, *labels):
-        """Press these buttons, each of which has to be the one next action."""
-        for label in labels:
-            assert label in self.action, self.text
-            await self.tap(self.action)
-
-    async def vote(self, *choices):
-        """Cast on every open motion, then count. A number is the place of an option."""
-        for motion in self.open_motions:
-            keys = dict(enumerate(option["key"] for option in motion.options))
-            self.votes.cast_all(motion.id, *(keys.get(each, each) for each in choices))
-        await self.stage.later(seconds=1)
-        await self.follow("Kiểm phiếu")
+from tests.voting.chairing import BACK, Hall
 
 
 @pytest.fixture

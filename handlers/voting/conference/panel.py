@@ -29,13 +29,16 @@ class Panel:
     layout: Layout
     action: Button | None = None
     links: tuple[Button | None, ...] = ()
+    choices: tuple[Button, ...] = ()
+    """The manners of voting, in a row above the action."""
 
     def list_rows(self) -> Rows:
         """Return the action as the primary button, and the links two in a row."""
         links = split_into_rows(
             [replace(each, role="link", style="") for each in self.links if each], 2
         )
-        return ((replace(self.action, style="primary", role=""),), *links) if self.action else links
+        action = (replace(self.action, style="primary", role=""),) if self.action else ()
+        return tuple(row for row in (self.choices, action, *links) if row)
 
 
 @dataclass(frozen=True)

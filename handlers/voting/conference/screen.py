@@ -50,6 +50,27 @@ def read_step(turn: Turn, meeting_id: int, kind: str = "") -> StepContext:
     return StepContext(turn, conference, conference.find_step(kind) or conference.current)
 
 
+def lock_step(
+    turn: Turn, meeting_id: int, kind: str, fingerprint: str, right: Right
+) -> StepContext | None:
+    """Lock a meeting and read a step; None if it no longer stands as a button showed it."""
+    meeting_for(turn.session, turn.me, meeting_id, right, lock=True)
+    context = read_step(turn, meeting_id, kind)
+    is_same = (kind, fingerprint) == (context.step.kind, context.conference.fingerprint)
+    return context if is_same else None
+
+
+def show_moved_on(turn: Turn, meeting_id: int) -> Screen:
+    """Answer an outdated button with the current step."""
+    moved_on = turn.t("The meeting has moved on. This is where it stands.")
+    return show_chair(turn, meeting_id).with_notice(moved_on)
+
+
+def redraw_step(turn: Turn, meeting_id: int, kind: str) -> Screen:
+    """Show a step again, in place, after a choice was made on it."""
+    return _draw_step(read_step(turn, meeting_id, kind))
+
+
 def show_chair(turn: Turn, meeting_id: int) -> Screen:
     """Show the current step after an act. Its buttons ignore the second tap of a double tap."""
     # In a chat, the messages about each vote would push the card out of sight.

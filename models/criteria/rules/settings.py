@@ -197,6 +197,8 @@ class Ballot:
     reopen_on_tie: bool
     citable: bool = True
     """Whether the cluster's own table states this majority, so that a paper may cite it."""
+    is_form_binding: bool = False
+    """Whether the cluster's own table states `secret`, so that no chair may choose otherwise."""
 
 
 def read_scale(data: Data) -> Scale:
@@ -322,4 +324,5 @@ def read_ballot(data: Data, *, from_file: bool = True) -> Ballot:
         own_unit_vote_allowed=setting(data, "own_unit_vote_allowed", True),
         reopen_on_tie=setting(data, "reopen_on_tie", True),
         citable=from_file and bool(rule),
+        is_form_binding=from_file and data.get("secret") is not None,
     )

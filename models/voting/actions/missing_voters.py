@@ -14,10 +14,12 @@ from models.people.rules.invitation import VALID_FOR
 from models.people.tables import Cluster, Role
 from models.shared.days import local_date
 from models.voting.actions.agenda import standing
+from models.voting.actions.manner import remember_manner
 from models.voting.actions.motion import change
 from models.voting.queries.motion import electorate
 from models.voting.queries.opening import opening_of
 from models.voting.refusals import MotionChanged
+from models.voting.rules.manner import Manner
 from models.voting.rules.motion import Form
 from models.voting.rules.motion_edits import Part
 from models.voting.rules.paper import is_counted_by_hand
@@ -40,6 +42,8 @@ def move_drafts_to_paper(
         is_secret = draft.form is Form.SECRET and is_counted_by_hand(Form.PAPER, draft.method)
         if is_secret or (draft.motion_id in versions and state.needs_paper(draft)):
             change(session, me, draft.motion_id, draft.version, Part.FORM, Form.PAPER, now)
+    if state.meeting_id:
+        remember_manner(session, me, state.cluster_id, Manner.PAPER, now)
 
 
 def invite_missing_voters(

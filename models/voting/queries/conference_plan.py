@@ -13,7 +13,16 @@ from models.voting.queries.honours import votes_of_year
 from models.voting.queries.opening import agreed_of, ballot_of, roster
 from models.voting.queries.table_votes import find_approval
 from models.voting.rules.conference import StepKind
-from models.voting.rules.motion import Absent, Form, MotionKind, TieStep, read_terms, usual_terms
+from models.voting.rules.manner import Manner, choose_form, list_manners
+from models.voting.rules.motion import (
+    Absent,
+    Form,
+    MotionKind,
+    OwnUnit,
+    TieStep,
+    read_terms,
+    usual_terms,
+)
 from models.voting.rules.tally import read_count
 from models.voting.rules.templates import MotionDraft, settled, usual
 from models.voting.tables import Motion, MotionState
@@ -35,7 +44,12 @@ class NextVotes:
     @property
     def can_open(self) -> bool:
         """Whether there is anything to vote on now."""
-        return bool(self.drafts or self.again or self.new)
+        return bool(self.planned)
+
+    @property
+    def planned(self) -> tuple[Motion | MotionDraft, ...]:
+        """The motions that would be opened or repeated."""
+        return (*self.drafts, *self.again, *self.new)
 
 
 def plan_votes(
@@ -45,6 +59,13 @@ def plan_votes(
 
     `source` names the criteria table, for the majorities that it states.
     """
+    votes = _plan_step(session, conference, step, source, now)
+    return replace(votes, new=tuple(fit_to_hall(draft, conference) for draft in votes.new))
+
+
+def _plan_step(
+    session: Session, conference: Conference, step: Step, source: str, now: datetime
+) -> NextVotes:
     if step.kind is StepKind.ELECTION:
         return _plan_election(session, conference, step, source, now)
     if step.kind is StepKind.APPROVAL:
@@ -78,7 +99,7 @@ def _plan_approval(session: Session, conference: Conference, step: Step, source:
     terms = usual_terms(MotionKind.SCORE_TABLE, ballot, source)
     about = {"period": period.id, "version": period.version}
     draft = MotionDraft(MotionKind.SCORE_TABLE, Form.OPEN, terms, subject=about)
-    return NextVotes(new=(_keep_rules(_fit_to_hall(draft, conference), step),))
+    return NextVotes(new=(_keep_rules(draft, step),))
 
 
 def _keep_rules(draft: MotionDraft, step: Step) -> MotionDraft:
@@ -86,7 +107,7 @@ def _keep_rules(draft: MotionDraft, step: Step) -> MotionDraft:
     earlier = [each for each in step.motions if each.round == 1]
     if not earlier:
         return draft
-    return replace(draft, form=earlier[-1].form, terms=read_terms(earlier[-1].terms))
+    return replace(draft, terms=read_terms(earlier[-1].terms))
 
 
 def _plan_honours(
@@ -133,15 +154,18 @@ def _list_usual(
     if agreed is not None:
         agreed = settled(agreed, [about for about, vote in votes.items() if vote.passed])
     members = roster(session, cluster_id, local_date(now))
-    drafts = usual(
-        agreed, members, ballot_of(session, cluster_id, year), year, source=source
-    ).drafts
-    return [_fit_to_hall(each, conference) for each in drafts]
+    return list(
+        usual(agreed, members, ballot_of(session, cluster_id, year), year, source=source).drafts
+    )
 
 
-def _fit_to_hall(draft: MotionDraft, conference: Conference) -> MotionDraft:
-    """Stay on paper once the meeting votes on paper, and let no count wait for an absent unit."""
-    if draft.form is Form.SECRET and any(each.form is Form.PAPER for each in conference.motions):
-        draft = replace(draft, form=Form.PAPER)
-    absent = Absent.WRITTEN if draft.form is Form.OPEN else Absent.NONE
-    return replace(draft, terms=replace(draft.terms, absent=absent))
+def fit_to_hall(draft: MotionDraft, conference: Conference) -> MotionDraft:
+    """Put a draft into the meeting's manner of voting, and let no count wait for an absent unit."""
+    manner = conference.manner
+    if manner is Manner.HANDS and manner not in list_manners(draft.kind, conference.ballot):
+        manner = Manner.PHONES if conference.has_phones else Manner.PAPER
+    form, terms = choose_form(manner, draft.kind, conference.ballot), draft.terms
+    if form is not Form.OPEN and terms.own_unit is OwnUnit.SHOWN:
+        terms = replace(terms, own_unit=OwnUnit.ALLOWED)
+    absent = Absent.WRITTEN if form is Form.OPEN else Absent.NONE
+    return replace(draft, form=form, terms=replace(terms, absent=absent))

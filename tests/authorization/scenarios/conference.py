@@ -25,6 +25,7 @@ def play_chair(play):
     head.press("hall.link:1", "hall.make:1", "hall.revoke:1", "chair.show:1")
     head.press("chair.tick:*", keep=False)
     head.press("chair.all:*", "chair.present:*")
+    head.press("chair.manner:*", keep=False)
     head.press("chair.rules:*", keep=False)
     head.press("chair.open:*")
     cast_votes(play, 1)

@@ -154,6 +154,10 @@ def play_tellers(play):
         play.edit(Mandate, mandate, to_on=REMOVED_ON)
     add_motion(play, "document", form="secret")
     play.attempt("voting.slips:1")
+    with play.preparing():
+        head.press(*(f"rollcall.in:1:{unit}:0" for unit in play.leaders))
+    head.press("voting.open:1")
+    head.press("voting.hands:*", keep=False)
     head.press("voting.all:1:1", "voting.paper:1")
 
 

@@ -1,0 +1,42 @@
+"""How a meeting votes: by hands, on phones or on paper, and which form each gives a motion."""
+
+from enum import StrEnum
+
+from models.criteria.rules.settings import Ballot
+from models.voting.rules.motion import Form, MotionKind, usual_form
+
+
+class Manner(StrEnum):
+    """The chair's answer to "hands, phones or paper?"."""
+
+    HANDS = "hands"
+    PHONES = "phones"
+    PAPER = "paper"
+
+
+_NOT_COUNTABLE = frozenset({MotionKind.RANKING, MotionKind.QUESTION})
+"""Kinds that neither raised hands nor tellers' sums can decide."""
+_ABOUT_UNITS = frozenset({MotionKind.HONOUR, MotionKind.CHOICE, MotionKind.HEAD, MotionKind.DEPUTY})
+
+
+def list_manners(kind: MotionKind, ballot: Ballot) -> tuple[Manner, ...]:
+    """List the manners that a kind of motion and the cluster's own rules allow."""
+    if kind in _NOT_COUNTABLE:
+        return (Manner.PHONES,)
+    if ballot.is_form_binding and kind in _ABOUT_UNITS:
+        return (Manner.PHONES, Manner.PAPER) if ballot.secret else (Manner.HANDS, Manner.PHONES)
+    return tuple(Manner)
+
+
+def choose_form(manner: Manner, kind: MotionKind, ballot: Ballot) -> Form:
+    """Return a motion's form in this manner, or its usual form where the manner is not allowed."""
+    if manner is Manner.PHONES or manner not in list_manners(kind, ballot):
+        return usual_form(kind, ballot)
+    return Form.OPEN if manner is Manner.HANDS else Form.PAPER
+
+
+def find_manner(form: Form, preferred: Manner) -> Manner:
+    """Return the manner that a form stands for. A named vote is held by hands or on phones."""
+    if form is Form.OPEN:
+        return Manner.PHONES if preferred is Manner.PHONES else Manner.HANDS
+    return Manner.PAPER if form is Form.PAPER else Manner.PHONES
