@@ -575,3 +575,16 @@ class NothingToSchedule(Refusal):
 
 class ScheduleOutdated(Refusal):
     words = "The deadlines have been counted again since they were shown. Please check them."
+
+
+# -- details of papers ----------------------------------------------------------------------------
+
+
+class DocumentNumberUnread(Refusal):
+    words = "Please type the number alone, such as 05, or with its sign, such as 125/TTr-STC."
+
+
+@dataclass(eq=False)
+class MinutesNumberTaken(Refusal):
+    number: str
+    words = "Other minutes of this year have number %(number)s. Please take another one."

@@ -16,6 +16,7 @@ from handlers.words import office_name
 from models.people.tables import ClusterKind, Office
 from models.shared.text import fold
 from models.voting.queries.minutes import Issuing, issuing
+from models.year.rules.paper_details import complete_number
 
 BLANK = "……"
 LONGEST_LINE = 22
@@ -55,23 +56,29 @@ class Letterhead:
     head: str = ""
     secretary: str = ""
     head_post: str = ""
+    has_number: bool = True
+    """False for a paper that is not numbered, such as a score table or an agreement."""
 
 
-def letterhead(found: Issuing, dated: date, code: str = "") -> Letterhead:
-    """The letterhead of a cluster's paper of that day, without a number yet.
+def letterhead(found: Issuing, dated: date, code: str = "", number: str = "") -> Letterhead:
+    """The letterhead of a cluster's paper of that day.
 
-    `code`: the type of the paper in its sign, “BC-CTĐ10”.
+    `code`: the type of the paper in its sign, “BC-CTĐ10”; without one it needs no number.
+    `number`: as the head gave it, bare or with a sign.
     """
+    sign = "-".join(filter(None, (code, found.sign)))
     return Letterhead(
         found.issuer,
         parent=found.parent,
         kind=found.kind,
         place=found.place,
-        sign="-".join(filter(None, (code, found.sign))),
+        number=complete_number(number, sign),
+        sign=sign,
         dated=dated,
         head=found.head,
         secretary=found.secretary,
         head_post=post(found.head_title, found.head_unit),
+        has_number=bool(code),
     )
 
 
@@ -84,10 +91,11 @@ def letterhead_of(
 
 def head_of_paper(head: Letterhead, t: Translator) -> Data:
     """The two columns on top: issuer and number, motto and date."""
+    is_numbered = head.number or head.has_number
     return {
         "parent": in_phrases(head.parent).upper(),
         "issuer": in_phrases(head.issuer).upper(),
-        "number": t("No. %(number)s", number=head.number or _unnumbered(head)),
+        "number": t("No. %(number)s", number=number_of(head)) if is_numbered else "",
         "state": t("SOCIALIST REPUBLIC OF VIET NAM"),
         "motto": t("Independence - Freedom - Happiness"),
         "dated": t("%(place)s, %(date)s", place=head.place or BLANK, date=_dated(head.dated, t)),
@@ -151,8 +159,9 @@ def post(title: str, unit: str) -> str:
     return ", ".join(filter(None, (title, unit)))
 
 
-def _unnumbered(head: Letterhead) -> str:
-    return f"{BLANK}/{head.sign}" if head.sign else BLANK
+def number_of(head: Letterhead) -> str:
+    """Return the paper's number and sign, with dots for a number that is not known."""
+    return head.number or (f"{BLANK}/{head.sign}" if head.sign else BLANK)
 
 
 def _dated(day: date | None, t: Translator) -> str:

@@ -1,0 +1,27 @@
+"""Count what is left to be written in by hand in a drafted paper."""
+
+import re
+from collections.abc import Mapping
+from typing import Any
+
+from handlers.screen import File
+
+_DOTS = re.compile(r"…{2,}|\.{6,}")
+
+
+def count_gaps(file: File) -> int:
+    """Return how many dotted places a file's wording has."""
+    return _count(file.wording)
+
+
+def shorten_dots(text: str) -> str:
+    """Return quoted text in which a writer's long ellipsis does not look like a gap."""
+    return _DOTS.sub("…", text)
+
+
+def _count(part: Any) -> int:
+    if isinstance(part, str):
+        return len(_DOTS.findall(part))
+    if isinstance(part, Mapping):
+        return 1 if part.get("block") == "blank" else _count(list(part.values()))
+    return sum(map(_count, part)) if isinstance(part, list | tuple) else 0

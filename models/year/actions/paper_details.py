@@ -1,0 +1,79 @@
+"""Record the details that papers state, and that the head has taken the dossier to be signed."""
+
+from datetime import datetime
+
+from sqlmodel import Session
+
+from models.people.access import Actor
+from models.people.outbox import invalidate_screens
+from models.people.tables import Cluster
+from models.shared.audit import note
+from models.shared.days import local_date
+from models.shared.refusals import UnknownButton
+from models.year.actions.dossier import lock_dossier
+from models.year.queries.paper_details import MINUTES_CODE, PaperDetails, list_taken_serials
+from models.year.refusals import MinutesNumberTaken
+from models.year.rules.paper_details import Detail, find_serial, read_detail
+from models.year.tables import DossierDraft, Meeting
+
+
+def set_detail(
+    session: Session, me: Actor, details: PaperDetails, detail: Detail, text: str, now: datetime
+) -> None:
+    """Record a detail; without text, that the head will write it in by hand.
+
+    Who: the head of that year. Does: papers that are drafted from now on state it; the same again
+    changes nothing. Refuses, before anything is written: NotForYou, NotYourCluster, UnknownButton,
+    MinutesNumberTaken, and what `read_detail` raises.
+    """
+    cluster_id, year, _ = details.half
+    lock_dossier(session, me, cluster_id, year)
+    if detail not in details.values:
+        raise UnknownButton
+    value = read_detail(detail, text)
+    cluster = session.get_one(Cluster, cluster_id)
+    meeting = session.get(Meeting, details.meeting_id) if details.meeting_id else None
+    if meeting and detail is Detail.MINUTES_NO:
+        serial = find_serial(value, f"{MINUTES_CODE}-{cluster.short_name}")
+        if serial in list_taken_serials(session, meeting):
+            raise MinutesNumberTaken(value)
+    draft = _load_draft(session, cluster_id, year)
+    others = {*draft.left_blank} - {details.name(detail)}
+    draft.left_blank = sorted(others if value else {*others, details.name(detail)})
+    if value == details.values[detail]:
+        return
+    match detail:
+        case Detail.PLACE | Detail.COUNCIL:
+            setattr(cluster, detail, value)
+        case Detail.VENUE | Detail.MINUTES_NO | Detail.CONCLUSION:
+            setattr(meeting, "place" if detail is Detail.VENUE else detail, value)
+        case Detail.MID_REPORT_NO:
+            draft.mid_report_no = value
+        case _:
+            setattr(draft, detail, value)
+            draft.numbered_in = local_date(now).year
+    thing = f"dossier:{cluster_id}:{year}"
+    facts = {"part": detail.value, "old": details.values[detail], "new": value}
+    note(session, now, "detail set", thing, person_id=me.person_id, cluster_id=cluster_id, **facts)
+    invalidate_screens(session, thing, but=me.chat)
+
+
+def note_download(
+    session: Session, me: Actor, cluster_id: int, year: int, fingerprint: str
+) -> None:
+    """Remember which contents of the dossier the head has taken to be signed.
+
+    Who: the head of that year. Refuses: NotForYou, NotYourCluster.
+    """
+    lock_dossier(session, me, cluster_id, year)
+    _load_draft(session, cluster_id, year).downloaded = fingerprint
+    invalidate_screens(session, f"dossier:{cluster_id}:{year}", but=me.chat)
+
+
+def _load_draft(session: Session, cluster_id: int, year: int) -> DossierDraft:
+    if draft := session.get(DossierDraft, (cluster_id, year)):
+        return draft
+    draft = DossierDraft(cluster_id=cluster_id, year=year)
+    session.add(draft)
+    session.flush()
+    return draft

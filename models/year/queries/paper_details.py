@@ -1,0 +1,111 @@
+"""The details that a review's papers state: what is known of them, and what is likely."""
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+from datetime import date
+
+from sqlmodel import Session, col, select
+
+from models.people.tables import Cluster
+from models.record.tables import IssuedPaper
+from models.scoring.tables import PeriodCode
+from models.shared.days import local_date
+from models.shared.tables import columns
+from models.year.queries.report import Half
+from models.year.rules.paper_details import Detail, find_serial, suggest_place
+from models.year.tables import DossierDraft, Meeting
+
+MINUTES_CODE = "BB"
+
+
+@dataclass(frozen=True, slots=True)
+class PaperDetails:
+    """The details of the mid-year or the year-end papers."""
+
+    half: Half
+    values: Mapping[Detail, str]
+    """Every detail that these papers state; an unknown one is empty."""
+    left_blank: frozenset[str]
+    """Those that the head was asked for and prefers to write in by hand."""
+    meeting_id: int | None = None
+
+    @property
+    def lacking(self) -> tuple[Detail, ...]:
+        """The unknown details."""
+        return tuple(detail for detail, value in self.values.items() if not value)
+
+    @property
+    def unasked(self) -> tuple[Detail, ...]:
+        """The unknown details that the head has not been asked for."""
+        return tuple(detail for detail in self.lacking if self.name(detail) not in self.left_blank)
+
+    def name(self, detail: Detail) -> str:
+        """Return the detail's name in `left_blank`; each review asks for itself."""
+        return f"{self.half.code.value}:{detail}"
+
+
+def load_details(session: Session, half: Half, meeting_id: int | None) -> PaperDetails:
+    """Return the details of a review's papers, with those of its meeting if one was held."""
+    cluster = session.get_one(Cluster, half.cluster_id)
+    key = {"cluster_id": half.cluster_id, "year": half.year}
+    draft = session.get(DossierDraft, key) or DossierDraft(**key)
+    values = {Detail.PLACE: cluster.place or cluster.province, Detail.COUNCIL: cluster.council}
+    if half.code is PeriodCode.YEAR_END:
+        values |= {Detail.SUBMISSION_NO: draft.submission_no, Detail.REPORT_NO: draft.report_no}
+    else:
+        values[Detail.MID_REPORT_NO] = draft.mid_report_no
+    if meeting_id is not None:
+        meeting = session.get_one(Meeting, meeting_id)
+        values[Detail.MINUTES_NO] = meeting.minutes_no
+        values |= {Detail.VENUE: meeting.place, Detail.CONCLUSION: meeting.conclusion}
+    return PaperDetails(half, values, frozenset(draft.left_blank), meeting_id)
+
+
+def suggest_details(session: Session, details: PaperDetails, today: date) -> dict[Detail, str]:
+    """Return likely answers for the head to confirm: the place, and the next free numbers."""
+    half, values = details.half, details.values
+    cluster = session.get_one(Cluster, half.cluster_id)
+    drafts = session.exec(select(DossierDraft).filter_by(cluster_id=half.cluster_id)).all()
+    # Numbers begin anew each calendar year, and an annual report may be issued in either of two.
+    reports = [draft.mid_report_no for draft in drafts if draft.year == today.year]
+    annual = [draft for draft in drafts if draft.numbered_in == today.year]
+    reports += [draft.report_no for draft in annual]
+    submissions = [draft.submission_no for draft in annual]
+    suggestions = {
+        Detail.PLACE: suggest_place(values[Detail.COUNCIL]),
+        Detail.SUBMISSION_NO: _find_next(_list_serials(submissions, "TTr", cluster)),
+        Detail.REPORT_NO: _find_next(_list_serials(reports, "BC", cluster)),
+        Detail.MID_REPORT_NO: _find_next(_list_serials(reports, "BC", cluster)),
+    }
+    if details.meeting_id is not None:
+        meeting = session.get_one(Meeting, details.meeting_id)
+        suggestions[Detail.MINUTES_NO] = _find_next(list_taken_serials(session, meeting))
+    return suggestions
+
+
+def list_taken_serials(session: Session, meeting: Meeting) -> set[int]:
+    """Return the numbers that other minutes of the meeting's calendar year have."""
+    year = local_date(meeting.starts_at).year
+    counts = columns(IssuedPaper.number).filter_by(
+        cluster_id=meeting.cluster_id, year=year, code=MINUTES_CODE
+    )
+    typed = list_typed_serials(session, meeting.cluster_id, year, but=meeting.id)
+    return {*session.scalars(counts), *typed}
+
+
+def list_typed_serials(session: Session, cluster_id: int, year: int, but: int = 0) -> set[int]:
+    """Return the numbers given to meetings' minutes, whose series the count minutes share."""
+    query = columns(Meeting.starts_at, Meeting.minutes_no).where(
+        col(Meeting.cluster_id) == cluster_id, col(Meeting.minutes_no) != "", col(Meeting.id) != but
+    )
+    numbers = [number for at, number in session.execute(query) if local_date(at).year == year]
+    return _list_serials(numbers, MINUTES_CODE, session.get_one(Cluster, cluster_id))
+
+
+def _list_serials(numbers: list[str], code: str, cluster: Cluster) -> set[int]:
+    serials = (find_serial(number, f"{code}-{cluster.short_name}") for number in numbers)
+    return {serial for serial in serials if serial}
+
+
+def _find_next(serials: set[int]) -> str:
+    return f"{max(serials, default=0) + 1:02}"

@@ -1,0 +1,74 @@
+"""What official papers state and only the head knows: place, numbers, a meeting's conclusion."""
+
+import re
+from enum import StrEnum
+
+from models.shared.text import many_lines, one_line
+from models.year.refusals import DocumentNumberUnread
+
+
+class Detail(StrEnum):
+    """The details, in the order in which they are asked for."""
+
+    PLACE = "place"
+    """*Địa danh*, before the date."""
+    COUNCIL = "council"
+    SUBMISSION_NO = "submission_no"
+    REPORT_NO = "report_no"
+    MID_REPORT_NO = "mid_report_no"
+    MINUTES_NO = "minutes_no"
+    VENUE = "venue"
+    CONCLUSION = "conclusion"
+
+
+NUMBERS = frozenset(
+    {Detail.SUBMISSION_NO, Detail.REPORT_NO, Detail.MID_REPORT_NO, Detail.MINUTES_NO}
+)
+NUMBER_LIMIT = 40
+CONCLUSION_LIMIT = 3000
+LINE_LIMITS = {Detail.PLACE: 100, Detail.COUNCIL: 200, Detail.VENUE: 300}
+_NUMBER = re.compile(
+    r"(?:(?:số|no)\b[\s:.]*)?([0-9]{1,5})([a-z]?)\s*(?:([/-])\s*(\w.*))?", re.IGNORECASE
+)
+_AREA = re.compile(
+    r"\b(?:tỉnh|thành phố|phường|(?<!tác )xã|đặc khu|huyện|quận) (?=(.+))", re.IGNORECASE
+)
+
+
+def read_detail(detail: Detail, text: str) -> str:
+    """Return a typed detail as it is stored; empty for no text.
+
+    Raises DocumentNumberUnread, and what `one_line` and `many_lines` raise.
+    """
+    if not text.strip():
+        return ""
+    if detail is Detail.CONCLUSION:
+        return many_lines(text, CONCLUSION_LIMIT)
+    if detail in NUMBERS:
+        return _read_number(one_line(text, NUMBER_LIMIT - 1))  # it may gain a leading zero
+    return one_line(text.strip().rstrip(",."), LINE_LIMITS[detail])
+
+
+def _read_number(text: str) -> str:
+    """Read “5”, “Số: 05” or a whole “125/TTr-STC”; Decree 30/2020 writes 1 to 9 as 01 to 09."""
+    match = _NUMBER.fullmatch(text)
+    if match is None or not int(match[1]):
+        raise DocumentNumberUnread
+    return f"{int(match[1]):02}{match[2]}{match[3] or ''}{match[4] or ''}"
+
+
+def complete_number(number: str, sign: str) -> str:
+    """Add the sign to a bare number: “05” becomes “05/BC-CTĐ10”, “125/TTr-STC” stays."""
+    return f"{number}/{sign}" if number.isalnum() and sign else number
+
+
+def find_serial(number: str, sign: str) -> int | None:
+    """Return a number's place in the series with that sign; None if it belongs to another."""
+    serial, _, own_sign = number.partition("/")
+    return int(serial) if serial.isdecimal() and own_sign in ("", sign) else None
+
+
+def suggest_place(council: str) -> str:
+    """Return the place that ends a council's name, as in “… tỉnh Thanh Hóa”; else nothing."""
+    names = (match[1] for match in _AREA.finditer(council))
+    return next((name for name in names if name[0].isupper()), "")
