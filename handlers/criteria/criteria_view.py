@@ -12,7 +12,16 @@ from handlers.criteria.table_rules_view import describe_rules, warn_of_added_rul
 from handlers.i18n import Translator
 from handlers.paging import paged
 from handlers.route import pack
-from handlers.screen import Button, Screen, blocks, button, lines, shorten_names, to_plain_text
+from handlers.screen import (
+    Button,
+    Rows,
+    Screen,
+    blocks,
+    button,
+    lines,
+    shorten_names,
+    to_plain_text,
+)
 from handlers.words import bold, home_button, period_name, small, standard
 from models.criteria.queries import Editable, Outline, Part, Version
 from models.criteria.rules.changes import Comparison
@@ -337,8 +346,15 @@ def draft(state: SentTable, table: Editable, t: Translator) -> Screen:
     )
 
 
-def adopting(state: Outline, table: Editable, people: int, t: Translator) -> Screen:
-    """Before a draft is adopted: what that means, and who is told."""
+def adopting(
+    state: Outline,
+    table: Editable,
+    people: int,
+    t: Translator,
+    warning: str = "",
+    repairs: Rows = (),
+) -> Screen:
+    """Before a draft is adopted: what that means, who is told, and what to settle first."""
     set_id = state.version.set_id
     text = blocks(
         bold(
@@ -348,6 +364,7 @@ def adopting(state: Outline, table: Editable, people: int, t: Translator) -> Scr
                 number=state.version.version,
             )
         ),
+        warning,
         table.differences and describe_sums(table, t),
         warn_of_added_rules(table, t),
         t("Periods opened from now on are scored by it. It cannot be taken back, only replaced."),
@@ -357,11 +374,13 @@ def adopting(state: Outline, table: Editable, people: int, t: Translator) -> Scr
             people,
         ),
     )
-    yes = button(t("✅ Yes, adopt it"), "criteria.adopt", *table.key, style="primary")
+    yes = button(
+        t("✅ Yes, adopt it"), "criteria.adopt", *table.key, style="" if repairs else "primary"
+    )
     no = button(t("◀️ No"), "criteria.preview", set_id)
     return Screen(
         text,
-        ((no,), (yes,)),
+        (*repairs, (no,), (yes,)),
         route=pack("criteria.adopting", set_id),
         topic=f"cluster:{state.cluster_id}",
     )

@@ -459,6 +459,14 @@ class AnotherDraft(Refusal):
     )
 
 
+class RowGone(Refusal):
+    words = "The draft criteria table no longer has this row. It can be added in the table's rows."
+
+
+class TextFollowsTable(Refusal):
+    words = "This draft shows the criteria table. Please change the rows of the table instead."
+
+
 class ArticleGone(Refusal):
     words = (
         "This article is no longer in the draft. What you typed is kept: it can be sent as a "

@@ -1,15 +1,26 @@
 """What the head does with comments: answers each, and ends it all."""
 
+from collections.abc import Collection, Iterator
+from dataclasses import replace
 from datetime import datetime
 
 from markupsafe import Markup
 
 from handlers.i18n import Translator
+from handlers.layout import Layout
 from handlers.route import pack
-from handlers.screen import Button, Rows, Screen, blocks, button, lines, to_plain_text
+from handlers.screen import Button, Rows, Screen, blocks, button, compose, lines, to_plain_text
 from handlers.words import bold, quote
 from handlers.year.consultation.commenting_view import back_to, counts, standing
-from handlers.year.consultation.words import about_words, is_taken, title, topic, warn_unapplied
+from handlers.year.consultation.words import (
+    about_words,
+    document,
+    is_in_table,
+    is_taken,
+    title,
+    topic,
+    warn_unapplied,
+)
 from models.voting.queries.consulted import Outcome
 from models.year.queries.consultation import CommentState, ConsultationState
 from models.year.rules.consultation import WHOLE, Verdict
@@ -22,37 +33,59 @@ def head_acts(
     found: ConsultationState, each: CommentState, outcome: Outcome | None, t: Translator
 ) -> Rows:
     """The answers; once there is one, to change the text and to go on. `outcome`: of a vote."""
+    consultation_id, comment_id = found.consultation_id, each.comment_id
     if found.ended_at is not None:
-        return ()
-    comment_id = each.comment_id
+        return ((_offer_wording(found, each, t),),) if each in _list_repairs(found) else ()
     if each.verdict is None:
+        accept = button(t("✅ Take it over"), "consult.accept", comment_id, style="primary")
+        if each.proposes and found.followed_table and found.find_row(each.article):
+            to = pack("consult.wording", consultation_id, each.article, comment_id)
+            accept = replace(accept, to=to)
         return (
-            (
-                button(t("✅ Take it over"), "consult.accept", comment_id, style="primary"),
-                button(t("☑️ Partly"), "consult.why", comment_id, Verdict.PARTLY.value),
-            ),
+            (accept, button(t("☑️ Partly"), "consult.why", comment_id, Verdict.PARTLY.value)),
             (
                 button(t("❌ Decline"), "consult.why", comment_id, Verdict.DECLINED.value),
-                button(
-                    t("🗳 Let the units vote"), "consult.vote", found.consultation_id, comment_id
-                ),
+                button(t("🗳 Let the units vote"), "consult.vote", consultation_id, comment_id),
             ),
         )
-    rows: list[tuple[Button, ...]] = []
-    is_unapplied = each.article != WHOLE and each in found.unapplied
-    if is_taken(each, outcome) and found.draft.article(each.article):
-        words = t("✏️ Change %(article)s", article=about_words(each, found, t))
-        style = "primary" if is_unapplied else ""
-        change = button(words, "consult.change", found.consultation_id, each.article, style=style)
-        rows.append((change,))
+    change = _offer_change(found, each, outcome, t)
+    style = "" if change and change.style else "primary"
+    if waiting := len(found.unanswered):
+        label = t("▶️ Next comment (%(count)s)", count=waiting)
+        onward = button(label, "consult.waiting", consultation_id, style=style)
+    else:
+        onward = button(
+            t("🏁 End the consultation"), "consult.ending", consultation_id, style=style
+        )
     again = button(t("↩️ Answer it anew"), "consult.anew", comment_id)
-    waiting = len(found.unanswered)
-    if waiting:
-        words = t("▶️ Next comment (%(count)s)", count=waiting)
-        style = "" if is_unapplied else "primary"
-        onward = button(words, "consult.waiting", found.consultation_id, style=style)
-        return (*rows, (again, onward))
-    return (*rows, (again,))
+    return ((change,), (again, onward)) if change else ((again, onward),)
+
+
+def _offer_change(
+    state: ConsultationState, comment: CommentState, outcome: Outcome | None, t: Translator
+) -> Button | None:
+    """Return the button that changes the comment's article, if there is a reason to."""
+    if state.followed_table and comment in _list_repairs(state):
+        return _offer_wording(state, comment, t)
+    has_reason = is_taken(comment, outcome) or is_in_table(state, comment)
+    if not has_reason or not state.draft.article(comment.article):
+        return None
+    if state.followed_table and not state.find_row(comment.article):
+        return None
+    label = t("✏️ Change %(article)s", article=about_words(comment, state, t))
+    style = "primary" if comment in state.unapplied else ""
+    return button(label, "consult.change", state.consultation_id, comment.article, style=style)
+
+
+def _list_repairs(state: ConsultationState) -> list[CommentState]:
+    """Return the accepted proposals that can still be written into their rows."""
+    return [comment for comment in state.missing_wording if state.find_row(comment.article)]
+
+
+def _offer_wording(state: ConsultationState, comment: CommentState, t: Translator) -> Button:
+    label = t("✏️ Change %(article)s", article=about_words(comment, state, t))
+    place = state.consultation_id, comment.article, comment.comment_id
+    return button(label, "consult.wording", *place, style="primary")
 
 
 def ask_why(
@@ -81,39 +114,70 @@ def ask_why(
     )
 
 
-def ending(found: ConsultationState, now: datetime, t: Translator) -> Screen:
-    """Before everybody is told: what became of the comments, and what is still open."""
-    number, waiting = found.consultation_id, len(found.unanswered)
-    silent = [each.short_name for each in found.silent]
-    early = bool(silent) and found.takes(now)
-    changed = found.writing is not None and found.writing.articles != found.draft.articles
-    text = blocks(
-        title(found, found.draft.number, t),
-        counts(found, t),
-        lines(
-            standing(found, now, t),
-            silent and t("Nothing heard from: %(units)s", units=t.joined(silent)),
-        ),
-        warn_unapplied(found, t),
-        changed and t("✏️ What has been written since is sent as the final text."),
-        early and t("It can be ended once that time is over, or all have said something."),
-        not waiting and not early and bold(t("End it and tell everybody what was taken over?")),
+def ending(
+    found: ConsultationState,
+    now: datetime,
+    t: Translator,
+    *,
+    joined_units: Collection[int] | None = None,
+    table_changed: bool = False,
+) -> Screen:
+    """Before everybody is told: what became of the comments, and who could still comment."""
+    consultation_id = found.consultation_id
+    is_early = bool(found.silent) and found.takes(now)
+    text_changed = found.writing is not None and found.writing.articles != found.draft.articles
+    question = (
+        t("End it before the deadline? The units can no longer comment then.")
+        if is_early
+        else t("End it and tell everybody what was taken over?")
     )
-    back = back_to(found, t)
-    if early and not waiting:
-        rows: Rows = (back,)
-    elif waiting:
-        answer = button(
-            t("⚖️ Answer comments (%(count)s)", count=waiting),
-            "consult.waiting",
-            number,
-            style="primary",
-        )
-        vote = button(t("🗳 Let the units vote on the rest"), "consult.vote", number, WHOLE)
-        rows = ((answer,), (vote,), back)
-    else:
-        end = button(t("🏁 End it, tell everybody"), "consult.end", number, style="primary")
-        rows = ((end,), back)
-    if found.ended_at is None:
-        rows = (*rows[:-1], (button(t("🗓 More time for comments"), "consult.time", number),), back)
-    return Screen(text, rows, route=pack("consult.ending", number), topic=topic(number))
+    layout = Layout(
+        t("🏁 End the consultation"),
+        context=document(found.kind, found.year, t),
+        body=blocks(
+            counts(found, t),
+            lines(standing(found, now, t), *_name_silent_units(found, joined_units, t)),
+            warn_unapplied(found, t),
+            (table_changed if found.followed_table else text_changed)
+            and t("✏️ What has been written since is sent as the final text."),
+        ),
+        question="" if found.unanswered or found.ended_at else question,
+    )
+    rows = [(action,) for action in _list_ending_actions(found, t, is_early=is_early)]
+    route = pack("consult.ending", consultation_id)
+    return compose(layout, (*rows, back_to(found, t)), route=route, topic=topic(consultation_id))
+
+
+def _name_silent_units(
+    state: ConsultationState, joined_units: Collection[int] | None, t: Translator
+) -> Iterator[Markup]:
+    absent = [
+        unit.short_name
+        for unit in state.silent
+        if joined_units is not None and unit.unit_id not in joined_units
+    ]
+    if silent := [unit.short_name for unit in state.silent if unit.short_name not in absent]:
+        yield t("Nothing heard from: %(units)s", units=t.joined(silent))
+    if absent:
+        yield t("Not joined, so not asked here: %(units)s", units=t.joined(absent))
+
+
+def _list_ending_actions(
+    state: ConsultationState, t: Translator, *, is_early: bool
+) -> list[Button]:
+    consultation_id = state.consultation_id
+    if state.ended_at is not None:
+        return []
+    more_time = button(t("🗓 More time for comments"), "consult.time", consultation_id)
+    if state.unanswered:
+        label = t("⚖️ Answer comments (%(count)s)", count=len(state.unanswered))
+        return [
+            button(label, "consult.waiting", consultation_id, style="primary"),
+            button(t("🗳 Let the units vote on the rest"), "consult.vote", consultation_id, WHOLE),
+            more_time,
+        ]
+    repairs = [_offer_wording(state, comment, t) for comment in _list_repairs(state)[:1]]
+    label = t("🏁 End it early, tell everybody") if is_early else t("🏁 End it, tell everybody")
+    style = "" if repairs else "primary"
+    end = button(label, "consult.end", consultation_id, *[1] * is_early, style=style)
+    return [*repairs, end, more_time]

@@ -27,6 +27,7 @@ from handlers.year.consultation.words import (
     article_line,
     called,
     document,
+    is_in_table,
     is_taken,
     leaves,
     short,
@@ -236,6 +237,9 @@ def _head_rows(found: ConsultationState, now: datetime, t: Translator) -> Rows:
     number, waiting = found.consultation_id, len(found.unanswered)
     write = button(t("✏️ Next draft"), "consult.next", number)
     if found.ended_at is not None:
+        if found.followed_table and found.followed_table.is_draft:
+            label, set_id = t("📑 Review and adopt the table"), found.followed_table.set_id
+            return ((button(label, "criteria.preview", set_id, style="primary"),), (write,))
         return ((write,),)
     if waiting:
         words = t("⚖️ Answer comments (%(count)s)", count=waiting)
@@ -362,15 +366,23 @@ def comment(
 ) -> Screen:
     """One comment, who seconds it, what became of it. `acts`: what its reader can do about it."""
     here = paged(leaves([Piece("", each.said)]), page, 1, "consult.comment", each.comment_id)
+    row = found.find_row(each.article)
     kind = t("proposes to write:") if each.proposes else t("says:")
     text = blocks(
         title(found, each.draft, t),
-        lines(bold(about_words(each, found, t)), _since(found, each, t)),
+        lines(
+            bold(about_words(each, found, t)),
+            row and to_plain_text(row.wording, FIRST_WORDS * 4),
+            _since(found, each, t),
+        ),
         lines(Markup("{} {}").format(bold(each.name), kind), quote(here.rows[0])),
         each.seconds
         and t("👍 Seconded by %(units)s", units=t.joined(name for _, name in each.seconds)),
         lines(bold(verdict_words(each.verdict, t)), voted, each.why and quote(each.why)),
         each in found.unapplied and t("⚠️ The draft has not been changed accordingly yet."),
+        each.verdict is Verdict.DECLINED
+        and is_in_table(found, each)
+        and t("⚠️ The draft table still has this wording."),
     )
     about = button(
         t("📄 See %(article)s", article=about_words(each, found, t)),

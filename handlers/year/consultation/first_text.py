@@ -7,6 +7,8 @@ from handlers.words import standard
 from handlers.year.calendar_words import owner, step_name, step_task, when
 from models.criteria.rules.table import CriteriaTable
 from models.year.queries.calendar import YearCalendar
+from models.year.rules.consultation import Article, typed_out
+from models.year.rules.consulted_table import CRITERION
 
 
 def plan_text(calendar: YearCalendar, t: Translator) -> str:
@@ -26,17 +28,18 @@ def plan_text(calendar: YearCalendar, t: Translator) -> str:
 
 def criteria_text(table: CriteriaTable, t: Translator) -> str:
     """Every criterion of a table, part by part, with its points and how they come about."""
-    rows = []
+    return typed_out(list_criteria_articles(table, t))
+
+
+def list_criteria_articles(table: CriteriaTable, t: Translator) -> list[Article]:
+    """Return an article without a key for each criterion: its wording, points and rule."""
+    articles = []
     for part in table.parts:
-        name = t.pick(part.name_vi, part.name_en)
-        rows.append(f"Phần {part.code}. {name}")
-        for item in table.items:
-            if table.part_of(item.code).code == part.code:
-                most = said(t("At most %(points)s points", points=standard(item, t)))
-                scored = said(how(item, part.code, t).replace("\n• ", "; ").removeprefix("• "))
-                rows += [
-                    f"Tiêu chí {item.code}. {t.pick(item.name_vi, item.name_en)}",
-                    most,
-                    scored,
-                ]
-    return "\n".join(rows)
+        heading = f"Phần {part.code}. {t.pick(part.name_vi, part.name_en)}"
+        for item in part.items:
+            points = said(t("At most %(points)s points", points=standard(item, t)))
+            rule = said(how(item, part.code, t).replace("\n• ", "; ").removeprefix("• "))
+            text = "\n".join(filter(None, (t.pick(item.name_vi, item.name_en), points, rule)))
+            above = heading if item is part.items[0] else ""
+            articles.append(Article(0, f"{CRITERION} {item.code}", text, above))
+    return articles

@@ -114,6 +114,12 @@ def is_taken(each: CommentState, outcome: Outcome | None) -> bool:
     return each.verdict in (Verdict.ACCEPTED, Verdict.PARTLY) or outcome is Outcome.PASSED
 
 
+def is_in_table(state: ConsultationState, comment: CommentState) -> bool:
+    """Whether a row of the criteria table reads as the comment proposes."""
+    row = state.find_row(comment.article)
+    return row is not None and row.wording == state.read_proposal(comment)
+
+
 def about_words(each: CommentState, found: ConsultationState, t: Translator) -> Markup:
     """The article that a comment is about, as it is called now, or was last."""
     if each.article == WHOLE:

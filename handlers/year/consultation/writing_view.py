@@ -6,9 +6,10 @@ from datetime import datetime
 from markupsafe import Markup
 
 from handlers.i18n import Translator
+from handlers.layout import Layout
 from handlers.paging import paged
 from handlers.route import pack
-from handlers.screen import Button, Rows, Screen, blocks, button, lines, split_into_rows
+from handlers.screen import Button, Rows, Screen, blocks, button, compose, lines, split_into_rows
 from handlers.words import bold, deadline, small
 from handlers.year.consultation.commenting_view import FIRST_WORDS, SHOWN
 from handlers.year.consultation.words import (
@@ -21,7 +22,12 @@ from handlers.year.consultation.words import (
     topic,
     warn_unapplied,
 )
-from models.year.queries.consultation import CommentState, ConsultationState, DraftState
+from models.year.queries.consultation import (
+    CommentState,
+    ConsultationState,
+    ConsultedTable,
+    DraftState,
+)
 from models.year.rules.consultation import Article, DraftKind, Piece, Verdict
 
 TAKEN = 2
@@ -56,15 +62,18 @@ def _back(found: ConsultationState, t: Translator) -> tuple[Button, ...]:
 
 def _title(found: ConsultationState, draft: DraftState, t: Translator) -> Markup:
     """What is being written: not to be taken for what the units have."""
-    named = document(found.kind, found.year, t)
-    writing = t(
-        "✏️ Being written: %(document)s, draft %(number)s", document=named, number=draft.number
-    )
-    return lines(bold(writing), Markup("{}").format(found.cluster_name))
+    return lines(bold(_name_writing(found, draft, t)), Markup("{}").format(found.cluster_name))
+
+
+def _name_writing(state: ConsultationState, draft: DraftState, t: Translator) -> Markup:
+    name = document(state.kind, state.year, t)
+    return t("✏️ Being written: %(document)s, draft %(number)s", document=name, number=draft.number)
 
 
 def write(found: ConsultationState, draft: DraftState, page: int, t: Translator) -> Screen:
     """The text so far; what is typed is added at its end."""
+    if found.followed_table:
+        return _render_table_draft(found, found.followed_table, draft, page, t)
     number = found.consultation_id
     here = paged(draft.articles, page, SHOWN, "consult.write", number)
     text = blocks(
@@ -105,6 +114,32 @@ def write(found: ConsultationState, draft: DraftState, page: int, t: Translator)
         expects="text",
         takes=pack("consult.enclose", number),
     )
+
+
+def _render_table_draft(
+    state: ConsultationState, table: ConsultedTable, draft: DraftState, page: int, t: Translator
+) -> Screen:
+    """List the rows that the units will get; they are changed in the table itself."""
+    consultation_id = state.consultation_id
+    here = paged(draft.articles, page, SHOWN, "consult.write", consultation_id)
+    layout = Layout(
+        _name_writing(state, draft, t),
+        context=state.cluster_name,
+        body=blocks(
+            lines(*(_row(state, article, t) for article in here.rows)),
+            warn_unapplied(state, t),
+            draft.file_name and t("📎 The whole as a file: %(name)s", name=draft.file_name),
+        ),
+        footnote=t("These are the rows of the criteria table for %(year)s.", year=state.year),
+    )
+    rows = (
+        (button(t("▶️ Continue"), "consult.sending", consultation_id, style="primary"),),
+        (button(t("✏️ Edit the rows"), "outline.show", table.set_id),),
+        *here.turning,
+        _back(state, t),
+    )
+    takes = pack("consult.enclose", consultation_id)
+    return compose(layout, rows, route=here.route, topic=topic(consultation_id), takes=takes)
 
 
 def _row(found: ConsultationState, each: Article, t: Translator) -> Markup:
@@ -276,6 +311,7 @@ def sending(
         draft.draft_id,
         draft.version,
         comment_by,
+        *([found.followed_table.stamp] if found.followed_table else []),
         style="primary",
     )
     rows = (

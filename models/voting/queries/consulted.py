@@ -1,13 +1,14 @@
 """Comments on drafts that were put to the vote: what came of it."""
 
 from collections.abc import Iterable, Mapping
+from dataclasses import replace
 from enum import Enum, auto
 
 from sqlmodel import Session, col, select
 
 from models.voting.queries.results import results_of
 from models.voting.tables import Motion, MotionState, ReviewSession
-from models.year.queries.consultation import CommentState
+from models.year.queries.consultation import CommentState, ConsultationState
 
 
 class Outcome(Enum):
@@ -40,3 +41,10 @@ def outcomes(session: Session, comments: Iterable[CommentState]) -> Mapping[int,
     for each in results_of(session, closed):
         found[each.motion_id] = Outcome.PASSED if each.passed else Outcome.REJECTED
     return {comment: found.get(motion, Outcome.VOID) for comment, motion in wanted.items()}
+
+
+def with_votes(session: Session, state: ConsultationState) -> ConsultationState:
+    """Return the consultation knowing which comments the units have adopted by a vote."""
+    results = outcomes(session, state.comments)
+    passed = (comment_id for comment_id, outcome in results.items() if outcome is Outcome.PASSED)
+    return replace(state, voted_in=frozenset(passed))

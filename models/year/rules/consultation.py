@@ -65,11 +65,13 @@ class Article:
     label: str
     text: str
     above: str = ""
+    row_hash: str = ""
+    """The hash of the criteria table's row that it shows; empty for free text."""
 
 
 def stored(articles: Iterable[Article]) -> list[list[int | str]]:
     """As rows keep them."""
-    return [list(astuple(each)) for each in articles]
+    return [list(astuple(each)[: None if each.row_hash else -1]) for each in articles]
 
 
 def as_articles(rows: Iterable[Sequence[int | str]]) -> tuple[Article, ...]:

@@ -209,6 +209,10 @@ def play_consultation(play):
     head.press("consult.end:1", "consult.next:1", keep=False)
     head.press("consult.change:1:1", "consult.take:*")
 
+    head.press("consult.open:1:2027:criteria")
+    head.type("consult.worded:2:1:0")
+    head.press("consult.reword:*")
+
 
 def play_practice(play):
     leader, other = play.leader, play.other_unit

@@ -1,0 +1,45 @@
+"""Warn the head before she adopts a table on which the consultation is not finished."""
+
+from markupsafe import Markup
+
+from handlers.screen import Button, Rows, button, lines
+from handlers.turn import Turn
+from models.criteria.tables import CriteriaSet
+from models.voting.queries.consulted import with_votes
+from models.year.queries.consultation import find_consultation, with_table
+from models.year.rules.consultation import DraftKind
+
+
+def warn_of_consultation(turn: Turn, version: CriteriaSet) -> tuple[Markup, Rows]:
+    """Return the warnings for adopting this version, and the buttons that settle them.
+
+    Both are empty unless the consultation is open or accepted wording is not in the version.
+    """
+    session, t = turn.session, turn.t
+    place = version.cluster_id, version.year, DraftKind.CRITERIA
+    state = find_consultation(session, *place, turn.today)
+    if state is None or not state.drafts:
+        return Markup(), ()
+    state = with_table(with_votes(session, state), version)
+    missing, is_open = state.missing_wording, state.ended_at is None
+    labels = [state.find_article(comment).label for comment in missing]
+    text = lines(
+        missing and t("⚠️ Accepted, but not in this table yet: %(rows)s.", rows=t.joined(labels)),
+        is_open and t("⚠️ The consultation on this table has not ended yet."),
+    )
+    repairs: list[Button] = [
+        button(
+            t("✏️ Change %(article)s", article=label),
+            "consult.wording",
+            state.consultation_id,
+            comment.article,
+            comment.comment_id,
+            style="primary",
+        )
+        for comment, label in zip(missing, labels, strict=True)
+        if state.find_row(comment.article)
+    ][:1]
+    if is_open:
+        label, style = t("🏁 End the consultation"), "" if repairs else "primary"
+        repairs.append(button(label, "consult.ending", state.consultation_id, style=style))
+    return text, tuple((repair,) for repair in repairs)
