@@ -147,13 +147,14 @@ async def test_a_late_starter_gets_from_her_word_table_to_the_dossier(either_sta
     assert "Bảng tiêu chí" not in count, "her table names no majority"
     assert "Lương Minh Huyền nhập thay" in minutes
     assert "giơ tay" in minutes
+    assert "8/8 đơn vị đã ký" in minutes
     steps = (
         "Điểm danh",
         "Xem xét bảng",
         "Thông qua bảng",
         "Bình xét",
         "Bầu",
-        "8/8 đơn vị đã ký",
+        "giao ước",
         "Bế mạc",
     )
     assert re.search(".*".join(("Trình tự", *steps)), minutes)

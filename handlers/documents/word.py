@@ -56,7 +56,9 @@ class Official:
         self._add("point", text=text, value=value, bold=bold, sticky=sticky)
 
     def say(self, text: str, *, before_signing: bool = False, italic: bool = False) -> None:
-        """A paragraph; the last one stays on the page of the signatures."""
+        """A paragraph; the last one goes to the signatures' page, with the block before it."""
+        if before_signing and self.blocks and self.blocks[-1][0] in ("point", "say", "table"):
+            self.blocks[-1][1]["sticky"] = True
         self._add("say", text=text, before_signing=before_signing, italic=italic)
 
     def basis(self, texts: Sequence[str], t: Translator) -> None:
@@ -93,12 +95,35 @@ class Official:
         """A line of its own in the middle: *Kính gửi*, *Căn cứ*."""
         self._add("centred", text=text)
 
+    def annex(self, title: str, subject: str) -> None:
+        """Begin an annex (*phụ lục*) on a new page; its pages are counted on their own."""
+        self._add("annex", title=title, subject=subject)
+
+    def facts(self, facts: Sequence[tuple[str, str]]) -> None:
+        """Add numbered points of a label and a value; one without a value is left out."""
+        known = [(label, value) for label, value in facts if value]
+        for number, (label, value) in enumerate(known, start=1):
+            self.point(f"{number}. {said(label)}:", f"{value.removesuffix('.')}.")
+
     def foot(self, text: str) -> None:
         """What stands in small letters at the foot of every page."""
         self._add("foot", text=text)
 
     def _add(self, kind: str, /, **given: Any) -> None:
         self.blocks.append((kind, given))
+
+
+def add_audit_annex(
+    paper: Official, parts: Sequence[tuple[str, Sequence[str]]], t: Translator
+) -> None:
+    """Append what serves checking, not signing: (heading, notes). Empty parts are left out."""
+    filled = [(heading, notes) for heading, notes in parts if notes]
+    if filled:
+        paper.annex(said(t("Annex")), said(t("INFORMATION FOR CHECKING")))
+    for number, (heading, notes) in enumerate(filled, start=1):
+        paper.heading(f"{number}. {said(heading)}")
+        for note in notes:
+            paper.say(f"- {note}" if len(notes) > 1 else note)
 
 
 def said(words: str) -> str:

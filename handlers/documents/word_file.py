@@ -135,11 +135,14 @@ class Paper:
             _write(line, f" {value}", BODY)
         line.paragraph_format.keep_with_next = sticky or not value
 
-    def say(self, text: str, *, before_signing: bool = False, italic: bool = False) -> None:
+    def say(
+        self, text: str, *, before_signing: bool = False, italic: bool = False, sticky: bool = False
+    ) -> None:
         """A paragraph; the last one stays on the page of the signatures."""
         line = self._body()
         _write(line, text, BODY, italic=italic)
-        line.paragraph_format.keep_with_next = line.paragraph_format.keep_together = before_signing
+        line.paragraph_format.keep_with_next = before_signing or sticky
+        line.paragraph_format.keep_together = before_signing
 
     def blank(self, lines: int) -> None:
         """Dotted lines to be filled in."""
@@ -163,7 +166,13 @@ class Paper:
         shape.first_line_indent, shape.space_before, shape.line_spacing = INDENT, Pt(6), 1.15
         return line
 
-    def table(self, columns: Sequence[Mapping[str, Any]], rows: Sequence[Sequence[str]]) -> None:
+    def table(
+        self,
+        columns: Sequence[Mapping[str, Any]],
+        rows: Sequence[Sequence[str]],
+        *,
+        sticky: bool = False,
+    ) -> None:
         """A table with borders; its heading comes again on each page, no row is torn."""
         table = self.document.add_table(rows=0, cols=len(columns), style="Table Grid")
         _widths(table, [each["width"] for each in columns])
@@ -171,10 +180,13 @@ class Paper:
         titles = [each["title"] for each in columns]
         for number, row in enumerate([titles, *rows]):
             self._row(table, columns, row, top=number == 0)
-            stays = number < len(rows) <= WHOLE
+            stays = number < len(rows) <= WHOLE or (sticky and number == len(rows))
             for cell in table.rows[-1].cells:
                 cell.paragraphs[0].paragraph_format.keep_with_next = stays
-        self.document.add_paragraph().paragraph_format.line_spacing = Pt(6)
+        gap = self.document.add_paragraph().paragraph_format
+        gap.line_spacing = Pt(6)
+        if sticky:
+            gap.keep_with_next = True
 
     @staticmethod
     def _row(
@@ -236,6 +248,17 @@ class Paper:
             line = self.document.add_paragraph()
             _write(line, each, TINY)
             line.paragraph_format.keep_with_next = number < len(lines)
+
+    def annex(self, title: str, subject: str) -> None:
+        """Begin an annex on a new page; its pages are counted on their own."""
+        section = self.document.add_section()
+        # The break is a paragraph of its own, which must not spill over onto an empty page.
+        self.document.paragraphs[-1].paragraph_format.line_spacing = Pt(1)
+        properties = section._sectPr  # noqa: SLF001 - python-docx cannot restart page numbers
+        if properties.find(qn("w:pgNumType")) is None:
+            restart = OxmlElement("w:pgNumType", {qn("w:start"): "1"})
+            properties.find(qn("w:pgMar")).addnext(restart)
+        self.title(title, subject)
 
     def foot(self, text: str) -> None:
         """What stands in small letters at the foot of every page."""

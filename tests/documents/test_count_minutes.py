@@ -24,7 +24,7 @@ from models.voting.tables import MotionState, PaperCount
 from models.year.actions import rollcall
 from models.year.queries.rollcall import roll
 from tests.databases import OTHER_CLUSTER
-from tests.documents.test_minutes import foot, words
+from tests.documents.test_minutes import split_annex, words
 from tests.papers import HOSTILE, text_of
 from tests.scoring.test_one_moment import together
 from tests.voting.sessions import USUAL, Sitting
@@ -92,7 +92,7 @@ async def test_the_minutes_say_all_that_a_count_has_to_say(stage):
         "1. Đề nghị tặng Cờ thi đua của Chính phủ (bỏ phiếu kín)",
         (
             "Số liệu kiểm phiếu: Đơn vị có quyền biểu quyết: 8; có mặt: 8; phiếu phát ra: 8; "
-            "phiếu thu về: 8; phiếu hợp lệ: 8; phiếu không hợp lệ: 0; không có ý kiến: 0."
+            "phiếu thu về: 8; phiếu hợp lệ: 8."
         ),
         "Số đơn vị tham gia: 8/8, tối thiểu 6.",
         (
@@ -111,8 +111,9 @@ async def test_the_minutes_say_all_that_a_count_has_to_say(stage):
     ):
         assert part in said
     mark = f"nhật ký năm 2026 đến mục số {entry.seq}; mã đầu chuỗi: {entry.hash[:16]}."
-    assert mark in foot(count_minutes_docx(state_of(sitting, paper), VI))
-    assert not any(sign in said for sign in ("≥", ">", entry.hash[:16]))
+    body, annex = split_annex(count_minutes_docx(state_of(sitting, paper), VI))
+    assert mark in annex
+    assert not any(sign in body for sign in ("≥", ">", entry.hash[:16]))
     assert "được tặng" not in said
     assert "Người kiểm phiếu" not in said
     assert "MINUTES" in said_in(sitting, paper, EN)
@@ -129,7 +130,6 @@ async def test_the_table_and_the_page_keep_the_form(stage):
         ["STT", "Nội dung lựa chọn", "Số phiếu", "Tỷ lệ"],
         ["1", "Đồng ý", "7", "87,5%"],
         ["2", "Không đồng ý", "1", "12,5%"],
-        ["3", "Không có ý kiến", "0", "0%"],
     ]
     assert document.styles["Normal"].font.name == "Times New Roman"
     assert section.left_margin.cm == pytest.approx(3, abs=0.01)
@@ -218,7 +218,7 @@ async def test_paper_ballots_name_their_tellers(stage):
                                    stage.clock()))  # fmt: skip
     said = said_in(sitting, numbered(sitting))
 
-    assert "5. Người kiểm phiếu giấy: đồng chí " in said
+    assert ". Người kiểm phiếu giấy: đồng chí " in said
     assert "phiếu phát ra: 7; phiếu thu về: 7; phiếu hợp lệ: 6; phiếu không hợp lệ: 1" in said
     assert said.count("NGƯỜI KIỂM PHIẾU") == 2
     assert "3. Chủ trì: đồng chí Phạm Thanh Sơn" in said
@@ -236,8 +236,9 @@ async def test_nobody_signs_on_a_page_without_what_they_sign(stage):
         pages = [each.extract_text() for each in PdfReader(
             BytesIO(count_minutes_pdf(long, VI))).pages]  # fmt: skip
 
-        assert "Biên bản được lập" in pages[-1], times
-        assert pages[-1].count("NGƯỜI KIỂM PHIẾU") == 2, times
+        (signed,) = (page for page in pages if "Biên bản được lập" in page)
+        assert "Kết luận:" in signed, times
+        assert signed.count("NGƯỜI KIỂM PHIẾU") == 2, times
 
 
 async def test_hostile_names_and_many_votes_are_set(stage):
@@ -369,9 +370,8 @@ async def test_later_results_get_minutes_of_their_own(stage):
     said = said_in(sitting, second)
     assert "Biên bản này bổ sung" in said
     assert f"Nguồn số: {SOURCE}; số rút được: 12345." in said
-    assert "Bốc thăm “Chọn hai”: mã cam kết " in foot(
-        count_minutes_docx(state_of(sitting, second), VI)
-    )
+    _, annex = split_annex(count_minutes_docx(state_of(sitting, second), VI))
+    assert "Bốc thăm “Chọn hai”: mã cam kết " in annex
     assert "cần bốc thăm" in said_in(sitting, first)
 
 
@@ -412,25 +412,21 @@ def test_a_meetings_minutes_hold_what_it_resolved(flat):
         return minutes_of(session, roll(session, me, meeting.id, at(0).date()))
 
     state = flat.do(work)
-    said = words(minutes_docx(state, VI))
+    said, annex = split_annex(minutes_docx(state, VI))
     last = flat.rows(RecordEntry)[-1]
     for part in (
         "III. KẾT QUẢ BIỂU QUYẾT, BỎ PHIẾU",
         (
-            "1. Đề nghị tặng Cờ thi đua (bỏ phiếu kín): Cụm thi đua số 10 thống nhất đề nghị tặng "
-            "Cờ thi đua của Chính phủ cho Kho bạc Nhà nước tỉnh. Đồng ý: 7/8 phiếu, đạt 87,5%; "
-            "Không đồng ý: 1/8 phiếu, đạt 12,5%; Không có ý kiến: 0/8 phiếu, đạt 0%."
+            "1. Cụm thi đua số 10 thống nhất đề nghị tặng Cờ thi đua của Chính phủ cho Kho bạc Nhà "
+            "nước tỉnh, với 7/8 phiếu đồng ý, đạt 87,5% (bỏ phiếu kín). Không đồng ý: 1 phiếu.\n"
         ),
-        "IV. KẾT LUẬN",
     ):
         assert part in said
-    assert f"đến mục số {last.seq}; mã đầu chuỗi: {last.hash[:16]}." in foot(
-        minutes_docx(state, VI)
-    )
+    assert f"đến mục số {last.seq}; mã đầu chuỗi: {last.hash[:16]}." in annex
     assert last.hash[:16] not in said
     pdf = text_of(minutes_pdf(state, VI, flat.clock()))
     assert "III. KẾT QUẢ BIỂU QUYẾT, BỎ PHIẾU" in pdf
-    assert "IV. KẾT LUẬN" in pdf
+    assert pdf.count(last.hash[:16]) == 1
 
 
 async def test_a_year_end_meetings_minutes_hold_the_agreed_points(stage):

@@ -1,4 +1,4 @@
-"""The skeleton of the minutes: what happened is filled in, the rest has room to be written."""
+"""The minutes of a meeting say what happened, and leave out what is not known."""
 
 import os
 import shutil
@@ -72,12 +72,16 @@ def words(content):
     return "\n".join(found).replace("\N{NO-BREAK SPACE}", " ")
 
 
-def foot(content):
-    """What the foot of each page says, the first one's too."""
-    section = Document(BytesIO(content)).sections[0]
-    first, others = section.first_page_footer, section.footer
-    assert first.paragraphs[0].text == others.paragraphs[0].text
-    return others.paragraphs[0].text
+def split_annex(content):
+    """Return the words of a paper's body and of its annex; no page has a foot."""
+    document = Document(BytesIO(content))
+    assert not any(line.text for each in document.sections for line in each.footer.paragraphs)
+    lines = [
+        "".join(line.xpath(".//w:t/text()")).replace("\N{NO-BREAK SPACE}", " ")
+        for line in document.element.xpath("//w:p")
+    ]
+    body, _, annex = "\n".join(lines).partition("\nPhụ lục\n")
+    return body, annex
 
 
 def test_the_minutes_say_what_happened(held):
@@ -97,15 +101,12 @@ def test_the_minutes_say_what_happened(held):
         "Cục Thuế Thanh Hóa (Cụm trưởng).",
         "4. Thư ký: đồng chí Bùi Phương Huyền, Chuyên viên Phòng Tổ chức cán bộ, Cục Thuế",
         "đại diện 6/8 đơn vị được mời",
-        "6. Vắng mặt: Cục Dự trữ Nhà nước khu vực Thanh Hóa (có lý do: đi công tác tại Hà Nội); ",
+        "Vắng mặt: Cục Dự trữ Nhà nước khu vực Thanh Hóa (có lý do: đi công tác tại Hà Nội); ",
         "(không rõ lý do).",
-        "đến muộn: Kho bạc Nhà nước (08:05), Cục Hải quan (08:12); ",
-        "ra về trước khi kết thúc: Cục Hải quan (09:00).",
         "đủ điều kiện tiến hành (tối thiểu 2/3, tức 6 đơn vị) từ 08:12 đến 09:00.",
         "1. 08:00 Khai mạc",
         "3. Thống nhất điểm, suy tôn <A & B>",
         "4. Bế mạc",
-        "III. KẾT LUẬN",
         "Cuộc họp kết thúc lúc 11:30, ngày 11 tháng 11 năm 2026.",
         "THƯ KÝ",
         "CHỦ TRÌ",
@@ -121,10 +122,9 @@ def test_the_list_names_who_stood_for_whom_and_when(held):
     assert len(table.rows) == 7
     assert rows["Kho bạc Nhà nước tỉnh"][2:] == [
         "Trần Thị Thay, Phó Giám đốc",
-        "08:05–11:30",
         "dự thay\nmuộn 5 phút",
     ]
-    assert rows["Cục Hải quan Thanh Hóa"][3:] == ["08:12–09:00", "muộn 12 phút\nra về sớm"]
+    assert rows["Cục Hải quan Thanh Hóa"][3:] == ["muộn 12 phút\nra về lúc 09:00"]
 
 
 def test_what_was_agreed_stands_in_a_table_with_who_is_proposed(held):
@@ -138,7 +138,6 @@ def test_what_was_agreed_stands_in_a_table_with_who_is_proposed(held):
                        "Đề nghị tặng Cờ thi đua của Chính phủ"]  # fmt: skip
     assert len(rows) == 8
     assert "III. ĐIỂM THỐNG NHẤT, ĐỀ NGHỊ KHEN THƯỞNG" in said
-    assert "IV. KẾT LUẬN" in said
 
 
 def test_a_mid_year_table_has_no_ranks_and_proposes_nobody(held):
@@ -220,7 +219,7 @@ def test_of_several_officers_none_is_named_the_secretary(sqlite_url):
     said = words(drawn((stage, meeting)))
     stage.database.close()
 
-    assert "4. Thư ký: ……" in said
+    assert "Thư ký:" not in said
     assert "Cán Bộ Thứ Hai" not in said
 
 

@@ -169,7 +169,7 @@ async def test_changed_points_go_nowhere_until_they_are_approved(either_stage):
 
     minutes = await read_minutes()
     assert "Phiên bản 2 chưa được thông qua" in minutes
-    assert "Thông qua bảng điểm (phiên bản 1)" in minutes
+    assert "thống nhất thông qua bảng điểm (phiên bản 1)" in minutes
     with pytest.raises(ApprovalOutdated):
         review.by(honours.propose, *year, picks)
     await press(head, f"honours.sent:{review.cluster_id}:2026")

@@ -62,6 +62,7 @@
   let signed = next.block == "signatures" or next.at("before_signing", default: false)
   if each.block == "head" { letterhead(each.data) }
   else if each.block == "title" { titled(each.kind, each.subject) }
+  else if each.block == "annex" { counter(page).update(0); pagebreak(); titled(each.title, each.subject) }
   else if each.block == "heading" { block(above: 17pt, below: 11pt, sticky: true, strong(each.text)) }
   else if each.block == "point" {
     let words = if each.bold { strong(each.text) } else { each.text }

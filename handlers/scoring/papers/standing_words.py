@@ -16,7 +16,7 @@ from handlers.words import period_of
 from models.criteria.rules.settings import Layer
 from models.criteria.rules.table import Group
 from models.scoring.queries.scores import ScoreTable, TableItem, TableRow
-from models.scoring.rules.stages import Stage
+from models.scoring.rules.stages import Stage, TableApproval
 from models.scoring.rules.totals import WHOLE
 
 NONE = "–"
@@ -149,19 +149,37 @@ def decided_words(decided_by: str, t: Translator) -> str:
     return said(words.get(by, decided_by))
 
 
-def remarks(table: ScoreTable, t: Translator, *, proxies: bool = True) -> list[str]:
-    """What has to be said about the table as a whole."""
+def remarks(
+    table: ScoreTable, t: Translator, *, proxies: bool = True, approved: bool = True
+) -> list[str]:
+    """What has to be said about the table as a whole; `approved`: also which version passed."""
     said_of_table = [
         said(t("Equals stand for «%(honour)s»: to be settled by ballot.", honour=honour))
         for honour in (proposal(table, code, t) for code in table.undecided)
     ]
-    if approval := describe_approval(table.approval, table.version, t):
-        said_of_table.append(said(approval))
+    if approved or table.approval is not TableApproval.APPROVED:
+        said_of_table += _list_approval(table, t)
     if table.sensitive:
         said_of_table.append(
             said(t("The leading places change with the way in which cross-scores are added up."))
         )
     return said_of_table + list_proxies(table, t) if proxies else said_of_table
+
+
+def list_warnings(table: ScoreTable, t: Translator) -> list[str]:
+    """List the remarks that whoever signs the table must see."""
+    return remarks(table, t, proxies=False, approved=False)
+
+
+def list_provenance(table: ScoreTable, t: Translator) -> list[str]:
+    """List the remarks for an annex: which version passed, and who entered which sheet."""
+    approved = table.approval is TableApproval.APPROVED
+    return [*(_list_approval(table, t) if approved else ()), *list_proxies(table, t)]
+
+
+def _list_approval(table: ScoreTable, t: Translator) -> list[str]:
+    approval = describe_approval(table.approval, table.version, t)
+    return [said(approval)] if approval else []
 
 
 def list_proxies(table: ScoreTable, t: Translator) -> list[str]:

@@ -154,6 +154,8 @@ def quorum_words(result: Result, t: Translator) -> Markup:
 _OFFICES = {MotionKind.HEAD: Office.HEAD, MotionKind.DEPUTY: Office.DEPUTY}
 BY_HEAD = "by_head:"
 PROPOSING = ("đề nghị tặng ", "đề nghị ", "propose ")
+_RESOLVING = ("thông qua ", "đề nghị ", "bầu ", "suy tôn ")
+"""Verbs with which a motion's title can follow “thống nhất” as it is."""
 
 
 def form_name(form: Form, t: Translator) -> Markup:
@@ -240,10 +242,18 @@ def _adopted(result: Result, t: Translator) -> Markup:
         )
     if result.method is Method.CHOOSE:
         return t("%(cluster)s chooses %(units)s.", cluster=cluster, units=t.joined(names))
+    return _describe_adoption(result, t)
+
+
+def _describe_adoption(result: Result, t: Translator) -> Markup:
+    cluster = result.cluster_name
     if result.title.endswith("?"):
         return t("%(cluster)s votes yes on “%(title)s”.", cluster=cluster, title=result.title)
     title = title_of(result, t) if result.table_version else result.title.rstrip(".")
-    return t("%(cluster)s adopts: %(title)s.", cluster=cluster, title=title)
+    if title.casefold().startswith(_RESOLVING):
+        action = title[:1].lower() + title[1:]
+        return t("%(cluster)s resolves: %(action)s.", cluster=cluster, action=action)
+    return t("%(cluster)s adopts “%(title)s”.", cluster=cluster, title=title)
 
 
 def honour_name(honour: Honour, t: Translator) -> str:

@@ -1,152 +1,83 @@
-"""Results of votes as official papers: the minutes of a count, a meeting's resolution."""
+"""The minutes of a count (*biên bản kiểm phiếu*), as a Word file and as a PDF."""
 
-from collections import defaultdict
 from collections.abc import Sequence
 from dataclasses import replace
 
-from handlers.documents.paper.letterhead import BLANK, Letterhead, head_of_paper, letterhead, post
-from handlers.documents.word import Column, Official, as_docx, as_pdf, said
+from handlers.documents.paper.letterhead import Letterhead, head_of_paper, letterhead, post
+from handlers.documents.word import Column, Official, add_audit_annex, as_docx, as_pdf, said
 from handlers.i18n import Translator
 from handlers.voting.outcome import results_words
-from handlers.voting.voters_view import describe_voters
+from handlers.voting.papers.resolution import (
+    NO_NAMES,
+    NamedVotes,
+    checkpoint_words,
+    describe_votes,
+    is_unanimous,
+    list_vote_notes,
+    name_form,
+    name_question,
+    name_round,
+    number_questions,
+)
+from handlers.voting.papers.signers import describe_member, find_name, list_recipients
 from models.record.rules import SHORT
 from models.shared.days import local_date
-from models.voting.queries.hands import Hand
-from models.voting.queries.minutes import Checkpoint, CountMinutes, Member
-from models.voting.queries.results import Result
-from models.voting.rules.motion import Form, Method
+from models.voting.queries.minutes import CountMinutes
+from models.voting.queries.results import NamedVote, Result
+from models.voting.rules.motion import YES, Form, Method
 
-# -- resolution -----------------------------------------------------------------------------------
-# Results of votes as parts of official papers: each in full, or as a meeting's resolution.
+# -- one question ---------------------------------------------------------------------------------
 
 
-def resolution(paper: Official, results: Sequence[Result], t: Translator) -> None:
-    """What a meeting has resolved, question by question: the outcome, the votes in a sentence."""
-    for number, votes in enumerate(questions(results), start=1):
-        told = [_summarise(each, t) for each in votes]
-        if len(votes) > 1:
-            labels = [_which_vote(votes, at, t) for at in range(len(votes))]
-            told = [f"{label}: {each}" for label, each in zip(labels, told, strict=True)]
-        told += dict.fromkeys(
-            said(s) for each in votes for s in describe_voters(each.voter_notes, t)
-        )
-        paper.point(_headline(number, votes[0], t), "\n".join(told))
-
-
-def _summarise(result: Result, t: Translator) -> str:
-    outcome = said(results_words.outcome(result, t))
-    return " ".join([outcome, _in_a_sentence(result, t), *_describe_hands(result, t)]).strip()
-
-
-def _describe_hands(result: Result, t: Translator) -> list[str]:
-    """Name the units by the answer that was entered for them, so that each can check its own."""
-    units = defaultdict[Hand, list[str]](list)
-    for unit, hand in result.hands:
-        units[hand].append(unit)
-    sentences = []
-    for hand, names in units.items():
-        answers = [results_words.choice_name(result, key, t) for key in hand.marks]
-        sentence = t(
-            "By show of hands for “%(answer)s”, entered by %(name)s: %(units)s.",
-            answer="; ".join(answers) or t("No opinion"),
-            name=hand.entered_by,
-            units="; ".join(names),
-        )
-        sentences.append(said(sentence))
-    return sentences
-
-
-def questions(results: Sequence[Result]) -> list[list[Result]]:
-    """The votes of each question together: the first one, its further rounds, its repetitions."""
-    by_id = {each.motion_id: each for each in results}
-    later = {each.next_round for each in results}
-    found = []
-    for first in (each for each in results if each.motion_id not in later):
-        votes = [first]
-        while votes[-1].next_round in by_id:
-            votes.append(by_id[votes[-1].next_round])
-        found.append(votes)
-    return found
-
-
-def _which_vote(votes: Sequence[Result], at: int, t: Translator) -> str:
-    """“Lần bỏ phiếu thứ 2”, counted from the first one, which earlier minutes may hold."""
-    return said(t("Vote No. %(n)s", n=votes[0].round + at))
-
-
-def _headline(number: int, result: Result, t: Translator) -> str:
-    form = said(results_words.form_name(result.form, t)).lower()
-    title = said(results_words.title_of(result, t))
-    return said(t("%(n)s. %(title)s (%(form)s):", n=number, title=title, form=form))
-
-
-def _in_a_sentence(result: Result, t: Translator) -> str:
-    """“Đồng ý: 7/8 phiếu (87,5%); …”, where votes may be told."""
-    count = result.count
-    if count is None or result.few or result.method is Method.COMMENT:
-        return ""
-    told = [_one_vote(result, key, t) for key in results_words.listed_keys(result)]
-    return f"{'; '.join(told)}."
-
-
-def _one_vote(result: Result, key: str, t: Translator) -> str:
-    name = results_words.choice_name(result, key, t)
-    votes = result.count.votes.get(key, 0) if result.count else 0
-    if result.method is Method.RANK:
-        return said(t("%(name)s: %(count)s points", name=name, count=votes))
-    size = results_words.base_size(result)
-    share = results_words.share(votes, size, t)
-    return said(
-        t("%(name)s: %(votes)s/%(size)s votes (%(share)s)", name=name, votes=votes, size=size,
-          share=share)
-    )  # fmt: skip
-
-
-def checkpoint_words(each: Checkpoint, t: Translator) -> str:
-    """Where the record of these results can be checked; for the foot, as it holds a long code."""
-    return said(
-        t(
-            "These results stand in the record of %(year)s up to entry No. %(seq)s; head of the "
-            "chain: %(mark)s. Anyone who holds the record can check them by it.",
-            year=each.year,
-            seq=each.seq,
-            mark=each.hash[:SHORT],
-        )
-    )
-
-
-# -- in full --------------------------------------------------------------------------------------
-
-
-def in_full(paper: Official, number: int, votes: Sequence[Result], t: Translator) -> None:
+def in_full(
+    paper: Official,
+    number: int,
+    votes: Sequence[Result],
+    t: Translator,
+    named: NamedVotes = NO_NAMES,
+) -> None:
     """A question as minutes of a count tell it: every vote on it, one below the other."""
-    paper.heading(_headline(number, votes[0], t).rstrip(":"))
-    for at, each in enumerate(votes):
+    paper.heading(name_question(number, votes[0], t))
+    for index, each in enumerate(votes):
         if len(votes) > 1:
-            form = said(results_words.form_name(each.form, t)).lower()
-            paper.point(f"{_which_vote(votes, at, t)} ({form})")
-        _counted(paper, each, t)
+            paper.point(f"{name_round(votes, index, t)} ({name_form(each, t)})")
+        _add_count(paper, each, named.get(each.motion_id, ()), t)
 
 
-def _counted(paper: Official, result: Result, t: Translator) -> None:
-    """All numbers of a vote, the table of marks, the conclusion."""
-    if result.count is not None:
-        paper.point(said(t("Numbers:")), _numbers(result, t), sticky=True)
-        if note := _explain_presence(result, t):
+def _add_count(paper: Official, result: Result, named: Sequence[NamedVote], t: Translator) -> None:
+    """Add a vote's figures, rules and conclusion; what all units agreed to needs no table."""
+    count, unanimous = result.count, is_unanimous(result)
+    if count is not None:
+        by_all = unanimous and count.sizes.cast == count.sizes.entitled
+        notes = [*filter(None, (_explain_presence(result, t), _explain_issued(result, t)))]
+        if notes or not by_all or result.form is not Form.OPEN:
+            paper.point(said(t("Numbers:")), _numbers(result, t), sticky=True)
+        for note in notes:
             paper.say(note)
-        _table(paper, result, t)
-        for title, value in _declared(result, t):
+        if not unanimous:
+            _table(paper, result, named, t)
+        for title, value in () if by_all else _declared(result, t):
             paper.point(title, value)
-    voters = map(said, describe_voters(result.voter_notes, t))
-    for sentence in (*_describe_hands(result, t), *voters):
-        paper.say(sentence)
-    paper.point(said(t("Conclusion:")), said(results_words.outcome(result, t)))
+    outcome = said(results_words.outcome(result, t))
+    paper.point(said(t("Conclusion:")), describe_votes(result, (), t) if unanimous else outcome)
 
 
 def _numbers(result: Result, t: Translator) -> str:
-    told = [f"{said(what)}: {n}" for what, n in results_words.numbers(result, t)]
-    first, *rest = told
+    numbers = results_words.numbers(result, t)
+    first, *rest = [f"{said(label)}: {number}" for label, number in numbers if number] or [""]
     return "; ".join([first, *(each[:1].lower() + each[1:] for each in rest)]) + "."
+
+
+def _explain_issued(result: Result, t: Translator) -> str:
+    """Say why more or fewer ballots were issued than units were present."""
+    if result.count is None or result.form is Form.OPEN:
+        return ""
+    surplus = result.issued - result.count.sizes.present
+    if surplus > 0:
+        return said(t("Ballots were also issued to units that are not counted as present."))
+    if surplus < 0 and result.form is Form.SECRET:
+        return said(t("Ballots were issued only to units that could vote through the system."))
+    return ""
 
 
 def _explain_presence(result: Result, t: Translator) -> str:
@@ -163,7 +94,7 @@ def _explain_presence(result: Result, t: Translator) -> str:
     return said(words)
 
 
-def _table(paper: Official, result: Result, t: Translator) -> None:
+def _table(paper: Official, result: Result, named: Sequence[NamedVote], t: Translator) -> None:
     if result.few:
         paper.say(
             said(
@@ -184,8 +115,15 @@ def _table(paper: Official, result: Result, t: Translator) -> None:
         (said(t("Place")) if ranked else said(t("Share")), 3.0, True),
     ]
     keys = results_words.listed_keys(result)
+    if result.method is Method.APPROVE and result.count:
+        keys = [key for key in keys if key == YES or result.count.votes.get(key)]
     rows = [_row(place, result, key, t) for place, key in enumerate(keys, start=1)]
     paper.table([Column(*each) for each in titles], rows)
+    for key in () if ranked else keys:
+        units = "; ".join(each.unit.name for each in named if key in each.marks)
+        if units and (key != YES or result.method is not Method.APPROVE):
+            answer = results_words.choice_name(result, key, t)
+            paper.say(said(t("Voted “%(answer)s”: %(units)s.", answer=answer, units=units)))
 
 
 def _row(place: int, result: Result, key: str, t: Translator) -> list[str]:
@@ -225,7 +163,7 @@ def _lot(result: Result, t: Translator) -> str:
 
 
 def _commitments(results: Sequence[Result], t: Translator) -> list[str]:
-    """By what the lots can be checked, for the foot."""
+    """By what the lots can be checked."""
     return [
         said(
             t(
@@ -258,7 +196,6 @@ def how_counted(results: Sequence[Result], t: Translator) -> list[str]:
 
 
 # -- count minutes --------------------------------------------------------------------------------
-# The minutes of a count (*biên bản kiểm phiếu*), as a Word file and as a PDF.
 
 
 def count_minutes_docx(state: CountMinutes, t: Translator) -> bytes:
@@ -279,20 +216,24 @@ def count_minutes_paper(state: CountMinutes, t: Translator) -> Official:
     paper.head(head_of_paper(head, t))
     paper.title(said(t("MINUTES")), title)
     paper.heading(said(t("I. TIME, PLACE AND COUNTING TEAM")))
-    for name, value in _facts(state, t):
-        paper.point(name, value)
+    paper.facts(_facts(state, t))
     paper.heading(said(t("II. RESULTS")))
     for each in state.earlier:
         facts = {"number": each.full, "day": t.date(each.at)}
         paper.say(said(t("These minutes supplement minutes No. %(number)s of %(day)s.", **facts)))
     if state.supplement:
         paper.say(said(t("Results that earlier minutes hold are not repeated here.")))
-    for number, votes in enumerate(questions(state.results), start=1):
-        in_full(paper, number, votes, t)
+    for number, votes in number_questions(state.results):
+        in_full(paper, number, votes, t, state.named)
     paper.say(_closing(state, t), before_signing=True)
     _signed(paper, state, t)
     marks = [checkpoint_words(state.checkpoint, t), *_commitments(state.results, t)]
-    paper.foot("\n".join(marks))
+    parts = [
+        (t("How the votes were counted"), how_counted(state.results, t)),
+        (t("How the votes were entered"), list_vote_notes(state.results, t)),
+        (t("Codes for checking"), marks),
+    ]
+    add_audit_annex(paper, parts, t)
     return paper
 
 
@@ -304,27 +245,16 @@ def _letterhead(state: CountMinutes) -> Letterhead:
 def _facts(state: CountMinutes, t: Translator) -> list[tuple[str, str]]:
     begun, ended = t.moment(state.begun_at), t.moment(state.ended_at)
     when = said(t("from %(since)s to %(until)s", since=begun, until=ended))
-    place = state.place or (BLANK * 3 if state.meeting_title else "")
-    where = ", ".join(filter(None, (state.meeting_title, place)))
-    role = t("3. Chair of the meeting:") if state.tellers else t("3. Head of the counting team:")
-    told = [
-        (said(t("1. Time of the votes:")), f"{when}."),
-        (said(t("2. Place:")), f"{where or said(t('in the chats of those who vote'))}."),
-        (said(role), f"{_member(state.head, t)}."),
-        (said(t("4. Secretary:")), f"{_member(state.secretary, t)}."),
+    where = ", ".join(filter(None, (state.meeting_title, state.place)))
+    role = t("Chair of the meeting") if state.tellers else t("Head of the counting team")
+    tellers = "; ".join(describe_member(each, t) for each in state.tellers)
+    return [
+        (t("Time of the votes"), when),
+        (t("Venue"), where or said(t("in the chats of those who vote"))),
+        (role, describe_member(state.head, t)),
+        (t("Secretary of the meeting"), describe_member(state.secretary, t)),
+        (t("Tellers of the ballots on paper"), tellers),
     ]
-    if state.tellers:
-        named = "; ".join(_member(each, t) for each in state.tellers)
-        told.append((said(t("5. Tellers of the ballots on paper:")), f"{named}."))
-    how = " ".join(how_counted(state.results, t))
-    return [*told, (said(t("%(n)s. How it was counted:", n=len(told) + 1)), how)]
-
-
-def _member(found: Member, t: Translator) -> str:
-    if not found.name:
-        return ", ".join(filter(None, (BLANK * 4, found.unit)))
-    name = said(t("Mr/Ms %(name)s", name=found.name))
-    return f"{name}, {post(found.title, found.unit)}"
 
 
 def _closing(state: CountMinutes, t: Translator) -> str:
@@ -338,28 +268,22 @@ def _closing(state: CountMinutes, t: Translator) -> str:
 
 def _signed(paper: Official, state: CountMinutes, t: Translator) -> None:
     head = (
-        _signer("", t("CHAIR OF THE MEETING"), state.head.name)
+        _signer("", t("CHAIR OF THE MEETING"), find_name(state.head))
         if state.tellers  # they are the counting team
-        else _signer(t("FOR THE COUNTING TEAM"), t("HEAD OF THE TEAM"), state.head.name)
+        else _signer(t("FOR THE COUNTING TEAM"), t("HEAD OF THE TEAM"), find_name(state.head))
     )
     paper.signatures(
         [
-            _signer("", t("SECRETARY"), state.secretary.name),
+            _signer("", t("SECRETARY"), find_name(state.secretary)),
             head | {"post": post(state.head.title, state.head.unit)},
             *(
-                _signer("", t("TELLER"), each.name)
+                _signer("", t("TELLER"), find_name(each))
                 for each in state.tellers
                 if each not in (state.head, state.secretary)
             ),
         ]
     )
-    council = state.issuing.parent
-    told = [
-        t("- %(council)s (for information);", council=council) if council else "",
-        t("- The units of the cluster;"),
-        t("- Kept: registry, file of the meeting."),
-    ]
-    paper.recipients(said(t("Recipients:")), [said(each) for each in told if each])
+    paper.recipients(said(t("Recipients:")), list_recipients(state.issuing, t))
 
 
 def _signer(for_whom: str, as_what: str, name: str) -> dict[str, str]:

@@ -1,10 +1,9 @@
-"""The skeleton of a meeting's minutes (*biên bản*) as a Word file: what is known is filled in."""
+"""A meeting's minutes (*biên bản*): a short body to sign, and an annex for checking it."""
 
 import re
-from collections.abc import Iterator
 from dataclasses import replace
 from datetime import datetime
-from itertools import count
+from itertools import count, zip_longest
 
 from handlers.documents.paper.letterhead import (
     BLANK,
@@ -14,17 +13,21 @@ from handlers.documents.paper.letterhead import (
     post,
     roman,
 )
-from handlers.documents.word import Column, Official, as_docx, as_pdf, said
+from handlers.documents.word import Column, Official, add_audit_annex, as_docx, as_pdf, said
 from handlers.i18n import Translator
+from handlers.people.invitation_view import is_unnamed
 from handlers.scoring.papers import standing_words
 from handlers.voting.conference.words import list_step_names
-from handlers.voting.papers.count_minutes import checkpoint_words, resolution
+from handlers.voting.papers.resolution import checkpoint_words, list_vote_notes, resolution
+from handlers.voting.papers.signers import describe_member, find_name, list_recipients
 from handlers.words import office_name
 from handlers.year.meetings.rollcall_view import day_of, hour
 from models.people.tables import Office
 from models.scoring.queries.scores import ScoreTable
 from models.scoring.rules.stages import TableApproval
-from models.voting.queries.minutes import Member, Minutes
+from models.voting.queries.minutes import REVIEWS, Minutes
+from models.voting.queries.proceedings import HeldStep
+from models.voting.queries.results import Result
 from models.voting.rules.conference import StepKind
 from models.year.queries.rollcall import Roll, RollUnit
 from models.year.rules.meeting import Span, guests, most_at_once, quorate
@@ -33,14 +36,14 @@ from models.year.tables import Reply
 CODE = "BB"
 """The type of the paper in its number: *biên bản*."""
 FEW = 3
-"""Points of a programme that each get more room."""
+"""Unused; scripts may import it."""
 MANY = 60
-"""Points that get room at all; what else a programme says follows as it was typed."""
+"""Points of a programme that are numbered; the rest follows as it was typed."""
 _BULLET = re.compile(r"^\s*(?:[-–•*+]+|[0-9]{1,2}[.)]|[IVX]{1,4}[.)])\s+")
 
 
 def minutes_docx(state: Minutes, t: Translator, table: ScoreTable | None = None) -> bytes:
-    """The minutes as a Word file, to be completed."""
+    """The minutes as a Word file."""
     return as_docx(minutes(state, t, table), t)
 
 
@@ -52,7 +55,7 @@ def minutes_pdf(
 
 
 def minutes(state: Minutes, t: Translator, table: ScoreTable | None = None) -> Official:
-    """Place, people and quorum from the roll call, the programme with room to write, the votes.
+    """Place, people and quorum from the roll call, the programme, the points and the votes.
 
     `table` holds the points that were agreed, if the meeting is about any.
     """
@@ -61,84 +64,121 @@ def minutes(state: Minutes, t: Translator, table: ScoreTable | None = None) -> O
     paper = Official(roll.title, head.issuer)
     paper.head(head_of_paper(head, t))
     paper.title(said(t("MINUTES")), roll.title)
-    paper.heading(said(t("I. TIME, PLACE AND ATTENDANCE")))
-    for title, value in _facts(state, t):
-        paper.point(title, value)
-    paper.point(said(t("5. Attendance:")), _attendance(roll, t))
-    columns = zip(_titles(t), (1.3, 4.4, 4.6, 2.8, 2.9), (1, 0, 0, 1, 0), strict=True)
-    rows = [_row(number, unit, roll, t) for number, unit in enumerate(roll.attended, start=1)]
-    paper.table([Column(title, width, bool(mid)) for title, width, mid in columns], rows)
-    for title, value in _absence(roll, t):
-        paper.point(title, value)
-    paper.point(said(t("8. Quorum:")), quorum_sentence(roll, t))
-    _contents(paper, roll, t)
-    _add_proceedings(paper, state, 3 if table is None else 4, t)
-    parts = count(3)
+    parts = map(roman, count(1))
+    _add_attendance(paper, state, next(parts), t)
+    if contents := _list_contents(state, t):
+        paper.heading(f"{next(parts)}. {said(t('BUSINESS'))}")
+        for line in contents:
+            paper.say(line)
     if table is not None:
         _agreed(paper, table, next(parts), t)
-    _end(paper, state, parts, t)
+    if state.results:
+        paper.heading(f"{next(parts)}. {said(t('RESULTS OF VOTES AND BALLOTS'))}")
+        resolution(paper, _drop_only_version(state.results, table), t, state.named)
+    conclusions = _list_conclusions(state, t)
+    lacks_conclusion = roll.kind in REVIEWS and not state.conclusion
+    if conclusions or lacks_conclusion:
+        paper.heading(f"{next(parts)}. {said(t('CONCLUSIONS'))}")
+    for line in conclusions:
+        paper.say(line)
+    if lacks_conclusion:
+        paper.blank(3)
+    paper.say(_closing(roll, t), before_signing=True)
+    paper.signatures(_signers(state, t))
+    paper.recipients(said(t("Recipients:")), list_recipients(state.issuing, t))
+    annex = [
+        (t("Course of the meeting"), _list_timeline(state, t)),
+        (t("The score table"), standing_words.list_provenance(table, t) if table else []),
+        (t("How the votes were entered"), list_vote_notes(state.results, t)),
+        (t("Codes for checking"), [checkpoint_words(each, t) for each in state.checkpoints]),
+    ]
+    add_audit_annex(paper, annex, t)
     return paper
 
 
-def _contents(paper: Official, roll: Roll, t: Translator) -> None:
-    """The programme, with room to write what was said."""
-    paper.heading(said(t("II. CONTENTS")))
-    points = programme_points(roll.programme) or _usual_points(t)
-    for number, point in enumerate(points[:MANY], start=1):
-        paper.point(f"{number}. {point}")
-        paper.blank(3 if len(points) <= FEW else 2)
+def _list_contents(state: Minutes, t: Translator) -> list[str]:
+    """List the programme, or without one the steps that were held, and then the opinions."""
+    points = programme_points(state.roll.programme) or [
+        f"{_name_step(step, state, t)}."
+        for step in _list_steps(state)
+        if step.kind not in (StepKind.ROLL, StepKind.CLOSE)
+    ]
+    contents = [f"{number}. {point}" for number, point in enumerate(points[:MANY], start=1)]
     if points[MANY:]:
-        paper.say("\n".join(points[MANY:]))
-    if roll.said:
-        paper.point(said(t("Opinions at the meeting:")))
-    for each in roll.said:
-        paper.say(f"- {each}")
+        contents.append("\n".join(points[MANY:]))
+    if state.roll.said:
+        contents += [said(t("Opinions at the meeting:")), *(f"- {x}" for x in state.roll.said)]
+    return contents
 
 
-def _add_proceedings(paper: Official, state: Minutes, votes_part: int, t: Translator) -> None:
-    """List the steps in the order held; `votes_part` is the part that has their votes."""
-    held = state.proceedings
-    if not any(step.kind.is_movable for step in held.steps):
-        return
-    voted, skipped = (
-        ", ".join(said(office_name(office, state.issuing.kind, t)) for office in offices)
-        for offices in (held.voted_offices, held.skipped_offices)
-    )
-    names = list_step_names(state.issuing.kind, held.agreement_year, t) | {
-        StepKind.ELECTION: t("Election of %(offices)s", offices=voted),
+def _list_steps(state: Minutes) -> tuple[HeldStep, ...]:
+    """Return the steps held; none if the meeting had only a roll call and a closing."""
+    steps = state.proceedings.steps
+    return steps if any(step.kind.is_movable for step in steps) else ()
+
+
+def _name_step(step: HeldStep, state: Minutes, t: Translator) -> str:
+    held, kind = state.proceedings, state.issuing.kind
+    offices = ", ".join(said(office_name(office, kind, t)) for office in held.voted_offices)
+    names = list_step_names(kind, held.agreement_year, t) | {
+        StepKind.ELECTION: t("Election of %(offices)s", offices=offices),
         StepKind.TABLE: t("Review of the score table"),
         StepKind.CLOSE: t("Closing of the meeting"),
     }
-    notes = {
-        StepKind.AGREEMENT: t(
-            "%(signed)s/%(all)s units signed", signed=held.signed, all=held.signers
+    return said(t("Vote on “%(title)s”", title=step.title) if step.title else names[step.kind])
+
+
+def _list_timeline(state: Minutes, t: Translator) -> list[str]:
+    """List each step with its time, in the order held."""
+    timeline, locked_at = [], state.proceedings.locked_at
+    for step in _list_steps(state):
+        name = _name_step(step, state, t)
+        if step.kind is StepKind.TABLE and locked_at:
+            name += f" ({said(t('locked at %(when)s', when=hour(locked_at, state.roll, t)))})"
+        timeline.append(f"{hour(step.at, state.roll, t)}: {name}.")
+    return timeline
+
+
+def _drop_only_version(results: tuple[Result, ...], table: ScoreTable | None) -> list[Result]:
+    """Leave the table's version out of the votes, unless there is another to tell it from."""
+    versions = {each.table_version for each in results} | {table.version if table else 0}
+    outdated = table is not None and table.approval is TableApproval.OUTDATED
+    if outdated or len(versions - {0}) > 1:
+        return list(results)
+    return [replace(each, table_version=0) for each in results]
+
+
+def _list_conclusions(state: Minutes, t: Translator) -> list[str]:
+    """List what came of the agreement, an election left half done, and the chair's own words."""
+    held, conclusions = state.proceedings, []
+    kinds = {step.kind for step in held.steps}
+    if StepKind.AGREEMENT in kinds:
+        figures = {"signed": held.signed, "all": held.signers, "year": held.agreement_year}
+        conclusions.append(
+            t("%(signed)s/%(all)s units signed the emulation agreement for %(year)s.", **figures)
         )
-    }
-    if held.locked_at:
-        notes[StepKind.TABLE] = t("locked at %(when)s", when=hour(held.locked_at, state.roll, t))
-    see_votes = t("result in part %(part)s", part=roman(votes_part))
-    paper.point(said(t("The meeting proceeded as follows:")), sticky=True)
-    for step in held.steps:
-        name = t("Vote on “%(title)s”", title=step.title) if step.title else names[step.kind]
-        note = see_votes if step.has_votes and state.results else notes.get(step.kind)
-        if step.kind is StepKind.ELECTION and skipped:
-            note = t("%(note)s; no vote was held on the %(office)s", note=note, office=skipped)
-        remark = f" ({said(note)})" if note else ""
-        paper.say(f"- {hour(step.at, state.roll, t)}: {said(name)}{remark}.")
+    for office in held.skipped_offices if StepKind.ELECTION in kinds else ():
+        name = office_name(office, state.issuing.kind, t)
+        conclusions.append(t("The meeting held no vote on the %(office)s.", office=name))
+    return [*map(said, conclusions), *filter(None, map(str.strip, state.conclusion.splitlines()))]
 
 
-def _agreed(paper: Official, table: ScoreTable, part: int, t: Translator) -> None:
+def _agreed(paper: Official, table: ScoreTable, part: str, t: Translator) -> None:
     """The agreed points, and who is proposed for what where anybody is."""
     proposed = any(row.honour for row in table.rows)
     title = t("AGREED POINTS, PROPOSED HONOURS") if proposed else t("AGREED POINTS")
     if table.approval is TableApproval.OUTDATED:
         title = t("POINTS CHANGED AFTER THE VOTE, NOT APPROVED")
-    paper.heading(f"{roman(part)}. {said(title)}")
+    paper.heading(f"{part}. {said(title)}")
     columns = [
         Column(said(t("Rank")) if table.ranked else said(t("No.")), 1.4, centred=True),
-        Column(said(t("Unit")), 4.8 if proposed else 9),
+        Column(said(t("Unit")), 4.8 if proposed else 6.4),
         Column(said(t("Final points")), 2.4, centred=True),
-        *([Column(said(t("Grade")), 3.2, centred=True)] if table.ranked else []),
+        *(
+            [Column(said(t("Grade")), 3.2 if proposed else 5.8, centred=True)]
+            if table.ranked
+            else []
+        ),
         *([Column(said(t("Proposal")), 4.2)] if proposed else []),
     ]
     grades = {each.code: t.pick(each.vi, each.en) for each in table.table.grades}
@@ -153,131 +193,102 @@ def _agreed(paper: Official, table: ScoreTable, part: int, t: Translator) -> Non
         for number, row in enumerate(table.rows, start=1)
     ]
     paper.table(columns, rows)
-    for each in standing_words.remarks(table, t):
+    for each in standing_words.list_warnings(table, t):
         paper.say(each)
 
 
-def _end(paper: Official, state: Minutes, parts: Iterator[int], t: Translator) -> None:
-    """What was voted on, if anything was; conclusions, signatures, recipients."""
-    if state.results:
-        paper.heading(f"{roman(next(parts))}. {said(t('RESULTS OF VOTES AND BALLOTS'))}")
-        resolution(paper, state.results, t)
-    paper.heading(f"{roman(next(parts))}. {said(t('CONCLUSIONS'))}")
-    paper.blank(4)
-    paper.say(_closing(state.roll, t), before_signing=True)
-    paper.signatures(_signers(state, t))
-    paper.recipients(said(t("Recipients:")), _recipients(state, t))
-    if state.checkpoints:
-        paper.foot("\n".join(checkpoint_words(each, t) for each in state.checkpoints))
-
-
 def _letterhead(state: Minutes) -> Letterhead:
-    return replace(letterhead(state.issuing, day_of(state.roll), CODE), head="", secretary="")
+    return letterhead(state.issuing, day_of(state.roll), CODE, state.number)
 
 
 # -- time, place, people --------------------------------------------------------------------------
 
 
-def _facts(state: Minutes, t: Translator) -> list[tuple[str, str]]:
+def _add_attendance(paper: Official, state: Minutes, part: str, t: Translator) -> None:
     roll = state.roll
-    head = office_name(Office.HEAD, state.issuing.kind, t)
-    return [
-        (said(t("1. Begun at:")), f"{_moment(roll.starts_at, t)}."),
-        (said(t("2. Place:")), f"{roll.place or BLANK}."),
-        (said(t("3. Chair:")), f"{_officer(state.chair, t)} ({said(head)})."),
-        (said(t("4. Secretary:")), f"{_officer(state.secretary, t)}."),
+    office = said(office_name(Office.HEAD, state.issuing.kind, t))
+    chair = describe_member(state.chair, t)
+    attendance = t(
+        "representatives of %(present)s/%(all)s units that were invited.",
+        present=len(roll.attended),
+        all=len(roll.units),
+    )
+    paper.heading(f"{part}. {said(t('TIME, PLACE AND ATTENDANCE'))}")
+    paper.facts(
+        [
+            (t("Begun at"), _moment(roll.starts_at, t)),
+            (t("Venue"), roll.place),
+            (t("Chair of the meeting"), chair and f"{chair} ({office})"),
+            (t("Secretary of the meeting"), describe_member(state.secretary, t)),
+            (t("In attendance"), said(attendance)),
+        ]
+    )
+    remarks = [_remarks(unit, roll, t) for unit in roll.attended]
+    columns = [
+        Column(said(t("No.")), 1.3, centred=True),
+        Column(said(t("Unit")), 5.6 if any(remarks) else 7.7),
+        Column(said(t("Represented by")), 5.3 if any(remarks) else 7),
+        *([Column(said(t("Remarks")), 3.8)] if any(remarks) else []),
     ]
+    rows = [
+        [str(number), unit.name, _name_attendees(unit, state, t), remark][: len(columns)]
+        for number, (unit, remark) in enumerate(zip(roll.attended, remarks, strict=True), start=1)
+    ]
+    if rows:
+        paper.table(columns, rows)
+    if roll.absent:
+        absent = "; ".join(_absent(unit, t) for unit in roll.absent)
+        paper.say(said(t("Absent: %(units)s.", units=absent)))
+    quorum = quorum_sentence(roll, t)
+    paper.say(quorum[:1].upper() + quorum[1:])
 
 
 def _moment(moment: datetime, t: Translator) -> str:
     return f"{t.time(moment)}, {t.long_date(moment)}"
 
 
-def _officer(found: Member, t: Translator) -> str:
-    if not found.name:
-        return BLANK * 6
-    name = said(t("Mr/Ms %(name)s", name=found.name))
-    return f"{name}, {post(found.title, found.unit)}"
-
-
-def _attendance(roll: Roll, t: Translator) -> str:
-    return said(
-        t(
-            "representatives of %(present)s/%(all)s units that were invited.",
-            present=len(roll.attended),
-            all=len(roll.units),
-        )
-    )
-
-
-def _titles(t: Translator) -> list[str]:
-    return [
-        said(each)
-        for each in (t("No."), t("Unit"), t("Represented by"), t("Present"), t("Remarks"))
-    ]
-
-
-def _row(number: int, unit: RollUnit, roll: Roll, t: Translator) -> list[str]:
-    spans = "\n".join(_span(stay.span, roll, t) for stay in unit.stays)
-    return [str(number), unit.name, _people(unit), spans, _remarks(unit, t)]
+def _name_attendees(unit: RollUnit, state: Minutes, t: Translator) -> str:
+    """Name who stood for the unit, by the best evidence that there is."""
+    officers = [each for each in (state.chair, state.secretary) if each.unit == unit.name]
+    known = state.attendees.get(unit.unit_id, ())
+    others = {each.name: each.title for each in officers if each.name}
+    others |= {each.name: each.title for each in known}
+    for people in (
+        _people(unit).splitlines(),
+        [", ".join(filter(None, person)) for person in others.items()],
+    ):
+        if named := [person for person in people if not is_unnamed(person)]:
+            return "\n".join(named)
+    return said(t("The unit's representative"))
 
 
 def _people(unit: RollUnit) -> str:
-    """Everybody who stood for the unit, each once, with their title."""
-    named = dict.fromkeys(each for stay in unit.stays for each in stay.people)
-    return "\n".join(named) or BLANK * 3
+    """Everybody whom the roll call names for the unit, each once, with their title."""
+    return "\n".join(dict.fromkeys(each for stay in unit.stays for each in stay.people))
 
 
-def _span(span: Span, roll: Roll, t: Translator) -> str:
-    since, until = hour(span.since, roll, t), span.until or roll.closed_at
-    if until is None:
-        return said(t("from %(since)s", since=since))
-    return said(t("%(since)s–%(until)s", since=since, until=hour(until, roll, t)))
-
-
-def _remarks(unit: RollUnit, t: Translator) -> str:
-    late = t.n("%(count)s minute late", "%(count)s minutes late", unit.late) if unit.late else ""
+def _remarks(unit: RollUnit, roll: Roll, t: Translator) -> str:
+    """Say who is a substitute, and when a unit was there that was not there throughout."""
     sent = any(unit.delegate in guests(stay.name) for stay in unit.stays)
-    proxy = t("authorised") if sent and unit.reply is Reply.SUBSTITUTE else ""
-    left = t("left early") if unit.here is None else ""
-    return "\n".join(said(each) for each in (proxy, late, left) if each)
-
-
-def _absence(roll: Roll, t: Translator) -> list[tuple[str, str]]:
-    away = [_absent(unit, t) for unit in roll.absent]
-    late = [f"{each.short_name} ({_first(each, roll, t)})" for each in roll.attended if each.late]
-    left = [
-        f"{each.short_name} ({_last(each, roll, t)})" for each in roll.attended if not each.here
-    ]
-    none = said(t("none"))
-    return [
-        (said(t("6. Absent:")), f"{'; '.join(away) or none}."),
-        (
-            said(t("7. Came late, left early:")),
-            said(
-                t(
-                    "came late: %(late)s; left before the end: %(left)s.",
-                    late=", ".join(late) or none,
-                    left=", ".join(left) or none,
-                )
-            ),
-        ),
-    ]
+    remarks = [t("authorised")] if sent and unit.reply is Reply.SUBSTITUTE else []
+    if unit.late:
+        remarks.append(t.n("%(count)s minute late", "%(count)s minutes late", unit.late))
+    for stay, following in zip_longest(unit.stays, unit.stays[1:]):
+        if stay.span.until is None:
+            continue
+        left = hour(stay.span.until, roll, t)
+        remarks.append(
+            t("away %(since)s–%(until)s", since=left, until=hour(following.span.since, roll, t))
+            if following
+            else t("left early, at %(when)s", when=left)
+        )
+    return "\n".join(map(said, remarks))
 
 
 def _absent(unit: RollUnit, t: Translator) -> str:
     if unit.reply is Reply.EXCUSED:
         return said(t("%(unit)s (excused: %(why)s)", unit=unit.name, why=unit.why.rstrip(".")))
     return said(t("%(unit)s (no reason given)", unit=unit.name))
-
-
-def _first(unit: RollUnit, roll: Roll, t: Translator) -> str:
-    return hour(unit.stays[0].span.since, roll, t)
-
-
-def _last(unit: RollUnit, roll: Roll, t: Translator) -> str:
-    until = unit.stays[-1].span.until
-    return hour(until, roll, t) if until else ""
 
 
 def quorum_sentence(roll: Roll, t: Translator) -> str:
@@ -326,16 +337,12 @@ def programme_points(programme: str) -> list[str]:
     return [line for line in lines if line]
 
 
-def _usual_points(t: Translator) -> list[str]:
-    return [said(each) for each in (t("Reports heard"), t("Opinions"))]
-
-
 def _closing(roll: Roll, t: Translator) -> str:
     ended = _moment(roll.closed_at, t) if roll.closed_at else BLANK * 4
     return said(
         t(
-            "The meeting ended at %(when)s. These minutes were made in …… copies of …… pages, were "
-            "read to those present and approved by them./.",
+            "The meeting ended at %(when)s. These minutes were read to those present and approved "
+            "by them./.",
             when=ended,
         )
     )
@@ -343,21 +350,11 @@ def _closing(roll: Roll, t: Translator) -> str:
 
 def _signers(state: Minutes, t: Translator) -> list[dict[str, str]]:
     return [
-        {"for": "", "as": said(t("SECRETARY")), "name": state.secretary.name},
+        {"for": "", "as": said(t("SECRETARY")), "name": find_name(state.secretary)},
         {
             "for": "",
             "as": said(t("CHAIR")),
-            "name": state.chair.name,
+            "name": find_name(state.chair),
             "post": post(state.chair.title, state.chair.unit),
         },
     ]
-
-
-def _recipients(state: Minutes, t: Translator) -> list[str]:
-    council = state.issuing.parent
-    told = [
-        t("- %(council)s (for information);", council=council) if council else "",
-        t("- The units of the cluster;"),
-        t("- Kept: registry, file of the meeting."),
-    ]
-    return [said(each) for each in told if each]

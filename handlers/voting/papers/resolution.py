@@ -1,0 +1,188 @@
+"""What a meeting has resolved, in the words that its minutes and the count minutes share."""
+
+from collections import defaultdict
+from collections.abc import Iterator, Mapping, Sequence
+from types import MappingProxyType
+
+from handlers.documents.word import Official, said
+from handlers.i18n import Translator
+from handlers.voting.outcome import results_words
+from handlers.voting.voters_view import describe_voters
+from models.record.rules import SHORT
+from models.voting.queries.minutes import Checkpoint
+from models.voting.queries.results import NamedVote, Result
+from models.voting.rules.motion import ABSTAIN, NO, YES, Method
+
+NamedVotes = Mapping[int, Sequence[NamedVote]]
+"""Who voted how, by motion; a secret ballot has no entry."""
+NO_NAMES: NamedVotes = MappingProxyType({})
+
+
+def questions(results: Sequence[Result]) -> list[list[Result]]:
+    """The votes of each question together: the first one, its further rounds, its repetitions."""
+    by_id = {each.motion_id: each for each in results}
+    later = {each.next_round for each in results}
+    found = []
+    for first in (each for each in results if each.motion_id not in later):
+        votes = [first]
+        while votes[-1].next_round in by_id:
+            votes.append(by_id[votes[-1].next_round])
+        found.append(votes)
+    return found
+
+
+def number_questions(results: Sequence[Result]) -> list[tuple[int, list[Result]]]:
+    """Pair the votes of each question with the number that papers give it."""
+    return list(enumerate(questions(results), start=1))
+
+
+def name_round(votes: Sequence[Result], index: int, t: Translator) -> str:
+    """Return “Lần thứ 2”, counted from the first vote, which earlier minutes may hold."""
+    return said(t("Vote No. %(n)s", n=votes[0].round + index))
+
+
+def name_form(result: Result, t: Translator) -> str:
+    """Return the form of a vote as it stands inside a sentence."""
+    return said(results_words.form_name(result.form, t)).lower()
+
+
+def name_question(number: int, result: Result, t: Translator) -> str:
+    """Return a question's heading: number, title and form."""
+    return f"{number}. {said(results_words.title_of(result, t))} ({name_form(result, t)})"
+
+
+# -- the body -------------------------------------------------------------------------------------
+
+
+def resolution(
+    paper: Official, results: Sequence[Result], t: Translator, named: NamedVotes = NO_NAMES
+) -> None:
+    """Add a paragraph for each question: what was decided, and by how many votes."""
+    for number, votes in number_questions(results):
+        texts = [describe_votes(each, named.get(each.motion_id, ()), t) for each in votes]
+        if len(votes) > 1:
+            paper.point(f"{name_question(number, votes[0], t)}:")
+            for index, text in enumerate(texts):
+                paper.say(f"- {name_round(votes, index, t)}: {text}")
+        elif _names_its_subject(votes[0]):
+            named_votes = named.get(votes[0].motion_id, ())
+            paper.point(f"{number}.", describe_votes(votes[0], named_votes, t, with_form=True))
+        else:
+            paper.point(f"{name_question(number, votes[0], t)}:", texts[0])
+
+
+def _names_its_subject(result: Result) -> bool:
+    """Whether the outcome says what was voted on, so that the title would only repeat it."""
+    return result.passed and result.method is Method.APPROVE and result.round == 1
+
+
+def is_unanimous(result: Result) -> bool:
+    """Whether a proposal passed with the vote of every unit that its majority is counted of."""
+    count = result.count
+    if count is None or result.few or not result.passed or result.method is not Method.APPROVE:
+        return False
+    return count.votes.get(YES) == count.sizes.cast == results_words.base_size(result)
+
+
+def describe_votes(
+    result: Result, named: Sequence[NamedVote], t: Translator, *, with_form: bool = False
+) -> str:
+    """Word a vote's outcome and its figures, leaving out every figure that is zero."""
+    outcome = said(results_words.outcome(result, t))
+    form = f" ({name_form(result, t)})" if with_form else ""
+    if result.count is None or result.few or result.method is Method.COMMENT:
+        return f"{outcome.removesuffix('.')}{form}."
+    if result.method is Method.APPROVE and result.passed:
+        sentence = t(
+            "%(outcome)s, with %(votes)s/%(size)s votes in favour (%(share)s)",
+            outcome=outcome.removesuffix("."),
+            **_measure_votes(result, YES, t),
+        )
+        outcome, keys = f"{said(sentence)}{form}.", []
+    else:
+        keys = [YES] if result.method is Method.APPROVE else [*results_words.listed_keys(result)]
+    figures = [_describe_option(result, key, t) for key in keys]
+    figures += _list_other_ballots(result, named, t)
+    return f"{outcome} {'; '.join(figures)}.".strip() if figures else outcome
+
+
+def _measure_votes(result: Result, key: str, t: Translator) -> dict[str, object]:
+    votes = result.count.votes.get(key, 0) if result.count else 0
+    size = results_words.base_size(result)
+    return {"votes": votes, "size": size, "share": results_words.share(votes, size, t)}
+
+
+def _describe_option(result: Result, key: str, t: Translator) -> str:
+    name, figures = results_words.choice_name(result, key, t), _measure_votes(result, key, t)
+    if result.method is Method.RANK:
+        return said(t("%(name)s: %(count)s points", name=name, count=figures["votes"]))
+    return said(t("%(name)s: %(votes)s/%(size)s votes (%(share)s)", name=name, **figures))
+
+
+def _list_other_ballots(result: Result, named: Sequence[NamedVote], t: Translator) -> Iterator[str]:
+    """Yield what makes up the rest of the total, with the units' names if the vote was open."""
+    count = result.count
+    if count is None:
+        return
+    against = count.votes.get(NO, 0) if result.method is Method.APPROVE else 0
+    abstaining = (ABSTAIN,) if result.method is Method.APPROVE else ()
+    for label, number, marks in (
+        (t("Disagree"), against, (NO,)),
+        (t("No opinion"), count.abstain, abstaining),
+        (t("Not valid"), count.invalid, None),
+    ):
+        if number:
+            units = "; ".join(each.unit.name for each in named if each.marks == marks)
+            votes = t.n("%(count)s vote", "%(count)s votes", number)
+            yield f"{said(label)}: {said(votes)}" + (f" ({units})" if units else "")
+    silent = results_words.base_size(result) - count.sizes.cast
+    if silent > 0:
+        yield said(t.n("Did not vote: %(count)s unit", "Did not vote: %(count)s units", silent))
+
+
+# -- the annex ------------------------------------------------------------------------------------
+
+
+def list_vote_notes(results: Sequence[Result], t: Translator) -> list[str]:
+    """List who entered hands and who voted for whom; a note on several questions comes once."""
+    numbers = defaultdict[str, list[str]](list)
+    for number, votes in number_questions(results):
+        for index, result in enumerate(votes):
+            which = f" ({name_round(votes, index, t).lower()})" if len(votes) > 1 else ""
+            voters = map(said, describe_voters(result.voter_notes, t))
+            for note in (*_describe_hands(result, t), *voters):
+                numbers[note].append(f"{number}{which}")
+    return [
+        said(t("Item %(numbers)s: %(note)s", numbers=", ".join(items), note=note))
+        for note, items in numbers.items()
+    ]
+
+
+def _describe_hands(result: Result, t: Translator) -> Iterator[str]:
+    """Say who entered hands; unless all agreed, name the units so that each can check its own."""
+    units = defaultdict[tuple[tuple[str, ...], str], list[str]](list)
+    for unit, hand in result.hands:
+        units[hand.marks, hand.entered_by].append(unit)
+    for (marks, entered_by), names in units.items():
+        answers = [results_words.choice_name(result, key, t) for key in marks]
+        counted = t.n("%(count)s unit", "%(count)s units", len(names))
+        sentence = t(
+            "By show of hands for “%(answer)s”, entered by %(name)s: %(units)s.",
+            answer="; ".join(answers) or t("No opinion"),
+            name=entered_by,
+            units=counted if is_unanimous(result) else "; ".join(names),
+        )
+        yield said(sentence)
+
+
+def checkpoint_words(each: Checkpoint, t: Translator) -> str:
+    """Say where in the record these results can be checked."""
+    return said(
+        t(
+            "These results stand in the record of %(year)s up to entry No. %(seq)s; head of the "
+            "chain: %(mark)s. Anyone who holds the record can check them by it.",
+            year=each.year,
+            seq=each.seq,
+            mark=each.hash[:SHORT],
+        )
+    )

@@ -1,0 +1,30 @@
+"""How minutes name people, and who receives minutes."""
+
+from handlers.documents.paper.letterhead import post
+from handlers.documents.word import said
+from handlers.i18n import Translator
+from handlers.people.invitation_view import is_unnamed
+from models.voting.queries.minutes import Issuing, Member
+
+
+def find_name(member: Member) -> str:
+    """Return the person's name; nothing if it only stands in for a unit's representative."""
+    return "" if is_unnamed(member.name) else member.name
+
+
+def describe_member(member: Member, t: Translator) -> str:
+    """Name a person with title and unit, else the unit's representative, else nobody."""
+    if name := find_name(member):
+        return f"{said(t('Mr/Ms %(name)s', name=name))}, {post(member.title, member.unit)}"
+    return said(t("the representative of %(unit)s", unit=member.unit)) if member.unit else ""
+
+
+def list_recipients(issuer: Issuing, t: Translator) -> list[str]:
+    """List the lines under *Nơi nhận*."""
+    council = issuer.parent
+    recipients = [
+        t("- %(council)s (for information);", council=council) if council else "",
+        t("- The units of the cluster;"),
+        t("- Kept: registry, file of the meeting."),
+    ]
+    return [said(each) for each in recipients if each]

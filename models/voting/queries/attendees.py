@@ -1,0 +1,54 @@
+"""Who stood for a unit at a meeting, where the roll call only ticked the unit."""
+
+from collections.abc import Sequence
+
+from sqlmodel import Session, col, select
+
+from models.people.queries.members import Speaker, speakers
+from models.shared.days import local_date
+from models.voting.tables import Elector, OpenVote, PaperCount, Turnout
+from models.year.queries.rollcall import Roll
+from models.year.tables import Invitee, Reply
+
+
+def find_attendees(
+    session: Session, roll: Roll, motion_ids: Sequence[int]
+) -> dict[int, tuple[Speaker, ...]]:
+    """Map each unit to its people who voted or counted ballots, else to who accepted for it."""
+    people = speakers(session, roll.cluster_id, local_date(roll.starts_at))
+    active = _list_active(session, roll, motion_ids)
+    replies = select(Invitee.unit_id, Invitee.replied_by).where(
+        Invitee.meeting_id == roll.meeting_id, Invitee.reply == Reply.COMES
+    )
+    accepted = set(session.exec(replies))
+    attendees = {}
+    for unit in roll.attended:
+        staff = [each for each in people if each.unit_id == unit.unit_id]
+        attendees[unit.unit_id] = tuple(
+            [each for each in staff if (unit.unit_id, each.person_id) in active]
+            or [each for each in staff if (unit.unit_id, each.person_id) in accepted]
+        )
+    return attendees
+
+
+def _list_active(
+    session: Session, roll: Roll, motion_ids: Sequence[int]
+) -> set[tuple[int, int | None]]:
+    """Return (unit, person) of everybody who voted or counted before the meeting ended."""
+    named = select(OpenVote.unit_id, OpenVote.person_id).where(
+        col(OpenVote.motion_id).in_(motion_ids),
+        col(OpenVote.hand).is_(None),
+        OpenVote.written == "",
+    )
+    if roll.closed_at:
+        named = named.where(OpenVote.at <= roll.closed_at)
+    secret = select(Elector.unit_id, Elector.person_id).where(
+        col(Elector.motion_id).in_(motion_ids),
+        col(Elector.present),
+        Turnout.motion_id == Elector.motion_id,
+        Turnout.unit_id == Elector.unit_id,
+    )
+    tellers = select(PaperCount.unit_id, PaperCount.person_id).where(
+        col(PaperCount.motion_id).in_(motion_ids)
+    )
+    return {*session.exec(named), *session.exec(secret), *session.exec(tellers)}

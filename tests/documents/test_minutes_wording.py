@@ -1,0 +1,176 @@
+"""Minutes read as a clerk would write them: sums add up, people are named, nothing is technical."""
+
+import re
+from dataclasses import replace
+
+import pytest
+
+from handlers.voting.papers.count_minutes import count_minutes_docx
+from handlers.voting.papers.minutes import minutes_docx
+from handlers.voting.papers.resolution import describe_votes
+from models.people.tables import Person
+from models.shared.days import local_date
+from models.voting.actions.hands import enter_remaining_hands
+from models.voting.queries.minutes import minutes_of
+from models.voting.rules.motion import Absent, Form
+from models.voting.tables import PaperCount
+from models.year.actions import rollcall
+from models.year.actions.invited import Answer
+from models.year.queries.rollcall import roll
+from models.year.tables import MeetingKind, Reply
+from tests.documents.test_count_minutes import numbered, state_of
+from tests.documents.test_minutes import split_annex
+from tests.papers import VI
+from tests.voting.sessions import USUAL, Sitting
+from tests.year.test_rollcall import EIGHT, Called, at
+
+
+class Conference(Sitting):
+    """A meeting whose roll the head has ticked, so that it names nobody else."""
+
+    def __init__(self, stage, *absent):
+        self.meeting = Called(stage)
+        self.meeting.answers("Thống kê", Answer(Reply.COMES))
+        self.meeting.opened()
+        stage.clock.advance(EIGHT - stage.clock())
+        super().__init__(stage, meeting_id=self.meeting.id)
+        for _, name in self.units():
+            if not name.startswith(absent):
+                self.meeting.doing(rollcall.tick_in, self.head, name, 0)
+
+    def vote_by_hands(self, title, against=""):
+        motion = self.add(form=Form.OPEN, title=title, terms=replace(USUAL, absent=Absent.NONE))
+        self.open(motion)
+        if against:
+            self.cast(motion, against, "no")
+        self.by(enter_remaining_hands, motion, ["yes"])
+        self.close_early(motion)
+
+    def vote_on_paper(self, **numbers):
+        motion = self.add(form=Form.PAPER, title="Kế hoạch giao lưu")
+        self.open(motion)
+        lines = {"issued": 8, "collected": 8, "written": 0, "invalid": numbers.pop("invalid")}
+        lines |= {f"option:{key}": votes for key, votes in numbers.items()}
+        for name in ("Kho bạc", "Ngân hàng"):
+            teller = {"person_id": self.find_person(name), "unit_id": self.unit(name)}
+            row = PaperCount(motion_id=motion, numbers=lines, at=self.stage.clock(), **teller)
+            self.stage.do(lambda session, row=row: session.add(row))
+        self.close_early(motion)
+
+    def find_person(self, unit):
+        return self.stage.do(lambda session: self.actor(session, unit).person_id)
+
+    def name_leader(self, unit):
+        return self.stage.do(lambda session: self.actor(session, unit).name)
+
+    def end(self):
+        """Close the meeting; return what its minutes are made of."""
+        self.meeting.doing(rollcall.end, self.head, now=at(150))
+
+        def load(session):
+            head = self.actor(session, self.head)
+            return minutes_of(session, roll(session, head, self.meeting.id, local_date(EIGHT)))
+
+        return self.stage.do(load)
+
+    def read_minutes(self):
+        return split_annex(minutes_docx(self.end(), VI))
+
+    def read_count_minutes(self):
+        return split_annex(count_minutes_docx(state_of(self, numbered(self)), VI))
+
+
+def test_a_unanimous_vote_takes_one_sentence_and_the_rest_is_in_the_annex(flat):
+    conference = Conference(flat)
+    for title in ("Thông qua quy chế", "Chọn Sầm Sơn làm nơi họp"):
+        conference.vote_by_hands(title)
+
+    for body, annex in (conference.read_count_minutes(), conference.read_minutes()):
+        assert "thống nhất thông qua quy chế, với 8/8 phiếu đồng ý, đạt 100%" in body
+        assert "thống nhất thông qua nội dung “Chọn Sầm Sơn làm nơi họp”, với 8/8" in body
+        assert not re.search("Không đồng ý|Không có ý kiến|mã đầu chuỗi|giơ tay|Số liệu", body)
+        assert "…" not in body.partition("BIÊN BẢN")[2]
+        assert re.search(r"Nội dung 1, 2: Biểu quyết giơ tay “Đồng ý”.* ghi: 8 đơn vị\.", annex)
+        assert annex.count("mã đầu chuỗi") == 1
+
+
+def test_an_open_vote_names_who_was_against_however_it_voted(flat):
+    conference = Conference(flat, "Cục Dự trữ")
+    conference.vote_by_hands("Thông qua quy chế", against="Hải quan")
+
+    assert "“Không đồng ý”: Cục Hải quan Thanh Hóa." in conference.read_count_minutes()[0]
+    assert (
+        "với 6/8 phiếu đồng ý, đạt 75% (biểu quyết công khai, có ghi tên). "
+        "Không đồng ý: 1 phiếu (Cục Hải quan Thanh Hóa); Không biểu quyết: 1 đơn vị.\n"
+    ) in conference.read_minutes()[0]
+
+
+@pytest.mark.parametrize(
+    ("numbers", "figures"),
+    [
+        (
+            {"yes": 6, "no": 1, "abstain": 0, "invalid": 1},
+            "Không đồng ý: 1 phiếu; Không hợp lệ: 1 phiếu.",
+        ),
+        (
+            {"yes": 3, "no": 0, "abstain": 5, "invalid": 0},
+            "không được thông qua. Đồng ý: 3/8 phiếu, đạt 37,5%; Không có ý kiến: 5 phiếu.",
+        ),
+    ],
+)
+def test_the_figures_of_a_vote_add_up_to_its_total(flat, numbers, figures):
+    conference = Conference(flat)
+    conference.vote_on_paper(**numbers)
+    (result,) = conference.end().results
+
+    assert describe_votes(result, (), VI).endswith(figures)
+
+
+def test_who_accepted_voted_or_counted_is_named_and_nobody_else(flat):
+    conference = Conference(flat)
+    conference.vote_by_hands("Thông qua quy chế", against="Hải quan")
+    conference.vote_on_paper(yes=8, no=0, abstain=0, invalid=0)
+    body, _ = conference.read_minutes()
+
+    for unit in ("Thống kê", "Hải quan", "Kho bạc", "Ngân hàng"):
+        assert conference.name_leader(unit) in body
+    assert conference.name_leader("Dự trữ") not in body
+    assert body.count("\nĐại diện đơn vị\n") == 3
+
+
+def test_a_stand_in_name_is_not_printed_as_a_person(flat):
+    conference = Conference(flat)
+    person_id = conference.find_person("Cục Thuế")
+    flat.do(lambda session: setattr(session.get(Person, person_id), "name", "Đại diện Cục Th…"))
+    body, _ = conference.read_minutes()
+
+    assert "Chủ trì: đại diện Cục Thuế Thanh Hóa (Cụm trưởng)." in body
+    assert "đồng chí Đại diện" not in body
+
+
+def test_only_a_review_leaves_room_for_a_missing_conclusion(flat):
+    state = Conference(flat).end()
+    concluded = replace(state, conclusion="Giao Cụm trưởng trình hồ sơ.\n\nHọp lại vào tháng 3.")
+    thematic = replace(state, roll=replace(state.roll, kind=MeetingKind.THEMATIC))
+
+    assert "KẾT LUẬN" in split_annex(minutes_docx(state, VI))[0]
+    assert "KẾT LUẬN" not in split_annex(minutes_docx(thematic, VI))[0]
+    assert (
+        "III. KẾT LUẬN\nGiao Cụm trưởng trình hồ sơ.\nHọp lại vào tháng 3.\n"
+        in split_annex(minutes_docx(concluded, VI))[0]
+    )
+
+
+@pytest.mark.parametrize(("absent", "issued"), [(Absent.NONE, 7), (Absent.CAST, 8)])
+async def test_ballots_count_as_issued_only_to_units_that_could_cast_them(stage, absent, issued):
+    conference = Conference(stage, "Cục Dự trữ")
+    motion = conference.add(terms=replace(USUAL, absent=absent))
+    conference.open(motion)
+    for _, name in conference.units():
+        if "Dự trữ" not in name:
+            conference.cast(motion, name, "yes")
+    await conference.run_out(motion)
+    body, _ = conference.read_count_minutes()
+
+    assert f"có mặt: 7; phiếu phát ra: {issued}; phiếu thu về: 7" in body
+    assert ("đơn vị không tính là có mặt" in body) is (absent is Absent.CAST)
