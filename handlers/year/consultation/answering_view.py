@@ -14,6 +14,7 @@ from handlers.words import bold, quote
 from handlers.year.consultation.commenting_view import back_to, counts, standing
 from handlers.year.consultation.words import (
     about_words,
+    choose_change_route,
     document,
     is_in_table,
     is_taken,
@@ -74,7 +75,9 @@ def _offer_change(
         return None
     label = t("✏️ Change %(article)s", article=about_words(comment, state, t))
     style = "primary" if comment in state.unapplied else ""
-    return button(label, "consult.change", state.consultation_id, comment.article, style=style)
+    return button(
+        label, choose_change_route(state), state.consultation_id, comment.article, style=style
+    )
 
 
 def _list_repairs(state: ConsultationState) -> list[CommentState]:

@@ -26,6 +26,7 @@ from handlers.year.consultation.words import (
     about_words,
     article_line,
     called,
+    choose_change_route,
     document,
     is_in_table,
     is_taken,
@@ -280,7 +281,7 @@ def read(
         rows.append((button(words, "consult.comments", number, key),))
     if reader.runs and found.ended_at is None and article is not None:
         words = t("✏️ Change it in the next draft")
-        rows.append((button(words, "consult.change", number, key),))
+        rows.append((button(words, choose_change_route(found), number, key),))
     rows += [_beside(found, key, t), back_to(found, t)]
     return Screen(
         text,

@@ -4,9 +4,10 @@ from handlers import on
 from handlers.screen import Screen
 from handlers.turn import Turn
 from handlers.year.consultation import rewording_view as view
-from handlers.year.consultation.commenting import comment_shown, load_consultation, shown
+from handlers.year.consultation.commenting import comment_shown, load_consultation
 from handlers.year.consultation.rewording_view import Rewording
 from handlers.year.consultation.table_mirror import load_cluster_language
+from handlers.year.consultation.writing import show_newest_draft
 from models.criteria.refusals import TableChanged
 from models.criteria.rules.editing.values import LONG_NAME, read_name
 from models.people import access
@@ -61,7 +62,7 @@ def save_wording(turn: Turn, consultation_id: int, key: int, comment_id: int, se
     notice = turn.t("✅ Row %(code)s of the draft table has been changed.", code=rewording.row.code)
     if comment_id and rewording.state.ended_at is None:
         return comment_shown(turn, comment_id).with_notice(notice)
-    return shown(turn, load_consultation(turn, consultation_id)).with_notice(notice)
+    return show_newest_draft(turn, consultation_id).with_notice(notice)
 
 
 def _answer_comment(turn: Turn, rewording: Rewording) -> None:

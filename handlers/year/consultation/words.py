@@ -114,6 +114,11 @@ def is_taken(each: CommentState, outcome: Outcome | None) -> bool:
     return each.verdict in (Verdict.ACCEPTED, Verdict.PARTLY) or outcome is Outcome.PASSED
 
 
+def choose_change_route(state: ConsultationState) -> str:
+    """Return the route that changes an article: in the criteria table, or in the next draft."""
+    return "consult.wording" if state.followed_table else "consult.change"
+
+
 def is_in_table(state: ConsultationState, comment: CommentState) -> bool:
     """Whether a row of the criteria table reads as the comment proposes."""
     row = state.find_row(comment.article)
