@@ -186,6 +186,7 @@ def _cluster(ways: Ways, t: Translator) -> list[Button]:
     found = []
     if has(ways.seat, Right.INVITE):
         found.append(button(t("👥 Units, people"), "people.show", ways.cluster_id))
+        found.append(button(t("Add a secretary"), "secretary.ask", ways.cluster_id))
     if unit_id := ways.seat.unit_id:
         found.append(button(t("👤 Our representatives"), "seats.show", ways.cluster_id, unit_id))
     if has(ways.seat, Right.REMIND):

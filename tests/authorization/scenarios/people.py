@@ -40,6 +40,7 @@ def play_settings(play):
 def play_seats(play):
     head = play.head
     head.type("people.named:1:2:officer", "Lê Văn An", keep=False)
+    head.type("secretary.named:1", "Lê Văn An", keep=False)
     head.press("people.invite:11", "people.revoke:11")
     head.type("people.renamed:11", "Lê Văn Bình")
     head.press("moving.name:11")

@@ -1,0 +1,78 @@
+"""The head adds her secretary: an officer of her own unit, named and invited in one step."""
+
+from markupsafe import Markup
+
+from handlers import on
+from handlers.layout import Entry, Layout, Status
+from handlers.people.people import invited, show_person
+from handlers.people.people_view import topic
+from handlers.route import pack
+from handlers.screen import Screen, button, compose
+from handlers.turn import Turn
+from handlers.words import home_button
+from models.people import access
+from models.people.access import Right
+from models.people.actions.mandates import add_speaker
+from models.people.actions.naming import read_name
+from models.people.queries.members import Speaker, member_units, speakers
+from models.people.refusals import NotForYou
+from models.people.tables import Office, Role
+from models.shared.text import fold
+
+
+def _load_officers(turn: Turn, cluster_id: int) -> tuple[int, list[Speaker]]:
+    """Return the head's unit and its officers."""
+    unit_id = access.require(turn.me, cluster_id, Right.INVITE).unit_id
+    if unit_id is None:
+        raise NotForYou
+    people = speakers(turn.session, cluster_id, turn.today, unit_id=unit_id)
+    return unit_id, [person for person in people if person.role == Role.OFFICER]
+
+
+@on.show("secretary.ask")
+def ask_secretary(turn: Turn, cluster_id: int) -> Screen:
+    """Ask for the secretary's name, and list who does this work already."""
+    t = turn.t
+    unit_id, officers = _load_officers(turn, cluster_id)
+    buttons = [button(officer.name, "people.person", officer.mandate_id) for officer in officers]
+    states = {True: Status(t("has joined"), "good"), False: Status(t("has not joined"), "waiting")}
+    layout = Layout(
+        t("Add a secretary"),
+        body=t("The secretary is an officer of your unit and can do all that you do here."),
+        entries=tuple(
+            Entry(officer.name, status=states[officer.joined], to=link.to)
+            for officer, link in zip(officers, buttons, strict=True)
+        ),
+        footnote=_say_who_signs(turn, cluster_id, unit_id, has_officer=bool(officers)),
+        question=t("Please type the person's full name."),
+    )
+    return compose(
+        layout,
+        (*((link,) for link in buttons), (home_button(t),)),
+        route=pack("secretary.ask", cluster_id),
+        asks=pack("secretary.named", cluster_id),
+        topic=topic(cluster_id),
+    )
+
+
+def _say_who_signs(turn: Turn, cluster_id: int, unit_id: int, *, has_officer: bool) -> Markup:
+    for unit in member_units(turn.session, cluster_id, turn.today):
+        if Office.SECRETARY in unit.offices and unit.unit_id != unit_id:
+            return turn.t("%(unit)s is the secretary unit and signs the minutes.", unit=unit.name)
+    if has_officer:
+        return turn.t("With several officers, the minutes leave the secretary's name blank.")
+    return turn.t("Once the secretary has joined, the minutes bear that name.")
+
+
+@on.text("secretary.named")
+def add_secretary(turn: Turn, cluster_id: int) -> Screen:
+    """Add the officer and make the invitation. An officer of that name is shown instead."""
+    unit_id, officers = _load_officers(turn, cluster_id)
+    name = read_name(turn.text)
+    for officer in officers:
+        if fold(officer.name) == fold(name):
+            return show_person(turn, officer.mandate_id)
+    mandate_id = add_speaker(
+        turn.session, turn.me, cluster_id, unit_id, name, Role.OFFICER, turn.now, turn.today
+    )
+    return invited(turn, mandate_id)
