@@ -5,6 +5,7 @@ it is already `Markup`. A message is always formatted, so a literal percent sign
 The catalogues are `locales/<locale>/messages.po`, read at first use.
 """
 
+import re
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import date, datetime, time, tzinfo
@@ -22,6 +23,7 @@ from markupsafe import Markup, escape
 
 from models.shared.days import local, local_date
 from models.shared.points import rounded
+from models.shared.text import is_placeholder_name
 
 LOCALES = ("vi", "en")
 SOURCE_LOCALE = "en"
@@ -32,6 +34,7 @@ _CATALOGUES = Path(__file__).parent / "locales"
 _CLDR_NAMES = {"vi": "vi", "en": "en_GB"}
 """British English puts the day first, and no comma before "and"."""
 _LAST_PADDED_MONTH = 2
+_TITLED_NAME = re.compile(r"(?:đ/c|đồng chí|comrade|Mr/Ms) (%\((\w+)\)s)", re.IGNORECASE)
 
 
 def N_(message: str) -> str:  # noqa: N802 - gettext's usual name for this mark
@@ -49,7 +52,7 @@ class Translator:
     def __call__(self, message: str, /, **params: object) -> Markup:
         """`message` in this language, its `%(name)s` filled from `params`, escaped."""
         said = self._messages.get(message, ("",))[0] or message
-        return Markup(said) % params  # noqa: S704 - ids are our own
+        return Markup(_drop_titles(said, params)) % params  # noqa: S704 - ids are our own
 
     def n(self, singular: str, plural: str, count: int, /, **params: object) -> Markup:
         """The form of a message that goes with `count`, which it may show as `%(count)s`."""
@@ -135,6 +138,20 @@ class Translator:
         """Half up like all points; Babel itself would round half to even."""
         unsigned_zero = rounded(value) + 0
         return _formatted(unsigned_zero, pattern, self.locale)
+
+
+def _drop_titles(message: str, params: Mapping[str, object]) -> str:
+    """Leave out “đ/c” before a placeholder such as “Đại diện Sở Y tế”, which is nobody's name."""
+    if not params or not _has_title(message):
+        return message
+    return _TITLED_NAME.sub(
+        lambda match: match[1] if is_placeholder_name(str(params[match[2]])) else match[0], message
+    )
+
+
+@lru_cache(maxsize=4096)
+def _has_title(message: str) -> bool:
+    return _TITLED_NAME.search(message) is not None
 
 
 @lru_cache(maxsize=4096)

@@ -5,11 +5,12 @@ from datetime import datetime
 
 from markupsafe import Markup
 
-from handlers.i18n import LOCALES, Translator, translator
+from handlers.i18n import Translator
 from handlers.screen import blocks, lines
 from handlers.words import comrade, role_name, small
 from models.people.queries.members import Speaker
 from models.people.rules.invitation import last_day
+from models.shared.text import is_placeholder_name
 
 
 def links_of(code: str, page: str, bot_name: str) -> list[str]:
@@ -21,9 +22,8 @@ def links_of(code: str, page: str, bot_name: str) -> list[str]:
 
 
 def is_unnamed(name: str) -> bool:
-    """Whether a name only stands in for a unit's representative; it may hold a cut short name."""
-    beginnings = (translator(each)("Representative of %(unit)s", unit="") for each in LOCALES)
-    return name.startswith(tuple(beginnings))
+    """Whether a name only stands in for a unit's representative."""
+    return is_placeholder_name(name)
 
 
 def name_invited(name: str, t: Translator) -> str:

@@ -145,3 +145,8 @@ def _letter(character: str) -> tuple[Letter, int]:
     tone = next((_TONES[mark] for mark in marks if mark in _TONES), 0)
     bare = unicodedata.normalize("NFC", "".join(mark for mark in marks if mark not in _TONES))
     return (_RANKS.get(bare, len(_RANKS)), bare), tone
+
+
+def is_placeholder_name(name: str) -> bool:
+    """Whether a person's name only stands in for a unit's representative who was not named."""
+    return name.startswith(("Đại diện ", "Representative of "))

@@ -1,0 +1,26 @@
+"""A representative whom nobody has named is never addressed as a person."""
+
+import pytest
+
+from handlers.i18n import LOCALES, translator
+from handlers.people.people_view import stand_in
+from handlers.words import comrade
+
+
+@pytest.mark.parametrize("reader", LOCALES)
+@pytest.mark.parametrize("writer", LOCALES)
+def test_a_placeholder_gets_no_title_in_any_language(reader, writer):
+    placeholder = stand_in("Cục Hải quan", translator(writer))
+
+    assert comrade(placeholder, translator(reader)) == placeholder
+
+
+def test_a_title_inside_a_sentence_stays_only_before_a_name():
+    t = translator("vi")
+    message = (
+        "The vote of this unit is cast by %(name)s. Who votes was fixed when voting was opened."
+    )
+
+    assert "là Đại diện Sở Y tế." in t(message, name="Đại diện Sở Y tế")
+    assert "là đồng chí Lê Văn An." in t(message, name="Lê Văn An")
+    assert comrade("Lê <An>", t) == "đ/c Lê &lt;An&gt;"
