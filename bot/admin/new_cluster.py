@@ -23,7 +23,7 @@ from models.admin.rules.unit_list import (
     split_pasted,
 )
 from models.people.rules.roster_check import MOST_UNITS
-from models.people.rules.unit_change import NAME_LIMIT, SHORT_NAME_LIMIT
+from models.people.rules.unit_change import NAME_LIMIT
 from models.people.tables import NAME_AT_MOST
 from models.shared.days import local_date
 from models.shared.refusals import UnknownButton
@@ -47,7 +47,7 @@ def _list_years(visit: Visit) -> list[str]:
 
 
 def _show_units(visit: Visit, units: Sequence[ListedUnit]) -> Response:
-    return visit.page("new_units", units=units, short_limit=SHORT_NAME_LIMIT)
+    return visit.page("new_units", units=units, short_limit=NAME_LIMIT)
 
 
 async def take_form(visit: Visit) -> Response:
@@ -97,6 +97,6 @@ def _check_unit(visit: Visit, unit: ListedUnit) -> ListedUnit:
     return replace(
         unit,
         name=one_line(unit.name, NAME_LIMIT),
-        short_name=one_line(unit.short_name, SHORT_NAME_LIMIT),
+        short_name=one_line(unit.short_name, NAME_LIMIT),
         person=one_line(unit.person or stand_in(unit.short_name, visit.t), NAME_AT_MOST),
     )

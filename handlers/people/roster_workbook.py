@@ -74,7 +74,7 @@ UNITS = Listing(
     (
         Column("Mã", "code", width=34, needed=True, hint="Không dấu, gạch nối: thanh-hoa-cuc-thue"),
         Column("Tên đơn vị", "name", width=48, needed=True),
-        Column("Tên ngắn", "short_name", width=26, needed=True, hint="Tối đa 24 ký tự"),
+        Column("Tên ngắn", "short_name", width=26, needed=True, hint="Nên trong 24 ký tự"),
         Column("Từ ngày", "from", DAY, 13, needed=True, hint="Ngày vào cụm, khối"),
         Column("Đến ngày", "to", DAY, 13, hint="Để trống nếu còn là thành viên"),
         Column("Sáp nhập vào", "merged_into", width=34, hint="Mã đơn vị nhận"),
@@ -127,7 +127,7 @@ OUTSIDE = Listing(
     (
         Column("Mã", "code", width=34, needed=True, hint="Không dấu, gạch nối: thanh-hoa-so-y-te"),
         Column("Tên cơ quan", "name", width=48, needed=True),
-        Column("Tên ngắn", "short_name", width=26, needed=True, hint="Tối đa 24 ký tự"),
+        Column("Tên ngắn", "short_name", width=26, needed=True, hint="Nên trong 24 ký tự"),
         Column("Chấm", "scores", codes(), 26, hint="Mã phần, mục, tiêu chí: II, III.2"),
     ),
     later=True,

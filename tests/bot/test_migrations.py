@@ -3,6 +3,7 @@
 import shutil
 import sqlite3
 from contextlib import closing
+from datetime import date
 
 import pytest
 from alembic import command
@@ -12,7 +13,8 @@ from sqlmodel import col, select
 from bot.database import Database, alembic_config
 from bot.refusals import NewerDatabase
 from handlers.i18n import translator
-from models.people.tables import Bell, BellKind
+from models.people.actions.outside import add_body
+from models.people.tables import Bell, BellKind, Mandate, Person, Role, Unit, UnitName
 
 
 @pytest.fixture
@@ -121,3 +123,40 @@ def test_an_address_that_signed_in_before_it_was_a_choice_still_does(database):
     allowed = select(Bell.person_id).where(col(Bell.signs_in))
 
     assert database.do(lambda session: session.exec(allowed).all()) == [1]
+
+
+def test_short_names_that_were_cut_become_whole(database):
+    names = {
+        "Kho bạc Nhà nước Thái B…": ("Kho bạc Nhà nước Thái Bình",) * 2,
+        "…Y tế khu vực Hoằng Hóa": ("Trung tâm Y tế khu vực Hoằng Hóa",) * 2,
+        "UBND phường Trần Hưng Đ…": (
+            "Ủy ban nhân dân phường Trần Hưng Đạo",
+            "UBND phường Trần Hưng Đạo",
+        ),
+        "Sở Nông…": ("Sở Nông nghiệp và Môi trường", "Sở Nông…"),  # typed so by somebody
+    }
+
+    def store(session):
+        for number, (cut, (name, _)) in enumerate(names.items()):
+            unit_id = add_body(session, f"cut-{number}", name, cut)
+            person = Person(name=f"Đại diện {cut}", locale="vi")
+            session.add(person)
+            session.flush()
+            place = {"cluster_id": 1, "unit_id": unit_id, "from_on": date(2026, 1, 1)}
+            session.add(Mandate(person_id=person.id, role=Role.LEADER, **place))
+
+    database.do(store)
+    command.downgrade(alembic_config(database.url), "0051")
+    database.upgrade()
+    query = (
+        select(UnitName.short_name, Person.name)
+        .join(Unit, col(Unit.id) == UnitName.unit_id)
+        .join(Mandate, col(Mandate.unit_id) == Unit.id)
+        .join(Person, col(Person.id) == Mandate.person_id)
+        .where(col(Unit.code).startswith("cut-"))
+        .order_by(Unit.code)
+    )
+
+    assert database.do(lambda session: list(map(tuple, session.exec(query)))) == [
+        (whole, f"Đại diện {whole}") for _, whole in names.values()
+    ]

@@ -6,32 +6,21 @@ from collections import Counter
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 
+from models.admin.rules.unit_line import find_office, read_personal_name, split_line
 from models.people.rules.unit_change import SHORT_NAME_LIMIT, shorten_name
 from models.shared.text import fold, has_hidden
 
 Cells = Sequence[str]
 
 _LABEL = re.compile(r"(?:\(?[0-9]{1,3} ?[.)/]|[0-9]{1,3}(?= [^\d\s])|[-–•+*])\s*")
-_OFFICES = {
-    "head": r"(?:cụm|khối) trưởng|trưởng (?:cụm|khối)",
-    "deputy": r"(?:cụm|khối) phó|phó (?:trưởng )?(?:cụm|khối)",
-}
-_OFFICE_NOTE = re.compile(rf"\s*[-–,:(]\s*(?:{'|'.join(_OFFICES.values())})\)?$", re.IGNORECASE)
 _UNIT_HEADING = re.compile(
     r"(?:ten )?(?:cac )?(?:co quan|don vi|thanh vien)(?:[ ,/]+(?:don vi|thanh vien))*|units?"
 )
 _PERSON_HEADING = re.compile(r"dai dien|ho (?:va )?ten|lanh dao|thu truong|representative")
-_ABBREVIATIONS = {
-    r"(?:ủy|uỷ) ban nhân dân": "UBND",
-    r"hội đồng nhân dân": "HĐND",
-    r"mặt trận tổ quốc(?: việt nam)?": "MTTQ",
-    r"trung học phổ thông": "THPT",
-    r"trung học cơ sở": "THCS",
-    r"bảo hiểm xã hội": "BHXH",
-    r"quản lý thị trường": "QLTT",
-}
-_REGION = re.compile(r" (?:tỉnh|thành phố|khu vực|chi nhánh)\b.*")
-_WORDS_OF_A_NAME = range(2, 6)
+_OTHER_HEADING = re.compile(r"(?:s|so )?tt$|ghi chu|chuc |vai tro|dia chi")
+_REGION = re.compile(
+    r" (?:tỉnh(?! (?:ủy|uỷ|đoàn|hội))|thành phố|[kK]hu vực|(?:[-–] )?[cC]hi nhánh)\b.*"
+)
 _SLUG_LIMIT = 26
 
 
@@ -59,7 +48,7 @@ def read_units(rows: Sequence[Cells]) -> list[ListedUnit]:
     for at, row in enumerate(cleaned):
         headings = [fold(cell) for cell in row]
         names = [n for n, cell in enumerate(headings) if _UNIT_HEADING.fullmatch(cell)]
-        if names:
+        if names and not _lists_member(headings):
             people = [n for n, cell in enumerate(headings) if _PERSON_HEADING.search(cell)]
             found = [
                 _read_row(each, _get_cell(each, names), _get_cell(each, people))
@@ -69,6 +58,14 @@ def read_units(rows: Sequence[Cells]) -> list[ListedUnit]:
     else:
         found = [_guess_row(row) for row in _drop_unnumbered(cleaned)]
     return add_short_names([each for each in found if _has_letters(each.name)])
+
+
+def _lists_member(row: Cells) -> bool:
+    """Whether “thành viên” is a role here, beside a unit's name, and no column's heading."""
+    others = [cell for cell in row if cell != "thanh vien" and _has_letters(cell)]
+    patterns = (_UNIT_HEADING, _PERSON_HEADING, _OTHER_HEADING)
+    has_heading = any(pattern.match(cell) for cell in others for pattern in patterns)
+    return "thanh vien" in row and bool(others) and not has_heading
 
 
 def _clean(cell: str) -> str:
@@ -94,51 +91,43 @@ def _drop_unnumbered(rows: Sequence[Cells]) -> Sequence[Cells]:
 
 
 def _guess_row(row: Cells) -> ListedUnit:
-    name, *others = [cell for cell in row if _has_letters(cell)] or [""]
-    return _read_row(row, name, next(filter(_is_personal_name, others), ""))
+    """Take the first cell that names a unit; a person or an office may stand before it."""
+    cells = [_drop_numbering(cell) for cell in row if _has_letters(cell)] or [""]
+    name = next((cell for cell in cells if split_line(cell)[0]), cells[0])
+    people = (read_personal_name(cell) or split_line(cell)[1] for cell in cells if cell != name)
+    return _read_row(row, name, next(filter(None, people), ""))
 
 
-def _is_personal_name(text: str) -> bool:
-    words = text.split()
-    capitalised = all(word.isalpha() and word.istitle() for word in words)
-    return len(words) in _WORDS_OF_A_NAME and capitalised and not _find_office([text])
+def _drop_numbering(cell: str) -> str:
+    label = _LABEL.match(cell)
+    return cell[label.end() if label else 0 :].rstrip(" .,;")
 
 
-def _read_row(row: Cells, name: str, person: str) -> ListedUnit:
-    label = _LABEL.match(name)
-    bare = _OFFICE_NOTE.sub("", name[label.end() if label else 0 :].rstrip(" .,;"))
-    return ListedUnit(bare, person=person, office=_find_office(row))
-
-
-def _find_office(row: Cells) -> str:
-    text = " ".join(row).lower()
-    # The deputy first: “phó trưởng khối” holds the head's title.
-    return next((each for each in ("deputy", "head") if re.search(_OFFICES[each], text)), "")
+def _read_row(row: Cells, name_cell: str, person_cell: str) -> ListedUnit:
+    name, person = split_line(_drop_numbering(name_cell))
+    if not name:  # a unit may be called after a person, as wards and schools are
+        name, person = person, ""
+    person = split_line(person_cell)[1] or person_cell or person
+    return ListedUnit(name, person=person, office=find_office(" ".join(row)))
 
 
 def add_short_names(units: Sequence[ListedUnit]) -> list[ListedUnit]:
-    """Give each unit without a short name one, by its end where beginnings are alike."""
-    short = [each.short_name or _shorten(each.name) for each in units]
-    counts = Counter(map(fold, short))
+    """Give each unit without a short name one; units that would share one keep their place."""
+    proposals = [unit.short_name or _propose_short_name(unit.name) for unit in units]
+    counts = Counter(map(fold, proposals))
     return [
-        replace(each, short_name=each.short_name or _keep_end(_abbreviate(each.name)))
-        if counts[fold(name)] > 1
-        else replace(each, short_name=name)
-        for each, name in zip(units, short, strict=True)
+        replace(unit, short_name=unit.short_name or shorten_name(unit.name))
+        if counts[fold(proposal)] > 1
+        else replace(unit, short_name=proposal)
+        for unit, proposal in zip(units, proposals, strict=True)
     ]
 
 
-def _abbreviate(name: str) -> str:
-    for words, letters in _ABBREVIATIONS.items():
-        name = re.sub(words, letters, name, flags=re.IGNORECASE)
-    return name
-
-
-def _shorten(name: str) -> str:
-    for step in (_abbreviate, lambda text: _REGION.sub("", text), _use_initials):
+def _propose_short_name(name: str) -> str:
+    for step in (shorten_name, lambda text: _REGION.sub("", text), _use_initials):
         if len(name) > SHORT_NAME_LIMIT:
             name = step(name)
-    return shorten_name(name)
+    return name
 
 
 def _use_initials(name: str) -> str:
@@ -147,13 +136,6 @@ def _use_initials(name: str) -> str:
     if kind not in ("Sở", "Phòng") or " và " not in rest:
         return name
     return f"{kind} {''.join('&' if x == 'và' else x[0].upper() for x in rest.split())}"
-
-
-def _keep_end(name: str) -> str:
-    if len(name) <= SHORT_NAME_LIMIT:
-        return name
-    end = name[1 - SHORT_NAME_LIMIT :]
-    return f"…{end.partition(' ')[2] or end}"
 
 
 def make_slug(name: str) -> str:

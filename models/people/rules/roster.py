@@ -10,6 +10,7 @@ from datetime import date
 from decimal import Decimal
 from typing import Any
 
+from models.people.rules.unit_change import restore_cut_name
 from models.shared.documents import as_list, as_mapping, as_text, number, setting, texts
 
 Data = Mapping[Any, Any]
@@ -163,7 +164,7 @@ def _unit(data: Data) -> UnitEntry:
     return UnitEntry(
         code=as_text(data["code"]),
         name=as_text(data["name"]),
-        short_name=as_text(data["short_name"]),
+        short_name=_read_short_name(data),
         start=data["from"],
         to=data.get("to"),
         merged_into=as_text(data.get("merged_into")) or None,
@@ -172,6 +173,11 @@ def _unit(data: Data) -> UnitEntry:
             for each in as_list(data.get("former_names"))
         ),
     )
+
+
+def _read_short_name(data: Data) -> str:
+    """Return a unit's short name; files that earlier versions exported may hold a cut one."""
+    return restore_cut_name(as_text(data["name"]), as_text(data["short_name"]))
 
 
 def _office(data: Data) -> OfficeEntry:
@@ -194,7 +200,7 @@ def _body(data: Data) -> BodyEntry:
     return BodyEntry(
         code=as_text(data["code"]),
         name=as_text(data["name"]),
-        short_name=as_text(data["short_name"]),
+        short_name=_read_short_name(data),
         scores=texts(data.get("scores")),
     )
 

@@ -122,7 +122,7 @@ SHAPE = record(
         ),
         "units": listing(
             record(
-                {"code": _SLUG, "name": _NAME, "short_name": text(24), "from": _day},
+                {"code": _SLUG, "name": _NAME, "short_name": _NAME, "from": _day},
                 {
                     "to": _day,
                     "merged_into": text(60),
@@ -149,7 +149,7 @@ SHAPE = record(
         ),
         "outside": listing(
             record(
-                {"code": _SLUG, "name": _NAME, "short_name": text(24)},
+                {"code": _SLUG, "name": _NAME, "short_name": _NAME},
                 {"scores": listing(text(20))},
             )
         ),

@@ -13,6 +13,16 @@ from models.shared.text import fold, one_line
 
 NAME_LIMIT = 200
 SHORT_NAME_LIMIT = 24
+"""What a short name should fit in. One that cannot be made so short stays longer, and wraps."""
+_ABBREVIATIONS = {
+    r"(?:ủy|uỷ) ban nhân dân": "UBND",
+    r"hội đồng nhân dân": "HĐND",
+    r"mặt trận tổ quốc(?: việt nam)?": "MTTQ",
+    r"trung học phổ thông": "THPT",
+    r"trung học cơ sở": "THCS",
+    r"bảo hiểm xã hội": "BHXH",
+    r"quản lý thị trường": "QLTT",
+}
 _DAY_AND_MONTH = re.compile(r"\d ?(?:[/.-]|thang) ?\d")
 _LOOK_BACK = timedelta(days=270)
 
@@ -75,16 +85,33 @@ class UnitRequest:
         return cls(**values | typed)
 
 
+def abbreviate_name(name: str) -> str:
+    """Write the words that officials abbreviate as they do: “UBND xã Thọ Xuân”."""
+    for words, letters in _ABBREVIATIONS.items():
+        name = re.sub(words, letters, name, flags=re.IGNORECASE)
+    return name
+
+
 def shorten_name(name: str) -> str:
-    """Cut a unit's name to what a button has room for."""
-    return name if len(name) <= SHORT_NAME_LIMIT else f"{name[: SHORT_NAME_LIMIT - 1].rstrip()}…"
+    """Return a long name with the usual abbreviations. It is never cut: papers print it."""
+    return name if len(name) <= SHORT_NAME_LIMIT else abbreviate_name(name)
+
+
+def restore_cut_name(name: str, short_name: str) -> str:
+    """Return the short name; a whole one if it is the name with an end replaced by “…”."""
+    for whole in (name, abbreviate_name(name)):
+        lost_end = short_name.endswith("…") and whole.startswith(short_name[:-1])
+        lost_start = short_name.startswith("…") and whole.endswith(short_name[1:])
+        if lost_end or lost_start:
+            return shorten_name(name)
+    return short_name
 
 
 def read_unit_names(text: str) -> tuple[str, str]:
     """Read a full name, and the short one that may follow a semicolon."""
     full, _, short = " ".join(text.split()).partition(";")
     name = one_line(full, NAME_LIMIT)
-    return name, one_line(short, SHORT_NAME_LIMIT) if short.strip() else shorten_name(name)
+    return name, one_line(short, NAME_LIMIT) if short.strip() else shorten_name(name)
 
 
 def read_effective_day(text: str, now: datetime) -> date:

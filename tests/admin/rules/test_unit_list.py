@@ -3,7 +3,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from models.admin.rules.unit_list import describe_cluster, make_slug, read_units, split_pasted
-from models.people.rules.unit_change import SHORT_NAME_LIMIT
+from models.people.rules.unit_change import read_unit_names, restore_cut_name
 from models.shared.text import has_hidden
 
 NAMES = ["Sở Nội vụ", "Phòng Giao dịch số 2", "Trường Cao đẳng Y tế"]
@@ -42,12 +42,101 @@ def test_long_names_that_begin_alike_get_short_names_that_differ():
     names += ["Sở Nông nghiệp và Môi trường"]
 
     assert [each.short_name for each in read_units([[name] for name in names])] == [
-        "…Y tế khu vực Hoằng Hóa",
-        "…tế khu vực Quảng Xương",
+        "Trung tâm Y tế khu vực Hoằng Hóa",
+        "Trung tâm Y tế khu vực Quảng Xương",
         "UBND xã Thọ Xuân",
         "Kho bạc Nhà nước",
         "Sở NN&MT",
     ]
+
+
+@pytest.mark.parametrize(
+    ("name", "short_name"),
+    [
+        ("Ngân hàng Nhà nước Chi nhánh tỉnh Thái Bình", "Ngân hàng Nhà nước"),
+        ("Kho bạc Nhà nước Thái Bình", "Kho bạc Nhà nước Thái Bình"),
+        ("Ban Tổ chức tỉnh ủy Thái Bình", "Ban Tổ chức tỉnh ủy Thái Bình"),
+    ],
+)
+def test_a_short_name_is_never_cut(name, short_name):
+    assert read_units([[name]])[0].short_name == short_name
+    assert read_unit_names(name) == (name, name)
+    assert restore_cut_name(name, f"{name[:23]}…") == name
+    assert restore_cut_name(name, "Khác…") == "Khác…"
+
+
+UNITS = [
+    "Sở Tài chính",
+    "Sở Văn hóa, Thể thao và Du lịch",
+    "Ban Thi đua - Khen thưởng",
+    "Cục Thuế Bà Rịa - Vũng Tàu",
+    "Kho bạc Nhà nước - Hà Nam",
+    "Agribank (Thái Bình)",
+    "Bưu điện - Hồ Chí Minh",
+    "Trường THPT Lê Hồng Phong",
+    "Trường Mầm non 19-5",
+    "Trường Chính Trị",
+    "SỞ TƯ PHÁP",
+]
+PEOPLE = ["Vũ Thị Lan", "Nguyễn Văn An", "Hà Minh Đức", "Trương Thị Mỹ Hạnh", "LÊ VĂN BÌNH"]
+ROLES = {
+    "Trưởng khối": "head",
+    "cụm trưởng": "head",
+    "Đơn vị Khối trưởng năm 2026": "head",
+    "Phó Trưởng khối": "deputy",
+    "Phó cụm trưởng": "deputy",
+    "Cụm phó": "deputy",
+    "thành viên": "",
+}
+SHAPES = [
+    "{unit} ({role}) - {person}",
+    "{unit} - {person} ({role})",
+    "{unit} – {role} – {person}",
+    "{unit}-{person}-{role}",
+    "{unit}, {role}: đ/c {person}",
+    "{unit} ({role}, ông {person})",
+    "{unit} [{role}]: Bà {person}, Giám đốc, ĐT: 0912.345.678",
+    "{unit} ({role}) - Đại diện: {person} - lan@example.vn",
+    "{unit} ({role}) - Phó Giám đốc {person};",
+    "{role}: {unit} ({person})",
+    "{person} - {unit} - {role}.",
+    "{unit} ({role})\tĐồng chí {person}\t0912345678",
+    "{person}\t{role}\t{unit}",
+    "{unit}; {role}; {person}",
+]
+
+
+@settings(derandomize=True, max_examples=300)
+@given(
+    st.lists(
+        st.tuples(*map(st.sampled_from, (UNITS, PEOPLE, list(ROLES), SHAPES))),
+        min_size=2,
+        max_size=4,
+    ),
+    st.sampled_from(["", "{}. ", "- ", "{}\t"]),
+)
+def test_unit_role_and_person_are_told_apart_however_a_line_is_written(entries, numbering):
+    text = "\n".join(
+        numbering.format(number) + shape.format(unit=unit, person=person, role=role)
+        for number, (unit, person, role, shape) in enumerate(entries, start=1)
+    )
+
+    units = read_units(split_pasted(text))
+
+    assert [(unit.name, unit.person, unit.office) for unit in units] == [
+        (unit, person, ROLES[role]) for unit, person, role, _ in entries
+    ]
+
+
+@pytest.mark.parametrize("name", [*UNITS, "Trần Hưng Đạo"])
+def test_a_name_alone_stays_whole(name):
+    assert [(unit.name, unit.person) for unit in read_units([[name]])] == [(name, "")]
+
+
+def test_a_unit_may_be_named_only_in_its_leaders_post():
+    [unit] = read_units([["Đ/c Lê Lan, Giám đốc Sở Tài chính"]])
+
+    assert (unit.name, unit.person) == ("Sở Tài chính", "Lê Lan")
 
 
 def test_a_name_gives_code_kind_and_number():
@@ -62,4 +151,5 @@ def test_any_text_gives_clean_names(text):
     for each in read_units(split_pasted(text)):
         assert any(map(str.isalpha, each.name))
         assert not has_hidden(each.name)
-        assert len(each.short_name) <= SHORT_NAME_LIMIT
+        assert 0 < len(each.short_name) <= len(each.name)
+        assert each.short_name.count("…") <= each.name.count("…")

@@ -105,7 +105,7 @@ CASES = [
     (("units", 0, "name"), " ", "text_empty", None),
     (("units", 0, "name"), "a\nb", "text_hidden", None),
     (("units", 0, "name"), "x" * 201, "text_too_long", None),
-    (("units", 0, "short_name"), "x" * 25, "text_too_long", None),
+    (("units", 0, "short_name"), "x" * 201, "text_too_long", None),
     (("cluster", "short_name"), "CỤMTHIĐUA10", "text_too_long", None),
     (("cluster", "short_name"), "CTĐ 10", "bad_short_name", None),
     (("cluster", "short_name"), "CTĐ/10", "bad_short_name", None),
