@@ -18,6 +18,7 @@ from tests.criteria.own_tables import word_file
 from tests.late_cluster import CODE, import_late_cluster
 from tests.sample_files import picture
 from tests.scoring.filled_tables import fill
+from tests.voting.witnesses import witness_hands
 from tests.year.meetings import living
 from tests.year.test_schedule_talk import move_clock
 
@@ -101,7 +102,9 @@ async def count_open_ballots(stage, users):
 
 
 async def approve_the_table(head):
-    await head.tap("Biểu quyết thông qua", "giơ tay đồng ý", "Kiểm phiếu", "Khóa bảng điểm")
+    await head.tap("Biểu quyết thông qua", "giơ tay đồng ý", "Kiểm phiếu")
+    await witness_hands(head.phone.stage)
+    await head.tap("Khóa bảng điểm")
 
 
 async def hold_the_conference(stage, users):

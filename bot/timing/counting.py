@@ -11,6 +11,7 @@ from bot.logs import log_trouble
 from bot.sealing import KeyStore
 from models.voting.actions.counting import close_due
 from models.voting.actions.running import LONGEST
+from models.voting.actions.witnessing import end_notices
 from models.voting.keys import StoreAway
 from models.voting.queries.running import due_motions
 from models.voting.tables import Motion, MotionState
@@ -35,13 +36,17 @@ class VoteCounter:
         """Count each due vote in its own transaction, destroy unused keys; return how many."""
         now = self._clock()
         self._since = min(self._since, now)  # the clock may step back
-        found = await self._database.run(partial(due_motions, now=now, since=self._since))
+        found = await self._database.run(partial(self._find_due_votes, now=now))
         counted = 0
         for motion_id in found:
             if not now < self._retry_at.get(motion_id, now) <= now + RETRY_AFTER:
                 counted += await self._count_vote(motion_id, now)
         await self._database.in_thread(self._destroy_unused_keys)
         return counted
+
+    def _find_due_votes(self, session: Session, now: datetime) -> list[int]:
+        end_notices(session, now)
+        return due_motions(session, now, self._since)
 
     async def _count_vote(self, motion_id: int, now: datetime) -> bool:
         """Count one vote; after a failure it is retried later, and delays no other."""

@@ -28,6 +28,7 @@ _OFFERED = {
     "invited": "show programme comes instead replacing substitute colleague naming excuse"
     " sure send",
     "ballot": "list show vote page sure pick toggle rank cast",
+    "hands": "check confirm object mine counted disputing dispute",
     "results": "show",
     "board": "show remind",
     "quick": "new open",
@@ -43,6 +44,8 @@ BINDING = frozenset(
         "approval.hand",
         "approval.submit",
         "ballot.cast",
+        "hands.confirm",
+        "hands.dispute",
         "quick.open",
         "voting.opened",
     }

@@ -24,6 +24,8 @@ def milestone_words(each: Milestone, t: Translator) -> Markup:
         "extended": t("Vote given more time: %(title)s", title=title),
         "void": t("Vote declared void: %(title)s", title=title),
         "closed": t("Votes counted: %(title)s", title=title),
+        "hands-checked": t("Check of the hands noted: %(title)s", title=title),
+        "hand-disputed": t("A unit disputes its hand: %(title)s", title=title),
         "lot-committed": t("Lot announced: %(title)s", title=title),
         "lot-drawn": t("Lot drawn: %(title)s", title=title),
         "table-agreed": t("Score table agreed, version %(n)s", n=number),

@@ -131,6 +131,10 @@ ABOUT = {
     "ballot-remind": _VOTING,
     "ballot-open": _VOTING,
     "hand-entered": _VOTING,
+    "hands-entered": _VOTING,
+    "witness-asked": _VOTING,
+    "hands-counted": _VOTING,
+    "hand-disputed": _VOTING,
     "tellers-called": _VOTING,
     "ballot-results": _VOTING,
     "lot-drawn": _VOTING,
@@ -151,6 +155,10 @@ URGENT = {
     "seat-ended": N_("Your place as the unit's representative ends"),
     "consent-asked": N_("A change of representatives waits for confirmation"),
     "seat-changed": N_("Your unit's representatives have changed"),
+    "hands-counted": N_("Your unit was counted by its raised hand: please check it"),
+    "witness-asked": N_("A show of hands is about to be counted: please check it"),
+    "hands-entered": N_("A raised hand was entered for your unit: please check it"),
+    "hand-disputed": N_("A unit disputes its raised hand"),
 }
 """Letters that are named outright, before any deadline; the gravest first."""
 ASKED = {

@@ -134,7 +134,7 @@ def recorded(
         body=lines(
             _recorded_words(state, line, t),
             _mark(state, line, t),
-            len(votes) > 1 and count_words(done, len(votes), t),
+            len(votes) > 1 and _count_votes(votes, t),
         ),
         footnote=_again_words(state, line, t),
     )
@@ -250,6 +250,8 @@ def ended(state: BallotState, t: Translator) -> Screen:
     if state.state is not MotionState.OPEN:
         label = t("📊 See the result")
         rows.append((button(label, "results.show", state.motion_id, style="primary"),))
+    if state.state is MotionState.CLOSED and any(line.by_hand for line in state.lines):
+        rows.append((button(t("That is not how we voted"), "hands.counted", state.session_id),))
     body = blocks(_ended_words(state, t), *(_own(state, each, t) for each in state.lines))
     return compose(
         replace(describe_motion(state, t), status=Status(t("Voting has ended")), body=body),
@@ -274,6 +276,9 @@ def _own(state: BallotState, line: Line, t: Translator) -> Markup:
         return Markup("")  # what was cast on a void vote was destroyed unread
     if not line.voted:
         return t("%(unit)s: no vote recorded", unit=line.name)
+    if line.by_hand:
+        answer = marks_words(state, line.marks or (), t)
+        return t("%(unit)s: entered by raised hand, %(answer)s", unit=line.name, answer=answer)
     code = line.fingerprint if state.receipt is not Receipt.NOTHING else ""
     if not code:
         return t("%(unit)s: vote recorded", unit=line.name)
@@ -382,10 +387,17 @@ def listed(
 
 def _how_far(states: Sequence[BallotState], votes: Sequence[Vote], t: Translator) -> Markup:
     if votes:
-        return bold(count_words(sum(line.voted for _, line in votes), len(votes), t))
+        return bold(_count_votes(votes, t))
     if not states:
         return t("No motion of this session has been opened yet.")
     return t("There is nothing to vote on just now.")
+
+
+def _count_votes(votes: Sequence[Vote], t: Translator) -> Markup:
+    """Say how many votes the reader has cast, and apart from them how many are hands."""
+    own, hands = sum(x.has_own_vote for _, x in votes), sum(x.by_hand for _, x in votes)
+    by_hand = hands and t("Entered by raised hand: %(count)s.", count=hands)
+    return lines((own or not hands) and count_words(own, len(votes), t), by_hand)
 
 
 def _sign(state: BallotState, now: datetime) -> str:
@@ -393,7 +405,9 @@ def _sign(state: BallotState, now: datetime) -> str:
         return "🏁"
     if not state.mine or state.form is Form.PAPER:
         return "▫️"
-    return "✅" if all(each.voted for each in state.mine) else "⬜"
+    if not all(each.voted for each in state.mine):
+        return "⬜"
+    return "✋" if any(each.by_hand for each in state.mine) else "✅"
 
 
 def _listed_line(state: BallotState, now: datetime, t: Translator) -> Markup:
@@ -401,6 +415,7 @@ def _listed_line(state: BallotState, now: datetime, t: Translator) -> Markup:
         "🏁": t("ended"),
         "▫️": t("voted on by others"),
         "✅": t("recorded"),
+        "✋": t("entered by raised hand"),
         "⬜": t("not voted yet"),
     }[_sign(state, now)]
     if state.form is Form.PAPER and state.takes(now):
@@ -440,7 +455,7 @@ def opened(
         Layout(
             t("Voting has been opened: %(title)s", title=title),
             body=body,
-            footnote=lines(until, count_words(done, len(votes), t)),
+            footnote=lines(until, _count_votes(votes, t)),
         ),
         ((_way(states, done == len(votes), t),),),
         tells=tuple(tells.items()),

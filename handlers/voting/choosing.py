@@ -94,7 +94,7 @@ class Paper:
         """Whether the vote was cast elsewhere since this paper was drawn."""
         kept = self._opened() or {}
         known = kept.get("before") if kept.get("of") == self._whose else None
-        return self.line.voted and known not in (None, self._cast_so_far)
+        return self.line.has_own_vote and known not in (None, self._cast_so_far)
 
     @property
     def _device(self) -> str:

@@ -54,7 +54,7 @@ def draw_hands(
 ) -> Screen:
     """Draw the answers, and below them the units to mark for the chosen one."""
     progress = state.board.progress
-    motion_id, remaining = progress.motion_id, len(state.board.hands_missing)
+    motion_id, remaining = progress.motion_id, state.board.remaining_hands
     counts = {"hands": len(state.hands), "own": progress.voted - len(state.hands)}
     layout = Layout(
         titled(progress.title, progress.round, t),
@@ -97,8 +97,10 @@ def _draw_unit(
     if unit.voted and hand is None:
         label = t("%(unit)s: voted itself", unit=label)
         return button(label, "hands.show", state.board.progress.motion_id, answer, role="option")
+    if unit.unit_id in state.board.marking:
+        label = t("%(unit)s: is voting itself", unit=label)
     is_raised = hand is not None and answer in (hand.marks or [NO_OPTION])
-    if hand:
+    if hand and not is_raised:  # a label that grew with the tap would move the rows below it
         label = f"{label}: {to_plain_text(describe_marks(hand.marks, answers), _ANSWER_SHOWN)}"
     args = (state.board.progress.motion_id, answer, unit.unit_id, int(not is_raised))
     return button("✅ " * is_raised + label, "hands.set", *args, role="option", selected=is_raised)

@@ -38,6 +38,7 @@ from handlers.voting.words import (
 )
 from handlers.words import bold, bot_button, home_button, small
 from models.voting.queries.running import Board, OnRoll, Progress
+from models.voting.queries.witnessing import HandList
 from models.voting.rules.motion import Absent, Form, Method
 from models.voting.rules.turnout import allows_hands
 from models.voting.tables import MotionState
@@ -53,6 +54,7 @@ ABOVE_BUTTONS = 200
 """Characters of a list of units that still leave the buttons on a phone's screen."""
 LATE = timedelta(minutes=2)
 """A count that has not come by then waits for the place of the keys."""
+_ROUND_UP = timedelta(seconds=59)
 
 
 def topic(motion_id: int) -> str:
@@ -92,11 +94,33 @@ def board(state: Board, now: datetime, t: Translator) -> Screen:
 
 
 def explain_wait(state: Board, now: datetime, t: Translator) -> Markup:
-    """Say why there is no button to count while units can still vote."""
-    vote = state.progress
+    """Say what the count waits for: units that can still vote, or a witness."""
+    vote, hand_list = state.progress, state.hand_list
+    if hand_list and vote.takes_votes(now):
+        if state.awaits_witness:
+            return _explain_notice(hand_list, now, t)
+        if objectors := [unit for unit in vote.roll if unit.unit_id in hand_list.objectors]:
+            return t(
+                "⚠️ %(units)s: the hands are not right. Correct them, or ask for the count again.",
+                units=unit_list(objectors, t),
+            )
+    if marking := [unit for unit in vote.roll if unit.unit_id in state.marking]:
+        return t("Voting themselves just now: %(units)s.", units=unit_list(marking, t))
     if vote.form is Form.PAPER or not (state.missing and vote.takes_votes(now)):
         return NO_WORDS
     return t("It is counted when all have voted or time is up.")
+
+
+def _explain_notice(hand_list: HandList, now: datetime, t: Translator) -> Markup:
+    ends_at = hand_list.notice_ends_at
+    if ends_at is None or ends_at <= now:
+        return t("Nobody has confirmed the hands. If you count now, the minutes will say so.")
+    return lines(
+        t("Ask a delegate of another unit to press <b>That is right</b> on their phone.")
+        if hand_list.witnesses
+        else t("No other unit in the room can confirm the hands. The units have been told."),
+        t("From %(time)s you can count without that.", time=t.time(ends_at + _ROUND_UP)),
+    )
 
 
 def _lay_out(state: Board, t: Translator) -> Layout:
@@ -108,7 +132,9 @@ def _lay_out(state: Board, t: Translator) -> Layout:
         return layout
     return replace(
         layout,
-        status=Status(t("Ready to count"), "good")
+        status=Status(t("Waiting for a witness"), "waiting")
+        if state.awaits_witness
+        else Status(t("Ready to count"), "good")
         if state.can_end
         else Status(t("Voting is open"), "waiting")
         if state.missing or state.hands_missing
@@ -200,13 +226,19 @@ def list_next_steps(state: Board, now: datetime, t: Translator) -> Rows:
     if progress.form is Form.PAPER:
         label = t("🧮 Counts of the tellers")
         return ((button(label, "tellers.show", motion_id, style="primary"),),)
-    steps = []
-    if state.may_run and (state.can_end or is_late(progress, now)):
+    steps, hand_list = [], state.hand_list
+    if hand_list and state.awaits_witness and progress.takes_votes(now):
+        if state.may_run and hand_list.is_notice_over(now):
+            steps.append(button(t("Count without a witness"), "voting.end", motion_id))
+        steps.append(button(t("See the list of hands"), "hands.check", progress.session_id))
+    elif state.may_run and (state.can_end or is_late(progress, now)):
         # At a meeting everybody has watched the vote, so there is nothing to confirm.
         route = "voting.end" if state.at_meeting else "voting.ending"
         steps.append(button(t("⏹ End and count"), route, motion_id))
     if progress.takes_votes(now):
-        steps += _list_hand_steps(state, t)
+        is_contested = hand_list and hand_list.objectors and not state.awaits_witness
+        by_hand = _list_hand_steps(state, t)
+        steps = [*by_hand, *steps] if is_contested else [*steps, *by_hand]
         if state.may_remind and state.missing:
             steps.append(button(t("🔔 Remind who has not voted"), "voting.remind", motion_id))
     first = [replace(each, style="primary") for each in steps[:1]]
@@ -217,7 +249,7 @@ def list_next_steps(state: Board, now: datetime, t: Translator) -> Rows:
 
 
 def _list_hand_steps(state: Board, t: Translator) -> list[Button]:
-    progress, remaining = state.progress, len(state.hands_missing)
+    progress, remaining = state.progress, state.remaining_hands
     if not (
         state.may_prepare and state.at_meeting and allows_hands(progress.form, progress.method)
     ):
@@ -227,7 +259,7 @@ def _list_hand_steps(state: Board, t: Translator) -> list[Button]:
         return [by_unit]
     label = (
         t("The other %(count)s agree by hand", count=remaining)
-        if progress.voted
+        if progress.voted or state.marking
         else t("All %(count)s agree by hand", count=remaining)
     )
     return [button(label, "hands.all", progress.motion_id), by_unit]

@@ -457,6 +457,30 @@ class HandOfAbsent(Refusal):
     words = "This unit is not marked as present. Add it to the roll call first."
 
 
+class WitnessNeeded(Refusal):
+    words = "Another unit must confirm the hands before they are counted."
+
+
+class NotAWitness(Refusal):
+    words = "Hands are confirmed by the voter of a unit in the room that has not entered any."
+
+
+class HandsChanged(Refusal):
+    words = "The list of hands has changed. Please look at it again."
+
+
+class BallotBeingMarked(Refusal):
+    words = "A unit is casting its own vote just now. Please press again in a moment."
+
+
+class NoHandCounted(Refusal):
+    words = "No raised hand was counted for your unit in this vote."
+
+
+class MinutesIssued(Refusal):
+    words = "The minutes of this vote have been issued. Please raise the matter with the head."
+
+
 class OwnVoteStands(Refusal):
     words = "This unit has voted itself. Its own vote stands."
 

@@ -9,7 +9,7 @@ from models.people import access
 from models.people.queries.members import member_units, speakers
 from models.people.tables import Account, Cluster, Mandate, Person, Role
 from models.shared.days import local_date
-from models.voting.actions import casting, counting, opening
+from models.voting.actions import casting, counting, opening, witnessing
 from models.voting.actions.running import declare_void
 from models.voting.rules.motion import PRESETS, Form, MotionKind, Option, Terms
 from models.voting.tables import (
@@ -185,6 +185,13 @@ class Sitting:
                 motion_id,
                 self.stage.clock(),
             )
+        )
+
+    def count_or_ask(self, *motion_ids):
+        """The head asks for the count, as her button does."""
+        keys = self.stage.keys
+        self.by(
+            lambda session, me, now: witnessing.count_or_ask(session, keys, me, motion_ids, now)
         )
 
     async def count(self):

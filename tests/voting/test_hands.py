@@ -25,6 +25,7 @@ from tests.record.test_record_votes import PLAIN
 from tests.scoring.test_one_moment import together
 from tests.voting.room import Room
 from tests.voting.sessions import USUAL
+from tests.voting.witnesses import witness_hands
 from tests.year.meetings import living
 
 
@@ -66,12 +67,16 @@ async def test_hands_and_phones_are_counted_together_and_told_apart(either_stage
 async def test_a_unit_is_told_of_its_hand_and_its_own_vote_replaces_it(stage):
     _, member, room, motion = await open_named(stage)
     unit = room.unit("Kho bạc")
-    for marks, told in ((["yes"], "giơ tay: Đồng ý"), (None, "Đã xóa"), (["no"], "Không đồng ý")):
+    for marks, told in (
+        (["yes"], "Nội dung 1: Đồng ý"),
+        (None, "Đã xóa"),
+        (["no"], "Không đồng ý"),
+    ):
         room.by(enter_hand, motion, unit, marks)
-        await stage.later(seconds=2)
+        await stage.later(seconds=30)
         assert told in member.text
 
-    await member.tap("Xem biểu quyết")
+    await member.tap("Tự biểu quyết")
     assert "giơ tay: Không đồng ý" in member.card
     await member.tap("Không có ý kiến")
     await member.tap("Xác nhận")
@@ -115,7 +120,8 @@ async def test_only_units_in_the_room_have_a_hand_and_only_until_the_count(stage
     with pytest.raises(MarksInvalid):
         room.by(enter_hand, motion, late, ["yes", "no"])
     room.by(enter_hand, motion, late, ["no"])
-    room.close_early(motion)
+    room.count_or_ask(motion)
+    await witness_hands(stage)
 
     with pytest.raises(VoteClosed):
         room.by(enter_hand, motion, late, ["yes"])

@@ -12,6 +12,7 @@ from handlers.layout import Entry, Figure, Layout, Progress, Status
 from handlers.scoring.papers.standing_words import points_of
 from handlers.voting.conference.words import name_step
 from handlers.voting.outcome import results_words
+from handlers.voting.outcome.hands_words import count_hands
 from handlers.voting.outcome.results_view import list_votes, name_verdict
 from handlers.voting.words import titled, until_words
 from models.voting.queries.conference import Conference, Step
@@ -161,7 +162,7 @@ def _draw_results(results: tuple[Result, ...], t: Translator) -> Slide:
     if entries and result.method in (Method.APPROVE, Method.RANK):  # the chart says the outcome
         needs = Markup("; ").join(results_words.needs(result, t))
         body = needs and t("To pass it takes %(needs)s", needs=needs)
-    context = [results_words.form_name(result.form, t)]
+    context = [results_words.form_name(result.form, t) + count_hands(result, t)]
     if entries and result.count and result.method is not Method.RANK:
         base = result.count.needs[0].base if result.count.needs else Base.VALID
         size, name = results_words.base_size(result), results_words.base_name(base, t)
@@ -185,7 +186,8 @@ def _fold_unchosen(entries: tuple[Entry, ...], t: Translator) -> tuple[Entry, ..
 
 
 def _summarize(result: Result, t: Translator) -> Entry:
-    entry = Entry(results_words.title_of(result, t), note=results_words.short_outcome(result, t))
+    title = results_words.title_of(result, t) + count_hands(result, t)
+    entry = Entry(title, note=results_words.short_outcome(result, t))
     count, size = result.count, results_words.base_size(result)
     if count is None or result.few:
         return entry

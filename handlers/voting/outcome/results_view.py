@@ -22,6 +22,7 @@ from handlers.screen import (
     to_plain_text,
 )
 from handlers.voting.outcome import results_words
+from handlers.voting.outcome.hands_words import count_hands, describe_hands
 from handlers.voting.outcome.lots_view import confirm_button, drawn_line
 from handlers.words import bold, bot_button, home_button, quote, small
 from models.voting.queries.minutes import NumberedPaper
@@ -45,6 +46,7 @@ class Reader:
     runs: bool = False
     prepares: bool = False
     prints: tuple[tuple[str, str], ...] = ()
+    has_hand: bool = False
 
 
 def listing(found: SessionResults, page: int, reader: Reader, t: Translator) -> Screen:
@@ -101,11 +103,12 @@ def _share_button(found: SessionResults, t: Translator) -> Button:
 
 def result_line(result: Result, t: Translator) -> Markup:
     """A result in a line of a list."""
-    return Markup("{mark} {place}. {title} <b>{said}</b>").format(
+    return Markup("{mark} {place}. {title} <b>{said}</b>{hands}").format(
         mark=results_words.mark_of(result),
         place=result.place,
         title=results_words.lead_in(to_plain_text(results_words.title_of(result, t), TITLE)),
         said=to_plain_text(results_words.short_outcome(result, t), TITLE),
+        hands=count_hands(result, t),
     )
 
 
@@ -189,7 +192,7 @@ def summarize(result: Result, t: Translator) -> Layout:
         results_words.title_of(result, t),
         status=name_verdict(result, t),
         due=results_words.form_name(result.form, t),
-        body=blocks(_short(results_words.outcome(result, t)), withheld),
+        body=blocks(_short(results_words.outcome(result, t)), withheld, describe_hands(result, t)),
         entries=list_votes(result, NAME if len(result.options) <= MANY else NAME // 2, t),
         section=t("Result of the vote"),
     )
@@ -277,6 +280,9 @@ def _rows(result: Result, reader: Reader, t: Translator) -> Rows:
         comment = result.method is Method.COMMENT
         label = t("💬 Opinions by unit") if comment else t("👥 Who voted how")
         rows.append((button(label, "results.votes", result.motion_id, 0, role="menu"),))
+    if reader.has_hand:
+        label = t("How my unit was counted")
+        rows.append((button(label, "hands.counted", result.session_id, role="menu"),))
     if result.count and result.form is Form.SECRET and _has_marks(result):
         rows.append(
             (
@@ -465,6 +471,7 @@ def _told(results: Sequence[Result], t: Translator) -> list[Markup]:
         lines(
             bold(f"{each.place}. {results_words.title_of(each, t).unescape()}"),
             to_plain_text(results_words.outcome(each, t), SENTENCE),
+            to_plain_text(describe_hands(each, t), SENTENCE),
         )
         for each in results
     ]

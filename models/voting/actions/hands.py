@@ -1,21 +1,24 @@
 """Enter a show of hands (*biểu quyết giơ tay*) in a named vote.
 
 A unit's own vote always wins. Casting holds a shared lock on the motion and overwrites a hand;
-entering a hand holds the exclusive lock and leaves a cast vote alone. No hand ends a vote.
+entering a hand holds the exclusive lock and leaves a cast vote alone. No hand ends a vote: see
+`witnessing` for that.
 """
 
 from collections.abc import Sequence
-from datetime import datetime
+from datetime import datetime, timedelta
 
-from sqlmodel import Session
+from sqlmodel import Session, col, select
 
 from models.people.access import Actor, Right, has
-from models.people.outbox import enqueue_letters, invalidate_screens, recheck_reminders
+from models.people.outbox import enqueue_letter_at, invalidate_screens, recheck_reminders
 from models.people.tables import Unit
-from models.record.rules import digest
+from models.record.actions import append
 from models.shared.audit import note
 from models.shared.days import local_date
+from models.voting.actions.witnessing import withdraw_request
 from models.voting.queries.motion import check_open, motion_for, roll_of, there_now, voted
+from models.voting.queries.witnessing import NOTICE, find_unconfirmed_choices
 from models.voting.refusals import (
     HandOfAbsent,
     MarksInvalid,
@@ -26,8 +29,13 @@ from models.voting.refusals import (
 )
 from models.voting.rules.motion import choices, is_valid, method_of, read_options, read_terms
 from models.voting.rules.turnout import allows_hands
-from models.voting.tables import Elector, Motion, OpenVote, ReviewSession
+from models.voting.tables import Elector, Motion, MotionState, OpenVote, ReviewSession
+from models.year.actions import rollcall
 from models.year.queries.announcement import people_of
+from models.year.tables import Presence
+
+TELL_AFTER = timedelta(seconds=30)
+"""A unit is told this much later, so that several entries and corrections make one message."""
 
 
 def enter_hand(
@@ -63,7 +71,8 @@ def enter_hand(
         session.merge(_make_vote(session, me, motion, elector, wanted, now))
     else:
         raise HandOfAbsent
-    _announce(session, me, motion, [unit_id], wanted, now)
+    _log_change(session, me, motion, [elector], wanted, now)
+    _announce(session, me, [motion], {unit_id}, now)
 
 
 def enter_remaining_hands(
@@ -71,15 +80,62 @@ def enter_remaining_hands(
 ) -> int:
     """Enter the same hand for every unit that is present and has no vote yet; return how many.
 
-    Who: the cluster's head or secretary. When: the vote is open. Does: as `enter_hand`. Refuses:
-    NotForYou, NotYourCluster, NotOpenYet, VoteVoid, VoteClosed, NoHands, MarksInvalid.
+    Who: the cluster's head or secretary. When: the vote is open. Does: as `enter_hand`, but spares
+    a unit whose voter is marking the ballot. Refuses: NotForYou, NotYourCluster, NotOpenYet,
+    VoteVoid, VoteClosed, NoHands, MarksInvalid.
     """
-    motion = _lock_motion(session, me, motion_id, marks, now)
-    waiting = _find_present(session, motion, now) - voted(session, [motion_id])[motion_id]
-    roll = [x for x in roll_of(session, motion_id) if x.unit_id in waiting and not x.excluded]
-    session.add_all([_make_vote(session, me, motion, each, list(marks), now) for each in roll])
-    _announce(session, me, motion, [each.unit_id for each in roll], list(marks), now)
-    return len(roll)
+    return enter_hands_in_all(session, me, [motion_id], marks, now)
+
+
+def enter_hands_in_all(
+    session: Session, me: Actor, motion_ids: Sequence[int], marks: Sequence[str], now: datetime
+) -> int:
+    """Do `enter_remaining_hands` in several votes of a session; return for how many units."""
+    motions = [_lock_motion(session, me, motion_id, marks, now) for motion_id in sorted(motion_ids)]
+    present = _find_present(session, motions[0], now) if motions else frozenset()
+    entered = set[int]()
+    for motion in motions:
+        waiting = present - voted(session, [motion.id])[motion.id]
+        waiting -= find_unconfirmed_choices(session, motion.id).keys()
+        roll = [x for x in roll_of(session, motion.id) if x.unit_id in waiting and not x.excluded]
+        if roll:
+            session.add_all([_make_vote(session, me, motion, x, list(marks), now) for x in roll])
+            _log_change(session, me, motion, roll, list(marks), now)
+            entered.update(elector.unit_id for elector in roll)
+    if entered:
+        _announce(session, me, motions, entered, now)
+    return len(entered)
+
+
+def strike_with_hands(
+    session: Session, me: Actor, meeting_id: int, presence_id: int, now: datetime
+) -> int | None:
+    """Strike a stay from the roll call, and with it the unit's hands in open votes.
+
+    Returns the number of hands removed, or None if there was no such stay. Who, when and refusals:
+    as `rollcall.strike`.
+    """
+    stay = session.get(Presence, presence_id)
+    if not rollcall.strike(session, me, meeting_id, presence_id, now) or stay is None:
+        return None
+    open_motions = (
+        select(Motion)
+        .join(ReviewSession, col(ReviewSession.id) == Motion.session_id)
+        .where(ReviewSession.meeting_id == meeting_id, Motion.state == MotionState.OPEN)
+        .order_by(col(Motion.id))
+        .with_for_update(of=Motion)
+    )
+    changed = []
+    for motion in session.exec(open_motions).all():
+        vote = session.get(OpenVote, (motion.id, stay.unit_id), populate_existing=True)
+        if vote and vote.hand and stay.unit_id not in _find_present(session, motion, now):
+            session.delete(vote)
+            elector = session.get_one(Elector, (motion.id, stay.unit_id))
+            _log_change(session, me, motion, [elector], None, now)
+            changed.append(motion)
+    if changed:
+        _announce(session, me, changed, {stay.unit_id}, now)
+    return len(changed)
 
 
 def _lock_motion(
@@ -118,25 +174,62 @@ def _make_vote(
     )
 
 
-def _announce(
+def _log_change(
     session: Session,
     me: Actor,
     motion: Motion,
-    unit_ids: Sequence[int],
+    electors: Sequence[Elector],
     marks: list[str] | None,
     now: datetime,
 ) -> None:
-    cluster_id, change = motion.cluster_id, digest([now.isoformat(), marks])[:16]
-    for unit_id in unit_ids:
-        who = {"person_id": me.person_id, "cluster_id": cluster_id, "unit_id": unit_id}
-        note(session, now, "hand-entered", f"motion:{motion.id}", new=marks, **who)
-        people = people_of(session, cluster_id, frozenset({unit_id}), local_date(now))
-        key, readers = f"{motion.id}:{unit_id}:{change}", sorted({*people} - {me.person_id})
-        enqueue_letters(
-            session, now, "hand-entered", key, readers, motion=motion.id, unit=unit_id, marks=marks
-        )
-        invalidate_screens(session, *(f"person:{each}" for each in people), but=me.chat)
+    """Log changed hands. The list needs a new request for its count, and the units need time."""
+    for elector in electors:
+        who = {"person_id": me.person_id, "cluster_id": motion.cluster_id}
+        thing = f"motion:{motion.id}"
+        note(session, now, "hand-entered", thing, new=marks, unit_id=elector.unit_id, **who)
+    withdraw_request(session, motion.id)
+    if marks is None:
+        _tell_of_removal(session, me, motion, electors[0].unit_id, now)
+    elif any(elector.person_id not in (None, me.person_id) for elector in electors):
+        _leave_time_to_replace(session, me, motion, now)
+
+
+def _tell_of_removal(
+    session: Session, me: Actor, motion: Motion, unit_id: int, now: datetime
+) -> None:
+    key = f"{motion.id}:{unit_id}:{now:%Y%m%dT%H%M%S%f}"
+    params = {"motion": motion.id, "unit": unit_id, "marks": None}
+    units, today = frozenset({unit_id}), local_date(now)
+    for person_id in people_of(session, motion.cluster_id, units, today, but=me.person_id):
+        enqueue_letter_at(session, now, now + TELL_AFTER, "hand-entered", key, person_id, params)
+
+
+def _leave_time_to_replace(session: Session, me: Actor, motion: Motion, now: datetime) -> None:
+    """Move a near deadline, or hands entered in its last second would be counted unseen."""
+    earliest = now + TELL_AFTER + NOTICE
+    if motion.closes_at is None or motion.closes_at >= earliest:
+        return
+    motion.closes_at = earliest.replace(second=0, microsecond=0) + timedelta(minutes=1)
+    facts = {"ballot": motion.seal, "closes_at": motion.closes_at.isoformat()}
+    year = session.get_one(ReviewSession, motion.session_id).year
+    append(session, motion.cluster_id, year, "extended", facts, now, me, told=False)
+
+
+def _announce(
+    session: Session, me: Actor, motions: Sequence[Motion], unit_ids: set[int], now: datetime
+) -> None:
+    cluster_id, session_id = motions[0].cluster_id, motions[0].session_id
+    people = people_of(session, cluster_id, frozenset(unit_ids), local_date(now))
+    key = f"{session_id}:{now:%Y%m%dT%H%M%S%f}"
+    params = {"agenda": session_id, "at": now.isoformat()}
+    for person_id in sorted({*people} - {me.person_id}):
+        enqueue_letter_at(session, now, now + TELL_AFTER, "hands-entered", key, person_id, params)
     invalidate_screens(
-        session, f"votes:{motion.id}", f"ballot:{motion.id}", f"group:{cluster_id}", but=me.chat
+        session,
+        *(f"person:{person_id}" for person_id in people),
+        *(f"{topic}:{motion.id}" for motion in motions for topic in ("votes", "ballot")),
+        f"session:{session_id}",
+        f"group:{cluster_id}",
+        but=me.chat,
     )
     recheck_reminders(session, cluster_id, now)

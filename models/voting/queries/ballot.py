@@ -63,6 +63,11 @@ class Line:
     by_hand: bool = False
     """The office has entered its raised hand; a vote of its own replaces that."""
 
+    @property
+    def has_own_vote(self) -> bool:
+        """Whether the unit's vote is in, and is no hand that somebody else entered."""
+        return self.voted and not self.by_hand
+
 
 @dataclass(frozen=True, slots=True)
 class BallotState:

@@ -2,20 +2,28 @@
 
 from collections import defaultdict
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import datetime
 from typing import NamedTuple
 
 from sqlmodel import Session, col, select
 
-from models.people.access import Actor, Right
+from models.people.access import Actor, Right, units_of
 from models.people.tables import Person
 from models.voting.queries.motion import motion_for, there_now
 from models.voting.queries.running import Board, OnRoll, board_of
 from models.voting.refusals import NoHands
 from models.voting.rules.motion import Option, read_options
 from models.voting.rules.turnout import allows_hands
-from models.voting.tables import OpenVote, ReviewSession
+from models.voting.tables import (
+    OWN_HAND,
+    HandCheck,
+    HandDispute,
+    Motion,
+    MotionState,
+    OpenVote,
+    ReviewSession,
+)
 
 
 class Hand(NamedTuple):
@@ -76,3 +84,64 @@ def load_hands(session: Session, motion_ids: Sequence[int]) -> dict[int, dict[in
     for motion_id, unit_id, marks, name in session.exec(query):
         found[motion_id][unit_id] = Hand(tuple(marks), name)
     return found
+
+
+@dataclass(slots=True)
+class CheckedHands:
+    """Who confirmed and who disputed the hands of a counted vote, by unit id."""
+
+    witness: int | None = None
+    is_unwitnessed: bool = False
+    objections: list[int] = field(default_factory=list)
+    disputes: list[int] = field(default_factory=list)
+
+
+def load_hand_checks(session: Session, motion_ids: Sequence[int]) -> dict[int, CheckedHands]:
+    """Map each counted motion to how its hands were checked."""
+    checked = defaultdict[int, CheckedHands](CheckedHands)
+    if not motion_ids:
+        return checked
+    for check in session.exec(select(HandCheck).where(col(HandCheck.motion_id).in_(motion_ids))):
+        witness = check.witness_unit_id
+        checked[check.motion_id] = CheckedHands(witness, is_unwitnessed=witness is None)
+    disputes = select(HandDispute).where(col(HandDispute.motion_id).in_(motion_ids))
+    for dispute in session.exec(disputes.order_by(col(HandDispute.unit_id))):
+        state = checked[dispute.motion_id]
+        units = state.disputes if dispute.list_hash == OWN_HAND else state.objections
+        units.append(dispute.unit_id)
+    return checked
+
+
+class OwnHand(NamedTuple):
+    """A hand that was entered for one of the reader's units. Its row lasts for the transaction."""
+
+    motion: Motion
+    unit_id: int
+    marks: tuple[str, ...]
+    entered_at: datetime
+    is_disputed: bool
+
+
+def list_own_hands(
+    session: Session, me: Actor, cluster_id: int, state: MotionState, session_id: int = 0
+) -> list[OwnHand]:
+    """List the hands of my units in a cluster's open or counted votes, or in one session's."""
+    is_own_dispute = (
+        (col(HandDispute.motion_id) == OpenVote.motion_id)
+        & (col(HandDispute.unit_id) == OpenVote.unit_id)
+        & (col(HandDispute.list_hash) == OWN_HAND)
+    )
+    query = (
+        select(Motion, OpenVote, col(HandDispute.unit_id).is_not(None))
+        .join(OpenVote, col(OpenVote.motion_id) == Motion.id)
+        .outerjoin(HandDispute, is_own_dispute)
+        .where(Motion.cluster_id == cluster_id, Motion.state == state)
+        .where(col(OpenVote.unit_id).in_(units_of(me, cluster_id)), col(OpenVote.hand).is_not(None))
+        .order_by(col(Motion.session_id), col(Motion.place), col(OpenVote.unit_id))
+    )
+    if session_id:
+        query = query.where(Motion.session_id == session_id)
+    return [
+        OwnHand(motion, vote.unit_id, tuple(vote.marks), vote.at, bool(is_disputed))
+        for motion, vote, is_disputed in session.exec(query)
+    ]

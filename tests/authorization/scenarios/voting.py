@@ -167,7 +167,17 @@ def play_hands(play):
         open_roll(play)
         head.press(*(f"rollcall.in:1:{unit}:0" for unit in play.leaders))
     head.type("quick.typed:1", "Nghỉ giải lao?")
-    head.press("quick.open:*", "hands.set:1:no:2:1", "hands.all:1")
+    head.press("quick.open:*", "hands.set:1:no:2:1")
+    play.attempt("hands.all:1")
+    with play.preparing():
+        head.type("quick.typed:1", "Họp tiếp buổi chiều?")
+        head.press("quick.open:*")
+    head.press("chair.hands:*")
+    with play.preparing():
+        head.press("chair.count:*")
+    play.leader.press("hands.check:1")
+    play.leader.press(play.leader.find("hands.object:*") + ":1", keep=False)
+    play.leader.press("hands.confirm:*", "hands.dispute:1:2")
 
 
 def play_tie(play):

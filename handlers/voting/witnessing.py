@@ -1,0 +1,185 @@
+"""A unit's side of a show of hands: see what was entered, witness the list, dispute its hand."""
+
+from collections.abc import Mapping, Sequence
+from dataclasses import replace
+from datetime import datetime
+from typing import Any
+
+from handlers import on
+from handlers.screen import Screen
+from handlers.turn import Turn
+from handlers.voting import witnessing_view as view
+from handlers.voting.following import find_chair_screen
+from handlers.voting.outcome import results
+from handlers.voting.outcome.hands_words import list_reservations
+from models.people.access import units_of
+from models.people.queries.members import member_units
+from models.voting.actions import witnessing as act
+from models.voting.queries.hands import OwnHand, list_own_hands
+from models.voting.queries.motion import motion_for, session_for
+from models.voting.queries.results import result_for
+from models.voting.queries.witnessing import (
+    HandList,
+    choose_to_witness,
+    list_hand_lists,
+    stamp_lists,
+)
+from models.voting.refusals import HandsChanged, MinutesIssued, NoHandCounted
+from models.voting.tables import MotionState
+
+
+def _load_reader(turn: Turn, session_id: int) -> view.Reader:
+    cluster_id = session_for(turn.session, turn.me, session_id).cluster_id
+    units = member_units(turn.session, cluster_id, turn.today)
+    names = {unit.unit_id: unit.short_name for unit in units}
+    return view.Reader(session_id, cluster_id, units_of(turn.me, cluster_id), names)
+
+
+def _list_own_hands(turn: Turn, reader: view.Reader, state: MotionState) -> list[OwnHand]:
+    return list_own_hands(turn.session, turn.me, reader.cluster_id, state, reader.session_id)
+
+
+def _list_to_witness(turn: Turn, session_id: int) -> list[HandList]:
+    return choose_to_witness(list_hand_lists(turn.session, session_id, turn.now), turn.me)
+
+
+# -- the witness ----------------------------------------------------------------------------------
+
+
+@on.show("hands.check")
+def show_lists(turn: Turn, session_id: int) -> Screen:
+    """Show the hands that wait for a witness; if none do, how the reader's unit was entered."""
+    reader = _load_reader(turn, session_id)
+    waiting = [x for x in list_hand_lists(turn.session, session_id, turn.now) if x.awaits_witness]
+    if lists := choose_to_witness(waiting, turn.me):
+        return view.draw_request(lists, reader, turn.t)
+    if waiting:
+        return view.draw_waiting(waiting, reader, turn.t)
+    return show_own_hands(turn, session_id)
+
+
+@on.act("hands.confirm", idempotent=True)
+def confirm_lists(turn: Turn, session_id: int, stamp: str) -> Screen:
+    """Confirm the lists on screen, which counts their votes."""
+    try:
+        counted = act.confirm_hands(turn.session, turn.keys, turn.me, session_id, stamp, turn.now)
+    except HandsChanged:
+        return _show_changed(turn, session_id)
+    screen = find_chair_screen(turn, session_id) or _show_counted(turn, session_id, counted)
+    return screen.with_notice(turn.t("✅ Confirmed. The votes have been counted."))
+
+
+def _show_counted(turn: Turn, session_id: int, motion_ids: Sequence[int]) -> Screen:
+    if len(motion_ids) == 1:
+        return results.show_result(turn, motion_ids[0])
+    return show_own_hands(turn, session_id)
+
+
+def _show_changed(turn: Turn, session_id: int) -> Screen:
+    """Answer a press on lists that have changed, or that another witness was quicker to confirm."""
+    is_open = bool(list_hand_lists(turn.session, session_id, turn.now))
+    notice = HandsChanged().said(turn.t) if is_open else turn.t("The vote has already ended.")
+    return replace(show_lists(turn, session_id), unasked=True).with_notice(notice)
+
+
+@on.act("hands.object", idempotent=True)
+def object_to_lists(turn: Turn, session_id: int, stamp: str, motion_id: int = 0) -> Screen:
+    """Tell the chair that a list is wrong; of several, first ask which."""
+    reader, lists = _load_reader(turn, session_id), _list_to_witness(turn, session_id)
+    if len(lists) > 1 and not motion_id and stamp == stamp_lists(lists):
+        return view.ask_which_list(lists, reader, turn.t)
+    try:
+        act.object_to_hands(turn.session, turn.me, session_id, stamp, turn.now, motion_id)
+    except HandsChanged:
+        return _show_changed(turn, session_id)
+    notice = turn.t("The chair now sees your objection. Please tell the hall what is wrong.")
+    return show_own_hands(turn, session_id).with_notice(notice)
+
+
+# -- the unit's own hands -------------------------------------------------------------------------
+
+
+@on.show("hands.mine")
+def show_own_hands(turn: Turn, session_id: int) -> Screen:
+    """Show how the reader's unit stands in the open votes, or else how it was counted."""
+    reader = _load_reader(turn, session_id)
+    if hands := _list_own_hands(turn, reader, MotionState.OPEN):
+        return view.draw_entered(hands, reader, turn.t)
+    return show_counted_hands(turn, session_id)
+
+
+@on.show("hands.counted")
+def show_counted_hands(turn: Turn, session_id: int) -> Screen:
+    """Show the hands that were counted for the reader's unit, each leading to its dispute."""
+    reader = _load_reader(turn, session_id)
+    hands = _list_own_hands(turn, reader, MotionState.CLOSED)
+    disputable = {x.motion.id for x in hands if act.can_dispute(turn.session, x.motion)}
+    return view.draw_counted(hands, disputable, reader, turn.t)
+
+
+@on.show("hands.disputing")
+def confirm_dispute(turn: Turn, motion_id: int, unit_id: int) -> Screen:
+    """Ask before a dispute goes into the record."""
+    motion = motion_for(turn.session, turn.me, motion_id)
+    reader = _load_reader(turn, motion.session_id)
+    hands = _list_own_hands(turn, reader, MotionState.CLOSED)
+    hand = next((x for x in hands if (x.motion.id, x.unit_id) == (motion_id, unit_id)), None)
+    if hand is None:
+        raise NoHandCounted
+    if hand.is_disputed:
+        return show_counted_hands(turn, motion.session_id)
+    if not act.can_dispute(turn.session, motion):
+        raise MinutesIssued
+    return view.confirm_dispute(hand, reader, turn.t)
+
+
+@on.act("hands.dispute")
+def dispute_hand(turn: Turn, motion_id: int, unit_id: int) -> Screen:
+    """Record that the unit did not vote as its hand was counted."""
+    act.dispute_hand(turn.session, turn.me, motion_id, unit_id, turn.now)
+    session_id = motion_for(turn.session, turn.me, motion_id).session_id
+    notice = turn.t("✅ Your objection is in the record, and will be in the minutes.")
+    return show_counted_hands(turn, session_id).with_notice(notice)
+
+
+# -- messages -------------------------------------------------------------------------------------
+
+
+@on.letter("witness-asked")
+def write_request(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
+    """Ask for a witness; tell the unit's other people what is about to be counted for it."""
+    reader = _load_reader(turn, params["agenda"])
+    if lists := _list_to_witness(turn, reader.session_id):
+        return view.as_message(view.draw_request(lists, reader, turn.t))
+    hands = _list_own_hands(turn, reader, MotionState.OPEN)
+    return view.as_message(view.draw_entered(hands, reader, turn.t)) if hands else None
+
+
+@on.letter("hands-entered")
+def write_entry_notice(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
+    """Tell a unit of all its hands in open votes, unless a later message does."""
+    reader = _load_reader(turn, params["agenda"])
+    hands = _list_own_hands(turn, reader, MotionState.OPEN)
+    if not hands or max(x.entered_at for x in hands) > datetime.fromisoformat(params["at"]):
+        return None
+    lists = list_hand_lists(turn.session, reader.session_id, turn.now)
+    if {x.motion.id for x in hands} <= {x.motion_id for x in lists if x.awaits_witness}:
+        return None
+    return view.as_message(view.draw_entered(hands, reader, turn.t))
+
+
+@on.letter("hands-counted")
+def write_counted_hands(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
+    """Announce results to a unit that was counted by hand, beginning with how."""
+    reader = _load_reader(turn, params["agenda"])
+    hands = _list_own_hands(turn, reader, MotionState.CLOSED)
+    hands = [hand for hand in hands if hand.motion.opening == params["opening"]]
+    message = results.letter(turn, params)
+    return view.add_own_hands(message, hands, reader, turn.t) if message and hands else message
+
+
+@on.letter("hand-disputed")
+def write_dispute(turn: Turn, params: Mapping[str, Any]) -> Screen:
+    """Tell those who ran a vote that a unit disputes its hand."""
+    result = result_for(turn.session, turn.me, params["motion"])
+    return view.draw_dispute_notice(result, list_reservations(result, turn.t), turn.t)

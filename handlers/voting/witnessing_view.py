@@ -1,0 +1,260 @@
+"""The screens of a unit whose hand was entered, and of the witness who confirms the list."""
+
+from collections.abc import Collection, Mapping, Sequence
+from dataclasses import dataclass, replace
+
+from markupsafe import Markup
+
+from handlers.i18n import Translator
+from handlers.layout import Entry, Figure, Layout, Progress, Status
+from handlers.route import pack
+from handlers.screen import (
+    Button,
+    Rows,
+    Screen,
+    blocks,
+    button,
+    compose,
+    lines,
+    shorten_names,
+    split_into_rows,
+    to_plain_text,
+)
+from handlers.voting.hands_view import NO_OPTION, describe_marks, name_answers
+from handlers.voting.words import titled
+from handlers.words import bold, home_button
+from models.voting.queries.hands import OwnHand
+from models.voting.queries.results import Result
+from models.voting.queries.witnessing import HandList, stamp_lists
+from models.voting.rules.motion import YES, Method, method_of, read_options
+
+_ROOM = 1200
+"""Characters that the titles of a list share, and that its units share."""
+_HANDS_IN_MESSAGE = 12
+_ANSWER_SHOWN = 60
+
+
+@dataclass(frozen=True, slots=True)
+class Reader:
+    """Whose screen it is, in which session."""
+
+    session_id: int
+    cluster_id: int
+    units: frozenset[int]
+    names: Mapping[int, str]
+    """The short names of all the cluster's units."""
+
+    def name_own_unit(self, unit_id: int, t: Translator) -> str:
+        """Return "your unit", or its name for somebody who has several."""
+        return self.names.get(unit_id, "") if len(self.units) > 1 else t("Your unit")
+
+
+def as_message(screen: Screen) -> Screen:
+    """Return a screen without what only a chat's current screen has."""
+    rows = tuple(row for row in screen.rows if row[0].role != "back")
+    return replace(screen, rows=rows, route="", topic="")
+
+
+def _compose(layout: Layout, rows: Rows, route: str, reader: Reader, t: Translator) -> Screen:
+    layout = replace(layout, section=layout.section or t("Show of hands"))
+    rows = (*rows, (replace(home_button(t), role="back"),))
+    # This topic changes with every vote, hand and count of the cluster.
+    topic = f"group:{reader.cluster_id}"
+    return compose(layout, rows, route=pack(route, reader.session_id), topic=topic)
+
+
+# -- the lists ------------------------------------------------------------------------------------
+
+
+def draw_request(lists: Sequence[HandList], reader: Reader, t: Translator) -> Screen:
+    """Ask a witness whether the lists are what the hall saw."""
+    layout = replace(
+        _lay_out_lists(lists, reader, t),
+        question=t("Is that what you saw in the hall?"),
+        footnote=t("If nobody confirms within 5 minutes, the chair may count without that."),
+    )
+    args = (reader.session_id, stamp_lists(lists))
+    rows = (
+        (button(t("That is right"), "hands.confirm", *args, style="primary"),),
+        (button(t("Not right"), "hands.object", *args),),
+    )
+    return _compose(layout, rows, "hands.check", reader, t)
+
+
+def draw_waiting(lists: Sequence[HandList], reader: Reader, t: Translator) -> Screen:
+    """Show the lists to somebody who may not confirm them."""
+    status = Status(t("Waiting for a witness"), "waiting")
+    layout = replace(_lay_out_lists(lists, reader, t), status=status)
+    return _compose(layout, (), "hands.check", reader, t)
+
+
+def ask_which_list(lists: Sequence[HandList], reader: Reader, t: Translator) -> Screen:
+    """Ask which of several lists is wrong."""
+    args = (reader.session_id, stamp_lists(lists))
+    wrong = [button(titled(x.title, x.round, t), "hands.object", *args, x.motion_id) for x in lists]
+    back = button(t("◀️ Back"), "hands.check", reader.session_id, role="link")
+    layout = Layout(t("Which vote was entered wrongly?"), section=t("Confirm the hands"))
+    return _compose(layout, split_into_rows([*wrong, back], 1), "hands.check", reader, t)
+
+
+def _lay_out_lists(lists: Sequence[HandList], reader: Reader, t: Translator) -> Layout:
+    layout = Layout(
+        t("%(count)s votes by show of hands", count=len(lists)),
+        context=t("The hands were entered as follows"),
+        section=t("Confirm the hands"),
+    )
+    if len(lists) == 1:
+        only = lists[0]
+        title, body = titled(only.title, only.round, t), _describe_list(only, reader, _ROOM, t)
+        figure, progress = _count_agreeing(only, t)
+        return replace(layout, title=title, figure=figure, progress=progress, body=body)
+    titles = shorten_names([titled(x.title, x.round, t).unescape() for x in lists], _ROOM)
+    described = []
+    for title, hand_list in zip(titles, lists, strict=True):
+        figure, _ = _count_agreeing(hand_list, t)
+        details = _describe_list(hand_list, reader, _ROOM // len(lists), t).split("\n")
+        summary = Markup(" · ").join([figure.to_text(), *details] if figure else details)
+        described.append(lines(bold(title), summary))
+    return replace(layout, body=blocks(*described))
+
+
+def _count_agreeing(hand_list: HandList, t: Translator) -> tuple[Figure | None, Progress | None]:
+    if hand_list.method is not Method.APPROVE:
+        return None, None
+    agreeing, total = list(hand_list.hands.values()).count((YES,)), len(hand_list.hands)
+    return Figure(str(agreeing), t("/%(all)s hands agree", all=total)), Progress(agreeing, total)
+
+
+def _describe_list(hand_list: HandList, reader: Reader, room: int, t: Translator) -> Markup:
+    """Name the units by answer, except those that agree: the figure counts them."""
+    answers, hands = name_answers(hand_list.method, hand_list.options, t), hand_list.hands
+    by_answer = []
+    for key, label in answers.items():
+        units = [reader.names.get(x, "") for x in hands if key in (hands[x] or (NO_OPTION,))]
+        if units and (key != YES or hand_list.method is not Method.APPROVE):
+            names = t.joined(shorten_names(units, room * len(units) // len(hands)))
+            answer = to_plain_text(label, _ANSWER_SHOWN)
+            by_answer.append(Markup("{} ({}): {}").format(answer, len(units), names))
+    own = [
+        Markup("{}: <b>{}</b>").format(
+            reader.name_own_unit(unit_id, t), to_plain_text(describe_marks(marks, answers))
+        )
+        for unit_id, marks in hands.items()
+        if unit_id in reader.units
+    ]
+    others = hand_list.own_votes and t("%(own)s voted themselves", own=hand_list.own_votes)
+    return lines(*by_answer, *own, others)
+
+
+# -- the unit's own hands -------------------------------------------------------------------------
+
+
+def _describe_hand(hand: OwnHand, t: Translator) -> str:
+    options = read_options(hand.motion.options)
+    answers = name_answers(method_of(hand.motion.kind, options), options, t)
+    return to_plain_text(describe_marks(hand.marks, answers), _ANSWER_SHOWN)
+
+
+def _list_entries(hands: Sequence[OwnHand], reader: Reader, t: Translator) -> list[Entry]:
+    titles = [titled(hand.motion.title, hand.motion.round, t).unescape() for hand in hands]
+    return [
+        Entry(
+            title,
+            _describe_hand(hand, t),
+            status=Status(t("Disputed"), "waiting") if hand.is_disputed else None,
+            note=reader.names.get(hand.unit_id, "") if len(reader.units) > 1 else "",
+        )
+        for title, hand in zip(shorten_names(titles, _ROOM), hands, strict=True)
+    ]
+
+
+def _link_entries(
+    entries: Sequence[Entry], buttons: Sequence[Button | None]
+) -> tuple[tuple[Entry, ...], Rows]:
+    """Make each entry that has a button stand for it."""
+    pairs = zip(entries, buttons, strict=True)
+    linked = tuple(replace(entry, to=way.to) if way else entry for entry, way in pairs)
+    return linked, tuple((way,) for way in buttons if way)
+
+
+def draw_entered(hands: Sequence[OwnHand], reader: Reader, t: Translator) -> Screen:
+    """List a unit's hands in open votes, each leading to the ballot that replaces it."""
+    entries = _list_entries(hands, reader, t)
+    buttons = [
+        button(t("Vote yourself: %(title)s", title=entry.label), "ballot.show", hand.motion.id)
+        for entry, hand in zip(entries, hands, strict=True)
+    ]
+    linked, rows = _link_entries(entries, buttons)
+    layout = Layout(
+        t("Your unit's raised hand was entered"),
+        entries=linked,
+        footnote=t("If that is wrong, open the vote and cast your own. It replaces the hand."),
+    )
+    return _compose(layout, rows, "hands.check", reader, t)
+
+
+def draw_counted(
+    hands: Sequence[OwnHand], disputable: Collection[int], reader: Reader, t: Translator
+) -> Screen:
+    """List a unit's counted hands; those in the motions `disputable` lead to their dispute."""
+    entries = _list_entries(hands, reader, t)
+    buttons = [
+        button(
+            t("Not right: %(title)s", title=entry.label),
+            "hands.disputing",
+            hand.motion.id,
+            hand.unit_id,
+        )
+        if hand.motion.id in disputable and not hand.is_disputed
+        else None
+        for entry, hand in zip(entries, hands, strict=True)
+    ]
+    linked, rows = _link_entries(entries, buttons)
+    layout = Layout(
+        t("Your unit was counted by its raised hand") if hands else t("Show of hands"),
+        body="" if hands else t("No hand is entered for your unit, and none awaits you."),
+        entries=linked,
+        footnote=t("If one is wrong, choose it before the minutes are issued.") if rows else "",
+    )
+    results = button(t("See the results"), "results.list", reader.session_id, style="primary")
+    return _compose(layout, (*rows, (results,)), "hands.counted", reader, t)
+
+
+def add_own_hands(
+    message: Screen, hands: Sequence[OwnHand], reader: Reader, t: Translator
+) -> Screen:
+    """Begin a message about results with the reader's hands, and offer to dispute them."""
+    answers = list(dict.fromkeys(_describe_hand(hand, t) for hand in hands))
+    if len(answers) == 1:
+        own = t("Your unit was counted by its raised hand: <b>%(answer)s</b>.", answer=answers[0])
+    else:
+        entries = _list_entries(hands[:_HANDS_IN_MESSAGE], reader, t)
+        shown = (replace(x, label=to_plain_text(x.label, _ANSWER_SHOWN)).to_text() for x in entries)
+        own = lines(bold(t("Your unit was counted by its raised hand")), *shown)
+    dispute = button(t("That is not how we voted"), "hands.counted", reader.session_id)
+    if len(hands) == 1:
+        dispute = button(dispute.label, "hands.disputing", hands[0].motion.id, hands[0].unit_id)
+    return replace(message, text=blocks(own, message.text), rows=(*message.rows, (dispute,)))
+
+
+def confirm_dispute(hand: OwnHand, reader: Reader, t: Translator) -> Screen:
+    """Ask before a unit denies its hand."""
+    answer, args = _describe_hand(hand, t), (hand.motion.id, hand.unit_id)
+    layout = Layout(
+        titled(hand.motion.title, hand.motion.round, t),
+        body=t("Your unit was counted by its raised hand: <b>%(answer)s</b>.", answer=answer),
+        question=t("Put on record that your unit did not vote like that?"),
+        footnote=t("It will stand in the record and the minutes. The result does not change."),
+        section=t("Show of hands"),
+    )
+    rows = (
+        (button(t("Record the objection"), "hands.dispute", *args, style="primary"),),
+        (button(t("◀️ Back"), "hands.counted", reader.session_id, role="back"),),
+    )
+    return compose(layout, rows, route=pack("hands.disputing", *args))
+
+
+def draw_dispute_notice(result: Result, reservations: Sequence[Markup], t: Translator) -> Screen:
+    """Tell the office of a dispute."""
+    layout = Layout(titled(result.title, result.round, t), body=lines(*reservations))
+    return compose(layout, ((button(t("📊 See the result"), "results.show", result.motion_id),),))

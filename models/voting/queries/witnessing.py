@@ -1,0 +1,172 @@
+"""The hands of an open vote as a witness sees them, and who may confirm them.
+
+A hand that was entered for another unit that has a voter is *provisional*. A vote with such hands
+is counted early only after a witness has confirmed the list, or after a notice period.
+"""
+
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass
+from datetime import datetime, timedelta
+
+from sqlmodel import Session, col, select
+
+from models.people.access import Actor, units_of
+from models.people.queries.members import codes_of
+from models.record.rules import digest
+from models.shared.post import Card
+from models.voting.queries.motion import motions_of, roll_of, there_at_end, votes_of
+from models.voting.rules.motion import Form, Method, Option, method_of, read_options
+from models.voting.tables import Elector, HandCheck, HandDispute, Motion, MotionState, ReviewSession
+
+NOTICE = timedelta(minutes=5)
+"""The time that units get to replace a hand which nobody has witnessed."""
+
+
+@dataclass(frozen=True, slots=True)
+class HandList:
+    """The hands entered in one open vote. Units are given by their ids."""
+
+    motion_id: int
+    session_id: int
+    cluster_id: int
+    title: str
+    round: int
+    method: Method
+    options: tuple[Option, ...]
+    hands: Mapping[int, tuple[str, ...]]
+    own_votes: int
+    """How many units voted themselves."""
+    list_hash: str
+    """The digest of the hands as the record will hold them."""
+    provisional: frozenset[int]
+    entering_units: frozenset[int]
+    witnesses: Mapping[int, int]
+    """The units that may confirm the list, each with its voter."""
+    asked_at: datetime | None
+    """When the head asked for the count; None if she has not since the hands were entered."""
+    objectors: tuple[int, ...]
+    """The units that have called this very list wrong."""
+
+    @property
+    def awaits_witness(self) -> bool:
+        """Whether the count has been asked for and only a witness is missing."""
+        return bool(self.provisional) and self.asked_at is not None
+
+    @property
+    def notice_ends_at(self) -> datetime | None:
+        """From when on the head may count without a witness."""
+        return self.asked_at + NOTICE if self.asked_at else None
+
+    def is_notice_over(self, now: datetime) -> bool:
+        """Say whether the head may count without a witness."""
+        return self.notice_ends_at is not None and self.notice_ends_at <= now
+
+    def find_witness_unit(self, me: Actor) -> int | None:
+        """Return the unit for which this person may confirm the list, if there is one."""
+        if units_of(me, self.cluster_id) & self.entering_units:
+            return None
+        mine = units_of(me, self.cluster_id) & self.witnesses.keys()
+        return min((unit for unit in mine if self.witnesses[unit] == me.person_id), default=None)
+
+
+def load_hand_list(session: Session, motion: Motion, now: datetime) -> HandList | None:
+    """Load the hands of an open vote; None if it has ended or has none."""
+    if motion.state is not MotionState.OPEN or motion.form is not Form.OPEN:
+        return None
+    votes = votes_of(session, motion.id)
+    hands = [(vote, vote.hand) for vote in votes if vote.hand]
+    if not hands:
+        return None
+    roll = roll_of(session, motion.id)
+    codes = codes_of(session, [elector.unit_id for elector in roll])
+    voters = {elector.unit_id: elector.person_id for elector in roll if elector.person_id}
+    entering_codes = {hand["unit"] for _, hand in hands}
+    entering_people = {vote.person_id for vote, _ in hands}
+    agenda = session.get_one(ReviewSession, motion.session_id)
+    present = there_at_end(session, agenda, motion.opened_at, now, now)
+    list_hash = digest({codes[vote.unit_id]: [vote.marks, hand["unit"]] for vote, hand in hands})
+    check, options = session.get(HandCheck, motion.id), read_options(motion.options)
+    objectors = select(HandDispute.unit_id).filter_by(motion_id=motion.id, list_hash=list_hash)
+    return HandList(
+        motion_id=motion.id,
+        session_id=motion.session_id,
+        cluster_id=motion.cluster_id,
+        title=motion.title,
+        round=motion.round,
+        method=method_of(motion.kind, options),
+        options=options,
+        hands={vote.unit_id: tuple(vote.marks) for vote, _ in hands},
+        own_votes=len(votes) - len(hands),
+        list_hash=list_hash,
+        provisional=frozenset(
+            vote.unit_id
+            for vote, hand in hands
+            if vote.unit_id in voters and codes[vote.unit_id] != hand["unit"]
+        ),
+        entering_units=frozenset(unit for unit in codes if codes[unit] in entering_codes),
+        witnesses={
+            unit: person
+            for unit, person in voters.items()
+            if unit in present
+            and codes[unit] not in entering_codes
+            and person not in entering_people
+        },
+        asked_at=check.asked_at if check else None,
+        objectors=tuple(sorted(session.exec(objectors))),
+    )
+
+
+def list_hand_lists(session: Session, session_id: int, now: datetime) -> list[HandList]:
+    """List the hands of a session's votes whose time is not over, in the order of its agenda."""
+    lists = (
+        load_hand_list(session, motion, now)
+        for motion in motions_of(session, session_id)
+        if motion.closes_at is not None and now < motion.closes_at
+    )
+    return [hand_list for hand_list in lists if hand_list]
+
+
+def choose_to_witness(lists: Iterable[HandList], me: Actor) -> list[HandList]:
+    """Choose the lists that wait for a witness and that this person may confirm."""
+    return [x for x in lists if x.awaits_witness and x.find_witness_unit(me) is not None]
+
+
+def stamp_lists(lists: Iterable[HandList]) -> str:
+    """Return the short hash by which a button names exactly these lists."""
+    return digest([[hand_list.motion_id, hand_list.list_hash] for hand_list in lists])[:16]
+
+
+def find_session_to_witness(session: Session, me: Actor, now: datetime) -> int | None:
+    """Find a session in which hands wait for this person's confirmation."""
+    waiting = (
+        select(Motion.session_id)
+        .join(HandCheck, col(HandCheck.motion_id) == Motion.id)
+        .where(col(Motion.cluster_id).in_([seat.cluster_id for seat in me.seats]))
+        .where(Motion.state == MotionState.OPEN)
+    )
+    for session_id in sorted(set(session.exec(waiting))):
+        if choose_to_witness(list_hand_lists(session, session_id, now), me):
+            return session_id
+    return None
+
+
+def find_unconfirmed_choices(
+    session: Session, motion_id: int, since: datetime | None = None
+) -> dict[int, Sequence[str]]:
+    """Map units to what their voters have marked on a named ballot and not yet confirmed.
+
+    `since` leaves out voters who have done nothing from then on.
+    """
+    cards = (
+        select(col(Card.kept))
+        .join(Elector, col(Elector.person_id) == Card.person_id)
+        .where(Elector.motion_id == motion_id, col(Card.route).startswith("ballot."))
+    )
+    if since is not None:
+        cards = cards.where(col(Card.used_at) >= since)
+    choices = (kept["uncast"] for kept in session.exec(cards) if "uncast" in kept)
+    return {
+        choice["of"][2]: choice["marks"]
+        for choice in choices
+        if choice["of"][1] == motion_id and (choice["marks"] or choice["nonce"])
+    }
