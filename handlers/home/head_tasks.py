@@ -11,9 +11,9 @@ from handlers.home.unit_tasks import make_board_task
 from handlers.screen import button, lines
 from handlers.year.schedule_view import make_replan_button, name_conference, warn_of_overrun
 from models.reminders.owed.leading import Begin
+from models.scoring.rules.periods import is_time_to_remind
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import PeriodCode
-from models.shared.days import days_between
 from models.shared.duties import Duty
 from models.voting.queries.honours import proposals_of, votes_of_year, year_honours
 from models.year.queries.schedule import REVIEW_OF, apply_period, build_schedules
@@ -21,8 +21,6 @@ from models.year.rules.meeting import review_year
 from models.year.rules.schedule import Milestone, Schedule, propose_deadlines
 from models.year.rules.steps import YearStep
 
-REMINDED_FROM = 7
-"""So many days before the deadline the head is offered to remind those who have not handed in."""
 _STAGES = (Begin.CLOSE, Begin.OPEN, Begin.AGREE)
 
 
@@ -93,11 +91,17 @@ def _make_head_task(here: Situation, duty: Duty) -> Task:
 
 
 def _list_reminding(here: Situation) -> Iterator[Task]:
+    """Near the deadline, lead to reminding who has joined, then to entering the others' sheets."""
     glance = here.glance
-    if glance is None or not glance.to_remind or glance.period.stage is not Stage.SCORING:
+    if glance is None or glance.period.stage is not Stage.SCORING:
         return
-    if days_between(here.now, glance.period.due_at) <= REMINDED_FROM:
-        board = make_board_task(here, glance)
+    if not is_time_to_remind(glance.period.opened_at, glance.period.due_at, here.now):
+        return
+    board = make_board_task(here, glance)
+    if 0 < glance.unjoined == glance.units - glance.submitted:
+        enter = button(here.t("✍️ Enter for a unit"), "proxy.units", glance.period.id)
+        yield replace(board, action=enter, links=(board.action,))
+    elif glance.to_remind:
         words = here.t.n("🔔 Remind %(count)s unit", "🔔 Remind %(count)s units", glance.to_remind)
         yield replace(board, action=button(words, "board.remind", glance.period.id, 0))
 

@@ -27,8 +27,11 @@ from models.shared.points import rounded
 # The way to an agreed table: the next step, its confirmation, reopening, grounds.
 
 
-def next_steps(state: ScoreTable, me: Actor, t: Translator) -> Rows:
-    """What the head does next with the table, and what everybody may look at."""
+def next_steps(state: ScoreTable, me: Actor, t: Translator, *, is_early: bool = False) -> Rows:
+    """What the head does next with the table, and what everybody may look at.
+
+    `is_early`: the next step is possible but would cut something short, so it is not the main one.
+    """
     period_id = state.period.period_id
     rows: list[tuple[Button, ...]] = []
     cluster_id = state.period.cluster_id
@@ -46,7 +49,7 @@ def next_steps(state: ScoreTable, me: Actor, t: Translator) -> Rows:
         if unfinished:
             look = button(t("⚖️ Appraisal"), "appraisal.show", period_id, style="primary")
             rows.append((look,))
-        style = "" if unfinished else "primary"
+        style = "" if unfinished or is_early else "primary"
         rows.append((button(label, "agreeing.next", period_id, style=style),))
     if state.stage.is_open:
         rows.append((button(t("💬 Objections"), "objections.objections", period_id),))
@@ -108,8 +111,9 @@ def opening(
     explaining: Sequence[UnitLimit],
     dates: list[datetime],
     t: Translator,
+    usual: datetime | None = None,
 ) -> Screen:
-    """Before the table is opened: until when may units object? The button opens it."""
+    """Before the table is opened: until when may units object? The `usual` end comes first."""
     period_id = state.period.period_id
     text = blocks(
         lines(bold(t("Open the table to the units")), small(period_of(state.period, t))),
@@ -134,9 +138,10 @@ def opening(
                 "agreeing.opened",
                 period_id,
                 due_at,
+                style="primary" if due_at == usual else "",
             ),
         )
-        for due_at in dates
+        for due_at in sorted(dates, key=lambda due_at: due_at != usual)
     ]
     return Screen(
         text,

@@ -34,6 +34,7 @@ from handlers.words import deadline, period_of, standard
 from models.people.queries.members import Speaker
 from models.scoring.queries.board import Board, Standing, UnitRow
 from models.scoring.queries.sheet import ItemState, SheetView
+from models.scoring.rules.periods import is_time_to_remind
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import SheetState
 
@@ -70,7 +71,7 @@ def board(state: Board, page: int, now: datetime, t: Translator) -> Screen:
         (
             *_unit_buttons(here.rows),
             *here.turning,
-            *lead_with_primary((*_head_buttons(state, t), *_adjust_buttons(state, t))),
+            *lead_with_primary((*_head_buttons(state, now, t), *_adjust_buttons(state, t))),
             back_row(t("🏠 Home"), "home.show"),
         ),
         route=here.route,
@@ -177,7 +178,7 @@ def _unit_buttons(rows: Sequence[UnitRow]) -> Rows:
     return split_into_rows(buttons, 2)
 
 
-def _head_buttons(state: Board, t: Translator) -> Rows:
+def _head_buttons(state: Board, now: datetime, t: Translator) -> Rows:
     period, rows = state.period, []
     reached = [row for row in state.owing if row not in state.unheard]
     if state.may_invite and state.unheard and not period.over:
@@ -186,7 +187,7 @@ def _head_buttons(state: Board, t: Translator) -> Rows:
             "🎟 Invite %(count)s units without a representative",
             len(state.unheard),
         )
-        style = "" if reached else "primary"
+        style = "primary" if state.has_uninvited and not reached else ""
         rows.append((button(words, "people.inviting", period.cluster_id, style=style),))
     if state.may_remind and state.to_remind:
         count = len(state.to_remind)
@@ -197,12 +198,17 @@ def _head_buttons(state: Board, t: Translator) -> Rows:
                     "board.remind",
                     period.period_id,
                     0,
-                    style="primary",
+                    style="primary"
+                    if is_time_to_remind(period.opened_at, period.due_at, now)
+                    else "",
                 ),
             )
         )
     if any(row.may_enter for row in state.owing):
-        rows.append((button(t("✍️ Enter for a unit"), "proxy.units", period.period_id),))
+        style = "" if state.awaited else "primary"
+        rows.append(
+            (button(t("✍️ Enter for a unit"), "proxy.units", period.period_id, style=style),)
+        )
     if state.may_run and period.stage is Stage.SCORING:
         style = "" if state.awaited else "primary"
         rows.append(

@@ -77,6 +77,10 @@ async def test_late_units_are_reminded_by_one_press(stage):
     head, late = await stage.head(), await stage.joins("Kho bạc")
     stage.open_period(days=3)
     await home(stage, head)
+    assert not any("Nhắc" in label for label in head.buttons), "they have only just been told"
+
+    await stage.later(days=1)
+    await home(stage, head)
     await head.tap("Nhắc 2 đơn vị")
 
     assert "Kính nhắc" in late.text

@@ -9,10 +9,15 @@ from models.scoring.tables import Period
 
 
 def offer_entering(turn: Turn, period: Period, screen: Screen) -> Screen:
-    """Put the way to enter sheets first on a screen, if the reader can enter a missing one."""
+    """Make entering sheets the screen's main button, if the reader can enter a missing one."""
     state = board(turn.session, period, turn.me, turn.now, turn.today)
     count = sum(row.may_enter for row in state.owing)
     if not count:
         return screen
     words = turn.t("✍️ Enter for a unit (%(count)s missing)", count=count)
-    return replace(screen, rows=((button(words, "proxy.units", period.id),), *screen.rows))
+    others = (
+        tuple(replace(one, style="") if one.style == "primary" else one for one in row)
+        for row in screen.rows
+    )
+    enter = button(words, "proxy.units", period.id, style="primary")
+    return replace(screen, rows=((enter,), *others))

@@ -6,6 +6,7 @@ from datetime import date, timedelta
 from markupsafe import Markup
 
 from handlers.i18n import Translator
+from handlers.layout import Layout
 from handlers.paging import paged
 from handlers.route import pack
 from handlers.scoring.sheets.filled_table import describe_differences
@@ -19,6 +20,7 @@ from handlers.screen import (
     Screen,
     blocks,
     button,
+    compose,
     lines,
     split_into_rows,
     to_plain_text,
@@ -42,13 +44,17 @@ def list_units(state: Board, page: int, t: Translator) -> Screen:
     here = paged(rows, page, UNITS_SHOWN, "proxy.units", period_id)
     waiting = any(row.proxy is None for row in rows)
     is_complete = state.may_run and not state.owing and state.period.stage is Stage.SCORING
-    text = blocks(
-        lines(bold(t("✍️ Enter for a unit")), small(period_of(state.period, t))),
-        t("Which unit has sent its sheet on paper or as a file?")
-        if waiting
-        else t("No other unit is left to enter."),
-        any(row.proxy for row in rows) and small(t("✅ entered already; press to correct it.")),
-        is_complete and t("Once self-scoring is closed, no unit can change its sheet."),
+    layout = Layout(
+        t("✍️ Enter for a unit"),
+        context=period_of(state.period, t),
+        body=lines(
+            not waiting and t("No other unit is left to enter."),
+            any(row.proxy for row in rows) and t("✅ entered already; press to correct it."),
+        ),
+        question=t("Which unit has sent its sheet on paper or as a file?") if waiting else "",
+        footnote=t("Once self-scoring is closed, no unit can change its sheet.")
+        if is_complete
+        else "",
     )
     units = [
         button(f"{'✅' if row.proxy else '⬜'} {row.short_name}", "proxy.show", row.sheet_id)
@@ -63,9 +69,9 @@ def list_units(state: Board, page: int, t: Translator) -> Screen:
     close = button(
         t("Close self-scoring and appraise"), "appraisal.begin", period_id, style="primary"
     )
-    return Screen(
-        text,
-        (*split_into_rows(units, 2), *here.turning, *([(close,)] if is_complete else []), (back,)),
+    return compose(
+        layout,
+        (*([(close,)] if is_complete else []), *split_into_rows(units, 2), *here.turning, (back,)),
         route=here.route,
         topic=f"board:{period_id}",
     )

@@ -214,7 +214,7 @@ def _offer(
 
 
 def draft(state: MeetingState, invited: Sequence[Invited], t: Translator) -> Screen:
-    """Everything of a meeting being prepared; each part has its button."""
+    """Everything of a meeting being prepared; each part has its button. It asks for the place."""
     none = t("(none yet)")
     text = blocks(
         lines(
@@ -235,11 +235,12 @@ def draft(state: MeetingState, invited: Sequence[Invited], t: Translator) -> Scr
         ),
         excerpt(state, t) or t("Programme: %(programme)s", programme=none),
         day_off_warning(state.starts_at, t),
+        not state.place and bold(t("Where is it held? Please type the place.")),
     )
-    number = state.meeting_id
+    number, style = state.meeting_id, "primary" if state.place else ""
     back = button(t("◀️ Meetings"), "meeting.list", state.cluster_id)
     rows = (
-        (button(t("👀 Check and call"), "meeting.preview", number, style="primary"),),
+        (button(t("👀 Check and call"), "meeting.preview", number, style=style),),
         *field_rows(MEETING, t, "meeting.part", number),
         (
             button(t("📎 Papers, letters"), "meeting.papers", number),
@@ -247,7 +248,8 @@ def draft(state: MeetingState, invited: Sequence[Invited], t: Translator) -> Scr
         ),
         (button(t("🗑 Discard"), "meeting.drop", number), back),
     )
-    return Screen(text, rows, route=pack("meeting.show", number), topic=topic_of(number))
+    asks = "" if state.place else pack("meeting.place", number)
+    return Screen(text, rows, pack("meeting.show", number), topic_of(number), asks)
 
 
 def _kind(state: MeetingState, t: Translator) -> Markup:
@@ -471,7 +473,7 @@ def answers(
     """Who comes, who sends whom, who is excused and why, who has not answered."""
     number = state.meeting_id
     here = paged(invited, page, UNITS_LISTED, "meeting.answers", number)
-    waiting = any(not each.stands for each in invited)
+    waiting = any(each.joined and not each.stands for each in invited)
     text = blocks(
         lines(bold(t("📋 Answers to the invitation")), Markup("{}").format(state.title)),
         _counts(invited, t),
@@ -483,7 +485,8 @@ def answers(
         for each in here.rows
         if each.reply in (Reply.SUBSTITUTE, Reply.EXCUSED)
     ]
-    remind = button(t("🔔 Remind who has not answered"), "meeting.remind", number, style="primary")
+    # Not the main button: these units are reminded by themselves, and by hand only once a day.
+    remind = button(t("🔔 Remind who has not answered"), "meeting.remind", number)
     rows = (
         *(((remind,),) if ahead and waiting and powers.reminds else ()),
         *split_into_rows(opening, 2),

@@ -46,6 +46,8 @@ class Glance:
     submitted: int
     to_remind: int
     """Units that may still hand in, have a representative, and were not reminded today."""
+    unjoined: int = 0
+    """Units without a sheet and without anybody who could hand one in."""
 
 
 def load_glance(
@@ -70,6 +72,7 @@ def load_glance(
             for row in missing
             if row.joined
         ),
+        unjoined=sum(not row.joined for row in missing),
     )
 
 

@@ -3,7 +3,7 @@
 from calendar import monthrange
 from datetime import date, datetime, timedelta
 
-from models.shared.days import end_of_day, working_day_from
+from models.shared.days import days_between, end_of_day, working_day_from
 
 _DAYS_TO_SCORE = {"Q": 10, "T": 5}
 """After a quarter, and after a month."""
@@ -35,3 +35,13 @@ def usual_due(code: str, year: int) -> datetime:
 def end_of_week(today: date) -> datetime:
     """The last moment of the week of `today`; on its last day, of the next one."""
     return end_of_day(today + timedelta(days=6 - today.weekday() or 7))
+
+
+REMINDED_FROM = 7
+"""So many days before the deadline, reminding by hand becomes the head's obvious step."""
+
+
+def is_time_to_remind(opened_at: datetime | None, due_at: datetime, now: datetime) -> bool:
+    """Return whether the deadline is near, and the units were not told of it this very day."""
+    is_fresh = opened_at is not None and days_between(opened_at, now) == 0
+    return days_between(now, due_at) <= REMINDED_FROM and not is_fresh

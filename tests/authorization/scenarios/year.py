@@ -31,6 +31,7 @@ def play_meeting(play):
     play.attempt("meeting.new:1")
     head.type("meeting.when:1:thematic", "16/11/2026 8:30", keep=False)
     head.press(f"meeting.make:1:thematic:{STARTS}")
+    head.type("meeting.place:1", "Hội trường tầng 3")
     head.type("meeting.typed:1:programme")
     head.press("meeting.blank:1:programme", "meeting.share:1:1/2", "meeting.part:1:place")
     head.fill("meeting.filled:1", {"place": "Hội trường", "programme": WORDS})

@@ -1,0 +1,21 @@
+"""The short way from a meeting's day to its invitations: the place, then one confirmation."""
+
+from handlers import on
+from handlers.screen import Screen
+from handlers.turn import Turn
+from handlers.year.meetings.meeting import preview
+from models.year.actions import meeting as act
+from models.year.queries.meeting import standing_meeting
+from models.year.refusals import MeetingChanged
+from models.year.rules.meeting import Part, read_part
+
+
+@on.text("meeting.place")
+def take_place(turn: Turn, meeting_id: int) -> Screen:
+    """Put the typed place into the draft, and show the invitation that would go out."""
+    meeting = standing_meeting(turn.session, turn.me, meeting_id, turn.now)
+    if meeting.called_at is not None:
+        raise MeetingChanged
+    place = read_part(Part.PLACE, turn.text, turn.now, meeting.starts_at)
+    act.change(turn.session, turn.me, meeting_id, {Part.PLACE: place}, meeting.version, turn.now)
+    return preview(turn)

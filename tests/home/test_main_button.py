@@ -1,0 +1,82 @@
+"""Before the conference, the head's main button leads on and cuts nothing short."""
+
+from models.shared.post import Card
+from models.year.tables import Invitee, Meeting, Reply
+from tests.scoring.way import Way
+from tests.year.meetings import living
+
+
+def list_buttons(phone):
+    (card,) = phone.stage.rows(Card, chat_id=phone.user_id)
+    return [each for row in card.screen["rows"] for each in row]
+
+
+def read_main(phone):
+    """Return the labels of the card's filled buttons."""
+    return [each["label"] for each in list_buttons(phone) if each.get("style") == "primary"]
+
+
+async def draft_meeting(stage):
+    head = await stage.head()
+    await head.tap_data("meeting.make:1:year_end:20261215T0100Z")
+    return head
+
+
+async def test_a_meeting_is_called_by_its_place_and_one_confirmation(stage):
+    head = await draft_meeting(stage)
+    assert read_main(head) == []
+
+    await head.send("Hội trường tầng 3")
+    assert "Hội trường tầng 3" in head.card
+    await head.tap(*read_main(head))
+
+    (meeting,) = stage.rows(Meeting)
+    assert (meeting.place, bool(meeting.called_at)) == ("Hội trường tầng 3", True)
+    assert [row.reply for row in stage.rows(Invitee) if row.reply] == [Reply.COMES]
+    assert "1/8 đơn vị đã trả lời" in living(head)
+
+
+async def test_a_place_that_is_too_long_is_refused_and_the_draft_stays(stage):
+    head = await draft_meeting(stage)
+
+    await head.send("Phòng họp " * 100)
+
+    assert "⚠️" in head.card
+    assert [(row.place, row.called_at) for row in stage.rows(Meeting)] == [("", None)]
+
+
+async def test_reminding_of_an_invitation_is_never_the_main_button(stage):
+    await stage.joins("Kho bạc")
+    head = await draft_meeting(stage)
+    await head.tap_data("meeting.call:1")
+
+    await head.tap("Danh sách trả lời")
+
+    assert any("Nhắc" in each["label"] for each in list_buttons(head))
+    assert read_main(head) == []
+
+
+async def test_missing_sheets_are_entered_before_self_scoring_is_closed(stage):
+    head = await stage.head()
+    period_id = stage.open_period(days=1, grace=0)
+    await stage.later(days=3)
+
+    await head.tap_data(f"agreeing.close:{period_id}")
+
+    assert read_main(head) == ["✍️ Nhập thay đơn vị (7 chưa nộp)"]
+    assert any("Chốt" in label for label in head.buttons)
+
+
+async def test_the_table_is_not_led_to_its_lock_while_units_may_object(stage):
+    way, head = Way(stage), await stage.head()
+    way.submit_all()
+    way.close()
+    await head.tap_data(f"agreeing.next:{way.period_id}")
+
+    await head.tap(*read_main(head))
+    assert "Đã mở bảng điểm" in living(head)
+    assert read_main(head) == []
+
+    await stage.later(days=7)
+    await head.tap_data(f"ranking.show:{way.period_id}")
+    assert read_main(head) == ["➡️ Thống nhất và khóa"]
