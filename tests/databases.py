@@ -88,11 +88,12 @@ def switch_everything_on(session):
 class SqliteTemplate:
     """A migrated, filled file that each test copies."""
 
-    def __init__(self, folder: Path):
+    def __init__(self, folder: Path, *, has_samples=True):
         self.path = folder / "template.db"
         database = Database(f"sqlite:///{self.path}")
         database.upgrade()
-        fill(database)
+        if has_samples:
+            fill(database)
         with database.engine.connect() as connection:
             connection.exec_driver_sql("COMMIT")
             connection.exec_driver_sql("PRAGMA wal_checkpoint(TRUNCATE)")
