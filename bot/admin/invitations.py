@@ -8,11 +8,11 @@ from starlette.responses import Response
 
 from bot.admin.clusters import find_cluster
 from bot.admin.links import find_address
-from bot.admin.visit import Visit, attach
+from bot.admin.visit import Visit, attach, redirect
 from handlers.documents.file_names import file_name
 from handlers.people.invitation_files import WaysIn, invitations_list, message
 from handlers.people.slips import invitation_slips
-from models.admin.actions.invitations import describe_codes, invite_members
+from models.admin.actions.invitations import ask_head_to_invite, describe_codes, invite_members
 from models.people.actions.inviting import Invited
 
 
@@ -31,6 +31,17 @@ async def invite(visit: Visit) -> Response:
     texts = [(each, message(each, ways)) for each in made]
     is_local = not visit.load_config().public_url
     return visit.page("invitations", made=made, texts=texts, is_local=is_local)
+
+
+async def ask_head(visit: Visit) -> Response:
+    """Ask the head to invite the missing units."""
+
+    def work(session: Session) -> str:
+        cluster = find_cluster(visit, session)
+        ask_head_to_invite(session, cluster.id, visit.now)
+        return cluster.code
+
+    return redirect(f"/cum/{await visit.run(work)}?asked")
 
 
 async def print_codes(visit: Visit) -> Response:

@@ -23,6 +23,7 @@ PAGES = (
     AdminPage("/tao-cum", new_cluster.show_form, new_cluster.take_form),
     AdminPage("/cum/{code}", clusters.show_cluster),
     AdminPage("/cum/{code}/moi", clusters.show_cluster, invitations.invite),
+    AdminPage("/cum/{code}/nhac-moi", clusters.show_cluster, invitations.ask_head),
     AdminPage("/cum/{code}/in", clusters.show_cluster, invitations.print_codes),
     AdminPage("/cum/{code}/xoa", clusters.confirm_removal, clusters.remove),
     AdminPage("/cum/{code}/ho-so/{year}", dossiers.show_dossier, dossiers.answer),

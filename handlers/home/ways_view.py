@@ -7,9 +7,11 @@ from datetime import datetime
 from markupsafe import Markup
 
 from handlers.i18n import Translator
-from handlers.screen import Screen, blocks, button, lines, to_plain_text
+from handlers.layout import Layout
+from handlers.screen import Screen, blocks, button, compose, lines, to_plain_text
 from handlers.words import bold, home_button, small
 from models.people.queries.ways import Way
+from models.people.rules.pin import MOST_TRIES
 
 
 def ways(found: Collection[str], t: Translator, *, may_forget: bool) -> Screen:
@@ -108,6 +110,19 @@ def new_chat(t: Translator) -> Screen:
             ),
         )
     )
+
+
+def warn_of_wrong_pins(by_invitation: int, in_browsers: int, t: Translator) -> Screen:
+    """Say where the reader's PIN was missed and how often, and what to do about it."""
+    body = lines(
+        by_invitation > 0
+        and t("With a new invitation to your seat: %(count)s times.", count=by_invitation),
+        in_browsers > 0 and t("In a new browser: %(count)s times.", count=in_browsers),
+        t("If that was not you, tell the deputy head and look through your devices."),
+        max(by_invitation, in_browsers) >= MOST_TRIES
+        and t("This PIN alone is no longer enough. Choose a new one under “Devices” on your page."),
+    )
+    return compose(Layout(t("Somebody has entered your PIN wrongly several times"), body=body), ())
 
 
 def seat_taken(place: str, by: str, at: datetime, t: Translator) -> Screen:

@@ -14,7 +14,7 @@ from models.people.queries.members import speakers, unit_names
 from models.people.queries.seats import name_person
 from models.people.rules.consent import ConsentKind, ConsentState
 from models.people.rules.unit_change import UnitRequest
-from models.people.tables import ConsentRequest, Mandate
+from models.people.tables import Cluster, ConsentRequest, Mandate
 from models.shared.days import local_date
 from models.voting.queries.voters import is_on_open_roll
 from models.voting.tables import ReviewSession
@@ -55,6 +55,13 @@ def describe_change(session: Session, request: ConsentRequest, t: Translator) ->
         t("The code was made by %(who)s and used at %(when)s.", **asker)
         if request.kind is ConsentKind.TAKE
         else t("Asked for by %(who)s at %(when)s.", **asker),
+        request.endorsed_by
+        and request.state is ConsentState.WAITING
+        and t(
+            "Confirmed by %(who)s, who also joined with an administrator's code. So a second "
+            "person must confirm.",
+            who=comrade(name_person(session, request.endorsed_by), t),
+        ),
     )
 
 
@@ -76,7 +83,8 @@ def _describe_effect(session: Session, request: ConsentRequest, day: date, t: Tr
             t("The people of a unit that ends lose their seats."),
             request.person_id and t("The person who asks becomes an officer of the merged unit."),
         )
-    who = comrade(name_person(session, request.person_id or details["holder"]), t)
+    person_id = request.person_id or details.get("returns") or details["holder"]
+    who = comrade(name_person(session, person_id), t)
     if request.kind is ConsentKind.PROXY:
         return t(
             "Let %(who)s vote for %(unit)s in “%(title)s”.",
@@ -85,7 +93,11 @@ def _describe_effect(session: Session, request: ConsentRequest, day: date, t: Tr
             title=session.get_one(ReviewSession, details["session"]).title,
         )
     mandate = session.get_one(Mandate, request.mandate_id)
-    unit = _name_unit(session, mandate.unit_id or 0, day)
+    unit = (
+        _name_unit(session, mandate.unit_id, day)
+        if mandate.unit_id
+        else session.get_one(Cluster, mandate.cluster_id).name
+    )
     seat = {"who": who, "role": role_name(mandate.role, t), "unit": unit}
     if request.kind is ConsentKind.END:
         return t("End the seat of %(who)s (%(role)s) at %(unit)s.", **seat)
@@ -95,6 +107,11 @@ def _describe_effect(session: Session, request: ConsentRequest, day: date, t: Tr
     former = name_person(session, details["replaces"])
     return lines(
         t("Somebody wants to join for %(unit)s as %(who)s (%(role)s).", **seat),
+        details.get("returns")
+        and t(
+            "⚠️ The PIN was right, but only after many wrong tries: it may have been guessed. A yes "
+            "opens that person's whole account."
+        ),
         former and t("The account that %(who)s has used loses the seat.", who=comrade(former, t)),
     )
 

@@ -32,6 +32,7 @@ def milestone_words(each: Milestone, t: Translator) -> Markup:
         "table-published": t("Score table published, version %(n)s", n=number),
         "table-reopened": t("Score table reopened, version %(n)s", n=number),
         "voter-changed": t("Voter changed: %(unit)s", unit=title),
+        "voter-admitted": t("A unit joined during the vote: %(title)s", title=title),
         "voters-noted": t("New voters and proxies announced"),
         "honours": t("Honours proposed"),
         "honour-decided": {

@@ -41,6 +41,8 @@ _TO_DO = N_("Things to do")
 
 ABOUT = {
     "joined": _PEOPLE,
+    "admin-code-used": _PEOPLE,
+    "invitations-asked": _PEOPLE,
     "seat-taken": _PEOPLE,
     "seat-ended": _PEOPLE,
     "seat-changed": _PEOPLE,
@@ -50,6 +52,7 @@ ABOUT = {
     "unit-changed": _PEOPLE,
     "units-changed": _PEOPLE,
     "new-way": N_("Devices"),
+    "wrong-pins": N_("Devices"),
     "unreachable": _PEOPLE,
     "missing": _PEOPLE,
     "barred": N_("The cluster's group"),
@@ -127,6 +130,7 @@ ABOUT = {
     "goals": N_("Emulation targets"),
     "voter-registered": _VOTING,
     "voter-named": _VOTING,
+    "voter-admitted": _VOTING,
     "voter-released": _VOTING,
     "ballot-remind": _VOTING,
     "ballot-open": _VOTING,
@@ -153,6 +157,7 @@ ABOUT = {
 URGENT = {
     "seat-taken": N_("Somebody else has taken your place as the unit's representative"),
     "seat-ended": N_("Your place as the unit's representative ends"),
+    "wrong-pins": N_("Somebody has entered your PIN wrongly several times"),
     "consent-asked": N_("A change of representatives waits for confirmation"),
     "seat-changed": N_("Your unit's representatives have changed"),
     "hands-counted": N_("Your unit was counted by its raised hand: please check it"),

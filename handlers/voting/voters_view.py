@@ -32,6 +32,8 @@ def describe_voters(notes: Sequence[VoterNote], t: Translator) -> list[Markup]:
         said.append(t("The voter has changed lately: %(units)s.", units=t.joined(changed)))
     if proxies:
         said.append(t("Voting by a registered proxy: %(units)s.", units=t.joined(proxies)))
+    if late := [each.name for each in notes if each.late]:
+        said.append(t("Joined while the vote was open: %(units)s.", units=t.joined(late)))
     return said
 
 

@@ -60,6 +60,14 @@ class NobodyToInvite(Refusal):
     words = "All of these people have joined already."
 
 
+class HeadInvitesNow(Refusal):
+    words = "The head of the cluster has joined, and invites its units from now on."
+
+
+class NoHeadToAsk(Refusal):
+    words = "Nobody of the head's unit can be reached. Please invite the head again first."
+
+
 class InvitationsOutdated(Refusal):
     words = "These codes have been used or have expired. Please make new invitations."
 

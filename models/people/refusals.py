@@ -94,6 +94,13 @@ class WrongPin(Refusal):
     words = "This PIN is not right. Please try again."
 
 
+class PinLocked(Refusal):
+    words = (
+        "The PIN was entered wrongly too often, so new browsers cannot use it. Please choose a new "
+        "PIN on a device that you have used before."
+    )
+
+
 class NotYourCluster(Refusal):
     words = "This content belongs to a cluster that you do not take part in."
 

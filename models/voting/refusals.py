@@ -191,8 +191,8 @@ class NotAnElector(Refusal):
 
 class NewHere(Refusal):
     words = (
-        "This Telegram was added after voting was opened, and you have a PIN. For this vote please "
-        "open your page in a browser: it asks for the PIN once."
+        "This Telegram was added after voting was opened, so it cannot cast this secret ballot. "
+        "Please vote on your page in a browser, or in the Telegram that you had before."
     )
 
 

@@ -9,6 +9,7 @@ from sqlalchemy import func, select
 
 from bot.files.imports import cluster_data
 from models.criteria.tables import CriteriaSet, SetState
+from models.people.rules.consent import ESTABLISHED_AFTER
 from models.people.rules.roster_check import check_roster
 from models.people.tables import Cluster, ConsentRequest, Invitation, Mandate, Unit
 from models.schema import METADATA
@@ -160,16 +161,18 @@ async def test_a_held_seat_changes_hands_only_with_consent(admin):
     codes = await set_up(admin)
     await join(stage, codes[0])
     deputy = await join(stage, codes[1])
-    assert len(await admin.invite()) == 1
+    member = await join(stage, codes[2])
+    stage.clock.advance(ESTABLISHED_AFTER)
     holders = [each.person_id for each in stage.rows(Mandate)]
 
-    [code] = await admin.invite(label="Chỉ mời Cụm trưởng")
+    [code] = await admin.invite(label="Mời lại Cụm trưởng")
     await join(stage, code)
     await stage.later(seconds=5)
 
     assert len(stage.rows(ConsentRequest)) == 1
     assert [each.person_id for each in stage.rows(Mandate)] == holders
     await deputy.tap("Tôi xác nhận")
+    await member.tap("Tôi xác nhận")
     assert [each.person_id for each in stage.rows(Mandate)] != holders
     assert not stage.rows(Letter, state=LetterState.DEAD)
 

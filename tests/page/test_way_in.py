@@ -295,7 +295,10 @@ async def test_a_browser_newer_than_a_secret_vote_asks_for_the_pin_once(stage, u
     assert "Đồng ý" in " ".join(owner.buttons)
 
 
-async def test_telegram_added_during_a_vote_casts_no_secret_ballot_past_the_pin(stage, url, owner):
+@pytest.mark.parametrize("has_pin", [True, False])
+async def test_telegram_added_during_a_vote_casts_no_secret_ballot(stage, url, has_pin):
+    owner = Visitor(stage, url)
+    await (with_pin(owner) if has_pin else owner.joins("Hải quan"))
     sitting = Sitting(stage)
     motion = sitting.add(title="Đề nghị tặng Cờ thi đua cho Kho bạc")
     sitting.open()
@@ -307,6 +310,26 @@ async def test_telegram_added_during_a_vote_casts_no_secret_ballot_past_the_pin(
 
     assert "sau khi mở bỏ phiếu" in phone.card
     assert not sitting.envelopes(motion)
+
+
+async def test_an_old_browser_that_becomes_the_voters_during_a_vote_asks_for_the_pin(
+    stage, url, owner
+):
+    spare = Visitor(stage, url)
+    await spare.enter(stage.code_for("Kho bạc"))  # signs it in, as nobody
+    await stage.later(seconds=2)
+    sitting = Sitting(stage)
+    sitting.add()
+    sitting.open()
+    await stage.later(seconds=2)
+    await owner.look("/may")
+    await owner.press("Mở trên thiết bị khác")
+    await spare.say("/start " + code_of(owner.words))
+    await spare.tap("Đúng, là tôi")
+    await spare.tap("Bỏ phiếu")
+    await spare.tap("⬜ 1.")
+
+    assert "Trình duyệt này mới được dùng" in spare.words
 
 
 # -- devices --------------------------------------------------------------------------------------

@@ -1,8 +1,11 @@
-"""The operator's consent, for tests that are about what follows a change of seats."""
+"""Inviting, joining and consenting, for tests that are about a change of seats."""
 
+from models.people import access
+from models.people.actions import mandates
 from models.people.actions.consent import ask_consent
 from models.people.refusals import ConsentNeeded
-from models.people.tables import ConsentRequest
+from models.people.tables import ConsentRequest, Mandate
+from models.shared.days import local_date
 from models.voting.actions.consent import give_consent
 
 
@@ -21,3 +24,36 @@ def do_with_consent(stage, work):
             give_consent(session, None, request.id, stage.clock())
 
     stage.do(run)
+
+
+def actor(phone):
+    stage = phone.stage
+    return stage.do(lambda session: access.actor(session, phone.user_id, local_date(stage.clock())))
+
+
+def seat(phone):
+    found = actor(phone)
+    return found and found.seat
+
+
+def sees(phone, words):
+    return any(words in text for text in phone.texts)
+
+
+def mandate_of(stage, name):
+    return stage.rows(Mandate, named=name)[0].id
+
+
+def invite(head, mandate_id):
+    stage, me = head.stage, actor(head)
+    return stage.do(lambda s: mandates.invite(s, me, mandate_id, stage.clock(), stage.chance))
+
+
+async def use(phone, code):
+    await phone.send(code)
+    await phone.tap("Đúng")
+    return phone
+
+
+async def answer(phone, verb="give", number=-1):
+    await phone.tap_data(f"consent.{verb}:{phone.stage.rows(ConsentRequest)[number].id}")

@@ -2,7 +2,8 @@
 
 import pytest
 
-from tests.people.test_seats import answer, gather, invite, mandate_of, press, seat, sees, use
+from tests.people.consents import answer, invite, mandate_of, seat, sees, use
+from tests.people.test_seats import gather, press
 
 WAITS = "chờ đồng chí trả lời"
 

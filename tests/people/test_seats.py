@@ -10,19 +10,18 @@ import yaml
 from bot.commands import consenting
 from bot.files.imports import SAMPLES, import_cluster
 from handlers.i18n import translator
-from models.people import access
-from models.people.actions import mandates, pins
+from models.people.actions import pins
 from models.people.actions.consent import ask_consent
 from models.people.refusals import ChangeBuiltOn, ConsentNeeded, RequestOver
 from models.people.rules.consent import ConsentState
 from models.people.rules.unit_change import ChangeKind, UnitRequest
 from models.people.tables import BellKind, ConsentRequest, Mandate, Role, UnitChange
 from models.record.tables import RecordEntry
-from models.shared.days import local_date
 from models.voting.actions.consent import give_consent
 from models.voting.actions.membership import change_units, undo_change
 from tests.bells.test_rings import GATHERED_BY, with_bells
 from tests.databases import CLUSTER, OTHER_CLUSTER
+from tests.people.consents import actor, answer, invite, mandate_of, seat, sees, use
 from tests.phone import Phone
 from tests.record.test_record import checked
 from tests.voting.sessions import Sitting
@@ -49,39 +48,6 @@ async def gather(stage):
         await stage.joins("Kho bạc", Role.OFFICER),
         await stage.joins("Hải quan"),
     )
-
-
-def actor(phone):
-    stage = phone.stage
-    return stage.do(lambda session: access.actor(session, phone.user_id, local_date(stage.clock())))
-
-
-def seat(phone):
-    found = actor(phone)
-    return found and found.seat
-
-
-def sees(phone, words):
-    return any(words in text for text in phone.texts)
-
-
-def mandate_of(stage, name):
-    return stage.rows(Mandate, named=name)[0].id
-
-
-def invite(head, mandate_id):
-    stage, me = head.stage, actor(head)
-    return stage.do(lambda s: mandates.invite(s, me, mandate_id, stage.clock(), stage.chance))
-
-
-async def use(phone, code):
-    await phone.send(code)
-    await phone.tap("Đúng")
-    return phone
-
-
-async def answer(phone, verb="give", number=-1):
-    await phone.tap_data(f"consent.{verb}:{phone.stage.rows(ConsentRequest)[number].id}")
 
 
 async def press(phone, data):

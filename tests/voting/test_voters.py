@@ -12,18 +12,8 @@ from models.voting.rules.motion import Base, Form, MotionKind, Op, Terms, Thresh
 from models.voting.tables import Substitute
 from tests.bells.test_rings import GATHERED_BY, with_bells
 from tests.documents.test_count_minutes import numbered, said_in
-from tests.people.test_seats import (
-    DEPUTY,
-    actor,
-    answer,
-    gather,
-    invite,
-    mandate_of,
-    press,
-    sees,
-    use,
-    voter_changes,
-)
+from tests.people.consents import actor, answer, invite, mandate_of, sees, use
+from tests.people.test_seats import DEPUTY, gather, press, voter_changes
 from tests.record.test_record import checked
 from tests.record.test_record_votes import PLAIN, facts
 from tests.voting.sessions import Sitting

@@ -61,6 +61,7 @@ class Setup:
     conference_at: datetime | None
     head_joined: bool
     removable: bool
+    head_invites: bool = False
 
 
 def require_cluster(session: Session, code: str, *, archived_too: bool = False) -> Cluster:
@@ -104,7 +105,15 @@ def load_setup(session: Session, cluster_id: int, now: datetime) -> Setup:
         choose_conference(schedules, cluster_id, year, now),
         has_head_joined(session, cluster_id, today),
         removable=not has_history(session, cluster_id),
+        head_invites=does_head_invite(session, cluster_id, today),
     )
+
+
+def does_head_invite(session: Session, cluster_id: int, today: date) -> bool:
+    """Whether inviting has passed to the head: somebody has joined for her unit at some time."""
+    held = {unit_id for unit_id, _, _ in list_past_holders(session, cluster_id)}
+    units = member_units(session, cluster_id, today)
+    return any(Office.HEAD in unit.offices and unit.unit_id in held for unit in units)
 
 
 def has_head_joined(session: Session, cluster_id: int, today: date) -> bool:

@@ -16,11 +16,13 @@ from models.people.actions.seats import has_joined
 from models.people.outbox import enqueue_letters, invalidate_screens
 from models.people.queries.consent import (
     find_approvers,
+    is_administrator,
     is_waiting,
     list_guarded_units,
     list_waiting,
+    needs_seconding,
 )
-from models.people.queries.members import joined_people
+from models.people.queries.members import joined_people, office_people
 from models.people.refusals import ConsentNeeded, NotYoursToConfirm, RequestOver
 from models.people.rules.consent import ConsentKind, ConsentState, SeatChange
 from models.people.tables import ConsentRequest, Mandate, Unit
@@ -60,11 +62,14 @@ def ask_consent(session: Session, change: SeatChange, now: datetime) -> ConsentR
     session.flush()  # the letters need its id
     today = local_date(now)
     told = set(find_approvers(session, request, today))
-    if change.kind is ConsentKind.TAKE and not change.details["replaces"]:
+    is_taking = change.kind is ConsentKind.TAKE
+    if is_taking and not (change.details["replaces"] or change.details.get("returns")):
         # A further colleague is the unit's own business, as long as it has somebody to answer.
         own = joined_people(session, change.cluster_id, today, unit_id=change.units[0])
         told = told.intersection(own) or told
-    if change.kind is ConsentKind.TAKE and has_joined(session, change.asked_by):
+    if is_taking and is_administrator(session, change.asked_by):
+        told.update(office_people(session, change.cluster_id, today))
+    elif is_taking:
         told.add(change.asked_by)
     _log(session, request, "consent-asked", change.asked_by, now)
     enqueue_letters(
@@ -79,10 +84,16 @@ def agree(
     """Say yes; return the request if that was the last yes that it needed.
 
     Who: one of `find_approvers`; the operator (`me` is none). When: the request waits. Does: takes
-    their units off those awaited. Refuses: NotYourCluster, NotYoursToConfirm, RequestOver.
+    their units off those awaited, or asks for a second yes if theirs `needs_seconding`. Refuses:
+    NotYourCluster, NotYoursToConfirm, RequestOver.
     """
     request = _lock_waiting(session, me, request_id, now)
+    if me and me.person_id == request.endorsed_by:  # pressed twice
+        return None
     units = _require_approver(session, me, request, now)
+    if me and needs_seconding(session, request, me):
+        _endorse(session, me, request, now)
+        return None
     request.awaited = [each for each in request.awaited if each not in units]
     _log(session, request, "consent-given", me.person_id if me else None, now)
     if request.awaited:
@@ -95,16 +106,24 @@ def agree(
     return request
 
 
+def _endorse(session: Session, me: Actor, request: ConsentRequest, now: datetime) -> None:
+    request.endorsed_by = me.person_id
+    _log(session, request, "consent-endorsed", me.person_id, now)
+    seconders = sorted(find_approvers(session, request, local_date(now)))
+    enqueue_letters(session, now, "consent-asked", str(request.id), seconders, **_point_to(request))
+
+
 def decline(session: Session, me: Actor, request_id: int, now: datetime) -> None:
     """Say no, or take one's own request back.
 
-    Who: one of `find_approvers`; the asker. When: the request waits. Does: ends it, and no seat
-    changes. Refuses: NotYourCluster, NotYoursToConfirm, RequestOver.
+    Who: one of `find_approvers`; the asker; who has endorsed it. When: the request waits. Does:
+    ends it, and no seat changes. Refuses: NotYourCluster, NotYoursToConfirm, RequestOver.
     """
     request = _lock_waiting(session, me, request_id, now)
     state = ConsentState.WITHDRAWN
     if me.person_id != request.asked_by:
-        _require_approver(session, me, request, now)
+        if me.person_id != request.endorsed_by:
+            _require_approver(session, me, request, now)
         state = ConsentState.DECLINED
     _log(session, request, f"consent-{state}", me.person_id, now)
     _close(session, me, request, state, now)

@@ -70,6 +70,10 @@ def add(session: Session, user_id: int, code_hash: str, now: datetime, today: da
     account.person_id, account.unreachable_at = offer.person_id, None
     account.made_at = now
     session.add(account)
+    # However old its browsers are, they are new to this person and have not seen their PIN.
+    session.execute(
+        update(Device).where(col(Device.user_id) == user_id).values(made_at=now, proved_at=None)
+    )
     _added(session, offer.person_id, user_id, now)
     session.flush()  # the letter names the account
     told = {"chat": account.id, "but": user_id}

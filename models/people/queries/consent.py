@@ -5,11 +5,18 @@ from datetime import date, datetime
 
 from sqlmodel import Session, col, select
 
+from models.people.access import Actor, Right, may
 from models.people.queries.members import Speaker, member_units, speakers
 from models.people.queries.unit_changes import list_changes
-from models.people.rules.consent import WAITS_FOR, ConsentKind, ConsentState, SeatChange
+from models.people.rules.consent import (
+    ESTABLISHED_AFTER,
+    WAITS_FOR,
+    ConsentKind,
+    ConsentState,
+    SeatChange,
+)
 from models.people.rules.unit_change import UnitRequest
-from models.people.tables import ConsentRequest, Mandate, Office, Role, has_account
+from models.people.tables import ConsentRequest, Invitation, Mandate, Office, Role, has_account
 from models.shared.audit import Audit
 from models.shared.days import local_date
 
@@ -71,7 +78,8 @@ def find_approvers(session: Session, request: ConsentRequest, today: date) -> di
     """Map each person who may answer a request to the units whose consent their yes gives.
 
     People answer for their own unit; those of a second office answer for any. The asker and the
-    person who gains never answer, and people of the head's unit answer for no other unit.
+    person who gains never answer, and people of the head's unit answer for no other unit. Once
+    somebody has endorsed the request, it is also open to those who may second them.
     """
     members = member_units(session, request.cluster_id, today)
     heads = {each.unit_id for each in members if Office.HEAD in each.offices}
@@ -87,7 +95,67 @@ def find_approvers(session: Session, request: ConsentRequest, today: date) -> di
             found[person_id] = awaited
         else:
             found[person_id] = awaited & units
-    return {person_id: units for person_id, units in found.items() if units}
+    approvers = {person_id: units for person_id, units in found.items() if units}
+    if request.endorsed_by is None:
+        return approvers
+
+    arrivals = find_admin_arrivals(session, request.cluster_id)
+    endorsers = seats.get(request.endorsed_by, set())
+    seconders = {}
+    for person_id, units in seats.items():
+        arrived_at = arrivals.get(person_id)
+        is_established = arrived_at is None or arrived_at <= request.at - ESTABLISHED_AFTER
+        has_say = person_id in approvers or bool(awaited & heads)
+        if person_id in approvers and arrived_at is None:
+            seconders[person_id] = approvers[person_id]
+        elif not units & endorsers and (units & heads or (is_established and has_say)):
+            seconders[person_id] = awaited
+    return seconders
+
+
+def is_administrator(session: Session, inviter_id: int | None) -> bool:
+    """Whether a code's maker is the desk or an administrator, who alone have no account."""
+    return inviter_id is not None and not session.exec(select(has_account(inviter_id))).one()
+
+
+def find_admin_arrivals(session: Session, cluster_id: int) -> dict[int, datetime]:
+    """Map the people who first entered a cluster by an administrator's code to that moment."""
+    invitation_ids = session.exec(
+        select(Invitation.id)
+        .join(Mandate, col(Mandate.id) == Invitation.mandate_id)
+        .where(
+            Mandate.cluster_id == cluster_id,
+            col(Invitation.used_at).is_not(None),
+            col(Invitation.made_by).is_not(None),
+            ~has_account(Invitation.made_by),
+        )
+    ).all()
+    if not invitation_ids:
+        return {}
+    mandate_ids = session.exec(select(Mandate.id).where(Mandate.cluster_id == cluster_id))
+    things = [f"mandate:{mandate_id}" for mandate_id in mandate_ids]
+    joinings = select(Audit).where(col(Audit.thing).in_(things), Audit.verb == "joined")
+    first: dict[int, Audit] = {}
+    for entry in session.exec(joinings.order_by(col(Audit.id))):
+        first.setdefault(entry.person_id or 0, entry)
+    return {
+        person_id: entry.at
+        for person_id, entry in first.items()
+        if entry.new and entry.new["invitation"] in invitation_ids
+    }
+
+
+def needs_seconding(session: Session, request: ConsentRequest, me: Actor) -> bool:
+    """Whether my yes would only endorse a request, since its code and mine are an administrator's.
+
+    One person at the desk could hold both. The head is exempt: she can invite whom she likes.
+    """
+    return (
+        request.endorsed_by is None
+        and is_administrator(session, request.asked_by)
+        and not may(me, request.cluster_id, Right.INVITE)
+        and me.person_id in find_admin_arrivals(session, request.cluster_id)
+    )
 
 
 def is_waiting(session: Session, request: ConsentRequest, now: datetime) -> bool:

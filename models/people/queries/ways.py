@@ -4,6 +4,7 @@ from dataclasses import dataclass, field
 from datetime import date, datetime
 
 from sqlalchemy import bindparam, func
+from sqlalchemy.orm import aliased
 from sqlmodel import Session, col
 from sqlmodel.sql.sqltypes import UTCDateTime
 
@@ -22,7 +23,6 @@ from models.people.tables import (
     Invitation,
     Mandate,
     Person,
-    Pin,
     Role,
 )
 from models.shared.tables import columns, fetch
@@ -191,20 +191,21 @@ def ways_of(session: Session, person_id: int) -> frozenset[str]:
     return frozenset(session.scalars(found).all())
 
 
+_OTHER = aliased(Account)
 _CAME_AFTER = (
     columns(Account.id)
-    .join(Pin, col(Pin.person_id) == Account.person_id)
+    .join(_OTHER, (col(_OTHER.person_id) == Account.person_id) & (col(_OTHER.id) != Account.id))
     .where(
         col(Account.user_id) == bindparam("chat"),
         col(Account.channel) == "telegram",  # an index begins with it
-        col(Account.made_at) >= bindparam("moment", type_=UTCDateTime()),
+        col(Account.made_at) > bindparam("moment", type_=UTCDateTime()),
     )
 )
 
 
 def is_unproved(session: Session, me: Actor, since: datetime) -> bool:
-    """Whether I have a PIN and act by an account added after `since`, where it cannot be asked.
+    """Whether I act by a Telegram account that was added to my other ones after `since`.
 
-    The page asks for it itself, in each browser.
+    Telegram cannot ask for a PIN. The page asks for it itself, in each new browser.
     """
     return bool(me.chat and fetch(session, _CAME_AFTER, chat=me.chat, moment=since))

@@ -7,6 +7,8 @@ from typing import Any
 
 WAITS_FOR = timedelta(days=7)
 """A request that nobody answers lapses after this."""
+ESTABLISHED_AFTER = timedelta(days=7)
+"""By then a unit whose code somebody else has used has had time to notice and say so."""
 
 
 class ConsentKind(StrEnum):

@@ -9,7 +9,9 @@ from models.people.refusals import EasyPin, NotSixDigits
 
 DIGITS = 6
 MOST_TRIES = 30
-"""Wrong PINs by one invitation, or in one new browser; then that is over, and the PIN is not."""
+"""Wrong PINs with all invitations together, and again in all of a person's new browsers."""
+WARN_AFTER = 3
+"""Wrong PINs after which their person is told."""
 _COST = 15
 """The base-2 logarithm of scrypt's N for new PINs. Each hash ends with its own."""
 _FIRST_COST = 15

@@ -13,9 +13,10 @@ from models.people.actions.moving import move
 from models.people.refusals import ConsentNeeded, NotForYou, NotYourCluster, RequestOutdated
 from models.people.rules.consent import ConsentKind
 from models.people.rules.unit_change import UnitRequest
-from models.people.tables import ConsentRequest
+from models.people.tables import ConsentRequest, Mandate
 from models.shared.days import local_date
 from models.voting.actions.agenda import appoint
+from models.voting.actions.late_voters import admit_late_voter
 from models.voting.actions.membership import change_units
 
 
@@ -43,6 +44,8 @@ def _carry_out(session: Session, request: ConsentRequest, now: datetime) -> None
     match request.kind:
         case ConsentKind.TAKE:
             admit(session, request, now)
+            holder = session.get_one(Mandate, mandate_id).person_id
+            admit_late_voter(session, request.cluster_id, holder, now)
         case ConsentKind.END:
             end_mandate(session, asker, mandate_id, now, today, request)
         case ConsentKind.MOVE:

@@ -11,6 +11,7 @@ from models.people.tables import Mandate
 from models.record.tables import RecordEntry
 from models.shared.days import local_date
 from models.voting.queries.motion import RollUnit
+from models.voting.rules.motion import Form
 from models.voting.rules.voters import VoterNote
 from models.voting.tables import Elector, Motion, MotionState, ReviewSession
 
@@ -74,3 +75,18 @@ def is_on_open_roll(session: Session, mandate: Mandate) -> bool:
         .where(Elector.unit_id == mandate.unit_id, Elector.person_id == mandate.person_id)
     )
     return session.exec(query).first() is not None
+
+
+def find_missed_secret_vote(
+    session: Session, cluster_id: int, unit_id: int, now: datetime
+) -> tuple[int, str] | None:
+    """Return id and title of an open secret vote that has the unit on its roll without a voter."""
+    return session.exec(
+        select(Motion.id, Motion.title)
+        .join(Elector, col(Elector.motion_id) == Motion.id)
+        .where(Motion.cluster_id == cluster_id, Motion.state == MotionState.OPEN)
+        .where(Motion.form == Form.SECRET, col(Motion.closes_at) > now)
+        .where(Elector.unit_id == unit_id, col(Elector.person_id).is_(None))
+        .where(col(Elector.excluded).is_(False))
+        .order_by(col(Motion.id))
+    ).first()

@@ -23,6 +23,8 @@ class VoterNote(NamedTuple):
     proxy: bool
     shares_with: str
     """Where one person casts several votes, the code of the first of their units."""
+    late: bool = False
+    """The unit had no voter at the opening, and got its first while the vote was open."""
 
 
 def choose_voters(

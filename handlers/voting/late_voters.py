@@ -1,0 +1,25 @@
+"""The announcement that a unit has got its voter while a named vote is open."""
+
+from collections.abc import Mapping
+from typing import Any
+
+from handlers import on
+from handlers.layout import Layout
+from handlers.screen import Screen, button, compose
+from handlers.turn import Turn
+from models.people.queries.members import unit_names
+from models.voting.queries.ballot import ballot_state
+
+
+@on.letter("voter-admitted")
+def write_admission_notice(turn: Turn, params: Mapping[str, Any]) -> Screen:
+    """Name the unit; lead its new voter to the ballot."""
+    t, unit_id = turn.t, params["unit"]
+    ballot = ballot_state(turn.session, turn.me, params["motion"], turn.now)
+    unit = unit_names(turn.session, [unit_id], turn.today)[unit_id][0]
+    layout = Layout(
+        t("%(unit)s has joined and takes part in the open vote", unit=unit), body=ballot.title
+    )
+    if ballot.takes(turn.now) and any(line.unit_id == unit_id for line in ballot.mine):
+        return compose(layout, ((button(t("See the vote"), "ballot.show", ballot.motion_id),),))
+    return compose(layout, ())

@@ -1,0 +1,66 @@
+"""Let a leader who joins during a named vote cast the vote of a unit that had no voter."""
+
+from datetime import datetime
+
+from sqlmodel import Session, col, select
+
+from models.people.outbox import enqueue_letters, recheck_reminders
+from models.people.queries.members import office_people
+from models.record.actions import append
+from models.shared.days import local_date
+from models.voting.actions.running import mark_motions
+from models.voting.queries.motion import RollUnit, electorate, roll_of
+from models.voting.rules.motion import Form
+from models.voting.rules.voters import VoterNote
+from models.voting.tables import Motion, MotionState, ReviewSession
+
+
+def admit_late_voter(session: Session, cluster_id: int, person_id: int, now: datetime) -> None:
+    """Put somebody who has just taken a seat on the rolls of the cluster's open named votes.
+
+    Who: whoever seated them. When: they are the voter of a unit that is on the roll without one,
+    and cast no other unit's vote there. Does: records and announces it; twice changes nothing. The
+    roll of a secret vote stays as it is, since nobody could check afterwards what was added.
+    """
+    motions = session.exec(
+        select(Motion)
+        .where(Motion.cluster_id == cluster_id, Motion.state == MotionState.OPEN)
+        .where(Motion.form == Form.OPEN, col(Motion.closes_at) > now)
+        .order_by(col(Motion.id))
+        .with_for_update()
+        .execution_options(populate_existing=True)
+    ).all()
+    admitted = []
+    for motion in motions:
+        sitting = session.get_one(ReviewSession, motion.session_id)
+        for unit in electorate(session, sitting, now):
+            if unit.person_id == person_id and _put_on_roll(session, motion, unit):
+                facts = {"ballot": motion.seal, "unit": unit.code}
+                append(session, cluster_id, sitting.year, "voter-admitted", facts, now)
+                _announce(session, motion, unit, now)
+                admitted.append(motion)
+    if admitted:
+        mark_motions(session, admitted, by=None)
+        recheck_reminders(session, cluster_id, now)
+
+
+def _put_on_roll(session: Session, motion: Motion, unit: RollUnit) -> bool:
+    roll = {elector.unit_id: elector for elector in roll_of(session, motion.id)}
+    elector = roll.get(unit.unit_id)
+    if elector is None or elector.person_id is not None or elector.excluded:
+        return False
+    if any(other.person_id == unit.person_id for other in roll.values()):
+        return False
+    elector.person_id = unit.person_id
+    note = VoterNote(unit.code, unit.short_name, "", proxy=False, shares_with="", late=True)
+    motion.voter_notes = [*motion.voter_notes, note._asdict()]
+    return True
+
+
+def _announce(session: Session, motion: Motion, unit: RollUnit, now: datetime) -> None:
+    """Write to the voters and the head, once for all motions that were opened together."""
+    voters = {elector.person_id for elector in roll_of(session, motion.id) if elector.person_id}
+    readers = sorted(voters.union(office_people(session, motion.cluster_id, local_date(now))))
+    key = f"{motion.session_id}:{motion.opening}:{unit.unit_id}"
+    facts = {"motion": motion.id, "unit": unit.unit_id, "cluster": motion.cluster_id}
+    enqueue_letters(session, now, "voter-admitted", key, readers, **facts)
