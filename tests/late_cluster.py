@@ -19,4 +19,6 @@ def import_late_cluster(session, folder, now):
     path.write_text(yaml.safe_dump(roster), "utf-8")
     import_cluster(session, read_cluster(path, t), now)
     table = read_criteria(SAMPLES / "criteria" / "co-quan-trung-uong.yaml", t)
+    # An uploaded table inherits the rules of the one before it, and hers has to start with none.
+    table = {key: value for key, value in table.items() if key != "honours"}
     import_criteria(session, CODE, table, now, adopted=True)

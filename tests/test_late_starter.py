@@ -112,9 +112,9 @@ async def hold_the_conference(stage, users):
     await head.tap(HOME, "Điều hành hội nghị", "Có mặt đủ 8", "Trình bảng điểm")
     await approve_the_table(head)
     await stage.later(minutes=5)
-    await head.tap("Phiếu giấy", "Mở bỏ phiếu")
+    assert "Gợi ý theo thông lệ" in living(head.phone), "her table names no honours"
+    await head.tap("Phiếu giấy", "Mở bình xét 3")
     await count_open_ballots(stage, users)
-    await head.tap("Ghi nhận 3 đề nghị")
     for _office in ("head", "deputy"):
         await head.tap("Mở bỏ phiếu")
         await count_open_ballots(stage, users)

@@ -32,7 +32,7 @@ _ROUTES = {
     " agenda.lines consult. agreement.typed agreement.changed transcript.",
     FieldKind.TITLE: "agenda. basis. calendar.theme meeting.typed movement.typed outline. rules."
     " outside.named practice.typed registration.titled registration.typed units.name evidence."
-    " filing. honours.sourced honours.decided handover.added",
+    " filing. honours.named honours.sourced honours.decided handover.added",
     FieldKind.NAME: "settings.named people. secretary. moving. invited.named rollcall.name",
     FieldKind.VALUE: "sheet.typed appraisal.typed cross.typed proxy.typed tellers.typed"
     " ranking.imagined bells. settings.zone",

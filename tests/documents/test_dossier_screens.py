@@ -5,7 +5,7 @@ from datetime import timedelta
 from models.scoring.actions import stage as steps
 from models.voting.rules.motion import Form, MotionKind
 from tests.documents.test_stored_papers import decided_year
-from tests.documents.years import Year, forget_editions, unpack
+from tests.documents.years import forget_editions, unpack
 from tests.sample_files import docx
 from tests.voting.sessions import Sitting
 from tests.voting.test_honours import FLAG
@@ -79,15 +79,3 @@ async def test_a_reopening_warns_of_the_vote_the_dossier_and_the_old_ranks(stage
     for payload in (f"honours.show:{year.key}", f"honours.one:{year.key}:{FLAG}"):
         await year.act(payload)
         assert "hạng hiện nay có thể đã khác" in head.card
-
-
-async def test_home_leads_from_a_passed_vote_to_the_proposals(stage):
-    year = await Year.play(stage)
-    year.voted("Kho bạc", FLAG)
-    await stage.later(days=1)
-    await year.phone.send("/start")
-    assert "Lập đề nghị" in year.phone.buttons[0]
-
-    year.propose("Kho bạc", FLAG)
-    await year.phone.send("/start")
-    assert "Lập đề nghị" not in "".join(year.phone.buttons)

@@ -23,7 +23,7 @@ CALLED = {
     PROVINCE: "Cờ thi đua của UBND tỉnh",
     MERIT: "Bằng khen của Chủ tịch UBND tỉnh",
 }
-FATES = ("never voted", "voted down", "not proposed", "withdrawn", "proposed", "proposed")
+FATES = ("never voted", "voted down", "withdrawn", "proposed", "proposed")
 
 
 def play_honours(year, names, chance):
@@ -34,8 +34,6 @@ def play_honours(year, names, chance):
     for unit, code, fate in zip(units, (FLAG, PROVINCE, MERIT, MERIT), fates, strict=True):
         if fate != "never voted":
             year.voted(unit, code, 2 if fate == "voted down" else 8)
-        if fate in ("withdrawn", "proposed"):
-            year.propose(unit, code)
         if fate == "withdrawn":
             year.by(honours.withdraw, year.stage.rows(HonourProposal)[-1].id, "đơn vị xin rút")
         if fate == "proposed":

@@ -16,6 +16,7 @@ from models.shared.days import local_date
 from models.shared.papers import PaperEdition, PaperFile
 from models.voting.actions import honours
 from models.voting.actions.membership import change_units
+from models.voting.tables import HonourProposal
 from tests.documents.test_minutes import words
 from tests.papers import text_of
 from tests.people.consents import do_with_consent
@@ -54,10 +55,10 @@ class Year(Sitting):
         self.by(honours.propose, self.cluster_id, 2026, [(self.unit(unit), code)])
 
     async def decide(self):
-        """Vote on two honours, propose one of them, and number the count minutes."""
+        """Vote on two honours, withdraw one of them, and number the count minutes."""
         self.voted("Kho bạc", FLAG)
         self.voted("Thống kê", MERIT)
-        self.propose("Kho bạc", FLAG)
+        self.by(honours.withdraw, self.stage.rows(HonourProposal)[-1].id, "đơn vị xin rút")
         await self.act(f"results.number:{self.id}")
         return self
 

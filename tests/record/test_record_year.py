@@ -33,7 +33,7 @@ def year_of_honours(year):
             if own is OwnUnit.ALLOWED or name not in each:
                 year.cast(motion, each, "yes")
         year.close_early(motion)
-    assert year.proposes(*year.ranks) == len(year.ranks)
+    assert all(year.proposal(name) for name in year.ranks)
     year.by(act.award, year.proposal("Cục Thuế").id, DECISION)
     assert year.proposal("Cục Thuế").state is HonourState.AWARDED
 

@@ -2,6 +2,7 @@
 
 import asyncio
 import io
+import re
 import subprocess
 import sys
 import tempfile
@@ -249,23 +250,17 @@ class Hall:
             await self.tap(self.head, f"{route}:{self.motions[place].id}")
         await self.stage.later(seconds=1)
 
-    async def propose(self):
-        """The head makes proposals of what the ranking and the votes gave; the list of them."""
-        await self.home(self.head)
-        for route in (
-            "menu.meetings",
-            "agenda.list",
-            "honours.show",
-            "honours.making",
-            "honours.made",
-        ):
-            await self.tap(self.head, route)
+    async def list_proposals(self):
+        """Return (unit, rank, votes) of what the votes have proposed, as the head reads it."""
         await self.home(self.head)
         for route in ("menu.meetings", "agenda.list", "honours.show"):
             await self.tap(self.head, route)
         assert "được tặng" not in self.head.card
         assert {each.state for each in self.stage.rows(HonourProposal)} == {HonourState.PROPOSED}
-        return self.head.card
+        row = r"\n(\d+)\. (.*?): .*đã đề nghị.*\((\d+/\d+) phiếu"
+        rows = re.findall(row, self.head.card)
+        names = {each.short_name: each.name for each in self.stage.rows(UnitName)}
+        return [(names[unit], int(rank), votes) for rank, unit, votes in rows]
 
     def terms(self, year):
         """Office -> the unit that holds it in that year, as elected."""

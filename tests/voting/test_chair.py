@@ -48,12 +48,10 @@ async def test_tied_honours_are_chosen_one_after_the_other(stage, scored):
     await scored.vote(*["yes"] * 8)
     await scored.follow("Khóa bảng điểm")
     for choice in (0, 0):
-        await scored.follow("Mở bỏ phiếu")
+        await scored.follow("Mở bình xét")
         await scored.vote(*[choice] * 8)
-    await scored.follow("Mở bỏ phiếu")
+    await scored.follow("Mở bình xét")
     await scored.vote(*[tuple(x["key"] for x in scored.open_motions[0].options[:2])] * 8)
-    await scored.follow("Ghi nhận 4 đề nghị")
-    assert "Đã ghi nhận 4 đề nghị" in scored.text
     assert len({each.unit_id for each in stage.rows(HonourProposal)}) == 4
     assert "\n\n5. Bầu" in scored.text
 
@@ -150,17 +148,13 @@ async def test_after_closing_the_handover_leads_the_head_to_the_unrecorded_term(
 @pytest.mark.parametrize("closes_first", [False, True])
 async def test_an_honour_passed_in_a_skipped_step_is_still_proposed(stage, scored, closes_first):
     await scored.tap("3. Thông qua", "Bỏ qua bước")
-    await scored.follow("Khóa bảng điểm", "Mở bỏ phiếu")
+    await scored.follow("Khóa bảng điểm", "Mở bình xét")
     winner = scored.open_motions[0].options[0]
     await scored.vote(*[0] * 8)
     await scored.tap(*["Bỏ qua bước"] * 3)
     if closes_first:
         await scored.tap("Bế mạc và nhận")
-        await scored.phone.tap_data("dossier.show:1:2026", scored.card.message_id)
-    await scored.follow("Lập đề nghị (1)", "Lập đề nghị")
     assert [each.unit_id for each in stage.rows(HonourProposal)] == [winner["unit_id"]]
-    await scored.show()
-    assert "Lập đề nghị" not in "".join(scored.phone.buttons)
 
 
 async def test_a_tie_that_needs_a_lot_leads_to_it(stage, election):

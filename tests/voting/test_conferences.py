@@ -33,11 +33,10 @@ async def test_nine_provinces_review_their_year_and_elect_the_next_head(stage):
     await hall.end_early(deputy)
     await hall.elect(deputy, "Tỉnh Ninh Bình", "Cụm phó")
 
-    said = await hall.propose()
-    assert [line for line in said.splitlines() if line.startswith("•")] == [
-        "• Tỉnh Quảng Ninh (hạng 1, 8/9 phiếu): đề nghị tặng",
-        "• Thành phố Hải Phòng (hạng 2, 8/9 phiếu): đề nghị tặng",
-        "• Tỉnh Bắc Ninh (hạng 3, 8/9 phiếu): đề nghị tặng",
+    assert await hall.list_proposals() == [
+        ("Tỉnh Quảng Ninh", 1, "8/9"),
+        ("Thành phố Hải Phòng", 2, "8/9"),
+        ("Tỉnh Bắc Ninh", 3, "8/9"),
     ]
     assert hall.terms(2027) == {"head": "Thành phố Hải Phòng", "deputy": "Tỉnh Ninh Bình"}
     await hall.keep_minutes("CTĐBB")
@@ -69,12 +68,11 @@ async def test_a_bloc_of_ten_shares_its_third_place_and_both_are_proposed(stage)
     assert hall.votes(5) == {"yes": 7, "no": 0, "abstain": 0}
     await hall.elect(6, "Cục Thống kê tỉnh", "Trưởng khối")
     await hall.elect(7, "Sở Tài chính", "Phó trưởng khối")
-    said = await hall.propose()
-    assert [line for line in said.splitlines() if line.startswith("•")] == [
-        "• Liên minh Hợp tác xã tỉnh (hạng 1, 7/10 phiếu): đề nghị tặng",
-        "• Cục Thống kê tỉnh (hạng 2, 7/10 phiếu): đề nghị tặng",
-        "• Cục Thuế tỉnh (hạng 3, 7/10 phiếu): đề nghị tặng",
-        "• Kho bạc Nhà nước tỉnh (hạng 3, 7/10 phiếu): đề nghị tặng",
+    assert await hall.list_proposals() == [
+        ("Liên minh Hợp tác xã tỉnh", 1, "7/10"),
+        ("Cục Thống kê tỉnh", 2, "7/10"),
+        ("Cục Thuế tỉnh", 3, "7/10"),
+        ("Kho bạc Nhà nước tỉnh", 3, "7/10"),
     ]
     assert hall.terms(2027) == {"head": "Cục Thống kê tỉnh", "deputy": "Sở Tài chính"}
     await hall.keep_minutes("KTĐSNTH")
@@ -101,12 +99,11 @@ async def test_cluster_ten_agrees_its_points_and_adopts_the_next_agreement(stage
     assert hall.motions[head].result["abstain"] == 1
     await hall.elect(head, "Cục Thuế Thanh Hóa", "Cụm trưởng")
     await hall.elect(deputy, "Cục Quản lý thị trường Thanh Hóa", "Cụm phó")
-    said = await hall.propose()
-    assert [line for line in said.splitlines() if line.startswith("•")] == [
-        "• Cục Thuế Thanh Hóa (hạng 1, 7/8 phiếu): đề nghị tặng",
-        "• Cục Quản lý thị trường Thanh Hóa (hạng 2, 7/8 phiếu): đề nghị tặng",
-        "• Cục Thống kê Thanh Hóa (hạng 3, 7/8 phiếu): đề nghị tặng",
-        "• Kho bạc Nhà nước tỉnh (hạng 4, 7/8 phiếu): đề nghị tặng",
+    assert await hall.list_proposals() == [
+        ("Cục Thuế Thanh Hóa", 1, "7/8"),
+        ("Cục Quản lý thị trường Thanh Hóa", 2, "7/8"),
+        ("Cục Thống kê Thanh Hóa", 3, "7/8"),
+        ("Kho bạc Nhà nước tỉnh", 4, "7/8"),
     ]
     assert hall.terms(2027) == {
         "head": "Cục Thuế Thanh Hóa",

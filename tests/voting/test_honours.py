@@ -1,4 +1,4 @@
-"""Honours: proposed after the votes within the places, sent on, decided elsewhere."""
+"""Honours: proposed by the votes, sent on, decided elsewhere."""
 
 import json
 from datetime import date, timedelta
@@ -33,7 +33,6 @@ from models.voting.refusals import (
     DecisionNeeded,
     HonourSettled,
     NoAgreedTable,
-    QuotaFull,
     UnitIneligible,
 )
 from models.voting.rules.honours import Why
@@ -95,7 +94,7 @@ class Honours(Sitting):
                     "grounds": of(name, grounds, []),
                 }
             )
-        return {"units": units}
+        return {"units": units, "undecided": []}
 
     def _agree(self, session, content):
         row = session.get_one(Period, self.period_id)
@@ -159,32 +158,23 @@ def seed_001(stage):
 # -- the talks --------------------------------------------------------------------------------
 
 
-async def test_the_head_proposes_what_seed_001_tells_of(either_stage):
+async def test_the_votes_propose_what_seed_001_tells_of(either_stage):
     stage = either_stage
     head = await stage.joins("Liên minh", cluster=OTHER_CLUSTER)
     third = await stage.joins("Kho bạc", cluster=OTHER_CLUSTER)
     honours = seed_001(stage)
     await presses(head, f"honours.show:{honours.cluster_id}:2026")
 
-    assert "Cờ thi đua của Chính phủ (0/1 chỉ tiêu)" in living(head)
-    assert "Bằng khen của Chủ tịch UBND tỉnh (0/2 chỉ tiêu)" in living(head)
-    await head.tap("🏅 Lập đề nghị (4)")
-    assert "Khối thi đua các sở, ngành tổng hợp đề nghị tặng:" in living(head)
-    assert "• Kho bạc Nhà nước tỉnh (hạng 3, 10/10 phiếu)" in living(head)
-    await head.tap("✅ Lập đề nghị")
-
-    assert "✅ Đã ghi nhận 4 đề nghị." in living(head)
-    assert "• Cục Thuế tỉnh (hạng 3, 10/10 phiếu): đề nghị tặng" in living(head)
+    assert "Bằng khen của Chủ tịch UBND tỉnh (10/10 phiếu)" in living(head)
+    assert living(head).count("đã đề nghị") == 4
     assert any("đề nghị tặng Quý đơn vị: Bằng khen của Chủ tịch UBND tỉnh" in text
                for text in third.texts)  # fmt: skip
     await third.tap("Xem các đề nghị")
-    assert "• Liên minh Hợp tác xã tỉnh (hạng 1, 10/10 phiếu): đề nghị tặng" in third.card
+    assert "Cờ thi đua của Chính phủ (hạng 1, 10/10 phiếu): đề nghị tặng" in third.card
     assert not any(GIVEN in text.lower() for phone in (head, third) for text in phone.texts)
 
+    await presses(head, f"honours.sent:{honours.cluster_id}:2026")
     await presses(head, f"honours.show:{honours.cluster_id}:2026")
-    await head.tap("📨 Đã gửi hồ sơ")
-    assert "• Liên minh Hợp tác xã tỉnh: Cờ thi đua" in living(head)
-    await head.tap("✅ Hôm nay")
     assert "đề nghị tặng, đã gửi hồ sơ ngày 09/11/2026" in living(head)
     assert {each.state for each in stage.rows(HonourProposal)} == {HonourState.FORWARDED}
     assert not any(GIVEN in text.lower() for phone in (head, third) for text in phone.texts)
@@ -198,25 +188,24 @@ async def test_the_head_proposes_what_seed_001_tells_of(either_stage):
     assert f"{GIVEN} theo Quyết định số 45/QĐ-UBND ngày 09/11/2026" in living(head)
     assert any(f"Quý đơn vị {GIVEN} Bằng khen" in text for text in third.texts)
     kinds = [each.kind for each in stage.rows(RecordEntry)]
-    assert kinds.count("honours") == 1
+    assert kinds.count("honours") == 4
     assert kinds.count("honour-decided") == 5
 
 
-async def test_the_head_sets_the_places_with_their_source(stage):
+async def test_the_head_sets_a_quota_and_the_suggestion_follows(stage):
     head = await stage.head()
-    honours = Honours(stage, TWO)
-    await presses(head, f"honours.one:{honours.cluster_id}:2026:{MERIT}")
-    await head.tap("🔢 Sửa số chỉ tiêu")
+    honours = Honours(stage, {**TWO, "Bảo hiểm": (4, MERIT), "Hải quan": (5, "")})
+    await presses(head, f"honours.show:{honours.cluster_id}:2026")
+    assert head.card.count("Bằng khen") == 2
+    await head.tap("Chỉ tiêu")
+    await head.tap("Bằng khen của Chủ tịch")
     for typed in ("hai", "-1", "2,5", "100", "²"):
         await head.send(typed)
 
         assert "Số chỉ tiêu hiện nay: 2" in head.card, typed
     await head.send("3")
-    assert "Số chỉ tiêu: 3" in head.card
-    await head.send("Kế hoạch số 12/KH-HĐTĐKT <tỉnh>")
 
-    assert "0/3 chỉ tiêu" in head.card
-    assert "Theo: Kế hoạch số 12/KH-HĐTĐKT <tỉnh>" in head.card
+    assert head.card.count("Bằng khen") == 3
     assert honours.year().honour(MERIT).quota == 3
 
 
@@ -224,7 +213,6 @@ async def test_a_proposal_ends_with_a_reason(stage):
     head = await stage.head()
     other = await stage.joins("Kho bạc")
     honours = Honours(stage, TWO).all_voted()
-    honours.proposes("Kho bạc", "Ngân hàng")
     await presses(head, f"honours.proposal:{honours.proposal('Kho bạc').id}")
     await head.tap("↩️ Rút đề nghị")
     await head.send("x")
@@ -251,11 +239,9 @@ async def test_members_see_proposals_and_do_nothing(stage):
     honours.voted("Bảo hiểm", FLAG, 2)
     number = honours.cluster_id
     await presses(member, f"honours.show:{number}:2026")
-    assert "Lập đề nghị" not in " ".join(member.buttons)
-    honours.proposes("Cục Thuế")
+    assert "Bảo hiểm" not in member.card
     await presses(member, f"honours.one:{number}:2026:{FLAG}")
-    assert "• Cục Thuế Thanh Hóa (hạng 1, 8/8 phiếu): đề nghị tặng" in member.card
-    assert "Chưa đề nghị:" not in member.card
+    assert "Cờ thi đua của Chính phủ (hạng 1, 8/8 phiếu): đề nghị tặng" in member.card
     found = honours.proposal("Cục Thuế").id
     for data in (f"honours.making:{number}:2026", f"honours.made:{number}:2026",
                  f"honours.pick:{number}:2026:{PROVINCE}:{honours.unit('Kho bạc')}",
@@ -269,32 +255,27 @@ async def test_members_see_proposals_and_do_nothing(stage):
     await presses(member, f"honours.award:{found}")
     await presses(member, f"honours.proposal:{found}")
     assert not any("Ghi quyết định" in label for label in member.buttons)
-    assert [each.state for each in stage.rows(HonourProposal)] == [HonourState.PROPOSED]
+    assert [each.state for each in stage.rows(HonourProposal)] == [HonourState.PROPOSED] * 3
 
 
-async def test_the_page_says_what_the_vote_beside_it_says(stage):
-    """Eight units; the flag needs a vote that passed, of which there is none at first."""
-    head = await stage.head()
-    member = await stage.joins("Bảo hiểm")
+async def test_a_passed_vote_is_a_proposal_on_everybodys_screen(stage):
+    head, member = await stage.head(), await stage.joins("Bảo hiểm")
     honours = Honours(stage, TWO)
-    page = f"honours.one:{honours.cluster_id}:2026:{FLAG}"
-    lacking = "Chưa có kết quả biểu quyết đạt"
-    for phone in (head, member):
-        await presses(phone, page)
-        assert lacking in phone.card
+    page = f"honours.show:{honours.cluster_id}:2026"
+    await presses(member, page)
+    assert "Cờ thi đua" not in member.card, "a suggestion is the head's alone"
     honours.voted("Cục Thuế", FLAG, 7)
     for phone in (head, member):
         await presses(phone, page)
 
-        assert "0/1 chỉ tiêu" in phone.card
-        assert "• Cục Thuế Thanh Hóa (hạng 1, 7/8 phiếu)" in phone.card
-        assert lacking not in phone.card
-    assert "7/8 phiếu): biểu quyết đạt, chưa lập đề nghị" in member.card
-    honours.proposes("Cục Thuế")
+        assert "Cờ thi đua của Chính phủ" in phone.card
+        assert "7/8 phiếu" in phone.card
     honours.by(act.withdraw, honours.proposal("Cục Thuế").id, "Đơn vị xin rút")
-    await presses(member, page)
+    for phone in (head, member):
+        await presses(phone, page)
 
-    assert "chưa lập đề nghị" not in member.card
+    assert "Cờ thi đua của Chính phủ (đã rút)" in head.card
+    assert "Cờ thi đua" not in member.card
 
 
 async def test_votes_that_were_not_enough_say_how_many_were(stage):
@@ -309,7 +290,7 @@ async def test_votes_that_were_not_enough_say_how_many_were(stage):
     honours.close_early(motion)
     await presses(head, f"honours.one:{honours.cluster_id}:2026:{FLAG}")
 
-    assert "7/8 phiếu): biểu quyết không đạt, cần ít nhất 8 phiếu" in head.card
+    assert "7/8 phiếu: biểu quyết không đạt, cần ít nhất 8 phiếu" in head.card
 
 
 async def test_whom_a_choice_left_equal_waits_for_the_next_step(stage):
@@ -322,13 +303,13 @@ async def test_whom_a_choice_left_equal_waits_for_the_next_step(stage):
     honours.open(motion)
     honours.cast_all(motion, *[options[0].key] * 4, *[options[1].key] * 4)
     honours.close_early(motion)
-    await presses(head, f"honours.one:{honours.cluster_id}:2026:{MERIT}")
+    await presses(head, f"honours.show:{honours.cluster_id}:2026")
 
-    assert head.card.count("4/8 phiếu): số phiếu bằng nhau, chờ bước tiếp theo phân định") == 2
+    assert head.card.count("đang bỏ phiếu") == 2
+    assert not stage.rows(HonourProposal)
 
 
-def test_the_score_table_proposes_whom_the_page_of_honours_proposes(flat):
-    """Both have a passed vote for the one flag; the place goes to the first of the ranking."""
+def test_the_score_table_proposes_whom_the_votes_have_passed(flat):
     ranks = {"Cục Thuế": (1, FLAG), "Kho bạc": (2, FLAG), "Ngân hàng": (3, MERIT)}
     honours = Honours(flat, ranks).all_voted()
     honours.voted("Ngân hàng", MERIT, 2)
@@ -336,22 +317,10 @@ def test_the_score_table_proposes_whom_the_page_of_honours_proposes(flat):
     def told():
         return flat.do(lambda s: voted_honours(s, honours.cluster_id_in(s), 2026)).proposed
 
-    found = honours.year()
-    shown = {card.code: {each.unit_id for each in card.open} for card in found.honours}
-    assert told() == {FLAG: {honours.unit("Cục Thuế")}, MERIT: set()}
-    assert all(shown[code] == units for code, units in told().items())
-    honours.proposes("Cục Thuế")
-    assert told()[FLAG] == {honours.unit("Cục Thuế")}
+    assert told() == {FLAG: {honours.unit("Cục Thuế"), honours.unit("Kho bạc")}}
     honours.by(act.withdraw, honours.proposal("Cục Thuế").id, "Đơn vị xin rút")
 
-    assert honours.unit("Cục Thuế") not in told()[FLAG]
-
-
-def test_equals_with_too_few_places_are_undecided_in_the_score_table_too(flat):
-    honours = Honours(flat, {"Cục Thuế": (1, FLAG), "Kho bạc": (1, FLAG)}).all_voted()
-    found = flat.do(lambda s: voted_honours(s, honours.cluster_id_in(s), 2026))
-
-    assert (found.proposed, found.tied) == ({FLAG: frozenset()}, {FLAG})
+    assert told() == {FLAG: {honours.unit("Kho bạc")}}
 
 
 async def test_before_the_table_is_agreed_nothing_is_offered(stage):
@@ -361,7 +330,7 @@ async def test_before_the_table_is_agreed_nothing_is_offered(stage):
     await presses(head, f"honours.show:{sitting.cluster_id}:2026")
 
     assert "Đề nghị được lập sau khi thống nhất bảng điểm của năm" in head.card
-    assert not any("Lập đề nghị" in label for label in head.buttons)
+    assert not any("bình xét" in label for label in head.buttons)
     await presses(head, f"honours.one:{sitting.cluster_id}:2026:KHONG_CO")
     await presses(head, f"honours.unit:{sitting.unit('Kho bạc')}")
     assert "Chưa ghi nhận đề nghị khen thưởng nào" in head.card
@@ -371,7 +340,6 @@ async def test_a_letter_that_is_no_longer_true_is_not_sent(stage):
     head = await stage.head()
     other = await stage.joins("Kho bạc")
     honours = Honours(stage, TWO).all_voted()
-    honours.proposes("Kho bạc")
     honours.by(act.withdraw, honours.proposal("Kho bạc").id, "Đơn vị xin rút")
     await stage.settle()
 
@@ -419,7 +387,7 @@ def test_without_a_vote_that_passed_nobody_is_proposed(flat):
     honours.voted("Cục Thuế", FLAG)
     with pytest.raises(BallotNeeded):  # the vote was on another honour
         honours.proposes("Cục Thuế", code=PROVINCE)
-    assert honours.proposes("Cục Thuế") == 1
+    assert [each.code for each in flat.rows(HonourProposal)] == [FLAG]
 
 
 def test_the_last_vote_on_a_unit_counts(flat):
@@ -427,14 +395,28 @@ def test_the_last_vote_on_a_unit_counts(flat):
     honours.voted("Cục Thuế", FLAG, 8)
     flat.clock.advance(timedelta(minutes=1))
     honours.voted("Cục Thuế", FLAG, 3)
+    assert honours.proposal("Cục Thuế").state is HonourState.WITHDRAWN
     with pytest.raises(BallotNeeded):
         honours.proposes("Cục Thuế")
     flat.clock.advance(timedelta(minutes=1))
-    honours.voted("Cục Thuế", FLAG, 7)
-    assert honours.proposes("Cục Thuế") == 1
+    last = honours.voted("Cục Thuế", FLAG, 7)
+
+    (proposal,) = flat.rows(HonourProposal)
+    assert (proposal.state, proposal.motion_id) == (HonourState.PROPOSED, last)
+    assert "nhật ký" in checked(flat).lower()
 
 
-def test_whom_a_choice_has_elected_can_be_proposed(flat):
+def test_a_failed_vote_does_not_withdraw_what_has_been_sent(flat):
+    honours = Honours(flat, TWO)
+    honours.voted("Cục Thuế", FLAG)
+    honours.by(act.forward, honours.cluster_id, 2026, date(2026, 11, 9))
+    honours.voted("Cục Thuế", FLAG, 3)
+
+    assert honours.proposal("Cục Thuế").state is HonourState.FORWARDED
+    assert [now.why for _, now in honours.year().honour(FLAG).changed] == [Why.NOT_PASSED]
+
+
+def test_whom_a_choice_has_elected_is_proposed(flat):
     honours = Honours(flat, {**TWO, "Bảo hiểm": (3, MERIT)})
     options = honours.unit_options("Ngân hàng", "Bảo hiểm")
     motion = honours.add(MotionKind.CHOICE, Form.OPEN, options=options, subject={"honour": MERIT})
@@ -444,41 +426,33 @@ def test_whom_a_choice_has_elected_can_be_proposed(flat):
     with pytest.raises(BallotNeeded):
         honours.proposes("Ngân hàng")
 
-    assert honours.proposes("Bảo hiểm") == 1
-    assert honours.proposal("Bảo hiểm").motion_id == motion
+    assert [(x.unit_id, x.motion_id) for x in flat.rows(HonourProposal)] == [
+        (honours.unit("Bảo hiểm"), motion)
+    ]
 
 
-def test_no_more_are_proposed_than_there_are_places(flat):
-    ranks = {"Cục Thuế": (1, FLAG), "Kho bạc": (2, FLAG)}
-    honours = Honours(flat, ranks).all_voted()
-    honours.proposes("Cục Thuế")
-    with pytest.raises(QuotaFull) as refused:
-        honours.proposes("Kho bạc")
-    assert refused.value.count == 1
-    assert honours.why(FLAG) == {"Kho bạc Nhà nước tỉnh": Why.QUOTA}
-    args = (honours.cluster_id, 2026, FLAG)
-    honours.by(act.set_quota, *args, 2, "Kế hoạch số 12/KH-HĐTĐKT")
-    assert honours.proposes("Kho bạc") == 1
-    with pytest.raises(QuotaFull):
-        honours.by(act.set_quota, *args, 1, "Công văn số 5")
+@pytest.mark.parametrize("second", [1, 2])
+async def test_a_quota_warns_and_drops_nobody(stage, second):
+    head = await stage.head()
+    honours = Honours(stage, {"Cục Thuế": (1, FLAG), "Kho bạc": (second, FLAG)}).all_voted()
+    page, warning = f"honours.show:{honours.cluster_id}:2026", "2 đơn vị, chỉ tiêu là 1"
+    await presses(head, page)
+    assert warning in head.card
+    assert [each.state for each in stage.rows(HonourProposal)] == [HonourState.PROPOSED] * 2
+
+    honours.by(act.set_quota, honours.cluster_id, 2026, FLAG, 2, "Kế hoạch số 12/KH-HĐTĐKT")
+    await presses(head, page)
+    assert "chỉ tiêu là" not in head.card
 
 
 def test_all_are_proposed_or_none(flat):
     honours = Honours(flat, TWO)
     honours.voted("Cục Thuế", FLAG)
+    honours.by(act.withdraw, honours.proposal("Cục Thuế").id, "Đơn vị xin rút")
     with pytest.raises(BallotNeeded):
         honours.proposes("Cục Thuế", "Kho bạc")
 
-    assert not flat.rows(HonourProposal)
-
-
-def test_a_shared_rank_is_not_told_apart_by_order(flat):
-    ranks = {"Cục Thuế": (1, FLAG), "Kho bạc": (1, FLAG)}
-    honours = Honours(flat, ranks).all_voted()
-
-    assert honours.year().open == ()
-    assert set(honours.why(FLAG).values()) == {Why.TIED}
-    assert honours.proposes("Kho bạc") == 1  # the conference has decided
+    assert [each.state for each in flat.rows(HonourProposal)] == [HonourState.WITHDRAWN]
 
 
 def test_grounds_and_grades_bar(flat):
@@ -490,8 +464,6 @@ def test_grounds_and_grades_bar(flat):
     content = json.loads(flat.rows(TableVersion)[0].content)
     ground = flat.do(lambda s: _first_ground(s, content["criteria"]))
     _reground(flat, honours, "Cục Thuế", ground)
-    honours.all_voted()
-    honours.voted("Bảo hiểm", MERIT)
     for name in ("Cục Thuế", "Kho bạc"):
         with pytest.raises(UnitIneligible):
             honours.proposes(name)
@@ -499,7 +471,11 @@ def test_grounds_and_grades_bar(flat):
         honours.proposes("Bảo hiểm", code=MERIT)
     assert honours.why(FLAG)["Cục Thuế Thanh Hóa"] is Why.GROUND
     assert honours.why(PROVINCE)["Kho bạc Nhà nước tỉnh"] is Why.GRADE
-    assert Why.UNRANKED in honours.why(MERIT).values()
+
+    honours.voted("Cục Thuế", FLAG)
+    honours.voted("Bảo hiểm", MERIT)
+    warned = [now.why for card in honours.year().honours for _, now in card.changed]
+    assert warned == [Why.GROUND, Why.UNRANKED], "a passed vote stands, with a warning"
 
 
 def _first_ground(session, criteria_set_id):
@@ -535,52 +511,47 @@ def test_a_secret_ballot_among_few_shows_no_numbers(flat):
     honours = Honours(flat, TWO)
     motion = honours.votes("Cục Thuế", FLAG, 6, form=Form.SECRET, cast=8)
     honours.close_early(motion)
-    assert honours.year().honour(FLAG).open[0].vote.votes == 6
+    assert honours.year().honour(FLAG).proposals[0].vote.votes == 6
 
     def few(session):
         row = session.get_one(Motion, motion)
         row.result = {**row.result, "valid": 4}
 
     flat.do(few)
-    assert honours.year().honour(FLAG).open[0].vote.votes is None
+    assert honours.year().honour(FLAG).proposals[0].vote.votes is None
 
 
 # -- presses ----------------------------------------------------------------------------------
 
 
-def test_pressed_twice_a_unit_is_proposed_once(flat):
-    honours = Honours(flat, TWO).all_voted()
-    assert honours.proposes("Cục Thuế", "Kho bạc", "Ngân hàng") == 3
-    assert honours.proposes("Cục Thuế", "Kho bạc", "Ngân hàng") == 0
+def test_counted_twice_a_unit_is_proposed_once(flat):
+    honours = Honours(flat, TWO)
+    honours.close_early(honours.voted("Cục Thuế", FLAG))
     assert honours.proposes("Cục Thuế", "Cục Thuế") == 0
 
-    assert len(flat.rows(HonourProposal)) == 3
+    assert len(flat.rows(HonourProposal)) == 1
     assert [each.kind for each in flat.rows(RecordEntry)].count("honours") == 1
-    assert len(flat.rows(Letter, kind="honour")) == 3
+    assert len(flat.rows(Letter, kind="honour")) == 1
 
 
-def test_two_presses_at_one_moment_keep_to_the_places(pg_flat):
-    honours = Honours(pg_flat, {"Cục Thuế": (1, FLAG), "Kho bạc": (2, FLAG)}).all_voted()
-    number = honours.cluster_id
+def test_two_presses_at_one_moment_propose_once(pg_flat):
+    honours = Honours(pg_flat, TWO).all_voted()
+    honours.by(act.withdraw, honours.proposal("Cục Thuế").id, "Đơn vị xin rút")
+    args = (honours.cluster_id, 2026, honours.picks("Cục Thuế"), pg_flat.clock())
     me = pg_flat.do(lambda s: honours.actor(s, "Cục Thuế"))
-    first, second = (
-        (lambda s, pick=pick: act.propose(s, me, number, 2026, [pick], pg_flat.clock()))
-        for pick in honours.picks("Cục Thuế", "Kho bạc")
-    )
+    together(pg_flat, *[lambda s: act.propose(s, me, *args)] * 2)
 
-    assert isinstance(together(pg_flat, first, second), QuotaFull)
-    assert len(pg_flat.rows(HonourProposal)) == 1
+    assert honours.proposal("Cục Thuế").state is HonourState.PROPOSED
+    assert [each.kind for each in pg_flat.rows(RecordEntry)].count("honours") == len(TWO) + 1
 
 
-def test_a_withdrawn_proposal_frees_its_place_and_can_be_made_again(flat):
-    honours = Honours(flat, {"Cục Thuế": (1, FLAG), "Kho bạc": (2, FLAG)}).all_voted()
-    honours.proposes("Cục Thuế")
+def test_a_withdrawn_proposal_stays_withdrawn_until_the_head_makes_it_again(flat):
+    honours = Honours(flat, TWO)
+    honours.voted("Cục Thuế", FLAG)
     honours.by(act.withdraw, honours.proposal("Cục Thuế").id, "Đơn vị xin rút")
     honours.by(act.withdraw, honours.proposal("Cục Thuế").id, "Đơn vị xin rút")
-    assert honours.proposes("Kho bạc") == 1
-    with pytest.raises(QuotaFull):
-        honours.proposes("Cục Thuế")
-    honours.by(act.withdraw, honours.proposal("Kho bạc").id, "Nhầm đơn vị")
+    honours.voted("Kho bạc", PROVINCE)
+    assert honours.proposal("Cục Thuế").state is HonourState.WITHDRAWN
     assert honours.proposes("Cục Thuế") == 1
 
     assert (honours.proposal("Cục Thuế").state, honours.proposal("Cục Thuế").why) == (
@@ -589,7 +560,6 @@ def test_a_withdrawn_proposal_frees_its_place_and_can_be_made_again(flat):
 
 def test_what_came_of_it_is_recorded_once(flat):
     honours = Honours(flat, TWO).all_voted()
-    honours.proposes("Cục Thuế", "Kho bạc")
     first, second = honours.proposal("Cục Thuế").id, honours.proposal("Kho bạc").id
     with pytest.raises(DecisionNeeded):
         honours.by(act.award, first, Decision(" ", DECISION.on, DECISION.issuer))
@@ -618,14 +588,15 @@ def test_what_came_of_it_is_recorded_once(flat):
 
 
 def test_the_dossier_is_sent_once(flat):
-    honours = Honours(flat, TWO).all_voted()
+    honours = Honours(flat, TWO)
     args = (honours.cluster_id, 2026)
-    honours.proposes("Cục Thuế", "Kho bạc")
+    honours.voted("Cục Thuế", FLAG)
+    honours.voted("Kho bạc", PROVINCE)
     with pytest.raises(DateInFuture):
         honours.by(act.forward, *args, date(2026, 11, 10))
     assert honours.by(act.forward, *args, date(2026, 11, 6)) == 2
     assert honours.by(act.forward, *args, date(2026, 11, 9)) == 0
-    honours.proposes("Ngân hàng")
+    honours.voted("Ngân hàng", MERIT)
     assert honours.by(act.forward, *args, date(2026, 11, 9)) == 1
 
     cluster = flat.rows(Cluster, id=args[0])[0]
@@ -637,7 +608,6 @@ def test_the_dossier_is_sent_once(flat):
 
 def test_only_the_head_does_any_of_it(flat):
     honours = Honours(flat, TWO).all_voted()
-    honours.proposes("Cục Thuế")
     found, number = honours.proposal("Cục Thuế").id, honours.cluster_id
     everything = (
         (act.propose, (number, 2026, honours.picks("Kho bạc"))),
@@ -677,8 +647,8 @@ def test_places_that_cannot_be(flat):
 
 
 def test_a_reopened_table_keeps_the_proposals_and_takes_no_new_ones(flat):
-    honours = Honours(flat, TWO).all_voted()
-    honours.proposes("Cục Thuế")
+    honours = Honours(flat, TWO)
+    honours.voted("Cục Thuế", FLAG)
     flat.do(lambda s: setattr(s.get_one(Period, honours.period_id), "stage", Stage.REVIEW))
     with pytest.raises(NoAgreedTable):
         honours.proposes("Kho bạc")
@@ -691,7 +661,6 @@ def test_a_reopened_table_keeps_the_proposals_and_takes_no_new_ones(flat):
 
 async def test_a_proposal_that_the_table_bears_out_no_longer_is_pointed_at(stage):
     honours = Honours(stage, TWO).all_voted()
-    honours.proposes("Cục Thuế", "Kho bạc", "Ngân hàng")
     honours.by(act.award, honours.proposal("Ngân hàng").id, DECISION)
 
     criteria = json.loads(stage.rows(TableVersion)[0].content)["criteria"]
@@ -715,7 +684,7 @@ async def test_a_proposal_that_the_table_bears_out_no_longer_is_pointed_at(stage
     await presses(head, f"honours.show:{honours.cluster_id}:2026")
     await presses(member, f"honours.show:{honours.cluster_id}:2026")
 
-    told = head.card.split("Có thay đổi sau khi đề nghị")[1]
+    told = head.card.split("Có thay đổi sau khi đề nghị")[1].split("\n\n")[0]
     assert "Cục Thuế Thanh Hóa (hạng 2, 8/8 phiếu): hạng khi đề nghị là 1" in told
     assert "Kho bạc Nhà nước tỉnh (hạng 1, 8/8 phiếu): không đủ điều kiện" in told
     assert "Ngân hàng" not in told, "a decision was made"
@@ -724,7 +693,6 @@ async def test_a_proposal_that_the_table_bears_out_no_longer_is_pointed_at(stage
 
 def test_a_units_history_over_the_years(flat):
     honours = Honours(flat, TWO).all_voted()
-    honours.proposes("Cục Thuế", "Kho bạc")
     honours.by(act.award, honours.proposal("Cục Thuế").id, DECISION)
 
     def earlier(session):
@@ -745,7 +713,6 @@ def test_a_units_history_over_the_years(flat):
 
 async def test_a_reason_that_is_none_is_asked_for_without_talk_of_mending(stage):
     honours = Honours(stage, TWO).all_voted()
-    honours.proposes("Cục Thuế")
     head = await stage.head()
     await presses(head, f"honours.refused:{honours.proposal('Cục Thuế').id}")
     await head.send("-1")
@@ -756,7 +723,6 @@ async def test_a_reason_that_is_none_is_asked_for_without_talk_of_mending(stage)
 
 async def test_a_typed_day_of_the_dossier_is_read_back_before_it_is_recorded(stage):
     honours = Honours(stage, TWO).all_voted()
-    honours.proposes("Cục Thuế")
     head = await stage.head()
     key = f"{honours.cluster_id}:2026"
     await presses(head, f"honours.sending:{key}")

@@ -79,7 +79,7 @@ async def test_she_locks_proposes_downloads_and_sends(either_stage):
     await stage.later(minutes=1)
     await head.send("/start")
     await head.tap("Hoàn tất năm 2026")
-    for route in ("honours.making", "honours.made", "dossier.zip", "honours.sent"):
+    for route in ("dossier.zip", "honours.sent"):
         await head.tap_data(f"{route}:{review.cluster_id}:2026")
 
     assert head.files[-1][0].endswith(".zip")

@@ -7,7 +7,7 @@ from markupsafe import Markup
 
 from handlers.i18n import translator
 from handlers.layout import Layout
-from handlers.screen import Button, Rows, button, lines, split_into_rows
+from handlers.screen import Button, Rows, Table, button, lines, split_into_rows
 from handlers.turn import Turn
 from handlers.voting.conference.words import name_step
 from handlers.voting.words import wording
@@ -31,6 +31,10 @@ class Panel:
     links: tuple[Button | None, ...] = ()
     choices: tuple[Button, ...] = ()
     """The manners of voting, in a row above the action."""
+    rows: Rows = ()
+    """The buttons that the layout's entries stand for."""
+    table: Table | None = None
+    """The entries for a wide screen."""
 
     def list_rows(self) -> Rows:
         """Return the action as the primary button, and the links two in a row."""
@@ -38,7 +42,7 @@ class Panel:
             [replace(each, role="link", style="") for each in self.links if each], 2
         )
         action = (replace(self.action, style="primary", role=""),) if self.action else ()
-        return tuple(row for row in (self.choices, action, *links) if row)
+        return tuple(row for row in (self.choices, action, *self.rows, *links) if row)
 
 
 @dataclass(frozen=True)

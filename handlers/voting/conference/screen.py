@@ -11,6 +11,7 @@ from handlers.route import pack
 from handlers.screen import Role, Rows, Screen, button, compose, split_into_rows
 from handlers.turn import Turn
 from handlers.voting.conference import step_panels
+from handlers.voting.conference.honours_panel import draw_honours
 from handlers.voting.conference.panel import Panel, StepContext
 from handlers.voting.conference.score_panels import draw_scores
 from handlers.voting.conference.vote_panels import (
@@ -32,7 +33,7 @@ _PANELS: dict[StepKind, Callable[[StepContext], Panel]] = {
     StepKind.ROLL: step_panels.draw_roll,
     StepKind.TABLE: draw_scores,
     StepKind.APPROVAL: draw_scores,
-    StepKind.HONOURS: step_panels.draw_honours,
+    StepKind.HONOURS: draw_honours,
     StepKind.ELECTION: step_panels.draw_election,
     StepKind.AGREEMENT: step_panels.draw_agreement,
     StepKind.OTHER: step_panels.draw_other,
@@ -127,6 +128,7 @@ def _draw_step(context: StepContext) -> Screen:
         (replace(home_button(t), role="back"),),
     )
     screen = _compose(context, panel.layout, rows, pack("chair.show", conference.meeting_id))
+    screen = replace(screen, table=panel.table)
     # Read from the votes, not the press: it outlasts a redraw, and the clock counts, too.
     return (
         replace(screen.with_notice(announce_results(context, ended)), toast="") if ended else screen
@@ -138,11 +140,12 @@ def _draw_aside(context: StepContext, panel: Panel) -> Screen:
     step, t, meeting_id = context.step, context.turn.t, context.conference.meeting_id
     if step.kind.is_movable and step.state is not StepState.DONE and not step.open_motions:
         take = context.offer_act(t("Take this step now"), "chair.take")
-        panel = Panel(replace(panel.layout, footnote=""), take, panel.links)
+        panel = replace(panel, layout=replace(panel.layout, footnote=""), action=take, choices=())
     back = button(t("Back to the conference"), "chair.show", meeting_id, role="back")
     layout = replace(panel.layout, status=panel.layout.status or _describe_state(context, step))
     route = pack("chair.show", meeting_id, step.kind)
-    return _compose(context, layout, (*panel.list_rows(), (back,)), route)
+    screen = _compose(context, layout, (*panel.list_rows(), (back,)), route)
+    return replace(screen, table=panel.table)
 
 
 def _compose(context: StepContext, layout: Layout, rows: Rows, route: str) -> Screen:

@@ -5,7 +5,7 @@ from collections.abc import Iterator, Sequence
 from handlers.documents.listbook.layout import NUMBER, Column, Listing
 from handlers.documents.listbook.writing import Entry, Writer
 from handlers.i18n import Translator
-from handlers.voting.honours_view import state_words
+from handlers.voting.honour_words import state_words
 from models.admin.queries.results import ClusterResult
 
 

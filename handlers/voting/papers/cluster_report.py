@@ -22,7 +22,7 @@ from handlers.i18n import Translator
 from handlers.scoring.approval_words import describe_approval
 from handlers.scoring.papers import standing_words
 from handlers.screen import to_plain_text
-from handlers.voting.honours_view import honour_name, vote_words
+from handlers.voting.honour_words import honour_name, vote_words
 from handlers.year.report_paper import subject
 from models.scoring.queries.scores import ScoreTable
 from models.shared.text import fold

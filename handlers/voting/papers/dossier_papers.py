@@ -18,7 +18,7 @@ from handlers.documents.word import Column, Official, said
 from handlers.i18n import Translator
 from handlers.scoring.papers import standing_words
 from handlers.screen import to_plain_text
-from handlers.voting.honours_view import honour_name, vote_words
+from handlers.voting.honour_words import honour_name, vote_words
 from handlers.voting.papers.cluster_report import proposed_lines
 from models.scoring.queries.scores import ScoreTable
 from models.shared.papers import Edition

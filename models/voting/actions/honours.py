@@ -1,8 +1,9 @@
-"""Honours (*đề nghị tặng*): proposed after the votes, sent on, and what was decided elsewhere.
+"""Honours (*đề nghị tặng*): proposed by the votes, sent on, and what was decided elsewhere.
 
 Nothing here says that a unit is given an honour before a decision's number is recorded.
 """
 
+import json
 from collections.abc import Sequence
 from datetime import date, datetime
 from decimal import Decimal
@@ -17,7 +18,7 @@ from models.people.outbox import enqueue_letters, invalidate_screens
 from models.people.queries.members import codes_of, joined_people
 from models.people.tables import Cluster
 from models.record.actions import append
-from models.scoring.queries.period import find_period
+from models.scoring.queries.period import agreed_version, find_period
 from models.scoring.rules.evidence import Decision
 from models.scoring.tables import PeriodCode
 from models.shared.audit import note
@@ -25,10 +26,18 @@ from models.shared.days import local_date
 from models.shared.refusals import DateInFuture, OutOfRange, UnknownButton, WhyNeeded
 from models.shared.text import checked_reason, one_line
 from models.voting.actions.table_votes import refuse_outdated
-from models.voting.queries.honours import Ground, ground_of, proposal_for, proposals_of
-from models.voting.refusals import DecisionNeeded, HonourSettled, QuotaFull
-from models.voting.rules.honours import QUOTA_AT_MOST, bare_name, require
-from models.voting.tables import HonourProposal, HonourQuota, HonourState, Motion
+from models.voting.queries.honour_list import identify_honour, is_about_honour, list_honours
+from models.voting.queries.honours import Ground, ground_of, proposal_for, proposals_of, read_votes
+from models.voting.refusals import BallotNeeded, DecisionNeeded, HonourSettled, UnitIneligible
+from models.voting.rules.honours import BARRING, QUOTA_AT_MOST, bare_name, judge
+from models.voting.tables import (
+    HonourChoice,
+    HonourProposal,
+    HonourQuota,
+    HonourState,
+    Motion,
+    ReviewSession,
+)
 from models.year.actions import dossier
 
 SOURCE_AT_MOST = 300
@@ -50,20 +59,15 @@ def set_quota(
     source: str,
     now: datetime,
 ) -> None:
-    """Set how many units may be proposed for an honour, and what says so.
+    """Set the year's quota of an honour and, optionally, the plan or letter that gives it.
 
-    Who: the cluster's head. When: the year's table is agreed. Does: keeps it; the same again
-    changes nothing. Refuses: NotForYou, NotYourCluster, NoAgreedTable, UnknownButton for an honour
-    that the table does not know, OutOfRange, QuotaFull if more are proposed already, TextTooLong,
-    NothingTyped, HiddenCharacters.
+    A quota only warns. Who: the head. When: the year's table is agreed. Refuses: NotForYou,
+    NotYourCluster, NoAgreedTable, UnknownButton, OutOfRange, TextTooLong, HiddenCharacters.
     """
     ground, honour = _held(session, me, cluster_id, year, code)
     if not 0 <= count <= QUOTA_AT_MOST:
         raise OutOfRange(Decimal(QUOTA_AT_MOST))
-    words = one_line(source, SOURCE_AT_MOST)
-    proposed = _proposed(session, cluster_id, year, code)
-    if count < len(proposed):
-        raise QuotaFull(len(proposed))
+    words = one_line(source, SOURCE_AT_MOST) if source else ""
     old = ground.quota(honour)
     row = session.get(HonourQuota, (cluster_id, year, code))
     if row is not None and (row.count, row.source) == (count, words):
@@ -74,13 +78,13 @@ def set_quota(
     row.sqlmodel_update(facts)
     session.add(row)
     new = {"count": count, "source": words}
-    _note(session, me, (cluster_id, year), "honour-quota", now, part=code, old=old, new=new)
+    note_honours(session, me, (cluster_id, year), "honour-quota", now, part=code, old=old, new=new)
 
 
 def _held(
     session: Session, me: Actor, cluster_id: int, year: int, code: str
 ) -> tuple[Ground, Honour]:
-    """The year's ground and an honour of its table; no other press changes either meanwhile."""
+    """The year's ground and one of its honours; no other press changes either meanwhile."""
     access.require(access.in_year(me, year), cluster_id, Right.RUN)
     # One at a time for a cluster: two presses must not both find the last place free.
     session.get_one(Cluster, cluster_id, with_for_update={"key_share": True})
@@ -91,48 +95,48 @@ def _held(
     raise UnknownButton
 
 
-def _proposed(session: Session, cluster_id: int, year: int, code: str) -> list[HonourProposal]:
-    return [
-        each
-        for each in proposals_of(session, cluster_id, year)
-        if each.code == code and each.state is not HonourState.WITHDRAWN
-    ]
-
-
 # -- proposing --------------------------------------------------------------------------------
+
+
+def record_vote(session: Session, motion: Motion, now: datetime, me: Actor | None) -> None:
+    """Propose every unit that a counted vote on an honour has passed, whatever the quota.
+
+    A proposal that is voted on again and fails is withdrawn, unless it has been sent. Call it in
+    the transaction that decides the vote, after its entry in the record.
+    """
+    if not is_about_honour(motion):
+        return
+    key = (motion.cluster_id, session.get_one(ReviewSession, motion.session_id).year)
+    honour = identify_honour(motion, list_honours(session, *key).honours)
+    made = []
+    for unit_id, vote in read_votes(motion).items():
+        row = _find_or_make(session, *key, (unit_id, honour.code))
+        _spend_choice(session, row)
+        if vote.passed and row.state in (None, HonourState.WITHDRAWN):
+            made.append(
+                _fill(session, row, honour, motion.id, me.person_id if me else motion.made_by, now)
+            )
+        elif vote.passed and row.state is HonourState.PROPOSED:
+            row.motion_id = motion.id
+        elif row.state is HonourState.PROPOSED and not vote.waits:
+            _decided(session, me, row, HonourState.WITHDRAWN, now)
+    _announce(session, me, made, now)
+    invalidate_screens(session, f"honours:{key[0]}:{key[1]}")
 
 
 def propose(
     session: Session, me: Actor, cluster_id: int, year: int, picks: Sequence[Pick], now: datetime
 ) -> int:
-    """Propose units for honours; how many proposals are new.
+    """Propose units without a new vote, all or none; return how many proposals are new.
 
-    Who: the cluster's head. When: the year's table is agreed, and a vote passed where the honour
-    asks for one. Does: all of them or none; what is proposed already stays; one withdrawn is
-    proposed anew. Writes the record, tells the units. Refuses: NotForYou, NotYourCluster,
-    NoAgreedTable, UnknownButton, UnitIneligible, BallotNeeded, QuotaFull, ApprovalOutdated.
+    Who: the head. When: the year's table is agreed. Refuses: NotForYou, NotYourCluster,
+    NoAgreedTable, UnknownButton, UnitIneligible, ApprovalOutdated, and BallotNeeded where the last
+    vote failed, or the criteria table asks for one that was not held.
     """
     access.require(access.in_year(me, year), cluster_id, Right.RUN)
     refuse_outdated(session, find_period(session, cluster_id, year, PeriodCode.YEAR_END))
     made = [row for pick in picks if (row := _propose(session, me, cluster_id, year, pick, now))]
-    if not made:
-        return 0
-    codes = codes_of(session, [each.unit_id for each in made])
-    facts = {
-        "proposals": [
-            {
-                "unit": codes[each.unit_id],
-                "code": each.code,
-                "rank": each.rank,
-                "ballot": _seal(session, each),
-            }
-            for each in made
-        ]
-    }
-    append(session, cluster_id, year, "honours", facts, now, me)
-    for each in made:
-        _tell(session, each, now)
-    _note(session, me, (cluster_id, year), "proposed", now, new=facts["proposals"])
+    _announce(session, me, made, now)
     return len(made)
 
 
@@ -142,41 +146,85 @@ def _propose(
     unit_id, code = pick
     ground, honour = _held(session, me, cluster_id, year, code)
     contender = next((each for each in ground.contenders if each.unit_id == unit_id), None)
-    if contender is None:
-        raise UnknownButton
-    there = _proposed(session, cluster_id, year, code)
-    if any(each.unit_id == unit_id for each in there):
+    vote, row = ground.votes.get(pick), _find_or_make(session, cluster_id, year, pick)
+    if row.state not in (None, HonourState.WITHDRAWN):
         return None
-    quota = ground.quota(honour)
-    votes = ground.passed(code)
-    require(ground.table, honour, contender, votes, quota - len(there), quota)
-    vote = ground.votes.get((unit_id, code))
-    facts: dict[str, Any] = {
-        "period_id": ground.period_id,
-        "vi": bare_name(honour.vi)[:300],
-        "en": bare_name(honour.en)[:300],
-        "rank": contender.rank,
-        "motion_id": vote.motion_id if vote else None,
-        "state": HonourState.PROPOSED,
-        "decision_no": "",
-        "decided_on": None,
-        "decided_by": "",
-        "why": "",
-        "by": me.person_id,
-        "at": now,
-    }
-    row = _before(session, cluster_id, year, pick)
-    row.sqlmodel_update(facts)
+    if not (vote and vote.passed):
+        if contender is None:
+            raise UnknownButton
+        if judge(ground.table, honour, contender, {}).why in BARRING:
+            raise UnitIneligible
+        if vote or ground.demands_vote(honour):
+            raise BallotNeeded
+    _spend_choice(session, row)
+    return _fill(session, row, honour, vote.motion_id if vote else None, me.person_id, now)
+
+
+def name_proposal(
+    session: Session, me: Actor, proposal_id: int, honour: Honour, now: datetime
+) -> None:
+    """Say which honour was meant by a vote that named none.
+
+    Who: the head. When: it has not been sent. Refuses: NotForYou, NotYourCluster, HonourSettled.
+    """
+    row = proposal_for(session, me, proposal_id, Right.RUN, lock=True)
+    other = _find_or_make(session, row.cluster_id, row.year, (row.unit_id, honour.code))
+    if row.state is not HonourState.PROPOSED or other.state is not None:
+        raise HonourSettled
+    _announce(session, me, [_fill(session, row, honour, row.motion_id, me.person_id, now)], now)
+
+
+def _find_or_make(session: Session, cluster_id: int, year: int, pick: Pick) -> HonourProposal:
+    """Return the stored proposal, or a new one that has no state and is not in the session yet."""
+    where: dict[str, Any] = {"cluster_id": cluster_id, "year": year}
+    where |= {"unit_id": pick[0], "code": pick[1]}
+    row = session.exec(select(HonourProposal).filter_by(**where)).first()
+    return row or HonourProposal(**where, state=None)
+
+
+def _spend_choice(session: Session, row: HonourProposal) -> None:
+    """Empty the head's choice of this honour, so that it is not put to the vote again."""
+    choice = session.get(HonourChoice, (row.cluster_id, row.year, row.unit_id))
+    if choice is not None and choice.code == row.code:
+        choice.code = ""
+
+
+def _fill(
+    session: Session,
+    row: HonourProposal,
+    honour: Honour,
+    motion_id: int | None,
+    person_id: int,
+    now: datetime,
+) -> HonourProposal:
+    agreed = agreed_version(session, row.cluster_id, row.year)
+    units = json.loads(agreed[1].content)["units"] if agreed else ()
+    row.period_id = agreed[0].id if agreed else None
+    row.rank = next((unit["rank"] for unit in units if unit["unit"] == row.unit_id), None)
+    row.code, row.vi, row.en = honour.code, bare_name(honour.vi)[:300], bare_name(honour.en)[:300]
+    row.state, row.motion_id, row.by, row.at = HonourState.PROPOSED, motion_id, person_id, now
+    row.decision_no, row.decided_on, row.decided_by, row.why = "", None, "", ""
     session.add(row)
     return row
 
 
-def _before(session: Session, cluster_id: int, year: int, pick: Pick) -> HonourProposal:
-    """The row of a proposal that was withdrawn, or a new one."""
-    where: dict[str, Any] = {"cluster_id": cluster_id, "year": year}
-    where |= {"unit_id": pick[0], "code": pick[1]}
-    row = session.exec(select(HonourProposal).filter_by(**where)).first()
-    return row or HonourProposal(**where)
+def _announce(
+    session: Session, me: Actor | None, made: Sequence[HonourProposal], now: datetime
+) -> None:
+    """Write new proposals of one year into the record, and tell their units."""
+    if not made:
+        return
+    codes, key = codes_of(session, [x.unit_id for x in made]), (made[0].cluster_id, made[0].year)
+    proposals = [
+        {"unit": codes[x.unit_id], "code": x.code, "rank": x.rank, "ballot": _seal(session, x)}
+        for x in made
+    ]
+    # The group has just been told the checkpoint of a vote's count.
+    told = any(row.motion_id is None for row in made)
+    append(session, *key, "honours", {"proposals": proposals}, now, me, told=told)
+    for row in made:
+        _tell(session, row, now)
+    note_honours(session, me, key, "proposed", now, new=proposals)
 
 
 def _seal(session: Session, row: HonourProposal) -> str:
@@ -285,7 +333,7 @@ def _require_live(row: HonourProposal) -> None:
 
 
 def _decided(
-    session: Session, me: Actor, row: HonourProposal, state: HonourState, now: datetime
+    session: Session, me: Actor | None, row: HonourProposal, state: HonourState, now: datetime
 ) -> None:
     """The record, the unit's letter, the screens."""
     _recorded(session, me, row, state, now)
@@ -293,7 +341,7 @@ def _decided(
 
 
 def _recorded(
-    session: Session, me: Actor, row: HonourProposal, state: HonourState, now: datetime
+    session: Session, me: Actor | None, row: HonourProposal, state: HonourState, now: datetime
 ) -> None:
     row.state = state
     facts = {
@@ -306,7 +354,7 @@ def _recorded(
         "why": row.why,
     }
     append(session, row.cluster_id, row.year, "honour-decided", facts, now, me)
-    _note(session, me, (row.cluster_id, row.year), f"honour-{state.value}", now, new=facts)
+    note_honours(session, me, (row.cluster_id, row.year), f"honour-{state.value}", now, new=facts)
 
 
 def _tell(session: Session, row: HonourProposal, now: datetime) -> None:
@@ -316,9 +364,11 @@ def _tell(session: Session, row: HonourProposal, now: datetime) -> None:
     enqueue_letters(session, now, "honour", key, people, proposal=row.id, state=row.state.value)
 
 
-def _note(
-    session: Session, me: Actor, key: tuple[int, int], verb: str, now: datetime, **facts: Any
+def note_honours(
+    session: Session, me: Actor | None, key: tuple[int, int], verb: str, now: datetime, **facts: Any
 ) -> None:
+    """Log a change to the honours of a (cluster id, year), and have their screens redrawn."""
     thing = f"honours:{key[0]}:{key[1]}"
-    note(session, now, verb, thing, person_id=me.person_id, cluster_id=key[0], **facts)
-    invalidate_screens(session, thing, f"cluster:{key[0]}", but=me.chat)
+    person_id, chat = (me.person_id, me.chat) if me else (None, None)
+    note(session, now, verb, thing, person_id=person_id, cluster_id=key[0], **facts)
+    invalidate_screens(session, thing, f"cluster:{key[0]}", but=chat)

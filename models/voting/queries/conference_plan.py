@@ -9,6 +9,7 @@ from models.scoring.rules.stages import TableApproval
 from models.shared.days import local_date
 from models.voting.queries.conference import Conference, Step, find_won_elections
 from models.voting.queries.election import OFFICE_OF, winner_of
+from models.voting.queries.honour_plan import list_honour_drafts
 from models.voting.queries.honours import votes_of_year
 from models.voting.queries.opening import agreed_of, ballot_of, roster
 from models.voting.queries.table_votes import find_approval
@@ -30,7 +31,7 @@ from models.voting.tables import Motion, MotionState
 
 @dataclass(frozen=True, slots=True)
 class NextVotes:
-    """What is opened together next. At most one of the first four is filled."""
+    """What is opened together next. Of the first four only `drafts` and `new` come together."""
 
     drafts: tuple[Motion, ...] = ()
     again: tuple[Motion, ...] = ()
@@ -71,7 +72,7 @@ def _plan_step(
     if step.kind is StepKind.APPROVAL:
         return _plan_approval(session, conference, step, source)
     if step.kind is StepKind.HONOURS:
-        return _continue_votes(step) or _plan_honours(session, conference, step, source, now)
+        return _plan_honours(session, conference, step, source)
     return _continue_votes(step, at_once=1) or NextVotes()
 
 
@@ -110,20 +111,14 @@ def _keep_rules(draft: MotionDraft, step: Step) -> MotionDraft:
     return replace(draft, terms=read_terms(earlier[-1].terms))
 
 
-def _plan_honours(
-    session: Session, conference: Conference, step: Step, source: str, now: datetime
-) -> NextVotes:
-    voted = votes_of_year(session, conference.meeting.cluster_id, conference.meeting.year)
-    asked = [each.subject for each in step.motions]
-    return NextVotes(
-        new=tuple(
-            draft
-            for draft in _list_usual(session, conference, source, now)
-            if "honour" in draft.subject
-            and draft.subject not in asked
-            and (draft.subject.get("unit"), draft.subject["honour"]) not in voted
-        )
-    )
+def _plan_honours(session: Session, conference: Conference, step: Step, source: str) -> NextVotes:
+    """Open what the year's plan asks for together with what is drafted."""
+    begun = _continue_votes(step) or NextVotes()
+    if step.undecided:
+        return begun
+    drafted = [each.subject for each in step.drafts]
+    wanted = list_honour_drafts(session, conference.cluster.id, conference.meeting.year, source)
+    return replace(begun, new=tuple(each for each in wanted if each.subject not in drafted))
 
 
 def _plan_election(

@@ -2,6 +2,7 @@
 
 from tests.authorization.scenarios import scoring
 from tests.authorization.scenarios.voting import cast_votes, list_motions
+from tests.voting.honour_years import edit_honours, tie_all_units
 
 
 def hold_vote(play):
@@ -13,8 +14,13 @@ def hold_vote(play):
         play.head.press("chair.show:1", "chair.count:*")
 
 
+def waive_votes(honours):
+    return [{**honour, "needs_ballot": False} for honour in honours]
+
+
 def play_chair(play):
     head = play.head
+    play.database.do(lambda session: edit_honours(session, waive_votes))
     scoring.open_period(play)
     scoring.submit_sheets(play)
     scoring.appraise_sheets(play)
@@ -30,7 +36,8 @@ def play_chair(play):
     head.press("chair.open:*")
     cast_votes(play, 1)
     head.press("chair.show:1", "chair.count:*", "chair.lock:*")
-    hold_vote(play)
+    play.database.do(tie_all_units)
+    head.press("chair.show:1", "honours.share:*")
     head.press("chair.propose:*", keep=False)
     head.press("chair.show:1:election", "chair.take:*")
     hold_vote(play)

@@ -9,6 +9,7 @@ from models.people.access import actor_of
 from models.people.tables import Mandate
 from models.voting.actions import casting
 from models.voting.refusals import NotAnElector
+from models.voting.rules.honour_plan import make_honour
 from models.voting.tables import Motion
 from tests.authorization.cast import REMOVED_ON
 from tests.authorization.scenarios import scoring
@@ -214,9 +215,14 @@ def play_honours(play):
     cast_votes(play, 1)
     head.press("voting.end:1")
     head.type("honours.counted:1:2026:CTD_TINH", "2")
-    head.type("honours.sourced:*")
-    head.press("honours.pick:1:2026:CTD_TINH:2", keep=False)
-    head.press("honours.making:1:2026", "honours.made:*")
+    head.type("honours.sourced:1:2026:CTD_TINH:3")
+    head.press("honours.units:1:2026:0", "honours.row:1:2026:3:0", "honours.quotas:1:2026")
+    head.press("honours.set:1:2026:3:CTD_CP:0")
+    head.press("honours.vote:1:2026", keep=False)
+    head.type("honours.named:1:2026:3:0", "Giấy khen")
+    head.press(f"honours.pick:1:2026:{make_honour('Giấy khen').code}:3", keep=False)
+    head.press("honours.making:1:2026")
+    head.press("honours.made:*", keep=False)
     head.type("honours.withdrawn:1", keep=False)
 
     paper = "1:2026:submission"

@@ -1,0 +1,79 @@
+"""The honours step: the ranking with an honour beside each unit, and the button that opens it."""
+
+from dataclasses import replace
+
+from handlers.layout import Layout
+from handlers.route import pack
+from handlers.screen import Button, button, lines
+from handlers.voting.conference.panel import Panel, StepContext
+from handlers.voting.conference.vote_panels import draw_next_votes
+from handlers.voting.honour_plan_view import (
+    choose_top_rows,
+    explain_plan,
+    lay_out_ranking,
+    list_plan_links,
+    warn_of_quotas,
+)
+from models.people.access import Right
+from models.voting.queries.honour_plan import HonourPlan, PlanRow, load_plan
+from models.voting.rules.conference import StepKind, StepState
+
+
+def draw_honours(context: StepContext) -> Panel:
+    """Show who is suggested for what. The head changes any row and opens the votes."""
+    t, meeting = context.turn.t, context.conference.meeting
+    is_over = meeting.closed_at is not None
+    plan = load_plan(context.turn.session, meeting.cluster_id, meeting.year, suggests=not is_over)
+    if plan is None:
+        layout = Layout(context.title, body=t("The scores have to be locked first."))
+        return Panel(
+            layout, button(t("Review the scores"), "chair.show", meeting.id, StepKind.TABLE)
+        )
+    panel = draw_next_votes(context) or Panel(Layout(context.title), _offer_next(context, plan))
+    votes, may_edit = context.next_votes, context.may(Right.RUN) and not is_over
+    if votes.lot or votes.again:
+        return panel
+    if votes.can_open:
+        count = len(votes.drafts) + len(votes.new)
+        label = t.n(
+            "Open the vote on %(count)s honour", "Open the vote on %(count)s honours", count
+        )
+        panel = replace(panel, action=context.offer_act(label, "chair.open"))
+
+    def route_of(row: PlanRow) -> str:
+        args = (plan.cluster_id, plan.year, row.unit_id, meeting.id)
+        return pack("honours.row", *args) if may_edit else ""
+
+    ranking = lay_out_ranking(choose_top_rows(plan), route_of, t)
+    quorum = context.conference.quorum
+    is_short = votes.new and quorum.present < quorum.units
+    layout = Layout(
+        context.title,
+        body=lines(
+            explain_plan(plan, t) if may_edit else warn_of_quotas(plan, t),
+            # A prepared motion for which no honour was chosen has no place in the rows.
+            *(f"• {each.title}" for each in votes.drafts if not each.subject.get("honour")),
+        ),
+        entries=ranking.entries,
+        footnote=t("Only the units present vote.") if is_short else "",
+    )
+    links = list_plan_links(plan, meeting.id, t) if may_edit else []
+    return replace(
+        panel,
+        layout=layout,
+        links=(*links, *panel.links),
+        rows=ranking.buttons,
+        table=ranking.table,
+    )
+
+
+def _offer_next(context: StepContext, plan: HonourPlan) -> Button | None:
+    """Return the main button while there is nothing to vote on."""
+    t, key = context.turn.t, (plan.cluster_id, plan.year)
+    if planned := plan.list_without_vote():
+        label = t.n("Propose %(count)s unit", "Propose %(count)s units", len(planned))
+        return context.offer_act(label, "chair.propose")
+    if context.step.state is StepState.PENDING:
+        label = t("Choose a unit to propose")
+        return context.offer(label, "honours.units", *key, context.conference.meeting_id)
+    return button(t("List of proposals"), "honours.show", *key)

@@ -1,0 +1,200 @@
+"""The year's honours: the head chooses them by the ranking, and has them voted on or recorded."""
+
+from dataclasses import replace
+
+from handlers import on
+from handlers.i18n import translator
+from handlers.screen import Screen
+from handlers.turn import Turn
+from handlers.voting import honour_plan_view as view
+from handlers.voting import opening
+from handlers.voting.conference.screen import redraw_step
+from handlers.voting.honour_year_view import render_plan, render_proposals
+from handlers.voting.words import wording
+from models.criteria.rules.settings import Honour
+from models.people.access import Right, cluster_for, in_year, may, require
+from models.shared.refusals import UnknownButton, WholeNumberNeeded
+from models.voting.actions import honour_plan as act
+from models.voting.actions.honours import propose, set_quota
+from models.voting.queries.honour_plan import HonourPlan, find_due_review, load_plan
+from models.voting.queries.honours import proposals_of, votes_of_year, year_honours
+from models.voting.refusals import NoAgreedTable
+from models.voting.rules.conference import StepKind
+from models.year.queries.report import dossier_sent
+
+DIGITS_AT_MOST = 2
+
+
+def _find_plan(turn: Turn, cluster_id: int, year: int, meeting_id: int = 0) -> HonourPlan | None:
+    """Read the plan. Once the conference has decided anything and is over, nothing is suggested."""
+    key = (turn.session, cluster_id, year)
+    is_due = meeting_id or find_due_review(*key, turn.now)
+    is_decided = not is_due and (proposals_of(*key) or votes_of_year(*key))
+    return load_plan(*key, suggests=not (is_decided or dossier_sent(*key)))
+
+
+def _require_plan(turn: Turn, cluster_id: int, year: int, meeting_id: int = 0) -> HonourPlan:
+    require(in_year(turn.me, year), cluster_id, Right.RUN)
+    plan = _find_plan(turn, cluster_id, year, meeting_id)
+    if plan is None:
+        raise NoAgreedTable
+    return plan
+
+
+def _find_honour(plan: HonourPlan, code: str) -> Honour:
+    """Find an honour by its code, or by the abbreviation of that."""
+    for honour in plan.ground.table.honours:
+        if code in (honour.code, view.abbreviate_code(honour.code)):
+            return honour
+    raise UnknownButton
+
+
+@on.show("honours.show")
+def show_honours(turn: Turn, cluster_id: int, year: int, page: int = 0) -> Screen:
+    """Show the year's honours; the head can change them."""
+    honours = year_honours(turn.session, turn.me, cluster_id, year, turn.today)
+    plan = _find_plan(turn, cluster_id, year) if honours.may_run else None
+    if plan is None:
+        return render_proposals(honours, page, turn.t)
+    return render_plan(honours, plan, turn.t, may_open=may(turn.me, cluster_id, Right.RUN))
+
+
+@on.show("honours.one")
+def show_honours_for_one(turn: Turn, cluster_id: int, year: int) -> Screen:
+    """Serve the buttons of earlier versions, which had a screen for each honour."""
+    return show_honours(turn, cluster_id, year)
+
+
+def _show_result(turn: Turn, cluster_id: int, year: int, meeting_id: int) -> Screen:
+    """Return to the ranking on which the change began."""
+    if meeting_id:
+        # The ranking's main button opens votes, so it ignores the second tap of a double tap.
+        return replace(redraw_step(turn, meeting_id, StepKind.HONOURS), unasked=True)
+    return show_honours(turn, cluster_id, year)
+
+
+@on.show("honours.units")
+def list_units(turn: Turn, cluster_id: int, year: int, meeting_id: int, page: int = 0) -> Screen:
+    """List the whole ranking."""
+    plan = _require_plan(turn, cluster_id, year, meeting_id)
+    return view.render_units(plan, meeting_id, page, turn.t)
+
+
+@on.show("honours.row")
+def ask_honour(turn: Turn, cluster_id: int, year: int, unit_id: int, meeting_id: int) -> Screen:
+    """Ask which honour a unit is to be proposed for."""
+    plan = _require_plan(turn, cluster_id, year, meeting_id)
+    row = plan.find_row(unit_id)
+    if row is None:
+        raise UnknownButton
+    return view.ask_honour(plan, row, meeting_id, turn.t)
+
+
+@on.act("honours.set")
+def set_honour(
+    turn: Turn, cluster_id: int, year: int, unit_id: int, code: str, meeting_id: int
+) -> Screen:
+    """Put one of the year's honours beside a unit, or none."""
+    plan = _require_plan(turn, cluster_id, year, meeting_id)
+    chosen = "" if code == view.NO_HONOUR else _find_honour(plan, code).code
+    act.choose_honour(turn.session, turn.me, cluster_id, year, [unit_id], chosen, turn.now)
+    return _show_result(turn, cluster_id, year, meeting_id)
+
+
+@on.text("honours.named")
+def name_honour(turn: Turn, cluster_id: int, year: int, unit_id: int, meeting_id: int) -> Screen:
+    """Put the typed honour beside a unit."""
+    act.name_honour(turn.session, turn.me, cluster_id, year, unit_id, turn.text, turn.now)
+    return _show_result(turn, cluster_id, year, meeting_id)
+
+
+@on.act("honours.share")
+def share_honour(turn: Turn, cluster_id: int, year: int, code: str, meeting_id: int) -> Screen:
+    """Put an honour beside all units that tie for it, in place of a choice among them."""
+    plan = _require_plan(turn, cluster_id, year, meeting_id)
+    honour = _find_honour(plan, code)
+    units = plan.group_tied().get(honour.code, [])
+    act.choose_honour(turn.session, turn.me, cluster_id, year, units, honour.code, turn.now)
+    return _show_result(turn, cluster_id, year, meeting_id)
+
+
+@on.act("honours.vote")
+def prepare_votes(turn: Turn, cluster_id: int, year: int) -> Screen:
+    """Lead to the vote on the planned honours: in a meeting that is due, else by itself."""
+    cluster = cluster_for(turn.session, turn.me, cluster_id, Right.RUN)
+    plan = _require_plan(turn, cluster_id, year)
+    if meeting_id := find_due_review(turn.session, cluster_id, year, turn.now):
+        return redraw_step(turn, meeting_id, StepKind.HONOURS)
+    words, source = wording(cluster.locale, cluster.kind, year)
+    t = translator(cluster.locale)
+    title = t("Proposals for honours in %(year)s", year=year).unescape()
+    session_id = act.prepare_votes(turn.session, turn.me, plan, title, source, words, turn.now)
+    return opening.preview_drafts(turn, session_id)
+
+
+@on.show("honours.making")
+def confirm_recording(turn: Turn, cluster_id: int, year: int) -> Screen:
+    """Ask before honours become proposals without a vote in the bot."""
+    plan = _require_plan(turn, cluster_id, year)
+    if not plan.recordable:
+        return show_honours(turn, cluster_id, year)
+    return view.confirm_recording(plan, turn.t)
+
+
+@on.act("honours.made")
+def record_honours(turn: Turn, cluster_id: int, year: int) -> Screen:
+    """Propose exactly the honours that were read back."""
+    picks = [(int(unit_id), str(code)) for unit_id, code in turn.kept.get("picks", [])]
+    return _propose(turn, cluster_id, year, picks)
+
+
+@on.act("honours.pick")
+def record_honour(turn: Turn, cluster_id: int, year: int, code: str, unit_id: int) -> Screen:
+    """Serve the button of earlier versions that proposed one unit."""
+    return _propose(turn, cluster_id, year, [(unit_id, code)])
+
+
+def _propose(turn: Turn, cluster_id: int, year: int, picks: list[tuple[int, str]]) -> Screen:
+    count, t = propose(turn.session, turn.me, cluster_id, year, picks, turn.now), turn.t
+    notice = t.n(
+        "✅ %(count)s proposal has been recorded.",
+        "✅ %(count)s proposals have been recorded.",
+        count,
+    )
+    screen = show_honours(turn, cluster_id, year)
+    return screen.with_notice(notice if count else t("These proposals are recorded already."))
+
+
+@on.show("honours.quotas")
+def list_quotas(turn: Turn, cluster_id: int, year: int) -> Screen:
+    """List the year's numbers."""
+    return view.render_quotas(_require_plan(turn, cluster_id, year), turn.t)
+
+
+@on.show("honours.quota", "honours.source")
+def ask_quota(turn: Turn, cluster_id: int, year: int, code: str) -> Screen:
+    """Ask for the number of one honour."""
+    plan = _require_plan(turn, cluster_id, year)
+    return view.ask_quota(plan, _find_honour(plan, code), turn.t)
+
+
+@on.text("honours.counted")
+def save_quota(turn: Turn, cluster_id: int, year: int, code: str) -> Screen:
+    """Save the typed number."""
+    number = turn.text.strip()
+    if not (number.isascii() and number.isdecimal() and len(number) <= DIGITS_AT_MOST):
+        raise WholeNumberNeeded(number[:30])
+    set_quota(turn.session, turn.me, cluster_id, year, code, int(number), "", turn.now)
+    return _confirm_quota(turn, cluster_id, year)
+
+
+@on.text("honours.sourced")
+def save_quota_source(turn: Turn, cluster_id: int, year: int, code: str, count: int) -> Screen:
+    """Take the answer to an earlier version's question which document gives the number."""
+    set_quota(turn.session, turn.me, cluster_id, year, code, count, turn.text, turn.now)
+    return _confirm_quota(turn, cluster_id, year)
+
+
+def _confirm_quota(turn: Turn, cluster_id: int, year: int) -> Screen:
+    notice = turn.t("✅ The number of places has been recorded.")
+    return show_honours(turn, cluster_id, year).with_notice(notice)

@@ -1,0 +1,251 @@
+"""The ranking with each unit's honour, and the screens on which the head changes it."""
+
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass, replace
+
+from markupsafe import Markup
+
+from handlers.i18n import Translator
+from handlers.layout import Entry, Layout, Status
+from handlers.paging import paged
+from handlers.route import pack
+from handlers.screen import Button, Row, Rows, Screen, Table, button, compose, lines, to_plain_text
+from handlers.voting.honour_words import describe_vote, name_honour, state_words, topic
+from models.criteria.rules.settings import Honour
+from models.record.rules import digest
+from models.voting.queries.honour_plan import HonourPlan, PlanRow, Stand, UnitHonour
+from models.voting.queries.honours import Proposal
+from models.voting.rules.honour_plan import UNNAMED, Source
+from models.voting.tables import HonourState
+
+NO_HONOUR = "none"
+_PER_PAGE = 12
+
+
+@dataclass(frozen=True, slots=True)
+class Ranking:
+    """Rows of the ranking: as a list for a phone, as a table for a PC, and as a chat's buttons."""
+
+    entries: tuple[Entry, ...]
+    table: Table
+    buttons: Rows
+
+
+def abbreviate_code(code: str) -> str:
+    """Return what stands for an honour's code in a button, which has no room for a long one."""
+    return digest(code)[:8]
+
+
+def choose_top_rows(plan: HonourPlan) -> list[PlanRow]:
+    """Return the units that have an honour beside them, and the best one that has none."""
+    first_without = next((row for row in plan.rows if not row.honours), None)
+    return [row for row in plan.rows if row.honours or row is first_without][:_PER_PAGE]
+
+
+def lay_out_ranking(
+    rows: Sequence[PlanRow],
+    route_of: Callable[[PlanRow], str],
+    t: Translator,
+    proposals: Mapping[int, Proposal] | None = None,
+) -> Ranking:
+    """Lay out the rows; each is a button if `route_of` gives it a route."""
+    entries, cells, buttons = [], [], []
+    for row in rows:
+        honours = [_describe_honour(each, proposals or {}, t) for each in row.honours]
+        honour = Markup("; ").join(honours) or t("Not proposed")
+        status, route = _describe_row(row, t), route_of(row)
+        points = "" if row.points is None else t.points(row.points)
+        label = f"{row.rank or '–'}. {row.short_name}"
+        entries.append(Entry(label, points, status, honour, to=route))
+        state = status.to_text().unescape() if status else ""
+        cells.append(
+            Row((row.short_name, str(row.rank or "–"), points, honour.unescape(), state), route)
+        )
+        buttons += [(Button(to_plain_text(label), route),)] if route else []
+    columns = (t("Unit"), t("Rank"), t("Points"), t("Proposed for"), t("State"))
+    return Ranking(tuple(entries), Table(tuple(map(str, columns)), tuple(cells)), tuple(buttons))
+
+
+def _describe_honour(each: UnitHonour, proposals: Mapping[int, Proposal], t: Translator) -> Markup:
+    proposal, detail = proposals.get(each.proposal_id), Markup()
+    if each.stand is Stand.PROPOSED and proposal and proposal.state is not HonourState.PROPOSED:
+        detail = state_words(proposal, t)
+    elif each.stand in (Stand.PROPOSED, Stand.FAILED):
+        detail = describe_vote(each.vote, t)
+    elif each.stand is Stand.WITHDRAWN:
+        detail = t("withdrawn")
+    elif each.stand is Stand.LEFT_OUT:
+        detail = t("vote passed, not yet proposed")
+    name = name_honour(each.honour, t)
+    return Markup("{} ({})").format(name, detail) if detail else Markup("{}").format(name)
+
+
+def _describe_row(row: PlanRow, t: Translator) -> Status | None:
+    stands = {each.stand for each in row.honours}
+    if any(x.is_barred and x.stand in (Stand.PLANNED, Stand.PROPOSED) for x in row.honours):
+        return Status(t("not eligible"), "bad")
+    if Stand.VOTING in stands:
+        return Status(t("being voted on"), "waiting")
+    if Stand.TIED in stands:
+        return Status(t("tied, to be chosen"), "waiting")
+    if Stand.PROPOSED in stands and Stand.PLANNED not in stands:
+        return Status(t("is proposed"), "good")
+    return Status(t("shares the rank"), "waiting") if row.shares_rank and stands else None
+
+
+def explain_plan(plan: HonourPlan, t: Translator) -> Markup:
+    """Say where the suggestion comes from, and warn of each quota that is exceeded."""
+    source = {
+        Source.TABLE: t("Suggested by the criteria table; tap a unit to change it."),
+        Source.LAST_YEAR: t("Suggested as last year; tap a unit to change it."),
+        Source.USUAL: t("Suggested as is usual; tap a unit to change it."),
+    }[plan.ground.source]
+    return lines(not plan.is_settled and source, warn_of_quotas(plan, t))
+
+
+def warn_of_quotas(plan: HonourPlan, t: Translator) -> Markup:
+    """Name each honour that has more units than its quota."""
+    return lines(
+        *(
+            t(
+                "⚠️ %(honour)s: %(count)s units, the quota is %(quota)s.",
+                honour=name_honour(honour, t),
+                count=count,
+                quota=quota,
+            )
+            for honour, count, quota in plan.list_excesses()
+        )
+    )
+
+
+def list_plan_links(plan: HonourPlan, meeting_id: int, t: Translator) -> list[Button]:
+    """List the ways to propose all units of a tie, and to the units that are not shown."""
+    key, links = (plan.cluster_id, plan.year), []
+    for code, unit_ids in plan.group_tied().items():
+        label = t("Propose all %(count)s tied units", count=len(unit_ids))
+        args = (*key, abbreviate_code(code), meeting_id)
+        links.append(button(label, "honours.share", *args, role="link"))
+    if hidden := len(plan.rows) - len(choose_top_rows(plan)):
+        label = t.n("%(count)s other unit", "%(count)s other units", hidden)
+        links.append(button(label, "honours.units", *key, meeting_id, role="link"))
+    return links
+
+
+def _offer_way_back(plan: HonourPlan, meeting_id: int, t: Translator) -> Button:
+    if meeting_id:
+        return button(t("Back to the conference"), "chair.show", meeting_id, role="back")
+    return button(t("◀️ All honours"), "honours.show", plan.cluster_id, plan.year, role="back")
+
+
+def render_units(plan: HonourPlan, meeting_id: int, page: int, t: Translator) -> Screen:
+    """List the whole ranking, for an honour further down."""
+    key = (plan.cluster_id, plan.year)
+    here = paged(plan.rows, page, _PER_PAGE, "honours.units", *key, meeting_id)
+    ranking = lay_out_ranking(
+        here.rows, lambda row: pack("honours.row", *key, row.unit_id, meeting_id), t
+    )
+    layout = Layout(t("Which unit is proposed?"), entries=ranking.entries)
+    rows = (*ranking.buttons, *here.turning, (_offer_way_back(plan, meeting_id, t),))
+    return compose(layout, rows, route=here.route, table=ranking.table, topic=topic(*key))
+
+
+def ask_honour(plan: HonourPlan, row: PlanRow, meeting_id: int, t: Translator) -> Screen:
+    """Offer the year's honours for one unit; another one can be typed."""
+    args = (plan.cluster_id, plan.year, row.unit_id)
+    made = [each for each in row.honours if each.stand is Stand.PROPOSED]
+    planned = {each.honour.code for each in row.honours if each.stand is Stand.PLANNED}
+    hidden = {UNNAMED.code, *(each.honour.code for each in made)}
+    options = [
+        (name_honour(honour, t), abbreviate_code(honour.code), honour.code in planned)
+        for honour in plan.ground.table.honours
+        if honour.code not in hidden
+    ]
+    if planned or not made:
+        options.append((t("Not proposed"), NO_HONOUR, False))
+    choices = [
+        button(f"✅ {label}" if chosen else label, "honours.set", *args, code, meeting_id)
+        for label, code, chosen in options
+    ]
+    opened = [button(name_honour(x.honour, t), "honours.proposal", x.proposal_id) for x in made]
+    is_unnamed = any(each.honour.code == UNNAMED.code for each in made)
+    layout = Layout(
+        row.name,
+        context=t("rank %(rank)s", rank=row.rank) if row.rank else t("not ranked"),
+        entries=tuple(
+            Entry(each.label, status=Status(t("is proposed"), "good"), to=each.to)
+            for each in opened
+        ),
+        question=t("Which further honour is the unit proposed for?")
+        if made and not is_unnamed
+        else t("Which honour is the unit proposed for?"),
+        footnote=t("For another honour, type its name."),
+        placeholder=t("Name of another honour"),
+    )
+    rows = [
+        *((each,) for each in opened),
+        *(
+            (replace(choice, role="option", selected=chosen),)
+            for choice, (_, _, chosen) in zip(choices, options, strict=True)
+        ),
+        (_offer_way_back(plan, meeting_id, t),),
+    ]
+    route, asks = pack("honours.row", *args, meeting_id), pack("honours.named", *args, meeting_id)
+    return compose(layout, tuple(rows), route=route, asks=asks)
+
+
+def confirm_recording(plan: HonourPlan, t: Translator) -> Screen:
+    """Read back the honours that become proposals without a vote in the bot."""
+    key, names = (plan.cluster_id, plan.year), {row.unit_id: row.name for row in plan.rows}
+    layout = Layout(
+        t("Has the cluster agreed on these honours?"),
+        entries=tuple(
+            Entry(names[each.unit_id], note=name_honour(each.honour, t)) for each in plan.recordable
+        ),
+        footnote=t("They go into the dossier without a further vote here; each unit is told."),
+    )
+    yes = button(t("Yes, put them in the dossier"), "honours.made", *key, style="primary")
+    return compose(
+        layout,
+        ((yes,), (_offer_way_back(plan, 0, t),)),
+        route=pack("honours.making", *key),
+        kept={"picks": [[each.unit_id, each.honour.code] for each in plan.recordable]},
+    )
+
+
+def render_quotas(plan: HonourPlan, t: Translator) -> Screen:
+    """List the year's honours with their numbers."""
+    key, ground = (plan.cluster_id, plan.year), plan.ground
+    honours = [honour for honour in ground.table.honours if honour.code != UNNAMED.code]
+    buttons = [button(name_honour(x, t), "honours.quota", *key, x.code) for x in honours]
+    entries = tuple(
+        Entry(
+            name_honour(honour, t),
+            str(ground.quota(honour)),
+            note=ground.quotas.get(honour.code, (0, ""))[1],
+            to=way.to,
+        )
+        for honour, way in zip(honours, buttons, strict=True)
+    )
+    layout = Layout(
+        t("Quotas of %(year)s", year=plan.year),
+        entries=entries,
+        footnote=t("The suggestion follows these numbers. Proposing more only gives a warning."),
+    )
+    rows = (*((each,) for each in buttons), (_offer_way_back(plan, 0, t),))
+    return compose(layout, rows, route=pack("honours.quotas", *key), topic=topic(*key))
+
+
+def ask_quota(plan: HonourPlan, honour: Honour, t: Translator) -> Screen:
+    """Ask for the year's number of one honour."""
+    key = (plan.cluster_id, plan.year)
+    layout = Layout(
+        name_honour(honour, t),
+        body=t("Places so far: %(count)s", count=plan.ground.quota(honour)),
+        question=t("Please type how many units may be proposed."),
+    )
+    return compose(
+        layout,
+        ((button(t("◀️ Back"), "honours.quotas", *key, role="back"),),),
+        route=pack("honours.quota", *key, honour.code),
+        asks=pack("honours.counted", *key, honour.code),
+    )

@@ -1,0 +1,138 @@
+"""The one screen of a year's honours: the ranking for the head, the proposals for all others."""
+
+from dataclasses import replace
+
+from markupsafe import Markup
+
+from handlers.i18n import Translator
+from handlers.layout import Entry, Layout
+from handlers.paging import paged
+from handlers.route import pack
+from handlers.screen import Button, Rows, Screen, blocks, button, compose, lines, split_into_rows
+from handlers.voting.honour_plan_view import (
+    choose_top_rows,
+    explain_plan,
+    lay_out_ranking,
+    list_plan_links,
+)
+from handlers.voting.honour_words import honour_name, state_words, topic, vote_words, why_words
+from handlers.words import home_button
+from models.voting.queries.honour_plan import HonourPlan, PlanRow, Stand
+from models.voting.queries.honours import LeftOut, Proposal, Vote, YearHonours
+from models.voting.rules.honour_plan import UNNAMED
+from models.voting.rules.honours import BARRING, Why
+
+_PER_PAGE = 10
+
+
+def render_proposals(honours: YearHonours, page: int, t: Translator) -> Screen:
+    """List the year's proposals and what came of them."""
+    key = (honours.cluster_id, honours.year)
+    proposals = [each for card in honours.honours for each in card.proposals]
+    here = paged(proposals, page, _PER_PAGE, "honours.show", *key)
+    buttons = [button(each.unit_name, "honours.proposal", each.proposal_id) for each in here.rows]
+    layout = replace(
+        _lay_out(honours, t),
+        entries=tuple(
+            Entry(each.unit_name, note=_describe_proposal(each, t), to=way.to)
+            for each, way in zip(here.rows, buttons, strict=True)
+        ),
+        footnote=lines(
+            not proposals and t("No unit has been proposed for this year yet."),
+            not honours.agreed
+            and t("Proposals are made once the score table of the year is agreed."),
+        ),
+    )
+    dossier = button(t("🗂 Dossier"), "dossier.show", *key, role="link")
+    rows = (*split_into_rows(buttons, 1), *here.turning, *_list_exits(honours, [dossier], t))
+    return compose(layout, rows, route=here.route, topic=topic(*key))
+
+
+def render_plan(honours: YearHonours, plan: HonourPlan, t: Translator, *, may_open: bool) -> Screen:
+    """Show the head the ranking with each unit's honour. `may_open`: she can still open votes."""
+    key = (plan.cluster_id, plan.year)
+    proposals = {each.proposal_id: each for card in honours.honours for each in card.proposals}
+    ranking = lay_out_ranking(choose_top_rows(plan), lambda row: _open_row(plan, row), t, proposals)
+    layout = _lay_out(honours, t)
+    layout = replace(
+        layout, body=blocks(explain_plan(plan, t), layout.body), entries=ranking.entries
+    )
+    main, *others = _list_steps(plan, t, may_open=may_open)
+    links = [*others, *list_plan_links(plan, 0, t), button(t("Quotas"), "honours.quotas", *key)]
+    rows = ((replace(main, style="primary"),), *ranking.buttons, *_list_exits(honours, links, t))
+    route = pack("honours.show", *key)
+    return compose(layout, rows, route=route, table=ranking.table, topic=topic(*key))
+
+
+def _lay_out(honours: YearHonours, t: Translator) -> Layout:
+    changed = [pair for card in honours.honours for pair in card.changed if honours.may_see]
+    return Layout(
+        t("Proposals for honours in %(year)s", year=honours.year),
+        body=blocks(
+            _warn_of_old_ranks(honours, t),
+            changed
+            and lines(
+                t("⚠️ Changed since it was proposed:"),
+                *(_describe_change(was, now, t) for was, now in changed),
+            ),
+        ),
+    )
+
+
+def _open_row(plan: HonourPlan, row: PlanRow) -> str:
+    """Return the route to the unit's one proposal, else to the choice of its honour."""
+    if [each.stand for each in row.honours] == [Stand.PROPOSED]:
+        return pack("honours.proposal", row.honours[0].proposal_id)
+    return pack("honours.row", plan.cluster_id, plan.year, row.unit_id, 0)
+
+
+def _list_steps(plan: HonourPlan, t: Translator, *, may_open: bool) -> list[Button]:
+    """List what can be done next, the most pressing first."""
+    key, steps = (plan.cluster_id, plan.year), []
+    unnamed = [each for each in plan.select(Stand.PROPOSED) if each.honour.code == UNNAMED.code]
+    if unnamed:
+        steps.append(button(t("Name the honour"), "honours.row", *key, unnamed[0].unit_id, 0))
+    if may_open and plan.needs_votes:
+        steps.append(button(t("Put them to the vote"), "honours.vote", *key))
+    if plan.recordable:
+        steps.append(button(t("Agreed already: put in the dossier"), "honours.making", *key))
+    return [*steps, button(t("🗂 Dossier"), "dossier.show", *key)]
+
+
+def _list_exits(honours: YearHonours, links: list[Button], t: Translator) -> Rows:
+    years = [
+        button(t("🏅 Year %(year)s", year=year), "honours.show", honours.cluster_id, year)
+        for year in honours.other_years
+    ]
+    return split_into_rows([replace(x, role="link") for x in (*links, *years, home_button(t))], 2)
+
+
+def _describe_proposal(proposal: Proposal, t: Translator) -> Markup:
+    facts = _describe_facts(proposal.rank, proposal.vote, t)
+    return Markup("{}{}: {}").format(honour_name(proposal, t), facts, state_words(proposal, t))
+
+
+def _describe_facts(rank: int | None, vote: Vote | None, t: Translator) -> Markup:
+    facts = [t("rank %(rank)s", rank=rank) if rank else Markup(), vote_words(vote, t)]
+    joined = Markup(", ").join(each for each in facts if each)
+    return Markup(" ({})").format(joined) if joined else Markup()
+
+
+def _warn_of_old_ranks(honours: YearHonours, t: Translator) -> Markup | bool:
+    """Tell every reader when the ranks beside the proposals may not be the table's."""
+    if honours.agreed:
+        moved = any(was.rank != now.rank for card in honours.honours for was, now in card.changed)
+        return moved and t("⚠️ The ranking has changed. Each proposal shows the rank of its day.")
+    return any(each.rank for card in honours.honours for each in card.proposals) and t(
+        "⚠️ The score table has been reopened. Ranks and votes below are those of the day of the "
+        "proposal; the present ranks may differ."
+    )
+
+
+def _describe_change(was: Proposal, now: LeftOut, t: Translator) -> Markup:
+    change = t("rank %(rank)s when it was proposed", rank=was.rank or "–")
+    if now.why in BARRING | {Why.NOT_PASSED} or was.rank == now.rank:
+        change = why_words(now, t)
+    return Markup("• {}{}: {}").format(
+        now.unit_name, _describe_facts(now.rank, now.vote, t), change
+    )

@@ -1,0 +1,164 @@
+"""The head changes the honour beside a unit, and puts honours to the vote outside a meeting."""
+
+from collections.abc import Sequence
+from datetime import datetime
+
+from sqlmodel import Session
+
+from models.criteria.rules.settings import Honour
+from models.people import access
+from models.people.access import Actor, Right
+from models.shared.refusals import NothingTyped, UnknownButton
+from models.shared.tables import insert_new
+from models.shared.text import one_line
+from models.voting.actions import agenda, motion
+from models.voting.actions.honours import name_proposal, note_honours
+from models.voting.queries.honour_list import list_honour_motions
+from models.voting.queries.honour_plan import HonourPlan, Stand, draft_plan, load_plan
+from models.voting.queries.motion import last_place, on_ballot
+from models.voting.refusals import NoAgreedTable, NothingToOpen, StillOpen
+from models.voting.rules.honour_plan import NAME_AT_MOST, UNNAMED, find_same, make_honour
+from models.voting.rules.honours import bare_name
+from models.voting.rules.motion import MotionKind
+from models.voting.tables import HonourChoice, MotionState, NamedHonour, ReviewSession
+from models.year.actions.dossier import lock_dossier
+
+
+def choose_honour(
+    session: Session,
+    me: Actor,
+    cluster_id: int,
+    year: int,
+    unit_ids: Sequence[int],
+    code: str,
+    now: datetime,
+) -> None:
+    """Put an honour beside these units in place of what was planned; an empty code for none.
+
+    A proposal whose vote named no honour gets this one. Who: the head. Refuses: NotForYou,
+    NotYourCluster, NoAgreedTable, UnknownButton, StillOpen while a unit is being voted on.
+    """
+    me = access.in_year(me, year)
+    access.require(me, cluster_id, Right.RUN)
+    # Opening a vote locks its session before the cluster, so the drafts go first here as well.
+    _delete_drafts(session, me, cluster_id, year, unit_ids, code, now)
+    plan = _lock_plan(session, me, cluster_id, year)
+    honour = next((each for each in plan.ground.table.honours if each.code == code), None)
+    if code and honour is None:
+        raise UnknownButton
+    if honour and code not in plan.ground.stated:
+        _keep_name(session, cluster_id, year, honour)
+    for unit_id in unit_ids:
+        _choose(session, me, plan, unit_id, honour, now)
+
+
+def name_honour(
+    session: Session, me: Actor, cluster_id: int, year: int, unit_id: int, name: str, now: datetime
+) -> None:
+    """Choose an honour for a unit by its name, which may be new to the year.
+
+    Who: the head. Refuses: as `choose_honour`, NothingTyped, TextTooLong, HiddenCharacters.
+    """
+    access.require(access.in_year(me, year), cluster_id, Right.RUN)
+    plan, named = load_plan(session, cluster_id, year), make_honour(one_line(name, NAME_AT_MOST))
+    if plan is None:
+        raise NoAgreedTable
+    if not any(map(str.isalpha, name)):
+        raise NothingTyped
+    honour = find_same(plan.ground.table.honours, named) or named
+    if honour is named:
+        _keep_name(session, cluster_id, year, honour)
+    choose_honour(session, me, cluster_id, year, [unit_id], honour.code, now)
+
+
+def _keep_name(session: Session, cluster_id: int, year: int, honour: Honour) -> None:
+    name = bare_name(honour.vi)[:300]
+    insert_new(session, NamedHonour, cluster_id=cluster_id, year=year, code=honour.code, name=name)
+
+
+def _lock_plan(session: Session, me: Actor, cluster_id: int, year: int) -> HonourPlan:
+    lock_dossier(session, me, cluster_id, year)
+    plan = load_plan(session, cluster_id, year, suggests=False)
+    if plan is None:
+        raise NoAgreedTable
+    return plan
+
+
+def _choose(
+    session: Session,
+    me: Actor,
+    plan: HonourPlan,
+    unit_id: int,
+    honour: Honour | None,
+    now: datetime,
+) -> None:
+    row = plan.find_row(unit_id)
+    if row is None:
+        raise UnknownButton
+    if any(each.stand is Stand.VOTING for each in row.honours):
+        raise StillOpen
+    proposed = {x.honour.code: x.proposal_id for x in row.honours if x.stand is Stand.PROPOSED}
+    code = honour.code if honour else ""
+    if code in proposed:
+        return
+    if honour and UNNAMED.code in proposed:
+        name_proposal(session, me, proposed[UNNAMED.code], honour, now)
+        return
+    choice = session.get(HonourChoice, (plan.cluster_id, plan.year, unit_id))
+    if choice is None or choice.code != code:
+        where = {"cluster_id": plan.cluster_id, "year": plan.year, "unit_id": unit_id}
+        session.merge(HonourChoice(**where, code=code))
+        key = (plan.cluster_id, plan.year)
+        note_honours(session, me, key, "honour-chosen", now, unit_id=unit_id, new=code)
+
+
+def _delete_drafts(
+    session: Session,
+    me: Actor,
+    cluster_id: int,
+    year: int,
+    unit_ids: Sequence[int],
+    code: str,
+    now: datetime,
+) -> None:
+    """Delete the prepared motions that would put something else to the vote for these units."""
+    for draft in list_honour_motions(session, cluster_id, year):
+        is_kept = draft.kind is MotionKind.HONOUR and code and draft.subject.get("honour") == code
+        is_new = draft.state is MotionState.DRAFT and draft.round == 1
+        if is_new and not is_kept and not on_ballot(draft).isdisjoint(unit_ids):
+            motion.delete(session, me, draft.session_id, draft.id, draft.version, now)
+
+
+def prepare_votes(
+    session: Session,
+    me: Actor,
+    plan: HonourPlan,
+    title: str,
+    source: str,
+    words: agenda.Wording,
+    now: datetime,
+) -> int:
+    """Put the plan's motions on an agenda, beside those prepared before; return its id.
+
+    Who: the head. Refuses: NotForYou, NotYourCluster, NothingToOpen.
+    """
+    access.require(me, plan.cluster_id, Right.RUN)
+    motions = list_honour_motions(session, plan.cluster_id, plan.year)
+    prepared = [each for each in motions if each.state is MotionState.DRAFT]
+    asked = [each.subject for each in prepared]
+    drafts = [each for each in draft_plan(session, plan, source) if each.subject not in asked]
+    if not (prepared or drafts):
+        raise NothingToOpen
+    if prepared:
+        review = agenda.standing(session, me, prepared[-1].session_id)
+    else:
+        stamp = f"honours:{plan.cluster_id}:{now:%y%m%d%H%M%S}:{len(motions)}"
+        session_id = agenda.new(session, me, plan.cluster_id, None, title, stamp, now)
+        review = session.get_one(ReviewSession, session_id)
+        review.year = plan.year  # a dossier may be completed long after its year
+    for place, draft in enumerate(drafts, last_place(session, review.id) + 1):
+        added = agenda.motion_of(me, review, draft, place, words(draft))
+        session.add(added)
+        session.flush()  # the audit log needs its id
+        motion.note_motion(session, me, added, "motion-added", now, new=added.kind.value)
+    return review.id

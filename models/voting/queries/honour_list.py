@@ -1,0 +1,127 @@
+"""The honours that a cluster can propose in a year, and their numbers."""
+
+from collections import Counter
+from collections.abc import Sequence
+from dataclasses import dataclass, replace
+
+from sqlmodel import Session, col, select
+
+from models.criteria.queries import find_current, table_of
+from models.criteria.rules.settings import Honour
+from models.criteria.tables import CriteriaSet
+from models.scoring.queries.period import find_period
+from models.scoring.tables import PeriodCode
+from models.voting.rules.honour_plan import (
+    USUAL,
+    Source,
+    find_same,
+    make_honour,
+    merge_honours,
+    read_honour_from_title,
+)
+from models.voting.rules.motion import MotionKind
+from models.voting.tables import (
+    HonourProposal,
+    HonourState,
+    Motion,
+    NamedHonour,
+    ReviewSession,
+)
+
+
+@dataclass(frozen=True, slots=True)
+class HonourList:
+    """A year's honours, the highest first. Those that `source` does not give have a count of 0."""
+
+    honours: tuple[Honour, ...]
+    source: Source
+    stated: frozenset[str]
+    """The codes of the criteria table's honours."""
+
+    def find(self, code: str) -> Honour | None:
+        """Return the honour with this code."""
+        return next((honour for honour in self.honours if honour.code == code), None)
+
+
+def list_honours(session: Session, cluster_id: int, year: int) -> HonourList:
+    """List the table's honours, else last year's, else the usual ones; then all others known."""
+    scored, adopted = _read_tables(session, cluster_id, year)
+    stated, last_year = scored or adopted, _read_proposed(session, cluster_id, year - 1)
+    source, honours = Source.USUAL, USUAL
+    if stated:
+        source, honours = Source.TABLE, stated
+    elif any(honour.count for honour in last_year):
+        source, honours = Source.LAST_YEAR, merge_honours((), last_year)
+    named = session.exec(select(NamedHonour).filter_by(cluster_id=cluster_id, year=year)).all()
+    motions = list_honour_motions(session, cluster_id, year)
+    used = {motion.subject.get("honour") for motion in motions}
+    for others in (
+        adopted,
+        [make_honour(row.name, code=row.code) for row in named],
+        _read_proposed(session, cluster_id, year),
+        [honour for honour in (*last_year, *USUAL) if honour.code in used],
+    ):
+        honours = merge_honours(honours, (replace(honour, count=0) for honour in others))
+    for honour in (*last_year, *USUAL):
+        if find_same(honours, honour) is None:
+            honours = merge_honours(honours, [replace(honour, count=0)])
+    for motion in motions:
+        if motion.opening or motion.subject.get("honour"):
+            honours = merge_honours(honours, [identify_honour(motion, honours)])
+    return HonourList(honours, source, frozenset(honour.code for honour in stated))
+
+
+def identify_honour(motion: Motion, honours: Sequence[Honour]) -> Honour:
+    """Return the honour that a motion is about: the one chosen for it, else that of its title."""
+    code, titled = motion.subject.get("honour"), read_honour_from_title(motion.title)
+    if code:
+        return next((each for each in honours if each.code == code), replace(titled, code=code))
+    return find_same(honours, titled) or titled
+
+
+def is_about_honour(motion: Motion) -> bool:
+    """Say whether a motion proposes a unit for an honour, or chooses among units for one."""
+    key = {MotionKind.HONOUR: "unit", MotionKind.CHOICE: "honour"}.get(motion.kind)
+    return key is not None and bool(motion.subject.get(key))
+
+
+def list_honour_motions(session: Session, cluster_id: int, year: int) -> list[Motion]:
+    """List the year's motions on honours, drafts included, the oldest first."""
+    query = (
+        select(Motion)
+        .join(ReviewSession, col(ReviewSession.id) == Motion.session_id)
+        .where(
+            Motion.cluster_id == cluster_id,
+            ReviewSession.year == year,
+            col(ReviewSession.dropped_at).is_(None),
+            col(Motion.kind).in_((MotionKind.HONOUR, MotionKind.CHOICE)),
+        )
+        .order_by(col(Motion.id))
+    )
+    return [motion for motion in session.exec(query).all() if is_about_honour(motion)]
+
+
+def _read_tables(
+    session: Session, cluster_id: int, year: int
+) -> tuple[tuple[Honour, ...], tuple[Honour, ...]]:
+    """Return the honours of the table that the year is scored by, and of the one adopted last."""
+    period = find_period(session, cluster_id, year, PeriodCode.YEAR_END)
+    adopted = find_current(session, cluster_id, year)
+    scored = session.get_one(CriteriaSet, period.criteria_set_id) if period else adopted
+    first, later = (
+        table_of(session, row.id, row.content_hash).table.honours if row else ()
+        for row in (scored, adopted)
+    )
+    # The units were not graded by a later version, so its grades cannot be asked for.
+    return first, tuple(replace(honour, needs_grade=None) for honour in later)
+
+
+def _read_proposed(session: Session, cluster_id: int, year: int) -> list[Honour]:
+    """Return the honours of a year's proposals, each with the number that were not withdrawn."""
+    query = select(HonourProposal).filter_by(cluster_id=cluster_id, year=year)
+    rows = session.exec(query.order_by(col(HonourProposal.id))).all()
+    counts = Counter(row.code for row in rows if row.state is not HonourState.WITHDRAWN)
+    return [
+        make_honour(row.vi, counts[code], code=code, english=row.en)
+        for code, row in {row.code: row for row in rows}.items()
+    ]

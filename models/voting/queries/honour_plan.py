@@ -1,0 +1,344 @@
+"""The ranking with each unit's honour, from the suggestion to the proposal."""
+
+import json
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+from datetime import datetime
+from decimal import Decimal
+from enum import StrEnum
+from itertools import groupby
+
+from sqlmodel import Session, col, select
+
+from models.criteria.rules.settings import Honour
+from models.people.queries.members import unit_names
+from models.scoring.queries.period import agreed_version
+from models.scoring.tables import TableVersion
+from models.shared.days import local_date
+from models.voting.queries.honour_list import list_honour_motions
+from models.voting.queries.honours import GONE, Ground, Vote, ground_of, proposals_of
+from models.voting.queries.motion import has_roll, on_ballot
+from models.voting.queries.opening import agreed_of, ballot_of
+from models.voting.rules.honour_plan import Pair, Source, Suggestion, Tie, suggest_honours
+from models.voting.rules.honours import BARRING, judge
+from models.voting.rules.motion import MotionKind, usual_form, usual_terms
+from models.voting.rules.templates import MotionDraft, merits, unit_option
+from models.voting.tables import HonourChoice, HonourProposal, MotionState
+from models.year.tables import Meeting, MeetingKind
+
+
+class Stand(StrEnum):
+    """How far a unit has come towards an honour."""
+
+    PLANNED = "planned"
+    """Suggested or chosen, and not put to the vote yet."""
+    TIED = "tied"
+    VOTING = "voting"
+    PROPOSED = "proposed"
+    FAILED = "failed"
+    WITHDRAWN = "withdrawn"
+    LEFT_OUT = "left_out"
+    """Its vote passed, but an earlier version sent the dossier without it."""
+
+
+@dataclass(frozen=True, slots=True)
+class UnitHonour:
+    """One honour of one unit."""
+
+    unit_id: int
+    honour: Honour
+    stand: Stand
+    vote: Vote | None = None
+    proposal_id: int = 0
+    is_barred: bool = False
+    """By the criteria table: a ground excludes the unit, or its grade is too low."""
+
+
+@dataclass(frozen=True, slots=True)
+class PlanRow:
+    """A unit of the agreed ranking with its honours."""
+
+    unit_id: int
+    name: str
+    short_name: str
+    rank: int | None
+    points: Decimal | None
+    shares_rank: bool
+    honours: tuple[UnitHonour, ...]
+
+
+@dataclass(frozen=True, slots=True)
+class HonourPlan:
+    """A year's ranking and honours, as the head decides on them."""
+
+    cluster_id: int
+    year: int
+    ground: Ground
+    rows: tuple[PlanRow, ...]
+    ties: tuple[Tie, ...]
+
+    def select(self, *stands: Stand) -> list[UnitHonour]:
+        """List the units' honours that stand so, in the order of the ranking."""
+        return [each for row in self.rows for each in row.honours if each.stand in stands]
+
+    def find_row(self, unit_id: int) -> PlanRow | None:
+        """Return a unit's row."""
+        return next((row for row in self.rows if row.unit_id == unit_id), None)
+
+    @property
+    def is_settled(self) -> bool:
+        """Whether nothing waits to be voted on or proposed."""
+        return not self.select(Stand.PLANNED, Stand.TIED)
+
+    @property
+    def recordable(self) -> list[UnitHonour]:
+        """What the head may propose without a further vote."""
+        planned = self.select(Stand.PLANNED)
+        return self.select(Stand.LEFT_OUT) + [
+            each
+            for each in planned
+            if not (each.is_barred or self.ground.demands_vote(each.honour))
+            and (each.vote is None or each.vote.passed)
+        ]
+
+    @property
+    def needs_votes(self) -> bool:
+        """Whether anything waits to be put to the vote."""
+        return bool(self.select(Stand.TIED) or self.list_to_vote())
+
+    def list_without_vote(self) -> list[UnitHonour]:
+        """List what is planned and what the criteria table gives without a vote."""
+        return [
+            x for x in self.recordable if x.stand is Stand.PLANNED and not x.honour.needs_ballot
+        ]
+
+    def list_to_vote(self) -> list[UnitHonour]:
+        """List the rest of what is planned."""
+        exempt = self.list_without_vote()
+        return [each for each in self.select(Stand.PLANNED) if each not in exempt]
+
+    def group_tied(self) -> dict[str, list[int]]:
+        """Return the ids of the units that a ballot is to choose among, by honour code."""
+        tied: dict[str, list[int]] = {}
+        for each in self.select(Stand.TIED):
+            tied.setdefault(each.honour.code, []).append(each.unit_id)
+        return tied
+
+    def list_excesses(self) -> list[tuple[Honour, int, int]]:
+        """List each honour that has more units than its quota, with both numbers."""
+        ground, meant = self.ground, self.select(Stand.PLANNED, Stand.VOTING, Stand.PROPOSED)
+        return [
+            (honour, count, ground.quota(honour))
+            for honour in ground.table.honours
+            if honour.code in ground.stated or honour.code in ground.quotas
+            if (count := sum(each.honour == honour for each in meant)) > ground.quota(honour)
+        ]
+
+
+def load_plan(
+    session: Session, cluster_id: int, year: int, *, suggests: bool = True
+) -> HonourPlan | None:
+    """Read the year's plan; None while its table is not agreed."""
+    agreed = agreed_version(session, cluster_id, year)
+    if agreed is None:
+        return None
+    ground, version = ground_of(session, cluster_id, year), agreed[1]
+    proposals = proposals_of(session, cluster_id, year)
+    choices = read_choices(session, cluster_id, year)
+    stands = _read_stands(session, cluster_id, year, ground, proposals, choices)
+    ties: tuple[Tie, ...] = ()
+    if suggests:
+        suggestion = _suggest(session, (cluster_id, year), ground, version, stands, choices)
+        stands, ties = _add_suggestion(ground, suggestion, stands, choices)
+    rows = _list_rows(session, ground, version, stands, proposals)
+    return HonourPlan(cluster_id, year, ground, tuple(rows), ties)
+
+
+def find_due_review(session: Session, cluster_id: int, year: int, now: datetime) -> int | None:
+    """Find the year's next meeting that can decide on honours: one in session or still to come."""
+    query = select(Meeting).filter_by(
+        cluster_id=cluster_id, year=year, cancelled_at=None, closed_at=None
+    )
+    for meeting in session.exec(query.order_by(col(Meeting.starts_at))).all():
+        is_due = has_roll(meeting) or local_date(meeting.starts_at) >= local_date(now)
+        if is_due and meeting.kind in (MeetingKind.PREPARATORY, MeetingKind.YEAR_END):
+            return meeting.id
+    return None
+
+
+def read_choices(session: Session, cluster_id: int, year: int) -> dict[int, str]:
+    """Return the honour code that the head has chosen for each unit id; empty for none."""
+    query = select(HonourChoice).filter_by(cluster_id=cluster_id, year=year)
+    return {row.unit_id: row.code for row in session.exec(query).all()}
+
+
+def _read_stands(
+    session: Session,
+    cluster_id: int,
+    year: int,
+    ground: Ground,
+    proposals: Sequence[HonourProposal],
+    choices: Mapping[int, str],
+) -> dict[Pair, Stand]:
+    """Read what votes, choices, motions and proposals say; each overrules those before it."""
+    stands = {
+        pair: Stand.LEFT_OUT if vote.passed else Stand.VOTING if vote.waits else Stand.FAILED
+        for pair, vote in ground.votes.items()
+    }
+    for row in proposals:
+        if row.state is GONE and stands.get((row.unit_id, row.code)) is not Stand.FAILED:
+            stands[row.unit_id, row.code] = Stand.WITHDRAWN
+    stands |= {pair: Stand.PLANNED for pair in choices.items() if pair[1]}
+    for motion in list_honour_motions(session, cluster_id, year):
+        for unit_id in on_ballot(motion) if motion.subject.get("honour") else ():
+            pair = (unit_id, motion.subject["honour"])
+            is_stale = pair in ground.votes and ground.votes[pair].motion_id > motion.id
+            if motion.state is MotionState.OPEN:
+                stands[pair] = Stand.VOTING
+            elif motion.state is MotionState.DRAFT and not is_stale:
+                stands[pair] = Stand.PLANNED if motion.kind is MotionKind.HONOUR else Stand.TIED
+    return stands | {(x.unit_id, x.code): Stand.PROPOSED for x in proposals if x.state is not GONE}
+
+
+def _suggest(
+    session: Session,
+    key: tuple[int, int],
+    ground: Ground,
+    version: TableVersion,
+    stands: Mapping[Pair, Stand],
+    choices: Mapping[int, str],
+) -> Suggestion:
+    listed = ground.table.honours
+    honours = [replace(x, count=ground.quota(x)) for x in listed if ground.quota(x)]
+    keeps_numbers = all(honour.count == ground.quota(honour) for honour in listed)
+    given = {x.unit_id: x.honour for x in ground.contenders if x.honour and keeps_numbers}
+    decided = {(unit, x.code): code == x.code for unit, code in choices.items() for x in honours}
+    for pair, stand in stands.items():
+        if stand in (Stand.PROPOSED, Stand.LEFT_OUT, Stand.FAILED, Stand.WITHDRAWN):
+            decided[pair] = stand is not Stand.FAILED
+    barred = {
+        (contender.unit_id, honour.code)
+        for contender in ground.contenders
+        for honour in honours
+        if judge(ground.table, honour, contender, {}).why in BARRING
+    }
+    needs_merits = len(given) < sum(honour.count for honour in honours)
+    ranking = _group_equals(session, key, ground, version, needs_merits=needs_merits)
+    shares_last = ground.source is not Source.TABLE
+    return suggest_honours(
+        honours, ranking, given=given, barred=barred, decided=decided, shares_last=shares_last
+    )
+
+
+def _group_equals(
+    session: Session,
+    key: tuple[int, int],
+    ground: Ground,
+    version: TableVersion,
+    *,
+    needs_merits: bool,
+) -> list[list[int]]:
+    """Group the ranked units, the best first; the table's tie-breakers split a shared rank."""
+    ranked = sorted((x.rank, x.unit_id) for x in ground.contenders if x.rank)
+    groups = [[unit for _, unit in equals] for _, equals in groupby(ranked, key=lambda x: x[0])]
+    # Tie-breakers are worked out from all sheets, so they are read only where they can matter.
+    can_matter = needs_merits and ground.table.tie_breakers and len(groups) < len(ranked)
+    agreed = agreed_of(session, *key, version.at) if can_matter else None
+    if agreed is None:
+        return groups
+    split = []
+    for group in groups:
+        options = {unit_id: unit_option(unit_id, "") for unit_id in group}
+        known = merits(agreed.table, agreed.units, [*options.values()])
+        worth = {unit: tuple(map(Decimal, known.get(x.key, ()))) for unit, x in options.items()}
+        levels = sorted(set(worth.values()), reverse=True)
+        split += [[unit_id for unit_id in group if worth[unit_id] == level] for level in levels]
+    return split
+
+
+def _add_suggestion(
+    ground: Ground, suggestion: Suggestion, stands: Mapping[Pair, Stand], choices: Mapping[int, str]
+) -> tuple[dict[Pair, Stand], tuple[Tie, ...]]:
+    """Add what is suggested for units that have nothing else, while the honour has places."""
+    ongoing = (Stand.PLANNED, Stand.VOTING, Stand.PROPOSED, Stand.LEFT_OUT)
+    busy = {unit_id for (unit_id, _), stand in stands.items() if stand in ongoing} | set(choices)
+    taken = [code for (_, code), stand in stands.items() if stand is Stand.PROPOSED]
+    free = {x.code for x in ground.table.honours if taken.count(x.code) < ground.quota(x)}
+    ties = tuple(
+        tie for tie in suggestion.ties if tie.honour.code in free and busy.isdisjoint(tie.unit_ids)
+    )
+    suggested = {
+        (unit_id, code): Stand.PLANNED
+        for unit_id, code in suggestion.codes.items()
+        if unit_id not in busy and code in free
+    }
+    suggested |= {(unit, tie.honour.code): Stand.TIED for tie in ties for unit in tie.unit_ids}
+    return suggested | dict(stands), ties
+
+
+def _list_rows(
+    session: Session,
+    ground: Ground,
+    version: TableVersion,
+    stands: Mapping[Pair, Stand],
+    proposals: Sequence[HonourProposal],
+) -> Iterator[PlanRow]:
+    finals = {unit["unit"]: unit["final"] for unit in json.loads(version.content)["units"]}
+    contenders = {contender.unit_id: contender for contender in ground.contenders}
+    ranks = {unit_id: None for unit_id, _ in stands} | {x: y.rank for x, y in contenders.items()}
+    names = unit_names(session, [*ranks], local_date(version.at))
+    ids = {(row.unit_id, row.code): row.id for row in proposals}
+    for unit_id in sorted(ranks, key=lambda unit_id: ranks[unit_id] or len(ranks) + 1):
+        contender, rank, final = contenders.get(unit_id), ranks[unit_id], finals.get(unit_id)
+        honours = tuple(
+            UnitHonour(
+                unit_id,
+                honour,
+                stands[pair],
+                ground.votes.get(pair),
+                ids.get(pair, 0),
+                contender is None or judge(ground.table, honour, contender, {}).why in BARRING,
+            )
+            for honour in ground.table.honours
+            if (pair := (unit_id, honour.code)) in stands
+        )
+        shares_rank = rank is not None and [*ranks.values()].count(rank) > 1
+        points = None if final is None else Decimal(final)
+        yield PlanRow(unit_id, *names[unit_id], rank, points, shares_rank, honours)
+
+
+def list_honour_drafts(
+    session: Session, cluster_id: int, year: int, source: str
+) -> list[MotionDraft]:
+    """List the motions that the year's plan asks for. `source` names the table's majority rule."""
+    plan = load_plan(session, cluster_id, year)
+    return draft_plan(session, plan, source) if plan else []
+
+
+def draft_plan(session: Session, plan: HonourPlan, source: str) -> list[MotionDraft]:
+    """Draft a motion for each planned honour that is voted on, and a choice for each tie."""
+    ballot, period_id = ballot_of(session, plan.cluster_id, plan.year), plan.ground.period_id
+    names = {row.unit_id: row.name for row in plan.rows}
+    form = usual_form(MotionKind.HONOUR, ballot)
+    drafts = [
+        MotionDraft(
+            MotionKind.HONOUR,
+            form,
+            usual_terms(MotionKind.HONOUR, ballot, source),
+            subject={"unit": each.unit_id, "honour": each.honour.code, "period": period_id},
+            unit_name=names[each.unit_id],
+            honour=each.honour,
+        )
+        for each in plan.list_to_vote()
+    ]
+    return drafts + [
+        MotionDraft(
+            MotionKind.CHOICE,
+            form,
+            replace(usual_terms(MotionKind.CHOICE, ballot, source), seats=tie.places),
+            tuple(unit_option(unit_id, names[unit_id]) for unit_id in tie.unit_ids),
+            {"honour": tie.honour.code, "period": period_id},
+            honour=tie.honour,
+        )
+        for tie in plan.ties
+    ]

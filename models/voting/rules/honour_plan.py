@@ -1,0 +1,140 @@
+"""A year's honours apart from any criteria table, and which unit the ranking suggests for which."""
+
+import re
+from collections.abc import Collection, Iterable, Mapping, Sequence
+from dataclasses import dataclass
+from enum import StrEnum
+from hashlib import sha256
+
+from models.criteria.rules.settings import Honour
+from models.scoring.rules.proposals import FLAG
+from models.shared.text import fold
+from models.voting.rules.honours import bare_name
+
+NAME_AT_MOST = 120
+Pair = tuple[int, str]
+"""Unit id and honour code."""
+_IN_TITLE = re.compile(
+    r"(?:cờ|bằng khen|giấy khen|danh hiệu|huân chương)\b.*?(?= cho | đối với |\.?$)", re.IGNORECASE
+)
+
+
+class Source(StrEnum):
+    """Where the suggested honours and their numbers come from."""
+
+    TABLE = "table"
+    LAST_YEAR = "last_year"
+    USUAL = "usual"
+
+
+def make_honour(name: str, count: int = 0, *, code: str = "", english: str = "") -> Honour:
+    """Make an honour that no table states. The same name gives the same code in every year."""
+    name = bare_name(name)
+    # Grounds that bar only flags recognise them by the code's prefix.
+    prefix = FLAG if "cờ" in name.lower().split() else "KT"
+    code = code or f"{prefix}_{sha256(fold(name).encode()).hexdigest()[:8].upper()}"
+    vi, en = f"Đề nghị tặng {name}", f"Propose {english or name}"
+    return Honour(0, code, vi, en, count, needs_grade=None, needs_ballot=True)
+
+
+USUAL = (
+    make_honour("Cờ thi đua của Chính phủ", english="the Government's Emulation Flag"),
+    make_honour("Cờ thi đua của UBND tỉnh", 1, english="the provincial Emulation Flag"),
+    make_honour("Bằng khen của Chủ tịch UBND tỉnh", 2, english="the Chairman's Certificate"),
+)
+UNNAMED = make_honour("Khen thưởng", english="a commendation")
+"""Stands for the honour of a motion that names none."""
+
+
+def read_honour_from_title(title: str) -> Honour:
+    """Return the honour that a motion's title names, or UNNAMED."""
+    named = _IN_TITLE.search(title)
+    return make_honour(named[0]) if named else UNNAMED
+
+
+def find_same(honours: Iterable[Honour], wanted: Honour) -> Honour | None:
+    """Find the honour of the same name, whatever its capitals and accents."""
+    name = fold(bare_name(wanted.vi))
+    return next((honour for honour in honours if fold(bare_name(honour.vi)) == name), None)
+
+
+def merge_honours(listed: Sequence[Honour], others: Iterable[Honour]) -> tuple[Honour, ...]:
+    """Add the honours with a new code, each before the first lesser one."""
+    merged = list(listed)
+    for other in others:
+        if all(honour.code != other.code for honour in merged):
+            lesser = (n for n, honour in enumerate(merged) if _weigh(honour) > _weigh(other))
+            merged.insert(next(lesser, len(merged)), other)
+    return tuple(merged)
+
+
+def _weigh(honour: Honour) -> tuple[bool, bool, bool]:
+    name = honour.vi.lower()
+    return "cờ" not in name.split(), "bằng khen" not in name, "chính phủ" not in name
+
+
+@dataclass(frozen=True, slots=True)
+class Tie:
+    """More equal units than places are left for an honour."""
+
+    honour: Honour
+    unit_ids: tuple[int, ...]
+    places: int
+
+
+@dataclass(frozen=True, slots=True)
+class Suggestion:
+    """The honour code that the ranking suggests for each unit id, and the ties that remain."""
+
+    codes: Mapping[int, str]
+    ties: tuple[Tie, ...]
+
+
+def suggest_honours(
+    honours: Sequence[Honour],
+    ranking: Sequence[Sequence[int]],
+    *,
+    given: Mapping[int, str],
+    barred: Collection[Pair],
+    decided: Mapping[Pair, bool],
+    shares_last: bool,
+) -> Suggestion:
+    """Hand out each honour's `count` down the ranking, whose groups are units that are equal.
+
+    `given` is handed out already. `decided` holds what votes or the head have said, and only tells
+    equals apart, so that changing one row moves no other. With `shares_last`, a few equals all get
+    the last honour.
+    """
+    codes, ties = dict(given), list[Tie]()
+    awaited: dict[int, int] = {}  # by group: the units that a tie's ballot will leave over
+    for honour in honours:
+        places = honour.count - sum(code == honour.code for code in codes.values())
+        for number, group in enumerate(ranking):
+            if places <= 0:
+                break
+            if number in awaited:
+                reserved = min(places, awaited[number])
+                places, awaited[number] = places - reserved, awaited[number] - reserved
+                continue
+            equals = [x for x in group if x not in codes and (x, honour.code) not in barred]
+            is_shared = shares_last and honour is honours[-1] and len(equals) <= 2 * honour.count
+            chosen, tie = (equals, None) if is_shared else _pick(honour, equals, places, decided)
+            codes |= dict.fromkeys(chosen, honour.code)
+            places -= len(equals)
+            if tie:
+                ties.append(tie)
+                awaited[number] = len(tie.unit_ids) - tie.places
+    return Suggestion(codes, tuple(ties))
+
+
+def _pick(
+    honour: Honour, equals: list[int], places: int, decided: Mapping[Pair, bool]
+) -> tuple[list[int], Tie | None]:
+    if len(equals) <= places:
+        return equals, None
+    chosen = [unit_id for unit_id in equals if decided.get((unit_id, honour.code))]
+    rest = [unit_id for unit_id in equals if (unit_id, honour.code) not in decided]
+    left = places - len(chosen)
+    if len(rest) <= left:
+        return chosen + rest, None
+    return chosen, Tie(honour, tuple(rest), left) if left > 0 else None
