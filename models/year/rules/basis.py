@@ -29,23 +29,30 @@ class Law:
 LAWS = (
     Law(
         "06/2022/QH15",
-        "Luật Thi đua, khen thưởng số 06/2022/QH15 ngày 15 tháng 6 năm 2022",
+        "Luật Thi đua, khen thưởng ngày 15 tháng 6 năm 2022",
         date(2024, 1, 1),
     ),
     Law(
         "06/2026/QH16",
-        "Luật số 06/2026/QH16 sửa đổi, bổ sung một số điều của Luật Thi đua, khen thưởng",
+        "Luật sửa đổi, bổ sung một số điều của Luật Thi đua, khen thưởng ngày 23 tháng 4 năm 2026",
         date(2026, 10, 1),
     ),
     Law(
         "98/2023/NĐ-CP",
-        "Nghị định số 98/2023/NĐ-CP ngày 31 tháng 12 năm 2023 của Chính phủ",
+        (
+            "Nghị định số 98/2023/NĐ-CP ngày 31 tháng 12 năm 2023 của Chính phủ quy định chi tiết "
+            "thi hành một số điều của Luật Thi đua, khen thưởng"
+        ),
         date(2024, 1, 1),
         date(2025, 6, 30),
     ),
     Law(
         "152/2025/NĐ-CP",
-        "Nghị định số 152/2025/NĐ-CP ngày 14 tháng 6 năm 2025 của Chính phủ",
+        (
+            "Nghị định số 152/2025/NĐ-CP ngày 14 tháng 6 năm 2025 của Chính phủ quy định về phân "
+            "cấp, phân quyền trong lĩnh vực thi đua, khen thưởng; quy định chi tiết và hướng dẫn "
+            "thi hành một số điều của Luật Thi đua, khen thưởng"
+        ),
         date(2025, 7, 1),
         date(2026, 9, 30),
     ),
@@ -56,20 +63,28 @@ LAWS = (
     ),
     Law(
         "15/2025/TT-BNV",
-        "Thông tư số 15/2025/TT-BNV ngày 04 tháng 8 năm 2025 của Bộ trưởng Bộ Nội vụ",
+        (
+            "Thông tư số 15/2025/TT-BNV ngày 04 tháng 8 năm 2025 của Bộ trưởng Bộ Nội vụ quy định "
+            "biện pháp để tổ chức, hướng dẫn thi hành Luật Thi đua, khen thưởng và Nghị định số "
+            "152/2025/NĐ-CP"
+        ),
         date(2025, 8, 5),
         date(2026, 9, 30),
     ),
     Law(
         "25/2026/TT-BNV",
-        "Thông tư số 25/2026/TT-BNV của Bộ trưởng Bộ Nội vụ",
+        (
+            "Thông tư số 25/2026/TT-BNV ngày 01 tháng 10 năm 2026 của Bộ trưởng Bộ Nội vụ quy định "
+            "biện pháp thi hành Luật Thi đua, khen thưởng và Nghị định số 368/2026/NĐ-CP"
+        ),
         date(2026, 10, 1),
     ),
     Law("91/2017/NĐ-CP", to_on=date(2023, 12, 31)),
     Law("01/2024/TT-BNV", to_on=date(2025, 8, 4)),
 )
-"""Of the texts of 2026 the numbers and days are second-hand (several public projects name them with
-links to the government's register); their wording was not read. A cluster can type its own list."""
+"""In the form of Decree 30/2020, Annex I: type, number, date, issuer and subject; a Law has no
+number. The texts of 2026 are cited second-hand, and the subject of Decree 368/2026 is left out as
+unknown. A cluster can type its own list."""
 
 
 @dataclass(frozen=True, slots=True)
