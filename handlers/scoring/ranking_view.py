@@ -310,7 +310,8 @@ def unit(state: ScoreTable, row: TableRow, page: int, ways: Rows, t: Translator)
         body=lines(
             _describe_standing(row, state, t),
             row.held_back and held_words(row.held_back, t),
-            row.proxy and describe_proxy(row.proxy, t, totals_only=bool(row.collapsed)),
+            row.proxy
+            and describe_proxy(row.proxy, t, totals_only=bool(row.collapsed), table=row.collapsed),
             t("Points: %(order)s. ≠ marks a difference.", order=order),
         ),
         entries=tuple(

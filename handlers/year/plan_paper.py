@@ -1,12 +1,22 @@
 """The year's plan as an official paper: what is done when, and by whom."""
 
 from collections.abc import Sequence
+from itertools import count
 
-from handlers.documents.paper.letterhead import Letterhead, head_of_paper, recipients, signatures
+from handlers.documents.paper.letterhead import (
+    Letterhead,
+    head_of_paper,
+    recipients,
+    roman,
+    signatures,
+)
 from handlers.documents.word import Column, Official, as_docx, said
 from handlers.i18n import Translator
+from handlers.words import office_name
 from handlers.year.calendar_words import owner, step_name, step_task, when
-from models.year.queries.calendar import YearCalendar
+from models.people.tables import Office
+from models.year.queries.calendar import StepState, YearCalendar
+from models.year.rules.steps import YearStep
 
 CODE = "KH"
 """The type of a plan in its number: *kế hoạch*."""
@@ -36,12 +46,11 @@ def plan_paper(
         year=calendar.year,
     )
     paper.say(said(issued))
-    paper.heading(said(t("I. THEME")))
+    parts = map(roman, count(1))
     if calendar.theme:
+        paper.heading(f"{next(parts)}. {said(t('THEME'))}")
         paper.say(f"“{calendar.theme}”")
-    else:
-        paper.blank(1)
-    paper.heading(said(t("II. WHAT IS DONE, AND WHEN")))
+    paper.heading(f"{next(parts)}. {said(t('WHAT IS DONE, AND WHEN'))}")
     columns = [
         Column(said(t("No.")), 1.2, centred=True),
         Column(said(t("Content")), 8.4),
@@ -55,17 +64,28 @@ def plan_paper(
             _beginning(when(each.at, t)),
             _beginning(said(owner(each.step, calendar.kind, t))),
         ]
-        for number, each in enumerate(calendar.steps, start=1)
+        for number, each in enumerate(_list_planned(calendar), start=1)
     ]
     paper.table(columns, rows)
-    paper.heading(said(t("III. HOW IT IS CARRIED OUT")))
+    paper.heading(f"{next(parts)}. {said(t('HOW IT IS CARRIED OUT'))}")
     carried = t(
-        "The units carry out this plan. Whoever meets with difficulties tells the head of the "
-        "cluster, who sees to them."
+        "The units carry out this plan. Whoever meets with difficulties tells the %(head)s, who "
+        "sees to them.",
+        head=office_name(Office.HEAD, calendar.kind, t),
     )
     paper.say(said(carried), before_signing=True)
     paper.closing(said(t("Recipients:")), recipients(head, t), signatures(head, t)[1])
     return paper
+
+
+def _list_planned(calendar: YearCalendar) -> list[StepState]:
+    """Leave out the steps that are the head's choice, unless she has dated or begun them."""
+
+    def is_unplanned(state: StepState) -> bool:
+        is_choice = state.step is YearStep.PREPARATORY and state.link is None
+        return calendar.is_optional(state) or (is_choice and state.at == state.usual_at)
+
+    return [each for each in calendar.steps if each.done or not is_unplanned(each)]
 
 
 def _beginning(words: str) -> str:

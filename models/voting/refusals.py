@@ -626,6 +626,10 @@ class HandoverFull(Refusal):
     )
 
 
+class HandoverUnconfirmed(Refusal):
+    words = "The minutes of the handover are made once both units have confirmed it."
+
+
 class HandoverOpen(Refusal):
     words = (
         "Some lines of the list are neither handed over nor explained. Please complete them before "

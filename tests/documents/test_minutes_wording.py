@@ -173,4 +173,4 @@ async def test_ballots_count_as_issued_only_to_units_that_could_cast_them(stage,
     body, _ = conference.read_count_minutes()
 
     assert f"có mặt: 7; phiếu phát ra: {issued}; phiếu thu về: 7" in body
-    assert ("đơn vị không tính là có mặt" in body) is (absent is Absent.CAST)
+    assert ("phát cả cho đơn vị không có mặt" in body) is (absent is Absent.CAST)

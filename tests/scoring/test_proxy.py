@@ -271,6 +271,24 @@ async def test_an_entry_is_appraised_agreed_and_named_on_every_paper(stage, type
     assert len(unit.files) == 4
 
 
+@pytest.mark.parametrize(
+    ("typed", "note"),
+    [
+        ("1020", "Nhập điểm tổng thay cho điểm từng mục."),
+        ("I=570; II=190; III=180; B=10; T=-5", "Nhập điểm tổng thay cho điểm từng mục."),
+        ("I.1.1=90; I.1.2=55; II=190", "Riêng phần II chỉ nhập điểm tổng."),
+    ],
+)
+async def test_only_the_parts_entered_as_totals_are_said_to_be(stage, typed, note):
+    way = Absent(stage)
+    head = await way.type_in(typed)
+    await head.tap("Lưu")
+    await head.tap_data(f"board.sheet:{way.sheet_id}:0")
+
+    assert note in head.card
+    assert head.card.lower().count("nhập điểm tổng") == 1
+
+
 async def test_an_entry_into_the_open_table_is_a_new_version_and_keeps_objections(stage):
     way = Absent(stage)
     await stage.later(days=30)

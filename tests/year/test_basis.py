@@ -1,13 +1,16 @@
 """What papers are based on: the laws of their day, or what the cluster has typed."""
 
+import re
 from datetime import date
 from io import BytesIO
 
 import pytest
 from docx import Document
 
-from models.people.tables import Cluster, EmulationYear
+from models.people.tables import Cluster, EmulationYear, Person
+from models.shared.days import end_of_day
 from models.year.rules.basis import LAWS, Expired, expired, read_basis, usual_basis
+from models.year.tables import CalendarStep
 from tests.databases import CLUSTER
 from tests.year.test_agreement import put_up
 
@@ -31,7 +34,7 @@ def words_of(file):
     ],
 )
 def test_a_paper_names_the_decree_of_its_day(day, decree):
-    [found] = [each for each in usual_basis(day) if "Nghị định" in each]
+    [found] = [each for each in usual_basis(day) if each.startswith("Nghị định")]
 
     assert decree in found
 
@@ -41,7 +44,36 @@ def test_no_day_has_two_decrees_or_names_what_is_out_of_force():
         for day in (law.from_on, law.to_on):
             if day.year in (2024, 2025, 2026):
                 assert expired(usual_basis(day), day) == ()
-                assert sum("Nghị định" in each for each in usual_basis(day)) == 1
+                assert sum(each.startswith("Nghị định") for each in usual_basis(day)) == 1
+
+
+@pytest.mark.parametrize("law", [each for each in LAWS if each.words], ids=lambda law: law.number)
+def test_a_law_is_cited_by_its_date_and_any_other_text_also_by_number_and_issuer(law):
+    dated = r"ngày \d\d tháng \d+ năm \d{4}"
+    if "/QH" in law.number:
+        assert re.fullmatch(rf"Luật \D+ {dated}", law.words)
+    else:
+        subject = "" if law.number == NEW else " quy định .+"
+        issuer = "(Chính phủ|Bộ trưởng Bộ Nội vụ)"
+        assert re.fullmatch(rf"\D+ số {law.number} {dated} của {issuer}{subject}", law.words)
+
+
+async def test_the_plan_has_no_dotted_theme_and_no_meeting_that_nobody_planned(stage):
+    head, cluster = await stage.head(), stage.rows(Cluster, code=CLUSTER)[0].id
+
+    async def read_plan():
+        await head.tap_data(f"basis.plan:{cluster}:2026")
+        return words_of(head.files[-1][1])
+
+    words = await read_plan()
+    assert "I. NỘI DUNG VÀ THỜI GIAN" in words
+    assert not re.search("CHỦ ĐỀ|trù bị", words)
+
+    day = end_of_day(date(2026, 12, 8))
+    author = {"by": stage.rows(Person)[0].id, "set_at": stage.clock()}
+    chosen = CalendarStep(cluster_id=cluster, year=2026, code="preparatory", at=day, **author)
+    stage.do(lambda session: session.add(chosen))
+    assert "trù bị" in await read_plan()
 
 
 def test_a_text_out_of_force_is_found_however_it_is_written():

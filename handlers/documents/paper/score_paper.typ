@@ -140,3 +140,12 @@
     #for note in annex.notes { par(justify: true, hanging-indent: 4mm, spacing: 5pt, "- " + note) }
   ]
 }
+
+// -- who entered what, and which version this is; wordings stored by earlier versions have none --
+#if "audit" in data {
+  page(header: counted-annex)[
+    #annex-mark
+    #titled(data.audit.number, data.audit.title)
+    #for note in data.audit.notes { par(justify: true, hanging-indent: 4mm, spacing: 8pt, "- " + note) }
+  ]
+}

@@ -72,7 +72,7 @@ def _sheet(table: ScoreTable, part: Group, rows: tuple[TableRow, ...], t: Transl
             {"points": standing_words.points_of(row.by_part.get(part.code), t)} for row in rows
         ],
     }
-    units = [breakable(row.short_name, UNIT_WORD) for row in rows]
+    units = [breakable(row.listed_name, UNIT_WORD) for row in rows]
     return {"units": units, "rows": [*lines, total]}
 
 
@@ -129,7 +129,7 @@ def _reasons(table: ScoreTable, part: Group, t: Translator) -> Iterator[str]:
         for row in table.rows:
             scored = row.items.get(code)
             if scored and scored.why and standing_words.changed(scored, table):
-                units.setdefault(scored.why, []).append(row.short_name)
+                units.setdefault(scored.why, []).append(row.listed_name)
         for why, names in units.items():
             yield f"{code} ({t.joined(names)}): {why}"
 
@@ -152,6 +152,7 @@ def paper_data(
 ) -> Data:
     """What the paper says, all of it as text."""
     issuing = head or Letterhead(table.period.cluster_name)
+    edition = standing_words.edition(table, now, t)
     return {
         "lang": t.locale,
         "head": head_of_paper(issuing, t),
@@ -165,8 +166,14 @@ def paper_data(
         "notes": _notes(table, t),
         "closing": _closing(len(table.rows), t),
         "signers": signatures(issuing, t),
-        "edition": standing_words.edition(table, now, t),
+        # A provisional table says so on every page; a final one only in its last annex.
+        "edition": "" if table.stage.is_fixed else edition,
         "annexes": annexes(table, issuing.number, t),
+        "audit": {
+            "number": t("Annex %(number)s", number=roman(len(table.table.parts) + 1)),
+            "title": t("INFORMATION FOR CHECKING"),
+            "notes": [f"{edition}.", *standing_words.list_provenance(table, t)],
+        },
     }
 
 
@@ -235,7 +242,7 @@ def _part_row(table: ScoreTable, row: TableRow, late: bool, t: Translator) -> Da
         cells.append(standing_words.signed(-row.late_points, t) or t.points2(ZERO))
     return {
         "rank": standing_words.rank_of(row),
-        "name": row.short_name,
+        "name": row.name,
         "cells": cells,
         "final": standing_words.points_of(row.final, t),
     }
@@ -283,15 +290,23 @@ def _notes(table: ScoreTable, t: Translator) -> list[str]:
             notes.append(t("%(unit)s has not submitted its sheet.", unit=row.name))
     return [
         *map(said, notes),
-        *standing_words.remarks(table, t),
+        *standing_words.list_warnings(table, t),
+        *_explain_differences(table, t),
         *_adjusted(table, t),
         *_grades(table, t),
     ]
 
 
+def _explain_differences(table: ScoreTable, t: Translator) -> list[str]:
+    """Say what the small figures in the summary are, if it has any."""
+    cells = (standing_words.cell(row, x, table, t) for row in table.rows for x in table.layers)
+    note = t("Below the points: the difference from the unit's self-score.")
+    return [said(note)] if any(cell["difference"] for cell in cells) else []
+
+
 def _adjusted(table: ScoreTable, t: Translator) -> list[str]:
     """Units whose total is not the plain sum of its parts, so that nobody takes it for an error."""
-    names = [row.short_name for row in table.rows if _is_adjusted(table, row)]
+    names = [row.name for row in table.rows if _is_adjusted(table, row)]
     if not names:
         return []
     sentence = t(

@@ -60,7 +60,9 @@ def about(view: SheetView, t: Translator) -> list[str]:
     if receipt:
         lines = [
             t("Receipt %(receipt)s", receipt=receipt.receipt),
-            describe_proxy(status.proxy, t, totals_only=view.totals_only).rstrip(".")
+            describe_proxy(
+                status.proxy, t, totals_only=view.totals_only, table=view.loaded.table
+            ).rstrip(".")
             if status.proxy
             else t("%(when)s, %(by)s", when=t.moment(receipt.at), by=receipt.by),
         ]

@@ -77,8 +77,12 @@ def rank_of(row: TableRow) -> str:
 
 
 def cell(row: TableRow, layer: Layer, table: ScoreTable, t: Translator) -> Data:
-    """A layer's total of a unit, and how far it is from the declared one."""
-    apart = difference(row, layer, table)
+    """A layer's total of a unit, and under the last one how far it is from the declared one.
+
+    Repeated under several layers, one deduction would read as several.
+    """
+    scored = [each for each in shown_layers(table) if row.layers.get(each) is not None]
+    apart = difference(row, layer, table) if scored[-1:] == [layer] else Decimal(0)
     return {
         "points": points_of(row.layers.get(layer), t),
         "difference": signed(apart, t),
@@ -187,7 +191,9 @@ def list_proxies(table: ScoreTable, t: Translator) -> list[str]:
     notes = []
     for row in table.rows:
         if row.proxy:
-            words = describe_proxy(row.proxy, t, totals_only=bool(row.collapsed))
+            words = describe_proxy(
+                row.proxy, t, totals_only=bool(row.collapsed), table=row.collapsed
+            )
             if has_unchecked_floor(row):
                 words += " " + t("Its grade rests on these totals alone.")
             notes.append(f"{row.name}: {said(words)}")

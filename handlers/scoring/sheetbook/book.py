@@ -232,7 +232,9 @@ class _Drawing:
 
     def _hint(self) -> str:
         if proxy := self.view.status.proxy:
-            return describe_proxy(proxy, self.t, totals_only=self.view.totals_only)
+            return describe_proxy(
+                proxy, self.t, totals_only=self.view.totals_only, table=self.view.loaded.table
+            )
         if not self.view.status.editable:
             return self.t("A copy: this sheet cannot be changed at present.")
         return self.t(

@@ -4,8 +4,10 @@ from markupsafe import Markup
 
 from handlers.i18n import Translator
 from handlers.screen import NO_WORDS, Rows, button, lines
+from models.criteria.rules.table import CriteriaTable
 from models.scoring.queries.sheet import SheetView
 from models.scoring.rules.proxy import Proxy
+from models.scoring.rules.totals import list_partial_totals
 
 
 def name_proxy(proxy: Proxy | None, t: Translator) -> Markup:
@@ -13,8 +15,13 @@ def name_proxy(proxy: Proxy | None, t: Translator) -> Markup:
     return t("entered on its behalf by %(name)s", name=proxy.by) if proxy else NO_WORDS
 
 
-def describe_proxy(proxy: Proxy, t: Translator, *, totals_only: bool = False) -> Markup:
-    """Say who entered the sheet, when it was received, and whether the unit has confirmed it."""
+def describe_proxy(
+    proxy: Proxy, t: Translator, *, totals_only: bool = False, table: CriteriaTable | None = None
+) -> Markup:
+    """Say who entered the sheet, when it was received, and whether the unit has confirmed it.
+
+    `table` is the sheet's own, which tells which of its parts are totals.
+    """
     words = t(
         "Entered on the unit's behalf by %(name)s, received on %(day)s; %(state)s.",
         name=proxy.by,
@@ -23,7 +30,12 @@ def describe_proxy(proxy: Proxy, t: Translator, *, totals_only: bool = False) ->
         if proxy.confirmed_by
         else t("not confirmed by the unit"),
     )
-    return words + " " + t("Totals were entered in place of items.") if totals_only else words
+    if not totals_only:
+        return words
+    if table and (parts := list_partial_totals(table)):
+        codes = t.joined([part.code for part in parts])
+        return words + " " + t("For part %(parts)s only the total was entered.", parts=codes)
+    return words + " " + t("Totals were entered in place of items.")
 
 
 def describe_origin(view: SheetView, t: Translator) -> Markup:
@@ -31,7 +43,10 @@ def describe_origin(view: SheetView, t: Translator) -> Markup:
     if view.status.proxy is None:
         return NO_WORDS
     return lines(
-        "✍️ " + describe_proxy(view.status.proxy, t, totals_only=view.totals_only),
+        "✍️ "
+        + describe_proxy(
+            view.status.proxy, t, totals_only=view.totals_only, table=view.loaded.table
+        ),
         any(each.item.evidence_required and each.points for each in view.items.values())
         and t("Points count without uploaded evidence; it is checked in the unit's papers."),
     )

@@ -4,6 +4,7 @@ Source of the form: Nghị định 30/2020/NĐ-CP, Phụ lục I and III (tờ t
 """
 
 from collections.abc import Sequence
+from dataclasses import replace
 from datetime import date
 
 from handlers.documents.editions import describe_correction
@@ -62,7 +63,8 @@ def submission_paper(
     paper.say(said(t("(Enclosed: %(papers)s.)", papers="; ".join(papers))))
     asked = t("%(cluster)s respectfully submits this for consideration./.", cluster=head.issuer)
     paper.say(said(asked), before_signing=True)
-    paper.closing(said(t("Recipients:")), recipients(head, t), signatures(head, t)[1])
+    copies = [said(t("- As above;")), *recipients(replace(head, parent=""), t)]
+    paper.closing(said(t("Recipients:")), copies, signatures(head, t)[1])
     return paper
 
 

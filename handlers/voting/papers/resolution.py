@@ -11,7 +11,7 @@ from handlers.voting.voters_view import describe_voters
 from models.record.rules import SHORT
 from models.voting.queries.minutes import Checkpoint
 from models.voting.queries.results import NamedVote, Result
-from models.voting.rules.motion import ABSTAIN, NO, YES, Method
+from models.voting.rules.motion import ABSTAIN, NO, YES, Method, MotionKind
 
 NamedVotes = Mapping[int, Sequence[NamedVote]]
 """Who voted how, by motion; a secret ballot has no entry."""
@@ -73,7 +73,11 @@ def resolution(
 
 def _names_its_subject(result: Result) -> bool:
     """Whether the outcome says what was voted on, so that the title would only repeat it."""
-    return result.passed and result.method is Method.APPROVE and result.round == 1
+    if result.count is None or not result.passed or result.round > 1 or result.count.seats_left:
+        return False
+    is_election = result.kind in (MotionKind.HEAD, MotionKind.DEPUTY)
+    is_honour = result.method is Method.CHOOSE and result.honour is not None
+    return result.method is Method.APPROVE or is_election or is_honour
 
 
 def is_unanimous(result: Result) -> bool:
@@ -99,8 +103,11 @@ def describe_votes(
             **_measure_votes(result, YES, t),
         )
         outcome, keys = f"{said(sentence)}{form}.", []
+    elif result.method is Method.APPROVE:
+        keys = [YES]
     else:
-        keys = [YES] if result.method is Method.APPROVE else [*results_words.listed_keys(result)]
+        outcome = f"{outcome.removesuffix('.')}{form}." if form else outcome
+        keys = [key for key in results_words.listed_keys(result) if result.count.votes.get(key)]
     figures = [_describe_option(result, key, t) for key in keys]
     figures += _list_other_ballots(result, named, t)
     return f"{outcome} {'; '.join(figures)}.".strip() if figures else outcome

@@ -58,13 +58,10 @@ def draft_agreement(
     head = letterhead_of(turn.session, found.cluster_id, day, year=found.year)
     basis = basis_of(turn.session, found.cluster_id, found.year, day).lines
     notes = [describe_correction(corrects, t)] if corrects else []
+    codes = []
     if old := find_replaced(turn.session, found):
-        words = t(
-            "This text replaces the agreement of %(day)s (code %(code)s).",
-            day=t.date(old.at),
-            code=old.text_hash[:16],
-        )
-        notes.append(said(words))
+        notes.append(said(t("This text replaces the agreement of %(day)s.", day=t.date(old.at))))
+        codes.append(said(t("Code of the replaced text: %(code)s.", code=old.text_hash[:16])))
     when = name_edition(found.year, corrects.number + 1 if corrects else 1)
     name = file_name("giao-uoc-thi-dua", found.cluster_name, when, suffix)
-    return paper_file(name, agreement_paper(found, basis, head, t, notes), t, turn.now)
+    return paper_file(name, agreement_paper(found, basis, head, t, notes, codes), t, turn.now)

@@ -1,10 +1,12 @@
 """The year's agreement as an official paper, with the signatures that it has."""
 
+from collections import defaultdict
 from collections.abc import Sequence
 
 from handlers.documents.paper.letterhead import Letterhead, head_of_paper, signatures
-from handlers.documents.word import Column, Official, said
+from handlers.documents.word import Column, Official, add_audit_annex, said
 from handlers.i18n import Translator
+from handlers.people.invitation_view import is_unnamed
 from models.year.queries.agreement import AgreementState, UnitWord
 
 
@@ -14,8 +16,12 @@ def agreement_paper(
     head: Letterhead,
     t: Translator,
     notes: Sequence[str] = (),
+    codes: Sequence[str] = (),
 ) -> Official:
-    """Contents, targets, who has signed; the cluster's head signs at the end."""
+    """Contents, targets, who has signed; the cluster's head signs at the end.
+
+    `notes` stand below the contents, `codes` in the annex.
+    """
     about = said(t("Between the units of %(cluster)s", cluster=found.cluster_name))
     paper = Official(said(t("Emulation agreement %(year)s", year=found.year)), head.issuer)
     paper.head(head_of_paper(head, t))
@@ -49,7 +55,17 @@ def agreement_paper(
     )
     paper.say(said(t("The units will carry out what they have agreed to.")), before_signing=True)
     paper.signatures(signatures(head, t))
-    paper.foot(said(t("Code of the text: %(code)s", code=found.text_hash[:16])))
+    answered = defaultdict[str, list[str]](list)
+    for unit in (*found.units, *found.left):
+        if unit.at:
+            answered[t.moment(unit.at)].append(unit.name)
+    confirmations = [f"{moment}: {'; '.join(units)}." for moment, units in answered.items()]
+    code = said(t("Code of the text: %(code)s", code=found.text_hash[:16]))
+    annex = [
+        (t("When the answers were recorded"), confirmations),
+        (t("Codes for checking"), [f"{code}.", *codes]),
+    ]
+    add_audit_annex(paper, annex, t)
     return paper
 
 
@@ -58,8 +74,8 @@ def _signature(each: UnitWord, t: Translator) -> str:
         return ""
     if not each.signed:
         return said(t("Does not sign: %(why)s", why=each.said))
-    when = t.moment(each.at) if each.at else ""
     if each.sha256:
-        return said(t("Signed on paper, noted at %(when)s", when=when))
-    signed = said(t("%(name)s, confirmed at %(when)s", name=each.by, when=when))
+        return said(t("Signed on paper"))
+    name = t("The unit's representative") if is_unnamed(each.by) else each.by
+    signed = said(t("%(name)s has confirmed", name=name))
     return f"{signed}. {said(t('Reservation: %(said)s', said=each.said))}" if each.said else signed

@@ -38,6 +38,12 @@ def collapse(table: CriteriaTable, codes: Collection[str]) -> CriteriaTable:
     )
 
 
+def list_partial_totals(table: CriteriaTable) -> tuple[Group, ...]:
+    """List the parts that are one total, if the others are scored item by item."""
+    totals = tuple(part for part in table.parts if part.code in table.by_code)
+    return totals if len(totals) < len(table.parts) else ()
+
+
 def _collapse_whole(table: CriteriaTable) -> CriteriaTable:
     highest = table.scale.base_max
     if table.scale.may_exceed_base:
