@@ -270,3 +270,4 @@ def play_election(play):
     head.type("handover.added:1")
     head.press("handover.all:1", "handover.give:*")
     play.leader.press("handover.show:1:2026", "handover.take:*")
+    head.press("handover.minutes:1:2026")

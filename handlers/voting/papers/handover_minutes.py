@@ -1,0 +1,70 @@
+"""The minutes of a handover (*biên bản bàn giao*): both parties, the list, two signatures."""
+
+from handlers.documents.paper.letterhead import head_of_paper, letterhead, post
+from handlers.documents.word import Column, Official, said
+from handlers.i18n import Translator
+from handlers.voting.handover_view import item_name
+from handlers.voting.papers.signers import describe_member, find_name
+from handlers.words import office_name
+from models.people.tables import Office
+from models.shared.days import local_date
+from models.voting.queries.handover_minutes import HandoverMinutes
+from models.voting.queries.minutes import Member
+from models.voting.rules.handover import Line
+
+
+def draft_handover_minutes(state: HandoverMinutes, t: Translator) -> Official:
+    """Word the minutes, dated on the day of the second confirmation."""
+    head = letterhead(state.issuing, local_date(state.completed_at))
+    facts = {"office": office_name(Office.HEAD, state.issuing.kind, t), "cluster": head.issuer}
+    subject = said(t("Handover of the duties of %(office)s, %(year)s", year=state.year, **facts))
+    paper = Official(subject, head.issuer)
+    paper.head(head_of_paper(head, t))
+    paper.title(said(t("MINUTES")), subject)
+    opening = t(
+        "On %(day)s the two parties completed the handover of the duties of %(office)s of "
+        "%(cluster)s, as follows:",
+        day=t.date(state.completed_at),
+        **facts,
+    )
+    paper.say(said(opening))
+    paper.heading(said(t("I. THE PARTIES")))
+    paper.facts(
+        [
+            (t("Handing over"), describe_member(state.giver, t)),
+            (t("Taking over"), describe_member(state.taker, t)),
+        ]
+    )
+    paper.heading(said(t("II. WHAT IS HANDED OVER")))
+    columns = [
+        Column(said(t("No.")), 1.3, centred=True),
+        Column(said(t("Content")), 9.7),
+        Column(said(t("State of the handover")), 5),
+    ]
+    rows = [
+        [str(number), said(item_name(line.code, line.title, t)), _describe_state(line, t)]
+        for number, line in enumerate(state.lines, start=1)
+    ]
+    paper.table(columns, rows)
+    closing = t(
+        "Both parties have checked and confirmed the above. These minutes are made in two copies, "
+        "one for each party./."
+    )
+    paper.say(said(closing), before_signing=True)
+    paper.signatures(
+        [
+            _sign(t("THE PARTY HANDING OVER"), state.giver),
+            _sign(t("THE PARTY TAKING OVER"), state.taker),
+        ]
+    )
+    return paper
+
+
+def _describe_state(line: Line, t: Translator) -> str:
+    state = said(t("Was handed over") if line.given else t("Was not handed over"))
+    return f"{state} ({line.note})" if line.note else state
+
+
+def _sign(party: str, member: Member) -> dict[str, str]:
+    title = post(member.title, member.unit)
+    return {"for": "", "as": said(party), "name": find_name(member), "post": title}

@@ -1,0 +1,59 @@
+"""What the minutes of a handover (*biên bản bàn giao*) state."""
+
+from dataclasses import dataclass
+from datetime import date, datetime
+
+from sqlmodel import Session
+
+from models.people import access
+from models.people.access import Actor
+from models.people.queries.members import speakers, unit_names
+from models.people.tables import Person
+from models.shared.days import local_date
+from models.voting.queries.handover import handover_of, lines_of
+from models.voting.queries.minutes import Issuing, Member, issuing
+from models.voting.refusals import HandoverUnconfirmed
+from models.voting.rules.handover import Line
+
+
+@dataclass(frozen=True, slots=True)
+class HandoverMinutes:
+    """A confirmed handover, with the names of the day on which it was completed."""
+
+    issuing: Issuing
+    year: int
+    completed_at: datetime
+    giver: Member
+    taker: Member
+    lines: tuple[Line, ...]
+
+
+def load_handover_minutes(
+    session: Session, me: Actor, cluster_id: int, year: int
+) -> HandoverMinutes:
+    """Load the handover after that year. Raises NotYourCluster, HandoverUnconfirmed."""
+    access.seat_in(me, cluster_id)
+    row = handover_of(session, cluster_id, year)
+    if row is None or row.outgoing_at is None or row.incoming_at is None:
+        raise HandoverUnconfirmed
+    given_on, taken_on = local_date(row.outgoing_at), local_date(row.incoming_at)
+    return HandoverMinutes(
+        issuing(session, cluster_id, taken_on),
+        year,
+        max(row.outgoing_at, row.incoming_at),
+        _load_party(session, cluster_id, row.outgoing_id, row.outgoing_by, given_on),
+        _load_party(session, cluster_id, row.incoming_id, row.incoming_by, taken_on),
+        lines_of(session, row),
+    )
+
+
+def _load_party(
+    session: Session, cluster_id: int, unit_id: int, person_id: int | None, day: date
+) -> Member:
+    """Return who confirmed for a unit, with the title held on that day."""
+    titles = {(x.unit_id, x.person_id): x.title for x in speakers(session, cluster_id, day)}
+    unit = unit_names(session, [unit_id], day)[unit_id][0]
+    if person_id is None:
+        return Member("", "", unit)
+    name = session.get_one(Person, person_id).name
+    return Member(name, titles.get((unit_id, person_id), ""), unit)

@@ -1,0 +1,32 @@
+"""The minutes of a handover exist once both heads have confirmed it."""
+
+from models.voting.actions import handover as act
+from tests.documents.years import read_text
+from tests.scoring.test_submission import presses
+from tests.voting.test_handover import Handing
+
+
+async def test_a_confirmed_handover_has_minutes_that_only_need_signing(either_stage):
+    stage = either_stage
+    outgoing, incoming = await stage.head(), await stage.joins("Kho bạc")
+    handing = Handing(stage).new_year().gives_all(but=[5])
+    key = f"{handing.sitting.cluster_id}:2026"
+    handing.by(act.explain, {5: "chưa có văn bản trả lời"})
+    handing.by(act.confirm_given, handing.row.version)
+    await presses(outgoing, f"handover.minutes:{key}")
+
+    assert "khi hai đơn vị đã xác nhận" in outgoing.card + outgoing.toast
+    assert not outgoing.files
+
+    handing.by(act.confirm_taken, handing.row.version, who="Kho bạc")
+    await presses(incoming, f"handover.minutes:{key}")
+
+    assert [name.rpartition(".")[2] for name, _ in incoming.files] == ["docx", "pdf"]
+    for _, content in incoming.files:
+        text = read_text(content)
+        assert "Thanh Hóa, ngày 10 tháng 01 năm 2027" in text
+        assert "Bên giao: đồng chí Phạm Thanh Sơn, Cục trưởng, Cục Thuế Thanh Hóa." in text
+        assert "Kho bạc Nhà nước tỉnh." in text.partition("Bên nhận:")[2]
+        assert text.count("Đã bàn giao") == 9
+        assert "Chưa bàn giao (chưa có văn bản trả lời)" in text
+        assert "…" not in text
