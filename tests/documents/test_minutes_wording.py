@@ -11,6 +11,7 @@ from handlers.voting.papers.resolution import describe_votes
 from models.people.tables import Person
 from models.shared.days import local_date
 from models.voting.actions.hands import enter_remaining_hands
+from models.voting.actions.witnessing import count_or_ask
 from models.voting.queries.minutes import minutes_of
 from models.voting.rules.motion import Absent, Form
 from models.voting.tables import PaperCount
@@ -22,6 +23,7 @@ from tests.documents.test_count_minutes import numbered, state_of
 from tests.documents.test_minutes import split_annex
 from tests.papers import VI
 from tests.voting.sessions import USUAL, Sitting
+from tests.voting.witnesses import confirm_waiting_hands
 from tests.year.test_rollcall import EIGHT, Called, at
 
 
@@ -44,7 +46,16 @@ class Conference(Sitting):
         if against:
             self.cast(motion, against, "no")
         self.by(enter_remaining_hands, motion, ["yes"])
-        self.close_early(motion)
+        self.stage.do(
+            lambda session: count_or_ask(
+                session,
+                self.stage.keys,
+                self.actor(session, self.head),
+                [motion],
+                self.stage.clock(),
+            )
+        )
+        confirm_waiting_hands(self.stage)
 
     def vote_on_paper(self, **numbers):
         motion = self.add(form=Form.PAPER, title="Kế hoạch giao lưu")
