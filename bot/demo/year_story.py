@@ -12,7 +12,7 @@ from models.year.tables import Reply
 YEAR = 2026
 HEAD = "Cục Thuế"
 THEME = "Kỷ cương, sáng tạo, hoàn thành toàn diện nhiệm vụ năm 2026"
-STEPS_DONE = ((YearStep.PLAN, date(YEAR, 2, 24)), (YearStep.SIGNING, date(YEAR, 3, 12)))
+STEPS_DONE = ((YearStep.SIGNING, date(YEAR, 3, 12)),)
 REGISTERED_ON = date(YEAR, 3, 27)
 TITLES = ("Tập thể lao động xuất sắc", "Bằng khen của Chủ tịch UBND tỉnh")
 TARGETS = {

@@ -173,7 +173,8 @@ def _rows(state: Shown, t: Translator) -> tuple[tuple[Button, ...], ...]:
         rows += [(look,), _edit_buttons(state.current.version.set_id, t)]
     if state.before is not None:
         words = t("📋 Use the table of %(year)s again", year=state.before)
-        rows.append((button(words, "criteria.reuse", state.cluster_id, state.year),))
+        style = "" if rows else "primary"
+        rows.append((button(words, "criteria.reuse", state.cluster_id, state.year, style=style),))
     if state.current or state.before is not None:
         place = (state.cluster_id, state.year)
         rows.append((button(t("📄 Fetch the Excel workbook"), "criteria.file", *place),))

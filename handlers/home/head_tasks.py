@@ -19,7 +19,6 @@ from models.voting.queries.honours import proposals_of, votes_of_year, year_hono
 from models.year.queries.schedule import REVIEW_OF, apply_period, build_schedules
 from models.year.rules.meeting import review_year
 from models.year.rules.schedule import Milestone, Schedule, propose_deadlines
-from models.year.rules.steps import YearStep
 
 _STAGES = (Begin.CLOSE, Begin.OPEN, Begin.AGREE)
 
@@ -66,10 +65,7 @@ def _list_review_tasks(
     elif period is None:
         yield make_setup_task(here, code, schedule)
         ready = [each for each in ready if each.about.get("begin") != Begin.PERIOD]
-    afterwards = (YearStep.DOSSIER, YearStep.HANDOVER)
-    yield from (
-        _make_head_task(here, each) for each in ready if each.about.get("code") not in afterwards
-    )
+    yield from (_make_head_task(here, each) for each in ready)
     yield from _list_reminding(here)
     # A sheet that nobody appraises must not hold up the table.
     if (

@@ -4,6 +4,7 @@ from collections.abc import Iterator, Mapping
 from dataclasses import replace
 
 from handlers.home.hall_tasks import list_hall_tasks
+from handlers.home.handover_tasks import list_handover_tasks
 from handlers.home.head_tasks import find_review, list_finishing, list_head_tasks
 from handlers.home.menu_view import restyle
 from handlers.home.overview import describe_coming, write_overview
@@ -66,6 +67,7 @@ def _list_tasks(here: Situation, news: Task | None) -> Iterator[Task]:
         yield from list_head_tasks(here)
     yield from list_unit_tasks(here)
     yield from list_finishing(here)
+    yield from list_handover_tasks(here)
     glance = here.glance
     if here.is_head and glance and glance.period.stage is Stage.SCORING:
         yield make_board_task(here, glance)
@@ -79,7 +81,8 @@ def _list_tasks(here: Situation, news: Task | None) -> Iterator[Task]:
     for duty in here.duties:
         if not here.is_soon(duty) and not (scheduled and here.is_for_cluster(duty)):
             yield make_duty_task(here, duty)
-    yield from list_results(here)
+    if not here.is_period_outdated:
+        yield from list_results(here)
 
 
 def _make_idle_task(here: Situation) -> Task:
@@ -114,8 +117,8 @@ def _list_menus(here: Situation) -> list[Button]:
     ]
     if here.is_head:
         menus.insert(0, button(t("Quick vote"), "quick.new", cluster_id))
-    if here.duties:
-        menus.insert(0, button(t("To do (%(count)s)", count=len(here.duties)), "reminders.mine"))
+    if here.owed:
+        menus.insert(0, button(t("To do (%(count)s)", count=len(here.owed)), "reminders.mine"))
     return menus
 
 

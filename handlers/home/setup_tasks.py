@@ -1,6 +1,7 @@
 """The head's checklists before the first self-scoring of a year."""
 
 from collections.abc import Iterator, Sequence
+from datetime import timedelta
 
 from markupsafe import Markup
 
@@ -10,47 +11,125 @@ from handlers.layout import Figure, Progress
 from handlers.screen import Button, button, lines
 from handlers.words import period_name
 from models.people.queries.ways import unrepresented
+from models.reminders.owed.expected import list_scored_periods
 from models.scoring.actions.period import DEFAULT_GRACE_DAYS
 from models.scoring.tables import PeriodCode
+from models.year.queries.calendar import STEP_OF, build_calendar, is_year_over, propose_dates
+from models.year.queries.progress import find_succession
+from models.year.queries.schedule import REVIEW_OF
 from models.year.rules.schedule import Milestone, Schedule
 from models.year.rules.steps import YearStep
 
 HALF = 6
 """The last month in which a year is still planned."""
+Check = tuple[bool, Markup, Button]
+"""A line of a checklist: whether it is done, its words, and the way to do it."""
+REVIEW_NEAR = timedelta(days=28)
+"""A review is the head's task so long before its sheets: earlier than she is reminded of it."""
 
 
 def list_start_tasks(here: Situation) -> Iterator[Task]:
-    """List the first thing that the year lacks, until units score themselves in it."""
-    turn, t, cluster_id, calendar = here.turn, here.t, here.cluster_id, here.calendar
-    year, planned = calendar.year, calendar.planned_at is not None
-    records = here.get_records(year)
-    if records.periods:
+    """List the first thing that the year lacks: its beginning, or a review that is near."""
+    year, today = here.calendar.year, here.turn.today
+    is_late = (today.year, today.month) > (year, HALF)
+    is_fresh = not here.get_records(year).periods
+    coming = year + 1 if _heads_next_year(here) else year
+    if _can_carry_over(here, coming, is_late=is_late and coming == year):
+        label = here.t("Begin the year %(year)s", year=coming)
+        body = here.t("One confirmation carries over the criteria table, honours and calendar.")
+        yield make_step(button(label, "year.start", here.cluster_id, coming), body=body)
+    elif is_fresh and not is_late and not _awaits_comments(here, year):
+        yield from _list_preparing(here)
+    if coming > year:
         return
-    late = (turn.today.year, turn.today.month) > (year, HALF)
-    if late and not planned:
+    if code := _find_near_review(here):
+        yield make_setup_task(here, code, Schedule())
+    elif is_fresh and is_late and here.calendar.planned_at is None:
         yield make_setup_task(here, PeriodCode.YEAR_END, Schedule())
-        return
-    units = len(calendar.units)
-    joined = units - len(unrepresented(turn.session, cluster_id, here.now, turn.today))
-    inviting = button(t("👥 Invite representatives"), "people.show", cluster_id)
-    needs = (
-        (not records.criteria, button(t("📑 Criteria table"), "criteria.show", cluster_id, year)),
-        (2 * joined < units, inviting),
-        (not planned, button(t("🗓 Calendar of the year"), "calendar.show", cluster_id, year)),
-        (joined < units and not late, inviting),
-        (late, button(t("🗓 Open a self-scoring period"), "period.new", cluster_id)),
+
+
+def _heads_next_year(here: Situation) -> bool:
+    """Say whether the year at hand is over, and the reader's unit heads the next."""
+    records, year = here.survey.records, here.calendar.year
+    succession = find_succession(here.get_records(year), year)
+    is_mine = succession is not None and succession.incoming_id == here.seat.unit_id
+    return is_mine and is_year_over(records, here.cluster_id, year, here.now)
+
+
+def _has_earlier_table(here: Situation, year: int) -> bool:
+    tables = here.survey.records.criteria
+    return any(row.cluster_id == here.cluster_id and row.year < year for row in tables)
+
+
+def _awaits_comments(here: Situation, year: int) -> bool:
+    """Say whether the year has a calendar, and its table may be waiting for a consultation."""
+    return bool(here.survey.has.consultation and here.get_records(year).planned)
+
+
+def _can_carry_over(here: Situation, year: int, *, is_late: bool) -> bool:
+    """Say whether the year lacks what the last one can give; a late one needs only the table."""
+    records = here.get_records(year)
+    lacks = not records.criteria or not (records.planned or is_late)
+    is_open = not records.periods and not _awaits_comments(here, year)
+    return lacks and is_open and _has_earlier_table(here, year)
+
+
+def _find_near_review(here: Situation) -> PeriodCode | None:
+    """Return the review that is near or overdue without a period."""
+    calendar, records = here.calendar, here.survey.records
+    if calendar.state(YearStep.YEAR_REPORT).link or here.get_records(calendar.year).dossiers:
+        return None
+    last = build_calendar(records, here.cluster_id, calendar.year - 1, here.now)
+    dates = propose_dates(last, calendar)
+    for code, review in REVIEW_OF.items():
+        sheets, conference = calendar.state(STEP_OF[code]), calendar.state(review.conference)
+        is_missed = code is PeriodCode.MID_YEAR and dates[conference.step] < here.now
+        if (
+            sheets.link
+            or conference.done
+            or is_missed
+            or here.now < dates[sheets.step] - REVIEW_NEAR
+        ):
+            continue
+        own = records.split_by_cluster()[here.cluster_id]
+        if code in list_scored_periods(here.turn.session, own, calendar.year):
+            return code
+    return None
+
+
+def _list_preparing(here: Situation) -> Iterator[Task]:
+    """List what comes first in a year that is begun in good time."""
+    t, calendar = here.t, here.calendar
+    year, is_planned = calendar.year, calendar.planned_at is not None
+    planning = button(t("🗓 Calendar of the year"), "calendar.show", here.cluster_id, year)
+    steps = (
+        _check_table(here),
+        _check_invitations(here),
+        (is_planned, t("Calendar of the year"), planning),
     )
-    checklist = (
-        (
-            joined >= units,
-            t("Representatives: %(done)s/%(all)s units have joined", done=joined, all=units),
-        ),
-        (planned, t("Calendar of the year")),
-        (bool(records.criteria), t("Criteria table")),
-        (calendar.state(YearStep.SIGNING).done, t("Signing of the emulation agreement")),
-    )
-    if action := next((way for needed, way in needs if needed), None):
+    if action := next((way for done, _, way in steps if not done), None):
+        checklist = [(done, words) for done, words, _ in steps]
         yield _make_checklist(t("Preparing %(year)s", year=year), checklist, action)
+
+
+def _check_table(here: Situation) -> Check:
+    year = here.calendar.year
+    has_table = bool(here.get_records(year).criteria)
+    route = "year.start" if not has_table and _has_earlier_table(here, year) else "criteria.show"
+    way = button(here.t("📑 Criteria table"), route, here.cluster_id, year)
+    return has_table, here.t("Criteria table"), way
+
+
+def _check_invitations(here: Situation) -> Check:
+    """Inviting is enough: no unit has to join."""
+    turn, t, units = here.turn, here.t, len(here.calendar.units)
+    absent = unrepresented(turn.session, here.cluster_id, turn.now, turn.today)
+    joined = units - len(absent)
+    return (
+        2 * joined >= units or all(each.invited for each in absent),
+        t("Representatives: %(done)s/%(all)s units have joined", done=joined, all=units),
+        button(t("👥 Invite representatives"), "people.inviting", here.cluster_id),
+    )
 
 
 def _make_checklist(
@@ -67,40 +146,28 @@ def _make_checklist(
 
 
 def make_setup_task(here: Situation, code: PeriodCode, schedule: Schedule) -> Task:
-    """List what comes before self-scoring. Inviting is enough: no unit has to join."""
+    """List what comes before self-scoring."""
     turn, calendar = here.turn, here.calendar
     t, cluster_id, year = turn.t, calendar.cluster_id, calendar.year
-    absent = unrepresented(turn.session, cluster_id, turn.now, turn.today)
-    units = len(calendar.units)
-    joined = units - len(absent)
     opening = button(t("🗓 Open a self-scoring period"), "period.due", cluster_id, year, code.value)
     if due_at := schedule.get_planned(Milestone.SCORING, turn.now):
         grace = schedule.fit_grace_days(due_at, DEFAULT_GRACE_DAYS)
         opening = button(
             opening.label, "period.preview", cluster_id, year, code.value, due_at, grace
         )
-    criteria = button(t("📑 Criteria table"), "criteria.show", cluster_id, year)
-    inviting = "people.inviting" if schedule.conference_at else "people.show"
+    table = _check_table(here)
     steps = (
         (
             schedule.conference_at is not None,
             t("Day of the conference"),
             button(t("📅 Set the day of the conference"), "schedule.show", cluster_id),
         ),
-        (
-            bool(here.get_records(year).criteria),
-            t("Criteria table"),
-            criteria,
-        ),
-        (
-            2 * joined >= units or all(each.invited for each in absent),
-            t("Representatives: %(done)s/%(all)s units have joined", done=joined, all=units),
-            button(t("👥 Invite representatives"), inviting, cluster_id),
-        ),
+        table,
+        _check_invitations(here),
         (False, t("Self-scoring"), opening),
     )
     ways = [way for done, _, way in steps if not done]
     meanwhile = [] if schedule.conference_at else ways[1:2]
-    links = dict.fromkeys(each for each in (*meanwhile, criteria) if each != ways[0])
+    links = dict.fromkeys(each for each in (*meanwhile, table[2]) if each != ways[0])
     checklist = tuple((done, words) for done, words, _ in steps)
     return _make_checklist(period_name(code, year, t), checklist, ways[0], *links)

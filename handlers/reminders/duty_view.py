@@ -8,9 +8,17 @@ from markupsafe import Markup
 
 from handlers.i18n import Translator
 from handlers.layout import Figure, Layout, Progress, Status
+from handlers.reminders.expected_view import (
+    find_way,
+    label_expected,
+    lay_out_expected,
+    name_expected,
+    say_expected_day,
+)
 from handlers.route import pack, url_of
 from handlers.screen import LABEL_LIMIT, Button, button, lines, to_plain_text
 from handlers.words import deadline, period_name
+from handlers.year.calendar_step_view import TASK_ROUTES
 from handlers.year.calendar_words import step_name
 from handlers.year.consultation.words import document
 from handlers.year.report_view import report_name
@@ -39,6 +47,8 @@ NO_NAMES = Names({})
 
 def duty_name(duty: Duty, names: Names, t: Translator) -> Markup:
     """What is owed, as a noun."""
+    if duty.is_expected:
+        return name_expected(duty, t)
     return {
         DutyKind.SHEET: _sheet,
         DutyKind.APPRAISAL: _appraisal,
@@ -169,6 +179,8 @@ def _ballot(duty: Duty, _names: Names, t: Translator) -> Markup:
 
 def lay_out_duty(duty: Duty, names: Names, now: datetime, t: Translator) -> Layout:
     """Lay a duty out as a card: what, how far, by when, and whether it is overdue."""
+    if duty.is_expected:
+        return lay_out_expected(duty, names.clusters.get(duty.cluster_id, ""), now, t)
     status = Status(t("To be done"), "waiting")
     when = t("Due: %(when)s", when=t.moment(duty.due_at))
     if duty.kind is DutyKind.MEETING:
@@ -236,6 +248,8 @@ def _cut_off(duty: Duty, now: datetime, t: Translator) -> Markup | str:
 
 def duty_until(duty: Duty, now: datetime, t: Translator) -> Markup:
     """Until when, and how far away that is."""
+    if duty.is_expected:
+        return say_expected_day(duty, now, t)
     if duty.kind is DutyKind.MEETING:
         return t("Begins at %(when)s", when=t.moment(duty.due_at))
     return deadline(duty.due_at, now, t)
@@ -245,7 +259,7 @@ def duty_button(duty: Duty, names: Names, t: Translator, *, first: bool) -> Butt
     """Opens exactly the thing to do, and names it: no two buttons of a card are alike."""
     style = "primary" if first else ""
     cluster = names.clusters.get(duty.cluster_id, "")
-    label = _verb(duty, names, t)
+    label = label_expected(duty, t) if duty.is_expected else _verb(duty, names, t)
     if cluster:
         if len(to_plain_text(label, 1000)) + len(cluster) + 3 > LABEL_LIMIT:
             cluster = names.short.get(duty.cluster_id, cluster)
@@ -293,7 +307,7 @@ def _way(duty: Duty) -> tuple[str, ...]:
     if "report" in duty.about:
         return ("report.show", str(duty.cluster_id), *duty.ref.split(":"), str(duty.unit_id))
     if duty.kind is DutyKind.DOCUMENT:
-        return _way_of_step(duty)
+        return find_way(duty) if duty.is_expected else _way_of_step(duty)
     if duty.kind in (DutyKind.INVITATION, DutyKind.MEETING):
         return ("invited.show", duty.ref, "0", str(duty.unit_id))  # at any version, for that unit
     return (_ROUTES[duty.kind], duty.ref)
@@ -311,8 +325,9 @@ def _way_of_step(duty: Duty) -> tuple[str, ...]:
     if duty.about["code"] == YearStep.REGISTRATION:
         return ("registration.show", cluster, str(duty.about["year"]), str(duty.unit_id))
     if begin is None:
-        dossier = duty.about["code"] == YearStep.DOSSIER
-        return ("dossier.show" if dossier else "calendar.step", cluster, *duty.ref.split(":"))
+        task = TASK_ROUTES.get(YearStep(duty.about["code"]))
+        year, code = duty.ref.split(":")
+        return (task, cluster, year) if task else ("calendar.step", cluster, year, code)
     if begin == Begin.PERIOD:
         return ("period.due", cluster, str(duty.about["year"]), _to_open(duty).value)
     if begin == Begin.MEETING:

@@ -78,7 +78,11 @@ def _make_entry(card: Layout) -> Entry:
     note = _join(
         card.context, card.figure.to_text() if card.figure else "", *card.body.splitlines()
     )
-    return Entry(card.title, status=card.status and replace(card.status, label=card.due), note=note)
+    return Entry(
+        card.title,
+        status=card.status and replace(card.status, label=card.due or card.status.label),
+        note=note,
+    )
 
 
 def _join(*parts: str | None) -> Markup:
@@ -92,44 +96,54 @@ PEOPLE_SHOWN = 12
 
 @dataclass(frozen=True, slots=True)
 class Silent:
-    """People whom nothing tells that a reminder has come."""
+    """Units whom nothing tells that a reminder has come, and what they owe."""
 
     cluster_name: str
     people: Sequence[tuple[str, str]]
-    """Their names, and their units'."""
+    """For each unit, the names of its people (empty if nobody has joined) and its own."""
     nearest: Duty
     page: str
     """The address of the page, if others can open it."""
     checkpoint: str = ""
+    others: Sequence[Duty] = ()
 
 
 def pass_on(state: Silent, now: datetime, t: Translator) -> Screen:
-    """Their names, and a text without any, to be put into the group that they do read."""
-    named = [Markup("• {} ({})").format(*each) for each in state.people[:PEOPLE_SHOWN]]
+    """List the units, with a text without any name to put into the group that they do read."""
+    named = [
+        Markup("• {}: {}").format(unit, people or t("has not joined"))
+        for people, unit in state.people[:PEOPLE_SHOWN]
+    ]
     more = len(state.people) - len(named)
-    text = blocks(
-        bold(
-            t.n(
-                "📣 %(count)s person must be told by hand",
-                "📣 %(count)s people must be told by hand",
-                len(state.people),
-            )
+    layout = Layout(
+        t.n(
+            "📣 %(count)s unit must be told by hand",
+            "📣 %(count)s units must be told by hand",
+            len(state.people),
         ),
-        t("They have the page in a browser, where nothing sounds. A reminder waits there for:"),
-        lines(*named, more > 0 and t("… and %(more)s more", more=more)),
-        t("Please copy this into the cluster's Zalo group:"),
-        quote(_pasted(state, now, t)),
+        body=blocks(
+            lines(*named, more > 0 and t("… and %(more)s more", more=more)),
+            t("No reminder reaches them. Please copy this into the cluster's Zalo group:"),
+            quote(_pasted(state, now, t)),
+        ),
     )
-    return Screen(text, ((home_button(t),),))
+    return compose(layout, ((home_button(t),),))
 
 
 def _pasted(state: Silent, now: datetime, t: Translator) -> str:
-    """What is owed and until when; no names, points or choices."""
+    """Say what is owed and until when, as many things as fit; no names, points or choices."""
     opens = t("Open: %(page)s", page=state.page) if state.page else ""
-    what = thing_name(state.nearest, t)
-    said = Markup("{}: {}. {}.").format(state.cluster_name, what, duty_until(state.nearest, now, t))
     ending = ". ".join(filter(None, (state.checkpoint, to_plain_text(opens, PASTED_AT_MOST))))
-    return f"{to_plain_text(said, PASTED_AT_MOST - len(ending) - 1)} {ending}".strip()
+    room = PASTED_AT_MOST - len(ending) - 1
+    first, *others = (
+        Markup("{}. {}.").format(thing_name(duty, t), duty_until(duty, now, t)).striptags()
+        for duty in (state.nearest, *state.others)
+    )
+    text = f"{state.cluster_name}: {first}"
+    for sentence in others:
+        if len(text) + len(sentence) < room:
+            text = f"{text} {sentence}"
+    return f"{to_plain_text(text, room)} {ending}".strip()
 
 
 def followed_up(
@@ -191,7 +205,7 @@ def _rows(state: Reminder, t: Translator) -> Iterable[tuple[Button, ...]]:
         cluster_id = next(iter(state.behind.values()))[0].cluster_id
         style = "" if state.own else "primary"
         yield (button(t("📨 The cluster's reminders"), "reminders.plan", cluster_id, style=style),)
-    if state.own:
+    if not all(duty.is_expected for duty in state.own):
         yield (
             button(t("⏰ In 3 hours"), "reminders.snooze", "hours", role="link"),
             button(t("⏰ Tomorrow morning"), "reminders.snooze", "morning", role="link"),

@@ -9,7 +9,7 @@ from markupsafe import Markup
 
 from handlers.i18n import N_, Translator
 from handlers.record.record_view import describe_checkpoint
-from handlers.reminders.duty_view import link_to_duty, thing_name
+from handlers.reminders.duty_view import duty_until, link_to_duty, thing_name
 from handlers.route import pack, url_of
 from handlers.screen import to_plain_text
 from handlers.turn import Turn
@@ -147,6 +147,7 @@ ABOUT = {
     "dossier-answered": _HONOURS,
     "dossier-sent": _HONOURS,
     "elected": _HANDOVER,
+    "head-named": _HANDOVER,
     "handover-given": _HANDOVER,
     "handover-done": _HANDOVER,
     "remind": _TO_DO,
@@ -244,21 +245,28 @@ def _choose_subject(
         what = Markup("{}, {}").format(_name_duty(duty, t), _say_when(duty, turn.now, t))
         return what, duty, link_to_duty(duty, turn.page)
     if behind := _list_behind(turn, told):
-        duty = behind[0]
-        what = t.n(
-            "%(what)s: %(count)s unit has not finished, %(when)s",
-            "%(what)s: %(count)s units have not finished, %(when)s",
-            len({each.unit_id for each in behind if each.thing == duty.thing}),
-            what=_name_thing(duty, t),
-            when=_say_when(duty, turn.now, t),
-        )
-        path = url_of(pack("reminders.plan", duty.cluster_id))
-        return what, duty, turn.page and turn.page.rstrip("/") + path
+        return _sum_up_behind(turn, behind)
     if event := next((words for kind, words in EVENTS.items() if kind in kinds), None):
         return t(event), None, turn.page
     if not kinds:
         return t("A new message"), None, turn.page
     return t("%(what)s: something new", what=t(ABOUT[kinds[0]])), None, turn.page
+
+
+def _sum_up_behind(turn: Turn, behind: Sequence[Duty]) -> tuple[Markup, Duty, str]:
+    t, duty = turn.t, behind[0]
+    if duty.is_expected:  # the reader's own, but on no list
+        what = Markup("{}. {}").format(thing_name(duty, t), duty_until(duty, turn.now, t))
+        return what, duty, link_to_duty(duty, turn.page)
+    what = t.n(
+        "%(what)s: %(count)s unit has not finished, %(when)s",
+        "%(what)s: %(count)s units have not finished, %(when)s",
+        len({each.unit_id for each in behind if each.thing == duty.thing}),
+        what=_name_thing(duty, t),
+        when=_say_when(duty, turn.now, t),
+    )
+    path = url_of(pack("reminders.plan", duty.cluster_id))
+    return what, duty, turn.page and turn.page.rstrip("/") + path
 
 
 def _find_own_duty(turn: Turn, kinds: Sequence[str], told: Collection[str]) -> Duty | None:

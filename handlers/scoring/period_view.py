@@ -1,16 +1,17 @@
 """Opening a period, moving its deadline, and the letters about it and its sheets."""
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import datetime
 from decimal import Decimal
 
 from markupsafe import Markup
 
 from handlers.i18n import Translator
+from handlers.layout import Layout
 from handlers.paging import paged
 from handlers.route import pack
-from handlers.screen import NO_WORDS, Button, Screen, blocks, button, lines
+from handlers.screen import NO_WORDS, Button, Screen, blocks, button, compose, lines
 from handlers.words import (
     bold,
     comrade,
@@ -61,10 +62,15 @@ CHOICES = 8
 
 
 def choose(
-    cluster_id: int, offered: Mapping[int, Sequence[PeriodCode]], page: int, t: Translator
+    cluster_id: int,
+    offered: Mapping[int, Sequence[PeriodCode]],
+    page: int,
+    t: Translator,
+    proposed: tuple[PeriodCode, int] | None = None,
 ) -> Screen:
     """Which period of which year; `offered`: year -> its periods that are not open yet."""
     found = [(code, year) for year in sorted(offered) for code in offered[year]]
+    found.sort(key=lambda each: each != proposed)
     here = paged(found, page, CHOICES, "period.new", cluster_id)
     rows: list[tuple[Button, ...]] = [
         (
@@ -74,7 +80,7 @@ def choose(
                 cluster_id,
                 year,
                 code.value,
-                style="primary",
+                style="primary" if (code, year) == proposed else "",
             ),
         )
         for code, year in here.rows
@@ -104,6 +110,19 @@ def every(
     return Screen(text, (*rows, *here.turning, (home_button(t),)), route=here.route)
 
 
+def ask_table(cluster_id: int, year: int, code: PeriodCode, t: Translator) -> Screen:
+    """Lead to the criteria table that the year lacks."""
+    layout = Layout(
+        period_name(code, year, t),
+        body=t(
+            "The units score themselves by a criteria table, and %(year)s has none yet.", year=year
+        ),
+    )
+    table = button(t("📑 Criteria table"), "year.start", cluster_id, year, style="primary")
+    route = pack("period.due", cluster_id, year, code.value)
+    return compose(layout, ((table,), (home_button(t),)), route=route)
+
+
 def ask_due(
     cluster_id: int,
     year: int,
@@ -131,9 +150,13 @@ def ask_due(
             else t("Usual: %(day)s", day=day)
         )
         dates.insert(0, (str(words), planned))
+    buttons = [
+        button(words, "period.preview", cluster_id, year, code.value, at) for words, at in dates
+    ]
+    main = 0 if planned else min(1, len(buttons) - 1)  # two weeks, if they fit
     rows = [
-        (button(words, "period.preview", cluster_id, year, code.value, due_at),)
-        for words, due_at in dates
+        (replace(each, style="primary") if place == main else each,)
+        for place, each in enumerate(buttons)
     ]
     if cancelled_id is not None:
         rows.append((button(t("↩️ Restore the cancelled period"), "period.restore", cancelled_id),))

@@ -1,125 +1,220 @@
 """The handover from one head to the next: its list, and the confirmation of both."""
 
 from collections.abc import Mapping
+from datetime import MAXYEAR, MINYEAR
+from functools import partial
 from typing import Any
 
 from handlers import on
-from handlers.screen import Screen
+from handlers.people.invitation_view import invitation, links_of
+from handlers.people.people_view import invited, stand_in
+from handlers.screen import Button, Screen, button
 from handlers.turn import Turn
 from handlers.voting import handover_view as view
 from handlers.voting.unrecorded import offer_term
+from models.people import access
+from models.people.access import Right, may, speaks_for
+from models.people.queries.members import speakers, unit_names
 from models.people.refusals import NotForYou
+from models.people.rules.invitation import VALID_FOR
+from models.shared.refusals import UnknownButton
 from models.voting.actions import handover as act
+from models.voting.actions import succession as succession_act
 from models.voting.queries.handover import (
     HandoverState,
+    Outlook,
     handover_for,
+    handover_of,
     handover_state,
-    of_year,
+    load_outlook,
 )
-from models.voting.refusals import ElectionFirst, HandoverDone, HandoverLine
-from models.voting.rules.handover import parse_notes
+from models.voting.refusals import HandoverDone, HandoverLine
+from models.voting.rules.handover import parse_notes, usual_term
+from models.year.queries.calendar import in_force
 
 
 @on.show("handover.show")
 def show_handover(turn: Turn, cluster_id: int, year: int) -> Screen:
-    """Show a year's handover list, or the way to the term that has to be recorded first."""
-    try:
-        found = of_year(turn.session, turn.me, cluster_id, year, turn.today)
-    except ElectionFirst:
-        return view.none_yet(cluster_id, year, turn.t, offer_term(turn, cluster_id, year))
-    return view.show_handover(found, turn.t)
+    """Show a year's handover list, or whatever has to come before it."""
+    access.seat_in(turn.me, cluster_id)
+    if row := handover_of(turn.session, cluster_id, year):
+        return _show_list(turn, row.id)
+    outlook = _load_outlook(turn, cluster_id, year)
+    succession, t = outlook.succession, turn.t
+    if succession and succession.stays:
+        onward = _offer_next_year(turn, cluster_id, year, succession.outgoing_id)
+        return view.draw_staying(cluster_id, year, outlook, onward, t)
+    if succession and succession.incoming_id:
+        sides = (succession.outgoing_id, succession.incoming_id)
+        is_mine = any(speaks_for(turn.me, cluster_id, unit_id) for unit_id in sides)
+        return view.draw_unlisted(cluster_id, year, outlook, t, is_mine=is_mine)
+    term = offer_term(turn, cluster_id, year)
+    if term is None and outlook.needs_successor and may(turn.me, cluster_id, Right.RUN):
+        return view.ask_successor(cluster_id, year, outlook, t)
+    return view.none_yet(cluster_id, year, t, term)
 
 
-def _state(turn: Turn, handover_id: int) -> HandoverState:
+def _load_outlook(turn: Turn, cluster_id: int, year: int) -> Outlook:
+    if not MINYEAR < year < MAXYEAR - 1:
+        raise UnknownButton
+    return load_outlook(turn.session, cluster_id, year, turn.now)
+
+
+def _offer_next_year(turn: Turn, cluster_id: int, year: int, head_id: int) -> Button | None:
+    """Return the way into the year after `year`, for its head, until it has begun."""
+    is_head = may(turn.me, cluster_id, Right.RUN) and speaks_for(turn.me, cluster_id, head_id)
+    if not is_head or year + 1 < turn.today.year or in_force(turn.session, cluster_id, year + 1):
+        return None
+    label = turn.t("Begin the year %(year)s", year=year + 1)
+    return button(label, "year.start", cluster_id, year + 1, style="primary")
+
+
+@on.show("handover.successor")
+def confirm_successor(turn: Turn, cluster_id: int, year: int, unit_id: int) -> Screen:
+    """Ask before a unit is recorded as the next head."""
+    access.require(turn.me, cluster_id, Right.RUN)
+    outlook = _load_outlook(turn, cluster_id, year)
+    if not outlook.needs_successor or unit_id not in outlook.units:
+        return show_handover(turn, cluster_id, year)
+    days = usual_term(year, turn.today)
+    return view.confirm_successor(cluster_id, year, (unit_id, outlook.units[unit_id]), days, turn.t)
+
+
+@on.act("handover.name")
+def name_successor(turn: Turn, cluster_id: int, year: int, unit_id: int) -> Screen:
+    """Record the next head."""
+    _load_outlook(turn, cluster_id, year)
+    succession_act.name_successor(turn.session, turn.me, cluster_id, year, unit_id, turn.now)
+    notice = turn.t("✅ The term has been recorded. All units are being told.")
+    return show_handover(turn, cluster_id, year).with_notice(notice)
+
+
+@on.act("handover.begin")
+def begin_list(turn: Turn, cluster_id: int, year: int) -> Screen:
+    """Make the list for a successor whom the roster has named."""
+    _load_outlook(turn, cluster_id, year)
+    succession_act.begin_list(turn.session, turn.me, cluster_id, year, turn.now)
+    return show_handover(turn, cluster_id, year)
+
+
+def _load_state(turn: Turn, handover_id: int) -> HandoverState:
     row = handover_for(turn.session, turn.me, handover_id)
     return handover_state(turn.session, turn.me, row, turn.today)
 
 
-def _list(turn: Turn) -> Screen:
-    return view.show_handover(_state(turn, turn.number(0)), turn.t)
+def _show_list(turn: Turn, handover_id: int) -> Screen:
+    state = _load_state(turn, handover_id)
+    onward = _offer_next_year(turn, state.cluster_id, state.year, state.incoming_id)
+    return view.show_handover(state, turn.t, onward)
 
 
-def _mine(turn: Turn) -> HandoverState:
-    """The list, if it is mine to fill in."""
-    found = _state(turn, turn.number(0))
-    if not found.gives:
+def _load_own_list(turn: Turn, handover_id: int) -> HandoverState:
+    """Return the list if it is the reader's to fill in."""
+    state = _load_state(turn, handover_id)
+    if not state.gives:
         raise NotForYou
-    if found.done:
+    if state.done:
         raise HandoverDone
-    return found
+    return state
 
 
 @on.act("handover.tick")
-def tick(turn: Turn) -> Screen:
-    """A line is given, or not after all."""
-    number, place, given = turn.number(0), turn.number(1), turn.number(2) == 1
-    act.give(turn.session, turn.me, number, [place], turn.now, given=given)
-    return _list(turn)
+def tick_line(turn: Turn, handover_id: int, place: int, given: bool) -> Screen:
+    """Mark a line as handed over, or take that back."""
+    act.give(turn.session, turn.me, handover_id, [place], turn.now, given=given)
+    return _show_list(turn, handover_id)
 
 
 @on.act("handover.all")
-def everything(turn: Turn) -> Screen:
-    """All lines that nobody has explained are given."""
-    found = _mine(turn)
-    places = [place for place, each in enumerate(found.lines) if not each.note]
-    act.give(turn.session, turn.me, found.handover_id, places, turn.now, given=True)
-    return _list(turn)
+def tick_all(turn: Turn, handover_id: int) -> Screen:
+    """Mark all lines without an explanation as handed over."""
+    lines = _load_own_list(turn, handover_id).lines
+    places = [place for place, line in enumerate(lines) if not line.note]
+    act.give(turn.session, turn.me, handover_id, places, turn.now, given=True)
+    return _show_list(turn, handover_id)
 
 
 @on.show("handover.note")
-def note(turn: Turn) -> Screen:
-    """Why is something not given?"""
-    return view.note(_mine(turn), turn.t)
+def ask_notes(turn: Turn, handover_id: int) -> Screen:
+    """Ask why something is not handed over."""
+    return view.note(_load_own_list(turn, handover_id), turn.t)
 
 
 @on.text("handover.noted")
-def noted(turn: Turn) -> Screen:
-    """Lines such as "6 = no reply yet"."""
+def save_notes(turn: Turn, handover_id: int) -> Screen:
+    """Save lines such as "6 = no reply yet"."""
     notes = {place - 1: words for place, words in parse_notes(turn.text)}
     if not notes:
-        raise HandoverLine(len(_mine(turn).lines))
-    act.explain(turn.session, turn.me, turn.number(0), notes, turn.now)
-    return _list(turn).with_notice(turn.t("✅ Noted."))
+        raise HandoverLine(len(_load_own_list(turn, handover_id).lines))
+    act.explain(turn.session, turn.me, handover_id, notes, turn.now)
+    return _show_list(turn, handover_id).with_notice(turn.t("✅ Noted."))
 
 
 @on.show("handover.more")
-def more(turn: Turn) -> Screen:
-    """What else is handed over?"""
-    return view.more(_mine(turn), turn.t)
+def ask_line(turn: Turn, handover_id: int) -> Screen:
+    """Ask what else is handed over."""
+    return view.more(_load_own_list(turn, handover_id), turn.t)
 
 
 @on.text("handover.added")
-def added(turn: Turn) -> Screen:
-    """A typed line."""
-    act.add(turn.session, turn.me, turn.number(0), turn.text, turn.now)
-    return _list(turn).with_notice(turn.t("✅ The line has been added."))
+def add_line(turn: Turn, handover_id: int) -> Screen:
+    """Add the typed line."""
+    act.add(turn.session, turn.me, handover_id, turn.text, turn.now)
+    return _show_list(turn, handover_id).with_notice(turn.t("✅ The line has been added."))
 
 
 @on.act("handover.give")
-def give(turn: Turn) -> Screen:
-    """The outgoing head's word."""
-    act.confirm_given(turn.session, turn.me, turn.number(0), turn.number(1), turn.now)
-    said = turn.t("✅ Confirmed. The unit that takes over is being asked to confirm.")
-    return _list(turn).with_notice(said)
+def confirm_given(turn: Turn, handover_id: int, version: int) -> Screen:
+    """Confirm the list for the outgoing unit."""
+    act.confirm_given(turn.session, turn.me, handover_id, version, turn.now)
+    screen = _show_list(turn, handover_id)
+    if _load_state(turn, handover_id).stands_in:
+        return screen.with_notice(turn.t("✅ Noted."))
+    notice = turn.t("✅ Confirmed. The unit that takes over is being asked to confirm.")
+    return screen.with_notice(notice)
 
 
 @on.act("handover.take")
-def take(turn: Turn) -> Screen:
-    """The incoming head's word."""
-    act.confirm_taken(turn.session, turn.me, turn.number(0), turn.number(1), turn.now)
-    return _list(turn).with_notice(turn.t("✅ The handover is complete. Everybody is being told."))
+def confirm_taken(turn: Turn, handover_id: int, version: int) -> Screen:
+    """Confirm the list for the incoming unit, which ends the handover."""
+    act.confirm_taken(turn.session, turn.me, handover_id, version, turn.now)
+    notice = turn.t("✅ The handover is complete. Everybody is being told.")
+    return _show_list(turn, handover_id).with_notice(notice)
+
+
+@on.act("handover.invite")
+def invite_successor(turn: Turn, handover_id: int) -> Screen:
+    """Make a code for the incoming unit; it is shown once, below the list."""
+    session, t = turn.session, turn.t
+    mandate_id, code = succession_act.invite_successor(
+        session, turn.me, handover_id, partial(stand_in, t=t), turn.now, turn.chance
+    )
+    state = _load_state(turn, handover_id)
+    people = speakers(session, state.cluster_id, turn.today, unit_id=state.incoming_id)
+    person = next(each for each in people if each.mandate_id == mandate_id)
+    links = links_of(code, turn.page, turn.bot_name)
+    message = invitation(person, state.incoming, code, links, turn.now + VALID_FOR, t)
+    return invited(_show_list(turn, handover_id), message, t)
+
+
+@on.letter("head-named", daytime=True)
+def write_successor(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
+    """Tell a member which unit the head has recorded as the next one."""
+    seat, unit_id = access.seat_in(turn.me, params["cluster"]), params["unit"]
+    name, _ = unit_names(turn.session, [unit_id], turn.today)[unit_id]
+    return view.tell_successor(seat, params["year"], name, turn.t)
 
 
 @on.letter("handover-given", daytime=True)
 def given_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
-    """The outgoing head has confirmed; no longer, if the list was changed since."""
-    found = _state(turn, params["handover"])
-    valid = found.outgoing_at is not None and not found.done
-    return view.given_letter(found, turn.t) if valid else None
+    """Ask the incoming unit to confirm, unless the list has been changed since."""
+    state = _load_state(turn, params["handover"])
+    valid = state.outgoing_at is not None and not state.done
+    return view.given_letter(state, turn.t) if valid else None
 
 
 @on.letter("handover-done", daytime=True)
 def done_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
-    """Both have confirmed."""
-    found = _state(turn, params["handover"])
-    return view.done_letter(found, turn.t) if found.done else None
+    """Tell a member that both have confirmed."""
+    state = _load_state(turn, params["handover"])
+    return view.done_letter(state, turn.t) if state.done else None

@@ -1,25 +1,32 @@
 """The handover's list: ticked by one head, confirmed by both."""
 
+from collections.abc import Iterator
+from dataclasses import replace
+from datetime import date
+
 from markupsafe import Markup
 
 from handlers.i18n import Translator
+from handlers.layout import Entry, Layout, Status
 from handlers.route import pack
 from handlers.screen import (
     Button,
-    Rows,
     Screen,
     blocks,
     button,
+    compose,
     lines,
     split_into_rows,
     to_plain_text,
 )
 from handlers.words import bold, home_button, office_name, small
+from models.people.access import Seat
 from models.people.tables import Office
-from models.voting.queries.handover import HandoverState
+from models.voting.queries.handover import HandoverState, Outlook
 from models.voting.rules.handover import Line
 
 PER_ROW = 5
+"""Unused; kept for scripts that import it."""
 SAID = 80
 """Characters of a line and of a note: twenty of each fit a card."""
 
@@ -42,16 +49,29 @@ def item_name(code: str, title: str, t: Translator) -> Markup:
     }[code]
 
 
-def show_handover(found: HandoverState, t: Translator) -> Screen:
-    """The list, who has confirmed it, and what the reader does next."""
-    text = blocks(
-        _handover_heading(found, t),
-        lines(*(_line(number, each, t) for number, each in enumerate(found.lines, 1))),
-        _standing(found, t),
+def show_handover(found: HandoverState, t: Translator, onward: Button | None = None) -> Screen:
+    """Show the list and who has confirmed it. `onward` leads the new head into her year."""
+    ticks = _list_ticks(found, t)
+    layout = Layout(
+        _name_handover(found.year, t),
+        context=found.cluster_name,
+        status=Status(t("Done"), "good") if found.done else Status(t("Not done yet"), "waiting"),
+        body=lines(_name_sides(found, t), _standing(found, t)),
+        entries=tuple(
+            Entry(
+                _name_line(number, line, t),
+                status=_find_status(line, t),
+                note=to_plain_text(line.note, SAID),
+                to=ticks[number - 1].to if ticks else "",
+            )
+            for number, line in enumerate(found.lines, 1)
+        ),
     )
-    return Screen(
-        text,
-        (*_handover_rows(found, t), home(found, t)),
+    main = _find_main_button(found, t) or onward
+    buttons = [*([main] if main else []), *ticks, *_list_other_buttons(found, t)]
+    return compose(
+        layout,
+        (*split_into_rows(buttons, 1), home(found, t)),
         route=pack("handover.show", found.cluster_id, found.year),
         topic=f"handover:{found.handover_id}",
     )
@@ -63,73 +83,109 @@ def home(found: HandoverState, t: Translator) -> tuple[Button, ...]:
     return (record, home_button(t))
 
 
-def _handover_heading(found: HandoverState, t: Translator) -> Markup:
+def _name_handover(year: int, t: Translator) -> Markup:
+    return t("🤝 Handover of the year %(year)s", year=year)
+
+
+def _name_sides(found: HandoverState, t: Translator) -> Markup:
     office = office_name(Office.HEAD, found.kind, t)
     return lines(
-        bold(t("🤝 Handover of the year %(year)s", year=found.year)),
-        small(found.cluster_name),
         t("Hands over (%(office)s): <b>%(unit)s</b>", office=office, unit=found.outgoing),
         t("Takes over: <b>%(unit)s</b>", unit=found.incoming),
     )
 
 
-def _line(number: int, each: Line, t: Translator) -> Markup:
-    mark = "✅" if each.given else "➖" if each.note else "⬜"
-    name = to_plain_text(item_name(each.code, each.title, t), SAID)
-    words = Markup("{} {}. {}").format(mark, number, name)
-    return (
-        Markup("{}: {}").format(words, small(to_plain_text(each.note, SAID)))
-        if each.note
-        else words
-    )
+def _handover_heading(found: HandoverState, t: Translator) -> Markup:
+    title = bold(_name_handover(found.year, t))
+    return lines(title, small(found.cluster_name), _name_sides(found, t))
 
 
-def _standing(found: HandoverState, t: Translator) -> Markup:
+def _name_line(number: int, line: Line, t: Translator) -> str:
+    return f"{number}. {to_plain_text(item_name(line.code, line.title, t), SAID)}"
+
+
+def _find_status(line: Line, t: Translator) -> Status:
+    if line.given:
+        return Status(t("Handed over"), "good")
+    return Status(t("Not handed over"), "neutral" if line.note else "waiting")
+
+
+def _line(number: int, line: Line, t: Translator) -> Markup:
+    note = to_plain_text(line.note, SAID)
+    return Entry(_name_line(number, line, t), status=_find_status(line, t), note=note).to_text()
+
+
+def _standing(state: HandoverState, t: Translator) -> Markup:
+    given_at, taken_at = state.outgoing_at, state.incoming_at
     return lines(
-        t("Handed over: %(unit)s, %(when)s", unit=found.outgoing, when=t.moment(found.outgoing_at))
-        if found.outgoing_at
-        else t("%(unit)s has not confirmed yet.", unit=found.outgoing),
-        t("Taken over: %(unit)s, %(when)s", unit=found.incoming, when=t.moment(found.incoming_at))
-        if found.incoming_at
-        else t("%(unit)s has not confirmed yet.", unit=found.incoming),
+        t("Handed over: %(unit)s, %(when)s", unit=state.outgoing, when=t.moment(given_at))
+        if given_at
+        else t("%(unit)s has not confirmed yet.", unit=state.outgoing),
+        t("Taken over: %(unit)s, %(when)s", unit=state.incoming, when=t.moment(taken_at))
+        if taken_at
+        else given_at and t("%(unit)s has not confirmed yet.", unit=state.incoming),
+        state.stands_in
+        and t(
+            "Nobody of %(unit)s has joined. What it has signed on paper can be noted here.",
+            unit=state.outgoing if state.takes else state.incoming,
+        ),
+        (state.given_on_paper or state.taken_on_paper)
+        and t(
+            "%(unit)s signed on paper; the other unit has noted it.",
+            unit=state.outgoing if state.given_on_paper else state.incoming,
+        ),
     )
 
 
-def _handover_rows(found: HandoverState, t: Translator) -> Rows:
-    if found.done:
-        return ()
-    args = (found.handover_id, found.version)
-    rows: list[tuple[Button, ...]] = []
-    if found.takes and found.outgoing_at is not None:
-        take = button(t("✅ Confirm: taken over"), "handover.take", *args, style="primary")
-        rows.append((take,))
-    return (*rows, *_giving(found, t)) if found.gives else tuple(rows)
+def _find_main_button(state: HandoverState, t: Translator) -> Button | None:
+    if not state.is_my_turn:
+        return None
+    args = (state.handover_id, state.version)
+    if state.outgoing_at is None and not state.settled:
+        main = button(t("☑️ All are handed over"), "handover.all", state.handover_id)
+    elif state.outgoing_at is None and state.stands_in and state.takes:
+        main = button(t("✅ The other unit has signed on paper"), "handover.give", *args)
+    elif state.outgoing_at is None:
+        main = button(t("✅ Confirm: handed over"), "handover.give", *args)
+    elif state.takes:
+        main = button(t("✅ Confirm: taken over"), "handover.take", *args)
+    else:
+        main = _offer_invitation(state, t)
+    return replace(main, style="primary")
 
 
-def _giving(found: HandoverState, t: Translator) -> Rows:
-    """What the outgoing head does: tick, explain, add, confirm."""
-    number = found.handover_id
-    ready = found.settled and found.outgoing_at is None
-    words = t("✅ Confirm: handed over")
-    confirm = button(words, "handover.give", number, found.version, style="primary")
-    ticks = [
-        button(f"{'☑️' if each.given else '⬜'} {place + 1}", "handover.tick", number, place,
-               int(not each.given))
-        for place, each in enumerate(found.lines)
-    ]  # fmt: skip
-    style = "" if ready else "primary"
-    everything = button(t("☑️ All are handed over"), "handover.all", number, style=style)
-    missing = not all(each.given for each in found.lines)
-    more = (
-        button(t("✏️ Say why not"), "handover.note", number),
-        button(t("➕ Add a line"), "handover.more", number),
-    )
-    return (
-        *(((confirm,),) if ready else ()),
-        *split_into_rows(ticks, PER_ROW),
-        *(((everything,),) if missing else ()),
-        more,
-    )
+def _offer_invitation(state: HandoverState, t: Translator) -> Button:
+    return button(t("👥 Invite the next head"), "handover.invite", state.handover_id)
+
+
+def _list_ticks(state: HandoverState, t: Translator) -> list[Button]:
+    """Return a button for each line, while the reader may change the list."""
+    if state.done or not state.gives:
+        return []
+    return [
+        button(
+            f"{'☑️' if line.given else '⬜'} {_name_line(place + 1, line, t)}",
+            "handover.tick",
+            state.handover_id,
+            place,
+            int(not line.given),
+        )
+        for place, line in enumerate(state.lines)
+    ]
+
+
+def _list_other_buttons(state: HandoverState, t: Translator) -> Iterator[Button]:
+    if state.done:
+        yield button(t("📄 Handover minutes"), "handover.minutes", state.cluster_id, state.year)
+    if state.done or not state.gives:
+        return
+    if state.stands_in and not state.takes and state.outgoing_at is not None:
+        if not state.invites:  # the first code may have been lost
+            yield _offer_invitation(state, t)
+        label = t("✅ The other unit has signed on paper")
+        yield button(label, "handover.take", state.handover_id, state.version)
+    yield button(t("✏️ Say why not"), "handover.note", state.handover_id)
+    yield button(t("➕ Add a line"), "handover.more", state.handover_id)
 
 
 # -- typing -----------------------------------------------------------------------------------
@@ -165,25 +221,98 @@ def _asking(found: HandoverState, text: Markup, route: str, asks: str, t: Transl
     )
 
 
+# -- before there is a list -------------------------------------------------------------------
+
+
+def _draw_before_list(
+    cluster_id: int, year: int, body: str, t: Translator, *buttons: Button | None
+) -> Screen:
+    rows = split_into_rows([*filter(None, buttons), home_button(t)], 1)
+    route, topic = pack("handover.show", cluster_id, year), f"cluster:{cluster_id}"
+    return compose(Layout(_name_handover(year, t), body=body), rows, route=route, topic=topic)
+
+
 def none_yet(cluster_id: int, year: int, t: Translator, record: Button | None = None) -> Screen:
     """Say that there is no handover yet; `record` leads to a term that is still to be recorded."""
-    text = blocks(
-        bold(t("🤝 Handover of the year %(year)s", year=year)),
-        t(
-            "The list is made once another unit's term as head is recorded. If the same unit goes "
-            "on, nothing is handed over."
+    body = t(
+        "The list is made once another unit's term as head is recorded. If the same unit goes "
+        "on, nothing is handed over."
+    )
+    return _draw_before_list(cluster_id, year, body, t, record)
+
+
+def draw_staying(
+    cluster_id: int, year: int, outlook: Outlook, onward: Button | None, t: Translator
+) -> Screen:
+    """Say that the same unit goes on."""
+    body = t(
+        "%(unit)s goes on in %(year)s, so nothing is handed over.",
+        unit=outlook.incoming_name,
+        year=year + 1,
+    )
+    return _draw_before_list(cluster_id, year, body, t, onward)
+
+
+def draw_unlisted(
+    cluster_id: int, year: int, outlook: Outlook, t: Translator, *, is_mine: bool
+) -> Screen:
+    """Name the successor whom the roster has; either unit can begin the list."""
+    body = t("Takes over: <b>%(unit)s</b>", unit=outlook.incoming_name)
+    label = t("🤝 Begin the handover list")
+    begin = button(label, "handover.begin", cluster_id, year, style="primary")
+    return _draw_before_list(cluster_id, year, body, t, begin if is_mine else None)
+
+
+def ask_successor(cluster_id: int, year: int, outlook: Outlook, t: Translator) -> Screen:
+    """Ask which unit heads the next year, as no election has been recorded."""
+    layout = Layout(
+        _name_handover(year, t),
+        body=t("No election is recorded. Choose the unit that was agreed on or assigned."),
+        question=t("Which unit is the head in %(year)s?", year=year + 1),
+    )
+    units = [
+        button(name, "handover.successor", cluster_id, year, unit_id)
+        for unit_id, name in outlook.units.items()
+    ]
+    rows = split_into_rows([*units, home_button(t)], 1)
+    route, topic = pack("handover.show", cluster_id, year), f"cluster:{cluster_id}"
+    return compose(layout, rows, route=route, topic=topic)
+
+
+def confirm_successor(
+    cluster_id: int, year: int, unit: tuple[int, str], days: tuple[date, date], t: Translator
+) -> Screen:
+    """Show the term that is about to be recorded."""
+    unit_id, name = unit
+    layout = Layout(
+        t("Head in %(year)s: %(unit)s", year=year + 1, unit=name),
+        body=lines(
+            t(
+                "Term: %(days)s",
+                days=t("from %(first)s to %(last)s", first=t.date(days[0]), last=t.date(days[1])),
+            ),
+            t("The other offices go on until somebody is elected to them."),
+            t("All units are told once the term is recorded."),
         ),
     )
-    agenda = button(t("🗳 Scoring sessions"), "agenda.list", cluster_id)
-    return Screen(
-        text,
-        ((record or agenda,), (home_button(t),)),
-        route=pack("handover.show", cluster_id, year),
-        topic=f"cluster:{cluster_id}",
-    )
+    args = (cluster_id, year, unit_id)
+    record = button(t("🏛 Record the term of office"), "handover.name", *args, style="primary")
+    back = button(t("◀️ Back"), "handover.show", cluster_id, year)
+    return compose(layout, ((record,), (back,)), route=pack("handover.successor", *args))
 
 
 # -- letters ----------------------------------------------------------------------------------
+
+
+def tell_successor(seat: Seat, year: int, unit: str, t: Translator) -> Screen:
+    """Tell a member of the next head, who was recorded without a vote."""
+    layout = Layout(
+        t("Head in %(year)s: %(unit)s", year=year + 1, unit=unit),
+        context=seat.cluster_name,
+        body=t("The present head has recorded this, without a vote here."),
+    )
+    label = t("🤝 Handover list")
+    return compose(layout, ((button(label, "handover.show", seat.cluster_id, year),),))
 
 
 def given_letter(found: HandoverState, t: Translator) -> Screen:

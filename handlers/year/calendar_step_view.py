@@ -1,13 +1,15 @@
 """One step of the year, and moving it."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
 from datetime import datetime
 
 from markupsafe import Markup
 
 from handlers.i18n import Translator
+from handlers.layout import Layout
 from handlers.route import pack
-from handlers.screen import Button, Screen, blocks, button, lines, split_into_rows
+from handlers.screen import Button, Screen, blocks, button, compose, lines, split_into_rows
 from handlers.words import bold, home_button, small
 from handlers.year.calendar_view import Reader, back, key, topic
 from handlers.year.calendar_words import (
@@ -21,6 +23,7 @@ from handlers.year.calendar_words import (
     when,
 )
 from models.people.rules.features import Feature
+from models.scoring.tables import PeriodCode
 from models.shared.days import local_date
 from models.year.queries.calendar import MEETING_OF, PERIOD_OF, LinkKind, StepState, YearCalendar
 from models.year.rules.steps import Change, Way, YearStep
@@ -29,55 +32,46 @@ from models.year.rules.steps import Change, Way, YearStep
 # One step of the year: what is to be done, until when, and who has done it.
 
 
+TASK_ROUTES: Mapping[YearStep, str] = {
+    YearStep.PLAN: "year.start",
+    YearStep.SIGNING: "agreement.year",
+    YearStep.REGISTRATION: "registration.year",
+    YearStep.DOSSIER: "dossier.show",
+    YearStep.HANDOVER: "handover.show",
+}
+"""The steps that are done by a task of their own, and its route, which takes cluster and year."""
+
+
 def step(
     calendar: YearCalendar, state: StepState, reader: Reader, now: datetime, t: Translator
 ) -> Screen:
-    """A step: what is to be done, until when, who has done it, and the one next thing to press."""
+    """Show what a step asks and until when; the main button leads to its task."""
     closed = day_off(local_date(state.at), t)
-    text = blocks(
-        lines(
-            bold(step_name(state.step, t)),
-            t("%(cluster)s · %(year)s", cluster=calendar.cluster_name, year=calendar.year),
+    layout = Layout(
+        step_name(state.step, t),
+        context=t("%(cluster)s · %(year)s", cluster=calendar.cluster_name, year=calendar.year),
+        body=blocks(
+            step_task(state.step, t),
+            lines(
+                t("Date: <b>%(when)s</b>", when=when(state.at, t)),
+                _standing(calendar, state, now, t),
+                state.at != state.usual_at
+                and small(t("Usual date: %(when)s", when=when(state.usual_at, t))),
+                closed and t("⚠️ Not a working day: %(why)s.", why=closed),
+                _link_line(state, t),
+            ),
+            _units_block(calendar, state, t),
         ),
-        step_task(state.step, t),
-        lines(
-            t("Date: <b>%(when)s</b>", when=when(state.at, t)),
-            _standing(calendar, state, now, t),
-            state.at != state.usual_at
-            and small(t("Usual date: %(when)s", when=when(state.usual_at, t))),
-            closed and t("⚠️ Not a working day: %(why)s.", why=closed),
-            _link_line(state, t),
-        ),
-        _units_block(calendar, state, t),
     )
-    rows = [*_done_rows(calendar, state, reader, t), *_link_rows(calendar, state, reader, t)]
-    if state.step is YearStep.PLAN and Feature.CONSULTATION in calendar.features:
-        rows.insert(0, (button(t("💬 Comments on drafts"), "consult.list", calendar.cluster_id),))
-    if state.step is YearStep.SIGNING:
-        style = "" if state.done else "primary"
-        rows.insert(
-            0, (button(t("✍️ Emulation agreement"), "agreement.year", *key(calendar), style=style),)
-        )
-    if state.step is YearStep.REGISTRATION:
-        style = "" if set(reader.units) <= state.done_by else "primary"
-        rows.insert(
-            0,
-            (button(t("📝 Registration"), "registration.year", *key(calendar), style=style),),
-        )
-    if state.step in PERIOD_OF and Feature.REPORTS in calendar.features:
-        code = PERIOD_OF[state.step].value
-        words = t("👥 Reports of the units") if reader.may_run else t("📝 Report of the unit")
-        rows.append((button(words, "report.year", *key(calendar), code),))
-    if state.step is YearStep.HANDOVER:
-        style = "" if reader.may_run or state.done else "primary"
-        rows.insert(
-            0, (button(t("🤝 Handover list"), "handover.show", *key(calendar), style=style),)
-        )
-    if reader.may_run and state.movable:
-        rows.append((button(t("🗓 Move the date"), "calendar.move", *_args(calendar, state)),))
-    return Screen(
-        text,
-        (*rows, back(calendar, t), (home_button(t),)),
+    task = _find_task(calendar, state, reader, t)
+    is_done = state.done or (state.by_units and reader.has_done(state))
+    buttons = [
+        *([task if is_done else replace(task, style="primary")] if task else []),
+        *_list_other_buttons(calendar, state, reader, t),
+    ]
+    return compose(
+        layout,
+        (*split_into_rows(buttons, 1), back(calendar, t), (home_button(t),)),
         route=pack("calendar.step", *_args(calendar, state)),
         topic=topic(calendar),
     )
@@ -121,40 +115,58 @@ def _units_block(calendar: YearCalendar, state: StepState, t: Translator) -> Mar
     )
 
 
-def _done_rows(
+def _find_task(
     calendar: YearCalendar, state: StepState, reader: Reader, t: Translator
-) -> list[tuple[Button, ...]]:
-    """The head says that its step is done, or takes that back."""
-    if not state.asked or state.by_units or calendar.planned_at is None or not reader.may_run:
-        return []  # a unit does its part where it belongs: it registers
-    args = _args(calendar, state)
-    if state.step is YearStep.DOSSIER:  # done by recording the day on which it went
-        style = "" if state.done else "primary"
-        return [(button(t("🗂 Dossier"), "dossier.show", *key(calendar), style=style),)]
-    if state.done_by:
-        return [(button(t("↩️ Not done after all"), "calendar.done", *args, 0),)]
-    if state.done:
-        return []
-    return [(button(t("✅ It is done"), "calendar.done", *args, 1, style="primary"),)]
+) -> Button | None:
+    """Return the way to what the step is about, or, for the head, the way to begin it."""
+    labels = {
+        YearStep.SIGNING: t("✍️ Emulation agreement"),
+        YearStep.REGISTRATION: t("📝 Registration"),
+        YearStep.HANDOVER: t("🤝 Handover list"),
+    }
+    if reader.may_run:
+        labels[YearStep.DOSSIER] = t("🗂 Dossier")
+        if not state.done:
+            labels[YearStep.PLAN] = t("Begin the year %(year)s", year=calendar.year)
+    if state.step in labels:
+        return button(labels[state.step], TASK_ROUTES[state.step], *key(calendar))
+    if state.link is not None and state.link.kind is LinkKind.MEETING:
+        return button(t("👥 Open the meeting"), "meeting.show", state.link.ref)
+    if state.link is not None:
+        return button(t("📊 Progress board"), "board.show", state.link.ref)
+    return _offer_beginning(calendar, state, t) if reader.may_run and not state.done else None
 
 
-def _link_rows(
-    calendar: YearCalendar, state: StepState, reader: Reader, t: Translator
-) -> list[tuple[Button, ...]]:
-    """The live thing that the step is about, or, for the head, the way to make it."""
-    link, cluster_id = state.link, calendar.cluster_id
-    if link is not None and link.kind is LinkKind.MEETING:
-        return [(button(t("👥 Open the meeting"), "meeting.show", link.ref, style="primary"),)]
-    if link is not None:
-        return [(button(t("📊 Progress board"), "board.show", link.ref, style="primary"),)]
-    if not reader.may_run or state.done:
-        return []
+def _offer_beginning(calendar: YearCalendar, state: StepState, t: Translator) -> Button | None:
     if state.step in MEETING_OF:
-        words, kind = t("👥 Prepare the meeting"), MEETING_OF[state.step].value
-        return [(button(words, "meeting.new", cluster_id, kind, style="primary"),)]
-    if state.step in PERIOD_OF or state.step is YearStep.GUIDANCE:
-        return [(button(t("🗓 Open a self-scoring period"), "period.new", cluster_id),)]
-    return []
+        kind = MEETING_OF[state.step].value
+        return button(t("👥 Prepare the meeting"), "meeting.new", calendar.cluster_id, kind)
+    code = PeriodCode.YEAR_END if state.step is YearStep.GUIDANCE else PERIOD_OF.get(state.step)
+    if code is not None:
+        return button(t("🗓 Open a self-scoring period"), "period.due", *key(calendar), code.value)
+    period = calendar.state(YearStep.YEAR_REPORT).link  # appraisal and cross-scoring begin there
+    return button(t("📊 Progress board"), "board.show", period.ref) if period else None
+
+
+def _list_other_buttons(
+    calendar: YearCalendar, state: StepState, reader: Reader, t: Translator
+) -> Iterator[Button]:
+    args = _args(calendar, state)
+    if state.step is YearStep.PLAN and Feature.CONSULTATION in calendar.features:
+        yield button(t("💬 Comments on drafts"), "consult.list", calendar.cluster_id)
+    if state.step in PERIOD_OF and Feature.REPORTS in calendar.features:
+        words = t("👥 Reports of the units") if reader.may_run else t("📝 Report of the unit")
+        yield button(words, "report.year", *key(calendar), PERIOD_OF[state.step].value)
+    if not reader.may_run:
+        return
+    # The guidance is a letter outside the product, so only the head knows that it has gone.
+    if state.step is YearStep.GUIDANCE and calendar.planned_at is not None:
+        if not state.done:
+            yield button(t("✅ It is done"), "calendar.done", *args, 1)
+        elif state.done_by:
+            yield button(t("↩️ Not done after all"), "calendar.done", *args, 0)
+    if state.movable:
+        yield button(t("🗓 Move the date"), "calendar.move", *args)
 
 
 # -- calendar dates -------------------------------------------------------------------------------

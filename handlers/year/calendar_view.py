@@ -7,6 +7,7 @@ from datetime import datetime
 from markupsafe import Markup
 
 from handlers.i18n import Translator
+from handlers.layout import Entry, Layout, Status
 from handlers.route import pack
 from handlers.screen import (
     Button,
@@ -14,9 +15,8 @@ from handlers.screen import (
     Screen,
     blocks,
     button,
+    compose,
     lines,
-    split_into_rows,
-    to_plain_text,
 )
 from handlers.words import bold, home_button, quote, small
 from handlers.year.calendar_words import (
@@ -36,9 +36,8 @@ from models.year.rules.steps import Copied, YearStep
 # The year's calendar: all its steps, and where we are today.
 
 
-NUMBERS = 7
-"""Buttons of steps in a row."""
-LABEL = 40
+NUMBERS, LABEL = 7, 40
+"""Unused; kept for scripts that import them."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -77,28 +76,30 @@ def key(calendar: YearCalendar) -> tuple[int, int]:
 def show(calendar: YearCalendar, reader: Reader, now: datetime, t: Translator) -> Screen:
     """Every step in the order of its date, and where we are today."""
     open_to_me = reader.may_run or calendar.planned_at is not None
-    text = blocks(
-        heading(calendar, t),
-        lines(*_step_lines(calendar, reader, now, t))
-        if open_to_me
-        else t(
-            "The head of the cluster has not put the calendar of %(year)s in force yet. A message "
-            "will be sent when it is.",
-            year=calendar.year,
+    layout = Layout(
+        t("📅 Calendar of the year %(year)s", year=calendar.year),
+        context=calendar.cluster_name,
+        body=lines(
+            calendar.theme and t("Theme of the year: “%(theme)s”", theme=calendar.theme),
+            t("Today: %(day)s", day=t.day(now, calendar_day(calendar)))
+            if open_to_me
+            else t(
+                "The head of the cluster has not put the calendar of %(year)s in force yet. A "
+                "message will be sent when it is.",
+                year=calendar.year,
+            ),
+            _state_line(calendar, reader, t),
         ),
-        _state_line(calendar, reader, t),
+        entries=tuple(
+            _make_entry(calendar, state, reader, now, t) for state in calendar.steps if open_to_me
+        ),
     )
-    rows = [
-        *(_work_rows(calendar, reader, now, t) if open_to_me else ()),
+    rows = (
+        *(_work_rows(calendar, reader, t) if open_to_me else ()),
         *_year_rows(calendar, reader),
         (button(t("📑 Criteria table"), "criteria.table", calendar.cluster_id), home_button(t)),
-    ]
-    return Screen(
-        text,
-        tuple(rows),
-        route=pack("calendar.show", *key(calendar)),
-        topic=topic(calendar),
     )
+    return compose(layout, rows, route=pack("calendar.show", *key(calendar)), topic=topic(calendar))
 
 
 def heading(calendar: YearCalendar, t: Translator) -> Markup:
@@ -114,28 +115,8 @@ def _state_line(calendar: YearCalendar, reader: Reader, t: Translator) -> Markup
     if calendar.planned_at is not None:
         return small(t("In force since %(day)s.", day=t.date(calendar.planned_at)))
     if reader.may_run:
-        return small(
-            t(
-                "These are the usual dates and those that have been changed. Nobody sees the "
-                "calendar or is reminded by it until it is put in force."
-            )
-        )
+        return small(t("A draft: the units see it once it is put in force."))
     return Markup("")
-
-
-def _step_lines(
-    calendar: YearCalendar, reader: Reader, now: datetime, t: Translator
-) -> list[Markup]:
-    today = t("📍 <i>Today: %(day)s</i>", day=t.day(now))
-    upcoming = next_step(calendar, reader, now)
-    found, said = [], False
-    for number, state in enumerate(calendar.steps, start=1):
-        if state.at > now and not said:
-            found.append(today)
-            said = True
-        mark = _mark(calendar, state, reader, upcoming, now)
-        found.append(_step_line(calendar, state, number, mark, t))
-    return found if said else [*found, today]
 
 
 def next_step(calendar: YearCalendar, reader: Reader | None, now: datetime) -> StepState | None:
@@ -151,41 +132,40 @@ def next_step(calendar: YearCalendar, reader: Reader | None, now: datetime) -> S
     return next(ahead, None)
 
 
-def _mark(
-    calendar: YearCalendar,
-    state: StepState,
-    reader: Reader,
-    upcoming: StepState | None,
-    now: datetime,
-) -> str:
-    """Done (by my unit, or altogether), held just now, over before it counted, overdue, to come."""
-    mine = state.by_units and reader.has_done(state) and not reader.may_run
-    if state.done or mine:
-        return "✅"
+def _find_status(
+    calendar: YearCalendar, state: StepState, reader: Reader, now: datetime, t: Translator
+) -> Status | None:
+    """Return a step's state in a word; a step that is simply ahead has none."""
+    if state.done or (state.by_units and reader.has_done(state) and not reader.may_run):
+        return Status(t("Done"), "good")
     if calendar.is_optional(state):
-        return "▫️"
+        return Status(t("Optional"))
     if state.is_held(now):
-        return "▶️"
+        return Status(t("Under way"), "waiting")
     if state.at <= now:
-        return "▫️" if calendar.passed(state, now) else "⚠️"
-    return "▶️" if state is upcoming else "⬜"
+        return Status(t("Past")) if calendar.passed(state, now) else Status(t("Overdue"), "bad")
+    return Status(t("Up next"), "waiting") if state is next_step(calendar, reader, now) else None
 
 
-def _step_line(
-    calendar: YearCalendar, state: StepState, number: int, mark: str, t: Translator
-) -> Markup:
+def _make_entry(
+    calendar: YearCalendar, state: StepState, reader: Reader, now: datetime, t: Translator
+) -> Entry:
     whose = owner(state.step, calendar.kind, t)
     if state.asked and state.by_units and not state.done:
         whose = units_line(state, len(calendar.units), t)
-    closed = holiday(local_date(state.at), t.locale)
-    return t(
-        "%(mark)s %(number)s. <b>%(when)s</b> – %(step)s (%(whose)s)",
-        mark=mark,
-        number=number,
-        when=short_when(state.at, t, calendar_day(calendar)),
-        step=step_name(state.step, t),
-        whose=Markup("{}; {}").format(whose, closed) if closed else whose,
+    day = short_when(state.at, t, calendar_day(calendar))
+    return Entry(
+        step_name(state.step, t),
+        status=_find_status(calendar, state, reader, now, t),
+        note=Markup(" · ").join(
+            filter(None, (day, holiday(local_date(state.at), t.locale), whose))
+        ),
+        to=_open_step(calendar, state, t).to,
     )
+
+
+def _open_step(calendar: YearCalendar, state: StepState, t: Translator) -> Button:
+    return button(step_name(state.step, t), "calendar.step", *key(calendar), state.step.value)
 
 
 def calendar_day(calendar: YearCalendar) -> datetime:
@@ -193,15 +173,12 @@ def calendar_day(calendar: YearCalendar) -> datetime:
     return next(each.usual_at for each in calendar.steps if each.step is YearStep.PLAN)
 
 
-def _work_rows(
-    calendar: YearCalendar, reader: Reader, now: datetime, t: Translator
-) -> list[tuple[Button, ...]]:
-    rows = [*_first_row(calendar, reader, now, t)]
-    numbers = [
-        button(str(number), "calendar.step", *key(calendar), state.step.value)
-        for number, state in enumerate(calendar.steps, start=1)
-    ]
-    rows += split_into_rows(numbers, NUMBERS)
+def _work_rows(calendar: YearCalendar, reader: Reader, t: Translator) -> list[tuple[Button, ...]]:
+    rows: list[tuple[Button, ...]] = []
+    if reader.may_run and calendar.planned_at is None:
+        words = t("✅ Put the calendar in force")
+        rows.append((button(words, "calendar.making", *key(calendar), style="primary"),))
+    rows += [(_open_step(calendar, state, t),) for state in calendar.steps]
     if calendar.scheduled:
         rows.append((button(t("📅 Day of the conference"), "schedule.show", calendar.cluster_id),))
     if reader.may_run and calendar.planned_at is None:
@@ -220,17 +197,6 @@ def _work_rows(
             )
         )
     return rows
-
-
-def _first_row(calendar: YearCalendar, reader: Reader, now: datetime, t: Translator) -> Rows:
-    if reader.may_run and calendar.planned_at is None:
-        words = t("✅ Put the calendar in force")
-        return ((button(words, "calendar.making", *key(calendar), style="primary"),),)
-    state = next_step(calendar, reader, now)
-    if state is None:
-        return ()
-    label = to_plain_text(t("▶️ %(step)s", step=step_name(state.step, t)), LABEL)
-    return ((button(label, "calendar.step", *key(calendar), state.step.value, style="primary"),),)
 
 
 def _year_rows(calendar: YearCalendar, reader: Reader) -> Rows:

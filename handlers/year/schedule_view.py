@@ -54,6 +54,7 @@ def draw_schedule(
         small(t("To change the day of the conference, type the new one.")),
     )
     again = make_replan_button(cluster_id, code, schedule.conference_at, t)
+    again = again if schedule.adopted_at else replace(again, style="primary")
     return _ask_for_day(replace(screen, text=text, rows=((again,), *screen.rows)), cluster_id)
 
 

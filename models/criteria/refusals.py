@@ -10,8 +10,8 @@ from models.shared.refusals import Refusal
 class NoCriteria(Refusal):
     year: int
     words = (
-        "There is no adopted criteria table for %(year)s. Please ask the administrator to import "
-        "one."
+        "There is no adopted criteria table for %(year)s yet. The head of the cluster adopts one "
+        "under “Criteria table”."
     )
 
 

@@ -158,7 +158,10 @@ def week_state(session: Session, me: Actor, cluster_id: int, now: datetime) -> W
     return WeekState(
         where,
         until,
-        _owed([duty for duty in book.duties if now <= duty.due_at < until], names),
+        _owed(
+            [duty for duty in book.duties if now <= duty.due_at < until and not duty.is_expected],
+            names,
+        ),
         _steps(session, book, now, until),
         _owed([duty for duty in book.duties if duty.due_at < now], names),
         tuple(each for each in plan(book, now) if each.at < until),

@@ -55,6 +55,19 @@ class Duty:
     """The one person of the unit who can do it; none: anybody who speaks for the unit."""
 
     @property
+    def is_expected(self) -> bool:
+        """Whether it only forewarns of a review that nobody has opened: nothing is due yet."""
+        return "expected" in self.about
+
+    @property
+    def is_members(self) -> bool:
+        """Whether a unit owes it as a member, and not by an office such as the head's."""
+        if self.kind is DutyKind.ANSWER:
+            return bool(self.about["what"] == "question")
+        by_office = self.about.keys() & {"begin", "end", "by_head"}
+        return self.kind is not DutyKind.APPRAISAL and not by_office
+
+    @property
     def key(self) -> str:
         """This duty of this unit, among all duties of all clusters."""
         return key_of(self.cluster_id, self.thing, self.ref, self.unit_id)

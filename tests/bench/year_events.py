@@ -11,7 +11,7 @@ from models.people.tables import EmulationYear
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import CrossRound, CrossTask, Period, PeriodCode, Sheet, SheetState
 from models.year.rules.report import PARTS
-from models.year.tables import CalendarStep, StepDone, UnitReport
+from models.year.tables import CalendarStep, Dossier, StepDone, UnitReport
 from tests.bench.year_gatherings import YEAR, Gatherings
 from tests.bench.year_truth import closed, working_days_after
 from tests.bench.year_world import FIRST, day_end, local
@@ -26,7 +26,8 @@ BEGUN = {
     "year_review": (date(YEAR + 1, 1, 15), 7),
 }
 """What the head begins: the step's day, and how many days before it."""
-HEADS_STEPS = {"plan": (2, 28), "signing": (3, 15), "dossier": (12, 20)}
+HEADS_STEPS = {"signing": (3, 15), "dossier": (12, 20)}
+"""The plan is done with the calendar, as every cluster has its table."""
 
 
 class Year(Gatherings):
@@ -200,6 +201,9 @@ class Year(Gatherings):
     def _do_step(self, session, now, cluster, code, unit):
         row = {"cluster_id": cluster.id, "year": YEAR, "code": code, "unit_id": unit.id}
         session.execute(insert(StepDone), [row | {"by": self.by, "at": now}])
+        if code == "dossier":
+            sent = {"cluster_id": cluster.id, "year": YEAR, "sent_on": now.date()}
+            session.execute(insert(Dossier), [sent | {"by": self.by, "at": now}])
         self._step(code, unit).done(now)
 
     def _move_step(self, session, now, cluster, due):

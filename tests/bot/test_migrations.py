@@ -3,7 +3,7 @@
 import shutil
 import sqlite3
 from contextlib import closing
-from datetime import date
+from datetime import UTC, date, datetime
 
 import pytest
 from alembic import command
@@ -15,6 +15,8 @@ from bot.refusals import NewerDatabase
 from handlers.i18n import translator
 from models.people.actions.outside import add_body
 from models.people.tables import Bell, BellKind, Mandate, Person, Role, Unit, UnitName
+from models.voting.tables import Handover
+from models.year.tables import StepDone
 
 
 @pytest.fixture
@@ -160,3 +162,22 @@ def test_short_names_that_were_cut_become_whole(database):
     assert database.do(lambda session: list(map(tuple, session.exec(query)))) == [
         (whole, f"Đại diện {whole}") for _, whole in names.values()
     ]
+
+
+def test_a_tick_no_longer_hides_an_unconfirmed_handover(database):
+    now = datetime(2027, 1, 8, tzinfo=UTC)
+
+    def store(session):
+        for year, confirmed_at in ((2025, now), (2026, None)):
+            key = {"cluster_id": 1, "year": year}
+            sides = {"outgoing_id": 1, "incoming_id": 2, "incoming_at": confirmed_at}
+            session.add(Handover(**key, **sides, made_at=now))
+            for code in ("guidance", "handover"):
+                session.add(StepDone(**key, code=code, unit_id=1, by=1, at=now))
+
+    database.do(store)
+    command.downgrade(alembic_config(database.url), "0051")
+    database.upgrade()
+    ticks = database.do(lambda session: session.exec(select(StepDone.year, StepDone.code)).all())
+
+    assert sorted(ticks) == [(2025, "guidance"), (2025, "handover"), (2026, "guidance")]

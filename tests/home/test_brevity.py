@@ -63,9 +63,10 @@ async def test_duties_that_are_months_ahead_are_not_listed(stage):
     stage.clock.advance(JANUARY - stage.clock())
     head = await stage.head()
     Year(stage, 2026).in_force()
+    stage.clock.advance(timedelta(days=14))
     listed = list_buttons(draw(stage, head, "reminders.mine"))
 
-    assert [each.to for each in listed] == ["calendar.step:1:2026:plan", "home.show"]
+    assert [each.to for each in listed] == ["agreement.year:1:2026", "home.show"]
 
 
 async def test_last_years_dossier_comes_before_preparing_the_new_year(stage):

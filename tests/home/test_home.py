@@ -95,7 +95,7 @@ async def test_a_new_head_sees_what_the_year_needs_and_opens_the_next_of_it(stag
     stage.clock.advance(JANUARY - stage.clock())
     head = await stage.head()
 
-    assert "1/4 · Chuẩn bị năm 2026" in head.card
+    assert "1/3 · Chuẩn bị năm 2026" in head.card
     assert "⬜ Mời đại diện: 1/8 đơn vị đã tham gia" in head.card
     assert "Mời đại diện" in head.buttons[0]
 
@@ -136,7 +136,7 @@ def test_what_is_to_be_begun_is_owed_before_its_day_until_it_is_there(kind, requ
     assert begins(year) == {
         "mid_report": date(2026, 6, 1),
         "mid_review": date(2026, 7, 3),
-        "year_report": date(2026, 10, 30),  # 01/11 is a Sunday
+        "year_report": date(2026, 10, 30),
         "preparatory": date(2026, 12, 3),
         "year_review": date(2027, 1, 8),
     }

@@ -5,9 +5,14 @@ import re
 import pytest
 from sqlmodel import select
 
+from models.people.queries.members import member_units
 from models.people.tables import PAGE_NUMBERS, Account, Role
+from models.shared.days import local_date
 from models.shared.post import Letter
 from tests.reminders.test_reminding import DUE_IN, until
+from tests.year.test_calendar import Year
+
+PASTE = "Đồng chí chép nội dung sau vào nhóm Zalo của cụm (khối):"
 
 
 def moves_to_the_page(stage, phone, number=0):
@@ -32,10 +37,13 @@ async def test_the_head_learns_whom_to_tell_and_what_to_paste(stage):
     stage.open_period(DUE_IN)
     await until(stage, 20, 9)
     [text] = [each for each in head.texts if "được nhắc trực tiếp" in each]
-    names, pasted = text.split("Đề nghị chép nội dung sau vào nhóm Zalo của cụm (khối):")
+    names, pasted = text.split(PASTE)
 
-    assert "📣 1 người cần" in names
-    assert re.search(r"• \S.* \(Kho bạc", names)
+    assert "📣 6 đơn vị cần" in names
+    assert re.search(r"• Kho bạc.*: (?!chưa tham gia)\w", names)
+    assert names.count("chưa tham gia") == 5
+    assert "Hải quan" not in names, "its officer's phone sounds"
+    assert "Cục Thuế" not in names
     assert "Cụm thi đua số 10: Bảng tự chấm điểm Tổng kết năm 2026. Hạn" in pasted
     assert "Kho bạc" not in pasted
     assert len(pasted.strip()) <= 300
@@ -58,8 +66,8 @@ async def test_where_nobody_has_a_bell_the_head_reads_it_on_the_page(stage):
 
 @pytest.mark.telegram  # names who has only a page
 async def test_where_everybody_has_a_bell_nobody_is_named(stage):
-    await stage.head()
-    await stage.joins("Kho bạc", Role.OFFICER)
+    for unit in stage.do(lambda session: member_units(session, 1, local_date(stage.clock()))):
+        await stage.joins(unit.name)
     stage.open_period(DUE_IN)
     await until(stage, 20, 9)
 
@@ -73,3 +81,26 @@ async def test_the_head_sees_who_has_no_bell(stage):
     await head.tap("Kho bạc")
 
     assert "không có chuông báo" in head.card
+
+
+@pytest.mark.telegram
+async def test_units_that_never_joined_are_passed_on_once_for_each_duty(stage):
+    head = await stage.head()
+    stage.open_period(DUE_IN)
+    for day in (16, 20, 23, 24):
+        await until(stage, day, 9)
+    [text] = [each for each in head.texts if PASTE in each]
+
+    assert "📣 7 đơn vị cần" in text
+    assert "Bảng tự chấm điểm" in text.split(PASTE)[1]
+
+
+async def test_the_heads_own_duty_is_never_passed_on(stage):
+    moves_to_the_page(stage, await stage.head())
+    stage.open_period(days=60)
+    Year(stage, 2026).in_force()
+    for _ in range(26):  # to the day after the preparatory meeting was to be called
+        await stage.later(days=1)
+
+    assert stage.rows(Letter, kind="remind")
+    assert passed_on(stage) == []

@@ -37,6 +37,10 @@ from tests.voting.test_election import USUAL, Elections
 JANUARY = datetime(2027, 1, 10, 2, tzinfo=UTC)
 
 
+def line(phone, words):
+    return next(row for row in phone.card.splitlines() if row.startswith(words))
+
+
 class Handing:
     """Kho bạc follows Cục Thuế; the calendar of 2026 is in force."""
 
@@ -99,27 +103,26 @@ async def test_both_heads_confirm_the_list_after_new_year(either_stage):
     await presses(going, f"handover.show:{number}:2026")
 
     assert "🤝 Bàn giao nhiệm vụ năm 2026" in going.card
-    assert "⬜ 9. Cờ luân lưu của đơn vị trưởng" in going.card
+    assert "9. Cờ luân lưu của đơn vị trưởng · ⏳ Chưa giao" in going.card
     assert "✅ Xác nhận đã bàn giao" not in going.buttons
-    await going.tap("⬜ 1")
-    assert "✅ 1. Quy chế" in going.card
+    await going.tap("⬜ 1. Quy chế")
+    assert "✅ Đã giao" in line(going, "1. Quy chế")
     await going.tap("✏️ Ghi lý do")
     await going.send("6 = chưa có văn bản trả lời\n8 - không có")
-    assert "➖ 6. Báo cáo, tờ trình và văn bản trả lời" in going.card
-    assert "cơ quan thường trực: chưa có văn bản trả lời" in going.card
+    assert line(going, "6. Báo cáo").endswith("Chưa giao · chưa có văn bản trả lời")
     await going.tap("➕ Thêm nội dung")
     await going.send("Con dấu <cụm>")
-    assert "⬜ 11. Con dấu &lt;cụm&gt;" in going.card or "⬜ 11. Con dấu <cụm>" in going.card
+    assert "11. Con dấu <cụm> · ⏳ Chưa giao" in going.card
     await going.tap("☑️ Đã giao tất cả")
-    assert "✅ 11." in going.card
-    assert "➖ 6." in going.card
+    assert "✅ Đã giao" in line(going, "11. Con dấu")
+    assert "Chưa giao" in line(going, "6. Báo cáo")
     await going.tap("✅ Xác nhận đã bàn giao")
 
     assert "Bên giao đã xác nhận" in going.card
     assert any("Đề nghị Kho bạc Nhà nước tỉnh kiểm tra danh mục và xác nhận" in text
                for text in coming.texts)  # fmt: skip
     await coming.tap("🤝 Mở danh mục bàn giao")
-    assert "☑️ 1" not in coming.buttons
+    assert not any("Quy chế" in label for label in coming.buttons)
     await coming.tap("✅ Xác nhận đã nhận bàn giao")
 
     assert "Hoàn thành bàn giao" in coming.card
@@ -136,7 +139,7 @@ async def test_members_read_and_cannot_press(stage):
     await presses(member, f"handover.show:{handing.sitting.cluster_id}:2026")
 
     assert "Bên giao (Cụm trưởng): Cục Thuế Thanh Hóa" in member.card
-    assert "⬜ 1" not in member.buttons
+    assert not any("Quy chế" in label for label in member.buttons)
     for data in ("tick:{}:0:1", "all:{}", "give:{}:1", "take:{}:1", "note:{}", "more:{}"):
         await presses(member, "handover." + data.format(handing.id))
 
@@ -168,7 +171,7 @@ async def test_the_outgoing_head_is_reminded_though_it_is_head_no_more(stage):
     await stage.later(hours=1)
     await stage.later(hours=2)
 
-    assert any("Bàn giao" in text and "31/01" in text for text in going.texts)
+    assert any("Bàn giao" in text and "29/01" in text for text in going.texts)
 
 
 async def test_a_typed_line_that_is_none_is_refused(stage):

@@ -19,6 +19,7 @@ from models.shared.days import end_of_day, local_date
 from models.shared.post import Alarm, Letter
 from models.shared.refusals import DateInPast, TextTooLong, UnknownButton
 from models.year.actions import calendar as act
+from models.year.actions.agreement import put_up
 from models.year.queries.calendar import year_at_hand, year_calendar
 from models.year.refusals import (
     CalendarInForce,
@@ -30,6 +31,7 @@ from models.year.refusals import (
     StepMovedMeanwhile,
     StepsOutOfOrder,
 )
+from models.year.rules.agreement import Content
 from models.year.rules.steps import Change, Way, YearStep
 from models.year.tables import CalendarStep, Meeting, MeetingKind, StepDone
 from tests.databases import CLUSTER, OTHER_CLUSTER
@@ -134,14 +136,14 @@ async def test_the_head_puts_the_year_in_force_and_everybody_is_told_once(stage)
     await opens(head, year)
 
     assert "Lịch thi đua năm 2027" in head.card
-    assert "Chủ nhật 28/02 – Kế hoạch" in line(head, "Kế hoạch")
-    assert "15/01/2028" in line(head, "Hội nghị tổng kết")
+    assert "thứ Sáu 26/02" in line(head, "Kế hoạch"), "28/02 is a Sunday"
+    assert "14/01/2028" in line(head, "Hội nghị tổng kết")
     assert head.card.index("Hôm nay") < head.card.index("Kế hoạch")
 
     await head.tap(IN_FORCE)
 
     assert "1 người sẽ nhận được tin sau" in head.card
-    assert "Chủ nhật 28/02/2027 không phải ngày làm việc" in head.card
+    assert "không phải ngày làm việc" not in head.card
 
     preview, data = head.card, head.data(IN_FORCE)
     await head.tap(IN_FORCE)
@@ -154,7 +156,9 @@ async def test_the_head_puts_the_year_in_force_and_everybody_is_told_once(stage)
 
     await member.tap("📅 Xem lịch năm")
 
-    assert "▶️ 1." in member.card
+    assert "Tiếp theo" in line(member, "Kế hoạch")
+    assert "thứ Sáu 26/02" in line(member, "Kế hoạch")
+    assert not any(label.isdigit() for label in member.buttons)
     assert "Đổi ngày" not in "".join(member.buttons)
 
 
@@ -170,7 +174,7 @@ async def test_the_calendar_as_a_file_has_every_step_as_a_whole_day(stage):
     by_name = {str(event["summary"]): event["dtstart"].dt for event in events}
     assert name == "lich-thi-dua_cum-thi-dua-so-10_2027.ics"
     assert len(events) == 13
-    assert by_name["Hội nghị tổng kết"] == date(2028, 1, 15)
+    assert by_name["Hội nghị tổng kết"] == date(2028, 1, 14)
     assert len({str(event["uid"]) for event in events}) == 13
 
 
@@ -182,7 +186,7 @@ async def test_a_deadline_on_the_second_day_of_tet_is_warned_of_by_its_name(stag
     await opens(head, year, "move", "plan")
     await head.send("7/2/2027")
 
-    assert "Chủ nhật 28/02/2027" in head.card, "old"
+    assert "thứ Sáu 26/02/2027" in head.card, "old"
     assert "Ngày mới: Chủ nhật 07/02/2027" in head.card
     assert "không phải ngày làm việc (ngày nghỉ lễ: Mùng hai Tết Nguyên Đán)" in head.card
 
@@ -202,7 +206,7 @@ async def test_what_would_have_too_little_time_moves_along_or_stays(either_stage
     await opens(head, year, "move", "plan")
     await head.send("10/03/2027 17:00")
 
-    assert "• Ký kết giao ước, phát động thi đua: thứ Hai 15/03 → thứ Năm 25/03" in head.card
+    assert "• Ký kết giao ước, phát động thi đua: thứ Hai 15/03 → thứ Bảy 27/03" in head.card
     assert "• Đăng ký chỉ tiêu, danh hiệu thi đua: thứ Tư 31/03 → Thứ" not in head.card
 
     alone = head.data("Chỉ đổi bước này")
@@ -210,25 +214,25 @@ async def test_what_would_have_too_little_time_moves_along_or_stays(either_stage
 
     assert "Đã đổi ngày của 3 bước" in head.card
     assert year.state(YearStep.PLAN).at == datetime(2027, 3, 10, 10, 0, tzinfo=UTC)
-    assert year.state(YearStep.SIGNING).at == end_of_day(date(2027, 3, 25))
+    assert year.state(YearStep.SIGNING).at == end_of_day(date(2027, 3, 27))
 
     await presses(head, alone)
 
-    assert year.state(YearStep.SIGNING).at == end_of_day(date(2027, 3, 25)), "twice is as once"
+    assert year.state(YearStep.SIGNING).at == end_of_day(date(2027, 3, 27)), "twice is as once"
 
     await either_stage.later(seconds=2)
     told = [text for text in member.texts if "điều chỉnh lịch" in text]
 
     assert len(told) == 1
-    assert "Đăng ký chỉ tiêu, danh hiệu thi đua: thứ Bảy 10/04/2027" in told[0]
+    assert "Đăng ký chỉ tiêu, danh hiệu thi đua: thứ Hai 12/04/2027" in told[0]
     assert "Kế hoạch" not in told[0], "the plan is the head's"
 
 
 @pytest.mark.parametrize(
     ("typed", "at"),
     [
-        ("thứ Sáu tới", end_of_day(date(2026, 11, 13))),
-        ("13/11", end_of_day(date(2026, 11, 13))),
+        ("thứ Năm tới", end_of_day(date(2026, 11, 12))),
+        ("12/11", end_of_day(date(2026, 11, 12))),
         ("12/11/2026 17:00", datetime(2026, 11, 12, 10, 0, tzinfo=UTC)),
     ],
     ids=["weekday", "day", "hour"],
@@ -381,7 +385,7 @@ async def test_the_actions_refuse_for_themselves(stage):
     year = Year(stage)
     now, key = stage.clock(), (year.cluster_id, 2027)
     at = end_of_day(date(2027, 3, 1))
-    shown = (Change(YearStep.PLAN, end_of_day(date(2027, 2, 28)), at),)
+    shown = (Change(YearStep.PLAN, end_of_day(date(2027, 2, 26)), at),)
 
     def refuses(error, work):
         with pytest.raises(error):
@@ -402,7 +406,7 @@ async def test_the_actions_refuse_for_themselves(stage):
     refuses(CalendarNotMade, lambda s, me: _tick(s, me, year, YearStep.PLAN))
     refuses(UnknownButton, lambda s, me: _tick(s, me, year, YearStep.CROSS))
     late = end_of_day(date(2028, 2, 20))
-    passing = (Change(YearStep.YEAR_REVIEW, end_of_day(date(2028, 1, 15)), late),)
+    passing = (Change(YearStep.YEAR_REVIEW, end_of_day(date(2028, 1, 14)), late),)
     refuses(StepsOutOfOrder, lambda s, me: moved(s, me, YearStep.YEAR_REVIEW, late, passing))
     other = Year(stage, cluster=OTHER_CLUSTER)
     refuses(NotYourCluster, lambda s, _: act.put_in_force(s, other.head(s), *key, now))
@@ -424,7 +428,7 @@ async def test_the_report_is_due_with_the_open_period_and_moves_it(stage):
     year.in_force()
     await head.seeks("Mở đợt tự chấm điểm Tổng kết năm 2026")
 
-    assert head.buttons[0] == "Theo lịch năm: Chủ nhật 15/11"
+    assert head.buttons[0] == "Theo lịch năm: thứ Sáu 13/11"
 
     await head.tap("thứ Hai 16/11")
     await head.tap("✅ Mở đợt tự chấm điểm")
@@ -444,8 +448,8 @@ async def test_the_report_is_due_with_the_open_period_and_moves_it(stage):
     assert stage.period().due_at == end_of_day(date(2026, 11, 20))
     assert year.state(YearStep.PREPARATORY).at == end_of_day(date(2026, 12, 14))
     assert "Hạn nộp mới" in "".join(member.texts)
-    codes = {row.code for row in stage.rows(CalendarStep)}
-    assert "year_report" not in codes, "the period's own deadline is the only one"
+    [planned] = stage.rows(CalendarStep, code="year_report")
+    assert planned.at == end_of_day(date(2026, 11, 13)), "only the period's own deadline moves"
 
     def closed(session):
         session.get(Period, stage.period().id).stage = Stage.APPRAISAL
@@ -524,7 +528,7 @@ async def test_the_head_is_led_to_what_a_step_is_about(stage):
 
     await opens(head, year, "step", "mid_report")
 
-    assert head.data("Mở đợt tự chấm") == f"period.new:{year.cluster_id}"
+    assert head.data("Mở đợt tự chấm") == f"period.due:{year.at('SK6')}"
 
 
 # -- the year before, the theme -----------------------------------------------------------------
@@ -648,17 +652,19 @@ async def test_only_those_who_owe_a_step_are_asked_for_it(either_stage):
     }
     assert "mid_report" not in found[next(iter(heads))], "a sheet has a duty of its own"
 
+    year.does(lambda s, head: _tick(s, head, year, YearStep.GUIDANCE))
     year.does(lambda s, head: _tick(s, head, year, YearStep.PLAN))
     stage.do(lambda s: _tick(s, year.member(s), year, YearStep.REGISTRATION))
     found = year.owed()
 
-    assert "plan" not in found[next(iter(heads))]
+    assert "guidance" not in found[next(iter(heads))]
+    assert "plan" in found[next(iter(heads))], "a tick does not make up for the missing table"
     assert len(found) == 7
     assert stage.rows(Alarm, cluster_id=year.cluster_id), "the bell is told"
 
-    year.does(lambda s, head: _tick(s, head, year, YearStep.PLAN, done=False))
+    year.does(lambda s, head: _tick(s, head, year, YearStep.GUIDANCE, done=False))
 
-    assert "plan" in year.owed()[next(iter(heads))]
+    assert "guidance" in year.owed()[next(iter(heads))]
 
 
 async def test_steps_before_the_calendar_was_in_force_are_not_asked_for_and_others_stay(stage):
@@ -712,7 +718,7 @@ async def test_last_years_calendar_stays_at_hand_until_its_last_step_is_over(sta
 
     year.in_force()
 
-    assert [at_hand(date(2027, 1, 31)), at_hand(date(2027, 2, 1))] == [2026, 2027]
+    assert [at_hand(date(2027, 1, 29)), at_hand(date(2027, 1, 30))] == [2026, 2027]
 
 
 async def test_an_officer_of_the_head_may_put_in_force_and_turn_to_the_years_beside(stage):
@@ -725,7 +731,7 @@ async def test_an_officer_of_the_head_may_put_in_force_and_turn_to_the_years_bes
 
     await officer.tap("◀️ 2026")
 
-    assert "▫️ 1." in officer.card, "what is over before the calendar is in force is no fault"
+    assert "Đã qua" in line(officer, "Ký kết"), "what is over before the calendar is no fault"
     assert "◀️ 2025" not in officer.buttons
 
 
@@ -738,3 +744,53 @@ async def test_cross_scoring_that_nobody_has_opened_is_not_called_overdue(stage)
 
     assert YearStep.CROSS not in late
     assert YearStep.PREPARATORY in late
+
+
+async def test_an_old_tick_leads_to_the_task_and_completes_nothing(stage):
+    year, head = Year(stage), await stage.head()
+    year.in_force()
+    for step, route in (
+        ("plan", "year.start"),
+        ("signing", "agreement.year"),
+        ("dossier", "dossier.show"),
+        ("handover", "handover.show"),
+    ):
+        await opens(head, year, "step", step)
+        await head.tap_data(f"calendar.done:{year.at(step, 1)}")
+
+        assert head.data(head.buttons[0]) == f"{route}:{year.at()}"
+        assert "Đã hoàn thành" not in "".join(head.buttons)
+    assert not stage.rows(StepDone)
+
+    await opens(head, year, "step", "guidance")
+    assert head.data(head.buttons[0]) == f"period.due:{year.at('TK')}"
+    await head.tap("Đã hoàn thành")
+    assert year.state(YearStep.GUIDANCE).done
+
+
+def test_a_stored_tick_counts_only_while_the_product_holds_no_such_task(flat):
+    year, steps = Year(flat, 2026), (YearStep.SIGNING, YearStep.DOSSIER)
+    year.in_force()
+    for step in steps:
+        year.does(lambda s, head, step=step: _tick(s, head, year, step))
+    assert [year.state(step).done for step in steps] == [True, True]
+
+    flat.open_period()
+    now, text = flat.clock(), [Content("Hoàn thành nhiệm vụ")]
+    year.does(
+        lambda s, me: put_up(s, me, year.cluster_id, 2026, "a", text, now + timedelta(9), now)
+    )
+
+    assert [year.state(step).done for step in steps] == [False, False]
+    assert year.rung_for("dossier")
+
+
+def test_a_calendar_of_an_earlier_version_keeps_its_days_off(flat):
+    year = Year(flat, 2026)
+
+    def adopt(session):
+        session.get(EmulationYear, (year.cluster_id, 2026)).planned_at = flat.clock()
+
+    flat.do(adopt)
+
+    assert year.state(YearStep.YEAR_REPORT).at == end_of_day(date(2026, 11, 15))

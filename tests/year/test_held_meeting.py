@@ -22,7 +22,7 @@ async def test_nothing_is_overdue_of_a_conference_that_is_held(stage):
     assert "Họp trù bị" not in head.card, "there is nothing left to prepare"
 
     await head.tap_data(f"calendar.show:{meeting.cluster_id}:2026")
-    assert "▶️ 11. 08:00 thứ Ba 15/12 – Hội nghị tổng kết" in head.card
+    assert "Hội nghị tổng kết · ⏳ Đang diễn ra · 08:00 thứ Ba 15/12" in head.card
 
     await head.tap_data(f"meeting.show:{meeting.id}")
     assert "1/8 đơn vị đã đến dự" in head.card

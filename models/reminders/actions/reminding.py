@@ -1,6 +1,7 @@
 """What the clock does: rings what is due, and sees that what is done is told no longer."""
 
 from collections.abc import Collection, Iterable, Mapping, Sequence
+from dataclasses import replace
 from datetime import datetime, timedelta
 from typing import Any
 
@@ -17,6 +18,7 @@ from models.reminders.rules.plan import (
     Book,
     Recipient,
     digest_before,
+    find_step_to_pass_on,
     next_ring,
     rings,
 )
@@ -90,7 +92,7 @@ def ring(
         rung = rings(book, since, now)
         for person, slot in rung.items():
             due[person] = max(slot, due.get(person, slot))
-        others += [*_digests(book, since, now), *_to_pass_on(book, rung, now)]
+        others += [*_digests(book, since, now), *_to_pass_on(book, since, now)]
         alarm.ran_until, alarm.at = now, next_ring(book, now)
     letters = [*_reminders(due, now), *others]
     # In one order: two bells that ring for the same people do not wait for each other in a circle.
@@ -119,18 +121,13 @@ def _digests(book: Book, since: datetime, now: datetime) -> Iterable[dict[str, A
             yield _letter("week", key, person, slot, now, cluster=book.cluster_id)
 
 
-def _to_pass_on(
-    book: Book, rung: Mapping[Recipient, datetime], now: datetime
-) -> Iterable[dict[str, Any]]:
-    """For the head's and the secretary's people: whom nothing tells that a reminder has come."""
-    silent = {person: slot for person, slot in rung.items() if not person.has_bell}
-    if not silent:
-        return
-    slot = max(silent.values())
-    who = sorted({person.person_id for person in silent})
-    key = f"{book.cluster_id}:{slot.strftime(STAMP)}"
+def _to_pass_on(book: Book, since: datetime, now: datetime) -> Iterable[dict[str, Any]]:
+    """For the head's and the secretary's people: which units to tell by hand."""
     for person in desk_of(book):
-        yield _letter("pass-on", key, person, slot, now, cluster=book.cluster_id, people=who)
+        others = tuple(duty for duty in book.duties if duty.unit_id != person.unit_id)
+        if slot := find_step_to_pass_on(replace(book, duties=others), since, now):
+            key = f"{book.cluster_id}:{slot.strftime(STAMP)}"
+            yield _letter("pass-on", key, person, slot, now, cluster=book.cluster_id, people=[])
 
 
 def _letter(

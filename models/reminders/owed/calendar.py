@@ -12,12 +12,12 @@ from sqlmodel import Session, col
 from models.people.rules.features import Feature
 from models.people.tables import EmulationYear, Office, OfficeTerm, holds
 from models.reminders.owed.survey import Survey
-from models.scoring.tables import PeriodCode
 from models.shared.days import end_of_day, local_date
 from models.shared.duties import Duty, DutyKind
 from models.shared.tables import CLUSTERS, TODAY, YEARS, columns, fetch
 from models.voting.tables import Handover
 from models.year.queries.calendar import group_dates, group_done
+from models.year.queries.progress import list_done_steps
 from models.year.rules.steps import USUAL, Who, YearStep, due_for, usual_moment
 
 ASKED_AFTER = timedelta(days=30)
@@ -108,22 +108,21 @@ def _givers(
 def _owing(survey: Survey) -> Iterator[_Owing]:
     records, now = survey.records, survey.now
     chosen, done = group_dates(records.dates), group_done(records.done)
-    opened = {
-        (row.cluster_id, row.year) for row in records.periods if row.period is PeriodCode.YEAR_END
-    }
+    clusters = records.split_by_cluster()
     registering = survey.find_users(Feature.REGISTRATION)
     for row in records.planned:
         key = (row.cluster_id, row.year)
         dates = {step: usual_moment(step, row.year) for step in _ASKED} | chosen.get(key, {})
-        ends = dates[YearStep.HANDOVER]
+        ends, year = dates[YearStep.HANDOVER], clusters[row.cluster_id].narrow(*key)
+        met = list_done_steps(year, row.year)
+        if year.agreements:  # the head's part is done, and the units owe their signatures
+            met |= {YearStep.SIGNING}
         for step in _ASKED:
             if step is YearStep.REGISTRATION and row.cluster_id not in registering:
                 continue
-            at = dates[step]
-            said = frozenset(done.get(key, {}).get(step, ()))
-            met = step is YearStep.GUIDANCE and key in opened
-            met = met or (bool(said) and USUAL[step].who is Who.HEAD)
-            if not met and row.planned_at < at and now <= max(at, ends) + ASKED_AFTER:
+            at, by_units = dates[step], USUAL[step].who is Who.UNITS
+            said = frozenset(done.get(key, {}).get(step, ()) if by_units else ())
+            if step not in met and row.planned_at < at and now <= max(at, ends) + ASKED_AFTER:
                 yield _Owing(*key, step, at, said, row.planned_at, ends)
 
 
@@ -154,6 +153,7 @@ def owners(heads: Heads, due_at: datetime) -> list[int]:
 
 def _duty(owing: _Owing, unit_id: int, due_at: datetime) -> Duty:
     code = owing.step.value
+    whose = {"by_head": True} if USUAL[owing.step].who is Who.HEAD else {}
     return Duty(
         kind=DutyKind.DOCUMENT,
         thing=f"step:{owing.year}:{code}",
@@ -163,6 +163,6 @@ def _duty(owing: _Owing, unit_id: int, due_at: datetime) -> Duty:
         due_at=due_at,
         until=max(due_at, owing.year_ends) + ASKED_AFTER,
         quiet_after=due_at + ASKED_AFTER,
-        about={"year": owing.year, "code": code},
+        about={"year": owing.year, "code": code, **whose},
         since=owing.planned_at,
     )

@@ -42,7 +42,7 @@ from models.year.queries.calendar import (
 )
 from models.year.queries.schedule import Schedules, build_schedules
 from models.year.rules.schedule import Milestone
-from models.year.rules.steps import YearStep, appraisal_due, usual_moment
+from models.year.rules.steps import YearStep, appraisal_due, find_unordered, usual_moment
 from models.year.tables import MeetingKind
 
 UNITS_SCORE = timedelta(days=14)
@@ -216,7 +216,10 @@ def _of_year(row: Row[Any], known: _Known) -> Iterator[Duty]:
             what, needed = Begin.MEETING, UNITS_ARE_CALLED
             there = (*key, MEETING_OF[step]) in known.called
             there = there or (
-                step is YearStep.PREPARATORY and bool(adopted_at or key in known.reviewed)
+                step is YearStep.PREPARATORY
+                and bool(
+                    adopted_at or key in known.reviewed or find_unordered(known.dates.get(key, {}))
+                )
             )
         at = known.dates.get(key, {}).get(step) or usual_moment(step, row.year)
         if there or at <= row.planned_at:

@@ -140,6 +140,9 @@ USUAL: Mapping[DutyKind, Ladder] = {
     ),
 }
 """The ladders that a cluster has until its head changes them."""
+HEAD_FOREWARNED = Ladder(_rungs((21, Tone.PLAIN, UNIT), (10, Tone.PLAIN, UNIT)), 0)
+UNITS_FOREWARNED = Ladder(_rungs((7, Tone.PLAIN, UNIT)), 0)
+"""Before the expected date of a review that nobody has opened."""
 
 
 @lru_cache(maxsize=50_000)

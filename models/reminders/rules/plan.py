@@ -1,7 +1,7 @@
 """Who is reminded of what, and when; and the reminders still to come."""
 
 from collections import defaultdict
-from collections.abc import Collection, Iterable, Iterator, Mapping
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
 from functools import cached_property
@@ -9,7 +9,9 @@ from zlib import crc32
 
 from models.criteria.rules.settings import WEEKS
 from models.reminders.rules.ladder import (
+    HEAD_FOREWARNED,
     UNIT,
+    UNITS_FOREWARNED,
     USUAL,
     Audience,
     Ladder,
@@ -33,6 +35,8 @@ JUST_TOLD = timedelta(hours=12)
 DIGEST_HOUR = 8
 DIGEST_OVER = timedelta(days=2)
 """A week's digest that could not leave for so long is not sent any more."""
+FOREWARNED_FOR = timedelta(days=2)
+"""After that a forewarning is left out of the reminders of real duties."""
 AT_LEAST = timedelta(days=7)
 """Each cluster is looked at so often, even if nothing is due."""
 
@@ -97,6 +101,8 @@ class Book:
 
     def _steps(self, duty: Duty, zone: str) -> tuple[Slot, ...]:
         ladder = self.ladders.get(duty.kind, USUAL[duty.kind])
+        if duty.is_expected:
+            ladder = UNITS_FOREWARNED if duty.is_members else HEAD_FOREWARNED
         found = slots(ladder, duty.due_at, zone)
         if duty.since is not None and found and found[0].at < duty.since + JUST_TOLD:
             found = tuple(slot for slot in found if slot.at >= duty.since + JUST_TOLD)
@@ -106,7 +112,7 @@ class Book:
 
     def present(self, duty: Duty, zone: str, now: datetime) -> Slot | None:
         """The step at which it stands; none before the first, and while the head holds it."""
-        slot = rung_at(self._steps(duty, zone), now)
+        slot = _find_present(duty, self._steps(duty, zone), now)
         return None if slot and (duty.thing, slot.at) in self.held else slot
 
     def reached(self, duty: Duty) -> list[Recipient]:
@@ -128,6 +134,18 @@ class Book:
             for desk in self.desk - {duty.unit_id}:
                 for person in self.of_unit.get(desk, []):
                     yield person, False
+
+
+def _find_present(duty: Duty, steps: Sequence[Slot], now: datetime) -> Slot | None:
+    slot = rung_at(steps, now)
+    return None if slot and duty.is_expected and now > slot.at + FOREWARNED_FOR else slot
+
+
+def _find_ringing(duty: Duty, steps: Sequence[Slot], since: datetime, now: datetime) -> Slot | None:
+    slot = _find_present(duty, steps, now)
+    if slot is None or slot.at <= since or (now > duty.due_at and slot.days >= 0):
+        return None
+    return slot
 
 
 def items_of(
@@ -172,13 +190,50 @@ def rings(book: Book, since: datetime, now: datetime) -> dict[Recipient, datetim
     found: dict[Recipient, datetime] = {}
     for duty in book.duties:
         for zone in book.zones:
-            slot = rung_at(book.steps(duty, zone), now)
-            if slot is None or slot.at <= since or (now > duty.due_at and slot.days >= 0):
+            slot = _find_ringing(duty, book.steps(duty, zone), since, now)
+            if slot is None:
                 continue
             for person, _own in book.addressed(duty, slot):
                 if person.zone == zone:
                     found[person] = max(slot.at, found.get(person, slot.at))
     return found
+
+
+def is_unreached(book: Book, duty: Duty, slot: Slot) -> bool:
+    """Say whether that step of a member's duty makes no sound for anybody of the unit."""
+    told = (person for person, own in book.addressed(duty, slot) if own)
+    return duty.is_members and not any(person.has_bell for person in told)
+
+
+def find_step_to_pass_on(book: Book, since: datetime, now: datetime) -> datetime | None:
+    """Return the latest step after `since` of which a member unit has to be told by hand.
+
+    For a unit with nobody to write to, only the first step that is meant to be heard counts: the
+    head would otherwise get the same list with every step.
+    """
+    found = []
+    for duty in book.duties:
+        steps = book.steps(duty, min(book.zones))
+        slot = _find_ringing(duty, steps, since, now)
+        if slot is None:
+            continue
+        first = next((each for each in steps if each.tone is not Tone.CALM), None)
+        if is_unreached(book, duty, slot) and (book.reached(duty) or slot == first):
+            found.append(slot.at)
+    return max(found, default=None)
+
+
+def list_unreached(book: Book, now: datetime, people: Collection[int] = ()) -> list[Duty]:
+    """List the members' duties of which nothing audibly reminds their unit or these `people`."""
+    found = []
+    for duty in book.duties:
+        slot = book.present(duty, min(book.zones), now)
+        if slot is None or not duty.is_members:
+            continue
+        named = any(own and each.person_id in people for each, own in book.addressed(duty, slot))
+        if named or is_unreached(book, duty, slot):
+            found.append(duty)
+    return sorted(found, key=lambda duty: duty.due_at)
 
 
 def next_ring(book: Book, now: datetime) -> datetime:

@@ -1,9 +1,12 @@
-"""Handing over (*bàn giao*): the outgoing head's list, and the confirmation of both heads."""
+"""Handing over (*bàn giao*): the outgoing head's list, and the confirmation of both heads.
+
+Where nobody of one unit has joined, the other does its part too, from the minutes that both signed.
+"""
 
 from collections.abc import Mapping, Sequence
 from datetime import datetime
 
-from sqlmodel import Session, select
+from sqlmodel import Session, col, delete, select
 
 from models.people.access import Actor, speaks_for
 from models.people.outbox import enqueue_letters, invalidate_screens, recheck_reminders
@@ -15,6 +18,7 @@ from models.shared.days import local_date
 from models.shared.tables import insert_all_new, insert_new
 from models.shared.text import one_line
 from models.voting.queries.handover import (
+    find_absent_side,
     handover_for,
     items_of,
     lines_of,
@@ -63,6 +67,9 @@ def begin_handover(
     )
     if not made:
         return
+    # The step was done while the unit was to stay head, or an earlier version let it be ticked.
+    here = (col(StepDone.cluster_id) == cluster_id, col(StepDone.year) == year)
+    session.execute(delete(StepDone).where(*here, col(StepDone.code) == YearStep.HANDOVER.value))
     found = session.exec(
         select(Handover.id).where(Handover.cluster_id == cluster_id, Handover.year == year)
     ).one()
@@ -83,7 +90,7 @@ def give(
     have confirmed. Does: as said; a confirmation that was given is taken back. What is so already
     changes nothing. Refuses: NotForYou, NotYourCluster, HandoverDone, HandoverLine.
     """
-    row, items = _mine(session, me, handover_id)
+    row, items = _mine(session, me, handover_id, now)
     lines = [_line(items, place) for place in places]
     wrong = [line for line in lines if line.given != given]
     for line in wrong:
@@ -101,7 +108,7 @@ def explain(
     words; a dash takes them away. Refuses: NotForYou, NotYourCluster, HandoverDone, HandoverLine,
     TextTooLong, HiddenCharacters, NothingTyped.
     """
-    row, items = _mine(session, me, handover_id)
+    row, items = _mine(session, me, handover_id, now)
     said = {place: one_line(words, NOTE_AT_MOST) for place, words in notes.items()}
     before = [line.note for line in items]
     for place, words in said.items():
@@ -117,7 +124,7 @@ def add(session: Session, me: Actor, handover_id: int, title: str, now: datetime
     the end; the same words again change nothing. Refuses: NotForYou, NotYourCluster, HandoverDone,
     HandoverFull, TextTooLong, HiddenCharacters, NothingTyped.
     """
-    row, items = _mine(session, me, handover_id)
+    row, items = _mine(session, me, handover_id, now)
     words = one_line(title, TITLE_AT_MOST)
     own = [line for line in items if line.code.startswith(OWN)]
     if words in {line.title for line in own}:
@@ -128,10 +135,22 @@ def add(session: Session, me: Actor, handover_id: int, title: str, now: datetime
     _changed(session, me, row, now)
 
 
-def _mine(session: Session, me: Actor, handover_id: int) -> tuple[Handover, list[HandoverItem]]:
-    row = handover_for(session, me, handover_id, lock=True)
-    if not speaks_for(me, row.cluster_id, row.outgoing_id):
+def _require_side(
+    session: Session, me: Actor, row: Handover, unit_id: int, now: datetime
+) -> int | None:
+    """Return who signs for that unit; None where I note its signature as it has not joined."""
+    if speaks_for(me, row.cluster_id, unit_id):
+        return me.person_id
+    if find_absent_side(session, me, row, now) is None:
         raise NotForYou
+    return None
+
+
+def _mine(
+    session: Session, me: Actor, handover_id: int, now: datetime
+) -> tuple[Handover, list[HandoverItem]]:
+    row = handover_for(session, me, handover_id, lock=True)
+    _require_side(session, me, row, row.outgoing_id, now)
     if row.incoming_at is not None:
         raise HandoverDone
     return row, items_of(session, row.id)
@@ -166,17 +185,17 @@ def confirm_given(
     NotYourCluster, HandoverChanged, HandoverOpen.
     """
     row = handover_for(session, me, handover_id, lock=True)
-    if not speaks_for(me, row.cluster_id, row.outgoing_id):
-        raise NotForYou
+    signer = _require_side(session, me, row, row.outgoing_id, now)
     if version != row.version:
         raise HandoverChanged
     if row.outgoing_at is not None:
         return
     check_settled(lines_of(session, row))
-    row.outgoing_by, row.outgoing_at = me.person_id, now
+    row.outgoing_by, row.outgoing_at = signer, now
     _note(session, me, row, "handed-over", now)
     today = local_date(now)
-    people = joined_people(session, row.cluster_id, today, unit_id=row.incoming_id)
+    incoming = joined_people(session, row.cluster_id, today, unit_id=row.incoming_id)
+    people = [each for each in incoming if signer or each != me.person_id]
     key = f"{row.id}:{row.version}"
     enqueue_letters(
         session, now, "handover-given", key, people, handover=row.id, version=row.version
@@ -195,15 +214,14 @@ def confirm_taken(
     changes nothing. Refuses: NotForYou, NotYourCluster, HandoverChanged, HandoverOpen.
     """
     row = handover_for(session, me, handover_id, lock=True)
-    if not speaks_for(me, row.cluster_id, row.incoming_id):
-        raise NotForYou
+    signer = _require_side(session, me, row, row.incoming_id, now)
     if version != row.version:
         raise HandoverChanged
     if row.incoming_at is not None:
         return
     if row.outgoing_at is None:
         raise HandoverOpen
-    row.incoming_by, row.incoming_at = me.person_id, now
+    row.incoming_by, row.incoming_at = signer, now
     _note(session, me, row, "taken-over", now)
     _finish(session, me, row, now)
 

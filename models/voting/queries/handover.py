@@ -1,18 +1,24 @@
 """The handover of a year: its list, who has confirmed it, and what the reader may do."""
 
+from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import date, datetime
 
 from sqlmodel import Session, col, select
 
 from models.people import access
-from models.people.access import Actor, speaks_for
+from models.people.access import Actor, speaks_for, units_of
 from models.people.queries.members import unit_names
+from models.people.queries.ways import Unrepresented, unrepresented
 from models.people.tables import Cluster, ClusterKind
+from models.shared.days import end_of_day, local_date
 from models.shared.tables import same_fields
 from models.voting.refusals import ElectionFirst
 from models.voting.rules.handover import Line, place_of
 from models.voting.tables import Handover, HandoverItem
+from models.year.queries.calendar import is_year_over
+from models.year.queries.progress import Succession, find_succession
+from models.year.queries.records import YearRecords, load_records
 
 
 @dataclass(frozen=True, slots=True)
@@ -36,6 +42,12 @@ class HandoverState:
     incoming_at: datetime | None
     gives: bool
     takes: bool
+    stands_in: bool = False
+    """Nobody of the other unit has joined, so I note for it what both have signed on paper."""
+    invites: bool = False
+    """I hand over to a unit that has not joined, and no invitation to it is out."""
+    given_on_paper: bool = False
+    taken_on_paper: bool = False
 
     @property
     def done(self) -> bool:
@@ -46,6 +58,13 @@ class HandoverState:
     def settled(self) -> bool:
         """Each line is given or explained."""
         return all(line.settled for line in self.lines)
+
+    @property
+    def is_my_turn(self) -> bool:
+        """Whether the handover waits for something that I can do."""
+        if self.outgoing_at is None:
+            return self.gives
+        return not self.done and (self.takes or self.invites)
 
 
 def handover_of(session: Session, cluster_id: int, year: int) -> Handover | None:
@@ -71,10 +90,25 @@ def lines_of(session: Session, row: Handover) -> tuple[Line, ...]:
     return tuple(Line(each.code, each.title, each.given, each.note) for each in found)
 
 
+def find_absent_side(
+    session: Session, me: Actor, row: Handover, now: datetime
+) -> Unrepresented | None:
+    """Return the other unit of an unfinished handover of mine, if only mine has joined."""
+    sides = {row.outgoing_id, row.incoming_id}
+    mine = sides.intersection(units_of(me, row.cluster_id))
+    if len(mine) != 1 or row.incoming_at is not None:
+        return None
+    units = unrepresented(session, row.cluster_id, now, local_date(now))
+    absent = {each.unit.unit_id: each for each in units}
+    return None if mine & absent.keys() else absent.get((sides - mine).pop())
+
+
 def handover_state(session: Session, me: Actor, row: Handover, today: date) -> HandoverState:
     """The handover for its reader."""
     cluster = session.get_one(Cluster, row.cluster_id)
     names = unit_names(session, [row.outgoing_id, row.incoming_id], today)
+    absent = find_absent_side(session, me, row, end_of_day(today))
+    gives = speaks_for(me, row.cluster_id, row.outgoing_id)
     return HandoverState(
         **same_fields(HandoverState, row),
         handover_id=row.id,
@@ -83,8 +117,12 @@ def handover_state(session: Session, me: Actor, row: Handover, today: date) -> H
         outgoing=names[row.outgoing_id][0],
         incoming=names[row.incoming_id][0],
         lines=lines_of(session, row),
-        gives=speaks_for(me, row.cluster_id, row.outgoing_id),
+        gives=gives or absent is not None,
         takes=speaks_for(me, row.cluster_id, row.incoming_id),
+        stands_in=absent is not None,
+        invites=gives and absent is not None and not absent.invited,
+        given_on_paper=row.outgoing_at is not None and row.outgoing_by is None,
+        taken_on_paper=row.incoming_at is not None and row.incoming_by is None,
     )
 
 
@@ -95,3 +133,36 @@ def of_year(session: Session, me: Actor, cluster_id: int, year: int, today: date
     if row is None:
         raise ElectionFirst
     return handover_state(session, me, row, today)
+
+
+@dataclass(frozen=True, slots=True)
+class Outlook:
+    """How the office passes on after a year that has no handover list yet."""
+
+    succession: Succession | None
+    is_over: bool
+    """The closing conference lies behind, so no election is to come."""
+    units: Mapping[int, str]
+
+    @property
+    def incoming_name(self) -> str:
+        """The next head's short name; empty while there is none."""
+        return self.units.get((self.succession and self.succession.incoming_id) or 0, "")
+
+    @property
+    def needs_successor(self) -> bool:
+        """Whether the year has ended without anybody being named for the next."""
+        return self.is_over and self.succession is not None and not self.succession.incoming_id
+
+
+def build_outlook(records: YearRecords, cluster_id: int, year: int, now: datetime) -> Outlook:
+    """Derive it from records of that year and the next."""
+    own = records.narrow(cluster_id, year)
+    units = {row.unit_id: row.short_name for row in own.members}
+    return Outlook(find_succession(own, year), is_year_over(records, cluster_id, year, now), units)
+
+
+def load_outlook(session: Session, cluster_id: int, year: int, now: datetime) -> Outlook:
+    """Load how the office passes on after that year."""
+    records = load_records(session, [cluster_id], [year - 1, year, year + 1], local_date(now))
+    return build_outlook(records, cluster_id, year, now)

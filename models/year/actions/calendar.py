@@ -18,7 +18,7 @@ from models.shared.days import local_date
 from models.shared.refusals import DateInPast, Refusal, UnknownButton
 from models.shared.tables import insert_new
 from models.shared.text import many_lines
-from models.year.queries.calendar import LinkKind, YearCalendar, year_calendar
+from models.year.queries.calendar import LinkKind, YearCalendar, copy_dates, year_calendar
 from models.year.refusals import (
     CalendarInForce,
     CalendarNotMade,
@@ -36,11 +36,12 @@ from models.year.rules.steps import (
     Way,
     Who,
     YearStep,
-    copied,
     disorder,
     first_and_last_day,
     moved_plan,
     moving,
+    usual_moment,
+    usual_working_moment,
 )
 from models.year.tables import CalendarStep, StepDone
 
@@ -83,6 +84,7 @@ def put_in_force(session: Session, me: Actor, cluster_id: int, year: int, now: d
     row = held(session, cluster_id, year)
     if row.planned_at is not None:
         return
+    store_working_days(session, me, cluster_id, year, now)
     row.planned_at = now
     thing = f"year:{cluster_id}:{year}"
     note(session, now, "planned", thing, person_id=me.person_id, cluster_id=cluster_id)
@@ -112,6 +114,20 @@ def set_date(
     row.at, row.by, row.set_at = at, me.person_id, now
 
 
+def store_working_days(
+    session: Session, me: Actor, cluster_id: int, year: int, now: datetime
+) -> None:
+    """Give each step whose usual date is a day off the working day that its draft has shown.
+
+    Who: an action of the head. When: the year is held and about to come into force.
+    """
+    for step in YearStep:
+        at = usual_working_moment(step, year)
+        chosen = session.get(CalendarStep, (cluster_id, year, step.value))
+        if chosen is None and at != usual_moment(step, year):
+            set_date(session, me, (cluster_id, year), step, at, now)
+
+
 # -- the year before, and the theme --------------------------------------------------------------
 
 
@@ -125,16 +141,10 @@ def copies(session: Session, cluster_id: int, year: int, now: datetime) -> tuple
     if calendar.planned_at is not None:
         raise CalendarInForce(year)
     last = year_calendar(session, cluster_id, year - 1, now)
-    free = {step: at for step, at in last.plan.items() if calendar.state(step).link is None}
-    found = tuple(each for each in copied(free, year, calendar.plan) if _within(year, each))
+    found = copy_dates(last, calendar)
     if not found:
         raise NothingToCopy
     return found
-
-
-def _within(year: int, each: Copied) -> bool:
-    first, last = first_and_last_day(year, each.step)
-    return first <= local_date(each.at) <= last
 
 
 def copy_year(

@@ -17,6 +17,7 @@ from models.scoring.rules.stages import Stage
 from models.scoring.tables import PeriodCode
 from models.shared.days import local_date
 from models.shared.tables import CLUSTERS, YEARS, columns, fetch
+from models.year.queries.progress import list_done_steps
 from models.year.queries.records import Rows, YearRecords, load_records
 from models.year.queries.schedule import REVIEW_OF, build_schedules
 from models.year.rules.meeting import review_year
@@ -24,12 +25,17 @@ from models.year.rules.schedule import Milestone
 from models.year.rules.steps import (
     FOLLOWERS,
     USUAL,
+    Copied,
     Usual,
     Who,
     YearStep,
     appraisal_due,
+    copied,
+    find_unordered,
     first_and_last_day,
+    fit_unused_steps,
     usual_moment,
+    usual_working_moment,
 )
 from models.year.tables import CalendarStep, MeetingKind, StepDone
 
@@ -94,7 +100,7 @@ class StepState:
 
     @property
     def asked(self) -> bool:
-        """Somebody says when it is done."""
+        """The calendar itself reminds of it."""
         return self.usual.asked
 
     @property
@@ -137,12 +143,14 @@ class YearCalendar:
     def is_optional(self, state: StepState) -> bool:
         """Whether the year-end schedule does without this step unless the head begins it."""
         left_out = state.step in (YearStep.CROSS, YearStep.PREPARATORY) and state.link is None
-        return left_out and YearStep.YEAR_REVIEW in self.scheduled
+        return left_out and (
+            YearStep.YEAR_REVIEW in self.scheduled or bool(find_unordered(self.plan))
+        )
 
     @property
     def unordered(self) -> frozenset[YearStep]:
         """Steps that are in no other's way. In a schedule the dossier follows the conference."""
-        free = self.done.union(each.step for each in self.hidden)
+        free = self.done.union(find_unordered(self.plan), (each.step for each in self.hidden))
         if YearStep.YEAR_REVIEW not in self.scheduled:
             return free
         optional = (each.step for each in self.steps if self.is_optional(each))
@@ -293,15 +301,17 @@ def _steps(records: YearRecords, cluster_id: int, year: int, now: datetime) -> l
     meetings = {row.kind: row for row in records.meetings}
     for row in records.reports:
         told.setdefault(STEP_OF[row.period], set()).add(row.unit_id)
+    finished = list_done_steps(records, year)
     found = []
     for step in YearStep:
         link, at, over = _linked(step, periods, meetings, now)
         scored = link is not None and step in PERIOD_OF  # then the sheets say who has done it
         said = set() if scored else told.get(step, set())
-        usual_at = usual_moment(step, year)
-        met = units <= said if USUAL[step].who is Who.UNITS else True
-        done = over or (bool(said) and met)
-        at = at or chosen.get(step, usual_at)
+        by_units = USUAL[step].who is Who.UNITS
+        done = over or (bool(said) and units <= said if by_units else step in finished)
+        usual_at = usual_working_moment(step, year)
+        # A calendar that an earlier version put in force keeps its days off.
+        at = at or chosen.get(step) or (usual_moment(step, year) if planned else usual_at)
         last = periods.get(PeriodCode.YEAR_END)
         if step is YearStep.APPRAISAL and last and last.scored_at:
             at = appraisal_due(last.scored_at, chosen.get(step), year if planned else None)
@@ -331,7 +341,7 @@ def _linked(
     if step is YearStep.CROSS and period.cross_due is not None:
         over = past or period.closed_at is not None
         return Link(LinkKind.ROUND, period.id, not over), period.cross_due, over
-    return None, None, step is YearStep.GUIDANCE or (past and step in _WHILE_SCORED)
+    return None, None, past and step in _WHILE_SCORED
 
 
 _WHILE_SCORED = (YearStep.APPRAISAL, YearStep.CROSS)
@@ -382,10 +392,31 @@ def find_year_at_hand(records: YearRecords, cluster_id: int, today: date) -> int
         row.period is PeriodCode.YEAR_END and not row.stage.is_fixed for row in last.periods
     ):
         return year
+    if (last.dossiers or this.planned) and _is_reviewed(last, year, today):
+        return today.year
     if not last.planned:
         return year if today.month == 1 and last.years and not this.years else today.year
     ends = _latest(group_dates(last.dates).get((cluster_id, year), {}), year)
     return year if today <= ends else today.year
+
+
+def _is_reviewed(records: YearRecords, year: int, today: date) -> bool:
+    """Say whether the year's closing conference is neither called nor planned for a day ahead."""
+    if called := [row for row in records.meetings if row.kind is MeetingKind.YEAR_END]:
+        return local_date(called[-1].starts_at) < today
+    chosen = (row.at for row in records.dates if row.code == YearStep.YEAR_REVIEW)
+    at = next(chosen, usual_moment(YearStep.YEAR_REVIEW, year))
+    return not records.planned or local_date(at) < today
+
+
+def is_year_over(records: YearRecords, cluster_id: int, year: int, now: datetime) -> bool:
+    """Say whether the year's closing conference has been held, or is not expected any more."""
+    today, own = local_date(now), records.narrow(cluster_id, year)
+    review = build_calendar(own, cluster_id, year, now).state(YearStep.YEAR_REVIEW)
+    if review.link is not None:
+        return review.done
+    sent = bool(own.dossiers) and _is_reviewed(own, year, today)
+    return sent or year < find_year_at_hand(records, cluster_id, today)
 
 
 def years_under_way(session: Session, cluster_id: int, today: date) -> tuple[int, ...]:
@@ -405,3 +436,27 @@ def year_range(session: Session, cluster_id: int, today: date) -> tuple[int, int
 def _latest(chosen: Mapping[YearStep, datetime], year: int) -> date:
     moments: Iterable[datetime] = (chosen.get(step, usual_moment(step, year)) for step in YearStep)
     return local_date(max(moments))
+
+
+def copy_dates(last: YearCalendar, calendar: YearCalendar) -> tuple[Copied, ...]:
+    """Return last year's own dates as this year's, for the steps that nothing has fixed yet."""
+    plan = fit_unused_steps(last.plan, last.year)
+    free = {step: at for step, at in plan.items() if calendar.state(step).link is None}
+    copies = copied(free, calendar.year, calendar.plan, find_unordered(plan))
+    return tuple(each for each in copies if _is_in_year(each, calendar))
+
+
+def _is_in_year(copy: Copied, calendar: YearCalendar) -> bool:
+    first, last = first_and_last_day(calendar.year, copy.step)
+    return first <= local_date(copy.at) <= last
+
+
+def propose_dates(last: YearCalendar, calendar: YearCalendar) -> dict[YearStep, datetime]:
+    """Return the dates that a year would begin with: the head's, else last year's, else the usual.
+
+    A calendar that is in force, or in which the head has chosen a date, stays as it is.
+    """
+    steps = (*calendar.steps, *calendar.hidden)
+    if calendar.planned_at or any(each.at != each.usual_at and not each.link for each in steps):
+        return calendar.plan
+    return calendar.plan | {each.step: each.at for each in copy_dates(last, calendar)}

@@ -13,6 +13,7 @@ from models.people.tables import (
     Cluster,
     EmulationYear,
     Membership,
+    Office,
     OfficeTerm,
     UnitName,
     holds,
@@ -20,7 +21,15 @@ from models.people.tables import (
 )
 from models.scoring.tables import NOT_CANCELLED, CrossRound, Period
 from models.shared.tables import CLUSTERS, TODAY, YEARS, columns, fetch
-from models.year.tables import CalendarStep, Dossier, Meeting, StepDone, UnitReport
+from models.year.tables import (
+    Agreement,
+    AgreementWord,
+    CalendarStep,
+    Dossier,
+    Meeting,
+    StepDone,
+    UnitReport,
+)
 
 Rows = Sequence[Row[Any]]
 
@@ -40,6 +49,9 @@ class YearRecords:
     reports: Rows = ()
     dossiers: Rows = ()
     criteria: Rows = ()
+    agreements: Rows = ()
+    heads: Rows = ()
+    """Every term as head, past and future."""
 
     @property
     def planned(self) -> Rows:
@@ -55,6 +67,14 @@ class YearRecords:
                 for part in _PARTS
             }
         )
+
+    def split_by_cluster(self) -> dict[int, "YearRecords"]:
+        """Return each cluster's records, in one pass over the rows."""
+        parts: dict[int, dict[str, list[Row[Any]]]] = {}
+        for part in _PARTS:
+            for row in getattr(self, part):
+                parts.setdefault(row.cluster_id, {}).setdefault(part, []).append(row)
+        return {cluster_id: YearRecords(**rows) for cluster_id, rows in parts.items()}
 
 
 def _select_yearly(table: Any, *wanted: Any) -> Select[Any]:
@@ -87,6 +107,15 @@ _SHORT_NAME = (
     .order_by(col(UnitName.from_on).desc())
     .limit(1)
     .label("short_name")
+)
+_ANSWERED = columns(AgreementWord.unit_id).where(
+    col(AgreementWord.agreement_id) == Agreement.id,
+    col(AgreementWord.unit_id) == Membership.unit_id,
+)
+_UNSIGNED = columns(Membership.id).where(
+    col(Membership.cluster_id) == Agreement.cluster_id,
+    valid_on(Membership, TODAY),
+    ~_ANSWERED.correlate(Agreement, Membership).exists(),
 )
 _PARTS = {
     "clusters": columns(
@@ -126,6 +155,12 @@ _PARTS = {
     "criteria": _select_yearly(
         CriteriaSet, CriteriaSet.id, CriteriaSet.version, CriteriaSet.content_hash
     ).where(col(CriteriaSet.state).in_((SetState.ADOPTED, SetState.FROZEN))),
+    "agreements": _select_yearly(Agreement, _UNSIGNED.exists().label("unsigned")).where(
+        col(Agreement.replaced_at).is_(None)
+    ),
+    "heads": columns(
+        OfficeTerm.cluster_id, OfficeTerm.unit_id, OfficeTerm.from_on, OfficeTerm.to_on
+    ).where(col(OfficeTerm.cluster_id).in_(CLUSTERS), col(OfficeTerm.office) == Office.HEAD),
 }
 _RECORDS = _unite(_PARTS)
 

@@ -73,7 +73,7 @@ class YearStep(StrEnum):
 class Usual:
     """A step's usual date: month and day, `years` after the emulation year; whose it is.
 
-    `asked`: somebody is reminded of it and says when it is done. The others have a duty of their
+    `asked`: the calendar itself reminds of it until it is done. The others have a duty of their
     own elsewhere (a sheet, an appraisal, an invitation to a meeting).
     """
 
@@ -108,6 +108,16 @@ USUAL: Mapping[YearStep, Usual] = {
 def usual_moment(step: YearStep, year: int) -> datetime:
     """When the step ends unless the head has moved it: the end of its usual day."""
     return end_of_day(USUAL[step].on(year))
+
+
+def usual_working_moment(step: YearStep, year: int) -> datetime:
+    """Return the end of the step's usual day, or of the last working day before it."""
+    return end_of_day(working_day_by(USUAL[step].on(year)))
+
+
+def is_usual(step: YearStep, year: int, at: datetime) -> bool:
+    """Say whether a step still has the date that it got without anybody's choice."""
+    return at in (usual_moment(step, year), usual_working_moment(step, year))
 
 
 NEWCOMERS_HAVE = timedelta(days=14)
@@ -311,15 +321,46 @@ class Copied:
     instead_of: date | None = None
 
 
-def copied(last: Plan, year: int, present: Plan | None = None) -> tuple[Copied, ...]:
+_ROOM = timedelta(days=7)
+"""What an unused step gets after the step that has overtaken it."""
+
+
+def fit_unused_steps(plan: Plan, year: int) -> dict[YearStep, datetime]:
+    """Put the steps that kept their usual dates back in order with those that were moved.
+
+    A cluster that met on 20 November never moved its preparatory meeting from 10 December. Copied
+    as it stands, such a year would lose the dates that were really used.
+    """
+    used = {step: at for step, at in plan.items() if not is_usual(step, year, at)}
+    fitted = dict(plan)
+    for step in (each for each in YearStep if each in plan and each not in used):
+        earlier = [at for other, at in fitted.items() if step in LATER[other]]
+        if earlier and max(earlier) > fitted[step]:
+            fitted[step] = end_of_day(local_date(max(earlier) + _ROOM))
+        later = [at for other, at in used.items() if other in LATER[step]]
+        if later and step is not YearStep.DOSSIER:  # the dossier may follow the conference
+            fitted[step] = min(fitted[step], *later)
+    return fitted
+
+
+def find_unordered(plan: Plan) -> frozenset[YearStep]:
+    """Return the dossier if it follows the conference, whose minutes it then includes."""
+    dossier, review = plan.get(YearStep.DOSSIER), plan.get(YearStep.YEAR_REVIEW)
+    follows = dossier and review and days_between(review, dossier) > 0
+    return frozenset({YearStep.DOSSIER} if follows else ())
+
+
+def copied(
+    last: Plan, year: int, present: Plan | None = None, unordered: Collection[YearStep] = ()
+) -> tuple[Copied, ...]:
     """Last year's dates, where they were not the usual ones, as dates of `year`.
 
     The same day of the month (29/02 becomes 28/02), on the last working day by it. What would
     stand the wrong way round that way keeps its day off, or else is left as it is at `present`
-    (without one: at its usual date).
+    (without one: at its usual date). `unordered` steps are in no other's way.
     """
     found = {each.step: each for each in _copies(last, year)}
-    while pair := disorder(_with(found, present or usual_plan(year)), found):
+    while pair := disorder(_with(found, present or usual_plan(year)), found, unordered):
         step = next(each for each in reversed(pair) if each in found)
         before = found.pop(step)
         if before.instead_of is not None:
@@ -334,7 +375,7 @@ def _with(found: Mapping[YearStep, Copied], present: Plan) -> dict[YearStep, dat
 
 def _copies(last: Plan, year: int) -> Iterator[Copied]:
     for step, moment in last.items():
-        if moment == usual_moment(step, year - 1):
+        if is_usual(step, year - 1, moment):
             continue
         day = _a_year_later(local_date(moment))
         open_day = working_day_by(day)

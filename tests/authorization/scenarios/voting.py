@@ -1,17 +1,19 @@
 """Agendas, votes and what follows from them."""
 
+from datetime import date
 from random import SystemRandom
 
 import pytest
 from sqlmodel import select
 
-from models.people.access import actor_of
-from models.people.tables import Mandate
+from models.people.access import actor, actor_of
+from models.people.tables import Mandate, Office, OfficeTerm
 from models.voting.actions import casting
 from models.voting.refusals import NotAnElector
 from models.voting.rules.honour_plan import make_honour
 from models.voting.tables import Motion
-from tests.authorization.cast import REMOVED_ON
+from models.year.tables import Dossier
+from tests.authorization.cast import ACCOUNTS, REMOVED_ON
 from tests.authorization.scenarios import scoring
 from tests.authorization.scenarios.scoring import DUE, LATER
 from tests.authorization.scenarios.year import open_roll
@@ -271,3 +273,19 @@ def play_election(play):
     head.press("handover.all:1", "handover.give:*")
     play.leader.press("handover.show:1:2026", "handover.take:*")
     head.press("handover.minutes:1:2026")
+
+
+def play_succession(play):
+    sent = Dossier(cluster_id=1, year=2026, sent_on=play.now.date(), by=1, at=play.now)
+    play.database.do(lambda session: session.add(sent))
+    play.head.press("handover.successor:1:2026:8", "handover.name:*", "handover.invite:1")
+
+
+def play_roster_successor(play):
+    def add_term(session):
+        unit_id = actor(session, ACCOUNTS["leader"], play.now.date()).seats[0].unit_id
+        days = {"from_on": date(2027, 1, 1), "to_on": date(2027, 12, 31)}
+        session.add(OfficeTerm(cluster_id=1, unit_id=unit_id, office=Office.HEAD, **days))
+
+    play.database.do(add_term)
+    play.head.press("handover.begin:1:2026")

@@ -14,7 +14,9 @@ from models.year.rules.steps import (
     YearStep,
     copied,
     disorder,
+    find_unordered,
     first_and_last_day,
+    fit_unused_steps,
     moved_plan,
     moving,
     parse_in_year,
@@ -217,3 +219,23 @@ def test_a_copied_year_is_always_in_order(days, year):
 
     assert disorder(plan, YearStep) is None
     assert all(is_working(local_date(each.at)) for each in found if each.instead_of)
+
+
+@pytest.mark.parametrize(
+    "days",
+    [
+        {YearStep.YEAR_REPORT: date(2026, 11, 5), YearStep.YEAR_REVIEW: date(2026, 11, 19)},
+        {YearStep.YEAR_REPORT: date(2026, 12, 30), YearStep.YEAR_REVIEW: date(2027, 1, 7)},
+        {YearStep.MID_REPORT: date(2026, 7, 15)},
+    ],
+    ids=["early", "late", "sheets after the usual conference"],
+)
+def test_dates_that_were_used_survive_the_steps_that_were_not(days):
+    last = usual_plan(2026) | {step: end_of_day(day) for step, day in days.items()}
+    last = fit_unused_steps(last, 2026)
+    copies = {each.step: each.at for each in copied(last, 2027, None, find_unordered(last))}
+    plan = usual_plan(2027) | copies
+
+    for step, day in days.items():
+        assert plan[step] == end_of_day(day.replace(year=day.year + 1))
+    assert disorder(plan, list(YearStep), find_unordered(plan)) is None

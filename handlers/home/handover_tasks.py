@@ -1,0 +1,52 @@
+"""Lead the outgoing and the incoming head through the handover."""
+
+from collections.abc import Iterator
+
+from markupsafe import Markup
+
+from handlers.home.situation import Situation
+from handlers.home.task import Task, make_step
+from handlers.screen import button
+from models.voting.queries.handover import build_outlook, handover_of, handover_state
+from models.year.queries.progress import list_done_steps
+from models.year.rules.meeting import review_year
+from models.year.rules.steps import LAST_MONTH, YearStep
+
+
+def list_handover_tasks(here: Situation) -> Iterator[Task]:
+    """List the handover while it waits for the reader, with or without a calendar."""
+    turn, today = here.turn, here.turn.today
+    year = today.year - (today.month <= LAST_MONTH)
+    row = handover_of(turn.session, here.cluster_id, year) if here.survey.has.handover else None
+    if row is None:
+        label = _name_first_step(here, year)
+    elif row.incoming_at is None and here.seat.unit_id in (row.outgoing_id, row.incoming_id):
+        state = handover_state(turn.session, turn.me, row, today)
+        label = _name_side(here, year, takes=state.takes) if state.is_my_turn else None
+    else:
+        label = None
+    if label:
+        yield make_step(button(label, "handover.show", here.cluster_id, year))
+
+
+def _name_side(here: Situation, year: int, *, takes: bool) -> Markup:
+    if takes:
+        return here.t("🤝 Take over from the head of %(year)s", year=year)
+    return here.t("🤝 Hand over to the head of %(year)s", year=year + 1)
+
+
+def _name_first_step(here: Situation, year: int) -> Markup | None:
+    """Name what the reader has to do before there is a list, if anything."""
+    if not (here.is_head or here.seat.finishes == year):
+        return None
+    outlook = build_outlook(here.survey.records, here.cluster_id, year, here.now)
+    succession, records = outlook.succession, here.get_records(year)
+    if outlook.needs_successor and here.is_head:
+        return here.t("🏛 Record the head of %(year)s", year=year + 1)
+    if succession is None or succession.incoming_id is None or not outlook.is_over:
+        return None
+    # A successor from the roster: a year that was not run here, or long ago, leaves no list.
+    is_due = records.periods and review_year(here.turn.today) == year
+    if not is_due or YearStep.HANDOVER in list_done_steps(records, year):
+        return None
+    return _name_side(here, year, takes=here.seat.unit_id == succession.incoming_id)

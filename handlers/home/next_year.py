@@ -1,0 +1,44 @@
+"""Begin a year by one confirmation: last year's table, honours and calendar."""
+
+from handlers import on
+from handlers.criteria import criteria
+from handlers.criteria.consultation_warning import warn_of_consultation
+from handlers.home.home import home
+from handlers.home.next_year_view import draw_carry_over
+from handlers.screen import Screen
+from handlers.turn import Turn
+from models.criteria.queries import require_version
+from models.people import access
+from models.people.access import Right
+from models.shared.refusals import UnknownButton
+from models.year.actions.next_year import carry_over
+from models.year.queries.next_year import TableSource, plan_carry_over
+
+
+def _require_year(turn: Turn, cluster_id: int, year: int) -> None:
+    access.require(turn.me, cluster_id, Right.RUN)
+    if abs(year - turn.today.year) > 1:
+        raise UnknownButton
+
+
+@on.show("year.start")
+def show_carry_over(turn: Turn, cluster_id: int, year: int) -> Screen:
+    """Show what the year would begin with; ask for a table if the cluster has never had one."""
+    _require_year(turn, cluster_id, year)
+    plan = plan_carry_over(turn.session, cluster_id, year, turn.now)
+    if plan is None:
+        return criteria.show(turn)
+    if not (plan.adopts_table or plan.issues_calendar or plan.consultation_id):
+        return home(turn).with_notice(turn.t("✅ The year %(year)s has begun.", year=year))
+    if not (plan.adopts_table and plan.source is TableSource.DRAFT):
+        return draw_carry_over(plan, turn.now, turn.t)
+    draft = require_version(turn.session, turn.me, plan.table.version.set_id)
+    return draw_carry_over(plan, turn.now, turn.t, *warn_of_consultation(turn, draft))
+
+
+@on.act("year.begin")
+def begin_year(turn: Turn, cluster_id: int, year: int, shown: str) -> Screen:
+    """Carry over what was shown, and lead on from the home screen."""
+    _require_year(turn, cluster_id, year)
+    carry_over(turn.session, turn.me, cluster_id, year, shown, turn.now)
+    return home(turn).with_notice(turn.t("✅ The year %(year)s has begun.", year=year))

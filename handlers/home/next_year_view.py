@@ -1,0 +1,73 @@
+"""The confirmation that begins a year."""
+
+from dataclasses import replace
+from datetime import datetime
+
+from markupsafe import Markup
+
+from handlers.i18n import Translator
+from handlers.layout import Details, Entry, Layout
+from handlers.route import pack
+from handlers.screen import Button, Rows, Screen, button, compose, lines, split_into_rows
+from handlers.words import home_button
+from handlers.year.calendar_words import step_name, when
+from models.year.queries.next_year import CarryOver, TableSource
+from models.year.rules.steps import YearStep
+
+_MAIN_STEPS = (YearStep.MID_REPORT, YearStep.MID_REVIEW, YearStep.YEAR_REPORT, YearStep.YEAR_REVIEW)
+
+
+def draw_carry_over(
+    plan: CarryOver, now: datetime, t: Translator, warning: str = "", repairs: Rows = ()
+) -> Screen:
+    """Show the table, the honours and the dates that one press takes on. Repairs come first."""
+    cluster_id, year = plan.calendar.cluster_id, plan.calendar.year
+    table = _offer_table(plan, t)
+    steps = sorted((each.step for each in plan.calendar.steps), key=lambda step: plan.dates[step])
+    days = {step: _say_date(step, plan.dates[step], t) for step in steps if plan.dates[step] > now}
+    layout = Layout(
+        t("Begin the year %(year)s", year=year),
+        context=plan.calendar.cluster_name,
+        body=warning,
+        entries=(
+            Entry(t("Criteria table"), note=_describe_table(plan, t), to=table.to),
+            Entry(t("Honours"), note=t("Suggested as last year; the conference decides.")),
+            Entry(
+                t("Calendar"),
+                note=lines(*(days[step] for step in _MAIN_STEPS if step in days))
+                if plan.issues_calendar
+                else t("In force already; it stays as it is."),
+            ),
+        ),
+        details=Details(t("All dates"), lines(*days.values())) if plan.issues_calendar else None,
+        footnote=t("The units will be told. Table and dates can still be changed afterwards."),
+    )
+    main = button(t("✅ Begin the year"), "year.begin", cluster_id, year, plan.fingerprint)
+    if not (plan.adopts_table or plan.issues_calendar):
+        main = button(t("💬 Comments on drafts"), "consult.show", plan.consultation_id)
+    main = main if repairs else replace(main, style="primary")
+    rows = (*repairs, *split_into_rows([main, table, home_button(t)], 1))
+    route = pack("year.start", cluster_id, year)
+    return compose(layout, rows, route=route, topic=f"cluster:{cluster_id}")
+
+
+def _offer_table(plan: CarryOver, t: Translator) -> Button:
+    label = t("📑 Criteria table")
+    if plan.source is TableSource.DRAFT:
+        return button(label, "criteria.preview", plan.table.version.set_id)
+    return button(label, "criteria.show", plan.calendar.cluster_id, plan.calendar.year)
+
+
+def _describe_table(plan: CarryOver, t: Translator) -> Markup:
+    if plan.consultation_id:
+        return t("The units are commenting on it, so it is adopted later.")
+    facts = {"year": plan.table.year, "points": t.points(plan.table.base_max)}
+    return {
+        TableSource.IN_FORCE: t("In force already; it stays as it is."),
+        TableSource.DRAFT: t("Adopt the draft of %(year)s (%(points)s points).", **facts),
+        TableSource.EARLIER: t("Use the table of %(year)s again (%(points)s points).", **facts),
+    }[plan.source]
+
+
+def _say_date(step: YearStep, at: datetime, t: Translator) -> Markup:
+    return Markup("{}: <b>{}</b>").format(step_name(step, t), when(at, t))

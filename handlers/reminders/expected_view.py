@@ -1,0 +1,71 @@
+"""The words of a forewarning: a review is expected, though nobody has opened it."""
+
+from datetime import datetime
+
+from markupsafe import Markup
+
+from handlers.i18n import Translator
+from handlers.layout import Layout, Status
+from handlers.screen import lines
+from handlers.words import period_name
+from models.reminders.owed.expected import Source
+from models.scoring.tables import PeriodCode
+from models.shared.duties import Duty
+from models.year.queries.calendar import MEETING_OF
+from models.year.queries.schedule import REVIEW_OF
+from models.year.rules.steps import YearStep
+
+
+def name_expected(duty: Duty, t: Translator) -> Markup:
+    """Name the review to get ready for."""
+    period = period_name(duty.about["review"], duty.about["year"], t)
+    return t("Get ready for %(period)s", period=period)
+
+
+def say_expected_day(duty: Duty, now: datetime, t: Translator) -> Markup:
+    """Say what is expected around which day."""
+    day = t.day(duty.due_at, now)
+    if YearStep(duty.about["code"]) in MEETING_OF:
+        return t("The conference is expected around %(day)s", day=day)
+    return t("Self-score sheets are expected around %(day)s", day=day)
+
+
+def lay_out_expected(duty: Duty, cluster: str, now: datetime, t: Translator) -> Layout:
+    """Say where the date comes from, and what the reader can do now."""
+    source = {
+        Source.CALENDAR: t("by the cluster's calendar"),
+        Source.LAST_YEAR: t("as last year"),
+        Source.USUAL: t("as is usual"),
+    }[Source(duty.about["expected"])]
+    if not duty.about["scored"]:
+        advice = t("The conference has not been called yet.")
+    elif duty.is_members:
+        advice = t(
+            "Self-scoring is not open yet, so there is no deadline. The unit can already gather "
+            "its figures and evidence."
+        )
+    else:
+        advice = t("Self-scoring is not open yet. Please open it, so that the units have time.")
+    body = lines(Markup("{} ({}).").format(say_expected_day(duty, now, t), source), advice)
+    return Layout(name_expected(duty, t), context=cluster, status=Status(t("Expected")), body=body)
+
+
+def find_way(duty: Duty) -> tuple[str, ...]:
+    """Return the route, with its arguments, of what the reader can do about it."""
+    cluster, year, code = str(duty.cluster_id), duty.about["year"], duty.about["review"]
+    if duty.is_members:
+        return ("criteria.table" if duty.about["table_year"] else "ask.head", cluster)
+    if duty.about["table_year"] != year:
+        return ("year.start", cluster, str(year))
+    if duty.about["scored"]:
+        return ("period.due", cluster, str(year), code)
+    return ("meeting.new", cluster, REVIEW_OF[PeriodCode(code)].kind.value)
+
+
+def label_expected(duty: Duty, t: Translator) -> Markup:
+    """Name the button that leads there."""
+    if not duty.is_members:
+        return name_expected(duty, t)
+    if table_year := duty.about["table_year"]:
+        return t("Read the criteria of %(year)s", year=table_year)
+    return t("Ask the head of the cluster")

@@ -1,0 +1,133 @@
+"""Passing the head's office on where no election in the product has done it."""
+
+from collections.abc import Callable
+from datetime import date, datetime
+from random import Random
+
+from sqlmodel import Session
+
+from models.people import access
+from models.people.access import Actor, Right, speaks_for
+from models.people.actions.mandates import add_speaker, invite
+from models.people.actions.units import end_term
+from models.people.outbox import enqueue_daytime_letters, invalidate_screens, recheck_reminders
+from models.people.queries.members import others
+from models.people.refusals import NotForYou
+from models.people.tables import Cluster, Office, OfficeTerm, Role
+from models.shared.audit import note
+from models.shared.days import local_date
+from models.shared.refusals import StaleCard
+from models.voting.actions.handover import begin_handover
+from models.voting.queries.conference import find_unrecorded_election
+from models.voting.queries.election import eve, holder, in_the_way, secretary_with
+from models.voting.queries.handover import find_absent_side, handover_for, load_outlook
+from models.voting.refusals import ElectionFirst, SameUnitTwice, WinnerLeft
+from models.voting.rules.handover import check_term, usual_term
+
+
+def name_successor(
+    session: Session, me: Actor, cluster_id: int, year: int, unit_id: int, now: datetime
+) -> None:
+    """Record which unit heads the year after `year`, as agreed or assigned outside the product.
+
+    Who: the cluster's head. When: the year's conference is over and has elected nobody. Does: the
+    unit gets the usual term, the other offices go on, and everybody is told. A second time changes
+    nothing. Refuses: NotForYou, NotYourCluster, ElectionFirst, WinnerLeft, SameUnitTwice, TermDays.
+    """
+    access.require(me, cluster_id, Right.RUN)
+    session.get_one(Cluster, cluster_id, with_for_update={"key_share": True})
+    outlook, today = load_outlook(session, cluster_id, year, now), local_date(now)
+    succession = outlook.succession
+    if succession and succession.incoming_id == unit_id:
+        return
+    is_elected = find_unrecorded_election(session, cluster_id, year) is not None
+    if succession is None or not outlook.needs_successor or is_elected:
+        raise ElectionFirst
+    if unit_id not in outlook.units:
+        raise WinnerLeft
+    days = usual_term(year, today)
+    check_term(*days, today)
+    _add_terms(session, cluster_id, unit_id, days, today)
+    begin_handover(session, me, (cluster_id, year), succession.outgoing_id, unit_id, now)
+    facts = {"cluster": cluster_id, "year": year, "unit": unit_id}
+    where = {"person_id": me.person_id, "cluster_id": cluster_id, "unit_id": unit_id}
+    note(session, now, "named-head", f"year:{cluster_id}:{year + 1}", **where)
+    people = others(session, me, cluster_id, today)
+    enqueue_daytime_letters(session, now, "head-named", f"{cluster_id}:{year}", people, **facts)
+    invalidate_screens(session, f"cluster:{cluster_id}", but=me.chat)
+    recheck_reminders(session, cluster_id, now)
+
+
+def _add_terms(
+    session: Session, cluster_id: int, unit_id: int, days: tuple[date, date], today: date
+) -> None:
+    """Add the head's term, and renew the other offices, which a new head's term would end."""
+    deputy = holder(session, cluster_id, Office.DEPUTY, today)
+    renewed = {
+        Office.DEPUTY: deputy.unit_id if deputy and deputy.unit_id != unit_id else None,
+        Office.SECRETARY: secretary_with(session, cluster_id, unit_id, today),
+    }
+    for term in in_the_way(session, cluster_id, Office.HEAD, unit_id, days):
+        if term.from_on >= days[0]:
+            raise SameUnitTwice
+        end_term(session, term, eve(days[0]))
+    for office, holder_id in {Office.HEAD: unit_id, **renewed}.items():
+        terms = in_the_way(session, cluster_id, office, 0, days)
+        if holder_id is not None and not terms:
+            term = OfficeTerm(
+                cluster_id=cluster_id,
+                unit_id=holder_id,
+                office=office,
+                from_on=days[0],
+                to_on=days[1],
+            )
+            session.add(term)
+
+
+def begin_list(session: Session, me: Actor, cluster_id: int, year: int, now: datetime) -> None:
+    """Make the handover list for a successor whom the roster has named.
+
+    Who: anybody who speaks for one of the two units. A second time changes nothing. Refuses:
+    NotForYou, NotYourCluster, ElectionFirst.
+    """
+    access.seat_in(me, cluster_id)
+    succession = load_outlook(session, cluster_id, year, now).succession
+    if succession is None or succession.incoming_id is None or succession.stays:
+        raise ElectionFirst
+    sides = succession.outgoing_id, succession.incoming_id
+    if not any(speaks_for(me, cluster_id, unit_id) for unit_id in sides):
+        raise NotForYou
+    begin_handover(session, me, (cluster_id, year), *sides, now)
+    invalidate_screens(session, f"cluster:{cluster_id}", but=me.chat)
+    recheck_reminders(session, cluster_id, now)
+
+
+def invite_successor(
+    session: Session,
+    me: Actor,
+    handover_id: int,
+    name_for: Callable[[str], str],
+    now: datetime,
+    chance: Random,
+) -> tuple[int, str]:
+    """Invite the incoming unit, of which nobody has joined; return the mandate and its code.
+
+    Who: the outgoing head, also after her term: nobody else in the cluster could invite then. Does:
+    where the unit has no person, names one by `name_for` its short name. Refuses: NotForYou,
+    NotYourCluster; StaleCard once somebody has joined.
+    """
+    row = handover_for(session, me, handover_id, lock=True)
+    inviter = access.in_year(me, row.year)
+    access.require(inviter, row.cluster_id, Right.INVITE)
+    if not speaks_for(me, row.cluster_id, row.outgoing_id):
+        raise NotForYou
+    absent = find_absent_side(session, me, row, now)
+    if absent is None:
+        raise StaleCard
+    if absent.speaker is not None:
+        mandate_id = absent.speaker.mandate_id
+    else:
+        person = (row.incoming_id, name_for(absent.unit.short_name), Role.LEADER)
+        mandate_id = add_speaker(session, inviter, row.cluster_id, *person, now, local_date(now))
+    invalidate_screens(session, f"handover:{row.id}", f"cluster:{row.cluster_id}", but=me.chat)
+    return mandate_id, invite(session, inviter, mandate_id, now, chance)

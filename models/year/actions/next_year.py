@@ -1,0 +1,43 @@
+"""The head begins a year with the table and the dates of the last one."""
+
+from datetime import datetime
+
+from sqlmodel import Session
+
+from models.criteria.actions import adopt_draft, take_over
+from models.criteria.refusals import NoCriteria
+from models.people import access
+from models.people.access import Actor, Right
+from models.people.outbox import recheck_reminders
+from models.shared.refusals import StaleCard
+from models.year.actions.calendar import held, put_in_force, set_date
+from models.year.queries.next_year import TableSource, plan_carry_over
+
+
+def carry_over(
+    session: Session, me: Actor, cluster_id: int, year: int, shown: str, now: datetime
+) -> None:
+    """Begin the year as the proposal whose fingerprint was `shown`.
+
+    Who: the cluster's head. Does: adopts the year's draft table, else the last one, and puts the
+    calendar in force; what the year has already stays. A second time changes nothing. Refuses:
+    NotForYou, NotYourCluster, NoCriteria, StaleCard.
+    """
+    access.require(me, cluster_id, Right.RUN)
+    held(session, cluster_id, year)
+    plan = plan_carry_over(session, cluster_id, year, now)
+    if plan is None:
+        raise NoCriteria(year)
+    if not (plan.adopts_table or plan.issues_calendar):
+        return
+    if plan.fingerprint != shown:
+        raise StaleCard
+    if plan.adopts_table and plan.source is TableSource.DRAFT:
+        adopt_draft(session, me, plan.table.version.set_id, now, plan.stamp)
+    elif plan.adopts_table:
+        adopt_draft(session, me, take_over(session, me, cluster_id, year, now).id, now)
+    for step, at in plan.dates.items():
+        if at != plan.calendar.state(step).at:
+            set_date(session, me, (cluster_id, year), step, at, now)
+    put_in_force(session, me, cluster_id, year, now)
+    recheck_reminders(session, cluster_id, now)

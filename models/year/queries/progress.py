@@ -1,0 +1,52 @@
+"""Which of the head's steps are done, judged by the tasks behind them, and who heads next year."""
+
+from dataclasses import dataclass
+from datetime import date
+
+from models.scoring.tables import PeriodCode
+from models.year.queries.records import YearRecords
+from models.year.rules.steps import LATEST_MONTH, YearStep
+
+
+@dataclass(frozen=True, slots=True)
+class Succession:
+    """The unit that heads a year at its end, and the one that heads the next, if known."""
+
+    outgoing_id: int
+    incoming_id: int | None
+
+    @property
+    def stays(self) -> bool:
+        """Whether the same unit goes on, so that nothing is handed over."""
+        return self.outgoing_id == self.incoming_id
+
+
+def find_succession(records: YearRecords, year: int) -> Succession | None:
+    """Read it from one cluster's terms; None if nobody headed that year."""
+    terms = sorted(records.heads, key=lambda term: term.from_on)
+    # A term that ends in the first quarter only runs on until the year-end conference.
+    following = next((x for x in terms if x.to_on > date(year + 1, LATEST_MONTH, 31)), None)
+    begun = [term for term in terms if term.from_on.year <= year]
+    # Who takes office in the last quarter, straight after the election, is the successor.
+    led = [x for x in begun if x is not following or x.from_on < date(year, 10, 1)] or begun
+    return Succession(led[-1].unit_id, following.unit_id if following else None) if led else None
+
+
+def list_done_steps(records: YearRecords, year: int) -> frozenset[YearStep]:
+    """Return the head's asked steps that are done, from the records of one cluster and year.
+
+    Earlier versions let the head tick any of them. Such a tick still counts where the work was done
+    outside the product, and never where the product holds the unfinished task.
+    """
+    ticked = {row.code for row in records.done}
+    scored = any(row.period is PeriodCode.YEAR_END for row in records.periods)
+    unsigned = any(row.unsigned for row in records.agreements)
+    succession = find_succession(records, year)
+    done = {
+        YearStep.PLAN: records.criteria and records.planned,
+        YearStep.SIGNING: YearStep.SIGNING in ticked and not unsigned,
+        YearStep.GUIDANCE: YearStep.GUIDANCE in ticked or scored,
+        YearStep.DOSSIER: records.dossiers or (YearStep.DOSSIER in ticked and not scored),
+        YearStep.HANDOVER: YearStep.HANDOVER in ticked or (succession and succession.stays),
+    }
+    return frozenset(step for step, is_done in done.items() if is_done)

@@ -1,0 +1,284 @@
+"""From the handover into the next year, with a head who presses the main button or does nothing."""
+
+import re
+from datetime import date, timedelta
+
+import pytest
+
+from models.criteria.actions import draft
+from models.criteria.queries import content_of, find_current
+from models.criteria.tables import CriteriaSet
+from models.people import access
+from models.people.queries.members import member_units
+from models.people.refusals import NotForYou
+from models.people.tables import EmulationYear, Office, OfficeTerm, Role
+from models.scoring.tables import Period, PeriodCode
+from models.shared.days import end_of_day, is_working, local_date
+from models.shared.post import Letter
+from models.shared.refusals import StaleCard
+from models.voting.actions.succession import name_successor
+from models.voting.refusals import ElectionFirst
+from models.voting.rules.motion import MotionKind
+from models.voting.tables import Handover
+from models.year.actions.next_year import carry_over
+from models.year.queries.calendar import year_calendar
+from models.year.queries.next_year import plan_carry_over
+from models.year.rules.steps import YearStep
+from models.year.tables import CalendarStep, Dossier
+from tests.home.walking import draw
+from tests.scoring.way import Way
+from tests.voting.test_election import Elections
+from tests.year.following import find_main, follow_main, jump_to, live_until, press_main
+from tests.year.test_calendar import Year
+
+OLD, NEW, MEMBER = "Cục Thuế", "Kho bạc", "Bảo hiểm"
+
+
+def finish_year(stage, elected=NEW):
+    """Score 2026 (sheets until 23/11), send its dossier, and elect the next head, if any."""
+    way = Way(stage)
+    for advance in (way.submit_all, way.close, way.appraise_all, way.open):
+        advance()
+    stage.clock.advance(timedelta(days=4))
+    way.agree()
+    if elected:
+        sitting = Elections(stage)
+        sitting.records(sitting.elected(MotionKind.HEAD, elected))
+    now = stage.clock()
+    sent = {"cluster_id": 1, "year": 2026, "sent_on": local_date(now), "at": now}
+    Year(stage, 2026).does(lambda s, head: s.add(Dossier(**sent, by=head.person_id)))
+
+
+def pass_office_to(stage, name):
+    """Finish the year without an election, for which every unit would have to join."""
+    finish_year(stage, elected=None)
+
+    def record(session, head):
+        now = stage.clock()
+        [unit] = [each for each in member_units(session, 1, local_date(now)) if name in each.name]
+        name_successor(session, head, 1, 2026, unit.unit_id, now)
+
+    Year(stage, 2026).does(record)
+
+
+def load_calendar(stage):
+    return stage.do(lambda session: year_calendar(session, 1, 2027, stage.clock()))
+
+
+def list_forewarnings(phone, review):
+    return [text for text in phone.texts if f"Chuẩn bị {review}" in text]
+
+
+def list_reminded_days(stage, phone):
+    letters = stage.rows(Letter, kind="remind", chat_id=phone.user_id)
+    return [local_date(each.sent_at) for each in letters]
+
+
+# -- the handover -------------------------------------------------------------------------------
+
+
+async def test_the_main_button_leads_both_heads_into_the_next_year(either_stage):
+    stage = either_stage
+    old, new, member = await stage.head(), await stage.joins(NEW), await stage.joins(MEMBER)
+    finish_year(stage)
+    jump_to(stage, 2027, 1, 8)
+
+    assert await follow_main(stage, old, 3) == ["handover.show", "handover.all", "handover.give"]
+    assert await follow_main(stage, new, 3) == ["handover.show", "handover.take", "year.start"]
+    assert "Dùng lại bảng năm 2026" in new.card
+    assert "Báo cáo, tự chấm điểm cuối năm: thứ Ba 23/11/2027" in new.card
+    assert not stage.rows(CriteriaSet, year=2027), "nothing happens before she confirms"
+
+    payload = new.data("Xác nhận, bắt đầu")
+    await press_main(new)
+    await new.tap_data(payload)
+    await stage.later(seconds=5)
+    calendar = load_calendar(stage)
+
+    assert [each.state for each in stage.rows(CriteriaSet, year=2027)] == ["adopted"]
+    assert calendar.plan[YearStep.YEAR_REPORT] == end_of_day(date(2027, 11, 23))
+    assert all(is_working(local_date(at)) for at in calendar.plan.values())
+    assert calendar.state(YearStep.PLAN).done
+    assert sum("thông báo lịch công tác thi đua năm 2027" in text for text in member.texts) == 1
+    for phone in (old, new, member):
+        assert "ranking.show" not in str(draw(stage, phone, "home.show").rows)
+    assert find_main(stage, new, "period.new:1") == "period.due:1:2027:SK6"
+    assert "2026" not in str(draw(stage, new, "period.new:1").rows)
+
+
+async def test_a_unit_that_stays_head_goes_straight_to_the_next_year(stage):
+    head = await stage.head()
+    finish_year(stage, OLD)
+
+    assert find_main(stage, head, "handover.show:1:2026") == "year.start:1:2027"
+    assert await follow_main(stage, head, 2) == ["year.start", "year.begin"]
+    assert load_calendar(stage).planned_at
+    assert not stage.rows(Handover)
+
+
+async def test_the_outgoing_head_invites_a_successor_that_has_not_joined(stage):
+    old = await stage.head()
+    pass_office_to(stage, NEW)
+    jump_to(stage, 2027, 1, 8)
+
+    assert (await follow_main(stage, old, 4))[-1] == "handover.invite"
+    assert "handover" not in find_main(stage, old)
+
+    new = stage.stranger()
+    await new.send(re.search(r"\b\w{5}-\w{5}\b", old.text)[0])
+    await press_main(new)
+
+    assert await follow_main(stage, new, 3) == ["handover.show", "handover.take", "year.start"]
+
+
+async def test_the_new_head_notes_the_signature_of_a_unit_that_has_not_joined(stage):
+    new = await stage.joins(NEW)
+    pass_office_to(stage, NEW)
+    jump_to(stage, 2027, 1, 8)
+
+    assert (await follow_main(stage, new, 4))[2:] == ["handover.give", "handover.take"]
+    assert "ký trên giấy" in new.card
+    [row] = stage.rows(Handover)
+    assert row.outgoing_by is None
+    assert row.incoming_by is not None
+
+    await new.tap("Biên bản bàn giao")
+    assert len(new.files) == 2
+
+
+@pytest.mark.parametrize(("unit", "then"), [(OLD, "year.start"), (NEW, "handover.all")])
+async def test_without_an_election_the_head_records_who_follows(stage, unit, then):
+    head, member = await stage.head(), await stage.joins(MEMBER)
+    finish_year(stage, elected=None)
+    await follow_main(stage, head, 1)
+    await head.tap(unit)
+
+    assert [await press_main(head), await press_main(head)] == ["handover.name", then]
+    await stage.later(seconds=5)
+    terms = stage.rows(OfficeTerm, cluster_id=1, from_on=date(2027, 1, 1))
+    assert {Office.HEAD} < {each.office for each in terms}
+    assert any("không qua biểu quyết" in text for text in member.texts)
+
+
+def test_nobody_is_named_before_the_conference_or_over_an_election(flat):
+    year = Year(flat, 2026)
+
+    def name(session, me):
+        name_successor(session, me, 1, 2026, year.member(session).seats[0].unit_id, flat.clock())
+
+    with pytest.raises(ElectionFirst):
+        year.does(name)
+    finish_year(flat, OLD)
+    with pytest.raises(ElectionFirst):
+        year.does(name)
+
+
+async def test_a_successor_from_the_roster_gets_a_list_too(stage):
+    old, new = await stage.head(), await stage.joins(NEW)
+    finish_year(stage, elected=None)
+    unit_id = stage.do(lambda s: access.actor(s, new.user_id, date(2026, 12, 1)).seats[0].unit_id)
+    days = {"from_on": date(2027, 1, 1), "to_on": date(2027, 12, 31)}
+    stage.do(lambda s: s.add(OfficeTerm(cluster_id=1, unit_id=unit_id, office=Office.HEAD, **days)))
+
+    assert await follow_main(stage, old, 3) == ["handover.show", "handover.begin", "handover.all"]
+
+
+# -- carrying over ------------------------------------------------------------------------------
+
+
+def test_the_new_years_draft_is_preferred_and_only_what_was_shown_is_carried_over(flat):
+    year, now = Year(flat), flat.clock()
+
+    def show():
+        return flat.do(lambda session: plan_carry_over(session, 1, 2027, now).fingerprint)
+
+    def write_draft(session, head):
+        content = content_of(find_current(session, 1, 2026))
+        draft(session, head, 1, {**content, "year": 2027, "title_vi": "Đã góp ý"}, now)
+
+    before = show()
+    year.does(write_draft)
+    shown = show()
+    with pytest.raises(StaleCard):
+        year.does(lambda s, head: carry_over(s, head, 1, 2027, before, now))
+    with pytest.raises(NotForYou):
+        flat.do(lambda s: carry_over(s, year.member(s), 1, 2027, shown, now))
+    year.does(lambda s, head: carry_over(s, head, 1, 2027, shown, now))
+
+    assert flat.do(lambda session: find_current(session, 1, 2027).title) == "Đã góp ý"
+
+
+def test_dates_that_the_head_has_chosen_stay(flat):
+    year, now, at = Year(flat), flat.clock(), end_of_day(date(2027, 6, 19))
+    flat.open_period()
+    year.moves(YearStep.MID_REPORT, at, along=False)
+    shown = flat.do(lambda session: plan_carry_over(session, 1, 2027, now).fingerprint)
+    year.does(lambda s, head: carry_over(s, head, 1, 2027, shown, now))
+
+    assert load_calendar(flat).plan[YearStep.MID_REPORT] == at
+
+
+# -- a head who does nothing --------------------------------------------------------------------
+
+
+async def test_an_idle_head_and_then_the_units_are_reminded_of_both_reviews(stage):
+    new, member = await stage.joins(NEW), await stage.joins(MEMBER, Role.OFFICER)
+    finish_year(stage)
+    jump_to(stage, 2027, 5, 1)
+    await live_until(stage, 2027, 6, 9)
+
+    assert "Dự kiến nộp bảng tự chấm khoảng thứ Ba 15/06 (theo thông lệ)" in member.text
+    assert "chưa có hạn nộp" in member.text
+    await member.tap("Xem bảng tiêu chí năm 2026")
+    assert "điểm" in member.card
+
+    await live_until(stage, 2027, 7, 20)
+    jump_to(stage, 2027, 10, 10)
+    await live_until(stage, 2027, 11, 17)
+
+    assert "khoảng thứ Ba 23/11 (như năm trước)" in member.text
+    days = [(each.month, each.day) for each in list_reminded_days(stage, new)]
+    assert days == [(5, 25), (6, 4), (6, 18), (6, 29), (11, 2), (11, 12)]
+    days = [(each.month, each.day) for each in list_reminded_days(stage, member)]
+    assert days == [(6, 8), (7, 2), (11, 16)]
+    for table in (Period, CriteriaSet, CalendarStep, EmulationYear):
+        assert not stage.rows(table, year=2027), "nothing is adopted on a guess"
+
+
+async def test_the_reminder_leads_to_an_open_period_with_a_table(stage):
+    await stage.head()
+    new, member = await stage.joins(NEW), await stage.joins(MEMBER)
+    finish_year(stage)
+    jump_to(stage, 2027, 5, 20)
+    await live_until(stage, 2027, 5, 25)
+    await new.tap("Chuẩn bị Sơ kết")
+    routes = [await press_main(new) for _ in range(4)]
+
+    assert routes == ["year.begin", "period.due", "period.preview", "period.open"]
+    [period] = stage.rows(Period, year=2027)
+    assert (period.code, local_date(period.due_at)) == (PeriodCode.MID_YEAR, date(2027, 6, 15))
+
+    await live_until(stage, 2027, 6, 9)
+    assert not list_forewarnings(member, "Sơ kết")
+
+
+async def test_a_cluster_that_begins_after_the_usual_day_is_reminded_of_the_conference(stage):
+    jump_to(stage, 2026, 12, 1)
+    head, member = await stage.head(), await stage.joins(MEMBER)
+    await stage.later(seconds=5)
+    assert not stage.rows(Letter, kind="remind"), "nothing past is made up for"
+
+    await live_until(stage, 2027, 1, 20)
+
+    assert list_reminded_days(stage, head) == [date(2026, 12, 25), date(2027, 1, 5)]
+    assert list_reminded_days(stage, member) == [date(2027, 1, 8)]
+
+
+async def test_home_leads_on_in_every_month_of_an_idle_year(stage):
+    await stage.head()
+    new = await stage.joins(NEW)
+    finish_year(stage)
+    for month in range(1, 13):
+        jump_to(stage, 2027, month, 20)
+        assert find_main(stage, new) == "year.start:1:2027", month
+    assert find_main(stage, new, "period.due:1:2027:TK") == "year.start:1:2027"
