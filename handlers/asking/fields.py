@@ -1,7 +1,8 @@
 """How sure the matcher must be before a text in an open field is taken for a request.
 
 Stopping a real answer costs one tap; storing a request costs a wrong name or report. So the bar is
-low, except where the product's own terms are usual answers.
+low, except where the product's own terms are usual answers. A reason is made of
+those terms, so it is always taken as typed unless it ends with a question mark.
 """
 
 from enum import Enum, auto
@@ -9,6 +10,7 @@ from enum import Enum, auto
 from handlers.asking import grammar
 from handlers.asking.names import find_item_code
 from handlers.asking.spelling import Words, split_words
+from handlers.route import unpack
 
 
 class FieldKind(Enum):
@@ -37,10 +39,11 @@ _ROUTES = {
     FieldKind.VALUE: "sheet.typed appraisal.typed cross.typed proxy.typed tellers.typed"
     " ranking.imagined bells. settings.zone",
     FieldKind.REASON: "appraisal. approval. board. cross. explaining. agreeing. objections. voting."
-    " meeting.why announce.why movement.why invited. extension. registration. honours."
+    " invited. extension. registration. honours."
     " agreement.said rollcall.said tellers.words",
 }
 """Beginnings of the routes that take the answers; the first that fits counts."""
+_REASON_ENDINGS = (".why", ".because", ".reason", ".excused", ".withdrawn", ".not_awarded")
 _SURNAMES = ("nguyen", "tran", "le", "pham", "hoang", "huynh", "vu", "vo", "bui", "ngo", "duong")
 LOW, MIDDLE, HIGH = 0.2, 0.38, 0.72
 LONGEST_BARE = 10
@@ -49,6 +52,8 @@ LONGEST_BARE = 10
 
 def classify_field(asks: str, *, takes_date: bool) -> FieldKind:
     """Return the kind of the field whose answer goes to this route."""
+    if not takes_date and unpack(asks)[0].endswith(_REASON_ENDINGS):
+        return FieldKind.REASON
     kinds = (kind for kind, routes in _ROUTES.items() if asks.startswith(tuple(routes.split())))
     return FieldKind.VALUE if takes_date else next(kinds, FieldKind.TEXT)
 
@@ -58,7 +63,8 @@ def find_threshold(field: FieldKind, text: str, words: Words) -> float | None:
     is_addressed = grammar.is_addressed(text, words)
     has_figure = any(map(str.isdigit, text)) and not find_item_code(text)
     is_prose = has_figure or text.endswith(".") or "“" in text or len(words) > LONGEST_BARE
-    if field in (FieldKind.VERBATIM, FieldKind.MESSAGE):
+    is_reason = field is FieldKind.REASON and not text.endswith("?")
+    if is_reason or field in (FieldKind.VERBATIM, FieldKind.MESSAGE):
         return HIGH if is_addressed and field is FieldKind.MESSAGE else None
     if field is FieldKind.NAME:
         return _find_name_threshold(text, words, is_addressed=is_addressed)
@@ -68,7 +74,7 @@ def find_threshold(field: FieldKind, text: str, words: Words) -> float | None:
         return LOW if field is FieldKind.TEXT and not is_prose else MIDDLE
     if field is FieldKind.TITLE or is_prose or grammar.is_statement(split_words(text)):
         return None
-    return HIGH if field is FieldKind.REASON else MIDDLE
+    return MIDDLE
 
 
 def _find_name_threshold(text: str, words: Words, *, is_addressed: bool) -> float:

@@ -6,7 +6,7 @@ from time import thread_time
 import pytest
 
 from handlers.asking.facts import Facts
-from handlers.asking.fields import FieldKind, find_threshold
+from handlers.asking.fields import FieldKind, classify_field, find_threshold
 from handlers.asking.intents import load_intents, load_matcher
 from handlers.asking.request import read_request, read_words
 from models.shared.text import fold
@@ -92,3 +92,21 @@ async def test_usual_answers_are_not_stopped(stage):
         return [text for x, texts in answers.items() for text in texts if is_stopped(turn, x, text)]
 
     assert not with_turn(stage, await stage.head(), list_stopped)
+
+
+async def test_whatever_is_typed_as_a_reason_is_the_reason_unless_it_asks(stage):
+    requests = [text for name in SETS for _, _, text in load_held_out(name)]
+    reasons = ["bảng tiêu chí", "Sửa bảng tiêu chí cho đủ", *(x.rstrip("? ") for x in requests)]
+
+    def list_stopped(turn):
+        texts = (*reasons, "hạn nộp khi nào?")
+        return [text for text in texts if is_stopped(turn, FieldKind.REASON, text)]
+
+    assert with_turn(stage, await stage.head(), list_stopped) == ["hạn nộp khi nào?"]
+
+
+@pytest.mark.parametrize(
+    "asks", ["agreeing.reason:1", "consult.because:1:declined", "movement.why:1", "extension.ask:2"]
+)
+def test_questions_for_a_reason_are_known_as_such(asks):
+    assert classify_field(asks, takes_date=False) is FieldKind.REASON
