@@ -60,8 +60,21 @@ def test_every_word_is_taken_or_named(seed):
     assert sorted(" ".join(text.lines + text.left_out).split()) == sorted(" ".join(lines).split())
 
 
+@pytest.mark.by_page_too
+async def test_nine_contents_are_edited_and_signed_on_one_page(stage):
+    head = await stage.head()
+    await head.tap_data("agreement.new:1:2026")
+    await head.send(NINE)
+    assert all(line in head.card for line in NINE.splitlines())
+
+    await head.tap("Tiếp tục")
+    await head.tap("Gửi các đơn vị ký")
+    assert all(line in head.card for line in NINE.splitlines())
+    assert "Ký giao ước" in " ".join(head.buttons)
+
+
 async def test_signing_is_offered_on_the_last_page_only(stage):
-    head = await put_up(stage, NINE)
+    head = await put_up(stage, "\n".join(line + " và việc khác" * 25 for line in NINE.splitlines()))
     assert "✍️ Ký" not in " ".join(head.buttons)
     await head.tap("Đọc tiếp trang 2/2")
     assert "thứ 9" in head.card

@@ -8,17 +8,30 @@ from typing import Any
 from markupsafe import Markup
 
 from handlers.i18n import Translator
+from handlers.layout import Entry, Layout
 from handlers.paging import paged
 from handlers.route import pack
-from handlers.screen import Button, Screen, blocks, button, lines, split_into_rows
+from handlers.screen import (
+    Button,
+    Screen,
+    blocks,
+    button,
+    compose,
+    lines,
+    split_into_rows,
+    to_plain_text,
+)
 from handlers.words import bold, comrade, deadline, home_button, quote, small
 from models.shared.duties import key_of
 from models.year.queries.agreement import AgreementState, UnitWord
 from models.year.refusals import CommentsBeforeSigning
 from models.year.rules.agreement import Content, as_contents, stored
 
-SHOWN = 8
-"""Contents on a page of the card."""
+SHOWN = 20
+"""The most contents in one chat message; the editor has a button for each."""
+ROOM, ZALO_ROOM = 2800, 1200
+"""Characters of contents that leave room for the rest of a message."""
+LABEL = 20
 UNITS_SHOWN = 12
 SHORT = 10
 """Characters of the text's hash that a button carries and a person reads."""
@@ -36,6 +49,15 @@ def content_line(number: int, each: Content) -> Markup:
     if each.planned:
         target = Markup(": <b>{}</b>").format(each.planned)
     return Markup("{}. {}{}").format(number, each.text, target)
+
+
+def count_fitting(contents: Sequence[Content], room: int | None) -> int:
+    """Return how many contents a page holds: all, unless a message has only this much `room`."""
+    if room is None:
+        return max(len(contents), 1)
+    lengths = [len(content_line(0, content)) for content in contents]
+    sizes = range(SHOWN, 1, -1)
+    return next((n for n in sizes if all(sum(x) <= room for x in split_into_rows(lengths, n))), 1)
 
 
 def _title(year: int, cluster_name: str, t: Translator) -> Markup:
@@ -78,9 +100,11 @@ def show(
     *,
     signs: bool,
     runs: bool,
+    room: int | None = ROOM,
 ) -> Screen:
     """The text, how many have signed, and the reader's own signature. `signs`: they may."""
-    here = paged(found.contents, page, SHOWN, "agreement.show", found.agreement_id)
+    per_page = count_fitting(found.contents, room)
+    here = paged(found.contents, page, per_page, "agreement.show", found.agreement_id)
     waiting = [each for each in mine if not each.signed and not found.replaced]
     sign_by = min((each.sign_by for each in waiting), default=found.sign_by)
     text = blocks(
@@ -315,36 +339,50 @@ def read_draft(kept: Any, cluster_id: int, year: int) -> AgreementDraft | None:
     return AgreementDraft(cluster_id, year, stamp, as_contents(found["contents"]), sign_by)
 
 
-def draft(each: AgreementDraft, name: str, page: int, now: datetime, t: Translator) -> Screen:
-    """The text so far; more is typed, a line each."""
+def draft(
+    each: AgreementDraft,
+    name: str,
+    page: int,
+    now: datetime,
+    t: Translator,
+    room: int | None = ROOM,
+) -> Screen:
+    """The text so far, each content leading to its editor; more is typed, a line each."""
     place = (each.cluster_id, each.year)
-    here = paged(each.contents, page, SHOWN, "agreement.new", *place)
+    here = paged(each.contents, page, count_fitting(each.contents, room), "agreement.new", *place)
     numbered = list(enumerate(here.rows, here.first))
-    text = blocks(
-        _title(each.year, name, t),
-        lines(*(content_line(number, content) for number, content in numbered)),
-        each.sign_by and deadline(each.sign_by, now, t),
-        small(
-            t(
-                "A target is typed as “Trees planted: 500 trees”. A table may be copied from Word "
-                "or Excel."
-            )
+    edits = [
+        button(
+            to_plain_text(f"✏️ {number}. {content.text}", LABEL), "agreement.content", *place, number
+        )
+        for number, content in numbered
+    ]
+    layout = Layout(
+        t("✍️ Emulation agreement %(year)s", year=each.year),
+        context=name,
+        body=deadline(each.sign_by, now, t) if each.sign_by else "",
+        entries=tuple(
+            Entry(content_line(*pair), to=edit.to)
+            for pair, edit in zip(numbered, edits, strict=True)
         ),
-        bold(t("Please type the contents, each on a line of its own.")),
-        t("Or send the agreement as a Word file."),
+        footnote=t(
+            "A target is typed as “Trees planted: 500 trees”. A table may be copied from Word "
+            "or Excel."
+        ),
+        question=lines(
+            t("Please type the contents, each on a line of its own."),
+            t("Or send the agreement as a Word file."),
+        ),
     )
-    edits = split_into_rows(
-        [button(f"✏️ {number}", "agreement.content", *place, number) for number, _ in numbered], 4
-    )
-    rows: list[tuple[Button, ...]] = [*edits, *here.turning]
+    rows: list[tuple[Button, ...]] = [*split_into_rows(edits, 2), *here.turning]
     if each.contents:
         rows += [
             (button(t("🗓 Sign by"), "agreement.date", *place),),
             (button(t("▶️ Continue"), "agreement.sending", *place, style="primary"),),
         ]
     rows.append((home_button(t),))
-    return Screen(
-        text,
+    return compose(
+        layout,
         tuple(rows),
         route=here.route,
         asks=pack("agreement.typed", *place),
