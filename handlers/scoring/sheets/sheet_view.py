@@ -239,7 +239,12 @@ def _more_time(view: SheetView, now: datetime, t: Translator) -> Rows:
     """The way to ask for more time, from a week before the deadline on."""
     status, period = view.status, view.status.period
     owed = status.state != SheetState.SUBMITTED and period.stage.is_running
-    if not owed or period.of_periods or status.due_at - now > timedelta(weeks=1):
+    if (
+        not owed
+        or view.is_heads_own
+        or period.of_periods
+        or status.due_at - now > timedelta(weeks=1)
+    ):
         return ()
     return ((button(t("⏳ Ask for more time"), "extension.ask", status.sheet_id),),)
 

@@ -111,3 +111,19 @@ async def test_a_grant_needs_the_head_a_reason_a_later_time_and_a_missing_sheet(
     for _ in range(2):
         as_head(way, grant_time, way.sheet_of(UNIT), november(27, 17), WHY)
     assert len(stage.rows(Audit, verb="granted-time")) == 1
+
+
+async def test_the_head_is_never_offered_to_ask_herself(stage):
+    head, unit, way = await stage.head(), await stage.joins(UNIT), Way(stage)
+    own = way.sheet_of("Cục Thuế")
+    await stage.later(days=10)
+    await unit.tap_data(f"sheet.show:{way.sheet_of(UNIT)}")
+    await head.tap_data(f"sheet.show:{own}")
+    assert "Xin gia hạn" in " ".join(unit.buttons)
+    assert "Xin gia hạn" not in " ".join(head.buttons)
+
+    await stage.later(days=30)
+    for route in ("home.show", f"extension.ask:{own}"):
+        await head.tap_data(route)
+        assert "Xin gia hạn" not in " ".join((head.card, *head.buttons))
+    assert "Gia hạn nộp" in head.card
