@@ -95,6 +95,23 @@ async def test_a_unit_hands_in_its_filled_table(stage, name, make):
     assert [each.name for each in stage.rows(SheetFile)] == [name]
 
 
+async def test_a_long_filled_table_is_previewed_on_one_page(stage):
+    document = long_table(40)
+    items = document["sections"][0]["children"]
+    content = word_file([("", x["name_vi"], "1", "0" if x is items[6] else "1") for x in items])
+    sheet_id = open_with(stage, document)
+    unit, head = await stage.joins(UNIT), await stage.head()
+    await unit.send_file("a.docx", content)
+    await head.tap_data(f"proxy.show:{sheet_id}")
+    await head.send_file("a.docx", content)
+
+    for phone in (unit, head):
+        assert "Tổng điểm: 39" in phone.card
+        assert "39 mục đạt điểm tối đa" in phone.card
+        assert "P1.7" in phone.card
+        assert "▶️" not in phone.buttons
+
+
 async def test_only_the_unit_attaches_and_removes_its_signed_sheet(stage):
     way = Way(stage)
     way.submit_all()

@@ -71,6 +71,11 @@ def describe_differences(
             yield code, t("%(written)s is written, but the points add up to %(added)s.", **facts)
 
 
+def add_up(table: CriteriaTable, filled: FilledTable) -> Decimal:
+    """Return the sum of the points that were read for the items."""
+    return total(collapse(table, filled.answers), filled.answers).final
+
+
 def compare_table(
     found: FilledTable, sheet: SheetView, t: Translator
 ) -> tuple[tuple[Change, ...], list[tuple[str, Markup]]]:

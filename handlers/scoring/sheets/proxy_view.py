@@ -27,6 +27,7 @@ from handlers.screen import (
 )
 from handlers.words import bold, most, period_of, sheet_title, small, with_code
 from models.criteria.rules.answers import Answer
+from models.criteria.rules.kinds import ADDED
 from models.criteria.rules.table import CriteriaTable
 from models.scoring.queries.board import Board
 from models.scoring.queries.sheet import SheetStatus, SheetView
@@ -187,10 +188,24 @@ def _list_points(view: SheetView, draft: Draft, t: Translator) -> Iterator[Marku
     if WHOLE not in view.items:
         for part in view.loaded.table.parts:
             yield part_line(view, part, t)
+    # Of a long table, only what is not full points is worth a look.
+    full = _find_full_items(view, draft) if len(draft.answers) > LINES_SHOWN else set()
+    if full:
+        yield t.n("%(count)s item has full points.", "%(count)s items have full points.", len(full))
     for code, state in view.items.items():
-        if code in draft.answers:
+        if code in draft.answers and code not in full:
             answer = to_plain_text(answer_words(state.item, draft.answers[code], t))
             yield Markup("• {}: {}").format(to_plain_text(with_code(state.item, t), 40), answer)
+
+
+def _find_full_items(view: SheetView, draft: Draft) -> set[str]:
+    return {
+        code
+        for code, state in view.items.items()
+        if code in draft.answers
+        and state.item.kind not in ADDED
+        and view.totals.workings[code].points == state.item.max
+    }
 
 
 def _offer_changes(status: SheetStatus, draft: Draft, t: Translator) -> Iterator[Button]:

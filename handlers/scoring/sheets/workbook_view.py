@@ -13,6 +13,8 @@ from handlers.scoring.sheets.item_view import answer_words
 from handlers.screen import Button, Rows, Screen, blocks, button, lines, to_plain_text
 from handlers.words import bold, sheet_title, sheet_topic, small
 from models.criteria.rules.answers import Answer
+from models.criteria.rules.items import work_out
+from models.criteria.rules.kinds import ADDED
 from models.criteria.rules.table import Item
 from models.scoring.queries.sheet import SheetView
 
@@ -40,6 +42,8 @@ class Preview:
     faults: tuple[Fault, ...]
     both: tuple[Change, ...] = ()
     """Changed in the sheet, too, since the workbook was made."""
+    total: str = ""
+    """What the points of a filled table add up to; empty for our own workbook."""
 
 
 def card(view: SheetView, t: Translator) -> Screen:
@@ -79,13 +83,20 @@ def caption(t: Translator) -> Markup:
 def preview(view: SheetView, found: Preview, page: int, t: Translator) -> Screen:
     """Every wrong cell and every change, a page at a time, and what can be done."""
     status = view.status
-    told = [*_fault_lines(found, t), *_change_lines(view, found.changes, t)]
+    listed = [x for x in found.changes if not (found.total and _gives_full_points(view, x))]
+    full = len(found.changes) - len(listed)
+    told = [*_fault_lines(found, t), *_change_lines(view, listed, t)]
     told += _both_lines(view, found, t)
     here = paged(told, page, ON_A_PAGE, "workbook.preview", status.sheet_id)
     pages = here.last + 1
     text = blocks(
         sheet_title(status, t),
-        _counts(found, t),
+        lines(
+            _counts(found, t),
+            found.total and t("<b>Total: %(points)s points</b>", points=found.total),
+            full
+            and t.n("%(count)s item has full points.", "%(count)s items have full points.", full),
+        ),
         lines(*here.rows),
         pages > 1 and small(t("Page %(page)s of %(pages)s", page=here.number + 1, pages=pages)),
         _wrong(found)
@@ -103,6 +114,14 @@ def preview(view: SheetView, found: Preview, page: int, t: Translator) -> Screen
         topic=sheet_topic(status.sheet_id),
         takes=takes(view),
     )
+
+
+def _gives_full_points(view: SheetView, change: Change) -> bool:
+    """Whether an item that had no answer gets its standard points: nothing to look at."""
+    state = view.items[change.code]
+    if change.old is not None or change.new is None or state.item.kind in ADDED:
+        return False
+    return work_out(state.item, change.new, assigned_target=state.target).points == state.item.max
 
 
 def _wrong(found: Preview) -> int:

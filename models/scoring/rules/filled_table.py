@@ -1,7 +1,7 @@
 """Read the self-score column of the cluster's own table, as a unit has filled it in.
 
 Rows are matched to criteria by their words, never by position alone: units add and delete rows.
-Every filled cell of the column is either used or reported.
+Every filled cell of the column is used, reported, or adds nothing to its criterion's own cell.
 """
 
 import re
@@ -150,6 +150,23 @@ def _begin_alike(one: Words, other: Words) -> bool:
     return length >= _WORDS_AT_LEAST and one[:length] == other[:length]
 
 
+def _read_figure(cell: str) -> Decimal | None:
+    """Return a cell's number without its sign; None if it holds anything else."""
+    try:
+        return parse_points(_strip_figure(cell, ZERO).lstrip("".join(MINUS)).strip())
+    except Refusal:
+        return None
+
+
+def _agree_with(item: Item, own_cell: str, cells_below: Sequence[str]) -> bool:
+    """Whether the rows below an item repeat its points, add up to them or deduct down to them."""
+    points = _read_figure(own_cell)
+    figures = [figure for cell in cells_below if (figure := _read_figure(cell)) is not None]
+    if len(figures) < len(cells_below):
+        return False
+    return points in (*figures, sum(figures, ZERO), item.max - sum(figures, ZERO))
+
+
 def _walk(node: Group | Item) -> Iterator[Group | Item]:
     yield node
     for child in node.children if isinstance(node, Group) else ():
@@ -179,6 +196,8 @@ class _Matcher:
         """Code -> the cell in its row, for every row that was matched."""
         self.below: dict[str, list[tuple[str, str]]] = defaultdict(list)
         """Item code -> words and cell of the filled rows that are its levels."""
+        self.notes: dict[str, list[tuple[str, str]]] = defaultdict(list)
+        """The same for the rows that explain it or name its violations."""
 
     def take_row(self, labels: Sequence[str], cell: str, *, hidden: bool) -> None:
         label = " ".join(" ".join(labels).split())[:_SHOWN]
@@ -197,7 +216,19 @@ class _Matcher:
             )
             and cell
         ):
-            self.found.unmatched.append((label, cell))
+            if any(map(self._is_note, texts)):
+                self.notes[self.nodes[self.at].code].append((label, cell))
+            else:
+                self.found.unmatched.append((label, cell))
+
+    def _is_note(self, words: Words) -> bool:
+        """Whether the import has put the row's words into the present item's name or rule."""
+        item = self.nodes[self.at]
+        if self.at < 0 or not isinstance(item, Item) or len(words) < _WORDS_AT_LEAST:
+            return False
+        beginning = " ".join(words[:_WORDS_TELLING])
+        texts = (item.name_vi, *(each.vi for each in (*item.violations, *item.tiers)))
+        return any(beginning in " ".join(_split_words(text)) for text in texts)
 
     def _is_level(self, words: Words) -> bool:
         item = self.nodes[self.at]
@@ -262,10 +293,14 @@ class _Matcher:
             if len(levels) == 1 and self.cells[code] in ("", levels[0][1]):
                 self.cells[code] = levels[0][1]
             else:
-                self.found.unmatched += levels
+                self.notes[code] += levels
+        for code, rows in self.notes.items():
+            if not _agree_with(self.table.item(code), self.cells[code], [x for _, x in rows]):
+                self.found.unmatched += rows
         for node in self.nodes:
             if isinstance(node, Group) and self.cells.get(node.code):
                 self._settle_group(node)
+        self.found.unmatched = [row for row in self.found.unmatched if _read_figure(row[1]) != 0]
         for code, item in list_scorable(self.table).items():
             if cell := self.cells.get(code):
                 self._read_cell(item, cell)

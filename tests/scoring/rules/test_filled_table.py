@@ -143,3 +143,31 @@ def test_a_name_that_the_import_has_extended_is_found_by_the_rows_first_line():
     rows[9] = ("1", f"{ROWS[9][1]}\n- Không đạt: 0 điểm", "10", "10")
 
     assert read(rows, read_table(document)).answers == read(fill()).answers
+
+
+def read_with_notes(own_cell, *cells):
+    """Read an item whose name holds the rows below it, as the import leaves them."""
+    notes = ("Có kế hoạch của năm", "Kế hoạch ban hành muộn")
+    document = own_document()
+    item = document["sections"][1]["children"][0]
+    rows = [("1", item["name_vi"], "10", own_cell)]
+    rows += [("", f"- {note}", "", cell) for note, cell in zip(notes, cells, strict=True)]
+    item["name_vi"] += f" ({'; '.join(notes)})"
+    return read(rows, read_table(document))
+
+
+@pytest.mark.parametrize(
+    "cells", [("10", "10", "0"), ("10", "10", "5"), ("9", "6", "3"), ("9,5", "", "- 0,5")]
+)
+def test_rows_that_only_explain_an_items_points_raise_no_alarm(cells):
+    found = read_with_notes(*cells)
+
+    assert (list(found.answers), found.unmatched) == (["II.1"], [])
+
+
+def test_a_row_that_contradicts_its_item_is_reported():
+    assert read_with_notes("10", "", "5").unmatched == [("- Kế hoạch ban hành muộn", "5")]
+
+
+def test_a_row_without_points_is_no_loss():
+    assert read([*fill(), ("9", "Việc khác", "5", "0")]).unmatched == []
