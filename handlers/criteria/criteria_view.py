@@ -120,7 +120,7 @@ def _outline(state: Outline, t: Translator) -> Markup:
             t.n(
                 "In all %(points)s points, %(count)s item.",
                 "In all %(points)s points, %(count)s items.",
-                state.items,
+                state.items - state.extra_items,
                 points=t.points(state.base_max),
             ),
         ),
@@ -391,7 +391,7 @@ def _changes(found: Comparison, items: int, t: Translator) -> Iterable[Markup | 
     """The same, in short where another table takes the place of the old one."""
     if len(found.added) < items:
         return change_lines(found, t)
-    return [t.n("• The %(count)s item is new.", "• All %(count)s items are new.", items)]
+    return [t("• All items are new.")]
 
 
 def change_lines(found: Comparison, t: Translator) -> Iterable[Markup | bool]:

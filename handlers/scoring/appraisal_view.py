@@ -285,7 +285,6 @@ SAID = 80
 def sheet(view: AppraisalView, *, may_run: bool, t: Translator) -> Screen:
     """A sheet's front page: how far it is, what was changed, what can be done with the rest."""
     status = view.sheet.status
-    done = len(view.items) - len(view.marked(Mark.WAITING))
     body = (not view.from_outside and late_line(status, t), _told(view, t), _awaited(view, t))
     details = blocks(
         lines(*(_part_line(view, number, t) for number in range(len(_parts(view))))),
@@ -293,8 +292,8 @@ def sheet(view: AppraisalView, *, may_run: bool, t: Translator) -> Screen:
     )
     layout = replace(
         lay_out_appraisal(view, t, *body, list_changes(view, t)),
-        figure=Figure(str(len(view.items) - done), t("left to appraise")),
-        progress=Progress(done, len(view.items)),
+        figure=Figure(str(view.count(view.marked(Mark.WAITING))), t("left to appraise")),
+        progress=Progress(*view.progress),
         details=Details(t("Details"), details),
     )
     return compose(
@@ -470,7 +469,7 @@ def declared_words(item: AppraisedItem, t: Translator) -> Markup:
 
 
 def _steps(view: AppraisalView, t: Translator) -> Rows:
-    sheet_id, waiting = view.sheet.status.sheet_id, len(view.to_agree())
+    sheet_id, waiting = view.sheet.status.sheet_id, view.count(view.to_agree())
     if not can_appraise(view):
         return ()
     if waiting:
@@ -584,7 +583,9 @@ def sure(view: AppraisalView, part: int, t: Translator) -> Screen:
     sheet_id, parts = view.sheet.status.sheet_id, _parts(view)
     waiting = view.to_agree(parts[part - 1] if part else "")
     others = [] if view.from_outside else [each for each in waiting if each.scored_by]
-    blank = sum(each.state.answer is None for each in waiting)
+    count, blank = view.count(waiting), [each for each in waiting if each.state.answer is None]
+    if count < len(waiting):
+        blank = [each for each in blank if each.code in view.sheet.loaded.table.standard_codes]
     where = (sheet_id, part - 1) if part else (sheet_id,)
     layout = lay_out_appraisal(
         view,
@@ -592,14 +593,15 @@ def sure(view: AppraisalView, part: int, t: Translator) -> Screen:
         t.n(
             "Recognise %(count)s item as the unit declared it?",
             "Recognise %(count)s items as the unit declared them?",
-            len(waiting),
+            count,
         ),
         lines(
+            count < len(waiting) and t("Bonuses and deductions count as declared, too."),
             blank
             and t.n(
                 "%(count)s of them has no answer: 0 points.",
                 "%(count)s of them have no answer: 0 points.",
-                blank,
+                len(blank),
             ),
             t("What has been changed stays as it is."),
             others
@@ -612,7 +614,7 @@ def sure(view: AppraisalView, part: int, t: Translator) -> Screen:
         ),
     )
     agree = button(
-        t.n("✅ Agree with %(count)s item", "✅ Agree with %(count)s items", len(waiting)),
+        t.n("✅ Agree with %(count)s item", "✅ Agree with %(count)s items", count),
         "appraisal.rest",
         sheet_id,
         part,

@@ -46,7 +46,7 @@ def states(stage):
 async def test_the_head_sees_what_the_table_holds(head):
     assert "Bảng tiêu chí năm 2026" in head.card
     assert "I. Nhiệm vụ chính trị, chuyên môn của ngành: 600 điểm" in head.card
-    assert "Tổng 1.000 điểm chuẩn, 42 tiêu chí" in head.card
+    assert "Tổng 1.000 điểm chuẩn, 32 mục" in head.card
     assert "Bản 1: thông qua ngày" in head.card
 
 

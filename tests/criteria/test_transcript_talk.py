@@ -28,7 +28,7 @@ async def test_a_table_without_a_doubt_is_a_draft_at_once(stage, head):
     assert "Đã đọc xong “thang-diem.docx”" in head.card
     assert draft(stage)["source"]["total"] == 100
     assert "II. XÂY DỰNG ĐẢNG, ĐOÀN THỂ: 20 điểm" in head.card
-    assert "Cả 8 tiêu chí đều mới" in head.card
+    assert "Tất cả các mục đều mới" in head.card
 
     await head.send("/start")
     await sends(head, excel_file(), "khoi-cac-so.xlsx")

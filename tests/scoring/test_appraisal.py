@@ -83,16 +83,16 @@ async def test_a_sheet_is_appraised_and_its_unit_told(stage):
 
     await head.tap("📋")
 
-    assert "41 mục chờ thẩm định" in head.card
+    assert "31 mục chờ thẩm định" in head.card
     assert "I.1.1: 95 → 90 – chưa đủ minh chứng" in head.card
 
-    await head.tap("Đồng ý 41 mục còn lại")
+    await head.tap("Đồng ý 31 mục còn lại")
 
-    assert "Công nhận 41 mục" in head.card
+    assert "Công nhận 31 mục" in head.card
 
     await head.tap(REST)
 
-    assert "Đã đồng ý 41 nội dung" in head.card
+    assert "Đã đồng ý 31 nội dung" in head.card
     assert not any("90" in text for text in unit.texts), "not before the unit is told"
 
     await head.tap("Gửi kết quả")
@@ -387,7 +387,7 @@ async def test_agreeing_with_the_rest_twice_or_late_changes_nothing_unseen(stage
     await head.tap_data(everything)
 
     assert "Số nội dung đã thay đổi" in head.card
-    assert "Công nhận 41 mục" in head.card
+    assert "Công nhận 31 mục" in head.card
     assert len(rows(stage, way)) == 1
 
     again = head.data(REST)
@@ -428,7 +428,7 @@ async def test_nothing_is_sent_while_an_item_waits_and_once_when_nothing_changed
     sheet = way.sheet_of(UNIT)
     await presses(head, f"appraisal.tell:{sheet}")
 
-    assert "Còn 42 nội dung chưa thẩm định" in head.card
+    assert "Còn 32 mục chưa thẩm định" in head.card
 
     await to_sheet(head)
     await agrees_to_the_rest(head)
@@ -759,5 +759,21 @@ async def test_a_sheet_can_be_left_for_later_or_looked_at_item_by_item(stage):
 
     await head.tap("Từng nội dung")
 
-    assert "42 mục chờ thẩm định" in head.card
+    assert "32 mục chờ thẩm định" in head.card
     assert not any(row.appraised_at for row in stage.rows(Sheet))
+
+
+async def test_every_screen_counts_the_same_items(stage):
+    unit, head, way = await stage.joins("Hải quan"), await stage.head(), Way(stage)
+    sheet_id = way.sheet_of("Hải quan")
+    await stage.later(minutes=1)
+    await unit.tap_data(f"sheet.show:{sheet_id}")
+    assert "0/32 mục" in unit.card
+
+    way.submit_all()
+    way.close()
+    await stage.later(minutes=1)
+    for route in ("criteria.show:1", f"appraisal.sheet:{sheet_id}", f"appraisal.sure:{sheet_id}:0"):
+        await head.tap_data(route)
+        assert "32 mục" in head.card
+        assert "42" not in " ".join(head.buttons)

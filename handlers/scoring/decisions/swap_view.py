@@ -52,9 +52,9 @@ def preview_swap(
             t("New table: %(title)s", title=plan.criteria.title),
             t(
                 "It has %(new)s items; %(same)s of them match the %(old)s used so far.",
-                new=len(swap.new.items),
-                same=len(swap.matches),
-                old=len(swap.old.items),
+                new=len(swap.new.table.standard_codes),
+                same=len(swap.old.table.standard_codes.intersection(swap.matches)),
+                old=len(swap.old.table.standard_codes),
             ),
         ),
         _list_warnings(plan, due_at, t),

@@ -13,7 +13,7 @@ from handlers.screen import button, lines
 from models.criteria.rules.table import CriteriaTable, Item
 from models.scoring import access
 from models.scoring.actions import appraisal as act
-from models.scoring.queries.appraisal import AppraisalView, AppraisedItem, Mark, appraised
+from models.scoring.queries.appraisal import AppraisalView, AppraisedItem, appraised
 from models.scoring.queries.appraised_total import sum_appraised
 from models.scoring.queries.evidence import cross_duplicates
 from models.scoring.rules.stages import read_verdict
@@ -62,8 +62,8 @@ class AppraisalGrid(SheetGrid):
             Status(t("Result sent"), "good") if is_told else Status(t("In appraisal"), "waiting"),
             t(
                 "%(done)s/%(all)s items · self-scored %(points)s",
-                done=len(view.items) - len(view.marked(Mark.WAITING)),
-                all=len(view.items),
+                done=view.progress[0],
+                all=view.progress[1],
                 points=t.points(view.sheet.points),
             ),
             Figure(t.points(sums.total), t("provisional")),

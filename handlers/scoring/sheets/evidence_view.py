@@ -119,9 +119,7 @@ def _name_senders(shown: Sequence[tuple[int, Piece]], t: Translator) -> Markup:
 def _fold_details(
     view: SheetView, state: ItemState, shown: Sequence[tuple[int, Piece]], t: Translator
 ) -> Details:
-    row = t(
-        "Row %(number)s of %(all)s in the criteria table", number=state.number, all=len(view.items)
-    )
+    row = t("Row %(number)s in the criteria table", number=state.number)
     return Details(
         t("Details"),
         lines(

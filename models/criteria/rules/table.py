@@ -159,6 +159,11 @@ class CriteriaTable:
         return tuple(item for part in self.parts for item in part.items)
 
     @cached_property
+    def standard_codes(self) -> frozenset[str]:
+        """The items that screens count: bonuses and deductions need no answer."""
+        return frozenset(code for section in self.sections for code in section.codes)
+
+    @cached_property
     def dated(self) -> tuple[Item, ...]:
         """The items that have a deadline of their own."""
         return tuple(item for item in self.items if item.due)

@@ -1,6 +1,6 @@
 """One sheet before its appraiser, with what was asked and explained."""
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass, replace
 from datetime import datetime
 from decimal import Decimal
@@ -223,6 +223,18 @@ class AppraisalView:
             for each in self.items.values()
             if each.mark is mark and part in ("", each.state.part)
         )
+
+    def count(self, items: Iterable[AppraisedItem]) -> int:
+        """Count these items as the unit's sheet does: bonuses and deductions only if alone."""
+        codes = {item.code for item in items}
+        return len(codes & self.sheet.loaded.table.standard_codes or codes)
+
+    @property
+    def progress(self) -> tuple[int, int]:
+        """How many of the counted items are appraised, and how many there are."""
+        counted = self.sheet.loaded.table.standard_codes.intersection(self.items) or {*self.items}
+        waiting = {item.code for item in self.marked(Mark.WAITING)}
+        return len(counted - waiting), len(counted)
 
     def to_agree(self, part: str = "") -> tuple[AppraisedItem, ...]:
         """What waits, and is agreed with at once: the whole of a part that is named.

@@ -227,7 +227,8 @@ class _Matcher:
         if self.at < 0 or not isinstance(item, Item) or len(words) < _WORDS_AT_LEAST:
             return False
         beginning = " ".join(words[:_WORDS_TELLING])
-        texts = (item.name_vi, *(each.vi for each in (*item.violations, *item.tiers)))
+        texts = [item.name_vi, *(each.vi for each in item.violations)]
+        texts += (tier.vi for tier in item.tiers)
         return any(beginning in " ".join(_split_words(text)) for text in texts)
 
     def _is_level(self, words: Words) -> bool:
