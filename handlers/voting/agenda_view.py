@@ -370,7 +370,7 @@ def voters(found: Agenda, page: int, t: Translator, *, chooses: bool) -> Screen:
         small(_explained(found, t)),
     )
     rows = [
-        (button(to_plain_text(each.short_name, LABEL), "agenda.voter", number, each.unit_id),)
+        (button(each.short_name, "agenda.voter", number, each.unit_id),)
         for each in here.rows
         if chooses
     ]

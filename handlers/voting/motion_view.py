@@ -319,9 +319,7 @@ def units(item: MotionItem, members: Sequence[MemberUnit], page: int, t: Transla
     """Which unit is proposed."""
     here = paged(members, page, PER_PAGE, "agenda.units", item.motion_id)
     rows = [
-        button(
-            to_plain_text(each.short_name, LABEL), "agenda.honours", item.motion_id, each.unit_id
-        )
+        button(each.short_name, "agenda.honours", item.motion_id, each.unit_id)
         for each in here.rows
     ]
     return Screen(

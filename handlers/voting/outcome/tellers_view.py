@@ -383,7 +383,7 @@ def _written_heading(state: Writing, t: Translator) -> Markup:
 
 def _unit_button(state: Writing, unit: OnRoll) -> Button:
     mark = "✅" if state.opinion(unit.unit_id) else "⬜"
-    label = f"{mark} {to_plain_text(unit.short_name, WRITTEN_LABEL)}"
+    label = f"{mark} {unit.short_name}"
     return button(label, "tellers.opinion", state.motion_id, unit.unit_id)
 
 
