@@ -1,6 +1,9 @@
 """The minutes of a handover exist once both heads have confirmed it."""
 
+from sqlalchemy import update
+
 from models.voting.actions import handover as act
+from models.voting.tables import Handover
 from tests.documents.years import read_text
 from tests.scoring.test_submission import presses
 from tests.voting.test_handover import Handing
@@ -30,3 +33,14 @@ async def test_a_confirmed_handover_has_minutes_that_only_need_signing(either_st
         assert text.count("Đã bàn giao") == 9
         assert "Chưa bàn giao (chưa có văn bản trả lời)" in text
         assert "…" not in text
+
+
+async def test_who_recorded_the_other_units_confirmation_does_not_sign_for_it(stage):
+    head = await stage.head()
+    handing = Handing(stage).new_year().gives_all()
+    handing.by(act.confirm_given, handing.row.version)
+    recorded = {"incoming_by": handing.row.outgoing_by, "incoming_at": stage.clock()}
+    stage.do(lambda session: session.execute(update(Handover).values(**recorded)).rowcount)
+    await presses(head, f"handover.minutes:{handing.sitting.cluster_id}:2026")
+
+    assert "Bên nhận: đại diện Kho bạc Nhà nước tỉnh." in read_text(head.files[0][1])

@@ -8,7 +8,6 @@ from sqlmodel import Session
 from models.people import access
 from models.people.access import Actor
 from models.people.queries.members import speakers, unit_names
-from models.people.tables import Person
 from models.shared.days import local_date
 from models.voting.queries.handover import handover_of, lines_of
 from models.voting.queries.minutes import Issuing, Member, issuing
@@ -50,10 +49,9 @@ def load_handover_minutes(
 def _load_party(
     session: Session, cluster_id: int, unit_id: int, person_id: int | None, day: date
 ) -> Member:
-    """Return who confirmed for a unit, with the title held on that day."""
-    titles = {(x.unit_id, x.person_id): x.title for x in speakers(session, cluster_id, day)}
+    """Return the unit's own person who confirmed; nobody if another unit recorded it for them."""
     unit = unit_names(session, [unit_id], day)[unit_id][0]
-    if person_id is None:
-        return Member("", "", unit)
-    name = session.get_one(Person, person_id).name
-    return Member(name, titles.get((unit_id, person_id), ""), unit)
+    for speaker in speakers(session, cluster_id, day):
+        if (speaker.unit_id, speaker.person_id) == (unit_id, person_id):
+            return Member(speaker.name, speaker.title, unit)
+    return Member("", "", unit)
