@@ -104,7 +104,6 @@ async def count_open_ballots(stage, users):
 async def approve_the_table(head):
     await head.tap("Biểu quyết thông qua", "giơ tay đồng ý", "Kiểm phiếu")
     await witness_hands(head.phone.stage)
-    await head.tap("Khóa bảng điểm")
 
 
 async def hold_the_conference(stage, users):
@@ -115,10 +114,10 @@ async def hold_the_conference(stage, users):
     assert "Gợi ý theo thông lệ" in living(head.phone), "her table names no honours"
     await head.tap("Phiếu giấy", "Mở bình xét 3")
     await count_open_ballots(stage, users)
-    for _office in ("head", "deputy"):
-        await head.tap("Mở bỏ phiếu")
+    for nominee in ("Đông y", "Người mù"):
+        await head.tap(nominee, "Mở bầu")
         await count_open_ballots(stage, users)
-    await head.tap("Ghi nhận nhiệm kỳ", "Soạn giao ước")
+    await head.tap("Soạn giao ước")
     await head.phone.send("Hoàn thành tốt nhiệm vụ được giao")
     await head.tap("Tiếp tục", "Gửi các đơn vị ký", "bản ký giấy")
     await head.phone.send_photo(picture())
@@ -154,7 +153,6 @@ async def test_a_late_starter_gets_from_her_word_table_to_the_dossier(either_sta
     steps = (
         "Điểm danh",
         "Xem xét bảng",
-        "Thông qua bảng",
         "Bình xét",
         "Bầu",
         "giao ước",

@@ -176,7 +176,7 @@ def _scoring(ways: Ways, t: Translator) -> list[Button]:
 def _meetings(ways: Ways, t: Translator) -> list[Button]:
     return [
         button(t("🤝 Meetings"), "meeting.list", ways.cluster_id),
-        button(t("🗳 Scoring, ballots"), "agenda.list", ways.cluster_id),
+        button(t("🗳 Votes and results"), "agenda.list", ways.cluster_id),
         button(t("🏅 Honours"), "honours.show", ways.cluster_id, ways.year),
         button(t("🤝 Handover"), "handover.show", ways.cluster_id, ways.year),
     ]

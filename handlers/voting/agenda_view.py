@@ -8,7 +8,14 @@ from handlers.i18n import Translator
 from handlers.paging import paged
 from handlers.route import pack
 from handlers.screen import Button, Screen, blocks, button, lines, split_into_rows, to_plain_text
-from handlers.voting.words import form_name, missing_words, state_name, titled, warning_lines
+from handlers.voting.words import (
+    form_name,
+    missing_words,
+    state_name,
+    titled,
+    vote_number,
+    warning_lines,
+)
 from handlers.words import bold, comrade, home_button, role_name, small
 from handlers.year.meetings.meeting_view import to_session
 from models.people.tables import Role
@@ -49,18 +56,17 @@ def listing(
     """The cluster's sessions, and the ways to what comes of them."""
     here = paged(found, page, LISTED, "agenda.list", cluster_id)
     busy = next((each for each in here.rows if each.voting), None)
-    style = "" if busy else "primary"
-    new = button(t("➕ New session"), "agenda.new", cluster_id, 0, style=style)
+    new = button(t("➕ Vote without a meeting"), "agenda.new", cluster_id, 0)
     text = blocks(
-        lines(bold(t("🗳 Scoring sessions and ballots")), Markup("{}").format(cluster_name)),
+        lines(bold(t("🗳 Votes and results")), Markup("{}").format(cluster_name)),
         lines(*(_listed(each, t) for each in here.rows)) or t("There is no scoring session yet."),
     )
     return Screen(
         text,
         (
-            *(((new,),) if prepares else ()),
             *((_open(each, primary=each is busy),) for each in here.rows),
             *here.turning,
+            *(((new,),) if prepares else ()),
             (
                 button(t("🏅 Honours"), "honours.show", cluster_id, year),
                 button(t("📖 Record"), "record.show", cluster_id, year),
@@ -137,7 +143,7 @@ def office(
     )
     rows = (
         *_first_rows(found, t, runs=runs, votes=votes),
-        *split_into_rows([_to_motion(each, t) for each in here.rows], 4),
+        *((_to_motion(each),) for each in here.rows),
         *here.turning,
         (
             button(t("➕ Add an item"), "agenda.kinds", number),
@@ -167,7 +173,7 @@ def _motion_line(each: MotionItem, t: Translator) -> Markup:
     return lines(
         t(
             "%(place)s. %(title)s (%(form)s; %(state)s)",
-            place=each.place,
+            place=vote_number(each),
             title=title,
             form=form_name(each.form, t),
             state=state_name(each, t),
@@ -195,14 +201,15 @@ def _first_rows(
     return tuple(rows)
 
 
-def _to_motion(each: MotionItem, t: Translator) -> Button:
-    """By the motion's number: to its draft, or to where it stands."""
-    if each.is_draft:
-        return button(t("✏️ %(place)s", place=each.place), "agenda.motion", each.motion_id)
-    if each.state is MotionState.OPEN:
-        return button(t("📊 %(place)s", place=each.place), "voting.show", each.motion_id)
-    sign = "✖️" if each.state is MotionState.VOID else "✅"
-    return button(f"{sign} {each.place}", "results.show", each.motion_id)
+def _to_motion(each: MotionItem) -> Button:
+    """Return the way to a motion's draft, or to where it stands."""
+    sign, route = {
+        MotionState.DRAFT: ("✏️", "agenda.motion"),
+        MotionState.OPEN: ("📊", "voting.show"),
+        MotionState.CLOSED: ("✅", "results.show"),
+        MotionState.VOID: ("✖️", "results.show"),
+    }[each.state]
+    return button(f"{sign} {vote_number(each)}. {each.title}", route, each.motion_id)
 
 
 def _more_rows(found: Agenda, t: Translator, *, runs: bool) -> tuple[tuple[Button, ...], ...]:

@@ -11,7 +11,7 @@ from handlers.layout import Details, Layout, Status
 from handlers.paging import paged
 from handlers.route import pack
 from handlers.screen import Button, Screen, blocks, button, compose, lines, to_plain_text
-from handlers.voting.words import titled
+from handlers.voting.words import titled, vote_number
 from handlers.words import bold, home_button, small
 from models.voting.queries.ballot import BallotState, Line, Vote
 from models.voting.rules.motion import ABSTAIN, NO, YES, Form, Method, Receipt
@@ -421,11 +421,11 @@ def _listed_line(state: BallotState, now: datetime, t: Translator) -> Markup:
     if state.form is Form.PAPER and state.takes(now):
         said = t("paper ballots")
     sign, title = _sign(state, now), titled(state.title, state.round, t)
-    return Markup("{} {}. {} – {}").format(sign, state.place, title, small(said))
+    return Markup("{} {}. {} – {}").format(sign, vote_number(state), title, small(said))
 
 
 def _listed_button(state: BallotState, now: datetime, *, primary: bool) -> Button:
-    words = cut(_sign(state, now), f"{state.place}. {state.title}")
+    words = cut(_sign(state, now), f"{vote_number(state)}. {state.title}")
     style = "primary" if primary else ""
     return button(words, "ballot.show", state.motion_id, style=style)
 
@@ -464,7 +464,9 @@ def opened(
 
 def _opened_line(state: BallotState, t: Translator) -> Markup:
     secret = Markup(" – {}").format(form_words(state.form, t)) if state.secret else ""
-    return Markup("{}. {}{}").format(state.place, titled(state.title, state.round, t), secret)
+    return Markup("{}. {}{}").format(
+        vote_number(state), titled(state.title, state.round, t), secret
+    )
 
 
 def _way(states: Sequence[BallotState], done: bool, t: Translator) -> Button:

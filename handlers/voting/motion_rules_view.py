@@ -10,7 +10,7 @@ from handlers.i18n import Translator
 from handlers.route import pack
 from handlers.screen import Button, Rows, Screen, blocks, button, lines, split_into_rows
 from handlers.voting.agenda_view import topic
-from handlers.voting.motion_view import back, list_rules
+from handlers.voting.motion_view import back
 from handlers.voting.words import (
     absent_name,
     bare_share,
@@ -22,6 +22,7 @@ from handlers.voting.words import (
     rule_lines,
     tie_name,
     ties_line,
+    vote_number,
 )
 from handlers.words import bold, home_button, small
 from models.voting.queries.agenda import MotionItem
@@ -65,7 +66,7 @@ def _set(
 
 
 def _heading(item: MotionItem, question: Markup) -> Markup:
-    return lines(bold(question), Markup("{}. {}").format(item.place, item.title))
+    return lines(bold(question), Markup("{}. {}").format(vote_number(item), item.title))
 
 
 def title(item: MotionItem, _units: int, _today: date, t: Translator) -> Screen:
@@ -269,7 +270,6 @@ def _ladder(*steps: TieStep) -> str:
 
 PARTS: Mapping[str, Callable[[MotionItem, int, date, Translator], Screen]] = {
     "title": title,
-    "rules": list_rules,
     "source": source,
     "form": form,
     "seats": seats,

@@ -1,12 +1,11 @@
 """A motion that is being prepared: its card, its kind, its options."""
 
 from collections.abc import Sequence
-from datetime import date
 
 from markupsafe import Markup
 
 from handlers.i18n import Translator
-from handlers.layout import Details, Layout
+from handlers.layout import Layout
 from handlers.paging import paged
 from handlers.route import pack
 from handlers.screen import (
@@ -33,6 +32,7 @@ from handlers.voting.words import (
     rule_lines,
     state_name,
     ties_line,
+    vote_number,
 )
 from handlers.words import bold, home_button, small
 from handlers.year.meetings.meeting_view import to_session
@@ -85,15 +85,15 @@ def card(item: MotionItem, cluster: ClusterKind, units: int, last: int, t: Trans
     rows = _rows(item, last, t) if item.is_draft else (_where_it_stands(item, t),)
     kind = kind_name(item.kind, cluster, t)
     layout = Layout(
-        Markup("{}. {}").format(item.place, item.title or kind),
+        Markup("{}. {}").format(vote_number(item), item.title or kind),
         context=Markup(" · ").join([kind, form_name(item.form, t), state_name(item, t)]),
         body=blocks(
             item.round > 1 and t("Round %(number)s", number=item.round),
             missing_words(item, t),
             _document(item, t),
             _options(item, t),
+            _rules(item, units, t),
         ),
-        details=Details(t("Voting rules"), _rules(item, units, t)),
     )
     return compose(
         layout,
@@ -165,12 +165,11 @@ def _rows(item: MotionItem, last: int, t: Translator) -> Rows:
         parts.append(_part(t("🔢 How many"), item, "seats", lacks=SeatsBeyond))
     if item.kind is not MotionKind.QUESTION:
         parts.append(_part(t("🗳 Form"), item, "form"))
-    parts.append(_part(t("Change the rules"), item, "rules", lacks=ShareNeeded))
+    parts += _list_rule_parts(item, t)
     return (*split_into_rows(parts, 2), _order(item, last, t))
 
 
-def list_rules(item: MotionItem, units: int, _today: date, t: Translator) -> Screen:
-    """Show a draft's majority, quorum and other rules, each with the button that changes it."""
+def _list_rule_parts(item: MotionItem, t: Translator) -> list[Button]:
     parts = []
     if item.method in (Method.APPROVE, Method.CHOOSE):
         parts.append(_part(t("⚖️ Majority"), item, "share", lacks=ShareNeeded))
@@ -179,12 +178,7 @@ def list_rules(item: MotionItem, units: int, _today: date, t: Translator) -> Scr
     parts.append(_part(t("🏢 Absent, own unit"), item, "own"))
     if item.method in (Method.CHOOSE, Method.RANK):
         parts.append(_part(t("🤝 Equal votes"), item, "ties"))
-    return compose(
-        Layout(t("Voting rules"), context=item.title, body=_rules(item, units, t)),
-        (*split_into_rows(parts, 2), (back(item, t), home_button(t))),
-        route=pack("agenda.part", item.motion_id, "rules"),
-        topic=topic(item.session_id),
-    )
+    return parts
 
 
 def _part(
@@ -217,7 +211,7 @@ def _order(item: MotionItem, last: int, t: Translator) -> tuple[Button, ...]:
 
 def confirm_delete(item: MotionItem, t: Translator) -> Screen:
     """Before a draft is taken from the agenda."""
-    text = bold(t("🗑 Delete item %(place)s: %(title)s?", place=item.place, title=item.title))
+    text = bold(t("🗑 Delete item %(place)s: %(title)s?", place=vote_number(item), title=item.title))
     yes = Button(
         str(t("🗑 Delete")),
         pack("agenda.deleted", item.session_id, item.motion_id, item.version),
@@ -233,7 +227,7 @@ def confirm_delete(item: MotionItem, t: Translator) -> Screen:
 
 def back(item: MotionItem, t: Translator) -> Button:
     """Back to the motion's card."""
-    return button(t("◀️ Item %(place)s", place=item.place), "agenda.motion", item.motion_id)
+    return button(t("◀️ Item %(place)s", place=vote_number(item)), "agenda.motion", item.motion_id)
 
 
 # -- agenda options -------------------------------------------------------------------------------

@@ -33,6 +33,7 @@ from handlers.voting.words import (
     need_words,
     presence_line,
     titled,
+    vote_number,
 )
 from handlers.words import bold, home_button, small
 from models.shared.days import local_date
@@ -86,7 +87,7 @@ def _incomplete(state: Opening, t: Translator) -> list[Markup]:
     return [
         t(
             "⚠️ Motion %(place)s (%(title)s) is not complete: %(why)s",
-            place=each.place,
+            place=vote_number(each),
             title=to_plain_text(each.title, SHORT),
             why=each.missing.said(t),
         )
@@ -105,7 +106,7 @@ def _no_roll(state: Opening, chosen: Sequence[MotionToOpen], t: Translator) -> l
                 "%(places)s. Please change their quorum or their rule for absent units, or leave "
                 "them out.",
                 places=t.joined(
-                    [str(each.place) for each in chosen if _lacks_presence(state, each)]
+                    [vote_number(each) for each in chosen if _lacks_presence(state, each)]
                 ),
             )
         ]
@@ -176,7 +177,7 @@ def _out_of_force(chosen: Sequence[MotionToOpen], now: datetime, t: Translator) 
                 t(
                     "⚠️ Motion %(place)s: the rule behind its majority (%(source)s) is not in force "
                     "today. Please confirm the majority.",
-                    place=each.place,
+                    place=vote_number(each),
                     source=preset.source,
                 )
             )
@@ -280,7 +281,7 @@ def _lay_out(state: Opening, plan: Plan, now: datetime, t: Translator) -> Layout
     listed, more = chosen[:LISTED], len(chosen) - LISTED
     entries = [
         Entry(
-            Markup("{}. {}").format(each.place, titled(each.title, each.round, t, TITLE)),
+            Markup("{}. {}").format(vote_number(each), titled(each.title, each.round, t, TITLE)),
             note=form_words(each.form, t),
         )
         for each in listed
@@ -291,7 +292,7 @@ def _lay_out(state: Opening, plan: Plan, now: datetime, t: Translator) -> Layout
         )
     rules = lines(
         *(
-            Markup("{}. {}").format(x.place, need_words(x.method, x.terms, entitled, t))
+            Markup("{}. {}").format(vote_number(x), need_words(x.method, x.terms, entitled, t))
             for x in listed
         ),
         *_quorum(state, chosen, t),
@@ -318,8 +319,6 @@ def _add_warning(
     able, missing = state.count_able(worst), state.count_missing_voters(worst)
     if missing:
         title = t("Opened now, there will be too few votes: %(count)s needed", count=able + missing)
-    elif worst.form is Form.PAPER:
-        title = t("Two units must have joined to count paper ballots")
     else:
         title = t("Some units in the room cannot vote")
     listed = lines(*(each.to_text() for each in layout.entries))
@@ -467,13 +466,15 @@ def choose(state: Opening, plan: Plan, page: int, t: Translator) -> Screen:
 
 def _listed(draft: MotionToOpen, t: Translator) -> Markup:
     """The title, of which a label shows the beginning only."""
-    return Markup("{}. {}").format(draft.place, titled(draft.title, draft.round, t, LONGEST_TITLE))
+    return Markup("{}. {}").format(
+        vote_number(draft), titled(draft.title, draft.round, t, LONGEST_TITLE)
+    )
 
 
 def _toggle(state: Opening, plan: Plan, draft: MotionToOpen, page: int) -> Button:
     on = draft.motion_id in plan.versions
     mark = "✅" if on else "⚠️" if draft.missing else "⬜"
-    label = f"{mark} {draft.place}. {to_plain_text(draft.title, LABEL)}"
+    label = f"{mark} {vote_number(draft)}. {to_plain_text(draft.title, LABEL)}"
     return button(label, "voting.pick", state.session_id, draft.motion_id, int(not on), page)
 
 

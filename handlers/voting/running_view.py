@@ -35,6 +35,7 @@ from handlers.voting.words import (
     titled,
     unit_list,
     until_words,
+    vote_number,
 )
 from handlers.words import bold, bot_button, home_button, small
 from models.voting.queries.running import Board, OnRoll, Progress
@@ -367,12 +368,12 @@ def run(
 def _open(each: Progress) -> Button:
     """With its place: titles of honours begin alike, and a label shows no more than that."""
     return button(
-        to_plain_text(f"{each.place}. {each.title}", LABEL), "voting.show", each.motion_id
+        to_plain_text(f"{vote_number(each)}. {each.title}", LABEL), "voting.show", each.motion_id
     )
 
 
 def _draw_entry(vote: Progress, now: datetime, t: Translator) -> Entry:
-    title = Markup("{}. {}").format(vote.place, titled(vote.title, vote.round, t, TITLE))
+    title = Markup("{}. {}").format(vote_number(vote), titled(vote.title, vote.round, t, TITLE))
     to = pack("voting.show", vote.motion_id)
     if vote.form is Form.PAPER:
         return Entry(title, note=form_words(vote.form, t), to=to)
@@ -486,7 +487,7 @@ def ending_all(session_id: int, title: str, votes: Sequence[Progress], t: Transl
 
 def _finished(each: Progress, t: Translator) -> Markup:
     named = titled(each.title, each.round, t, TITLE)
-    return Markup("{}. {} ({}/{})").format(each.place, named, each.voted, len(each.roll))
+    return Markup("{}. {} ({}/{})").format(vote_number(each), named, each.voted, len(each.roll))
 
 
 def voiding(state: Board, t: Translator) -> Screen:

@@ -105,9 +105,16 @@ def _lay_out_lists(lists: Sequence[HandList], reader: Reader, t: Translator) -> 
     )
     if len(lists) == 1:
         only = lists[0]
-        title, body = titled(only.title, only.round, t), _describe_list(only, reader, _ROOM, t)
+        nominee = len(only.options) == 1 and t("Nominated: %(names)s", names=only.options[0].label)
+        body = lines(nominee, _describe_list(only, reader, _ROOM, t))
         figure, progress = _count_agreeing(only, t)
-        return replace(layout, title=title, figure=figure, progress=progress, body=body)
+        return replace(
+            layout,
+            title=titled(only.title, only.round, t),
+            figure=figure,
+            progress=progress,
+            body=body,
+        )
     titles = shorten_names([titled(x.title, x.round, t).unescape() for x in lists], _ROOM)
     described = []
     for title, hand_list in zip(titles, lists, strict=True):

@@ -4,6 +4,7 @@ from collections.abc import Callable, Sequence
 from dataclasses import replace
 from datetime import datetime
 from fractions import Fraction
+from typing import Protocol
 
 from markupsafe import Markup
 
@@ -410,6 +411,23 @@ def describe_span(minutes: int, t: Translator) -> Markup:
     if minutes % 60 == 0:
         return t.n("%(count)s hour", "%(count)s hours", minutes // 60)
     return t.n("%(count)s min", "%(count)s min", minutes)
+
+
+class Numbered(Protocol):
+    """A vote as any query returns it."""
+
+    @property
+    def place(self) -> int:
+        """Its place on its session's agenda."""
+
+    @property
+    def programme_no(self) -> str:
+        """Its number in a meeting's programme; empty outside a meeting."""
+
+
+def vote_number(vote: Numbered) -> str:
+    """Return the number by which screens and papers call a vote."""
+    return vote.programme_no or str(vote.place)
 
 
 def draw_choice(label: str, name: str, *args: object, selected: bool) -> Button:

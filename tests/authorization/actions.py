@@ -8,7 +8,7 @@ import inspect
 import sys
 from contextlib import contextmanager
 
-STRICTER_THAN_ACTION = {"voting.paper", "chair.open", "chair.close"}
+STRICTER_THAN_ACTION = {"voting.paper", "chair.nominate", "chair.open", "chair.close"}
 """The head's buttons that also do what the secretary may: draft motions, number count minutes."""
 
 

@@ -312,7 +312,7 @@ async def the_provinces_end_a_vote(stage):
     member = await phone(stage, "Lãnh đạo · bỏ phiếu kín")
     head = await phone(stage, "điều hành phiên bỏ phiếu")
     await press(head, "Hội nghị, bình xét")
-    await press(head, "Bình xét, bỏ phiếu")
+    await press(head, "Biểu quyết, kết quả")
     await press(head, "Phiên bình xét thi đua năm 2026")
     await press(head, "📊 5")
     await expect(card(head)).to_contain_text("6/9 đơn vị đã bỏ phiếu")
@@ -340,7 +340,7 @@ async def the_provinces_end_a_vote(stage):
         )
         await expect(column).to_contain_text("Không đạt tỷ lệ quy định")
     await press(head, "Xem kết quả")
-    await expect(card(head)).to_contain_text("✔ 5. Bầu Cụm trưởng năm 2027: Hải Phòng")
+    await expect(card(head)).to_contain_text("✔ 4.1. Bầu Cụm trưởng năm 2027: Hải Phòng")
     assert stage.errors == []
 
 

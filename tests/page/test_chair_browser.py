@@ -66,13 +66,20 @@ async def test_long_lists_of_candidates_and_voters_leave_the_next_action_in_sigh
                 for each in ("h1", ".primary"):
                     await expect(page.locator(f"#card {each}")).to_be_in_viewport(ratio=0.99)
 
-        await check()
+        await page.goto(f"{url}/s/chair.nominees:{room.meeting_id}")
+        await page.get_by_role("button", name="bầu tự do").click()
+        await expect(page.locator("#card .primary")).to_be_in_viewport(ratio=0.99)
+        stage.clock.advance(timedelta(seconds=10))
+        await page.goto(f"{url}/s/chair.show:{room.meeting_id}")
         await press(page, "chair.open")
         await check()  # those who have yet to vote
         (head,) = stage.rows(Motion)
         room.cast_all(head.id, *[head.options[0]["key"]] * 12)
         await room.run_out(head.id)
         await stage.later(seconds=2)
-        await check()  # the deputy's candidates, while the head's result is news
+        await page.goto(f"{url}/s/chair.show:{room.meeting_id}")
+        await page.get_by_role("button", name=room.names[3]).click()
+        await expect(page.locator("#card .primary")).to_be_visible()
+        await check()  # the deputy's nominee, while the head's result is news
         await stage.later(minutes=3)
         await check(":election")  # drawn anew, with that result inside the panel

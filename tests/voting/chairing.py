@@ -64,6 +64,10 @@ class Hall:
             assert label in self.action, self.text
             await self.tap(self.action)
 
+    async def open_free_election(self):
+        await self.tap("bầu tự do")
+        await self.follow("Mở bầu")
+
     async def vote(self, *choices):
         """Cast on every open motion, then count. A number is the place of an option."""
         for motion in self.open_motions:

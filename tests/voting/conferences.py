@@ -135,11 +135,12 @@ class Hall:
                 await self.tap(phone, "rollcall.here")
 
     async def prepare_agenda(self):
-        """From the meeting's card: a usual session; its motions by their places."""
+        """From the meeting's programme: all the usual motions at once."""
         await self.home(self.head)
-        for route in ("menu.meetings", "meeting.list", "meeting.show", "agenda.of"):
+        for route in ("menu.meetings", "meeting.list", "meeting.show", "chair.show"):
             await self.tap(self.head, route)
-        await self.tap(self.head, "agenda.make", "thường lệ")
+        for route in ("chair.steps", "chair.add", "agenda.show", "agenda.fill"):
+            await self.tap(self.head, route)
 
     @property
     def session(self):

@@ -81,13 +81,12 @@ def becomes_secretary(stage, unit="Cục Hải quan"):
 # -- the usual session --------------------------------------------------------------------------
 
 
-async def test_three_taps_from_the_meeting_to_the_preview_of_the_opening(either_stage):
+async def test_the_usual_items_of_a_meeting_are_prepared_with_one_press(either_stage):
     stage = either_stage
     locked(stage, answers=in_order(8))
     meeting = Gathering(stage)
     head = await stage.head()
-    await presses(head, f"meeting.show:{meeting.id}")
-    await head.tap("🗳 Phiên bình xét")
+    await presses(head, f"agenda.of:{meeting.id}")
     make = head.data("📋 Phiên thường lệ")
     await head.tap("📋 Phiên thường lệ")
 
@@ -118,10 +117,9 @@ async def test_three_taps_from_the_meeting_to_the_preview_of_the_opening(either_
     assert "đã có trong chương trình" in head.card
     assert len(motions(stage)) == 7
 
-    await presses(head, f"meeting.show:{meeting.id}")
-    await head.tap("🗳 Phiên bình xét")
+    await presses(head, f"agenda.of:{meeting.id}")
 
-    assert "1. Thông qua bảng điểm thi đua năm 2026" in head.card
+    assert "2.1. Thông qua bảng điểm thi đua năm 2026" in head.card
 
 
 async def test_the_terms_are_those_of_the_criteria_table_exactly(stage):
@@ -247,7 +245,7 @@ async def test_who_stands_is_said_with_one_tap(stage, label, heads, deputies):
 
     assert "Đã lập danh sách giới thiệu" in head.card
 
-    await head.tap("◀️ Phiên")
+    await head.tap("◀️ Chương trình")
 
     assert ("bầu phó sau" in head.card) is bool(set(heads) & set(deputies))
     assert (found[MotionKind.HEAD], found[MotionKind.DEPUTY]) == (heads, deputies)
@@ -311,7 +309,7 @@ async def test_a_session_is_named_and_given_up_once(either_stage):
     stage = either_stage
     head = await stage.head()
     await presses(head, "agenda.list:1")
-    await head.tap("➕ Phiên mới")
+    await head.tap("➕ Biểu quyết ngoài")
     await head.tap("✍️ Tự lập từng nội dung")
     await head.tap("✏️ Đổi tên")
     await head.send("Phiên bình xét <đợt 1>")
@@ -323,13 +321,13 @@ async def test_a_session_is_named_and_given_up_once(either_stage):
     yes = head.data("🗑 Bỏ phiên này")
     await head.tap("🗑 Bỏ phiên này")
 
-    assert "Đã bỏ phiên bình xét" in head.toast
+    assert "Đã bỏ chương trình" in head.toast
 
     dropped_at = stage.rows(ReviewSession)[0].dropped_at
     await presses(head, yes)
 
     assert stage.rows(ReviewSession)[0].dropped_at == dropped_at
-    assert "Chưa có phiên bình xét nào" in head.card
+    assert "Chưa có lần biểu quyết nào" in head.card
 
     await presses(head, "agenda.show:1")
 
@@ -368,7 +366,7 @@ async def test_others_prepare_nothing(stage):
 
     await presses(member, "agenda.list:1")
 
-    assert not [label for label in member.buttons if "Phiên mới" in label]
+    assert not [label for label in member.buttons if "ngoài cuộc họp" in label]
 
     stranger = await stage.joins(OTHER_HEAD, cluster=OTHER_CLUSTER)
     await presses(stranger, "agenda.make:1:0:1:20261109013000000001")
@@ -410,11 +408,11 @@ async def test_the_meeting_shows_members_the_way_once_something_was_opened(stage
     member = await stage.joins("Cục Hải quan")
     await presses(member, f"meeting.show:{meeting.id}")
 
-    assert "🗳 Phiên bình xét" not in member.buttons
+    assert "🗳 Biểu quyết, kết quả" not in member.buttons
 
     sitting.open()
     await presses(member, f"meeting.show:{meeting.id}")
-    await member.tap("🗳 Phiên bình xét")
+    await member.tap("🗳 Biểu quyết, kết quả")
 
     assert "1. Nội dung 1" in member.card
 
@@ -422,7 +420,7 @@ async def test_the_meeting_shows_members_the_way_once_something_was_opened(stage
 async def test_the_list_is_reached_from_home_and_leads_on(stage):
     member = await stage.joins("Cục Hải quan")
     await member.send("/start")
-    await member.seeks("Bình xét, bỏ phiếu")
+    await member.seeks("Biểu quyết, kết quả")
 
     assert member.data("🏅 Khen thưởng") == "honours.show:1:2026"
     assert member.data("📖 Nhật ký") == "record.show:1:2026"

@@ -88,7 +88,6 @@ async def test_a_choice_is_put_together_by_taps_and_typed_words(either_stage):
 
     await head.tap("🗳 Hình thức")
     await head.tap("Phiếu giấy")
-    await head.tap("Sửa thể lệ")
     await head.tap("⚖️ Tỷ lệ thông qua")
 
     for decree in ("91/2017", "152/2025"):
@@ -124,7 +123,6 @@ async def test_a_choice_is_put_together_by_taps_and_typed_words(either_stage):
     assert len(terms(stage)["thresholds"]) == 2
 
     await head.tap("◀️ Nội dung 1")
-    await head.tap("Sửa thể lệ")
     await head.tap("👥 Số cần tham gia")
     await head.tap("3/4")
     await head.tap("Tính theo điểm danh")
@@ -132,7 +130,6 @@ async def test_a_choice_is_put_together_by_taps_and_typed_words(either_stage):
     assert "ít nhất 3/4 có mặt (6/8 đơn vị)" in head.card
 
     await head.tap("◀️ Nội dung 1")
-    await head.tap("Sửa thể lệ")
     await head.tap("🤝 Khi bằng phiếu")
     await head.tap("Xếp lại từ đầu")
     await head.tap("Bốc thăm")
@@ -142,11 +139,9 @@ async def test_a_choice_is_put_together_by_taps_and_typed_words(either_stage):
     assert terms(stage)["ties"] == ["lot", "share"]
 
     await head.tap("◀️ Nội dung 1")
-    await head.tap("Sửa thể lệ")
     await head.tap("🏢 Vắng mặt")
     await head.tap("bằng văn bản")
     await head.tap("◀️ Nội dung 1")
-    await head.tap("Sửa thể lệ")
     await head.tap("📜 Căn cứ")
     await head.send("Điều 7 Quy chế hoạt động của cụm")
 
@@ -175,7 +170,6 @@ async def test_an_honour_is_for_a_unit_and_words_its_own_title(stage):
     )
     assert motion(stage).subject == {"unit": 5, "honour": "BK_CTUBND"}
 
-    await head.tap("Sửa thể lệ")
     await head.tap("🏢 Vắng mặt")
     await head.tap("Đơn vị được xét không bỏ phiếu")
 

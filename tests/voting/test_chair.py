@@ -9,6 +9,7 @@ from models.scoring.rules.stages import Stage
 from models.scoring.tables import Period, PeriodCode
 from models.voting.rules.motion import Form, MotionKind
 from models.voting.tables import Handover, HonourProposal, Motion
+from models.year.actions import rollcall
 from models.year.actions.invited import Answer
 from models.year.tables import Meeting, MeetingKind, Presence, Reply
 from tests.page.tab import Tab
@@ -46,32 +47,28 @@ async def scored(stage):
 async def test_tied_honours_are_chosen_one_after_the_other(stage, scored):
     await scored.follow("Biểu quyết thông qua")
     await scored.vote(*["yes"] * 8)
-    await scored.follow("Khóa bảng điểm")
     for choice in (0, 0):
         await scored.follow("Mở bình xét")
         await scored.vote(*[choice] * 8)
     await scored.follow("Mở bình xét")
     await scored.vote(*[tuple(x["key"] for x in scored.open_motions[0].options[:2])] * 8)
     assert len({each.unit_id for each in stage.rows(HonourProposal)}) == 4
-    assert "\n\n5. Bầu" in scored.text
+    assert "\n\n4. Bầu" in scored.text
 
 
 async def test_a_rejected_table_is_not_locked_and_can_be_put_again(stage, scored):
     await scored.follow("Biểu quyết thông qua")
     await scored.vote(*["no"] * 8)
     assert "Chưa thông qua" in scored.text
-    await scored.follow("Xem lại bảng điểm")
-    await scored.tap(BACK, "Bỏ phiếu lại")
-    await scored.vote(*["yes"] * 8)
     assert stage.period().stage is Stage.REVIEW
-    await scored.follow("Khóa bảng điểm")
+    await scored.follow("Bỏ phiếu lại")
+    await scored.vote(*["yes"] * 8)
     assert stage.period().stage is Stage.LOCKED
 
 
 async def test_with_its_approval_skipped_the_table_is_locked_without_a_vote(stage, scored):
-    await scored.tap("3. Thông qua", "Bỏ qua bước")
-    await scored.follow("Khóa bảng điểm")
-    assert scored.text.startswith("4. Bình xét")
+    await scored.tap("không biểu quyết")
+    assert scored.text.startswith("3. Bình xét")
     assert not stage.rows(Motion)
 
 
@@ -85,7 +82,8 @@ async def test_a_mid_year_meeting_approves_its_own_table_and_elects_nobody(stage
     await scored.follow("Biểu quyết thông qua")
     assert "sơ kết" in scored.open_motions[0].title
     await scored.vote(*["yes"] * 8)
-    await scored.follow("Khóa bảng điểm", "Bế mạc", "Công bố")
+    await scored.follow("Bế mạc")
+    assert stage.period().stage is Stage.PUBLISHED
 
 
 async def test_missing_sheets_come_before_the_table(stage, hall):
@@ -94,49 +92,58 @@ async def test_missing_sheets_come_before_the_table(stage, hall):
     await hall.follow("Có mặt đủ 8")
     assert "6/8 đơn vị có điểm" in hall.text
     await hall.follow("Nhập thay")
-    await hall.tap("⬜", BACK, "Bỏ qua bước", "Bỏ qua bước")
+    await hall.tap("⬜", BACK, "Bỏ qua bước")
     assert "Cần khóa bảng điểm trước" in hall.text
 
 
 async def test_a_tie_leads_to_another_round_and_the_winner_does_not_stand_for_deputy(
     stage, election
 ):
-    await election.follow("Mở bỏ phiếu")
+    await election.open_free_election()
     await election.vote(*[0, 1] * 4)
     await election.follow("Mở vòng tiếp theo")
     winner, _ = election.open_motions[0].options
     await election.vote(*[0] * 8)
-    await election.follow("Mở bỏ phiếu")
+    await election.open_free_election()
     (deputy,) = election.open_motions
     assert deputy.kind is MotionKind.DEPUTY
     assert winner not in deputy.options
     await election.vote(*[0] * 8)
-    await election.follow("Ghi nhận nhiệm kỳ")
+    await election.tap("Bỏ qua bước")
+    await election.follow("Bế mạc")
     terms = {each.office: each.unit_id for each in stage.rows(OfficeTerm) if each.motion_id}
     assert (terms["head"], terms["deputy"]) == (winner["unit_id"], deputy.options[0]["unit_id"])
 
 
 async def elect_head_and_skip_deputy(hall):
-    await hall.follow("Mở bỏ phiếu")
+    await hall.open_free_election()
     winner = hall.open_motions[0].options[-1]
     await hall.vote(*[winner["key"]] * 8)
     await hall.tap("Bỏ qua bước", "Bỏ qua bước")
     return winner["unit_id"]
 
 
-async def test_a_head_elected_in_a_skipped_step_is_recorded_before_closing(stage, election):
+async def test_closing_records_a_head_who_was_elected_in_a_skipped_step(stage, election):
     winner = await elect_head_and_skip_deputy(election)
-    await election.follow("Ghi nhận nhiệm kỳ", "Ghi nhận từ ngày")
-    assert [x.unit_id for x in stage.rows(OfficeTerm, office="head") if x.motion_id] == [winner]
-    await election.tap(BACK)
+    assert "01/01/2027 – 31/12/2027" in election.text
     await election.follow("Bế mạc")
+    assert [x.unit_id for x in stage.rows(OfficeTerm, office="head") if x.motion_id] == [winner]
+    assert len(stage.rows(Handover)) == 1
 
 
-async def test_after_closing_the_handover_leads_the_head_to_the_unrecorded_term(stage, election):
+async def test_other_days_can_be_chosen_for_a_term_before_closing(stage, election):
+    await elect_head_and_skip_deputy(election)
+    await election.tap("Nhiệm kỳ", "ngày khác")
+    await election.phone.send("01/02/2027 - 31/01/2028")
+    await election.follow("Ghi nhận từ ngày", "Bế mạc")
+    terms = [x for x in stage.rows(OfficeTerm, office="head") if x.motion_id]
+    assert [str(term.from_on) for term in terms] == ["2027-02-01"]
+
+
+async def test_after_an_end_without_the_chair_the_handover_leads_to_the_term(stage, election):
     member = await stage.joins("Kho bạc")
     await elect_head_and_skip_deputy(election)
-    await election.tap("Bế mạc và nhận")
-    assert "Ghi nhận nhiệm kỳ" in election.action
+    election.meeting.by(rollcall.end, election.meeting.id)
     for phone in (member, election.phone):
         await phone.send("/start")
         await phone.tap_data("handover.show:1:2026")
@@ -147,8 +154,8 @@ async def test_after_closing_the_handover_leads_the_head_to_the_unrecorded_term(
 
 @pytest.mark.parametrize("closes_first", [False, True])
 async def test_an_honour_passed_in_a_skipped_step_is_still_proposed(stage, scored, closes_first):
-    await scored.tap("3. Thông qua", "Bỏ qua bước")
-    await scored.follow("Khóa bảng điểm", "Mở bình xét")
+    await scored.tap("không biểu quyết")
+    await scored.follow("Mở bình xét")
     winner = scored.open_motions[0].options[0]
     await scored.vote(*[0] * 8)
     await scored.tap(*["Bỏ qua bước"] * 3)
@@ -158,20 +165,20 @@ async def test_an_honour_passed_in_a_skipped_step_is_still_proposed(stage, score
 
 
 async def test_a_tie_that_needs_a_lot_leads_to_it(stage, election):
-    await election.tap("Thể lệ")
+    await election.tap("bầu tự do", "Thể lệ")
     for part, value in (("share", "1/2"), ("ties", "lot")):
         (draft,) = stage.rows(Motion)
         payload = f"agenda.set:{draft.id}:{draft.version}:{part}:{value}"
         await election.phone.tap_data(payload, election.card.message_id)
     await election.tap(BACK)
-    await election.follow("Mở bỏ phiếu")
+    await election.follow("Mở bầu")
     await election.vote(*[0, 1] * 4)
     await election.follow("Bốc thăm")
     assert election.card.route == f"lots.show:{draft.id}"
 
 
 async def test_the_screen_follows_a_vote_and_offers_a_void_one_again(stage, election):
-    await election.follow("Mở bỏ phiếu")
+    await election.open_free_election()
     (motion,) = election.open_motions
     assert motion.closes_at - motion.opened_at <= timedelta(minutes=31)
     assert election.action == "Bỏ phiếu của đơn vị mình"
@@ -191,9 +198,10 @@ async def test_an_excused_unit_holds_up_no_count_and_votes_if_it_comes_late(stag
     _, last = hall.votes.units()[-1]
     hall.meeting.answer(last, Answer(Reply.EXCUSED, why="Đi công tác"))
     await hall.arrive()
-    await hall.follow("Có mặt 7", "Mở bỏ phiếu")
+    await hall.follow("Có mặt 7")
+    await hall.open_free_election()
     await hall.vote(*[0] * 7)
-    await hall.follow("Mở bỏ phiếu")
+    await hall.open_free_election()
     await hall.tap("1. Điểm danh · 7/8", "từng đơn vị", "⬜", BACK)
     await hall.vote(*[0] * 8)
     assert [each.result["sizes"]["cast"] for each in stage.rows(Motion)] == [7, 8]
@@ -201,12 +209,12 @@ async def test_an_excused_unit_holds_up_no_count_and_votes_if_it_comes_late(stag
 
 async def test_order_and_skipping_outlast_a_restart(stage, election):
     await election.tap("3. Ký giao ước", "Làm bước này")
-    assert election.text.startswith("2. Ký giao ước năm 2027")
+    assert election.text.startswith("3. Ký giao ước năm 2027")
     await election.tap("Bỏ qua bước")
     await stage.restart()
     await election.show()
-    assert election.text.startswith("3. Bầu")
-    await election.tap("2. Ký giao ước năm 2027 · Bỏ qua", "Làm bước này")
+    assert election.text.startswith("2. Bầu")
+    await election.tap("3. Ký giao ước năm 2027 · Bỏ qua", "Làm bước này")
     assert election.action == "Soạn giao ước"
 
 
@@ -222,11 +230,13 @@ async def test_neither_kind_of_double_tap_takes_the_following_step(stage, electi
 
 
 async def test_a_repeated_opening_does_not_open_the_next_vote(stage, election):
-    repeated = election.phone.data("Mở bỏ phiếu")
-    await election.follow("Mở bỏ phiếu")
+    await election.tap("bầu tự do")
+    repeated = election.phone.data("Mở bầu")
+    await election.follow("Mở bầu")
     await election.vote(*[0] * 8)
+    await election.tap("bầu tự do")
     await election.phone.tap_data(repeated, election.card.message_id)
-    assert len(stage.rows(Motion)) == 1
+    assert not election.open_motions
 
 
 async def test_a_vote_from_elsewhere_comes_first_and_holds_up_closing(stage, election):
@@ -268,7 +278,7 @@ async def test_the_deputy_follows_without_the_heads_buttons_and_a_member_cannot(
         await phone.send("/start")
         await phone.tap_data(f"chair.show:{election.meeting.id}")
     assert deputy.card.startswith("2. Bầu")
-    assert not {"Mở bỏ phiếu", "Bỏ qua bước này"} & {*deputy.buttons}
+    assert not {"Không giới thiệu, bầu tự do", "Bỏ qua bước này"} & {*deputy.buttons}
     assert "2. Bầu" not in member.card
 
 
@@ -281,16 +291,15 @@ async def test_the_way_back_ends_at_home(election):
 
 
 async def test_closing_hands_over_minutes_in_the_order_held(stage, election):
-    await election.tap("Thể lệ", BACK, "Biểu quyết nhanh")  # the election is drafted first
+    await election.tap("bầu tự do", "Biểu quyết nhanh")  # the election is drafted first
     await election.phone.send("Đi thăm mô hình ở Sầm Sơn?")
     await election.tap(election.action)
     await election.show()
     await election.vote(*["yes"] * 8)
-    await election.follow("Mở bỏ phiếu")
+    await election.follow("Mở bầu")
     await election.vote(*[0] * 8)
     await election.tap("Bỏ qua bước", "Bỏ qua bước")
     assert "Chưa xong: Bầu Cụm trưởng, Cụm phó; Ký giao ước năm 2027" in election.text
-    assert "Ghi nhận nhiệm kỳ" in election.action
     await election.tap("Bế mạc và nhận biên bản")
     minutes, count = (read_word(x) for name, x in election.phone.files if name.endswith(".docx"))
     for paper in (minutes, count):
@@ -314,25 +323,26 @@ async def test_closing_hands_over_minutes_in_the_order_held(stage, election):
 )
 async def test_the_minutes_name_only_the_elections_that_were_held(election, votes, line):
     for _ in range(votes):
-        await election.follow("Mở bỏ phiếu")
+        await election.open_free_election()
         await election.vote(*[0] * 8)
-    await election.tap("Bỏ qua bước", "Bỏ qua bước")
-    assert "Ghi nhận nhiệm kỳ" in election.action
+    await election.tap(*["Bỏ qua bước"] * (3 - votes))
     await election.tap("Bế mạc và nhận biên bản")
     minutes, _ = (read_word(x) for name, x in election.phone.files if name.endswith(".docx"))
     assert line in minutes
 
 
 async def test_her_own_secret_ballot_leads_back_to_those_who_are_missing(election):
-    await election.follow("Mở bỏ phiếu", "Bỏ phiếu của đơn vị mình")
+    await election.open_free_election()
+    await election.follow("Bỏ phiếu của đơn vị mình")
     await election.tap("Kho bạc", "Xác nhận", BACK)
     assert "1/8 đã bỏ phiếu" in election.text
     await election.follow("Nhắc")
+    assert "primary" not in str(election.card.screen["rows"]), "a second reminder would be refused"
     assert election.card.route == f"chair.show:{election.meeting.id}"
 
 
 async def test_a_result_is_announced_while_another_vote_runs(stage, election):
-    await election.follow("Mở bỏ phiếu")
+    await election.open_free_election()
     assert "Đủ phiếu hoặc hết giờ" in election.text
     await stage.later(seconds=5)
     question = election.votes.add(form=Form.OPEN, title="Nghỉ giải lao?")
@@ -362,7 +372,7 @@ async def test_many_results_are_summed_up_and_folded(election):
 
 @pytest.mark.parametrize("by_page", [EVERYBODY])
 async def test_the_way_back_survives_a_reload_of_a_side_screen(stage, election):
-    await election.tap("Thể lệ")
+    await election.tap("bầu tự do", "Thể lệ")
     tab = await Tab(election.phone).open(election.card.route)
     (back,) = tab.tree.xpath(f"//button[contains(., '{BACK}') or contains(@title, '{BACK}')]")
     await tab.press(back.get("value"))

@@ -21,7 +21,7 @@ from models.scoring.rules.stages import Stage, TableApproval
 from models.scoring.tables import Exchange, Period
 from models.shared.days import local_date
 from models.shared.post import Letter
-from models.voting.actions import agenda, honours
+from models.voting.actions import agenda, counting, honours
 from models.voting.queries.table_votes import find_approval
 from models.voting.rules.motion import Form, MotionKind
 from models.voting.tables import HonourProposal, Motion
@@ -62,8 +62,11 @@ class Review(Sitting):
         return motion
 
     def decide(self, motion, mark="yes"):
+        """Let the clock count, which leaves the table unlocked."""
         self.cast_all(motion, *[mark] * 8)
-        self.close_early(motion)
+        clock = self.stage.clock
+        clock.set(self.motion(motion).closes_at)
+        self.stage.do(lambda session: counting.close_due(session, self.stage.keys, motion, clock()))
 
     def lock(self):
         self.by(end_timer, self.period_id, Timer.OBJECTIONS)
@@ -101,6 +104,29 @@ def test_every_change_needs_approval_again(stage, change):
 
     assert review.read(find_approval) is TableApproval.OUTDATED
     assert len(stage.rows(Letter, kind="table-changed")) >= 8
+
+
+@pytest.mark.parametrize(
+    ("meanwhile", "mark", "stage_after"),
+    [
+        ("nothing", "yes", Stage.LOCKED),
+        ("nothing", "no", Stage.REVIEW),
+        ("change", "yes", Stage.REVIEW),
+        ("objection", "yes", Stage.REVIEW),
+    ],
+)
+def test_the_chairs_count_locks_only_an_approved_and_undisputed_table(
+    either_stage, meanwhile, mark, stage_after
+):
+    review = Review(either_stage)
+    motion = review.open_vote()
+    if meanwhile == "change":
+        review.change_points()
+    if meanwhile == "objection":
+        review.by(agreeing.object_to, review.sheet_id, "I.1.1", WHY, who="Hải quan")
+    review.cast_all(motion, *[mark] * 8)
+    review.close_early(motion)
+    assert either_stage.period().stage is stage_after
 
 
 async def test_a_change_during_the_vote_is_told_once_and_not_approved_by_it(stage):

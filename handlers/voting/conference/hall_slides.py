@@ -16,6 +16,7 @@ from handlers.voting.outcome.hands_words import count_hands
 from handlers.voting.outcome.results_view import list_votes, name_verdict
 from handlers.voting.words import titled, until_words
 from models.voting.queries.conference import Conference, Step
+from models.voting.queries.election import OFFICE_OF
 from models.voting.queries.hall import choose_open_vote, list_last_ended, read_open_table
 from models.voting.queries.results import Result, results_of
 from models.voting.queries.running import OnRoll
@@ -27,7 +28,7 @@ RESULT_STAYS = timedelta(minutes=2)
 """So long a result stands before a step that has something of its own to show."""
 _OPTIONS_SHOWN = 6
 _NAME_AT_MOST = 100
-_RANKING_STEPS = frozenset({StepKind.TABLE, StepKind.APPROVAL, StepKind.HONOURS})
+_RANKING_STEPS = frozenset({StepKind.TABLE, StepKind.HONOURS})
 
 
 @dataclass(frozen=True, slots=True)
@@ -159,7 +160,9 @@ def _draw_results(results: tuple[Result, ...], t: Translator) -> Slide:
         return Slide(Layout(t("Results of the votes"), entries=entries))
     (result,) = results
     entries, body = list_votes(result, _NAME_AT_MOST, t), results_words.outcome(result, t)
-    if entries and result.method in (Method.APPROVE, Method.RANK):  # the chart says the outcome
+    names_winner = result.kind in OFFICE_OF and result.passed
+    # The chart says the outcome, except who was elected.
+    if entries and result.method in (Method.APPROVE, Method.RANK) and not names_winner:
         needs = Markup("; ").join(results_words.needs(result, t))
         body = needs and t("To pass it takes %(needs)s", needs=needs)
     context = [results_words.form_name(result.form, t) + count_hands(result, t)]

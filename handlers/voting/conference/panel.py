@@ -14,7 +14,6 @@ from handlers.voting.words import wording
 from models.people.access import Right, may
 from models.voting.queries.conference import Conference, Step
 from models.voting.queries.conference_plan import NextVotes, plan_votes
-from models.voting.rules.conference import StepKind
 from models.voting.rules.templates import MotionDraft
 from models.year.tables import MeetingKind
 
@@ -35,6 +34,8 @@ class Panel:
     """The buttons that the layout's entries stand for."""
     table: Table | None = None
     """The entries for a wide screen."""
+    nominees: Rows = ()
+    """The units to choose from, above the manners."""
 
     def list_rows(self) -> Rows:
         """Return the action as the primary button, and the links two in a row."""
@@ -42,7 +43,9 @@ class Panel:
             [replace(each, role="link", style="") for each in self.links if each], 2
         )
         action = (replace(self.action, style="primary", role=""),) if self.action else ()
-        return tuple(row for row in (self.choices, action, *self.rows, *links) if row)
+        return tuple(
+            row for row in (*self.nominees, self.choices, action, *self.rows, *links) if row
+        )
 
 
 @dataclass(frozen=True)
@@ -52,6 +55,8 @@ class StepContext:
     turn: Turn
     conference: Conference
     step: Step
+    lists_all_units: bool = False
+    """The chair has asked for every unit, to nominate several."""
 
     @property
     def title(self) -> Markup:
@@ -59,24 +64,20 @@ class StepContext:
         name = name_step(self.conference, self.step.kind, self.turn.t)
         return Markup("{}. {}").format(self.step.number, name)
 
-    @property
-    def voting_step(self) -> Step:
-        """The step whose votes are opened here: discussing the table leads to its approval."""
-        approval = self.conference.find_step(StepKind.APPROVAL)
-        return approval if approval and self.step.kind is StepKind.TABLE else self.step
-
     @cached_property
     def next_votes(self) -> NextVotes:
         """What would be put to the vote next."""
         turn, cluster = self.turn, self.conference.cluster
         _, source = wording(cluster.locale, cluster.kind, self.conference.meeting.year)
-        return plan_votes(turn.session, self.conference, self.voting_step, source, turn.now)
+        return plan_votes(turn.session, self.conference, self.step, source, turn.now)
 
     def word_title(self, draft: MotionDraft) -> str:
         """Return a new motion's title in the cluster's language."""
         cluster, meeting = self.conference.cluster, self.conference.meeting
+        t = translator(cluster.locale)
+        if year := draft.subject.get("criteria"):
+            return t("Adoption of the criteria and regulation of %(year)s", year=year).unescape()
         if meeting.kind is MeetingKind.MID_YEAR:
-            t = translator(cluster.locale)
             return t("Approve the mid-year scores of %(year)s", year=meeting.year).unescape()
         return wording(cluster.locale, cluster.kind, meeting.year)[0](draft)
 

@@ -11,6 +11,8 @@ from handlers.route import pack
 from handlers.screen import Role, Rows, Screen, button, compose, split_into_rows
 from handlers.turn import Turn
 from handlers.voting.conference import step_panels
+from handlers.voting.conference.criteria_panel import draw_criteria
+from handlers.voting.conference.election_panel import draw_election
 from handlers.voting.conference.honours_panel import draw_honours
 from handlers.voting.conference.panel import Panel, StepContext
 from handlers.voting.conference.score_panels import draw_scores
@@ -21,6 +23,7 @@ from handlers.voting.conference.vote_panels import (
     list_just_ended,
 )
 from handlers.voting.conference.way_back import remember_meeting
+from handlers.voting.words import vote_number
 from handlers.words import home_button
 from models.people.access import Right
 from models.voting.queries.conference import Step, load_conference
@@ -32,14 +35,15 @@ from models.year.refusals import MeetingCancelled
 _PANELS: dict[StepKind, Callable[[StepContext], Panel]] = {
     StepKind.ROLL: step_panels.draw_roll,
     StepKind.TABLE: draw_scores,
-    StepKind.APPROVAL: draw_scores,
     StepKind.HONOURS: draw_honours,
-    StepKind.ELECTION: step_panels.draw_election,
+    StepKind.ELECTION: draw_election,
+    StepKind.CRITERIA: draw_criteria,
     StepKind.AGREEMENT: step_panels.draw_agreement,
     StepKind.OTHER: step_panels.draw_other,
     StepKind.CLOSE: step_panels.draw_closing,
 }
 _STEPS_AHEAD = 2
+_VOTES_LISTED = 8
 
 
 def read_step(turn: Turn, meeting_id: int, kind: str = "") -> StepContext:
@@ -69,41 +73,49 @@ def show_moved_on(turn: Turn, meeting_id: int) -> Screen:
 
 def redraw_step(turn: Turn, meeting_id: int, kind: str) -> Screen:
     """Show a step again, in place, after a choice was made on it."""
-    return _draw_step(read_step(turn, meeting_id, kind))
+    return draw_step(read_step(turn, meeting_id, kind))
 
 
 def show_chair(turn: Turn, meeting_id: int) -> Screen:
     """Show the current step after an act. Its buttons ignore the second tap of a double tap."""
     # In a chat, the messages about each vote would push the card out of sight.
-    return replace(_draw_step(read_step(turn, meeting_id)), unasked=True, below=not turn.by_page)
+    return replace(draw_step(read_step(turn, meeting_id)), unasked=True, below=not turn.by_page)
 
 
 @with_args
 def show_step(turn: Turn, meeting_id: int, kind: str = "") -> Screen:
     """Show the current step, or look at another."""
-    return _draw_step(read_step(turn, meeting_id, kind))
+    return draw_step(read_step(turn, meeting_id, kind))
 
 
 @with_args
 def show_steps(turn: Turn, meeting_id: int) -> Screen:
-    """List all steps, each leading to its panel."""
+    """List all steps with their votes, each leading to its panel or its result."""
     context, t = read_step(turn, meeting_id), turn.t
+    conference = context.conference
     hint = t("Choose a step to look at it, take it first or leave it for later.")
     panel = Panel(
         Layout(context.conference.meeting.title, body=hint if context.may(Right.RUN) else ""),
         links=(
-            button(t("All motions"), "agenda.of", meeting_id),
+            context.offer_act(t("Add a vote"), "chair.add", Right.PREPARE),
+            button(t("All motions"), "agenda.of", meeting_id) if conference.motions else None,
             context.offer(
                 t("Note the discussion"), "rollcall.notes", meeting_id, right=Right.REMIND
             ),
         ),
     )
     back = button(t("Back to the conference"), "chair.show", meeting_id, role="back")
-    rows = (*_list_steps(context, context.conference.steps, "menu"), *panel.list_rows(), (back,))
+    programme = (
+        row
+        for step in conference.steps
+        for row in (*_list_steps(context, [step], "menu"), *_list_votes(step))
+    )
+    rows = (*programme, *panel.list_rows(), (back,))
     return _compose(context, panel.layout, rows, pack("chair.steps", meeting_id))
 
 
-def _draw_step(context: StepContext) -> Screen:
+def draw_step(context: StepContext) -> Screen:
+    """Draw a step's panel between its neighbours."""
     conference, step, t = context.conference, context.step, context.turn.t
     ended = list_just_ended(context)
     if step.open_motions:
@@ -114,7 +126,8 @@ def _draw_step(context: StepContext) -> Screen:
         panel = replace(panel, links=(*panel.links, skip))
     if step is not conference.current:
         return _draw_aside(context, panel)
-    before, after = conference.steps[: step.number - 1], conference.steps[step.number :]
+    position = conference.steps.index(step)
+    before, after = conference.steps[:position], conference.steps[position + 1 :]
     if conference.meeting.closed_at is not None:
         before = ()  # the minutes stand there
     previous = () if step.open_motions else before[1:][-1:]
@@ -127,7 +140,8 @@ def _draw_step(context: StepContext) -> Screen:
         *_list_tools(context, panel),
         (replace(home_button(t), role="back"),),
     )
-    screen = _compose(context, panel.layout, rows, pack("chair.show", conference.meeting_id))
+    route = "chair.nominees" if context.lists_all_units else "chair.show"
+    screen = _compose(context, panel.layout, rows, pack(route, conference.meeting_id))
     screen = replace(screen, table=panel.table)
     # Read from the votes, not the press: it outlasts a redraw, and the clock counts, too.
     return (
@@ -173,6 +187,18 @@ def _list_steps(context: StepContext, steps: Iterable[Step], role: Role) -> Rows
             label = Markup("{} · {}").format(label, badge.label)
         args = (context.conference.meeting_id, step.kind)
         rows.append((button(label, "chair.show", *args, role=role, badge=badge),))
+    return tuple(rows)
+
+
+def _list_votes(step: Step) -> Rows:
+    """List the first of a step's opened votes under their numbers."""
+    opened = sorted((x for x in step.motions if x.opening), key=lambda x: (x.opening, x.place))
+    rows = []
+    for motion in opened[:_VOTES_LISTED]:
+        route = "voting.show" if motion in step.open_motions else "results.show"
+        rows.append(
+            (button(f"{vote_number(motion)}. {motion.title}", route, motion.id, role="menu"),)
+        )
     return tuple(rows)
 
 

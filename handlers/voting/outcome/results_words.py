@@ -351,6 +351,11 @@ def lead_in(title: str) -> Markup:
 
 
 def _verdict(result: Result, t: Translator) -> Markup:
+    if result.kind in _OFFICES and result.options:
+        unit = result.names[result.options[0].key].short_name
+        if result.passed:
+            return t("%(unit)s is elected", unit=unit)
+        return t("%(unit)s is not elected", unit=unit)
     return t("adopted") if result.passed else t("not adopted")
 
 

@@ -81,10 +81,15 @@ def show(state: PaperCounts, t: Translator) -> Screen:
     """Who has counted; side by side once that may be seen. Nothing is decided here."""
     is_open, motion_id = state.state is MotionState.OPEN, state.motion_id
     awaits_mine = is_open and state.may_count and state.mine is None and not state.agreed
+    may_correct = is_open and state.mine is not None
     rules = lines(
         t(
             "Two people of two different units count, each by themselves. Only when both "
             "counts are the same can the head of the cluster end the vote."
+        )
+        if state.needed > 1
+        else t(
+            "No second unit has joined: enter the figures that the tellers in the hall give you."
         ),
         cast_line(state.terms, state.entitled, t),
     )
@@ -93,7 +98,10 @@ def show(state: PaperCounts, t: Translator) -> Screen:
         _lay_out(state, t),
         status=_describe_state(state, t),
         body=blocks(
-            is_open and state.units < TELLERS and called and t("Tellers: %(names)s", names=called),
+            is_open
+            and state.units < state.needed
+            and called
+            and t("Tellers: %(names)s", names=called),
             _told(state, t),
             is_open
             and not state.may_count
@@ -109,7 +117,11 @@ def show(state: PaperCounts, t: Translator) -> Screen:
     )
     route, asks = pack("tellers.show", motion_id), pack("tellers.typed", motion_id)
     return compose(
-        layout, rows, route=route, asks=asks if awaits_mine else "", topic=f"votes:{motion_id}"
+        layout,
+        rows,
+        route=route,
+        asks=asks if awaits_mine or may_correct else "",
+        topic=f"votes:{motion_id}",
     )
 
 
@@ -120,12 +132,13 @@ def _lay_out(state: PaperCounts, t: Translator) -> Layout:
 def _describe_state(state: PaperCounts, t: Translator) -> Status:
     if state.state is MotionState.VOID:
         return Status(t("Ended without a result"), "bad")
-    if state.units < TELLERS:
-        return Status(t("%(count)s/2 counts entered", count=state.units), "waiting")
+    if state.units < state.needed:
+        entered = t("%(count)s/2 counts entered", count=state.units)
+        return Status(entered if state.needed > 1 else t("No count entered yet"), "waiting")
     if state.lacks_quorum:
         return Status(t("Too few votes"), "bad")
     if state.agreed:
-        return Status(t("The counts agree"), "good")
+        return Status(t("The counts agree") if state.units > 1 else t("Ready to count"), "good")
     if state.counts[0].numbers is None:  # hidden from this reader
         return Status(t("%(count)s/2 counts entered", count=TELLERS), "waiting")
     return Status(t("The counts differ"), "bad")
@@ -174,7 +187,7 @@ def _compared(state: PaperCounts, shown: Sequence[TellerCount], t: Translator) -
 
 
 def _verdict(state: PaperCounts, t: Translator) -> Markup:
-    if state.units < TELLERS:
+    if state.units < state.needed:
         return t("A person of a second unit is still to count.")
     if state.agreed:
         return Markup()
@@ -215,7 +228,10 @@ def entering(state: PaperCounts, said: Sequence[int], t: Translator) -> Screen:
         _lay_out(state, t),
         body=lines(*(_said_line(number, state, said, t) for number in range(len(said)))),
         question=_read_back(state, said, t) if complete else _question(state, said, t),
-        footnote=t("To correct a line, type its number and the right number, for example 3=8.")
+        footnote=lines(
+            t("To correct a line, type its number and the right number, for example 3=8."),
+            _describe_order(state, 0, t),
+        )
         if complete
         else _describe_order(state, len(said), t),
     )

@@ -31,7 +31,7 @@ from models.voting.rules.motion import YES, Form, Method
 
 def in_full(
     paper: Official,
-    number: int,
+    number: int | str,
     votes: Sequence[Result],
     t: Translator,
     named: NamedVotes = NO_NAMES,

@@ -98,12 +98,12 @@ def minutes(state: Minutes, t: Translator, table: ScoreTable | None = None) -> O
 
 def _list_contents(state: Minutes, t: Translator) -> list[str]:
     """List the programme, or without one the steps that were held, and then the opinions."""
-    points = programme_points(state.roll.programme) or [
-        f"{_name_step(step, state, t)}."
-        for step in _list_steps(state)
-        if step.kind not in (StepKind.ROLL, StepKind.CLOSE)
+    points = programme_points(state.roll.programme)
+    contents = [f"{number}. {point}" for number, point in enumerate(points[:MANY], start=1)] or [
+        f"{step.number or position}. {_name_step(step, state, t)}."
+        for position, step in enumerate(_list_steps(state), start=1)
+        if step.kind is not StepKind.CLOSE
     ]
-    contents = [f"{number}. {point}" for number, point in enumerate(points[:MANY], start=1)]
     if points[MANY:]:
         contents.append("\n".join(points[MANY:]))
     if state.roll.said:

@@ -31,9 +31,10 @@ def questions(results: Sequence[Result]) -> list[list[Result]]:
     return found
 
 
-def number_questions(results: Sequence[Result]) -> list[tuple[int, list[Result]]]:
-    """Pair the votes of each question with the number that papers give it."""
-    return list(enumerate(questions(results), start=1))
+def number_questions(results: Sequence[Result]) -> list[tuple[str, list[Result]]]:
+    """Pair the votes of each question with its number, at a meeting that of the programme."""
+    numbered = enumerate(questions(results), start=1)
+    return [(votes[0].programme_no or str(number), votes) for number, votes in numbered]
 
 
 def name_round(votes: Sequence[Result], index: int, t: Translator) -> str:
@@ -46,7 +47,7 @@ def name_form(result: Result, t: Translator) -> str:
     return said(results_words.form_name(result.form, t)).lower()
 
 
-def name_question(number: int, result: Result, t: Translator) -> str:
+def name_question(number: int | str, result: Result, t: Translator) -> str:
     """Return a question's heading: number, title and form."""
     return f"{number}. {said(results_words.title_of(result, t))} ({name_form(result, t)})"
 

@@ -43,8 +43,8 @@ from models.year.tables import MeetingKind, Reply
 
 
 def with_agenda(screen: Screen, meeting_id: int, t: Translator) -> Screen:
-    """A meeting's card with the way to its scoring session, above the way back."""
-    row = (button(t("🗳 Scoring session"), "agenda.of", meeting_id),)
+    """A meeting's card with the way to its votes, above the way back."""
+    row = (button(t("🗳 Votes and results"), "agenda.of", meeting_id),)
     return replace(screen, rows=(*screen.rows[:-1], row, *screen.rows[-1:]))
 
 

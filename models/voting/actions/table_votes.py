@@ -1,5 +1,6 @@
-"""What has to wait while a changed score table is not approved again."""
+"""What follows from a vote on the score table, and what waits while it is not approved again."""
 
+from contextlib import suppress
 from datetime import datetime
 
 from sqlmodel import Session
@@ -7,10 +8,17 @@ from sqlmodel import Session
 from models.people.access import Actor
 from models.scoring import access
 from models.scoring.actions import stage
-from models.scoring.refusals import ApprovalOutdated
-from models.scoring.rules.stages import TableApproval
+from models.scoring.actions.timers import end_timer
+from models.scoring.queries.ranking import objections_in
+from models.scoring.queries.timers import Timer
+from models.scoring.refusals import ApprovalOutdated, PointsMissing
+from models.scoring.rules.stages import Stage, TableApproval
 from models.scoring.tables import Period
-from models.voting.queries.table_votes import find_approval
+from models.shared.days import local_date
+from models.voting.queries.agenda import is_running
+from models.voting.queries.table_votes import find_approval, find_voted_period
+from models.voting.tables import Motion, ReviewSession
+from models.year.tables import Meeting
 
 
 def refuse_outdated(session: Session, period: Period | None) -> None:
@@ -30,3 +38,38 @@ def publish_table(session: Session, me: Actor, period_id: int, now: datetime) ->
     """
     refuse_outdated(session, access.period_to_finish(session, me, period_id, lock=True))
     stage.publish(session, me, period_id, now)
+
+
+def lock_table(session: Session, me: Actor, period_id: int, now: datetime) -> None:
+    """End the time for objections and lock the table.
+
+    Who: the head. Refuses: what `end_timer` and `stage.agree` refuse.
+    """
+    end_timer(session, me, period_id, Timer.OBJECTIONS, now)
+    stage.agree(session, me, period_id, now)
+
+
+def find_table_to_lock(session: Session, motion: Motion, now: datetime) -> Period | None:
+    """Return the period whose open table a running meeting votes on, and hold its row lock.
+
+    When: before the count writes to the record, since scoring takes the two locks in this order.
+    """
+    period = find_voted_period(session, motion)
+    if period is None:
+        return None
+    meeting_id = session.get_one(ReviewSession, motion.session_id).meeting_id
+    if meeting_id is None or not is_running(session.get_one(Meeting, meeting_id), now):
+        return None
+    session.refresh(period, with_for_update=True)
+    return period if period.stage is Stage.REVIEW else None
+
+
+def lock_approved_table(session: Session, me: Actor, period: Period, now: datetime) -> None:
+    """Lock a table whose present version has just been approved.
+
+    Who: the head. While an objection waits or points are missing, the table stays open.
+    """
+    is_disputed = any(each.waits for each in objections_in(session, period.id, local_date(now)))
+    if not is_disputed and find_approval(session, period) is TableApproval.APPROVED:
+        with suppress(PointsMissing):
+            lock_table(session, me, period.id, now)

@@ -96,6 +96,7 @@ class BallotState:
     comment_id: int
     """The comment on a draft that it is about; 0 for none."""
     lines: tuple[Line, ...]
+    programme_no: str = ""
 
     def takes(self, now: datetime) -> bool:
         """Whether votes are taken, by the clock."""
@@ -143,6 +144,7 @@ _MOTIONS = (
         Motion.cluster_id,
         col(ReviewSession.title).label("session_title"),
         Motion.place,
+        Motion.programme_no,
         Motion.title,
         Motion.round,
         Motion.kind,
@@ -291,6 +293,7 @@ def _read_state(motion: Row[Any], terms: Terms, lines: Sequence[Line]) -> Ballot
         cluster_id=motion.cluster_id,
         session_title=motion.session_title,
         place=motion.place,
+        programme_no=motion.programme_no,
         title=motion.title,
         round=motion.round,
         form=motion.form,

@@ -13,7 +13,7 @@ from models.voting.queries.honour_plan import list_honour_drafts
 from models.voting.queries.honours import votes_of_year
 from models.voting.queries.opening import agreed_of, ballot_of, roster
 from models.voting.queries.table_votes import find_approval
-from models.voting.rules.conference import StepKind
+from models.voting.rules.conference import StepKind, StepState
 from models.voting.rules.manner import Manner, choose_form, list_manners
 from models.voting.rules.motion import (
     Absent,
@@ -54,22 +54,26 @@ class NextVotes:
 
 
 def plan_votes(
-    session: Session, conference: Conference, step: Step, source: str, now: datetime
+    session: Session,
+    conference: Conference,
+    step: Step,
+    source: str,
+    now: datetime,  # noqa: ARG001 - a released parameter
 ) -> NextVotes:
     """Find a step's next votes: what is undecided, then what is drafted, then the usual ones.
 
     `source` names the criteria table, for the majorities that it states.
     """
-    votes = _plan_step(session, conference, step, source, now)
+    votes = _plan_step(session, conference, step, source)
     return replace(votes, new=tuple(fit_to_hall(draft, conference) for draft in votes.new))
 
 
-def _plan_step(
-    session: Session, conference: Conference, step: Step, source: str, now: datetime
-) -> NextVotes:
+def _plan_step(session: Session, conference: Conference, step: Step, source: str) -> NextVotes:
     if step.kind is StepKind.ELECTION:
-        return _plan_election(session, conference, step, source, now)
-    if step.kind is StepKind.APPROVAL:
+        return _plan_election(session, conference, step, source)
+    if step.kind is StepKind.CRITERIA:
+        return _continue_votes(step) or _plan_criteria(conference, step, source)
+    if step.kind is StepKind.TABLE:
         return _plan_approval(session, conference, step, source)
     if step.kind is StepKind.HONOURS:
         return _plan_honours(session, conference, step, source)
@@ -96,10 +100,18 @@ def _plan_approval(session: Session, conference: Conference, step: Step, source:
         return NextVotes()
     if step.drafts:
         return NextVotes(drafts=(step.drafts[0],))
-    ballot = ballot_of(session, period.cluster_id, period.year)
-    terms = usual_terms(MotionKind.SCORE_TABLE, ballot, source)
+    terms = usual_terms(MotionKind.SCORE_TABLE, conference.ballot, source)
     about = {"period": period.id, "version": period.version}
     draft = MotionDraft(MotionKind.SCORE_TABLE, Form.OPEN, terms, subject=about)
+    return NextVotes(new=(_keep_rules(draft, step),))
+
+
+def _plan_criteria(conference: Conference, step: Step, source: str) -> NextVotes:
+    if step.state is StepState.DONE:
+        return NextVotes()
+    terms = usual_terms(MotionKind.DOCUMENT, conference.ballot, source)
+    about = {"criteria": conference.meeting.year + 1}
+    draft = MotionDraft(MotionKind.DOCUMENT, Form.OPEN, terms, subject=about)
     return NextVotes(new=(_keep_rules(draft, step),))
 
 
@@ -121,10 +133,8 @@ def _plan_honours(session: Session, conference: Conference, step: Step, source: 
     return replace(begun, new=tuple(each for each in wanted if each.subject not in drafted))
 
 
-def _plan_election(
-    session: Session, conference: Conference, step: Step, source: str, now: datetime
-) -> NextVotes:
-    """Elect the head first, so that the winner is off the ballot for deputy."""
+def _plan_election(session: Session, conference: Conference, step: Step, source: str) -> NextVotes:
+    """Elect the head first, so that the winner is off the ballot for deputy. Nobody stands yet."""
     won = find_won_elections(session, conference.meeting)
     kind = next((each for each in OFFICE_OF if each not in won), None)
     if kind is None:
@@ -133,7 +143,8 @@ def _plan_election(
     step = replace(step, motions=tuple(each for each in step.motions if each.kind is kind))
     if begun := _continue_votes(step, at_once=1):
         return replace(begun, elected=elected)
-    draft = next(x for x in _list_usual(session, conference, source, now) if x.kind is kind)
+    terms, year = usual_terms(kind, conference.ballot, source), conference.meeting.year + 1
+    draft = MotionDraft(kind, Form.OPEN, terms, subject={"year": year})
     return NextVotes(new=(_keep_rules(draft, step),), elected=elected)
 
 

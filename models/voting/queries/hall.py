@@ -8,13 +8,13 @@ from sqlmodel import Session, col, select
 from models.people.access import Seat
 from models.people.actions.codes import hash_of
 from models.people.tables import Role
-from models.scoring.queries.period import find_period
 from models.scoring.queries.ranking import score_table
 from models.scoring.queries.scores import ScoreTable
 from models.scoring.reader import reader_of
 from models.shared.days import local_date
-from models.voting.queries.conference import REVIEWED, Conference
+from models.voting.queries.conference import Conference
 from models.voting.queries.motion import there_now
+from models.voting.queries.programme import find_reviewed_period
 from models.voting.queries.running import Progress, able, list_missing_hands, progress_of
 from models.voting.tables import Motion, ReviewSession
 from models.year.tables import HallCode, Meeting
@@ -44,8 +44,7 @@ def find_expiry(session: Session, meeting_id: int, now: datetime) -> datetime | 
 def list_topics(session: Session, meeting: Meeting) -> set[str]:
     """Return the topics whose changes concern a hall screen."""
     about_cluster = {f"{kind}:{meeting.cluster_id}" for kind in ("chair", "cluster", "group")}
-    code = REVIEWED.get(meeting.kind)
-    period = find_period(session, meeting.cluster_id, meeting.year, code) if code else None
+    period = find_reviewed_period(session, meeting)
     return {*about_cluster, f"table:{period.id}"} if period else about_cluster
 
 

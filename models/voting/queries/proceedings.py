@@ -1,7 +1,7 @@
 """What a meeting has done, in the order in which it did it, for its minutes."""
 
 from collections.abc import Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import datetime
 
 from sqlmodel import Session, select
@@ -23,6 +23,8 @@ class HeldStep:
     at: datetime
     title: str = ""
     has_votes: bool = False
+    number: str = ""
+    """In the programme."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -52,7 +54,7 @@ def read_proceedings(session: Session, meeting_id: int, until: datetime) -> Proc
     held = sorted((each for each in events if since <= each.at <= until), key=lambda x: x.at)
     units = conference.agreement.units if conference.agreement else ()
     return Proceedings(
-        _drop_repetitions(held),
+        tuple(_number_step(conference, step) for step in _drop_repetitions(held)),
         max(locks, default=None),
         conference.agreement_year,
         sum(bool(unit.signed and unit.at and unit.at <= until) for unit in units),
@@ -103,10 +105,14 @@ def _list_votes(conference: Conference) -> Iterator[HeldStep]:
         for motion in step.motions:
             if motion.opened_at is None or motion.closed_at is None:
                 continue
-            if step.kind is StepKind.APPROVAL:
-                yield HeldStep(StepKind.TABLE, motion.opened_at)
             title = motion.title if step.kind is StepKind.OTHER else ""
-            yield HeldStep(step.kind, motion.opened_at, title, has_votes=True)
+            number = motion.programme_no if title else ""
+            yield HeldStep(step.kind, motion.opened_at, title, has_votes=True, number=number)
+
+
+def _number_step(conference: Conference, held: HeldStep) -> HeldStep:
+    step = conference.find_step(held.kind)
+    return replace(held, number=held.number or str(step.number)) if step else held
 
 
 def _drop_repetitions(held: list[HeldStep]) -> tuple[HeldStep, ...]:

@@ -13,8 +13,11 @@ class StepKind(StrEnum):
     ROLL = "roll"
     TABLE = "table"
     APPROVAL = "approval"
+    """The vote within TABLE, once a step of its own. Skipped, the table is locked without it."""
     HONOURS = "honours"
     ELECTION = "election"
+    CRITERIA = "criteria"
+    """Next year's criteria and regulation."""
     AGREEMENT = "agreement"
     OTHER = "other"
     """Quick votes, and motions that belong to no other step."""
@@ -35,7 +38,7 @@ class StepState(StrEnum):
 
 
 _STEP_OF = {
-    MotionKind.SCORE_TABLE: StepKind.APPROVAL,
+    MotionKind.SCORE_TABLE: StepKind.TABLE,
     MotionKind.HONOUR: StepKind.HONOURS,
     MotionKind.HEAD: StepKind.ELECTION,
     MotionKind.DEPUTY: StepKind.ELECTION,
@@ -44,6 +47,8 @@ _STEP_OF = {
 
 def classify_motion(kind: MotionKind, subject: Mapping[str, Any]) -> StepKind:
     """Return the step in which a motion is voted on."""
+    if "criteria" in subject:
+        return StepKind.CRITERIA
     return StepKind.HONOURS if "honour" in subject else _STEP_OF.get(kind, StepKind.OTHER)
 
 

@@ -1,0 +1,131 @@
+"""The election step: who stands for head, then for deputy, and who was elected."""
+
+from dataclasses import replace
+
+from markupsafe import Markup
+
+from handlers.i18n import Translator
+from handlers.layout import Entry, Layout
+from handlers.screen import Button, Rows, button, lines, split_into_rows
+from handlers.voting.conference.manners import offer_manners
+from handlers.voting.conference.panel import Panel, StepContext
+from handlers.voting.conference.vote_panels import draw_next_votes, offer_rules
+from handlers.voting.words import draw_choice
+from handlers.words import office_name
+from models.people.access import Right
+from models.shared.days import local_date
+from models.voting.queries.conference import find_won_elections
+from models.voting.queries.election import OFFICE_OF, Election, election
+from models.voting.queries.motion import on_ballot
+from models.voting.queries.opening import roster
+from models.voting.rules.motion import MotionKind
+from models.voting.rules.templates import Member
+
+EVERYBODY = 0
+"""In place of a unit's id: all units stand, except the present head."""
+_NOMINEES_AS_BUTTONS = 4
+
+
+def draw_election(context: StepContext) -> Panel:
+    """Ask who stands for the next office and open its vote; afterwards name the elected."""
+    t = context.turn.t
+    if kind := find_office_to_nominate(context):
+        return _draw_nomination(context, kind)
+    if votes := draw_next_votes(context):
+        return votes
+    elected = list_elected(context)
+    layout = Layout(context.title, entries=tuple(describe_term(each, t) for each in elected))
+    return Panel(layout, None, offer_terms(elected, t))
+
+
+def find_office_to_nominate(context: StepContext) -> MotionKind | None:
+    """Return the office whose nominees the reader can choose now; a further round's are fixed."""
+    votes = context.next_votes
+    if not context.may(Right.RUN) or context.step is not context.conference.current:
+        return None
+    kinds = [new.kind for new in votes.new] + [x.kind for x in votes.drafts if x.round == 1]
+    is_due = kinds and not context.step.open_motions
+    return kinds[0] if is_due and kinds[0] in OFFICE_OF else None
+
+
+def list_eligible(context: StepContext) -> list[Member]:
+    """List the units that can stand, in the roster's order with the present head last."""
+    turn = context.turn
+    members = roster(turn.session, context.conference.cluster.id, local_date(turn.now))
+    eligible = (each for each in members if each.unit_id not in context.next_votes.elected)
+    return sorted(eligible, key=lambda member: member.head)
+
+
+def _draw_nomination(context: StepContext, kind: MotionKind) -> Panel:
+    t, votes, meeting = context.turn.t, context.next_votes, context.conference.meeting
+    standing = {unit for draft in votes.drafts for unit in on_ballot(draft)} - votes.elected
+    office = office_name(OFFICE_OF[kind], context.conference.cluster.kind, t)
+    facts = {"office": office, "year": meeting.year + 1}
+    if not standing:
+        question = t("Which unit stands for %(office)s of %(year)s?", **facts)
+        everybody = button(t("All units stand"), "chair.nominate", meeting.id, kind, EVERYBODY, 1)
+        rows = _list_units(context, kind, standing)
+        return Panel(Layout(context.title, question=question), None, (everybody,), nominees=rows)
+    links = [offer_rules(context)]
+    layout = Layout(context.title, question=t("Standing for %(office)s of %(year)s:", **facts))
+    rows = _list_units(context, kind, standing)
+    if not context.lists_all_units:
+        links.insert(0, button(t("Add or change nominees"), "chair.nominees", meeting.id))
+        if len(standing) > _NOMINEES_AS_BUTTONS:
+            rows = ()
+            count = t(
+                "%(count)s units stand for %(office)s of %(year)s.", count=len(standing), **facts
+            )
+            layout = Layout(context.title, body=count)
+    quorum, ballot = context.conference.quorum, context.conference.ballot
+    footnote = lines(
+        ballot.is_form_binding
+        and ballot.secret
+        and t("The criteria table demands a secret ballot."),
+        quorum.present < quorum.units and t("Only the units present vote."),
+    )
+    layout = replace(layout, footnote=footnote)
+    opening = context.offer_act(
+        t("Open the election of the %(office)s", office=office), "chair.open"
+    )
+    return Panel(layout, opening, tuple(links), offer_manners(context), nominees=rows)
+
+
+def _list_units(context: StepContext, kind: MotionKind, standing: set[int]) -> Rows:
+    """Return a button for each unit; once somebody stands, only for those, unless all are asked."""
+    short_names = {unit.unit_id: unit.short_name for unit in context.conference.units}
+    choices = []
+    for member in list_eligible(context):
+        stands = member.unit_id in standing
+        if stands or not standing or context.lists_all_units:
+            label = short_names.get(member.unit_id, member.name)
+            args = (context.conference.meeting_id, kind, member.unit_id, int(not stands))
+            stays = int(context.lists_all_units)
+            choices.append(draw_choice(label, "chair.nominate", *args, stays, selected=stands))
+    return split_into_rows(choices, 2)
+
+
+def list_elected(context: StepContext) -> list[Election]:
+    """List who has been elected for next year, the head first."""
+    turn = context.turn
+    won = find_won_elections(turn.session, context.conference.meeting)
+    return [election(turn.session, turn.me, each.id, turn.now) for each in won.values()]
+
+
+def describe_term(elected: Election, t: Translator) -> Entry:
+    """Return an elected unit with its office and its term, recorded or usual."""
+    term, office = elected.recorded or elected, office_name(elected.office, elected.kind, t)
+    label = Markup("{}: {}").format(office, elected.unit_name)
+    return Entry(label, note=f"{t.date(term.from_on)} – {t.date(term.to_on)}")
+
+
+def offer_terms(elected: list[Election], t: Translator) -> tuple[Button, ...]:
+    """Return the ways to the terms of the elected, where other days can be chosen."""
+    return tuple(
+        button(
+            t("Term of the %(office)s", office=office_name(each.office, each.kind, t)),
+            "election.show",
+            each.motion_id,
+        )
+        for each in elected
+    )

@@ -1,0 +1,51 @@
+"""The chair nominates units for the office that is elected next."""
+
+from dataclasses import replace
+
+from handlers import on
+from handlers.screen import Screen
+from handlers.turn import Turn
+from handlers.voting.conference.chair import draft_next_votes
+from handlers.voting.conference.election_panel import (
+    EVERYBODY,
+    find_office_to_nominate,
+    list_eligible,
+)
+from handlers.voting.conference.screen import draw_step, read_step, show_moved_on
+from models.people.access import Right
+from models.shared.refusals import UnknownButton
+from models.voting.actions.motion import choose_unit
+from models.voting.rules.conference import StepKind
+from models.year.queries.meeting import meeting_for
+
+
+@on.show("chair.nominees")
+def show_all_units(turn: Turn, meeting_id: int) -> Screen:
+    """Show the current step; an election lists every unit, so that several can be nominated."""
+    context = read_step(turn, meeting_id)
+    return draw_step(replace(context, lists_all_units=bool(find_office_to_nominate(context))))
+
+
+@on.act("chair.nominate")
+def nominate(
+    turn: Turn, meeting_id: int, office: str, unit_id: int, stands: bool, lists_all: bool = False
+) -> Screen:
+    """Put a unit on the next ballot for an office, or take it off."""
+    meeting_for(turn.session, turn.me, meeting_id, Right.RUN, lock=True)
+    context = read_step(turn, meeting_id)
+    if context.step.kind is not StepKind.ELECTION or find_office_to_nominate(context) != office:
+        return show_moved_on(turn, meeting_id)
+    members = [
+        member
+        for member in list_eligible(context)
+        if member.unit_id == unit_id or (unit_id == EVERYBODY and not member.head)
+    ]
+    if not members:
+        raise UnknownButton
+    (draft,) = draft_next_votes(turn, context)
+    for member in members:
+        args = (draft.id, draft.version, member.unit_id, turn.now)
+        choose_unit(turn.session, turn.me, *args, wanted=stands)
+    screen = draw_step(replace(read_step(turn, meeting_id), lists_all_units=lists_all))
+    # The button that opens the vote may now lie under the finger.
+    return replace(screen, unasked=not lists_all)

@@ -1,0 +1,87 @@
+"""The programme of a meeting: which steps it has, and the numbers of its steps and votes.
+
+A step keeps its number when the chair takes it out of turn, as on a printed programme. A vote is
+numbered within its step (3.1, 3.2) and keeps that number from its opening on.
+"""
+
+from collections.abc import Iterable, Sequence
+from itertools import count
+
+from sqlmodel import Session, col, select
+
+from models.scoring.queries.period import find_period
+from models.scoring.tables import Period, PeriodCode
+from models.voting.queries.motion import repeats
+from models.voting.rules.conference import StepKind, classify_motion, order_steps
+from models.voting.tables import Motion, MotionState, ReviewSession
+from models.year.tables import Meeting, MeetingKind
+
+REVIEWED = {
+    MeetingKind.MID_YEAR: PeriodCode.MID_YEAR,
+    MeetingKind.PREPARATORY: PeriodCode.YEAR_END,
+    MeetingKind.YEAR_END: PeriodCode.YEAR_END,
+}
+"""The period whose points a meeting is about."""
+
+_SCORED = {StepKind.TABLE, StepKind.HONOURS}
+"""Steps that need a period that was scored here."""
+_USUAL_STEPS = {
+    MeetingKind.SIGNING: {StepKind.AGREEMENT},
+    MeetingKind.MID_YEAR: {StepKind.TABLE},
+    MeetingKind.PREPARATORY: {*_SCORED, StepKind.ELECTION, StepKind.CRITERIA},
+    MeetingKind.YEAR_END: {*_SCORED, StepKind.ELECTION, StepKind.AGREEMENT},
+    MeetingKind.THEMATIC: set(),
+}
+
+
+def find_reviewed_period(session: Session, meeting: Meeting) -> Period | None:
+    """Return the period that a meeting reviews, if it was scored here."""
+    code = REVIEWED.get(meeting.kind)
+    return find_period(session, meeting.cluster_id, meeting.year, code) if code else None
+
+
+def list_motions(session: Session, **of_sessions: int) -> Sequence[Motion]:
+    """List the motions of the sessions with these column values, except sessions given up."""
+    sessions = select(ReviewSession.id).filter_by(dropped_at=None, **of_sessions)
+    query = select(Motion).where(col(Motion.session_id).in_(sessions))
+    return session.exec(query.order_by(col(Motion.session_id), col(Motion.place))).all()
+
+
+def group_by_step(
+    meeting: Meeting, period: Period | None, motions: Iterable[Motion]
+) -> dict[StepKind, list[Motion]]:
+    """Map a meeting's steps, in the order of their numbers, to their motions."""
+    usual = _USUAL_STEPS[meeting.kind] - (set() if period else _SCORED)
+    groups: dict[StepKind, list[Motion]] = {}
+    for motion in motions:
+        kind = classify_motion(motion.kind, motion.subject)
+        groups.setdefault(kind if kind in usual else StepKind.OTHER, []).append(motion)
+    return {kind: groups.get(kind, []) for kind in order_steps({*usual, *groups}, ())}
+
+
+def number_votes(
+    session: Session, session_id: int, opening: Sequence[Motion] = ()
+) -> dict[int, str]:
+    """Map the motions of a session's meeting to their numbers; empty without a meeting.
+
+    Drafts get the next free numbers of their step, first those that are `opening` now. A further
+    round or a repetition keeps the number of its question.
+    """
+    meeting_id = session.get_one(ReviewSession, session_id).meeting_id
+    if meeting_id is None:
+        return {}
+    meeting = session.get_one(Meeting, meeting_id)
+    motions = list_motions(session, meeting_id=meeting_id)
+    numbers = {motion.id: motion.programme_no for motion in motions if motion.opening}
+    earlier = {motion.id: motion.follows_id for motion in motions if motion.follows_id}
+    for motion in motions:
+        if motion.state is MotionState.VOID and (again := repeats(motions, motion)):
+            earlier[again.id] = motion.id
+    steps = group_by_step(meeting, find_reviewed_period(session, meeting), motions)
+    for step_number, step_motions in enumerate(steps.values(), 1):
+        candidates = (f"{step_number}.{index}" for index in count(1))
+        free = (number for number in candidates if number not in numbers.values())
+        drafts = [motion for motion in step_motions if not motion.opening]
+        for draft in sorted(drafts, key=lambda draft: draft not in opening):
+            numbers[draft.id] = numbers.get(earlier.get(draft.id, 0)) or next(free)
+    return numbers
