@@ -80,9 +80,12 @@ async def enter_for_absent_units_and_appraise(head):
     await head.tap("Lưu", "Chốt tự chấm", "Công nhận 7")
 
 
-async def count_paper(user, motion):
+async def count_paper(user, motion, *on_the_same_slip):
     """Enter 7 votes to 1."""
-    await user.phone.send("8 8 0 7 1" + " 0" * ((len(motion.options) or 3) - 2))
+    if on_the_same_slip:
+        await user.phone.send("8 8; 7 1" + "; 7 1" * len(on_the_same_slip))
+    else:
+        await user.phone.send("8 8 0 7 1" + " 0" * ((len(motion.options) or 3) - 2))
     await user.tap("Xác nhận")
 
 
@@ -95,8 +98,7 @@ async def count_open_ballots(stage, users):
         await (
             head.tap("Số liệu kiểm phiếu") if user is head else user.phone.tap("Kiểm phiếu giấy")
         )
-        for motion in stage.rows(Motion, state=MotionState.OPEN):
-            await count_paper(user, motion)
+        await count_paper(user, *stage.rows(Motion, state=MotionState.OPEN))
     await stage.later(minutes=5)
     await head.tap("Công bố kết quả")
 

@@ -37,6 +37,7 @@ _ROUTES = {
     " filing. honours.named honours.sourced honours.decided handover.added",
     FieldKind.NAME: "settings.named people. secretary. moving. invited.named rollcall.name",
     FieldKind.VALUE: "sheet.typed appraisal.typed cross.typed proxy.typed tellers.typed"
+    " tellers.slip_typed"
     " ranking.imagined bells. settings.zone",
     FieldKind.REASON: "appraisal. approval. board. cross. explaining. agreeing. objections. voting."
     " invited. extension. registration. honours."

@@ -548,6 +548,15 @@ class BallotNeeded(Refusal):
     )
 
 
+@dataclass(eq=False)
+class TooManyLines(Refusal):
+    count: int
+    words = (
+        "This count has %(count)s lines, and these would be more. Go back to a line to change it, "
+        "or type all of them again."
+    )
+
+
 class DecisionNeeded(Refusal):
     words = (
         "An award is recorded with its decision: number, date and issuer. Please type all three, "

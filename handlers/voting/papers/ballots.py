@@ -1,4 +1,4 @@
-"""Paper ballots to print and cut: one for each unit and motion, all alike and unnumbered."""
+"""Paper ballots to print and cut: one for each unit and slip, all alike and unnumbered."""
 
 from collections.abc import Sequence
 from datetime import datetime
@@ -11,16 +11,28 @@ from models.voting.rules.motion import Method
 
 
 def print_ballots(
-    agenda: Agenda, motions: Sequence[MotionItem], now: datetime, t: Translator
+    agenda: Agenda,
+    motions: Sequence[MotionItem],
+    now: datetime,
+    t: Translator,
+    together: Sequence[Sequence[int]] = (),
 ) -> bytes:
-    """Return a PDF in which each motion's ballots begin on a new page."""
+    """Return a PDF in which each kind of slip begins on a new page.
+
+    `together` lists the ids of motions that share a slip; every other motion has its own.
+    """
+    slips: dict[int, list[Data]] = {}
+    for motion in motions:
+        first = next((ids[0] for ids in together if motion.motion_id in ids), motion.motion_id)
+        slips.setdefault(first, []).append(_describe_ballot(motion, t))
     data = {
         "lang": t.locale,
         "title": t("BALLOT PAPER"),
         "cluster": agenda.cluster_name,
         "foot": t("Do not write your name or unit, and do not sign."),
         "copies": len(agenda.units),
-        "ballots": [_describe_ballot(each, t) for each in motions],
+        "slips": [*slips.values()],
+        "how": t("In each line, mark one box with an X."),
     }
     return paper("ballots.typ", data, now)
 
@@ -29,6 +41,7 @@ def _describe_ballot(motion: MotionItem, t: Translator) -> Data:
     labels, is_choice = [each.label for each in motion.options], motion.method is Method.CHOOSE
     return {
         "question": titled(motion.title, motion.round, t).unescape(),
+        "is_choice": is_choice,
         "nominees": [] if is_choice else labels,
         "how": t("Mark at most %(count)s with an X.", count=motion.terms.seats)
         if is_choice and motion.terms.seats > 1

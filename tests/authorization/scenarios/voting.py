@@ -126,6 +126,20 @@ def play_vote(play):
     play.officer.press("ballot.cast:*", case="by-proxy")
 
 
+def play_slip(play):
+    head, leader = play.head, play.leader
+    with play.preparing():
+        open_roll(play)
+        head.press(*(f"rollcall.in:1:{unit}:0" for unit in play.leaders), "agenda.make:1:1:0:1")
+    for honour in (1, 2):
+        add_motion(play, "honour", about=f"3:{honour}", form="paper", absent="none")
+    open_votes(play)
+    leader.press("tellers.slip_all:1:6", keep=False)
+    leader.press("tellers.slip:1", "tellers.slip_say:1:0:6", "tellers.slip_undo:1:0")
+    leader.type("tellers.slip_typed:1", "6 6; 6; 5 1")
+    leader.press("tellers.slip_put:1")
+
+
 def play_tellers(play):
     head, leader = play.head, play.leader
     with play.preparing():

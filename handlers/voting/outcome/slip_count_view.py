@@ -1,0 +1,97 @@
+"""A teller enters the count of all honours on a slip: line by line, then read back."""
+
+from collections.abc import Mapping, Sequence
+
+from markupsafe import Markup
+
+from handlers.i18n import Translator
+from handlers.layout import Entry, Layout
+from handlers.route import pack
+from handlers.screen import Button, Screen, button, compose, shorten_names
+from handlers.voting.outcome.tellers_view import line_name
+from handlers.voting.words import list_exits
+from models.voting.queries.tellers import PaperCounts
+from models.voting.rules.motion import Method
+from models.voting.rules.paper import COLLECTED
+from models.voting.rules.slip import split_count
+
+Lines = Sequence[Mapping[str, int]]
+"""What has been entered: the numbers about the slips, then those of each motion."""
+_TITLES_ROOM = 1500
+
+
+def render_slip(counts: Sequence[PaperCounts], lines: Lines, t: Translator) -> Screen:
+    """Ask for the next line of the count, or read all of them back."""
+    first, is_complete = counts[0], len(lines) > len(counts)
+    titles = [t("Ballots"), *shorten_names([each.title for each in counts], _TITLES_ROOM)]
+    entries = tuple(
+        Entry(title, note=_describe_line(count, line, t))
+        for title, count, line in zip(titles, (first, *counts), lines, strict=False)
+    )
+    if is_complete:
+        confirm = button(
+            t("✅ Confirm my count"), "tellers.slip_put", first.motion_id, style="primary"
+        )
+        question, hint, offers = t("Are all numbers right?"), Markup(), [confirm]
+    elif lines:
+        question, hint, offers = _ask_votes(counts, lines, t)
+    else:
+        question, hint, offers = _ask_slips(counts, t)
+    layout = Layout(
+        t("Count of paper ballots"),
+        context=t.n("%(count)s item on one slip", "%(count)s items on one slip", len(counts)),
+        # Until the end only the last line is repeated, so that the question stays in sight.
+        entries=entries if is_complete else entries[-1:],
+        question=question,
+        footnote=hint,
+    )
+    undo = button(
+        t("↩️ The line before"), "tellers.slip_undo", first.motion_id, len(lines) - 1, role="link"
+    )
+    ballots = button(t("Print the ballots"), "voting.ballots", first.session_id, role="link")
+    links = [undo] if lines else [ballots] if first.may_print else []
+    return compose(
+        layout,
+        (*((each,) for each in (*offers, *links)), list_exits(first.session_id, t)),
+        route=pack("tellers.slip", first.motion_id),
+        asks=pack("tellers.slip_typed", first.motion_id),
+        kept={"slip": [each.motion_id for each in counts], "lines": [dict(x) for x in lines]},
+        topic=f"votes:{first.motion_id}",
+    )
+
+
+def _describe_line(count: PaperCounts, line: Mapping[str, int], t: Translator) -> Markup:
+    names = [name for name in count.lines if line.get(name)] or [*line][:1]
+    return Markup(" · ").join(
+        Markup("{}: {}").format(line_name(x, count, t), line[x]) for x in names
+    )
+
+
+def _describe_order(count: PaperCounts, names: Sequence[str], t: Translator) -> Markup:
+    order = Markup(" → ").join(line_name(name, count, t) for name in names)
+    return t("Type the numbers with spaces: %(order)s", order=order)
+
+
+def _ask_slips(counts: Sequence[PaperCounts], t: Translator) -> tuple[Markup, Markup, list[Button]]:
+    first, offers = counts[0], []
+    args = (first.motion_id, 0, first.expected)
+    if first.expected:
+        label = t("%(count)s issued, %(count)s collected", count=first.expected)
+        offers.append(button(label, "tellers.slip_say", *args, role="choice"))
+    if first.expected and all(each.method is Method.APPROVE for each in counts):
+        label = t("All %(count)s ballots agree to everything", count=first.expected)
+        offers.append(button(label, "tellers.slip_all", first.motion_id, first.expected))
+    hint = _describe_order(first, split_count(first.lines)[0], t)
+    return t("How many ballots were issued, and how many collected?"), hint, offers
+
+
+def _ask_votes(
+    counts: Sequence[PaperCounts], lines: Lines, t: Translator
+) -> tuple[Markup, Markup, list[Button]]:
+    count, collected = counts[len(lines) - 1], lines[0][COLLECTED]
+    label = t("All %(count)s ballots agree", count=collected)
+    args = (counts[0].motion_id, len(lines), collected)
+    offers = [button(label, "tellers.slip_say", *args, role="choice")]
+    question = Markup("{}/{}. {}").format(len(lines), len(counts), count.title)
+    hint = _describe_order(count, split_count(count.lines)[1], t)
+    return question, hint, offers if count.method is Method.APPROVE else []
