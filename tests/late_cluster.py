@@ -21,4 +21,5 @@ def import_late_cluster(session, folder, now):
     table = read_criteria(SAMPLES / "criteria" / "co-quan-trung-uong.yaml", t)
     # An uploaded table inherits the rules of the one before it, and hers has to start with none.
     table = {key: value for key, value in table.items() if key != "honours"}
+    table["origins"] = {"grades": "default"}
     import_criteria(session, CODE, table, now, adopted=True)

@@ -151,6 +151,8 @@ async def test_a_late_starter_gets_from_her_word_table_to_the_dossier(either_sta
     assert "Bảng tiêu chí" not in count, "her table names no majority"
     assert "Lương Minh Huyền nhập thay" in minutes
     assert "giơ tay" in minutes
+    assert not re.search("xuất sắc nhiệm vụ|Xếp loại", minutes), "her table names no grades"
+    assert "Cờ thi đua của UBND tỉnh" in minutes
     assert "8/8 đơn vị đã ký" in minutes
     steps = (
         "Điểm danh",

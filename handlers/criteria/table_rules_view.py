@@ -27,13 +27,13 @@ from handlers.screen import (
 )
 from handlers.words import bold, small
 from models.criteria.queries import Editable
-from models.criteria.rules.editing.settings import NO_GRADES
 from models.criteria.rules.origins import (
     BALLOT,
     FINAL_SCORE,
     GRADES,
     GROUNDS,
     HONOURS,
+    NO_GRADES,
     RULE_KEYS,
     Origin,
     find_origin,

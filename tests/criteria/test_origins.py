@@ -8,7 +8,14 @@ from handlers.criteria.criteria_workbook import criteria_workbook, read_criteria
 from handlers.voting.words import wording
 from models.criteria.rules.answers import Answer
 from models.criteria.rules.check import check_table
-from models.criteria.rules.origins import BALLOT, GRADES, Origin, complete_rules, find_origin
+from models.criteria.rules.origins import (
+    BALLOT,
+    DEFAULT_GRADES,
+    GRADES,
+    Origin,
+    complete_rules,
+    find_origin,
+)
 from models.criteria.rules.points import total
 from models.criteria.rules.table import read_table
 from models.people.tables import ClusterKind
@@ -35,6 +42,15 @@ def test_a_motion_cites_the_table_only_for_a_majority_from_its_file(data, origin
 
     assert find_origin(data, BALLOT) is origin
     assert bool(terms.source) is cited
+
+
+def test_a_table_that_names_no_grades_grades_nobody():
+    once_graded = imported(grades=DEFAULT_GRADES)
+
+    assert read_table(once_graded).has_grades
+    assert not read_table(imported()).has_grades
+    assert not read_table(imported(once_graded)).has_grades
+    assert read_table(imported(TABLE)).has_grades
 
 
 def test_default_grades_do_not_become_the_clusters_by_being_inherited():

@@ -32,15 +32,15 @@
 
 #let points = 15mm
 #let summary = data.summary
-#let if-ranked(cell) = if summary.ranked { (cell,) }
+#let if-graded(cell) = if summary.graded { (cell,) }
 #let place-of(at, row) = if summary.ranked { row.rank } else { str(at + 1) }
 #block(above: 4mm, {
   set text(size: 10pt)
   table(
-    columns: (10mm, 1fr, ..summary.layers.map(_ => points), 17mm, ..if-ranked(19mm)), inset: (x: 1.2mm, y: 1.6mm),
+    columns: (10mm, 1fr, ..summary.layers.map(_ => points), 17mm, ..if-graded(19mm)), inset: (x: 1.2mm, y: 1.6mm),
     align: (center + horizon, left + horizon, ..summary.layers.map(_ => right + horizon),
       right + horizon, center + horizon),
-    table.header(..(summary.rank, summary.unit, ..summary.layers, summary.final, ..if-ranked(summary.grade)).map(head)),
+    table.header(..(summary.rank, summary.unit, ..summary.layers, summary.final, ..if-graded(summary.grade)).map(head)),
     ..for (at, row) in summary.rows.enumerate() {
       (
         { place-of(at, row); if row.tied != "" { linebreak(); text(size: 8pt, row.tied) } },
@@ -50,7 +50,7 @@
           if cell.difference != "" { linebreak(); text(size: 9pt, apart(cell)) }
         }),
         strong(row.final),
-        ..if-ranked(row.grade),
+        ..if-graded(row.grade),
       )
     },
   )

@@ -204,6 +204,7 @@ def _summary(table: ScoreTable, t: Translator) -> Data:
     layers = standing_words.shown_layers(table)
     return {
         "ranked": table.ranked,
+        "graded": table.is_graded,
         "rank": t("Rank") if table.ranked else t("No."),
         "unit": t("Unit"),
         "final": t("Final points"),

@@ -170,16 +170,15 @@ def _agreed(paper: Official, table: ScoreTable, part: str, t: Translator) -> Non
     if table.approval is TableApproval.OUTDATED:
         title = t("POINTS CHANGED AFTER THE VOTE, NOT APPROVED")
     paper.heading(f"{part}. {said(title)}")
+    graded = table.is_graded
+    grade_width = (3.2 if proposed else 5.8) if graded else 0
+    proposal_width = (4.2 if graded else 5.8) if proposed else 0
     columns = [
         Column(said(t("Rank")) if table.ranked else said(t("No.")), 1.4, centred=True),
-        Column(said(t("Unit")), 4.8 if proposed else 6.4),
+        Column(said(t("Unit")), 12.2 - grade_width - proposal_width),
         Column(said(t("Final points")), 2.4, centred=True),
-        *(
-            [Column(said(t("Grade")), 3.2 if proposed else 5.8, centred=True)]
-            if table.ranked
-            else []
-        ),
-        *([Column(said(t("Proposal")), 4.2)] if proposed else []),
+        *([Column(said(t("Grade")), grade_width, centred=True)] if graded else []),
+        *([Column(said(t("Proposal")), proposal_width)] if proposed else []),
     ]
     grades = {each.code: t.pick(each.vi, each.en) for each in table.table.grades}
     rows = [
@@ -187,9 +186,9 @@ def _agreed(paper: Official, table: ScoreTable, part: str, t: Translator) -> Non
             standing_words.rank_of(row) if table.ranked else str(number),
             row.name,
             standing_words.points_of(row.final, t),
-            grades.get(row.grade, row.grade) or standing_words.NONE,
-            standing_words.join_proposals(table, row, t),
-        ][: len(columns)]
+            *([grades.get(row.grade, row.grade) or standing_words.NONE] if graded else []),
+            *([standing_words.join_proposals(table, row, t)] if proposed else []),
+        ]
         for number, row in enumerate(table.rows, start=1)
     ]
     paper.table(columns, rows)

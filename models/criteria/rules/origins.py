@@ -9,6 +9,7 @@ from collections.abc import Mapping
 from enum import StrEnum
 from typing import Any
 
+from models.criteria.rules.settings import UNGRADED
 from models.shared.documents import as_mapping, as_text, choice, record
 
 Data = Mapping[str, Any]
@@ -26,6 +27,9 @@ DEFAULT_GRADES: Data = {
         {"code": "KHTNV", "vi": "Không hoàn thành nhiệm vụ", "min_total": 0},
     ],
 }
+"""The usual grades. Up to 0.3.0 they were given to every table that named none."""
+NO_GRADES: Data = {"bands": [{"code": UNGRADED, "vi": "Không áp dụng xếp loại", "min_total": 0}]}
+"""Every sheet has a grade, so a table without grades has one that says so."""
 _IMPORTED_ID = re.compile(r"bang-tieu-chi-[0-9]{4}")
 
 
@@ -51,7 +55,7 @@ def find_origin(data: Data, key: str) -> Origin:
         return Origin(recorded)
     if not _IMPORTED_ID.fullmatch(as_text(data.get("id"))):
         return Origin.FILE
-    return Origin.DEFAULT if data[key] == DEFAULT_GRADES else Origin.UNKNOWN
+    return Origin.DEFAULT if data[key] in (DEFAULT_GRADES, NO_GRADES) else Origin.UNKNOWN
 
 
 def complete_rules(from_file: Data, earlier: Data) -> dict[str, Any]:
@@ -59,7 +63,7 @@ def complete_rules(from_file: Data, earlier: Data) -> dict[str, Any]:
 
     Each comes from the file, else from the cluster's earlier table, else from our defaults.
     """
-    rules: dict[str, Any] = {GRADES: DEFAULT_GRADES}
+    rules: dict[str, Any] = {GRADES: NO_GRADES}
     origins = dict.fromkeys(RULE_KEYS, Origin.DEFAULT.value)
     for key in RULE_KEYS:
         if from_file.get(key):
@@ -73,6 +77,8 @@ def complete_rules(from_file: Data, earlier: Data) -> dict[str, Any]:
 
 def regrade_honours(data: Data, grades: Data) -> list[dict[str, Any]]:
     """The table's honours under other grades: each needs the grade of the same name, or place."""
+    if grades == NO_GRADES:
+        return [{**each, "needs_grade": None} for each in data.get(HONOURS) or ()]
     bands = grades["bands"]
     by_name = {band["vi"]: band["code"] for band in bands}
     renamed = {

@@ -19,6 +19,9 @@ RESCALE = "rescale"
 FULL_MARKS = "full_marks"
 TREATMENTS = frozenset({RESCALE, FULL_MARKS})
 
+UNGRADED = "KAD"
+"""The code of the one grade of a table that grades nobody."""
+
 PEER = "peer"
 SYSTEM = "system"
 VERIFIERS = frozenset({"head", PEER, SYSTEM})

@@ -17,6 +17,7 @@ from models.criteria.rules.kinds.rule import Rule, Working
 from models.criteria.rules.origins import BALLOT, Origin, find_origin
 from models.criteria.rules.settings import (
     RESCALE,
+    UNGRADED,
     Ballot,
     Band,
     EvidenceType,
@@ -134,6 +135,11 @@ class CriteriaTable:
     legal_basis: tuple[str, ...]
     package: tuple[PackagePiece, ...]
     ballot: Ballot
+
+    @property
+    def has_grades(self) -> bool:
+        """Whether the table grades the units (*xếp loại*) besides giving them points."""
+        return any(band.code != UNGRADED for band in self.grades)
 
     @cached_property
     def parts(self) -> tuple[Group, ...]:

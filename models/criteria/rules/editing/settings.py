@@ -23,6 +23,7 @@ from models.criteria.rules.origins import (
     BALLOT,
     GRADES,
     HONOURS,
+    NO_GRADES,
     RULE_KEYS,
     Origin,
     regrade_honours,
@@ -33,8 +34,6 @@ from models.shared.documents import as_list, as_mapping, number
 from models.shared.refusals import OutOfRange
 from models.shared.text import fold
 
-NO_GRADES: Data = {"bands": [{"code": "KAD", "vi": "Không áp dụng xếp loại", "min_total": 0}]}
-"""Every sheet has a grade, so a table without grades has one that says so."""
 _WHOLE = Decimal(100)
 _MOST_HONOURED = 100
 _PLACES = Decimal("0.0001")
@@ -154,8 +153,7 @@ def remove_rule(data: Data, key: str) -> Node:
     """The table without one of RULE_KEYS; majorities and the final score return to our defaults."""
     if key != GRADES:
         return _set_rule(data, key, None)
-    honours = [{**each, "needs_grade": None} for each in as_list(data.get(HONOURS))]
-    return _set_rule({**data, HONOURS: honours}, GRADES, NO_GRADES)
+    return _set_rule({**data, HONOURS: regrade_honours(data, NO_GRADES)}, GRADES, NO_GRADES)
 
 
 def _set_rule(data: Data, key: str, value: object) -> Node:
