@@ -114,11 +114,11 @@ async def test_the_hall_goes_from_roll_call_to_the_paper_count(stage, head, user
     await head.tap(HOME, "Điều hành hội nghị")
     await approve_the_table(head)
     await head.tap("Điện thoại", "Mở bình xét", "Chuyển sang phiếu giấy")
-    _, first, second, *_ = stage.rows(Motion)
+    _, *honours = stage.rows(Motion)
     for user in users[3:]:
         await user.tap(HOME)
         assert "Kiểm phiếu giấy" in user.phone.buttons[0]
         await user.tap("Kiểm phiếu giấy")
-        await count_paper(user, first)
-    await users[2].tap(HOME, "Kiểm phiếu giấy")
-    assert second.title in users[2].phone.card
+        await count_paper(user, *honours)
+    await users[2].tap(HOME)
+    assert "Kiểm phiếu giấy" not in "".join(users[2].phone.buttons), "one pair counts them all"

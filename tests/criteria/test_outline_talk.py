@@ -9,6 +9,7 @@ import pytest
 from handlers.criteria.criteria_workbook import criteria_workbook
 from models.criteria import actions
 from models.criteria.queries import load
+from models.criteria.rules.origins import DEFAULT_GRADES
 from models.criteria.rules.source import Unused, UnusedKind
 from models.criteria.tables import CriteriaSet, DraftRevision, SetState
 from models.scoring.tables import Entry
@@ -142,7 +143,7 @@ async def test_an_adopted_table_is_edited_as_a_new_version_and_offered_to_the_op
     ],
 )
 async def test_only_the_head_edits(stage, press):
-    head = await previewing(stage, imported())
+    head = await previewing(stage, imported(grades=DEFAULT_GRADES))
     await taps(head, "Sửa từng dòng", "Cải cách", "Đổi loại dòng", "Bỏ qua")
     before, member = newest(stage), await stage.joins("Kho bạc")
     press = press.format(key=f"{before.id}:{before.stamp}")

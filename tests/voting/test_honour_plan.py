@@ -16,6 +16,7 @@ from tests.documents.years import by_number, read_text
 from tests.record.test_record import checked
 from tests.voting.honour_years import list_proposed, name_proposed, reach_honours
 from tests.voting.test_honours import FLAG, MERIT, PROVINCE, TWO, Honours
+from tests.voting.witnesses import witness_hands
 from tests.year.meetings import living
 
 GOVERNMENT = "Cờ thi đua của Chính phủ"
@@ -64,6 +65,26 @@ async def test_a_table_without_honours_gets_the_usual_ones_into_every_paper(stag
             assert honour in papers[number], number
     assert not any(PROVINCIAL in text for text in (hall.text, *papers.values()))
     assert "nhật ký" in checked(stage).lower()
+
+
+async def test_by_hands_the_step_takes_four_taps(stage):
+    hall = await reach_honours(stage)
+    await hall.tap("Giơ tay")
+    await hall.follow("Mở bình xét 4", "giơ tay", "Kiểm phiếu")
+    await witness_hands(stage)
+
+    assert len(list_proposed(stage)) == 4
+
+
+async def test_a_usual_agenda_takes_the_honours_that_the_head_has_chosen(stage):
+    hall = await reach_honours(stage)
+    await tap_rank(hall, 1)
+    await hall.tap(GOVERNMENT)
+    await press(hall, f"agenda.fill:{stage.rows(Motion)[0].session_id}")
+    first, *others = (each.title for each in stage.rows(Motion, kind=MotionKind.HONOUR))
+
+    assert GOVERNMENT in first
+    assert [CERTIFICATE in title for title in others] == [True] * 3
 
 
 async def test_on_a_tie_both_are_proposed_and_the_quota_warns(stage):

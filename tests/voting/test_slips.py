@@ -10,7 +10,7 @@ from models.shared.post import Letter
 from models.shared.refusals import Refusal
 from models.voting.rules.motion import Absent, Form, MotionKind, OwnUnit
 from models.voting.rules.slip import name_numbers, parse_lines
-from models.voting.tables import HonourProposal, PaperCount
+from models.voting.tables import HonourProposal, Motion, PaperCount
 from tests.voting.room import Room
 from tests.voting.sessions import USUAL
 from tests.voting.test_paper_fallback import read_pdf
@@ -49,7 +49,7 @@ async def test_honours_share_a_slip_unless_a_unit_may_not_vote_on_its_own(stage,
 
 
 async def test_one_teller_types_the_slip_and_the_other_taps_through_it(stage):
-    room, head, (first, second) = await open_slip(stage, with_choice=True)
+    room, _, (first, second) = await open_slip(stage, with_choice=True)
     await first.tap("Kiểm phiếu giấy")
     for wrong in ("9 9", "7 8", "8", "tám", "8 8; 7", "8 8; 8 0 0 0 0", "8 8;8;8;8;8 0;8"):
         await first.send(wrong)
@@ -68,7 +68,8 @@ async def test_one_teller_types_the_slip_and_the_other_taps_through_it(stage):
     await second.tap("Cả 8 phiếu")
     await second.send("7 1")
     await second.tap("Xác nhận")
-    await head.tap_data(f"tellers.close_all:{room.id}")
+    for motion in stage.rows(Motion):
+        room.close_early(motion.id)
 
     assert len(stage.rows(PaperCount)) == 8
     assert {(each.unit_id, each.code) for each in stage.rows(HonourProposal)} == {

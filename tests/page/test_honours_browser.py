@@ -1,0 +1,32 @@
+"""The honours step in a browser: a list on a phone, a table on a PC, its main button in sight."""
+
+from playwright.async_api import expect
+
+from tests.browser import open_browser
+from tests.page.browsing import press, sign_in
+from tests.page.tour import PC, PHONE
+from tests.page.visitor import served
+from tests.voting.honour_years import reach_honours
+
+
+async def test_the_head_changes_a_row_with_the_main_button_in_sight(stage, tmp_path):
+    hall = await reach_honours(stage)
+    await stage.later(minutes=5)
+    async with served(stage) as url, open_browser() as browser:
+        context = await browser.new_context(base_url=url, service_workers="block")
+        await sign_in(stage, url, context, "Cục Thuế")
+        page = await context.new_page()
+        for viewport, rows in ((PC, "tbody tr"), (PHONE, "button.item[value^='honours.row']")):
+            await page.set_viewport_size(viewport)
+            await page.goto(f"/s/chair.show:{hall.meeting.id}")
+            await expect(page.locator(f"#card {rows}:visible")).to_have_count(5)
+            await page.screenshot(path=tmp_path / f"step-{viewport['width']}.png")
+            await expect(page.locator("#card .primary")).to_be_in_viewport(ratio=0.99)
+
+        await press(page, "honours.row")
+        await page.screenshot(path=tmp_path / "row.png")
+        await page.get_by_role("button", name="Cờ thi đua của Chính phủ").click()
+        await expect(page.locator(f"#card {rows}").first).to_contain_text("Chính phủ")
+        await page.goto("/s/honours.show:1:2026")
+        await expect(page.locator(f"#card {rows}").first).to_contain_text("Chính phủ")
+        await page.screenshot(path=tmp_path / "year.png")
