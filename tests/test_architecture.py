@@ -133,6 +133,17 @@ def test_nobody_commits_below_bot():
     assert not calls
 
 
+def test_every_form_is_read_within_limits():
+    readers = {
+        path.name
+        for path, tree in sources("bot/page", "bot/admin")
+        for node in ast.walk(tree)
+        if isinstance(node, ast.Call) and getattr(node.func, "attr", "") in {"form", "body", "json"}
+    }
+
+    assert readers == {"forms.py"}
+
+
 def test_every_flush_says_what_needs_it():
     bare = [
         f"{path.name}:{number}"

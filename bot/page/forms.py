@@ -4,10 +4,11 @@ import hashlib
 import json
 import secrets
 from collections.abc import Iterable, Mapping, Sequence
+from contextlib import AbstractAsyncContextManager
 from dataclasses import dataclass, field
 from typing import Any
 
-from starlette.datastructures import UploadFile
+from starlette.datastructures import FormData, UploadFile
 from starlette.exceptions import HTTPException
 from starlette.requests import Request
 from starlette.types import Message
@@ -22,6 +23,10 @@ MAX_TEXT = 200_000
 MAX_FIELDS = 5_000
 MAX_FILES = 20
 LARGEST_FORM = 3 * LARGEST_FILE
+LARGEST_TEXT_FORM = 20 * MAX_TEXT
+"""Bytes of a form without files, in which a Vietnamese letter takes up to nine."""
+SMALL_FORM = 2**16
+"""Bytes of a form that holds a code, a PIN or an address, perhaps pasted with its message."""
 _MARKS = ("form", "to", "message", "seen", "asks", "state", "person")
 _MARK_LIMIT = 200
 _PART_BITS = 5
@@ -53,20 +58,42 @@ class Posted:
         return None
 
 
-async def read_form(request: Request) -> Posted:
-    """Parse the request's body. Raises HTTPException beyond the limits."""
-    received = 0
+def open_form(
+    request: Request, *, max_fields: int, max_files: int = 0, max_bytes: int = SMALL_FORM
+) -> AbstractAsyncContextManager[FormData]:
+    """Parse the request's body, but none of what is beyond the limits. Raises HTTPException.
+
+    Every form is read through here: the parser's own limits do not bound its time.
+    """
+    is_multipart = request.headers.get("content-type", "").startswith("multipart/")
+    limit = max_bytes if is_multipart else min(max_bytes, LARGEST_TEXT_FORM)
+    declared = request.headers.get("content-length", "")
+    if declared.isdecimal() and int(declared) > limit:
+        raise HTTPException(413)
+    received = separators = 0
 
     async def receive() -> Message:
-        nonlocal received
+        nonlocal received, separators
         message = await request.receive()
-        received += len(message.get("body", b""))
-        if received > LARGEST_FORM:
+        chunk = message.get("body", b"")
+        received += len(chunk)
+        # The parser steps through empty fields one by one, and does not count them.
+        separators += 0 if is_multipart else chunk.count(b"&")
+        if received > limit:
             raise HTTPException(413)
+        if separators > max_fields:
+            raise HTTPException(400)
         return message
 
-    async with Request(request.scope, receive).form(
-        max_files=MAX_FILES, max_fields=MAX_FIELDS, max_part_size=10 * MAX_TEXT
+    return Request(request.scope, receive).form(
+        max_files=max_files, max_fields=max_fields, max_part_size=10 * MAX_TEXT
+    )
+
+
+async def read_form(request: Request, max_bytes: int = LARGEST_FORM) -> Posted:
+    """Parse the request's body. Raises HTTPException beyond the limits."""
+    async with open_form(
+        request, max_fields=MAX_FIELDS, max_files=MAX_FILES, max_bytes=max_bytes
     ) as form:
         chosen = [each for each in form.getlist("file") if isinstance(each, UploadFile)]
         return Posted(

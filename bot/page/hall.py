@@ -14,6 +14,7 @@ from bot.clock import Clock
 from bot.database import Database
 from bot.page.arrival import Arrival
 from bot.page.changes import Changes
+from bot.page.forms import open_form
 from bot.page.templating import render
 from bot.page.visits import Visits, address_of, html
 from bot.page.ways_in import no_cookie
@@ -59,7 +60,7 @@ class Hall:
 
     async def enter(self, request: Request) -> Response:
         """Take a code, and have the browser keep it."""
-        async with request.form(max_files=0, max_fields=1) as form:
+        async with open_form(request, max_fields=1) as form:
             typed = str(form.get("code", ""))[:_TYPED_AT_MOST]
         code = "".join(each for each in typed if each.isascii() and each.isalnum())
         if await self._database.run(partial(self._find_topics, code=code)) is None:

@@ -9,6 +9,7 @@ from starlette.requests import Request
 from starlette.responses import PlainTextResponse, Response
 from starlette.routing import Route
 
+from bot.page.forms import open_form
 from bot.page.reading import Reader
 from handlers.turn import Turn
 from models.people.actions import push
@@ -45,7 +46,7 @@ class PushRoutes:
         length = request.headers.get("content-length", "")
         if not re.fullmatch(r"[0-9]{1,9}", length) or int(length) > LARGEST_BODY:
             raise HTTPException(413)
-        async with request.form(max_files=0) as form:
+        async with open_form(request, max_fields=10, max_bytes=LARGEST_BODY) as form:
             endpoint, p256dh, auth = (str(form.get(n, "")) for n in ("endpoint", "p256dh", "auth"))
 
         def subscribe(turn: Turn) -> None:
