@@ -12,7 +12,6 @@ import os
 import re
 import sqlite3
 import tarfile
-import tempfile
 import zlib
 from collections.abc import Iterator, Sequence
 from contextlib import closing, contextmanager
@@ -105,15 +104,6 @@ def open_sqlite(path: Path) -> Iterator[Database]:
     """Open a database file; once it is closed, all of it is in that one file."""
     with closing(Database(f"{SQLITE}{path}")) as database:
         yield database
-
-
-@contextmanager
-def make_scratch(parent: Path | None) -> Iterator[Path]:
-    """Make a private folder, from which a finished file is renamed into `parent` in one step."""
-    if parent is not None:
-        parent.mkdir(0o700, parents=True, exist_ok=True)
-    with tempfile.TemporaryDirectory(prefix=".thidua-", dir=parent) as folder:
-        yield Path(folder)
 
 
 @contextmanager

@@ -9,12 +9,12 @@ from bot.backups.archive import (
     DATABASE,
     Contents,
     is_damage,
-    make_scratch,
     open_sqlite,
     read_archive,
     write_archive,
 )
 from bot.backups.copying import Told, copy_rows
+from bot.backups.scratch import make_scratch
 from bot.config import Config
 from bot.database import Database
 from bot.disk import FULL_BELOW

@@ -6,8 +6,9 @@ from pathlib import Path
 
 from sqlalchemy import inspect
 
-from bot.backups.archive import DATABASE, extract_files, make_scratch, open_sqlite, read_archive
+from bot.backups.archive import DATABASE, extract_files, open_sqlite, read_archive
 from bot.backups.copying import Told, is_empty, move_into
+from bot.backups.scratch import make_scratch
 from bot.config import Config
 from bot.files.store import Store, sync_folder
 from bot.refusals import DatabaseInUse, IncompleteBackup
