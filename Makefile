@@ -31,7 +31,7 @@ $(VENV)/.dev: COMPILE = --no-compile
 
 FETCHED = || { echo "The libraries could not be fetched: check the network, then run make again."; exit 1; }
 
-PYTEST = $(BIN)/python -m pytest -n 3 --dist loadfile --no-loadscope-reorder $(SUBJECT:%=--subject=%)
+PYTEST = $(BIN)/python -m pytest -n 3 --dist loadfile --no-loadscope-reorder $(SUBJECT:%=--subject=%) $(if $(GUARDS),-p tests.guards)
 TALKS := $(addprefix tests/,home people criteria scoring year voting reminders record)
 
 .DEFAULT_GOAL := help
@@ -84,7 +84,7 @@ lock: ## resolve the dependencies anew (needs uv); what tests add bounds what ru
 	$(LOCK) -c tests/requirements.lock -o requirements.lock
 
 clean: ## remove what the targets made
-	rm -rf $(VENV) .mypy_cache .ruff_cache .pytest_cache .import_linter_cache .hypothesis
+	rm -rf $(VENV) .mypy_cache .ruff_cache .pytest_cache .import_linter_cache .hypothesis .guards
 	find bot handlers models tests -name __pycache__ -prune -exec rm -r {} +
 
 $(VENV)/bin/python:

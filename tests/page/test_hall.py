@@ -4,6 +4,7 @@ import asyncio
 import logging
 import re
 from datetime import timedelta
+from functools import partial
 
 import pytest
 from lxml import html
@@ -12,9 +13,13 @@ from models.people.actions.codes import hash_of
 from models.voting.actions import hall
 from models.voting.rules.motion import Form, MotionKind
 from models.year.actions import rollcall
+from models.year.actions.meeting import cancel
+from models.year.refusals import MeetingCancelled
 from models.year.tables import HallCode, Meeting
 from tests.page.visitor import Visitor, served
 from tests.voting.assembly import NAMES, Assembly
+from tests.voting.sessions import Sitting
+from tests.year.test_rollcall import Called
 
 
 class Projector(Visitor):
@@ -171,3 +176,15 @@ async def test_the_programme_follows_a_result_until_the_meeting_is_closed(stage,
     assert await projector.read() == "Đã bế mạc"
     assert "Bầu" in read_steps("partial")
     assert "Ký giao ước" in read_steps("skipped")
+
+
+def test_a_cancelled_meeting_gets_no_code(flat):
+    called = Called(flat)
+    make_code = partial(hall.make_code, chance=flat.chance)
+    called.doing(make_code, "Cục Thuế")
+    Sitting(flat).by(cancel, called.id, "Hoãn do bão")
+
+    with pytest.raises(MeetingCancelled):
+        called.doing(make_code, "Cục Thuế")
+
+    assert len(flat.rows(HallCode)) == 1

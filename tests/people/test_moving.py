@@ -1,15 +1,19 @@
 """Talks about people who change: another takes over, one moves, one has left for good."""
 
+from contextlib import nullcontext
 from functools import partial
 
 import pytest
 
-from models.people.refusals import StillSpeaks
-from models.people.tables import Account, Mandate, Person
+from models.people.actions.moving import move
+from models.people.refusals import NotYourCluster, SameUnit, StillSpeaks
+from models.people.tables import Account, Mandate, Person, Role, Unit
 from models.personal import forget
+from models.shared.days import local_date
 from models.year.tables import Registration
-from tests.people.consents import confirm_latest
+from tests.people.consents import confirm_latest, do_with_consent
 from tests.people.test_people import code_in, to_unit
+from tests.voting.sessions import Sitting
 
 
 async def test_somebody_else_takes_over_a_seat(either_stage):
@@ -100,3 +104,30 @@ async def test_who_has_left_is_forgotten_but_for_papers_that_name_them(either_st
 
     assert "nhập mã tham gia" in phone.text
     assert stage.do(forgets).name == row.name, "a second time changes nothing"
+
+
+@pytest.mark.parametrize(
+    ("role", "goal", "refusal"),
+    [
+        (Role.LEADER, "Hải quan", None),
+        (Role.LEADER, "Kho bạc", SameUnit),
+        (Role.LEADER, "another cluster's", NotYourCluster),
+        (Role.OBSERVER, "Hải quan", NotYourCluster),
+    ],
+)
+def test_only_a_members_person_moves_and_only_to_another_member(flat, role, goal, refusal):
+    sitting, now = Sitting(flat), flat.clock()
+    place = {"unit_id": sitting.unit("Kho bạc")} if role is Role.LEADER else {}
+    mandate = flat.rows(Mandate, cluster_id=sitting.cluster_id, role=role, **place)[0]
+    members = dict(sitting.units())
+    foreign = next(unit.id for unit in flat.rows(Unit) if unit.id not in members)
+    unit_id = next((key for key, name in members.items() if goal in name), foreign)
+
+    def work(session):
+        me = sitting.actor(session, sitting.head)
+        move(session, me, mandate.id, unit_id, now, local_date(now))
+
+    with pytest.raises(refusal) if refusal else nullcontext():
+        do_with_consent(flat, work)
+
+    assert (flat.rows(Mandate, id=mandate.id)[0].to_on is None) == bool(refusal)

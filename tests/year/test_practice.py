@@ -7,9 +7,12 @@ import pytest
 from models.people.tables import Cluster, Role
 from models.shared.days import local_date
 from models.shared.post import Letter
+from models.year.actions.practice import withdraw
+from models.year.refusals import UnitsShare
 from models.year.tables import Practice, PracticeFollower
 from tests.databases import CLUSTER, OTHER_CLUSTER
 from tests.papers import text_of
+from tests.people.consents import actor
 from tests.sample_files import picture
 
 
@@ -101,3 +104,18 @@ async def test_in_january_it_counts_for_last_year_only_during_its_scoring(
     await unit.tap("Chia sẻ với các đơn vị")
 
     assert stage.rows(Practice)[0].year == year
+
+
+async def test_only_its_own_unit_takes_a_practice_back(stage):
+    unit, head = await tells(stage), await stage.head()
+    await unit.tap("Chia sẻ với các đơn vị")
+
+    def withdraw_as(phone):
+        me = actor(phone)
+        stage.do(lambda session: withdraw(session, me, 1, stage.clock()))
+
+    with pytest.raises(UnitsShare):
+        withdraw_as(head)
+    withdraw_as(unit)
+
+    assert stage.rows(Practice)[0].withdrawn_at

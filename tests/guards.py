@@ -1,0 +1,162 @@
+"""List the `raise` statements in `models/*/actions` that no test reaches.
+
+As a pytest plugin (`-p tests.guards`, or `make test GUARDS=1`) it compiles those modules with a
+marker before each `raise`, and each process saves its markers in `.guards`. Nothing is traced, so
+the tests take no longer; what they run in a subprocess does not count. After both tiers:
+
+    python -m tests.guards check     fails if a guard is unreached and not on the committed list
+    python -m tests.guards update    takes the guards that are reached by now off that list
+"""
+
+import argparse
+import ast
+import re
+import sys
+import uuid
+from collections import Counter
+from fnmatch import fnmatch
+from importlib.machinery import PathFinder, SourceFileLoader
+from pathlib import Path
+
+ROOT = Path(__file__).parent.parent
+RESULTS = ROOT / ".guards"
+ALLOWED = ROOT / "tests" / "unreached_guards.txt"
+NEVER_ALLOWED = (
+    "models.voting.*",
+    "models.people.*",
+    "models.admin.actions.invitations",
+    "models.scoring.actions.approval",
+    "models.scoring.actions.evidence",
+    "models.scoring.actions.proxy",
+    "models.scoring.actions.sheet*",
+    "models.scoring.actions.submission",
+)
+"""Voting, seats and sheets: each of their guards has a test."""
+_WATCHED = re.compile(r"models\.\w+\.actions(\.\w+)*")
+_MARKER = "_reach_guard"
+
+reached = set()
+
+
+class GuardMarker(ast.NodeTransformer):
+    """Names each `raise` as `module function exception ordinal`, and puts a marker before it."""
+
+    def __init__(self, module):
+        self.module, self.lines = module, {}
+        self._scopes, self._seen = [], Counter()
+
+    def visit_FunctionDef(self, node):
+        self._scopes.append(node.name)
+        self.generic_visit(node)
+        self._scopes.pop()
+        return node
+
+    def visit_ClassDef(self, node):
+        return self.visit_FunctionDef(node)
+
+    def visit_Raise(self, node):
+        raised = node.exc.func if isinstance(node.exc, ast.Call) else node.exc
+        exception = ast.unparse(raised) if raised else "(again)"
+        name = f"{self.module} {'.'.join(self._scopes)} {exception}"
+        self._seen[name] += 1
+        guard = f"{name} {self._seen[name]}"
+        self.lines[guard] = node.lineno
+        marker = ast.Expr(ast.Call(ast.Name(_MARKER, ast.Load()), [ast.Constant(guard)], []))
+        return [ast.fix_missing_locations(ast.copy_location(marker, node)), node]
+
+
+class MarkingLoader(SourceFileLoader):
+    """Compiles from the source each time, so that no marker gets into cached bytecode."""
+
+    def exec_module(self, module):
+        tree = GuardMarker(self.name).visit(ast.parse(self.get_data(self.path), self.path))
+        setattr(module, _MARKER, reached.add)
+        exec(compile(tree, self.path, "exec"), vars(module))  # noqa: S102 - this is an importer
+
+
+class MarkingFinder:
+    @staticmethod
+    def find_spec(name, path=None, _target=None):
+        spec = PathFinder.find_spec(name, path) if _WATCHED.fullmatch(name) else None
+        if spec is None or spec.origin is None:
+            return None
+        spec.loader = MarkingLoader(name, spec.origin)
+        return spec
+
+
+def pytest_load_initial_conftests():
+    """Begin before `conftest.py` imports the application."""
+    sys.meta_path.insert(0, MarkingFinder)
+
+
+def pytest_sessionstart():
+    unmarked = [
+        name
+        for name, module in sys.modules.items()
+        if _WATCHED.fullmatch(name) and _MARKER not in vars(module)
+    ]
+    assert not unmarked, "imported before this plugin; name it with -p on the command line"
+
+
+def pytest_sessionfinish():
+    RESULTS.mkdir(exist_ok=True)
+    (RESULTS / uuid.uuid4().hex).write_text("\n".join(sorted(reached)))
+
+
+def find_guards(root=ROOT):
+    """Map each guard in the source to its file and line."""
+    guards = {}
+    for path in sorted((root / "models").rglob("*.py")):
+        relative = path.relative_to(root)
+        module = ".".join(relative.with_suffix("").parts).removesuffix(".__init__")
+        if _WATCHED.fullmatch(module):
+            marker = GuardMarker(module)
+            marker.visit(ast.parse(path.read_bytes()))
+            guards |= {guard: f"{relative}:{line}" for guard, line in marker.lines.items()}
+    return guards
+
+
+def drop_ordinal(guard):
+    """Return a guard's line in the list, which moving or adding other code does not change."""
+    return guard.rpartition(" ")[0]
+
+
+def may_be_listed(guard):
+    return not any(fnmatch(guard.split()[0], pattern) for pattern in NEVER_ALLOWED)
+
+
+def find_new_gaps(unreached, allowed):
+    """Return the unreached guards that the list does not excuse."""
+    excess = Counter(map(drop_ordinal, unreached)) - Counter(filter(may_be_listed, allowed))
+    return [guard for guard in unreached if drop_ordinal(guard) in excess]
+
+
+def main():
+    parser = argparse.ArgumentParser(description="List the guards that no test reaches.")
+    parser.add_argument("command", choices=["check", "update"])
+    parser.add_argument("--grow", action="store_true", help="also add guards, after moving code")
+    options = parser.parse_args()
+    if not RESULTS.is_dir():
+        sys.exit("Run the tests first: make test-all GUARDS=1")
+    guards = find_guards()
+    hits = {line for path in RESULTS.iterdir() for line in path.read_text().splitlines()}
+    unreached = [guard for guard in guards if guard not in hits]
+    allowed = ALLOWED.read_text().splitlines()
+    if options.command == "update":
+        names = Counter(filter(may_be_listed, map(drop_ordinal, unreached)))
+        allowed = sorted((names if options.grow else names & Counter(allowed)).elements())
+        ALLOWED.write_text("".join(f"{name}\n" for name in allowed))
+    gaps = find_new_gaps(unreached, allowed)
+    report = [f"{len(unreached)} of {len(guards)} guards were not reached:"]
+    report += [
+        f"{'NEEDS A TEST' if guard in gaps else 'listed':12} {guards[guard]} {guard.split()[2]}"
+        for guard in unreached
+    ]
+    if Counter(allowed) - Counter(map(drop_ordinal, unreached)):
+        report.append("The list can shrink: python -m tests.guards update")
+    sys.stdout.write("\n".join(report) + "\n")
+    sys.exit(bool(gaps))
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,86 @@
+"""Scoring actions refuse what was right when it was shown and is not any more."""
+
+from decimal import Decimal
+
+import pytest
+
+from handlers.criteria.sheetbook.layout import sheet_stamp
+from models.criteria.rules.answers import Answer
+from models.people.refusals import NotYourCluster
+from models.scoring.access import own_sheet
+from models.scoring.actions import agreeing, cross
+from models.scoring.actions import sheet as sheet_actions
+from models.scoring.queries.sheet import sheet_view
+from models.scoring.refusals import RoundExists, WorkbookAgain
+from models.scoring.tables import CrossConflict, Entry, Exchange, ExchangeKind, Sheet
+from models.shared.days import local_date
+from tests.scoring.rounds import CIRCLE, Round
+from tests.scoring.way import Way
+
+ITEM, WHY = "I.1.1", "Theo biên bản hội nghị"
+
+
+def act(way, action, *args, unit_id=None):
+    """Run an action as a unit's leader, or as the head."""
+
+    def work(session):
+        me = way.actors(session)[unit_id] if unit_id else way.head(session)
+        return action(session, me, *args, way.stage.clock())
+
+    return way.stage.do(work)
+
+
+def test_a_workbook_compared_before_a_newer_answer_overwrites_nothing(flat):
+    way = Way(flat)
+    sheet = flat.rows(Sheet, id=way.sheet_of("Kho bạc"))[0]
+
+    def read_stamp(session, me, now):
+        opened = own_sheet(session, me, sheet.id, local_date(now))
+        return sheet_stamp(sheet_view(session, opened, now))
+
+    def apply(result, stamp):
+        wanted = {ITEM: sheet_actions.Wanted(Answer(Decimal(result)), "")}
+        return act(way, sheet_actions.apply, sheet.id, wanted, stamp, unit_id=sheet.unit_id)
+
+    stale = act(way, read_stamp, unit_id=sheet.unit_id)
+    assert [apply(90, stale), apply(90, stale)] == [1, 0]
+    answers = flat.rows(Entry)
+
+    with pytest.raises(WorkbookAgain):
+        apply(80, stale)
+
+    assert flat.rows(Entry) == answers
+    assert apply(80, act(way, read_stamp, unit_id=sheet.unit_id)) == 1
+
+
+def test_a_conflict_is_lifted_only_before_the_round_opens(flat):
+    crossing = Round(flat, pairs=())
+    lifted, kept = ((crossing.unit_id(0), crossing.unit_id(place)) for place in (3, 4))
+    for pair in (lifted, kept):
+        act(crossing.way, cross.declare_conflict, crossing.period_id, *pair, WHY)
+    act(crossing.way, cross.lift_conflict, crossing.period_id, *lifted)
+    crossing.open(CIRCLE)
+
+    with pytest.raises(RoundExists):
+        act(crossing.way, cross.lift_conflict, crossing.period_id, *kept)
+
+    assert len(flat.rows(CrossConflict)) == 1
+
+
+def test_only_an_objection_is_answered_as_one(flat):
+    way = Round(flat, pairs=()).way
+    way.appraise_all()
+    way.open()
+    sheet = flat.rows(Sheet, id=way.sheet_of("Kho bạc"))[0]
+    act(way, agreeing.object_to, sheet.id, ITEM, WHY, unit_id=sheet.unit_id)
+    (objection,) = flat.rows(Exchange, kind=ExchangeKind.OBJECTION)
+    other_kind = next(kind for kind in ExchangeKind if kind is not ExchangeKind.OBJECTION)
+    other = Exchange(**objection.model_dump() | {"id": objection.id + 1, "kind": other_kind})
+    flat.do(lambda session: session.add(other))
+
+    for exchange_id in (other.id, other.id + 1):
+        with pytest.raises(NotYourCluster):
+            act(way, agreeing.keep, exchange_id, WHY)
+    act(way, agreeing.keep, objection.id, WHY)
+
+    assert flat.rows(Exchange, id=objection.id) != [objection]
