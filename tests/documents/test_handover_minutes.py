@@ -22,7 +22,8 @@ async def test_a_confirmed_handover_has_minutes_that_only_need_signing(either_st
     assert not outgoing.files
 
     handing.by(act.confirm_taken, handing.row.version, who="Kho bạc")
-    await presses(incoming, f"handover.minutes:{key}")
+    await presses(incoming, f"handover.show:{key}")
+    await incoming.tap("Biên bản bàn giao")
 
     assert [name.rpartition(".")[2] for name, _ in incoming.files] == ["docx", "pdf"]
     for _, content in incoming.files:

@@ -311,14 +311,14 @@ async def test_closing_hands_over_minutes_in_the_order_held(stage, election):
         for kind in ("Word", "PDF")
     ]
     assert "Biểu quyết và kết quả" not in minutes
-    assert "đến muộn: không" in minutes, "the roll call itself began ten minutes late"
+    assert "muộn" not in minutes, "the roll call itself began ten minutes late"
 
 
 @pytest.mark.parametrize(
     ("votes", "line"),
     [
-        (1, "Bầu Cụm trưởng (kết quả tại phần III; chưa bầu Cụm phó)."),
-        (2, "Bầu Cụm trưởng, Cụm phó (kết quả tại phần III)."),
+        (1, ": Bầu Cụm trưởng."),
+        (2, ": Bầu Cụm trưởng, Cụm phó."),
     ],
 )
 async def test_the_minutes_name_only_the_elections_that_were_held(election, votes, line):
@@ -329,6 +329,7 @@ async def test_the_minutes_name_only_the_elections_that_were_held(election, vote
     await election.tap("Bế mạc và nhận biên bản")
     minutes, _ = (read_word(x) for name, x in election.phone.files if name.endswith(".docx"))
     assert line in minutes
+    assert ("Hội nghị chưa bầu Cụm phó." in minutes) is (votes == 1)
 
 
 async def test_her_own_secret_ballot_leads_back_to_those_who_are_missing(election):
