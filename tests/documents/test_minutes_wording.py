@@ -149,6 +149,18 @@ def test_who_accepted_voted_or_counted_is_named_and_nobody_else(flat):
     assert body.count("\nĐại diện đơn vị\n") == 3
 
 
+def test_count_minutes_claim_no_second_count_where_one_teller_counted(flat):
+    conference = Conference(flat)
+    conference.vote_on_paper(yes=8, no=0, abstain=0, invalid=0)
+    state = state_of(conference, numbered(conference))
+    _, by_two = split_annex(count_minutes_docx(state, VI))
+    _, by_one = split_annex(count_minutes_docx(replace(state, tellers=state.tellers[:1]), VI))
+
+    assert "hai người" in by_two
+    assert "hai người" not in by_one
+    assert "do một người kiểm" in by_one
+
+
 def test_a_stand_in_name_is_not_printed_as_a_person(flat):
     conference = Conference(flat)
     person_id = conference.find_person("Cục Thuế")

@@ -177,7 +177,7 @@ def _commitments(results: Sequence[Result], t: Translator) -> list[str]:
     ]
 
 
-def how_counted(results: Sequence[Result], t: Translator) -> list[str]:
+def how_counted(results: Sequence[Result], t: Translator, *, one_teller: bool = False) -> list[str]:
     """How the votes of each form were counted, of the forms that there were."""
     forms = {each.form for each in results}
     told = {
@@ -192,6 +192,8 @@ def how_counted(results: Sequence[Result], t: Translator) -> list[str]:
             "themselves; their numbers agree."
         ),
     }
+    if one_teller:
+        told[Form.PAPER] = t("Ballots on paper were counted by one teller.")
     return [said(words_) for form, words_ in told.items() if form in forms]
 
 
@@ -228,8 +230,9 @@ def count_minutes_paper(state: CountMinutes, t: Translator) -> Official:
     paper.say(_closing(state, t), before_signing=True)
     _signed(paper, state, t)
     marks = [checkpoint_words(state.checkpoint, t), *_commitments(state.results, t)]
+    methods = how_counted(state.results, t, one_teller=len(state.tellers) == 1)
     parts = [
-        (t("How the votes were counted"), how_counted(state.results, t)),
+        (t("How the votes were counted"), methods),
         (t("How the votes were entered"), list_vote_notes(state.results, t)),
         (t("Codes for checking"), marks),
     ]
