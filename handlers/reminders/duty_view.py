@@ -325,8 +325,8 @@ def _way_of_step(duty: Duty) -> tuple[str, ...]:
     if duty.about["code"] == YearStep.REGISTRATION:
         return ("registration.show", cluster, str(duty.about["year"]), str(duty.unit_id))
     if begin is None:
-        task = TASK_ROUTES.get(YearStep(duty.about["code"]))
-        year, code = duty.ref.split(":")
+        year, code = str(duty.about["year"]), duty.about["code"]
+        task = TASK_ROUTES.get(YearStep(code))
         return (task, cluster, year) if task else ("calendar.step", cluster, year, code)
     if begin == Begin.PERIOD:
         return ("period.due", cluster, str(duty.about["year"]), _to_open(duty).value)

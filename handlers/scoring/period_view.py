@@ -70,7 +70,8 @@ def choose(
 ) -> Screen:
     """Which period of which year; `offered`: year -> its periods that are not open yet."""
     found = [(code, year) for year in sorted(offered) for code in offered[year]]
-    found.sort(key=lambda each: each != proposed)
+    if proposed not in found[:CHOICES]:
+        found.sort(key=lambda each: each != proposed)
     here = paged(found, page, CHOICES, "period.new", cluster_id)
     rows: list[tuple[Button, ...]] = [
         (

@@ -30,7 +30,7 @@ STARTS_WITHIN = 240
 """Seconds. A quiet machine needs 6; here it says that the demo starts at all, not how fast."""
 DIGEST = "📅 Công việc trong tuần"
 D_3 = "Kính nhắc: Bảng tự chấm điểm Tổng kết năm 2026"
-BY_HAND = "📣 2 người cần được nhắc trực tiếp"
+BY_HAND = "📣 2 đơn vị cần được nhắc trực tiếp"
 """Two officers have a page alone; here, without the demo's mailbox and Zalo, nothing rings."""
 PICTURE = "img[src*='/playground/files/']"
 WORKBOOK = "a[download$='.xlsx']"
@@ -150,8 +150,8 @@ async def the_heads_home_card_leads_to_the_whole_year(played):
     await head.send("/start")
     assert head.buttons[0] == "Nhắc 4 đơn vị", "what comes next is the first button"
     for label, said in (
-        ("Lịch năm", "✅ 5. 08:00 thứ Năm 09/07 – Hội nghị sơ kết"),
-        ("Lịch năm", "▫️ 4. thứ Hai 15/06"),  # July's review was held without it
+        ("Lịch năm", "Hội nghị sơ kết · ✅ Xong · 08:00 thứ Năm 09/07"),
+        ("Lịch năm", "Đã qua · thứ Hai 15/06"),  # July's review was held without it
         ("Cuộc họp", "Họp trù bị bình xét thi đua năm 2026 (3/8 đơn vị đã trả lời)"),
         ("Thông báo", "(4/8 đơn vị đã xác nhận)"),
         ("Phong trào thi đua", "Thi đua cao điểm quý IV"),

@@ -165,8 +165,12 @@ async def test_without_a_criteria_table_the_head_is_told_what_to_do(stage):
     stage.do(lambda session: session.execute(delete(CriteriaSet)))
     head = await choosing(stage)
 
-    assert "Chưa có bảng tiêu chí được thông qua cho năm 2026" in head.card
-    assert "quản trị viên" in head.card
+    assert "Năm 2026 chưa có bảng tiêu chí" in head.card
+    assert "quản trị viên" not in head.card
+
+    await head.tap("Bảng tiêu chí")
+
+    assert "Word, Excel" in head.card
 
 
 async def test_the_grace_button_goes_round_and_what_it_says_holds(stage):

@@ -130,7 +130,7 @@ async def test_targets_are_told_where_movements_and_the_sheet_ask_and_owe_no_rem
     await leader.tap_data(f"movement.list:{year.cluster_id}")
     await leader.tap("🎯 Chỉ tiêu thi đua")
 
-    assert "Đề nghị báo trước đợt chấm điểm ngày 15/11/2026" in leader.card
+    assert "Đề nghị báo trước đợt chấm điểm ngày 13/11/2026" in leader.card
 
     await leader.tap_data(f"report.year:{year.at('TK')}")
 

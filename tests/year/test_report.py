@@ -45,7 +45,7 @@ async def test_a_unit_that_owes_its_report_writes_it_and_the_head_reads_it(eithe
     await officer.tap("Báo cáo tổng kết năm 2026")
 
     assert "⬜ Chưa nộp" in officer.card
-    assert "Hạn: 23:59 ngày 15/11/2026" in officer.card
+    assert "Hạn: 23:59 ngày 13/11/2026" in officer.card
 
     await officer.send("Thu ngân sách đạt 105% dự toán.\nGiải ngân đạt 98%.")
     await officer.tap("Điểm nổi bật")

@@ -7,7 +7,8 @@ import pytest
 from sqlmodel import select
 
 from models.people.access import actor, actor_of
-from models.people.tables import Mandate, Office, OfficeTerm
+from models.people.actions.outside import add_body
+from models.people.tables import Mandate, Membership, Office, OfficeTerm
 from models.voting.actions import casting
 from models.voting.refusals import NotAnElector
 from models.voting.rules.honour_plan import make_honour
@@ -290,9 +291,14 @@ def play_election(play):
 
 
 def play_succession(play):
-    sent = Dossier(cluster_id=1, year=2026, sent_on=play.now.date(), by=1, at=play.now)
-    play.database.do(lambda session: session.add(sent))
-    play.head.press("handover.successor:1:2026:8", "handover.name:*", "handover.invite:1")
+    def end_year(session):
+        session.add(Dossier(cluster_id=1, year=2026, sent_on=play.now.date(), by=1, at=play.now))
+        unit_id = add_body(session, "so-y-te", "Sở Y tế", "Y tế")  # nobody of it has joined
+        session.add(Membership(cluster_id=1, unit_id=unit_id, from_on=date(2026, 1, 1)))
+        return unit_id
+
+    unit_id = play.database.do(end_year)
+    play.head.press(f"handover.successor:1:2026:{unit_id}", "handover.name:*", "handover.invite:1")
 
 
 def play_roster_successor(play):
