@@ -8,7 +8,9 @@ import pytest
 
 from models.criteria.rules.table import read_table
 from models.criteria.tables import CriteriaSet, SetState
-from models.year.rules.consultation import Article, Verdict, as_articles, stored
+from models.voting.queries.consulted import with_votes
+from models.year.queries.consultation import find_consultation
+from models.year.rules.consultation import Article, DraftKind, Verdict, as_articles, stored
 from models.year.rules.consulted_table import TableRow, extract_wording, match_rows
 from models.year.tables import Comment, Consultation, ConsultedDraft
 
@@ -184,6 +186,32 @@ async def test_ending_before_the_deadline_needs_its_own_confirmation(stage):
     await head.tap_data("consult.ending:1")
     await head.tap("Kết thúc sớm")
     assert stage.rows(Consultation)[0].ended_at is not None
+
+
+async def test_wording_that_the_units_voted_for_is_missed_until_it_is_in_the_table(stage):
+    head, _ = await consult(stage)
+    await head.tap_data("consult.vote:1:1")
+    place = 1, 2027, DraftKind.CRITERIA, stage.clock().date()
+    state = stage.do(lambda session: with_votes(session, find_consultation(session, *place)))
+
+    assert state.missing_wording == ()
+    assert replace(state, voted_in=frozenset({1})).missing_wording == state.comments
+
+
+async def test_a_consultation_that_was_stored_as_free_text_still_reaches_the_table(stage):
+    head, _ = await consult(stage)
+
+    def unlink(session):
+        draft = session.get_one(ConsultedDraft, 1)
+        draft.articles = [article[:4] for article in draft.articles]
+
+    stage.do(unlink)
+    await head.tap_data("consult.accept:1")
+    await begin_adopting(head)
+    await head.tap(f"Sửa Tiêu chí {CODE}")
+    await head.tap("Sửa vào bảng")
+
+    assert load_tables(stage)[0][1].item(CODE).name_vi == WORDING
 
 
 def test_comments_follow_their_row_when_codes_shift():

@@ -139,11 +139,12 @@ def ending(
         context=document(found.kind, found.year, t),
         body=blocks(
             counts(found, t),
-            lines(standing(found, now, t), *_name_silent_units(found, joined_units, t)),
+            standing(found, now, t),
             warn_unapplied(found, t),
             (table_changed if found.followed_table else text_changed)
             and t("✏️ What has been written since is sent as the final text."),
         ),
+        footnote=lines(*_name_silent_units(found, joined_units, t)),
         question="" if found.unanswered or found.ended_at else question,
     )
     rows = [(action,) for action in _list_ending_actions(found, t, is_early=is_early)]

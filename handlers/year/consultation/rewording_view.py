@@ -73,7 +73,6 @@ def render_rewording(rewording: Rewording, t: Translator) -> Screen:
         route=pack("consult.wording", *rewording.place),
         topic=topic(state.consultation_id),
         asks=pack("consult.worded", *rewording.place),
-        expects="text",
         kept={"wording": [*rewording.place, rewording.typed]} if rewording.typed else {},
     )
 
