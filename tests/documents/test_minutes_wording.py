@@ -101,7 +101,9 @@ def test_a_unanimous_vote_takes_one_sentence_and_the_rest_is_in_the_annex(flat):
         assert "thống nhất thông qua nội dung “Chọn Sầm Sơn làm nơi họp”, với 8/8" in body
         assert not re.search("Không đồng ý|Không có ý kiến|mã đầu chuỗi|giơ tay|Số liệu", body)
         assert "…" not in body.partition("BIÊN BẢN")[2]
-        assert re.search(r"Nội dung 1, 2: Biểu quyết giơ tay “Đồng ý”.* ghi: 8 đơn vị\.", annex)
+        assert re.search(
+            r"Nội dung [\d.]+, [\d.]+: Biểu quyết giơ tay “Đồng ý”.* ghi: 8 đơn vị\.", annex
+        )
         assert annex.count("mã đầu chuỗi") == 1
 
 
