@@ -440,4 +440,4 @@ async def test_a_year_end_meetings_minutes_hold_the_agreed_points(stage):
     after = words(head.files[-2][1])
 
     assert "ĐIỂM THỐNG NHẤT" not in before
-    assert "III. ĐIỂM THỐNG NHẤT, ĐỀ NGHỊ KHEN THƯỞNG" in after
+    assert "III. ĐIỂM THỐNG NHẤT\n" in after, "no honour has been voted on yet"
