@@ -1,7 +1,11 @@
 """The verifier recounts raised hands and quick votes, and refuses forged ones."""
 
+from datetime import datetime, timedelta
+
 import pytest
 
+from models.record.rules import digest
+from tests.record.record_samples import Chain, closing
 from tests.record.test_verify import fault, put, said, voted
 
 UNJOINED = "don-vi-08"
@@ -41,3 +45,62 @@ def test_a_forged_hand_is_refused(change, why):
 def test_a_quick_vote_with_options_is_a_choice():
     assert "ĐẠT" in said(voted(kind="quick", method="choose", ballots=[["A"]] * 8).written())
     assert "biểu quyết nhanh" in fault(voted(kind="quick", keys=["A", "B"]))
+
+
+def count_early(check=None, *, minutes=0, disputed=""):
+    """The head counts the hand that she entered for a joined unit; `check` changes its entry."""
+    chain = Chain()
+    opened = chain.open(method="approve", form="open")
+    facts = closing(chain.chance, opened, [["yes"]] * 8)
+    facts["votes"]["don-vi-02"]["hand"] = {"offices": ["head"], "unit": "don-vi-01", "late": False}
+    at = (datetime.fromisoformat(opened["opened_at"]) + timedelta(minutes=minutes)).isoformat()
+    if check is not None:
+        usual = {
+            "ballot": opened["ballot"],
+            "list_hash": digest({"don-vi-02": [["yes"], "don-vi-01"]}),
+            "asked_at": opened["opened_at"],
+            "witness": "don-vi-03",
+            "objections": [],
+        }
+        chain.add("hands-checked", usual | check, at=at)
+    chain.add("closed", facts, at=at)
+    if disputed:
+        chain.add("hand-disputed", {"ballot": opened["ballot"], "unit": disputed})
+    return chain
+
+
+def test_witnessed_hands_need_no_warning():
+    assert "CHÚ Ý" not in said(count_early({}).written())
+
+
+@pytest.mark.parametrize("check", [None, {"witness": ""}], ids=["of 0.3.0", "after the notice"])
+def test_an_early_count_without_a_witness_verifies_with_a_warning(check):
+    report = said(count_early(check, minutes=5).written())
+    assert "ĐẠT" in report
+    assert "kiểm phiếu trước hạn, không ai xác nhận" in report
+
+
+@pytest.mark.parametrize(
+    ("check", "why"),
+    [
+        ({"witness": "don-vi-01"}, "tự xác nhận"),
+        ({"witness": "don-vi-99"}, "không có trong danh sách"),
+        ({"objections": ["don-vi-99"]}, "không có trong danh sách"),
+        ({"list_hash": digest({"don-vi-02": [["no"], "don-vi-01"]})}, "khác danh sách"),
+        ({"asked_at": ""}, "chưa đề nghị"),
+        ({"witness": ""}, "đủ 5 phút"),
+        ({"witness": "", "asked_at": ""}, "đủ 5 phút"),
+    ],
+)
+def test_a_forged_witness_or_a_short_notice_is_refused(check, why):
+    assert why in fault(count_early(check, minutes=4))
+
+
+def test_only_a_counted_hand_is_disputed():
+    assert "giơ tay: don-vi-02." in said(count_early({}, disputed="don-vi-02").written())
+    assert "không có phiếu giơ tay" in fault(count_early({}, disputed="don-vi-03"))
+
+
+def test_written_is_true_or_false():
+    change = put("votes", "don-vi-01", "written", value="zzz")
+    assert "ý kiến văn bản không đúng mẫu" in fault(voted(change, form="open"))

@@ -21,8 +21,9 @@ from models.voting.refusals import (
 from models.voting.rules.motion import Form
 from models.voting.tables import HandDispute, MotionState
 from models.year.tables import Presence
-from tests.documents.test_count_minutes import numbered
+from tests.documents.test_count_minutes import numbered, said_in
 from tests.record.test_record import checked
+from tests.test_late_starter import read_word
 from tests.voting.room import Room
 from tests.voting.witnesses import witness_hands
 from tests.year.meetings import living
@@ -98,6 +99,7 @@ async def test_one_tap_of_another_unit_counts_the_vote(either_stage):
     assert "8 phiếu giơ tay" in living(hall.head)
     assert "Kho bạc Nhà nước tỉnh đã xác nhận" in await hall.read_result()
     assert "CHÚ Ý" not in checked(either_stage)
+    assert "Kho bạc Nhà nước tỉnh đã xác nhận" in said_in(hall.room, numbered(hall.room))
 
 
 async def test_several_votes_take_one_press_one_tap_and_one_message(stage):
@@ -183,6 +185,10 @@ async def test_after_five_minutes_the_chair_counts_without_a_witness(either_stag
     assert hall.states == {MotionState.CLOSED}
     assert UNWITNESSED in await hall.read_result()
     assert "CHÚ Ý: «Nội dung 1» kiểm phiếu trước hạn" in checked(stage)
+    await hall.head.tap_data(f"rollcall.minutes:{hall.room.meeting.id}")
+    minutes = next(read_word(x) for name, x in hall.head.files if name.endswith(".docx"))
+    assert UNWITNESSED in minutes
+    assert UNWITNESSED in said_in(hall.room, numbered(hall.room))
 
 
 async def test_a_correction_starts_the_five_minutes_again(stage):
@@ -298,7 +304,7 @@ async def test_a_unit_disputes_its_hand_until_the_minutes_are_issued(either_stag
     assert "Cục Hải quan Thanh Hóa cho biết không biểu quyết như" in await hall.read_result()
     assert "không nhất trí với phiếu giơ tay: " in checked(stage)
 
-    numbered(room)
+    assert "cho biết không biểu quyết như" in said_in(room, numbered(room))
     with pytest.raises(MinutesIssued):
         room.by(witnessing.dispute_hand, hall.motion, room.unit("Kho bạc"), who="Kho bạc")
 

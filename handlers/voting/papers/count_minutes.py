@@ -10,6 +10,7 @@ from handlers.voting.outcome import results_words
 from handlers.voting.papers.resolution import (
     NO_NAMES,
     NamedVotes,
+    add_reservations,
     checkpoint_words,
     describe_votes,
     is_unanimous,
@@ -58,7 +59,7 @@ def _add_count(paper: Official, result: Result, named: Sequence[NamedVote], t: T
             _table(paper, result, named, t)
         for title, value in () if by_all else _declared(result, t):
             paper.point(title, value)
-    outcome = said(results_words.outcome(result, t))
+    outcome = add_reservations(said(results_words.outcome(result, t)), result, t)
     paper.point(said(t("Conclusion:")), describe_votes(result, (), t) if unanimous else outcome)
 
 

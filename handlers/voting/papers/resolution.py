@@ -7,6 +7,7 @@ from types import MappingProxyType
 from handlers.documents.word import Official, said
 from handlers.i18n import Translator
 from handlers.voting.outcome import results_words
+from handlers.voting.outcome.hands_words import list_reservations
 from handlers.voting.voters_view import describe_voters
 from models.record.rules import SHORT
 from models.voting.queries.minutes import Checkpoint
@@ -111,7 +112,13 @@ def describe_votes(
         keys = [key for key in results_words.listed_keys(result) if result.count.votes.get(key)]
     figures = [_describe_option(result, key, t) for key in keys]
     figures += _list_other_ballots(result, named, t)
-    return f"{outcome} {'; '.join(figures)}.".strip() if figures else outcome
+    text = f"{outcome} {'; '.join(figures)}.".strip() if figures else outcome
+    return add_reservations(text, result, t)
+
+
+def add_reservations(text: str, result: Result, t: Translator) -> str:
+    """Add that a vote's hands were not witnessed or are disputed, which no annex may hide."""
+    return " ".join([text, *map(said, list_reservations(result, t))])
 
 
 def _measure_votes(result: Result, key: str, t: Translator) -> dict[str, object]:
@@ -181,6 +188,8 @@ def _describe_hands(result: Result, t: Translator) -> Iterator[str]:
             units=counted if is_unanimous(result) else "; ".join(names),
         )
         yield said(sentence)
+    if result.witness:
+        yield said(t("%(unit)s confirmed the list of hands.", unit=result.witness))
 
 
 def checkpoint_words(each: Checkpoint, t: Translator) -> str:
