@@ -27,7 +27,7 @@ LARGEST_TEXT_FORM = 20 * MAX_TEXT
 """Bytes of a form without files, in which a Vietnamese letter takes up to nine."""
 SMALL_FORM = 2**16
 """Bytes of a form that holds a code, a PIN or an address, perhaps pasted with its message."""
-_MARKS = ("form", "to", "message", "seen", "asks", "state", "person")
+_MARKS = ("form", "to", "message", "seen", "asks", "state", "person", "queued")
 _MARK_LIMIT = 200
 _PART_BITS = 5
 """The low bits of an update's id count the parts of its form."""
@@ -131,6 +131,8 @@ def to_updates(
     page: dict[str, Any] = {**browser, "seen": posted.seen}
     if posted.seen and "state" in marks:
         page["tab"] = {"state": marks["state"], "asks": marks.get("asks", "")}
+    if "queued" in marks:
+        page["is_queued"] = True
     sender = {"from": {"id": chat, "first_name": "", "language_code": "vi"}}
     number = marks.get("message", "")
     place = {

@@ -1,4 +1,8 @@
-"""Recognises the second tap of a double tap, which lands on a button that has just appeared."""
+"""The double-tap rule: a button that has only just appeared under the finger is not taken.
+
+Cards note such buttons as they are drawn, and turns check presses against that. The page's script
+gets the time from here, and adds only where the finger was (`bot/page/looks/taps.js`).
+"""
 
 from collections.abc import Mapping
 from dataclasses import replace
@@ -7,13 +11,40 @@ from typing import Any
 
 from markupsafe import Markup
 
-from bot.sending.cards import OPENED
 from bot.sending.stored import decrypt_screen
 from handlers.route import get_route_name
 from handlers.screen import Screen
-from handlers.tables import ROUTES
+from handlers.tables import ACTS, ROUTES
 from models.shared.post import Card
 from models.voting.keys import Keys
+
+UNASKED, OPENED = 1.0, 0.5
+"""Shares of the minimum reading time: all of it for a screen that came by itself, and half for one
+that the person opened, where only a double tap is that quick."""
+
+
+def get_double_tap_time(reading: timedelta) -> timedelta:
+    """Return how long a button is not taken after it has come under the finger."""
+    return reading * OPENED
+
+
+def find_new_actions(card: Card, screen: Screen) -> dict[str, float]:
+    """Map the actions that the previous screen lacked to their share of the reading time."""
+    if screen.route == card.route and not screen.unasked:
+        return dict(card.screen.get("unread", {}))
+    shown = screen.secret_version[1] if screen.secret_version else screen
+    acts = {
+        get_route_name(each.to)
+        for row in shown.rows
+        for each in row
+        # A secret ballot's other buttons could reveal what is marked on it.
+        if each.style == "primary" or not screen.secret_version
+    }
+    if screen.unasked:
+        return dict.fromkeys(sorted(acts & ACTS.keys()), UNASKED)
+    there = card.screen.get("rows", ())
+    before = {get_route_name(each.get("to", "")) for row in there for each in row}
+    return dict.fromkeys(sorted((acts & ACTS.keys()) - before), OPENED)
 
 
 def is_double_tap(pressed: str, card: Card, now: datetime, reading: timedelta, keys: Keys) -> bool:
@@ -21,7 +52,7 @@ def is_double_tap(pressed: str, card: Card, now: datetime, reading: timedelta, k
 
     A press that was made on the previous screen carries that screen's payload, and passes.
     """
-    is_fresh = _is_within(now, card.drawn_at, reading * OPENED)
+    is_fresh = _is_within(now, card.drawn_at, get_double_tap_time(reading))
     if is_fresh and decrypt_screen(card.screen, keys).get("under_finger") == pressed:
         return True
     share = card.screen.get("unread", {}).get(get_route_name(pressed), 0.0)

@@ -83,6 +83,8 @@ class Event:
     """When a message was written in Zalo, in milliseconds of Zalo's clock."""
     withheld: bool = False
     """Its content was discarded before the inbox: it may have been a secret choice."""
+    is_queued: bool = False
+    """The page held this tap back, so it was made before the present screen was drawn."""
 
 
 # -- updates --------------------------------------------------------------------------------------

@@ -22,7 +22,7 @@ async def test_only_a_tap_on_the_same_spot_is_ignored(stage, second, raised):
         await page.goto(f"/s/hands.show:{motion}:no")
 
         await page.get_by_role("button", name="Hải quan").click()
-        await expect(page.locator("#card")).to_contain_text("Hải quan: Không đồng ý")
+        await expect(page.get_by_role("button", name="Hải quan", pressed=True)).to_be_visible()
         stage.clock.advance(timedelta(minutes=2))  # the server would take the next press
         await page.get_by_role("button", name=second).click()
         await expect(page.locator("[aria-busy]")).to_have_count(0)

@@ -1,18 +1,21 @@
 // Buttons, Back and Forward, each with one request.
-// A press is never queued: a vote or a hand-in must not happen later, when nobody is looking.
+// While a press is on its way, taps on other rows of its list wait their turn; any other tap is
+// named as not taken. Nothing waits for a connection: a vote must not happen when nobody is looking.
 
 import { isTemporary, request } from "./http.js";
 import { flush } from "./outbox.js";
 import { removeNote, showNote } from "./notes.js";
 import { announce, isPrivate, parse, questionOf, refresh, show, talk } from "./screen.js";
 import { person } from "./storage.js";
+import { isSecondTap, isUnseen, noteAnswer, noteArrival, noteTap } from "./taps.js";
 
-const DOUBLE_TAP_MS = 500;
-const SAME_SPOT_PX = 24;
 let latest = null;
-let lastPress = { at: -Infinity, answeredAt: -Infinity, x: 0, y: 0 };
+/** The button whose press is on its way, then those that wait. */
+let queue = [];
+/** The labels of the taps that were not taken, by payload. */
+const missed = new Map();
 
-export const isNavigating = () => latest !== null;
+export const isNavigating = () => latest !== null || queue.length > 0;
 
 /** Resolve to the reply, or to null if a later navigation has overtaken this one. */
 async function navigate(send) {
@@ -30,6 +33,7 @@ async function navigate(send) {
 
 export async function visit(url, options) {
   const reply = await navigate(() => request(url));
+  if (reply?.isFragment && options?.isUnasked) noteArrival();
   if (reply?.isFragment) show(parse(reply.text), options);
   else if (reply) location.assign(url);
 }
@@ -46,43 +50,85 @@ function showPressed(fresh, button) {
   else show(fresh);
 }
 
-async function press(button) {
+/** Resolve to whether the server's answer is on screen. */
+async function press(button, isQueued) {
   const body = new URLSearchParams([...new FormData(button.form), ["to", button.value], ["person", person]]);
+  if (isQueued) body.set("queued", "1");
   const onBallot = isPrivate() && button.value.startsWith("ballot.");
   const reply = await navigate(async () => {
     if (!onBallot) await flush(); // what was typed before the press comes before it
     return request("/bam", body);
   });
-  if (!reply) return;
-  if (reply.isFragment) lastPress.answeredAt = performance.now();
+  if (!reply) return false;
+  if (reply.isFragment) noteAnswer();
   if (reply.isFragment) showPressed(parse(reply.text), button);
   else if (reply.status === 200) submitNatively(button); // a page of its own asks for the PIN
   else if (reply.status === 401) location.reload();
   else if (onBallot) showNote("press", "ballot-failed");
   else showNote("press", "press-failed", { detail: reply.outcome && !isTemporary(reply) ? reply.text : "" });
+  return reply.isFragment;
 }
 
-/** The next screen can arrive between the halves of a double tap, with another button under the finger. */
-function isSecondTap({ detail, timeStamp, clientX, clientY }) {
-  // iOS does not count taps, and Android counts only quick ones.
-  const mayBeSecond = detail > 1 || "GestureEvent" in window;
-  if (mayBeSecond && timeStamp - lastPress.at < DOUBLE_TAP_MS) return true;
-  const isSameSpot = detail > 0 && Math.hypot(clientX - lastPress.x, clientY - lastPress.y) < SAME_SPOT_PX;
-  return isSameSpot && Math.max(timeStamp - lastPress.answeredAt, 0) < Number(talk().dataset.doubleTap);
+const nameRoute = (button) => button.value.split(":")[0];
+const findOnScreen = ({ value }) => [...talk().querySelectorAll('button[name="to"]')].find((each) => each.value === value);
+
+function showMissed(...buttons) {
+  for (const button of buttons) missed.set(button.value, button.textContent.trim());
+  if (missed.size) showNote("missed", "tap-missed", { text: [...missed.values()].join("; ") });
+  else removeNote("missed");
+}
+
+function markQueued() {
+  for (const each of talk().querySelectorAll(".queued")) each.classList.remove("queued");
+  for (const button of queue) findOnScreen(button)?.classList.add("queued");
+}
+
+async function pressInTurn() {
+  const lost = [];
+  try {
+    for (let isQueued = false; queue.length; isQueued = true) {
+      const button = isQueued ? findOnScreen(queue[0]) : queue[0];
+      if (!button) lost.push(queue[0]);
+      // A refusal must stay on screen, so nothing more is sent after it.
+      else if (!(await press(button, isQueued)) || talk().querySelector('#card [role="alert"]')) {
+        lost.push(...queue.slice(isQueued ? 0 : 1));
+        break;
+      }
+      queue.shift();
+      markQueued();
+    }
+  } finally {
+    queue = [];
+    markQueued();
+    showMissed(...lost);
+  }
 }
 
 function onClick(event) {
   const button = event.target.closest('button[name="to"]');
   if (button?.form?.getAttribute("action") !== "/bam" || event.defaultPrevented) return;
   event.preventDefault();
-  if (isNavigating() || isSecondTap(event)) return;
-  lastPress = { at: event.timeStamp, answeredAt: -Infinity, x: event.clientX, y: event.clientY };
-  press(button);
+  if (isSecondTap(event, button) || queue.some((each) => each.value === button.value)) return;
+  const isSameList = queue.length > 0 && nameRoute(button) === nameRoute(queue[0]);
+  if (isUnseen(event, button) || (isNavigating() && !isSameList)) {
+    showMissed(button);
+    return;
+  }
+  noteTap(event);
+  missed.delete(button.value);
+  showMissed();
+  queue.push(button);
+  markQueued();
+  if (queue.length === 1) pressInTurn();
 }
 
 export function startNavigation() {
   document.addEventListener("click", onClick);
-  document.addEventListener("page:leaving", () => removeNote("press"));
+  document.addEventListener("page:leaving", () => {
+    removeNote("press");
+    missed.clear();
+    showMissed();
+  });
   addEventListener("popstate", () => {
     if (isNavigating() || location.pathname !== talk().dataset.url) visit(location.pathname, { replace: true });
   });

@@ -5,6 +5,7 @@ import { keepAllDrafts, keepDraft, restoreDrafts } from "./drafts.js";
 import { person } from "./storage.js";
 
 const FIELDS = '#text, [name^="line."]:not(button)';
+const OPTION = "#card .option";
 const prefersChat = location.hash === "#chat";
 const byId = (id) => document.getElementById(id);
 const findTwin = (root, element) => (element?.id ? root.querySelector(`#${CSS.escape(element.id)}`) : null);
@@ -105,17 +106,32 @@ export function show(fresh, { replace = false, typedAhead = null } = {}) {
   if (!prefersChat) openWorksheet();
 }
 
+const findTop = (selector) => document.querySelector(selector).getBoundingClientRect().top;
+
+/** Put the rows back where they were, also if the screen is too short to be scrolled there. */
+function pinRows(top) {
+  if (Math.abs(findTop(OPTION) - top) < 1) return;
+  const [log, { style }] = [byId("log"), talk().querySelector(".thread")];
+  style.marginTop = "0";
+  const offset = findTop(OPTION) + log.scrollTop - top;
+  if (offset < 0) style.marginTop = `${-offset}px`;
+  else style.minHeight = `${log.clientHeight + offset}px`;
+  log.scrollTop = Math.max(offset, 0);
+}
+
 /** Bring the same screen up to date, leaving the reader where they are. */
 export function refresh(fresh) {
   const active = document.activeElement;
-  const cardTop = byId("card").getBoundingClientRect().top;
+  const anchor = document.querySelector(OPTION) && fresh.querySelector(OPTION) ? OPTION : "#card";
+  const anchorTop = findTop(anchor);
   const nameFold = (fold) => fold.id || fold.firstElementChild.textContent;
   const opened = [...document.querySelectorAll("details[open]")].map(nameFold);
   for (const fold of fresh.querySelectorAll("details")) fold.open ||= opened.includes(nameFold(fold));
   replaceAround(active.id === "text" || isTyping() ? active : null, fresh);
   history.replaceState(null, "", talk().dataset.url);
   prepare();
-  byId("log").scrollTop += byId("card").getBoundingClientRect().top - cardTop;
+  byId("log").scrollTop += findTop(anchor) - anchorTop;
+  if (anchor === OPTION) pinRows(anchorTop);
   if (active.isConnected) return;
   const sameButton = [...talk().querySelectorAll('[name="to"]')].reverse().find((each) => each.value === active.value);
   (findTwin(document, active) ?? sameButton)?.focus({ preventScroll: true });

@@ -1,0 +1,33 @@
+// Tells the server's double-tap rule (bot/sending/double_taps.py) what only a browser can see: where
+// a finger came down, and when a button appeared there. The time to read comes with each screen.
+
+import { talk } from "./screen.js";
+
+const SAME_SPOT_PX = 24;
+let lastTap = { x: NaN, y: NaN, offered: [], answeredAt: -Infinity };
+let arrival = { at: -Infinity, offered: [] };
+
+const listOffered = () => [...talk().querySelectorAll('button[name="to"]')].map((each) => each.value);
+const isUnread = (since, event) => Math.max(event.timeStamp - since, 0) < Number(talk().dataset.doubleTap);
+
+export function noteTap({ clientX, clientY }) {
+  lastTap = { x: clientX, y: clientY, offered: listOffered(), answeredAt: -Infinity };
+}
+
+export const noteAnswer = () => (lastTap.answeredAt = performance.now());
+
+/** Call before showing a screen that nobody asked for. */
+export const noteArrival = () => (arrival = { at: performance.now(), offered: listOffered() });
+
+/** Whether this is the second half of a double tap, with whatever button is under the finger by now. */
+export function isSecondTap(event, button) {
+  const { x, y, offered, answeredAt } = lastTap;
+  if (event.detail === 0 || !(Math.hypot(event.clientX - x, event.clientY - y) < SAME_SPOT_PX)) return false;
+  const { left, right, top, bottom } = button.getBoundingClientRect();
+  const isNeighbour = offered.includes(button.value) && (x < left || x > right || y < top || y > bottom);
+  return !isNeighbour && (event.detail > 1 || isUnread(answeredAt, event));
+}
+
+/** Whether a main button came up by itself just as the finger came down on something else. */
+export const isUnseen = (event, button) =>
+  button.matches(".primary") && !arrival.offered.includes(button.value) && isUnread(arrival.at, event);
