@@ -68,11 +68,10 @@ def _compose(layout: Layout, rows: Rows, route: str, reader: Reader, t: Translat
 
 def draw_request(lists: Sequence[HandList], reader: Reader, t: Translator) -> Screen:
     """Ask a witness whether the lists are what the hall saw."""
-    layout = replace(
-        _lay_out_lists(lists, reader, t),
-        question=t("Is that what you saw in the hall?"),
-        footnote=t("If nobody confirms within 5 minutes, the chair may count without that."),
-    )
+    layout = _lay_out_lists(lists, reader, t)
+    notice = t("If nobody confirms within 5 minutes, the chair may count without that.")
+    question = t("Is that what you saw in the hall?")
+    layout = replace(layout, question=question, footnote=blocks(layout.footnote, notice))
     args = (reader.session_id, stamp_lists(lists))
     rows = (
         (button(t("That is right"), "hands.confirm", *args, style="primary"),),
@@ -116,13 +115,21 @@ def _lay_out_lists(lists: Sequence[HandList], reader: Reader, t: Translator) -> 
             body=body,
         )
     titles = shorten_names([titled(x.title, x.round, t).unescape() for x in lists], _ROOM)
-    described = []
+    divided, unanimous = [], []
     for title, hand_list in zip(titles, lists, strict=True):
-        figure, _ = _count_agreeing(hand_list, t)
-        details = _describe_list(hand_list, reader, _ROOM // len(lists), t).split("\n")
-        summary = Markup(" · ").join([figure.to_text(), *details] if figure else details)
-        described.append(lines(bold(title), summary))
-    return replace(layout, body=blocks(*described))
+        figure, progress = _count_agreeing(hand_list, t)
+        if progress and progress.done == progress.total:
+            unanimous.append(Markup("• {}: {}/{}").format(title, progress.done, progress.total))
+        else:
+            details = _describe_list(hand_list, reader, _ROOM // len(lists), t)
+            divided.append(lines(bold(title), figure and figure.to_text(), details))
+    if not unanimous:
+        return replace(layout, body=blocks(*divided))
+    summary = t("<b>All hands agree</b> in the %(count)s votes below.", count=len(unanimous))
+    if any(reader.units & hand_list.hands.keys() for hand_list in lists) and not divided:
+        summary = lines(summary, Markup("{}: <b>{}</b>").format(t("Your unit"), t("Agree")))
+    # Their titles stand below the buttons, which four honours would push off a phone's screen.
+    return replace(layout, body=blocks(*divided, summary), footnote=lines(*unanimous))
 
 
 def _count_agreeing(hand_list: HandList, t: Translator) -> tuple[Figure | None, Progress | None]:
@@ -197,7 +204,7 @@ def draw_entered(hands: Sequence[OwnHand], reader: Reader, t: Translator) -> Scr
         entries=linked,
         footnote=t("If that is wrong, open the vote and cast your own. It replaces the hand."),
     )
-    return _compose(layout, rows, "hands.check", reader, t)
+    return _compose(layout, rows, "hands.mine", reader, t)
 
 
 def draw_counted(

@@ -51,6 +51,9 @@ def count_early(check=None, *, minutes=0, disputed=""):
     """The head counts the hand that she entered for a joined unit; `check` changes its entry."""
     chain = Chain()
     opened = chain.open(method="approve", form="open")
+    deadline = datetime.fromisoformat(opened["opened_at"]) + timedelta(hours=1)
+    extension = {"ballot": opened["ballot"], "closes_at": deadline.isoformat()}
+    chain.add("extended", extension, at=opened["opened_at"])
     facts = closing(chain.chance, opened, [["yes"]] * 8)
     facts["votes"]["don-vi-02"]["hand"] = {"offices": ["head"], "unit": "don-vi-01", "late": False}
     at = (datetime.fromisoformat(opened["opened_at"]) + timedelta(minutes=minutes)).isoformat()
