@@ -116,13 +116,13 @@ def _lay_out_lists(lists: Sequence[HandList], reader: Reader, t: Translator) -> 
         )
     titles = shorten_names([titled(x.title, x.round, t).unescape() for x in lists], _ROOM)
     divided, unanimous = [], []
-    for title, hand_list in zip(titles, lists, strict=True):
+    for name, hand_list in zip(titles, lists, strict=True):
         figure, progress = _count_agreeing(hand_list, t)
         if progress and progress.done == progress.total:
-            unanimous.append(Markup("• {}: {}/{}").format(title, progress.done, progress.total))
+            unanimous.append(Markup("• {}: {}/{}").format(name, progress.done, progress.total))
         else:
             details = _describe_list(hand_list, reader, _ROOM // len(lists), t)
-            divided.append(lines(bold(title), figure and figure.to_text(), details))
+            divided.append(lines(bold(name), figure and figure.to_text(), details))
     if not unanimous:
         return replace(layout, body=blocks(*divided))
     summary = t("<b>All hands agree</b> in the %(count)s votes below.", count=len(unanimous))

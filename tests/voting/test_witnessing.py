@@ -4,11 +4,14 @@ from datetime import timedelta
 
 import pytest
 
+from handlers.i18n import translator
+from handlers.voting.conference.hall_slides import draw_slide
 from models.people.refusals import NotForYou
 from models.people.tables import Role
 from models.shared.post import Letter, LetterState
 from models.voting.actions import witnessing
 from models.voting.actions.hands import enter_hand, enter_remaining_hands
+from models.voting.queries.conference import load_conference
 from models.voting.queries.witnessing import list_hand_lists, stamp_lists
 from models.voting.refusals import (
     BallotBeingMarked,
@@ -20,7 +23,8 @@ from models.voting.refusals import (
 )
 from models.voting.rules.motion import Form
 from models.voting.tables import HandDispute, MotionState
-from models.year.tables import Presence
+from models.year.actions import rollcall
+from models.year.tables import Meeting, Presence
 from tests.documents.test_count_minutes import numbered, said_in
 from tests.record.test_record import checked
 from tests.test_late_starter import read_word
@@ -354,3 +358,35 @@ async def test_a_quick_vote_with_three_against_takes_the_chair_eight_taps(stage)
     await member.tap(RIGHT)
 
     assert "Đồng ý: 5" in living(member)
+
+
+async def test_a_unit_that_was_noted_as_gone_still_replaces_its_hand(stage):
+    await stage.head()
+    member, room = await stage.joins("Hải quan"), Room(stage, "Hải quan")
+    motion, unit = room.add(form=Form.OPEN), room.unit("Hải quan")
+    room.open()
+    room.admit("Hải quan")
+    room.by(enter_remaining_hands, motion, ["yes"])
+    (stay,) = stage.rows(Presence, unit_id=unit)
+    room.by(rollcall.tick_out, room.meeting.id, stay.id)
+
+    await member.tap_data(f"ballot.show:{motion}")
+    await member.tap("Không đồng ý")
+    await member.tap("Xác nhận")
+    assert room.list_marks(motion)[unit] == ["no"]
+
+
+async def test_the_hall_and_the_text_for_zalo_count_the_hands(stage):
+    hall = await Hall.open(stage)
+    hall.room.cast(hall.motion, "Kho bạc", "no")
+    await hall.ask_for_count()
+    await witness_hands(stage)
+
+    await hall.head.tap_data(f"results.share:{hall.room.id}")
+    assert any("7/8 phiếu là giơ tay" in text for text in hall.head.texts[-2:])
+
+    def read_slide(session):
+        meeting, now = session.get_one(Meeting, hall.room.meeting.id), stage.clock()
+        return draw_slide(session, load_conference(session, meeting, now), now, translator("vi"))
+
+    assert "7 phiếu giơ tay" in stage.do(read_slide).layout.context

@@ -114,11 +114,11 @@ def object_to_hands(
     """
     for hand_list in _lock_lists(session, me, session_id, stamp, now):
         unit_id = hand_list.find_witness_unit(me)
-        if motion_id not in (0, hand_list.motion_id) or unit_id in hand_list.objectors:
+        is_meant = motion_id in (0, hand_list.motion_id)
+        if not is_meant or unit_id is None or unit_id in hand_list.objectors:
             continue
         motion = session.get_one(Motion, hand_list.motion_id)
-        key = {"motion_id": motion.id, "unit_id": unit_id, "list_hash": hand_list.list_hash}
-        session.add(HandDispute(**key, person_id=me.person_id, at=now))
+        _add_dispute(session, me, motion.id, unit_id, hand_list.list_hash, now)
         withdraw_request(session, motion.id)
         _log(session, me, motion, "hands-objected", now)
         mark_motions(session, [motion], by=me.chat)
@@ -180,8 +180,7 @@ def dispute_hand(session: Session, me: Actor, motion_id: int, unit_id: int, now:
         return
     if not can_dispute(session, motion):
         raise MinutesIssued
-    key = {"motion_id": motion_id, "unit_id": unit_id, "list_hash": OWN_HAND}
-    session.add(HandDispute(**key, person_id=me.person_id, at=now))
+    _add_dispute(session, me, motion_id, unit_id, OWN_HAND, now)
     facts = {"ballot": motion.seal, "unit": codes_of(session, [unit_id])[unit_id]}
     append(session, motion.cluster_id, agenda.year, "hand-disputed", facts, now, me)
     _log(session, me, motion, "hand-disputed", now)
@@ -196,6 +195,20 @@ def dispute_hand(session: Session, me: Actor, motion_id: int, unit_id: int, now:
         motion=motion_id,
     )
     mark_motions(session, [motion], by=me.chat)
+
+
+def _add_dispute(
+    session: Session, me: Actor, motion_id: int, unit_id: int, list_hash: str, now: datetime
+) -> None:
+    session.add(
+        HandDispute(
+            motion_id=motion_id,
+            unit_id=unit_id,
+            list_hash=list_hash,
+            person_id=me.person_id,
+            at=now,
+        )
+    )
 
 
 def _log(session: Session, me: Actor, motion: Motion, verb: str, now: datetime) -> None:

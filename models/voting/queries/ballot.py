@@ -264,6 +264,7 @@ def _load_states(
     lines: dict[int, list[Line]] = {motion_id: [] for motion_id in terms}
     for row in fetch(session, _LINES, motions=list(terms), units=units, today=local_date(now)):
         is_present = row.present or row.unit_id in present
+        is_present = is_present or (row.marks is not None and not row.written)
         admitted = is_present or terms[row.motion_id].absent is Absent.CAST
         mine = row.person_id == me.person_id and not row.excluded and admitted
         lines[row.motion_id].append(_read_line(row, mine=mine))
