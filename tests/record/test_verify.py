@@ -261,7 +261,7 @@ def test_a_secret_vote_that_does_not_add_up_is_broken(change, why):
     ("change", "why"),
     [
         (put("votes", "don-vi-01", "marks", value=["no", "yes"]), "số phiếu"),
-        (put("votes", "don-vi-01", "written", value=None), "ok"),
+        (put("votes", "don-vi-01", "written", value=None), "văn bản không đúng mẫu"),
         (put("votes", "don-vi-08", "written", value=False), "không có người bỏ phiếu"),
         (put("votes", "don-vi-01", "said", value="x"), "thừa trường said"),
         (put("votes", "don-vi-01", value={"marks": ["yes"]}), "thiếu trường written"),
@@ -270,12 +270,7 @@ def test_a_secret_vote_that_does_not_add_up_is_broken(change, why):
     ],
 )
 def test_an_open_vote_that_does_not_add_up_is_broken(change, why):
-    chain = voted(change, form="open")
-
-    if why == "ok":
-        assert "2 mục" in said(chain.written())
-    else:
-        assert why in fault(chain)
+    assert why in fault(voted(change, form="open"))
 
 
 @pytest.mark.parametrize(

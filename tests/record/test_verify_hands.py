@@ -102,8 +102,3 @@ def test_a_forged_witness_or_a_short_notice_is_refused(check, why):
 def test_only_a_counted_hand_is_disputed():
     assert "giơ tay: don-vi-02." in said(count_early({}, disputed="don-vi-02").written())
     assert "không có phiếu giơ tay" in fault(count_early({}, disputed="don-vi-03"))
-
-
-def test_written_is_true_or_false():
-    change = put("votes", "don-vi-01", "written", value="zzz")
-    assert "ý kiến văn bản không đúng mẫu" in fault(voted(change, form="open"))

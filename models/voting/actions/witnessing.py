@@ -71,7 +71,7 @@ def _ask_for_witness(session: Session, me: Actor, motions: Sequence[Motion], now
     for motion in motions:
         session.add(HandCheck(motion_id=motion.id, asked_by=me.person_id, asked_at=now))
         _log(session, me, motion, "witness-asked", now)
-    session.flush()
+    session.flush()  # the lists are read with their requests
     lists = [x for x in list_hand_lists(session, session_id, now) if x.awaits_witness]
     units = frozenset(unit for hand_list in lists for unit in hand_list.provisional)
     readers = {person for hand_list in lists for person in hand_list.witnesses.values()}
