@@ -15,9 +15,7 @@ from models.scoring.rules.periods import is_time_to_remind
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import PeriodCode
 from models.shared.duties import Duty
-from models.voting.queries.honours import proposals_of, votes_of_year, year_honours
 from models.year.queries.schedule import REVIEW_OF, apply_period, build_schedules
-from models.year.rules.meeting import review_year
 from models.year.rules.schedule import Milestone, Schedule, propose_deadlines
 
 _STAGES = (Begin.CLOSE, Begin.OPEN, Begin.AGREE)
@@ -38,7 +36,6 @@ def find_review(here: Situation) -> tuple[PeriodCode, datetime, Schedule] | None
 
 def list_head_tasks(here: Situation) -> Iterator[Task]:
     """List what the cluster is waiting for, the most pressing first."""
-    yield from _list_proposing(here)
     ready = [
         each
         for each in here.duties
@@ -100,39 +97,3 @@ def _list_reminding(here: Situation) -> Iterator[Task]:
     elif glance.to_remind:
         words = here.t.n("🔔 Remind %(count)s unit", "🔔 Remind %(count)s units", glance.to_remind)
         yield replace(board, action=button(words, "board.remind", glance.period.id, 0))
-
-
-def _list_proposing(here: Situation) -> Iterator[Task]:
-    """Lead from passed votes to the first proposal; after that, leaving a unit out is a choice."""
-    turn, year = here.turn, review_year(here.turn.today)
-    if not here.survey.has.closed_vote or here.get_records(year).dossiers:
-        return
-    key = (turn.session, here.cluster_id, year)
-    if proposals_of(*key) or not votes_of_year(*key):
-        return
-    found = year_honours(turn.session, turn.me, here.cluster_id, year, turn.today)
-    if any(found.voted(card) for card in found.honours):
-        words = here.t("🏅 Make the proposals (%(count)s)", count=len(found.open))
-        yield make_step(button(words, "honours.making", here.cluster_id, year))
-
-
-def list_finishing(here: Situation) -> Iterator[Task]:
-    """Lead the head, also an outgoing one, through a year's end until its dossier is sent."""
-    t, year = here.t, review_year(here.turn.today) if here.is_head else here.seat.finishes
-    if year is None:
-        return
-    records = here.get_records(year)
-    if any(row.returned_why for row in records.dossiers):
-        words = t("↩️ The dossier of %(year)s was returned", year=year)
-        yield make_step(button(words, "dossier.show", here.cluster_id, year))
-    if records.dossiers:
-        return
-    period = next((row for row in records.periods if row.period is PeriodCode.YEAR_END), None)
-    if period is None or period.stage is Stage.SCORING:
-        return
-    if period.stage.is_fixed:
-        words = t("🏅 Finish %(year)s: honours, dossier", year=year)
-        yield make_step(button(words, "honours.show", here.cluster_id, year))
-    elif not here.is_head:
-        words = t("🏆 Finish %(year)s: score table", year=year)
-        yield make_step(button(words, "ranking.show", period.id, 0))

@@ -3,9 +3,10 @@
 from collections.abc import Iterator, Mapping
 from dataclasses import replace
 
+from handlers.home.dossier_tasks import list_finishing
 from handlers.home.hall_tasks import list_hall_tasks
 from handlers.home.handover_tasks import list_handover_tasks
-from handlers.home.head_tasks import find_review, list_finishing, list_head_tasks
+from handlers.home.head_tasks import find_review, list_head_tasks
 from handlers.home.menu_view import restyle
 from handlers.home.overview import describe_coming, write_overview
 from handlers.home.setup_tasks import list_start_tasks

@@ -26,6 +26,7 @@ from models.scoring.tables import PeriodCode
 from models.voting.queries.agenda import ListedSession
 from models.year.queries.consultation import ListedConsultation
 from models.year.queries.meeting import Listed
+from models.year.tables import MeetingKind
 
 
 @dataclass(frozen=True, slots=True)
@@ -174,10 +175,11 @@ def _scoring(ways: Ways, t: Translator) -> list[Button]:
 
 
 def _meetings(ways: Ways, t: Translator) -> list[Button]:
+    honours = button(t("🏅 Honours"), "honours.show", ways.cluster_id, ways.year)
     return [
         button(t("🤝 Meetings"), "meeting.list", ways.cluster_id),
         button(t("🗳 Votes and results"), "agenda.list", ways.cluster_id),
-        button(t("🏅 Honours"), "honours.show", ways.cluster_id, ways.year),
+        _offer_dossier(ways, t) if has(ways.seat, Right.RUN) else honours,
         button(t("🤝 Handover"), "handover.show", ways.cluster_id, ways.year),
     ]
 
@@ -203,11 +205,25 @@ def papers(ways: Ways, found: Papers, t: Translator) -> Screen:
     return _screen(t("Papers, files"), ways, "papers", _papers(ways, found, t), t)
 
 
+def _offer_dossier(ways: Ways, t: Translator) -> Button:
+    words = t("🗂 Dossier of proposals for honours %(year)s", year=ways.year)
+    return button(words, "dossier.show", ways.cluster_id, ways.year)
+
+
+def _has_mid_year_review(ways: Ways, found: Papers) -> bool:
+    return any(table[1:] == (PeriodCode.MID_YEAR, ways.year) for table in found.tables) or any(
+        meeting.kind is MeetingKind.MID_YEAR for meeting in found.meetings
+    )
+
+
 def _papers(ways: Ways, found: Papers, t: Translator) -> list[Button]:
     made = []
     if has(ways.seat, Right.RUN) and ways.year not in {year for year, _, _ in found.dossiers}:
-        words = t("🗂 Dossier of proposals for honours %(year)s", year=ways.year)
-        made.append(button(words, "dossier.show", ways.cluster_id, ways.year))
+        made.append(_offer_dossier(ways, t))
+    if has(ways.seat, Right.RUN) and _has_mid_year_review(ways, found):
+        words = t("📝 The cluster's mid-year report %(year)s", year=ways.year)
+        code = PeriodCode.MID_YEAR.value
+        made.append(button(words, "report.review", ways.cluster_id, ways.year, code))
     made += [
         button(t("📋 Our sheet, %(period)s", period=period_name(code, year, t)), "sheet.paper", ref)
         for ref, code, year in found.sheets

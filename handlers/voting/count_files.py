@@ -2,23 +2,57 @@
 
 from handlers.documents.editions import in_cluster_language, store_edition
 from handlers.documents.file_names import file_name
+from handlers.documents.gaps import count_gaps
 from handlers.documents.word import SUFFIXES, paper_file
+from handlers.screen import File
 from handlers.turn import Turn
 from handlers.voting.papers.count_minutes import count_minutes_paper
 from models.shared.days import local_date
 from models.shared.papers import Edition, list_editions
-from models.voting.queries.minutes import count_minutes
+from models.voting.queries.minutes import CountMinutes, count_minutes
+
+_GAPS = "gaps:"
+"""An edition's fingerprint says how many dotted places it has; up to 0.3.0 it was empty."""
 
 
 def issue_count_minutes(turn: Turn, paper_id: int) -> Edition:
-    """Return the minutes' only edition, storing it first if there is none; NotYourCluster."""
+    """Return the minutes' edition, storing it first if there is none; NotYourCluster.
+
+    Minutes are numbered in the hall, often before the head has given the place. Once their dots
+    can be filled, a completed edition with the same number follows the dotted one.
+    """
     state, subject = count_minutes(turn.session, turn.me, paper_id), f"count:{paper_id}"
-    if stored := list_editions(turn.session, subject):
-        return stored[0]
+    stored = list_editions(turn.session, subject)
+    stored_gaps = _read_gaps(stored[-1]) if stored else None
+    if stored and not stored_gaps:
+        return stored[-1]
     turn = in_cluster_language(turn, state.results[0].cluster_id)
-    paper, at = count_minutes_paper(state, turn.t), state.paper.at
-    edition = Edition(subject, 1, local_date(at), redrawn=at != turn.now)
-    number = f"{edition.dated.year}-{state.paper.number:02}"
-    names = (file_name("bien-ban-kiem-phieu", state.issuing.issuer, number, x) for x in SUFFIXES)
-    store_edition(turn, edition, [paper_file(name, paper, turn.t, at) for name in names])
+    files, at = _draft_files(turn, state), state.paper.at
+    gaps = count_gaps(files[0])
+    if stored_gaps and gaps >= stored_gaps:
+        return stored[-1]
+    redrawn = stored[-1].redrawn if stored else at != turn.now
+    edition = Edition(subject, len(stored) + 1, local_date(at), redrawn, f"{_GAPS}{gaps}")
+    store_edition(turn, edition, files)
     return edition
+
+
+def count_remaining_gaps(turn: Turn, paper_id: int) -> int | None:
+    """Return the gaps of what `issue_count_minutes` would give; None if they were not counted."""
+    stored = list_editions(turn.session, f"count:{paper_id}")
+    stored_gaps = _read_gaps(stored[-1]) if stored else None
+    if stored and not stored_gaps:
+        return stored_gaps
+    gaps = count_gaps(_draft_files(turn, count_minutes(turn.session, turn.me, paper_id))[0])
+    return min(gaps, stored_gaps or gaps)
+
+
+def _read_gaps(edition: Edition) -> int | None:
+    return int(edition.fingerprint.removeprefix(_GAPS)) if edition.fingerprint else None
+
+
+def _draft_files(turn: Turn, state: CountMinutes) -> list[File]:
+    paper, at = count_minutes_paper(state, turn.t), state.paper.at
+    number = f"{local_date(at).year}-{state.paper.number:02}"
+    names = (file_name("bien-ban-kiem-phieu", state.issuing.issuer, number, x) for x in SUFFIXES)
+    return [paper_file(name, paper, turn.t, at) for name in names]

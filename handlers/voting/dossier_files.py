@@ -11,18 +11,24 @@ from handlers.documents.editions import (
     store_edition,
 )
 from handlers.documents.file_names import file_name
+from handlers.documents.gaps import count_gaps
 from handlers.documents.paper.letterhead import Letterhead, letterhead
 from handlers.documents.word import paper_file
 from handlers.scoring.ranking import agreed_table, table_file
 from handlers.screen import File, to_plain_text
 from handlers.turn import Turn
-from handlers.voting.count_files import issue_count_minutes
+from handlers.voting.count_files import count_remaining_gaps, issue_count_minutes
+from handlers.voting.dossier_progress import DossierProgress, PaperCheck
 from handlers.voting.dossier_view import paper_name
 from handlers.voting.meeting_minutes import minutes_files
 from handlers.voting.papers import dossier_papers
 from handlers.voting.report_draft import draft_report, list_annexes
 from handlers.year import report_paper
+from models.people.access import Right, may
+from models.record.rules import digest
+from models.scoring.queries.period import find_period
 from models.scoring.queries.scores import ScoreTable
+from models.scoring.rules.stages import TableApproval
 from models.scoring.tables import PeriodCode
 from models.shared.papers import Edition
 from models.voting.queries.cluster_report import ClusterReport
@@ -30,6 +36,8 @@ from models.voting.queries.dossier import (
     DossierState,
     PaperState,
     dossier_state,
+    find_open_session,
+    read_details,
     read_report,
     read_sent_state,
 )
@@ -37,8 +45,10 @@ from models.voting.queries.minutes import Issuing, issuing
 from models.voting.queries.proposed import group_proposals
 from models.year.actions.dossier import announce_edition, note_unfinished
 from models.year.queries.basis import basis_of
+from models.year.queries.paper_details import PaperDetails
 from models.year.queries.rollcall import roll
 from models.year.rules.dossier import PaperKind
+from models.year.rules.paper_details import Detail
 
 FILES_CALLED = {
     PaperKind.SUBMISSION: "to-trinh",
@@ -48,6 +58,7 @@ FILES_CALLED = {
     PaperKind.COUNT: "bien-ban-kiem-phieu",
     PaperKind.PROPOSALS: "danh-sach-de-nghi",
 }
+_NUMBERS = {dossier_papers.CODE: Detail.SUBMISSION_NO, report_paper.CODE: Detail.REPORT_NO}
 
 
 @dataclass(frozen=True, slots=True)
@@ -60,10 +71,25 @@ class Snapshot:
     issuer: Issuing
     report: ClusterReport
     table: ScoreTable | None
+    details: PaperDetails
 
     def head(self, code: str = "") -> Letterhead:
-        """Return the letterhead for a paper of that type."""
-        return letterhead(self.issuer, self.dated, code)
+        """Return the letterhead for a paper of that type, with the number that the head gave."""
+        number = self.details.values[_NUMBERS[code]] if code in _NUMBERS else ""
+        return letterhead(self.issuer, self.dated, code, number)
+
+    @property
+    def fingerprint(self) -> str:
+        """Changes when papers that were downloaded before should not be signed any more."""
+        return digest(
+            [
+                len(self.dossier.editions),
+                [[x.drafted, x.missing, list(x.refs), x.sha256] for x in self.dossier.papers],
+                list(self.details.values.values()),
+                [[proposal.unit_id, proposal.code] for proposal in self.report.proposals],
+                self.table and [self.table.version, self.table.approval.name],
+            ]
+        )
 
     def name_file(self, kind: PaperKind, suffix: str = "docx") -> str:
         """Return the file name of one of the papers."""
@@ -78,7 +104,43 @@ def take_snapshot(turn: Turn, found: DossierState, dated: date) -> Snapshot:
     key = (found.cluster_id, found.year)
     table = agreed_table(then, *key, PeriodCode.YEAR_END, group_proposals(report.proposals))
     issuer = issuing(turn.session, found.cluster_id, turn.today, found.year)
-    return Snapshot(found, turn.now, dated, issuer, report, table)
+    details = read_details(turn.session, report.half, turn.now)
+    return Snapshot(found, turn.now, dated, issuer, report, table, details)
+
+
+def check_dossier(turn: Turn, snapshot: Snapshot) -> DossierProgress:
+    """Draft every paper, without storing or rendering it, to see what is left to do."""
+    dossier, count = snapshot.dossier, snapshot.dossier.paper(PaperKind.COUNT)
+    period = find_period(turn.session, dossier.cluster_id, dossier.year, PeriodCode.YEAR_END)
+    return DossierProgress(
+        dossier,
+        tuple(_check_paper(turn, snapshot, paper) for paper in dossier.papers),
+        snapshot.details,
+        proposals=len(snapshot.report.proposals),
+        stage=period.stage if period else None,
+        needs_new_vote=_needs_new_vote(snapshot),
+        is_in_office=may(turn.me, dossier.cluster_id, Right.RUN),
+        is_downloaded=snapshot.details.downloaded == snapshot.fingerprint,
+        open_session=find_open_session(turn.session, count.refs[: count.missing]),
+    )
+
+
+def _needs_new_vote(snapshot: Snapshot) -> bool:
+    return snapshot.table is not None and snapshot.table.approval is TableApproval.OUTDATED
+
+
+def _check_paper(turn: Turn, snapshot: Snapshot, paper: PaperState) -> PaperCheck:
+    if paper.kind in (PaperKind.MINUTES, PaperKind.COUNT):
+        is_final = paper.drafted and not paper.missing
+    else:  # it states the points
+        is_final = paper.drafted and snapshot.table is not None and not _needs_new_vote(snapshot)
+    if paper.sha256 or not is_final:
+        return PaperCheck(paper, is_final, 0)
+    if paper.kind is not PaperKind.COUNT:
+        return PaperCheck(paper, is_final, sum(map(count_gaps, draft_paper(turn, snapshot, paper))))
+    counts = [count_remaining_gaps(turn, paper_id) for paper_id in paper.refs]
+    gaps = sum(filter(None, counts))
+    return PaperCheck(paper, is_final, None if None in counts and not gaps else gaps)
 
 
 def issue_dossier(turn: Turn, cluster_id: int, year: int, dated: date) -> None:
@@ -102,7 +164,8 @@ def redraw_dossier(turn: Turn, cluster_id: int, year: int) -> None:
 def _store_dossier(turn: Turn, snapshot: Snapshot, edition: Edition) -> None:
     found = snapshot.dossier
     store_edition(turn, edition, draft_all(turn, snapshot))
-    missing = {x.kind.value: x.missing for x in found.papers if x.there and not x.whole}
+    checks = (_check_paper(turn, snapshot, paper) for paper in found.papers if paper.there)
+    missing = {x.paper.kind.value: x.gaps or 1 for x in checks if not x.is_ready}
     note_unfinished(turn.session, found.cluster_id, edition, missing, turn.now)
 
 
@@ -170,8 +233,9 @@ def _draft_proposals(turn: Turn, snapshot: Snapshot, kind: PaperKind) -> File:
     """Word the submission, or the list that goes with it."""
     found, proposals, t = snapshot.dossier, snapshot.report.proposals, turn.t
     if kind is PaperKind.PROPOSALS:
+        head = snapshot.head(dossier_papers.CODE)  # it cites the submission's number
         paper = dossier_papers.proposals_paper(
-            proposals, snapshot.report.honours, snapshot.table, found.year, snapshot.head(), t
+            proposals, snapshot.report.honours, snapshot.table, found.year, head, t
         )
     else:
         others = [x.kind for x in found.papers if x.there and x.kind is not kind]

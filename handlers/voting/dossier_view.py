@@ -1,41 +1,51 @@
-"""The year's dossier on screen: its papers, what is missing, when it went and was received."""
+"""The year's dossier on screen: its papers, what they lack, when it went and was received."""
 
+from collections.abc import Iterable, Sequence
+from dataclasses import replace
 from datetime import date
+from typing import Any
 
 from markupsafe import Markup
 
 from handlers.i18n import Translator
+from handlers.layout import Entry, Layout, Status
 from handlers.route import pack
-from handlers.screen import Button, Screen, blocks, button, lines, split_into_rows, to_plain_text
-from handlers.words import bold, home_button, small
+from handlers.screen import (
+    Button,
+    Row,
+    Rows,
+    Screen,
+    Table,
+    button,
+    compose,
+    lines,
+    split_into_rows,
+    to_plain_text,
+)
+from handlers.voting import dossier_steps as steps
+from handlers.voting.dossier_details_view import name_detail
+from handlers.voting.dossier_progress import DossierProgress, PaperCheck
+from handlers.words import home_button
 from models.scoring.tables import PeriodCode
 from models.shared.papers import Edition
-from models.voting.queries.dossier import DossierState, PaperState
+from models.voting.queries.dossier import DossierState
 from models.year.rules.dossier import PaperKind
 
 YEAR_END = PeriodCode.YEAR_END.value
-WORK = (
-    PaperKind.SCORES,
-    PaperKind.REPORT,
-    PaperKind.MINUTES,
-    PaperKind.COUNT,
-    PaperKind.PROPOSALS,
-    PaperKind.SUBMISSION,
-)
-"""The order in which the papers come about."""
 EDITIONS = 20
 """How many of the last editions fit on the screen."""
 WAYS_SHOWN = 2
-"""What is missing first leads there from the dossier; the rest from its own paper."""
+"""Secondary buttons in one row."""
+_CELL_LIMIT = 200
 
 
 def topic(cluster_id: int, year: int) -> str:
-    """What the cards about a dossier are about; whatever happens in the cluster may complete it."""
+    """Return the topic of a dossier's screens; whatever happens in the cluster may complete it."""
     return f"dossier:{cluster_id}:{year}"
 
 
 def paper_name(kind: PaperKind, t: Translator) -> Markup:
-    """A paper of the dossier as officials call it."""
+    """Return a paper's name as officials call it."""
     return {
         PaperKind.SUBMISSION: t("Submission"),
         PaperKind.REPORT: t("Report of the cluster"),
@@ -46,13 +56,13 @@ def paper_name(kind: PaperKind, t: Translator) -> Markup:
     }[kind]
 
 
-def _title(found: DossierState, t: Translator) -> Markup:
-    title = t("🗂 Dossier of proposals for honours %(year)s", year=found.year)
-    return lines(bold(title), Markup("{}").format(found.cluster_name))
+def name_dossier(year: int, t: Translator) -> Markup:
+    """Return the title of a year's dossier."""
+    return t("Dossier of proposals for honours %(year)s", year=year)
 
 
 def sent_words(sent_on: date, receipt_no: str, received_on: date | None, t: Translator) -> Markup:
-    """When it went, and under which number it was received."""
+    """Say when it went, and under which number it was received."""
     return lines(
         t("📨 Sent on %(day)s", day=t.date(sent_on)),
         received_on
@@ -65,252 +75,333 @@ def describe_return(why: str, t: Translator) -> Markup:
     return t("↩️ The standing body has returned the dossier: %(why)s", why=why) if why else Markup()
 
 
-def show(found: DossierState, t: Translator, propose: Button | None = None) -> Screen:
-    """Its papers; for the head, the way to each that is missing, and the whole as a ZIP.
-
-    `propose` leads to honours that have passed their vote and are not in the dossier yet.
-    """
-    key = (found.cluster_id, found.year)
-    if found.sent_on:
-        text = blocks(
-            _title(found, t),
-            describe_return(found.returned_why, t),
-            _list_sent(found, t),
-            sent_words(found.sent_on, found.receipt_no, found.received_on, t),
-            lines(*(_describe_edition(found, each, t) for each in found.editions[-EDITIONS:])),
-        )
-        rows = _sent_rows(found, t)
-    else:
-        text = blocks(
-            _title(found, t),
-            _list_papers(found, t),
-            t("It has not been sent yet."),
-            found.may_run and small(t("Press a number to read a paper or to replace the draft.")),
-        )
-        rows = _head_rows(found, t, propose)
-    shown = (*(rows if found.may_run else ()), (home_button(t),))
-    return Screen(text, shown, route=pack("dossier.show", *key), topic=topic(*key))
-
-
-def correction(found: DossierState, t: Translator) -> Screen:
-    """Show the papers that a correction would hold."""
-    key, number = (found.cluster_id, found.year), len(found.editions) + 1
-    text = blocks(
-        _title(found, t),
-        bold(t("Draft of a correction (edition %(number)s)", number=number)),
-        describe_return(found.returned_why, t),
-        _list_papers(found, t),
-        t("The sent dossier stays as it is. The correction names the edition that it replaces."),
-        small(t("Press a number to read a paper or to replace the draft.")),
+def _arrange(main: Button | None, links: Iterable[Button | None], back: Button) -> Rows:
+    """Return the main button, the other buttons as links, and the way back."""
+    others = [replace(x, role="link") for x in links if x and (main is None or x.to != main.to)]
+    return (
+        *([(replace(main, style="primary"),)] if main else []),
+        *split_into_rows(others, WAYS_SHOWN),
+        (replace(back, role="back"),),
     )
-    rows = (
-        _number_buttons(found),
-        (button(t("📦 Draft of the correction (ZIP)"), "dossier.preview", *key, style="primary"),),
-        (button(t("📨 The correction was sent today"), "dossier.correct", *key, 1),),
-        (button(t("◀️ Back to the dossier"), "dossier.show", *key),),
+
+
+def _offer_back(dossier: DossierState, t: Translator, route: str = "dossier.show") -> Button:
+    return button(t("◀️ Back to the dossier"), route, dossier.cluster_id, dossier.year)
+
+
+# -- before it is sent ----------------------------------------------------------------------------
+
+
+def render_draft(progress: DossierProgress, today: date, t: Translator) -> Screen:
+    """Draw the unsent dossier for its head: each paper's state, and the next step."""
+    dossier = progress.dossier
+    key, main = (dossier.cluster_id, dossier.year), steps.offer_next_step(progress, today, t)
+    links = (
+        button(t("📦 Download (ZIP)"), "dossier.download", *key),
+        _offer_editing(progress, main, t),
+        button(t("🏅 Proposals for honours"), "honours.show", *key),
+        button(t("📨 The dossier has been sent"), "honours.sending", *key),
     )
-    return Screen(text, rows, route=pack("dossier.correct", *key), topic=topic(*key))
+    if main.to == pack("honours.sent", *key):
+        links = (*links[:-1], button(t("Sent on another day"), "honours.sending", *key))
+    layout = Layout(
+        name_dossier(dossier.year, t),
+        status=Status(t("Not sent yet"), "waiting"),
+        due=_count_ready(progress, t),
+        footnote=t("Sign and send the papers, then record it here. The handover follows."),
+    )
+    rows = _arrange(main, links, home_button(t))
+    return _compose_papers(progress, layout, rows, t, route=pack("dossier.show", *key))
 
 
-def confirm_correction(found: DossierState, t: Translator) -> Screen:
-    """Ask before an edition is stored for good."""
-    key, number = (found.cluster_id, found.year), len(found.editions) + 1
-    text = blocks(
-        bold(t("Record edition %(number)s as sent today?", number=number)),
-        t(
-            "It replaces edition %(old)s and cannot be deleted. If nothing has changed, no "
-            "correction is needed.",
-            old=number - 1,
+def _offer_editing(progress: DossierProgress, main: Button, t: Translator) -> Button | None:
+    if main == steps.offer_details(progress, t):
+        return None
+    key = (progress.dossier.cluster_id, progress.dossier.year)
+    return button(t("✏️ Place, numbers, conclusion"), "dossier.details", *key, YEAR_END, 1)
+
+
+def _count_ready(progress: DossierProgress, t: Translator) -> Markup:
+    ready, papers = len(progress.checks) - len(progress.unfinished), len(progress.checks)
+    return t("%(ready)s/%(all)s papers ready to sign", ready=ready, all=papers)
+
+
+def _compose_papers(
+    progress: DossierProgress, layout: Layout, rows: Rows, t: Translator, **fields: Any
+) -> Screen:
+    """Add the papers to a screen: as a list whose rows are buttons, and as a table for a PC."""
+    key = (progress.dossier.cluster_id, progress.dossier.year)
+    kinds = [check.paper.kind for check in progress.checks]
+    papers = [button(paper_name(kind, t), "dossier.paper", *key, kind.value) for kind in kinds]
+    entries = tuple(
+        replace(describe_paper(progress, check, t), to=way.to)
+        for check, way in zip(progress.checks, papers, strict=True)
+    )
+    columns = tuple(to_plain_text(title) for title in (t("Paper"), t("State"), t("Remarks")))
+    return compose(
+        replace(layout, entries=entries, section=progress.dossier.cluster_name),
+        (rows[0], *split_into_rows(papers, WAYS_SHOWN), *rows[1:]),
+        table=Table(columns, tuple(map(_tabulate, entries))),
+        topic=topic(*key),
+        **fields,
+    )
+
+
+def _tabulate(entry: Entry) -> Row:
+    """Return an entry as a row; the page colours a state that begins with a small letter."""
+    state = entry.status or Status("")
+    state = replace(state, label=state.label[:1].lower() + state.label[1:])
+    cells = (entry.label, state.to_text(), entry.note)
+    return Row(tuple(to_plain_text(cell, _CELL_LIMIT) for cell in cells), entry.to)
+
+
+def describe_paper(progress: DossierProgress, check: PaperCheck, t: Translator) -> Entry:
+    """Return a paper's line: its name, whether it can be signed, and what it lacks."""
+    kind = check.paper.kind
+    name = paper_name(kind, t)
+    if check.paper.sha256:
+        return Entry(name, status=Status(t("Own file"), "good"), note=check.paper.file_name)
+    status, notes = Status(t("Ready"), "good"), [_remark(progress, kind, t)]
+    if not check.is_final:
+        status = Status(_describe_waiting(progress, check, t), "waiting")
+    elif check.gaps is None:
+        status = Status(t("Issued"))
+    elif check.gaps:
+        status = Status(t("Has gaps"), "waiting")
+        if lacking := ", ".join(name_detail(x, t).lower() for x in progress.list_lacking(kind)):
+            notes.insert(0, t("Lacks: %(details)s", details=lacking))
+    return Entry(name, status=status, note=Markup(" · ").join(filter(None, notes)))
+
+
+def _describe_waiting(progress: DossierProgress, check: PaperCheck, t: Translator) -> Markup:
+    match check.paper.kind:
+        case PaperKind.MINUTES:
+            return t("Meeting not closed") if check.paper.drafted else t("No meeting yet")
+        case PaperKind.COUNT:
+            return t("No number yet") if check.paper.missing else t("No vote yet")
+        case PaperKind.SUBMISSION | PaperKind.PROPOSALS if not check.paper.drafted:
+            return t("No proposal yet")
+        case _:
+            return t("Needs a new vote") if progress.needs_new_vote else t("Points not agreed yet")
+
+
+def _remark(progress: DossierProgress, kind: PaperKind, t: Translator) -> str:
+    if kind is PaperKind.SUBMISSION and progress.proposals:
+        return t.n("%(count)s proposal", "%(count)s proposals", progress.proposals)
+    if kind is PaperKind.REPORT and progress.late_units:
+        late = progress.late_units
+        return t.n("%(count)s unit has not reported", "%(count)s units have not reported", late)
+    return ""
+
+
+def paper(progress: DossierProgress, kind: PaperKind, today: date, t: Translator) -> Screen:
+    """Draw one paper: its draft, what it waits for, and a file that takes its place."""
+    dossier, check = progress.dossier, progress.check(kind)
+    key, entry = (dossier.cluster_id, dossier.year), describe_paper(progress, check, t)
+    args = (*key, kind.value)
+    ways: list[Button | None] = [steps.offer_repair(progress, kind, today, t)]
+    if check.paper.sha256:
+        ways.append(button(t("📎 Open the file"), "dossier.finished", *args))
+        ways.append(button(t("↩️ Use the draft again"), "dossier.again", *args))
+    elif check.gaps and progress.list_lacking(kind):
+        ways.append(button(t("✏️ Fill in what is lacking"), "dossier.details", *key, YEAR_END, 1))
+    if check.paper.drafted:
+        ways.append(button(t("📝 Draft as a file"), "dossier.draft", *args))
+    if kind in (PaperKind.SUBMISSION, PaperKind.PROPOSALS):
+        ways.append(button(t("🏅 Add or change proposals"), "honours.show", *key))
+    if kind is PaperKind.REPORT and progress.late_units:
+        ways.append(button(t("👥 Reports of the units"), "report.list", *key, YEAR_END))
+    route = pack("dossier.paper", *args)
+    main, *links = [way for way in ways if way and way.to != route] or [None]
+    layout = Layout(
+        entry.label,
+        context=_name_correction(dossier, t) if dossier.sent_on else name_dossier(dossier.year, t),
+        status=entry.status,
+        body=entry.note,
+        footnote=t("To use a paper of your own instead of the draft, send its file here."),
+    )
+    back = _offer_back(dossier, t, "dossier.correct" if dossier.sent_on else "dossier.show")
+    rows = _arrange(main, links, back)
+    return compose(layout, rows, route=route, takes=pack("dossier.file", *args), topic=topic(*key))
+
+
+def _list_unfinished(progress: DossierProgress, t: Translator) -> tuple[Entry, ...]:
+    return tuple(describe_paper(progress, check, t) for check in progress.unfinished)
+
+
+def confirm_sending(
+    progress: DossierProgress, day: date | None, warning: str, t: Translator
+) -> Screen:
+    """Ask for the day of sending, or read a typed one back, below every unfinished paper."""
+    dossier, late = progress.dossier, progress.late_units
+    key = (dossier.cluster_id, dossier.year)
+    args = (*key, day.isoformat()) if day else key
+    label = t("✅ Record %(day)s", day=t.date(day)) if day else t("✅ Today")
+    question = t("Press “Today”, or type the day on which the dossier was sent.")
+    if day:
+        question = lines(
+            t("The dossier was sent on %(day)s.", day=t.date(day)),
+            t("To change the day, type it again. The units are told."),
+        )
+    layout = Layout(
+        t("When was the dossier sent?"),
+        context=name_dossier(dossier.year, t),
+        body=lines(
+            warning and Markup("⚠️ {}").format(warning),
+            late
+            and t.n(
+                "%(count)s unit has not reported, and no longer can afterwards.",
+                "%(count)s units have not reported, and no longer can afterwards.",
+                late,
+            ),
+            progress.unfinished and t("⚠️ These papers are not finished:"),
         ),
-        _list_papers(found, t),
+        entries=_list_unfinished(progress, t),
+        question=question,
+        footnote=t("Once sent, the dossier is kept as it is; a change needs a correction."),
     )
-    yes = t("✅ Record edition %(number)s", number=number)
-    rows = (
-        (button(yes, "dossier.corrected", *key, number, style="danger"),),
-        (button(t("◀️ Back to the dossier"), "dossier.correct", *key),),
+    return compose(
+        layout,
+        _arrange(button(label, "honours.sent", *args), (), _offer_back(dossier, t)),
+        route=pack("honours.sending", *args),
+        asks=pack("honours.sent_on", *key),
+        topic=topic(*key),
     )
-    return Screen(text, rows, route=pack("dossier.correct", *key, 1))
 
 
-def _list_papers(found: DossierState, t: Translator) -> Markup:
-    return lines(*(_line(number, each, t) for number, each in enumerate(found.papers, start=1)))
+# -- for every reader, and once it is sent --------------------------------------------------------
 
 
-def _list_sent(found: DossierState, t: Translator) -> Markup:
-    """List what the stored dossier holds, whatever has been done since."""
-    if not found.sent_editions:
-        return _list_papers(found, t)
-    held = {int(name.partition("_")[0]) for name in found.sent_files}
-    unfinished = {each.kind: each for each in found.sent_unfinished}
-    return lines(
-        *(
-            t("%(paper)s (when it was sent)", paper=_line(n, unfinished[each.kind], t))
-            if each.kind in unfinished
-            else Markup("{} {}. {}").format(
-                "✅" if n in held else "⬜", n, paper_name(each.kind, t)
-            )
-            for n, each in enumerate(found.papers, start=1)
+def show(dossier: DossierState, t: Translator, handover: Button | None = None) -> Screen:
+    """Draw what was sent and what came of it; `handover` is offered while that is still to do."""
+    key = (dossier.cluster_id, dossier.year)
+    layout = Layout(name_dossier(dossier.year, t), section=dossier.cluster_name)
+    if dossier.sent_on is None:
+        layout = replace(layout, status=Status(t("Not sent yet"), "waiting"))
+    else:
+        layout = replace(
+            layout,
+            body=lines(
+                describe_return(dossier.returned_why, t),
+                sent_words(dossier.sent_on, dossier.receipt_no, dossier.received_on, t),
+            ),
+            entries=_list_sent(dossier, t),
+            footnote=lines(
+                *(_describe_edition(dossier, each, t) for each in dossier.editions[-EDITIONS:])
+            ),
         )
+    main, *links = (
+        _list_ways_after_sending(dossier, handover, t)
+        if dossier.may_run
+        else [button(t("🏅 Proposals for honours"), "honours.show", *key)]
     )
+    rows = _arrange(main, links, home_button(t))
+    return compose(layout, rows, route=pack("dossier.show", *key), topic=topic(*key))
 
 
-def _describe_edition(found: DossierState, edition: Edition, t: Translator) -> Markup:
+def _list_sent(dossier: DossierState, t: Translator) -> tuple[Entry, ...]:
+    """List what the stored dossier holds, whatever has been done since."""
+    if not dossier.sent_editions:  # an earlier version sent it, and it is not redrawn yet
+        return tuple(Entry(paper_name(each.kind, t)) for each in dossier.papers if each.there)
+    held = {int(name.partition("_")[0]) for name in dossier.sent_files}
+    unfinished = {each.kind for each in dossier.sent_unfinished}
+    entries = []
+    for number, each in enumerate(dossier.papers, start=1):
+        status = Status(t("Enclosed"), "good") if number in held else Status(t("Not enclosed"))
+        if each.kind in unfinished:
+            status = Status(t("Sent unfinished"), "bad")
+        entries.append(Entry(paper_name(each.kind, t), status=status))
+    return tuple(entries)
+
+
+def _describe_edition(dossier: DossierState, edition: Edition, t: Translator) -> Markup:
     facts = {"number": edition.number, "day": t.date(edition.dated)}
-    if edition not in found.sent_editions:
+    if edition not in dossier.sent_editions:
         return t("Edition %(number)s of %(day)s: not sent after all", **facts)
     if edition.redrawn:
         return t("🔒 Edition %(number)s of %(day)s: redrawn from the data of that day", **facts)
     return t("🔒 Edition %(number)s of %(day)s: kept unchanged", **facts)
 
 
-def _line(number: int, each: PaperState, t: Translator) -> Markup:
-    mark = "✅" if each.whole else "⚠️" if each.there else "⬜"
-    said = Markup("{} {}. {}").format(mark, number, paper_name(each.kind, t))
-    why = "" if each.whole else _missing(each, t)
-    if each.sha256:
-        name = to_plain_text(each.file_name)
-        why = Markup("{} ({})").format(t("finished file"), name) if name else t("finished file")
-    return Markup("{}: {}").format(said, why) if why else said
-
-
-def _missing(each: PaperState, t: Translator) -> Markup:
-    if each.kind is PaperKind.REPORT:
-        return t.n(
-            "%(count)s unit has not reported",
-            "%(count)s units have not reported",
-            each.missing,
-        )
-    if each.kind is PaperKind.MINUTES and each.drafted:
-        return t("the meeting has not been ended")
-    if each.kind is PaperKind.COUNT and each.missing:
-        return t("without a number yet")
-    return {
-        PaperKind.SUBMISSION: t("nobody is proposed yet"),
-        PaperKind.PROPOSALS: t("nobody is proposed yet"),
-        PaperKind.SCORES: t("the points are not agreed yet"),
-        PaperKind.MINUTES: t("no review has been held yet"),
-        PaperKind.COUNT: t("nothing has been voted on yet"),
-    }[each.kind]
-
-
-def _head_rows(
-    found: DossierState, t: Translator, propose: Button | None
-) -> list[tuple[Button, ...]]:
-    key = (found.cluster_id, found.year)
-    missing = [each for each in map(found.paper, WORK) if not each.whole]
-    ways = dict.fromkeys(_way(found, each, t) for each in missing)
-    style = "" if ways or propose else "primary"
-    pack_ = button(t("📦 The whole dossier (ZIP)"), "dossier.zip", *key, style=style)
-    last = button(t("📨 The dossier has been sent"), "honours.sending", *key)
-    first = tuple(ways)[:WAYS_SHOWN]
-    rows = [(propose,) if propose else (), first, _number_buttons(found), (pack_, last)]
-    return [row for row in rows if row]
-
-
-def _sent_rows(found: DossierState, t: Translator) -> list[tuple[Button, ...]]:
-    key, style = (found.cluster_id, found.year), "" if found.received_on else "primary"
-    decide = button(t("🏅 Record the decisions"), "honours.show", *key, style="primary")
-    earlier = [
+def _list_ways_after_sending(
+    dossier: DossierState, handover: Button | None, t: Translator
+) -> Sequence[Button]:
+    """List the head's buttons, the next step first."""
+    key = (dossier.cluster_id, dossier.year)
+    correct = button(t("✏️ Correct the dossier"), "dossier.correct", *key)
+    files = [button(t("📦 Download (ZIP)"), "dossier.zip", *key)] + [
         button(t("Edition %(number)s", number=each.number), "dossier.zip", *key, each.number)
-        for each in found.editions[-EDITIONS:-1]
+        for each in dossier.editions[-EDITIONS:-1]
     ]
-    whole = button(t("📦 The whole dossier (ZIP)"), "dossier.zip", *key)
-    correct = t("✏️ Correct the dossier")
-    if found.returned_why:
-        return [
-            (button(correct, "dossier.correct", *key, style="primary"),),
-            (whole,),
-            *split_into_rows(earlier, 4),
-        ]
-    return [
-        *([(decide,)] if found.received_on else []),
-        (
-            whole,
-            button(t("📬 Receipt: number, day"), "dossier.receipt", *key, style=style),
+    if dossier.returned_why:
+        return [correct, *files]
+    answers = [
+        button(t("📬 Receipt: number, day"), "dossier.receipt", *key),
+        button(t("🏅 Record the decisions"), "honours.show", *key),
+    ]
+    if dossier.received_on:
+        answers.reverse()
+    return [*([handover] if handover else []), *answers, correct, *files]
+
+
+def correction(progress: DossierProgress, t: Translator, today: date) -> Screen:
+    """Draw the papers that a correction would hold."""
+    dossier = progress.dossier
+    key = (dossier.cluster_id, dossier.year)
+    layout = Layout(
+        _name_correction(dossier, t),
+        context=name_dossier(dossier.year, t),
+        due=_count_ready(progress, t),
+        body=describe_return(dossier.returned_why, t),
+        footnote=t(
+            "The sent dossier stays as it is. The correction names the edition that it replaces."
         ),
-        *split_into_rows(earlier, 4),
-        (button(correct, "dossier.correct", *key),),
-    ]
-
-
-def _number_buttons(found: DossierState) -> tuple[Button, ...]:
-    return tuple(
-        button(str(number), "dossier.paper", found.cluster_id, found.year, each.kind.value)
-        for number, each in enumerate(found.papers, start=1)
     )
+    download = button(t("📦 Draft of the correction (ZIP)"), "dossier.download", *key)
+    send = button(t("📨 The correction was sent today"), "dossier.correct", *key, 1)
+    main = steps.offer_preparation(progress, today, t)
+    main = main or (send if progress.is_downloaded else download)
+    links = (download, _offer_editing(progress, main, t), send)
+    rows = _arrange(main, links, _offer_back(dossier, t))
+    return _compose_papers(progress, layout, rows, t, route=pack("dossier.correct", *key))
 
 
-def _way(found: DossierState, each: PaperState, t: Translator) -> Button:
-    """Where what is missing is done: with what is there already, or by beginning it."""
-    cluster_id, year, ref = found.cluster_id, found.year, next(iter(each.refs), None)
-    reports = (t("👥 Reports of the units"), "report.list", cluster_id, year, YEAR_END)
-    honours = (t("🏅 Honours"), "honours.show", cluster_id, year)
-    begun = {
-        PaperKind.SCORES: (t("📊 Progress board"), "board.show", ref),
-        PaperKind.MINUTES: (t("👥 Open the meeting"), "meeting.show", ref),
-        PaperKind.COUNT: (t("🗳 Number the minutes"), "results.papers", ref),
-    }
-    to_begin = {
-        PaperKind.SCORES: (t("🗓 Open a self-scoring period"), "period.new", cluster_id),
-        PaperKind.MINUTES: (t("🤝 Meetings"), "meeting.list", cluster_id),
-        PaperKind.COUNT: (t("🗳 Scoring sessions"), "agenda.list", cluster_id),
-    }
-    usual = reports if each.kind is PaperKind.REPORT else honours
-    words, name, *args = (to_begin if ref is None else begun).get(each.kind, usual)
-    return button(words, name, *args)
+def _name_correction(dossier: DossierState, t: Translator) -> Markup:
+    return t("Draft of a correction (edition %(number)s)", number=len(dossier.editions) + 1)
 
 
-# -- one paper --------------------------------------------------------------------------------
-
-
-def paper(found: DossierState, each: PaperState, t: Translator) -> Screen:
-    """The draft to be finished, and the finished file in its place."""
-    args = (found.cluster_id, found.year, each.kind.value)
-    text = blocks(
-        _title(found, t),
-        found.sent_on
-        and t("Draft of a correction (edition %(number)s)", number=len(found.editions) + 1),
-        bold(paper_name(each.kind, t)),
-        not each.whole and _missing(each, t),
-        each.sha256 and t("Finished file: %(name)s", name=each.file_name),
-        bold(t("Please send the finished paper as a file. It takes the place of the draft.")),
+def confirm_correction(progress: DossierProgress, t: Translator) -> Screen:
+    """Ask before an edition is stored for good."""
+    dossier = progress.dossier
+    key, number = (dossier.cluster_id, dossier.year), len(dossier.editions) + 1
+    warning = t(
+        "It replaces edition %(old)s and cannot be deleted. If nothing has changed, no "
+        "correction is needed.",
+        old=number - 1,
     )
-    rows: list[tuple[Button, ...]] = []
-    if each.drafted:
-        style = "" if each.sha256 else "primary"
-        rows.append((button(t("📝 Draft as a file"), "dossier.draft", *args, style=style),))
-    if each.sha256:
-        rows += [
-            (button(t("📎 Open the file"), "dossier.finished", *args),),
-            (button(t("↩️ Use the draft again"), "dossier.again", *args),),
-        ]
-    if not each.whole:
-        rows.append((_way(found, each, t),))
-    came_from = "dossier.correct" if found.sent_on else "dossier.show"
-    back = (button(t("◀️ Back to the dossier"), came_from, *args[:2]),)
-    return Screen(
-        text,
-        (*rows, back),
-        route=pack("dossier.paper", *args),
-        takes=pack("dossier.file", *args),
-        topic=topic(*args[:2]),
+    layout = Layout(
+        t("Record edition %(number)s as sent today?", number=number),
+        context=name_dossier(dossier.year, t),
+        body=lines(warning, progress.unfinished and t("⚠️ These papers are not finished:")),
+        entries=_list_unfinished(progress, t),
     )
-
-
-# -- the receipt ------------------------------------------------------------------------------
-
-
-def receipt(found: DossierState, t: Translator) -> Screen:
-    """Under which number, and when?"""
-    key = (found.cluster_id, found.year)
-    text = blocks(
-        _title(found, t),
-        found.sent_on and sent_words(found.sent_on, found.receipt_no, found.received_on, t),
-        bold(t("Please type number and day of the receipt.")),
-        small(t("For example: 125/BN-SNV, 22/12/2026")),
+    yes = button(
+        t("✅ Record edition %(number)s", number=number), "dossier.corrected", *key, number
     )
-    rows = [(button(t("◀️ Back to the dossier"), "dossier.show", *key),)]
-    if found.sent_on and not found.received_on:
-        rows.insert(0, (button(t("↩️ It has not been sent after all"), "dossier.unsent", *key),))
+    rows = _arrange(yes, (), _offer_back(dossier, t, "dossier.correct"))
+    return compose(layout, rows, route=pack("dossier.correct", *key, 1))
+
+
+def receipt(dossier: DossierState, t: Translator) -> Screen:
+    """Ask for the number and the day of the receipt."""
+    key, sent_on = (dossier.cluster_id, dossier.year), dossier.sent_on
+    layout = Layout(
+        name_dossier(dossier.year, t),
+        body=sent_words(sent_on, dossier.receipt_no, dossier.received_on, t) if sent_on else "",
+        question=t("Please type number and day of the receipt."),
+        footnote=t("For example: 125/BN-SNV, 22/12/2026"),
+    )
+    undo = button(t("↩️ It has not been sent after all"), "dossier.unsent", *key)
+    links = [undo] if sent_on and not dossier.received_on else []
     route, asks = pack("dossier.receipt", *key), pack("dossier.received", *key)
-    return Screen(text, tuple(rows), route=route, asks=asks)
+    return compose(layout, _arrange(None, links, _offer_back(dossier, t)), route=route, asks=asks)

@@ -1,6 +1,5 @@
 """One proposal, the letters about it, and a unit's history."""
 
-from datetime import date
 
 from markupsafe import Markup
 
@@ -14,65 +13,14 @@ from handlers.screen import (
     button,
     lines,
 )
-from handlers.voting.dossier_view import paper_name
 from handlers.voting.honour_words import honour_name, state_words, topic, vote_words
 from handlers.words import bold, home_button, quote, small
-from models.voting.queries.dossier import DossierState
-from models.voting.queries.honours import Proposal, YearHonours
+from models.voting.queries.honours import Proposal
 from models.voting.tables import HonourState
-from models.year.rules.dossier import PaperKind
 
 
 def _back(cluster_id: int, year: int, t: Translator) -> Button:
     return button(t("◀️ All honours"), "honours.show", cluster_id, year)
-
-
-# -- confirmations ----------------------------------------------------------------------------
-
-
-def _lacking(found: DossierState, t: Translator) -> Markup | bool:
-    """What would go without, and what ends with it."""
-    names = [paper_name(each.kind, t) for each in found.papers if not each.whole]
-    late = sum(each.missing for each in found.papers if each.kind is PaperKind.REPORT)
-    return bool(names) and lines(
-        t("⚠️ Not finished yet: %(names)s.", names=t.joined(names)),
-        late
-        and t.n(
-            "%(count)s unit has not reported, and no longer can afterwards.",
-            "%(count)s units have not reported, and no longer can afterwards.",
-            late,
-        ),
-    )
-
-
-def sending(found: YearHonours, day: date | None, papers: DossierState, t: Translator) -> Screen:
-    """When did the dossier go? A typed day is read back. `papers`: what is in it."""
-    key = (found.cluster_id, found.year)
-    asked = bold(t("Press “Today”, or type the day on which the dossier was sent."))
-    yes = button(t("✅ Today"), "honours.sent", *key, style="primary")
-    if day is not None:
-        asked = lines(
-            bold(t("The dossier was sent on %(day)s.", day=t.date(day))),
-            small(t("To change the day, type it again. The units are told.")),
-        )
-        words = t("✅ Record %(day)s", day=t.date(day))
-        yes = button(words, "honours.sent", *key, day.isoformat(), style="primary")
-    text = blocks(
-        bold(t("📨 When was the dossier sent?")),
-        lines(
-            *(Markup("• {}: {}").format(x.unit_name, honour_name(x, t)) for x in found.to_forward)
-        ),
-        _lacking(papers, t),
-        small(t("Once sent, the dossier is kept as it is; a change needs a correction.")),
-        asked,
-    )
-    shown = (*key, day.isoformat()) if day else key
-    return Screen(
-        text,
-        ((yes,), (_back(*key, t), home_button(t))),
-        route=pack("honours.sending", *shown),
-        asks=pack("honours.sent_on", *key),
-    )
 
 
 # -- honours proposal -----------------------------------------------------------------------------

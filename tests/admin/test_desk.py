@@ -105,7 +105,6 @@ async def test_a_correction_after_the_receipt_waits_again_and_observers_hear_of_
     head = await send_dossier(admin.stage)
     await admin.open(DOSSIER)
     await admin.press("Ghi tiếp nhận", number="7")
-    await head.tap("Hồ sơ đề nghị")
     await send_correction(head)
     await admin.open()
 

@@ -33,9 +33,9 @@ async def test_a_paper_sent_unfinished_keeps_its_warning_until_it_is_corrected(e
     await year.phone.send_file("Biên bản.docx", docx())
 
     await year.act(f"dossier.show:{year.key}")
-    assert "⚠️ 4. Biên bản họp bình xét: cuộc họp chưa kết thúc (lúc gửi)" in year.phone.card
+    assert "Biên bản họp bình xét · ⚠️ Chưa xong lúc gửi" in year.phone.card
     await year.act(f"dossier.corrected:{year.key}:2")
-    assert "✅ 4. Biên bản họp bình xét" in year.phone.card
+    assert "Biên bản họp bình xét · ✅" in year.phone.card
 
 
 async def test_an_unrelated_poll_is_neither_asked_for_nor_enclosed(stage):
@@ -44,7 +44,7 @@ async def test_an_unrelated_poll_is_neither_asked_for_nor_enclosed(stage):
     pass_vote(poll, MotionKind.DOCUMENT)
     await year.act(f"results.number:{year.id}")
     await year.phone.tap("Hồ sơ đề nghị")
-    assert "✅ 5. Biên bản kiểm phiếu" in year.phone.card
+    assert "Biên bản kiểm phiếu · ✅" in year.phone.card
 
     await year.act(f"results.number:{poll.id}")
     await year.send()

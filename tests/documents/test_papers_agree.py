@@ -80,7 +80,7 @@ async def check_papers(year, units, proposed):
     files = by_number(await year.download())
     assert find_honours(read(files[1])[0], names) == proposed
     for report in (files[2], await year.download(f"report.draft:{year.key}:TK")):
-        assert [row[:3] for row in find_table(report, "Hạng")[:-1]] == standings
+        assert [row[:3] for row in find_table(report, "Hạng")] == standings
         assert find_honours(read(report)[0], names) == proposed
     for table in map(read_text, (files[3], await year.download(f"ranking.pdf:{year.period_id}"))):
         for rank, name, final in standings:

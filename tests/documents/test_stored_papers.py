@@ -180,7 +180,7 @@ async def test_taking_a_sending_back_keeps_its_edition(stage):
 
     assert "thay thế" not in read_text(by_number(await year.download())[1])
     assert "Bản số 1 ngày 11/11/2026: không gửi" in year.phone.card
-    assert "còn 8 đơn vị chưa nộp báo cáo" in year.phone.card
+    assert "Báo cáo tổng kết · ⚠️ Chưa xong lúc gửi" in year.phone.card
     assert await year.download(f"dossier.zip:{year.key}:1") == first
 
 
@@ -231,11 +231,11 @@ async def test_a_cancelled_vote_leaves_no_minutes_to_be_numbered(stage):
     await stage.later(minutes=1)
     year.by(running.void, year.votes("Hải quan", PROVINCE, 1, cast=1), "mở nhầm nội dung")
     await year.act(f"dossier.show:{year.key}")
-    assert "✅ 5. Biên bản kiểm phiếu" in year.phone.card
+    assert "Biên bản kiểm phiếu · ✅" in year.phone.card
 
     year.voted("Hải quan", PROVINCE)
     await year.act(f"dossier.show:{year.key}")
-    assert "chưa cấp số" in year.phone.card
+    assert "Chưa cấp số" in year.phone.card
     second = await year.download(f"results.number:{year.id}")
     assert "bổ sung Biên bản số 01/BB-CTĐ10 ngày 11/11/2026" in read_text(second)
 

@@ -75,7 +75,7 @@ async def test_last_years_dossier_comes_before_preparing_the_new_year(stage):
     stage.clock.advance(datetime(2027, 2, 2, 2, tzinfo=UTC) - stage.clock())
     home = draw(stage, head, "home.show")
 
-    assert home.layout.title == home.rows[0][0].label == "Hoàn tất năm 2026: khen thưởng, hồ sơ"
+    assert home.layout.title == home.rows[0][0].label == "Hồ sơ đề nghị khen thưởng năm 2026"
     assert "Chuẩn bị năm 2027" not in home.text
 
 

@@ -43,19 +43,18 @@ async def test_the_head_sees_what_is_missing_and_takes_all_as_one_file(either_st
     head = await stage.head()
     await head.tap_data(f"dossier.show:{honours.cluster_id}:2026")
 
-    assert "⬜ 1. Tờ trình: chưa có đề nghị khen thưởng" in head.card
-    assert "⚠️ 2. Báo cáo tổng kết: còn 8 đơn vị chưa nộp báo cáo" in head.card
-    assert "⬜ 5. Biên bản kiểm phiếu: biên bản chưa cấp số" in head.card
+    assert "Biên bản họp bình xét · ⏳ Chưa họp" in head.card
+    assert "Biên bản kiểm phiếu · ⏳ Chưa cấp số" in head.card
+    assert "Điều hành hội nghị tổng kết" in head.buttons[0]
 
-    await head.tap("5")
+    await head.tap("Biên bản kiểm phiếu")
     await head.tap("Cấp số biên bản")
-    await head.tap("Lập biên bản, cấp số")
     honours.proposes("Cục Thuế")
-    await head.tap_data(f"dossier.show:{honours.cluster_id}:2026")
-    await head.tap("1")
+    await head.tap("Tờ trình")
+    assert head.data("Thêm, sửa đề nghị") == f"honours.show:{honours.cluster_id}:2026"
     finished = docx()
     await head.send_file("Tờ trình đã ký.docx", finished)
-    assert "✅ 1. Tờ trình: bản hoàn chỉnh (Tờ trình đã ký.docx)" in head.card
+    assert "Tờ trình · ✅ Tệp tự soạn · Tờ trình đã ký.docx" in head.card
 
     await head.tap("ZIP")
     name, content = head.files[-1]
@@ -75,10 +74,10 @@ async def test_a_dossier_is_sent_and_received_and_its_step_is_done(stage):
     await head.seeks("Văn bản, hồ sơ")
     await head.tap("Hồ sơ đề nghị khen thưởng năm 2026")
     await head.tap("Đã gửi hồ sơ")
-    assert "Chưa hoàn chỉnh: Báo cáo tổng kết" in head.card
+    assert "Báo cáo tổng kết · ⏳ Còn chỗ trống" in head.card
+    assert "Biên bản họp bình xét · ⏳ Chưa họp" in head.card
     assert "đơn vị chưa nộp báo cáo; sau khi ghi nhận, các đơn vị không nộp được nữa" in head.card
     await head.tap("Hôm nay")
-    await head.tap("Hồ sơ đề nghị")
     await head.tap("Ghi tiếp nhận")
     await head.tap("Hồ sơ chưa gửi")
 
@@ -88,7 +87,6 @@ async def test_a_dossier_is_sent_and_received_and_its_step_is_done(stage):
 
     await head.tap("Đã gửi hồ sơ")
     await head.tap("Hôm nay")
-    await head.tap("Hồ sơ đề nghị")
     await head.tap("Ghi tiếp nhận")
     await head.send("125/BN-SNV, 9/11")
 
@@ -106,4 +104,4 @@ async def test_a_dossier_is_sent_and_received_and_its_step_is_done(stage):
     await unit.tap_data(f"menu.papers:{honours.cluster_id}")
     await unit.tap("Hồ sơ 2026: gửi 09/11/2026, số 125/BN-SNV")
     assert "Đã gửi ngày 09/11/2026" in unit.card
-    assert unit.buttons == ["🏠 Trang chính"]
+    assert unit.buttons == ["🏅 Các đề nghị", "🏠 Trang chính"]

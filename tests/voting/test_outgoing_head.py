@@ -67,7 +67,7 @@ async def test_she_locks_proposes_downloads_and_sends(either_stage):
         review.by(steps.agree, review.period_id, who="Hải quan")
     await stage.later(minutes=1)
     await head.send("/start")
-    for label in ("Hoàn tất năm 2026", "➡️", "🔒", "➡️", "📣"):
+    for label in ("Hồ sơ đề nghị", "Chốt bảng điểm", "🔒", "➡️", "📣"):
         await head.tap(label)
     assert stage.rows(Period)[0].stage is Stage.PUBLISHED
     with pytest.raises(NotForYou):
@@ -78,14 +78,14 @@ async def test_she_locks_proposes_downloads_and_sends(either_stage):
     review.by(counting.number_count_minutes, review.id, who="Cục Thuế")
     await stage.later(minutes=1)
     await head.send("/start")
-    await head.tap("Hoàn tất năm 2026")
+    await head.tap("Hồ sơ đề nghị")
     for route in ("dossier.zip", "honours.sent"):
         await head.tap_data(f"{route}:{review.cluster_id}:2026")
 
     assert head.files[-1][0].endswith(".zip")
     assert {each.state for each in stage.rows(HonourProposal)} == {HonourState.FORWARDED}
     await head.send("/start")
-    assert not any("Hoàn tất năm" in label for label in head.buttons)
+    assert not any("Hồ sơ đề nghị" in label for label in head.buttons)
 
     stage.clock.advance(date(2027, 6, 15) - local_date(stage.clock()))
     await head.tap_data(f"honours.show:{review.cluster_id}:2027")

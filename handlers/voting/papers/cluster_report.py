@@ -1,14 +1,14 @@
-"""The cluster's report on the year (*báo cáo sơ kết, tổng kết*), drafted for the head to finish.
+"""The cluster's mid-year or annual report (*báo cáo sơ kết, tổng kết*), written from its data.
 
-What the bot does not know stands as a line of dots. Source of its parts: the reports that clusters
-publish; of its form: Nghị định 30/2020/NĐ-CP, Phụ lục I.
+Every sentence states something that is recorded; a part with nothing to say is left out with its
+heading. Source of the form: Nghị định 30/2020/NĐ-CP, Phụ lục I.
 """
 
-from collections.abc import Callable, Iterable, Iterator, Sequence
-from dataclasses import replace
-from decimal import Decimal
+from collections.abc import Callable, Iterator, Sequence
+from functools import partial
 from itertools import groupby
 
+from handlers.documents.gaps import shorten_dots
 from handlers.documents.paper.letterhead import (
     BLANK,
     Letterhead,
@@ -19,19 +19,23 @@ from handlers.documents.paper.letterhead import (
 )
 from handlers.documents.word import Column, Official, as_docx, said
 from handlers.i18n import Translator
-from handlers.scoring.approval_words import describe_approval
-from handlers.scoring.papers import standing_words
 from handlers.screen import to_plain_text
 from handlers.voting.honour_words import honour_name, vote_words
+from handlers.voting.papers.cluster_report_scores import list_names, write_parts, write_ranking
+from handlers.words import office_name
 from handlers.year.report_paper import subject
 from models.scoring.queries.scores import ScoreTable
+from models.scoring.tables import PeriodCode
 from models.shared.text import fold
-from models.voting.queries.cluster_report import ClusterReport, Figures
+from models.voting.queries.cluster_report import ClusterReport, OfficeHolder
 from models.voting.queries.honours import Proposal
-from models.year.queries.report import ReportState
+from models.year.queries.movement import MovementState, UnitProgress
 
 DOTS = " ".join([BLANK] * 4)
-"""To be filled in; the line may break between them."""
+"""A long gap. No report has one any more; scripts may still import it."""
+
+Section = tuple[str, Callable[[Official], None]]
+"""A heading, and what writes the text under it."""
 
 
 def cluster_report_docx(
@@ -41,7 +45,7 @@ def cluster_report_docx(
     before: ScoreTable | None,
     t: Translator,
 ) -> bytes:
-    """The report as a Word file, to be completed."""
+    """Return the report as a Word file."""
     return as_docx(cluster_report_paper(found, head, table, before, t), t)
 
 
@@ -51,97 +55,175 @@ def cluster_report_paper(
     table: ScoreTable | None,
     before: ScoreTable | None,
     t: Translator,
+    mid_year: ScoreTable | None = None,
 ) -> Official:
-    """`table`: the agreed points; `before`: those of the year before."""
-    about = subject(found.half, t)
+    """Write the report from the agreed `table`, that of the year `before`, and of `mid_year`."""
+    report, about = found, subject(found.half, t)
+    facts = {"cluster": report.cluster_name, "subject": about[:1].lower() + about[1:]}
     paper = Official(about, head.issuer)
     paper.head(head_of_paper(head, t))
     paper.title(said(t("REPORT")), about)
-    parts: tuple[tuple[str, Callable[[], None]], ...] = (
-        (t("LEADERSHIP AND ORGANISATION"), lambda: _organised(paper, found, t)),
-        (t("RESULTS OF THE TASKS"), lambda: _results(paper, found, t)),
-        (t("EMULATION MOVEMENTS"), lambda: _movements(paper, found, t)),
-        (t("SCORING, REVIEW AND COMMENDATION"), lambda: _scores(paper, found, table, before, t)),
-        (t("NEW MODELS, GOOD EXAMPLES"), lambda: _stood_out(paper, found)),
-        (t("SHORTCOMINGS AND THEIR CAUSES"), lambda: _from_units(paper, found, "difficulties")),
-        (t("TASKS OF THE TIME TO COME"), lambda: _tasks(paper, found, t)),
-        (t("PROPOSALS"), lambda: _from_units(paper, found, "proposals")),
-    )
-    for number, (title, write) in enumerate(parts, start=1):
-        paper.heading(f"{roman(number)}. {said(title)}")
-        write()
-    paper.say(said(t("This is the report of %(cluster)s./.", cluster=found.cluster_name)),
-              before_signing=True)  # fmt: skip
+    paper.say(said(t("%(cluster)s reports on its %(subject)s as follows:", **facts)))
+
+    def bind(write: Callable[..., None], *more: object) -> Callable[[Official], None]:
+        return lambda text: write(text, report, *more, t)
+
+    results: list[Section] = [
+        (t("Tasks and targets"), bind(_write_tasks)),
+        (t("Emulation movements"), bind(_write_movements)),
+        (t("New models and good examples"), bind(_write_examples)),
+    ]
+    if table:
+        ranking = partial(write_ranking, table=table, before=before, mid_year=mid_year, t=t)
+        results.append(
+            (t("Results by part of the criteria"), partial(write_parts, table=table, t=t))
+        )
+        results.append((t("Points and ranking"), ranking))
+    results.append((t("Honours that are proposed"), bind(_write_honours)))
+    sections: list[Section] = [
+        (t("GENERAL SITUATION"), bind(_write_situation, head)),
+        (t("RESULTS ACHIEVED"), lambda text: _add_sections(text, results, is_main=False)),
+        (t("DIFFICULTIES AND SHORTCOMINGS"), lambda text: _quote(text, report, "difficulties")),
+        (t("TASKS OF THE TIME TO COME"), bind(_write_outlook, head)),
+        (t("PROPOSALS"), lambda text: _quote(text, report, "proposals")),
+    ]
+    _add_sections(paper, sections, is_main=True)
+    closing = t("This is the report of %(cluster)s on its %(subject)s./.", **facts)
+    paper.say(said(closing), before_signing=True)
     paper.closing(said(t("Recipients:")), recipients(head, t), signatures(head, t)[1])
     return paper
 
 
-# -- the parts ------------------------------------------------------------------------------------
+def _add_sections(paper: Official, sections: Sequence[Section], *, is_main: bool) -> None:
+    """Add the sections that have something to say, numbered without gaps."""
+    number = 0
+    for title, write in sections:
+        text = Official(paper.name, paper.author)
+        write(text)
+        if not text.blocks:
+            continue
+        number += 1
+        if is_main:
+            paper.heading(f"{roman(number)}. {said(title)}")
+        else:
+            paper.point(f"{number}. {said(title)}")
+        paper.blocks += text.blocks
 
 
-def _organised(paper: Official, found: ClusterReport, t: Translator) -> None:
-    """What was done by the whole cluster, and its figures beside last year's."""
-    facts = {"cluster": found.cluster_name, "count": found.figures.units}
-    paper.say(said(t("%(cluster)s has %(count)s member units.", **facts)))
-    if found.theme:
-        paper.say(said(t("Theme of the year: “%(theme)s”.", theme=found.theme)))
-    for each in found.meetings:
-        facts = {"title": each.title, "day": t.date(each.starts_at)}
-        there = {"present": each.present, "all": each.invited}
-        paper.say(
-            said(t("- %(title)s, %(day)s: %(present)s/%(all)s units.", **facts, **there))
-            if each.present
-            else said(t("- %(title)s, %(day)s.", **facts))
-        )
-    paper.blank(2)
-    years = [(found.half.year - 1, found.before), (found.half.year, found.figures)]
-    known = [(year, figures) for year, figures in years if figures]
-    columns = [
-        Column(said(t("Figure")), 16 - 4 * len(known)),
-        *(Column(said(t("Year %(year)s", year=year)), 4, centred=True) for year, _ in known),
-    ]
-    shown = [_figures(figures, t) for _, figures in known]
-    paper.table(columns, [[name, *(each[name] for each in shown)] for name in shown[0]])
+def _end_sentence(text: str) -> str:
+    """Return somebody's own words with a full stop."""
+    text = shorten_dots(text.strip()).rstrip(";,")
+    return text if text.endswith((".", "!", "?", "…")) else f"{text}."
 
 
-def _figures(each: Figures, t: Translator) -> dict[str, str]:
-    signed = BLANK if each.signed is None else f"{each.signed}/{each.units}"
-    return {
-        said(t("Member units")): str(each.units),
-        said(t("Units that signed the agreement")): signed,
-        # None that the bot knows of is not none.
-        said(t("Emulation movements")): str(each.movements or BLANK),
-        said(t("Meetings")): str(each.meetings or BLANK),
-        said(t("Proposals for honours")): str(each.proposals or BLANK),
-    }
+def _quote(paper: Official, report: ClusterReport, part: str) -> None:
+    """Add one part of the units' own reports, each under its name; the same words once."""
+    quotes: dict[str, tuple[str, list[str]]] = {}
+    for unit in report.units:
+        if unit.handed_in_at and (words := getattr(unit.words, part)):
+            quotes.setdefault(fold(words), (words, []))[1].append(unit.unit_name)
+    for words, names in quotes.values():
+        paper.point(f"- {list_names(names)}:", _end_sentence(words), bold=False)
 
 
-def _results(paper: Official, found: ClusterReport, t: Translator) -> None:
-    """The common targets, then what each unit has achieved in its own words."""
-    common = [
-        goal
-        for goal in found.goals.common
-        if goal.content.plan or any(unit.goal(goal.key).told for unit in found.goals.units)
-    ]
-    if common:
+# -- the situation --------------------------------------------------------------------------------
+
+
+def _write_situation(
+    paper: Official, report: ClusterReport, head: Letterhead, t: Translator
+) -> None:
+    year, count = report.half.year, len(report.units)
+    members = t(
+        "%(cluster)s has %(count)s member units: %(units)s.",
+        cluster=report.cluster_name,
+        count=count,
+        units=list_names(unit.unit_name for unit in report.units),
+    )
+    paper.say(f"{said(members)} {_describe_offices(report.offices, year, head, t)}".strip())
+    sentences = []
+    if report.theme:
+        sentences.append(t("The theme of the year is “%(theme)s”.", theme=report.theme.rstrip(".")))
+    if signed := report.figures.signed:
+        sentences.append(_describe_signing(signed, report.figures.units, year, t))
+    if sentences:
+        paper.say(" ".join(map(said, sentences)))
+    for meeting in report.meetings:
+        facts = {"title": meeting.title, "day": t.date(meeting.starts_at)}
+        held = t("“%(title)s” was held on %(day)s.", **facts)
+        if meeting.present:
+            held = t(
+                "“%(title)s” was held on %(day)s, with %(present)s/%(all)s units present.",
+                present=meeting.present,
+                all=meeting.invited,
+                **facts,
+            )
+        paper.say(said(held))
+
+
+def _describe_signing(signed: int, units: int, year: int, t: Translator) -> str:
+    return t(
+        "%(signed)s/%(all)s units have signed the emulation agreement of %(year)s.",
+        signed=signed,
+        all=units,
+        year=year,
+    )
+
+
+def _describe_offices(
+    holders: Sequence[OfficeHolder],
+    year: int,
+    head: Letterhead,
+    t: Translator,
+    *,
+    elected: bool = False,
+) -> str:
+    offices = []
+    for holder in holders:
+        facts = {"unit": holder.unit_name, "office": office_name(holder.office, head.kind, t)}
+        if elected:
+            offices.append(said(t("%(unit)s was elected %(office)s", **facts)))
+        else:
+            offices.append(said(t("%(unit)s is %(office)s", **facts)))
+    words = t("For %(year)s, %(offices)s.", year=year, offices="; ".join(offices))
+    return said(words) if offices else ""
+
+
+# -- results --------------------------------------------------------------------------------------
+
+
+def _write_tasks(paper: Official, report: ClusterReport, t: Translator) -> None:
+    """Write the common targets that units have reported on, then each unit's own account."""
+    rows = []
+    for target in report.goals.common:
+        goals = [unit.goal(target.key) for unit in report.goals.units]
+        reported = [goal for goal in goals if goal.told and report.covers(goal.told.at)]
+        if reported:
+            reached = f"{sum(goal.done for goal in reported)}/{len(reported)}"
+            plan = target.content.planned if target.content.plan else ""
+            rows.append([str(len(rows) + 1), shorten_dots(target.content.text), plan, reached])
+    if rows:
+        paper.say(said(t("By the units' reports, the agreed targets stand as follows:")))
         columns = [
             Column(said(t("No.")), 1.4, centred=True),
             Column(said(t("Target")), 7.6),
-            Column(said(t("Plan")), 3.6, centred=True),
-            Column(said(t("Units that reached it")), 3.4, centred=True),
+            Column(said(t("Plan")), 3.2, centred=True),
+            Column(said(t("Units that reached it, of those that reported")), 3.8, centred=True),
         ]
-        rows = []
-        for number, goal in enumerate(common, start=1):
-            each = [unit.goal(goal.key) for unit in found.goals.units]
-            reached = f"{sum(one.done for one in each)}/{len(each)}"
-            told = any(one.told for one in each)
-            rows.append(
-                [str(number), goal.content.text, goal.content.planned, reached if told else BLANK]
-            )
         paper.table(columns, rows)
-    annexes = number_annexes(found)
-    for unit in found.units:
-        paper.point(f"{unit.unit_name}:", _achieved(unit, annexes.get(unit.unit_id), t))
+    annexes = number_annexes(report)
+    units = [x for x in report.units if x.handed_in_at and not x.empty]
+    if units:
+        words = t(
+            "%(count)s/%(all)s units have sent their reports, with these main results:",
+            count=len(units),
+            all=len(report.units),
+        )
+        paper.say(said(words))
+    for unit in units:
+        sentences = [_end_sentence(unit.words.results)] if unit.words.results else []
+        if annex := annexes.get(unit.unit_id):
+            sentences.append(said(t("Its report is enclosed as Annex %(number)s.", number=annex)))
+        paper.point(f"- {unit.unit_name}:", " ".join(sentences), bold=False)
 
 
 def number_annexes(found: ClusterReport) -> dict[int, int]:
@@ -150,47 +232,61 @@ def number_annexes(found: ClusterReport) -> dict[int, int]:
     return {unit_id: number for number, unit_id in enumerate(units, start=1)}
 
 
-def _achieved(unit: ReportState, annex: int | None, t: Translator) -> str:
-    if unit.handed_in_at is None:
-        return DOTS
-    enclosed = said(t("Its report is enclosed as Annex %(number)s.", number=annex)) if annex else ""
-    return f"{unit.words.results} {enclosed}".strip()
+def _write_movements(paper: Official, report: ClusterReport, t: Translator) -> None:
+    for movement, units in report.movements:
+        paper.say(" ".join(_describe_movement(report, movement, units, t)))
 
 
-def _movements(paper: Official, found: ClusterReport, t: Translator) -> None:
-    for movement, units in found.movements:
-        joined = [each for each in units if each.registered_at]
-        days = {"first": t.date(movement.starts_on), "last": t.date(movement.ends_on)}
-        counts = {"part": len(joined), "all": len(units)}
-        paper.point(
-            f"{movement.name}:",
-            said(t("%(first)s–%(last)s, %(part)s/%(all)s units take part.", **days, **counts)),
+def _describe_movement(
+    report: ClusterReport, movement: MovementState, units: Sequence[UnitProgress], t: Translator
+) -> Iterator[str]:
+    days = {"first": t.date(movement.starts_on), "last": t.date(movement.ends_on)}
+    yield said(
+        t(
+            "The movement “%(name)s” was launched for %(first)s to %(last)s.",
+            name=movement.name,
+            **days,
         )
-        if progress := [f"{each.short_name} {each.last.percent}%" for each in joined if each.last]:
-            paper.say(said(t("Progress: %(units)s.", units="; ".join(progress))))
-    if not found.movements:
-        paper.blank(3)
+    )
+    if movement.goal:
+        yield said(t("Its aim: %(goal)s", goal=_end_sentence(movement.goal)))
+    if movement.ended_at and report.covers(movement.ended_at):
+        yield said(t("It was ended on %(day)s.", day=t.date(movement.ended_at)))
+    if joined := sum(unit.registered_at is not None for unit in units):
+        yield said(t("%(count)s/%(all)s units registered for it.", count=joined, all=len(units)))
+    reports = {unit.name: [x for x in unit.reports if report.covers(x.at)] for unit in units}
+    if progress := [f"{name} {own[-1].percent}%" for name, own in reports.items() if own]:
+        yield said(t("Progress as the units report it: %(units)s.", units=list_names(progress)))
 
 
-def _scores(
-    paper: Official,
-    found: ClusterReport,
-    table: ScoreTable | None,
-    before: ScoreTable | None,
-    t: Translator,
-) -> None:
-    """The agreed points beside last year's, and who is proposed for what."""
-    if table is None:
-        paper.blank(3)
-    else:
-        paper.table(*_score_table(table, before, found.half.year, t))
-        if approval := describe_approval(table.approval, table.version, t):
-            paper.say(said(approval))
-        for note in standing_words.list_proxies(table, t):
-            paper.say(note)
-    if found.proposals:
-        paper.say(said(t("The cluster proposes:")))
-        for line in proposed_lines(found.proposals, t):
+def _write_examples(paper: Official, report: ClusterReport, t: Translator) -> None:
+    """Write the good practices that units have shared, then what their reports single out."""
+    for practice in report.practices:
+        shared = t(
+            "%(unit)s shared the practice “%(name)s”, with this result: %(results)s",
+            unit=practice.unit_name,
+            name=practice.name,
+            results=_end_sentence(practice.results),
+        )
+        sentences = [shared]
+        if count := len(practice.followers):
+            sentences.append(t("Other units that have taken it up: %(count)s.", count=count))
+        if practice.commended_at:
+            sentences.append(t("It was commended to all units."))
+        paper.say(" ".join(map(said, sentences)))
+    if any(unit.handed_in_at and unit.words.stood_out for unit in report.units):
+        paper.say(said(t("The units' reports single out:")))
+        _quote(paper, report, "stood_out")
+
+
+def _write_honours(paper: Official, report: ClusterReport, t: Translator) -> None:
+    if report.proposals:
+        words = t(
+            "From the results of the review, %(cluster)s proposes to the competent authority:",
+            cluster=report.cluster_name,
+        )
+        paper.say(said(words))
+        for line in proposed_lines(report.proposals, t):
             paper.say(line)
 
 
@@ -204,81 +300,29 @@ def proposed_lines(proposals: Sequence[Proposal], t: Translator) -> Iterator[str
         yield f"- {name}: {'; '.join(units)}."
 
 
-def _score_table(
-    table: ScoreTable, before: ScoreTable | None, year: int, t: Translator
-) -> tuple[list[Column], list[list[str]]]:
-    old = {row.unit_id: row.final for row in before.rows} if before else {}
-    grades = {each.code: t.pick(each.vi, each.en) for each in table.table.grades}
-    columns = [
-        Column(said(t("Rank")), 1.6, centred=True),
-        Column(said(t("Unit")), 4.4 if before else 6.4),
-        *([Column(said(t("Year %(year)s", year=year - 1)), 2.3, centred=True)] if before else []),
-        Column(said(t("Year %(year)s", year=year)), 2.3, centred=True),
-        *([Column(said(t("Change")), 2, centred=True)] if before else []),
-        Column(said(t("Grade")), 3.4 if before else 5.7, centred=True),
-    ]
-    rows = []
-    for row in table.rows:
-        last = old.get(row.unit_id)
-        grade = grades.get(row.grade, row.grade) or standing_words.NONE
-        change = standing_words.signed(row.final - last, t) if row.final and last else ""
-        rows.append(
-            [
-                standing_words.rank_of(row),
-                row.name,
-                *([standing_words.points_of(last, t)] if before else []),
-                standing_words.points_of(row.final, t),
-                *([change] if before else []),
-                grade,
-            ]
-        )
-    means = [_mean(old.values(), t)] if before else []
-    means += [_mean([row.final for row in table.rows], t), *([""] if before else [])]
-    rows.append(["", said(t("Mean")), *means, ""])
-    if table.ranked:
-        return columns, rows
-    rank, unit, *points, grade_column = columns
-    unit = replace(unit, width=rank.width + unit.width + grade_column.width)
-    return [unit, *points], [row[1:-1] for row in rows]
+# -- what comes next ------------------------------------------------------------------------------
 
 
-def _mean(points: Iterable[Decimal | None], t: Translator) -> str:
-    known = [each for each in points if each is not None]
-    return (
-        standing_words.points_of(round(sum(known, Decimal(0)) / len(known), 2), t) if known else ""
-    )
-
-
-def _stood_out(paper: Official, found: ClusterReport) -> None:
-    """The good practices that units have told of, then what their reports say."""
-    for each in found.practices:
-        paper.point(f"{each.name} ({each.short_name}):", each.results)
-    if not found.practices or any(unit.words.stood_out for unit in found.units):
-        _from_units(paper, found, "stood_out")
-
-
-def _from_units(paper: Official, found: ClusterReport, part: str) -> None:
-    """What the units say of it, each under its name; the same words once."""
-    told: dict[str, tuple[str, list[str]]] = {}
-    for unit in found.units:
-        words = getattr(unit.words, part)
-        if unit.handed_in_at and words:
-            told.setdefault(fold(words), (words, []))[1].append(unit.short_name)
-    for words, units in told.values():
-        paper.point(f"{_joined(units)}:", words)
-    if not told:
-        paper.blank(3)
-
-
-def _tasks(paper: Official, found: ClusterReport, t: Translator) -> None:
-    """What the units agree to for the next year; the rest is the head's to write."""
-    if found.tasks:
-        paper.say(said(t("The units' agreement for %(year)s:", year=found.half.year + 1)))
-        for number, each in enumerate(found.tasks, start=1):
-            plan = f": {each.planned}" if each.planned else ""
-            paper.say(f"{number}. {each.text}{plan}")
-    paper.blank(2 if found.tasks else 4)
-
-
-def _joined(names: Sequence[str]) -> str:
-    return ", ".join(names)
+def _write_outlook(paper: Official, report: ClusterReport, head: Letterhead, t: Translator) -> None:
+    """Write what the units have agreed on for the rest of the year, or for the next one."""
+    year = report.half.year
+    if report.half.code is PeriodCode.MID_YEAR:
+        contents = [goal.content for goal in report.goals.common]
+        lead = t("In the second half of %(year)s the units go on with their agreement:", year=year)
+    else:
+        if offices := _describe_offices(report.next_offices, year + 1, head, t, elected=True):
+            paper.say(offices)
+        contents = list(report.tasks)
+        lead = t("The agreement that is put to the units for %(year)s says:", year=year + 1)
+        if report.tasks_signed:
+            lead = t(
+                "%(signed)s/%(all)s units have signed the agreement of %(year)s, which says:",
+                signed=report.tasks_signed,
+                all=len(report.units),
+                year=year + 1,
+            )
+    if contents:
+        paper.say(said(lead))
+    for number, content in enumerate(contents, start=1):
+        text = f"{content.text.rstrip('.;:')}: {content.planned}" if content.plan else content.text
+        paper.say(f"{number}. {_end_sentence(text)}")

@@ -12,6 +12,7 @@ from handlers.documents.paper.letterhead import (
     BLANK,
     Letterhead,
     head_of_paper,
+    number_of,
     recipients,
     signatures,
 )
@@ -81,8 +82,7 @@ def proposals_paper(
     points = {row.unit_id: row.final for row in table.rows} if table else {}
     paper = Official(about, head.issuer)
     paper.title(said(t("LIST")), about)
-    sign = "-".join(filter(None, (CODE, head.sign)))
-    enclosed = t("(Enclosed with Submission No. %(number)s)", number=f"{BLANK}/{sign}")
+    enclosed = t("(Enclosed with Submission No. %(number)s)", number=number_of(head))
     paper.centred(said(enclosed))
     columns = [
         Column(said(t("No.")), 1.3, centred=True),

@@ -1,5 +1,6 @@
 """The agreement as files: a draft while units are signing, then stored editions."""
 
+from dataclasses import replace
 from datetime import timedelta
 
 from handlers.documents.editions import (
@@ -29,7 +30,8 @@ def issue_agreement(turn: Turn, agreement_id: int) -> tuple[Edition, ...]:
     """Store the agreement if signing is over and its signatures are new; return its editions.
 
     Signing is over when every unit has answered or the deadline has passed. From then on each
-    change of the signatures makes a new edition. Raises NotYourCluster.
+    change of the signatures makes a new edition, and so does the place, if the last one has
+    dots for it. Raises NotYourCluster.
     """
     subject, words = f"agreement:{agreement_id}", list_words(turn.session, agreement_id)
     editions = list_editions(turn.session, subject)
@@ -43,8 +45,19 @@ def issue_agreement(turn: Turn, agreement_id: int) -> tuple[Edition, ...]:
     last = editions[-1] if editions else None
     if last and last.fingerprint == fingerprint:
         return editions
-    redrawn = turn.now - over_at > IN_TIME
-    edition = Edition(subject, len(editions) + 1, local_date(at), redrawn, fingerprint)
+    has_place = bool(letterhead_of(turn.session, found.cluster_id, turn.today).place)
+    without_place = digest([fingerprint, "without place"])
+    if last and last.fingerprint == without_place:
+        if not has_place:
+            return editions
+        # The same signatures: it is the same paper with its place filled in, not a correction.
+        edition = replace(last, number=last.number + 1, fingerprint=fingerprint)
+        last = editions[-2] if editions[1:] else None
+    else:
+        mark = fingerprint if has_place else without_place
+        edition = Edition(
+            subject, len(editions) + 1, local_date(at), turn.now - over_at > IN_TIME, mark
+        )
     turn = in_cluster_language(turn, found.cluster_id)
     store_edition(turn, edition, [draft_agreement(turn, found, x, last) for x in SUFFIXES])
     return (*editions, edition)

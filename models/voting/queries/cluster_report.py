@@ -4,15 +4,18 @@ from dataclasses import dataclass
 from datetime import date, datetime
 
 from sqlalchemy import func
-from sqlmodel import Session, col
+from sqlmodel import Session, col, select
+from sqlmodel.sql.expression import SelectOfScalar
 
 from models.people.access import Actor
-from models.people.queries.members import member_units
-from models.people.tables import EmulationYear
+from models.people.queries.members import member_units, unit_names
+from models.people.tables import EmulationYear, Office, OfficeTerm
 from models.scoring.tables import PeriodCode
-from models.shared.days import local_date
+from models.shared.days import ZONE, local_date
 from models.shared.tables import columns
 from models.voting.queries.honours import GONE, HonourCard, Proposal, proposals_of, year_honours
+from models.voting.queries.minutes import find_office_day
+from models.voting.tables import Motion
 from models.year.queries.agreement import agreement_state, present_agreement
 from models.year.queries.goal import GoalsState, goals_of
 from models.year.queries.movement import (
@@ -24,7 +27,7 @@ from models.year.queries.movement import (
 from models.year.queries.practice import PracticeState, practices_of
 from models.year.queries.report import Half, ReportState, reports_of
 from models.year.rules.agreement import Content, as_contents
-from models.year.tables import Agreement, Invitee, Meeting, Presence
+from models.year.tables import Agreement, Invitee, Meeting, MeetingKind, Presence
 
 
 @dataclass(frozen=True, slots=True)
@@ -49,6 +52,14 @@ class Held:
 
 
 @dataclass(frozen=True, slots=True)
+class OfficeHolder:
+    """A unit that is head or deputy in a year."""
+
+    office: Office
+    unit_name: str
+
+
+@dataclass(frozen=True, slots=True)
 class ClusterReport:
     """Everything known of the half or the whole year."""
 
@@ -68,6 +79,17 @@ class ClusterReport:
     tasks: tuple[Content, ...] = ()
     """The next year's agreement, where its text is there by the year's end."""
     honours: tuple[HonourCard, ...] = ()
+    offices: tuple[OfficeHolder, ...] = ()
+    next_offices: tuple[OfficeHolder, ...] = ()
+    """Who has been elected for the next year."""
+    tasks_signed: int = 0
+    """How many units have signed the next year's agreement."""
+    until: datetime | None = None
+    """What happened later is no part of it, however late the report is written."""
+
+    def covers(self, moment: datetime) -> bool:
+        """Say whether something that happened then belongs in this report."""
+        return self.until is None or moment <= self.until
 
 
 def cluster_report(session: Session, me: Actor, half: Half, now: datetime) -> ClusterReport:
@@ -78,6 +100,9 @@ def cluster_report(session: Session, me: Actor, half: Half, now: datetime) -> Cl
     proposed = tuple(each for card in honours.honours for each in card.proposals if whole)
     practices = practices_of(session, half.cluster_id, today)
     year = session.get(EmulationYear, (half.cluster_id, half.year))
+    until = now if whole else min(now, _find_mid_year_end(session, half))
+    tasks, tasks_signed = _read_next_agreement(session, half, now) if whole else ((), 0)
+    office_day = find_office_day(session, half.cluster_id, half.year, local_date(until))
     return ClusterReport(
         half,
         honours.cluster_name,
@@ -86,27 +111,71 @@ def cluster_report(session: Session, me: Actor, half: Half, now: datetime) -> Cl
         tuple(
             (each, progress_of(session, each, today))
             for each in reversed(_movements(session, half.cluster_id, half.year))
+            if whole or each.at <= until
         ),
-        _meetings(session, half.cluster_id, half.year, now),
-        tuple(each for each in reversed(practices) if each.year == half.year and each.at <= now),
+        _meetings(session, half.cluster_id, half.year, until),
+        tuple(each for each in reversed(practices) if each.year == half.year and each.at <= until),
         proposed,
         _figures(session, half.cluster_id, half.year, now),
         _before(session, half.cluster_id, half.year - 1, now),
         theme=(year.theme or "") if year else "",
-        tasks=_next_tasks(session, half, now) if whole else (),
+        tasks=tasks,
         honours=honours.honours if whole else (),
+        offices=_name_holders(session, _select_terms(half, office_day), today),
+        next_offices=_list_elected(session, half, now) if whole else (),
+        tasks_signed=tasks_signed,
+        until=until,
     )
 
 
-def _next_tasks(session: Session, half: Half, now: datetime) -> tuple[Content, ...]:
-    """Return the contents of the next year's agreement as it stood at `now`."""
+def _find_mid_year_end(session: Session, half: Half) -> datetime:
+    """Return the end of July, or the time of a mid-year conference that was later."""
+    query = columns(Meeting.starts_at).filter_by(
+        cluster_id=half.cluster_id, year=half.year, kind=MeetingKind.MID_YEAR, cancelled_at=None
+    )
+    return max([datetime(half.year, 8, 1, tzinfo=ZONE), *session.scalars(query)])
+
+
+def _select_terms(half: Half, day: date) -> SelectOfScalar[OfficeTerm]:
+    return select(OfficeTerm).where(
+        OfficeTerm.cluster_id == half.cluster_id,
+        col(OfficeTerm.office).in_((Office.HEAD, Office.DEPUTY)),
+        OfficeTerm.from_on <= day,
+        OfficeTerm.to_on >= day,
+    )
+
+
+def _list_elected(session: Session, half: Half, now: datetime) -> tuple[OfficeHolder, ...]:
+    """Return the next year's head and deputies, as far as a vote had elected them by `now`."""
+    votes = columns(Motion.id).where(col(Motion.closed_at) <= now)
+    terms = _select_terms(half, date(half.year + 1, 7, 1))
+    return _name_holders(
+        session, terms.where(col(OfficeTerm.motion_id).in_(votes)), local_date(now)
+    )
+
+
+def _name_holders(
+    session: Session, query: SelectOfScalar[OfficeTerm], today: date
+) -> tuple[OfficeHolder, ...]:
+    terms = sorted(session.exec(query), key=lambda term: (term.office is not Office.HEAD, term.id))
+    names = unit_names(session, [term.unit_id for term in terms], today)
+    return tuple(OfficeHolder(term.office, names[term.unit_id][0]) for term in terms)
+
+
+def _read_next_agreement(
+    session: Session, half: Half, now: datetime
+) -> tuple[tuple[Content, ...], int]:
+    """Return the contents of the next year's agreement as of `now`, and how many signed it."""
     query = (
-        columns(Agreement.contents)
+        select(Agreement)
         .filter_by(cluster_id=half.cluster_id, year=half.year + 1)
         .where(col(Agreement.at) <= now)
         .order_by(col(Agreement.id).desc())
     )
-    return as_contents(session.scalars(query).first() or ())
+    row = session.exec(query).first()
+    if row is None:
+        return (), 0
+    return as_contents(row.contents), agreement_state(session, row, local_date(now)).signed
 
 
 def _movements(session: Session, cluster_id: int, year: int) -> list[MovementState]:

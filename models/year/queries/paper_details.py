@@ -27,7 +27,9 @@ class PaperDetails:
     """Every detail that these papers state; an unknown one is empty."""
     left_blank: frozenset[str]
     """Those that the head was asked for and prefers to write in by hand."""
-    meeting_id: int | None = None
+    meeting_id: int | None
+    downloaded: str
+    """The fingerprint of the dossier that the head last downloaded."""
 
     @property
     def lacking(self) -> tuple[Detail, ...]:
@@ -58,7 +60,7 @@ def load_details(session: Session, half: Half, meeting_id: int | None) -> PaperD
         meeting = session.get_one(Meeting, meeting_id)
         values[Detail.MINUTES_NO] = meeting.minutes_no
         values |= {Detail.VENUE: meeting.place, Detail.CONCLUSION: meeting.conclusion}
-    return PaperDetails(half, values, frozenset(draft.left_blank), meeting_id)
+    return PaperDetails(half, values, frozenset(draft.left_blank), meeting_id, draft.downloaded)
 
 
 def suggest_details(session: Session, details: PaperDetails, today: date) -> dict[Detail, str]:

@@ -245,7 +245,12 @@ def play_honours(play):
     paper = "1:2026:submission"
     head.upload(f"dossier.file:{paper}", docx(), "docx")
     head.press(f"dossier.finished:{paper}", f"dossier.again:{paper}", f"dossier.draft:{paper}")
-    head.press("dossier.zip:1:2026")
+    head.press("dossier.details:1:2026", "dossier.detail:1:2026:TK:report_no")
+    head.type("dossier.typed:1:2026:TK:report_no", "5")
+    head.press("dossier.answer:1:2026:TK:submission_no:1")
+    head.fill("dossier.filled:1:2026:TK:1", {"report_no": "6"})
+    head.press("dossier.number:1:2026", keep=False)
+    head.press("dossier.zip:1:2026", "dossier.download:1:2026")
     head.type("honours.sent_on:1:2026", "21/11/2026")
     head.press("honours.sent:1:2026", "dossier.zip:1:2026")
     head.press("dossier.unsent:1:2026", keep=False)

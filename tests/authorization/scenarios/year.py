@@ -178,7 +178,7 @@ def play_reports(play):
     play.attempt("report.list:1:2026:TK")
     play.attempt("goal.items:1:2026")
     play.attempt("goal.board:1:2026")
-    head.press("report.draft:1:2026:TK")
+    head.press("report.review:1:2026:TK", "report.draft:1:2026:TK")
 
 
 def play_consultation(play):

@@ -1,0 +1,57 @@
+"""The papers that the head issues after a review: the mid-year report, and the year's dossier."""
+
+from collections.abc import Iterator
+
+from handlers.home.situation import Situation
+from handlers.home.task import Task, make_step
+from handlers.screen import button
+from handlers.voting.dossier_view import name_dossier
+from handlers.year.report_view import report_name
+from models.scoring.rules.stages import Stage
+from models.scoring.tables import PeriodCode
+from models.year.queries.paper_details import load_details
+from models.year.queries.records import YearRecords
+from models.year.queries.report import Half
+from models.year.queries.schedule import REVIEW_OF
+from models.year.rules.meeting import review_year
+from models.year.rules.paper_details import Detail
+
+_MID_YEAR_MONTHS = range(5, 10)
+
+
+def list_finishing(here: Situation) -> Iterator[Task]:
+    """Lead the head, also an outgoing one, to the papers of a review that is over."""
+    if here.is_head:
+        yield from _list_mid_year_report(here)
+    t, year = here.t, review_year(here.turn.today) if here.is_head else here.seat.finishes
+    if year is None:
+        return
+    records = here.get_records(year)
+    if any(row.returned_why for row in records.dossiers):
+        words = t("↩️ The dossier of %(year)s was returned", year=year)
+        yield make_step(button(words, "dossier.show", here.cluster_id, year))
+    # An outgoing head has no other task that would lead her to an unfinished score table.
+    is_appraised = not here.is_head and any(
+        row.period is PeriodCode.YEAR_END and row.stage is not Stage.SCORING
+        for row in records.periods
+    )
+    if not records.dossiers and (is_appraised or _is_reviewed(records, PeriodCode.YEAR_END)):
+        yield make_step(button(name_dossier(year, t), "dossier.show", here.cluster_id, year))
+
+
+def _list_mid_year_report(here: Situation) -> Iterator[Task]:
+    """Offer the report until the head has been asked for its number; then the menu has it."""
+    today, code = here.turn.today, PeriodCode.MID_YEAR
+    if today.month not in _MID_YEAR_MONTHS or not _is_reviewed(here.get_records(today.year), code):
+        return
+    details = load_details(here.turn.session, Half(here.cluster_id, today.year, code), None)
+    if Detail.MID_REPORT_NO in details.unasked:
+        label = report_name(code, today.year, here.t)
+        yield make_step(button(label, "report.review", here.cluster_id, today.year, code.value))
+
+
+def _is_reviewed(records: YearRecords, code: PeriodCode) -> bool:
+    """Say whether the review's table is agreed or its conference closed."""
+    return any(row.period is code and row.stage.is_fixed for row in records.periods) or any(
+        row.kind is REVIEW_OF[code].kind and row.closed_at for row in records.meetings
+    )

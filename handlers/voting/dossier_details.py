@@ -1,0 +1,120 @@
+"""The head gives, once, what the papers of a review lack: place, numbers and the conclusion."""
+
+from collections.abc import Sequence
+
+from handlers import on
+from handlers.forms_view import with_faults
+from handlers.screen import Screen
+from handlers.turn import Turn
+from handlers.voting import dossier_details_view as view
+from handlers.voting.dossier import correct, load_dossier
+from handlers.voting.dossier_view import YEAR_END
+from handlers.voting.report_draft import load_half, show_report
+from models.scoring.tables import PeriodCode
+from models.shared.refusals import Refusal, UnknownButton
+from models.voting.queries.dossier import read_details
+from models.year.actions.paper_details import set_detail
+from models.year.queries.paper_details import PaperDetails, suggest_details
+from models.year.rules.paper_details import Detail
+
+
+def _load_details(turn: Turn, cluster_id: int, year: int, code: str) -> PaperDetails:
+    if code == YEAR_END:
+        load_dossier(turn, cluster_id, year)  # a dossier that is not stored yet must not get them
+    return read_details(turn.session, load_half(turn, cluster_id, year, code), turn.now)
+
+
+def _suggest(turn: Turn, details: PaperDetails) -> dict[Detail, str]:
+    conclusion = view.suggest_conclusion(details.half, turn.t)
+    return {**suggest_details(turn.session, details, turn.today), Detail.CONCLUSION: conclusion}
+
+
+def _list_shown(details: PaperDetails, *, everything: bool) -> Sequence[Detail]:
+    return tuple(details.values) if everything or not details.unasked else details.unasked
+
+
+def _return_to_papers(turn: Turn, details: PaperDetails) -> Screen:
+    cluster_id, year, code = details.half
+    if code is PeriodCode.MID_YEAR:
+        screen = show_report(turn, cluster_id, year, code.value)
+    else:
+        screen = correct(turn, cluster_id, year)
+    return screen.with_notice(turn.t("✅ Saved for all papers."))
+
+
+@on.show("dossier.details")
+def open_form(
+    turn: Turn, cluster_id: int, year: int, code: str = YEAR_END, everything: bool = False
+) -> Screen:
+    """Ask for the details that were not asked for yet, or show all of them to be changed."""
+    details = _load_details(turn, cluster_id, year, code)
+    if turn.by_page:
+        shown, suggestions = _list_shown(details, everything=everything), _suggest(turn, details)
+        return view.render_form(details, shown, suggestions, turn.t, everything=everything)
+    if everything or not details.unasked:
+        return view.render_overview(details, turn.t)
+    return _ask(turn, details, details.unasked[0])
+
+
+@on.form("dossier.filled")
+def save_form(turn: Turn, cluster_id: int, year: int, code: str, everything: bool) -> Screen:
+    """Save every valid field; show the form again if one is refused."""
+    details, errors = _load_details(turn, cluster_id, year, code), dict[str, Refusal]()
+    for detail, value in details.values.items():
+        text = turn.filled.get(detail)
+        # An empty field of the short form never erases what a colleague has entered meanwhile.
+        if text is None or (value and not text.strip() and not everything):
+            continue
+        try:
+            set_detail(turn.session, turn.me, details, detail, text, turn.now)
+        except Refusal as refusal:
+            errors[detail] = refusal
+    if not errors:
+        return _return_to_papers(turn, details)
+    details = read_details(turn.session, details.half, turn.now)
+    shown = [detail for detail in details.values if detail in turn.filled]
+    form = view.render_form(details, shown, {}, turn.t, everything=everything)
+    return with_faults(form, turn.filled, errors, turn.t)
+
+
+def _read_name(details: PaperDetails, name: str) -> Detail:
+    if name not in details.values:
+        raise UnknownButton
+    return Detail(name)
+
+
+def _ask(turn: Turn, details: PaperDetails, detail: Detail) -> Screen:
+    return view.ask_detail(details, detail, _suggest(turn, details).get(detail, ""), turn.t)
+
+
+@on.show("dossier.detail")
+def ask_detail(turn: Turn, cluster_id: int, year: int, code: str, name: str) -> Screen:
+    """Ask for one detail."""
+    details = _load_details(turn, cluster_id, year, code)
+    return _ask(turn, details, _read_name(details, name))
+
+
+@on.text("dossier.typed")
+def save_typed(turn: Turn, cluster_id: int, year: int, code: str, name: str) -> Screen:
+    """Save a typed detail and ask for the next."""
+    details = _load_details(turn, cluster_id, year, code)
+    return _save_and_go_on(turn, details, _read_name(details, name), turn.text)
+
+
+@on.act("dossier.answer")
+def save_choice(
+    turn: Turn, cluster_id: int, year: int, code: str, name: str, accepted: bool
+) -> Screen:
+    """Take the suggested answer, or leave the detail empty, and ask for the next."""
+    details = _load_details(turn, cluster_id, year, code)
+    detail = _read_name(details, name)
+    text = details.values[detail] or _suggest(turn, details).get(detail, "")
+    return _save_and_go_on(turn, details, detail, text if accepted else "")
+
+
+def _save_and_go_on(turn: Turn, details: PaperDetails, detail: Detail, text: str) -> Screen:
+    set_detail(turn.session, turn.me, details, detail, text, turn.now)
+    details = read_details(turn.session, details.half, turn.now)
+    if details.unasked:
+        return _ask(turn, details, details.unasked[0])
+    return _return_to_papers(turn, details)

@@ -1,0 +1,139 @@
+"""The form for what papers lack: whole on the page, one question at a time in a chat."""
+
+from collections.abc import Mapping, Sequence
+
+from markupsafe import Markup
+
+from handlers.i18n import Translator
+from handlers.layout import Entry, Layout
+from handlers.route import pack
+from handlers.screen import Button, Field, Screen, button, compose, to_plain_text
+from models.scoring.tables import PeriodCode
+from models.year.queries.paper_details import PaperDetails
+from models.year.queries.report import Half
+from models.year.rules.paper_details import NUMBERS, Detail
+
+_HINT_LIMIT = 200
+
+
+def name_detail(detail: Detail, t: Translator) -> Markup:
+    """Return a detail's name."""
+    return {
+        Detail.PLACE: t("Place name"),
+        Detail.COUNCIL: t("Council that receives the papers"),
+        Detail.SUBMISSION_NO: t("Number of the submission"),
+        Detail.REPORT_NO: t("Number of the report"),
+        Detail.MID_REPORT_NO: t("Number of the report"),
+        Detail.MINUTES_NO: t("Number of the minutes"),
+        Detail.VENUE: t("Venue of the meeting"),
+        Detail.CONCLUSION: t("Conclusion of the meeting"),
+    }[detail]
+
+
+def _explain(detail: Detail, t: Translator) -> Markup:
+    if detail in NUMBERS:
+        return t("As in the register: 05, or 125/BC-STC")
+    return {
+        Detail.PLACE: t("Stands before the date on every paper, also in later years"),
+        Detail.COUNCIL: t("For example: Hội đồng Thi đua - Khen thưởng tỉnh Thanh Hóa"),
+    }.get(detail, Markup())
+
+
+def suggest_conclusion(half: Half, t: Translator) -> str:
+    """Return a usual conclusion, for the head to confirm or rewrite."""
+    if half.code is PeriodCode.MID_YEAR:
+        words = t(
+            "The meeting agreed on the above. The units go on with their emulation tasks in the "
+            "second half of %(year)s.",
+            year=half.year,
+        )
+    else:
+        words = t(
+            "The meeting agreed on the results above. The head unit completes the dossier of "
+            "%(year)s and submits it for consideration.",
+            year=half.year,
+        )
+    return to_plain_text(words, len(words))
+
+
+def _list_arguments(half: Half) -> tuple[int, int, str]:
+    return half.cluster_id, half.year, half.code.value
+
+
+def _offer_back(half: Half, t: Translator) -> Button:
+    if half.code is PeriodCode.MID_YEAR:
+        return button(t("◀️ Back"), "report.review", *_list_arguments(half), role="back")
+    label = t("◀️ Back to the dossier")
+    return button(label, "dossier.show", half.cluster_id, half.year, role="back")
+
+
+def render_form(
+    details: PaperDetails,
+    shown: Sequence[Detail],
+    suggestions: Mapping[Detail, str],
+    t: Translator,
+    *,
+    everything: bool,
+) -> Screen:
+    """Draw the page's form. What is asked for the first time comes with a suggested answer."""
+    args = (*_list_arguments(details.half), int(everything))
+    suggested = {detail: suggestions.get(detail, "") for detail in details.unasked}
+    fields = tuple(
+        Field(
+            detail.value,
+            to_plain_text(name_detail(detail, t)),
+            to_plain_text(_explain(detail, t), _HINT_LIMIT),
+            kind="lines" if detail is Detail.CONCLUSION else "line",
+            value=details.values[detail] or suggested.get(detail, ""),
+        )
+        for detail in shown
+    )
+    layout = Layout(
+        t("Details for the papers"),
+        body=t("Some are filled in as suggestions: please check them.")
+        if any(suggested.values())
+        else "",
+        footnote=t("What is left empty stays dotted, to be written in by hand."),
+    )
+    return compose(
+        layout,
+        ((_offer_back(details.half, t),),),
+        route=pack("dossier.details", *args),
+        fields=fields,
+        fills=pack("dossier.filled", *args),
+    )
+
+
+def render_overview(details: PaperDetails, t: Translator) -> Screen:
+    """List all details for a chat, each leading to its question."""
+    args = _list_arguments(details.half)
+    ways = {x: button(name_detail(x, t), "dossier.detail", *args, x.value) for x in details.values}
+    entries = tuple(
+        Entry(way.label, note=to_plain_text(details.values[detail], _HINT_LIMIT), to=way.to)
+        for detail, way in ways.items()
+    )
+    rows = (*((way,) for way in ways.values()), (_offer_back(details.half, t),))
+    layout = Layout(t("Details for the papers"), entries=entries)
+    return compose(layout, rows, route=pack("dossier.details", *args, 1))
+
+
+def ask_detail(details: PaperDetails, detail: Detail, suggestion: str, t: Translator) -> Screen:
+    """Ask for one detail in a chat."""
+    args, value = (*_list_arguments(details.half), detail.value), details.values[detail]
+    rows, body = [], t("Saved: %(answer)s", answer=value) if value else Markup()
+    if suggestion and not value:
+        body = t("Suggestion: %(answer)s", answer=suggestion)
+        rows.append((button(t("Use the suggestion"), "dossier.answer", *args, 1, style="primary"),))
+    rows.append((button(t("Leave it empty"), "dossier.answer", *args, 0, role="link"),))
+    layout = Layout(
+        name_detail(detail, t),
+        context=_explain(detail, t),
+        body=body,
+        question=t("Please type it as the papers should say it."),
+    )
+    return compose(
+        layout,
+        (*rows, (_offer_back(details.half, t),)),
+        route=pack("dossier.detail", *args),
+        asks=pack("dossier.typed", *args),
+    )

@@ -1,0 +1,78 @@
+"""How far a dossier has got: which papers can be signed, and what has to be done first."""
+
+from dataclasses import dataclass
+
+from models.scoring.rules.stages import Stage
+from models.voting.queries.dossier import DossierState, PaperState
+from models.year.queries.paper_details import PaperDetails
+from models.year.rules.dossier import PaperKind
+from models.year.rules.paper_details import Detail
+
+STATED = {
+    PaperKind.SUBMISSION: (Detail.PLACE, Detail.COUNCIL, Detail.SUBMISSION_NO),
+    PaperKind.REPORT: (Detail.PLACE, Detail.REPORT_NO),
+    PaperKind.SCORES: (Detail.PLACE,),
+    PaperKind.MINUTES: (Detail.PLACE, Detail.MINUTES_NO, Detail.VENUE, Detail.CONCLUSION),
+    PaperKind.COUNT: (Detail.PLACE,),
+    PaperKind.PROPOSALS: (Detail.SUBMISSION_NO,),
+}
+"""The details that each paper states. They name its gaps; whether it has any, its wording says."""
+
+
+@dataclass(frozen=True, slots=True)
+class PaperCheck:
+    """A paper as it would be enclosed now."""
+
+    paper: PaperState
+    is_final: bool
+    """What it reports is settled: the table is agreed, the meeting closed, the count numbered."""
+    gaps: int | None
+    """Its dotted places; None for a paper that an earlier version stored without counting them."""
+
+    @property
+    def is_ready(self) -> bool:
+        """Whether nothing is left to do before it is signed."""
+        return bool(self.paper.sha256) or (self.is_final and not self.gaps)
+
+
+@dataclass(frozen=True, slots=True)
+class DossierProgress:
+    """The dossier as its head sees it before she sends it, or its correction."""
+
+    dossier: DossierState
+    checks: tuple[PaperCheck, ...]
+    details: PaperDetails
+    proposals: int
+    stage: Stage | None
+    """Of the year-end period; None if it was never opened."""
+    needs_new_vote: bool
+    """The table was changed after the vote on it."""
+    is_in_office: bool
+    """The reader is the head today; an outgoing one opens no period, meeting or vote."""
+    is_downloaded: bool
+    open_session: int | None
+    """A session whose count minutes wait for a vote that is still open."""
+
+    def check(self, kind: PaperKind) -> PaperCheck:
+        """Return the check of one paper."""
+        return next(check for check in self.checks if check.paper.kind is kind)
+
+    def list_lacking(self, kind: PaperKind) -> list[Detail]:
+        """Return the unknown details that the paper would state."""
+        return [detail for detail in self.details.lacking if detail in STATED[kind]]
+
+    @property
+    def unfinished(self) -> list[PaperCheck]:
+        """The papers that are absent, unsettled or dotted."""
+        return [check for check in self.checks if not check.is_ready]
+
+    @property
+    def to_ask(self) -> list[Detail]:
+        """The details not asked for yet, except those of papers that the head wrote herself."""
+        drafts = [check.paper.kind for check in self.checks if not check.paper.sha256]
+        return [x for x in self.details.unasked if any(x in STATED[kind] for kind in drafts)]
+
+    @property
+    def late_units(self) -> int:
+        """How many units owe their report; they cannot hand it in once the dossier is sent."""
+        return self.dossier.paper(PaperKind.REPORT).missing

@@ -1,0 +1,113 @@
+"""The dossier's main button: whatever is missing, then the details, the download, the sending."""
+
+from datetime import date
+
+from handlers.i18n import Translator
+from handlers.screen import Button, button
+from handlers.voting.dossier_progress import DossierProgress
+from models.scoring.rules.stages import Stage
+from models.year.rules.dossier import PaperKind
+from models.year.rules.meeting import review_year
+from models.year.tables import MeetingKind
+
+WORK = (
+    PaperKind.SCORES,
+    PaperKind.REPORT,
+    PaperKind.MINUTES,
+    PaperKind.COUNT,
+    PaperKind.PROPOSALS,
+    PaperKind.SUBMISSION,
+)
+"""The order in which the papers come about."""
+
+
+def offer_next_step(progress: DossierProgress, today: date, t: Translator) -> Button:
+    """Return the button that brings an unsent dossier one step nearer to being sent."""
+    key = (progress.dossier.cluster_id, progress.dossier.year)
+    if preparation := offer_preparation(progress, today, t):
+        return preparation
+    if not progress.is_downloaded:
+        return button(t("📦 Download the dossier to sign"), "dossier.download", *key)
+    if progress.unfinished or progress.late_units:
+        return button(t("📨 Record as sent"), "honours.sending", *key)
+    return button(t("📨 Record as sent today"), "honours.sent", *key)
+
+
+def offer_preparation(progress: DossierProgress, today: date, t: Translator) -> Button | None:
+    """Return the way to the first thing that the papers still wait for, if there is any."""
+    ways = {kind: offer_repair(progress, kind, today, t) for kind in WORK}
+    # Count minutes are stored when they are numbered, so the details come before their number.
+    numbering = ways.pop(PaperKind.COUNT)
+    minutes = progress.dossier.paper(PaperKind.MINUTES)
+    if minutes.drafted and progress.is_in_office and not progress.needs_new_vote:
+        ways = {PaperKind.MINUTES: ways[PaperKind.MINUTES], **ways}  # the hall settles the rest
+    return next(filter(None, (*ways.values(), offer_details(progress, t), numbering)), None)
+
+
+def offer_details(progress: DossierProgress, t: Translator) -> Button | None:
+    """Return the way to the form while it has something new to ask."""
+    if not progress.to_ask:
+        return None
+    count = len(progress.details.unasked)
+    label = t.n("✏️ Fill in %(count)s detail", "✏️ Fill in %(count)s details", count)
+    return button(label, "dossier.details", progress.dossier.cluster_id, progress.dossier.year)
+
+
+def offer_repair(
+    progress: DossierProgress, kind: PaperKind, today: date, t: Translator
+) -> Button | None:
+    """Return the way to the work that a paper reports, while that work is not done."""
+    check, key = progress.check(kind), (progress.dossier.cluster_id, progress.dossier.year)
+    blocks_sending = kind is PaperKind.SCORES and progress.needs_new_vote  # even with an own file
+    if (check.is_final or check.paper.sha256) and not blocks_sending:
+        return None
+    match kind:
+        case PaperKind.SCORES:
+            return _offer_table(progress, t)
+        case PaperKind.MINUTES:
+            return _offer_meeting(progress, today, t)
+        case PaperKind.COUNT if check.paper.missing:
+            return _offer_numbering(progress, t)
+        case PaperKind.SUBMISSION if not progress.proposals:
+            return button(t("🏅 Propose honours"), "honours.show", *key)
+        case _:
+            return None
+
+
+def _offer_table(progress: DossierProgress, t: Translator) -> Button:
+    dossier, stage = progress.dossier, progress.stage
+    if stage is None:
+        if progress.is_in_office:
+            return button(t("🗓 Open a self-scoring period"), "period.new", dossier.cluster_id)
+        return _offer_upload(progress, PaperKind.SCORES, t("📎 Enclose the score table"))
+    period_id = dossier.paper(PaperKind.SCORES).refs[0]
+    if stage is Stage.SCORING:
+        return button(t("📊 Progress board"), "board.show", period_id)
+    if not stage.is_fixed:
+        return button(t("🏆 Agree on the score table"), "agreeing.next", period_id)
+    if progress.is_in_office:
+        return button(t("🗳 Vote on the table again"), "agreeing.revote", period_id)
+    return button(t("🏆 Score table"), "ranking.show", period_id, 0)
+
+
+def _offer_meeting(progress: DossierProgress, today: date, t: Translator) -> Button:
+    dossier = progress.dossier
+    held = dossier.paper(PaperKind.MINUTES).refs
+    if progress.is_in_office and held:
+        return button(t("🤝 Go on with the conference"), "chair.show", held[0])
+    if progress.is_in_office and dossier.year == review_year(today):
+        label = t("🤝 Hold the year-end conference")
+        return button(label, "chair.new", dossier.cluster_id, MeetingKind.YEAR_END.value)
+    return _offer_upload(progress, PaperKind.MINUTES, t("📎 Enclose the meeting's minutes"))
+
+
+def _offer_numbering(progress: DossierProgress, t: Translator) -> Button:
+    if progress.open_session:
+        return button(t("🗳 Finish the open vote"), "agenda.show", progress.open_session)
+    key = (progress.dossier.cluster_id, progress.dossier.year)
+    return button(t("🗳 Number the count minutes"), "dossier.number", *key)
+
+
+def _offer_upload(progress: DossierProgress, kind: PaperKind, label: str) -> Button:
+    dossier = progress.dossier
+    return button(label, "dossier.paper", dossier.cluster_id, dossier.year, kind.value)

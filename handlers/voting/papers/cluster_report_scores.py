@@ -1,0 +1,254 @@
+"""What the cluster's report says of the agreed points: results by part, the ranking, its change."""
+
+from collections import Counter
+from collections.abc import Iterable, Mapping, Sequence
+from decimal import ROUND_HALF_UP, Decimal
+
+from handlers.documents.word import Column, Official, said
+from handlers.i18n import Translator
+from handlers.scoring.papers import standing_words
+from models.criteria.rules.table import Group
+from models.scoring.queries.scores import ScoreTable, TableRow
+from models.scoring.rules.stages import TableApproval
+from models.scoring.tables import PeriodCode
+
+Results = Sequence[tuple[str, Decimal]]
+"""Units' names with their points."""
+_TEXT_WIDTH = 16
+
+
+def list_names(names: Iterable[str]) -> str:
+    """Join units' names, which may themselves hold commas and “và”."""
+    return "; ".join(names)
+
+
+def _average(points: Iterable[Decimal]) -> Decimal:
+    values = list(points)
+    return (sum(values, Decimal(0)) / len(values)).quantize(Decimal("0.01"), ROUND_HALF_UP)
+
+
+def _name_best(results: Results) -> tuple[str, Decimal]:
+    best = max(points for _, points in results)
+    return list_names(name for name, points in results if points == best), best
+
+
+# -- by part --------------------------------------------------------------------------------------
+
+
+def write_parts(paper: Official, table: ScoreTable, t: Translator) -> None:
+    """Write a sentence on each part of the criteria, from the units whose parts are known."""
+    criteria, scored = table.table, [row for row in table.rows if row.final is not None]
+    results = {
+        part.code: [
+            (row.name, row.by_part[part.code]) for row in scored if part.code in row.by_part
+        ]
+        for part in criteria.parts
+    }
+    sections = [part for part in criteria.sections if results[part.code] and part.max]
+    if len(criteria.sections) > 1:  # a single part would only repeat the totals
+        for part in sections:
+            name = t.pick(part.name_vi, part.name_en).rstrip(".:")
+            sentences = _describe_part(part, results[part.code], len(scored), t)
+            paper.point(f"- {name}:", sentences, bold=False)
+    if criteria.bonus and (given := [x for x in results[criteria.bonus.code] if x[1]]):
+        names, best = _name_best(given)
+        words = t(
+            "%(count)s/%(all)s units earned bonus points; the most, %(points)s points: %(units)s.",
+            count=len(given),
+            all=len(scored),
+            points=t.points(best),
+            units=names,
+        )
+        paper.say(said(words))
+    if criteria.deductions and (
+        count := sum(bool(x[1]) for x in results[criteria.deductions.code])
+    ):
+        paper.say(
+            said(t("%(count)s/%(all)s units had points deducted.", count=count, all=len(scored)))
+        )
+
+
+def _describe_part(part: Group, results: Results, scored: int, t: Translator) -> str:
+    full = sum(points >= part.max for _, points in results)
+    mean, (names, best) = _average(points for _, points in results), _name_best(results)
+    facts = {"mean": t.points(mean), "max": t.points(part.max), "all": len(results)}
+    if all(points == part.max for _, points in results):
+        words = t("%(all)s/%(all)s units reached the full %(max)s points.", **facts)
+    elif all(points == best for _, points in results):
+        words = t("%(all)s/%(all)s units scored %(mean)s of %(max)s points.", **facts)
+    elif full and best == part.max:
+        words = t(
+            "The average is %(mean)s of %(max)s points; %(full)s/%(all)s units have them all.",
+            full=full,
+            **facts,
+        )
+    else:
+        words = t(
+            "The average is %(mean)s of %(max)s points; the highest result is %(best)s points "
+            "(%(units)s).",
+            best=t.points(best),
+            units=names,
+            **facts,
+        )
+    if len(results) == scored:
+        return said(words)
+    others = t("The other units have no separate points for this part.")
+    return f"{said(words)} {said(others)}"
+
+
+# -- the ranking ----------------------------------------------------------------------------------
+
+
+def write_ranking(
+    paper: Official,
+    table: ScoreTable,
+    before: ScoreTable | None,
+    mid_year: ScoreTable | None,
+    t: Translator,
+) -> None:
+    """Write the outcome, its table, and how ranks have moved since mid-year and last year."""
+    scored = [(row.name, row.final) for row in table.rows if row.final is not None]
+    if not scored:
+        return
+    year = table.period.year
+    paper.say(_describe_points(table, scored, t))
+    if leaders := _describe_leaders(table, t):
+        paper.say(leaders)
+    paper.table(*_tabulate(table, before, mid_year, t))
+    if unscored := [row.name for row in table.rows if row.final is None]:
+        paper.say(said(t("No points are recorded for: %(units)s.", units=list_names(unscored))))
+    if grades := _describe_grades(table, t):
+        paper.say(grades)
+    last_year = t("the same period of %(year)s", year=year - 1)
+    if table.period.code is PeriodCode.YEAR_END:
+        last_year = t("the year %(year)s", year=year - 1)
+    for earlier, when in ((mid_year, t("the mid-year review")), (before, last_year)):
+        if earlier and (change := _describe_change(table, earlier, when, t)):
+            paper.say(change)
+    if before and (change := _compare_means(table, before, last_year, t)):
+        paper.say(change)
+
+
+def _describe_points(table: ScoreTable, scored: Results, t: Translator) -> str:
+    points = [final for _, final in scored]
+    facts = {"count": len(points), "low": t.points(min(points)), "high": t.points(max(points))}
+    if min(points) == max(points):
+        outcome = t("%(count)s units were scored, each with %(high)s points.", **facts)
+    else:
+        outcome = t(
+            "%(count)s units were scored, with %(low)s to %(high)s points and %(mean)s on average.",
+            mean=t.points(_average(points)),
+            **facts,
+        )
+    approval = {
+        TableApproval.APPROVED: t("The units approved the score table by vote."),
+        TableApproval.OUTDATED: t(
+            "The score table was changed after the vote and is not approved."
+        ),
+    }.get(table.approval, "")
+    return f"{said(outcome)} {said(approval)}".strip()
+
+
+def _describe_leaders(table: ScoreTable, t: Translator) -> str:
+    """Name the first three places, unless that would name everybody for the same one."""
+    if len({row.rank for row in table.rows if row.rank}) <= 1:
+        return ""
+    places = (t("In first place"), t("In second place"), t("In third place"))
+    sentences = []
+    for rank, place in enumerate(places, start=1):
+        units = list_names(
+            said(t("%(unit)s (%(points)s points)", unit=row.name, points=t.points(row.final)))
+            for row in table.rows
+            if row.rank == rank and row.final is not None
+        )
+        if units:
+            sentences.append(said(t("%(place)s is %(units)s.", place=place, units=units)))
+    return " ".join(sentences)
+
+
+def _describe_grades(table: ScoreTable, t: Translator) -> str:
+    counts = Counter(row.grade for row in table.rows if row.grade)
+    grades = [
+        said(t("“%(grade)s”: %(count)s", count=counts[x.code], grade=t.pick(x.vi, x.en)))
+        for x in table.table.grades
+        if counts[x.code]
+    ]
+    return said(t("By grade: %(grades)s.", grades="; ".join(grades))) if grades else ""
+
+
+def _map_ranks(table: ScoreTable | None) -> Mapping[int, int]:
+    return {row.unit_id: row.rank for row in table.rows if row.rank} if table else {}
+
+
+def _describe_change(table: ScoreTable, earlier: ScoreTable, when: str, t: Translator) -> str:
+    old = _map_ranks(earlier)
+    gains = [(x.name, old[x.unit_id] - x.rank) for x in table.rows if x.rank and x.unit_id in old]
+    if not gains:
+        return ""
+    up, down = sum(gain > 0 for _, gain in gains), sum(gain < 0 for _, gain in gains)
+    if not (up or down):
+        return said(t("Compared with %(when)s, no unit has changed its rank.", when=when))
+    same = len(gains) - up - down
+    moves = (
+        up and t.n("%(count)s unit has risen", "%(count)s units have risen", up),
+        same and t.n("%(count)s unit has stayed", "%(count)s units have stayed", same),
+        down and t.n("%(count)s unit has fallen", "%(count)s units have fallen", down),
+    )
+    listed = ", ".join(said(move) for move in moves if move)
+    sentence = said(t("Compared with %(when)s, %(moves)s.", when=when, moves=listed))
+    if not up:
+        return sentence
+    names, most = _name_best([(name, Decimal(gain)) for name, gain in gains])
+    best = t("The largest rise (+%(count)s): %(units)s.", count=int(most), units=names)
+    return f"{sentence} {said(best)}"
+
+
+def _compare_means(table: ScoreTable, before: ScoreTable, when: str, t: Translator) -> str:
+    """Compare the averages, if both years were scored on the same scale."""
+    old, new = ([row.final for row in x.rows if row.final is not None] for x in (before, table))
+    if not old or _sum_maxima(table) != _sum_maxima(before):
+        return ""
+    change = _average(new) - _average(old)
+    facts = {"points": t.points(abs(change)), "when": when}
+    if not change:
+        return said(t("The average is the same as in %(when)s.", when=when))
+    if change > 0:
+        return said(t("The average is %(points)s points higher than in %(when)s.", **facts))
+    return said(t("The average is %(points)s points lower than in %(when)s.", **facts))
+
+
+def _sum_maxima(table: ScoreTable) -> Decimal:
+    return sum((part.max for part in table.table.sections), Decimal(0))
+
+
+def _tabulate(
+    table: ScoreTable, before: ScoreTable | None, mid_year: ScoreTable | None, t: Translator
+) -> tuple[list[Column], list[list[str]]]:
+    titles = (t("Rank at mid-year"), t("Rank in %(year)s", year=table.period.year - 1))
+    earlier = {
+        said(title): ranks
+        for title, ranks in zip(titles, map(_map_ranks, (mid_year, before)), strict=True)
+        if ranks
+    }
+    grades = {each.code: t.pick(each.vi, each.en) for each in table.table.grades}
+    # Where all have the same grade, the sentence below the table says so.
+    shows_grades = len({row.grade for row in table.rows if row.grade}) > 1
+    others = [
+        Column(said(t("Final points")), 2.3, centred=True),
+        *(Column(title, 1.8, centred=True) for title in earlier),
+        *([Column(said(t("Grade")), 3.4, centred=True)] if shows_grades else []),
+    ]
+    first = Column(said(t("Rank") if table.ranked else t("No.")), 1.6, centred=True)
+    width = _TEXT_WIDTH - sum(column.width for column in (first, *others))
+
+    def list_cells(number: int, row: TableRow) -> list[str]:
+        return [
+            standing_words.rank_of(row) if table.ranked else str(number),
+            row.name,
+            standing_words.points_of(row.final, t),
+            *(str(ranks.get(row.unit_id, standing_words.NONE)) for ranks in earlier.values()),
+            *([grades.get(row.grade, standing_words.NONE)] if shows_grades else []),
+        ]
+
+    rows = [list_cells(number, row) for number, row in enumerate(table.rows, start=1)]
+    return [first, Column(said(t("Unit")), width), *others], rows

@@ -1,0 +1,60 @@
+"""The screen of the cluster's own mid-year or annual report."""
+
+from dataclasses import replace
+
+from handlers.i18n import Translator
+from handlers.layout import Layout, Status
+from handlers.route import pack
+from handlers.screen import Screen, button, compose, lines, split_into_rows
+from handlers.words import home_button
+from handlers.year.report_view import report_name
+from models.scoring.tables import PeriodCode
+from models.voting.queries.cluster_report import ClusterReport
+from models.year.queries.paper_details import PaperDetails
+
+
+def render_report(
+    report: ClusterReport,
+    details: PaperDetails,
+    t: Translator,
+    *,
+    has_gaps: bool,
+    has_points: bool,
+    units_report: bool,
+    is_downloaded: bool,
+) -> Screen:
+    """Draw the report's state. The main button leads to its details, its file, and then on."""
+    cluster_id, year, code = report.half
+    args, count = (cluster_id, year, code.value), len(details.unasked)
+    download = button(t("📝 Download the report"), "report.draft", *args)
+    edit = button(t("✏️ Place, numbers, conclusion"), "dossier.details", *args, 1)
+    main, links = download, [edit]
+    if count:
+        label = t.n("✏️ Fill in %(count)s detail", "✏️ Fill in %(count)s details", count)
+        main, links = button(label, "dossier.details", *args), [download]
+    elif is_downloaded:
+        dossier = button(t("🗂 Dossier"), "dossier.show", cluster_id, year)
+        main, links = dossier if code is PeriodCode.YEAR_END else home_button(t), [download, edit]
+    if details.meeting_id:
+        links.append(button(t("The meeting's minutes"), "rollcall.minutes", details.meeting_id))
+    if units_report:
+        links.append(button(t("👥 Reports of the units"), "report.list", *args))
+    status = Status(t("Has gaps"), "waiting") if has_gaps else Status(t("Ready"), "good")
+    late = sum(unit.handed_in_at is None for unit in report.units) if units_report else 0
+    layout = Layout(
+        report_name(code, year, t),
+        section=report.cluster_name,
+        status=status if has_points else Status(t("Points not agreed yet"), "waiting"),
+        body=lines(
+            t("It is written from the year's data; what is not known is left out."),
+            late
+            and t.n("%(count)s unit has not reported", "%(count)s units have not reported", late),
+        ),
+    )
+    rows = (
+        (replace(main, style="primary"),),
+        *split_into_rows([replace(link, role="link") for link in links], 2),
+        *([] if main == home_button(t) else [(replace(home_button(t), role="back"),)]),
+    )
+    topic = f"dossier:{cluster_id}:{year}"
+    return compose(layout, rows, route=pack("report.review", *args), topic=topic)

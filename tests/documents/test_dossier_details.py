@@ -1,0 +1,252 @@
+"""The dossier asks once for what its papers lack, and ticks only those without dots."""
+
+import re
+from datetime import timedelta
+from io import BytesIO
+from zipfile import ZipFile
+
+import pytest
+
+from models.people.tables import Cluster
+from models.scoring.tables import Period, PeriodCode
+from models.shared.papers import PaperEdition, PaperFile
+from models.year.actions import rollcall
+from models.year.tables import Dossier, DossierDraft, Meeting
+from tests.documents.years import Year, by_number, forget_editions, read_text
+from tests.home.walking import draw
+from tests.page.visitor import Visitor, served
+from tests.sample_files import picture
+from tests.voting.test_honours import FLAG, MERIT
+from tests.year.test_agreement import put_up
+
+CONCLUSION = "Thống nhất kết quả bình xét.\nGiao Cục Thuế hoàn thiện hồ sơ."
+
+
+def forget_place(stage):
+    """Leave the cluster as the set-up page creates it."""
+    stage.do(lambda session: setattr(session.get_one(Cluster, 1), "province", ""))
+
+
+async def close_conference(stage):
+    forget_place(stage)
+    stage.do(lambda session: setattr(session.get_one(Cluster, 1), "features", ""))
+    year = await (await Year.play(stage)).decide()
+    year.by(rollcall.end, year.meeting_id)
+    return year
+
+
+def is_dotted(content):
+    if content.startswith(b"PK"):
+        with ZipFile(BytesIO(content)) as package:
+            if b'w:leader="dot"' in package.read("word/document.xml"):
+                return True
+    return bool(re.search(r"……|\.{6}", read_text(content)))
+
+
+async def list_dotted(year):
+    """Return the numbers of the dotted papers, which must be the ones without a tick."""
+    papers = by_number(await year.download())
+    entries = draw(year.stage, year.phone, f"dossier.show:{year.key}").layout.entries
+    dotted = [number for number in range(1, 7) if is_dotted(papers[number])]
+    assert dotted == [n for n, entry in enumerate(entries, 1) if entry.status.tone != "good"]
+    return dotted
+
+
+async def test_a_paper_is_ticked_exactly_when_its_file_has_no_dots(either_stage):
+    year = await close_conference(either_stage)
+    head = year.phone
+    assert await list_dotted(year) == [1, 2, 3, 4, 5, 6]
+    assert "Tờ trình · ⏳ Còn chỗ trống · Thiếu địa danh, số tờ trình" in head.card
+
+    for detail, text, dotted in (
+        ("place", "Sầm Sơn", [1, 2, 4, 6]),
+        ("submission_no", "7", [2, 4]),
+        ("report_no", "125/BC-CT", [4]),
+        ("minutes_no", "2", [4]),
+        ("conclusion", CONCLUSION, []),
+    ):
+        await year.act(f"dossier.detail:{year.key}:TK:{detail}")
+        await head.send(text)
+        assert await list_dotted(year) == dotted, detail
+
+    papers = {n: read_text(content) for n, content in by_number(head.files[-1][1]).items()}
+    assert all("Sầm Sơn, ngày 11 tháng 11 năm 2026" in papers[n] for n in range(1, 6))
+    assert "07/TTr-CTĐ10" in papers[1]
+    assert "07/TTr-CTĐ10" in papers[6]
+    assert "Số: 125/BC-CT " in papers[2]
+    assert "Số: 02/BB-CTĐ10" in papers[4]
+    assert " ".join(CONCLUSION.split()) in papers[4]
+    assert "Số: 01/BB-CTĐ10" in papers[5]
+
+
+async def test_four_presses_lead_from_the_dossier_to_the_handover(stage):
+    year = await close_conference(stage)
+    async with served(stage) as url:
+        head = await Visitor(stage, url).joins("Cục Thuế")
+        await head.look("/s/home.show")
+        assert len(head.tree.xpath("//*[@id='card']//button[starts-with(@value, 'dossier.')]")) == 1
+        await head.tap("Hồ sơ đề nghị khen thưởng năm 2026")
+
+        await head.tap("Điền 5 thông tin")
+        suggested = [field.value.strip() for field in head.asked()]
+        assert suggested[:4] == ["Thanh Hóa", "01", "01", "02"]
+        await head.fill_in(minutes_no="1", report_no="chưa có")
+        assert "đã cấp cho một biên bản khác" in head.card
+        assert "nhập riêng số" in head.card
+        assert stage.rows(DossierDraft)[0].submission_no == "01", "the valid answers are kept"
+        await head.fill_in(minutes_no="2", report_no="3")
+        assert "6/6 văn bản sẵn sàng ký" in head.card
+        await head.tap("Tải hồ sơ để trình ký")
+        await stage.later(seconds=5)
+        await head.tap("Ghi nhận đã gửi hôm nay")
+
+        [main] = head.tree.xpath("//*[@id='card']//button[contains(@class, 'primary')]/@value")
+    assert main == f"handover.show:{year.key}"
+    assert stage.rows(Dossier)
+    await stage.later(minutes=1)
+    sent = stage.rows(PaperFile, subject=f"dossier:{year.key}")
+    assert [is_dotted(stage.store.get(row.sha256)) for row in sent] == [False] * 7
+
+
+async def test_what_is_left_empty_is_not_asked_again_but_named_before_sending(stage):
+    year = await close_conference(stage)
+    head = year.phone
+    await year.act(f"dossier.show:{year.key}")
+    for label in ("Điền 5", "Dùng gợi ý", "Dùng gợi ý", "Để trống", "Dùng gợi ý", "Để trống"):
+        await head.tap(label)
+    assert head.buttons[0] == "📦 Tải hồ sơ để trình ký"
+    await head.tap("Tải hồ sơ để trình ký")
+    await head.tap("Ghi nhận đã gửi hồ sơ")
+
+    assert "Báo cáo tổng kết · ⏳ Còn chỗ trống · Thiếu số báo cáo" in head.card
+    assert "Biên bản họp bình xét · ⏳ Còn chỗ trống · Thiếu kết luận" in head.card
+    assert "Tờ trình" not in head.card
+    await head.tap("Hôm nay")
+    assert head.card.count("Chưa xong lúc gửi") == 2
+
+
+async def test_a_change_after_the_download_asks_for_a_new_one(stage):
+    year = await close_conference(stage)
+    await year.act(f"dossier.details:{year.key}")
+    for _ in range(5):
+        await year.phone.tap("Dùng gợi ý")
+    await year.phone.tap("Tải hồ sơ để trình ký")
+    await stage.later(days=1)
+    await year.act(f"dossier.show:{year.key}")
+    assert "đã gửi hôm nay" in year.phone.buttons[0]
+
+    year.voted("Hải quan", MERIT)
+    await year.act(f"dossier.show:{year.key}")
+    await year.phone.tap("Cấp số biên bản kiểm phiếu")
+    assert "Tải hồ sơ để trình ký" in year.phone.buttons[0]
+    second = await year.download(f"results.number:{year.id}")
+    assert "Số: 03/BB-CTĐ10" in read_text(second), "the meeting's minutes have number 02"
+
+
+async def test_the_main_button_leads_to_whatever_is_missing(stage):
+    def find_main():
+        return draw(stage, head, "dossier.show:1:2026").rows[0][0].to.partition(":")[0]
+
+    head = await stage.head()
+    assert find_main() == "period.new"
+    year = await Year.play(stage)
+    assert find_main() == "chair.show"
+    year.by(rollcall.end, year.meeting_id)
+    assert find_main() == "honours.show"
+    year.voted("Kho bạc", FLAG)
+    year.propose("Kho bạc", FLAG)
+    assert find_main() == "dossier.details"
+
+
+async def test_count_minutes_get_their_place_once_and_the_dotted_edition_stays(stage):
+    year = await close_conference(stage)
+    dotted = await year.download("results.docx:1")
+    assert "……, ngày" in read_text(dotted)
+    assert await year.download("results.docx:1") == dotted
+
+    files = []
+    for place in ("Sầm Sơn", "Bỉm Sơn"):
+        await year.act(f"dossier.detail:{year.key}:TK:place")
+        await year.phone.send(place)
+        files.append(await year.download("results.docx:1"))
+
+    assert files[0] == files[1]
+    assert read_text(files[0]) == read_text(dotted).replace("……, ngày", "Sầm Sơn, ngày")
+    assert [row.number for row in stage.rows(PaperEdition, subject="count:1")] == [1, 2]
+
+
+async def test_count_minutes_of_an_earlier_version_are_neither_replaced_nor_ticked(stage):
+    year = await close_conference(stage)
+    stage.do(lambda s: setattr(s.get_one(PaperEdition, ("count:1", 1)), "fingerprint", ""))
+    issued = await year.download("results.docx:1")
+    await year.act(f"dossier.detail:{year.key}:TK:place")
+    await year.phone.send("Sầm Sơn")
+
+    assert by_number(await year.download())[5] == issued
+    assert "Biên bản kiểm phiếu · Đã ban hành" in year.phone.card
+
+
+async def test_a_dossier_sent_by_an_earlier_version_does_not_get_later_details(stage):
+    year = await close_conference(stage)
+    await year.send()
+    forget_editions(stage)
+    await year.act(f"dossier.answer:{year.key}:TK:submission_no:1")
+
+    assert "……/TTr" in read_text(by_number(await year.download())[1])
+
+
+async def test_a_stored_agreement_gets_its_place_without_becoming_a_correction(stage):
+    forget_place(stage)
+    head = await put_up(stage)
+    await head.tap_data("agreement.unit:1:0")
+    await head.send_photo(picture())
+    await head.tap_data("agreement.paper:1:docx")
+    dotted = head.files[-1][1]
+    await head.tap_data("dossier.detail:1:2026:TK:place")
+    await head.send("Sầm Sơn")
+    for _ in range(2):
+        await head.tap_data("agreement.paper:1:docx")
+
+    assert read_text(head.files[-1][1]) == read_text(dotted).replace("……, n", "Sầm Sơn, n")
+    assert not is_dotted(head.files[-1][1])
+    assert len(stage.rows(PaperEdition)) == 2
+    await head.tap("Bản trước")
+    assert head.files[-1][1] == dotted
+
+
+@pytest.mark.parametrize("payload", ["TK:mid_report_no", "TK:conclusion", "Q1:place", "TK:x"])
+async def test_a_detail_that_these_papers_do_not_state_is_refused(stage, payload):
+    head = await stage.head()
+    await head.tap_data(f"dossier.answer:1:2026:{payload}:1")
+    assert not stage.rows(DossierDraft)
+    await head.send("/start")
+    await head.tap_data("dossier.answer:1:2026:TK:report_no:1")
+    assert stage.rows(DossierDraft)[0].report_no == "01"
+
+
+async def test_home_leads_from_the_mid_year_review_to_its_report(stage):
+    year = await Year.play(stage)
+    head, july = year.phone, stage.clock().replace(month=7)
+    year.by(rollcall.end, year.meeting_id)
+
+    def move_to_july(session):
+        session.get_one(Period, year.period_id).code = PeriodCode.MID_YEAR
+        meeting = session.get_one(Meeting, year.meeting_id)
+        meeting.kind, meeting.starts_at = "mid_year", july
+
+    stage.do(move_to_july)
+    stage.clock.advance(july + timedelta(hours=2) - stage.clock())
+    home = draw(stage, head, "home.show")
+    assert home.rows[0][0].label == "Báo cáo sơ kết 6 tháng đầu năm 2026"
+    await head.tap_data(home.rows[0][0].to)
+    for label in ("Điền 3 thông tin", *["Dùng gợi ý"] * 3, "Tải báo cáo"):
+        await head.tap(label)
+
+    name, content = head.files[-1]
+    assert name == "bao-cao-so-ket_cum-thi-dua-so-10_2026.docx"
+    assert "Số: 01/BC-CTĐ10" in read_text(content)
+    assert not is_dotted(content)
+    assert "report.review" not in draw(stage, head, "home.show").rows[0][0].to
+    await head.tap_data("menu.papers:1")
+    await head.tap("Soạn báo cáo sơ kết")
+    assert "Sẵn sàng" in head.card
