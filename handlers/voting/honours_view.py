@@ -1,6 +1,5 @@
 """One proposal, the letters about it, and a unit's history."""
 
-
 from markupsafe import Markup
 
 from handlers.i18n import Translator

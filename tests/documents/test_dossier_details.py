@@ -7,12 +7,18 @@ from zipfile import ZipFile
 
 import pytest
 
-from models.people.tables import Cluster
 from models.scoring.tables import Period, PeriodCode
 from models.shared.papers import PaperEdition, PaperFile
 from models.year.actions import rollcall
 from models.year.tables import Dossier, DossierDraft, Meeting
-from tests.documents.years import Year, by_number, forget_editions, read_text
+from tests.documents.years import (
+    Year,
+    by_number,
+    close_conference,
+    forget_editions,
+    forget_place,
+    read_text,
+)
 from tests.home.walking import draw
 from tests.page.visitor import Visitor, served
 from tests.sample_files import picture
@@ -20,19 +26,6 @@ from tests.voting.test_honours import FLAG, MERIT
 from tests.year.test_agreement import put_up
 
 CONCLUSION = "Thống nhất kết quả bình xét.\nGiao Cục Thuế hoàn thiện hồ sơ."
-
-
-def forget_place(stage):
-    """Leave the cluster as the set-up page creates it."""
-    stage.do(lambda session: setattr(session.get_one(Cluster, 1), "province", ""))
-
-
-async def close_conference(stage):
-    forget_place(stage)
-    stage.do(lambda session: setattr(session.get_one(Cluster, 1), "features", ""))
-    year = await (await Year.play(stage)).decide()
-    year.by(rollcall.end, year.meeting_id)
-    return year
 
 
 def is_dotted(content):

@@ -11,12 +11,13 @@ from sqlalchemy import delete, update
 
 from models.criteria.rules.answers import Answer
 from models.people.rules.unit_change import ChangeKind, UnitRequest
-from models.people.tables import Office, OfficeTerm
+from models.people.tables import Cluster, Office, OfficeTerm
 from models.shared.days import local_date
 from models.shared.papers import PaperEdition, PaperFile
 from models.voting.actions import honours
 from models.voting.actions.membership import change_units
 from models.voting.tables import HonourProposal
+from models.year.actions import rollcall
 from tests.documents.test_minutes import words
 from tests.papers import text_of
 from tests.people.consents import do_with_consent
@@ -106,6 +107,20 @@ class Year(Sitting):
         self.stage.do(work)
         self.stage.clock.advance(first - local_date(self.stage.clock()))
         self.head, self.phone = "Kho bạc", await self.stage.joins("Kho bạc")
+
+
+def forget_place(stage):
+    """Leave the cluster as the set-up page creates it."""
+    stage.do(lambda session: setattr(session.get_one(Cluster, 1), "province", ""))
+
+
+async def close_conference(stage):
+    """Return a year whose conference is closed, in a cluster without optional features."""
+    forget_place(stage)
+    stage.do(lambda session: setattr(session.get_one(Cluster, 1), "features", ""))
+    year = await (await Year.play(stage)).decide()
+    year.by(rollcall.end, year.meeting_id)
+    return year
 
 
 def forget_editions(stage):
