@@ -32,7 +32,7 @@ def name_detail(detail: Detail, t: Translator) -> Markup:
 
 def _explain(detail: Detail, t: Translator) -> Markup:
     if detail in NUMBERS:
-        return t("As in the register: 05, or 125/BC-STC")
+        return t("As in the register, with or without its sign")
     return {
         Detail.PLACE: t("Stands before the date on every paper, also in later years"),
         Detail.COUNCIL: t("For example: Hội đồng Thi đua - Khen thưởng tỉnh Thanh Hóa"),

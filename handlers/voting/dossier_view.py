@@ -212,7 +212,7 @@ def paper(progress: DossierProgress, kind: PaperKind, today: date, t: Translator
     if kind is PaperKind.REPORT and progress.late_units:
         ways.append(button(t("👥 Reports of the units"), "report.list", *key, YEAR_END))
     route = pack("dossier.paper", *args)
-    main, *links = [way for way in ways if way and way.to != route] or [None]
+    offered = [way for way in ways if way and way.to != route]
     layout = Layout(
         entry.label,
         context=_name_correction(dossier, t) if dossier.sent_on else name_dossier(dossier.year, t),
@@ -221,7 +221,7 @@ def paper(progress: DossierProgress, kind: PaperKind, today: date, t: Translator
         footnote=t("To use a paper of your own instead of the draft, send its file here."),
     )
     back = _offer_back(dossier, t, "dossier.correct" if dossier.sent_on else "dossier.show")
-    rows = _arrange(main, links, back)
+    rows = _arrange(next(iter(offered), None), offered, back)
     return compose(layout, rows, route=route, takes=pack("dossier.file", *args), topic=topic(*key))
 
 

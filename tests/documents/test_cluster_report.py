@@ -136,6 +136,7 @@ async def test_the_ranking_is_told_with_its_ties_and_changes(stage):
             "So với năm 2025, có 1 đơn vị tăng hạng, 1 đơn vị giữ nguyên thứ hạng. "
             f"Tăng nhiều nhất là {first} (tăng 2 bậc)."
         ),
+        "Điểm bình quân không đổi so với kỳ sơ kết 6 tháng đầu năm.",
         "Điểm bình quân tăng 58,67 điểm so với năm 2025.",
     ):
         assert sentence in lines

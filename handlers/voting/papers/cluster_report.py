@@ -78,7 +78,7 @@ def cluster_report_paper(
         results.append(
             (t("Results by part of the criteria"), partial(write_parts, table=table, t=t))
         )
-        results.append((t("Points and ranking"), ranking))
+        results.append((t("Points and ranking") if table.ranked else t("Points awarded"), ranking))
     results.append((t("Honours that are proposed"), bind(_write_honours)))
     sections: list[Section] = [
         (t("GENERAL SITUATION"), bind(_write_situation, head)),
@@ -140,7 +140,7 @@ def _write_situation(
         units=list_names(unit.unit_name for unit in report.units),
     )
     paper.say(f"{said(members)} {_describe_offices(report.offices, year, head, t)}".strip())
-    sentences = []
+    sentences: list[str] = []
     if report.theme:
         sentences.append(t("The theme of the year is “%(theme)s”.", theme=report.theme.rstrip(".")))
     if signed := report.figures.signed:
@@ -193,7 +193,7 @@ def _describe_offices(
 
 def _write_tasks(paper: Official, report: ClusterReport, t: Translator) -> None:
     """Write the common targets that units have reported on, then each unit's own account."""
-    rows = []
+    rows: list[list[str]] = []
     for target in report.goals.common:
         goals = [unit.goal(target.key) for unit in report.goals.units]
         reported = [goal for goal in goals if goal.told and report.covers(goal.told.at)]

@@ -123,10 +123,11 @@ def write_ranking(
     if table.period.code is PeriodCode.YEAR_END:
         last_year = t("the year %(year)s", year=year - 1)
     for earlier, when in ((mid_year, t("the mid-year review")), (before, last_year)):
-        if earlier and (change := _describe_change(table, earlier, when, t)):
-            paper.say(change)
-    if before and (change := _compare_means(table, before, last_year, t)):
-        paper.say(change)
+        if earlier is None:
+            continue
+        for change in (_describe_change, _compare_means):
+            if sentence := change(table, earlier, when, t):
+                paper.say(sentence)
 
 
 def _describe_points(table: ScoreTable, scored: Results, t: Translator) -> str:
@@ -204,7 +205,7 @@ def _describe_change(table: ScoreTable, earlier: ScoreTable, when: str, t: Trans
 
 
 def _compare_means(table: ScoreTable, before: ScoreTable, when: str, t: Translator) -> str:
-    """Compare the averages, if both years were scored on the same scale."""
+    """Compare the averages, if both were scored on the same scale."""
     old, new = ([row.final for row in x.rows if row.final is not None] for x in (before, table))
     if not old or _sum_maxima(table) != _sum_maxima(before):
         return ""

@@ -133,7 +133,8 @@ def _find_mid_year_end(session: Session, half: Half) -> datetime:
     query = columns(Meeting.starts_at).filter_by(
         cluster_id=half.cluster_id, year=half.year, kind=MeetingKind.MID_YEAR, cancelled_at=None
     )
-    return max([datetime(half.year, 8, 1, tzinfo=ZONE), *session.scalars(query)])
+    moments: list[datetime] = [datetime(half.year, 8, 1, tzinfo=ZONE), *session.scalars(query)]
+    return max(moments)
 
 
 def _select_terms(half: Half, day: date) -> SelectOfScalar[OfficeTerm]:

@@ -49,8 +49,8 @@ class PaperDetails:
 def load_details(session: Session, half: Half, meeting_id: int | None) -> PaperDetails:
     """Return the details of a review's papers, with those of its meeting if one was held."""
     cluster = session.get_one(Cluster, half.cluster_id)
-    key = {"cluster_id": half.cluster_id, "year": half.year}
-    draft = session.get(DossierDraft, key) or DossierDraft(**key)
+    draft = session.get(DossierDraft, (half.cluster_id, half.year))
+    draft = draft or DossierDraft(cluster_id=half.cluster_id, year=half.year)
     values = {Detail.PLACE: cluster.place or cluster.province, Detail.COUNCIL: cluster.council}
     if half.code is PeriodCode.YEAR_END:
         values |= {Detail.SUBMISSION_NO: draft.submission_no, Detail.REPORT_NO: draft.report_no}
