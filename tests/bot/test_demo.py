@@ -30,8 +30,8 @@ STARTS_WITHIN = 240
 """Seconds. A quiet machine needs 6; here it says that the demo starts at all, not how fast."""
 DIGEST = "📅 Công việc trong tuần"
 D_3 = "Kính nhắc: Bảng tự chấm điểm Tổng kết năm 2026"
-BY_HAND = "📣 2 đơn vị cần được nhắc trực tiếp"
-"""Two officers have a page alone; here, without the demo's mailbox and Zalo, nothing rings."""
+BY_HAND = "📣 3 đơn vị cần được nhắc trực tiếp"
+"""One unit has not joined. Two officers have a page alone, and here no mailbox or Zalo rings."""
 PICTURE = "img[src*='/playground/files/']"
 WORKBOOK = "a[download$='.xlsx']"
 
@@ -138,7 +138,7 @@ async def the_right_four_of_eight_are_reminded(played):
     assert sum(who.startswith("Lãnh đạo") for who, _ in told if "(Cụm 10)" in who) == 4
     assert [line for who, line in told if who.startswith("Cụm trưởng")] == [
         "Kính báo: các đơn vị chưa hoàn thành.",
-        BY_HAND,
+        BY_HAND.replace("3", "1"),  # by now their leaders are reminded too
     ]
 
     assert await to_next_reminder(played) == "16/11 09:00", "no digest: nothing falls due"
