@@ -10,7 +10,7 @@ from handlers.i18n import Translator
 from handlers.route import pack
 from handlers.screen import Button, Rows, Screen, blocks, button, lines, split_into_rows
 from handlers.voting.agenda_view import topic
-from handlers.voting.motion_view import back
+from handlers.voting.motion_view import back, list_rules
 from handlers.voting.words import (
     absent_name,
     bare_share,
@@ -278,6 +278,7 @@ PARTS: Mapping[str, Callable[[MotionItem, int, date, Translator], Screen]] = {
     "second": second,
     "quorum": quorum,
     "own": own,
+    "rules": list_rules,
     "ties": ties,
 }
 """A motion's parts, by the name under which a button asks for their screen."""

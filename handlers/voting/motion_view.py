@@ -1,6 +1,7 @@
 """A motion that is being prepared: its card, its kind, its options."""
 
 from collections.abc import Sequence
+from datetime import date
 
 from markupsafe import Markup
 
@@ -167,6 +168,16 @@ def _rows(item: MotionItem, last: int, t: Translator) -> Rows:
         parts.append(_part(t("🗳 Form"), item, "form"))
     parts += _list_rule_parts(item, t)
     return (*split_into_rows(parts, 2), _order(item, last, t))
+
+
+def list_rules(item: MotionItem, units: int, _today: date, t: Translator) -> Screen:
+    """Show only a draft's rules, for the button that earlier versions had on its card."""
+    return compose(
+        Layout(t("Voting rules"), context=item.title, body=_rules(item, units, t)),
+        (*split_into_rows(_list_rule_parts(item, t), 2), (back(item, t), home_button(t))),
+        route=pack("agenda.part", item.motion_id, "rules"),
+        topic=topic(item.session_id),
+    )
 
 
 def _list_rule_parts(item: MotionItem, t: Translator) -> list[Button]:

@@ -313,12 +313,12 @@ async def the_provinces_end_a_vote(stage):
     head = await phone(stage, "điều hành phiên bỏ phiếu")
     await press(head, "Hội nghị, bình xét")
     await press(head, "Biểu quyết, kết quả")
-    await press(head, "Phiên bình xét thi đua năm 2026")
-    await press(head, "📊 5")
+    await press(head, "Họp trù bị")
+    await press(head, "📊 4.1")
     await expect(card(head)).to_contain_text("6/9 đơn vị đã bỏ phiếu")
 
     await press(member, "Bỏ phiếu")
-    await press(member, "⬜ 4")
+    await press(member, "⬜ 3.3")
     for label in (
         "Không đồng ý",
         "Xác nhận",

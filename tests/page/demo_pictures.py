@@ -23,7 +23,7 @@ async def photograph_demo():
 
         [chair] = await show_only(demo, "điều hành phiên bỏ phiếu")
         shots["results"] = await fetch_picture(
-            chair, "Hội nghị, bình xét", "Biểu quyết, kết quả", "Phiên bình xét thi đua", "Kết quả"
+            chair, "Hội nghị, bình xét", "Biểu quyết, kết quả", "Họp trù bị", "Kết quả"
         )
 
         late, done, head = await show_only(
