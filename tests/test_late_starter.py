@@ -85,9 +85,8 @@ async def count_paper(user, motion, *on_the_same_slip):
     if on_the_same_slip:
         await user.phone.send("8 8; 7 1" + "; 7 1" * len(on_the_same_slip))
     else:
-        await user.phone.send(
-            "8 8 0 7 1" + " 0" * (len(motion.options) - 2 if motion.options[1:] else 1)
-        )
+        answers = len(motion.options) if len(motion.options) > 1 else 3
+        await user.phone.send("8 8 0 7 1" + " 0" * (answers - 2))
     await user.tap("Xác nhận")
 
 

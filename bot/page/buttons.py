@@ -54,8 +54,13 @@ class Buttons:
 
     @property
     def leading(self) -> list[tuple[str, Row]]:
-        """The row with the filled button, if there is one."""
-        return [each for each in self.rows if any(one.style == "primary" for one in each[1])]
+        """The row with the filled button, if there is one, and the setting just above it."""
+        for position, (_, row) in enumerate(self.rows):
+            if any(action.style == "primary" for action in row):
+                role, above = self.rows[position - 1] if position else ("", [])
+                is_setting = role == "choice" and any(action.selected for action in above)
+                return self.rows[position - is_setting : position + 1]
+        return []
 
     @property
     def options(self) -> Row:

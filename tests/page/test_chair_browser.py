@@ -51,6 +51,20 @@ async def test_results_and_closing_are_in_sight_with_the_next_action(stage, tmp_
         await expect(page.locator("h1")).to_have_text("Đã bế mạc")
 
 
+async def test_the_manners_of_voting_share_a_line_above_the_action(stage):
+    room = Assembly(stage, 5, scored=True)
+    room.way.open()
+    async with served(stage) as url, open_browser() as browser:
+        page = await browser.new_page(viewport=PHONE, service_workers="block")
+        cookie = {"name": f"thidua-{url.rpartition(':')[2]}", "value": room.tokens[room.head]}
+        await page.context.add_cookies([cookie | {"url": url}])
+        await page.goto(f"{url}/s/chair.show:{room.meeting_id}")
+        await expect(page.locator("#card .primary")).to_be_in_viewport(ratio=0.99)
+        manners = await page.locator('#card [value^="chair.manner:"]').all()
+        tops = [(await manner.bounding_box())["y"] for manner in manners]
+        assert tops == [tops[0]] * 3
+
+
 async def test_long_lists_of_candidates_and_voters_leave_the_next_action_in_sight(stage):
     room = Assembly(stage, 12)
     async with served(stage) as url, open_browser() as browser:
