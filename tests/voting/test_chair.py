@@ -84,6 +84,8 @@ async def test_a_mid_year_meeting_approves_its_own_table_and_elects_nobody(stage
     await scored.vote(*["yes"] * 8)
     await scored.follow("Bế mạc")
     assert stage.period().stage is Stage.PUBLISHED
+    await scored.tap(scored.action)
+    assert scored.card.route.startswith("report.")
 
 
 async def test_missing_sheets_come_before_the_table(stage, hall):
