@@ -292,7 +292,8 @@ def on_paper(found: AgreementState, unit_id: int, t: Translator) -> Screen:
     if not unit_id:
         asked = t("Please send a photo or scan of the page that all these units have signed.")
     units = [found.unit(unit_id)] if unit_id else _silent(found)
-    text = blocks(lines(*(Markup("{}").format(each.name) for each in units)), bold(asked))
+    names = lines(*(Markup("• {}").format(each.name) for each in units))
+    text = blocks(_title(found.year, found.cluster_name, t), names, bold(asked))
     back = (button(t("◀️ Back"), "agreement.units", found.agreement_id),)
     return Screen(
         text, (back,), route=pack("agreement.unit", *args), takes=pack("agreement.page", *args)
