@@ -2,9 +2,9 @@
 
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
-from datetime import datetime
+from datetime import datetime, timedelta
 
-from handlers.home.setup_tasks import make_setup_task
+from handlers.home.setup_tasks import list_preparing, make_setup_task
 from handlers.home.situation import Situation
 from handlers.home.task import Task, make_duty_task, make_step
 from handlers.home.unit_tasks import make_board_task
@@ -18,6 +18,8 @@ from models.shared.duties import Duty
 from models.year.queries.schedule import REVIEW_OF, apply_period, build_schedules
 from models.year.rules.schedule import Milestone, Schedule, propose_deadlines
 
+_OPENED_WITHIN = timedelta(weeks=8)
+"""Units cannot score a period long before its deadline, and an earlier review may come first."""
 _STAGES = (Begin.CLOSE, Begin.OPEN, Begin.AGREE)
 
 
@@ -55,10 +57,13 @@ def _list_review_tasks(
     t, now, period = here.t, here.now, here.find_period(here.calendar.year, code)
     # Objections may run into the conference: the head can end them in the hall.
     overrun = {*schedule.list_overruns(at)} - {Milestone.OBJECTIONS}
-    missed = period is None and schedule.get_planned(Milestone.SCORING, now) is None
+    due_at = schedule.get_planned(Milestone.SCORING, now)
+    missed = period is None and due_at is None
     if (overrun or missed) and propose_deadlines(at, now):
         body = lines(name_conference(at, t), warn_of_overrun(schedule, at, t))
         yield make_step(make_replan_button(here.cluster_id, code, at, t), body=body)
+    elif period is None and due_at and due_at - now > _OPENED_WITHIN:
+        yield from list_preparing(here)
     elif period is None:
         yield make_setup_task(here, code, schedule)
         ready = [each for each in ready if each.about.get("begin") != Begin.PERIOD]

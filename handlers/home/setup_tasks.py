@@ -39,7 +39,7 @@ def list_start_tasks(here: Situation) -> Iterator[Task]:
         body = here.t("One confirmation carries over the criteria table, honours and calendar.")
         yield make_step(button(label, "year.start", here.cluster_id, coming), body=body)
     elif is_fresh and not is_late and not _awaits_comments(here, year):
-        yield from _list_preparing(here)
+        yield from list_preparing(here)
     if coming > year:
         return
     if code := _find_near_review(here):
@@ -97,7 +97,7 @@ def _find_near_review(here: Situation) -> PeriodCode | None:
     return None
 
 
-def _list_preparing(here: Situation) -> Iterator[Task]:
+def list_preparing(here: Situation) -> Iterator[Task]:
     """List what comes first in a year that is begun in good time."""
     t, calendar = here.t, here.calendar
     year, is_planned = calendar.year, calendar.planned_at is not None

@@ -1,5 +1,7 @@
 """Before the conference, the head's main button leads on and cuts nothing short."""
 
+from datetime import UTC, datetime
+
 from models.shared.post import Card
 from models.year.tables import Invitee, Meeting, Reply
 from tests.scoring.way import Way
@@ -80,3 +82,20 @@ async def test_the_table_is_not_led_to_its_lock_while_units_may_object(stage):
     await stage.later(days=7)
     await head.tap_data(f"ranking.show:{way.period_id}")
     assert read_main(head) == ["➡️ Thống nhất và khóa"]
+
+
+async def test_the_year_end_period_is_not_offered_months_before_its_deadline(stage):
+    stage.clock.advance(datetime(2026, 2, 3, 2, tzinfo=UTC) - stage.clock())
+    head = await stage.head()
+    await head.tap_data("schedule.show:1")
+    await head.send("07/01/2027")
+    await head.tap(*read_main(head))
+    await head.tap_data("people.inviting:1")
+    await head.tap(*read_main(head))
+
+    await head.send("/start")
+    assert not any("Mở đợt" in label for label in read_main(head))
+
+    stage.clock.advance(datetime(2026, 6, 1, 2, tzinfo=UTC) - stage.clock())
+    await head.send("/start")
+    assert any("Mở đợt tự chấm điểm Sơ kết" in each["label"] for each in list_buttons(head))
