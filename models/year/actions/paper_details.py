@@ -75,5 +75,5 @@ def _load_draft(session: Session, cluster_id: int, year: int) -> DossierDraft:
         return draft
     draft = DossierDraft(cluster_id=cluster_id, year=year)
     session.add(draft)
-    session.flush()
+    session.flush()  # the next field of the same form must find it
     return draft
