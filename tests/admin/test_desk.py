@@ -66,6 +66,7 @@ async def test_among_twenty_clusters_a_dossier_is_returned_and_received(either_a
     assert "1/20" in desk.words
     assert read_row(desk, "Cụm xã số 1") == ["Cụm trưởng chưa tham gia", "", "", "", ""]
 
+    await head.send("/start")  # the open dossier would show the reason too
     await desk.press("Chờ tiếp nhận ›")
     await desk.press("Trả lại hồ sơ", why="?")
     assert desk.answer.status_code == 422

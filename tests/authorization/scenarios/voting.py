@@ -251,6 +251,7 @@ def play_honours(play):
     head.fill("dossier.filled:1:2026:TK:1", {"report_no": "6"})
     head.press("dossier.number:1:2026", keep=False)
     head.press("dossier.zip:1:2026", "dossier.download:1:2026")
+    head.press("honours.sending:1:2026")
     head.type("honours.sent_on:1:2026", "21/11/2026")
     head.press("honours.sent:1:2026", "dossier.zip:1:2026")
     head.press("dossier.unsent:1:2026", keep=False)

@@ -1,0 +1,24 @@
+"""Complete the count minutes that a year's dossier encloses."""
+
+from datetime import datetime
+
+from sqlmodel import Session
+
+from models.people.access import Actor, Right, in_year, require
+from models.voting.actions.counting import number_count_minutes
+from models.voting.queries.dossier import dossier_state
+from models.year.rules.dossier import PaperKind
+
+
+def number_enclosed_minutes(
+    session: Session, me: Actor, cluster_id: int, year: int, now: datetime
+) -> list[int]:
+    """Number the count minutes of every session that has results without any; return their ids.
+
+    Who: the head of that year. Does: a second time, nothing. Refuses: NotForYou, NotYourCluster,
+    StillOpen.
+    """
+    require(in_year(me, year), cluster_id, Right.RUN)
+    count = dossier_state(session, me, cluster_id, year, now).paper(PaperKind.COUNT)
+    sessions = count.refs[: count.missing]
+    return [number_count_minutes(session, me, session_id, now) for session_id in sessions]
