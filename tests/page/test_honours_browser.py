@@ -21,7 +21,8 @@ async def test_the_head_changes_a_row_with_the_main_button_in_sight(stage, tmp_p
             await page.goto(f"/s/chair.show:{hall.meeting.id}")
             await expect(page.locator(f"#card {rows}:visible")).to_have_count(5)
             await page.screenshot(path=tmp_path / f"step-{viewport['width']}.png")
-            await expect(page.locator("#card .primary")).to_be_in_viewport(ratio=0.99)
+            for control in (".primary", "button[value^='chair.manner']"):
+                await expect(page.locator(f"#card {control}").first).to_be_in_viewport(ratio=0.99)
 
         await press(page, "honours.row")
         await page.screenshot(path=tmp_path / "row.png")
