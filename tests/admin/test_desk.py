@@ -135,7 +135,7 @@ async def test_the_table_counts_sheets_and_no_points_show_before_they_are_agreed
 
 
 async def test_one_workbook_has_all_rankings_and_proposed_honours(admin):
-    Honours(admin.stage, TWO).all_voted().proposes("Cục Thuế")
+    Honours(admin.stage, TWO).voted("Cục Thuế", TWO["Cục Thuế"][1])
     await admin.create("=1+1")
 
     book = load_workbook(BytesIO((await admin.open("/tong-hop")).content))

@@ -94,7 +94,7 @@ async def test_named_votes_comments_and_a_unit_left_out(either_stage):
     await sitting.run_out(document)
     await sitting.run_out(honour)
 
-    good(either_stage, 6)
+    good(either_stage, 7)  # the passed honour is proposed
     assert "Đề nghị làm rõ" not in "".join(row.body for row in either_stage.rows(RecordEntry))
 
 

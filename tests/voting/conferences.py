@@ -260,7 +260,9 @@ class Hall:
         assert {each.state for each in self.stage.rows(HonourProposal)} == {HonourState.PROPOSED}
         row = r"\n(\d+)\. (.*?): .*đã đề nghị.*\((\d+/\d+) phiếu"
         rows = re.findall(row, self.head.card)
-        names = {each.short_name: each.name for each in self.stage.rows(UnitName)}
+        today = local_date(self.stage.clock())
+        units = self.stage.do(lambda s: member_units(s, self.cluster_id(s), today))
+        names = {each.short_name: each.name for each in units}
         return [(names[unit], int(rank), votes) for rank, unit, votes in rows]
 
     def terms(self, year):

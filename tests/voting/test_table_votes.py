@@ -202,7 +202,7 @@ async def test_changed_points_go_nowhere_until_they_are_approved(either_stage):
     await press(head, f"agreeing.published:{review.period_id}")
     await press(member, f"agreeing.revote:{review.period_id}")
     assert stage.rows(Period)[0].stage is Stage.LOCKED
-    assert not stage.rows(HonourProposal)
+    assert [each.state for each in stage.rows(HonourProposal)] == ["proposed"]
     assert not stage.rows(Dossier)
     assert len(stage.rows(Motion, kind=MotionKind.SCORE_TABLE)) == 1
 
@@ -216,5 +216,5 @@ async def test_changed_points_go_nowhere_until_they_are_approved(either_stage):
     await press(head, f"agreeing.published:{review.period_id}")
 
     assert stage.rows(Period)[0].stage is Stage.PUBLISHED
-    assert review.by(honours.propose, *year, picks) == 1
+    assert review.by(honours.propose, *year, picks) == 0, "its vote has proposed it"
     assert "phiên bản 2 đã được biểu quyết thông qua" in await read_minutes()

@@ -37,7 +37,7 @@ def make_honour(name: str, count: int = 0, *, code: str = "", english: str = "")
     return Honour(0, code, vi, en, count, needs_grade=None, needs_ballot=True)
 
 
-USUAL = (
+USUAL: tuple[Honour, ...] = (
     make_honour("Cờ thi đua của Chính phủ", english="the Government's Emulation Flag"),
     make_honour("Cờ thi đua của UBND tỉnh", 1, english="the provincial Emulation Flag"),
     make_honour("Bằng khen của Chủ tịch UBND tỉnh", 2, english="the Chairman's Certificate"),
