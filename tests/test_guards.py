@@ -34,9 +34,8 @@ def test_only_the_raise_that_runs_is_marked(tmp_path, monkeypatch):
 
     places = guards.find_guards(tmp_path)
     assert guards.reached < places.keys()
-    assert [places[name] for name in places.keys() - guards.reached] == [
-        "models/sample/actions/acting.py:8"
-    ]
+    (unreached,) = places.keys() - guards.reached
+    assert places[unreached].endswith("acting.py:8")
 
 
 @pytest.mark.parametrize(
