@@ -10,9 +10,8 @@ from handlers.year.report_view import report_name
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import PeriodCode
 from models.year.queries.paper_details import load_details
-from models.year.queries.records import YearRecords
 from models.year.queries.report import Half
-from models.year.queries.schedule import REVIEW_OF
+from models.year.queries.schedule import REVIEW_OF, build_schedules
 from models.year.rules.meeting import review_year
 from models.year.rules.paper_details import Detail
 
@@ -35,14 +34,14 @@ def list_finishing(here: Situation) -> Iterator[Task]:
         row.period is PeriodCode.YEAR_END and row.stage is not Stage.SCORING
         for row in records.periods
     )
-    if not records.dossiers and (is_appraised or _is_reviewed(records, PeriodCode.YEAR_END)):
+    if not records.dossiers and (is_appraised or _is_reviewed(here, year, PeriodCode.YEAR_END)):
         yield make_step(button(name_dossier(year, t), "dossier.show", here.cluster_id, year))
 
 
 def _list_mid_year_report(here: Situation) -> Iterator[Task]:
     """Offer the report until the head has been asked for its number; then the menu has it."""
     today, code = here.turn.today, PeriodCode.MID_YEAR
-    if today.month not in _MID_YEAR_MONTHS or not _is_reviewed(here.get_records(today.year), code):
+    if today.month not in _MID_YEAR_MONTHS or not _is_reviewed(here, today.year, code):
         return
     details = load_details(here.turn.session, Half(here.cluster_id, today.year, code), None)
     if Detail.MID_REPORT_NO in details.unasked:
@@ -50,8 +49,12 @@ def _list_mid_year_report(here: Situation) -> Iterator[Task]:
         yield make_step(button(label, "report.review", here.cluster_id, today.year, code.value))
 
 
-def _is_reviewed(records: YearRecords, code: PeriodCode) -> bool:
-    """Say whether the review's table is agreed or its conference closed."""
-    return any(row.period is code and row.stage.is_fixed for row in records.periods) or any(
-        row.kind is REVIEW_OF[code].kind and row.closed_at for row in records.meetings
-    )
+def _is_reviewed(here: Situation, year: int, code: PeriodCode) -> bool:
+    """Say whether the review's conference is closed, or its table agreed with none ahead."""
+    records = here.get_records(year)
+    if any(row.kind is REVIEW_OF[code].kind and row.closed_at for row in records.meetings):
+        return True
+    schedule = build_schedules(records.dates, records.meetings)[here.cluster_id, year, code]
+    if schedule.conference_at and schedule.conference_at > here.now:
+        return False
+    return any(row.period is code and row.stage.is_fixed for row in records.periods)

@@ -99,3 +99,23 @@ async def test_the_year_end_period_is_not_offered_months_before_its_deadline(sta
     stage.clock.advance(datetime(2026, 6, 1, 2, tzinfo=UTC) - stage.clock())
     await head.send("/start")
     assert any("Mở đợt tự chấm điểm Sơ kết" in each["label"] for each in list_buttons(head))
+
+
+async def test_nothing_leads_to_starting_a_conference_weeks_before_its_day(stage):
+    way, head = Way(stage), await draft_meeting(stage)
+    await head.tap_data("meeting.call:1")
+    way.submit_all()
+    way.close()
+    await head.tap_data(f"agreeing.next:{way.period_id}")
+    await head.tap(*read_main(head))
+    await stage.later(days=7)
+    await head.tap_data(f"agreeing.next:{way.period_id}")
+    await head.tap(*read_main(head))
+    assert "đã thống nhất và khóa" in living(head)
+    assert read_main(head) == [], "the conference votes before the result is published"
+
+    await head.send("/start")
+    assert not any("Hồ sơ" in each["label"] for each in list_buttons(head))
+    await head.tap_data("chair.show:1")
+    assert read_main(head) == []
+    assert any("Bắt đầu họp ngay" in each["label"] for each in list_buttons(head))
