@@ -17,7 +17,7 @@ from bot.clock import Clock
 from bot.config import Config
 from bot.database import Database
 from bot.files.store import Store
-from bot.page.forms import LARGEST_FORM, SMALL_FORM, read_form
+from bot.page.forms import read_form
 from bot.page.templating import render
 from bot.page.visits import Visits, html
 from handlers.i18n import Translator, translator
@@ -138,7 +138,7 @@ class AdminPage:
             if role:
                 services.visits.renew(request, response)
             return response
-        posted = await read_form(request, LARGEST_FORM if role else SMALL_FORM)
+        posted = await read_form(request, small=role is None)
         visit.typed, visit.files = posted.filled, posted.files
         try:
             if excess := posted.find_excess():

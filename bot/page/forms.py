@@ -90,8 +90,9 @@ def open_form(
     )
 
 
-async def read_form(request: Request, max_bytes: int = LARGEST_FORM) -> Posted:
+async def read_form(request: Request, *, small: bool = False) -> Posted:
     """Parse the request's body. Raises HTTPException beyond the limits."""
+    max_bytes = SMALL_FORM if small else LARGEST_FORM
     async with open_form(
         request, max_fields=MAX_FIELDS, max_files=MAX_FILES, max_bytes=max_bytes
     ) as form:
