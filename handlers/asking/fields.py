@@ -29,10 +29,11 @@ class FieldKind(Enum):
 
 
 _ROUTES = {
-    FieldKind.VERBATIM: "ask. ballot.",
-    FieldKind.MESSAGE: "quick. announce.typed announce.corrected appraisal.asked agenda.typed"
+    FieldKind.VERBATIM: "ask. ballot. quick.",
+    FieldKind.MESSAGE: "announce.typed announce.corrected appraisal.asked agenda.typed"
     " agenda.lines consult. agreement.typed agreement.changed transcript.",
     FieldKind.TITLE: "agenda. basis. calendar.theme meeting.typed movement.typed outline. rules."
+    " meeting.place dossier.typed"
     " outside.named practice.typed registration.titled registration.typed units.name evidence."
     " filing. honours.named honours.sourced honours.decided handover.added",
     FieldKind.NAME: "settings.named people. secretary. moving. invited.named rollcall.name",

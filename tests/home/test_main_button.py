@@ -28,12 +28,12 @@ async def test_a_meeting_is_called_by_its_place_and_one_confirmation(stage):
     head = await draft_meeting(stage)
     assert read_main(head) == []
 
-    await head.send("Hội trường tầng 3")
-    assert "Hội trường tầng 3" in head.card
+    await head.send("Hội trường Cục Thuế")
+    assert "Hội trường Cục Thuế" in head.card
     await head.tap(*read_main(head))
 
     (meeting,) = stage.rows(Meeting)
-    assert (meeting.place, bool(meeting.called_at)) == ("Hội trường tầng 3", True)
+    assert (meeting.place, bool(meeting.called_at)) == ("Hội trường Cục Thuế", True)
     assert [row.reply for row in stage.rows(Invitee) if row.reply] == [Reply.COMES]
     assert "1/8 đơn vị đã trả lời" in living(head)
 
