@@ -106,6 +106,21 @@ async def test_the_main_button_leads_both_heads_into_the_next_year(either_stage)
     assert "2026" not in str(draw(stage, new, "period.new:1").rows)
 
 
+@pytest.mark.parametrize("has_begun", [False, True])
+async def test_the_new_head_is_asked_to_begin_her_year_unless_she_has(stage, has_begun):
+    old, new = await stage.head(), await stage.joins(NEW)
+    finish_year(stage)
+    jump_to(stage, 2027, 1, 8)
+    await follow_main(stage, old, 3)
+    await follow_main(stage, new, 4 if has_begun else 2)
+
+    await live_until(stage, 2027, 1, 12)
+    await stage.later(hours=1)
+
+    (letter,) = stage.rows(Letter, kind="year-to-begin")
+    assert letter.state == ("dropped" if has_begun else "sent")
+
+
 async def test_a_unit_that_stays_head_goes_straight_to_the_next_year(stage):
     head = await stage.head()
     finish_year(stage, OLD)
