@@ -19,6 +19,7 @@ QUICK = {
     "criteria": "kinds transcript_talk",
     "documents": "count_minutes word word_text",
     "home": "home",
+    "newcomer": "two_years",
     "page": "ballots guides",
     "people": "joining people",
     "playground": "methods",
@@ -66,4 +67,5 @@ def is_quick_file(path):
 
 def find_tier(item):
     on_postgresql = "postgresql_template" in item.fixturenames or "postgresql" in item.name
-    return "quick" if is_quick_file(item.path) and not on_postgresql else "slow"
+    is_slow = on_postgresql or item.get_closest_marker("slow")
+    return "quick" if is_quick_file(item.path) and not is_slow else "slow"

@@ -1,0 +1,157 @@
+"""A cluster of newcomers on an empty installation, from the set-up link through the days."""
+
+import contextlib
+from collections import Counter
+from datetime import UTC, datetime, time, timedelta
+
+from sqlalchemy import func
+from sqlmodel import col, select
+
+from bot.admin.routes import list_admin_routes
+from bot.admin.visit import ROOT, SIGN_IN, AdminVisits, Services
+from bot.config import Config
+from bot.page.site import Site
+from models.people.tables import Person
+from models.shared.audit import Audit
+from models.shared.days import ZONE, local_date
+from models.shared.post import Alarm, Letter, LetterState
+from models.year.tables import Meeting
+from tests.admin.clerk import new_secret
+from tests.databases import switch_everything_on
+from tests.newcomer.browser import Browser
+from tests.newcomer.mind import Mind
+from tests.newcomer.user import Newcomer, log
+from tests.stage import Stage
+
+MORNING = time(9)
+PATIENCE = 3
+"""How often in a row the hall waits for nothing before a meeting counts as stuck."""
+SET_UP_TAPS = 15
+_RUNNING = select(Meeting.id).where(
+    col(Meeting.roll_opened_at).is_not(None), col(Meeting.closed_at).is_(None)
+)
+_MESSAGES = (
+    select(Person.name, func.count())
+    .join(Letter, col(Letter.person_id) == Person.id)
+    .where(Letter.state == LetterState.SENT)
+    .group_by(Person.name)
+)
+
+
+@contextlib.asynccontextmanager
+async def open_cluster(plan, url, folder, *, joins=True):
+    """Start the program on an empty database, set the cluster up, and let its people join."""
+    stage = Stage(url)
+    stage.moment = datetime.combine(plan.start, MORNING, ZONE).astimezone(UTC)
+    await stage.begin()
+    try:
+        cluster = Cluster(plan, stage, folder)
+        await cluster.set_up()
+        for unit in plan.units[: plan.joined] if joins else ():
+            user = await cluster.join(unit)
+            await user.follow()
+            await user.run_errands()
+        if plan.has_all_features:
+            stage.do(switch_everything_on)
+        yield cluster
+    finally:
+        await stage.end()
+
+
+class Cluster:
+    """The people of one plan, and the clock. People look in only when they have been written to."""
+
+    def __init__(self, plan, stage, folder):
+        self.plan, self.stage, self.users = plan, stage, []
+        self._codes, self._read = {}, Counter()
+        database, clock = stage.database, stage.clock
+        config = Config(_env_file=None).placed(folder)
+        services = Services(config, database, stage.store, clock, AdminVisits(database, clock))
+        self.site = Site(
+            database, stage.page, stage.app.accept, stage.keys, clock,
+            store=stage.store, more_routes=list_admin_routes(services),
+        ).app()  # fmt: skip
+
+    @property
+    def today(self):
+        return local_date(self.stage.clock())
+
+    def count_changes(self):
+        return self.stage.do(lambda session: session.exec(select(func.max(Audit.id))).one())
+
+    def _make_user(self, unit):
+        return Newcomer(Browser(self.site), Mind(self.plan, unit), self)
+
+    async def set_up(self):
+        """Follow the administrator's main button from the set-up link to the invitations."""
+        admin = self._make_user("")
+        browser = admin.browser
+        await browser.open(ROOT + SIGN_IN)
+        await browser.press(browser.main_button, {"line.link": new_secret(self.stage)})
+        while not (codes := browser.tree.xpath("string(//input[@name='line.codes']/@value)")):
+            assert await admin.take_step(), browser.text
+            assert admin.taps < SET_UP_TAPS, browser.text
+        self._codes = dict(zip(self.plan.units, codes.split(), strict=True))
+
+    async def join(self, unit):
+        """Enter a unit's invitation code in a new browser."""
+        user = self._make_user(unit)
+        await user.browser.open("/")
+        await user.press(user.browser.main_button, {"code": self._codes[unit]})
+        self.users.append(user)
+        return user
+
+    async def live_until(self, day):
+        """Let everybody do what they are led to, until the morning of that day."""
+        while self.today < day:
+            await self._work_for_a_day()
+            morning = datetime.combine(min(self._find_next_day(), day), MORNING, ZONE)
+            await self.stage.later(seconds=(morning - self.stage.clock()).total_seconds())
+
+    def _find_next_day(self):
+        """Leave out the days on which the product has nothing scheduled."""
+        waiting = self.stage.rows(Letter, state=LetterState.WAITING)
+        moments = [row.at for row in self.stage.rows(Alarm)] + [row.not_before for row in waiting]
+        meetings = [day for day in self._list_meeting_days() if day > self.today]
+        return max(self.today + timedelta(days=1), min([*map(local_date, moments), *meetings]))
+
+    async def _work_for_a_day(self):
+        if self.today in self._list_meeting_days():
+            await self._hold_meeting()
+        while users := self._list_notified():
+            log.debug("== %s", self.today)
+            for user in users:
+                await self._visit(user)
+            if self._is_meeting():
+                await self._hold_meeting()
+
+    async def _hold_meeting(self):
+        """In the hall everybody keeps an eye on their phone, and waits a while for the clock."""
+        log.debug("== %s, meeting", self.today)
+        waits = 0
+        while True:
+            if any([await self._visit(user, is_in_meeting=True) for user in self.users]):
+                waits = 0
+                continue
+            if not self._is_meeting():
+                return
+            waits += 1
+            assert waits <= PATIENCE, [user.browser.text for user in self.users]
+            await self.stage.later(minutes=6)
+
+    async def _visit(self, user, *, is_in_meeting=False):
+        has_acted = await user.run_errands(is_in_meeting=is_in_meeting)
+        if has_acted:
+            await self.stage.later(seconds=5)
+        return has_acted
+
+    def _list_meeting_days(self):
+        return [local_date(row.starts_at) for row in self.stage.rows(Meeting) if row.called_at]
+
+    def _is_meeting(self):
+        return self.stage.do(lambda session: session.exec(_RUNNING).first()) is not None
+
+    def _list_notified(self):
+        sent = Counter(dict(self.stage.do(lambda session: session.exec(_MESSAGES).all())))
+        unread, self._read = sent - self._read, sent
+        return [user for user in self.users if user.mind.name in unread]

@@ -1,0 +1,106 @@
+"""What a newcomer knows and wants. It understands questions, and knows nothing of the screens."""
+
+import re
+
+from tests.criteria.own_tables import word_file
+from tests.newcomer.browser import read_text
+from tests.sample_files import picture
+
+PEOPLE = (
+    "Nguyễn Văn An",
+    "Trần Thị Bình",
+    "Lê Quang Chính",
+    "Phạm Thu Dung",
+    "Hoàng Minh Đức",
+    "Vũ Thị Giang",
+    "Đỗ Xuân Hải",
+    "Bùi Kim Khánh",
+    "Ngô Thanh Lâm",
+    "Đặng Hồng Minh",
+)
+TABLE = (
+    ("I", "Thực hiện nhiệm vụ chuyên môn", "85"),
+    ("1", "Hoàn thành kế hoạch được giao", "85"),
+    ("II", "Công tác thi đua, khen thưởng", "15"),
+    ("1", "Tổ chức phong trào thi đua", "15"),
+    ("", "Tổng cộng", "100"),
+)
+
+
+class Mind:
+    """The facts and opinions of one unit's representative, or of the administrator."""
+
+    def __init__(self, plan, unit):
+        self.plan, self.unit = plan, unit
+        self.name = PEOPLE[plan.units.index(unit)] if unit else ""
+
+    def prefer(self, browser):
+        """Return an offered choice that is wanted more than what the screen suggests."""
+        wanted = [self.plan.manner, r"Cả \d+ phiếu (đều )?đồng ý.*"]
+        wanted += [] if self.plan.has_own_table else ["Dùng bảng mẫu"]
+        for choice in browser.buttons:
+            if (
+                re.fullmatch("|".join(wanted), read_text(choice))
+                and choice.get("aria-pressed") != "true"
+            ):
+                return choice
+        for unit, honour in self.plan.honours if "Bình xét khen thưởng" in browser.title else ():
+            for row in browser.choices:
+                if re.match(rf"\d+\. {unit} ", read_text(row)) and honour not in read_text(row):
+                    return row
+        return None
+
+    def choose(self, browser):
+        """Return one of the choices that a question offers."""
+        choices = browser.options or browser.choices
+        if re.search("bầu", browser.title, re.IGNORECASE):
+            for unit in self._list_candidates():
+                for choice in choices:
+                    if read_text(choice) in unit or unit in read_text(choice):
+                        return choice
+        return choices[0]
+
+    def _list_candidates(self):
+        """Prefer a successor who has joined, as somebody has to run the next year."""
+        units, joined = self.plan.units, self.plan.joined
+        return (*self.plan.successors, *units[1:joined], units[0], *units[joined:])
+
+    def answer(self, question):
+        """Return a text, a file as (name, content), or None if nothing comes to mind."""
+        plan = self.plan
+        known = (
+            ("^Tên cụm", lambda _: plan.name),
+            ("mỗi dòng một đơn vị", lambda _: "\n".join(plan.units)),
+            ("^Cụm trưởng, Trưởng khối$", lambda _: plan.units[0]),
+            (r"^Cụm phó \(nếu có\)", lambda _: plan.units[1]),
+            ("^Tệp bảng tiêu chí", lambda _: ("bang-diem.docx", word_file(TABLE))),
+            ("^Ngày, kèm giờ", lambda _: plan.conference),
+            ("họ và tên của đồng chí", lambda _: self.name),
+            ("nhập địa điểm|^Địa điểm", lambda _: "Hội trường tầng 3"),
+            ("gửi ảnh hoặc bản chụp", lambda _: ("ban-ky.png", picture())),
+            *((f"{unit} hạng .*hình thức", lambda _, x=x: x) for unit, x in plan.honours),
+            ("nhập chỉ tiêu riêng", lambda _: "Trồng cây xanh: 500 cây"),
+            ("nhập kết quả thực hiện|^Kết quả$", lambda _: "Đơn vị hoàn thành 12/12 nhiệm vụ."),
+            ("Kết quả và chỉ tiêu", lambda _: f"{100 - 5 * self._count_lost(self.unit)}/100"),
+            ("^Địa danh", lambda _: "Thanh Hóa"),
+            ("^Số (tờ trình|biên bản|báo cáo)", lambda _: "05"),
+            ("nhập các nội dung giao ước", lambda _: "\n".join(plan.agreement)),
+            (r"Nhập thay: (.+?) (?:Sơ kết|Tổng kết).*tổng điểm: (\d+)", self._read_paper_sheet),
+            (r"tối đa ([\d,]+) điểm(?!.*mức nào).*(?:bao nhiêu|mấy) điểm", self._score_item),
+        )
+        for pattern, recall in known:
+            if match := re.search(pattern, question, re.IGNORECASE):
+                return recall(match)
+        return None
+
+    def _count_lost(self, unit):
+        return self.plan.lost_points[self.plan.units.index(unit)]
+
+    def _read_paper_sheet(self, match):
+        unit = next(each for each in self.plan.units if each in match[1])
+        return str((100 if self.plan.has_own_table else 1000) - self._count_lost(unit))
+
+    def _score_item(self, match):
+        """Lose all that the unit lacks in the one item of fifteen points."""
+        most = int(match[1].partition(",")[0])
+        return str(most - (most == 15) * self._count_lost(self.unit))

@@ -1,0 +1,58 @@
+"""What differs between clusters: their units, when they start, how they score and vote."""
+
+from dataclasses import dataclass
+from datetime import date
+from random import Random
+
+from models.shared.days import working_day_from
+
+UNITS = (
+    "Cục Thuế",
+    "Cục Thống kê",
+    "Kho bạc Nhà nước",
+    "Ngân hàng Nhà nước Chi nhánh tỉnh Thanh Hóa",
+    "Cục Hải quan",
+)
+HANDS, PHONES, PAPER = MANNERS = ("Giơ tay", "Điện thoại", "Phiếu giấy")
+
+
+@dataclass(frozen=True)
+class Plan:
+    """The first unit is head, the second deputy; the first `joined` units use the product."""
+
+    units: tuple[str, ...]
+    joined: int
+    start: date
+    lost_points: tuple[int, ...]
+    """What each unit lacks of the best score; equal numbers are a tie."""
+    manner: str = HANDS
+    has_own_table: bool = True
+    has_all_features: bool = False
+    name: str = "Cụm thi đua số 10"
+    conference: str = "07/01/2027"
+    successors: tuple[str, ...] = ()
+    """Next year's head and deputy; else the two units after the present head."""
+    honours: tuple[tuple[str, str], ...] = ()
+    """Units for which the conference wants a certain honour, whatever is suggested."""
+    agreement: tuple[str, ...] = ("Hoàn thành tốt nhiệm vụ được giao", "Nhân rộng điển hình")
+
+
+def draw_plan(seed):
+    """Vary everything by the seed. Twelve seeds in a row start in twelve months."""
+    rng = Random(seed)  # noqa: S311 - repeatable
+    has_own_table = seed % 5 != 4
+    units = UNITS[: rng.randint(3, len(UNITS))]
+    lost_points = rng.sample(range(len(units)), len(units))
+    if seed % 2:
+        tied = rng.randrange(len(units) - 1)
+        lost_points = [tied if lost == tied + 1 else lost for lost in lost_points]
+    return Plan(
+        units,
+        joined=min((3, len(units), 2, 1)[seed % 4], len(units) if has_own_table else 2),
+        start=working_day_from(date(2026, (seed + 10) % 12 + 1, rng.randint(1, 18))),
+        lost_points=tuple(lost_points),
+        manner=MANNERS[seed % 3],
+        has_own_table=has_own_table,
+        has_all_features=rng.random() < 1 / 3,
+        conference=rng.choice(("29/12/2026", "07/01/2027")),
+    )
