@@ -161,10 +161,10 @@ URGENT = {
     "wrong-pins": N_("Somebody has entered your PIN wrongly several times"),
     "consent-asked": N_("A change of representatives waits for confirmation"),
     "seat-changed": N_("Your unit's representatives have changed"),
-    "hands-counted": N_("Your unit was counted by its raised hand: please check it"),
-    "witness-asked": N_("A show of hands is about to be counted: please check it"),
-    "hands-entered": N_("A raised hand was entered for your unit: please check it"),
-    "hand-disputed": N_("A unit disputes its raised hand"),
+    "hands-counted": N_("A vote entered for your unit was counted: please check it"),
+    "witness-asked": N_("Votes entered for units are about to be counted: please check them"),
+    "hands-entered": N_("A vote was entered for your unit: please check it"),
+    "hand-disputed": N_("A unit disputes the vote entered for it"),
 }
 """Letters that are named outright, before any deadline; the gravest first."""
 ASKED = {

@@ -136,10 +136,10 @@ def recorded(
             _mark(state, line, t),
             len(votes) > 1 and _count_votes(votes, t),
         ),
-        footnote=_again_words(state, line, t),
+        footnote=_again_words(state, t),
     )
     rows = [*_next_row(state, line, votes, done, t)]
-    if not line.written and state.takes(now):
+    if state.takes(now):
         anew = t("↩️ Vote again")
         rows.append((button(anew, "ballot.vote", state.motion_id, line.unit_id, role="link"),))
     return compose(
@@ -177,8 +177,8 @@ def _print_words(state: BallotState, line: Line, t: Translator) -> Markup:
     )
 
 
-def _again_words(state: BallotState, line: Line, t: Translator) -> Markup:
-    if line.written or state.closes_at is None:
+def _again_words(state: BallotState, t: Translator) -> Markup:
+    if state.closes_at is None:
         return Markup("")
     when = t.moment(state.closes_at)
     return t("The unit may vote again until %(when)s; the last ballot counts.", when=when)
@@ -250,7 +250,7 @@ def ended(state: BallotState, t: Translator) -> Screen:
     if state.state is not MotionState.OPEN:
         label = t("📊 See the result")
         rows.append((button(label, "results.show", state.motion_id, style="primary"),))
-    if state.state is MotionState.CLOSED and any(line.by_hand for line in state.lines):
+    if state.state is MotionState.CLOSED and any(x.by_hand or x.written for x in state.lines):
         rows.append((button(t("That is not how we voted"), "hands.counted", state.session_id),))
     body = blocks(_ended_words(state, t), *(_own(state, each, t) for each in state.lines))
     return compose(
@@ -279,6 +279,8 @@ def _own(state: BallotState, line: Line, t: Translator) -> Markup:
     if line.by_hand:
         answer = marks_words(state, line.marks or (), t)
         return t("%(unit)s: entered by raised hand, %(answer)s", unit=line.name, answer=answer)
+    if line.written:
+        return t("The written opinion of %(unit)s has been recorded.", unit=line.name)
     code = line.fingerprint if state.receipt is not Receipt.NOTHING else ""
     if not code:
         return t("%(unit)s: vote recorded", unit=line.name)
@@ -394,10 +396,13 @@ def _how_far(states: Sequence[BallotState], votes: Sequence[Vote], t: Translator
 
 
 def _count_votes(votes: Sequence[Vote], t: Translator) -> Markup:
-    """Say how many votes the reader has cast, and apart from them how many are hands."""
+    """Say how many votes the reader has cast, and apart from them how many were entered."""
     own, hands = sum(x.has_own_vote for _, x in votes), sum(x.by_hand for _, x in votes)
     by_hand = hands and t("Entered by raised hand: %(count)s.", count=hands)
-    return lines((own or not hands) and count_words(own, len(votes), t), by_hand)
+    written = sum(x.written for _, x in votes)
+    in_writing = written and t("Entered as a written opinion: %(count)s.", count=written)
+    cast = (own or not (hands or written)) and count_words(own, len(votes), t)
+    return lines(cast, by_hand, in_writing)
 
 
 def _sign(state: BallotState, now: datetime) -> str:

@@ -100,7 +100,13 @@ def explain_wait(state: Board, now: datetime, t: Translator) -> Markup:
     if hand_list and vote.takes_votes(now):
         if state.awaits_witness:
             return _explain_notice(hand_list, now, t)
-        if objectors := [unit for unit in vote.roll if unit.unit_id in hand_list.objectors]:
+        objectors = [unit for unit in vote.roll if unit.unit_id in hand_list.objectors]
+        if objectors and hand_list.written:
+            return t(
+                "⚠️ %(units)s: a vote was entered wrongly. Correct it, or ask for the count again.",
+                units=unit_list(objectors, t),
+            )
+        if objectors:
             return t(
                 "⚠️ %(units)s: the hands are not right. Correct them, or ask for the count again.",
                 units=unit_list(objectors, t),
@@ -115,11 +121,11 @@ def explain_wait(state: Board, now: datetime, t: Translator) -> Markup:
 def _explain_notice(hand_list: HandList, now: datetime, t: Translator) -> Markup:
     ends_at = hand_list.notice_ends_at
     if ends_at is None or ends_at <= now:
-        return t("Nobody has confirmed the hands. If you count now, the minutes will say so.")
+        return t("Nobody has confirmed the list. If you count now, the minutes will say so.")
     return lines(
         t("Ask a delegate of another unit to press <b>That is right</b> on their phone.")
         if hand_list.witnesses
-        else t("No other unit in the room can confirm the hands. The units have been told."),
+        else t("No other unit is here to confirm the list. The units on it have been told."),
         t("From %(time)s you can count without that.", time=t.time(ends_at + _ROUND_UP)),
     )
 
@@ -231,7 +237,8 @@ def list_next_steps(state: Board, now: datetime, t: Translator) -> Rows:
     if hand_list and state.awaits_witness and progress.takes_votes(now):
         if state.may_run and hand_list.is_notice_over(now):
             steps.append(button(t("Count without a witness"), "voting.end", motion_id))
-        steps.append(button(t("See the list of hands"), "hands.check", progress.session_id))
+        label = t("See the entered votes") if hand_list.written else t("See the list of hands")
+        steps.append(button(label, "hands.check", progress.session_id))
     elif state.may_run and (state.can_end or is_late(progress, now)):
         # At a meeting everybody has watched the vote, so there is nothing to confirm.
         route = "voting.end" if state.at_meeting else "voting.ending"

@@ -56,7 +56,7 @@ def as_message(screen: Screen) -> Screen:
 
 
 def _compose(layout: Layout, rows: Rows, route: str, reader: Reader, t: Translator) -> Screen:
-    layout = replace(layout, section=layout.section or t("Show of hands"))
+    layout = replace(layout, section=layout.section or t("Named vote"))
     rows = (*rows, (replace(home_button(t), role="back"),))
     # This topic changes with every vote, hand and count of the cluster.
     topic = f"group:{reader.cluster_id}"
@@ -66,11 +66,21 @@ def _compose(layout: Layout, rows: Rows, route: str, reader: Reader, t: Translat
 # -- the lists ------------------------------------------------------------------------------------
 
 
+def name_request(lists: Sequence[HandList], t: Translator) -> Markup:
+    """Name what a witness is asked for."""
+    has_written = any(hand_list.written for hand_list in lists)
+    return t("Confirm the entered votes") if has_written else t("Confirm the hands")
+
+
 def draw_request(lists: Sequence[HandList], reader: Reader, t: Translator) -> Screen:
     """Ask a witness whether the lists are what the hall saw."""
     layout = _lay_out_lists(lists, reader, t)
     notice = t("If nobody confirms within 5 minutes, the chair may count without that.")
-    question = t("Is that what you saw in the hall?")
+    question = (
+        t("Is that what you saw in the hall, and what the papers say?")
+        if any(hand_list.written for hand_list in lists)
+        else t("Is that what you saw in the hall?")
+    )
     layout = replace(layout, question=question, footnote=blocks(layout.footnote, notice))
     args = (reader.session_id, stamp_lists(lists))
     rows = (
@@ -92,16 +102,18 @@ def ask_which_list(lists: Sequence[HandList], reader: Reader, t: Translator) -> 
     args = (reader.session_id, stamp_lists(lists))
     wrong = [button(titled(x.title, x.round, t), "hands.object", *args, x.motion_id) for x in lists]
     back = button(t("◀️ Back"), "hands.check", reader.session_id, role="link")
-    layout = Layout(t("Which vote was entered wrongly?"), section=t("Confirm the hands"))
+    layout = Layout(t("Which vote was entered wrongly?"), section=name_request(lists, t))
     return _compose(layout, split_into_rows([*wrong, back], 1), "hands.check", reader, t)
 
 
 def _lay_out_lists(lists: Sequence[HandList], reader: Reader, t: Translator) -> Layout:
-    layout = Layout(
-        t("%(count)s votes by show of hands", count=len(lists)),
-        context=t("The hands were entered as follows"),
-        section=t("Confirm the hands"),
-    )
+    if any(hand_list.written for hand_list in lists):
+        title = t("%(count)s named votes", count=len(lists))
+        context = t("The votes were entered as follows")
+    else:
+        title = t("%(count)s votes by show of hands", count=len(lists))
+        context = t("The hands were entered as follows")
+    layout = Layout(title, context=context, section=name_request(lists, t))
     if len(lists) == 1:
         only = lists[0]
         nominee = len(only.options) == 1 and t("Nominated: %(names)s", names=only.options[0].label)
@@ -118,7 +130,7 @@ def _lay_out_lists(lists: Sequence[HandList], reader: Reader, t: Translator) -> 
     divided, unanimous = [], []
     for name, hand_list in zip(titles, lists, strict=True):
         figure, progress = _count_agreeing(hand_list, t)
-        if progress and progress.done == progress.total:
+        if progress and progress.done == progress.total and not hand_list.written:
             unanimous.append(Markup("• {}: {}/{}").format(name, progress.done, progress.total))
         else:
             details = _describe_list(hand_list, reader, _ROOM // len(lists), t)
@@ -133,7 +145,7 @@ def _lay_out_lists(lists: Sequence[HandList], reader: Reader, t: Translator) -> 
 
 
 def _count_agreeing(hand_list: HandList, t: Translator) -> tuple[Figure | None, Progress | None]:
-    if hand_list.method is not Method.APPROVE:
+    if hand_list.method is not Method.APPROVE or not hand_list.hands:
         return None, None
     agreeing, total = list(hand_list.hands.values()).count((YES,)), len(hand_list.hands)
     return Figure(str(agreeing), t("/%(all)s hands agree", all=total)), Progress(agreeing, total)
@@ -157,7 +169,23 @@ def _describe_list(hand_list: HandList, reader: Reader, room: int, t: Translator
         if unit_id in reader.units
     ]
     others = hand_list.own_votes and t("%(own)s voted themselves", own=hand_list.own_votes)
-    return lines(*by_answer, *own, others)
+    return lines(*by_answer, *_list_written(hand_list, reader, room, t), *own, others)
+
+
+def _list_written(hand_list: HandList, reader: Reader, room: int, t: Translator) -> list[Markup]:
+    """Name every unit with a written opinion: nobody saw it vote."""
+    answers, units = name_answers(hand_list.method, hand_list.options, t), dict[str, list[str]]()
+    for unit_id, opinion in hand_list.written.items():
+        answer = opinion.said or describe_marks(opinion.marks, answers)
+        units.setdefault(answer, []).append(reader.names.get(unit_id, ""))
+    return [
+        t(
+            "In writing, %(answer)s: %(units)s",
+            answer=bold(to_plain_text(answer, min(_ANSWER_SHOWN, room // len(units)))),
+            units=t.joined(shorten_names(names, room * len(names) // len(hand_list.written))),
+        )
+        for answer, names in units.items()
+    ]
 
 
 # -- the unit's own hands -------------------------------------------------------------------------
@@ -166,7 +194,24 @@ def _describe_list(hand_list: HandList, reader: Reader, room: int, t: Translator
 def _describe_hand(hand: OwnHand, t: Translator) -> str:
     options = read_options(hand.motion.options)
     answers = name_answers(method_of(hand.motion.kind, options), options, t)
-    return to_plain_text(describe_marks(hand.marks, answers), _ANSWER_SHOWN)
+    return to_plain_text(hand.said or describe_marks(hand.marks, answers), _ANSWER_SHOWN)
+
+
+def _has_written(hands: Sequence[OwnHand]) -> bool:
+    return any(hand.is_written for hand in hands)
+
+
+def _name_counted(hands: Sequence[OwnHand], t: Translator) -> Markup:
+    if _has_written(hands):
+        return t("Your unit was counted as the office entered it")
+    return t("Your unit was counted by its raised hand") if hands else t("Named vote")
+
+
+def _state_counted(hand: OwnHand, t: Translator) -> Markup:
+    answer = _describe_hand(hand, t)
+    if hand.is_written:
+        return t("Your unit was counted by its written opinion: <b>%(answer)s</b>.", answer=answer)
+    return t("Your unit was counted by its raised hand: <b>%(answer)s</b>.", answer=answer)
 
 
 def _list_entries(hands: Sequence[OwnHand], reader: Reader, t: Translator) -> list[Entry]:
@@ -200,9 +245,11 @@ def draw_entered(hands: Sequence[OwnHand], reader: Reader, t: Translator) -> Scr
     ]
     linked, rows = _link_entries(entries, buttons)
     layout = Layout(
-        t("Your unit's raised hand was entered"),
+        t("A written opinion was entered for your unit")
+        if _has_written(hands)
+        else t("Your unit's raised hand was entered"),
         entries=linked,
-        footnote=t("If that is wrong, open the vote and cast your own. It replaces the hand."),
+        footnote=t("If that is wrong, open the vote and cast your own, which replaces this."),
     )
     return _compose(layout, rows, "hands.mine", reader, t)
 
@@ -225,7 +272,7 @@ def draw_counted(
     ]
     linked, rows = _link_entries(entries, buttons)
     layout = Layout(
-        t("Your unit was counted by its raised hand") if hands else t("Show of hands"),
+        _name_counted(hands, t),
         body="" if hands else t("No hand is entered for your unit, and none awaits you."),
         entries=linked,
         footnote=t("If one is wrong, choose it before the minutes are issued.") if rows else "",
@@ -238,13 +285,12 @@ def add_own_hands(
     message: Screen, hands: Sequence[OwnHand], reader: Reader, t: Translator
 ) -> Screen:
     """Begin a message about results with the reader's hands, and offer to dispute them."""
-    answers = list(dict.fromkeys(_describe_hand(hand, t) for hand in hands))
-    if len(answers) == 1:
-        own = t("Your unit was counted by its raised hand: <b>%(answer)s</b>.", answer=answers[0])
+    if len({_state_counted(hand, t) for hand in hands}) == 1:
+        own = _state_counted(hands[0], t)
     else:
         entries = _list_entries(hands[:_HANDS_IN_MESSAGE], reader, t)
         shown = (replace(x, label=to_plain_text(x.label, _ANSWER_SHOWN)).to_text() for x in entries)
-        own = lines(bold(t("Your unit was counted by its raised hand")), *shown)
+        own = lines(bold(_name_counted(hands, t)), *shown)
     dispute = button(t("That is not how we voted"), "hands.counted", reader.session_id)
     if len(hands) == 1:
         dispute = button(dispute.label, "hands.disputing", hands[0].motion.id, hands[0].unit_id)
@@ -253,13 +299,13 @@ def add_own_hands(
 
 def confirm_dispute(hand: OwnHand, reader: Reader, t: Translator) -> Screen:
     """Ask before a unit denies its hand."""
-    answer, args = _describe_hand(hand, t), (hand.motion.id, hand.unit_id)
+    args = (hand.motion.id, hand.unit_id)
     layout = Layout(
         titled(hand.motion.title, hand.motion.round, t),
-        body=t("Your unit was counted by its raised hand: <b>%(answer)s</b>.", answer=answer),
+        body=_state_counted(hand, t),
         question=t("Put on record that your unit did not vote like that?"),
         footnote=t("It will stand in the record and the minutes. The result does not change."),
-        section=t("Show of hands"),
+        section=t("Named vote"),
     )
     rows = (
         (button(t("Record the objection"), "hands.dispute", *args, style="primary"),),

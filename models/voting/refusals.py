@@ -458,7 +458,7 @@ class HandOfAbsent(Refusal):
 
 
 class WitnessNeeded(Refusal):
-    words = "Another unit must confirm the hands before they are counted."
+    words = "Another unit must confirm the entered votes before they are counted."
 
 
 class NotAWitness(Refusal):
@@ -474,7 +474,7 @@ class BallotBeingMarked(Refusal):
 
 
 class NoHandCounted(Refusal):
-    words = "No raised hand was counted for your unit in this vote."
+    words = "Nothing that the office entered was counted for your unit in this vote."
 
 
 class MinutesIssued(Refusal):

@@ -8,6 +8,7 @@ from bot.bells.quota import Quota, count_sent
 from models.people.tables import Account, BellKind
 from models.scoring.tables import Entry, Evidence, Submission
 from models.shared.post import Card, Inbox
+from models.voting.actions.hands import enter_hand, enter_remaining_hands
 from models.voting.rules.motion import Form
 from models.voting.tables import Motion, OpenVote
 from models.year.tables import Invitee, Reply
@@ -15,6 +16,7 @@ from tests.bells.test_mail import PAGE, opens_a_period
 from tests.bells.zalo import Zalo
 from tests.page.visitor import served
 from tests.sample_files import picture
+from tests.voting.room import Room
 from tests.year.meetings import Gathering
 
 LATE = "câu hỏi trước"
@@ -516,3 +518,30 @@ async def test_changes_elsewhere_and_new_days_cost_no_messages(stage):
 
     assert list(answered(stage)) == ["I.1.1"]
     assert len(chat.received) == sent
+
+
+@both
+async def test_a_witness_confirms_the_hands_only_by_the_code(stage, kind):
+    witness = await (await start(stage, kind)).join("Kho bạc")
+    await stage.head()
+    room = Room(stage)
+    motion = room.add(form=Form.OPEN)
+    room.open()
+    room.by(enter_hand, motion, room.unit("Hải quan"), ["no"])
+    room.by(enter_remaining_hands, motion, ["yes"])
+    room.count_or_ask(motion)
+    await stage.later(seconds=2)
+    await stage.later(seconds=20)
+
+    assert "Sắp kiểm các phiếu ghi thay" in witness.last
+    await witness.send("A")
+    await witness.choose("Xác nhận giơ tay")
+    assert "Không đồng ý (1): Cục Hải quan" in witness.last
+    assert re.fullmatch(r"X\d\d", witness.key("Đúng như vậy"))
+    await witness.send("đúng")
+    assert room.motion(motion).result == {}
+
+    await witness.send("menu")
+    await witness.choose("Xác nhận giơ tay")
+    assert "Kho bạc Nhà nước tỉnh đã xác nhận" in await witness.choose("Đúng như vậy")
+    assert room.motion(motion).result["votes"] == {"yes": 7, "no": 1, "abstain": 0}

@@ -102,3 +102,47 @@ def test_a_forged_witness_or_a_short_notice_is_refused(check, why):
 def test_only_a_counted_hand_is_disputed():
     assert "giơ tay: don-vi-02." in said(count_early({}, disputed="don-vi-02").written())
     assert "không có phiếu giơ tay" in fault(count_early({}, disputed="don-vi-03"))
+
+
+def count_written_early(check=None):
+    """The head counts a joined unit's written opinion at once; `check` changes its entry."""
+    chain = Chain()
+    opened = chain.open(method="approve", form="open")
+    at = opened["opened_at"]
+    deadline = datetime.fromisoformat(at) + timedelta(hours=1)
+    chain.add("extended", {"ballot": opened["ballot"], "closes_at": deadline.isoformat()}, at=at)
+    facts = closing(chain.chance, opened, [["yes"]] * 8)
+    facts["votes"]["don-vi-02"]["written"] = True
+    written = [unit for unit, vote in facts["votes"].items() if vote["written"]]
+    if check is not None:
+        usual = {
+            "ballot": opened["ballot"],
+            "list_hash": digest({unit: [["yes"], "don-vi-01"] for unit in written}),
+            "asked_at": at,
+            "witness": "don-vi-03",
+            "objections": [],
+            "written_by": dict.fromkeys(written, "don-vi-01"),
+        }
+        chain.add("hands-checked", usual | check, at=at)
+    chain.add("closed", facts, at=at)
+    return chain
+
+
+def test_a_written_opinion_without_a_witness_verifies_with_a_warning():
+    assert "CHÚ Ý" not in said(count_written_early({}).written())
+    report = said(count_written_early().written())  # as version 0.3.0 wrote it
+    assert "ĐẠT" in report
+    assert "trước hạn, không ai xác nhận phiếu ghi theo văn bản" in report
+
+
+@pytest.mark.parametrize(
+    ("check", "why"),
+    [
+        ({"witness": "don-vi-01"}, "tự xác nhận"),
+        ({"witness": ""}, "đủ 5 phút"),
+        ({"written_by": {}}, "khác danh sách"),
+        ({"written_by": ["don-vi-02"]}, "khác danh sách"),
+    ],
+)
+def test_a_forged_check_of_a_written_opinion_is_refused(check, why):
+    assert why in fault(count_written_early(check))

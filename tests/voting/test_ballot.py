@@ -593,7 +593,7 @@ async def test_the_written_opinion_that_the_office_entered_is_shown(stage):
     await phone.tap("🗳")
 
     assert "Đã ghi nhận ý kiến bằng văn bản của Cục Hải quan" in phone.card
-    assert not any("Bỏ phiếu lại" in label for label in phone.buttons)
+    assert any("Bỏ phiếu lại" in label for label in phone.buttons)
 
 
 async def test_a_further_round_says_so(stage):

@@ -485,6 +485,8 @@ async def test_the_head_enters_what_an_absent_unit_has_written(either_stage):
     for _, name in sitting.units():
         if "Kho bạc" not in name:
             sitting.cast(motion, name, "yes")
+    sitting.count_or_ask(motion)
+    stage.clock.advance(timedelta(minutes=5))  # outside a meeting nobody can be a witness
     sitting.close_early(motion)
 
     assert sitting.motion(motion).result["votes"] == {"yes": 7, "no": 1, "abstain": 0}

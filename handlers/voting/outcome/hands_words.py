@@ -1,4 +1,4 @@
-"""What a result says about its hands: how many, who witnessed them, and who disputes them."""
+"""What a result says about hands and written opinions: how many, the witness, the disputes."""
 
 from markupsafe import Markup
 
@@ -8,11 +8,12 @@ from models.voting.queries.results import Result
 
 
 def count_hands(result: Result, t: Translator) -> Markup:
-    """Say in a few words how many votes were hands, for a list; nothing if none was."""
-    if not result.hands:
+    """Say in a few words how many votes were entered, for a list; nothing if none was."""
+    if not (result.hands or result.written):
         return Markup()
     parts = (
-        t("%(count)s by hand", count=len(result.hands)),
+        result.hands and t("%(count)s by hand", count=len(result.hands)),
+        result.written and t("%(count)s in writing", count=len(result.written)),
         result.is_unwitnessed and t("not witnessed"),
         (result.objections or result.disputes) and t("disputed"),
     )
@@ -21,22 +22,36 @@ def count_hands(result: Result, t: Translator) -> Markup:
 
 def describe_hands(result: Result, t: Translator) -> Markup:
     """Say everything about a result's hands, a sentence in each line."""
-    if not result.hands or result.count is None:
+    if not (result.hands or result.written) or result.count is None:
         return Markup()
-    counts = {"hands": len(result.hands), "all": result.count.sizes.cast}
+    hands, written, cast = len(result.hands), len(result.written), result.count.sizes.cast
     return lines(
-        t("%(hands)s of %(all)s votes were raised hands.", **counts),
-        result.witness and t("%(unit)s confirmed the list of hands.", unit=result.witness),
+        hands and t("%(hands)s of %(all)s votes were raised hands.", hands=hands, all=cast),
+        written and t("%(count)s of %(all)s votes were written opinions.", count=written, all=cast),
+        result.witness and name_witness(result, t),
         *list_reservations(result, t),
     )
 
 
+def name_witness(result: Result, t: Translator) -> Markup:
+    """Say which unit confirmed what the office entered."""
+    if result.written:
+        return t("%(unit)s confirmed the votes entered for others.", unit=result.witness)
+    return t("%(unit)s confirmed the list of hands.", unit=result.witness)
+
+
 def list_reservations(result: Result, t: Translator) -> list[Markup]:
     """List what casts doubt on a result's hands."""
+    objectors = t.joined(result.objections)
+    if result.written:
+        unwitnessed = t("No other unit confirmed the votes entered for others.")
+        objected = t("%(units)s called the votes entered for others wrong.", units=objectors)
+    else:
+        unwitnessed = t("No other unit confirmed the list of hands.")
+        objected = t("%(units)s called the list of hands wrong.", units=objectors)
     sentences = (
-        result.is_unwitnessed and t("No other unit confirmed the list of hands."),
-        result.objections
-        and t("%(units)s called the list of hands wrong.", units=t.joined(result.objections)),
+        result.is_unwitnessed and unwitnessed,
+        result.objections and objected,
         result.disputes
         and t("%(units)s denied having voted as entered.", units=t.joined(result.disputes)),
     )

@@ -7,7 +7,7 @@ from types import MappingProxyType
 from handlers.documents.word import Official, said
 from handlers.i18n import Translator
 from handlers.voting.outcome import results_words
-from handlers.voting.outcome.hands_words import list_reservations
+from handlers.voting.outcome.hands_words import list_reservations, name_witness
 from handlers.voting.voters_view import describe_voters
 from models.record.rules import SHORT
 from models.voting.queries.minutes import Checkpoint
@@ -188,8 +188,10 @@ def _describe_hands(result: Result, t: Translator) -> Iterator[str]:
             units=counted if is_unanimous(result) else "; ".join(names),
         )
         yield said(sentence)
+    if result.written:
+        yield said(t("Counted by a written opinion: %(units)s.", units="; ".join(result.written)))
     if result.witness:
-        yield said(t("%(unit)s confirmed the list of hands.", unit=result.witness))
+        yield said(name_witness(result, t))
 
 
 def checkpoint_words(each: Checkpoint, t: Translator) -> str:

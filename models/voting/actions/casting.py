@@ -117,6 +117,7 @@ def _put_open(
         at=now,
         written="",
         written_name="",
+        written_by="",
         hand=None,
     )
 

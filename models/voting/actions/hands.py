@@ -10,7 +10,7 @@ from datetime import datetime, timedelta
 
 from sqlmodel import Session, col, select
 
-from models.people.access import Actor, Right, has
+from models.people.access import Actor, Right, Seat, has
 from models.people.outbox import enqueue_letter_at, invalidate_screens, recheck_reminders
 from models.people.tables import Unit
 from models.record.actions import append
@@ -138,6 +138,21 @@ def strike_with_hands(
     return len(changed)
 
 
+def announce_written(
+    session: Session, me: Actor, motion: Motion, unit_id: int, now: datetime
+) -> None:
+    """Make a written opinion provisional like a hand: tell its unit, and leave it time."""
+    withdraw_request(session, motion.id)
+    if session.get_one(Elector, (motion.id, unit_id)).person_id is not None:
+        _leave_time_to_replace(session, me, motion, now)
+    _announce(session, me, [motion], {unit_id}, now)
+
+
+def find_entering_seat(me: Actor, cluster_id: int) -> Seat:
+    """Return the seat by which somebody enters other units' votes."""
+    return next(x for x in me.seats if x.cluster_id == cluster_id and has(x, Right.PREPARE))
+
+
 def _lock_motion(
     session: Session, me: Actor, motion_id: int, marks: Sequence[str] | None, now: datetime
 ) -> Motion:
@@ -159,7 +174,7 @@ def _find_present(session: Session, motion: Motion, now: datetime) -> frozenset[
 def _make_vote(
     session: Session, me: Actor, motion: Motion, elector: Elector, marks: list[str], now: datetime
 ) -> OpenVote:
-    seat = next(x for x in me.seats if x.cluster_id == motion.cluster_id and has(x, Right.PREPARE))
+    seat = find_entering_seat(me, motion.cluster_id)
     return OpenVote(
         motion_id=elector.motion_id,
         unit_id=elector.unit_id,

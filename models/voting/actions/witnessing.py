@@ -163,7 +163,7 @@ def can_dispute(session: Session, motion: Motion) -> bool:
 
 
 def dispute_hand(session: Session, me: Actor, motion_id: int, unit_id: int, now: datetime) -> None:
-    """Put on record that a unit did not vote as its hand was counted. The result stands.
+    """Put on record that a unit did not vote as it was entered. The result stands.
 
     Who: anybody who speaks for the unit. When: after the count, until its minutes are issued. Does:
     appends to the record and tells the units that ran the vote; twice changes nothing. Refuses:
@@ -174,7 +174,7 @@ def dispute_hand(session: Session, me: Actor, motion_id: int, unit_id: int, now:
     if not speaks_for(me, motion.cluster_id, unit_id):
         raise NotForYou
     vote = session.get(OpenVote, (motion_id, unit_id))
-    if motion.state is not MotionState.CLOSED or vote is None or not vote.hand:
+    if motion.state is not MotionState.CLOSED or vote is None or not (vote.hand or vote.written):
         raise NoHandCounted
     if session.get(HandDispute, (motion_id, unit_id, OWN_HAND)) is not None:
         return

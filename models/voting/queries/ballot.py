@@ -65,8 +65,8 @@ class Line:
 
     @property
     def has_own_vote(self) -> bool:
-        """Whether the unit's vote is in, and is no hand that somebody else entered."""
-        return self.voted and not self.by_hand
+        """Whether the unit's vote is in, and was not entered by somebody else."""
+        return self.voted and not (self.by_hand or self.written)
 
 
 @dataclass(frozen=True, slots=True)
@@ -263,8 +263,7 @@ def _load_states(
     units = sorted(units_of(me, motions[0].cluster_id))
     lines: dict[int, list[Line]] = {motion_id: [] for motion_id in terms}
     for row in fetch(session, _LINES, motions=list(terms), units=units, today=local_date(now)):
-        is_present = row.present or row.unit_id in present
-        is_present = is_present or (row.marks is not None and not row.written)
+        is_present = row.present or row.unit_id in present or row.marks is not None
         admitted = is_present or terms[row.motion_id].absent is Absent.CAST
         mine = row.person_id == me.person_id and not row.excluded and admitted
         lines[row.motion_id].append(_read_line(row, mine=mine))

@@ -16,6 +16,7 @@ from models.voting.refusals import NoHands
 from models.voting.rules.motion import Option, read_options
 from models.voting.rules.turnout import allows_hands
 from models.voting.tables import (
+    IS_ENTERED,
     OWN_HAND,
     HandCheck,
     HandDispute,
@@ -86,6 +87,17 @@ def load_hands(session: Session, motion_ids: Sequence[int]) -> dict[int, dict[in
     return found
 
 
+def load_written_units(session: Session, motion_ids: Sequence[int]) -> dict[int, list[int]]:
+    """Map each motion to the units whose written opinion was entered."""
+    units = defaultdict[int, list[int]](list)
+    query = select(OpenVote.motion_id, OpenVote.unit_id).where(
+        col(OpenVote.motion_id).in_(motion_ids), OpenVote.written != ""
+    )
+    for motion_id, unit_id in sorted(session.exec(query)) if motion_ids else ():
+        units[motion_id].append(unit_id)
+    return units
+
+
 @dataclass(slots=True)
 class CheckedHands:
     """Who confirmed and who disputed the hands of a counted vote, by unit id."""
@@ -113,19 +125,21 @@ def load_hand_checks(session: Session, motion_ids: Sequence[int]) -> dict[int, C
 
 
 class OwnHand(NamedTuple):
-    """A hand that was entered for one of the reader's units. Its row lasts for the transaction."""
+    """A hand or written opinion entered for a unit of mine. Its row lasts for the transaction."""
 
     motion: Motion
     unit_id: int
     marks: tuple[str, ...]
     entered_at: datetime
     is_disputed: bool
+    is_written: bool = False
+    said: str = ""
 
 
 def list_own_hands(
     session: Session, me: Actor, cluster_id: int, state: MotionState, session_id: int = 0
 ) -> list[OwnHand]:
-    """List the hands of my units in a cluster's open or counted votes, or in one session's."""
+    """List what was entered for my units in open or counted votes, or in one session's."""
     is_own_dispute = (
         (col(HandDispute.motion_id) == OpenVote.motion_id)
         & (col(HandDispute.unit_id) == OpenVote.unit_id)
@@ -136,12 +150,20 @@ def list_own_hands(
         .join(OpenVote, col(OpenVote.motion_id) == Motion.id)
         .outerjoin(HandDispute, is_own_dispute)
         .where(Motion.cluster_id == cluster_id, Motion.state == state)
-        .where(col(OpenVote.unit_id).in_(units_of(me, cluster_id)), col(OpenVote.hand).is_not(None))
+        .where(col(OpenVote.unit_id).in_(units_of(me, cluster_id)), IS_ENTERED)
         .order_by(col(Motion.session_id), col(Motion.place), col(OpenVote.unit_id))
     )
     if session_id:
         query = query.where(Motion.session_id == session_id)
     return [
-        OwnHand(motion, vote.unit_id, tuple(vote.marks), vote.at, bool(is_disputed))
+        OwnHand(
+            motion,
+            vote.unit_id,
+            tuple(vote.marks),
+            vote.at,
+            bool(is_disputed),
+            bool(vote.written),
+            vote.said,
+        )
         for motion, vote, is_disputed in session.exec(query)
     ]

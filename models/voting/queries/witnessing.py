@@ -1,12 +1,14 @@
 """The hands of an open vote as a witness sees them, and who may confirm them.
 
-A hand that was entered for another unit that has a voter is *provisional*. A vote with such hands
-is counted early only after a witness has confirmed the list, or after a notice period.
+A hand that was entered for another unit that has a voter is *provisional*, and so is a written
+opinion of a unit that has one. A vote with such entries is counted early only after a witness has
+confirmed the list, or after a notice period.
 """
 
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta
+from typing import NamedTuple
 
 from sqlmodel import Session, col, select
 
@@ -22,9 +24,17 @@ NOTICE = timedelta(minutes=5)
 """The time that units get to replace a hand which nobody has witnessed."""
 
 
+class WrittenVote(NamedTuple):
+    """A written opinion as it was entered, and the code of the unit that entered it."""
+
+    marks: tuple[str, ...]
+    said: str
+    entered_by: str
+
+
 @dataclass(frozen=True, slots=True)
 class HandList:
-    """The hands entered in one open vote. Units are given by their ids."""
+    """The hands and written opinions entered in one open vote. Units are given by their ids."""
 
     motion_id: int
     session_id: int
@@ -34,10 +44,11 @@ class HandList:
     method: Method
     options: tuple[Option, ...]
     hands: Mapping[int, tuple[str, ...]]
+    written: Mapping[int, WrittenVote]
     own_votes: int
     """How many units voted themselves."""
     list_hash: str
-    """The digest of the hands as the record will hold them."""
+    """The digest of the entries as the record will hold them."""
     provisional: frozenset[int]
     entering_units: frozenset[int]
     witnesses: Mapping[int, int]
@@ -70,22 +81,33 @@ class HandList:
 
 
 def load_hand_list(session: Session, motion: Motion, now: datetime) -> HandList | None:
-    """Load the hands of an open vote; None if it has ended or has none."""
+    """Load what was entered in an open vote; None if it has ended or nothing was."""
     if motion.state is not MotionState.OPEN or motion.form is not Form.OPEN:
         return None
     votes = votes_of(session, motion.id)
     hands = [(vote, vote.hand) for vote in votes if vote.hand]
-    if not hands:
+    written = {
+        x.unit_id: WrittenVote(tuple(x.marks), x.said, x.written_by) for x in votes if x.written
+    }
+    if not hands and not written:
         return None
     roll = roll_of(session, motion.id)
     codes = codes_of(session, [elector.unit_id for elector in roll])
     voters = {elector.unit_id: elector.person_id for elector in roll if elector.person_id}
     entering_codes = {hand["unit"] for _, hand in hands}
-    entering_people = {vote.person_id for vote, _ in hands}
+    entering_codes |= {opinion.entered_by for opinion in written.values()}
+    entering_people = {vote.person_id for vote in votes if vote.hand or vote.written}
     agenda = session.get_one(ReviewSession, motion.session_id)
     present = there_at_end(session, agenda, motion.opened_at, now, now)
-    list_hash = digest({codes[vote.unit_id]: [vote.marks, hand["unit"]] for vote, hand in hands})
     check, options = session.get(HandCheck, motion.id), read_options(motion.options)
+    method = method_of(motion.kind, options)
+    listed = {codes[vote.unit_id]: [vote.marks, hand["unit"]] for vote, hand in hands}
+    for unit_id, (marks, said, entered_by) in written.items():
+        listed[codes[unit_id]] = [
+            digest(said) if method is Method.COMMENT else list(marks),
+            entered_by,
+        ]
+    list_hash = digest(listed)
     objectors = select(HandDispute.unit_id).filter_by(motion_id=motion.id, list_hash=list_hash)
     return HandList(
         motion_id=motion.id,
@@ -93,16 +115,17 @@ def load_hand_list(session: Session, motion: Motion, now: datetime) -> HandList 
         cluster_id=motion.cluster_id,
         title=motion.title,
         round=motion.round,
-        method=method_of(motion.kind, options),
+        method=method,
         options=options,
         hands={vote.unit_id: tuple(vote.marks) for vote, _ in hands},
-        own_votes=len(votes) - len(hands),
+        written=written,
+        own_votes=len(votes) - len(listed),
         list_hash=list_hash,
         provisional=frozenset(
             vote.unit_id
             for vote, hand in hands
             if vote.unit_id in voters and codes[vote.unit_id] != hand["unit"]
-        ),
+        ).union(written.keys() & voters.keys()),
         entering_units=frozenset(unit for unit in codes if codes[unit] in entering_codes),
         witnesses={
             unit: person
