@@ -45,6 +45,8 @@ async def test_a_place_that_is_too_long_is_refused_and_the_draft_stays(stage):
 
     assert "⚠️" in head.card
     assert [(row.place, row.called_at) for row in stage.rows(Meeting)] == [("", None)]
+    await head.tap("Kiểm tra và triệu tập")
+    assert "chưa ghi địa điểm" in head.card
 
 
 async def test_reminding_of_an_invitation_is_never_the_main_button(stage):

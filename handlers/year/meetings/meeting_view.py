@@ -395,6 +395,7 @@ def preview(
         and t.n(
             "With it comes %(count)s paper.", "With it come %(count)s papers.", len(state.papers)
         ),
+        not state.place and t("⚠️ The invitation names no place yet."),
         left_out and t("Not invited: %(units)s.", units=t.joined(left_out)),
         nobody and t("⚠️ Nobody has joined yet from: %(units)s.", units=t.joined(nobody)),
         nobody and t("If there is a vote, bring paper ballots or have these units join before."),
