@@ -8,7 +8,7 @@ from handlers.i18n import translator
 CODE = "cum-11"
 
 
-def import_late_cluster(session, folder, now):
+def import_late_cluster(session, folder, now, *, has_grades=False):
     """Import the roster, and the sample criteria, which are not the cluster's own."""
     t = translator("vi")
     roster = yaml.safe_load((SAMPLES / "clusters" / f"{CODE}.yaml").read_text("utf-8"))
@@ -21,5 +21,6 @@ def import_late_cluster(session, folder, now):
     table = read_criteria(SAMPLES / "criteria" / "co-quan-trung-uong.yaml", t)
     # An uploaded table inherits the rules of the one before it, and hers has to start with none.
     table = {key: value for key, value in table.items() if key != "honours"}
-    table["origins"] = {"grades": "default"}
+    if not has_grades:
+        table["origins"] = {"grades": "default"}
     import_criteria(session, CODE, table, now, adopted=True)

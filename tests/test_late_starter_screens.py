@@ -30,7 +30,7 @@ LONG_NAME = "Hội Khuyến học và Cựu giáo chức tỉnh"
 async def users(stage, tmp_path):
     """The head, the first member, the deputy and two more, with self-scoring open."""
     move_clock(stage, "25/12 09:00")
-    stage.do(lambda session: import_late_cluster(session, tmp_path, stage.clock()))
+    stage.do(lambda session: import_late_cluster(session, tmp_path, stage.clock(), has_grades=True))
     head = User(await stage.joins("Chữ thập đỏ", cluster=CODE))
     await open_with_the_wrong_table_then_swap(head)
     return [head, *[User(await stage.joins(unit, cluster=CODE)) for unit in JOINING]]

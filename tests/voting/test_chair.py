@@ -255,7 +255,7 @@ async def test_a_vote_from_elsewhere_comes_first_and_holds_up_closing(stage, ele
 
 async def test_a_meeting_can_start_days_early(stage, hall):
     await hall.show()
-    await hall.follow("Bắt đầu họp ngay")
+    await hall.tap("Bắt đầu họp ngay")
     assert hall.meeting.row.starts_at == stage.clock()
     await hall.follow("Có mặt đủ 8")
     assert len(stage.rows(Presence)) == 8
