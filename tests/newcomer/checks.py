@@ -147,7 +147,9 @@ def check_honours(plan, honours, papers):
     for unit in plan.units:
         for number in (SUBMISSION, REPORT):
             lines = re.findall(
-                rf"^- ([^:\n]+): .*{unit} \(\d+/\d+ phiếu", papers[number].text, re.MULTILINE
+                rf"^- ([^:\n]+): .*{unit} \((?:\d+/\d+ phiếu|biểu quyết đạt)",
+                papers[number].text,
+                re.MULTILINE,
             )
             assert lines == ([honours[unit]] if unit in honours else []), papers[number].text
     for unit, honour in honours.items():

@@ -125,6 +125,8 @@ class Model:
     def end(self):
         self.state = "closed" if len(self.votes) * 2 >= UNITS else "void"
         self.record.append(self.state)
+        if self.state == "closed" and self.elected() == ["yes"]:
+            self.record.append("honours")  # the passed vote is a proposal
 
 
 class VoteMachine(RuleBasedStateMachine):
