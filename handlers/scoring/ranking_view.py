@@ -66,7 +66,6 @@ def table(state: ScoreTable, page: int, ways: Rows, t: Translator) -> Screen:
     here = paged(state.rows, page, PER_PAGE, "ranking.show", period_id)
     is_provisional = state.ranked and not state.stage.is_fixed
     caveat = " · " + t("Provisional: ranks may still change.") if is_provisional else ""
-    listed = list(enumerate(here.rows, here.first))
     details = lines(*(_explain_row(row, state, t) for row in here.rows))
     version = t(", version %(number)s", number=state.version) if state.version else ""
     layout = Layout(
@@ -76,7 +75,7 @@ def table(state: ScoreTable, page: int, ways: Rows, t: Translator) -> Screen:
         due=_until(state, t),
         body=_qualify_table(state, t),
         footnote=legend(state, t),
-        entries=tuple(_list_unit(row, number, state, t) for number, row in listed),
+        entries=tuple(_list_unit(row, state, t) for row in here.rows),
         details=Details(t("Details"), details) if details else None,
         section=t("Results of scoring"),
     )
@@ -165,9 +164,9 @@ def _until(state: ScoreTable, t: Translator) -> Markup:
     )
 
 
-def _list_unit(row: TableRow, number: int, state: ScoreTable, t: Translator) -> Entry:
-    place = (row.rank or "–") if state.ranked else number
-    label = f"{place}. {row.listed_name}"
+def _list_unit(row: TableRow, state: ScoreTable, t: Translator) -> Entry:
+    # Without ranks the rows have no numbers, which would be read as ranks.
+    label = f"{row.rank or '–'}. {row.listed_name}" if state.ranked else row.listed_name
     if not row.submitted:
         return Entry(label, note=t("no sheet"))
     remarks = (
