@@ -2,6 +2,7 @@
 
 from datetime import UTC, datetime
 
+from models.scoring.tables import Sheet
 from models.shared.post import Card
 from models.year.tables import Invitee, Meeting, Reply
 from tests.scoring.way import Way
@@ -121,3 +122,19 @@ async def test_nothing_leads_to_starting_a_conference_weeks_before_its_day(stage
     await head.tap_data("chair.show:1")
     assert read_main(head) == []
     assert any("Bắt đầu họp ngay" in each["label"] for each in list_buttons(head))
+
+
+async def test_after_the_paper_sheets_the_head_is_led_to_her_own(stage):
+    head, period_id = await stage.head(), stage.open_period()
+    own, *others = stage.rows(Sheet)
+    for sheet in others:
+        await head.tap_data(f"proxy.show:{sheet.id}")
+        await head.send("900")
+        await head.tap("Lưu")
+
+    await head.tap_data(f"proxy.units:{period_id}")
+
+    assert "Đơn vị mình chưa nộp" in living(head)
+    assert [each["to"] for each in list_buttons(head) if each.get("style")] == [
+        f"sheet.show:{own.id}"
+    ]

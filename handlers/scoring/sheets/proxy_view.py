@@ -1,6 +1,7 @@
 """The screens on which a sheet is entered on a unit's behalf."""
 
 from collections.abc import Iterator
+from dataclasses import replace
 from datetime import date, timedelta
 
 from markupsafe import Markup
@@ -38,18 +39,20 @@ from models.shared.days import local_date
 UNITS_SHOWN, LINES_SHOWN, DAYS_OFFERED = 16, 10, 3
 
 
-def list_units(state: Board, page: int, t: Translator) -> Screen:
+def list_units(state: Board, page: int, t: Translator, own_unit_id: int | None = None) -> Screen:
     """Offer the units without a sheet, then those whose entry can be corrected."""
     period_id = state.period.period_id
     rows = sorted((row for row in state.rows if row.may_enter), key=lambda row: bool(row.proxy))
     here = paged(rows, page, UNITS_SHOWN, "proxy.units", period_id)
     waiting = any(row.proxy is None for row in rows)
     is_complete = state.may_run and not state.owing and state.period.stage is Stage.SCORING
+    own = [row for row in state.owing if row.unit_id == own_unit_id]
     layout = Layout(
         t("✍️ Enter for a unit"),
         context=period_of(state.period, t),
         body=lines(
             not waiting and t("No other unit is left to enter."),
+            own and t("Your own unit scores itself; its sheet is not handed in yet."),
             any(row.proxy for row in rows) and t("✅ entered already; press to correct it."),
         ),
         question=t("Which unit has sent its sheet on paper or as a file?") if waiting else "",
@@ -61,18 +64,17 @@ def list_units(state: Board, page: int, t: Translator) -> Screen:
         button(f"{'✅' if row.proxy else '⬜'} {row.short_name}", "proxy.show", row.sheet_id)
         for row in here.rows
     ]
-    back = button(
-        t("◀️ Back to the board"),
-        "board.show",
-        period_id,
-        style="" if waiting or is_complete else "primary",
-    )
-    close = button(
-        t("Close self-scoring and appraise"), "appraisal.begin", period_id, style="primary"
-    )
+    onward = []
+    if is_complete:
+        onward = [button(t("Close self-scoring and appraise"), "appraisal.begin", period_id)]
+    elif own and not waiting:
+        onward = [button(t("📋 The unit's sheet"), "sheet.show", own[0].sheet_id)]
+    style = "" if waiting or onward else "primary"
+    back = button(t("◀️ Back to the board"), "board.show", period_id, style=style)
+    main = [(replace(way, style="primary"),) for way in onward]
     return compose(
         layout,
-        (*([(close,)] if is_complete else []), *split_into_rows(units, 2), *here.turning, (back,)),
+        (*main, *split_into_rows(units, 2), *here.turning, (back,)),
         route=here.route,
         topic=f"board:{period_id}",
     )
