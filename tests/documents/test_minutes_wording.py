@@ -4,21 +4,22 @@ import re
 from dataclasses import replace
 
 import pytest
+from sqlalchemy import delete, update
 
 from handlers.voting.papers.count_minutes import count_minutes_docx
 from handlers.voting.papers.minutes import minutes_docx
 from handlers.voting.papers.resolution import describe_votes
-from models.people.tables import Person
+from models.people.tables import Account, Mandate, Person, Role
 from models.shared.days import local_date
 from models.voting.actions.hands import enter_remaining_hands
 from models.voting.actions.witnessing import count_or_ask
 from models.voting.queries.minutes import minutes_of
 from models.voting.rules.motion import Absent, Form
-from models.voting.tables import PaperCount
+from models.voting.tables import HandCheck, Motion, PaperCount
 from models.year.actions import rollcall
 from models.year.actions.invited import Answer
 from models.year.queries.rollcall import roll
-from models.year.tables import MeetingKind, Reply
+from models.year.tables import Invitee, MeetingKind, Reply
 from tests.documents.test_count_minutes import numbered, state_of
 from tests.documents.test_minutes import split_annex
 from tests.papers import VI
@@ -73,6 +74,20 @@ class Conference(Sitting):
 
     def name_leader(self, unit):
         return self.stage.do(lambda session: self.actor(session, unit).name)
+
+    def add_leader(self, unit, name):
+        """Let another leader of the unit join."""
+        first = self.find_person(unit)
+        mandate = self.stage.rows(Mandate, person_id=first)[0].model_dump(exclude={"id"})
+
+        def add(session):
+            session.add(person := Person(**session.get(Person, first).model_dump(exclude={"id"})))
+            person.name = name
+            session.flush()
+            session.add(Mandate(**mandate | {"person_id": person.id, "role": Role.LEADER}))
+            session.add(Account(channel="telegram", user_id=9000 + person.id, person_id=person.id))
+
+        self.stage.do(add)
 
     def end(self):
         """Close the meeting; return what its minutes are made of."""
@@ -141,6 +156,8 @@ def test_the_figures_of_a_vote_add_up_to_its_total(flat, numbers, figures):
 
 def test_who_accepted_voted_or_counted_is_named_and_nobody_else(flat):
     conference = Conference(flat)
+    for _, unit in conference.units():
+        conference.add_leader(unit, "Vũ Thứ Hai")
     conference.vote_by_hands("Thông qua quy chế", against="Hải quan")
     conference.vote_on_paper(yes=8, no=0, abstain=0, invalid=0)
     body, _ = conference.read_minutes()
@@ -148,7 +165,47 @@ def test_who_accepted_voted_or_counted_is_named_and_nobody_else(flat):
     for unit in ("Thống kê", "Hải quan", "Kho bạc", "Ngân hàng"):
         assert conference.name_leader(unit) in body
     assert conference.name_leader("Dự trữ") not in body
+    assert "Vũ Thứ Hai" not in body
     assert body.count("\nĐại diện đơn vị\n") == 3
+
+
+def test_a_unit_that_was_only_ticked_is_represented_by_its_only_joined_leader(flat):
+    conference = Conference(flat)
+    flat.do(lambda session: session.execute(delete(Account)).rowcount)
+    conference.add_leader("Kho bạc", "Vũ Duy Nhất")
+    for name in ("Vũ Thứ Hai", "Vũ Thứ Ba"):
+        conference.add_leader("Hải quan", name)
+    body, _ = conference.read_minutes()
+
+    assert "Vũ Duy Nhất" in body
+    assert "Vũ Thứ" not in body
+    assert conference.name_leader("Dự trữ") not in body, "she is only in the roster"
+
+
+def test_of_two_leaders_the_one_who_witnessed_the_hands_is_named(flat):
+    conference = Conference(flat)
+    conference.add_leader("Kho bạc", "Vũ Thứ Hai")
+    conference.add_leader("Kho bạc", "Vũ Làm Chứng")
+    conference.vote_by_hands("Thông qua quy chế")
+    (person,), (result,) = flat.rows(Person, name="Vũ Làm Chứng"), flat.rows(Motion)
+    witness = {"witness_id": person.id, "witness_unit_id": conference.unit("Kho bạc")}
+    check = HandCheck(motion_id=result.id, asked_at=flat.clock(), **witness)
+    flat.do(lambda session: session.merge(check).motion_id)
+    body, _ = conference.read_minutes()
+
+    assert "Vũ Làm Chứng" in body
+    assert "Vũ Thứ Hai" not in body
+
+
+def test_a_leader_who_sends_a_substitute_is_not_named(flat):
+    conference = Conference(flat)
+    reply = {"reply": Reply.SUBSTITUTE, "delegate": "Trần Thị Thay", "delegate_title": "Kế toán"}
+    change = update(Invitee).filter_by(unit_id=conference.unit("Kho bạc")).values(reply)
+    flat.do(lambda session: session.execute(change).rowcount)
+    body, _ = conference.read_minutes()
+
+    assert "Trần Thị Thay, Kế toán" in body
+    assert conference.name_leader("Kho bạc") not in body
 
 
 def test_count_minutes_claim_no_second_count_where_one_teller_counted(flat):

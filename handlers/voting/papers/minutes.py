@@ -251,6 +251,8 @@ def _name_attendees(unit: RollUnit, state: Minutes, t: Translator) -> str:
     officers = [each for each in (state.chair, state.secretary) if each.unit == unit.name]
     known = state.attendees.get(unit.unit_id, ())
     others = {each.name: each.title for each in officers if each.name}
+    if unit.reply is Reply.SUBSTITUTE and unit.delegate:
+        others[unit.delegate] = unit.delegate_title
     others |= {each.name: each.title for each in known}
     for people in (
         _people(unit).splitlines(),

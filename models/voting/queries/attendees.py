@@ -5,16 +5,17 @@ from collections.abc import Sequence
 from sqlmodel import Session, col, select
 
 from models.people.queries.members import Speaker, speakers
+from models.people.tables import Role
 from models.shared.days import local_date
-from models.voting.tables import Elector, OpenVote, PaperCount, Turnout
-from models.year.queries.rollcall import Roll
+from models.voting.tables import Elector, HandCheck, OpenVote, PaperCount, Turnout
+from models.year.queries.rollcall import Roll, RollUnit
 from models.year.tables import Invitee, Reply
 
 
 def find_attendees(
     session: Session, roll: Roll, motion_ids: Sequence[int]
 ) -> dict[int, tuple[Speaker, ...]]:
-    """Map each unit to its people who voted or counted ballots, else to who accepted for it."""
+    """Map each unit to who took part, else who accepted, else its only joined leader."""
     people = speakers(session, roll.cluster_id, local_date(roll.starts_at))
     active = _list_active(session, roll, motion_ids)
     replies = select(Invitee.unit_id, Invitee.replied_by).where(
@@ -27,14 +28,22 @@ def find_attendees(
         attendees[unit.unit_id] = tuple(
             [each for each in staff if (unit.unit_id, each.person_id) in active]
             or [each for each in staff if (unit.unit_id, each.person_id) in accepted]
+            or _find_only_leader(unit, staff)
         )
     return attendees
 
 
+def _find_only_leader(unit: RollUnit, staff: Sequence[Speaker]) -> list[Speaker]:
+    """Return the unit's one leader who has joined, unless its reply says that she stays away."""
+    leaders = [each for each in staff if each.role == Role.LEADER and each.joined]
+    stays_away = unit.reply in (Reply.SUBSTITUTE, Reply.EXCUSED)
+    return leaders if len(leaders) == 1 and not stays_away else []
+
+
 def _list_active(
     session: Session, roll: Roll, motion_ids: Sequence[int]
-) -> set[tuple[int, int | None]]:
-    """Return (unit, person) of everybody who voted or counted before the meeting ended."""
+) -> set[tuple[int | None, int | None]]:
+    """Return (unit, person) of everybody who voted, witnessed or counted at the meeting."""
     named = select(OpenVote.unit_id, OpenVote.person_id).where(
         col(OpenVote.motion_id).in_(motion_ids),
         col(OpenVote.hand).is_(None),
@@ -51,4 +60,12 @@ def _list_active(
     tellers = select(PaperCount.unit_id, PaperCount.person_id).where(
         col(PaperCount.motion_id).in_(motion_ids)
     )
-    return {*session.exec(named), *session.exec(secret), *session.exec(tellers)}
+    witnesses = select(HandCheck.witness_unit_id, HandCheck.witness_id).where(
+        col(HandCheck.motion_id).in_(motion_ids)
+    )
+    return {
+        *session.exec(named),
+        *session.exec(secret),
+        *session.exec(tellers),
+        *session.exec(witnesses),
+    }
