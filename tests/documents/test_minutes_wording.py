@@ -14,6 +14,8 @@ from models.shared.days import local_date
 from models.voting.actions.hands import enter_remaining_hands
 from models.voting.actions.witnessing import count_or_ask
 from models.voting.queries.minutes import minutes_of
+from models.voting.queries.proceedings import HeldStep
+from models.voting.rules.conference import StepKind
 from models.voting.rules.motion import Absent, Form
 from models.voting.tables import HandCheck, Motion, PaperCount
 from models.year.actions import rollcall
@@ -166,7 +168,8 @@ def test_who_accepted_voted_or_counted_is_named_and_nobody_else(flat):
         assert conference.name_leader(unit) in body
     assert conference.name_leader("Dự trữ") not in body
     assert "Vũ Thứ Hai" not in body
-    assert body.count("\nĐại diện đơn vị\n") == 3
+    assert flat.rows(Person, id=flat.rows(HandCheck)[0].witness_id)[0].name in body
+    assert body.count("\nĐại diện đơn vị\n") == 2
 
 
 def test_a_unit_that_was_only_ticked_is_represented_by_its_only_joined_leader(flat):
@@ -256,3 +259,30 @@ async def test_ballots_count_as_issued_only_to_units_that_could_cast_them(stage,
 
     assert f"có mặt: 7; phiếu phát ra: {issued}; phiếu thu về: 7" in body
     assert ("phát cả cho đơn vị không có mặt" in body) is (absent is Absent.CAST)
+
+
+def test_steps_and_votes_stand_in_the_order_of_their_numbers(flat):
+    conference = Conference(flat)
+    for title in ("Góp quỹ", "Nơi họp"):
+        conference.vote_by_hands(title)
+    state = conference.end()
+    steps = (
+        HeldStep(StepKind.ROLL, at(0), number="1"),
+        HeldStep(StepKind.OTHER, at(10), "Góp quỹ", number="3.10"),
+        HeldStep(StepKind.OTHER, at(20), "Nơi họp", number="3.9"),
+        HeldStep(StepKind.AGREEMENT, at(30), number="2"),
+    )
+    numbers = zip(state.results, ("3.10", "3.9"), strict=True)
+    state = replace(
+        state,
+        roll=replace(state.roll, programme=""),
+        proceedings=replace(state.proceedings, steps=steps),
+        results=tuple(replace(result, programme_no=number) for result, number in numbers),
+    )
+    body, annex = split_annex(minutes_docx(state, VI))
+    agenda, _, votes = body.partition("II. NỘI DUNG")[2].partition("KẾT QUẢ BIỂU QUYẾT")
+
+    assert re.findall(r"\n([\d.]+)\. ", agenda) == ["1", "2", "3", "3.9", "3.10"]
+    assert re.findall(r"\n([\d.]+)\. ", votes) == ["3.9", "3.10"]
+    assert "đánh số theo" in votes
+    assert annex.index("Góp quỹ") < annex.index("Nơi họp") < annex.index("giao ước")

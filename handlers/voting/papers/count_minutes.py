@@ -13,12 +13,14 @@ from handlers.voting.papers.resolution import (
     add_reservations,
     checkpoint_words,
     describe_votes,
+    explain_numbers,
     is_unanimous,
     list_vote_notes,
     name_form,
     name_question,
     name_round,
     number_questions,
+    sort_by_programme,
 )
 from handlers.voting.papers.signers import describe_member, find_name, list_recipients
 from models.record.rules import SHORT
@@ -226,7 +228,8 @@ def count_minutes_paper(state: CountMinutes, t: Translator) -> Official:
         paper.say(said(t("These minutes supplement minutes No. %(number)s of %(day)s.", **facts)))
     if state.supplement:
         paper.say(said(t("Results that earlier minutes hold are not repeated here.")))
-    for number, votes in number_questions(state.results):
+    explain_numbers(paper, state.results, t)
+    for number, votes in number_questions(sort_by_programme(state.results)):
         in_full(paper, number, votes, t, state.named)
     paper.say(_closing(state, t), before_signing=True)
     _signed(paper, state, t)

@@ -18,7 +18,14 @@ from handlers.i18n import Translator
 from handlers.people.invitation_view import is_unnamed
 from handlers.scoring.papers import standing_words
 from handlers.voting.conference.words import list_step_names
-from handlers.voting.papers.resolution import checkpoint_words, list_vote_notes, resolution
+from handlers.voting.papers.resolution import (
+    checkpoint_words,
+    explain_numbers,
+    list_vote_notes,
+    resolution,
+    sort_by_programme,
+    split_number,
+)
 from handlers.voting.papers.signers import describe_member, find_name, list_recipients
 from handlers.words import office_name
 from handlers.year.meetings.rollcall_view import day_of, hour
@@ -74,7 +81,9 @@ def minutes(state: Minutes, t: Translator, table: ScoreTable | None = None) -> O
         _agreed(paper, table, next(parts), t)
     if state.results:
         paper.heading(f"{next(parts)}. {said(t('RESULTS OF VOTES AND BALLOTS'))}")
-        resolution(paper, _drop_only_version(state.results, table), t, state.named)
+        explain_numbers(paper, state.results, t)
+        results = sort_by_programme(_drop_only_version(state.results, table))
+        resolution(paper, results, t, state.named)
     conclusions = _list_conclusions(state, t)
     lacks_conclusion = roll.kind in REVIEWS and not state.conclusion
     if conclusions or lacks_conclusion:
@@ -99,16 +108,26 @@ def minutes(state: Minutes, t: Translator, table: ScoreTable | None = None) -> O
 def _list_contents(state: Minutes, t: Translator) -> list[str]:
     """List the programme, or without one the steps that were held, and then the opinions."""
     points = programme_points(state.roll.programme)
-    contents = [f"{number}. {point}" for number, point in enumerate(points[:MANY], start=1)] or [
-        f"{step.number or position}. {_name_step(step, state, t)}."
-        for position, step in enumerate(_list_steps(state), start=1)
-        if step.kind is not StepKind.CLOSE
-    ]
+    contents = [f"{number}. {point}" for number, point in enumerate(points[:MANY], start=1)]
+    contents = contents or _list_agenda(state, t)
     if points[MANY:]:
         contents.append("\n".join(points[MANY:]))
     if state.roll.said:
         contents += [said(t("Opinions at the meeting:")), *(f"- {x}" for x in state.roll.said)]
     return contents
+
+
+def _list_agenda(state: Minutes, t: Translator) -> list[str]:
+    """List the steps that were held in the order of their numbers; the annex has their times."""
+    steps = [step for step in _list_steps(state) if step.kind is not StepKind.CLOSE]
+    if not all(step.number for step in steps):
+        return [f"{n}. {_name_step(step, state, t)}." for n, step in enumerate(steps, start=1)]
+    points = [(step.number, _name_step(step, state, t)) for step in steps]
+    # A vote outside the usual steps is numbered like “6.1”, and so needs its point 6.
+    parents = {step.number.partition(".")[0]: step for step in steps if "." in step.number}
+    points += [(n, _name_step(replace(step, title=""), state, t)) for n, step in parents.items()]
+    points.sort(key=lambda point: split_number(point[0]))
+    return [f"{number}. {name}." for number, name in points]
 
 
 def _list_steps(state: Minutes) -> tuple[HeldStep, ...]:

@@ -38,6 +38,25 @@ def number_questions(results: Sequence[Result]) -> list[tuple[str, list[Result]]
     return [(votes[0].programme_no or str(number), votes) for number, votes in numbered]
 
 
+def split_number(number: str) -> tuple[int, ...]:
+    """Return a number of the programme in a form that sorts: “3.10” comes after “3.9”."""
+    return tuple(int(part) for part in number.split("."))
+
+
+def sort_by_programme(results: Sequence[Result]) -> list[Result]:
+    """Sort votes by their numbers in the programme; without such numbers they stay as they are."""
+    if not all(each.programme_no for each in results):
+        return list(results)
+    return sorted(results, key=lambda each: split_number(each.programme_no))
+
+
+def explain_numbers(paper: Official, results: Sequence[Result], t: Translator) -> None:
+    """Say where numbers such as “3.1” come from, if the votes have any."""
+    if any(each.programme_no for each in results):
+        note = t("(The votes are numbered by the steps of the chair's programme.)")
+        paper.say(said(note), italic=True)
+
+
 def name_round(votes: Sequence[Result], index: int, t: Translator) -> str:
     """Return “Lần thứ 2”, counted from the first vote, which earlier minutes may hold."""
     return said(t("Vote No. %(n)s", n=votes[0].round + index))
