@@ -8,9 +8,10 @@ from markupsafe import Markup
 from handlers.i18n import Translator
 from handlers.layout import Details, Entry, Layout
 from handlers.route import pack
-from handlers.screen import Button, Rows, Screen, button, compose, lines, split_into_rows
+from handlers.screen import Button, Rows, Screen, button, compose, lines
 from handlers.words import home_button
-from handlers.year.calendar_words import step_name, when
+from handlers.year.calendar_view import offer_dossier_date
+from handlers.year.calendar_words import step_name, warn_of_early_dossier, when
 from models.year.queries.next_year import CarryOver, TableSource
 from models.year.rules.steps import YearStep
 
@@ -25,10 +26,11 @@ def draw_carry_over(
     table = _offer_table(plan, t)
     steps = sorted((each.step for each in plan.calendar.steps), key=lambda step: plan.dates[step])
     days = {step: _say_date(step, plan.dates[step], t) for step in steps if plan.dates[step] > now}
+    is_draft = plan.issues_calendar and plan.dates == plan.calendar.plan
     layout = Layout(
         t("Begin the year %(year)s", year=year),
         context=plan.calendar.cluster_name,
-        body=warning,
+        body=lines(warning, is_draft and warn_of_early_dossier(plan.calendar, t)),
         entries=(
             Entry(t("Criteria table"), note=_describe_table(plan, t), to=table.to),
             Entry(t("Honours"), note=t("Suggested as last year; the conference decides.")),
@@ -46,7 +48,8 @@ def draw_carry_over(
     if not (plan.adopts_table or plan.issues_calendar):
         main = button(t("💬 Comments on drafts"), "consult.show", plan.consultation_id)
     main = main if repairs else replace(main, style="primary")
-    rows = (*repairs, *split_into_rows([main, table, home_button(t)], 1))
+    moving = offer_dossier_date(plan.calendar, t) if is_draft else ()
+    rows = (*repairs, (main,), *moving, (table,), (home_button(t),))
     route = pack("year.start", cluster_id, year)
     return compose(layout, rows, route=route, topic=f"cluster:{cluster_id}")
 

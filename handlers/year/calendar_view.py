@@ -26,6 +26,7 @@ from handlers.year.calendar_words import (
     short_when,
     step_name,
     units_line,
+    warn_of_early_dossier,
     when,
 )
 from models.shared.days import holiday, local_date
@@ -49,6 +50,8 @@ class Reader:
     """The units that they speak for in the cluster, that of the seat at hand first."""
     first_year: int
     last_year: int
+    carries_over: bool = False
+    """They would begin the year with last year's dates, which differ from the draft's."""
 
     def has_done(self, state: StepState) -> bool:
         """Whether all their units have said so."""
@@ -114,6 +117,8 @@ def heading(calendar: YearCalendar, t: Translator) -> Markup:
 def _state_line(calendar: YearCalendar, reader: Reader, t: Translator) -> Markup:
     if calendar.planned_at is not None:
         return small(t("In force since %(day)s.", day=t.date(calendar.planned_at)))
+    if reader.carries_over:
+        return t("These are the usual dates. Putting the calendar in force offers last year's.")
     if reader.may_run:
         return small(t("A draft: the units see it once it is put in force."))
     return Markup("")
@@ -177,7 +182,8 @@ def _work_rows(calendar: YearCalendar, reader: Reader, t: Translator) -> list[tu
     rows: list[tuple[Button, ...]] = []
     if reader.may_run and calendar.planned_at is None:
         words = t("✅ Put the calendar in force")
-        rows.append((button(words, "calendar.making", *key(calendar), style="primary"),))
+        route = "year.start" if reader.carries_over else "calendar.making"
+        rows.append((button(words, route, *key(calendar), style="primary"),))
     rows += [(_open_step(calendar, state, t),) for state in calendar.steps]
     if calendar.scheduled:
         rows.append((button(t("📅 Day of the conference"), "schedule.show", calendar.cluster_id),))
@@ -237,12 +243,21 @@ def making(calendar: YearCalendar, people: int, now: datetime, t: Translator) ->
             "%(count)s steps lie in the past; nobody is reminded of them.",
             passed,
         ),
-        lines(*closed),
+        lines(*closed, warn_of_early_dossier(calendar, t)),
     )
     yes = button(
         t("✅ Put the calendar in force"), "calendar.made", *key(calendar), style="primary"
     )
-    return Screen(text, ((yes,), back(calendar, t)), route=pack("calendar.making", *key(calendar)))
+    rows = ((yes,), *offer_dossier_date(calendar, t), back(calendar, t))
+    return Screen(text, rows, route=pack("calendar.making", *key(calendar)))
+
+
+def offer_dossier_date(calendar: YearCalendar, t: Translator) -> Rows:
+    """Return the way to move a dossier that is due too early."""
+    if not calendar.is_dossier_early:
+        return ()
+    args = (*key(calendar), YearStep.DOSSIER.value)
+    return ((button(t("🗓 Move the dossier's date"), "calendar.move", *args),),)
 
 
 def made_text(calendar: YearCalendar, now: datetime, t: Translator) -> Markup:

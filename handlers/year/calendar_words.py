@@ -9,7 +9,7 @@ from handlers.i18n import Translator
 from handlers.words import office_name
 from models.people.tables import ClusterKind, Office
 from models.shared.days import days_between, end_of_day, holiday, is_working, local, local_date
-from models.year.queries.calendar import StepState
+from models.year.queries.calendar import StepState, YearCalendar
 from models.year.rules.steps import USUAL, Who, YearStep
 
 
@@ -100,6 +100,18 @@ def days_off_lines(found: Iterable[tuple[YearStep, datetime]], t: Translator) ->
         for step, at in found
         if not is_working(local_date(at))
     ]
+
+
+def warn_of_early_dossier(calendar: YearCalendar, t: Translator) -> Markup:
+    """Warn if the dossier is due before the conference that decides what it holds."""
+    if not calendar.is_dossier_early:
+        return Markup("")
+    return t(
+        "⚠️ The dossier is due on %(dossier)s, before the conference on %(review)s, and no "
+        "preparatory meeting is planned. It would lack the minutes and the proposals.",
+        dossier=t.date(calendar.state(YearStep.DOSSIER).at),
+        review=t.date(calendar.state(YearStep.YEAR_REVIEW).at),
+    )
 
 
 def units_line(state: StepState, units: int, t: Translator) -> Markup:

@@ -82,6 +82,8 @@ def _list_planned(calendar: YearCalendar) -> list[StepState]:
     """Leave out the steps that are the head's choice, unless she has dated or begun them."""
 
     def is_unplanned(state: StepState) -> bool:
+        if state.step is YearStep.CROSS and YearStep.YEAR_REVIEW not in calendar.scheduled:
+            return False
         is_choice = state.step is YearStep.PREPARATORY and state.link is None
         return calendar.is_optional(state) or (is_choice and state.at == state.usual_at)
 

@@ -131,7 +131,7 @@ def test_what_is_to_be_begun_is_owed_before_its_day_until_it_is_there(kind, requ
 
     assert begins(year) == {}, "no calendar, no duty"
 
-    year.in_force()
+    year.in_force_with_preparatory()
 
     assert begins(year) == {
         "mid_report": date(2026, 6, 1),
@@ -185,7 +185,7 @@ async def test_the_next_stage_is_the_heads_once_nothing_is_in_its_way(stage):
 
 def test_the_duty_of_a_past_office_never_falls_to_its_successor(flat):
     year = Year(flat, 2026)
-    year.in_force()
+    year.in_force_with_preparatory()
 
     def follow(session):
         here = OfficeTerm.cluster_id == year.cluster_id

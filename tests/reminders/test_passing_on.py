@@ -98,7 +98,7 @@ async def test_units_that_never_joined_are_passed_on_once_for_each_duty(stage):
 async def test_the_heads_own_duty_is_never_passed_on(stage):
     moves_to_the_page(stage, await stage.head())
     stage.open_period(days=60)
-    Year(stage, 2026).in_force()
+    Year(stage, 2026).in_force_with_preparatory()
     for _ in range(26):  # to the day after the preparatory meeting was to be called
         await stage.later(days=1)
 

@@ -85,6 +85,13 @@ class Year:
             )
         )
 
+    def in_force_with_preparatory(self):
+        """Put in force a year whose dossier goes in December, after a preparatory meeting."""
+        key, step, now = (self.cluster_id, self.year), YearStep.PREPARATORY, self.stage.clock()
+        at = self.state(step).at
+        self.does(lambda s, head: act.set_date(s, head, key, step, at, now))
+        self.in_force()
+
     def state(self, step):
         return self.stage.do(lambda s: self._calendar(s).state(step))
 
@@ -425,7 +432,7 @@ def _tick(session, me, year, step, *, done=True):
 async def test_the_report_is_due_with_the_open_period_and_moves_it(stage):
     year, head = Year(stage, 2026), await stage.head()
     member = await stage.joins("Cục Hải quan")
-    year.in_force()
+    year.in_force_with_preparatory()
     await head.seeks("Mở đợt tự chấm điểm Tổng kết năm 2026")
 
     assert head.buttons[0] == "Theo lịch năm: thứ Sáu 13/11"
@@ -593,7 +600,7 @@ async def test_the_home_card_names_the_next_step_that_the_unit_has_not_done(stag
 
 async def test_in_january_the_home_card_looks_at_both_years(stage):
     old, year, phone = Year(stage, 2026), Year(stage), await stage.joins("Cục Hải quan")
-    old.in_force()
+    old.in_force_with_preparatory()
     old.moves(YearStep.HANDOVER, end_of_day(date(2027, 4, 29)))
     old.moves(YearStep.YEAR_REVIEW, end_of_day(date(2027, 1, 12)))
     year.in_force()
@@ -619,7 +626,7 @@ async def test_last_years_dates_are_taken_over_around_what_this_year_has_already
 async def test_whoever_has_just_seen_the_calendar_is_not_reminded_of_it_at_once(stage):
     year, phone = Year(stage, 2026), await stage.joins("Cục Thuế", Role.OFFICER)
     stage.clock.advance(datetime(2026, 12, 11, 1, 30, tzinfo=UTC) - stage.clock())
-    year.in_force()  # half an hour before the dossier is asked for, seven days ahead
+    year.in_force_with_preparatory()  # half an hour before the dossier's first reminder
     await stage.later(hours=1)
 
     assert not stage.rows(Letter, kind="remind")
@@ -737,7 +744,7 @@ async def test_an_officer_of_the_head_may_put_in_force_and_turn_to_the_years_bes
 
 async def test_cross_scoring_that_nobody_has_opened_is_not_called_overdue(stage):
     year = Year(stage, 2026)
-    year.in_force()
+    year.in_force_with_preparatory()
     stage.clock.advance(end_of_day(date(2026, 12, 15)) - stage.clock())
     calendar = stage.do(year._calendar)
     late = {each.step for each in calendar.overdue(stage.clock())}

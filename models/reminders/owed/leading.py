@@ -42,7 +42,7 @@ from models.year.queries.calendar import (
 )
 from models.year.queries.schedule import Schedules, build_schedules
 from models.year.rules.schedule import Milestone
-from models.year.rules.steps import YearStep, appraisal_due, find_unordered, usual_moment
+from models.year.rules.steps import YearStep, appraisal_due, find_unordered, usual_plan
 from models.year.tables import MeetingKind
 
 UNITS_SCORE = timedelta(days=14)
@@ -205,6 +205,7 @@ def _of_year(row: Row[Any], known: _Known) -> Iterator[Duty]:
         each.code: each.due_at for each in known.periods if (each.cluster_id, each.year) == key
     }
     scored = known.scored.get(key, REVIEWS)
+    plan = usual_plan(row.year) | dict(known.dates.get(key, {}))
     for step in (*PERIOD_OF, *MEETING_OF):
         mid_year = step in (YearStep.MID_REPORT, YearStep.MID_REVIEW)
         review = PeriodCode.MID_YEAR if mid_year else PeriodCode.YEAR_END
@@ -217,11 +218,9 @@ def _of_year(row: Row[Any], known: _Known) -> Iterator[Duty]:
             there = (*key, MEETING_OF[step]) in known.called
             there = there or (
                 step is YearStep.PREPARATORY
-                and bool(
-                    adopted_at or key in known.reviewed or find_unordered(known.dates.get(key, {}))
-                )
+                and bool(adopted_at or key in known.reviewed or find_unordered(plan))
             )
-        at = known.dates.get(key, {}).get(step) or usual_moment(step, row.year)
+        at = plan[step]
         if there or at <= row.planned_at:
             continue
         # Nothing is overdue on the day on which it is planned.

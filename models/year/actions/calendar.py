@@ -37,11 +37,12 @@ from models.year.rules.steps import (
     Who,
     YearStep,
     disorder,
+    find_unordered,
     first_and_last_day,
     moved_plan,
     moving,
+    place_dossier,
     usual_moment,
-    usual_working_moment,
 )
 from models.year.tables import CalendarStep, StepDone
 
@@ -117,12 +118,14 @@ def set_date(
 def store_working_days(
     session: Session, me: Actor, cluster_id: int, year: int, now: datetime
 ) -> None:
-    """Give each step whose usual date is a day off the working day that its draft has shown.
+    """Store the dates that the draft has shown where they differ from the fixed usual ones.
 
     Who: an action of the head. When: the year is held and about to come into force.
     """
+    session.flush()
+    draft = year_calendar(session, cluster_id, year, now)
     for step in YearStep:
-        at = usual_working_moment(step, year)
+        at = draft.state(step).usual_at
         chosen = session.get(CalendarStep, (cluster_id, year, step.value))
         if chosen is None and at != usual_moment(step, year):
             set_date(session, me, (cluster_id, year), step, at, now)
@@ -303,7 +306,18 @@ def changes_of(
     if at <= now:
         raise DateInPast(at)
     _require_within(calendar, step, at)
-    return moving(calendar.plan, step, at, calendar.fixed, along=along)
+    changes = moving(calendar.plan, step, at, calendar.fixed, along=along)
+    return _take_dossier_along(calendar, changes) if along else changes
+
+
+def _take_dossier_along(calendar: YearCalendar, changes: tuple[Change, ...]) -> tuple[Change, ...]:
+    """Keep a dossier that follows the conference behind it when the conference is put off."""
+    dossier, plan = calendar.state(YearStep.DOSSIER), moved_plan(calendar.plan, changes)
+    is_overtaken = find_unordered(calendar.plan) and not find_unordered(plan)
+    if not is_overtaken or dossier.done or any(each.step is dossier.step for each in changes):
+        return changes
+    at = place_dossier(plan, calendar.year, has_preparatory=False)
+    return (*changes, Change(dossier.step, dossier.at, at))
 
 
 def require_order(calendar: YearCalendar, changes: Sequence[Change]) -> None:

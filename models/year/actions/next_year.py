@@ -12,6 +12,7 @@ from models.people.outbox import recheck_reminders
 from models.shared.refusals import StaleCard
 from models.year.actions.calendar import held, put_in_force, set_date
 from models.year.queries.next_year import TableSource, plan_carry_over
+from models.year.rules.steps import YearStep
 
 
 def carry_over(
@@ -37,7 +38,9 @@ def carry_over(
     elif plan.adopts_table:
         adopt_draft(session, me, take_over(session, me, cluster_id, year, now).id, now)
     for step, at in plan.dates.items():
-        if at != plan.calendar.state(step).at:
+        # An undated dossier would follow the other dates, away from the day that was shown.
+        is_floating = step is YearStep.DOSSIER and plan.issues_calendar
+        if is_floating or at != plan.calendar.state(step).at:
             set_date(session, me, (cluster_id, year), step, at, now)
     put_in_force(session, me, cluster_id, year, now)
     recheck_reminders(session, cluster_id, now)

@@ -1,7 +1,7 @@
 """A cluster's year as it stands, and which years are looked at."""
 
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date, datetime, timedelta
 from enum import StrEnum
 from types import MappingProxyType
@@ -34,6 +34,8 @@ from models.year.rules.steps import (
     find_unordered,
     first_and_last_day,
     fit_unused_steps,
+    is_usual,
+    place_dossier,
     usual_moment,
     usual_working_moment,
 )
@@ -148,11 +150,26 @@ class YearCalendar:
         )
 
     @property
+    def has_preparatory(self) -> bool:
+        """Whether the head has called a preparatory meeting, or has dated one that is needed."""
+        state = self.state(YearStep.PREPARATORY)
+        is_dated = not is_usual(state.step, self.year, state.at)
+        return state.link is not None or (is_dated and not self.is_optional(state))
+
+    @property
+    def is_dossier_early(self) -> bool:
+        """Whether the dossier is due before the only meeting that can decide what it holds."""
+        dossier, review = self.state(YearStep.DOSSIER), self.state(YearStep.YEAR_REVIEW)
+        is_before = local_date(dossier.at) < local_date(review.at)
+        return is_before and not (dossier.done or review.done or self.has_preparatory)
+
+    @property
     def unordered(self) -> frozenset[YearStep]:
         """Steps that are in no other's way. In a schedule the dossier follows the conference."""
         free = self.done.union(find_unordered(self.plan), (each.step for each in self.hidden))
         if YearStep.YEAR_REVIEW not in self.scheduled:
-            return free
+            is_left_out = self.is_optional(self.state(YearStep.PREPARATORY))
+            return free | {YearStep.PREPARATORY} if is_left_out else free
         optional = (each.step for each in self.steps if self.is_optional(each))
         return free | {YearStep.DOSSIER, *optional}
 
@@ -318,7 +335,24 @@ def _steps(records: YearRecords, cluster_id: int, year: int, now: datetime) -> l
             schedule = build_schedules(records.dates, records.meetings)[*key, PeriodCode.YEAR_END]
             at = schedule.fit_deadline(Milestone.APPRAISAL, at, last.scored_at)
         found.append(StepState(step, at, usual_at, done, frozenset(said) & units, link))
-    return found
+    return _date_dossier(found, chosen, year, planned=planned)
+
+
+def _date_dossier(
+    steps: list[StepState], chosen: Mapping[YearStep, datetime], year: int, *, planned: bool
+) -> list[StepState]:
+    """Let a draft's dossier follow its review. A calendar in force keeps the date that it has."""
+    states = {state.step: state for state in steps}
+    plan, dossier = {state.step: state.at for state in steps}, states[YearStep.DOSSIER]
+    if planned or YearStep.DOSSIER in chosen:
+        has_preparatory = not find_unordered(plan)
+        usual_at = place_dossier(plan, year, has_preparatory=has_preparatory)
+        states[dossier.step] = replace(dossier, usual_at=usual_at)
+    else:
+        has_preparatory = bool(states[YearStep.PREPARATORY].link) or YearStep.PREPARATORY in chosen
+        at = place_dossier(plan, year, has_preparatory=has_preparatory)
+        states[dossier.step] = replace(dossier, at=at, usual_at=at)
+    return list(states.values())
 
 
 def _linked(
@@ -440,9 +474,13 @@ def _latest(chosen: Mapping[YearStep, datetime], year: int) -> date:
 
 def copy_dates(last: YearCalendar, calendar: YearCalendar) -> tuple[Copied, ...]:
     """Return last year's own dates as this year's, for the steps that nothing has fixed yet."""
-    plan = fit_unused_steps(last.plan, last.year)
+    plan, dossier = last.plan, last.state(YearStep.DOSSIER)
+    if dossier.at == dossier.usual_at or is_usual(dossier.step, last.year, dossier.at):
+        del plan[dossier.step]  # nobody chose it, so it follows this year's review
+    plan = fit_unused_steps(plan, last.year)
+    unordered = find_unordered(plan) if dossier.step in plan else {dossier.step}
     free = {step: at for step, at in plan.items() if calendar.state(step).link is None}
-    copies = copied(free, calendar.year, calendar.plan, find_unordered(plan))
+    copies = copied(free, calendar.year, calendar.plan, unordered)
     return tuple(each for each in copies if _is_in_year(each, calendar))
 
 
@@ -459,4 +497,9 @@ def propose_dates(last: YearCalendar, calendar: YearCalendar) -> dict[YearStep, 
     steps = (*calendar.steps, *calendar.hidden)
     if calendar.planned_at or any(each.at != each.usual_at and not each.link for each in steps):
         return calendar.plan
-    return calendar.plan | {each.step: each.at for each in copy_dates(last, calendar)}
+    copies = {each.step: each.at for each in copy_dates(last, calendar)}
+    plan = calendar.plan | copies
+    has_preparatory = last.has_preparatory or calendar.has_preparatory
+    if YearStep.DOSSIER not in copies or not (has_preparatory or find_unordered(plan)):
+        plan[YearStep.DOSSIER] = place_dossier(plan, calendar.year, has_preparatory=has_preparatory)
+    return plan

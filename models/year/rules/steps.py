@@ -350,6 +350,24 @@ def find_unordered(plan: Plan) -> frozenset[YearStep]:
     return frozenset({YearStep.DOSSIER} if follows else ())
 
 
+DAYS_FOR_DOSSIER = 7
+"""Working days after the conference, whose minutes the dossier needs."""
+
+
+def place_dossier(plan: Plan, year: int, *, has_preparatory: bool) -> datetime:
+    """Return the day of a dossier that nobody has dated: after the meeting whose minutes it holds.
+
+    That is the conference, unless a preparatory meeting is planned in time for the usual day.
+    """
+    usual = usual_working_moment(YearStep.DOSSIER, year)
+    if has_preparatory and plan[YearStep.PREPARATORY] <= usual:
+        return usual
+    review, handover = plan[YearStep.YEAR_REVIEW], plan[YearStep.HANDOVER]
+    last = end_of_day(first_and_last_day(year, YearStep.DOSSIER)[1])
+    at = min(end_of_working_day(review, DAYS_FOR_DOSSIER), last)
+    return min(at, handover) if days_between(review, handover) > 0 else at
+
+
 def copied(
     last: Plan, year: int, present: Plan | None = None, unordered: Collection[YearStep] = ()
 ) -> tuple[Copied, ...]:

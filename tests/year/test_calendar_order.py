@@ -1,0 +1,77 @@
+"""The dossier follows the meeting whose minutes it holds."""
+
+from datetime import date
+
+from models.people.tables import EmulationYear
+from models.shared.days import end_of_day, local_date
+from models.year.rules.steps import YearStep
+from tests.home.test_home import begins
+from tests.year.following import press_main
+from tests.year.test_calendar import IN_FORCE, Year, opens
+
+WARNING = "trước hội nghị tổng kết"
+
+
+def read_days(year):
+    steps = (YearStep.YEAR_REVIEW, YearStep.DOSSIER, YearStep.HANDOVER)
+    return [local_date(year.state(step).at) for step in steps]
+
+
+def test_the_usual_dossier_follows_the_conference_also_when_that_is_put_off(flat):
+    year = Year(flat, 2026)
+    review, dossier, handover = draft = read_days(year)
+    assert review < dossier <= handover
+
+    year.in_force()
+    assert read_days(year) == draft
+    assert "preparatory" not in begins(year), "nobody has planned one"
+
+    year.moves(YearStep.YEAR_REVIEW, end_of_day(date(2027, 2, 16)))
+    review, dossier, handover = read_days(year)
+    assert review < dossier <= handover
+
+
+def test_a_planned_preparatory_meeting_lets_the_dossier_go_in_december(flat):
+    year = Year(flat)
+    year.moves(YearStep.PREPARATORY, end_of_day(date(2027, 12, 8)))
+    year.in_force()
+
+    assert read_days(year)[1] == date(2027, 12, 20)
+    assert not flat.do(year._calendar).is_dossier_early
+
+
+def test_a_calendar_in_force_keeps_its_dossier_and_does_not_pass_it_on(flat):
+    last, year = Year(flat, 2026), Year(flat)
+
+    def adopt(session):
+        session.get(EmulationYear, (last.cluster_id, 2026)).planned_at = flat.clock()
+
+    flat.do(adopt)
+
+    assert read_days(last)[1] == date(2026, 12, 20)
+    assert read_days(year)[1] > date(2028, 1, 14)
+
+
+async def test_a_dossier_before_the_only_review_is_warned_of(stage):
+    year, head = Year(stage), await stage.head()
+    await opens(head, year, "making")
+    assert WARNING not in head.card
+
+    year.moves(YearStep.DOSSIER, end_of_day(date(2027, 12, 21)))
+    for route in ("calendar.making", "year.start"):
+        await head.tap_data(f"{route}:{year.at()}")
+
+        assert WARNING in head.card
+        assert head.data("Đổi ngày gửi hồ sơ") == f"calendar.move:{year.at('dossier')}"
+
+
+async def test_putting_the_calendar_in_force_offers_last_years_dates_in_order(stage):
+    last, year, head = Year(stage, 2026), Year(stage), await stage.head()
+    last.moves(YearStep.YEAR_REVIEW, end_of_day(date(2026, 12, 22)))
+    await opens(head, year)
+    await head.tap(IN_FORCE)
+
+    assert "Hội nghị tổng kết: thứ Tư 22/12/2027" in head.card
+    assert await press_main(head) == "year.begin"
+    review, dossier, _ = read_days(year)
+    assert review == date(2027, 12, 22) < dossier < date(2028, 1, 10)
