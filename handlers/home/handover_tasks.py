@@ -6,9 +6,11 @@ from markupsafe import Markup
 
 from handlers.home.situation import Situation
 from handlers.home.task import Task, make_step
+from handlers.layout import Layout
 from handlers.screen import button
+from handlers.year.calendar_words import announce_term
 from models.voting.queries.handover import build_outlook, handover_of, handover_state
-from models.year.queries.progress import list_done_steps
+from models.year.queries.progress import find_coming_term, list_done_steps
 from models.year.rules.meeting import review_year
 from models.year.rules.steps import LAST_MONTH, YearStep
 
@@ -25,8 +27,21 @@ def list_handover_tasks(here: Situation) -> Iterator[Task]:
         label = _name_side(here, year, takes=state.takes) if state.is_my_turn else None
     else:
         label = None
+    if row and not label and row.incoming_id == here.seat.unit_id and not here.is_head:
+        yield from _list_coming_term(here, row.incoming_id, year)
     if label:
         yield make_step(button(label, "handover.show", here.cluster_id, year))
+
+
+def _list_coming_term(here: Situation, unit_id: int, year: int) -> Iterator[Task]:
+    """Say when the elected unit's term begins; until then it has no right of a head."""
+    t = here.t
+    if first_day := find_coming_term(here.get_records(year), [unit_id], here.turn.today):
+        layout = Layout(
+            t("Your unit is the head in %(year)s", year=year + 1),
+            body=announce_term(first_day, year + 1, t),
+        )
+        yield Task(layout, button(t("🤝 Handover list"), "handover.show", here.cluster_id, year))
 
 
 def _name_side(here: Situation, year: int, *, takes: bool) -> Markup:

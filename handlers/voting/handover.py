@@ -30,7 +30,7 @@ from models.voting.queries.handover import (
 )
 from models.voting.refusals import HandoverDone, HandoverLine
 from models.voting.rules.handover import parse_notes, usual_term
-from models.year.queries.calendar import in_force
+from models.year.queries.calendar import in_force, load_coming_term
 
 
 @on.show("handover.show")
@@ -105,7 +105,12 @@ def _load_state(turn: Turn, handover_id: int) -> HandoverState:
 def _show_list(turn: Turn, handover_id: int) -> Screen:
     state = _load_state(turn, handover_id)
     onward = _offer_next_year(turn, state.cluster_id, state.year, state.incoming_id)
-    return view.show_handover(state, turn.t, onward)
+    first_day = None
+    if state.done and state.takes:
+        first_day = load_coming_term(
+            turn.session, state.cluster_id, [state.incoming_id], turn.today
+        )
+    return view.show_handover(state, turn.t, onward, first_day)
 
 
 def _load_own_list(turn: Turn, handover_id: int) -> HandoverState:

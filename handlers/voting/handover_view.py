@@ -20,6 +20,7 @@ from handlers.screen import (
     to_plain_text,
 )
 from handlers.words import bold, home_button, office_name, small
+from handlers.year.calendar_words import announce_term
 from models.people.access import Seat
 from models.people.tables import Office
 from models.voting.queries.handover import HandoverState, Outlook
@@ -49,14 +50,22 @@ def item_name(code: str, title: str, t: Translator) -> Markup:
     }[code]
 
 
-def show_handover(found: HandoverState, t: Translator, onward: Button | None = None) -> Screen:
-    """Show the list and who has confirmed it. `onward` leads the new head into her year."""
+def show_handover(
+    found: HandoverState, t: Translator, onward: Button | None = None, first_day: date | None = None
+) -> Screen:
+    """Show the list and who has confirmed it.
+
+    `onward` leads the new head into her year; `first_day` is that of her term, while it lies ahead.
+    """
     ticks = _list_ticks(found, t)
     layout = Layout(
         _name_handover(found.year, t),
         context=found.cluster_name,
         status=Status(t("Done"), "good") if found.done else Status(t("Not done yet"), "waiting"),
-        body=lines(_name_sides(found, t), _standing(found, t)),
+        body=blocks(
+            first_day and announce_term(first_day, found.year + 1, t),
+            lines(_name_sides(found, t), _standing(found, t)),
+        ),
         entries=tuple(
             Entry(
                 _name_line(number, line, t),

@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 from dataclasses import dataclass
-from datetime import datetime
+from datetime import date, datetime
 
 from markupsafe import Markup
 
@@ -20,6 +20,7 @@ from handlers.screen import (
 )
 from handlers.words import bold, home_button, quote, small
 from handlers.year.calendar_words import (
+    announce_term,
     day_off,
     days_off_lines,
     owner,
@@ -52,6 +53,8 @@ class Reader:
     last_year: int
     carries_over: bool = False
     """They would begin the year with last year's dates, which differ from the draft's."""
+    heads_from: date | None = None
+    """The day of this year on which their term as head will begin."""
 
     def has_done(self, state: StepState) -> bool:
         """Whether all their units have said so."""
@@ -86,6 +89,8 @@ def show(calendar: YearCalendar, reader: Reader, now: datetime, t: Translator) -
             calendar.theme and t("Theme of the year: “%(theme)s”", theme=calendar.theme),
             t("Today: %(day)s", day=t.day(now, calendar_day(calendar)))
             if open_to_me
+            else announce_term(reader.heads_from, calendar.year, t)
+            if reader.heads_from
             else t(
                 "The head of the cluster has not put the calendar of %(year)s in force yet. A "
                 "message will be sent when it is.",

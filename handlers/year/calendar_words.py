@@ -114,6 +114,17 @@ def warn_of_early_dossier(calendar: YearCalendar, t: Translator) -> Markup:
     )
 
 
+def announce_term(first_day: date, year: int, t: Translator) -> Markup:
+    """Tell the next head when the term begins, and what will be asked then."""
+    return t(
+        "Your unit's term as head begins on <b>%(day)s</b>. You will then be asked to begin "
+        "%(year)s by one confirmation, which carries over the criteria table, honours and "
+        "calendar.",
+        day=t.date(first_day),
+        year=year,
+    )
+
+
 def units_line(state: StepState, units: int, t: Translator) -> Markup:
     """How many units have done their part."""
     return t("%(done)s/%(all)s units", done=len(state.done_by), all=units)

@@ -121,6 +121,26 @@ async def test_the_new_head_is_asked_to_begin_her_year_unless_she_has(stage, has
     assert letter.state == ("dropped" if has_begun else "sent")
 
 
+async def test_before_his_term_the_next_head_reads_when_it_begins_and_has_no_right(stage):
+    old, new, member = await stage.head(), await stage.joins(NEW), await stage.joins(MEMBER)
+    finish_year(stage)
+    jump_to(stage, 2026, 12, 26)
+    await follow_main(stage, old, 3)
+    await follow_main(stage, new, 2)
+
+    for route in ("home.show", "handover.show:1:2026", "calendar.show:1:2027"):
+        screen = draw(stage, new, route)
+        assert "01/01/2027" in screen.text, route
+        assert "một lần xác nhận" in screen.text
+        assert "year.start" not in str(screen.rows)
+        assert "một lần xác nhận" not in draw(stage, member, route).text
+    with pytest.raises(NotForYou):
+        draw(stage, new, "year.start:1:2027")
+
+    jump_to(stage, 2027, 1, 4)
+    assert find_main(stage, new) == "year.start:1:2027"
+
+
 async def test_a_unit_that_stays_head_goes_straight_to_the_next_year(stage):
     head = await stage.head()
     finish_year(stage, OLD)

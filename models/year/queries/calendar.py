@@ -1,6 +1,6 @@
 """A cluster's year as it stands, and which years are looked at."""
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import date, datetime, timedelta
 from enum import StrEnum
@@ -17,7 +17,7 @@ from models.scoring.rules.stages import Stage
 from models.scoring.tables import PeriodCode
 from models.shared.days import local_date
 from models.shared.tables import CLUSTERS, YEARS, columns, fetch
-from models.year.queries.progress import list_done_steps
+from models.year.queries.progress import find_coming_term, list_done_steps
 from models.year.queries.records import Rows, YearRecords, load_records
 from models.year.queries.schedule import REVIEW_OF, build_schedules
 from models.year.rules.meeting import review_year
@@ -404,6 +404,14 @@ def planned_due(
     chosen = chosen_dates(session, [cluster_id], [year]).get((cluster_id, year), {})
     at = chosen.get(step) or usual_moment(step, year)
     return at if at > now else None
+
+
+def load_coming_term(
+    session: Session, cluster_id: int, unit_ids: Collection[int], today: date
+) -> date | None:
+    """Load the day from which one of these units heads the cluster, if that lies ahead."""
+    records = load_records(session, [cluster_id], [today.year], today)
+    return find_coming_term(records, unit_ids, today)
 
 
 def in_force(session: Session, cluster_id: int, year: int) -> bool:

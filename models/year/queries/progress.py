@@ -1,5 +1,6 @@
 """Which of the head's steps are done, judged by the tasks behind them, and who heads next year."""
 
+from collections.abc import Collection
 from dataclasses import dataclass
 from datetime import date
 
@@ -30,6 +31,13 @@ def find_succession(records: YearRecords, year: int) -> Succession | None:
     # Who takes office in the last quarter, straight after the election, is the successor.
     led = [x for x in begun if x is not following or x.from_on < date(year, 10, 1)] or begun
     return Succession(led[-1].unit_id, following.unit_id if following else None) if led else None
+
+
+def find_coming_term(records: YearRecords, unit_ids: Collection[int], today: date) -> date | None:
+    """Return the day from which one of these units heads the cluster, unless one heads it now."""
+    terms = [term for term in records.heads if term.unit_id in unit_ids and term.to_on >= today]
+    first_day = min((term.from_on for term in terms), default=None)
+    return first_day if first_day and first_day > today else None
 
 
 def list_done_steps(records: YearRecords, year: int) -> frozenset[YearStep]:
