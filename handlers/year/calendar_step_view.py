@@ -53,7 +53,9 @@ def step(
         body=blocks(
             step_task(state.step, t),
             lines(
-                t("Date: <b>%(when)s</b>", when=when(state.at, t)),
+                t("Planned for: <b>%(when)s</b>", when=when(state.at, t))
+                if state.done
+                else t("Date: <b>%(when)s</b>", when=when(state.at, t)),
                 _standing(calendar, state, now, t),
                 state.at != state.usual_at
                 and small(t("Usual date: %(when)s", when=when(state.usual_at, t))),
@@ -82,6 +84,8 @@ def _args(calendar: YearCalendar, state: StepState) -> tuple[int, int, str]:
 
 
 def _standing(calendar: YearCalendar, state: StepState, now: datetime, t: Translator) -> Markup:
+    if state.is_skipped:
+        return t("No longer needed")
     if state.done:
         return t("✅ Done.")
     if calendar.passed(state, now):

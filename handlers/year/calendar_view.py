@@ -31,7 +31,7 @@ from handlers.year.calendar_words import (
     when,
 )
 from models.shared.days import holiday, local_date
-from models.year.queries.calendar import StepState, YearCalendar
+from models.year.queries.calendar import LinkKind, StepState, YearCalendar
 from models.year.rules.steps import Copied, YearStep
 
 # -- calendar -------------------------------------------------------------------------------------
@@ -146,6 +146,8 @@ def _find_status(
     calendar: YearCalendar, state: StepState, reader: Reader, now: datetime, t: Translator
 ) -> Status | None:
     """Return a step's state in a word; a step that is simply ahead has none."""
+    if state.is_skipped:
+        return Status(t("No longer needed"))
     if state.done or (state.by_units and reader.has_done(state) and not reader.may_run):
         return Status(t("Done"), "good")
     if calendar.is_optional(state):
@@ -163,15 +165,21 @@ def _make_entry(
     whose = owner(state.step, calendar.kind, t)
     if state.asked and state.by_units and not state.done:
         whose = units_line(state, len(calendar.units), t)
-    day = short_when(state.at, t, calendar_day(calendar))
     return Entry(
         step_name(state.step, t),
         status=_find_status(calendar, state, reader, now, t),
-        note=Markup(" · ").join(
-            filter(None, (day, holiday(local_date(state.at), t.locale), whose))
-        ),
+        note=Markup(" · ").join(filter(None, (*_describe_date(calendar, state, t), whose))),
         to=_open_step(calendar, state, t).to,
     )
+
+
+def _describe_date(calendar: YearCalendar, state: StepState, t: Translator) -> tuple[str, ...]:
+    """Return a step's day and its holiday. A deadline must not read as the day it was done on."""
+    day = short_when(state.at, t, calendar_day(calendar))
+    if not state.done or (state.link and state.link.kind is LinkKind.MEETING):
+        return day, holiday(local_date(state.at), t.locale)
+    was_due = state.link or (calendar.planned_at and calendar.planned_at < state.at)
+    return (t("was due %(day)s", day=day),) if was_due and not state.is_skipped else ()
 
 
 def _open_step(calendar: YearCalendar, state: StepState, t: Translator) -> Button:

@@ -753,6 +753,33 @@ async def test_cross_scoring_that_nobody_has_opened_is_not_called_overdue(stage)
     assert YearStep.PREPARATORY in late
 
 
+async def test_a_late_calendar_claims_nothing_that_did_not_happen(stage):
+    year, head = Year(stage, 2026), await stage.head()
+    year.in_force()
+    period_id, now = stage.open_period(), stage.clock()
+    await opens(head, year)
+
+    assert "Xong" in line(head, "Kế hoạch")
+    assert "/02" not in line(head, "Kế hoạch"), "it was done today"
+    assert "Không cần nữa" in line(head, "Hướng dẫn tổng kết")
+    assert "20/10" not in head.card
+    assert "Họp trù bị" in head.card
+
+    def hold_conference(session):
+        session.get(Period, period_id).stage = Stage.REVIEW
+        times = dict.fromkeys(("starts_at", "answer_by", "made_at", "called_at", "closed_at"), now)
+        meeting = {"kind": MeetingKind.YEAR_END, "title": "Tổng kết", "year": 2026, **times}
+        session.add(Meeting(cluster_id=1, made_by=year.head(session).person_id, **meeting))
+
+    stage.do(hold_conference)
+    await opens(head, year)
+
+    assert "Họp trù bị" not in head.card
+    assert "Không cần nữa" in line(head, "Chấm chéo")
+    assert "Xong · hạn " in line(head, "tự chấm điểm cuối năm")
+    assert "09/11" in line(head, "Hội nghị tổng kết")
+
+
 async def test_an_old_tick_leads_to_the_task_and_completes_nothing(stage):
     year, head = Year(stage), await stage.head()
     year.in_force()

@@ -61,6 +61,7 @@ STEP_OF: Mapping[PeriodCode, YearStep] = MappingProxyType(
 _FEATURE_OF = {YearStep.REGISTRATION: Feature.REGISTRATION, YearStep.CROSS: Feature.CROSS}
 _STEP_CODES = frozenset(step.value for step in YearStep)
 _SCORED = (Stage.SCORING, Stage.APPRAISAL)
+_SKIPPABLE = (YearStep.GUIDANCE, YearStep.CROSS)
 _A_MEETING_LASTS = timedelta(hours=12)
 """A meeting that nobody has closed is over by then."""
 
@@ -94,6 +95,8 @@ class StepState:
     done_by: frozenset[int] = frozenset()
     """The units that have said so, of those that still are members."""
     link: Link | None = None
+    is_skipped: bool = False
+    """It counts as done only because the year has gone on without it."""
 
     @property
     def usual(self) -> Usual:
@@ -140,7 +143,7 @@ class YearCalendar:
     """The conferences from which deadlines were counted backwards."""
     features: frozenset[Feature] = frozenset(Feature)
     hidden: tuple[StepState, ...] = ()
-    """Steps of features that are switched off: they keep their dates, and bind nobody."""
+    """Steps that bind nobody: of features that are off, or a preparatory meeting never held."""
 
     def is_optional(self, state: StepState) -> bool:
         """Whether the year-end schedule does without this step unless the head begins it."""
@@ -290,6 +293,9 @@ def build_calendar(records: YearRecords, cluster_id: int, year: int, now: dateti
     steps = sorted(_steps(records, cluster_id, year, now), key=lambda each: each.at)
     features = read_features(cluster.features)
     hidden = {step for step, feature in _FEATURE_OF.items() if feature not in features}
+    states = {each.step: each for each in steps}
+    if states[YearStep.YEAR_REVIEW].done and states[YearStep.PREPARATORY].link is None:
+        hidden.add(YearStep.PREPARATORY)
     return YearCalendar(
         cluster_id=cluster_id,
         cluster_name=cluster.name,
@@ -334,7 +340,8 @@ def _steps(records: YearRecords, cluster_id: int, year: int, now: datetime) -> l
             at = appraisal_due(last.scored_at, chosen.get(step), year if planned else None)
             schedule = build_schedules(records.dates, records.meetings)[*key, PeriodCode.YEAR_END]
             at = schedule.fit_deadline(Milestone.APPRAISAL, at, last.scored_at)
-        found.append(StepState(step, at, usual_at, done, frozenset(said) & units, link))
+        is_skipped = done and step in _SKIPPABLE and link is None and step not in told
+        found.append(StepState(step, at, usual_at, done, frozenset(said) & units, link, is_skipped))
     return _date_dossier(found, chosen, year, planned=planned)
 
 
