@@ -28,7 +28,7 @@ from handlers.voting.dossier_progress import DossierProgress, PaperCheck
 from handlers.words import home_button
 from models.scoring.tables import PeriodCode
 from models.shared.papers import Edition
-from models.voting.queries.dossier import DossierState
+from models.voting.queries.dossier import DossierState, PaperState
 from models.year.rules.dossier import PaperKind
 
 YEAR_END = PeriodCode.YEAR_END.value
@@ -189,9 +189,15 @@ def _remark(progress: DossierProgress, kind: PaperKind, t: Translator) -> str:
     if kind is PaperKind.SUBMISSION and progress.proposals:
         return t.n("%(count)s proposal", "%(count)s proposals", progress.proposals)
     if kind is PaperKind.REPORT and progress.late_units:
-        late = progress.late_units
-        return t.n("%(count)s unit has not reported", "%(count)s units have not reported", late)
+        return _count_late_units(progress.dossier.paper(kind), t)
     return ""
+
+
+def _count_late_units(state: PaperState, t: Translator) -> str:
+    if state.kind is not PaperKind.REPORT or not state.missing:
+        return ""
+    late = state.missing
+    return t.n("%(count)s unit has not reported", "%(count)s units have not reported", late)
 
 
 def paper(progress: DossierProgress, kind: PaperKind, today: date, t: Translator) -> Screen:
@@ -302,7 +308,11 @@ def show(dossier: DossierState, t: Translator, handover: Button | None = None) -
 def _list_sent(dossier: DossierState, t: Translator) -> tuple[Entry, ...]:
     """List what the stored dossier holds, whatever has been done since."""
     if not dossier.sent_editions:  # an earlier version sent it, and it is not redrawn yet
-        return tuple(Entry(paper_name(each.kind, t)) for each in dossier.papers if each.there)
+        return tuple(
+            Entry(paper_name(each.kind, t), note=_count_late_units(each, t))
+            for each in dossier.papers
+            if each.there or _count_late_units(each, t)
+        )
     held = {int(name.partition("_")[0]) for name in dossier.sent_files}
     unfinished = {each.kind for each in dossier.sent_unfinished}
     entries = []
@@ -310,7 +320,9 @@ def _list_sent(dossier: DossierState, t: Translator) -> tuple[Entry, ...]:
         status = Status(t("Enclosed"), "good") if number in held else Status(t("Not enclosed"))
         if each.kind in unfinished:
             status = Status(t("Sent unfinished"), "bad")
-        entries.append(Entry(paper_name(each.kind, t), status=status))
+        entries.append(
+            Entry(paper_name(each.kind, t), status=status, note=_count_late_units(each, t))
+        )
     return tuple(entries)
 
 

@@ -21,8 +21,10 @@ from models.voting.queries.honour_plan import HonourPlan, PlanRow, Stand
 from models.voting.queries.honours import LeftOut, Proposal, Vote, YearHonours
 from models.voting.rules.honour_plan import UNNAMED
 from models.voting.rules.honours import BARRING, Why
+from models.voting.tables import HonourState
 
 _PER_PAGE = 10
+_STANDING = (HonourState.PROPOSED, HonourState.FORWARDED, HonourState.AWARDED)
 
 
 def render_proposals(honours: YearHonours, page: int, t: Translator) -> Screen:
@@ -69,6 +71,7 @@ def _lay_out(honours: YearHonours, t: Translator) -> Layout:
     return Layout(
         t("Proposals for honours in %(year)s", year=honours.year),
         body=blocks(
+            _count_against_quotas(honours, t),
             _warn_of_old_ranks(honours, t),
             changed
             and lines(
@@ -76,6 +79,22 @@ def _lay_out(honours: YearHonours, t: Translator) -> Layout:
                 *(_describe_change(was, now, t) for was, now in changed),
             ),
         ),
+    )
+
+
+def _count_against_quotas(honours: YearHonours, t: Translator) -> Markup:
+    """Say how many of each honour's places are taken, once somebody is proposed for it."""
+    return lines(
+        *(
+            t(
+                "%(honour)s: %(count)s/%(quota)s of the quota",
+                honour=honour_name(card.proposals[0], t),
+                count=count,
+                quota=card.quota,
+            )
+            for card in honours.honours
+            if card.quota and (count := sum(each.state in _STANDING for each in card.proposals))
+        )
     )
 
 

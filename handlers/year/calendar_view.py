@@ -166,7 +166,7 @@ def _make_entry(
     if state.asked and state.by_units and not state.done:
         whose = units_line(state, len(calendar.units), t)
     return Entry(
-        step_name(state.step, t),
+        Markup("{}. {}").format(calendar.place(state), step_name(state.step, t)),
         status=_find_status(calendar, state, reader, now, t),
         note=Markup(" · ").join(filter(None, (*_describe_date(calendar, state, t), whose))),
         to=_open_step(calendar, state, t).to,

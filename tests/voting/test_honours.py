@@ -167,6 +167,7 @@ async def test_the_votes_propose_what_seed_001_tells_of(either_stage):
 
     assert "Bằng khen của Chủ tịch UBND tỉnh (10/10 phiếu)" in living(head)
     assert living(head).count("đã đề nghị") == 4
+    assert "Cờ thi đua của Chính phủ: 1/1 chỉ tiêu" in living(head)
     assert any("đề nghị tặng Quý đơn vị: Bằng khen của Chủ tịch UBND tỉnh" in text
                for text in third.texts)  # fmt: skip
     await third.tap("Xem các đề nghị")

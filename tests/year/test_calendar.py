@@ -144,7 +144,7 @@ async def test_the_head_puts_the_year_in_force_and_everybody_is_told_once(stage)
 
     assert "Lịch thi đua năm 2027" in head.card
     assert "thứ Sáu 26/02" in line(head, "Kế hoạch"), "28/02 is a Sunday"
-    assert "14/01/2028" in line(head, "Hội nghị tổng kết")
+    assert "14/01/2028" in line(head, "11. Hội nghị tổng kết")
     assert head.card.index("Hôm nay") < head.card.index("Kế hoạch")
 
     await head.tap(IN_FORCE)
