@@ -7,32 +7,37 @@ from handlers.documents.word import SUFFIXES, paper_file
 from handlers.screen import File
 from handlers.turn import Turn
 from handlers.voting.papers.count_minutes import count_minutes_paper
+from models.record.rules import digest
 from models.shared.days import local_date
 from models.shared.papers import Edition, list_editions
 from models.voting.queries.minutes import CountMinutes, count_minutes
 
 _GAPS = "gaps:"
-"""An edition's fingerprint says how many dotted places it has; up to 0.3.0 it was empty."""
+"""An edition's fingerprint says how many dotted places it has, and marks the name of a secretary
+whom the head has typed; up to 0.3.0 it was empty."""
 
 
 def issue_count_minutes(turn: Turn, paper_id: int) -> Edition:
     """Return the minutes' edition, storing it first if there is none; NotYourCluster.
 
     Minutes are numbered in the hall, often before the head has given the place. Once their dots
-    can be filled, a completed edition with the same number follows the dotted one.
+    can be filled, a completed edition with the same number follows the dotted one. So it does when
+    she names the secretary.
     """
     state, subject = count_minutes(turn.session, turn.me, paper_id), f"count:{paper_id}"
     stored = list_editions(turn.session, subject)
     stored_gaps = _read_gaps(stored[-1]) if stored else None
-    if stored and not stored_gaps:
+    is_renamed = stored_gaps is not None and _is_renamed(stored[-1], state)
+    if stored and not stored_gaps and not is_renamed:
         return stored[-1]
     turn = in_cluster_language(turn, state.results[0].cluster_id)
     files, at = _draft_files(turn, state), state.paper.at
     gaps = count_gaps(files[0])
-    if stored_gaps and gaps >= stored_gaps:
+    if stored_gaps and gaps >= stored_gaps and not is_renamed:
         return stored[-1]
     redrawn = stored[-1].redrawn if stored else at != turn.now
-    edition = Edition(subject, len(stored) + 1, local_date(at), redrawn, f"{_GAPS}{gaps}")
+    fingerprint = f"{_GAPS}{gaps}{_mark_secretary(state)}"
+    edition = Edition(subject, len(stored) + 1, local_date(at), redrawn, fingerprint)
     store_edition(turn, edition, files)
     return edition
 
@@ -48,7 +53,16 @@ def count_remaining_gaps(turn: Turn, paper_id: int) -> int | None:
 
 
 def _read_gaps(edition: Edition) -> int | None:
-    return int(edition.fingerprint.removeprefix(_GAPS)) if edition.fingerprint else None
+    gaps = edition.fingerprint.removeprefix(_GAPS).partition(";")[0]
+    return int(gaps) if gaps else None
+
+
+def _mark_secretary(state: CountMinutes) -> str:
+    return f";{digest([state.typed_secretary])[:16]}" if state.typed_secretary else ""
+
+
+def _is_renamed(edition: Edition, state: CountMinutes) -> bool:
+    return edition.fingerprint != f"{_GAPS}{_read_gaps(edition)}{_mark_secretary(state)}"
 
 
 def _draft_files(turn: Turn, state: CountMinutes) -> list[File]:

@@ -27,6 +27,7 @@ def name_detail(detail: Detail, t: Translator) -> Markup:
         Detail.MINUTES_NO: t("Number of the minutes"),
         Detail.VENUE: t("Venue of the meeting"),
         Detail.CONCLUSION: t("Conclusion of the meeting"),
+        Detail.SECRETARY: t("The secretary's full name"),
     }[detail]
 
 
@@ -36,6 +37,7 @@ def _explain(detail: Detail, t: Translator) -> Markup:
     return {
         Detail.PLACE: t("Stands before the date on every paper, also in later years"),
         Detail.COUNCIL: t("For example: Hội đồng Thi đua - Khen thưởng tỉnh Thanh Hóa"),
+        Detail.SECRETARY: t("Optional. Printed where the secretary signs"),
     }.get(detail, Markup())
 
 

@@ -17,6 +17,8 @@ STATED = {
     PaperKind.PROPOSALS: (Detail.SUBMISSION_NO,),
 }
 """The details that each paper states. They name its gaps; whether it has any, its wording says."""
+COUNTERSIGNED = (PaperKind.SCORES, PaperKind.MINUTES, PaperKind.COUNT, PaperKind.PROPOSALS)
+"""The papers that the secretary signs too. Her name may be written in by hand, and is no gap."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -70,7 +72,10 @@ class DossierProgress:
     def to_ask(self) -> list[Detail]:
         """The details not asked for yet, except those of papers that the head wrote herself."""
         drafts = [check.paper.kind for check in self.checks if not check.paper.sha256]
-        return [x for x in self.details.unasked if any(x in STATED[kind] for kind in drafts)]
+        stated = {detail for kind in drafts for detail in STATED[kind]}
+        if any(kind in COUNTERSIGNED for kind in drafts):
+            stated.add(Detail.SECRETARY)
+        return [detail for detail in self.details.unasked if detail in stated]
 
     @property
     def late_units(self) -> int:

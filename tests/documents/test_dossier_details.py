@@ -7,6 +7,7 @@ from zipfile import ZipFile
 
 import pytest
 
+from models.people.tables import Account, Role
 from models.scoring.tables import Period, PeriodCode
 from models.shared.papers import PaperEdition, PaperFile
 from models.year.actions import rollcall
@@ -72,6 +73,30 @@ async def test_a_paper_is_ticked_exactly_when_its_file_has_no_dots(either_stage)
     assert "Số: 01/BB-CTĐ10" in papers[5]
 
 
+async def test_the_secretary_whom_the_head_names_signs_four_papers(either_stage):
+    year = await close_conference(either_stage)
+    await year.act(f"dossier.answer:{year.key}:TK:place:1")
+    unnamed = await year.download("results.docx:1")
+    for name in ("Lê Thị Nhầm", "Lê Thị Mai"):
+        await year.act(f"dossier.detail:{year.key}:TK:secretary")
+        await year.phone.send(name)
+        papers = {n: read_text(file) for n, file in by_number(await year.download()).items()}
+        assert [number for number in range(1, 7) if name in papers[number]] == [3, 4, 5, 6]
+
+    assert "Thư ký: đồng chí Lê Thị Mai." in papers[4]
+    assert await year.download("results.docx:1") != unnamed
+    assert len(either_stage.rows(PaperEdition, subject="count:1")) == 4
+
+
+async def test_a_secretary_who_is_known_is_not_asked_for(stage):
+    year = await close_conference(stage)
+    officer = stage.do(lambda session: year.actor(session, "Cục Thuế", Role.OFFICER))
+    stage.do(lambda s: s.add(Account(channel="telegram", user_id=900, person_id=officer.person_id)))
+    await year.act(f"dossier.show:{year.key}")
+
+    assert "Điền 5 thông tin" in year.phone.buttons[0]
+
+
 async def test_four_presses_lead_from_the_dossier_to_the_handover(stage):
     year = await close_conference(stage)
     async with served(stage) as url:
@@ -80,7 +105,7 @@ async def test_four_presses_lead_from_the_dossier_to_the_handover(stage):
         assert len(head.tree.xpath("//*[@id='card']//button[starts-with(@value, 'dossier.')]")) == 1
         await head.tap("Hồ sơ đề nghị khen thưởng năm 2026")
 
-        await head.tap("Điền 5 thông tin")
+        await head.tap("Điền 6 thông tin")
         suggested = [field.value.strip() for field in head.asked()]
         assert suggested[:4] == ["Thanh Hóa", "01", "01", "02"]
         await head.fill_in(minutes_no="1", report_no="chưa có")
@@ -105,7 +130,7 @@ async def test_what_is_left_empty_is_not_asked_again_but_named_before_sending(st
     year = await close_conference(stage)
     head = year.phone
     await year.act(f"dossier.show:{year.key}")
-    for label in ("Điền 5", "Dùng gợi ý", "Dùng gợi ý", "Để trống", "Dùng gợi ý", "Để trống"):
+    for label in ("Điền 6", *["Dùng gợi ý"] * 2, "Để trống", "Dùng gợi ý", *["Để trống"] * 2):
         await head.tap(label)
     assert head.buttons[0] == "📦 Tải hồ sơ để trình ký"
     await head.tap("Tải hồ sơ để trình ký")
@@ -123,6 +148,7 @@ async def test_a_change_after_the_download_asks_for_a_new_one(stage):
     await year.act(f"dossier.details:{year.key}")
     for _ in range(5):
         await year.phone.tap("Dùng gợi ý")
+    await year.phone.tap("Để trống")
     await year.phone.tap("Tải hồ sơ để trình ký")
     await stage.later(days=1)
     await year.act(f"dossier.show:{year.key}")

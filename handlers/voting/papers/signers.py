@@ -15,7 +15,8 @@ def find_name(member: Member) -> str:
 def describe_member(member: Member, t: Translator) -> str:
     """Name a person with title and unit, else the unit's representative, else nobody."""
     if name := find_name(member):
-        return f"{said(t('Mr/Ms %(name)s', name=name))}, {post(member.title, member.unit)}"
+        words = (said(t("Mr/Ms %(name)s", name=name)), post(member.title, member.unit))
+        return ", ".join(filter(None, words))
     return said(t("the representative of %(unit)s", unit=member.unit)) if member.unit else ""
 
 

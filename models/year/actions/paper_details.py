@@ -47,8 +47,8 @@ def set_detail(
             setattr(cluster, detail, value)
         case Detail.VENUE | Detail.MINUTES_NO | Detail.CONCLUSION:
             setattr(meeting, "place" if detail is Detail.VENUE else detail, value)
-        case Detail.MID_REPORT_NO:
-            draft.mid_report_no = value
+        case Detail.MID_REPORT_NO | Detail.SECRETARY:
+            setattr(draft, detail, value)
         case _:
             setattr(draft, detail, value)
             draft.numbered_in = local_date(now).year

@@ -46,7 +46,9 @@ class PaperDetails:
         return f"{self.half.code.value}:{detail}"
 
 
-def load_details(session: Session, half: Half, meeting_id: int | None) -> PaperDetails:
+def load_details(
+    session: Session, half: Half, meeting_id: int | None, *, lacks_secretary: bool = False
+) -> PaperDetails:
     """Return the details of a review's papers, with those of its meeting if one was held."""
     cluster = session.get_one(Cluster, half.cluster_id)
     draft = session.get(DossierDraft, (half.cluster_id, half.year))
@@ -60,7 +62,15 @@ def load_details(session: Session, half: Half, meeting_id: int | None) -> PaperD
         meeting = session.get_one(Meeting, meeting_id)
         values[Detail.MINUTES_NO] = meeting.minutes_no
         values |= {Detail.VENUE: meeting.place, Detail.CONCLUSION: meeting.conclusion}
+    if half.code is PeriodCode.YEAR_END and (lacks_secretary or draft.secretary):
+        values[Detail.SECRETARY] = draft.secretary
     return PaperDetails(half, values, frozenset(draft.left_blank), meeting_id, draft.downloaded)
+
+
+def find_typed_secretary(session: Session, cluster_id: int, year: int | None) -> str:
+    """Return the secretary whom the head has named for that year's papers, if any."""
+    draft = session.get(DossierDraft, (cluster_id, year)) if year else None
+    return draft.secretary if draft else ""
 
 
 def suggest_details(session: Session, details: PaperDetails, today: date) -> dict[Detail, str]:

@@ -19,6 +19,8 @@ class Detail(StrEnum):
     MINUTES_NO = "minutes_no"
     VENUE = "venue"
     CONCLUSION = "conclusion"
+    SECRETARY = "secretary"
+    """Asked for only where none is known; papers are ready without it."""
 
 
 NUMBERS = frozenset(
@@ -26,7 +28,7 @@ NUMBERS = frozenset(
 )
 NUMBER_LIMIT = 40
 CONCLUSION_LIMIT = 3000
-LINE_LIMITS = {Detail.PLACE: 100, Detail.COUNCIL: 200, Detail.VENUE: 300}
+LINE_LIMITS = {Detail.PLACE: 100, Detail.COUNCIL: 200, Detail.VENUE: 300, Detail.SECRETARY: 100}
 _NUMBER = re.compile(
     r"(?:(?:số|no)\b[\s:.]*)?([0-9]{1,5})([a-z]?)\s*(?:([/-])\s*(\w.*))?", re.IGNORECASE
 )
