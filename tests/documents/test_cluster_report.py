@@ -6,12 +6,14 @@ from datetime import date, timedelta
 from decimal import Decimal
 from io import BytesIO
 
+import pytest
 from docx import Document
 from sqlalchemy import delete
 
 from handlers.documents.paper.letterhead import letterhead_of
 from handlers.documents.word import as_docx
 from handlers.voting.papers.cluster_report import cluster_report_paper
+from handlers.voting.papers.cluster_report_scores import to_sentence_case
 from models.people import access
 from models.people.tables import EmulationYear, Office, OfficeTerm, Role
 from models.scoring.tables import PeriodCode
@@ -151,11 +153,23 @@ async def test_a_part_is_told_from_the_units_that_have_points_for_it(stage):
 
     mean, most = VI.points(part.max - Decimal("0.5")), VI.points(part.max)
     assert [line for line in lines if line.startswith("- ")] == [
-        (
-            f"- {part.name_vi}: Điểm bình quân đạt {mean}/{most}; có 1/2 đơn vị đạt điểm tối đa. "
-            "Các đơn vị còn lại không có điểm riêng của nội dung này."
-        )
+        (f"- {part.name_vi}: Điểm bình quân đạt {mean}/{most}; có 1/2 đơn vị đạt điểm tối đa.")
     ]
+    assert " ".join(lines).count("có 2 đơn vị có điểm theo từng nội dung") == 1
+
+
+@pytest.mark.parametrize(
+    ("name", "written"),
+    [
+        ("THỰC HIỆN NHIỆM VỤ DO UBND TỈNH GIAO", "Thực hiện nhiệm vụ do UBND tỉnh giao"),
+        ("Tiêu chuẩn 2: XÂY DỰNG ĐẢNG, ĐOÀN THỂ", "Tiêu chuẩn 2: Xây dựng Đảng, đoàn thể"),
+        ("NHÓM II. CÔNG TÁC CCHC", "Nhóm II. Công tác CCHC"),
+        ("Công tác của Sở Nội vụ (CCHC)", "Công tác của Sở Nội vụ (CCHC)"),
+        ("POLITICAL TASKS", "Political tasks"),
+    ],
+)
+def test_a_part_named_in_capitals_is_written_as_a_sentence(name, written):
+    assert to_sentence_case(name) == written
 
 
 async def test_with_every_feature_the_report_tells_each_of_them(stage):

@@ -1,5 +1,6 @@
 """What the cluster's report says of the agreed points: results by part, the ranking, its change."""
 
+import re
 from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
 from decimal import ROUND_HALF_UP, Decimal
@@ -11,10 +12,15 @@ from models.criteria.rules.table import Group
 from models.scoring.queries.scores import ScoreTable, TableRow
 from models.scoring.rules.stages import TableApproval
 from models.scoring.tables import PeriodCode
+from models.shared.text import fold
 
 Results = Sequence[tuple[str, Decimal]]
 """Units' names with their points."""
 _TEXT_WIDTH = 16
+_SYLLABLE = re.compile(
+    r"(?!i+$)(?:ngh?|[cgknpt]h|tr|[bcdghklmnpqrstvx])?[aeiouy]{1,3}(?:ch|n[gh]|[cmnpt])?"
+)
+_PROPER_NAMES = ("Đảng", "Nhà nước", "Chính phủ", "Tổ quốc", "Việt Nam", "Hồ Chí Minh")
 
 
 def list_names(names: Iterable[str]) -> str:
@@ -46,16 +52,23 @@ def write_parts(paper: Official, table: ScoreTable, t: Translator) -> None:
     }
     sections = [part for part in criteria.sections if results[part.code] and part.max]
     if len(criteria.sections) > 1:  # a single part would only repeat the totals
+        if any(len(results[part.code]) < len(scored) for part in sections):
+            basis = t(
+                "Points by part are known of %(count)s of the %(all)s units that were scored. The "
+                "figures below count only the units that have points for that part.",
+                count=sum(any(part.code in row.by_part for part in sections) for row in scored),
+                all=len(scored),
+            )
+            paper.say(said(basis))
         for part in sections:
-            name = t.pick(part.name_vi, part.name_en).rstrip(".:")
-            sentences = _describe_part(part, results[part.code], len(scored), t)
-            paper.point(f"- {name}:", sentences, bold=False)
+            name = to_sentence_case(t.pick(part.name_vi, part.name_en).rstrip(".:"))
+            paper.point(f"- {name}:", _describe_part(part, results[part.code], t), bold=False)
     if criteria.bonus and (given := [x for x in results[criteria.bonus.code] if x[1]]):
         names, best = _name_best(given)
         words = t(
             "%(count)s/%(all)s units earned bonus points; the most, %(points)s points: %(units)s.",
             count=len(given),
-            all=len(scored),
+            all=len(results[criteria.bonus.code]),
             points=t.points(best),
             units=names,
         )
@@ -63,12 +76,31 @@ def write_parts(paper: Official, table: ScoreTable, t: Translator) -> None:
     if criteria.deductions and (
         count := sum(bool(x[1]) for x in results[criteria.deductions.code])
     ):
-        paper.say(
-            said(t("%(count)s/%(all)s units had points deducted.", count=count, all=len(scored)))
-        )
+        known = len(results[criteria.deductions.code])
+        paper.say(said(t("%(count)s/%(all)s units had points deducted.", count=count, all=known)))
 
 
-def _describe_part(part: Group, results: Results, scored: int, t: Translator) -> str:
+def to_sentence_case(name: str) -> str:
+    """Rewrite the phrases of a name that are all in capitals; abbreviations such as UBND stay."""
+    return re.sub(r"[^\W\d][^:.()]*", lambda phrase: _lower_phrase(phrase[0]), name)
+
+
+def _lower_phrase(phrase: str) -> str:
+    if not phrase.isupper():
+        return phrase
+    if phrase.isascii() and " " in phrase.strip():  # English words are no Vietnamese syllables
+        return phrase.capitalize()
+    lowered = re.sub(
+        r"\w+",
+        lambda word: word[0].lower() if _SYLLABLE.fullmatch(fold(word[0])) else word[0],
+        phrase,
+    )
+    for name in _PROPER_NAMES:
+        lowered = re.sub(rf"\b{name.lower()}\b(?! viên)", name, lowered)
+    return lowered[:1].upper() + lowered[1:]
+
+
+def _describe_part(part: Group, results: Results, t: Translator) -> str:
     full = sum(points >= part.max for _, points in results)
     mean, (names, best) = _average(points for _, points in results), _name_best(results)
     facts = {"mean": t.points(mean), "max": t.points(part.max), "all": len(results)}
@@ -90,10 +122,7 @@ def _describe_part(part: Group, results: Results, scored: int, t: Translator) ->
             units=names,
             **facts,
         )
-    if len(results) == scored:
-        return said(words)
-    others = t("The other units have no separate points for this part.")
-    return f"{said(words)} {said(others)}"
+    return said(words)
 
 
 # -- the ranking ----------------------------------------------------------------------------------
