@@ -6,17 +6,21 @@ from dataclasses import replace
 import pytest
 from sqlalchemy import delete, update
 
+from handlers.scoring.papers.standing_words import list_provenance
 from handlers.voting.papers.count_minutes import count_minutes_docx
 from handlers.voting.papers.minutes import minutes_docx
 from handlers.voting.papers.resolution import describe_votes
 from models.people.tables import Account, Mandate, Person, Role
+from models.scoring.rules.proxy import Proxy
+from models.scoring.tables import Period
 from models.shared.days import local_date
 from models.voting.actions.hands import enter_remaining_hands
 from models.voting.actions.witnessing import count_or_ask
 from models.voting.queries.minutes import minutes_of
 from models.voting.queries.proceedings import HeldStep
+from models.voting.queries.table_votes import find_supporters
 from models.voting.rules.conference import StepKind
-from models.voting.rules.motion import Absent, Form
+from models.voting.rules.motion import Absent, Form, MotionKind
 from models.voting.tables import HandCheck, Motion, PaperCount
 from models.year.actions import rollcall
 from models.year.actions.invited import Answer
@@ -24,7 +28,9 @@ from models.year.queries.rollcall import roll
 from models.year.tables import Invitee, MeetingKind, Reply
 from tests.documents.test_count_minutes import numbered, state_of
 from tests.documents.test_minutes import split_annex
+from tests.documents.years import Year
 from tests.papers import VI
+from tests.scoring.score_tables import score_table
 from tests.voting.sessions import USUAL, Sitting
 from tests.voting.witnesses import confirm_waiting_hands
 from tests.year.test_rollcall import EIGHT, Called, at
@@ -286,3 +292,22 @@ def test_steps_and_votes_stand_in_the_order_of_their_numbers(flat):
     assert re.findall(r"\n([\d.]+)\. ", votes) == ["3.9", "3.10"]
     assert "đánh số theo" in votes
     assert annex.index("Góp quỹ") < annex.index("Nơi họp") < annex.index("giao ước")
+
+
+async def test_a_unit_that_voted_for_the_table_is_not_called_unconfirmed(stage):
+    year = await Year.play(stage)
+    motion = year.add(kind=MotionKind.SCORE_TABLE, form=Form.OPEN, title="Thông qua bảng điểm")
+    year.open(motion)
+    for _, name in year.units():
+        year.cast(motion, name, "no" if "Hải quan" in name else "yes")
+    await year.run_out(motion)
+    supporters = stage.do(lambda s: find_supporters(s, s.get_one(Period, year.period_id)))
+    table, proxy = score_table(2), Proxy(1, 1, "Lan", EIGHT, local_date(EIGHT), "", replacing=False)
+    rows = tuple(
+        replace(row, unit_id=year.unit(name), proxy=proxy)
+        for row, name in zip(table.rows, ("Kho bạc", "Hải quan"), strict=True)
+    )
+    agreed, against = list_provenance(replace(table, rows=rows, supporters=supporters), VI)
+
+    assert agreed.endswith("nhập thay, nhận ngày 11/11/2026.")
+    assert against.endswith("đơn vị chưa xác nhận.")

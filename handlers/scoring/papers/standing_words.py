@@ -192,7 +192,11 @@ def list_proxies(table: ScoreTable, t: Translator) -> list[str]:
     for row in table.rows:
         if row.proxy:
             words = describe_proxy(
-                row.proxy, t, totals_only=bool(row.collapsed), table=row.collapsed
+                row.proxy,
+                t,
+                totals_only=bool(row.collapsed),
+                table=row.collapsed,
+                has_voted_for=row.unit_id in table.supporters,
             )
             if has_unchecked_floor(row):
                 words += " " + t("Its grade rests on these totals alone.")

@@ -16,11 +16,17 @@ def name_proxy(proxy: Proxy | None, t: Translator) -> Markup:
 
 
 def describe_proxy(
-    proxy: Proxy, t: Translator, *, totals_only: bool = False, table: CriteriaTable | None = None
+    proxy: Proxy,
+    t: Translator,
+    *,
+    totals_only: bool = False,
+    table: CriteriaTable | None = None,
+    has_voted_for: bool = False,
 ) -> Markup:
     """Say who entered the sheet, when it was received, and whether the unit has confirmed it.
 
-    `table` is the sheet's own, which tells which of its parts are totals.
+    `table` is the sheet's own, which tells which of its parts are totals. A unit that
+    `has_voted_for` the score table has accepted its points, and is not called unconfirmed.
     """
     words = t(
         "Entered on the unit's behalf by %(name)s, received on %(day)s; %(state)s.",
@@ -30,6 +36,12 @@ def describe_proxy(
         if proxy.confirmed_by
         else t("not confirmed by the unit"),
     )
+    if has_voted_for and not proxy.confirmed_by:
+        words = t(
+            "Entered on the unit's behalf by %(name)s, received on %(day)s.",
+            name=proxy.by,
+            day=t.date(proxy.received_on),
+        )
     if not totals_only:
         return words
     if table and (parts := list_partial_totals(table)):

@@ -8,9 +8,9 @@ from models.scoring.rules.stages import TableApproval
 from models.scoring.tables import Period, PeriodCode, Sheet
 from models.shared.audit import Audit
 from models.shared.tables import columns
-from models.voting.rules.motion import MotionKind
+from models.voting.rules.motion import YES, MotionKind
 from models.voting.rules.tally import read_count
-from models.voting.tables import Motion, MotionState, ReviewSession
+from models.voting.tables import OWN_HAND, HandDispute, Motion, MotionState, OpenVote, ReviewSession
 from models.year.tables import Meeting, MeetingKind
 
 _VERSION_VERBS = ("opened-table", "agreed-points", "reopened")
@@ -87,3 +87,19 @@ def find_approval(session: Session, period: Period) -> TableApproval:
     if any(version < period.version and passed.get(version, True) for version, _ in votes):
         return TableApproval.OUTDATED
     return TableApproval.NONE
+
+
+def find_supporters(session: Session, period: Period) -> frozenset[int]:
+    """Return the units that voted by name for the present version and have not disputed that."""
+    votes = [
+        motion.id
+        for motion in list_table_motions(session, period)
+        if motion.state is MotionState.CLOSED
+        and find_voted_version(session, motion) == period.version
+    ]
+    if not votes:
+        return frozenset()
+    cast = session.exec(select(OpenVote).filter_by(motion_id=votes[-1])).all()
+    disputes = select(HandDispute.unit_id).filter_by(motion_id=votes[-1], list_hash=OWN_HAND)
+    in_favour = frozenset(vote.unit_id for vote in cast if YES in vote.marks)
+    return in_favour.difference(session.exec(disputes))
