@@ -1,6 +1,7 @@
 from dataclasses import replace
 from decimal import Decimal
 from io import BytesIO
+from types import SimpleNamespace
 from unicodedata import normalize
 
 import pytest
@@ -16,9 +17,12 @@ from handlers.scoring.papers.score_picture import (
 )
 from handlers.scoring.papers.sheet_paper import sheet_pdf
 from handlers.scoring.papers.sheet_picture import sheet_picture
+from handlers.scoring.papers.standing_words import name_maximum
 from handlers.scoring.scorebook.book import score_table_workbook
 from models.criteria.rules.points import HeldBack
 from models.criteria.rules.settings import Layer
+from models.criteria.rules.terms import UNCAPPED
+from models.criteria.rules.transcript.scoring import shorten
 from models.scoring.rules.stages import Stage
 from models.shared.points import ZERO
 from tests.papers import (
@@ -209,6 +213,31 @@ def test_every_item_and_every_units_final_points_are_in_the_annexes():
     for row in table.rows:
         scored = [item for item in row.items.values() if item.final is not None]
         assert all(VI.points2(item.final) in text for item in scored)
+
+
+def test_annexes_leave_out_units_without_items_and_bonuses_that_nobody_has():
+    table = score_table(3)
+    bonus, deductions = table.table.bonus, table.table.deductions
+    given, *unused = (item.code for item in (*bonus.items, *deductions.items))
+    zero = replace(table.rows[0].items[given], final=Decimal(0), layers={})
+    points = dict.fromkeys(unused, zero) | {given: replace(zero, final=Decimal(1))}
+    rows = [replace(row, items={**row.items, **points}) for row in table.rows[:2]]
+    data = paper_data(replace(table, rows=(*rows, replace(table.rows[2], items={}))), VI, NOW)
+    sheets = [sheet for annex in data["annexes"] for sheet in annex["sheets"]]
+
+    assert [len(sheet["units"]) for sheet in sheets] == [2] * (len(table.table.sections) + 1)
+    assert [row["code"] for row in sheets[-1]["rows"] if row["kind"] == "item"] == [given]
+    assert data["audit"]["number"] == f"Phụ lục {roman(len(sheets) + 1)}"
+
+
+def test_a_row_without_a_cap_says_so_in_words():
+    assert name_maximum(SimpleNamespace(max=0, highest=UNCAPPED), VI) == "Không giới hạn"
+
+
+def test_a_long_criterion_is_cut_after_a_whole_word():
+    assert shorten("đạt từ 70% đến dưới 80%", 9) == "đạt từ…"
+    assert shorten("đạt từ 70% đến dưới 80%", 11) == "đạt từ 70%…"
+    assert shorten("x" * 20, 5) == "xxxx…"
 
 
 def test_fonts_are_the_ones_shipped_and_are_embedded():

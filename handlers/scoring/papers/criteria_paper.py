@@ -7,6 +7,7 @@ from handlers.criteria.criteria_view import change_lines
 from handlers.documents.paper.letterhead import Letterhead, head_of_paper, signatures
 from handlers.documents.word import Column, Official, as_pdf, said
 from handlers.i18n import Translator
+from handlers.scoring.papers.standing_words import name_maximum
 from handlers.scoring.reading_view import how
 from handlers.words import standard
 from models.criteria.rules.changes import Comparison
@@ -46,7 +47,7 @@ def criteria_paper(
             [
                 item.code,
                 t.pick(item.name_vi, item.name_en),
-                standard(item, t),
+                name_maximum(item, t),
                 said(how(item, part.code, t).replace("\n• ", "; ").removeprefix("• ")),
             ]
             for item in part.items

@@ -7,7 +7,7 @@ from handlers.documents.paper.letterhead import Letterhead, head_of_paper, roman
 from handlers.documents.paper.typesetting import Data, breakable, paper, said
 from handlers.i18n import Translator
 from handlers.scoring.papers import standing_words
-from handlers.words import held_words, standard
+from handlers.words import held_words
 from models.criteria.rules.settings import Layer
 from models.criteria.rules.table import Group, Item
 from models.scoring.queries.scores import ScoreTable, TableItem, TableRow
@@ -26,18 +26,60 @@ UNIT_WORD = 10
 
 
 def annexes(table: ScoreTable, number: str, t: Translator) -> list[Data]:
-    """One annex for each part of the criteria; `number` is the paper's, if it has one."""
+    """One annex for each part that has item points to show; `number` is the paper's, if any."""
     return [
         {
             "number": t("Annex %(number)s", number=roman(place)),
             "title": f"{part.code}. {t.pick(part.name_vi, part.name_en)}",
             "with": _with(table, number, t),
             "columns": [t("Code"), t("Criterion"), t("Max.")],
-            "sheets": [_sheet(table, part, rows, t) for rows in _shared_out(table.rows)],
+            "sheets": [_sheet(table, part, x, t) for x in _shared_out(_list_units(table, part))],
             "notes": _annex_notes(table, part, t),
         }
-        for place, part in enumerate(table.table.parts, start=1)
+        for place, part in enumerate(_list_annexed(table), start=1)
     ]
+
+
+def _list_annexed(table: ScoreTable) -> list[Group]:
+    return [x for x in table.table.parts if _list_units(table, x) and _list_shown(table, x)]
+
+
+def _list_units(table: ScoreTable, part: Group) -> tuple[TableRow, ...]:
+    """Return the units that have points for the part's items, not just a total."""
+    codes = {item.code for item in part.items}
+    return tuple(
+        row
+        for row in table.rows
+        if any(
+            item.final is not None or item.not_assigned
+            for code, item in row.items.items()
+            if code in codes
+        )
+    )
+
+
+def _list_shown(table: ScoreTable, part: Group) -> list[Group | Item]:
+    """Return a part's rows; of bonuses and deductions only those that some unit has or claimed."""
+    if part in table.table.sections:
+        return list(nodes(part))
+    used = {
+        code
+        for row in table.rows
+        for code, item in row.items.items()
+        if item.final or standing_words.changed(item, table)
+    }
+    return [
+        node
+        for node in nodes(part)
+        if any(item.code in used for item in (node.items if isinstance(node, Group) else [node]))
+    ]
+
+
+def _list_unannexed_reasons(table: ScoreTable, t: Translator) -> list[str]:
+    """List why points were changed where no annex says it, as of a total without items."""
+    told = {reason for part in _list_annexed(table) for reason in _reasons(table, part, t)}
+    reasons = (reason for part in table.table.parts for reason in _reasons(table, part, t))
+    return [reason for reason in dict.fromkeys(reasons) if reason not in told]
 
 
 def _with(table: ScoreTable, number: str, t: Translator) -> str:
@@ -63,11 +105,11 @@ def _shared_out(rows: tuple[TableRow, ...]) -> list[tuple[TableRow, ...]]:
 
 
 def _sheet(table: ScoreTable, part: Group, rows: tuple[TableRow, ...], t: Translator) -> Data:
-    lines = [_line(table, node, rows, t) for node in nodes(part)]
+    lines = [_line(table, node, rows, t) for node in _list_shown(table, part)]
     total = {
         "kind": "sum",
         "name": t("Total of part %(code)s", code=part.code),
-        "max": standard(part, t),
+        "max": standing_words.name_maximum(part, t),
         "cells": [
             {"points": standing_words.points_of(row.by_part.get(part.code), t)} for row in rows
         ],
@@ -89,7 +131,7 @@ def _line(table: ScoreTable, node: Group | Item, rows: tuple[TableRow, ...], t: 
         "kind": "group" if isinstance(node, Group) else "item",
         "code": node.code,
         "name": t.pick(node.name_vi, node.name_en),
-        "max": standard(node, t),
+        "max": standing_words.name_maximum(node, t),
     }
     if isinstance(node, Item):
         line["cells"] = [_cell(table, row.items.get(node.code), t) for row in rows]
@@ -111,6 +153,10 @@ def _cell(table: ScoreTable, item: TableItem | None, t: Translator) -> Data:
 
 def _annex_notes(table: ScoreTable, part: Group, t: Translator) -> list[str]:
     notes = []
+    if len(_list_units(table, part)) < len(table.rows):
+        notes.append(said(t("Units without points for these items are not listed.")))
+    if len(_list_shown(table, part)) < len(list(nodes(part))):
+        notes.append(said(t("Items for which no unit has points are not listed.")))
     if Layer.SELF in table.layers:
         notes.append(said(t("Below the points: the difference from the unit's self-score.")))
     if any(
@@ -170,9 +216,13 @@ def paper_data(
         "edition": "" if table.stage.is_fixed else edition,
         "annexes": annexes(table, issuing.number, t),
         "audit": {
-            "number": t("Annex %(number)s", number=roman(len(table.table.parts) + 1)),
+            "number": t("Annex %(number)s", number=roman(len(_list_annexed(table)) + 1)),
             "title": t("INFORMATION FOR CHECKING"),
-            "notes": [f"{edition}.", *standing_words.list_provenance(table, t)],
+            "notes": [
+                f"{edition}.",
+                *standing_words.list_provenance(table, t),
+                *_list_unannexed_reasons(table, t),
+            ],
         },
     }
 

@@ -11,8 +11,9 @@ from handlers.documents.paper.letterhead import Letterhead, head_of_paper
 from handlers.documents.paper.typesetting import Data, breakable, paper, said
 from handlers.i18n import Translator
 from handlers.scoring.papers.sheet_picture import about, state_words
+from handlers.scoring.papers.standing_words import name_maximum
 from handlers.scoring.sheets.item_view import answer_words
-from handlers.words import period_of, standard
+from handlers.words import period_of
 from models.criteria.rules.table import Group, Item
 from models.scoring.queries.sheet import ItemState, SheetView
 from models.shared.days import local_date
@@ -104,7 +105,7 @@ def _heading(kind: str, node: Group, points: str, t: Translator) -> Data:
         "kind": kind,
         "code": node.code,
         "name": t.pick(node.name_vi, node.name_en),
-        "max": standard(node, t),
+        "max": name_maximum(node, t),
         "points": points,
     }
 
@@ -117,7 +118,7 @@ def _item(view: SheetView, state: ItemState, t: Translator) -> Data:
         "kind": "item",
         "code": item.code,
         "name": t.pick(item.name_vi, item.name_en),
-        "max": standard(item, t),
+        "max": name_maximum(item, t),
         "result": _result(state, t),
         "points": pending if working.pending else _points(state, t),
         "note": breakable(state.note, NOTE_WORD),

@@ -12,9 +12,10 @@ from handlers.scoring.approval_words import describe_approval
 from handlers.scoring.sheets.proxy_words import (
     describe_proxy,
 )
-from handlers.words import period_of
+from handlers.words import period_of, standard
 from models.criteria.rules.settings import Layer
-from models.criteria.rules.table import Group
+from models.criteria.rules.table import Group, Item
+from models.criteria.rules.terms import UNCAPPED
 from models.scoring.queries.scores import ScoreTable, TableItem, TableRow
 from models.scoring.rules.stages import Stage, TableApproval
 from models.scoring.rules.totals import WHOLE
@@ -43,6 +44,12 @@ def shown_layers(table: ScoreTable) -> tuple[Layer, ...]:
 def points_of(value: Decimal | None, t: Translator) -> str:
     """Points for a column, a dash where there are none."""
     return NONE if value is None else t.points2(value)
+
+
+def name_maximum(node: Group | Item, t: Translator) -> str:
+    """Return a row's standard points for a paper, which says “no limit” in words."""
+    is_uncapped = not node.max and node.highest == UNCAPPED
+    return said(t("No limit")) if is_uncapped else standard(node, t)
 
 
 def signed(difference: Decimal, t: Translator) -> str:

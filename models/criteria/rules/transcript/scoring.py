@@ -160,8 +160,11 @@ def _violations(losses: Sequence[Priced]) -> Mapping[str, Any]:
 
 
 def shorten(words: str, limit: int = SAID_AT_MOST) -> str:
-    """Cut a text to the limit, with an ellipsis."""
-    return words if len(words) <= limit else words[: limit - 1].rstrip() + "…"
+    """Cut a text to the limit, after a whole word, with an ellipsis."""
+    if len(words) <= limit:
+        return words
+    whole_words = words[:limit].rpartition(" ")[0].rstrip(" ,;:")
+    return (whole_words or words[: limit - 1]) + "…"
 
 
 def plain(points: Decimal) -> int | float:
