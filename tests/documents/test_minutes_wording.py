@@ -2,15 +2,16 @@
 
 import re
 from dataclasses import replace
+from types import SimpleNamespace
 
 import pytest
 from sqlalchemy import delete, update
 
 from handlers.scoring.papers.standing_words import list_provenance
-from handlers.voting.papers.count_minutes import count_minutes_docx
+from handlers.voting.papers.count_minutes import count_minutes_docx, how_counted
 from handlers.voting.papers.minutes import minutes_docx
 from handlers.voting.papers.resolution import describe_votes
-from models.people.tables import Account, Mandate, Person, Role
+from models.people.tables import Account, Cluster, ClusterKind, Mandate, Person, Role
 from models.scoring.rules.proxy import Proxy
 from models.scoring.tables import Period
 from models.shared.days import local_date
@@ -311,3 +312,15 @@ async def test_a_unit_that_voted_for_the_table_is_not_called_unconfirmed(stage):
 
     assert agreed.endswith("nhập thay, nhận ngày 11/11/2026.")
     assert against.endswith("đơn vị chưa xác nhận.")
+
+
+def test_the_minutes_of_a_bloc_name_no_office_of_a_cluster(flat):
+    flat.do(lambda session: setattr(session.get_one(Cluster, 1), "kind", ClusterKind.KHOI))
+    conference = Conference(flat)
+    conference.vote_by_hands("Thông qua quy chế")
+    state = conference.end()
+    results = [SimpleNamespace(form=form) for form in Form]
+    text = " ".join([*split_annex(minutes_docx(state, VI)), *how_counted(results, VI)])
+
+    assert "Trưởng khối" in text
+    assert not re.search("cụm trưởng|cụm phó", text, re.IGNORECASE)
