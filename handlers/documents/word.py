@@ -43,6 +43,10 @@ class Official:
         """Issuer and number at left; state, motto, place and date at right."""
         self._add("head", data=dict(data))
 
+    def compact(self) -> None:
+        """Set what follows tightly, so that a short paper fits one page; a PDF is set so anyway."""
+        self._add("compact")
+
     def title(self, kind: str, subject: str) -> None:
         """What sort of paper, and of what."""
         self._add("title", kind=kind, subject=subject)

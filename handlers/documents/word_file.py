@@ -51,6 +51,7 @@ class Paper:
 
     def __init__(self, title: str, author: str, locale: str) -> None:
         self.document = Document()
+        self.size, self.line_spacing = BODY, 1.15
         core = self.document.core_properties
         core.title, core.author, core.comments = title, author, ""
         self._style(locale)
@@ -93,6 +94,10 @@ class Paper:
         number.append(run)
         line._p.append(number)  # noqa: SLF001 - python-docx knows no fields
 
+    def compact(self) -> None:
+        """Write from here on in the smallest type and line spacing that the decree allows."""
+        self.size, self.line_spacing = Pt(13), 1.0
+
     # -- the head -----------------------------------------------------------------------------
 
     def head(self, data: Mapping[str, Any]) -> None:
@@ -113,9 +118,9 @@ class Paper:
     def title(self, kind: str, subject: str) -> None:
         """What sort of paper, and of what."""
         line = self.document.add_paragraph()
-        _write(line, kind, BODY, bold=True, align=CENTRE)
+        _write(line, kind, self.size, bold=True, align=CENTRE)
         line.paragraph_format.space_before = Pt(18)
-        _write(self.document.add_paragraph(), subject, BODY, bold=True, align=CENTRE)
+        _write(self.document.add_paragraph(), subject, self.size, bold=True, align=CENTRE)
         _rule(self.document, 16, 4)
 
     # -- the body -----------------------------------------------------------------------------
@@ -123,16 +128,16 @@ class Paper:
     def heading(self, text: str) -> None:
         """A part of the paper."""
         line = self.document.add_paragraph()
-        _write(line, text, BODY, bold=True)
+        _write(line, text, self.size, bold=True)
         line.paragraph_format.space_before, line.paragraph_format.space_after = Pt(12), Pt(3)
         line.paragraph_format.keep_with_next = True
 
     def point(self, text: str, value: str = "", *, bold: bool = True, sticky: bool = False) -> None:
         """A numbered point: what it is about, and what is said of it; `sticky` to what follows."""
         line = self._body()
-        _write(line, text, BODY, bold=bold)
+        _write(line, text, self.size, bold=bold)
         if value:
-            _write(line, f" {value}", BODY)
+            _write(line, f" {value}", self.size)
         line.paragraph_format.keep_with_next = sticky or not value
 
     def say(
@@ -140,7 +145,7 @@ class Paper:
     ) -> None:
         """A paragraph; the last one stays on the page of the signatures."""
         line = self._body()
-        _write(line, text, BODY, italic=italic)
+        _write(line, text, self.size, italic=italic)
         line.paragraph_format.keep_with_next = before_signing or sticky
         line.paragraph_format.keep_together = before_signing
 
@@ -163,7 +168,11 @@ class Paper:
         line = self.document.add_paragraph()
         line.alignment = JUSTIFIED
         shape = line.paragraph_format
-        shape.first_line_indent, shape.space_before, shape.line_spacing = INDENT, Pt(6), 1.15
+        shape.first_line_indent, shape.space_before, shape.line_spacing = (
+            INDENT,
+            Pt(6),
+            self.line_spacing,
+        )
         return line
 
     def table(
@@ -218,7 +227,7 @@ class Paper:
         for pair in pairs:
             for cell, signer in zip(self._halves(8, 8, within=frame), pair, strict=False):
                 # All names stand on one line.
-                _sign(cell, signer, high=any(each["for"] for each in pair))
+                _sign(cell, signer, self.size, high=any(each["for"] for each in pair))
                 for line in cell.paragraphs:
                     line.paragraph_format.keep_with_next = True
 
@@ -230,12 +239,12 @@ class Paper:
         _write(left.paragraphs[0], title, SMALL, bold=True, italic=True)
         for each in lines:
             _write(left.add_paragraph(), each, TINY)
-        _sign(right, signer, high=True)
+        _sign(right, signer, self.size, high=True)
 
     def centred(self, text: str) -> None:
         """A line of its own in the middle."""
         line = self.document.add_paragraph()
-        _write(line, text, BODY, align=CENTRE)
+        _write(line, text, self.size, align=CENTRE)
         line.paragraph_format.space_before = line.paragraph_format.space_after = Pt(6)
 
     def recipients(self, title: str, lines: Sequence[str]) -> None:
@@ -285,16 +294,16 @@ class Paper:
         return tuple(table.rows[0].cells)
 
 
-def _sign(cell: _Cell, signer: Mapping[str, Any], *, high: bool) -> None:
+def _sign(cell: _Cell, signer: Mapping[str, Any], size: Length, *, high: bool) -> None:
     """For whom, as what, room to sign, the name; `high`: the first line stands there anyhow."""
     first = cell.paragraphs[0]
     if high:
-        _write(first, signer["for"], BODY, bold=True, align=CENTRE)
+        _write(first, signer["for"], size, bold=True, align=CENTRE)
         first = cell.add_paragraph()
-    _write(first, signer["as"], BODY, bold=True, align=CENTRE)
+    _write(first, signer["as"], size, bold=True, align=CENTRE)
     for _ in range(SIGNING):
         cell.add_paragraph()
-    _write(cell.add_paragraph(), signer["name"], BODY, bold=True, align=CENTRE)
+    _write(cell.add_paragraph(), signer["name"], size, bold=True, align=CENTRE)
     _write(cell.add_paragraph(), signer.get("post", ""), SMALL, align=CENTRE)
 
 

@@ -14,6 +14,7 @@ from handlers.documents.paper.letterhead import Letterhead, in_phrases
 from handlers.documents.word import Official, as_docx, as_pdf
 from handlers.scoring.papers.criteria_paper import criteria_pdf
 from handlers.scoring.papers.score_paper import score_table_pdf
+from handlers.voting.papers import dossier_papers
 from models.people.tables import Role
 from models.voting.queries.minutes import issuing
 from models.year.actions import practice
@@ -109,3 +110,27 @@ async def test_a_practice_is_printed_with_its_picture(stage):
     word, pdf = (BytesIO(file) for _, file in head.files)
 
     assert len(Document(word).inline_shapes) == len(PdfReader(pdf).pages[0].images) == 1
+
+
+def test_a_short_submission_is_signed_on_its_first_page(tmp_path, monkeypatch):
+    need_soffice()
+    honours = [
+        "- Cờ thi đua của Chính phủ: Kho bạc Nhà nước tỉnh Thái Bình (8/8 phiếu).",
+        "- Bằng khen của Chủ tịch UBND tỉnh: " + "Bảo hiểm xã hội tỉnh Thái Bình (8/8 phiếu); " * 3,
+    ]
+    monkeypatch.setattr(dossier_papers, "proposed_lines", lambda *_: honours)
+    law, year = "Luật Thi đua, khen thưởng ngày 15 tháng 6 năm 2022 ", 2026
+    basis = [law, law * 2, law + "của Chính phủ và các bộ, ngành", law * 3]
+    enclosed = ["bảng tổng hợp điểm thi đua"] * 5
+    head = Letterhead(
+        "Khối thi đua các cơ quan Tài chính - Ngân hàng tỉnh Thái Bình",
+        parent="Hội đồng Thi đua - Khen thưởng tỉnh Thái Bình",
+        sign="TTr-KTĐ",
+        head="Nguyễn Thị Lan",
+        head_post="Sở Tài chính",
+    )
+    paper = dossier_papers.submission_paper([], basis, enclosed, year, head, VI)
+    (tmp_path / "submission.docx").write_bytes(as_docx(paper, VI))
+    convert([tmp_path / "submission.docx"], tmp_path, "pdf")
+
+    assert len(PdfReader(tmp_path / "submission.pdf").pages) == 1

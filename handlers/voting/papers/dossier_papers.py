@@ -44,6 +44,7 @@ def submission_paper(
     about = said(t("On proposals for honours in %(year)s", year=year))
     paper = Official(about, head.issuer)
     paper.head(head_of_paper(head, t))
+    paper.compact()
     paper.title(said(t("SUBMISSION")), about)
     paper.centred(said(t("To: %(council)s", council=head.parent or BLANK * 4)))
     paper.basis(basis, t)
