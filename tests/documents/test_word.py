@@ -53,6 +53,8 @@ def every_block():
     paper.say("Biên bản được lập lúc 09:00.", before_signing=True)
     paper.signatures([SIGNER, {**SIGNER, "for": ""}])
     paper.recipients("Nơi nhận:", ["- Hội đồng;", "- Lưu: VT."])
+    paper.annex("Phụ lục", "THÔNG TIN ĐỂ ĐỐI CHIẾU")
+    paper.facts([("Thời gian:", "09:00"), ("Ghi chú:", "")])
     paper.foot("Nhật ký năm 2026 đến mục số 7.")
     return paper
 
@@ -77,8 +79,9 @@ def test_every_kind_of_block_is_tried():
     kinds = {name for name, each in vars(Official).items()
              if callable(each) and not name.startswith("_")}  # fmt: skip
 
-    # A basis is paragraphs; a picture needs the file store and is tried in test_paper_layout.
-    assert {kind for kind, _ in every_block().blocks} == kinds - {"basis", "picture"}
+    # A basis is paragraphs, and facts are points; a picture needs the file store and is tried in
+    # test_paper_layout.
+    assert {kind for kind, _ in every_block().blocks} == kinds - {"basis", "facts", "picture"}
 
 
 @pytest.mark.parametrize("locale", ["vi", "en"])
