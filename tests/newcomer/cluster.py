@@ -126,18 +126,23 @@ class Cluster:
                 await self._hold_meeting()
 
     async def _hold_meeting(self):
-        """In the hall everybody keeps an eye on their phone, and waits a while for the clock."""
+        """Let the hall act on its messages. When nothing moves, all look, and then they wait."""
         log.debug("== %s, meeting", self.today)
         waits = 0
         while True:
-            if any([await self._visit(user, is_in_meeting=True) for user in self.users]):
+            if await self._let_hall_act(self.users):
                 waits = 0
-                continue
-            if not self._is_meeting():
+                while await self._let_hall_act(self._list_notified()):
+                    pass
+            elif self._is_meeting():
+                waits += 1
+                assert waits <= PATIENCE, [user.browser.text for user in self.users]
+                await self.stage.later(minutes=6)
+            else:
                 return
-            waits += 1
-            assert waits <= PATIENCE, [user.browser.text for user in self.users]
-            await self.stage.later(minutes=6)
+
+    async def _let_hall_act(self, users):
+        return any([await self._visit(user, is_in_meeting=True) for user in users])
 
     async def _visit(self, user, *, is_in_meeting=False):
         has_acted = await user.run_errands(is_in_meeting=is_in_meeting)

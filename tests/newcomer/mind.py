@@ -82,6 +82,7 @@ class Mind:
             ("nhập chỉ tiêu riêng", lambda _: "Trồng cây xanh: 500 cây"),
             ("nhập kết quả thực hiện|^Kết quả$", lambda _: "Đơn vị hoàn thành 12/12 nhiệm vụ."),
             ("Kết quả và chỉ tiêu", lambda _: f"{100 - 5 * self._count_lost(self.unit)}/100"),
+            ("Gõ các số, cách nhau bằng dấu cách: (.* → Phiếu không hợp lệ)$", self._count_slips),
             ("^Địa danh", lambda _: "Thanh Hóa"),
             ("^Số (tờ trình|biên bản|báo cáo)", lambda _: "05"),
             ("nhập các nội dung giao ước", lambda _: "\n".join(plan.agreement)),
@@ -95,6 +96,10 @@ class Mind:
 
     def _count_lost(self, unit):
         return self.plan.lost_points[self.plan.units.index(unit)]
+
+    def _count_slips(self, match):
+        """Everybody has chosen the first of the tied units."""
+        return str(len(self.plan.units)) + " 0" * match[1].count("→")
 
     def _read_paper_sheet(self, match):
         unit = next(each for each in self.plan.units if each in match[1])

@@ -41,14 +41,14 @@ def draw_plan(seed):
     """Vary everything by the seed. Twelve seeds in a row start in twelve months."""
     rng = Random(seed)  # noqa: S311 - repeatable
     has_own_table = seed % 5 != 4
-    units = UNITS[: rng.randint(3, len(UNITS))]
+    units = UNITS[: 3 if seed % 4 == 1 else rng.randint(3, len(UNITS))]
     lost_points = rng.sample(range(len(units)), len(units))
     if seed % 2:
         tied = rng.randrange(len(units) - 1)
         lost_points = [tied if lost == tied + 1 else lost for lost in lost_points]
     return Plan(
         units,
-        joined=min((3, len(units), 2, 1)[seed % 4], len(units) if has_own_table else 2),
+        joined=(2, len(units), 2, 1)[seed % 4] if has_own_table else 1 + seed % 2,
         start=working_day_from(date(2026, (seed + 10) % 12 + 1, rng.randint(1, 18))),
         lost_points=tuple(lost_points),
         manner=MANNERS[seed % 3],
