@@ -41,6 +41,8 @@ def milestone_words(each: Milestone, t: Translator) -> Markup:
             "withdrawn": t("Proposal for an honour withdrawn"),
         }.get(each.state, t("Decision on an honour recorded")),
         "elected": t("Office given by election"),
+        "named": t("Next head recorded without an election: %(unit)s", unit=title),
+        "term-withdrawn": t("Naming of the next head withdrawn: %(unit)s", unit=title),
         "handover": t("Handover confirmed by both units"),
         "paper": t("Document No. %(n)s numbered", n=number),
     }.get(each.kind, t("Entry of the record"))

@@ -28,8 +28,10 @@ from models.voting.queries.handover import (
     handover_state,
     load_outlook,
 )
+from models.voting.queries.succession import find_revocable_naming, list_election_states
 from models.voting.refusals import HandoverDone, HandoverLine
 from models.voting.rules.handover import parse_notes, usual_term
+from models.voting.tables import MotionState
 from models.year.queries.calendar import in_force, load_coming_term
 
 
@@ -43,14 +45,19 @@ def show_handover(turn: Turn, cluster_id: int, year: int) -> Screen:
     succession, t = outlook.succession, turn.t
     if succession and succession.stays:
         onward = _offer_next_year(turn, cluster_id, year, succession.outgoing_id)
-        return view.draw_staying(cluster_id, year, outlook, onward, t)
+        return view.draw_staying(
+            cluster_id, year, outlook, onward, t, _offer_withdrawal(turn, cluster_id, year)
+        )
     if succession and succession.incoming_id:
         sides = (succession.outgoing_id, succession.incoming_id)
         is_mine = any(speaks_for(turn.me, cluster_id, unit_id) for unit_id in sides)
         return view.draw_unlisted(cluster_id, year, outlook, t, is_mine=is_mine)
     term = offer_term(turn, cluster_id, year)
     if term is None and outlook.needs_successor and may(turn.me, cluster_id, Right.RUN):
-        return view.ask_successor(cluster_id, year, outlook, t)
+        elections = list_election_states(turn.session, cluster_id, year)
+        if MotionState.OPEN in elections:
+            return view.draw_open_election(cluster_id, year, t)
+        return view.ask_successor(cluster_id, year, outlook, t, after_vote=bool(elections))
     return view.none_yet(cluster_id, year, t, term)
 
 
@@ -89,6 +96,33 @@ def name_successor(turn: Turn, cluster_id: int, year: int, unit_id: int) -> Scre
     return show_handover(turn, cluster_id, year).with_notice(notice)
 
 
+def _offer_withdrawal(turn: Turn, cluster_id: int, year: int) -> Button | None:
+    is_head = may(turn.me, cluster_id, Right.RUN)
+    if not (is_head and find_revocable_naming(turn.session, cluster_id, year, turn.today)):
+        return None
+    return button(turn.t("Chose the wrong unit"), "handover.unnaming", cluster_id, year)
+
+
+@on.show("handover.unnaming")
+def confirm_withdrawal(turn: Turn, cluster_id: int, year: int) -> Screen:
+    """Ask before the naming of the next head is taken back."""
+    access.require(turn.me, cluster_id, Right.RUN)
+    outlook = _load_outlook(turn, cluster_id, year)
+    if _offer_withdrawal(turn, cluster_id, year) is None:
+        return show_handover(turn, cluster_id, year)
+    return view.confirm_withdrawal(cluster_id, year, outlook.incoming_name, turn.t)
+
+
+@on.act("handover.unname")
+def withdraw_naming(turn: Turn, cluster_id: int, year: int) -> Screen:
+    """Take back the naming of the next head."""
+    access.require(turn.me, cluster_id, Right.RUN)
+    if not _load_outlook(turn, cluster_id, year).needs_successor:  # else a second press
+        succession_act.withdraw_naming(turn.session, turn.me, cluster_id, year, turn.now)
+    notice = turn.t("✅ Withdrawn. All units are being told.")
+    return show_handover(turn, cluster_id, year).with_notice(notice)
+
+
 @on.act("handover.begin")
 def begin_list(turn: Turn, cluster_id: int, year: int) -> Screen:
     """Make the list for a successor whom the roster has named."""
@@ -110,7 +144,8 @@ def _show_list(turn: Turn, handover_id: int) -> Screen:
         first_day = load_coming_term(
             turn.session, state.cluster_id, [state.incoming_id], turn.today
         )
-    return view.show_handover(state, turn.t, onward, first_day)
+    undo = _offer_withdrawal(turn, state.cluster_id, state.year)
+    return view.show_handover(state, turn.t, onward, first_day, undo)
 
 
 def _load_own_list(turn: Turn, handover_id: int) -> HandoverState:
@@ -207,7 +242,16 @@ def write_successor(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     """Tell a member which unit the head has recorded as the next one."""
     seat, unit_id = access.seat_in(turn.me, params["cluster"]), params["unit"]
     name, _ = unit_names(turn.session, [unit_id], turn.today)[unit_id]
-    return view.tell_successor(seat, params["year"], name, turn.t)
+    after_vote = bool(params.get("after_vote"))
+    return view.tell_successor(seat, params["year"], name, turn.t, after_vote=after_vote)
+
+
+@on.letter("head-unnamed", daytime=True)
+def write_withdrawal(turn: Turn, params: Mapping[str, Any]) -> Screen:
+    """Tell a member that the naming of the next head has been taken back."""
+    seat, unit_id = access.seat_in(turn.me, params["cluster"]), params["unit"]
+    name, _ = unit_names(turn.session, [unit_id], turn.today)[unit_id]
+    return view.tell_withdrawal(seat, params["year"], name, turn.t)
 
 
 @on.letter("handover-given", daytime=True)

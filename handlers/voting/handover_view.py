@@ -24,6 +24,7 @@ from handlers.year.calendar_words import announce_term
 from models.people.access import Seat
 from models.people.tables import Office
 from models.voting.queries.handover import HandoverState, Outlook
+from models.voting.refusals import ElectionOpen
 from models.voting.rules.handover import Line
 
 PER_ROW = 5
@@ -51,7 +52,11 @@ def item_name(code: str, title: str, t: Translator) -> Markup:
 
 
 def show_handover(
-    found: HandoverState, t: Translator, onward: Button | None = None, first_day: date | None = None
+    found: HandoverState,
+    t: Translator,
+    onward: Button | None = None,
+    first_day: date | None = None,
+    undo: Button | None = None,
 ) -> Screen:
     """Show the list and who has confirmed it.
 
@@ -77,7 +82,12 @@ def show_handover(
         ),
     )
     main = _find_main_button(found, t) or onward
-    buttons = [*([main] if main else []), *ticks, *_list_other_buttons(found, t)]
+    buttons = [
+        *([main] if main else []),
+        *ticks,
+        *_list_other_buttons(found, t),
+        *([undo] if undo else []),
+    ]
     return compose(
         layout,
         (*split_into_rows(buttons, 1), home(found, t)),
@@ -251,7 +261,12 @@ def none_yet(cluster_id: int, year: int, t: Translator, record: Button | None = 
 
 
 def draw_staying(
-    cluster_id: int, year: int, outlook: Outlook, onward: Button | None, t: Translator
+    cluster_id: int,
+    year: int,
+    outlook: Outlook,
+    onward: Button | None,
+    t: Translator,
+    undo: Button | None = None,
 ) -> Screen:
     """Say that the same unit goes on."""
     body = t(
@@ -259,7 +274,7 @@ def draw_staying(
         unit=outlook.incoming_name,
         year=year + 1,
     )
-    return _draw_before_list(cluster_id, year, body, t, onward)
+    return _draw_before_list(cluster_id, year, body, t, onward, undo)
 
 
 def draw_unlisted(
@@ -272,11 +287,20 @@ def draw_unlisted(
     return _draw_before_list(cluster_id, year, body, t, begin if is_mine else None)
 
 
-def ask_successor(cluster_id: int, year: int, outlook: Outlook, t: Translator) -> Screen:
+def draw_open_election(cluster_id: int, year: int, t: Translator) -> Screen:
+    """Say that the handover waits for an election."""
+    return _draw_before_list(cluster_id, year, ElectionOpen().said(t), t)
+
+
+def ask_successor(
+    cluster_id: int, year: int, outlook: Outlook, t: Translator, *, after_vote: bool = False
+) -> Screen:
     """Ask which unit heads the next year, as no election has been recorded."""
     layout = Layout(
         _name_handover(year, t),
-        body=t("No election is recorded. Choose the unit that was agreed on or assigned."),
+        body=t("The election chose nobody. Hold it again, or choose the unit that was assigned.")
+        if after_vote
+        else t("No election is recorded. Choose the unit that was agreed on or assigned."),
         question=t("Which unit is the head in %(year)s?", year=year + 1),
     )
     units = [
@@ -301,7 +325,7 @@ def confirm_successor(
                 days=t("from %(first)s to %(last)s", first=t.date(days[0]), last=t.date(days[1])),
             ),
             t("The other offices go on until somebody is elected to them."),
-            t("All units are told once the term is recorded."),
+            t("All units are told, and the record says that the unit was not elected."),
         ),
     )
     args = (cluster_id, year, unit_id)
@@ -310,18 +334,45 @@ def confirm_successor(
     return compose(layout, ((record,), (back,)), route=pack("handover.successor", *args))
 
 
+def confirm_withdrawal(cluster_id: int, year: int, unit: str, t: Translator) -> Screen:
+    """Say what taking back the naming does."""
+    layout = Layout(
+        t("Head in %(year)s: %(unit)s", year=year + 1, unit=unit),
+        body=t("Its term and the handover list are removed, and all units are told."),
+        question=t("Withdraw this and choose again?"),
+    )
+    withdraw = button(t("Withdraw and choose again"), "handover.unname", cluster_id, year)
+    back = button(t("◀️ Back"), "handover.show", cluster_id, year)
+    return compose(
+        layout, ((withdraw,), (back,)), route=pack("handover.unnaming", cluster_id, year)
+    )
+
+
 # -- letters ----------------------------------------------------------------------------------
 
 
-def tell_successor(seat: Seat, year: int, unit: str, t: Translator) -> Screen:
+def tell_successor(
+    seat: Seat, year: int, unit: str, t: Translator, *, after_vote: bool = False
+) -> Screen:
     """Tell a member of the next head, who was recorded without a vote."""
     layout = Layout(
         t("Head in %(year)s: %(unit)s", year=year + 1, unit=unit),
         context=seat.cluster_name,
-        body=t("The present head has recorded this, without a vote here."),
+        body=lines(
+            after_vote and t("The election chose nobody."),
+            t("The present head has recorded this, without a vote here."),
+        ),
+        footnote=t("If that was not agreed or assigned, ask the head to withdraw it."),
     )
     label = t("🤝 Handover list")
     return compose(layout, ((button(label, "handover.show", seat.cluster_id, year),),))
+
+
+def tell_withdrawal(seat: Seat, year: int, unit: str, t: Translator) -> Screen:
+    """Tell a member that the unit named as the next head no longer is."""
+    title = t("Naming of the next head withdrawn: %(unit)s", unit=unit)
+    record = button(t("📖 Record"), "record.show", seat.cluster_id, year)
+    return compose(Layout(title, context=seat.cluster_name), ((record,),))
 
 
 def given_letter(found: HandoverState, t: Translator) -> Screen:

@@ -606,6 +606,17 @@ class ElectionFirst(Refusal):
     )
 
 
+class ElectionOpen(Refusal):
+    words = "The election of the next head is still open. Please wait for its result."
+
+
+class NamingStands(Refusal):
+    words = (
+        "This can no longer be withdrawn: the term has begun, the handover is complete, or the "
+        "unit was elected."
+    )
+
+
 class HandoverChanged(Refusal):
     words = (
         "The list of the handover has been changed since this screen was shown. Please check it "

@@ -14,6 +14,7 @@ from models.voting.rules.motion import Form, MotionKind
 from models.voting.tables import HonourChoice, HonourProposal, HonourState, Motion, MotionState
 from tests.documents.years import by_number, read_text
 from tests.record.test_record import checked
+from tests.test_late_starter import read_word
 from tests.voting.honour_years import list_proposed, name_proposed, reach_honours
 from tests.voting.test_honours import FLAG, MERIT, PROVINCE, TWO, Honours
 from tests.voting.witnesses import witness_hands
@@ -177,6 +178,20 @@ async def test_after_the_meeting_agreed_honours_are_put_in_the_dossier(stage):
 
     assert list_proposed(stage)[-1] == (5, "Giấy khen")
     assert "Hồ sơ" in hall.action
+
+
+async def test_no_paper_presents_honours_of_after_the_meeting_as_voted(stage):
+    hall = await close_without_honours(stage)
+    await hall.tap("Đã thống nhất", "Đúng, ghi")
+    await press(hall, f"rollcall.minutes:{hall.meeting.id}")
+    minutes = [read_word(x) for name, x in hall.phone.files if name.endswith(".docx")][-1]
+    note = minutes.split("sau hội nghị, không qua biểu quyết: ")[1].split(").")[0]
+    assert all(unit in note for unit, _ in name_proposed(stage))
+
+    await press(hall, f"dossier.draft:{KEY}:submission")
+    submission = [read_word(x) for name, x in hall.phone.files if name.endswith(".docx")][-1]
+    assert "Căn cứ kết quả chấm điểm, bình xét năm 2026" in submission
+    assert "phiếu" not in submission.split("(Hồ sơ gửi kèm")[0].split("Căn cứ kết quả")[1]
 
 
 async def test_after_the_meeting_honours_are_voted_on_by_themselves(stage):

@@ -7,6 +7,8 @@ from collections.abc import Sequence
 from dataclasses import replace
 from datetime import date
 
+from markupsafe import Markup
+
 from handlers.documents.editions import describe_correction
 from handlers.documents.paper.letterhead import (
     BLANK,
@@ -48,16 +50,7 @@ def submission_paper(
     paper.title(said(t("SUBMISSION")), about)
     paper.centred(said(t("To: %(council)s", council=head.parent or BLANK * 4)))
     paper.basis(basis, t)
-    paper.say(
-        said(
-            t(
-                "Pursuant to the results of scoring, review and voting in %(year)s, "
-                "%(cluster)s proposes for honours:",
-                year=year,
-                cluster=head.issuer,
-            )
-        )
-    )
+    paper.say(said(_state_grounds(proposals, year, head.issuer, t)))
     for line in proposed_lines(proposals, t):
         paper.say(line)
     if replaces:
@@ -68,6 +61,23 @@ def submission_paper(
     copies = [said(t("- As above;")), *recipients(replace(head, parent=""), t)]
     paper.closing(said(t("Recipients:")), copies, signatures(head, t)[1])
     return paper
+
+
+def _state_grounds(proposals: Sequence[Proposal], year: int, cluster: str, t: Translator) -> Markup:
+    """Cite voting only if every proposal was voted on."""
+    if all(proposal.vote for proposal in proposals):
+        return t(
+            "Pursuant to the results of scoring, review and voting in %(year)s, "
+            "%(cluster)s proposes for honours:",
+            year=year,
+            cluster=cluster,
+        )
+    return t(
+        "Pursuant to the results of scoring and review in %(year)s, "
+        "%(cluster)s proposes for honours:",
+        year=year,
+        cluster=cluster,
+    )
 
 
 def proposals_paper(

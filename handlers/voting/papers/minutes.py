@@ -1,6 +1,7 @@
 """A meeting's minutes (*biên bản*): a short body to sign, and an annex for checking it."""
 
 import re
+from collections.abc import Collection
 from dataclasses import replace
 from datetime import datetime
 from itertools import count, zip_longest
@@ -79,6 +80,7 @@ def minutes(state: Minutes, t: Translator, table: ScoreTable | None = None) -> O
             paper.say(line)
     if table is not None:
         _agreed(paper, table, next(parts), t)
+        _note_later_honours(paper, table, state.proceedings.later_honours, t)
     if state.results:
         paper.heading(f"{next(parts)}. {said(t('RESULTS OF VOTES AND BALLOTS'))}")
         explain_numbers(paper, state.results, t)
@@ -213,6 +215,21 @@ def _agreed(paper: Official, table: ScoreTable, part: str, t: Translator) -> Non
     paper.table(columns, rows)
     for each in standing_words.list_warnings(table, t):
         paper.say(each)
+
+
+def _note_later_honours(
+    paper: Official, table: ScoreTable, later: Collection[tuple[int, str]], t: Translator
+) -> None:
+    """Name the proposals in the table that the meeting did not make."""
+    names = [
+        f"{row.name} ({t.pick(honour.vi, honour.en)})"
+        for row in table.rows
+        for honour in table.table.honours
+        if row.honour and (row.unit_id, honour.code) in later
+    ]
+    if names:
+        note = t("Proposed after the meeting, without a vote: %(units)s.", units="; ".join(names))
+        paper.say(said(note))
 
 
 def _letterhead(state: Minutes) -> Letterhead:

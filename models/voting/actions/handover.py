@@ -26,6 +26,7 @@ from models.shared.text import one_line
 from models.voting.queries.handover import (
     find_absent_side,
     handover_for,
+    handover_of,
     items_of,
     lines_of,
 )
@@ -76,8 +77,7 @@ def begin_handover(
     if not made:
         return
     # The step was done while the unit was to stay head, or an earlier version let it be ticked.
-    here = (col(StepDone.cluster_id) == cluster_id, col(StepDone.year) == year)
-    session.execute(delete(StepDone).where(*here, col(StepDone.code) == YearStep.HANDOVER.value))
+    _reopen_step(session, cluster_id, year)
     found = session.exec(
         select(Handover.id).where(Handover.cluster_id == cluster_id, Handover.year == year)
     ).one()
@@ -86,6 +86,24 @@ def begin_handover(
         for code in ITEMS
     ]
     insert_all_new(session, HandoverItem, rows)
+
+
+def drop_handover(session: Session, me: Actor, cluster_id: int, year: int) -> None:
+    """Delete a year's unfinished list, whose incoming unit no longer follows.
+
+    Who: an action that has checked the right.
+    """
+    _reopen_step(session, cluster_id, year)
+    if row := handover_of(session, cluster_id, year):
+        _mark(session, me, row)
+        session.execute(delete(HandoverItem).where(col(HandoverItem.handover_id) == row.id))
+        session.delete(row)
+        session.flush()  # a new list may follow at once
+
+
+def _reopen_step(session: Session, cluster_id: int, year: int) -> None:
+    here = (col(StepDone.cluster_id) == cluster_id, col(StepDone.year) == year)
+    session.execute(delete(StepDone).where(*here, col(StepDone.code) == YearStep.HANDOVER.value))
 
 
 def give(

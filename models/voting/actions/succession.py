@@ -11,18 +11,33 @@ from models.people.access import Actor, Right, speaks_for
 from models.people.actions.mandates import add_speaker, invite
 from models.people.actions.units import end_term
 from models.people.outbox import enqueue_daytime_letters, invalidate_screens, recheck_reminders
-from models.people.queries.members import others
+from models.people.queries.members import codes_of, others
 from models.people.refusals import NotForYou
 from models.people.tables import Cluster, Office, OfficeTerm, Role
+from models.record.actions import append
+from models.record.tables import RecordEntry
 from models.shared.audit import note
 from models.shared.days import local_date
 from models.shared.refusals import StaleCard
-from models.voting.actions.handover import begin_handover
+from models.voting.actions.handover import begin_handover, drop_handover
 from models.voting.queries.conference import find_unrecorded_election
 from models.voting.queries.election import eve, holder, in_the_way, secretary_with
-from models.voting.queries.handover import find_absent_side, handover_for, load_outlook
-from models.voting.refusals import ElectionFirst, SameUnitTwice, WinnerLeft
+from models.voting.queries.handover import find_absent_side, handover_for, handover_of, load_outlook
+from models.voting.queries.succession import (
+    NAMED,
+    WITHDRAWN,
+    find_revocable_naming,
+    list_election_states,
+)
+from models.voting.refusals import (
+    ElectionFirst,
+    ElectionOpen,
+    NamingStands,
+    SameUnitTwice,
+    WinnerLeft,
+)
 from models.voting.rules.handover import check_term, usual_term
+from models.voting.tables import MotionState
 
 
 def name_successor(
@@ -30,9 +45,10 @@ def name_successor(
 ) -> None:
     """Record which unit heads the year after `year`, as agreed or assigned outside the product.
 
-    Who: the cluster's head. When: the year's conference is over and has elected nobody. Does: the
-    unit gets the usual term, the other offices go on, and everybody is told. A second time changes
-    nothing. Refuses: NotForYou, NotYourCluster, ElectionFirst, WinnerLeft, SameUnitTwice, TermDays.
+    Who: the cluster's head. When: the year's conference is over and has elected nobody, and no
+    election is open. Does: the unit gets the usual term and the other offices go on; the record
+    and a letter to everybody say that there was no vote. A second time changes nothing. Refuses:
+    NotForYou, NotYourCluster, ElectionFirst, ElectionOpen, WinnerLeft, SameUnitTwice, TermDays.
     """
     access.require(me, cluster_id, Right.RUN)
     session.get_one(Cluster, cluster_id, with_for_update={"key_share": True})
@@ -43,25 +59,94 @@ def name_successor(
     is_elected = find_unrecorded_election(session, cluster_id, year) is not None
     if succession is None or not outlook.needs_successor or is_elected:
         raise ElectionFirst
+    elections = list_election_states(session, cluster_id, year)
+    if MotionState.OPEN in elections:
+        raise ElectionOpen
     if unit_id not in outlook.units:
         raise WinnerLeft
     days = usual_term(year, today)
     check_term(*days, today)
-    _add_terms(session, cluster_id, unit_id, days, today)
+    added, former_ends = _add_terms(session, cluster_id, unit_id, days, today)
     begin_handover(session, me, (cluster_id, year), succession.outgoing_id, unit_id, now)
-    facts = {"cluster": cluster_id, "year": year, "unit": unit_id}
     where = {"person_id": me.person_id, "cluster_id": cluster_id, "unit_id": unit_id}
-    note(session, now, "named-head", f"year:{cluster_id}:{year + 1}", **where)
-    people = others(session, me, cluster_id, today)
-    enqueue_daytime_letters(session, now, "head-named", f"{cluster_id}:{year}", people, **facts)
+    note(session, now, NAMED, f"year:{cluster_id}:{year + 1}", **where, old=former_ends, new=added)
+    facts = {
+        "office": Office.HEAD.value,
+        "unit": codes_of(session, [unit_id])[unit_id],
+        "from": days[0].isoformat(),
+        "to": days[1].isoformat(),
+        "ballot": "",
+    }
+    entry = append(session, cluster_id, year, "elected", facts, now, me)
+    _tell_members(session, me, "head-named", entry, now, unit=unit_id, after_vote=bool(elections))
+
+
+def withdraw_naming(session: Session, me: Actor, cluster_id: int, year: int, now: datetime) -> None:
+    """Take back the naming of the next head, with its handover list.
+
+    Who: the cluster's head. When: the term has not begun and the handover is not complete. Does:
+    restores the terms, writes the record and tells everybody. Refuses: NotForYou, NotYourCluster,
+    NamingStands.
+    """
+    access.require(me, cluster_id, Right.RUN)
+    session.get_one(Cluster, cluster_id, with_for_update={"key_share": True})
+    if handover := handover_of(session, cluster_id, year):
+        handover_for(session, me, handover.id, lock=True)  # the other unit may be confirming
+    naming = find_revocable_naming(session, cluster_id, year, local_date(now))
+    if naming is None:
+        raise NamingStands
+    for term in naming.terms:
+        session.delete(term)
+    for term_id, last in naming.former_ends.items():
+        if shortened := session.get(OfficeTerm, term_id):
+            shortened.to_on = last
+    drop_handover(session, me, cluster_id, year)
+    where = {"person_id": me.person_id, "cluster_id": cluster_id, "unit_id": naming.unit_id}
+    note(session, now, WITHDRAWN, f"year:{cluster_id}:{year + 1}", **where)
+    facts = {
+        "office": Office.HEAD.value,
+        "unit": codes_of(session, [naming.unit_id])[naming.unit_id],
+    }
+    entry = append(session, cluster_id, year, "term-withdrawn", facts, now, me)
+    _tell_members(session, me, "head-unnamed", entry, now, unit=naming.unit_id)
+
+
+def yield_to_election(
+    session: Session, me: Actor, cluster_id: int, year: int, office: Office, now: datetime
+) -> None:
+    """Remove what a naming has put in the way of a unit that is elected to `office`.
+
+    Who: an action that has checked the right and holds the cluster.
+    """
+    naming = find_revocable_naming(session, cluster_id, year, local_date(now))
+    if naming and office is Office.HEAD:
+        withdraw_naming(session, me, cluster_id, year, now)
+    elif naming:
+        for term in (term for term in naming.terms if term.office is office):
+            session.delete(term)
+
+
+def _tell_members(
+    session: Session, me: Actor, kind: str, entry: RecordEntry, now: datetime, **params: int
+) -> None:
+    cluster_id, year = entry.cluster_id, entry.year
+    people = others(session, me, cluster_id, local_date(now))
+    key = f"{cluster_id}:{year}:{entry.seq}"
+    enqueue_daytime_letters(
+        session, now, kind, key, people, cluster=cluster_id, year=year, **params
+    )
     invalidate_screens(session, f"cluster:{cluster_id}", but=me.chat)
     recheck_reminders(session, cluster_id, now)
 
 
 def _add_terms(
     session: Session, cluster_id: int, unit_id: int, days: tuple[date, date], today: date
-) -> None:
-    """Add the head's term, and renew the other offices, which a new head's term would end."""
+) -> tuple[list[int], dict[str, str]]:
+    """Add the head's term, and renew the other offices, which a new head's term would end.
+
+    Returns the ids of the new terms, and the former last days of those that it shortened.
+    """
+    added, former_ends = [], {}
     deputy = holder(session, cluster_id, Office.DEPUTY, today)
     renewed = {
         Office.DEPUTY: deputy.unit_id if deputy and deputy.unit_id != unit_id else None,
@@ -70,6 +155,7 @@ def _add_terms(
     for term in in_the_way(session, cluster_id, Office.HEAD, unit_id, days):
         if term.from_on >= days[0]:
             raise SameUnitTwice
+        former_ends[str(term.id)] = term.to_on.isoformat()
         end_term(session, term, eve(days[0]))
     for office, holder_id in {Office.HEAD: unit_id, **renewed}.items():
         terms = in_the_way(session, cluster_id, office, 0, days)
@@ -81,7 +167,10 @@ def _add_terms(
                 from_on=days[0],
                 to_on=days[1],
             )
-            session.add(term)
+            added.append(term)
+    session.add_all(added)
+    session.flush()  # their ids
+    return [term.id for term in added], former_ends
 
 
 def begin_list(session: Session, me: Actor, cluster_id: int, year: int, now: datetime) -> None:

@@ -10,7 +10,7 @@ from models.people.tables import Office
 from models.scoring.tables import TableVersion
 from models.voting.queries.conference import Conference, find_won_elections, load_conference
 from models.voting.queries.election import OFFICE_OF
-from models.voting.queries.honours import proposals_of
+from models.voting.queries.honours import GONE, proposals_of
 from models.voting.rules.conference import StepKind
 from models.year.tables import Meeting
 
@@ -40,6 +40,8 @@ class Proceedings:
     """The offices on which the meeting voted, whatever the result."""
     skipped_offices: tuple[Office, ...] = ()
     """The others, unless an earlier meeting of the year had filled them."""
+    later_honours: tuple[tuple[int, str], ...] = ()
+    """(unit id, honour code) of what was proposed without a vote after the closing."""
 
 
 def read_proceedings(session: Session, meeting_id: int, until: datetime) -> Proceedings:
@@ -60,6 +62,17 @@ def read_proceedings(session: Session, meeting_id: int, until: datetime) -> Proc
         sum(bool(unit.signed and unit.at and unit.at <= until) for unit in units),
         len(units),
         *_divide_offices(session, conference, until),
+        later_honours=_list_later_honours(session, meeting),
+    )
+
+
+def _list_later_honours(session: Session, meeting: Meeting) -> tuple[tuple[int, str], ...]:
+    if meeting.closed_at is None:
+        return ()
+    return tuple(
+        (row.unit_id, row.code)
+        for row in proposals_of(session, meeting.cluster_id, meeting.year)
+        if row.motion_id is None and row.state is not GONE and row.at > meeting.closed_at
     )
 
 

@@ -305,6 +305,7 @@ def play_succession(play):
 
     unit_id = play.database.do(end_year)
     play.head.press(f"handover.successor:1:2026:{unit_id}", "handover.name:*", "handover.invite:1")
+    play.head.press("handover.unnaming:1:2026", "handover.unname:*")
 
 
 def play_roster_successor(play):

@@ -1,0 +1,56 @@
+"""A next head who was named without an election, and the elections that came before."""
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+from datetime import date
+
+from sqlmodel import Session, col, select
+
+from models.people.tables import Office, OfficeTerm
+from models.shared.audit import Audit
+from models.voting.queries.conference import list_motions
+from models.voting.queries.handover import handover_of
+from models.voting.rules.motion import MotionKind
+from models.voting.tables import MotionState
+
+NAMED, WITHDRAWN = "named-head", "naming-withdrawn"
+"""The verbs of the audit log, which holds what a naming changed."""
+
+
+@dataclass(frozen=True, slots=True)
+class Naming:
+    """What naming the next head changed. Its rows last for the transaction."""
+
+    unit_id: int
+    terms: Sequence[OfficeTerm]
+    """The head's term, and the renewed terms of the other offices."""
+    former_ends: Mapping[int, date]
+    """The last days of the terms that it shortened, by their ids."""
+
+
+def find_revocable_naming(
+    session: Session, cluster_id: int, year: int, today: date
+) -> Naming | None:
+    """Find the naming after `year`, unless its term has begun or its handover is complete."""
+    lines = select(Audit).where(
+        Audit.thing == f"year:{cluster_id}:{year + 1}", col(Audit.verb).in_([NAMED, WITHDRAWN])
+    )
+    line = session.exec(lines.order_by(col(Audit.id).desc())).first()
+    if line is None or line.verb != NAMED or not line.new:
+        return None
+    terms = session.exec(
+        select(OfficeTerm)
+        .filter_by(cluster_id=cluster_id, motion_id=None)
+        .where(col(OfficeTerm.id).in_(line.new), OfficeTerm.from_on > today)
+    ).all()
+    heads = [x.unit_id for x in terms if x.office is Office.HEAD and x.unit_id == line.unit_id]
+    handover = handover_of(session, cluster_id, year)
+    if not heads or (handover and handover.incoming_at):
+        return None
+    return Naming(heads[0], terms, {int(key): date.fromisoformat(x) for key, x in line.old.items()})
+
+
+def list_election_states(session: Session, cluster_id: int, year: int) -> set[MotionState]:
+    """Return the states of the year's votes for head that have been opened."""
+    motions = list_motions(session, cluster_id=cluster_id, year=year)
+    return {motion.state for motion in motions if motion.kind is MotionKind.HEAD and motion.opening}

@@ -1,0 +1,87 @@
+"""The head names her successor only in the open, and never over an election."""
+
+from datetime import date
+
+import pytest
+
+from models.people.tables import Office, OfficeTerm
+from models.voting.actions.running import void
+from models.voting.actions.succession import name_successor, withdraw_naming
+from models.voting.refusals import ElectionOpen, NamingStands
+from models.voting.rules.motion import Form, MotionKind
+from models.voting.tables import Handover
+from tests.record.test_record import checked
+from tests.voting.test_election import Elections
+from tests.year.following import jump_to
+from tests.year.meetings import living
+from tests.year.test_next_year import MEMBER, NEW, OLD, finish_year, pass_office_to
+
+
+def list_next_terms(stage):
+    terms = stage.rows(OfficeTerm, cluster_id=1, from_on=date(2027, 1, 1))
+    return {term.office: term.unit_id for term in terms}
+
+
+async def test_after_a_failed_election_members_are_told_and_the_record_says_so(stage):
+    head, member = await stage.head(), await stage.joins(MEMBER)
+    finish_year(stage, elected=None)
+    votes = Elections(stage)
+    motion = votes.add(MotionKind.HEAD, Form.OPEN, options=votes.unit_options(MEMBER))
+    votes.open()
+    await head.tap_data("handover.show:1:2026")
+    assert "vẫn đang mở" in living(head)
+    with pytest.raises(ElectionOpen):
+        votes.by(name_successor, 1, 2026, votes.unit(NEW))
+
+    votes.by(void, motion, "Mở nhầm nội dung biểu quyết")
+    votes.by(name_successor, 1, 2026, votes.unit(NEW))
+    await stage.later(seconds=5)
+
+    assert any("Cuộc bầu chưa chọn được" in text for text in member.texts)
+    await member.tap_data("record.show:1:2026")
+    assert "không qua bầu cử: Kho bạc" in living(member)
+    assert "không dựa trên phiếu nào: 1." in checked(stage)
+
+
+@pytest.mark.parametrize("wrong", [OLD, NEW])
+async def test_a_wrong_pick_is_withdrawn_and_another_unit_named(either_stage, wrong):
+    stage = either_stage
+    head, member = await stage.head(), await stage.joins(MEMBER)
+    before = stage.rows(OfficeTerm)
+    pass_office_to(stage, wrong)
+    await head.tap_data("handover.show:1:2026")
+    await head.tap("Chọn nhầm đơn vị")
+    await head.tap("Hủy và chọn lại")
+    await stage.later(seconds=5)
+
+    assert (stage.rows(OfficeTerm), stage.rows(Handover)) == (before, [])
+    assert "Đã hủy việc ghi nhận" in member.text
+    await head.tap(MEMBER)
+    await head.tap("Ghi nhận nhiệm kỳ")
+    await stage.later(seconds=5)
+    assert "năm 2027: Bảo hiểm" in member.text
+    assert "ĐẠT" in checked(stage)
+
+
+@pytest.mark.parametrize("kind", [MotionKind.HEAD, MotionKind.DEPUTY])
+def test_a_later_election_replaces_what_was_named(flat, kind):
+    pass_office_to(flat, NEW)
+    votes = Elections(flat)
+    votes.records(votes.elected(kind, "Thống kê"))
+
+    terms = list_next_terms(flat)
+    assert terms[Office(kind.value)] == votes.unit("Thống kê")
+    assert [row.incoming_id for row in flat.rows(Handover)] == [terms[Office.HEAD]]
+
+
+def test_an_elected_head_is_not_withdrawn(flat):
+    finish_year(flat)
+    with pytest.raises(NamingStands):
+        Elections(flat).by(withdraw_naming, 1, 2026)
+
+
+def test_a_term_that_has_begun_is_not_withdrawn(flat):
+    pass_office_to(flat, OLD)
+    jump_to(flat, 2027, 1, 8)
+    with pytest.raises(NamingStands):
+        Elections(flat).by(withdraw_naming, 1, 2026)
