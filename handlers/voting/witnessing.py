@@ -15,10 +15,12 @@ from handlers.voting.outcome.hands_words import list_reservations
 from models.people.access import units_of
 from models.people.queries.members import member_units
 from models.voting.actions import witnessing as act
+from models.voting.actions.hands import TELL_AFTER
 from models.voting.queries.hands import OwnHand, list_own_hands
 from models.voting.queries.motion import motion_for, session_for
 from models.voting.queries.results import result_for
 from models.voting.queries.witnessing import (
+    NOTICE,
     HandList,
     choose_to_witness,
     list_hand_lists,
@@ -160,10 +162,15 @@ def write_entry_notice(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     """Tell a unit of all its hands in open votes, unless a later message does."""
     reader = _load_reader(turn, params["agenda"])
     hands = _list_own_hands(turn, reader, MotionState.OPEN)
-    if not hands or max(x.entered_at for x in hands) > datetime.fromisoformat(params["at"]):
+    at, soon = datetime.fromisoformat(params["at"]), turn.now + TELL_AFTER + NOTICE
+    # Else ever new entries in another vote could put this message off until a deadline has passed.
+    is_urgent = any(x.entered_at <= at and (x.motion.closes_at or soon) < soon for x in hands)
+    if not hands or (max(x.entered_at for x in hands) > at and not is_urgent):
         return None
     lists = list_hand_lists(turn.session, reader.session_id, turn.now)
-    if {x.motion.id for x in hands} <= {x.motion_id for x in lists if x.awaits_witness}:
+    # The request for a witness has told everybody but the head who made it.
+    told = {x.motion_id for x in lists if x.awaits_witness and x.asked_by != turn.me.person_id}
+    if {x.motion.id for x in hands} <= told:
         return None
     return view.as_message(view.draw_entered(hands, reader, turn.t))
 

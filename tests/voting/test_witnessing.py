@@ -8,7 +8,7 @@ from handlers.i18n import translator
 from handlers.voting.conference.hall_slides import draw_slide
 from models.people.refusals import NotForYou
 from models.people.tables import Role
-from models.shared.post import Letter, LetterState
+from models.shared.post import Card, Letter, LetterState
 from models.voting.actions import witnessing
 from models.voting.actions.hands import enter_hand, enter_remaining_hands
 from models.voting.queries.conference import load_conference
@@ -219,6 +219,17 @@ async def test_hands_of_the_last_second_move_the_deadline(stage):
     assert "khi hết giờ, không ai xác nhận" in checked(stage)
 
 
+async def test_changes_in_another_vote_do_not_put_off_the_message(stage):
+    hall = await Hall.open(stage, votes=2, minutes=6)
+    unit, other = hall.room.unit("Hải quan"), hall.motions[1]
+    hall.room.by(enter_hand, hall.motion, unit, ["yes"])
+    for answer in ("yes", "no", "yes"):
+        hall.room.by(enter_hand, other, unit, [answer])
+        await stage.later(seconds=19)
+
+    assert "hands-entered" in hall.list_messages("Hải quan")
+
+
 async def test_hands_of_units_that_never_joined_need_no_witness(stage):
     head, room = await stage.head(), Room(stage)
     motion = room.add(form=Form.OPEN)
@@ -267,6 +278,8 @@ async def test_all_remaining_spares_a_ballot_that_is_being_marked(either_stage):
     await either_stage.later(seconds=2)
 
     assert "Đang tự biểu quyết: Cục Hải quan" in living(hall.head)
+    rows = either_stage.rows(Card, chat_id=hall.head.user_id)[0].screen["rows"]
+    assert "Ghi giơ tay" not in [x["label"] for r in rows for x in r if x.get("style") == "primary"]
     assert hall.room.unit("Hải quan") not in hall.room.list_marks(hall.motion)
     await hall.customs.tap("Xác nhận")
     assert hall.room.list_marks(hall.motion)[hall.room.unit("Hải quan")] == ["no"]

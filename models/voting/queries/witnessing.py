@@ -57,6 +57,7 @@ class HandList:
     """When the head asked for the count; None if she has not since the hands were entered."""
     objectors: tuple[int, ...]
     """The units that have called this very list wrong."""
+    asked_by: int | None = None
 
     @property
     def awaits_witness(self) -> bool:
@@ -135,6 +136,7 @@ def load_hand_list(session: Session, motion: Motion, now: datetime) -> HandList 
             and person not in entering_people
         },
         asked_at=check.asked_at if check else None,
+        asked_by=check.asked_by if check else None,
         objectors=tuple(sorted(session.exec(objectors))),
     )
 
