@@ -1,10 +1,11 @@
 """A cluster in which one person does anything that their screens offer, in any number of browsers.
 
-Everybody else is real, reads their messages and presses nothing. Subclasses of `OnePerson` add the
-rules and invariants of one subject.
+Everybody else is real, reads their messages and never consents to anything. Subclasses of
+`OnePerson` add the rules and invariants of one subject.
 """
 
 import asyncio
+from datetime import timedelta
 
 import httpx
 from hypothesis import note
@@ -24,6 +25,7 @@ from models.people import access
 from models.people.tables import Cluster
 from models.shared.days import local_date
 from models.shared.post import Card
+from models.voting.actions.hands import TELL_AFTER
 from tests.admin.clerk import CODE, NAME, Clerk
 from tests.stage import Stage
 
@@ -75,6 +77,12 @@ class OnePerson(RuleBasedStateMachine):
 
     def run(self, coroutine):
         return self._runner.run(coroutine)
+
+    def wait(self, **span):
+        """Let time pass; the messages that are held back for a moment go out first."""
+        self.run(self.stage.later(seconds=TELL_AFTER.seconds))
+        if rest := timedelta(**span) - TELL_AFTER:
+            self.run(self.stage.later(seconds=rest.total_seconds()))
 
     def open_client(self):
         """Return a new browser without cookies, for the pages that are not a conversation."""

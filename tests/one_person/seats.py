@@ -24,6 +24,8 @@ NOTICES = {"seat-taken", "seat-ended", "seat-changed", "unit-changed", "new-way"
 PIN, WRONG_PIN = "395712", "862094"
 INVITATION = re.compile(rf"\b[{CODE_LETTERS}]{{5}}-[{CODE_LETTERS}]{{5}}\b")
 NEW_BROWSER = "a new browser"
+OFFICES = st.sampled_from([(), (SECRETARY,), (DEPUTY, SECRETARY)])
+"""The units with an office that may have joined."""
 
 
 class Position(NamedTuple):
@@ -37,7 +39,7 @@ class Position(NamedTuple):
 class SeatRules(OnePerson):
     """The real head and the real member have joined, with a PIN; the other offices may have."""
 
-    @initialize(offices=st.sampled_from([(), (SECRETARY,), (DEPUTY, SECRETARY)]))
+    @initialize(offices=OFFICES)
     def set_up(self, offices):
         self.codes, self.guessed_at, self.weeks, self.held_since = {}, set(), 0, {}
         if self.clerk:  # keeps all the codes that it can make before the head joins
@@ -109,7 +111,7 @@ class SeatRules(OnePerson):
     @rule()
     def wait_a_week(self):
         self.weeks += 1
-        self.run(self.stage.later(days=7))
+        self.wait(days=7)
 
     def _collect_codes(self, text):
         """Keep the invitations that are still good; return whether the text has a new one."""
