@@ -19,6 +19,7 @@ from models.voting.actions.hands import TELL_AFTER
 from models.voting.queries.hands import OwnHand, list_own_hands
 from models.voting.queries.motion import motion_for, session_for
 from models.voting.queries.results import result_for
+from models.voting.queries.running import open_in, owing
 from models.voting.queries.witnessing import (
     NOTICE,
     HandList,
@@ -116,7 +117,13 @@ def show_counted_hands(turn: Turn, session_id: int) -> Screen:
     reader = _load_reader(turn, session_id)
     hands = _list_own_hands(turn, reader, MotionState.CLOSED)
     disputable = {x.motion.id for x in hands if act.can_dispute(turn.session, x.motion)}
-    return view.draw_counted(hands, disputable, reader, turn.t)
+    votes = [
+        x for x in open_in(turn.session, reader.cluster_id, turn.now) if x.session_id == session_id
+    ]
+    voters = {unit.person_id for vote in votes for unit in owing(turn.session, vote, turn.now)}
+    return view.draw_counted(
+        hands, disputable, reader, turn.t, can_vote=turn.me.person_id in voters
+    )
 
 
 @on.show("hands.disputing")

@@ -255,7 +255,12 @@ def draw_entered(hands: Sequence[OwnHand], reader: Reader, t: Translator) -> Scr
 
 
 def draw_counted(
-    hands: Sequence[OwnHand], disputable: Collection[int], reader: Reader, t: Translator
+    hands: Sequence[OwnHand],
+    disputable: Collection[int],
+    reader: Reader,
+    t: Translator,
+    *,
+    can_vote: bool = False,
 ) -> Screen:
     """List a unit's counted hands; those in the motions `disputable` lead to their dispute."""
     entries = _list_entries(hands, reader, t)
@@ -277,8 +282,12 @@ def draw_counted(
         entries=linked,
         footnote=t("If one is wrong, choose it before the minutes are issued.") if rows else "",
     )
-    results = button(t("See the results"), "results.list", reader.session_id, style="primary")
-    return _compose(layout, (*rows, (results,)), "hands.counted", reader, t)
+    onward = button(t("See the results"), "results.list", reader.session_id, style="primary")
+    if can_vote:
+        onward = button(t("🗳 Cast my vote"), "ballot.list", reader.session_id, style="primary")
+    # An empty list gives way to whatever is entered next.
+    route = "hands.counted" if hands else "hands.check"
+    return _compose(layout, (*rows, (onward,)), route, reader, t)
 
 
 def add_own_hands(

@@ -10,7 +10,7 @@ from models.people.refusals import NotForYou
 from models.people.tables import Role
 from models.shared.post import Card, Letter, LetterState
 from models.voting.actions import witnessing
-from models.voting.actions.hands import enter_hand, enter_remaining_hands
+from models.voting.actions.hands import enter_hand, enter_remaining_hands, strike_with_hands
 from models.voting.queries.conference import load_conference
 from models.voting.queries.witnessing import list_hand_lists, stamp_lists
 from models.voting.refusals import (
@@ -341,6 +341,16 @@ async def test_a_unit_struck_from_the_roll_call_loses_its_hands(either_stage):
     room.count_or_ask(*hall.motions)
     await witness_hands(stage)
     assert room.motion(hall.motion).result["sizes"] == {"entitled": 8, "present": 7, "cast": 7}
+
+
+async def test_a_struck_unit_that_has_joined_is_led_to_its_ballot(stage):
+    hall = await Hall.open(stage)
+    await hall.ask_for_count()
+    room, unit = hall.room, hall.room.unit("Hải quan")
+    room.by(strike_with_hands, room.meeting.id, stage.rows(Presence, unit_id=unit)[0].id)
+    await hall.customs.tap_data(f"hands.check:{room.id}")
+
+    assert hall.customs.data(hall.customs.buttons[0]) == f"ballot.list:{room.id}"
 
 
 async def test_a_clock_set_back_before_the_roll_call_loses_nobody(either_stage):
