@@ -15,7 +15,6 @@ from models.people.queries.members import codes_of, others
 from models.people.refusals import NotForYou
 from models.people.tables import Cluster, Office, OfficeTerm, Role
 from models.record.actions import append
-from models.record.tables import RecordEntry
 from models.shared.audit import note
 from models.shared.days import local_date
 from models.shared.refusals import StaleCard
@@ -78,7 +77,11 @@ def name_successor(
         "ballot": "",
     }
     entry = append(session, cluster_id, year, "elected", facts, now, me)
-    _tell_members(session, me, "head-named", entry, now, unit=unit_id, after_vote=bool(elections))
+    people, key = others(session, me, cluster_id, today), f"{cluster_id}:{year}:{entry.seq}"
+    params = {"cluster": cluster_id, "year": year, "unit": unit_id, "after_vote": bool(elections)}
+    enqueue_daytime_letters(session, now, "head-named", key, people, **params)
+    invalidate_screens(session, f"cluster:{cluster_id}", but=me.chat)
+    recheck_reminders(session, cluster_id, now)
 
 
 def withdraw_naming(session: Session, me: Actor, cluster_id: int, year: int, now: datetime) -> None:
@@ -92,7 +95,8 @@ def withdraw_naming(session: Session, me: Actor, cluster_id: int, year: int, now
     session.get_one(Cluster, cluster_id, with_for_update={"key_share": True})
     if handover := handover_of(session, cluster_id, year):
         handover_for(session, me, handover.id, lock=True)  # the other unit may be confirming
-    naming = find_revocable_naming(session, cluster_id, year, local_date(now))
+    today = local_date(now)
+    naming = find_revocable_naming(session, cluster_id, year, today)
     if naming is None:
         raise NamingStands
     for term in naming.terms:
@@ -108,7 +112,11 @@ def withdraw_naming(session: Session, me: Actor, cluster_id: int, year: int, now
         "unit": codes_of(session, [naming.unit_id])[naming.unit_id],
     }
     entry = append(session, cluster_id, year, "term-withdrawn", facts, now, me)
-    _tell_members(session, me, "head-unnamed", entry, now, unit=naming.unit_id)
+    people, key = others(session, me, cluster_id, today), f"{cluster_id}:{year}:{entry.seq}"
+    params = {"cluster": cluster_id, "year": year, "unit": naming.unit_id}
+    enqueue_daytime_letters(session, now, "head-unnamed", key, people, **params)
+    invalidate_screens(session, f"cluster:{cluster_id}", but=me.chat)
+    recheck_reminders(session, cluster_id, now)
 
 
 def yield_to_election(
@@ -124,19 +132,6 @@ def yield_to_election(
     elif naming:
         for term in (term for term in naming.terms if term.office is office):
             session.delete(term)
-
-
-def _tell_members(
-    session: Session, me: Actor, kind: str, entry: RecordEntry, now: datetime, **params: int
-) -> None:
-    cluster_id, year = entry.cluster_id, entry.year
-    people = others(session, me, cluster_id, local_date(now))
-    key = f"{cluster_id}:{year}:{entry.seq}"
-    enqueue_daytime_letters(
-        session, now, kind, key, people, cluster=cluster_id, year=year, **params
-    )
-    invalidate_screens(session, f"cluster:{cluster_id}", but=me.chat)
-    recheck_reminders(session, cluster_id, now)
 
 
 def _add_terms(
