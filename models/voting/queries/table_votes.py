@@ -102,4 +102,5 @@ def find_supporters(session: Session, period: Period) -> frozenset[int]:
     cast = session.exec(select(OpenVote).filter_by(motion_id=votes[-1])).all()
     disputes = select(HandDispute.unit_id).filter_by(motion_id=votes[-1], list_hash=OWN_HAND)
     in_favour = frozenset(vote.unit_id for vote in cast if YES in vote.marks)
-    return in_favour.difference(session.exec(disputes))
+    disputed = session.exec(disputes).all()
+    return in_favour.difference(disputed)
