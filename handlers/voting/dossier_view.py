@@ -320,9 +320,9 @@ def _list_sent(dossier: DossierState, t: Translator) -> tuple[Entry, ...]:
         status = Status(t("Enclosed"), "good") if number in held else Status(t("Not enclosed"))
         if each.kind in unfinished:
             status = Status(t("Sent unfinished"), "bad")
-        entries.append(
-            Entry(paper_name(each.kind, t), status=status, note=_count_late_units(each, t))
-        )
+        # The number is the one that the paper's file has in the archive.
+        label = Markup("{}. {}").format(number, paper_name(each.kind, t))
+        entries.append(Entry(label, status=status, note=_count_late_units(each, t)))
     return tuple(entries)
 
 

@@ -92,6 +92,7 @@ async def test_a_dossier_is_sent_and_received_and_its_step_is_done(stage):
 
     assert "Tiếp nhận ngày 09/11/2026, số 125/BN-SNV" in head.card
     assert "còn 8 đơn vị chưa nộp báo cáo" in head.card
+    assert "4. Biên bản họp bình xét" in head.card
     assert stage.rows(Dossier)[0].sent_on == date(2026, 11, 9)
     assert [each.code for each in stage.rows(StepDone)] == ["dossier"]
     assert head.buttons[0] == "🏅 Ghi quyết định khen thưởng", "what comes next"
