@@ -285,7 +285,7 @@ def _invite_to_next_year(
 ) -> None:
     """Queue the message that asks the next head to begin her year, for when she is in office."""
     today = local_date(now)
-    terms = select(OfficeTerm.from_on).where(
+    terms = select(col(OfficeTerm.from_on)).where(
         OfficeTerm.cluster_id == cluster_id,
         OfficeTerm.unit_id == unit_id,
         OfficeTerm.office == Office.HEAD,

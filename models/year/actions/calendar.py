@@ -122,7 +122,7 @@ def store_working_days(
 
     Who: an action of the head. When: the year is held and about to come into force.
     """
-    session.flush()
+    session.flush()  # the draft is read with the dates that were just set
     draft = year_calendar(session, cluster_id, year, now)
     for step in YearStep:
         at = draft.state(step).usual_at
