@@ -41,11 +41,14 @@ SIGNER = {"for": "TM. TỔ KIỂM PHIẾU", "as": "TỔ TRƯỞNG", "name": "Ph�
 def every_block():
     """A paper in which each kind of block stands, in each of its ways."""
     paper = Official("Biên bản", "Cụm thi đua số 10")
+    paper.compact()
     paper.head(HEAD)
     paper.title("BIÊN BẢN", "Kiểm phiếu")
     paper.centred("Kính gửi: Hội đồng Thi đua - Khen thưởng tỉnh")
     paper.closing("Nơi nhận:", ["- Hội đồng;", "- Lưu: VT."], SIGNER)
+    paper.annex("Phụ lục", "THÔNG TIN ĐỂ ĐỐI CHIẾU")
     paper.heading("I. KẾT QUẢ")
+    paper.facts([("Thời gian:", "09:00"), ("Ghi chú:", "")])
     paper.point("1. Địa điểm:", "Hội trường A.", sticky=True)
     paper.point("2. Thảo luận")
     paper.blank(2)
@@ -53,8 +56,6 @@ def every_block():
     paper.say("Biên bản được lập lúc 09:00.", before_signing=True)
     paper.signatures([SIGNER, {**SIGNER, "for": ""}])
     paper.recipients("Nơi nhận:", ["- Hội đồng;", "- Lưu: VT."])
-    paper.annex("Phụ lục", "THÔNG TIN ĐỂ ĐỐI CHIẾU")
-    paper.facts([("Thời gian:", "09:00"), ("Ghi chú:", "")])
     paper.foot("Nhật ký năm 2026 đến mục số 7.")
     return paper
 
