@@ -41,11 +41,16 @@ class Paper:
 
 
 async def check_year(cluster, year):
-    """Check the dossier, the results wherever they stand, and the reminders."""
+    """Check the results wherever they stand, and the reminders."""
+    await check_results(cluster, year)
+    check_reminders(cluster, year)
+
+
+async def check_results(cluster, year):
+    """Check that the dossier is complete, and that it agrees with everybody's screens."""
     papers = read_dossier(cluster, year)
     check_ranking(cluster.plan, await read_ranking(cluster, year), papers)
     check_honours(cluster.plan, await read_honours(cluster, year), papers)
-    check_reminders(cluster, year)
     assert not [row.skipped_steps for row in cluster.stage.rows(Meeting) if row.skipped_steps]
 
 

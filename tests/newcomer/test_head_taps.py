@@ -3,7 +3,7 @@
 from datetime import date
 
 from tests.criteria.own_tables import word_file
-from tests.newcomer.checks import check_year
+from tests.newcomer.checks import check_results
 from tests.newcomer.cluster import open_cluster
 from tests.newcomer.mind import TABLE
 from tests.newcomer.plan import UNITS, Plan
@@ -102,4 +102,4 @@ async def test_from_her_invitation_to_the_sent_dossier_in_seventy_taps(empty_url
         await head.tap("đã gửi hôm nay")
 
         assert head.taps <= 70
-        await check_year(cluster, 2026)
+        await check_results(cluster, 2026)
