@@ -298,7 +298,7 @@ async def test_the_year_can_come_of_its_quarters(stage):
     await head.tap("Lập bảng điểm")
     await head.tap("Xem bảng tổng hợp điểm")
 
-    assert "2. Cục Thống kê: 90,51\n3. Kho bạc Nhà nước: 95,5\n4. Ngân hàng" in head.card
+    assert "\nCục Thống kê: 90,51\nKho bạc Nhà nước: 95,5\nNgân hàng" in head.card
     assert "1. Cục Thuế · chưa nộp bảng" in head.card
 
     member = await stage.joins("Kho bạc")
@@ -397,7 +397,7 @@ async def test_a_school_scores_by_weeks_and_months_come_of_them(stage):
     await head.tap("Lập bảng điểm")
     await head.tap("Xem bảng tổng hợp điểm")
 
-    assert "2. Cục Thống kê: 165,5\n3. Kho bạc Nhà nước: 120" in head.card
+    assert "\nCục Thống kê: 165,5\nKho bạc Nhà nước: 120" in head.card
 
     stage.do(lambda s: agreed(s, stage.period().id, {2: "165.5", 3: "120"}))
     await open_new(head, "Tổng kết năm")
