@@ -66,7 +66,7 @@ async def test_the_head_of_a_cluster_set_up_here_only_has_to_open_the_period(eit
 
 @pytest.mark.parametrize(
     ("month", "year", "day"),
-    [(1, "2026", "29/01/2027"), (1, "2027", "15/04/2027"), (5, "2027", "18/06/2027")],
+    [(1, "2026", "29/01/2027"), (2, "2027", "15/04/2027"), (5, "2027", "18/06/2027")],
 )
 async def test_a_cluster_can_begin_at_any_time_of_the_year(admin, month, year, day):
     admin.stage.moment = datetime(2027, month, 4, 3, tzinfo=UTC)

@@ -185,8 +185,10 @@ async def test_who_has_a_bell_is_not_told_by_hand(stage, url, post):
     stage.open_period(DUE_IN)
     await until(stage, 20, 9)
     [letter_to_head] = passed_on(stage)
+    text = (await stage.head()).at(letter_to_head.message_id).data["text"]
 
-    assert len(letter_to_head.params["people"]) == 1
+    assert "Hải quan" in text
+    assert "Kho bạc" not in text
     assert silent.card
 
     await (await stage.head()).seeks("Đơn vị, đại diện")

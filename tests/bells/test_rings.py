@@ -243,12 +243,14 @@ async def test_a_bell_that_gives_no_answer_for_a_day_is_told_to_the_head(stage):
     await until(stage, 20, 10)
 
     assert stage.rows(Ring)[0].due_at
-    assert not passed_on(stage)
+    [about_unjoined] = passed_on(stage)
+    assert "Kho bạc" not in head.at(about_unjoined.message_id).data["text"]
 
     await stage.later(seconds=GIVE_UP_AFTER.total_seconds())
 
-    assert passed_on(stage)[0].params["people"] == [person]
-    assert "Kho bạc" in "\n".join(head.texts)
+    [about_mail] = [each for each in passed_on(stage) if each.params["people"]]
+    assert about_mail.params["people"] == [person]
+    assert "Kho bạc" in head.at(about_mail.message_id).data["text"]
 
 
 async def test_who_has_no_page_is_not_rung(stage):

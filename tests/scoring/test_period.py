@@ -299,7 +299,7 @@ async def test_the_year_can_come_of_its_quarters(stage):
     await head.tap("Xem bảng tổng hợp điểm")
 
     assert "\nCục Thống kê: 90,51\nKho bạc Nhà nước: 95,5\nNgân hàng" in head.card
-    assert "1. Cục Thuế · chưa nộp bảng" in head.card
+    assert "\nCục Thuế · chưa nộp bảng" in head.card
 
     member = await stage.joins("Kho bạc")
 
@@ -405,4 +405,4 @@ async def test_a_school_scores_by_weeks_and_months_come_of_them(stage):
     await head.tap("Xem bảng tổng hợp điểm")
 
     assert "Tổng kết năm 2026" in head.card
-    assert "2. Cục Thống kê: 165,5" in head.card
+    assert "\nCục Thống kê: 165,5" in head.card
