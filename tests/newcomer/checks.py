@@ -169,11 +169,13 @@ def check_reminders(cluster, year):
         meetings = [
             row for row in cluster.stage.rows(Meeting, year=year, kind=kind) if row.closed_at
         ]
-        if kind is MeetingKind.MID_YEAR and cluster.plan.start >= date(year, 6, 1) and not meetings:
+        # A cluster that starts too late to score its half-year may still meet.
+        is_missed = kind is MeetingKind.MID_YEAR and cluster.plan.start >= date(year, 6, 1)
+        if is_missed and not meetings:
             continue
         assert len(meetings) == 1, f"{name.format(year)} was not held"
         day = local_date(meetings[0].starts_at)
         for user in cluster.users:
             earlier = [text for text, read_on in user.messages.items() if read_on < day]
-            assert any(name.format(year) in text for text in earlier), (str(user), name, year)
+            assert is_missed or any(name.format(year) in text for text in earlier), str(user)
             assert any(meetings[0].title in text for text in earlier), (str(user), name, year)

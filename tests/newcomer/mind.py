@@ -36,7 +36,7 @@ class Mind:
 
     def prefer(self, browser):
         """Return an offered choice that is wanted more than what the screen suggests."""
-        wanted = [self.plan.manner, r"Cả \d+ phiếu (đều )?đồng ý.*"]
+        wanted = [self.plan.manner, r"Cả \d+ phiếu (đều )?đồng ý.*", r"\d+ đơn vị còn lại: .*"]
         wanted += [] if self.plan.has_own_table else ["Dùng bảng mẫu"]
         for choice in browser.buttons:
             if (

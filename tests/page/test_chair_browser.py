@@ -37,7 +37,8 @@ async def test_results_and_closing_are_in_sight_with_the_next_action(stage, tmp_
             await stage.later(seconds=2)
             await page.goto(f"{url}/s/chair.show:{room.meeting_id}")
             await page.get_by_role("button", name="Kiểm phiếu").click()
-            await check(f"counted-{together}", ".notice", "h1", ".primary")
+            # The election comes next, and begins with the choice of a nominee.
+            await check(f"counted-{together}", ".notice", "h1", "[value^='chair.nominate']")
 
         await page.goto(f"{url}/s/hall.link:{room.meeting_id}")
         await page.get_by_role("button", name="Mở màn chiếu").click()
