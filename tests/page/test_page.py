@@ -351,6 +351,7 @@ async def test_a_name_stays_text(stage, url, visitor):
     evil = "<img src=x onerror=alert(1)>\"'"
     head = await visitor.joins("Cục Thuế")
     await head.tap("Mời đại diện")
+    await head.tap("Tất cả đơn vị")
     await head.tap("Kho bạc")
     await head.tap("➕ ")
     await head.say(evil)
@@ -383,6 +384,7 @@ async def test_the_head_passes_on_a_link_to_the_page(stage):
     async with served(stage) as url:
         head = await Visitor(stage, url).joins("Cục Thuế")
         await head.tap("Mời đại diện")
+        await head.tap("Tất cả đơn vị")
         await head.tap("Kho bạc")
         await head.tap("Phạm Anh Toàn")
         await head.tap("🎟")
