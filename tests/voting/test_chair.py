@@ -292,7 +292,7 @@ async def test_the_way_back_ends_at_home(election):
     assert BACK not in election.phone.buttons[-1]
 
 
-async def test_closing_hands_over_minutes_in_the_order_held(stage, election):
+async def test_closing_hands_over_minutes_in_the_programmes_order(stage, election):
     await election.tap("bầu tự do", "Biểu quyết nhanh")  # the election is drafted first
     await election.phone.send("Đi thăm mô hình ở Sầm Sơn?")
     await election.tap(election.action)
@@ -305,7 +305,9 @@ async def test_closing_hands_over_minutes_in_the_order_held(stage, election):
     await election.tap("Bế mạc và nhận biên bản")
     minutes, count = (read_word(x) for name, x in election.phone.files if name.endswith(".docx"))
     for paper in (minutes, count):
-        assert paper.index("Sầm Sơn") < paper.index("Bầu Cụm trưởng")
+        assert paper.index("Bầu Cụm trưởng") < paper.index("Sầm Sơn")
+    held = minutes.partition("Trình tự đã tiến hành")[2]
+    assert held.index("Sầm Sơn") < held.index("Bầu Cụm trưởng")
     assert "Ký giao ước" not in minutes
     assert [x.data["caption"] for x in election.phone.posts if x.file][-4:] == [
         f"{title} ({kind})"
