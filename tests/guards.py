@@ -10,12 +10,14 @@ the tests take no longer; what they run in a subprocess does not count. After bo
 
 import argparse
 import ast
+import builtins
 import re
 import sys
 import uuid
 from collections import Counter
 from fnmatch import fnmatch
-from importlib.machinery import PathFinder, SourceFileLoader
+from functools import partial
+from importlib import import_module
 from pathlib import Path
 
 ROOT = Path(__file__).parent.parent
@@ -35,7 +37,7 @@ NEVER_ALLOWED = (
 _WATCHED = re.compile(r"models\.\w+\.actions(\.\w+)*")
 _MARKER = "_reach_guard"
 
-reached = set()
+marked, reached = set(), set()
 
 
 class GuardMarker(ast.NodeTransformer):
@@ -65,36 +67,39 @@ class GuardMarker(ast.NodeTransformer):
         return [ast.fix_missing_locations(ast.copy_location(marker, node)), node]
 
 
-class MarkingLoader(SourceFileLoader):
-    """Compiles from the source each time, so that no marker gets into cached bytecode."""
+def note_reached(guard):
+    reached.add(guard)
 
-    def exec_module(self, module):
-        tree = GuardMarker(self.name).visit(ast.parse(self.get_data(self.path), self.path))
-        setattr(module, _MARKER, reached.add)
-        exec(compile(tree, self.path, "exec"), vars(module))  # noqa: S102 - this is an importer
+
+def compile_with_markers(path, module):
+    """Compile from the source each time, so that no marker gets into cached bytecode."""
+    marked.add(module)
+    return compile(GuardMarker(module).visit(ast.parse(Path(path).read_bytes())), path, "exec")
 
 
 class MarkingFinder:
-    @staticmethod
-    def find_spec(name, path=None, _target=None):
-        spec = PathFinder.find_spec(name, path) if _WATCHED.fullmatch(name) else None
-        if spec is None or spec.origin is None:
+    """Leaves a module its usual loader, which may add released names, but replaces its code."""
+
+    @classmethod
+    def find_spec(cls, name, path=None, _target=None):
+        if not _WATCHED.fullmatch(name):
             return None
-        spec.loader = MarkingLoader(name, spec.origin)
+        specs = (finder.find_spec(name, path) for finder in sys.meta_path if finder is not cls)
+        spec = next(filter(None, specs), None)
+        if spec is not None and spec.origin is not None:
+            setattr(builtins, _MARKER, note_reached)
+            spec.loader.get_code = partial(compile_with_markers, spec.origin)
         return spec
 
 
 def pytest_load_initial_conftests():
     """Begin before `conftest.py` imports the application."""
+    import_module("models")  # it puts a finder of its own first
     sys.meta_path.insert(0, MarkingFinder)
 
 
 def pytest_sessionstart():
-    unmarked = [
-        name
-        for name, module in sys.modules.items()
-        if _WATCHED.fullmatch(name) and _MARKER not in vars(module)
-    ]
+    unmarked = [name for name in sys.modules if _WATCHED.fullmatch(name) and name not in marked]
     assert not unmarked, "imported before this plugin; name it with -p on the command line"
 
 
