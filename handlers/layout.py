@@ -8,6 +8,8 @@ from markupsafe import Markup, escape
 
 Tone = Literal["neutral", "good", "waiting", "bad"]
 _SIGNS: dict[Tone, str] = {"neutral": "", "good": "✅ ", "waiting": "⏳ ", "bad": "⚠️ "}
+_BUTTON_WIDTH = 40
+"""Characters that a phone shows on a chat's button of full width."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -45,7 +47,7 @@ class Progress:
 
 @dataclass(frozen=True, slots=True)
 class Entry:
-    """A line of a list: a unit on the board, a rank, an option with its votes."""
+    """A row of a list: a unit on the board, a rank, an option with its votes, a fact."""
 
     label: str
     value: str = ""
@@ -53,12 +55,36 @@ class Entry:
     note: str = ""
     progress: Progress | None = None
     to: str = ""
-    """The route of one of the screen's buttons; on the page the line replaces that button."""
+    """The route that the row opens. `compose` makes the button that a chat needs for it."""
+    action: str = ""
+    """The verb at the end of the row on the page: `Khai`, `Gửi`."""
+    heading: str = ""
+    """Begins a group of rows."""
+    short: str = ""
+    """The label of a chat's button where the text lists the row too; `label` by default."""
+    mine: bool = False
+    """The row is about the reader's own unit."""
+    selected: bool | None = None
+    """Whether the row is ticked, in a list from which one chooses."""
+    warns: bool = False
+    """See `warn`."""
+
+    @property
+    def sign(self) -> str:
+        """What stands before the label in a chat, in place of the page's marks."""
+        if self.selected is not None:
+            return "☑️ " if self.selected else "⬜ "
+        return "⚠️ " if self.warns else "👉 " if self.mine else ""
 
     def to_text(self) -> Markup:
         """Return the entry as one line."""
-        named = _join(": ", self.label, self.value and _bold(self.value))
+        named = self.sign + _join(": ", self.label, self.value and _bold(self.value))
         return _join(" · ", named, self.status and self.status.to_text(), self.note)
+
+
+def warn(label: str, action: str, to: str, note: str = "") -> Entry:
+    """Return a warning: a row that says what is wrong, and leads to its repair."""
+    return Entry(label, note=note, to=to, action=action, warns=True)
 
 
 @dataclass(frozen=True, slots=True)
@@ -109,8 +135,22 @@ class Layout:
     file_hint: str = ""
     """The page says with this where a chosen file will go, before it is sent."""
 
-    def to_text(self) -> Markup:
-        """Return the screen as a chat message; the question comes last, next to the buttons."""
+    @property
+    def lists_by_buttons(self) -> bool:
+        """Whether a chat's buttons can say the whole list, so that its text need not."""
+        return all(
+            entry.to
+            and not (entry.heading and position)
+            and len(entry.to_text().striptags()) <= _BUTTON_WIDTH
+            for position, entry in enumerate(self.entries)
+        )
+
+    def to_text(self, *, with_links: bool = True) -> Markup:
+        """Return the screen as a chat message; the question comes last, next to the buttons.
+
+        A channel that prints its buttons as text asks for the message without the linked entries.
+        """
+        with_links = with_links and not self.lists_by_buttons
         state = _join(" · ", self.status and self.status.to_text(), self.due)
         figure = self.figure and self.figure.to_text()
         folded = Markup("<blockquote expandable>{}</blockquote>")
@@ -118,11 +158,21 @@ class Layout:
             "\n\n",
             _join("\n", self.title and _bold(self.title), self.context, state, figure),
             self.body,
-            _join("\n", *(entry.to_text() for entry in self.entries)),
+            _list_entries(self.entries, with_links=with_links),
             self.details and self.details.text and folded.format(self.details.text),
             self.footnote,
             self.question,
         )
+
+
+def _list_entries(entries: tuple[Entry, ...], *, with_links: bool) -> Markup:
+    groups: list[list[Markup]] = [[]]
+    for entry in entries:
+        if entry.heading:
+            groups.append([_bold(entry.heading)])
+        if with_links or not entry.to:
+            groups[-1].append(entry.to_text())
+    return _join("\n\n", *(_join("\n", *lines) for lines in groups))
 
 
 def _bold(text: str) -> Markup:

@@ -6,19 +6,21 @@ from typing import Any, Literal, NamedTuple, TypeVar
 
 from markupsafe import Markup
 
-from handlers.layout import Layout, Status
+from handlers.layout import Entry, Layout, Status
 from handlers.route import pack
 
 LABEL_LIMIT = 60
 """Characters of a button's label; a phone shows about 40 on a full row."""
 TOAST_LIMIT = 200
 """Characters of the toast that answers a button press."""
+_HALF_ROW = 20
+"""Characters that a phone shows on each of two buttons in a row."""
 NO_WORDS = Markup()
 T = TypeVar("T")
-Role = Literal["", "choice", "option", "link", "menu", "earlier", "tool", "notice", "back"]
+Role = Literal["", "choice", "option", "link", "menu", "earlier", "tool", "notice", "back", "entry"]
 """How the page draws a button: a quick answer, a ballot's option, a light secondary action, a
 line of a menu below the card or above it (`earlier`), a tool at the very top, a link in the notice,
-the header's arrow."""
+the header's arrow. The page draws an `entry` as the row of the list that it was made from."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -89,6 +91,8 @@ class Row(NamedTuple):
 
     cells: tuple[str, ...]
     to: str = ""
+    mine: bool = False
+    """The row is about the reader's own unit."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -161,6 +165,16 @@ class Screen:
     under_finger: str = field(default="", repr=False)
     """The payload of the action that has taken the place of the one just pressed."""
 
+    def __post_init__(self) -> None:
+        """Leave the style `primary` to the first button that has it."""
+        primaries = [button for row in self.rows for button in row if button.style == "primary"]
+        if later := [button for button in primaries if button != primaries[0]]:
+            rows = tuple(
+                tuple(replace(button, style="") if button in later else button for button in row)
+                for row in self.rows
+            )
+            object.__setattr__(self, "rows", rows)
+
     def with_notice(self, notice: Markup) -> "Screen":
         """Return a copy with a notice on top, which is also the toast for the press."""
         text = notice + Markup("\n\n") + self.text
@@ -175,8 +189,30 @@ class Screen:
 
 
 def compose(layout: Layout, rows: Rows = (), **fields: Any) -> Screen:
-    """Return a structured screen; `fields` are the other fields of `Screen`."""
+    """Return a structured screen; `fields` are the other fields of `Screen`.
+
+    Each entry with a route gets its button here, below the main action if that comes first. No
+    other button but the main action leads to the same place.
+    """
+    if links := [entry for entry in layout.entries if entry.to]:
+        routes = {entry.to for entry in links}
+        kept = (tuple(b for b in row if b.to not in routes or b.style == "primary") for row in rows)
+        rows = tuple(filter(None, kept))
+        start = int(any(button.style == "primary" for row in rows[:1] for button in row))
+        listed = _make_entry_buttons(links, says_all=layout.lists_by_buttons)
+        rows = (*rows[:start], *listed, *rows[start:])
     return Screen(layout.to_text(), rows, layout=layout, **fields)
+
+
+def _make_entry_buttons(entries: Sequence[Entry], *, says_all: bool) -> Rows:
+    """Return a list's buttons: each with its whole line, or with a name for the text's line."""
+    buttons = []
+    for entry in entries:
+        line = entry.to_text().striptags()
+        label = line if says_all else entry.sign + to_plain_text(entry.short or entry.label)
+        buttons.append(Button(to_plain_text(label), entry.to, role="entry", full_label=line))
+    fit_in_pairs = all(len(button.label) <= _HALF_ROW for button in buttons)
+    return split_into_rows(buttons, 2 if fit_in_pairs else 1)
 
 
 def button(

@@ -5,8 +5,8 @@ from dataclasses import replace
 from markupsafe import Markup
 
 from bot.sending.stored import serialize_screen
-from handlers.layout import Entry, Figure, Layout, Progress, Status
-from handlers.screen import button, compose, join_paragraphs
+from handlers.layout import Entry, Figure, Layout, Progress, Status, warn
+from handlers.screen import Screen, button, compose, join_paragraphs
 
 SHEET = Layout(
     "Sở <A> & B",
@@ -48,6 +48,45 @@ def test_a_notice_and_added_paragraphs_reach_the_page():
 
 def test_a_replaced_text_is_not_hidden_by_its_old_layout():
     assert "layout" not in serialize_screen(replace(compose(SHEET), text=Markup("Khác")))
+
+
+def list_labels(screen):
+    return [[button.label for button in row] for row in screen.rows]
+
+
+def test_only_the_first_main_action_stays_one():
+    first, second = (button(name, name, style="primary") for name in ("a.show", "b.show"))
+
+    screen = Screen(Markup(), ((first,), (second,)))
+
+    assert [row[0].style for row in screen.rows] == ["primary", ""]
+
+
+def test_a_short_list_is_only_its_buttons_in_a_chat():
+    entries = (Entry("Thuế", "98", to="a.show:1"), warn("Bản đã ký", "Gửi", "b.show"))
+    rows = ((button("Nộp", "c.do", style="primary"),), (button("Thuế", "a.show", 1),))
+
+    screen = compose(Layout("Bảng", entries=entries), rows)
+
+    assert screen.text == "<b>Bảng</b>"
+    assert list_labels(screen) == [["Nộp"], ["Thuế: 98", "⚠️ Bản đã ký"]]
+
+
+def test_a_list_that_buttons_cannot_hold_is_text_with_short_buttons():
+    entries = (
+        Entry("Sở <A>", "98", note="Hai văn bản trả lời chậm", to="a.show:1", heading="Đã nộp"),
+        Entry("Kho bạc", heading="Chưa nộp", mine=True),
+    )
+    layout = Layout("", entries=entries)
+
+    screen = compose(layout)
+
+    missing = "<b>Chưa nộp</b>\n👉 Kho bạc"
+    line = "Sở &lt;A&gt;: <b>98</b> · Hai văn bản trả lời chậm"
+    assert screen.text == f"<b>Đã nộp</b>\n{line}\n\n{missing}"
+    assert list_labels(screen) == [["Sở <A>"]]
+    assert screen.rows[0][0].full_label == "Sở <A>: 98 · Hai văn bản trả lời chậm"
+    assert layout.to_text(with_links=False) == f"<b>Đã nộp</b>\n\n{missing}"
 
 
 def test_the_page_gets_a_long_label_whole():

@@ -100,6 +100,7 @@ def _read_rows(screen: Mapping[str, Any], t: Translator, *, may_fill: bool) -> l
     """Read the stored buttons, except those that an entry of the layout replaces."""
     stored = [each for row in screen["rows"] for each in row]
     primary = next((each for each in stored if each.get("style") == "primary" and may_fill), None)
+    # By route, not by the role `entry`: stored messages of earlier versions lack that role.
     replaced = {each.get("to") for each in screen.get("layout", {}).get("entries", ())}
     meaningful = () if "layout" in screen else _find_meaningful_signs(stored)
     return [
@@ -128,6 +129,7 @@ def _read_button(
 ) -> Action:
     whole = stored.get("full_label") or stored["label"]
     role, style, url = stored.get("role", ""), stored.get("style", ""), stored.get("url", "")
+    role = "" if role == "entry" else role  # its layout was replaced by plain text
     sign, label = split_sign(whole)
     if whole in ("◀️", "▶️"):
         label = str(t("‹ Previous") if whole == "◀️" else t("Next ›"))
