@@ -1,0 +1,1 @@
+"""Opens every screen that the demo's people can reach, and checks its look on a small phone."""

@@ -1,0 +1,81 @@
+"""Shows stored screens with the page's own templates, styles and scripts, and measures them."""
+
+import contextlib
+import mimetypes
+from io import BytesIO
+from pathlib import Path
+
+from PIL import Image, ImageDraw
+
+from bot.page import drawing
+from bot.page.assets import STATIC
+from bot.page.view import View
+from handlers.i18n import translator
+from tests.browser import open_browser
+from tests.page.look_helpers import MEASURE
+from tests.page.tour import PHONE
+
+RULES = Path(__file__).with_name("rules.js").read_text("utf-8")
+ORIGIN = "http://127.0.0.1"
+SHOW = """async (html) => {
+  const { parse, show } = await import("/look/screen.js");
+  show(parse(html), { replace: true });
+  return document.querySelector("#card .primary") ? ["#card .primary"] : [];
+}"""
+COLUMNS, ROWS, CAPTION = 5, 2, 24
+
+
+def render(sighting, *, fragment=True):
+    view = View(
+        sighting.stored,
+        sighting.route,
+        {"form": ""},
+        cluster=sighting.cluster,
+        unit=sighting.unit,
+        asks=sighting.asks,
+        veiled=sighting.is_secret,
+    )
+    return drawing.talk(view, translator("vi"), fragment=fragment)
+
+
+@contextlib.asynccontextmanager
+async def open_page(first, size=PHONE):
+    """Yield a page on which `show_sighting` can put any screen. It makes no request."""
+
+    async def answer(route):
+        name = route.request.url.rpartition("/")[2]
+        if route.request.is_navigation_request():
+            await route.fulfill(body=render(first, fragment=False), content_type="text/html")
+        elif name != "page.js" and (STATIC / name).is_file():
+            await route.fulfill(path=STATIC / name, content_type=mimetypes.guess_type(name)[0])
+        else:
+            await route.abort()
+
+    async with open_browser() as browser:
+        context = await browser.new_context(viewport=size, locale="vi-VN", is_mobile=size == PHONE)
+        await context.route("**/*", answer)
+        page = await context.new_page()
+        await page.goto(f"{ORIGIN}/#chat")
+        await page.evaluate("import('/look/screen.js').then(() => {})")
+        yield page
+
+
+async def find_faults(page, sighting):
+    """Show a screen, and return what is wrong with it."""
+    main_action = await page.evaluate(SHOW, render(sighting))
+    return await page.evaluate(MEASURE, main_action) + await page.evaluate(RULES)
+
+
+def save_contact_sheets(shots, folder):
+    """Save (caption, PNG) pairs side by side, ten phones or four PCs to a sheet."""
+    folder.mkdir(parents=True, exist_ok=True)
+    pictures = [(caption, Image.open(BytesIO(content))) for caption, content in shots]
+    width, height = (side + CAPTION for side in pictures[0][1].size)
+    columns = COLUMNS if width < height else ROWS
+    for start in range(0, len(pictures), columns * ROWS):
+        sheet = Image.new("RGB", (columns * width, ROWS * height), "#c9d0da")
+        for place, (caption, picture) in enumerate(pictures[start : start + columns * ROWS]):
+            left, top = place % columns * width, place // columns * height
+            ImageDraw.Draw(sheet).text((left + 4, top + 3), caption, "black", font_size=16)
+            sheet.paste(picture, (left, top + CAPTION))
+        sheet.save(folder / f"{start // (columns * ROWS):03}.png")

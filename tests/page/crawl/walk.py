@@ -1,0 +1,237 @@
+"""Presses every button and answers every question of the demo, and undoes what that changes."""
+
+import re
+from collections import Counter
+from dataclasses import dataclass
+from datetime import timedelta
+from random import Random
+
+from sqlmodel import select
+
+from bot.clock import MovableClock
+from bot.database import Database
+from bot.demo.program import BEGINS, prepare
+from bot.files.store import Store
+from bot.page.reading import rolled_back
+from bot.playground.state import World
+from bot.sealing import KeyStore
+from bot.sending.letters import claim_due_letters
+from bot.sending.stored import serialize_screen
+from bot.turns.events import Event
+from bot.turns.routing import handle_event
+from handlers.i18n import translator
+from handlers.route import get_route_name
+from handlers.tables import ROUTES
+from handlers.turn import Turn
+from models.people import access
+from models.people.tables import PAGE_NUMBERS
+from models.shared.days import local_date
+from models.shared.post import Card, Letter, LetterState
+from models.shared.refusals import Refusal
+from tests.page.look_helpers import lengthen_names
+
+ADDRESS = "https://thidua.example"
+ANSWERS = ("Đơn vị đã gửi bổ sung công văn số 112 ngày 05/11", "1", "14:00 27/11")
+"""A question gets the first of these that it accepts."""
+AFTER_DEADLINES = BEGINS + timedelta(days=10)
+"""The demo's clock can be moved, and appraisal begins only then."""
+PATIENCE = 3
+"""So many rows of one list may lead to nothing new before its other rows are passed over."""
+DEEPEST = 30
+"""Changes in a row: enough to lead a conference to its end."""
+LANGUAGE = "settings.language"
+
+
+@dataclass(frozen=True)
+class Sighting:
+    """A screen or a letter in its stored form, and the first person who saw one of its shape."""
+
+    route: str
+    stored: dict
+    cluster: str
+    unit: str
+    asks: str = ""
+    is_secret: bool = False
+
+    @property
+    def is_structured(self):
+        return "layout" in self.stored
+
+
+def name_step(payload):
+    """Return a payload without its ids and dates."""
+    return ":".join(part for part in payload.split(":") if not re.search(r"\d", part))
+
+
+def find_shape(route, stored):
+    """Return what tells one screen from another: its route, its buttons and its parts."""
+    buttons = {
+        (get_route_name(button.get("to", "")), button.get("style", ""))
+        for row in stored["rows"]
+        for button in row
+    }
+    return name_step(route), frozenset(buttons), frozenset(stored.get("layout", ()))
+
+
+class Walk:
+    """Collects one sighting of each shape of screen."""
+
+    def __init__(self, session, keys):
+        self.session, self.keys = session, keys
+        self.user_id, self.now = 0, BEGINS
+        self.sightings = {}
+        self.chance = Random(0)  # noqa: S311 - the same walk each time
+        self.drawn = 0
+        self.changes_tried = set()
+        self.letter_kinds = set()
+
+    def visit(self, user_id, now):
+        """Walk from a person's home."""
+        self.user_id, self.now = user_id, now
+        self.explore(self.respond(Card(chat_id=PAGE_NUMBERS), "tap", "home.show"), 0)
+
+    def explore(self, start, depth):
+        """Open all that only shows, then try each change from there."""
+        cards = self.browse(start, only_new=depth > 0)
+        for card in cards if depth < DEEPEST else ():
+            for payload in list_payloads(card):
+                if get_route_name(payload) not in (*ROUTES, LANGUAGE):
+                    self.change(card, "tap", (payload,), depth)
+            if card.asks:
+                self.change(card, "text", ANSWERS, depth)
+
+    def browse(self, start, *, only_new):
+        """Return the screens that can be opened without a change.
+
+        With `only_new`, a screen of a known shape is a dead end, unless the main action led to it.
+        """
+        cards, opened, misses = [start], set(), Counter()
+        for card in cards:
+            for payload in list_payloads(card):
+                step = name_step(payload)
+                is_spent = payload in opened or misses[step] >= PATIENCE
+                if is_spent or get_route_name(payload) not in ROUTES:
+                    continue
+                opened.add(payload)
+                known = len(self.sightings)
+                shown = self.respond(card, "tap", payload)
+                is_new = len(self.sightings) > known
+                misses[step] = 0 if is_new else misses[step] + 1
+                is_main = payload == find_main_action(card)
+                if shown and (is_new or is_main or not only_new):
+                    cards.append(shown)
+        return cards
+
+    def change(self, card, kind, inputs, depth):
+        """Make a change once for each shape of screen, explore what follows, and undo it."""
+        attempt = (find_shape(card.route, card.screen), kind, name_step(inputs[0]))
+        if attempt in self.changes_tried:
+            return
+        self.changes_tried.add(attempt)
+        with rolled_back(self.session):
+            known = len(self.sightings)
+            results = (self.respond(card, kind, text) for text in inputs)
+            if shown := next(filter(None, results), None):
+                self.follow_letters(depth)
+                if len(self.sightings) > known or inputs[0] == find_main_action(card):
+                    self.explore(shown, depth + 1)
+
+    def respond(self, card, kind, text):
+        """Return the card after an input; None if the input is refused."""
+        person = access.actor(self.session, self.user_id, local_date(self.now))
+        turn = Turn(
+            self.session,
+            self.now,
+            translator("vi"),
+            self.chance,
+            "thidua_bot",
+            PAGE_NUMBERS,
+            self.user_id,
+            person=person,
+            kept=card.kept,
+            keys=self.keys,
+            page=ADDRESS,
+            bells={"mail": "", "push": "key", "zalo_bot": "https://zalo.example/bot"},
+        )
+        savepoint = self.session.begin_nested()
+        try:
+            screen = handle_event(
+                turn, Event(kind, PAGE_NUMBERS, private=True, text=text), card
+            ).screen
+        except Refusal:
+            savepoint.rollback()
+            return None
+        savepoint.commit()
+        self.drawn += 1
+        seat = person.seat if person else None
+        shown = screen.secret_version[1] if screen.secret_version else screen
+        stored = serialize_screen(shown)
+        names = (seat.cluster_name, seat.unit_name) if seat else ("", "")
+        sighting = Sighting(screen.route, stored, *names, screen.asks, shown is not screen)
+        self.sightings.setdefault(find_shape(screen.route, stored), sighting)
+        return Card(
+            chat_id=PAGE_NUMBERS,
+            route=screen.route,
+            topic=screen.topic,
+            asks=screen.asks,
+            kept=dict(screen.kept),
+            screen=stored,
+        )
+
+    def follow_letters(self, depth):
+        """Render one waiting letter of each new kind, and go on from it as its reader."""
+        waiting = self.session.exec(select(Letter).where(Letter.state == LetterState.WAITING)).all()
+        fresh = {
+            letter.kind: letter.id
+            for letter in waiting
+            if letter.person_id and letter.kind not in self.letter_kinds
+        }
+        if not fresh:
+            return
+        kinds = {number: kind for kind, number in fresh.items()}
+        others = [letter.id for letter in waiting if letter.id not in kinds]
+        self.letter_kinds.update(fresh)
+        due = claim_due_letters(self.session, self.now, self.chance, "", page=ADDRESS, but=others)
+        sender = self.user_id
+        for letter in due:
+            route, stored = f"letter.{kinds[letter.letter_id]}", dict(letter.stored)
+            self.sightings[route] = Sighting(route, stored, "", "")
+            self.user_id = letter.chat_id
+            self.explore(Card(chat_id=PAGE_NUMBERS, route=route, screen=stored), depth + 1)
+        self.user_id = sender
+
+
+def list_payloads(card):
+    """Return where a card's buttons lead, the main action first."""
+    payloads = [button["to"] for row in card.screen["rows"] for button in row if "to" in button]
+    return sorted(payloads, key=find_main_action(card).__ne__)
+
+
+def find_main_action(card):
+    buttons = (button for row in card.screen["rows"] for button in row)
+    return next(
+        (button.get("to", "") for button in buttons if button.get("style") == "primary"), ""
+    )
+
+
+def walk_demo(folder):
+    """Set the demo up with long names, and return the walk of all its people."""
+    database = Database(f"sqlite:///{folder / 'demo.db'}", durable=False)
+    keys = KeyStore(folder / "keys")
+    database.upgrade()
+    cast = prepare(database, Store(folder / "files"), keys, World(MovableClock()), BEGINS)
+    database.do(lengthen_names)
+
+    def visit_all(session):
+        walk = Walk(session, keys)
+        walk.follow_letters(0)
+        for persona in cast.personas:
+            walk.visit(persona.user_id, BEGINS)
+        for persona in cast.leading():
+            walk.visit(persona.user_id, AFTER_DEADLINES)
+        return walk
+
+    try:
+        return database.do(visit_all)
+    finally:
+        database.close()
