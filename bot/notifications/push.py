@@ -39,9 +39,9 @@ class WebPusher:
 
     @cached_property
     def _client(self) -> "httpx.AsyncClient":
-        import httpx
+        from bot.outbound import make_client
 
-        return httpx.AsyncClient(timeout=TIMEOUT, transport=self._transport, follow_redirects=False)
+        return make_client(TIMEOUT, self._transport)
 
     def make_key(self) -> VapidKey:
         """Generate a key pair."""

@@ -101,6 +101,7 @@ class Door:
             signed_in=await self._visits.who(request) is not None,
             wrong=status != HTTPStatus.OK,
             typed=typed,
+            in_zalo=in_zalo(request),
         )
         return html(page, status)
 

@@ -21,10 +21,11 @@ def entry(
     signed_in: bool,
     wrong: bool = False,
     typed: str = "",
+    in_zalo: bool = False,
 ) -> str:
     """Render the form that asks for a code. It reveals nothing about clusters or people.
 
-    `mails` says whether codes can be sent by e-mail.
+    `mails` says whether codes can be sent by e-mail, and `in_zalo` that Zalo's app shows the page.
     """
     trouble = wrong and t(
         "This code does not open anything. Please compare it letter by letter, or ask whoever "
@@ -38,6 +39,7 @@ def entry(
         signed_in=signed_in,
         trouble=trouble,
         typed=typed,
+        in_zalo=in_zalo,
     )
 
 

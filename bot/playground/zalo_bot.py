@@ -19,6 +19,7 @@ LONGEST = 2000
 A_MONTH = 3000
 SECRET_LENGTHS = range(8, 257)
 BOT_ID = "1783045120994512345"
+WEBHOOK_OK = "webhook.ok"
 
 
 class BotError(Exception):
@@ -45,7 +46,14 @@ class BotPlatform:
         self.stuck: dict[str, Any] | None = None
         """An update with which every poll is answered at once."""
         self.polls = 0
+        self.busy = 0
+        """How many more messages are refused with 429, although the month has some left."""
         self.reaches_webhooks = True
+        """Whether a webhook's address is accepted at all."""
+        self.webhook_outcome = WEBHOOK_OK
+        """What a trial call finds. A webhook that fails it is kept, and gets no events."""
+        self.webhook_tests = 10
+        """How many more trial calls may be asked for today."""
         self.webhook = self._secret = ""
         self.deliver: Deliver | None = None
         self.pictures, self._times = PictureHost(), Timestamps(clock)
@@ -59,6 +67,7 @@ class BotPlatform:
             "getUpdates": self._get_updates,
             "setWebhook": self._set_webhook,
             "deleteWebhook": self._delete_webhook,
+            "testWebhook": self._test_webhook,
             "sendMessage": self._send_message,
         }
         calls = Route("/bot{token}/{method}", self._called, methods=["GET", "POST"])
@@ -88,7 +97,7 @@ class BotPlatform:
 
     async def post(self, event: dict[str, Any]) -> int:
         """Call the bot's webhook with an event; return its status, or 0 if there is none."""
-        if not self.webhook or self.deliver is None:
+        if not self.webhook or self.deliver is None or self.webhook_outcome != WEBHOOK_OK:
             return 0
         body = json.dumps({"ok": True, "result": event}).encode()
         return await self.deliver(body, {"X-Bot-Api-Secret-Token": self._secret})
@@ -121,9 +130,23 @@ class BotPlatform:
         if not is_valid or not self.reaches_webhooks:
             raise BotError(400, "Bad request")
         self.webhook, self._secret = url, secret
-        return {"url": url}
+        return {"url": url, "verification": self._verify_webhook()}
+
+    async def _test_webhook(self, _body: dict[str, Any]) -> Any:
+        if not self.webhook:
+            raise BotError(400, "Bad request")
+        if not self.webhook_tests:
+            raise BotError(426, "Too many tests today")
+        self.webhook_tests -= 1
+        return self._verify_webhook()
+
+    def _verify_webhook(self) -> dict[str, Any]:
+        outcome = self.webhook_outcome
+        return {"ok": outcome == WEBHOOK_OK, "url": self.webhook, "outcome": outcome}
 
     async def _delete_webhook(self, _body: dict[str, Any]) -> Any:
+        if not self.webhook:
+            raise BotError(400, "Bad request")
         self.webhook = ""
         return {"url": ""}
 
@@ -158,6 +181,9 @@ class BotPlatform:
         if self.timeouts:
             self.timeouts -= 1
             raise BotError(408, "Request timeout")
+        if self.busy:
+            self.busy -= 1
+            raise BotError(429, "Quota exceeded")
         month = f"{now:%Y-%m}"
         if self._spent.get(month, 0) >= self.quota:
             raise BotError(429, "Quota exceeded")

@@ -53,6 +53,8 @@ class AccountPlatform:
         """How many more messages may be sent over 48 hours after their recipient last wrote."""
         self.lost_answers = 0
         """How many more token renewals take effect but lose their response."""
+        self.refused_renewals: list[tuple[int, int]] = []
+        """The HTTP status and error code of the next renewals, which leave the token unused."""
         self.asked_anew, self.may_answer = asyncio.Event(), asyncio.Event()
         """A token renewal sets the first event, and then waits for the second."""
         self.may_answer.set()
@@ -88,6 +90,9 @@ class AccountPlatform:
         form, now = await request.form(), self._clock()
         self.asked_anew.set()
         await self.may_answer.wait()
+        if self.refused_renewals:
+            status, code = self.refused_renewals.pop()
+            return JSONResponse({"error": code, "error_name": "Please try again later"}, status)
         if request.headers.get("secret_key") != self._secret or form["app_id"] != self._app_id:
             return JSONResponse({"error": -14002, "error_name": "Invalid app"})
         until = self._refresh.pop(str(form.get("refresh_token")), None)  # each is good once

@@ -3,18 +3,15 @@
 import json
 from functools import lru_cache
 from typing import Any, cast
-from urllib.parse import urlsplit
-from urllib.request import getproxies, proxy_bypass
 
 import aiohttp
 from telegram.error import NetworkError, TimedOut
 from telegram.request import BaseRequest, RequestData
 
 from bot.channel import LARGEST_FILE
-from bot.logs import LOG
+from bot.outbound import find_proxy
 from bot.telegram.payloads import reduce_result
 
-HERE = {"127.0.0.1", "localhost", "::1"}
 LARGEST_ANSWER = LARGEST_FILE + 2**20
 """The most bytes of a response that are read."""
 CONNECT_SECONDS, FREE_SECONDS = 5.0, 30.0
@@ -23,22 +20,6 @@ CONNECT_SECONDS, FREE_SECONDS = 5.0, 30.0
 
 class AnswerTooLargeError(Exception):
     """A response is larger than any that Telegram would send."""
-
-
-def find_proxy(url: str) -> str | None:
-    """Return the proxy that the environment names for a URL, or None.
-
-    That is `HTTPS_PROXY` or `HTTP_PROXY`, else `ALL_PROXY`. This machine and the hosts in
-    `NO_PROXY` get none, and a SOCKS proxy is not used.
-    """
-    parts, known = urlsplit(url), getproxies()
-    host, found = parts.hostname or "", known.get(parts.scheme) or known.get("all")
-    if not found or host in HERE or proxy_bypass(host):
-        return None
-    if found.startswith("socks"):
-        LOG.error("A SOCKS proxy is not used: HTTPS_PROXY may name one that speaks HTTP.")
-        return None
-    return found if "://" in found else f"http://{found}"
 
 
 class AiohttpRequest(BaseRequest):

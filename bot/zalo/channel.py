@@ -21,6 +21,7 @@ from bot.channel import (
     Notification,
     Notifier,
     QuotaExhausted,
+    RateLimited,
     StoredScreen,
     TextOnlyChannel,
 )
@@ -30,7 +31,7 @@ from bot.logs import LOG, log_trouble
 from bot.sending.cards import lock_or_create_card
 from bot.zalo import scope
 from bot.zalo.prompt import LETTERS, Prompt, strip_tags
-from bot.zalo.quota import Quota, record_sent
+from bot.zalo.quota import Quota, find_pause, record_accepted
 from handlers.home import zalo_view as view
 from handlers.i18n import translator
 from models.people import access
@@ -108,14 +109,20 @@ class ZaloChats(TextOnlyChannel):
             raise ChannelUnavailable from None
 
     async def _write(self, kind: BellKind, address: str, text: str) -> int:
+        run = self._database.run
+        if pause := await run(partial(find_pause, kind=kind, now=self._clock())):
+            raise RateLimited(pause.total_seconds())
         try:
             taken_at = await self._messengers[kind].write(address, text)
         except QuotaExhausted:
-            await self._database.run(partial(self._quota.exhaust, kind=kind, now=self._clock()))
+            # An Official Account's code names the quota, which concerns only some recipients.
+            back_off = partial(self._quota.back_off, kind=kind, now=self._clock())
+            if kind is BellKind.ZALO_BOT and (pause := await run(back_off)):
+                raise RateLimited(pause.total_seconds()) from None
             raise
         now = self._clock()
         try:
-            await self._database.run(partial(record_sent, kind=kind, now=now))
+            await run(partial(record_accepted, kind=kind, now=now))
         except TRANSIENT as error:  # better one uncounted than one sent twice
             log_trouble("zalo", error)
         return taken_at or int(now.timestamp() * 1000)

@@ -23,6 +23,7 @@ from bot.channel import (
 from bot.clock import Clock
 from bot.database import TRANSIENT, Database
 from bot.logs import LOG, log_trouble
+from bot.outbound import make_client
 from bot.zalo.incoming import Doorway
 from bot.zalo.messages import Message, pick, read_id, read_text, read_time
 from bot.zalo.photos import fetch_photo
@@ -68,7 +69,7 @@ class OfficialAccount:
         oauth: str = OAUTH,
         transport: httpx.AsyncBaseTransport | None = None,
     ) -> None:
-        self._wire = httpx.AsyncClient(timeout=ANSWERED_WITHIN, transport=transport)
+        self._wire = make_client(ANSWERED_WITHIN, transport)
         self._app, self._api = app, api
         self._tokens = Tokens(database, clock, app, self._wire, f"{oauth}/v4/oa/access_token")
         self._way = NEW

@@ -1,10 +1,11 @@
 """Counts the messages sent by Zalo, and keeps the last part of a month's for reminders."""
 
 from dataclasses import dataclass
-from datetime import datetime
+from datetime import datetime, timedelta
 
 from sqlmodel import Session
 
+from models.people.actions.bells import resume_spent
 from models.people.tables import BellKind
 from models.shared.days import local_date
 from models.shared.post import ZaloUsage
@@ -12,6 +13,8 @@ from models.shared.tables import insert_new
 
 FREE_PLAN = 3000
 RESERVE = 0.2
+PAUSES = tuple(timedelta(minutes=minutes) for minutes in (1, 2, 4, 8, 15))
+"""How long sending rests after the first refusal in a row, the second, and so on."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -26,10 +29,37 @@ class Quota:
             return True
         return count_sent(session, kind, now) < self.monthly * (1 - RESERVE)
 
-    def exhaust(self, session: Session, kind: BellKind, now: datetime) -> None:
-        """Record the month's messages as used up, because Zalo says so."""
+    def back_off(self, session: Session, kind: BellKind, now: datetime) -> timedelta | None:
+        """Pause sending because Zalo reports an exceeded quota, and return for how long.
+
+        Zalo does not say whether it means the minute or the month. None means that it is the month,
+        as far as one can tell: our own count agrees, or the refusals have lasted.
+        """
         usage = _lock_usage(session, kind, now)
-        usage.sent = max(usage.sent, self.monthly)
+        usage.refusals += 1
+        if usage.sent >= self.monthly or usage.refusals > len(PAUSES):
+            return None
+        pause = PAUSES[usage.refusals - 1]
+        usage.paused_until = now + pause
+        return pause
+
+
+def find_pause(session: Session, kind: BellKind, now: datetime) -> timedelta | None:
+    """Return how long sending is still paused; None if it is not, or the clock has stepped back."""
+    usage = session.get(ZaloUsage, (kind.value, _name_month(now)))
+    if usage is None or usage.paused_until is None:
+        return None
+    left = usage.paused_until - now
+    return left if timedelta() < left <= max(PAUSES) else None
+
+
+def record_accepted(session: Session, kind: BellKind, now: datetime) -> None:
+    """Count a message that Zalo has taken, which ends whatever its refusals had suspended."""
+    usage = _lock_usage(session, kind, now)
+    usage.sent += 1
+    if usage.refusals:
+        usage.refusals, usage.paused_until = 0, None
+        resume_spent(session, kind)
 
 
 def count_sent(session: Session, kind: BellKind, now: datetime) -> int:

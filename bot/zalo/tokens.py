@@ -13,10 +13,11 @@ import httpx
 from sqlalchemy import delete
 from sqlmodel import Session, col
 
-from bot.channel import ChannelUnavailable, NotConfigured
+from bot.channel import ChannelError, ChannelUnavailable, NotConfigured
 from bot.clock import Clock
 from bot.database import Database
 from bot.sending.letters import LEASE, take_lease
+from bot.zalo.messages import pick
 from models.shared.post import Lease, ZaloToken
 
 RENEWING = "zalo-oa"
@@ -25,6 +26,9 @@ EARLY = timedelta(hours=1)
 ANSWERED_WITHIN = LEASE.total_seconds() - 5
 TRIES = 20
 LOST = "Zalo does not take the refresh token: have the account's admin allow the app again"
+LOST_TOKEN = (-14014, -14020)
+REFUSALS = range(-14999, -14000)
+"""The codes by which Zalo's OAuth service refuses what it was sent. Any other error may pass."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -116,8 +120,8 @@ class Tokens:
             said = answer.json()
         except (httpx.HTTPError, TimeoutError, ValueError):
             raise ChannelUnavailable from None
-        if not isinstance(said, dict) or "access_token" not in said:
-            raise NotConfigured(LOST)
+        if not (pick(said, "access_token") and pick(said, "refresh_token")):
+            raise _explain_failure(answer.status_code, pick(said, "error"))
         until = self._clock() + timedelta(seconds=int(said.get("expires_in", "90000")))
         access, following = str(said["access_token"]), str(said["refresh_token"])
         await self._database.run(lambda session: self._keep(session, access, following, until))
@@ -137,3 +141,13 @@ class Tokens:
     def _let_go(self, session: Session) -> None:
         mine = delete(Lease).where(col(Lease.name) == RENEWING, col(Lease.owner) == self._holder)
         session.execute(mine)
+
+
+def _explain_failure(status: int, code: object) -> ChannelError:
+    """Tell a renewal that the operator must repair from one that is worth another try."""
+    is_passing = httpx.codes.is_server_error(status) or status == httpx.codes.TOO_MANY_REQUESTS
+    if is_passing or code not in REFUSALS:
+        return ChannelUnavailable()
+    if code in LOST_TOKEN:
+        return NotConfigured(LOST)
+    return NotConfigured(f"Zalo does not take ZALO_OA_APP_ID and ZALO_OA_SECRET (error {code})")

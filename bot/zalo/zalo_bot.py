@@ -7,7 +7,9 @@ HTTP client ever leaves this module.
 import asyncio
 import hmac
 import json
+import re
 from collections.abc import Callable, Mapping
+from contextlib import suppress
 from functools import partial
 from typing import Any
 
@@ -25,6 +27,7 @@ from bot.channel import (
 )
 from bot.database import TRANSIENT
 from bot.logs import LOG, log_trouble
+from bot.outbound import make_client
 from bot.zalo.incoming import Doorway
 from bot.zalo.messages import Message, pick, read_id, read_text, read_time
 from bot.zalo.photos import fetch_photo
@@ -33,11 +36,14 @@ from models.people.tables import BellKind
 API = "https://bot-api.zaloplatforms.com"
 HOOK = "/zalo/bot"
 STICKER = "message.sticker.received"
+MESSAGES = {f"message.{kind}.received" for kind in ("text", "image", "voice", "unsupported")}
+"""The events that are answered. Stickers, and whatever Zalo adds later, are ignored."""
 ANSWERED_WITHIN = 15.0
 POLL_SECONDS = 30
 FIRST_PAUSE, LONGEST_PAUSE = 1.0, 300.0
 """Seconds from an error to the next poll; the pause doubles each time."""
-NOTHING_NEW = 408
+NOTHING_NEW, NO_MORE_TESTS = 408, 426
+_OUTCOME = re.compile(r"webhook(\.\w{1,20}){1,3}")
 TROUBLES: dict[object, Callable[[], ChannelError]] = {
     400: MessageRejected,
     401: partial(NotConfigured, "Zalo does not know ZALO_BOT_TOKEN"),
@@ -57,9 +63,7 @@ class ZaloBot:
     def __init__(
         self, token: str, api: str = API, transport: httpx.AsyncBaseTransport | None = None
     ) -> None:
-        self._wire = httpx.AsyncClient(
-            base_url=f"{api}/bot{token}/", timeout=ANSWERED_WITHIN, transport=transport
-        )
+        self._wire = make_client(ANSWERED_WITHIN, transport, f"{api}/bot{token}/")
         self.contact, self._pause = "", FIRST_PAUSE
         # Derived from the token, so that every process knows it without a setting of its own.
         self._secret = hmac.digest(token.encode(), b"webhook", "sha256").hex()
@@ -82,6 +86,17 @@ class ZaloBot:
         self.contact = f"https://zalo.me/{me['id']}"
         return str(me.get("account_name") or me["id"])
 
+    async def test_webhook(self) -> str:
+        """Have Zalo call the webhook, and return its outcome, such as `webhook.ok`.
+
+        It is empty if there is no webhook, or if the day's tests are used up.
+        """
+        try:
+            result = await self._call("testWebhook")
+        except MessageRejected:
+            return ""
+        return _read_outcome(result) if result else ""
+
     async def stop(self) -> None:
         """Close the connections."""
         await self._wire.aclose()
@@ -95,10 +110,11 @@ class ZaloBot:
         if not isinstance(said, dict):
             raise ChannelUnavailable
         if not said.get("ok"):
-            code = said.get("error_code")
-            if code == NOTHING_NEW and method == "getUpdates":
+            code = read_id(said.get("error_code", said.get("errorCode")))
+            number = int(code) if code.isascii() and code.isdecimal() else 0
+            if (method, number) in (("getUpdates", NOTHING_NEW), ("testWebhook", NO_MORE_TESTS)):
                 return None
-            trouble = TROUBLES.get(code, ChannelUnavailable)()
+            trouble = TROUBLES.get(number, ChannelUnavailable)()
             raise trouble
         return said.get("result")
 
@@ -130,7 +146,8 @@ class ZaloBot:
             try:
                 is_called = bool(webhook) and await self._register(webhook)
                 if not is_called:
-                    await self._call("deleteWebhook")
+                    with suppress(MessageRejected):  # Zalo's answer if there is no webhook
+                        await self._call("deleteWebhook")
                 LOG.info("Zalo bot %s", await self.check_connection())
             except ChannelError as error:
                 await self._rest(error)
@@ -139,9 +156,17 @@ class ZaloBot:
 
     async def _register(self, webhook: str) -> bool:
         try:
-            await self._call("setWebhook", url=webhook, secret_token=self._secret)
+            result = await self._call("setWebhook", url=webhook, secret_token=self._secret)
         except MessageRejected:
             LOG.warning("Zalo refuses the webhook %s: polling, which can lose messages", webhook)
+            return False
+        trial = pick(result, "verification")
+        if pick(trial, "ok") is False:  # Zalo keeps the address all the same
+            LOG.warning(
+                "Zalo cannot reach the webhook %s (%s): polling, which can lose messages",
+                webhook,
+                _read_outcome(trial),
+            )
             return False
         return True
 
@@ -171,7 +196,7 @@ class ZaloBot:
         if not hmac.compare_digest(proof.encode(), self._secret.encode()):
             return 403
         try:
-            update = json.loads(body)
+            update = json.loads(body.strip() or b"{}")  # a trial call may be empty
         except (ValueError, RecursionError):
             return 400
         try:
@@ -189,12 +214,20 @@ class ZaloBot:
             await self.write(message.address, said)
 
 
+def _read_outcome(trial: object) -> str:
+    """Return how Zalo's trial call to the webhook ended, as a word that is safe to log."""
+    outcome = read_text(pick(trial, "outcome"))
+    return outcome if _OUTCOME.fullmatch(outcome) else "unknown"
+
+
 def read_update(update: object) -> Message | None:
-    """Return the message in an update from a private chat; None for others, and for stickers."""
+    """Return the message in an update from a private chat; None for any other update."""
     event = pick(update, "result") or update
-    message, name = pick(event, "message"), pick(event, "event_name")
+    message, name = pick(event, "message"), read_text(pick(event, "event_name"))
     address = read_id(pick(message, "chat", "id"))
-    if pick(message, "chat", "chat_type") != "PRIVATE" or not address or name == STICKER:
+    if name and name not in MESSAGES:
+        return None
+    if pick(message, "chat", "chat_type") != "PRIVATE" or not address:
         return None
     photo = read_text(pick(message, "photo_url") or pick(message, "photo"))
     text = read_text(pick(message, "caption" if photo else "text"))

@@ -273,7 +273,10 @@ class NoSuchChoice(Refusal):
 @dataclass(eq=False)
 class PhotosOnly(Refusal):
     page: str
-    words = "Only texts and photos are read in Zalo. Please send files on the page: %(page)s"
+    words = (
+        "This message cannot be read. If you used “Reply”, please send it again without. Files "
+        "are sent on the page: %(page)s"
+    )
 
 
 class NobodyToAsk(Refusal):

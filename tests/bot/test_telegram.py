@@ -8,6 +8,7 @@ from telegram import error as of_telegram
 from bot import channel
 from bot.commands.beginning import need_webhook
 from bot.config import TELEGRAM
+from bot.outbound import find_proxy
 from bot.playground.acts import say
 from bot.playground.server import serve
 from bot.playground.state import DEFAULT_TOKEN, World
@@ -15,7 +16,6 @@ from bot.refusals import WebhookUnusable
 from bot.telegram import service
 from bot.telegram.channel import make_bot, translate_errors
 from bot.telegram.interface import Callbacks, TokenUnknownError, WebhookEndpoint
-from bot.telegram.request import find_proxy
 from bot.telegram.service import Connection
 from bot.turns.events import parse_event
 from bot.web import bound

@@ -224,3 +224,23 @@ async def test_without_a_window_the_bell_waits_for_its_person(stage, official):
     await stage.settle()
 
     assert stage.rows(Bell)[0].trouble is BellTrouble.CLOSED
+
+
+@pytest.mark.parametrize(("status", "code"), [(200, -32), (200, -1), (503, -14020), (429, -32)])
+async def test_a_passing_error_is_not_taken_for_a_lost_token(stage, status, code):
+    official = Official(stage)
+    official.platform.refused_renewals = [(status, code)]
+    with pytest.raises(ChannelUnavailable):
+        await official.account.check_connection()
+
+    assert await official.account.check_connection() == "Thi đua tỉnh"
+
+    await official.account.stop()
+
+
+async def test_a_wrong_secret_is_not_taken_for_a_lost_token(stage):
+    official = Official(stage)
+    official.platform.refused_renewals = [(200, -14002)]
+    with pytest.raises(NotConfigured, match="ZALO_OA_SECRET"):
+        await official.account.check_connection()
+    await official.account.stop()

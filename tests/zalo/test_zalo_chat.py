@@ -2,10 +2,11 @@
 
 import re
 
+import httpx
 import pytest
 
 from bot.zalo.quota import Quota, count_sent
-from models.people.tables import Account, BellKind
+from models.people.tables import Account, Bell, BellKind, BellTrouble
 from models.scoring.tables import Evidence, Submission
 from models.shared.post import Card, Inbox
 from models.voting.actions.hands import enter_hand, enter_remaining_hands
@@ -522,3 +523,54 @@ async def test_a_witness_confirms_the_hands_only_by_the_code(stage, kind):
     await witness.choose("Xác nhận giơ tay")
     assert "Kho bạc Nhà nước tỉnh đã xác nhận" in await witness.choose("Đúng như vậy")
     assert room.motion(motion).result["votes"] == {"yes": 7, "no": 1, "abstain": 0}
+
+
+async def test_one_429_delays_a_reply_and_ends_nothing(stage):
+    chat = await at_first_item(stage)
+    sent, chat.platform.busy = len(chat.received), 1
+    await chat.send("1=95")
+    await chat.send("3=95")
+
+    assert list(answered(stage)) == ["I.1.1", "I.1.3"]
+    assert len(chat.received) == sent
+
+    await stage.later(minutes=2)
+
+    assert len(chat.received) == sent + 1
+    assert "I.1.3" in chat.last
+    assert stage.do(lambda session: count_sent(session, chat.zalo.kind, stage.clock())) == sent + 1
+
+
+async def test_lasting_429s_count_as_a_spent_month_until_a_message_gets_through(stage):
+    chat = await (await start(stage)).join("Kho bạc")
+    chat.platform.busy = 100
+    await opens_a_period(stage)
+
+    assert stage.rows(Bell)[0].trouble is None
+
+    for _ in range(8):
+        await stage.later(minutes=16)
+
+    assert stage.rows(Bell)[0].trouble is BellTrouble.SPENT
+    assert chat.platform.busy > 90
+
+    chat.platform.busy = 0
+
+    assert "I.1.3" in await chat.send("3=95")
+    assert stage.rows(Bell)[0].trouble is None
+
+
+async def test_a_quoted_reply_that_comes_without_its_text_is_asked_for_again(stage):
+    chat = await at_first_item(stage)
+
+    assert "Trả lời" in await chat.send()
+
+
+async def test_inside_zalo_the_entry_page_says_first_how_to_get_in_from_there(stage):
+    async with served(stage) as url, httpx.AsyncClient(base_url=url, trust_env=False) as wire:
+        outside = (await wire.get("/vao")).text
+        inside = (await wire.get("/vao", headers={"User-Agent": "Zalo android/1"})).text
+
+    assert inside.index("<b>đăng nhập</b>") < inside.index("<form")
+    assert "<b>đăng nhập</b>" not in outside[: outside.index("<form")]
+    assert "<b>đăng nhập</b>" in outside

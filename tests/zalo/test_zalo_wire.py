@@ -23,6 +23,7 @@ from bot.zalo.prompt import (
     parse_option_key,
 )
 from bot.zalo.scope import BINDING, OFFERED
+from bot.zalo.service import listening
 from bot.zalo.turns import split_answers
 from bot.zalo.zalo_bot import ZaloBot, read_update
 from handlers.i18n import translator
@@ -210,3 +211,52 @@ def test_a_letter_that_numbers_a_line_of_the_sheet_is_no_key():
     screen = Screen(escape("Tổng: 95\n✅ B. Điểm thưởng: +0"), rows)
 
     assert list(compose_prompt(screen, Prompt(), PAGE, translator("vi"), "").options) == ["C", "D"]
+
+
+async def test_a_bot_that_never_had_a_webhook_is_polled(stage, bot):
+    platform, ours = bot
+    platform.write("a", "chào")
+    async with listening({BellKind.ZALO_BOT: ours}, Doorway(stage.database, stage.clock, PAGE)):
+        await sees(lambda: len(platform.arrivals) == 2)
+
+    assert "chỉ gửi tin báo ngắn" in platform.arrivals[-1].text
+
+
+async def test_a_webhook_that_zalo_keeps_but_cannot_reach_gives_way_to_polling(stage, bot, caplog):
+    platform, ours = bot
+    platform.webhook_outcome = "webhook.err.tls"
+    platform.write("a", "chào")
+    door = Doorway(stage.database, stage.clock, PAGE)
+    async with listening({BellKind.ZALO_BOT: ours}, door, f"{PAGE}/zalo/bot"):
+        await sees(lambda: len(platform.arrivals) == 2)
+
+    assert platform.webhook == ""
+    assert "webhook.err.tls" in caplog.text
+
+
+async def test_zalo_is_asked_whether_it_reaches_the_webhook(bot):
+    platform, ours = bot
+
+    assert await ours.test_webhook() == ""
+
+    await ours.listen(None, f"{PAGE}/zalo/bot")
+    platform.webhook_tests = 2
+
+    assert await ours.test_webhook() == "webhook.ok"
+
+    platform.webhook_outcome = "webhook.http.403"
+
+    assert await ours.test_webhook() == "webhook.http.403"
+    assert await ours.test_webhook() == ""
+
+
+async def test_an_empty_call_and_an_unknown_event_are_acknowledged_and_ignored(stage):
+    zalo = Zalo(stage, BellKind.ZALO_BOT)
+    await zalo.restart()
+    chat, proof = Chat(zalo, "a"), {"X-Bot-Api-Secret-Token": zalo.platform._secret}
+    await chat.deliver(chat.write() | {"event_name": "message.reaction.received"})
+
+    assert await zalo.call_webhook(b"", proof) == 200
+    assert await zalo.call_webhook(b"{", proof) == 400
+    assert await zalo.call_webhook(b"", {}) == 403
+    assert not chat.received

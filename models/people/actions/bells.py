@@ -288,6 +288,12 @@ def silence(
     _changed(session, bell.person_id, now)
 
 
+def resume_spent(session: Session, kind: BellKind) -> None:
+    """Reactivate the addresses that were suspended because their channel's quota was used up."""
+    spent = (col(Bell.kind) == kind, col(Bell.trouble) == BellTrouble.SPENT)
+    session.execute(update(Bell).where(*spent).values(trouble=None, again_at=None))
+
+
 def undelivered(session: Session, bell: Bell) -> None:
     """Cancel a code that could not be sent; its owner sees that, with the address typed."""
     bell.code_hash, bell.code_until, bell.due_at, bell.attempts = "", None, None, 0

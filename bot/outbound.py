@@ -1,0 +1,70 @@
+"""How the program reaches other servers: through which proxy, trusting which authorities."""
+
+import os
+import ssl
+from urllib.parse import urlsplit
+from urllib.request import getproxies, proxy_bypass
+
+import httpx
+
+from bot.logs import LOG
+
+HERE = {"127.0.0.1", "localhost", "::1"}
+
+
+def find_proxy(url: str) -> str | None:
+    """Return the proxy that the environment names for a URL, or None.
+
+    That is `HTTPS_PROXY` or `HTTP_PROXY`, else `ALL_PROXY`. This machine and the hosts in
+    `NO_PROXY` get none, and a SOCKS proxy is not used.
+    """
+    parts, known = urlsplit(url), getproxies()
+    host, found = parts.hostname or "", known.get(parts.scheme) or known.get("all")
+    if not found or host in HERE or proxy_bypass(host):
+        return None
+    if found.startswith("socks"):
+        LOG.error("A SOCKS proxy is not used: HTTPS_PROXY may name one that speaks HTTP.")
+        return None
+    return found if "://" in found else f"http://{found}"
+
+
+def make_ssl_context() -> ssl.SSLContext:
+    """Return a context that trusts the public authorities and those that the operator names.
+
+    Left to itself, httpx would trust `SSL_CERT_FILE` instead of the public ones.
+    """
+    context = httpx.create_ssl_context(trust_env=False)
+    file, folder = os.environ.get("SSL_CERT_FILE"), os.environ.get("SSL_CERT_DIR")
+    if file or folder:
+        try:
+            context.load_verify_locations(file or None, folder or None)
+        except OSError:
+            LOG.error("SSL_CERT_FILE cannot be read: only public authorities are trusted.")
+    return context
+
+
+class _Network(httpx.AsyncBaseTransport):
+    """Sends each request through the proxy that the environment names for its host."""
+
+    def __init__(self) -> None:
+        self._context = make_ssl_context()
+        self._pools = dict[str | None, httpx.AsyncHTTPTransport]()
+
+    async def handle_async_request(self, request: httpx.Request) -> httpx.Response:
+        proxy = find_proxy(f"{request.url.scheme}://{request.url.netloc.decode()}")
+        if proxy not in self._pools:
+            self._pools[proxy] = httpx.AsyncHTTPTransport(verify=self._context, proxy=proxy)
+        return await self._pools[proxy].handle_async_request(request)
+
+    async def aclose(self) -> None:
+        for pool in self._pools.values():
+            await pool.aclose()
+
+
+def make_client(
+    timeout: float, transport: httpx.AsyncBaseTransport | None = None, base_url: str = ""
+) -> httpx.AsyncClient:
+    """Create an HTTP client that follows no redirects; a `transport` replaces the network."""
+    return httpx.AsyncClient(
+        base_url=base_url, timeout=timeout, transport=transport or _Network(), trust_env=False
+    )

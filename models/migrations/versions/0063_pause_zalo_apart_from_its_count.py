@@ -1,0 +1,28 @@
+"""A refusal by Zalo pauses sending, and leaves the month's count alone.
+
+Revision: 0063, after 0062
+"""
+
+# ruff: noqa: INP001, D103 - Alembic loads this file by its path
+
+import sqlalchemy as sa
+from alembic import op
+from sqlmodel.sql.sqltypes import UTCDateTime
+
+revision = "0063"
+down_revision = "0062"
+branch_labels = None
+depends_on = None
+
+
+def upgrade() -> None:
+    op.add_column(
+        "zalousage", sa.Column("refusals", sa.Integer(), server_default="0", nullable=False)
+    )
+    op.add_column("zalousage", sa.Column("paused_until", UTCDateTime(), nullable=True))
+
+
+def downgrade() -> None:
+    with op.batch_alter_table("zalousage") as batch_op:
+        batch_op.drop_column("paused_until")
+        batch_op.drop_column("refusals")
