@@ -104,7 +104,7 @@ async def test_a_new_browser_neither_changes_the_pin_nor_opens_further_ways_with
 
     for path, sent in (("/may", {"do": "code"}), ("/bam", {"to": "ways.code"})):
         answer = await new.wire.post(path, data=sent)
-        assert "Đề nghị nhập mã PIN" in answer.text
+        assert "nhập mã PIN một lần" in answer.text
 
     assert not [each for each in stage.rows(Device) if each.until]
 
@@ -485,7 +485,7 @@ async def test_inside_zalo_a_secret_ballot_says_who_could_read_it(stage, url):
 async def test_the_entry_tells_a_signed_in_browser_so_and_leads_on(stage, url):
     visitor = Visitor(stage, url)
     await visitor.look("/vao")
-    assert visitor.tree.findtext(".//h1") == "Đề nghị nhập mã"
+    assert visitor.tree.findtext(".//h1") == "Nhập mã"
 
     await visitor.joins("Hải quan")
     await visitor.look("/vao")

@@ -135,7 +135,7 @@ async def test_a_tenth_of_the_maximum_is_an_honest_difference(stage):
 
 @pytest.mark.parametrize(
     ("typed", "said"),
-    [("40,01", "40"), ("-1", "Đề nghị nhập"), ("rất tốt", "số"), ("99=50", "99"),
+    [("40,01", "40"), ("-1", "nhỏ hơn 0"), ("rất tốt", "số"), ("99=50", "99"),
      ("1=50", "I.1.1 không thuộc phạm vi")],
 )  # fmt: skip
 async def test_what_cannot_be_points_is_refused_and_changes_nothing(stage, typed, said):
@@ -203,7 +203,7 @@ async def test_a_submitted_task_is_withdrawn_before_it_is_changed(stage):
     await at_task(stage, phone, crossing)
     await phone.tap_data(f"cross.agree:{crossing.task(2, 3).id}:{NUMBER}:1")
 
-    assert "đã nộp. Đề nghị rút lại" in phone.card
+    assert "đã nộp. Đồng chí rút lại" in phone.card
 
     await phone.tap("↩️ Rút lại")
 

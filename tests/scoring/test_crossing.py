@@ -494,7 +494,7 @@ async def test_the_period_goes_on_only_when_the_round_is_closed(stage):
     await head.send("/start")
     await head.tap_data(f"agreeing.opened:{around.period_id}:20261120T1659Z")
 
-    assert "Đề nghị kết thúc chấm chéo trước" in head.card
+    assert "Đồng chí kết thúc chấm chéo trước" in head.card
     assert stage.period().stage.value == "appraisal"
 
     around.score_all()

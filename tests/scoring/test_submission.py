@@ -219,7 +219,7 @@ async def test_a_submitted_sheet_is_not_edited(stage):
     await phone.tap(SUBMIT)
     await presses(phone, data)
 
-    assert "Đề nghị rút lại trước khi chỉnh sửa" in phone.card
+    assert "Đồng chí rút lại trước khi chỉnh sửa" in phone.card
     assert entries(stage, phone)["I.1.1"].answer["actual"].startswith("95")
 
     await go_to_submitted(phone)

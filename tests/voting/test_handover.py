@@ -127,7 +127,7 @@ async def test_a_typed_line_that_is_none_is_refused(stage):
     for typed in ("chưa có", "11 = x", "0 = x", "6 = x\nvà nữa"):
         await going.send(typed)
 
-        assert "Đề nghị nhập số thứ tự từ 1 đến 10" in going.card, typed
+        assert "Đồng chí nhập số thứ tự từ 1 đến 10" in going.card, typed
     await going.send("6 = " + "dài " * 100)
     assert "300" in going.card
     await going.send("6 = chưa có")

@@ -222,7 +222,7 @@ async def test_units_are_chosen_and_a_meeting_of_no_units_is_refused(stage):
 
     await head.tap_data("meeting.call:1")
 
-    assert "Đề nghị chọn ít nhất một đơn vị" in head.card
+    assert "chọn ít nhất một đơn vị" in head.card
     assert stage.rows(Meeting)[0].called_at is None
 
 
