@@ -39,6 +39,17 @@ def home_button(t: Translator) -> Button:
     return button(t("🏠 Home"), "home.show")
 
 
+def make_home_row(t: Translator) -> tuple[Button]:
+    """Return the last row of a screen whose way back is the home screen."""
+    return (button(t("🏠 Home"), "home.show", role="back"),)
+
+
+def make_choice(label: str, name: str, *args: object, selected: bool) -> Button:
+    """Return one of a setting's values. A chat shows by a sign whether it is the chosen one."""
+    marked = Markup("{} {}").format("●" if selected else "○", label)
+    return button(marked, name, *args, role="choice", selected=selected)
+
+
 def bot_button(bot_name: str, t: Translator) -> Button:
     """Return the button from a group to the private chat with the bot."""
     return Button(t("📋 Open the bot").unescape(), url=f"https://t.me/{bot_name}?start")

@@ -1,9 +1,9 @@
-"""Gathers what stands around a tab's screen: letters, recent answers, files, refused text."""
+"""Gathers what stands around a tab's screen: letters, today's answers, files, refused text."""
 
 from collections.abc import Sequence
 from dataclasses import replace
 from datetime import datetime, timedelta
-from itertools import groupby, pairwise
+from itertools import groupby
 from typing import Any
 from urllib.parse import quote
 
@@ -15,13 +15,15 @@ from bot.browser_key import BrowserKey
 from bot.page.channel import FILE_LASTS
 from bot.page.forms import request_of
 from bot.page.view import Bubble, Download, Letter, View
+from bot.turns.replies import RECENT
 from handlers import words
 from handlers.turn import Turn
+from models.shared.days import local_date
 from models.shared.post import PageLetter
 from models.shared.tables import columns, fetch
 
 LETTERS_SHOWN = 30
-EXCHANGES_SHOWN = 3
+EXCHANGES_SHOWN = 60
 FILE_MADE_WITHIN = timedelta(minutes=3)
 """A file that takes longer was being made by a process that has died."""
 
@@ -51,10 +53,23 @@ def _warns_of_device(screen: dict[str, Any], device: str) -> bool:
 
 def add_replies(turn: Turn, view: View, replies: Replies, key: BrowserKey) -> View:
     """Add what came of the request that led to this screen; `replies` are newest first."""
+    if view.veiled:
+        return view
+    view = _add_outcome(turn, view, replies[:RECENT], key)
+    if view.private:
+        return view
+    if not view.bubbles:
+        return replace(view, folded_bubbles=_list_exchanges(turn, replies, key))
+    latest = request_of(replies[0].update_id)
+    earlier = [reply for reply in replies if request_of(reply.update_id) != latest]
+    return replace(view, bubbles=[*_list_exchanges(turn, earlier, key), *view.bubbles])
+
+
+def _add_outcome(turn: Turn, view: View, replies: Replies, key: BrowserKey) -> View:
     recent = (each for each in replies if turn.now - each.made_at < FILE_LASTS)
     requests = [list(parts) for _, parts in groupby(recent, lambda x: request_of(x.update_id))]
     start = next((n for n, parts in enumerate(requests) if parts[0].route == view.route), None)
-    if start is None or view.veiled:
+    if start is None:
         return view
     parts = requests[start]
     contents = [key.decrypt(each.sealed) for each in parts]
@@ -64,12 +79,9 @@ def add_replies(turn: Turn, view: View, replies: Replies, key: BrowserKey) -> Vi
         view = replace(view, typed=merged.get("typed", ""), filled=merged.get("filled", {}))
     if start:  # the browser has done something else since
         return view
-    bubbles = _to_bubbles(contents)
-    if bubbles:
-        bubbles = _list_earlier(requests, key) + bubbles
     return replace(
         view,
-        bubbles=() if view.private else bubbles,
+        bubbles=() if view.private else _to_bubbles(contents),
         secrets=merged.get("secrets", ()),
         toast=_word_toast(turn, view, parts[0], contents),
         loud=merged.get("loud", False),
@@ -86,15 +98,22 @@ def _to_bubbles(contents: list[dict[str, Any]]) -> list[Bubble]:
     return [Bubble(each["said"], mine=True) for each in reversed(contents) if "said" in each]
 
 
-def _list_earlier(requests: Sequence[Replies], key: BrowserKey) -> list[Bubble]:
-    """Return the unbroken run of answers that led up to the first of these requests."""
-    bubbles: list[Bubble] = []
-    for later, parts in pairwise(requests[:EXCHANGES_SHOWN]):
-        contents = [key.decrypt(each.sealed) for each in parts]
-        if parts[0].route != later[0].origin or "said" not in contents[0]:
-            break
-        notices = [Bubble(each["notice"], mine=False) for each in contents[:1] if "notice" in each]
-        bubbles = _to_bubbles(contents) + notices + bubbles
+def _list_exchanges(turn: Turn, replies: Replies, key: BrowserKey) -> list[Bubble]:
+    """Return today's latest answers and their replies, oldest first; none from around a ballot."""
+    todays = [
+        reply
+        for reply in replies
+        if reply.sealed
+        and local_date(reply.made_at) == turn.today
+        and not any(route.startswith("ballot.") for route in (reply.origin, reply.route))
+    ]
+    bubbles = []
+    for reply in reversed(todays[:EXCHANGES_SHOWN]):
+        content = key.decrypt(reply.sealed)
+        if "said" in content:
+            bubbles.append(Bubble(content["said"], mine=True))
+        if "notice" in content:
+            bubbles.append(Bubble(content["notice"], mine=False))
     return bubbles
 
 

@@ -10,15 +10,8 @@ from bot.page.content import read_content, read_fields
 from bot.page.richtext import sanitize
 from bot.page.templating import render
 from bot.page.view import View
+from handlers.home.main_menu import find_section
 from handlers.i18n import Translator
-
-_SECTIONS = {
-    "section.sheet": ("sheet", "workbook", "cross", "evidence", "board", "appraisal", "proxy"),
-    "section.meeting": ("meeting", "invited", "rollcall", "chair", "voting", "quick", "ballot"),
-    "section.results": ("results", "ranking"),
-    "section.papers": ("dossier", "report", "consult", "agreement"),
-}
-"""The sidebar's entries, each with the first words of the routes that belong to it."""
 
 
 def talk(view: View, t: Translator, *, fragment: bool = False) -> str:
@@ -34,7 +27,7 @@ def talk(view: View, t: Translator, *, fragment: bool = False) -> str:
         view=view,
         unit=view.unit,
         cluster=view.cluster,
-        section=_find_section(view.route),
+        section=find_section(view.route),
         content=read_content(view.screen, view.cluster),
         buttons=arrange_card(view.screen, t),
         fields=fields,
@@ -59,9 +52,3 @@ def _render_letter(number: int, stored: str, t: Translator) -> Markup:
     screen = json.loads(stored)
     content, buttons = read_content(screen), arrange_letter(screen, t)
     return render("letter.html", t, content=content, buttons=buttons, form=f"reply-{number}")
-
-
-def _find_section(route: str) -> str:
-    feature = route.partition(".")[0]
-    found = (name for name, features in _SECTIONS.items() if route == name or feature in features)
-    return next(found, "home.show")

@@ -6,6 +6,7 @@ from jinja2 import Environment, FileSystemLoader, StrictUndefined
 from markupsafe import Markup
 
 from bot.page.assets import asset_url
+from handlers.home.main_menu import SECTIONS
 from handlers.i18n import Translator
 
 TEMPLATES = Path(__file__).with_name("templates")
@@ -17,7 +18,7 @@ ENVIRONMENT = Environment(
     lstrip_blocks=True,
     auto_reload=False,
 )
-ENVIRONMENT.globals["asset_url"] = asset_url
+ENVIRONMENT.globals.update(asset_url=asset_url, sections=SECTIONS)
 
 
 def render(template: str, t: Translator, /, **values: object) -> Markup:

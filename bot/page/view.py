@@ -67,6 +67,8 @@ class View:
     letters: Sequence[Letter] = ()
     bubbles: Sequence[Bubble] = ()
     """Oldest first. The screen's own notice follows them."""
+    folded_bubbles: Sequence[Bubble] = ()
+    """Today's exchanges, on a screen that does not continue them."""
     files: Sequence[Download] = ()
     secrets: Sequence[str] = ()
     """Messages with one-time codes, as HTML."""

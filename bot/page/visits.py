@@ -138,9 +138,9 @@ class Visits:
         return await self._database.run(partial(devices.who_has, token=token, now=self._clock()))
 
     def words(self, request: Request) -> Translator:
-        """Return a visitor's translator: Vietnamese, unless they or their browser want English."""
-        wanted = Arrival.read(request).language or request.headers.get("accept-language", "")
-        return translator("en" if wanted.lower().startswith("en") else "vi")
+        """Return a visitor's translator: Vietnamese, unless they have chosen English."""
+        # Not by Accept-Language: many officers' browsers are installed in English.
+        return translator(Arrival.read(request).language or "vi")
 
 
 def html(text: str, status: int = 200) -> Response:

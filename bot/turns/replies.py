@@ -13,7 +13,7 @@ from bot.turns.events import Event
 from bot.turns.inbox import KEEP_DONE
 from handlers.home.home import looks_like_invitation_code
 from handlers.route import get_route_name
-from handlers.screen import TOAST_LIMIT, Screen, to_plain_text
+from handlers.screen import Screen, to_plain_text
 from handlers.tables import ACTS
 from models.shared.post import Card, Inbox, PageReply
 from models.shared.tables import columns, fetch, new_row, write
@@ -21,6 +21,8 @@ from models.shared.topics import add_changes, chat_topic
 
 RECENT = 24
 """How many of a browser's replies its tabs search; more than the parts of any one form."""
+HISTORY = 150
+"""How many are read for the chat, including those to presses that only led somewhere."""
 BUBBLE_LIMIT = 500
 
 _NEW = new_row(PageReply)
@@ -30,7 +32,7 @@ _RECENT = (
     _ALL.where(col(PageReply.chat_id) == bindparam("chat"))
     .where(col(PageReply.device) == bindparam("device"))
     .order_by(col(PageReply.id).desc())
-    .limit(RECENT)
+    .limit(bindparam("limit"))
 )
 
 
@@ -80,7 +82,8 @@ def record_reply(session: Session, event: Event, screen: Screen, now: datetime, 
         typed = event.text if event.kind == "text" else event.file and event.file.caption
         content |= {"typed": typed, "filled": event.filled, "file": event.file and event.file.name}
     elif echo.said:
-        content |= {"said": echo.said, "notice": to_plain_text(screen.notice, TOAST_LIMIT)}
+        answer = screen.notice or (screen.layout.title if screen.layout else "")
+        content |= {"said": echo.said, "notice": to_plain_text(answer, BUBBLE_LIMIT)}
     content = {key: value for key, value in content.items() if value}
     write(
         session,
@@ -108,9 +111,11 @@ def attach_files(
     add_changes(session, [chat_topic(chat_id)])
 
 
-def list_replies(session: Session, chat_id: int, device: str) -> Sequence[Row[Any]]:
+def list_replies(
+    session: Session, chat_id: int, device: str, limit: int = HISTORY
+) -> Sequence[Row[Any]]:
     """Return a browser's recent replies, newest first."""
-    return fetch(session, _RECENT, chat=chat_id, device=device)
+    return fetch(session, _RECENT, chat=chat_id, device=device, limit=limit)
 
 
 def find_reply(session: Session, update_id: int) -> Row[Any] | None:

@@ -115,7 +115,7 @@ def _continues_upload(turn: Turn, event: Event, card: Card) -> bool:
     """Say whether the card is collecting files that were sent from this same screen."""
     if event.kind != "file" or not card.kept:
         return False
-    latest = list_replies(turn.session, event.chat_id, event.device)[:1]
+    latest = list_replies(turn.session, event.chat_id, event.device, limit=1)
     return any((x.kind, x.origin, x.route) == ("file", event.seen, card.route) for x in latest)
 
 

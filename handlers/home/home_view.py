@@ -1,12 +1,15 @@
 """The home screen: the most pressing task as a card, then a short menu."""
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
+
+from markupsafe import Markup
 
 from handlers.home.dossier_tasks import list_review_wrap_up_tasks
 from handlers.home.hall_tasks import list_hall_tasks
 from handlers.home.handover_tasks import list_handover_tasks
 from handlers.home.head_tasks import find_upcoming_review, list_head_tasks
+from handlers.home.main_menu import SCORING, SECTIONS, list_section_buttons
 from handlers.home.menu_view import restyle_button
 from handlers.home.overview import describe_next_calendar_step, write_overview
 from handlers.home.setup_tasks import list_start_tasks
@@ -22,11 +25,13 @@ from handlers.home.unit_tasks import (
 from handlers.i18n import Translator
 from handlers.layout import Details, Layout, Status
 from handlers.paging import MENU_LIMIT
-from handlers.screen import Button, Rows, Screen, button, compose, split_into_rows
+from handlers.screen import Button, Rows, Screen, button, compose, join_lines, split_into_rows
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import SheetState
 
-SEATS_LISTED = 2
+UNIT_SHORTCUTS = 2
+"""In a chat they share one row, so that a unit's home has four rows of buttons."""
+CHAT_LINES = 14
 
 
 def draw_home(here: Situation, seats: Mapping[int, str]) -> Screen:
@@ -37,31 +42,55 @@ def draw_home(here: Situation, seats: Mapping[int, str]) -> Screen:
         unique.setdefault(task.action.to, task)
     first, *others = [*unique.values()] or [_make_idle_task(here)]
     others.sort(key=lambda task: task is not news)
-    links, menus, elsewhere = (
-        _list_links(here, first),
-        _list_menus(here),
-        offer_seat_switch(seats, t),
-    )
-    room = min(2 if here.is_head or news else 1, MENU_LIMIT - len(menus) - len(elsewhere))
-    listed = [task for task in others if task.action.to not in {link.to for link in links}][:room]
-    if _is_submitted(here) and not any(x.action.to.startswith("sheet.") for x in (first, *listed)):
-        badge = Status(t("Handed in"), "good")
-        menus = [replace(x, badge=badge) if x.to.startswith("menu.scoring") else x for x in menus]
+    links = [restyle_button(link, "link") for link in _list_links(here, first)]
+    sections = list_section_buttons(here.cluster_id, t)
+    shortcuts = [switch for row in offer_seat_switch(seats, t) for switch in row]
+    if here.is_head:
+        shortcuts.insert(0, button(t("Quick vote"), "quick.new", here.cluster_id, role="menu"))
+    room = (MENU_LIMIT - 1 - len(sections) if here.is_head else UNIT_SHORTCUTS) - len(shortcuts)
+    links = links[:room]
+    shown = {way.to for way in (*links, *first.layout.entries)}
+    unlisted = [task for task in others if task.action.to not in shown]
+    listed = _list_other_tasks(here, unlisted, room - len(links))
+    if _is_submitted(here) and not any(
+        way.to.startswith("sheet.") for way in (first.action, *listed)
+    ):
+        position = SECTIONS.index(SCORING)
+        sections[position] = replace(sections[position], badge=Status(t("Handed in"), "good"))
     place = ("" if here.turn.by_page else cluster, here.unit_name)
     layout = replace(
         first.layout,
         section=cluster,
         context=first.layout.context or " · ".join(filter(None, place)),
-        details=Details(t("How things stand"), write_overview(here, first.layout, others)),
     )
     rows = (
         (replace(restyle_button(first.action, ""), style="primary"),),
-        *split_into_rows([restyle_button(link, "link") for link in links], 2),
-        *((replace(restyle_button(task.action), badge=task.layout.status),) for task in listed),
-        *split_into_rows([restyle_button(menu) for menu in menus], 2),
-        *elsewhere,
+        *split_into_rows(links, 2),
+        *split_into_rows([*listed, *shortcuts], 1 if here.is_head and not shown else 2),
+        *split_into_rows(sections, 2),
     )
+    layout = _add_overview(here, layout, write_overview(here, first.layout, others))
     return compose(layout, rows, route="home.show", topic=f"cluster:{here.cluster_id}")
+
+
+def _list_other_tasks(situation: Situation, tasks: Sequence[Task], room: int) -> list[Button]:
+    """Fill the room with tasks; the last line is the to-do list if a duty would be left out."""
+    lines = [
+        replace(restyle_button(task.action), badge=task.layout.status) for task in tasks[:room]
+    ]
+    if room > 1 and any(task.duty for task in tasks[room:]):
+        label = situation.t("To do (%(count)s)", count=len(situation.owed))
+        lines[-1] = button(label, "reminders.mine", role="menu")
+    return lines
+
+
+def _add_overview(situation: Situation, layout: Layout, overview: Markup) -> Layout:
+    """Fold the overview into the card; in a chat, as much of it as keeps the message short."""
+    lines = overview.splitlines()
+    if not situation.turn.by_page:
+        blank_line = 1
+        lines = lines[: max(CHAT_LINES - len(layout.to_text().splitlines()) - blank_line, 0)]
+    return replace(layout, details=Details(situation.t("How things stand"), join_lines(*lines)))
 
 
 def _list_tasks(situation: Situation, news: Task | None) -> Iterator[Task]:
@@ -125,26 +154,12 @@ def _is_submitted(situation: Situation) -> bool:
     return sheet.state == SheetState.SUBMITTED and not situation.proxy
 
 
-def _list_menus(situation: Situation) -> list[Button]:
-    t, cluster_id = situation.t, situation.cluster_id
-    menus = [
-        button(t("Scoring"), "menu.scoring", cluster_id),
-        button(t("Conferences, votes"), "menu.meetings", cluster_id),
-        button(t("☰ More"), "menu.all", cluster_id),
-    ]
-    if situation.is_head:
-        menus.insert(0, button(t("Quick vote"), "quick.new", cluster_id))
-    if situation.owed:
-        menus.insert(0, button(t("To do (%(count)s)", count=len(situation.owed)), "reminders.mine"))
-    return menus
-
-
 def offer_seat_switch(seats: Mapping[int, str], t: Translator) -> Rows:
-    """Return the menu's lines that lead to the reader's other seats."""
-    if len(seats) > SEATS_LISTED:
-        words = t("🔀 Other clusters (%(count)s)", count=len(seats))
-        return ((restyle_button(button(words, "settings.show")),),)
+    """Return the menu's line that leads to the reader's other seat, or to a choice of them."""
+    if len(seats) > 1:
+        words = t("Other clusters (%(count)s)", count=len(seats))
+        return ((button(words, "settings.seats", role="menu"),),)
     return tuple(
-        (restyle_button(button(t("🔀 Go to %(place)s", place=name), "home.seat", mandate_id)),)
+        (button(t("Go to %(place)s", place=name), "home.seat", mandate_id, role="menu"),)
         for mandate_id, name in seats.items()
     )

@@ -102,6 +102,7 @@ def render_more_menu(ways: Ways, t: Translator) -> Screen:
     unread = t("Announcements (%(count)s)", count=ways.unread)
     grouped = button(t("Emulation activities"), "menu.news", cluster_id)
     buttons = [
+        button(t("What is to be done"), "reminders.mine"),
         button(unread if ways.unread else t("Announcements"), "announce.list", cluster_id),
         button(t("Calendar"), "calendar.show", cluster_id),
         button(t("Papers, files"), "menu.papers", cluster_id),

@@ -7,8 +7,17 @@ from zoneinfo import ZoneInfo
 from markupsafe import Markup
 
 from handlers.i18n import Translator
-from handlers.screen import Button, Screen, button, join_lines, join_paragraphs
-from handlers.words import bold, home_button, role_name, small
+from handlers.layout import Entry, Layout
+from handlers.paging import page_menu
+from handlers.route import pack
+from handlers.screen import (
+    Button,
+    Screen,
+    button,
+    compose,
+    split_into_rows,
+)
+from handlers.words import make_choice, make_home_row, role_name
 from models.people.access import Actor
 from models.people.queries.reach import Rest
 from models.people.rules.rest import QUIET_HOURS
@@ -24,100 +33,93 @@ def render_settings(
     by_page: bool = False,
     bells: bool = False,
 ) -> Screen:
-    """Render the settings: language, notices, quiet hours and the current seat.
+    """Render the settings, each as a row with its present value.
 
     `seats` names the reader's seats by mandate id. `by_page` omits the choice of notices, which
     always stay on the page. `bells`: a notification channel is set up.
     """
-    vi, en = me.locale != "en", me.locale == "en"
-    rows: list[tuple[Button, ...]] = [
+    seat = me.body or me.seat
+    entries = [
+        Entry(t("My name"), note=me.name, to="settings.name"),
+        Entry(t("Quiet hours"), value=_format_hours(rest.hours, t), to="settings.quiet"),
+        Entry(t("Time zone"), value=_name_zone(rest.zone, t), to="settings.zone"),
+        Entry(t("Open on another device"), to="ways.code"),
+        Entry(t("My data"), to="personal.show"),
+    ]
+    if bells:
+        entries.insert(1, Entry(t("Being told of news"), to="bells.show"))
+    if seat and len(me.everywhere) > 1:
+        entries.insert(
+            0, Entry(t("Cluster at hand"), note=seats[seat.mandate_id], to="settings.seats")
+        )
+    is_english = me.locale == "en"
+    rows = [
         (
-            button(_mark_choice("Tiếng Việt", chosen=vi), "settings.language", "vi"),
-            button(_mark_choice("English", chosen=en), "settings.language", "en"),
+            make_choice("Tiếng Việt", "settings.language", "vi", selected=not is_english),
+            make_choice("English", "settings.language", "en", selected=is_english),
         ),
     ]
     if not by_page:
         rows.append(
             (
-                button(_mark_choice(t("Short notices"), chosen=not me.loud), "settings.loud", 0),
-                button(_mark_choice(t("Notices that stay"), chosen=me.loud), "settings.loud", 1),
+                make_choice(t("Short notices"), "settings.loud", 0, selected=not me.loud),
+                make_choice(t("Notices that stay"), "settings.loud", 1, selected=me.loud),
             )
         )
-    if len(me.everywhere) > 1:
-        rows += [
-            (
-                button(
-                    _mark_choice(
-                        Markup("{} · {}").format(seats[seat.mandate_id], role_name(seat.role, t)),
-                        chosen=seat == (me.body or me.seat),
-                    ),
-                    "settings.seat",
-                    seat.mandate_id,
-                ),
-            )
-            for seat in me.everywhere
-        ]
-    rows.append(
-        (
-            button(t("✏️ My name"), "settings.name"),
-            button(t("🗂 My data"), "personal.show"),
+    layout = Layout(t("Settings"), entries=tuple(entries))
+    return compose(layout, (*rows, make_home_row(t)), route="settings.show")
+
+
+def render_seats(me: Actor, seats: Mapping[int, str], page: int, t: Translator) -> Screen:
+    """List the reader's seats, to choose the one that the home screen is about."""
+    current = page_menu(me.everywhere, page, "settings.seats")
+    entries = tuple(
+        Entry(
+            seats[seat.mandate_id],
+            note=role_name(seat.role, t),
+            to=pack("home.seat", seat.mandate_id),
+            selected=seat == (me.body or me.seat),
         )
+        for seat in current.rows
     )
-    rows.append(
-        (
-            button(t("🌙 Quiet hours"), "settings.quiet"),
-            button(t("🕘 Time zone"), "settings.zone"),
-        )
-    )
-    rows.append((button(t("📲 Open on another device"), "ways.code"),))
-    if bells:
-        rows.append((button(t("🔔 Being told of news"), "bells.show"),))
-    rows.append((home_button(t),))
-    text = join_paragraphs(
-        bold(t("Settings")),
-        join_lines(
-            t("Name: %(name)s", name=me.name),
-            t("Language of the messages"),
-            not by_page and t("How the answer to a button appears"),
-            t("Quiet hours: %(hours)s", hours=_format_hours(rest.hours, t)),
-            t("Time zone: %(zone)s", zone=_name_zone(rest.zone, t)),
-            len(me.everywhere) > 1 and t("Cluster at hand"),
-        ),
-    )
-    return Screen(text, tuple(rows), route="settings.show")
+    layout = Layout(t("Cluster at hand"), entries=entries, section=t("Settings"))
+    return compose(layout, (*current.turning, _make_back_row(t)), route=current.route)
 
 
 def render_name_prompt(present: str, t: Translator) -> Screen:
     """Ask for the name that boards, minutes and the bot use for the person."""
-    text = join_paragraphs(
-        bold(t("Please type your full name.")),
-        t("So far it is: %(name)s", name=present),
-        small(t("It stands in lists and minutes of the cluster.")),
+    layout = Layout(
+        t("Please type your full name."),
+        context=t("So far it is: %(name)s", name=present),
+        body=t("It stands in lists and minutes of the cluster."),
+        placeholder=t("Name"),
     )
-    rows = ((button(t("◀️ Leave it as it is"), "home.show"),),)
-    return Screen(text, rows, route="settings.name", asks="settings.named")
+    rows = ((button(t("Leave it as it is"), "home.show", role="link"),),)
+    return compose(layout, rows, route="settings.name", asks="settings.named")
 
 
 def render_quiet_hours(rest: Rest, t: Translator) -> Screen:
     """Offer the hours in which messages that can wait are held back."""
-    text = join_paragraphs(
-        bold(t("🌙 Quiet hours")),
-        t(
+    layout = Layout(
+        t("Quiet hours"),
+        body=t(
             "In these hours no reminder and no announcement is sent; they come once the hours are "
             "over."
         ),
+        section=t("Settings"),
     )
-    rows = [
-        (
-            button(
-                _mark_choice(_format_hours(hours, t), chosen=_are_same_hours(hours, rest.hours)),
-                "settings.rest",
-                *hours,
-            ),
+    choices = [
+        make_choice(
+            _format_hours(hours, t),
+            "settings.rest",
+            *hours,
+            selected=_are_same_hours(hours, rest.hours),
         )
         for hours in QUIET_HOURS
     ]
-    return Screen(text, (*rows, _make_back_row(t)), route="settings.quiet")
+    return compose(
+        layout, (*split_into_rows(choices, 1), _make_back_row(t)), route="settings.quiet"
+    )
 
 
 def _are_same_hours(one: tuple[int, int], other: tuple[int, int]) -> bool:
@@ -134,17 +136,21 @@ def _format_hours(hours: tuple[int, int], t: Translator) -> Markup:
 def render_time_zone(rest: Rest, now: datetime, t: Translator) -> Screen:
     """Show the time zone that reminders follow, and ask for another."""
     local_time = t.time(now, ZoneInfo(rest.zone))
-    text = join_paragraphs(
-        bold(t("🕘 Time zone")),
-        t("Now: %(zone)s, %(time)s", zone=_name_zone(rest.zone, t), time=local_time),
-        t(
+    layout = Layout(
+        t("Time zone"),
+        context=t("Now: %(zone)s, %(time)s", zone=_name_zone(rest.zone, t), time=local_time),
+        body=t(
             "Reminders and quiet hours follow the clocks of this zone; deadlines are always in the "
             "time of Vietnam."
         ),
-        small(t("For another zone please type its name, for example Asia/Tokyo.")),
+        question=t("For another zone please type its name, for example Asia/Tokyo."),
+        placeholder="Asia/Tokyo",
+        section=t("Settings"),
     )
-    home = button(_mark_choice(t("Vietnam"), chosen=rest.zone == ZONE.key), "settings.clocks")
-    return Screen(text, ((home,), _make_back_row(t)), route="settings.zone", asks="settings.zone")
+    home = make_choice(t("Vietnam"), "settings.clocks", selected=rest.zone == ZONE.key)
+    return compose(
+        layout, ((home,), _make_back_row(t)), route="settings.zone", asks="settings.zone"
+    )
 
 
 def _name_zone(zone: str, t: Translator) -> Markup:
@@ -152,8 +158,4 @@ def _name_zone(zone: str, t: Translator) -> Markup:
 
 
 def _make_back_row(t: Translator) -> tuple[Button, ...]:
-    return (button(t("◀️ Settings"), "settings.show"),)
-
-
-def _mark_choice(label: str | Markup, *, chosen: bool) -> Markup:
-    return Markup("{} {}").format("●" if chosen else "○", label)
+    return (button(t("◀️ Settings"), "settings.show", role="back"),)

@@ -6,9 +6,10 @@ from datetime import timedelta
 from markupsafe import Markup
 
 from handlers.home.situation import Situation
-from handlers.home.task import Task, make_task_from_button
-from handlers.layout import Figure, Progress
-from handlers.screen import Button, button, join_lines
+from handlers.home.task import Task, make_task_from_button, strip_leading_emoji
+from handlers.i18n import Translator
+from handlers.layout import Entry, Figure, Progress, Status
+from handlers.screen import Button, button
 from handlers.words import period_name
 from models.people.queries.ways import unrepresented
 from models.reminders.owed.expected import list_scored_periods
@@ -108,8 +109,7 @@ def list_year_setup_tasks(here: Situation) -> Iterator[Task]:
         (is_planned, t("Calendar of the year"), planning),
     )
     if action := next((link for done, _, link in steps if not done), None):
-        checklist = [(done, label) for done, label, _ in steps]
-        yield _make_checklist(t("Preparing %(year)s", year=year), checklist, action)
+        yield _make_checklist(t("Preparing %(year)s", year=year), steps, action, t=t)
 
 
 def _check_table(situation: Situation) -> Check:
@@ -135,16 +135,22 @@ def _check_invitations(situation: Situation) -> Check:
 
 
 def _make_checklist(
-    name: Markup, steps: Sequence[tuple[bool, Markup]], action: Button, *links: Button
+    name: Markup, steps: Sequence[Check], action: Button, *links: Button, t: Translator
 ) -> Task:
-    done = sum(is_done for is_done, _ in steps)
+    """Make the task of the next step. The rows of `links` can be opened out of turn."""
+    done = sum(is_done for is_done, _, _ in steps)
     return make_task_from_button(
         action,
-        *links,
         figure=Figure(str(done), Markup("/{} · {}").format(len(steps), name)),
         progress=Progress(done, len(steps)),
-        body=join_lines(
-            *(Markup("{} {}").format("✅" if ok else "⬜", label) for ok, label in steps)
+        entries=tuple(
+            Entry(
+                label,
+                status=Status(t("Done"), "good") if is_done else None,
+                to=link.to if link in links else "",
+                short=strip_leading_emoji(link.label),
+            )
+            for is_done, label, link in steps
         ),
     )
 
@@ -173,5 +179,4 @@ def make_setup_task(here: Situation, code: PeriodCode, schedule: Schedule) -> Ta
     actions = [action for done, _, action in steps if not done]
     meanwhile = [] if schedule.conference_at else actions[1:2]
     links = dict.fromkeys(link for link in (*meanwhile, table[2]) if link != actions[0])
-    checklist = tuple((done, label) for done, label, _ in steps)
-    return _make_checklist(period_name(code, year, t), checklist, actions[0], *links)
+    return _make_checklist(period_name(code, year, t), steps, actions[0], *links, t=t)

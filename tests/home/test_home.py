@@ -1,6 +1,6 @@
 """The first screen: one next step, few buttons, and the head led through the year."""
 
-from datetime import UTC, date, datetime
+from datetime import UTC, date, datetime, timedelta
 
 import pytest
 from sqlmodel import select
@@ -9,9 +9,9 @@ from bot.files.imports import import_criteria
 from models.people.tables import Membership, Office, OfficeTerm, Role
 from models.reminders.owed import calendar
 from models.scoring.tables import PeriodCode
-from models.shared.post import Letter
+from models.shared.post import Card, Letter
 from tests.criteria.rules.criteria_tables import small_document
-from tests.databases import CLUSTER, SEEDED_AT
+from tests.databases import CLUSTER, OTHER_CLUSTER, SEEDED_AT
 from tests.home.home_helpers import JANUARY, begins
 from tests.scoring.agreeing_helpers import MINUS_10
 from tests.scoring.way import Way
@@ -30,6 +30,11 @@ def rows(phone):
     return phone.chat.posts[phone.card_id].data["reply_markup"]["inline_keyboard"]
 
 
+def list_rows_of_checklist(phone):
+    (card,) = phone.stage.rows(Card, chat_id=phone.user_id)
+    return [entry for entry in card.screen["layout"].get("entries", ()) if entry.get("to")]
+
+
 async def test_few_buttons_stand_below_the_state_whatever_the_year_has_come_to(stage):
     head, unit = await stage.head(), await stage.joins("Cục Hải quan")
     year, seen = Year(stage, 2026), []
@@ -39,6 +44,7 @@ async def test_few_buttons_stand_below_the_state_whatever_the_year_has_come_to(s
             await home(stage, phone)
             seen.append(len(rows(phone)))
             assert seen[-1] <= most, phone.buttons
+            assert len(phone.buttons) <= 8 + len(list_rows_of_checklist(phone)), phone.buttons
             assert len(phone.card.splitlines()) <= 14, phone.card
 
     await look()
@@ -54,8 +60,16 @@ async def test_few_buttons_stand_below_the_state_whatever_the_year_has_come_to(s
     await look()
     way.open()
     await look()
+    await unit.send(f"/start {stage.code_for('Kho bạc', cluster=OTHER_CLUSTER)}")
+    await unit.tap("Đúng")
+    stage.open_period(cluster=OTHER_CLUSTER)
+    stage.clock.advance(timedelta(days=4))
+    way.agree()
+    for _ in range(12):
+        await look()
+        stage.clock.advance(timedelta(days=30))
 
-    assert len(seen) == 14
+    assert len(seen) == 38
 
 
 async def test_the_state_stands_above_the_button_that_does_it(stage):
@@ -96,7 +110,7 @@ async def test_a_new_head_sees_what_the_year_needs_and_opens_the_next_of_it(stag
     head = await stage.head()
 
     assert "1/3 · Chuẩn bị năm 2026" in head.card
-    assert "⬜ Mời đại diện: 1/8 đơn vị đã tham gia" in head.card
+    assert "\nMời đại diện: 1/8 đơn vị đã tham gia" in head.card
     assert "Mời đại diện" in head.buttons[0]
 
     for name in ("Cục Hải quan", "Kho bạc", "Cục Thống kê"):
@@ -258,3 +272,31 @@ async def test_a_unit_whose_sheet_is_no_longer_accepted_can_ask_for_time(stage):
     await home(stage, unit)
 
     assert unit.data(unit.buttons[0]).startswith("extension.ask")
+
+
+async def test_a_member_is_asked_to_check_in_while_the_roll_call_is_open(stage):
+    head, unit, late = (
+        await stage.head(),
+        await stage.joins("Hải quan"),
+        await stage.joins("Kho bạc"),
+    )
+    await head.tap_data("meeting.make:1:year_end:20261215T0100Z")
+    await head.send("Hội trường Cục Thuế")
+    await head.tap_data("meeting.call:1")
+    stage.clock.advance(datetime(2026, 12, 15, 1, tzinfo=UTC) - stage.clock())
+    await home(stage, unit)
+    assert "Đang điểm danh" not in unit.card
+
+    await head.send("/start")
+    await head.tap_data("rollcall.opened:1:20261215T0130Z")
+    await home(stage, unit)
+    assert "Đang điểm danh" in unit.card
+    assert unit.buttons[0] == "Có mặt"
+
+    await unit.tap("Có mặt")
+    await home(stage, unit)
+    assert "Đang điểm danh" not in unit.card
+
+    stage.clock.advance(timedelta(minutes=30))
+    await home(stage, late)
+    assert "Đang điểm danh" not in late.card

@@ -93,10 +93,12 @@ async def test_the_seat_at_hand_decides_what_home_shows(either_stage):
     assert "Biểu quyết nhanh" in phone.buttons, "head there"
 
     await phone.seeks("Cài đặt")
-    data = phone.data("○ Cụm thi đua số 10")
-    await phone.tap("○ Cụm thi đua số 10")
+    await phone.tap("Cụm (khối) đang chọn")
+    data = phone.data("⬜ Cụm thi đua số 10")
+    await phone.tap("⬜ Cụm thi đua số 10")
+    await phone.tap_data("settings.seats")
 
-    assert any(label.startswith("● Cụm thi đua số 10") for label in phone.buttons)
+    assert any(label.startswith("☑️ Cụm thi đua số 10") for label in phone.buttons)
 
     await phone.tap_data(data)
     await phone.send("/start")
@@ -113,7 +115,7 @@ async def test_who_speaks_in_two_clusters_can_tell_every_button_and_goes_over_fr
         stage.open_period(cluster=cluster)
     await stage.settle()
     await phone.send("/start")
-    await phone.tap("Việc cần làm")
+    await phone.seeks("Việc cần làm")
 
     assert len(set(phone.buttons)) == len(phone.buttons)
     assert {"Cụm thi đua số 10", "KTĐSNTH"} <= {each.split(" · ")[-1] for each in phone.buttons}

@@ -57,7 +57,9 @@ async def test_each_question_is_seen_with_all_its_choices_without_scrolling(stag
         badges = tour.page.locator("#card button:has(.status:text-is('Đã nộp'))")
         assert "Xem bảng đã nộp" in await badges.inner_text()
 
-        monkeypatch.setattr("handlers.home.home_view.MENU_LIMIT", 4)  # no room for that line
+        monkeypatch.setattr(
+            "handlers.home.home_view._list_other_tasks", lambda *_: []
+        )  # no room for that line
         await tour.open(f"sheet.show:{sheet_id}")
         await tour.open("home.show")
         assert "Chấm điểm" in await badges.inner_text()

@@ -172,7 +172,7 @@ async def test_text_that_a_file_has_no_use_for_stays_in_the_field(head):
     assert (tab.outcome, tab.field) == ("saved", "Bản đã ký")
 
 
-async def test_recent_answers_stand_as_bubbles_until_she_goes_elsewhere(head):
+async def test_the_chat_keeps_todays_exchanges(head):
     tab = await Tab(head).open("sheet.item:1:1")
     await tab.say("92")
     await tab.say("81/90")

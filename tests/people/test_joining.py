@@ -143,7 +143,8 @@ async def test_a_person_with_two_seats_picks_the_one_at_hand(stage):
     assert len(stage.rows(Account)) == 1
 
     await phone.seeks("Cài đặt")
-    await phone.tap("○ Cụm thi đua số 10")
+    await phone.tap("Cụm (khối) đang chọn")
+    await phone.tap("⬜ Cụm thi đua số 10")
     await phone.tap("Trang chính")
 
     assert "Cụm thi đua số 10" in phone.card

@@ -326,7 +326,7 @@ async def test_who_was_invited_without_a_name_is_asked_for_it(stage):
     await person.send(next(t for t in head.texts if "Cục Hải quan" in t and "?start=" in t))
     await person.tap("Đúng")
 
-    assert "Đề nghị nhập họ và tên" in person.card
+    assert "Mời nhập họ và tên" in person.card
     assert "Đại diện Cục Hải quan" in person.card
 
     await person.send("  Trần   Thị Bích ")
@@ -356,7 +356,7 @@ async def test_the_head_corrects_a_name(stage):
     other = await stage.joins("Cục Hải quan")
     await other.tap_data(f"people.rename:{stage.rows(Mandate)[0].id}")
 
-    assert "Đề nghị nhập họ và tên" not in other.card
+    assert "Mời nhập họ và tên" not in other.card
 
 
 @pytest.mark.telegram  # asks by the number that people have there

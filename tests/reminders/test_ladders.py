@@ -234,7 +234,7 @@ async def test_quiet_hours_are_chosen_and_kept(either_stage):
     stage.open_period(DUE_IN)
     await to_settings(officer)
 
-    assert "Giờ yên lặng: từ 21:00 đến 7:00" in officer.card
+    assert "Giờ yên lặng: từ 21:00 đến 7:00" in " ".join([officer.card, *officer.buttons])
 
     await officer.tap("Giờ yên lặng")
     await officer.tap("không có")
@@ -243,7 +243,7 @@ async def test_quiet_hours_are_chosen_and_kept(either_stage):
 
     await officer.tap("◀️ Cài đặt")
 
-    assert "Giờ yên lặng: không có" in officer.card
+    assert "Giờ yên lặng: không có" in " ".join([officer.card, *officer.buttons])
 
     await until(stage, 19, 23)
 

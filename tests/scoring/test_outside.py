@@ -199,6 +199,7 @@ OPEN = {
     *("home.show", "help.show", "join.decline", "group.status", "personal.show", "personal.file"),
     *("settings.show", "settings.name", "settings.quiet", "settings.zone", "ways.show"),
     *("bells.show", "bells.device", "join.next", "ask.offer", "reminders.mine"),
+    *("section.scoring", "section.more", "settings.seats"),
     *("section.sheet", "section.meeting", "section.results", "section.papers"),  # all show home
     *("appraisal.show", "appraisal.sheet", "appraisal.whole", "appraisal.item", "appraisal.sure"),
     *("appraisal.answers", "appraisal.question", "appraisal.history", "appraisal.why"),

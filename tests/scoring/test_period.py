@@ -269,7 +269,7 @@ async def test_a_period_is_nothing_to_another_cluster(stage):
     await opens(stage)
     await other.send("/start")
 
-    assert "⬜ Tự chấm điểm" in other.card
+    assert "Tự chấm điểm" in other.card.splitlines()
 
     for data in ("board.show:1", "period.move:1", "board.unit:1", "board.sheet:1:0"):
         await presses(other, data)

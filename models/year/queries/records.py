@@ -146,7 +146,7 @@ _PARTS = {
     .outerjoin(CrossRound, col(CrossRound.period_id) == Period.id)
     .where(NOT_CANCELLED),
     "meetings": _select_yearly(
-        Meeting, Meeting.id, Meeting.kind, Meeting.starts_at, Meeting.closed_at
+        Meeting, Meeting.id, Meeting.kind, Meeting.starts_at, Meeting.closed_at, Meeting.roll_until
     ).where(col(Meeting.called_at).is_not(None), col(Meeting.cancelled_at).is_(None)),
     "reports": _select_yearly(
         UnitReport, col(UnitReport.code).label("period"), UnitReport.unit_id
