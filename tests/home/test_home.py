@@ -9,10 +9,11 @@ from bot.files.imports import import_criteria
 from models.people.tables import Membership, Office, OfficeTerm, Role
 from models.reminders.owed import calendar
 from models.scoring.tables import PeriodCode
-from models.shared.post import Card, Letter
+from models.shared.post import Letter
 from tests.criteria.rules.criteria_tables import small_document
 from tests.databases import CLUSTER, OTHER_CLUSTER, SEEDED_AT
 from tests.home.home_helpers import JANUARY, begins
+from tests.home.walking import draw, list_buttons
 from tests.scoring.agreeing_helpers import MINUS_10
 from tests.scoring.way import Way
 from tests.year.calendar_helpers import Year
@@ -30,11 +31,6 @@ def rows(phone):
     return phone.chat.posts[phone.card_id].data["reply_markup"]["inline_keyboard"]
 
 
-def list_rows_of_checklist(phone):
-    (card,) = phone.stage.rows(Card, chat_id=phone.user_id)
-    return [entry for entry in card.screen["layout"].get("entries", ()) if entry.get("to")]
-
-
 async def test_few_buttons_stand_below_the_state_whatever_the_year_has_come_to(stage):
     head, unit = await stage.head(), await stage.joins("Cục Hải quan")
     year, seen = Year(stage, 2026), []
@@ -44,7 +40,8 @@ async def test_few_buttons_stand_below_the_state_whatever_the_year_has_come_to(s
             await home(stage, phone)
             seen.append(len(rows(phone)))
             assert seen[-1] <= most, phone.buttons
-            assert len(phone.buttons) <= 8 + len(list_rows_of_checklist(phone)), phone.buttons
+            roles = [way.role for way in list_buttons(draw(stage, phone, "home.show"))]
+            assert len(roles) - roles.count("entry") <= 8, phone.buttons
             assert len(phone.card.splitlines()) <= 14, phone.card
 
     await look()

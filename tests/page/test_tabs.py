@@ -4,6 +4,7 @@ import asyncio
 import re
 from contextlib import AsyncExitStack
 from copy import copy
+from datetime import timedelta
 
 import pytest
 
@@ -50,7 +51,7 @@ async def test_an_answer_goes_to_the_question_of_its_own_tab(stage, head):
     await second.open(second.route)
 
     assert (first.outcome, list_answers(stage)) == ("saved", ["92"])
-    assert first.texts("mine") == ["92"]
+    assert first.texts("mine")[-1] == "92"
     assert "Mời họp sáng thứ Hai" in second.card
 
     await second.tap("Gửi")
@@ -175,12 +176,46 @@ async def test_text_that_a_file_has_no_use_for_stays_in_the_field(head):
 async def test_the_chat_keeps_todays_exchanges(head):
     tab = await Tab(head).open("sheet.item:1:1")
     await tab.say("92")
-    await tab.say("81/90")
-    assert tab.texts("mine") == ["92", "81/90"]
-
     await tab.press("home.show")
-    await tab.say("481902")
-    assert tab.texts("mine") == []
+    await tab.say("481902")  # may be a PIN
+    assert tab.tree.xpath("//*[@id='earlier']/p[contains(@class, 'mine')]/text()") == [
+        "Đúng, xác nhận",
+        "92",
+    ]
+
+    questions = [f"hạn nộp khi nào{'?' * count}" for count in range(5)]
+    for question in questions:
+        await tab.say(question)
+    assert tab.texts("mine") == ["Đúng, xác nhận", "92", *questions]
+
+    head.stage.clock.advance(timedelta(hours=20))
+    await tab.say("hạn nộp")
+    assert tab.texts("mine") == ["hạn nộp"]
+
+
+async def test_the_chat_keeps_a_bounded_number_of_exchanges(head, monkeypatch):
+    monkeypatch.setattr("bot.page.chat.EXCHANGES_SHOWN", 2)
+    tab = await Tab(head).open("home.show")
+    questions = [f"hạn nộp khi nào{'?' * count}" for count in range(5)]
+    for question in questions:
+        await tab.say(question)
+
+    assert tab.texts("mine") == questions[-3:]
+
+
+async def test_home_and_the_menu_offer_the_same_sections(head):
+    tab = await Tab(head).open("home.show")
+    home = tab.tree.xpath("//*[@id='card']/div[@class='list']/button/span[1]/text()")
+    for menu in tab.tree.xpath("//nav"):
+        assert menu.xpath("a/text()") == ["Trang chính", *home[-4:]]
+    assert home[-4:] == ["Chấm điểm", "Hội nghị, bình xét", "Kết quả", "Thêm"]
+
+
+async def test_the_entry_page_is_vietnamese_unless_english_is_chosen(head):
+    english = {"Accept-Language": "en-US,en;q=0.9"}
+
+    assert '<html lang="vi">' in (await head.wire.get("/vao", headers=english)).text
+    assert '<html lang="en">' in (await head.wire.get("/vao?lang=en")).text
 
 
 async def test_a_letter_is_unread_until_she_does_something(head):

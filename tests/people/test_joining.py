@@ -145,7 +145,6 @@ async def test_a_person_with_two_seats_picks_the_one_at_hand(stage):
     await phone.seeks("Cài đặt")
     await phone.tap("Cụm (khối) đang chọn")
     await phone.tap("⬜ Cụm thi đua số 10")
-    await phone.tap("Trang chính")
 
     assert "Cụm thi đua số 10" in phone.card
 
