@@ -65,6 +65,8 @@ class Row:
     """Labelled lines under the item, such as a count for each kind of violation."""
     changed_by: str = ""
     takes_files: bool = False
+    target: Cell | None = None
+    """A second cell in the column `answer`."""
 
     @property
     def stamp(self) -> str:
@@ -74,7 +76,7 @@ class Row:
     @property
     def cells(self) -> dict[str, Cell]:
         """The editable cells by name."""
-        values = (*self.columns.values(), *(value for _, value in self.below))
+        values = (*self.columns.values(), self.target, *(value for _, value in self.below))
         return {cell.name: cell for cell in values if isinstance(cell, Cell)}
 
 

@@ -134,6 +134,8 @@ class Layout:
     """The page counts down to it during the last hour."""
     file_hint: str = ""
     """The page says with this where a chosen file will go, before it is sent."""
+    file_buttons: Literal["", "file", "photo"] = ""
+    """The page shows a button that sends a file; with `photo`, also one for the camera."""
 
     @property
     def lists_by_buttons(self) -> bool:

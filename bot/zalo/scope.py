@@ -20,7 +20,7 @@ _OFFERED = {
     "section": "meeting sheet",
     "reminders": "mine",
     "ways": "show code",
-    "sheet": "show part item again doubt note history check recall"
+    "sheet": "show part parts item target faults which again doubt note history check recall"
     " goal set step sure meant unnote undo submit withdraw",
     "approval": "hand submit",
     "evidence": "show",

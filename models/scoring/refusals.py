@@ -101,6 +101,10 @@ class LeaderApproves(Refusal):
     )
 
 
+class NotAwaitingApproval(Refusal):
+    words = "The sheet is not waiting for approval: it has been changed or given back since."
+
+
 class SheetNotHandedIn(Refusal):
     words = "The sheet is not submitted at present."
 

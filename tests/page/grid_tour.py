@@ -1,5 +1,7 @@
 """Walks a wide browser through the worksheets. Each step yields its name."""
 
+import re
+
 from playwright.async_api import expect
 
 from handlers.route import url_of
@@ -34,10 +36,11 @@ async def fill_sheet(tour, way=None):
     await page.click("#detail .close")
     await cell(page, "I.2.1").select_option("1")
     await cell(page, "I.1.1", "note").fill("BC số 86")
-    for code, text in (("I.1.1", "98"), ("I.1.2", "120/100"), ("I.1.3", "950")):
+    for code, text in (("I.1.1", "98"), ("I.1.2", "120"), ("I.1.3", "950")):
         await cell(page, code).fill(text)
+    await cell(page, "I.1.2", "target").fill("100")
     await cell(page, "I.1.4").focus()
-    await expect(page.locator(".fault")).to_contain_text("950%")
+    await expect(page.locator(".fault")).to_have_text([re.compile("950%")])
     yield "grid"
 
 

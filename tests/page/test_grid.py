@@ -104,7 +104,7 @@ async def test_a_long_column_is_saved_in_parts_around_its_faults(either_stage, m
         assert kinds == {mine.key(FIRST): "refused", mine.key(COUNTED): "conflict"}
         await mine.load()
         codes = (FIRST, "I.1.2", COUNTED, TIERED)
-        assert [mine.value(code) for code in codes] == ["", "91/100", "80", "1"]
+        assert [mine.value(code) for code in codes] == ["", "91", "80", "1"]
         assert {each.version for each in office.read_entries().values()} == {1}
         (sheet,) = either_stage.rows(Sheet, id=office.sheet_id)
         assert (sheet.answered, sheet.points) == (3, Decimal(mine.total.replace(",", ".")))

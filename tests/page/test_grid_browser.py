@@ -6,10 +6,11 @@ import csv
 import errno
 import re
 from datetime import timedelta
-from io import StringIO
+from io import BytesIO, StringIO
 from random import Random
 
 import pytest
+from openpyxl import load_workbook
 from playwright.async_api import expect
 
 from bot.page import grid as grid_routes
@@ -74,7 +75,18 @@ async def switch_to_head(stage, page, route):
 
 async def test_the_keyboard_moves_each_cell_saves_itself_and_totals_follow(stage, page):
     await cell(page, FIRST).focus()
-    for key in ("9", "8", "Enter", "ArrowDown", "9", "0", "ArrowDown", "2", "Shift+Enter"):
+    for key in (
+        "9",
+        "8",
+        "Enter",
+        "ArrowDown",
+        "ArrowDown",
+        "9",
+        "0",
+        "ArrowDown",
+        "2",
+        "Shift+Enter",
+    ):
         await page.keyboard.press(key)
     await expect(cell(page, THIRD)).to_be_focused()
     await expect_saved(page, "158")
@@ -85,7 +97,9 @@ async def test_the_keyboard_moves_each_cell_saves_itself_and_totals_follow(stage
         await page.keyboard.press(key)
     await expect(cell(page, THIRD)).to_have_value("90")
     await expect(cell(page, THIRD, "note")).to_be_focused()
-    await cell(page, "I.2.1").select_option("1")
+    await cell(page, "I.2.1").press("2")
+    await expect(cell(page, "I.2.1")).to_have_value("2")
+    await page.keyboard.press("1")
     await expect_saved(page, "218")
     assert await read_storage(page) == []
 
@@ -102,6 +116,8 @@ async def test_home_leads_to_the_grid_and_back_leads_home(page):
 
 async def test_a_phone_stays_in_the_chat_and_a_pc_can_go_there(page):
     await page.get_by_role("button", name="Excel").click()
+    await expect(page.get_by_role("button", name="Bản Excel")).to_be_visible()
+    await page.locator("header .back").click()
     await expect(page.locator("#card [data-grid]")).to_be_visible()
 
     await page.set_viewport_size(PHONE)
@@ -381,20 +397,38 @@ async def test_the_appraiser_has_each_items_evidence_beside_it(stage, way, page)
     assert {each.code for each in stage.rows(Appraisal)} == {FIRST, THIRD}
 
 
-async def test_an_opened_vote_is_announced_and_what_is_being_typed_is_kept(stage, page):
-    line, note = page.locator("#vote"), cell(page, FIRST, "note")
-    await note.fill("Báo cáo")
+async def test_the_result_column_of_our_own_workbook_pastes_back(stage, page):
+    unit = await stage.joins(UNIT)
+    await unit.tap_data(f"sheet.show:{page.sheet_id}")
+    await unit.send("1=98\n2=120/100\n3=95; 2\n4=56/50\n5=2\n6=12/12\n7=1 0\n12=đạt")
+    await unit.tap_data(f"workbook.get:{page.sheet_id}")
+    workbook = load_workbook(BytesIO(unit.files[-1][1]), data_only=True).worksheets[0]
+    workbook["G9"] = 125
+    column = ["" if one.value is None else str(one.value) for one in workbook["G"][5:]]
+    before = {entry.code: entry.answer for entry in stage.rows(Entry)}
+    await page.reload()
+    await cell(page, FIRST).focus()
+    await page.evaluate(PASTE, "\n".join(column))
+    await page.get_by_role("button", name=re.compile(r"Dán \d+ ô")).click()
+
+    await expect(cell(page, SECOND)).to_have_value("125")
+    await expect_saved(page)
+    after = {entry.code: entry.answer for entry in stage.rows(Entry)}
+    assert [float(after[SECOND][name]) for name in ("actual", "target")] == [125, 100]
+    assert after | {SECOND: before[SECOND]} == before
+
+
+async def test_an_opened_vote_comes_up_and_what_is_being_typed_is_kept(stage, page):
+    line = page.locator("#vote")
+    await cell(page, FIRST).fill("9")
     await expect(line).to_be_hidden()
     sitting, motion = await open_vote(stage)
 
-    await expect(line).to_be_in_viewport(ratio=1, timeout=15_000)
-    await page.keyboard.type(" số 12")
-    await line.get_by_role("button").click()
-
-    await expect(page.locator("h1")).to_have_text(TITLE)
-    assert [each.note for each in stage.rows(Entry)] == ["Báo cáo số 12"]
+    await expect(page.locator("h1")).to_have_text(TITLE, timeout=15_000)
+    assert read_answers(stage) == {}, "half a number is not saved"
 
     await open_grid(page, f"sheet.show:{page.sheet_id}")
+    await expect(cell(page, FIRST)).to_have_value("9")
     await expect(line).to_be_visible(timeout=15_000)
     sitting.cast(motion, UNIT, "yes")
 

@@ -30,7 +30,7 @@ async def test_each_question_is_seen_with_all_its_choices_without_scrolling(stag
         answers = "#card [value^='sheet.set']"
         wanted = tour.page.locator(f"#card h1, #card .ask, {answers}, [value^='sheet.step']")
         questions = []
-        for _ in range(32):
+        for _ in range(32 + 1 + 4):  # the items, one deduction and four targets
             questions.append(await tour.page.inner_text("#card .ask"))
 
             assert await wanted.evaluate_all(FIND_HIDDEN) == []
@@ -38,15 +38,19 @@ async def test_each_question_is_seen_with_all_its_choices_without_scrolling(stag
             if await tour.page.locator(answers).count():
                 await tour.press(answers)
             else:
-                await tour.answer("120/100")
+                await tour.answer("120")
+
+        for part in ("điểm thưởng", "điểm trừ"):
+            assert f"Đơn vị có {part} nào" in await tour.page.inner_text("#card .current")
+            await tour.press("#card .primary")
 
         assert "32/32 mục" in await tour.page.inner_text("#card")
-        assert any("(triệu đồng)? Nhập cả hai số" in each for each in questions)
+        assert any("Chỉ tiêu được giao là bao nhiêu (triệu đồng)?" in each for each in questions)
 
         submit = "#card [value^='sheet.submit']"
         papers = tour.page.locator("#card .current").get_by_text("gửi kèm:")
         assert await papers.count() == 1
-        assert await papers.or_(tour.page.locator(submit)).evaluate_all(FIND_HIDDEN) == []
+        assert await tour.page.locator(submit).evaluate_all(FIND_HIDDEN) == []
 
         await tour.press(submit)
         assert "Chưa gửi kèm" in await papers.inner_text()

@@ -74,7 +74,8 @@ class Tour:
         await self.press(PRIMARY)
         yield "item"
         await self.answer("95")
-        await self.answer("120/100")
+        await self.answer("120")
+        await self.answer("100")
         yield "answered"
         await self.open("home.show")
         yield "home"

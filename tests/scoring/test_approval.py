@@ -77,6 +77,29 @@ async def test_the_leader_gives_it_back_with_a_reason(stage):
     assert state(stage, officer).state != SheetState.SUBMITTED
 
 
+async def test_only_the_leader_gives_a_sheet_back_and_only_while_it_waits(stage):
+    leader, officer = await wanted(stage)
+    back = f"approval.back:{sheet_of(officer)}"
+    await leader.tap_data(back)
+
+    assert "không chờ duyệt" in leader.card
+
+    await to_check(officer)
+    await officer.tap("📨 Trình")
+    await officer.tap_data(back)
+    await officer.send("Số liệu chưa đúng")
+
+    assert officer.card.startswith("⚠️")
+    assert state(stage, officer).handed_up_at is not None
+
+    await leader.tap_data(back)
+    await officer.tap_data(f"sheet.show:{sheet_of(officer)}")
+    await officer.send("1=97")
+    await leader.send("Số liệu chưa đúng")
+
+    assert state(stage, officer).handed_back_why == ""
+
+
 async def test_what_has_changed_since_is_not_approved_unseen(stage):
     leader, officer = await wanted(stage)
     await to_check(officer)

@@ -22,6 +22,7 @@ from tests.scoring.evidence_helpers import B1, B4, DECISION, PLAIN, at_evidence,
 from tests.scoring.sheet_helpers import at_item, go_to, sheet_of
 from tests.scoring.submission_helpers import SUBMIT, to_check
 
+NAME_IT = "Ghi số, ngày quyết định"
 GRADE = 5
 """I.2.1, whose grade others give: its evidence may follow the sheet."""
 
@@ -30,7 +31,7 @@ async def reads(phone, data):
     """Presses a button of one's own making, on the living card."""
     await phone.send("/start")
     await phone.tap_data(data)
-    return phone.card
+    return "\n".join([phone.card, *phone.buttons])
 
 
 async def hands_in(phone):
@@ -64,23 +65,23 @@ async def test_a_photo_sent_right_at_the_item_becomes_its_evidence(stage):
     row = rows(stage)[0]
 
     assert "Đã nhận minh chứng" in phone.card
-    assert "📎 Minh chứng: 1" in phone.card
+    assert "Minh chứng: 1" in phone.card
     assert (row.code, row.kind, row.sheet_id) == ("I.1.1", EvidenceKind.IMAGE, sheet_of(phone))
     assert stage.store.get(row.sha256)
     assert len(phone.posts) == before
 
-    await phone.tap("Bổ sung sau" if "Bổ sung sau" in " ".join(phone.buttons) else "Về nội dung")
+    await phone.tap("Về nội dung")
 
     assert "Minh chứng (1)" in phone.buttons
 
 
-@pytest.mark.telegram
+@pytest.mark.by_page_too
 async def test_a_photo_right_after_an_answer_proves_what_was_answered(stage):
     phone = await at_item(stage, 1)
     await phone.tap("95%")
 
     assert "I.1.2 · " in phone.card, "the next item has come by itself"
-    assert "gửi lúc này được lưu vào I.1.1" in phone.card
+    assert stage.by_page or "gửi lúc này được lưu vào I.1.1" in phone.card
 
     await phone.send_photo(sample.photo_from_a_phone())
 
@@ -99,11 +100,12 @@ async def test_another_format_than_the_table_asks_for_is_told_and_taken(stage):
 
     await phone.send_photo(sample.picture())
 
-    assert "Bảng tiêu chí đề nghị định dạng: pdf, xlsx" in phone.card
+    assert phone.card.startswith("✅ Đã nhận minh chứng.\n\n"), "a photo is as good as a PDF"
 
-    await phone.send_file("b.pdf", sample.pdf())
+    await phone.send("https://bao.vn/tin")
 
-    assert "Bảng tiêu chí đề nghị định dạng" not in phone.card
+    assert "Bảng tiêu chí yêu cầu dạng pdf, xlsx" in phone.card
+    assert "⚠️" not in phone.card
     assert len(rows(stage)) == 2
 
 
@@ -116,7 +118,7 @@ async def test_an_album_of_five_leaves_one_card_with_five_pieces(stage):
         await phone.send_photo(content, album=album, settle=False)
     await stage.settle()
 
-    assert "📎 Minh chứng: 5" in phone.card
+    assert "Minh chứng: 5" in phone.card
     assert len(rows(stage)) == 5
     assert len(phone.posts) == cards
 
@@ -148,7 +150,7 @@ async def test_a_restart_between_sending_and_taking_loses_nothing(stage):
     stage.do(lambda session: inbox.store_updates(session, raws, stage.clock()))
     await stage.restart()
 
-    assert "1. 📄 qd.pdf" in phone.card
+    assert "1. qd.pdf" in " ".join(phone.buttons)
     assert [row.name for row in rows(stage)] == ["qd.pdf"]
 
     await stage.restart()
@@ -178,11 +180,11 @@ async def test_an_item_takes_twenty_documents_and_no_more(stage):
 
     await phone.tap("◀️")
 
-    assert "9. 🔗 https://bao.vn/tin/8" in phone.card
+    assert "9. https://bao.vn/tin/8" in phone.buttons
 
     await phone.tap("▶️")
 
-    assert "20. 🔗 https://bao.vn/tin/19" in phone.card
+    assert "20. https://bao.vn/tin/19" in phone.buttons
 
 
 async def test_the_colleague_who_looks_at_the_item_sees_the_new_evidence(stage):
@@ -224,15 +226,15 @@ async def test_an_item_that_needs_evidence_counts_nothing_until_it_has_some(stag
     assert phone.points == "0"
     assert "1 mục chưa có minh chứng nên chưa được tính điểm: B.4" in phone.card
 
-    await phone.tap("📎 Minh chứng B.4")
+    await phone.tap("Minh chứng B.4")
     await phone.send_file("qd.pdf", sample.pdf())
     await phone.tap_data(f"sheet.show:{sheet_of(phone)}")
 
     assert phone.points == "5"
-    assert "📎 Minh chứng B.4" in phone.buttons  # its decision is still to be named
+    assert "Minh chứng B.4" in " ".join(phone.buttons)  # its decision is still to be named
     assert stage.rows(Sheet, id=sheet_of(phone))[0].points == 5
 
-    await phone.tap("📎 Minh chứng B.4")
+    await phone.tap("Minh chứng B.4")
     await phone.tap("1. qd.pdf")
     await phone.tap("Xóa")
     await phone.tap("🗑")
@@ -263,9 +265,9 @@ async def test_the_check_list_names_what_the_evidence_leaves_open(stage):
     await to_check(phone)
 
     assert "1 mục chưa có minh chứng nên chưa được tính điểm: B.1" in phone.card
-    assert "chưa ghi số, ngày, cơ quan ban hành quyết định: B.4" in phone.card
+    assert "B.4 thiếu số quyết định" in phone.card
 
-    await phone.tap("📎 Minh chứng B.1")
+    await phone.tap("Minh chứng B.1")
 
     assert "B.1 · tối đa" in phone.card
 
@@ -318,13 +320,15 @@ async def test_what_is_handed_in_is_what_was_shown_and_the_receipt_covers_the_ev
 async def test_a_decision_is_asked_for_and_named_in_one_message(either_stage):
     phone = await proven(either_stage)
 
-    assert "Tài liệu 1: nhập số, ngày và cơ quan ban hành" in phone.card
+    await phone.tap(NAME_IT)
+
+    assert "Tài liệu 1: số, ngày và cơ quan ban hành là gì?" in phone.card
 
     await phone.send(DECISION)
     row = rows(either_stage)[0]
 
     assert "Đã lưu: Số 123/QĐ-UBND ngày 12/03/2026, UBND tỉnh" in phone.card
-    assert "đề nghị nhập số" not in phone.card
+    assert NAME_IT not in phone.buttons
     assert (row.doc_number, row.doc_on.isoformat(), row.issuer) == (
         "123/QĐ-UBND",
         "2026-03-12",
@@ -337,17 +341,17 @@ async def test_what_is_written_under_the_file_may_name_the_decision(stage):
     await phone.send_file("qd.pdf", sample.pdf(), caption=DECISION)
 
     assert "Số 123/QĐ-UBND ngày 12/03/2026, UBND tỉnh" in phone.card
-    assert "đề nghị nhập số" not in phone.card
+    assert NAME_IT not in phone.buttons
 
     await phone.send_file("b.pdf", sample.pdf(2), caption="ảnh chụp hôm qua")
 
-    assert "Tài liệu 2: nhập số" in phone.card
+    assert NAME_IT in phone.buttons
 
 
 async def test_an_item_that_asks_for_no_decision_asks_for_none(stage):
     phone = await proven(stage, PLAIN)
 
-    assert "đề nghị nhập số" not in phone.card
+    assert NAME_IT not in phone.buttons
 
 
 @pytest.mark.parametrize(
@@ -515,7 +519,7 @@ async def test_a_link_is_shown_and_never_fetched(stage, monkeypatch):
     for url in ("http://127.0.0.1/admin", "http://10.0.0.1", "https://bao.vn/tin"):
         await phone.send(url)
 
-        assert url in phone.card
+        assert url in " ".join(phone.buttons)
     assert not reached
     assert [row.url for row in rows(stage)] == [
         "http://127.0.0.1/admin",
@@ -581,7 +585,7 @@ async def test_a_piece_is_taken_away_after_a_question_and_can_come_back(either_s
     again = phone.data("🗑")
     await phone.tap("🗑")
 
-    assert "📎 Minh chứng: 0" in phone.card
+    assert "Chưa có minh chứng" in phone.card
     assert [row.removed_at is None for row in rows(either_stage)] == [False]
 
     await phone.tap_data(again)
@@ -764,7 +768,7 @@ async def test_the_head_and_an_observer_read_it_and_change_nothing(stage):
     phone = await proven(stage)
     sheet, piece = sheet_of(phone), rows(stage)[0].id
     for reader in (await stage.head(), await stage.joins("", Role.OBSERVER)):
-        assert "1. 📄 qd.pdf" in await reads(reader, f"evidence.of:{sheet}:{B4}")
+        assert "1. qd.pdf" in await reads(reader, f"evidence.of:{sheet}:{B4}")
 
         await reader.tap("1. qd.pdf")
 

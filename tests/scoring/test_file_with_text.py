@@ -27,7 +27,7 @@ async def test_an_answer_and_its_files_go_to_the_item_on_screen(stage):
     assert answers == {"I.1.1": "95.0", "I.1.2": "120.0"}
     assert list_evidence(stage) == [("I.1.2", None), ("I.1.2", "1/2")]
 
-    await phone.tap("Chấm tiếp")
+    await phone.tap("Xong, sang mục sau")
 
     assert "I.1.3 · " in phone.card
 
@@ -38,8 +38,8 @@ async def test_other_text_describes_the_file(stage):
     await phone.tap("95%")
     await phone.send_file("a.pdf", sample.pdf(), caption="Số liệu <b>quý III")
 
-    assert list_evidence(stage) == [("I.1.2" if stage.by_page else "I.1.1", "Số liệu <b>quý III")]
-    assert "Số liệu <b>quý III" in phone.card
+    assert list_evidence(stage) == [("I.1.1", "Số liệu <b>quý III")]
+    assert "Số liệu <b>quý III" in phone.buttons[0]
 
 
 async def test_an_implausible_answer_is_still_read_back_after_further_files(stage):

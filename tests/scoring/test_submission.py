@@ -30,10 +30,9 @@ async def test_the_check_list_names_what_is_missing_and_says_that_it_counts_0(st
 
     assert "1/32 mục" in phone.card
     assert "31 mục chưa chấm, sẽ tính 0 điểm" in phone.card
-    assert "• I.1.2" in phone.card
-    assert "• I.1.1 " not in phone.card
-    assert "và 19 nội dung khác" in phone.card
-    assert "Chưa khai điểm thưởng và điểm trừ" in phone.card
+    assert "I.1.2, I.1.3, I.1.4, I.2.1, …" in phone.card
+    assert "I.1.1" not in phone.card
+    assert "Điểm thưởng, điểm trừ · chưa khai" in phone.card
 
     await phone.tap("Điểm thưởng")
 
@@ -65,9 +64,9 @@ async def test_the_papers_that_go_with_the_sheet_are_named_before_and_after(stag
     await to_check(phone)
     papers = (
         "Hồ sơ gửi kèm bảng tự chấm điểm theo bảng tiêu chí:\n"
-        "• Báo cáo kết quả công tác kỳ chấm điểm, người ký: Thủ trưởng cơ quan\n"
-        "• Bảng tự chấm điểm đã ký, người ký: Thủ trưởng cơ quan\n"
-        "• Giao ước thi đua và bảng đối chiếu kết quả, người ký: Thủ trưởng cơ quan (nếu có)"
+        "– Báo cáo kết quả công tác kỳ chấm điểm, người ký: Thủ trưởng cơ quan\n"
+        "– Bảng tự chấm điểm đã ký, người ký: Thủ trưởng cơ quan\n"
+        "– Giao ước thi đua và bảng đối chiếu kết quả, người ký: Thủ trưởng cơ quan (nếu có)"
     )
 
     assert papers in phone.card
@@ -103,7 +102,7 @@ async def test_the_check_names_an_answer_that_is_still_implausible(stage, meant,
     await to_check(phone)
 
     assert ("Số liệu bất thường: I.1.1 (950%)" in phone.card) is is_named
-    assert ("Xem lại I.1.1" in phone.buttons) is is_named
+    assert ("⚠️ Xem lại I.1.1" in phone.buttons) is is_named
 
 
 async def test_a_stranger_to_the_unit_gets_no_receipt_and_may_not_submit(stage):

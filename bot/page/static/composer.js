@@ -79,8 +79,23 @@ function noteUnsentText() {
   showNote(id, "draft", { text, actions: { open: () => visit(url), discard } });
 }
 
+/** The card's own file buttons send at once: its screen already says where the file goes. */
+function bindPickers() {
+  const form = document.getElementById("pickers");
+  if (!form) return;
+  const message = readMessage(form);
+  form.classList.add("scripted");
+  for (const input of form.querySelectorAll('[type="file"]')) {
+    input.onchange = () => {
+      for (const file of input.files) sendMessage(message, file);
+      input.value = "";
+    };
+  }
+}
+
 function onShown() {
   fitMessageBox();
+  bindPickers();
   removeNote(`draft ${questionOf()}`);
   const input = document.querySelector('#composer [type="file"]');
   if (!input) return;

@@ -9,7 +9,7 @@ export const rows = new Map([...form.querySelectorAll("tbody")].map((row) => [ro
 export const rowOf = (element) => element.closest("[data-key]");
 export const fieldsOf = (row) => [...row.querySelectorAll(FIELD)];
 export const findField = (name) => rows.get(name.split(".")[1])?.querySelector(`[name="${name}"]`);
-export const stampOf = (field) => field.closest("td").querySelector("[type=hidden]");
+export const stampOf = (field) => field.closest("td").querySelector(`[name="${field.name.replace("v.", "s.")}"]`);
 export const gridUrl = () => form.getAttribute("action");
 
 /** The value that the server last gave the field. */

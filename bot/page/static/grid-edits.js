@@ -22,6 +22,7 @@ export const isEdited = (name) => edits.has(name);
 export const isSending = () => listPosts().length > 0;
 export const isWaiting = () => listPosts().some((entry) => entry.state === "waiting");
 export const hasUnsaved = () => edits.size > 0;
+export const wouldBeLost = () => [...edits.values()].some((edit) => !edit.stored);
 
 function keep(edit, changes) {
   edits.set(edit.name, Object.assign(edit, changes));
@@ -200,7 +201,7 @@ export function start() {
   }
   for (const entry of posts.values()) if (entry.state === "refused") outbox.discard(entry);
   outbox.watch(TOPIC, { onChange: paint, onReply: receive });
-  storage.warnBeforeLeaving(() => [...edits.values()].some((edit) => !edit.stored));
+  storage.warnBeforeLeaving(wouldBeLost);
   addEventListener("storage", dropSettled);
   send();
 }

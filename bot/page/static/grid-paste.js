@@ -22,7 +22,7 @@ const fold = (text) => text.normalize("NFC").toLowerCase().replace(/\.$/, "");
 
 /** For each alignment, the places that the pasted lines would go to. */
 function listAlignments(start, pasted) {
-  const selector = `.${start.closest("td").className} ${FIELD}`;
+  const selector = start.name.endsWith(".target") ? `${FIELD}[name$=".target"]` : `.${start.closest("td").className} ${FIELD}`;
   const all = [...form.querySelectorAll("tbody tr")].map((line) => ({
     field: line.querySelector(selector),
     code: line.querySelector("th")?.textContent,

@@ -11,14 +11,28 @@ const REST_MS = 500;
 const RETRY_MS = 3000;
 const HELD_MS = 70000; // the server answers within 50 s; a dead connection never does
 const ROWS_PER_REQUEST = 200;
-let ballot = "";
+const IDLE_MS = 2000;
+let ballot = main.dataset.ballot;
+let lastTouched = -Infinity;
 let held = null;
+
+const finishField = ({ target }) => edits.finish(target);
 
 function moveFocus(field, fields, step) {
   const next = fields[fields.indexOf(field) + step];
   edits.finish(field);
   next?.focus();
   if (next?.matches("input")) next.select();
+}
+
+/** Choose by number, as in the chat. Where no choice has that value, it counts from the top. */
+function chooseByNumber(field, digit) {
+  const option = [...field.options].find(({ value }) => value === digit) ?? (digit !== "0" && field.options[Number(digit)]);
+  if (!option) return false;
+  field.value = option.value;
+  edits.record(field, true);
+  edits.send();
+  return true;
 }
 
 function handleKey(event) {
@@ -34,7 +48,7 @@ function handleKey(event) {
     moveFocus(field, [...form.querySelectorAll(`.${field.closest("td").className} ${FIELD}`)], step);
   } else if (["ArrowLeft", "ArrowRight"].includes(key) && isAtEdge) {
     moveFocus(field, fieldsOf(field.closest("tr")), step);
-  } else return;
+  } else if (!(field.options && /^\d$/.test(key) && chooseByNumber(field, key))) return;
   event.preventDefault();
 }
 
@@ -80,8 +94,22 @@ function handleClick(event) {
   } else if (rowOf(event.target)) followRow(rowOf(event.target));
 }
 
-/** Point to the ballot that waits. Opening it unasked would interrupt the typing. */
+const isBusy = () =>
+  performance.now() - lastTouched < IDLE_MS || edits.isSending() || edits.wouldBeLost() || hasUnsentFiles() || document.body.matches(".pasting");
+
+/** Open a new ballot at the first pause. A half-typed cell is not saved; it comes back marked. */
+async function bringUpVote(url) {
+  while (url === ballot && isBusy()) await pause(REST_MS);
+  if (url !== ballot) return;
+  form.removeEventListener("focusout", finishField);
+  location.assign(url);
+}
+
+/** Point to the ballot that waits; one that has just opened also comes up by itself. */
 function showVote(url) {
+  const isNew = url && url !== ballot;
+  ballot = url;
+  if (isNew) bringUpVote(url);
   const line = document.getElementById("vote");
   line.querySelector("button").dataset.url = url;
   line.hidden = !url;
@@ -96,7 +124,7 @@ async function waitForNews(seen) {
     const query = new URLSearchParams({ seen, ballot });
     const reply = await fetch(`${held.url}/moi?${query}`, { signal: controller.signal, headers: { "X-Fragment": "1" } });
     if ([401, 403].includes(reply.status)) location.reload();
-    if (reply.ok) showVote((ballot = reply.headers.get("X-Follow") ?? ""));
+    if (reply.ok) showVote(reply.headers.get("X-Follow") ?? "");
     if (reply.status === 200) return await reply.json();
     if (!reply.ok || reply.headers.has("Retry-After")) await pause(RETRY_MS);
   } catch {
@@ -146,7 +174,8 @@ form.addEventListener("input", ({ target }) => {
   edits.record(target, target.matches("select"));
   edits.send();
 });
-form.addEventListener("focusout", ({ target }) => edits.finish(target));
+form.addEventListener("focusout", finishField);
+for (const name of ["keydown", "input", "pointerdown"]) main.addEventListener(name, () => (lastTouched = performance.now()));
 form.addEventListener("focusin", ({ target }) => rowOf(target) && followRow(rowOf(target)));
 form.addEventListener("submit", (event) => event.preventDefault());
 main.addEventListener("click", handleClick);
@@ -154,6 +183,7 @@ main.addEventListener("click", handleClick);
 watch("grid", { onReply: () => main.hasAttribute("data-may-move") && pause(0).then(refreshDetail) });
 main.classList.add("scripted");
 edits.start();
+showVote(ballot);
 const firstItem = form.querySelector("tbody:not(.heading)");
 if (firstItem && main.hasAttribute("data-opens-detail")) showDetail(firstItem);
 followColleagues();

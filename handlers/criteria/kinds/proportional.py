@@ -54,18 +54,14 @@ class ProportionalView(MeasuredView):
         )
 
     def question(self, state: ItemState, t: Translator) -> Markup:
-        goal, item = get_target(state), state.item
-        if goal is None:
-            return t(
-                "Result and target%(unit)s? Type both numbers.", unit=format_unit_of_measure(item)
-            )
+        item = state.item
         if item.unit == PERCENT:
             return t("How many per cent were reached?")
         return t("What was the result%(unit)s?", unit=format_unit_of_measure(item))
 
     def hint(self, state: ItemState, t: Translator) -> Markup:
         if get_target(state) is None:
-            return t("For example 120/100")
+            return t("For example 120")
         if state.item.unit == PERCENT:
             return t("Another number, such as 92,5")
         return t("Or type another number")

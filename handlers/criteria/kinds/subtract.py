@@ -28,12 +28,11 @@ class SubtractView(KindView):
 
     def question(self, state: ItemState, t: Translator) -> Markup:
         if len(state.item.counted) > 1:
-            return t("How many times did each happen?")
+            return t("Did any of these happen?")
         return t("How many times did it happen?")
 
     def hint(self, state: ItemState, t: Translator) -> Markup:
-        example = "0 " * (len(state.item.counted) - 1) + "2"
-        return t("Times, such as %(example)s", example=example)
+        return t("Or type how many times")
 
     def offers(self, state: ItemState, t: Translator) -> Offers:
         """Offer “none at all”, and one less or one more of each violation."""

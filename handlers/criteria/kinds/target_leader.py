@@ -32,14 +32,10 @@ class TargetLeaderView(MeasuredView):
         )
 
     def question(self, state: ItemState, t: Translator) -> Markup:
-        if state.target:
-            return t("What was the result%(unit)s?", unit=format_unit_of_measure(state.item))
-        return t(
-            "Result and target%(unit)s? Type both numbers.", unit=format_unit_of_measure(state.item)
-        )
+        return t("What was the result%(unit)s?", unit=format_unit_of_measure(state.item))
 
     def hint(self, state: ItemState, t: Translator) -> Markup:
-        return t("For example 120") if state.target else t("For example 120/100")
+        return t("For example 120")
 
     def offers(self, state: ItemState, t: Translator) -> Offers:
         """Offer nothing, since no result is more likely than another."""

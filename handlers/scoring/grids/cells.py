@@ -2,7 +2,6 @@
 
 from collections.abc import Mapping
 
-from handlers.criteria.kinds.view import get_target
 from handlers.criteria.sheetbook.layout import list_level_labels, list_met_labels
 from handlers.grid import Cell, write_number
 from handlers.i18n import Translator
@@ -10,6 +9,7 @@ from handlers.screen import to_plain_text
 from models.criteria.rules.answers import Answer, read_times, says_not_assigned
 from models.criteria.rules.kinds import RuleKind
 from models.criteria.rules.kinds.measured import Measured
+from models.criteria.rules.partial_answers import lacks_target
 from models.criteria.rules.table import Item
 from models.scoring.queries.sheet import ItemState
 
@@ -25,7 +25,7 @@ def format_answer_for_cell(answer: Answer, t: Translator) -> str:
 
 
 def make_cells(state: ItemState, t: Translator) -> dict[str, Cell]:
-    """Return the cell `result`, if the item has one, and a cell for each counted violation."""
+    """Return the cells `result` and `target` where the item has them, and one for each count."""
     item, answer = state.item, state.answer or Answer()
     cells = {
         event.code: Cell(
@@ -34,7 +34,7 @@ def make_cells(state: ItemState, t: Translator) -> dict[str, Cell]:
         for index, event in enumerate(item.counted)
     }
     if item.kind is not RuleKind.SUBTRACT or not cells:
-        return {"result": _make_result(state, t), **cells}
+        return {"result": _make_result(state, t), **_make_target(state, t), **cells}
     if answer.not_assigned:
         cells[item.counted[0].code] = Cell("count0", NOT_ASSIGNED)
     return cells
@@ -49,8 +49,15 @@ def _make_result(state: ItemState, t: Translator) -> Cell:
             value = "0"
         return Cell("result", value, choices=tuple(choices))
     if isinstance(item.rule, Measured):
-        return Cell("result", value, item.unit, "" if get_target(state) else t("result/target"))
+        return Cell("result", value.partition("/")[0], item.unit)
     return Cell("result", value, t("points") if item.is_given else item.unit or t("times"))
+
+
+def _make_target(state: ItemState, t: Translator) -> dict[str, Cell]:
+    stated = state.answer.target if state.answer else None
+    if stated is None and not lacks_target(state.item, state.target):
+        return {}
+    return {"target": Cell("target", write_number(stated, t), t("target"))}
 
 
 def _list_choices(item: Item, t: Translator) -> list[tuple[str, str]]:
@@ -72,6 +79,9 @@ def combine_cells_into_answer(item: Item, values: Mapping[str, str]) -> str:
     result = values.get("result", "")
     if any(map(says_not_assigned, (result, *counts))):
         return NOT_ASSIGNED
+    if result and values.get("target") and "/" not in result:
+        measure, semicolon, rest = result.partition(";")
+        result = f"{measure.strip()}/{values['target']}{semicolon}{rest}"
     times = " ".join(str(read_times(count or "0")) for count in counts)
     if "result" not in values:
         return times if any(counts) else ""

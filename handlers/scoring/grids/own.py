@@ -23,6 +23,8 @@ from handlers.turn import Upload
 from handlers.words import period_of, quote
 from models.criteria.refusals import UnknownLevel, YesOrNoNeeded
 from models.criteria.rules.answers import PERCENT
+from models.criteria.rules.kinds import RuleKind
+from models.criteria.rules.partial_answers import read_lone_amount
 from models.criteria.rules.plausibility import find_doubt, replace_result
 from models.criteria.rules.table import CriteriaTable, Item
 from models.scoring import access
@@ -80,7 +82,9 @@ class OwnGrid(SheetGrid):
 
     def summarize(self) -> Summary:
         t, view, status = self.t, self.view, self.view.status
-        links = [button(t("Excel, PDF, more"), "sheet.show", self.subject_id)]
+        links = [button(t("Excel, PDF, more"), "sheet.downloads", self.subject_id)]
+        if not status.editable:  # withdrawing, or asking for more time
+            links.append(button(t("Other actions"), "sheet.show", self.subject_id))
         if status.editable:
             links += [
                 button(t("Check and submit"), "sheet.check", self.subject_id, style="primary")
@@ -127,15 +131,14 @@ class OwnGrid(SheetGrid):
         columns["evidence"] = self.count_evidence(state) or (t("+ Add") if takes_files else "")
         columns["note"] = Cell("note", state.note) if is_editable else state.note
         below: tuple[tuple[str, Cell | str], ...] = ()
-        hint = self._write_hint(state)
+        hint, cells = self._write_hint(state), make_cells(state, t) if is_editable else {}
         if is_editable:
-            cells = make_cells(state, t)
             columns["answer"] = cells.get("result", "")
             if item.tiers and len(cells["result"].label) > CHOICE_FITS:
                 hint = hint or cells["result"].label
             below = tuple(
                 (
-                    describe_violation(item, index, t).removeprefix("• "),
+                    describe_violation(item, index, t),
                     cells.get(violation.code, ""),
                 )
                 for index, violation in enumerate(item.violations)
@@ -150,6 +153,7 @@ class OwnGrid(SheetGrid):
             below=below,
             changed_by=state.by,
             takes_files=takes_files,
+            target=cells.get("target"),
         )
 
     def _write_hint(self, state: ItemState) -> str:
@@ -188,8 +192,13 @@ class OwnGrid(SheetGrid):
             text = combine_cells_into_answer(state.item, values)
             if not text and any(answered):
                 raise NotSavedError(self.t("Enter the result too."))
-            if text and "result" in edit.values and not edit.confirmed:
-                self._check_plausible(state, values["result"])
+            if (
+                read_lone_amount(state.item, values.get("result", ""), state.target)
+                and not values["target"]
+            ):
+                raise NotSavedError(self._ask_for_target(state.item))
+            if text and edit.values.keys() & {"result", "target"} and not edit.confirmed:
+                self._check_plausible(state, values["result"], text)
             try:
                 self._has_changed |= act.enter_answer(self.desk, state.item, text)
             except (UnknownLevel, YesOrNoNeeded) as refusal:  # worded for buttons and typing
@@ -201,9 +210,14 @@ class OwnGrid(SheetGrid):
         if self._has_changed:
             self.view = self._load_view(act.finish_entering(self.desk))
 
-    def _check_plausible(self, state: ItemState, typed: str) -> None:
+    def _ask_for_target(self, item: Item) -> str:
+        if item.kind is RuleKind.TARGET_LEADER:
+            return self.t("Enter the target in the cell below; 0 if none was set.")
+        return self.t("Enter the target in the cell below.")
+
+    def _check_plausible(self, state: ItemState, typed: str, answer: str) -> None:
         t, item = self.t, state.item
-        if doubt := find_doubt(item, typed, state.target):
+        if doubt := find_doubt(item, answer, state.target):
             reading = explain_how_answer_was_read(state, doubt, t)
             if doubt.likely is None:
                 raise NotSavedError(t("Is “%(read)s” meant?", read=reading), "doubt")

@@ -13,12 +13,13 @@ from handlers.scoring.sheets.submission_view import (
     explain_total,
     lay_out_sheet,
     make_total_figure,
+    name_sheet,
     warn_late,
     warn_missing,
     warn_unproven_items,
 )
 from handlers.screen import Screen, button, compose, join_lines
-from handlers.words import format_deadline, period_of, quote, sheet_topic
+from handlers.words import format_deadline, quote, sheet_topic
 from models.scoring.queries.sheet import SheetStatus, SheetView
 
 
@@ -27,9 +28,7 @@ def render_approval_request(view: SheetView, now: datetime, t: Translator) -> Sc
     status, sheet_id = view.status, view.status.sheet_id
     layout = Layout(
         t("A sheet waits for your approval"),
-        context=t(
-            "%(period)s · %(unit)s", period=period_of(status.period, t), unit=status.unit_name
-        ),
+        context=name_sheet(status, t),
         figure=make_total_figure(view, t),
         body=join_lines(
             explain_total(view, t),
@@ -63,7 +62,7 @@ def ask_return_reason(view: SheetView, t: Translator) -> Screen:
     """Ask the leader what the officer should correct."""
     sheet_id = view.status.sheet_id
     question = t("What should the officer correct?")
-    layout = replace(lay_out_sheet(view.status, t), kind="question", question=question)
+    layout = replace(lay_out_sheet(view.status, t), question=question, placeholder=t("Reason"))
     return compose(
         layout,
         (make_back_row(t("◀️ Back to the sheet"), "sheet.show", sheet_id),),
@@ -75,13 +74,10 @@ def ask_return_reason(view: SheetView, t: Translator) -> Screen:
 
 def render_return_letter(status: SheetStatus, t: Translator) -> Screen:
     """Render the letter that tells the officers why their leader has returned the sheet."""
-    text = join_lines(
-        t(
-            "The leader of %(unit)s has given the self-score sheet back (%(period)s):",
-            unit=status.unit_name,
-            period=period_of(status.period, t),
-        ),
-        quote(status.handed_back_why),
+    layout = Layout(
+        t("Your leader has given the self-score sheet back"),
+        context=name_sheet(status, t),
+        body=quote(status.handed_back_why),
     )
     link = button(t("📋 Open the sheet"), "sheet.show", status.sheet_id, style="primary")
-    return Screen(text, ((link,),))
+    return compose(layout, ((link,),))

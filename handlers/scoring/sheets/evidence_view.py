@@ -11,10 +11,11 @@ from handlers.i18n import Translator
 from handlers.layout import Attachment, Details, Entry, Layout, Status
 from handlers.paging import select_page
 from handlers.route import pack
-from handlers.scoring.buttons import make_back_row, make_secondary_button, set_button_role
+from handlers.scoring.buttons import make_back_row, set_button_role
 from handlers.scoring.sheets.item_view import (
     explain_late_evidence,
     lay_out_item,
+    name_file_target,
     name_required_evidence,
     warn_no_evidence,
 )
@@ -31,6 +32,7 @@ from handlers.screen import (
     to_plain_text,
 )
 from handlers.words import address_as_comrade, format_with_code, period_name, sheet_topic
+from models.criteria.rules.partial_answers import lacks_counts
 from models.criteria.rules.table import CriteriaTable
 from models.scoring.queries.evidence import Piece, Use, Uses
 from models.scoring.queries.sheet import ItemState, SheetView
@@ -87,7 +89,7 @@ def describe_evidence(number: int, piece: Piece, uses: Sequence[Use], t: Transla
 def _make_entry(number: int, piece: Piece, uses: Uses, route: str, t: Translator) -> Entry:
     warnings = list_reuse_warnings(piece, uses.get(piece.evidence_id, ()), t)
     return Entry(
-        f"{number}. {ICONS[piece.kind]} {to_plain_text(name_evidence(piece), MAX_NAME_LENGTH)}",
+        f"{number}. {to_plain_text(name_evidence(piece), MAX_NAME_LENGTH)}",
         note=join_lines(
             format_decision_reference(piece, t, MAX_NAME_LENGTH),
             to_plain_text(piece.caption or "", 2 * MAX_NAME_LENGTH),
@@ -95,6 +97,7 @@ def _make_entry(number: int, piece: Piece, uses: Uses, route: str, t: Translator
             *warnings,
         ),
         to=route and pack(route, piece.evidence_id),
+        short=f"{number}. {name_evidence(piece)}",
     )
 
 
@@ -223,13 +226,12 @@ SENT_AT_ONCE = 10
 def render_list(
     view: SheetView, code: str, pieces: Sequence[Piece], uses: Uses, page: int, t: Translator
 ) -> Screen:
-    """List an item's evidence, say how to add more, and ask for a missing decision number."""
+    """List an item's evidence, with the ways to add more and to go on."""
     state, status = view.items[code], view.status
     item_args = (status.sheet_id, state.number)
     current_page = select_page(pieces, page, PER_PAGE, "evidence.show", *item_args)
     shown = list(enumerate(current_page.rows, current_page.first))
     is_open = view.takes_evidence(code)
-    waiting = find_evidence_lacking_decision(view, state, pieces)
     layout = replace(
         lay_out_item(
             view,
@@ -239,22 +241,27 @@ def render_list(
             warn_no_evidence(state, t),
             explain_late_evidence(view, code, t),
         ),
-        status=Status(t("📎 Evidence: %(count)s", count=len(pieces))),
+        status=_count_pieces(pieces, t),
         entries=tuple(
             _make_entry(number, piece, uses, "evidence.piece", t) for number, piece in shown
         ),
         attachments=preview_files(current_page.rows),
         details=_fold_details(view, state, shown, t),
-        question=ask_decision_reference(pieces.index(waiting) + 1, t) if waiting else "",
-        footnote=explain_adding_evidence(t) if is_open else "",
+        footnote=explain_adding_evidence(t) if is_open and not pieces else "",
+        section=t("Evidence of %(code)s", code=code),
+        file_hint=name_file_target(state, t) if is_open else "",
+        file_buttons="photo" if is_open else "",
     )
-    buttons = [(_offer_opening(number, piece),) for number, piece in shown]
+    links = []
+    if waiting := find_evidence_lacking_decision(view, state, pieces):
+        label = t("Add the decision's number and date")
+        links.append(button(label, "evidence.describe", waiting.evidence_id))
     return compose(
         layout,
         (
-            *buttons,
             *current_page.turning,
-            *_offer_continuing(view, state, t, later=waiting is not None or not pieces),
+            *set_button_role("link", [links]),
+            *_offer_continuing(view, state, t, has_evidence=bool(pieces)),
             make_back_row(t("◀️ Back to the item"), "sheet.item", *item_args),
         ),
         route=current_page.route,
@@ -264,19 +271,27 @@ def render_list(
     )
 
 
+def _count_pieces(pieces: Sequence[Piece], t: Translator) -> Status:
+    if not pieces:
+        return Status(t("No evidence yet"))
+    return Status(t("Evidence: %(count)s", count=len(pieces)), "good")
+
+
 def find_evidence_lacking_decision(
     view: SheetView, state: ItemState, pieces: Sequence[Piece]
 ) -> Piece | None:
     """Return the evidence whose decision is to be asked for, if the item requires one.
 
-    That is the newest piece if it has no number yet; a link only while no piece has a number.
+    That is the newest piece if it has no number yet. Once any piece has one, a link or a photo is
+    taken for a further page of the same decision.
     """
     if not pieces or pieces[-1].number or not asks_decision(view.loaded.table, state.item):
         return None
     if not view.may_change(pieces[-1]):
         return None
     any_named = any(piece.number for piece in pieces)
-    return pieces[-1] if pieces[-1].is_file or not any_named else None
+    is_page = pieces[-1].kind in (EvidenceKind.IMAGE, EvidenceKind.LINK)
+    return None if any_named and is_page else pieces[-1]
 
 
 def explain_adding_evidence(t: Translator) -> Markup:
@@ -293,12 +308,13 @@ def name_required_formats(view: SheetView, state: ItemState, t: Translator) -> M
 
 
 def warn_other_format(table: CriteriaTable, piece: Piece, t: Translator) -> Markup:
-    """Warn that another format is required. The evidence is kept: a photo beats nothing."""
+    """Mention that another format is required. A photo of a paper is as good as its PDF."""
     formats = asked_formats(table, table.item(piece.code))
-    if not formats or FORMATS[piece.kind] in formats:
+    is_scan = piece.kind is EvidenceKind.IMAGE and "pdf" in formats
+    if not formats or is_scan or FORMATS[piece.kind] in formats:
         return NO_WORDS
     return t(
-        "⚠️ The criteria table asks for: %(formats)s. What was sent is kept all the same.",
+        "The criteria table asks for %(formats)s; add that too if you have it.",
         formats=_join_formats(formats, t),
     )
 
@@ -321,26 +337,24 @@ def format_decision_example(t: Translator) -> Markup:
     return t("For example: Số 123/QĐ-UBND ngày 12/03/2026 của UBND tỉnh")
 
 
-def _offer_opening(number: int, piece: Piece) -> Button:
-    return button(
-        f"{ICONS[piece.kind]} {number}. {name_evidence(piece)}", "evidence.piece", piece.evidence_id
-    )
-
-
-def _offer_continuing(view: SheetView, state: ItemState, t: Translator, *, later: bool) -> Rows:
-    """Offer to return to the questions; `later` means that evidence or a decision is missing."""
+def _offer_continuing(
+    view: SheetView, state: ItemState, t: Translator, *, has_evidence: bool
+) -> Rows:
+    """Offer to go on: with what the item itself still lacks, or else with the next one."""
     code, item_args = state.item.code, (view.status.sheet_id, state.number)
-    if later and view.takes_evidence(code):
-        return ((make_secondary_button(t("⏭ Add later"), "sheet.item", *item_args),),)
     if not view.status.editable:
+        onward = button(t("Finished"), "sheet.show", view.status.sheet_id)
+    elif not state.complete:
+        onward = button(t("Done, score this item"), "sheet.item", *item_args)
+    elif lacks_counts(state.item, state.answer):
+        onward = button(t("Done, score this item"), "sheet.faults", *item_args)
+    else:
+        onward = offer_next_unanswered(view, code, t("Done, on to the next item"))
+    if not view.takes_evidence(code):
         return ()
-    label = t("Go on scoring")
-    onward = (
-        offer_next_unanswered(view, code, label)
-        if state.complete
-        else button(label, "sheet.item", *item_args)
-    )
-    return ((replace(onward, style="primary"),),)
+    if has_evidence:
+        return ((replace(onward, style="primary"),),)
+    return ((Button(to_plain_text(t("Add it later")), onward.to, role="link"),),)
 
 
 # -- one piece --------------------------------------------------------------------------------
@@ -400,22 +414,23 @@ def ask_item_to_move_evidence_to(view: SheetView, piece: Piece, t: Translator) -
     """Ask to which item a piece is to move; a misplaced file mostly belongs to a neighbour."""
     others = [state for code, state in view.items.items() if code != piece.code]
     start = max(view.items[piece.code].number - 1 - DESTINATIONS_OFFERED // 2, 0)
-    rows = [
-        [button(format_with_code(state.item, t), "evidence.move", piece.evidence_id, state.number)]
+    entries = tuple(
+        Entry(
+            to_plain_text(format_with_code(state.item, t), 2 * MAX_NAME_LENGTH),
+            to=pack("evidence.move", piece.evidence_id, state.number),
+        )
         for state in others[start : start + DESTINATIONS_OFFERED]
-    ]
+    )
     layout = Layout(
         t("Move to another item"),
         context=f"{piece.code} · {to_plain_text(name_evidence(piece), MAX_NAME_LENGTH)}",
+        entries=entries,
         question=t("Choose the item, or type its code."),
         section=t("Self-assessment"),
     )
     return compose(
         layout,
-        (
-            *set_button_role("menu", rows),
-            make_back_row(t("◀️ Back"), "evidence.piece", piece.evidence_id),
-        ),
+        (make_back_row(t("◀️ Back"), "evidence.piece", piece.evidence_id),),
         route=pack("evidence.where", piece.evidence_id),
         topic=sheet_topic(view.status.sheet_id),
         asks=pack("evidence.moved", piece.evidence_id),
@@ -427,8 +442,10 @@ def render_decision_question(view: SheetView, piece: Piece, number: int, t: Tran
     layout = replace(
         lay_out_item(view, view.items[piece.code], t, describe_evidence(number, piece, (), t)),
         question=ask_decision_reference(number, t),
+        placeholder=t("Number, date, issuer"),
     )
-    back = make_secondary_button(t("⏭ Add later"), "evidence.piece", piece.evidence_id)
+    item_args = (view.status.sheet_id, view.items[piece.code].number)
+    back = button(t("◀️ All evidence"), "evidence.show", *item_args, role="back")
     return compose(
         layout,
         ((back,),),
@@ -482,7 +499,7 @@ def render_reviewer_list(
             name_required_evidence(view, state, t),
             warn_no_evidence(state, t),
         ),
-        status=Status(t("📎 Evidence: %(count)s", count=len(pieces))),
+        status=_count_pieces(pieces, t),
         entries=tuple(
             _make_entry(number, piece, uses, "evidence.send" if piece.is_file else "", t)
             for number, piece in shown
@@ -492,7 +509,11 @@ def render_reviewer_list(
         section=t("Evidence"),
     )
     files = [piece for piece in current_page.rows if piece.is_file]
-    rows = [row for number, piece in shown if (row := _offer_sending(number, piece, t))]
+    rows = [
+        offer_link(piece, t)
+        for piece in current_page.rows
+        if not piece.is_file and is_public_link(piece.url)
+    ]
     send_all = (button(t("📥 Send all"), "evidence.all", *item_args, current_page.number),)
     return compose(
         layout,
@@ -505,10 +526,3 @@ def render_reviewer_list(
         route=current_page.route,
         topic=sheet_topic(status.sheet_id),
     )
-
-
-def _offer_sending(number: int, piece: Piece, t: Translator) -> tuple[Button, ...]:
-    if not piece.is_file:
-        return offer_link(piece, t) if is_public_link(piece.url) else ()
-    label = f"{ICONS[piece.kind]} {number}. {piece.name}"
-    return (button(label, "evidence.send", piece.evidence_id),)

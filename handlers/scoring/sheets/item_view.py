@@ -19,6 +19,7 @@ from handlers.screen import (
 )
 from handlers.words import bold, format_highest_points, format_with_code
 from models.criteria.rules.answers import Answer
+from models.criteria.rules.kinds import RuleKind
 from models.criteria.rules.kinds.rule import Compared, Working
 from models.criteria.rules.table import Item
 from models.scoring.queries.period import item_due
@@ -135,7 +136,7 @@ def describe_violation(item: Item, index: int, t: Translator) -> Markup:
     """Describe what one of the item's violations costs each time, and at most."""
     violation = item.violations[index]
     line = t(
-        "• %(what)s: −%(points)s points",
+        "%(what)s: −%(points)s points",
         what=t.pick(violation.vi, violation.en),
         points=t.points(violation.points),
     )
@@ -149,6 +150,9 @@ def describe_violation(item: Item, index: int, t: Translator) -> Markup:
 # -- item -----------------------------------------------------------------------------------------
 
 
+FILE_TARGET_LIMIT = 30
+"""Characters of an item's name beside a file that waits to be sent."""
+ITEMS_PER_PAGE = 12
 DOCUMENT_TYPES_SHOWN = 3
 """How many types of documents an item's screen names."""
 
@@ -163,16 +167,16 @@ def list_form_fields(view: SheetView, t: Translator) -> tuple[Field, ...]:
     for state in sorted(view.items.values(), key=lambda item_state: item_state.number):
         item, kind = state.item, get_kind_view(state.item)
         offers = kind.offers(state, t) if item.kind in CHOICE_KINDS or item.tiers else ()
-        violations = [describe_violation(item, index, t) for index in range(len(item.violations))]
+        is_count = item.kind is RuleKind.SUBTRACT and item.counted
+        question = kind.question(state, t)
+        if is_count:  # the other violations have fields of their own
+            first = item.violations.index(item.counted[0])
+            question = join_lines(describe_violation(item, first, t), t("How many times?"))
         form_fields.append(
             Field(
                 str(state.number),
                 to_plain_text(format_with_code(item, t), 300),
-                "\n".join(
-                    to_plain_text(line, 300)
-                    for line in (*violations, kind.question(state, t), kind.hint(state, t))
-                    if line
-                ),
+                "\n".join(to_plain_text(line, 300) for line in question.splitlines()),
                 to_plain_text(format_answer(item, state.answer, t), 300) if state.answer else "",
                 choices=tuple(
                     (offer.typed, to_plain_text(offer.label, 200))
@@ -202,6 +206,12 @@ def lay_out_item(view: SheetView, state: ItemState, t: Translator, *body: object
         body=join_lines(_qualify_item(view, state, t), *body),
         section=t("Self-assessment"),
     )
+
+
+def name_file_target(state: ItemState, t: Translator) -> Markup:
+    """Say that a chosen file will be evidence for this item."""
+    name = to_plain_text(t.pick(state.item.name_vi, state.item.name_en), FILE_TARGET_LIMIT)
+    return t("Evidence for %(code)s: %(name)s", code=state.item.code, name=name)
 
 
 def _qualify_item(view: SheetView, state: ItemState, t: Translator) -> Markup:
@@ -253,7 +263,7 @@ def warn_no_evidence(state: ItemState, t: Translator) -> Markup:
     """Warn that the item brings no points without evidence; empty if it lacks none."""
     if not state.unproven:
         return Markup("")
-    return t("⚠️ There is no evidence yet, so the item brings no points.")
+    return t("There is no evidence yet, so the item brings no points.")
 
 
 def explain_late_evidence(view: SheetView, code: str, t: Translator) -> Markup:

@@ -13,6 +13,7 @@ from handlers.paging import find_page_number
 from handlers.route import pack
 from handlers.scoring.buttons import make_back_row, make_secondary_button, set_button_role
 from handlers.scoring.sheets.item_view import (
+    ITEMS_PER_PAGE,
     explain_late_evidence,
     explain_points,
     explain_scoring,
@@ -20,9 +21,11 @@ from handlers.scoring.sheets.item_view import (
     format_calculation,
     lay_out_item,
     list_note_lines,
+    name_file_target,
     name_required_evidence,
     warn_no_evidence,
 )
+from handlers.scoring.sheets.next_step import find_part_index, pack_route_after_item
 from handlers.screen import (
     NO_WORDS,
     Button,
@@ -33,18 +36,17 @@ from handlers.screen import (
     join_lines,
     to_plain_text,
 )
-from handlers.words import PART_SHOWN, address_as_comrade, format_standard_points, sheet_topic
+from handlers.words import address_as_comrade, format_standard_points, sheet_topic
 from models.criteria.rules.answers import Answer
 from models.criteria.rules.kinds import RuleKind
 from models.criteria.rules.plausibility import Doubt
+from models.criteria.rules.table import Item
 from models.criteria.rules.terms import UNCAPPED
 from models.scoring.queries.sheet import ItemState, SheetView, working_of
 from models.year.queries.goal_items import GoalOffer
 
 PRACTICES_LIMIT = 200
 """Characters of the good practices that an item names."""
-FILE_TARGET_LIMIT = 30
-"""Characters of an item's name beside a file that waits to be sent."""
 
 
 def ask_item(
@@ -59,12 +61,11 @@ def ask_item(
     """Show an item's question and choices, with its rules folded.
 
     `goal` is the target or the good practices from which an answer can be taken over. `answered`
-    is the number of the item answered just before. In a chat, a photo sent now proves that one; on
-    the page, a file is picked below this question and belongs to it.
+    is the number of the item answered just before: a photo sent now proves that one.
     """
     state, status = view.items[code], view.status
     kind, item_args = get_kind_view(state.item), (status.sheet_id, state.number)
-    previous = None if by_page else view.loaded.item_by_number(answered)
+    previous = view.loaded.item_by_number(answered)
     rules = join_lines(
         explain_scoring(state, t),
         name_required_evidence(view, state, t),
@@ -80,7 +81,7 @@ def ask_item(
         lay_out_item(view, state, t, *stored, explain_late_evidence(view, code, t)),
         kind="question",
         details=Details(t("Rules"), rules) if rules else None,
-        file_hint=_name_file_target(state, t) if view.takes_evidence(code) else "",
+        file_hint=_explain_file_target(state, previous, t) if view.takes_evidence(code) else "",
     )
     choices: Rows = ()
     if status.editable:
@@ -98,11 +99,9 @@ def ask_item(
             progress=Progress(status.answered, status.countable),
             question=join_lines(kind.question(state, t), not by_page and hint),
             placeholder=hint,
-            footnote=join_lines(
-                _explain_typing(state, t),
-                previous
-                and t("📎 A photo or file sent now is kept with %(code)s.", code=previous.code),
-            ),
+            footnote=t("📎 A photo or file sent now is kept with %(code)s.", code=previous.code)
+            if previous and not by_page
+            else "",
         )
     file_target = (status.sheet_id, answered) if previous else item_args
     return compose(
@@ -121,22 +120,14 @@ def ask_item(
     )
 
 
-def _name_file_target(state: ItemState, t: Translator) -> Markup:
-    name = to_plain_text(t.pick(state.item.name_vi, state.item.name_en), FILE_TARGET_LIMIT)
-    return t("Evidence for %(code)s: %(name)s", code=state.item.code, name=name)
-
-
-def _explain_typing(state: ItemState, t: Translator) -> Markup:
-    """Explain the part of an answer that no button gives."""
-    item = state.item
-    if item.kind is RuleKind.PROPORTIONAL and item.counted:
-        if len(item.counted) == 1:
-            return t("For a result of 95 with 2 faults, type: 95; 2")
-        example = "95; " + "0 " * (len(item.counted) - 1) + "2"
-        return t("After the result, how often each fault occurred: %(example)s", example=example)
-    if item.kind is RuleKind.TARGET_LEADER and not state.target:
-        return t("Without a target: 120/0")
-    return NO_WORDS
+def _explain_file_target(state: ItemState, previous: Item | None, t: Translator) -> Markup:
+    if previous is None:
+        return name_file_target(state, t)
+    return t(
+        "Evidence for %(previous)s, just answered. Sent with a result, it goes to %(code)s.",
+        previous=previous.code,
+        code=state.item.code,
+    )
 
 
 def _name_goal(goal: GoalOffer, t: Translator) -> Markup:
@@ -218,18 +209,27 @@ def _offer_answer(view: SheetView, state: ItemState, offer: Offer) -> Button:
 
 def _offer_links(view: SheetView, state: ItemState, t: Translator) -> Rows:
     sheet_id, code, count = view.status.sheet_id, state.item.code, state.proof.pieces
-    usual, rare = [], []
+    usual, rare, onward = [], [], _offer_next(view, state, t)
     if count or view.takes_evidence(code):
         label = t("Evidence") + (f" ({count})" if count else "")
         usual.append(button(label, "evidence.show", sheet_id, state.number))
-    if view.status.editable:
-        usual.append(button(t("Note"), "sheet.note", sheet_id, state.number))
-        if view.undo and view.undo.code == code:
-            rare.append(button(t("Undo"), "sheet.undo", sheet_id, view.undo.audit_id))
-        # A row that appeared after the first count would move the counters under the finger.
-        if state.version or state.item.kind is RuleKind.SUBTRACT:
-            rare.append(button(t("History"), "sheet.history", sheet_id, state.number))
-    return set_button_role("link", (rare, (*usual, _offer_next(view, state, t))))
+    if not view.status.editable:
+        return set_button_role("link", [(*usual, onward)])
+    usual.append(button(t("Note"), "sheet.note", sheet_id, state.number))
+    if state.item.counted and state.answer and state.answer.actual is not None:
+        rare.append(button(t("Change deductions"), "sheet.faults", sheet_id, state.number))
+    if view.undo and view.undo.code == code:
+        rare.append(button(t("Undo"), "sheet.undo", sheet_id, view.undo.audit_id))
+    if state.version:
+        rare.append(button(t("History"), "sheet.history", sheet_id, state.number))
+    main = ((replace(onward, style="primary"),),)
+    if state.item.kind is RuleKind.SUBTRACT:
+        # Always two rows: one more after the first count would move the counters under the finger.
+        last = main if state.complete else ((onward,),)
+        return (*set_button_role("link", [(*usual, *rare[:1])]), *last)
+    if state.complete:
+        return (*set_button_role("link", (rare, usual)), *main)
+    return set_button_role("link", (rare, (*usual, onward)))
 
 
 def _offer_next(view: SheetView, state: ItemState, t: Translator) -> Button:
@@ -237,21 +237,21 @@ def _offer_next(view: SheetView, state: ItemState, t: Translator) -> Button:
     sheet_id, code = view.status.sheet_id, state.item.code
     if view.status.editable and code in view.totals.missing:
         return offer_next_unanswered(view, code, t("Skip for now"))
+    if view.status.editable and state.number >= len(view.loaded.table.standard_codes):
+        return offer_next_unanswered(view, code, t("Next item"))
     if state.number < len(view.items):
         return button(t("Next item"), "sheet.item", sheet_id, state.number + 1)
     return button(t("Finished"), "sheet.check", sheet_id)
 
 
 def offer_next_unanswered(view: SheetView, code: str, label: str) -> Button:
-    """Return a button to the next unanswered item, or to the check if none is left."""
-    if following := view.after(code):
-        return button(label, "sheet.item", view.status.sheet_id, following.number)
-    return button(label, "sheet.check", view.status.sheet_id)
+    """Return a button to the next unanswered item, or towards the check if none is left."""
+    return Button(to_plain_text(label), pack_route_after_item(view, code))
 
 
 def _offer_back(view: SheetView, state: ItemState, t: Translator) -> tuple[Button]:
-    part = [group.code for group in view.loaded.table.parts].index(state.part)
-    page = find_page_number(state, view.in_part(state.part), PART_SHOWN)
+    part = find_part_index(view, state.item.code)
+    page = find_page_number(state, view.in_part(state.part), ITEMS_PER_PAGE)
     label = "◀️ " + t("Part %(code)s", code=state.part)
     return make_back_row(label, "sheet.part", view.status.sheet_id, part, page)
 
@@ -320,7 +320,7 @@ def confirm_doubtful_answer(
         status=Status(t("Not saved yet"), "waiting"),
         question=question,
         placeholder=get_kind_view(state.item).hint(state, t),
-        file_hint=_name_file_target(state, t),
+        file_hint=name_file_target(state, t),
     )
     return compose(
         layout,

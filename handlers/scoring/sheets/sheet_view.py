@@ -7,18 +7,22 @@ from datetime import datetime, timedelta
 from markupsafe import Markup
 
 from handlers.i18n import Translator
-from handlers.layout import Details, Entry, Figure, Layout, Progress, Status
+from handlers.layout import Details, Entry, Layout, Status
 from handlers.paging import list_neighbour_buttons, select_page
 from handlers.route import pack
 from handlers.scoring.buttons import (
     lead_with_primary,
     make_back_row,
     make_secondary_button,
-    make_sheet_part_button,
     set_button_role,
 )
 from handlers.scoring.explaining_view import list_appraisal_buttons
-from handlers.scoring.sheets.item_view import lay_out_item, list_note_lines
+from handlers.scoring.sheets.item_view import ITEMS_PER_PAGE, lay_out_item, list_note_lines
+from handlers.scoring.sheets.next_step import (
+    list_blank_extra_parts,
+    list_extra_parts,
+    pack_route_after_part,
+)
 from handlers.scoring.sheets.proxy_words import (
     offer_files,
 )
@@ -28,15 +32,15 @@ from handlers.scoring.sheets.submission_view import (
     describe_receipt,
     explain_total,
     lay_out_sheet,
+    list_attachment_warnings,
+    list_evidence_warnings,
     make_total_figure,
-    offer_missing_evidence,
     offer_signed_copy,
     warn_late,
-    warn_missing_attachments,
-    warn_unproven_items,
 )
 from handlers.screen import (
     NAMES_SHOWN,
+    NO_WORDS,
     Button,
     Rows,
     Screen,
@@ -47,7 +51,7 @@ from handlers.screen import (
     to_plain_text,
 )
 from handlers.words import (
-    PART_SHOWN,
+    bold,
     format_deadline,
     format_highest_points,
     format_standard_points,
@@ -56,6 +60,7 @@ from handlers.words import (
     quote,
     sheet_topic,
 )
+from models.criteria.rules.kinds import ADDED
 from models.criteria.rules.plausibility import Doubt
 from models.criteria.rules.table import Group
 from models.scoring.queries.appraising import Told
@@ -85,14 +90,12 @@ def render_sheet(
         *_offer_main_steps(view, t),
         *_offer_proxy_steps(view, t),
         *_offer_goals(view, untold, t),
-        *offer_missing_evidence(view, t)[:1],
     )
     return compose(
         _lay_out_overview(view, now, t, takes_tables=takes_tables),
         (
             *lead_with_primary(steps),
             *_offer_secondary(view, now, t),
-            *_offer_parts(view, t),
             make_back_row(t("🏠 Home"), "home.show"),
         ),
         route=pack("sheet.show", status.sheet_id),
@@ -108,39 +111,86 @@ def _lay_out_overview(
     view: SheetView, now: datetime, t: Translator, *, takes_tables: bool
 ) -> Layout:
     status = view.status
-    layout = lay_out_sheet(status, t)
     if status.state == SheetState.SUBMITTED:
-        is_waiting = status.period.stage.is_running and not (status.told or status.proxy)
-        may_object = status.proxy and status.period.stage is Stage.REVIEW
-        body = join_lines(
-            warn_missing_attachments(view, t),
-            describe_receipt(view, t),
-            explain_total(view, t),
-            warn_unproven_items(view, t),
-            may_object and t("If points are wrong, object in the score table or tell the head."),
-        )
-        return replace(
-            layout,
-            kind="success" if is_waiting else "card",
-            figure=make_total_figure(view, t),
-            body=body,
-            details=render_collapsed_part_points(view, t),
-        )
+        return _lay_out_receipt(view, t)
     return replace(
-        layout,
-        figure=Figure(str(status.answered), t("/%(all)s items", all=status.countable)),
-        progress=Progress(status.answered, status.countable),
-        body=_describe_draft(view, t),
+        lay_out_sheet(status, t),
         due=t("Total: %(points)s points", points=t.points(view.points)),
+        body=_describe_draft(view, t),
+        entries=(*list_evidence_warnings(view, t), *_list_part_entries(view, t)),
         footnote=join_lines(
-            not status.replaces and format_deadline(status.due_at, now, t),
+            t("%(done)s/%(all)s items", done=status.answered, all=status.countable)
+            + ("" if status.replaces else " · " + format_deadline(status.due_at, now, t)),
+            explain_total(view, t),
             status.editable
             and takes_tables
             and not status.answered
             and t("A Word or Excel table with the column “Tự chấm” filled in can be sent here."),
         ),
-        details=render_collapsed_part_points(view, t, explain_total(view, t)),
     )
+
+
+def _lay_out_receipt(view: SheetView, t: Translator) -> Layout:
+    status, entries = view.status, list_evidence_warnings(view, t)
+    is_waiting = status.period.stage.is_running and not (status.told or status.proxy)
+    may_object = status.proxy and status.period.stage is Stage.REVIEW
+    return replace(
+        lay_out_sheet(status, t),
+        kind="success" if is_waiting else "card",
+        figure=make_total_figure(view, t),
+        body=join_lines(
+            describe_receipt(view, t),
+            may_object and t("If points are wrong, object in the score table or tell the head."),
+        ),
+        entries=(*entries, *list_attachment_warnings(view, t)),
+        footnote=join_lines(
+            is_waiting and t("You will get a message once the sheet is appraised."),
+            explain_total(view, t),
+        ),
+    )
+
+
+def list_parts(view: SheetView, t: Translator) -> Screen:
+    """List the sheet's parts with their points; each row opens its items."""
+    sheet_id = view.status.sheet_id
+    layout = replace(
+        lay_out_sheet(view.status, t),
+        due=t("Total: %(points)s points", points=t.points(view.points)),
+        entries=_list_part_entries(view, t),
+        footnote=explain_total(view, t),
+    )
+    back = "sheet.check" if view.status.editable else "sheet.show"
+    return compose(
+        layout,
+        (make_back_row(t("◀️ Back"), back, sheet_id),),
+        route=pack("sheet.parts", sheet_id),
+        topic=sheet_topic(sheet_id),
+    )
+
+
+def _list_part_entries(view: SheetView, t: Translator) -> tuple[Entry, ...]:
+    return tuple(
+        replace(
+            make_part_entry(view, part, t),
+            to="" if part.code in view.items else pack("sheet.part", view.status.sheet_id, index),
+        )
+        for index, part in enumerate(view.loaded.table.parts)
+    )
+
+
+def make_part_entry(view: SheetView, part: Group, t: Translator) -> Entry:
+    """Return a part as a row with its points, and its progress while answers are missing."""
+    table, points, note = view.loaded.table, t.points(view.totals.by_part[part.code]), NO_WORDS
+    if part in (table.bonus, table.deductions):
+        sign = "+" if part is table.bonus else "−"
+        value = sign + points if view.totals.by_part[part.code] else points
+    else:
+        value, items = f"{points}/{format_standard_points(part, t)}", view.in_part(part.code)
+        if missing := sum(state.item.code in view.totals.missing for state in items):
+            note = t("%(done)s/%(all)s items", done=len(items) - missing, all=len(items))
+    short = t("Part %(code)s", code=part.code)
+    name = part_name(part, table, t)
+    return Entry(name if part.code == WHOLE else f"{short}. {name}", value, note=note, short=short)
 
 
 def render_collapsed_part_points(
@@ -168,7 +218,6 @@ def _describe_draft(view: SheetView, t: Translator) -> Markup:
             quote(status.returned_why),
         ),
         describe_approval(status, t),
-        warn_unproven_items(view, t),
         not status.editable and t("The time for submitting is over."),
     )
 
@@ -272,25 +321,6 @@ def _offer_goals(view: SheetView, unreported: int, t: Translator) -> Rows:
     return ((button(label, *to),),)
 
 
-def _offer_parts(view: SheetView, t: Translator) -> Rows:
-    buttons = [
-        make_sheet_part_button(
-            part, _count_answered(view, part), pack("sheet.part", view.status.sheet_id, number), t
-        )
-        for number, part in enumerate(view.loaded.table.parts)
-        if part.code not in view.items
-    ]
-    return split_into_rows(buttons, 3)
-
-
-def _count_answered(view: SheetView, part: Group) -> Progress | None:
-    """Return a part's progress; None for bonus and deductions, which need no answer."""
-    if part in (view.loaded.table.bonus, view.loaded.table.deductions):
-        return None
-    items = view.in_part(part.code)
-    return Progress(sum(state.complete for state in items), len(items))
-
-
 def _offer_secondary(view: SheetView, now: datetime, t: Translator) -> Rows:
     sheet_id = view.status.sheet_id
     links = [
@@ -302,8 +332,11 @@ def _offer_secondary(view: SheetView, now: datetime, t: Translator) -> Rows:
     links.append(button(downloads, "sheet.downloads", sheet_id))
     if view.status.withdrawable:
         links.append(button(t("↩️ Withdraw to change"), "sheet.recall", sheet_id))
-    paper = [(button(t("Download the PDF"), "sheet.paper", sheet_id),)] if view.receipt else []
-    return (*paper, *set_button_role("link", split_into_rows(links, 2)))
+    if not view.receipt:
+        return set_button_role("link", split_into_rows(links, 2))
+    review = button(t("Review the whole sheet"), "sheet.parts", sheet_id)
+    paper = button(t("Download the PDF"), "sheet.paper", sheet_id)
+    return ((paper,), *set_button_role("menu", split_into_rows([review, *links], 2)))
 
 
 def list_downloads(view: SheetView, t: Translator) -> Screen:
@@ -316,12 +349,13 @@ def list_downloads(view: SheetView, t: Translator) -> Screen:
     )
     table = button(t("📑 Criteria table"), "criteria.table", status.period.cluster_id)
     return compose(
-        lay_out_sheet(status, t),
+        replace(lay_out_sheet(status, t), section=t("Downloads")),
         (
             *set_button_role("menu", (files, [table])),
             make_back_row(t("📋 Sheet"), "sheet.show", sheet_id),
         ),
         route=pack("sheet.downloads", sheet_id),
+        takes=pack("workbook.take", sheet_id) if status.editable else "",
         topic=sheet_topic(sheet_id),
     )
 
@@ -331,7 +365,7 @@ def render_part(view: SheetView, number: int, page: int, t: Translator) -> Scree
     status, parts = view.status, view.loaded.table.parts
     part = parts[number]
     items = select_page(
-        view.in_part(part.code), page, PART_SHOWN, "sheet.part", status.sheet_id, number
+        view.in_part(part.code), page, ITEMS_PER_PAGE, "sheet.part", status.sheet_id, number
     )
     numbers = join_lines(
         t(
@@ -352,20 +386,24 @@ def render_part(view: SheetView, number: int, page: int, t: Translator) -> Scree
         details=Details(t("Quick entry"), numbers) if status.editable else None,
         section=t("Self-assessment"),
     )
-    buttons = [
-        button(
-            f"{'✅' if item.complete else '⬜'} {item.item.code}",
-            "sheet.item",
-            status.sheet_id,
-            item.number,
+    onward = set_button_role("link", [_offer_adjacent_parts(view, number, t)])
+    if status.editable and number in list_extra_parts(view):
+        is_blank = number in list_blank_extra_parts(view)
+        label = t("None, go on") if is_blank else t("That is all, go on")
+        onward = (
+            (Button(to_plain_text(label), pack_route_after_part(view, number), style="primary"),),
         )
-        for item in items.rows
-    ]
+        question = (
+            t("Has the unit earned any of these bonuses? Choose it to state it.")
+            if part is view.loaded.table.bonus
+            else t("Does any of these penalties apply to the unit? Choose it to state it.")
+        )
+        layout = replace(layout, body=bold(question), details=None)
     return compose(
         layout,
         (
-            *split_into_rows(buttons, 3),
-            *set_button_role("link", (*items.turning, _offer_adjacent_parts(view, number, t))),
+            *set_button_role("link", items.turning),
+            *onward,
             make_back_row(t("📋 Sheet"), "sheet.show", status.sheet_id),
         ),
         route=items.route,
@@ -376,11 +414,12 @@ def render_part(view: SheetView, number: int, page: int, t: Translator) -> Scree
 
 def _list_item(state: ItemState, view: SheetView, t: Translator) -> Entry:
     item = state.item
-    name = to_plain_text(t.pick(item.name_vi, item.name_en), NAMES_SHOWN // PART_SHOWN)
+    name = to_plain_text(t.pick(item.name_vi, item.name_en), NAMES_SHOWN // ITEMS_PER_PAGE)
     return Entry(
         f"{item.code} {name}",
         note=_describe_points(state, view, t),
         to=pack("sheet.item", view.status.sheet_id, state.number),
+        short=f"{'✅' if state.complete else '⬜'} {item.code}",
     )
 
 
@@ -392,6 +431,8 @@ def _describe_points(item: ItemState, view: SheetView, t: Translator) -> Markup:
         return t("computed later, at most %(max)s", max=highest)
     if item.unproven:
         return t("📎 no evidence yet, 0/%(max)s points", max=highest)
+    if item.points is None and item.item.kind in ADDED:
+        return t("at most %(max)s", max=highest)
     if item.points is None:
         return t("no answer") + ", " + t("at most %(max)s", max=highest)
     return t(
@@ -420,19 +461,23 @@ def confirm_doubtful_answers(
     sheet_id = view.status.sheet_id
     warnings = [
         *(
-            t(
-                "%(code)s: read as <b>%(answer)s</b>",
-                code=code,
-                answer=explain_how_answer_was_read(view.items[code], doubt, t),
+            Entry(
+                code,
+                t(
+                    "read as %(answer)s",
+                    answer=explain_how_answer_was_read(view.items[code], doubt, t),
+                ),
             )
             for code, doubt in doubts.items()
         ),
         *(
-            t(
-                "%(code)s: %(before)s → <b>%(after)s</b> points",
-                code=loss.code,
-                before=t.points(loss.before),
-                after=t.points(loss.after),
+            Entry(
+                loss.code,
+                t(
+                    "%(before)s → %(after)s points",
+                    before=t.points(loss.before),
+                    after=t.points(loss.after),
+                ),
             )
             for loss in lost
         ),
@@ -441,7 +486,8 @@ def confirm_doubtful_answers(
     layout = Layout(
         t("Please check these answers") if doubts else t("This lowers the points"),
         status=Status(t("Not saved yet"), "waiting"),
-        body=join_lines(*warnings[:LOSSES_SHOWN], more > 0 and t("… and %(more)s more", more=more)),
+        entries=tuple(warnings[:LOSSES_SHOWN]),
+        footnote=t("… and %(more)s more", more=more) if more > 0 else "",
         question=t("Is this right?"),
         section=t("Self-assessment"),
     )

@@ -7,16 +7,16 @@ from datetime import datetime
 from markupsafe import Markup
 
 from handlers.i18n import Translator
-from handlers.layout import Details, Figure, Layout, Status
+from handlers.layout import Details, Entry, Figure, Layout, Status, warn
 from handlers.route import pack
 from handlers.scoring.buttons import make_back_row, set_button_role
 from handlers.scoring.decisions.timer_view import format_deadline_day
 from handlers.scoring.sheets.item_view import format_answer
+from handlers.scoring.sheets.next_step import find_part_index, list_blank_extra_parts
 from handlers.scoring.sheets.proxy_words import (
     describe_entry_on_behalf,
 )
 from handlers.screen import (
-    NAMES_SHOWN,
     NO_WORDS,
     Button,
     Rows,
@@ -30,12 +30,10 @@ from handlers.screen import (
 )
 from handlers.words import (
     address_as_comrade,
-    bold,
     format_deadline,
     period_of,
     quote,
     sheet_topic,
-    small,
 )
 from models.criteria.rules.plausibility import is_implausible
 from models.criteria.rules.settings import EvidenceType, PackagePiece
@@ -50,17 +48,23 @@ from models.shared.points import ZERO, to_hundredths
 NOT_USED_TWICE: Uses = {}
 MAX_ITEM_BUTTONS = 3
 PAPERS_NAMED = 2
-ITEMS_SHOWN = 12
+ITEMS_SHOWN = 4
 """How many items a checklist names; the rest are counted."""
 
 
 def lay_out_sheet(status: SheetStatus, t: Translator) -> Layout:
     """Return the heading of a screen about a whole sheet: period, unit and state."""
     return Layout(
-        t("Self-score sheet · %(period)s", period=period_of(status.period, t)),
-        context=status.unit_name,
+        t("Self-score sheet"),
+        context=name_sheet(status, t),
         status=_name_state(status, t),
+        section=t("Self-assessment"),
     )
+
+
+def name_sheet(status: SheetStatus, t: Translator) -> Markup:
+    """Name a sheet by its period and unit."""
+    return t("%(period)s · %(unit)s", period=period_of(status.period, t), unit=status.unit_name)
 
 
 def _name_state(status: SheetStatus, t: Translator) -> Status:
@@ -133,15 +137,21 @@ def describe_receipt(view: SheetView, t: Translator) -> Markup:
 
 def warn_unproven_items(view: SheetView, t: Translator) -> Markup:
     """Name the items that bring no points because their evidence is missing."""
-    unproven = view.unproven()
-    if not unproven:
-        return Markup("")
+    return "⚠️ " + _name_unproven_items(view, t) if view.unproven() else NO_WORDS
+
+
+def _name_unproven_items(view: SheetView, t: Translator) -> Markup:
     return t.n(
-        "⚠️ %(count)s item has no evidence yet and brings no points: %(codes)s",
-        "⚠️ %(count)s items have no evidence yet and bring no points: %(codes)s",
-        len(unproven),
-        codes=t.joined([item.item.code for item in unproven[:ITEMS_SHOWN]]),
+        "%(count)s item has no evidence yet and brings no points: %(codes)s",
+        "%(count)s items have no evidence yet and bring no points: %(codes)s",
+        len(view.unproven()),
+        codes=_join_codes(view.unproven(), t),
     )
+
+
+def _join_codes(states: Sequence[ItemState], t: Translator) -> str:
+    codes = [state.item.code for state in states]
+    return ", ".join([*codes[:ITEMS_SHOWN], "…"]) if codes[ITEMS_SHOWN:] else t.joined(codes)
 
 
 def offer_missing_evidence(view: SheetView, t: Translator) -> Rows:
@@ -161,23 +171,32 @@ def offer_missing_evidence(view: SheetView, t: Translator) -> Rows:
     return split_into_rows(buttons, 2)
 
 
-def _warn_about_evidence(view: SheetView, uses: Uses, t: Translator) -> Markup:
+def list_evidence_warnings(
+    view: SheetView, t: Translator, uses: Uses = NOT_USED_TWICE
+) -> list[Entry]:
     """Warn of missing evidence, decisions without a number, and evidence that is used twice."""
-    unnamed = view.unnamed()
-    reused = sorted({use.code for other_uses in uses.values() for use in other_uses})
-    return join_lines(
-        warn_unproven_items(view, t),
-        unnamed
-        and t(
-            "⚠️ Number, date and issuer of the decision are missing: %(codes)s",
-            codes=t.joined([item.item.code for item in unnamed[:ITEMS_SHOWN]]),
-        ),
-        reused
-        and t(
-            "⚠️ The same evidence is used more than once (%(codes)s); one achievement counts once.",
-            codes=t.joined(reused[:ITEMS_SHOWN]),
-        ),
-    )
+
+    def lead_to_first(states: Sequence[ItemState], label: str, action: str) -> Entry:
+        first = states[0]
+        if not view.takes_evidence(first.item.code):
+            return Entry(label, warns=True)
+        row = warn(label, action, pack("evidence.show", view.status.sheet_id, first.number))
+        return replace(row, short=t("Evidence of %(code)s", code=first.item.code))
+
+    warnings = []
+    if unproven := view.unproven():
+        warnings.append(lead_to_first(unproven, _name_unproven_items(view, t), t("Send")))
+    if view.status.editable and (unnamed := view.unnamed()):
+        label = t("%(codes)s: the decision's number is missing", codes=_join_codes(unnamed, t))
+        warnings.append(lead_to_first(unnamed, label, t("Write it")))
+    codes = {use.code for other_uses in uses.values() for use in other_uses}
+    if reused := [state for code, state in view.items.items() if code in codes]:
+        label = t(
+            "The same evidence is used more than once (%(codes)s); one achievement counts once.",
+            codes=_join_codes(reused, t),
+        )
+        warnings.append(lead_to_first(reused, label, t("Look at it")))
+    return warnings
 
 
 def describe_approval(status: SheetStatus, t: Translator) -> Markup:
@@ -200,22 +219,21 @@ def render_checklist(
     uses: Uses = NOT_USED_TWICE,
     leader: str = "",
 ) -> Screen:
-    """Render the checklist before submitting: what is missing or unusual, and the total.
+    """Render the check before submitting: the total, and a row for all that can still be added.
 
     `uses`: where the unit has used its evidence more than once. `leader`: who approves the sheet
     before it is submitted, if the reader may not do that alone.
     """
-    status, missing, skipped = view.status, view.missing(), list(_find_skipped_parts(view, t))
-    more, implausible = len(missing) - ITEMS_SHOWN, _describe_implausible(view, t)
-    required = _name_required_papers(view, t)
-    papers = required and t("To be sent with it: %(papers)s", papers=required)
+    status = view.status
+    entries = [
+        *_list_answer_warnings(view, t),
+        *list_evidence_warnings(view, t, uses),
+        *_list_additions(view, t),
+    ]
+    if entries:
+        entries[0] = replace(entries[0], heading=t("Can be added before submitting"))
+    entries.append(Entry(t("Review the whole sheet"), to=pack("sheet.parts", status.sheet_id)))
     details = join_paragraphs(
-        missing
-        and join_lines(
-            t("Without an answer:"),
-            *(_format_missing_item(item, t) for item in missing[:ITEMS_SHOWN]),
-            more > 0 and t("… and %(more)s more", more=more),
-        ),
         view.totals.over_caps
         and t(
             "Points above a limit were cut to the limit: %(codes)s",
@@ -226,54 +244,59 @@ def render_checklist(
     layout = replace(
         lay_out_sheet(status, t),
         title=t("Check before submitting"),
-        context=t(
-            "%(period)s · %(unit)s", period=period_of(status.period, t), unit=status.unit_name
-        ),
         due=t("%(done)s/%(all)s items", done=status.answered, all=status.countable),
         figure=make_total_figure(view, t),
-        body=join_lines(
-            explain_total(view, t),
-            warn_missing(view, t),
-            implausible
-            and t(
-                "⚠️ Unusual, please check: %(answers)s",
-                answers=_join_first([*implausible.values()], MAX_ITEM_BUTTONS),
-            ),
-            _warn_about_evidence(view, uses, t),
-            skipped
-            and t(
-                "Not stated, so counted as none: %(parts)s.",
-                parts=t.joined(name for name, _ in skipped),
-            ),
-            not missing and papers,
-            warn_late(status, t),
-            describe_approval(status, t),
-        ),
-        # While answers are missing, the papers yield their place to the button that adds them.
+        body=join_lines(warn_late(status, t), describe_approval(status, t)),
+        entries=tuple(entries),
         footnote=join_lines(
-            missing and papers, not status.replaces and format_deadline(status.due_at, now, t)
+            explain_total(view, t), not status.replaces and format_deadline(status.due_at, now, t)
         ),
         details=Details(t("Details"), details) if details else None,
     )
-    *steps, back = _offer_submission(view, leader, t)
-    changes = [
-        button(
-            t("Check %(code)s", code=code), "sheet.item", status.sheet_id, view.items[code].number
-        )
-        for code in [*implausible][:MAX_ITEM_BUTTONS]
-    ]
-    menu = (
-        changes,
-        *offer_missing_evidence(view, t),
-        [link for _, link in skipped],
-        *_offer_required_copy(view, t),
-    )
     return compose(
         layout,
-        (*steps, *set_button_role("menu", menu), back),
+        _offer_submission(view, leader, t),
         route=pack("sheet.check", status.sheet_id),
         topic=sheet_topic(status.sheet_id),
     )
+
+
+def _list_answer_warnings(view: SheetView, t: Translator) -> Iterator[Entry]:
+    sheet_id = view.status.sheet_id
+    if missing := view.missing():
+        part = pack("sheet.part", sheet_id, find_part_index(view, missing[0].item.code))
+        row = warn(_count_missing(view, t), t("Look at it"), part, _join_codes(missing, t))
+        yield replace(row, short=t("Items without an answer"))
+    if implausible := _describe_implausible(view, t):
+        code, answers = next(iter(implausible)), [*implausible.values()]
+        label = t(
+            "Unusual, please check: %(answers)s", answers=_join_first(answers, MAX_ITEM_BUTTONS)
+        )
+        row = warn(label, t("Change answer"), pack("sheet.item", sheet_id, view.items[code].number))
+        yield replace(row, short=t("Check %(code)s", code=code))
+
+
+def _list_additions(view: SheetView, t: Translator) -> Iterator[Entry]:
+    """Yield the rows for bonuses and penalties that are not stated, and for the signed copy."""
+    table, sheet_id = view.loaded.table, view.status.sheet_id
+    if blank := list_blank_extra_parts(view):
+        is_bonus = table.parts[blank[0]] is table.bonus
+        label = t("Bonuses") if is_bonus else t("Penalties")
+        yield Entry(
+            t("Bonuses, penalties") if blank[1:] else label,
+            note=t("not stated, so counted as none"),
+            to=pack("sheet.part", sheet_id, blank[0]),
+            action=t("State it"),
+        )
+    if table.package:
+        papers = _name_required_papers(view, t)
+        yield Entry(
+            t("Signed copy"),
+            note=papers and t("To be sent with it: %(papers)s", papers=papers),
+            to=pack("sheetfiles.show", sheet_id),
+            action=t("Send"),
+            short=t("Attach the signed sheet"),
+        )
 
 
 def _describe_implausible(view: SheetView, t: Translator) -> dict[str, Markup]:
@@ -302,42 +325,28 @@ def warn_missing_attachments(view: SheetView, t: Translator) -> Markup:
     papers = _name_required_papers(view, t)
     if not papers or view.files or view.status.proxy or view.status.period.stage.is_fixed:
         return NO_WORDS
-    return t("📎 Not attached yet: %(papers)s", papers=papers)
+    return t("Not attached yet: %(papers)s", papers=papers)
+
+
+def list_attachment_warnings(view: SheetView, t: Translator) -> tuple[Entry, ...]:
+    """Return `warn_missing_attachments` as a row that leads to sending the papers."""
+    if not (papers := warn_missing_attachments(view, t)):
+        return ()
+    to = pack("sheetfiles.show", view.status.sheet_id)
+    return (Entry(t("Attach the signed sheet"), note=papers, to=to, action=t("Send")),)
 
 
 def warn_missing(view: SheetView, t: Translator) -> Markup:
     """Say how many items have no answer; empty if all have one."""
-    if not (count := len(view.totals.missing)):
-        return NO_WORDS
+    return "⚠️ " + _count_missing(view, t) if view.totals.missing else NO_WORDS
+
+
+def _count_missing(view: SheetView, t: Translator) -> Markup:
     return t.n(
-        "⚠️ %(count)s item has no answer: 0 points.",
-        "⚠️ %(count)s items have no answer: 0 points.",
-        count,
+        "%(count)s item has no answer: 0 points.",
+        "%(count)s items have no answer: 0 points.",
+        len(view.totals.missing),
     )
-
-
-def _find_skipped_parts(view: SheetView, t: Translator) -> Iterator[tuple[Markup, Button]]:
-    """Yield the bonus and deduction parts without any answer; the questions skip these parts."""
-    table = view.loaded.table
-    optional_parts = (
-        (table.bonus, t("the bonus points"), t("➕ Bonus points")),
-        (table.deductions, t("the deductions"), t("➖ Deductions")),
-    )
-    parts = [part.code for part in table.parts]
-    for part, name, label in optional_parts:
-        items = (
-            []
-            if part is None
-            else [state for state in view.in_part(part.code) if _is_answered_by_unit(state)]
-        )
-        if part is None or not items or any(item.answer for item in items):
-            continue
-        yield name, button(label, "sheet.part", view.status.sheet_id, parts.index(part.code))
-
-
-def _is_answered_by_unit(state: ItemState) -> bool:
-    """Return whether the unit answers the item; nobody answers what the system counts."""
-    return bool(state.item.counted) or not state.item.violations
 
 
 def list_accompanying_papers(view: SheetView, t: Translator) -> Markup:
@@ -353,7 +362,7 @@ def list_accompanying_papers(view: SheetView, t: Translator) -> Markup:
 
 def offer_signed_copy(view: SheetView, t: Translator) -> Button:
     """Offer the unit to attach its signed sheet."""
-    return button(t("📎 Attach the signed sheet"), "sheetfiles.show", view.status.sheet_id)
+    return button(t("Attach the signed sheet"), "sheetfiles.show", view.status.sheet_id)
 
 
 def _offer_required_copy(view: SheetView, t: Translator) -> Rows:
@@ -361,15 +370,10 @@ def _offer_required_copy(view: SheetView, t: Translator) -> Rows:
 
 
 def _format_paper(piece: PackagePiece, paper: EvidenceType, t: Translator) -> Markup:
-    line = Markup("• {}").format(t.pick(paper.vi, paper.en))
+    line = Markup("– {}").format(t.pick(paper.vi, paper.en))
     if piece.signed_by_vi:
         line += t(", signed by: %(who)s", who=piece.signed_by_vi)
     return line if piece.required else line + t(" (if there is one)")
-
-
-def _format_missing_item(item: ItemState, t: Translator) -> Markup:
-    name = to_plain_text(t.pick(item.item.name_vi, item.item.name_en), NAMES_SHOWN // ITEMS_SHOWN)
-    return Markup("• {} {}").format(item.item.code, name)
 
 
 def _offer_submission(view: SheetView, leader: str, t: Translator) -> Rows:
@@ -386,9 +390,7 @@ def _offer_submission(view: SheetView, leader: str, t: Translator) -> Rows:
             missing[0].number,
             style="primary",
         )
-        submit = button(
-            t("📤 Submit all the same"), "sheet.submit", sheet_id, to_hundredths(view.points)
-        )
+        submit = button(t("📤 Submit all the same"), "sheet.submit", sheet_id, shown)
         return ((fill,), (submit,), back)
     submit = button(
         t("📤 Submit %(points)s points", points=t.points(view.points)),
@@ -441,12 +443,11 @@ def render_receipt(view: SheetView, t: Translator) -> Screen:
         status.withdrawable
         and t("It can be withdrawn and changed until %(when)s.", when=t.moment(status.due_at)),
     )
-    subject = t("%(period)s · %(unit)s", period=period_of(status.period, t), unit=status.unit_name)
     layout = Layout(
         t("Receipt of a self-score sheet"),
-        context=f"{status.period.cluster_name} · " + subject,
+        context=f"{status.period.cluster_name} · " + name_sheet(status, t),
         figure=make_total_figure(view, t),
-        body=warn_missing_attachments(view, t),
+        entries=list_attachment_warnings(view, t),
         details=Details(t("Details"), details),
     )
     row = (button(t("📋 See the submitted sheet"), "sheet.show", status.sheet_id),)
@@ -455,14 +456,15 @@ def render_receipt(view: SheetView, t: Translator) -> Screen:
 
 def render_withdrawal_letter(status: SheetStatus, t: Translator) -> Screen:
     """Render the letter that tells a unit that a colleague has withdrawn its sheet."""
-    text = t(
-        "A colleague has withdrawn the self-score sheet of %(unit)s (%(period)s) to change it. "
-        "Please submit it again before %(when)s.",
-        unit=status.unit_name,
-        period=period_of(status.period, t),
-        when=t.moment(status.due_at),
+    layout = Layout(
+        t("A colleague has withdrawn the self-score sheet"),
+        context=name_sheet(status, t),
+        body=t(
+            "Once it is changed, submit it again before %(when)s.", when=t.moment(status.due_at)
+        ),
     )
-    return Screen(text, ((button(t("📋 Open the sheet"), "sheet.show", status.sheet_id),),))
+    link = button(t("📋 Open the sheet"), "sheet.show", status.sheet_id, style="primary")
+    return compose(layout, ((link,),))
 
 
 # -- returning ------------------------------------------------------------------------------------
@@ -471,15 +473,16 @@ def render_withdrawal_letter(status: SheetStatus, t: Translator) -> Screen:
 def ask_return_reason(view: SheetView, t: Translator) -> Screen:
     """Ask the head why the sheet is returned for correction."""
     status = view.status
-    text = join_paragraphs(
-        join_lines(bold(t("Return for correction")), Markup("{}").format(status.unit_name)),
-        bold(t("Please type the reason: what is to be corrected or completed.")),
-        small(t("The unit will receive these words.")),
+    layout = Layout(
+        t("Return for correction"),
+        context=name_sheet(status, t),
+        question=t("What should the unit correct or add?"),
+        placeholder=t("Reason"),
+        footnote=t("The unit will receive these words."),
     )
-    back = (button(t("◀️ Back to the unit"), "board.unit", status.sheet_id),)
-    return Screen(
-        text,
-        (back,),
+    return compose(
+        layout,
+        (make_back_row(t("◀️ Back to the unit"), "board.unit", status.sheet_id),),
         route=pack("board.return", status.sheet_id),
         asks=pack("board.reason", status.sheet_id),
     )
@@ -490,11 +493,11 @@ def confirm_returning_sheet(
 ) -> Screen:
     """Read the reason back, and offer new deadlines; pressing one returns the sheet."""
     status = view.status
-    text = join_paragraphs(
-        join_lines(bold(t("Return for correction")), Markup("{}").format(status.unit_name)),
-        t("Reason:"),
-        quote(why),
-        bold(t("Until when is the unit to submit again? The button sends the sheet back.")),
+    layout = Layout(
+        t("Return for correction"),
+        context=name_sheet(status, t),
+        body=join_lines(t("Reason:"), quote(why)),
+        question=t("Until when is the unit to submit again? The button sends the sheet back."),
     )
     rows = [
         (
@@ -507,7 +510,10 @@ def confirm_returning_sheet(
         )
         for due_at in dates
     ]
-    back = (button(t("◀️ Do not return"), "board.unit", status.sheet_id),)
-    return Screen(
-        text, (*rows, back), route=pack("board.reasoned", status.sheet_id), kept={"why": why}
+    back = make_back_row(t("◀️ Do not return"), "board.unit", status.sheet_id)
+    return compose(
+        layout,
+        (*set_button_role("choice", rows), back),
+        route=pack("board.reasoned", status.sheet_id),
+        kept={"why": why},
     )

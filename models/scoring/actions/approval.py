@@ -7,10 +7,11 @@ from sqlmodel import Session
 from models.people.access import Actor, Right, cluster_for
 from models.people.outbox import enqueue_letters, invalidate_screens
 from models.people.queries.members import Speaker, speakers
+from models.people.refusals import NotForYou
 from models.people.tables import Cluster, Role
 from models.scoring.access import OpenSheet
 from models.scoring.actions.sheet import Desk, open_desk, sum_up
-from models.scoring.refusals import LeaderApproves, SheetEmpty
+from models.scoring.refusals import LeaderApproves, NotAwaitingApproval, SheetEmpty
 from models.shared.audit import note
 from models.shared.days import local_date
 from models.shared.text import checked_reason
@@ -80,12 +81,12 @@ def hand_up(session: Session, me: Actor, sheet_id: int, now: datetime) -> str:
 def hand_back(session: Session, me: Actor, sheet_id: int, why: str, now: datetime) -> None:
     """Give a sheet back to the unit's officers with a reason, instead of approving it.
 
-    Who: anybody who speaks for the unit. When: the sheet can be changed. Does: stores the reason,
-    which the sheet shows; tells the others of the unit. Refuses: NotYourUnit, SheetHandedIn,
-    PeriodOver, ReasonNeeded, TextTooLong.
+    Who: a leader of the unit. When: the sheet waits for approval. Does: stores the reason, which
+    the sheet shows; tells the others of the unit. Refuses: NotYourUnit, SheetHandedIn, PeriodOver,
+    NotForYou, NotAwaitingApproval, ReasonNeeded, TextTooLong.
     """
+    desk = _open_waiting_sheet(session, me, sheet_id, now)
     reason = checked_reason(why)
-    desk = open_desk(session, me, sheet_id, now)
     desk.sheet.handed_up_at, desk.sheet.handed_back_why = None, reason
     people = speakers(session, desk.period.cluster_id, local_date(now), unit_id=desk.sheet.unit_id)
     others = {each.person_id for each in people if each.reachable} - {me.person_id}
@@ -93,6 +94,16 @@ def hand_back(session: Session, me: Actor, sheet_id: int, why: str, now: datetim
         session, now, "handed-back", f"{sheet_id}:{now.isoformat()}", sorted(others), sheet=sheet_id
     )
     _note(desk, "handed-back", why=reason)
+
+
+def _open_waiting_sheet(session: Session, me: Actor, sheet_id: int, now: datetime) -> Desk:
+    desk = open_desk(session, me, sheet_id, now)
+    people = speakers(session, desk.period.cluster_id, local_date(now), unit_id=desk.sheet.unit_id)
+    if me.person_id not in {person.person_id for person in people if person.role == Role.LEADER}:
+        raise NotForYou
+    if desk.sheet.handed_up_at is None:
+        raise NotAwaitingApproval
+    return desk
 
 
 def _note(desk: Desk, verb: str, **facts: str) -> None:
