@@ -67,6 +67,8 @@ class Turn:
     """Which of the person's browsers pressed the button; empty for anything else."""
     mail_signs_in: bool = True
     """Whether codes that open a page may be sent through this installation's mail server."""
+    read_sample_table: Callable[[], dict[str, Any]] | None = field(default=None, repr=False)
+    """Returns the criteria table that comes with the program."""
 
     def parse(self, function: Callable[[*Args], Result], *args: *Args) -> Result:
         """Return `function(*args)`, computed in a worker process while no transaction is open.

@@ -125,6 +125,11 @@ class Facts:
         return self.status is not None and self.status.state != SheetState.SUBMITTED
 
     @property
+    def subordinate(self) -> bool:
+        """Whether the person needs the head's consent, which the head herself never does."""
+        return not self.look_up("run")
+
+    @property
     def sent(self) -> bool:
         """Whether the own sheet has been handed in."""
         return self.status is not None and not self.unsent

@@ -7,13 +7,14 @@ from markupsafe import Markup
 
 from handlers.i18n import Translator
 from handlers.route import pack
+from handlers.scoring.buttons import make_back_row, make_secondary_button
 from handlers.scoring.decisions.timer_view import (
     format_deadline_day,
-    list_units_with_time_left,
+    list_time_left,
     offer_timer,
 )
-from handlers.screen import Button, Rows, Screen, button, join_lines, join_paragraphs
-from handlers.words import bold, name_cluster_period, period_of, small
+from handlers.scoring.layouts import lay_out_news, lay_out_period, list_warnings
+from handlers.screen import Button, Rows, Screen, button, compose, join_lines
 from models.criteria.rules.settings import Layer
 from models.people.access import Actor, Right, in_year, may
 from models.scoring.queries.period import PeriodState
@@ -60,25 +61,26 @@ def _has_unappraised_sheet(state: ScoreTable) -> bool:
 
 def offer_back_to_score_table(period_id: int, t: Translator) -> tuple[Button, ...]:
     """Return the row that leads back to the score table."""
-    return (button(t("◀️ Back to the table"), "ranking.show", period_id, 0),)
+    return make_back_row(t("◀️ Back to the table"), "ranking.show", period_id, 0)
 
 
 def confirm_closing(period: PeriodState, missing: tuple[str, ...], t: Translator) -> Screen:
     """Ask before self-scoring is closed, naming the units without a sheet."""
-    text = join_paragraphs(
-        join_lines(bold(t("Close self-scoring")), small(period_of(period, t))),
-        t(
-            "Sheets can then no longer be withdrawn. What is compared across the whole cluster is "
-            "computed, and appraisal begins."
-        ),
-        missing
-        and t("Without a sheet, and therefore without a rank: %(units)s.", units=t.joined(missing)),
+    unranked = missing and t(
+        "Without a sheet, and therefore without a rank: %(units)s.", units=t.joined(missing)
+    )
+    layout = lay_out_period(
+        t("Close self-scoring"),
+        period,
+        t,
+        body=t("Sheets can then no longer be withdrawn, and appraisal begins."),
+        entries=list_warnings(unranked),
     )
     rows = (
         (button(t("✅ Close self-scoring"), "agreeing.closed", period.period_id, style="primary"),),
-        (button(t("◀️ Not yet"), "board.show", period.period_id, 0),),
+        make_back_row(t("◀️ Not yet"), "board.show", period.period_id, 0),
     )
-    return Screen(text, rows, route=pack("agreeing.close", period.period_id))
+    return compose(layout, rows, route=pack("agreeing.close", period.period_id))
 
 
 def show_obstacles(
@@ -86,21 +88,23 @@ def show_obstacles(
 ) -> Screen:
     """Say what still runs before the table can be opened, and offer to end it."""
     period_id = period.period_id
-    text = join_paragraphs(
-        join_lines(bold(t("Open the table to the units")), small(period_of(period, t))),
-        awaited and list_units_with_time_left(Timer.SHEETS, awaited, t),
-        awaited and t("Wait for these sheets, or end their time, to open the table."),
-        crossing and t("Cross-scoring is still open. Please close it first."),
+    layout = lay_out_period(
+        t("Open the table to the units"),
+        period,
+        t,
+        body=join_lines(
+            awaited and t("Wait for these sheets, or end their time, to open the table."),
+            crossing and t("Cross-scoring is still open. Please close it first."),
+        ),
+        entries=list_time_left(Timer.SHEETS, awaited, t),
     )
     remedy = (
         offer_timer(period_id, Timer.SHEETS, t, "primary")
         if awaited
         else button(t("🔒 Close cross-scoring"), "cross.closing", period_id, style="primary")
     )
-    route = pack("agreeing.next", period_id)
-    return Screen(
-        text, ((remedy,), offer_back_to_score_table(period_id, t)), route, f"board:{period_id}"
-    )
+    rows = ((remedy,), offer_back_to_score_table(period_id, t))
+    return compose(layout, rows, route=pack("agreeing.next", period_id), topic=f"board:{period_id}")
 
 
 def confirm_opening(
@@ -113,24 +117,20 @@ def confirm_opening(
 ) -> Screen:
     """Ask until when units may object; each date opens the table, the `usual` one first."""
     period_id = state.period.period_id
-    text = join_paragraphs(
-        join_lines(bold(t("Open the table to the units")), small(period_of(state.period, t))),
-        t(
-            "Every unit will see the points of all units, layer by layer, and may object to any "
-            "item."
+    unchecked = unappraised and t(
+        "Not appraised, so that their own points count: %(units)s.", units=t.joined(unappraised)
+    )
+    layout = lay_out_period(
+        t("Open the table to the units"),
+        state.period,
+        t,
+        body=join_lines(
+            t("Every unit will see the points of all units, and may object to any item."),
+            explaining and t("Opening the table ends this."),
         ),
-        unappraised
-        and t(
-            "Not appraised, so that their own points count: %(units)s.",
-            units=t.joined(unappraised),
-        ),
-        explaining
-        and join_lines(
-            list_units_with_time_left(Timer.EXPLANATIONS, explaining, t),
-            t("Opening the table ends this."),
-        ),
-        bold(t("Until when may units object? The button opens the table.")),
-        t("For another time, type it, for example 07/01 14:30."),
+        entries=(*list_warnings(unchecked), *list_time_left(Timer.EXPLANATIONS, explaining, t)),
+        question=t("Until when may units object? The button opens the table."),
+        footnote=t("For another time, type it, for example 07/01 14:30."),
     )
     rows = [
         (
@@ -144,8 +144,8 @@ def confirm_opening(
         )
         for due_at in sorted(dates, key=lambda due_at: due_at != usual)
     ]
-    return Screen(
-        text,
+    return compose(
+        layout,
         (*rows, offer_back_to_score_table(period_id, t)),
         route=pack("agreeing.next", period_id),
         asks=pack("agreeing.until", period_id),
@@ -155,103 +155,83 @@ def confirm_opening(
 
 def confirm_locking(state: ScoreTable, waiting: int, now: datetime, t: Translator) -> Screen:
     """Ask before the table is locked; while units may object, offer to end their time."""
-    period = state.period
+    period, period_id = state.period, state.period.period_id
     until = period.review_due_at if period.review_due_at and now <= period.review_due_at else None
-    text = join_paragraphs(
-        join_lines(bold(t("Agree and lock the table")), small(period_of(period, t))),
-        t(
+    unanswered = waiting and t.n(
+        "%(count)s objection has no answer yet.",
+        "%(count)s objections have no answer yet.",
+        waiting,
+    )
+    layout = lay_out_period(
+        t("Agree and lock the table"),
+        period,
+        t,
+        due=t("Objections are taken until %(when)s.", when=t.moment(until)) if until else "",
+        body=t("To agree before then, end the time for objections first.") if until else "",
+        entries=list_warnings(unanswered),
+        footnote=t(
             "After this no number changes any more. Only the head and another office of the "
             "cluster together can reopen it."
         ),
-        until
-        and join_lines(
-            t("Objections are taken until %(when)s.", when=t.moment(until)),
-            t("To agree before then, end the time for objections first."),
-        ),
-        waiting
-        and t.n(
-            "⚠️ %(count)s objection has no answer yet.",
-            "⚠️ %(count)s objections have no answer yet.",
-            waiting,
-        ),
     )
-    lock = button(
-        t("🔒 Agree and lock"),
-        "agreeing.agreed",
-        period.period_id,
-        style="" if waiting else "primary",
-    )
+    style = "" if waiting else "primary"
+    lock = button(t("🔒 Agree and lock"), "agreeing.agreed", period_id, style=style)
     if until:
-        lock = offer_timer(period.period_id, Timer.OBJECTIONS, t, lock.style)
-    to_objections = button(
-        t("💬 Objections"), "objections.objections", period.period_id, style="primary"
-    )
-    rows = (
-        *(((to_objections,),) if waiting else ()),
-        (lock,),
-        offer_back_to_score_table(period.period_id, t),
-    )
-    return Screen(text, rows, route=pack("agreeing.next", period.period_id))
+        lock = offer_timer(period_id, Timer.OBJECTIONS, t, style)
+    answer = button(t("💬 Objections"), "objections.objections", period_id, style="primary")
+    rows = (*(((answer,),) if waiting else ()), (lock,), offer_back_to_score_table(period_id, t))
+    return compose(layout, rows, route=pack("agreeing.next", period_id))
 
 
 def confirm_publishing(state: ScoreTable, t: Translator) -> Screen:
     """Ask before the result is published."""
     period = state.period
-    text = join_paragraphs(
-        join_lines(bold(t("Publish the result")), small(period_of(period, t))),
-        t("Every unit will be told that the result is final."),
-    )
+    body = t("Every unit will be told that the result is final.")
     rows = (
         (button(t("📣 Publish"), "agreeing.published", period.period_id, style="primary"),),
         offer_back_to_score_table(period.period_id, t),
     )
-    return Screen(text, rows, route=pack("agreeing.next", period.period_id))
+    layout = lay_out_period(t("Publish the result"), period, t, body=body)
+    return compose(layout, rows, route=pack("agreeing.next", period.period_id))
 
 
-def lead_to_table(text: Markup, period: PeriodState, t: Translator) -> Screen:
-    """Return a letter with this text and a button to the period's score table."""
+def lead_to_table(text: Markup, period: PeriodState, t: Translator, body: str = "") -> Screen:
+    """Return a letter with the title `text`, and a button to the period's score table."""
     to_table = button(
         t("🏆 See the score table"), "ranking.show", period.period_id, 0, style="primary"
     )
-    return Screen(text, ((to_table,),))
+    return compose(lay_out_news(text, period, t, body=body), ((to_table,),))
+
+
+def _lead_to_result(title: Markup, period: PeriodState, t: Translator, body: str = "") -> Screen:
+    """Return a letter that leads to the reader's own result, and then to the whole table."""
+    own = button(t("See the result of scoring"), "ranking.own", period.period_id, style="primary")
+    table = make_secondary_button(t("🏆 See the score table"), "ranking.show", period.period_id, 0)
+    return compose(lay_out_news(title, period, t, body=body), ((own,), (table,)))
 
 
 def render_closed_letter(period: PeriodState, t: Translator) -> Screen:
     """Announce that self-scoring is closed."""
-    text = t(
-        "%(cluster)s has closed self-scoring for %(period)s. The sheets are being appraised; each "
-        "unit will be told the result and may explain.",
-        **name_cluster_period(period, t),
-    )
-    board = button(t("📊 Progress board"), "board.show", period.period_id)
-    return Screen(text, ((board,),))
+    body = t("The sheets are being appraised. Each unit will get its result and may explain.")
+    layout = lay_out_news(t("Self-scoring is closed"), period, t, body=body)
+    return compose(layout, ((button(t("📊 Progress board"), "board.show", period.period_id),),))
 
 
 def render_table_opened_letter(period: PeriodState, t: Translator) -> Screen:
     """Announce that the score table is open to objections."""
-    text = t(
-        "%(cluster)s has opened the score table of %(period)s to the units. Objections to any item "
-        "are received until <b>%(when)s</b>.",
-        **name_cluster_period(period, t),
-        when=t.moment(period.review_due_at) if period.review_due_at else "",
+    until = period.review_due_at
+    body = join_lines(
+        until and t("Objections are received until %(when)s.", when=t.moment(until)),
+        not period.of_periods and t("Explanations are no longer received."),
     )
-    ended = not period.of_periods and t("Explanations are no longer received.")
-    return lead_to_table(join_lines(text, ended), period, t)
+    return _lead_to_result(t("The score table is open"), period, t, body)
 
 
 def render_table_agreed_letter(period: PeriodState, t: Translator) -> Screen:
     """Announce that the score table is agreed and locked."""
-    text = t(
-        "%(cluster)s has agreed the score table of %(period)s. It is locked.",
-        **name_cluster_period(period, t),
-    )
-    return lead_to_table(text, period, t)
+    return _lead_to_result(t("The score table is agreed and locked"), period, t)
 
 
 def render_published_letter(period: PeriodState, t: Translator) -> Screen:
     """Announce that the result is published."""
-    text = t(
-        "%(cluster)s has published the result of %(period)s.",
-        **name_cluster_period(period, t),
-    )
-    return lead_to_table(text, period, t)
+    return _lead_to_result(t("The result is published"), period, t)

@@ -1,6 +1,7 @@
 """A period's appraisal: how far each unit is, who appraises, which explanations wait."""
 
 from collections.abc import Mapping
+from dataclasses import replace
 from typing import Any
 
 from handlers import on
@@ -31,13 +32,15 @@ def read_overview(turn: Turn, period_id: int) -> Overview:
 @on.show("appraisal.show")
 def show_overview(turn: Turn, period_id: int, page: PageNumber = 0) -> Screen:
     """Show how far the appraisal of each unit is."""
-    return view.render_overview(read_overview(turn, period_id), page, turn.t)
+    state = read_overview(turn, period_id)
+    screen = view.render_overview(state, page, turn.t)
+    return replace(screen, table=view.tabulate_appraisal(state, turn.t)) if turn.by_page else screen
 
 
 @on.show("appraisal.answers")
-def list_explanations(turn: Turn, period_id: int) -> Screen:
+def list_explanations(turn: Turn, period_id: int, page: PageNumber = 0) -> Screen:
     """List the explanations that wait for the reader's answer."""
-    return view.render_explanations(read_overview(turn, period_id), turn.t)
+    return view.render_explanations(read_overview(turn, period_id), turn.t, page)
 
 
 @on.show("appraisal.team")

@@ -1,34 +1,30 @@
 """The screens of a period's appraisal: each unit's progress, explanations, appraisers."""
 
-from collections.abc import Sequence
-
 from markupsafe import Markup
 
 from handlers.i18n import Translator
-from handlers.layout import Entry, Figure, Layout, Progress
-from handlers.paging import select_page
+from handlers.layout import Details, Entry, Figure, Layout, Progress, Status, Tone
+from handlers.paging import page_menu, select_page
 from handlers.route import pack
-from handlers.scoring.buttons import lead_with_primary, make_back_row
+from handlers.scoring.buttons import go_home, lead_with_primary, make_back_row
 from handlers.screen import (
+    Row,
     Rows,
     Screen,
+    Table,
     button,
     compose,
     join_lines,
-    join_paragraphs,
-    split_into_rows,
+    to_plain_text,
 )
 from handlers.words import (
-    bold,
     period_of,
 )
 from models.people.queries.members import MemberUnit
 from models.scoring.queries.appraising import BodyProgress, Overview, UnitAppraisal
 from models.scoring.rules.stages import Stage
 
-PER_PAGE = 15
-SHEETS_LISTED = 30
-"""At most this many waiting explanations are offered, the oldest first."""
+PER_PAGE = 12
 
 
 def appraisal_topic(period_id: int) -> str:
@@ -41,26 +37,34 @@ def render_overview(state: Overview, page: int, t: Translator) -> Screen:
     listed = select_page(state.rows, page, PER_PAGE, "appraisal.show", state.period.period_id)
     layout = Layout(
         t("Appraisal · %(period)s", period=period_of(state.period, t)),
-        context=state.period.cluster_name,
         figure=_show_progress(state, t),
         progress=Progress(_count_done(state), state.submitted),
-        entries=tuple(
-            _list_unit(state, row, number, t)
-            for number, row in enumerate(listed.rows, listed.first)
-        ),
+        entries=tuple(_list_unit(state, row, t) for row in listed.rows),
         footnote=_describe_appraisers(state, t),
         section=t("Appraising"),
     )
-    return compose(
-        layout,
-        (
-            *lead_with_primary((*offer_waiting_sheets(state, t), *_list_period_actions(state, t))),
-            *_list_unit_buttons(state, listed.rows),
-            *listed.turning,
-            make_back_row(t("🏠 Home"), "home.show"),
+    actions = lead_with_primary((*offer_waiting_sheets(state, t), *_list_period_actions(state, t)))
+    topic = appraisal_topic(state.period.period_id)
+    return compose(layout, (*listed.turning, *actions, go_home(t)), route=listed.route, topic=topic)
+
+
+def tabulate_appraisal(state: Overview, t: Translator) -> Table:
+    """Return all units as one table, for the page."""
+    entries = (_list_unit(state, row, t) for row in state.rows)
+    return Table(
+        tuple(map(to_plain_text, (t("Unit"), t("State"), t("Note")))),
+        tuple(
+            Row(
+                (
+                    entry.label,
+                    to_plain_text(entry.status.to_text()),
+                    to_plain_text(entry.note, 300),
+                ),
+                entry.to,
+            )
+            for entry in entries
+            if entry.status
         ),
-        route=listed.route,
-        topic=appraisal_topic(state.period.period_id),
     )
 
 
@@ -82,23 +86,16 @@ def _show_progress(state: Overview, t: Translator) -> Figure:
     return Figure(str(_count_done(state)), caption)
 
 
-def _list_unit(state: Overview, row: UnitAppraisal, number: int, t: Translator) -> Entry:
+def _list_unit(state: Overview, row: UnitAppraisal, t: Translator) -> Entry:
     opens = state.period.stage is Stage.APPRAISAL and row.mine and row.submitted
+    progress, *remarks = _list_remarks(row, t)
+    tone: Tone = "good" if row.told else "waiting" if row.submitted and not row.own else "neutral"
     return Entry(
-        f"{number}. {row.short_name}",
-        note=Markup(", ").join(_list_remarks(row, t)),
+        row.short_name,
+        status=Status(progress.removeprefix("⚠️ "), "bad" if row.own and row.nobody else tone),
+        note=Markup(", ").join(remarks),
         to=pack("appraisal.sheet", row.sheet_id) if opens else "",
     )
-
-
-def _choose_mark(row: UnitAppraisal) -> str:
-    if row.told:
-        return "📞" if row.unreachable else "📨"
-    if not row.submitted:
-        return "🚫"
-    if row.own:
-        return "▫️"
-    return "✅" if row.done >= row.whole else "📝" if row.done else "⬜"
 
 
 def _list_remarks(row: UnitAppraisal, t: Translator) -> list[Markup]:
@@ -175,17 +172,6 @@ def offer_waiting_sheets(state: Overview, t: Translator) -> Rows:
     return tuple(rows)
 
 
-def _list_unit_buttons(state: Overview, rows: Sequence[UnitAppraisal]) -> Rows:
-    if state.period.stage is not Stage.APPRAISAL:
-        return ()
-    buttons = [
-        button(f"{_choose_mark(row)} {row.short_name}", "appraisal.sheet", row.sheet_id)
-        for row in rows
-        if row.mine and row.submitted
-    ]
-    return split_into_rows(buttons, 2)
-
-
 def _list_period_actions(state: Overview, t: Translator) -> Rows:
     period_id, rows = state.period.period_id, []
     if state.waiting:
@@ -201,58 +187,55 @@ def _list_period_actions(state: Overview, t: Translator) -> Rows:
     return (*rows, (button(t("📊 Progress board"), "board.show", period_id),))
 
 
-def render_explanations(state: Overview, t: Translator) -> Screen:
-    """List the explanations that wait for the reader's answer."""
+def render_explanations(state: Overview, t: Translator, page: int = 0) -> Screen:
+    """List the explanations that wait for the reader's answer, the oldest first."""
     period_id = state.period.period_id
-    buttons = [
-        button(
-            f"💬 {explanation.short_name} · {explanation.code}",
-            "appraisal.exchange",
-            explanation.exchange_id,
-        )
-        for explanation in state.waiting[:SHEETS_LISTED]
-    ]
-    text = join_paragraphs(
-        bold(t("💬 Explanations to be answered")),
-        t("Choose an explanation.") if buttons else t("Every explanation has its answer."),
+    listed = page_menu(state.waiting, page, "appraisal.answers", period_id)
+    layout = Layout(
+        t("Explanations to be answered"),
+        body="" if state.waiting else t("Every explanation has its answer."),
+        entries=tuple(
+            Entry(
+                f"{explanation.short_name} · {explanation.code}",
+                to=pack("appraisal.exchange", explanation.exchange_id),
+            )
+            for explanation in listed.rows
+        ),
+        section=t("Appraising"),
     )
-    back = (button(t("◀️ All units"), "appraisal.show", period_id),)
-    return Screen(
-        text,
-        (*split_into_rows(buttons, 1), back),
-        route=pack("appraisal.answers", period_id),
-        topic=appraisal_topic(period_id),
-    )
+    rows = (*listed.turning, make_back_row(t("◀️ All units"), "appraisal.show", period_id))
+    return compose(layout, rows, route=listed.route, topic=appraisal_topic(period_id))
 
 
 def render_appraisers(
     state: Overview, units: tuple[MemberUnit, ...], appointed: frozenset[int], t: Translator
 ) -> Screen:
-    """List the units, each with a button that appoints it as an appraiser or dismisses it."""
+    """List the units to tick: a ticked one is appointed to appraise."""
     period_id = state.period.period_id
-    text = join_paragraphs(
-        bold(t("👥 Appoint who appraises")),
-        t(
-            "A unit that is appointed appraises every sheet but its own. The head appraises all "
-            "others; the head's own sheet is appraised by the deputy and the appointed units."
+    rules = t(
+        "A unit that is appointed appraises every sheet but its own. The head appraises all "
+        "others; the head's own sheet is appraised by the deputy and the appointed units."
+    )
+    layout = Layout(
+        t("Appoint who appraises"),
+        body=_describe_appraisers(state, t),
+        entries=tuple(
+            Entry(
+                unit.short_name,
+                to=pack(
+                    "appraisal.dismiss" if unit.unit_id in appointed else "appraisal.appoint",
+                    period_id,
+                    unit.unit_id,
+                ),
+                selected=unit.unit_id in appointed,
+            )
+            for unit in units
         ),
-        _describe_appraisers(state, t),
+        details=Details(t("Who appraises whom"), rules),
+        section=t("Appraising"),
     )
-    buttons = [
-        button(
-            f"{'✅' if unit.unit_id in appointed else '⬜'} {unit.short_name}",
-            "appraisal.dismiss" if unit.unit_id in appointed else "appraisal.appoint",
-            period_id,
-            unit.unit_id,
-        )
-        for unit in units
-    ]
-    back = (button(t("◀️ All units"), "appraisal.show", period_id),)
     args = state.period.cluster_id, state.period.year
-    outside = button(t("🏛 Bodies from outside"), "outside.show", *args)
-    return Screen(
-        text,
-        (*split_into_rows(buttons, 2), (outside,), back),
-        route=pack("appraisal.team", period_id),
-        topic=appraisal_topic(period_id),
-    )
+    outside = button(t("🏛 Bodies from outside"), "outside.show", *args, role="menu")
+    rows = ((outside,), make_back_row(t("◀️ All units"), "appraisal.show", period_id))
+    route = pack("appraisal.team", period_id)
+    return compose(layout, rows, route=route, topic=appraisal_topic(period_id))

@@ -5,10 +5,11 @@ from dataclasses import replace
 from markupsafe import Markup
 
 from handlers.i18n import Translator
-from handlers.layout import Details, Entry, Figure, Layout, Progress
+from handlers.layout import Details, Entry, Figure, Layout, Progress, Status
 from handlers.paging import list_neighbour_buttons, select_page
 from handlers.route import pack
 from handlers.scoring.buttons import make_back_row, make_sheet_part_button, set_button_role
+from handlers.scoring.layouts import join_with_dots, name_item
 from handlers.scoring.sheets.item_view import format_answer
 from handlers.scoring.sheets.proxy_words import (
     describe_entry_on_behalf,
@@ -22,7 +23,6 @@ from handlers.screen import (
     button,
     compose,
     join_lines,
-    join_paragraphs,
     split_into_rows,
     to_plain_text,
 )
@@ -31,7 +31,6 @@ from handlers.words import (
     bold,
     format_standard_points,
     format_with_code,
-    part_name,
     period_of,
     sheet_topic,
 )
@@ -39,9 +38,9 @@ from models.scoring.queries.appraisal import AppraisalView, AppraisedItem, Mark
 from models.scoring.rules.stages import Stage
 from models.shared.points import ZERO
 
-MARKS = {Mark.WAITING: "⬜", Mark.AGREED: "✅", Mark.CHANGED: "≠"}
+MARKS = {Mark.WAITING: "⬜", Mark.AGREED: "✅", Mark.CHANGED: "✏️"}
 LISTED = 12
-"""At most this many changed items are named on a sheet's overview."""
+"""At most this many changed items are named on one screen."""
 SAID = 80
 """Characters of a name or a reason in a list."""
 
@@ -54,17 +53,12 @@ def render_sheet(view: AppraisalView, *, may_run: bool, t: Translator) -> Screen
         _describe_delivery(view, t),
         _describe_awaited(view, t),
     )
-    details = join_paragraphs(
-        join_lines(
-            *(_format_part(view, number, t) for number in range(len(_list_part_codes(view))))
-        ),
-        can_appraise(view) and _explain_typing(view, t),
-    )
     layout = replace(
-        lay_out_appraisal(view, t, *body, list_changes(view, t)),
+        lay_out_appraisal(view, t, *body),
+        entries=_list_changed_items(view, t),
         figure=Figure(str(view.count(view.marked(Mark.WAITING))), t("left to appraise")),
         progress=Progress(*view.progress),
-        details=Details(t("Details"), details),
+        details=Details(t("Quick entry"), _explain_typing(view, t)) if can_appraise(view) else None,
     )
     return compose(
         layout,
@@ -114,6 +108,32 @@ def list_changes(view: AppraisalView, t: Translator) -> Markup:
 def can_appraise(view: AppraisalView) -> bool:
     """Return whether the sheet is submitted and its period is in appraisal."""
     return view.submitted and view.sheet.status.period.stage is Stage.APPRAISAL
+
+
+def _list_changed_items(view: AppraisalView, t: Translator) -> tuple[Entry, ...]:
+    changed = view.differing
+    entries = [
+        replace(
+            list_appraised_item(item, t),
+            to=pack("appraisal.item", *make_item_route_args(view, item)),
+            heading="" if position else t("Recognised otherwise than declared"),
+        )
+        for position, item in enumerate(changed[:LISTED])
+    ]
+    if len(changed) > LISTED:
+        entries.append(Entry(t("… and %(more)s more", more=len(changed) - LISTED)))
+    return tuple(entries)
+
+
+def list_appraised_item(item: AppraisedItem, t: Translator, reason_limit: int = SAID) -> Entry:
+    """Return an item's row: its points, and the reason if they were changed."""
+    reason = item.judgement.reason if item.judgement and item.mark is Mark.CHANGED else ""
+    return Entry(
+        name_item(item.state.item, t, SAID),
+        to_plain_text(format_points(item, t), SAID),
+        note=to_plain_text(reason, reason_limit),
+        short=item.code,
+    )
 
 
 def _explain_typing(view: AppraisalView, t: Translator) -> Markup:
@@ -188,23 +208,11 @@ def _count_appraised(view: AppraisalView, part: str) -> Progress:
     return Progress(total - len(view.marked(Mark.WAITING, part)), total)
 
 
-def _format_part(view: AppraisalView, number: int, t: Translator) -> Markup:
-    part = view.sheet.loaded.table.parts[number]
-    progress = _count_appraised(view, part.code)
-    return t(
-        "<b>%(code)s.</b> %(name)s: %(done)s/%(all)s items",
-        code=part.code,
-        name=part_name(part, view.sheet.loaded.table, t),
-        done=progress.done,
-        all=progress.total,
-    )
-
-
 def format_change(item: AppraisedItem, t: Translator) -> Markup:
     """Format a changed item: its declared and recognised points, and the reason."""
     reason = item.judgement.reason if item.judgement else ""
     return t(
-        "≠ %(code)s: %(points)s – %(reason)s",
+        "%(code)s: %(points)s – %(reason)s",
         code=item.code,
         points=format_points(item, t),
         reason=to_plain_text(reason, SAID),
@@ -295,8 +303,8 @@ def render_appraisal_part(view: AppraisalView, number: int, page: int, t: Transl
         format_with_code(part, t),
         context=status.unit_name,
         entries=tuple(
-            Entry(
-                format_item(item, t), to=pack("appraisal.item", *make_item_route_args(view, item))
+            replace(
+                _list_item(item, t), to=pack("appraisal.item", *make_item_route_args(view, item))
             )
             for item in items.rows
         ),
@@ -304,17 +312,10 @@ def render_appraisal_part(view: AppraisalView, number: int, page: int, t: Transl
         section=t("Appraising"),
     )
     rest = (offer_agreeing_with_rest(status.sheet_id, number + 1, waiting, t),)
-    buttons = [
-        button(
-            f"{MARKS[item.mark]} {item.code}", "appraisal.item", status.sheet_id, item.state.number
-        )
-        for item in items.rows
-    ]
     return compose(
         layout,
         (
             *((rest,) if waiting and can_appraise(view) else ()),
-            *split_into_rows(buttons, 3),
             *set_button_role("link", (*items.turning, _offer_neighbours(view, number, t))),
             make_back_row(t("📋 Sheet"), "appraisal.sheet", status.sheet_id),
         ),
@@ -330,21 +331,31 @@ def make_item_route_args(view: AppraisalView, item: AppraisedItem) -> tuple[int,
 
 
 def format_item(item: AppraisedItem, t: Translator) -> Markup:
-    """Format an item for a list: its mark, points, evidence and any open question."""
+    """Format an item as one line: its points, state, evidence and any open question."""
+    return _list_item(item, t).to_text()
+
+
+def make_mark_status(item: AppraisedItem, t: Translator) -> Status | None:
+    """Return whether the appraiser has agreed with the item or changed it; None while it waits."""
+    if item.mark is Mark.WAITING:
+        return None
+    return Status(t("agreed with"), "good") if item.mark is Mark.AGREED else Status(t("corrected"))
+
+
+def _list_item(item: AppraisedItem, t: Translator) -> Entry:
+    """Return an item's row in its part, under the number by which it is typed."""
     left_out = item.computed or item.working.not_assigned
     highest = "" if left_out else f"/{format_standard_points(item.state.item, t)}"
-    evidence_count, waits = (
-        item.state.proof.pieces,
-        any(exchange.waits for exchange in item.exchanges),
-    )
-    return t(
-        "%(mark)s %(number)s) %(code)s %(name)s: %(points)s%(hung)s",
-        mark=MARKS[item.mark],
-        number=item.state.number,
-        code=item.code,
-        name=to_plain_text(t.pick(item.state.item.name_vi, item.state.item.name_en), SAID),
-        points=format_points(item, t) + highest,
-        hung=(f" 📎{evidence_count}" if evidence_count else "") + (" ❓" if waits else ""),
+    pieces = item.state.proof.pieces
+    return Entry(
+        f"{item.state.number}) {name_item(item.state.item, t, SAID)}",
+        to_plain_text(format_points(item, t), SAID) + highest,
+        status=make_mark_status(item, t),
+        note=join_with_dots(
+            pieces and t("Evidence: %(count)s", count=pieces),
+            any(exchange.waits for exchange in item.exchanges) and t("waiting"),
+        ),
+        short=f"{MARKS[item.mark]} {item.code}",
     )
 
 

@@ -7,28 +7,30 @@ from decimal import Decimal
 from markupsafe import Markup
 
 from handlers.i18n import Translator
-from handlers.layout import Details
+from handlers.layout import Details, Entry, Layout
 from handlers.paging import find_page_number, list_neighbour_buttons
 from handlers.route import pack
 from handlers.scoring.appraisal_view import (
-    MARKS,
     can_appraise,
     format_declared_points,
     format_recognised_points,
     make_item_route_args,
+    make_mark_status,
 )
-from handlers.scoring.buttons import make_back_row, set_button_role
+from handlers.scoring.buttons import go_back, make_back_row, make_secondary_button, set_button_role
 from handlers.scoring.explaining_view import (
     SAID_AT_MOST,
     format_exchange,
     format_questions_and_replies,
+    lay_out_appraised_item,
+    list_points,
 )
+from handlers.scoring.layouts import join_with_dots, name_item
 from handlers.scoring.sheets.evidence_view import list_reuse_warnings
 from handlers.scoring.sheets.item_view import (
     describe_declaration,
     explain_scoring,
     format_answer,
-    format_item_title,
     lay_out_item,
     name_required_evidence,
 )
@@ -47,9 +49,7 @@ from handlers.words import (
     PART_SHOWN,
     address_as_comrade,
     bold,
-    quote,
     sheet_topic,
-    small,
 )
 from models.criteria.rules.answers import Answer
 from models.criteria.rules.settings import Layer
@@ -89,6 +89,7 @@ def render_item(
     )
     layout = replace(
         lay_out_item(view.sheet, found.state, t, *body),
+        status=make_mark_status(found, t),
         details=Details(t("Rules"), rules) if rules else None,
         footnote=_explain_changing(found, t) if can_appraise(view) else "",
         placeholder=t("Correction and reason") if can_appraise(view) else "",
@@ -107,13 +108,12 @@ def _describe_judgement(item: AppraisedItem, computed: Decimal | None, t: Transl
     judgement = item.judgement
     if judgement is None:
         return join_lines(
-            t("%(mark)s Not appraised yet.", mark=MARKS[Mark.WAITING]),
+            t("Not appraised yet."),
             item.scored_by and t("🏛 Scored by %(body)s", body=item.scored_by),
         )
     return join_lines(
         t(
-            "%(mark)s Recognised: <b>%(value)s</b>",
-            mark=MARKS[item.mark],
+            "Recognised: <b>%(value)s</b>",
             value=format_recognised_points(item, t),
         ),
         computed is not None
@@ -192,10 +192,9 @@ def ask_reason(
 ) -> Screen:
     """Ask for the reason of points that were typed without one."""
     args = (*make_item_route_args(view, found), version)
-    back = button(t("◀️ Back"), "appraisal.item", *args[:2])
-    return Screen(
-        format_reason_prompt(view, found, typed, t),
-        ((back,),),
+    return compose(
+        _lay_out_reason_prompt(view, found, typed, t),
+        (go_back(t, "appraisal.item", *args[:2]),),
         route=pack("appraisal.why", *args),
         topic=sheet_topic(args[0]),
         asks=pack("appraisal.because", *args),
@@ -206,15 +205,18 @@ def ask_reason(
 def format_reason_prompt(
     view: AppraisalView, found: AppraisedItem, typed: str, t: Translator
 ) -> Markup:
-    """Show the declared and the typed points, and ask for the reason."""
-    return join_paragraphs(
-        format_item_title(view.sheet, found.state, t),
-        t(
-            "Declared %(declared)s, recognised <b>%(typed)s</b>.",
-            declared=format_declared_points(found, t),
-            typed=typed,
-        ),
-        bold(t("Please type the reason, which the unit will read.")),
+    """Show the declared and the typed points as text, and ask for the reason."""
+    return _lay_out_reason_prompt(view, found, typed, t).to_text()
+
+
+def _lay_out_reason_prompt(
+    view: AppraisalView, item: AppraisedItem, typed: str, t: Translator
+) -> Layout:
+    return replace(
+        lay_out_appraised_item(view, item, t),
+        entries=(list_points(item, t)[0], Entry(t("Appraisal"), typed)),
+        question=t("Please type the reason, which the unit will read."),
+        placeholder=t("Reason"),
     )
 
 
@@ -223,32 +225,27 @@ def render_history(
 ) -> Screen:
     """Show who changed the recognised points, when, from what to what, and why."""
     args = make_item_route_args(view, found)
-    entries = [
-        _format_change(found, change, t) for change in changes if change.layer is Layer.STANDING
-    ]
-    text = join_paragraphs(
-        format_item_title(view.sheet, found.state, t),
-        bold(t("History of the appraisal")),
-        join_lines(*entries) if entries else t("Nothing has been changed yet."),
+    entries = tuple(
+        _list_change(found, change, t) for change in changes if change.layer is Layer.STANDING
     )
-    back = (button(t("◀️ Back"), "appraisal.item", *args),)
-    return Screen(
-        text,
-        (back,),
-        route=pack("appraisal.history", *args),
-        topic=sheet_topic(args[0]),
+    layout = Layout(
+        t("History of the appraisal"),
+        context=join_lines(view.sheet.status.unit_name, name_item(found.state.item, t, 200)),
+        body="" if entries else t("Nothing has been changed yet."),
+        entries=entries,
+        section=t("Appraising"),
     )
+    rows = (go_back(t, "appraisal.item", *args),)
+    return compose(layout, rows, route=pack("appraisal.history", *args), topic=sheet_topic(args[0]))
 
 
-def _format_change(item: AppraisedItem, change: Change, t: Translator) -> Markup:
-    reason = to_plain_text(change.why, SAID_IN_HISTORY)
-    return t(
-        "• %(when)s, %(who)s: %(old)s → %(new)s%(why)s",
-        when=t.moment(change.at),
-        who=address_as_comrade(change.by, t),
-        old=_format_value(item, change.old, change.old_points, t),
-        new=_format_value(item, change.new, change.new_points, t),
-        why=f" – {reason}" if reason else "",
+def _list_change(item: AppraisedItem, change: Change, t: Translator) -> Entry:
+    old = _format_value(item, change.old, change.old_points, t)
+    new = _format_value(item, change.new, change.new_points, t)
+    return Entry(
+        join_with_dots(t.moment(change.at), address_as_comrade(change.by, t)),
+        new if old == "–" else f"{old} → {new}",
+        note=to_plain_text(change.why, SAID_IN_HISTORY),
     )
 
 
@@ -268,15 +265,15 @@ def _format_value(item: AppraisedItem, answer: Answer | None, points: str, t: Tr
 def ask_question(view: AppraisalView, found: AppraisedItem, t: Translator) -> Screen:
     """Ask the appraiser to type a question to the unit."""
     args = make_item_route_args(view, found)
-    text = join_paragraphs(
-        format_item_title(view.sheet, found.state, t),
-        *format_questions_and_replies(found, t),
-        bold(t("Please type the question to the unit (at most 1000 characters).")),
+    layout = replace(
+        lay_out_appraised_item(view, found, t),
+        body=join_paragraphs(*format_questions_and_replies(found, t)),
+        question=t("Please type the question to the unit (at most 1000 characters)."),
+        placeholder=t("Question of the appraiser"),
     )
-    back = button(t("◀️ Back"), "appraisal.item", *args)
-    return Screen(
-        text,
-        ((back,),),
+    return compose(
+        layout,
+        (go_back(t, "appraisal.item", *args),),
         route=pack("appraisal.question", *args),
         topic=sheet_topic(args[0]),
         asks=pack("appraisal.asked", *args),
@@ -287,41 +284,25 @@ def render_explanation(
     view: AppraisalView, found: AppraisedItem, said: Said, t: Translator
 ) -> Screen:
     """Show a unit's explanation; the appraiser types other points or keeps the old ones."""
-    text = join_paragraphs(
-        join_lines(
-            Markup("{}").format(view.sheet.status.unit_name),
-            format_item_title(view.sheet, found.state, t),
-        ),
-        _describe_disputed_points(found, t),
-        format_exchange(said, t),
-        can_appraise(view)
-        and said.waits
-        and join_lines(
-            bold(t("Type other points and the reason, or keep what was recognised.")),
-            small(t("For example: 95 vì đã bổ sung quyết định")),
-        ),
-    )
     answerable = said.waits and can_appraise(view)
-    return Screen(
-        text,
+    layout = replace(
+        lay_out_appraised_item(view, found, t),
+        body=format_exchange(said, t),
+        entries=list_points(found, t),
+    )
+    if answerable:
+        layout = replace(
+            layout,
+            question=t("Type other points and the reason, or keep what was recognised."),
+            footnote=t("For example: 95 vì đã bổ sung quyết định"),
+            placeholder=t("Correction and reason"),
+        )
+    return compose(
+        layout,
         _list_explanation_buttons(view, found, said, answerable=answerable, t=t),
         route=pack("appraisal.exchange", said.exchange_id),
         topic=sheet_topic(view.sheet.status.sheet_id),
         asks=pack("appraisal.conceded", said.exchange_id) if answerable else "",
-    )
-
-
-def _describe_disputed_points(item: AppraisedItem, t: Translator) -> Markup:
-    judgement = item.judgement
-    return join_lines(
-        t("Declared: <b>%(answer)s</b>", answer=format_declared_points(item, t)),
-        judgement
-        and t(
-            "%(mark)s Recognised: <b>%(value)s</b>",
-            mark=MARKS[item.mark],
-            value=format_recognised_points(item, t),
-        ),
-        judgement and judgement.reason and quote(judgement.reason),
     )
 
 
@@ -337,26 +318,23 @@ def _list_explanation_buttons(
         count = item.state.proof.pieces
         rows.append((button(t("📎 Evidence (%(count)s)", count=count), "evidence.of", *args),))
     period_id = view.sheet.status.period.period_id
-    back = (
-        button(t("◀️ Back to the item"), "appraisal.item", *args),
-        button(t("💬 Explanations"), "appraisal.answers", period_id),
-    )
-    return (*rows, back)
+    others = make_secondary_button(t("💬 Explanations"), "appraisal.answers", period_id)
+    return (*rows, (others,), make_back_row(t("◀️ Back to the item"), "appraisal.item", *args))
 
 
 def ask_reason_to_keep(
     view: AppraisalView, found: AppraisedItem, said: Said, t: Translator
 ) -> Screen:
     """Ask why the recognised points stay despite the unit's explanation."""
-    text = join_paragraphs(
-        format_item_title(view.sheet, found.state, t),
-        format_exchange(said, t),
-        bold(t("Please type why it stays as appraised; the unit will read it.")),
+    layout = replace(
+        lay_out_appraised_item(view, found, t),
+        body=format_exchange(said, t),
+        question=t("Please type why it stays as appraised; the unit will read it."),
+        placeholder=t("Reason"),
     )
-    back = button(t("◀️ Back"), "appraisal.exchange", said.exchange_id)
-    return Screen(
-        text,
-        ((back,),),
+    return compose(
+        layout,
+        (go_back(t, "appraisal.exchange", said.exchange_id),),
         route=pack("appraisal.keep", said.exchange_id),
         topic=sheet_topic(view.sheet.status.sheet_id),
         asks=pack("appraisal.kept", said.exchange_id),
@@ -367,10 +345,9 @@ def ask_reason_to_concede(
     view: AppraisalView, found: AppraisedItem, said: Said, typed: str, t: Translator
 ) -> Screen:
     """Ask for the reason of points that were conceded without one."""
-    back = button(t("◀️ Back"), "appraisal.exchange", said.exchange_id)
-    return Screen(
-        format_reason_prompt(view, found, typed, t),
-        ((back,),),
+    return compose(
+        _lay_out_reason_prompt(view, found, typed, t),
+        (go_back(t, "appraisal.exchange", said.exchange_id),),
         route=pack("appraisal.granting", said.exchange_id),
         topic=sheet_topic(view.sheet.status.sheet_id),
         asks=pack("appraisal.granted", said.exchange_id),

@@ -1,7 +1,6 @@
 """The progress board: the head follows the units, reminds them, reads and returns sheets."""
 
 from collections.abc import Mapping
-from dataclasses import replace
 from datetime import datetime, timedelta
 from typing import Any
 
@@ -40,9 +39,7 @@ def _load_board(turn: Turn, period_id: int) -> Board:
 @on.show("board.show")
 def show_progress(turn: Turn, period_id: int, page: PageNumber = 0) -> Screen:
     """Show how far every unit is with its sheet."""
-    state = _load_board(turn, period_id)
-    screen = view.render_board(state, page, turn.now, turn.t)
-    return replace(screen, table=view.tabulate_board(state, turn.t)) if turn.by_page else screen
+    return show_board(turn, period_id, page)
 
 
 @on.show("board.unit")

@@ -1,16 +1,22 @@
 """The progress board, a unit and its sheet on it, and the letters that the board sends."""
 
-from collections.abc import Sequence
 from dataclasses import replace
 from datetime import datetime
 
 from markupsafe import Markup
 
 from handlers.i18n import Translator
-from handlers.layout import Details, Entry, Figure, Layout, Progress, Status, Tone
+from handlers.layout import Entry, Figure, Layout, Progress, Status, Tone
 from handlers.paging import select_page
 from handlers.route import pack
-from handlers.scoring.buttons import lead_with_primary, make_back_row, make_secondary_button
+from handlers.scoring.buttons import (
+    go_home,
+    lead_with_primary,
+    make_back_row,
+    make_secondary_button,
+    set_button_role,
+)
+from handlers.scoring.layouts import lay_out_sheet_news, name_item
 from handlers.scoring.sheets.item_view import format_answer
 from handlers.scoring.sheets.proxy_words import (
     format_who_entered_sheet,
@@ -26,7 +32,6 @@ from handlers.screen import (
     button,
     compose,
     join_lines,
-    join_paragraphs,
     split_into_rows,
     to_plain_text,
 )
@@ -45,8 +50,8 @@ MARKS = {
     Standing.NOT_STARTED: "⬜",
     Standing.NEVER_JOINED: "🚫",
 }
-PER_PAGE = 15
-SHEET_PAGE = 14
+PER_PAGE = 12
+SHEET_PAGE = 12
 
 
 def board_topic(period_id: int) -> str:
@@ -54,36 +59,22 @@ def board_topic(period_id: int) -> str:
     return f"board:{period_id}"
 
 
-def render_board(state: Board, page: int, now: datetime, t: Translator) -> Screen:
+def render_board(
+    state: Board, page: int, now: datetime, t: Translator, own_unit_id: int | None = None
+) -> Screen:
     """Show who has submitted, is under way, has not begun or has never joined."""
     period = state.period
     listed = select_page(state.rows, page, PER_PAGE, "board.show", period.period_id)
-    legend = join_lines(
-        t("✅ submitted · 📝 under way · ⬜ not begun"), t("⚠️ returned · 🚫 nobody has joined")
+    entries = (_list_unit(row, t, is_own=row.unit_id == own_unit_id) for row in listed.rows)
+    layout = replace(_lay_out_board(state, now, t), context="", entries=tuple(entries))
+    actions = lead_with_primary(
+        (*_list_period_actions(state, now, t), *_list_adjustments(state, t))
     )
-    layout = replace(
-        _lay_out_board(state, now, t),
-        details=Details(t("Signs"), legend),
-        entries=tuple(
-            _list_unit(row, number, t) for number, row in enumerate(listed.rows, listed.first)
-        ),
-    )
-    return compose(
-        layout,
-        (
-            *_list_unit_buttons(listed.rows),
-            *listed.turning,
-            *lead_with_primary(
-                (*_list_period_actions(state, now, t), *_list_adjustments(state, t))
-            ),
-            make_back_row(t("🏠 Home"), "home.show"),
-        ),
-        route=listed.route,
-        topic=board_topic(period.period_id),
-    )
+    rows = (*listed.turning, *actions, go_home(t))
+    return compose(layout, rows, route=listed.route, topic=board_topic(period.period_id))
 
 
-def tabulate_board(state: Board, t: Translator) -> Table:
+def tabulate_board(state: Board, t: Translator, own_unit_id: int | None = None) -> Table:
     """Return all units as one table, for the page."""
     return Table(
         tuple(map(to_plain_text, (t("Unit"), t("State"), t("Points")))),
@@ -96,6 +87,7 @@ def tabulate_board(state: Board, t: Translator) -> Table:
                     "" if row.points is None else t.points(row.points),
                 ),
                 "" if row.points is None else pack("board.unit", row.sheet_id),
+                mine=row.unit_id == own_unit_id,
             )
             for row in state.rows
         ),
@@ -128,14 +120,15 @@ def _lay_out_board(state: Board, now: datetime, t: Translator) -> Layout:
     )
 
 
-def _list_unit(row: UnitRow, number: int, t: Translator) -> Entry:
+def _list_unit(row: UnitRow, t: Translator, *, is_own: bool) -> Entry:
     state, *remarks = _describe_standing(row, t)
     tone: Tone = "bad" if row.over or row.late_days else "waiting"
     return Entry(
-        f"{number}. {row.short_name}",
+        row.short_name,
         status=Status(state, "good" if row.standing == Standing.SUBMITTED else tone),
         note=Markup(", ").join(remarks),
         to="" if row.points is None else pack("board.unit", row.sheet_id),
+        mine=is_own,
     )
 
 
@@ -170,16 +163,6 @@ def _describe_standing(row: UnitRow, t: Translator) -> list[Markup]:
         row.is_unreached and t("gets no reminders"),
     )
     return [*phrases, *(remark for remark in remarks if remark and isinstance(remark, Markup))]
-
-
-def _list_unit_buttons(rows: Sequence[UnitRow]) -> Rows:
-    """Offer the units whose points the reader may see."""
-    buttons = [
-        button(f"{MARKS[row.standing]} {row.short_name}", "board.unit", row.sheet_id)
-        for row in rows
-        if row.points is not None
-    ]
-    return split_into_rows(buttons, 2)
 
 
 def _list_period_actions(state: Board, now: datetime, t: Translator) -> Rows:
@@ -326,78 +309,57 @@ def render_sheet(view: SheetView, page: int, t: Translator, *, proven: bool = Fa
     """
     status, items = view.status, list(view.items.values())
     listed = select_page(items, page, SHEET_PAGE, "board.sheet", status.sheet_id)
-    body = join_paragraphs(
-        describe_receipt(view, t)
-        if status.state == SheetState.SUBMITTED
-        else join_lines(t("Not submitted."), warn_late(status, t)),
-        join_lines(*(_format_item(view, state.item.code, t) for state in listed.rows)),
-    )
     layout = Layout(
         status.unit_name,
         context=period_of(status.period, t),
         figure=make_total_figure(view, t),
-        body=body,
+        body=describe_receipt(view, t)
+        if status.state == SheetState.SUBMITTED
+        else join_lines(t("Not submitted."), warn_late(status, t)),
+        entries=tuple(_list_item(view, state, t, proven=proven) for state in listed.rows),
         section=t("Progress of the units"),
     )
-    to_unit = make_back_row(t("◀️ Back to the unit"), "board.unit", status.sheet_id)
-    return compose(
-        layout,
-        (
-            *(_offer_evidence(view, listed.rows) if proven else ()),
-            *(offer_files(view, t) if proven else ()),
-            *listed.turning,
-            (make_secondary_button("📄 PDF", "sheet.paper", status.sheet_id),),
-            to_unit,
-        ),
-        route=listed.route,
-        topic=f"sheet:{status.sheet_id}",
+    rows = (
+        *listed.turning,
+        *set_button_role("link", offer_files(view, t) if proven else ()),
+        (make_secondary_button("📄 PDF", "sheet.paper", status.sheet_id),),
+        make_back_row(t("◀️ Back to the unit"), "board.unit", status.sheet_id),
     )
+    return compose(layout, rows, route=listed.route, topic=f"sheet:{status.sheet_id}")
 
 
-def _offer_evidence(view: SheetView, items: Sequence[ItemState]) -> Rows:
-    buttons = [
-        button(
-            f"📎 {state.item.code} ({state.proof.pieces})",
-            "evidence.of",
-            view.status.sheet_id,
-            state.number,
-        )
-        for state in items
-        if state.proof.pieces
-    ]
-    return split_into_rows(buttons, 3)
-
-
-def _format_item(view: SheetView, code: str, t: Translator) -> Markup:
-    state = view.items[code]
+def _list_item(view: SheetView, state: ItemState, t: Translator, *, proven: bool) -> Entry:
+    """Return an item's row, which opens its evidence if there is some that the reader may see."""
+    item, pieces = state.item, state.proof.pieces if proven else 0
+    entry = Entry(
+        name_item(item, t, 60),
+        to=pack("evidence.of", view.status.sheet_id, state.number) if pieces else "",
+        action=t("Evidence (%(count)s)", count=pieces),
+        short=f"📎 {item.code} ({pieces})",
+    )
     if state.answer is None:
-        return t("⬜ %(code)s: no answer", code=code)
-    answer = format_answer(state.item, state.answer, t)
-    points = (
-        t("no evidence, 0 points")
-        if state.unproven
-        else t("computed later")
-        if code in view.totals.pending or state.points is None
-        else t(
-            "%(points)s/%(max)s points",
-            points=t.points(state.points),
-            max=format_standard_points(state.item, t),
-        )
+        return replace(entry, status=Status(t("no answer")))
+    note = join_lines(
+        format_answer(item, state.answer, t),
+        state.note and t("Note: %(note)s", note=to_plain_text(state.note, 120)),
     )
-    line = t("<b>%(code)s</b> %(answer)s → %(points)s", code=code, answer=answer, points=points)
-    return join_lines(line, state.note and t("Note: %(note)s", note=state.note[:120]))
+    if state.unproven:
+        return replace(entry, note=note, status=Status(t("no evidence, 0 points"), "bad"))
+    if item.code in view.totals.pending or state.points is None:
+        return replace(entry, note=note, status=Status(t("computed later"), "waiting"))
+    points = f"{t.points(state.points)}/{format_standard_points(item, t)}"
+    return replace(entry, note=note, value=points)
 
 
 def render_reminder(status: SheetStatus, key: str, now: datetime, t: Translator) -> Screen:
     """Remind a unit of its unsubmitted sheet; `key` identifies that duty."""
-    text = join_lines(
-        t(
-            "Reminder: the self-score sheet of %(unit)s for %(period)s has not been submitted.",
-            unit=status.unit_name,
-            period=period_of(status.period, t),
-        ),
-        format_deadline(status.due_at, now, t),
-        t(
+    layout = lay_out_sheet_news(
+        t("Reminder: the self-score sheet is not submitted"),
+        status,
+        t,
+        due=format_deadline(status.due_at, now, t),
+        progress=Progress(status.answered, status.countable),
+        body=t(
             "The unit has completed %(done)s/%(all)s items.",
             done=status.answered,
             all=status.countable,
@@ -406,20 +368,17 @@ def render_reminder(status: SheetStatus, key: str, now: datetime, t: Translator)
     label = t("📋 Continue self-scoring") if status.answered else t("📋 Begin self-scoring")
     to_sheet = button(label, "sheet.show", status.sheet_id, style="primary")
     subject = t("Self-score sheet, %(period)s", period=period_of(status.period, t))
-    return Screen(text, ((to_sheet,),), tells=((key, str(subject.striptags())),))
+    return compose(layout, ((to_sheet,),), tells=((key, str(subject.striptags())),))
 
 
 def render_returned_letter(status: SheetStatus, now: datetime, t: Translator) -> Screen:
     """Tell a unit that the head has returned its sheet, and why."""
-    text = join_paragraphs(
-        t(
-            "The head of the cluster asks %(unit)s to correct and complete its self-score sheet "
-            "(%(period)s). Reason:",
-            unit=status.unit_name,
-            period=period_of(status.period, t),
-        ),
-        quote(status.returned_why),
-        format_deadline(status.due_at, now, t),
+    layout = lay_out_sheet_news(
+        t("Please correct and complete the self-score sheet"),
+        status,
+        t,
+        due=format_deadline(status.due_at, now, t),
+        body=quote(status.returned_why),
     )
-    label = t("📋 Open the sheet")
-    return Screen(text, ((button(label, "sheet.show", status.sheet_id, style="primary"),),))
+    to_sheet = button(t("📋 Open the sheet"), "sheet.show", status.sheet_id, style="primary")
+    return compose(layout, ((to_sheet,),))

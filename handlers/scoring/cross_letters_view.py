@@ -6,84 +6,61 @@ from datetime import datetime
 from markupsafe import Markup
 
 from handlers.i18n import Translator
+from handlers.layout import Entry
+from handlers.scoring.layouts import lay_out_news
 from handlers.screen import (
     Screen,
     button,
-    join_lines,
-    join_paragraphs,
+    compose,
 )
-from handlers.words import format_deadline, home_button, name_cluster_period
+from handlers.words import format_deadline, home_button
 from models.scoring.queries.cross import TaskView
 from models.scoring.queries.period import PeriodState
 
 
-def _list_scored_units(tasks: Sequence[TaskView]) -> Markup:
-    return join_lines(*(Markup("• {}").format(task.unit_name) for task in tasks))
-
-
-def _lead_to_tasks(tasks: Sequence[TaskView], t: Translator) -> Screen:
-    """Offer the only task, or the list of several."""
-    label = t("🔎 Begin cross-scoring")
+def _lead_to_tasks(
+    title: Markup, tasks: Sequence[TaskView], due: Markup, t: Translator, footnote: str = ""
+) -> Screen:
+    """Return a letter that lists the units to score, and offers the only task or the list."""
+    first, label = tasks[0], t("🔎 Begin cross-scoring")
     if len(tasks) == 1:
-        row = (button(label, "cross.task", tasks[0].task_id, style="primary"),)
+        start = button(label, "cross.task", first.task_id, style="primary")
     else:
-        row = (button(label, "cross.mine", tasks[0].period.period_id, style="primary"),)
-    return Screen(Markup(""), (row,))
+        start = button(label, "cross.mine", first.period.period_id, style="primary")
+    entries = tuple(Entry(task.unit_name) for task in tasks)
+    layout = lay_out_news(title, first.period, t, due=due, entries=entries, footnote=footnote)
+    return compose(layout, ((start,),))
 
 
 def render_opened_letter(tasks: Sequence[TaskView], t: Translator) -> Screen:
     """Tell a unit whom it is to score, and until when."""
-    first = tasks[0]
-    text = join_paragraphs(
-        t(
-            "%(cluster)s, %(period)s: the unit is assigned to cross-score %(units)s. Deadline: "
-            "<b>%(when)s</b>.",
-            **name_cluster_period(first.period, t),
-            units=t.joined([task.unit_name for task in tasks]),
-            when=t.moment(first.due_at),
-        ),
-        t("Scores are not shown to other units until the score table is opened."),
-    )
-    return Screen(text, _lead_to_tasks(tasks, t).rows)
+    due = format_deadline(tasks[0].due_at, tasks[0].now, t)
+    footnote = t("Scores are not shown to other units until the score table is opened.")
+    return _lead_to_tasks(t("The unit is assigned to cross-score"), tasks, due, t, footnote)
 
 
 def render_reminder(tasks: Sequence[TaskView], now: datetime, t: Translator) -> Screen:
     """Remind a unit of the cross-scores that it has not submitted."""
-    text = join_lines(
-        t("Reminder: the unit has not submitted its cross-scores for:"),
-        _list_scored_units(tasks),
-        format_deadline(tasks[0].due_at, now, t),
-    )
-    return Screen(text, _lead_to_tasks(tasks, t).rows)
+    title = t("Reminder: the unit has not submitted its cross-scores for:")
+    return _lead_to_tasks(title, tasks, format_deadline(tasks[0].due_at, now, t), t)
 
 
 def render_moved_letter(tasks: Sequence[TaskView], t: Translator) -> Screen:
     """Tell a unit the round's new deadline."""
-    first = tasks[0]
-    text = t(
-        "%(cluster)s has changed the deadline of cross-scoring for %(period)s. New deadline: "
-        "<b>%(when)s</b>.",
-        **name_cluster_period(first.period, t),
-        when=t.moment(first.due_at),
-    )
-    return Screen(text, _lead_to_tasks(tasks, t).rows)
+    due = format_deadline(tasks[0].due_at, tasks[0].now, t)
+    return _lead_to_tasks(t("The deadline of cross-scoring has changed"), tasks, due, t)
 
 
 def render_closed_letter(period: PeriodState, t: Translator) -> Screen:
     """Tell a unit that the round is closed."""
-    text = t(
-        "%(cluster)s has closed cross-scoring for %(period)s. Thank you for taking part.",
-        **name_cluster_period(period, t),
+    layout = lay_out_news(
+        t("Cross-scoring is closed"), period, t, body=t("Thank you for taking part.")
     )
-    return Screen(text, ((home_button(t),),))
+    return compose(layout, ((home_button(t),),))
 
 
 def render_ended_letter(period: PeriodState, unit: str, t: Translator) -> Screen:
     """Tell a unit that a conflict of interest has ended one of its tasks."""
-    text = t(
-        "%(cluster)s, %(period)s: because of a conflict of interest the unit no longer "
-        "cross-scores %(unit)s.",
-        **name_cluster_period(period, t),
-        unit=unit,
-    )
-    return Screen(text, ((home_button(t),),))
+    title = t("The unit no longer cross-scores %(unit)s", unit=unit)
+    layout = lay_out_news(title, period, t, body=t("The reason is a conflict of interest."))
+    return compose(layout, ((home_button(t),),))

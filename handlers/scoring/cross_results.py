@@ -17,7 +17,7 @@ from models.shared.refusals import UnknownButton
 
 
 @on.show("cross.sheets")
-def list_sheets(turn: Turn, period_id: int) -> Screen:
+def list_sheets(turn: Turn, period_id: int, page: PageNumber = 0) -> Screen:
     """List the submitted sheets that the reader appraises, once their cross-scores may be seen."""
     period = access.period_for(turn.session, turn.me, period_id)
     reader = reader_of(turn.session, turn.me, period, turn.today)
@@ -29,7 +29,7 @@ def list_sheets(turn: Turn, period_id: int) -> Screen:
         raise CrossBlind
     names = unit_names(turn.session, [sheet.unit_id for sheet in sheets], turn.today)
     rows = [(sheet.id, names[sheet.unit_id][1]) for sheet in sheets]
-    return view.render_sheets(period.id, rows, turn.t)
+    return view.render_sheets(period.id, rows, turn.t, page)
 
 
 @on.show("cross.results")

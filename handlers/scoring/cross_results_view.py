@@ -5,26 +5,31 @@ from collections.abc import Sequence
 from markupsafe import Markup
 
 from handlers.i18n import Translator
-from handlers.paging import find_page_number, select_page
+from handlers.layout import Entry, Layout, Status
+from handlers.paging import find_page_number, page_menu, select_page
 from handlers.route import pack
+from handlers.scoring.buttons import (
+    go_back,
+    go_home,
+    make_back_row,
+    make_secondary_button,
+    set_button_role,
+)
 from handlers.scoring.cross_setup_view import round_topic
+from handlers.scoring.layouts import join_with_dots, name_item
 from handlers.screen import (
     Button,
     Screen,
     button,
+    compose,
     join_lines,
-    join_paragraphs,
     split_into_rows,
     to_plain_text,
 )
 from handlers.words import (
-    bold,
     format_standard_points,
     format_with_code,
-    home_button,
     period_name,
-    quote,
-    small,
 )
 from models.criteria.rules.table import Group
 from models.scoring.queries.crossing import ItemResult, PeerScore, SheetResults
@@ -36,18 +41,20 @@ SHOWN = 12
 """Items on one page; few, since each may list outlying scores with their comments."""
 
 
-def render_sheets(period_id: int, rows: Sequence[tuple[int, str]], t: Translator) -> Screen:
+def render_sheets(
+    period_id: int, rows: Sequence[tuple[int, str]], t: Translator, page: int = 0
+) -> Screen:
     """List the sheets whose cross-scores the reader may see."""
-    text = join_paragraphs(
-        bold(t("🔎 Results of cross-scoring")),
-        t("Choose a unit. A unit's own results are shown when the score table is opened."),
+    listed = page_menu(rows, page, "cross.sheets", period_id)
+    layout = Layout(
+        t("Results of cross-scoring"),
+        entries=tuple(
+            Entry(name, to=pack("cross.results", sheet_id, 0)) for sheet_id, name in listed.rows
+        ),
+        footnote=t("A unit's own results are shown when the score table is opened."),
     )
-    buttons = [button(short, "cross.results", sheet_id, 0) for sheet_id, short in rows]
-    return Screen(
-        text,
-        (*split_into_rows(buttons, 2), (home_button(t),)),
-        route=pack("cross.sheets", period_id),
-        topic=round_topic(period_id),
+    return compose(
+        layout, (*listed.turning, go_home(t)), route=listed.route, topic=round_topic(period_id)
     )
 
 
@@ -59,35 +66,30 @@ def render_part_cross_scores(
     items = select_page(
         found.in_part(part.code), page, SHOWN, "cross.results", found.sheet_id, place
     )
-    text = join_paragraphs(
-        join_lines(
-            bold(
-                t(
-                    "🔎 Results of cross-scoring · %(period)s",
-                    period=period_name(found.code, found.year, t),
-                )
-            ),
-            Markup("{}").format(found.unit_name),
-            bold(format_with_code(part, t)),
-        ),
-        *(_format_item(item, t) for item in items.rows),
-        small(t("Missing scores are left out; they never count as 0 points.")),
+    layout = Layout(
+        format_with_code(part, t),
+        context=join_with_dots(period_name(found.code, found.year, t), found.unit_name),
+        entries=tuple(_list_item(found, item, t) for item in items.rows),
+        footnote=t("Missing scores are left out; they never count as 0 points."),
+        section=t("Results of cross-scoring"),
     )
-    buttons = [
-        button(f"{'💬 ' if item.remarkable else ''}{item.item.code}", "cross.result",
-               found.sheet_id, item.number)
-        for item in items.rows
-    ]  # fmt: skip
-    return Screen(
-        text,
-        (
-            *split_into_rows(buttons, 3),
-            *items.turning,
-            *_offer_other_parts(found, parts, place, t),
-            _offer_ways_back(found, t),
-        ),
-        route=items.route,
-        topic=round_topic(found.period_id),
+    appraise = make_secondary_button(t("⚖️ Appraisal"), "appraisal.sheet", found.sheet_id)
+    rows = (
+        *items.turning,
+        *set_button_role("choice", _offer_other_parts(found, parts, place, t)),
+        *([(appraise,)] if found.stage is Stage.APPRAISAL else []),
+        make_back_row(t("◀️ All units"), "cross.sheets", found.period_id),
+    )
+    return compose(layout, rows, route=items.route, topic=round_topic(found.period_id))
+
+
+def _list_item(results: SheetResults, item: ItemResult, t: Translator) -> Entry:
+    outliers = (_format_outlier(score, t) for score in item.remarkable if score.outlying)
+    return Entry(
+        name_item(item.item, t, SAID),
+        note=join_lines(summarize_scores(item, t), *outliers),
+        to=pack("cross.result", results.sheet_id, item.number),
+        short=f"{'💬 ' if item.remarkable else ''}{item.item.code}",
     )
 
 
@@ -100,25 +102,6 @@ def _offer_other_parts(
         if number != current
     ]
     return split_into_rows(others, 3)
-
-
-def _offer_ways_back(results: SheetResults, t: Translator) -> tuple[Button, ...]:
-    row = [button(t("◀️ All units"), "cross.sheets", results.period_id)]
-    if results.stage is Stage.APPRAISAL:
-        row.append(button(t("⚖️ Appraisal"), "appraisal.sheet", results.sheet_id))
-    return tuple(row)
-
-
-def _format_item(item: ItemResult, t: Translator) -> Markup:
-    return join_lines(
-        t(
-            "<b>%(code)s</b> %(name)s",
-            code=item.item.code,
-            name=to_plain_text(t.pick(item.item.name_vi, item.item.name_en), SAID),
-        ),
-        summarize_scores(item, t),
-        *(_format_outlier(score, t) for score in item.remarkable if score.outlying),
-    )
 
 
 def summarize_scores(item: ItemResult, t: Translator) -> Markup:
@@ -155,39 +138,36 @@ def _format_outlier(score: PeerScore, t: Translator) -> Markup:
 
 def render_peer_scores(found: SheetResults, result: ItemResult, t: Translator) -> Screen:
     """Show every peer's points and comment for one item."""
-    item = result.item
-    text = join_paragraphs(
-        join_lines(
-            Markup("{}").format(found.unit_name),
-            bold(format_with_code(item, t)),
-            summarize_scores(result, t),
+    layout = Layout(
+        format_with_code(result.item, t),
+        context=found.unit_name,
+        body=join_lines(
+            summarize_scores(result, t), not result.scores and t("No score has been received.")
         ),
-        *(_format_score(score, result, t) for score in result.scores),
-        not result.scores and t("No score has been received."),
+        entries=tuple(_list_score(score, result, t) for score in result.scores),
+        section=t("Results of cross-scoring"),
     )
     parts = [part for part in found.loaded.table.parts if found.in_part(part.code)]
     position = [part.code for part in parts].index(result.part)
     page = find_page_number(result, found.in_part(result.part), SHOWN)
-    row = [button(t("◀️ Back"), "cross.results", found.sheet_id, position, page)]
-    if found.stage is Stage.APPRAISAL:
-        row.append(button(t("⚖️ Go to the item"), "appraisal.item", found.sheet_id, result.number))
-    return Screen(
-        text,
-        (tuple(row),),
-        route=pack("cross.result", found.sheet_id, result.number),
-        topic=round_topic(found.period_id),
+    args = (found.sheet_id, result.number)
+    appraise = button(t("⚖️ Go to the item"), "appraisal.item", *args)
+    rows = (
+        *([(appraise,)] if found.stage is Stage.APPRAISAL else []),
+        go_back(t, "cross.results", found.sheet_id, position, page),
+    )
+    return compose(
+        layout, rows, route=pack("cross.result", *args), topic=round_topic(found.period_id)
     )
 
 
-def _format_score(score: PeerScore, result: ItemResult, t: Translator) -> Markup:
-    limit = max(SAID, 3000 // max(len(result.scores), 1))
-    return join_lines(
-        t(
-            "%(mark)s%(rater)s: <b>%(points)s</b>%(left)s",
-            mark="⚠️ " if score.outlying else "• ",
-            rater=score.rater,
-            points=t.points(score.points),
-            left=Markup(" ") + t("(left out as an extreme)") if score.trimmed else "",
+def _list_score(score: PeerScore, result: ItemResult, t: Translator) -> Entry:
+    limit = max(SAID, 2500 // max(len(result.scores), 1))
+    return Entry(
+        score.rater,
+        t.points(score.points),
+        status=Status(t("far from the others"), "bad") if score.outlying else None,
+        note=join_lines(
+            score.trimmed and t("(left out as an extreme)"), to_plain_text(score.comment, limit)
         ),
-        score.comment and quote(to_plain_text(score.comment, limit)),
     )

@@ -9,7 +9,8 @@ from handlers.arguments import PageNumber
 from handlers.route import decode_moment, encode_moment
 from handlers.scoring import cross_setup_view as view
 from handlers.scoring.decisions.common import cap_deadlines_to_schedule, warn_of_date
-from handlers.screen import Screen, join_paragraphs
+from handlers.scoring.layouts import add_entries, list_warnings
+from handlers.screen import Screen
 from handlers.turn import Turn
 from models.people.access import Right
 from models.scoring import access
@@ -37,9 +38,9 @@ def _list_deadlines(turn: Turn, period: Period) -> list[datetime]:
 
 
 def _add_warning(turn: Turn, period: Period, screen: Screen, due_at: datetime | None) -> Screen:
-    """Say below the screen's text if the chosen deadline does not fit the conference."""
+    """Warn on the screen if the chosen deadline does not fit the conference."""
     warning = due_at and warn_of_date(turn, period, Milestone.APPRAISAL, due_at)
-    return replace(screen, text=join_paragraphs(screen.text, warning))
+    return add_entries(screen, list_warnings(warning))
 
 
 # -- setting up -----------------------------------------------------------------------------------

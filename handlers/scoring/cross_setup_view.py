@@ -1,29 +1,33 @@
 """A round of cross-scoring as the head sees it: progress without points, set-up, conflicts."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import datetime
 
 from markupsafe import Markup
 
 from handlers.i18n import Translator
+from handlers.layout import Entry, Figure, Layout, Status
+from handlers.layout import Progress as Bar
 from handlers.paging import select_page
 from handlers.route import encode_moment, pack
+from handlers.scoring.buttons import go_back, go_home, lead_with_primary
+from handlers.scoring.layouts import lay_out_news, lay_out_period, list_warnings
 from handlers.screen import (
     Button,
     Rows,
     Screen,
     button,
+    compose,
     join_lines,
-    join_paragraphs,
     split_into_rows,
     to_plain_text,
 )
-from handlers.words import bold, draw_progress_bar, format_deadline, home_button, period_of, small
+from handlers.words import format_deadline
 from models.scoring.queries.crossing import Progress, SetUp, TaskRow
 from models.scoring.queries.period import PeriodState
 
-PER_PAGE = 30
+PER_PAGE = 12
 
 
 def round_topic(period_id: int) -> str:
@@ -32,76 +36,51 @@ def round_topic(period_id: int) -> str:
 
 
 def format_heading(period: PeriodState, t: Translator) -> Markup:
-    """Format a round's heading: the period and the cluster."""
-    return join_lines(
-        bold(t("🔎 Cross-scoring · %(period)s", period=period_of(period, t))),
-        Markup("{}").format(period.cluster_name),
-    )
+    """Format a round's heading as text: the period and the cluster."""
+    return lay_out_news(t("Cross-scoring"), period, t).to_text()
 
 
 def render_progress(state: Progress, page: int, now: datetime, t: Translator) -> Screen:
     """Show for each task how many items are scored, or that it is submitted."""
-    listed = select_page(state.rows, page, PER_PAGE, "cross.progress", state.period.period_id)
-    done = len(state.rows) - len(state.owing)
-    text = join_paragraphs(
-        format_heading(state.period, t),
-        join_lines(
-            t(
-                "%(bar)s %(done)s/%(all)s cross-scorings submitted",
-                bar=draw_progress_bar(done, len(state.rows)),
-                done=done,
-                all=len(state.rows),
-            ),
-            _describe_deadline(state, now, t),
+    period_id, count = state.period.period_id, len(state.rows)
+    listed = select_page(state.rows, page, PER_PAGE, "cross.progress", period_id)
+    done, closed_at = count - len(state.owing), state.closed_at
+    heading = t("Not submitted, so missing (never 0 points)")
+    layout = lay_out_period(
+        t("Cross-scoring"),
+        state.period,
+        t,
+        due=t("Closed at %(when)s.", when=t.moment(closed_at))
+        if closed_at
+        else format_deadline(state.due_at, now, t),
+        figure=Figure(str(done), t("/%(all)s cross-scorings submitted", all=count)),
+        progress=Bar(done, count),
+        entries=(
+            *(_list_task(row, t) for row in listed.rows),
+            *(_list_missing(state, heading) if closed_at else ()),
         ),
-        join_lines(*(_format_task(row, t) for row in listed.rows)),
-        state.closed_at is not None and _describe_missing(state, t),
     )
-    return Screen(
-        text,
-        (
-            *listed.turning,
-            *_list_progress_buttons(state, now, t),
-        ),
-        route=listed.route,
-        topic=round_topic(state.period.period_id),
-    )
+    rows = (*listed.turning, *_list_progress_buttons(state, now, t))
+    return compose(layout, rows, route=listed.route, topic=round_topic(period_id))
 
 
-def _describe_deadline(state: Progress, now: datetime, t: Translator) -> Markup:
-    if state.closed_at is not None:
-        return t("🔒 Closed at %(when)s.", when=t.moment(state.closed_at))
-    return format_deadline(state.due_at, now, t)
-
-
-def _format_task(row: TaskRow, t: Translator) -> Markup:
+def _list_task(row: TaskRow, t: Translator) -> Entry:
+    label = t("%(rater)s scores %(unit)s", rater=row.rater, unit=row.unit)
     if row.submitted:
-        return t("✅ %(rater)s → %(unit)s: submitted", rater=row.rater, unit=row.unit)
-    return t(
-        "⬜ %(rater)s → %(unit)s: %(done)s/%(all)s",
-        rater=row.rater,
-        unit=row.unit,
-        done=row.done,
-        all=row.whole,
+        return Entry(label, status=Status(t("handed in"), "good"))
+    return Entry(label, f"{row.done}/{row.whole}")
+
+
+def _list_missing(state: Progress, heading: str) -> tuple[Entry, ...]:
+    """Return for each unit how many cross-scorings are missing."""
+    return tuple(
+        Entry(unit, str(count), heading="" if position else heading)
+        for position, (unit, count) in enumerate(state.missing.items())
     )
-
-
-def _describe_missing(state: Progress, t: Translator) -> Markup:
-    """List by unit how many cross-scorings are missing, and say that none counts as 0."""
-    if not state.owing:
-        return t("Every cross-scoring was submitted.")
-    return join_lines(
-        bold(t("Not submitted, so missing (never 0 points)")),
-        *_list_by_unit(state.missing, t),
-    )
-
-
-def _list_by_unit(missing: Mapping[str, int], t: Translator) -> list[Markup]:
-    return [t("• %(unit)s: %(count)s", unit=unit, count=count) for unit, count in missing.items()]
 
 
 def _list_progress_buttons(state: Progress, now: datetime, t: Translator) -> Rows:
-    period_id, home = state.period.period_id, (home_button(t),)
+    period_id, home = state.period.period_id, go_home(t)
     if state.closed_at is not None:
         results = button(
             t("🔎 Results of cross-scoring"), "cross.sheets", period_id, style="primary"
@@ -116,7 +95,7 @@ def _list_progress_buttons(state: Progress, now: datetime, t: Translator) -> Row
     rows.append((button(t("Change the deadline"), "cross.move", period_id),))
     label = t("⚖️ Conflicts of interest (%(count)s)", count=len(state.conflicts))
     rows.append((button(label, "cross.conflicts", period_id),))
-    return (*rows, home)
+    return (*lead_with_primary(rows), home)
 
 
 def ask_new_deadline(
@@ -128,11 +107,16 @@ def ask_new_deadline(
 ) -> Screen:
     """Ask for another deadline or, once one is `chosen`, for its confirmation."""
     period_id = state.period.period_id
-    text = join_paragraphs(
-        format_heading(state.period, t),
-        format_deadline(state.due_at, now, t),
-        chosen and bold(t("New: %(when)s", when=t.moment(chosen))),
-        t("Press a date, or type it: 15/11 17:00. The units that cross-score will be told."),
+    layout = lay_out_period(
+        t("Cross-scoring"),
+        state.period,
+        t,
+        due=format_deadline(state.due_at, now, t),
+        entries=(Entry(t("New time to submit by"), t.moment(chosen)),) if chosen else (),
+        question=t(
+            "Press a date, or type it: 15/11 17:00. The units that cross-score will be told."
+        ),
+        placeholder="15/11 17:00",
     )
     if chosen is not None:
         label = t("✅ Move the deadline")
@@ -141,10 +125,10 @@ def ask_new_deadline(
     else:
         dates = [button(t.day(offer, now), "cross.move", period_id, offer) for offer in offers]
         rows, route = split_into_rows(dates, 2), pack("cross.move", period_id)
-    back = (button(t("◀️ Back"), "cross.progress", period_id),)
+    back = go_back(t, "cross.progress", period_id)
     asks = pack("cross.move", period_id)
     topic = round_topic(period_id)
-    return Screen(text, (*rows, back), route=route, topic=topic, asks=asks, expects="date")
+    return compose(layout, (*rows, back), route=route, topic=topic, asks=asks, expects="date")
 
 
 def confirm_closing(state: Progress, now: datetime, *, own: bool, t: Translator) -> Screen:
@@ -153,11 +137,7 @@ def confirm_closing(state: Progress, now: datetime, *, own: bool, t: Translator)
     `own`: the head's own unit has not submitted, so it would not see the cross-scores.
     """
     period_id, waits = state.period.period_id, bool(state.owing) and now <= state.due_at
-    text = join_paragraphs(
-        format_heading(state.period, t),
-        join_lines(bold(t("Not submitted yet")), *_list_by_unit(state.missing, t))
-        if state.owing
-        else "",
+    body = join_lines(
         waits
         and t(
             "These units still have until %(when)s.",
@@ -167,6 +147,8 @@ def confirm_closing(state: Progress, now: datetime, *, own: bool, t: Translator)
             "After closing no score can be given or changed. What was not submitted is missing; "
             "it never counts as 0 points."
         ),
+    )
+    warnings = list_warnings(
         own
         and t(
             "⚠️ Your own unit has not submitted: it would not see the cross-scores until the "
@@ -176,10 +158,11 @@ def confirm_closing(state: Progress, now: datetime, *, own: bool, t: Translator)
     close = button(t("🔒 Close cross-scoring"), "cross.closed", period_id, style="primary")
     end = button(t("⏹ End now"), "cross.closed", period_id, 1, style="danger")
     move = button(t("Change the deadline"), "cross.move", period_id)
-    back = button(t("◀️ Back"), "cross.progress", period_id)
-    return Screen(
-        text,
-        ((end,), (move,), (back,)) if waits else ((close,), (back,)),
+    back = go_back(t, "cross.progress", period_id)
+    entries = (*warnings, *_list_missing(state, t("Not submitted yet")))
+    return compose(
+        lay_out_period(t("Close cross-scoring"), state.period, t, body=body, entries=entries),
+        ((end,), (move,), back) if waits else ((close,), back),
         route=pack("cross.closing", period_id),
         topic=round_topic(period_id),
     )
@@ -226,29 +209,31 @@ def render_cross_scoring_setup(
     state: SetUp, draft: RoundDraft, offers: Sequence[datetime], now: datetime, t: Translator
 ) -> Screen:
     """Show the draft of a round: its number of raters, deadline and who scores whom."""
-    text = join_paragraphs(
-        format_heading(state.period, t),
-        join_lines(
+    absent = state.absent and t(
+        "Without a submitted sheet, so not taking part: %(units)s.", units=t.joined(state.absent)
+    )
+    layout = lay_out_period(
+        t("Cross-scoring"),
+        state.period,
+        t,
+        due=format_deadline(draft.due_at, now, t),
+        body=join_lines(
             t.n(
                 "%(count)s unit takes part; %(items)s items of the table are cross-scored.",
                 "%(count)s units take part; %(items)s items of the table are cross-scored.",
                 len(state.units),
                 items=state.asked,
             ),
-            state.absent
-            and t(
-                "Without a submitted sheet, so not taking part: %(units)s.",
-                units=t.joined(state.absent),
-            ),
             t("Each unit is scored by: <b>%(count)s</b> units", count=draft.per_unit),
-            format_deadline(draft.due_at, now, t),
         ),
-        join_lines(bold(t("Who scores whom")), *_list_assignments(state, draft, t)),
-        _warn_of_fewer_raters(state, draft, t),
-        small(t("Press a number, a date, or type another deadline: 15/11 17:00")),
+        entries=(
+            *list_warnings(absent, _warn_of_fewer_raters(state, draft, t)),
+            *_list_assignments(state, draft, t),
+        ),
+        footnote=t("Press a number, a date, or type another deadline: 15/11 17:00"),
     )
-    return Screen(
-        text,
+    return compose(
+        layout,
         _list_setup_buttons(state, draft, offers, now, t),
         route=pack("cross.setup", draft.period_id),
         topic=round_topic(draft.period_id),
@@ -258,20 +243,20 @@ def render_cross_scoring_setup(
     )
 
 
-def _list_assignments(state: SetUp, draft: RoundDraft, t: Translator) -> list[Markup]:
+def _list_assignments(state: SetUp, draft: RoundDraft, t: Translator) -> list[Entry]:
     scored_by_rater: dict[int, list[str]] = {unit: [] for unit in draft.units}
     for rater, scored in draft.pairs:
         scored_by_rater[rater].append(state.names[scored][1])
     entries = [
-        t(
-            "%(rater)s → %(units)s",
-            rater=state.names[rater][1],
-            units=", ".join(units) if units else "–",
+        Entry(
+            state.names[rater][1],
+            note=t("scores %(units)s", units=", ".join(units)) if units else "",
+            heading="" if position else t("Who scores whom"),
         )
-        for rater, units in scored_by_rater.items()
+        for position, (rater, units) in enumerate(scored_by_rater.items())
     ]
     more = len(entries) - LISTED
-    return [*entries[:LISTED], t("… and %(more)s more", more=more)] if more > 0 else entries
+    return [*entries[:LISTED], Entry(t("… and %(more)s more", more=more))] if more > 0 else entries
 
 
 def _warn_of_fewer_raters(state: SetUp, draft: RoundDraft, t: Translator) -> Markup:
@@ -285,29 +270,29 @@ def _list_setup_buttons(
     state: SetUp, draft: RoundDraft, offers: Sequence[datetime], now: datetime, t: Translator
 ) -> Rows:
     period_id = draft.period_id
+
+    def offer(label: str, route: str, value: object, *, is_chosen: bool) -> Button:
+        sign = "● " if is_chosen else ""
+        return button(sign + label, route, period_id, value, role="choice", selected=is_chosen)
+
     numbers = [
-        button(
-            f"● {count}" if count == draft.per_unit else str(count), "cross.per", period_id, count
+        offer(
+            t.n("%(count)s rater", "%(count)s raters", count),
+            "cross.per",
+            count,
+            is_chosen=count == draft.per_unit,
         )
         for count in range(1, state.most + 1)
     ]
-    dates = [
-        button(
-            ("● " if due_at == draft.due_at else "") + t.day(due_at, now),
-            "cross.due",
-            period_id,
-            due_at,
-        )
-        for due_at in offers
-    ]
+    dates = [offer(t.day(at, now), "cross.due", at, is_chosen=at == draft.due_at) for at in offers]
     label = t("⚖️ Conflicts of interest (%(count)s)", count=len(state.conflicts))
     return (
         (button(t("✅ Open cross-scoring"), "cross.open", period_id, style="primary"),),
-        *split_into_rows(numbers, 5),
+        *split_into_rows(numbers, 2),
         *split_into_rows(dates, 2),
-        (button(t("🎲 Assign again"), "cross.again", period_id),),
-        (button(label, "cross.conflicts", period_id),),
-        (home_button(t),),
+        (button(t("🎲 Assign again"), "cross.again", period_id, role="menu"),),
+        (button(label, "cross.conflicts", period_id, role="menu"),),
+        go_home(t),
     )
 
 
@@ -321,40 +306,29 @@ SAID = 100
 def render_conflicts(state: SetUp, *, opened: bool, t: Translator) -> Screen:
     """List the units that may not score each other; until `opened`, a conflict can be lifted."""
     period_id = state.period.period_id
-    text = join_paragraphs(
-        bold(t("⚖️ Conflicts of interest in cross-scoring")),
-        join_lines(
-            *(
-                t(
-                    "• %(a)s – %(b)s: %(why)s",
-                    a=conflict.name_a,
-                    b=conflict.name_b,
-                    why=to_plain_text(conflict.why, SAID),
-                )
-                for conflict in state.conflicts
-            )
-        )
-        if state.conflicts
-        else t("None has been declared."),
-        _explain_conflicts(state, opened=opened, t=t),
-    )
-    rows: list[tuple[Button, ...]] = [(button(t("➕ Declare"), "cross.conflict", period_id),)]
-    if not opened:
-        rows += [
-            (
-                button(
-                    t("🗑 %(a)s – %(b)s", a=conflict.name_a, b=conflict.name_b),
-                    "cross.reconcile",
-                    period_id,
-                    conflict.unit_a,
-                    conflict.unit_b,
-                ),
+    layout = Layout(
+        t("Conflicts of interest in cross-scoring"),
+        body=_explain_conflicts(state, opened=opened, t=t) or t("None has been declared."),
+        entries=tuple(
+            Entry(
+                f"{conflict.name_a} – {conflict.name_b}",
+                note=to_plain_text(conflict.why, SAID),
+                to=""
+                if opened
+                else pack("cross.reconcile", period_id, conflict.unit_a, conflict.unit_b),
+                action=t("Lift it"),
+                short=t("🗑 %(a)s – %(b)s", a=conflict.name_a, b=conflict.name_b),
             )
             for conflict in state.conflicts
-        ]
-    rows.append((button(t("◀️ Back"), "cross.setup", period_id),))
-    return Screen(
-        text, tuple(rows), route=pack("cross.conflicts", period_id), topic=round_topic(period_id)
+        ),
+        footnote=t("Pressing a pair lifts its conflict.") if state.conflicts and not opened else "",
+    )
+    rows = (
+        (button(t("➕ Declare"), "cross.conflict", period_id),),
+        go_back(t, "cross.setup", period_id),
+    )
+    return compose(
+        layout, rows, route=pack("cross.conflicts", period_id), topic=round_topic(period_id)
     )
 
 
@@ -370,26 +344,21 @@ def ask_conflict(state: SetUp, chosen: tuple[int, ...], t: Translator) -> Screen
     """Ask for the first unit of a conflict, then for the second, then for the reason."""
     period_id = state.period.period_id
     names = [state.names[unit][1] for unit in chosen]
-    back = (button(t("◀️ Back"), "cross.conflicts", period_id),)
-    route = pack("cross.conflict", period_id, *chosen)
-    title = bold(t("⚖️ Conflicts of interest in cross-scoring"))
+    back = go_back(t, "cross.conflicts", period_id)
+    route, topic = pack("cross.conflict", period_id, *chosen), round_topic(period_id)
+    title = t("Conflicts of interest in cross-scoring")
     if len(chosen) > 1:
-        text = join_paragraphs(
-            title,
-            Markup("{} – {}").format(*names),
-            bold(t("Please type the reason. It is kept in the record.")),
+        question = t("Please type the reason. It is kept in the record.")
+        layout = Layout(
+            title, context=" – ".join(names), question=question, placeholder=t("Reason")
         )
         asks = pack("cross.conflicted", period_id, *chosen)
-        return Screen(text, (back,), route=route, topic=round_topic(period_id), asks=asks)
+        return compose(layout, (back,), route=route, topic=topic, asks=asks)
     buttons = [
-        button(short, "cross.conflict", period_id, *chosen, unit)
+        button(short, "cross.conflict", period_id, *chosen, unit, role="choice")
         for unit, (_, short) in state.names.items()
         if unit not in chosen
     ]
     question = t("Between %(unit)s and which unit?", unit=names[0]) if names else t("Which unit?")
-    return Screen(
-        join_paragraphs(title, bold(question)),
-        (*split_into_rows(buttons, 2), back),
-        route=route,
-        topic=round_topic(period_id),
-    )
+    rows = (*split_into_rows(buttons, 2), back)
+    return compose(Layout(title, question=question), rows, route=route, topic=topic)

@@ -1,10 +1,21 @@
 """A cross-scoring task as its rater sees it: the overview, the parts and each item."""
 
+from dataclasses import replace
+
 from markupsafe import Markup
 
 from handlers.i18n import Translator
+from handlers.layout import Details, Entry, Figure, Layout, Progress, Status
 from handlers.paging import find_page_number, list_neighbour_buttons, select_page
 from handlers.route import pack
+from handlers.scoring.buttons import (
+    go_back,
+    go_home,
+    make_back_row,
+    make_secondary_button,
+    set_button_role,
+)
+from handlers.scoring.layouts import join_with_dots, list_warnings, name_item
 from handlers.scoring.sheets.item_view import (
     describe_declaration,
 )
@@ -15,24 +26,19 @@ from handlers.screen import (
     Rows,
     Screen,
     button,
+    compose,
     join_lines,
-    join_paragraphs,
-    split_into_rows,
     to_plain_text,
 )
 from handlers.words import (
     PART_SHOWN,
     address_as_comrade,
-    bold,
-    draw_progress_bar,
     format_deadline,
     format_highest_points,
     format_standard_points,
     format_with_code,
-    home_button,
     part_name,
     period_of,
-    small,
 )
 from models.criteria.rules.table import Group
 from models.scoring.queries.cross import Crossing, CrossItem, TaskView
@@ -49,39 +55,51 @@ def task_topic(task_id: int) -> str:
 
 
 def format_heading(task: TaskView, t: Translator) -> Markup:
-    """Format a task's heading: the period, the scored unit and the rater."""
-    return join_lines(
-        bold(t("🔎 Cross-scoring · %(period)s", period=period_of(task.period, t))),
-        Markup("{}").format(task.unit_name),
+    """Format a task's heading as text: the period, the scored unit and the rater."""
+    return _lay_out_task(task, t).to_text()
+
+
+def _lay_out_task(task: TaskView, t: Translator) -> Layout:
+    context = join_with_dots(
+        t("Cross-scoring · %(period)s", period=period_of(task.period, t)),
+        t("Scored by %(unit)s", unit=task.rater_name),
         format_who_entered_sheet(task.proxy, t),
-        small(t("Scored by %(unit)s", unit=task.rater_name)),
     )
+    return Layout(task.unit_name, context=context, section=t("Cross-scoring"))
 
 
 def render_cross_scoring_task(task: TaskView, t: Translator) -> Screen:
     """Show a task's overview: its progress, its parts and the next step."""
-    text = join_paragraphs(
-        format_heading(task, t),
-        join_lines(_format_progress(task, t), format_deadline(task.due_at, task.now, t)),
-        _describe_state(task, t),
-        join_lines(*(_format_part(task, part, t) for part in _list_parts(task))),
-        task.editable and small(explain_quick_entry(t)),
+    layout = replace(
+        _lay_out_task(task, t),
+        due=format_deadline(task.due_at, task.now, t),
+        figure=Figure(str(task.done), t("/%(all)s items cross-scored", all=len(task.items))),
+        progress=Progress(task.done, len(task.items)),
+        body=_describe_state(task, t),
+        entries=tuple(_list_part(task, part, t) for part in _list_parts(task)),
+        details=_offer_quick_entry(task, t),
     )
-    return Screen(
-        text,
-        (*_offer_next_step(task, t), *_list_part_buttons(task, t), _offer_ways_back(task, t)),
+    others = make_secondary_button(t("🔎 All assigned"), "cross.mine", task.period.period_id)
+    return compose(
+        layout,
+        (*_offer_next_step(task, t), (others,), go_home(t)),
         route=pack("cross.task", task.task_id),
         topic=task_topic(task.task_id),
         asks=pack("cross.typed", task.task_id) if task.editable else "",
     )
 
 
-def _format_progress(task: TaskView, t: Translator) -> Markup:
-    return t(
-        "%(bar)s %(done)s/%(all)s items scored",
-        bar=draw_progress_bar(task.done, len(task.items)),
-        done=task.done,
-        all=len(task.items),
+def _offer_quick_entry(task: TaskView, t: Translator) -> Details | None:
+    return Details(t("Quick entry"), explain_quick_entry(t)) if task.editable else None
+
+
+def _list_part(task: TaskView, part: Group, t: Translator) -> Entry:
+    items = task.in_part(part.code)
+    return Entry(
+        f"{part.code}. {part_name(part, task.loaded.table, t)}",
+        f"{sum(item.done for item in items)}/{len(items)}",
+        to=pack("cross.task", task.task_id, _find_position(task, part)),
+        short=t("Part %(code)s", code=part.code),
     )
 
 
@@ -114,12 +132,10 @@ def format_receipt(task: TaskView, t: Translator) -> Markup:
             rater=task.rater_name,
             unit=task.unit_name,
         ),
-        small(
-            t(
-                "%(who)s, %(when)s",
-                who=address_as_comrade(task.submitted_by, t),
-                when=t.moment(task.submitted_at),
-            )
+        t(
+            "%(who)s, %(when)s",
+            who=address_as_comrade(task.submitted_by, t),
+            when=t.moment(task.submitted_at),
         ),
     )
 
@@ -136,17 +152,6 @@ def _list_parts(task: TaskView) -> list[Group]:
 def _find_position(task: TaskView, part: Group) -> int:
     """Return the part's position in the whole table, by which buttons name it."""
     return [other.code for other in task.loaded.table.parts].index(part.code)
-
-
-def _format_part(task: TaskView, part: Group, t: Translator) -> Markup:
-    items = task.in_part(part.code)
-    return t(
-        "<b>%(code)s.</b> %(name)s: %(done)s/%(all)s items",
-        code=part.code,
-        name=part_name(part, task.loaded.table, t),
-        done=sum(item.done for item in items),
-        all=len(items),
-    )
 
 
 def _offer_next_step(task: TaskView, t: Translator) -> Rows:
@@ -182,66 +187,39 @@ def offer_rest_as_declared(task: TaskView, t: Translator) -> Button:
     return button(label, "cross.sure", task.task_id)
 
 
-def _list_part_buttons(task: TaskView, t: Translator) -> Rows:
-    buttons = [
-        button(
-            t("Part %(code)s", code=part.code),
-            "cross.task",
-            task.task_id,
-            _find_position(task, part),
-        )
-        for part in _list_parts(task)
-    ]
-    return split_into_rows(buttons, 3)
-
-
-def _offer_ways_back(task: TaskView, t: Translator) -> tuple[Button, ...]:
-    others = button(t("🔎 All assigned"), "cross.mine", task.period.period_id)
-    return (others, home_button(t))
-
-
 def render_cross_scoring_part(task: TaskView, number: int, page: int, t: Translator) -> Screen:
     """Show one page of a part's items with the declared points and the rater's own."""
     part = task.loaded.table.parts[number]
     items = select_page(
         task.in_part(part.code), page, PART_SHOWN, "cross.task", task.task_id, number
     )
-    text = join_paragraphs(
-        join_lines(
-            bold(format_with_code(part, t)),
-            small(t("Cross-scoring › %(unit)s", unit=task.unit_name)),
-        ),
-        join_lines(*(_format_item(item, t) for item in items.rows)),
-        task.editable and small(explain_quick_entry(t)),
+    layout = Layout(
+        format_with_code(part, t),
+        context=task.unit_name,
+        entries=tuple(_list_item(task, item, t) for item in items.rows),
+        details=_offer_quick_entry(task, t),
+        section=t("Cross-scoring"),
     )
-    buttons = [
-        button(f"{_choose_mark(item)} {item.code}", "cross.item", task.task_id, item.state.number)
-        for item in items.rows
-    ]
-    return Screen(
-        text,
-        (*split_into_rows(buttons, 3), *items.turning, _offer_neighbours(task, part, t)),
+    links = set_button_role("link", (*items.turning, _offer_neighbours(task, part, t)))
+    return compose(
+        layout,
+        (*links, make_back_row(t("🔎 The whole"), "cross.task", task.task_id)),
         route=items.route,
         topic=task_topic(task.task_id),
         asks=pack("cross.typed", task.task_id) if task.editable else "",
     )
 
 
-def _choose_mark(item: CrossItem) -> str:
-    return "✅" if item.done else "⬜"
-
-
-def _format_item(item: CrossItem, t: Translator) -> Markup:
-    evidence_count = item.state.proof.pieces
-    return t(
-        "%(mark)s %(number)s) %(code)s %(name)s: %(points)s/%(max)s%(hung)s",
-        mark=_choose_mark(item),
-        number=item.state.number,
-        code=item.code,
-        name=to_plain_text(t.pick(item.state.item.name_vi, item.state.item.name_en), SAID),
-        points=format_points(item, t),
-        max=format_standard_points(item.state.item, t),
-        hung=f" 📎{evidence_count}" if evidence_count else "",
+def _list_item(task: TaskView, item: CrossItem, t: Translator) -> Entry:
+    """Return an item's row, under the number by which it is typed."""
+    state, pieces = item.state, item.state.proof.pieces
+    return Entry(
+        f"{state.number}) {name_item(state.item, t, SAID)}",
+        f"{format_points(item, t).striptags()}/{format_standard_points(state.item, t)}",
+        status=Status(t("cross-scored already"), "good") if item.done else None,
+        note=t("Evidence: %(count)s", count=pieces) if pieces else "",
+        to=pack("cross.item", task.task_id, state.number),
+        short=f"{'✅' if item.done else '⬜'} {item.code}",
     )
 
 
@@ -257,39 +235,34 @@ def format_points(item: CrossItem, t: Translator) -> Markup:
 def _offer_neighbours(task: TaskView, part: Group, t: Translator) -> tuple[Button, ...]:
     parts = _list_parts(task)
     routes = [
-        (other.code, pack("cross.task", task.task_id, _find_position(task, other)))
+        (
+            to_plain_text(t("Part %(code)s", code=other.code)),
+            pack("cross.task", task.task_id, _find_position(task, other)),
+        )
         for other in parts
     ]
-    to_task = button(t("🔎 The whole"), "cross.task", task.task_id)
-    return list_neighbour_buttons(routes, parts.index(part), to_task)
+    return list_neighbour_buttons(routes, parts.index(part))
 
 
 def confirm_accept_remaining_items(task: TaskView, t: Translator) -> Screen:
     """Ask before the declared points are given to all unscored items."""
     waiting = len(task.missing)
-    text = join_paragraphs(
-        format_heading(task, t),
-        t.n(
+    layout = replace(
+        _lay_out_task(task, t),
+        body=", ".join(item.code for item in task.missing[:NAMED])
+        + (", …" if waiting > NAMED else ""),
+        question=t.n(
             "Give %(count)s item the points that the unit declared?",
             "Give %(count)s items the points that the unit declared?",
             waiting,
         ),
-        join_lines(
-            Markup(", ").join(Markup("{}").format(item.code) for item in task.missing[:NAMED])
-            + (Markup(", …") if waiting > NAMED else Markup("")),
-            t("What is scored already stays as it is."),
-        ),
+        footnote=t("What is scored already stays as it is."),
     )
-    confirm = button(
-        t.n("✅ As declared: %(count)s item", "✅ As declared: %(count)s items", waiting),
-        "cross.rest",
-        task.task_id,
-        waiting,
-        style="primary",
-    )
-    return Screen(
-        text,
-        ((confirm,), (button(t("◀️ Back"), "cross.task", task.task_id),)),
+    label = t.n("✅ As declared: %(count)s item", "✅ As declared: %(count)s items", waiting)
+    confirm = button(label, "cross.rest", task.task_id, waiting, style="primary")
+    return compose(
+        layout,
+        ((confirm,), go_back(t, "cross.task", task.task_id)),
         route=pack("cross.sure", task.task_id),
         topic=task_topic(task.task_id),
     )
@@ -301,14 +274,27 @@ def confirm_accept_remaining_items(task: TaskView, t: Translator) -> Screen:
 def render_item(task: TaskView, found: CrossItem, t: Translator) -> Screen:
     """Show an item; the rater gives it the declared points or types others."""
     args = (task.task_id, found.state.number)
-    text = join_paragraphs(
-        join_lines(Markup("{}").format(task.unit_name), format_item_title(task, found, t)),
-        describe_declaration(found.state, found.working, NO_WORDS, t),
-        _describe_score(found, t),
-        task.editable and _explain_scoring(found, t),
+    layout = replace(
+        _lay_out_item(task, found, t),
+        status=None if found.given else Status(t("Not scored yet"), "waiting"),
+        body=describe_declaration(found.state, found.working, NO_WORDS, t),
+        entries=_list_score(found, t),
     )
-    return Screen(
-        text,
+    if task.editable:
+        layout = replace(
+            layout,
+            question=t(
+                "Press the button, or type the points, 0 to %(max)s.",
+                max=format_highest_points(found.state.item, t),
+            ),
+            footnote=t(
+                "More than a tenth of the maximum above or below the declared points needs a "
+                "comment: 80 vì chưa đủ minh chứng"
+            ),
+            placeholder=t("Correction and reason"),
+        )
+    return compose(
+        layout,
         _list_item_buttons(task, found, t),
         route=pack("cross.item", *args),
         topic=task_topic(task.task_id),
@@ -318,54 +304,34 @@ def render_item(task: TaskView, found: CrossItem, t: Translator) -> Screen:
 
 
 def format_item_title(task: TaskView, found: CrossItem, t: Translator) -> Markup:
-    """Format an item's code, name, position in the task and maximum."""
-    item = found.state.item
-    return join_lines(
-        bold(format_with_code(item, t)),
-        small(
-            t(
-                "Part %(part)s · item %(number)s of %(all)s · at most %(max)s points",
-                part=found.state.part,
-                number=list(task.items).index(item.code) + 1,
-                all=len(task.items),
-                max=format_highest_points(item, t),
-            )
-        ),
+    """Format an item's code, name, position in the task and maximum as text."""
+    return _lay_out_item(task, found, t).to_text()
+
+
+def _lay_out_item(task: TaskView, scored: CrossItem, t: Translator) -> Layout:
+    item = scored.state.item
+    position = t(
+        "Part %(part)s · item %(number)s of %(all)s · at most %(max)s points",
+        part=scored.state.part,
+        number=list(task.items).index(item.code) + 1,
+        all=len(task.items),
+        max=format_highest_points(item, t),
     )
+    context = join_lines(task.unit_name, position)
+    return Layout(format_with_code(item, t), context=context, section=t("Cross-scoring"))
 
 
-def _describe_score(item: CrossItem, t: Translator) -> Markup:
+def _list_score(item: CrossItem, t: Translator) -> tuple[Entry, ...]:
     given = item.given
     if given is None:
-        return t("⬜ Not scored yet.")
-    return join_lines(
-        t(
-            "%(mark)s Scored: <b>%(points)s points</b>",
-            mark="✅" if item.done else "⚠️",
-            points=t.points(given.points),
-        ),
+        return ()
+    note = join_lines(
         given.comment and t("Comment: %(comment)s", comment=given.comment),
-        small(t("%(who)s, %(when)s", who=address_as_comrade(given.by, t), when=t.moment(given.at))),
-        item.stale and t("⚠️ The unit has changed its answer since; please score it again."),
+        t("%(who)s, %(when)s", who=address_as_comrade(given.by, t), when=t.moment(given.at)),
     )
-
-
-def _explain_scoring(item: CrossItem, t: Translator) -> Markup:
-    return join_lines(
-        bold(
-            t("Press the button, or type the points, 0 to %(max)s.", max=_format_maximum(item, t))
-        ),
-        small(
-            t(
-                "More than a tenth of the maximum above or below the declared points needs a "
-                "comment: 80 vì chưa đủ minh chứng"
-            )
-        ),
-    )
-
-
-def _format_maximum(item: CrossItem, t: Translator) -> str:
-    return format_highest_points(item.state.item, t)
+    stale = item.stale and t("⚠️ The unit has changed its answer since; please score it again.")
+    points = t("%(points)s points", points=t.points(given.points))
+    return (Entry(t("Cross-score"), points, note=note), *list_warnings(stale))
 
 
 def _list_item_buttons(task: TaskView, item: CrossItem, t: Translator) -> Rows:
@@ -379,7 +345,8 @@ def _list_item_buttons(task: TaskView, item: CrossItem, t: Translator) -> Rows:
     if item.state.proof.pieces:
         label = t("📎 Evidence (%(count)s)", count=item.state.proof.pieces)
         rows.append((button(label, "evidence.of", task.sheet_id, item.state.number),))
-    return (*rows, _offer_neighbour_items(task, item, t))
+    neighbours = set_button_role("link", (_offer_neighbour_items(task, item, t),))
+    return (*rows, *neighbours, make_back_row(t("🔎 The whole"), "cross.task", task.task_id))
 
 
 def _offer_neighbour_items(task: TaskView, item: CrossItem, t: Translator) -> tuple[Button, ...]:
@@ -390,7 +357,6 @@ def _offer_neighbour_items(task: TaskView, item: CrossItem, t: Translator) -> tu
         [("", pack("cross.item", task.task_id, number)) for number in numbers],
         numbers.index(item.state.number),
         button(t("Part %(code)s", code=item.state.part), "cross.task", task.task_id, part, page),
-        button(t("🔎 The whole"), "cross.task", task.task_id),
     )
 
 
@@ -399,18 +365,18 @@ def ask_comment(
 ) -> Screen:
     """Ask for the comment that the typed points need."""
     args = (task.task_id, found.state.number)
-    text = join_paragraphs(
-        join_lines(Markup("{}").format(task.unit_name), format_item_title(task, found, t)),
-        t(
-            "Declared %(declared)s points, scored <b>%(typed)s</b>.",
-            declared=t.points(found.declared),
-            typed=typed,
+    layout = replace(
+        _lay_out_item(task, found, t),
+        entries=(
+            Entry(t("Scored by the unit"), t.points(found.declared)),
+            Entry(t("Cross-score"), typed),
         ),
-        bold(t("Please type a comment: why do the points differ?")),
+        question=t("Please type a comment: why do the points differ?"),
+        placeholder=t("Reason"),
     )
-    return Screen(
-        text,
-        ((button(t("◀️ Back"), "cross.item", *args),),),
+    return compose(
+        layout,
+        (go_back(t, "cross.item", *args),),
         route=pack("cross.why", *args, version),
         topic=task_topic(task.task_id),
         asks=pack("cross.because", *args, version),
@@ -460,27 +426,23 @@ def render_cross_scoring_tasks(
     period_id: int, tasks: tuple[TaskView, ...], t: Translator
 ) -> Screen:
     """List all tasks that are assigned to the reader's unit."""
-    text = join_paragraphs(
-        bold(t("🔎 Cross-scoring assigned to the unit")),
-        join_lines(*(_format_task(task, t) for task in tasks))
-        if tasks
-        else t("No cross-scoring is assigned to the unit."),
+    layout = Layout(
+        t("Cross-scoring assigned to the unit"),
+        body="" if tasks else t("No cross-scoring is assigned to the unit."),
+        entries=tuple(
+            Entry(
+                task.unit_name,
+                status=Status(t("handed in"), "good")
+                if task.submitted_at
+                else Status(
+                    t("%(done)s/%(all)s items", done=task.done, all=len(task.items)), "waiting"
+                ),
+                to=pack("cross.task", task.task_id),
+                short=task.short_name,
+            )
+            for task in tasks
+        ),
     )
-    rows = tuple((_offer_task(task, t),) for task in tasks)
-    return Screen(
-        text,
-        (*rows, (home_button(t),)),
-        route=pack("cross.mine", period_id),
-        topic=f"cross:{period_id}",
-    )
-
-
-def _format_task(task: TaskView, t: Translator) -> Markup:
-    if task.submitted_at is not None:
-        return t("✅ %(unit)s – submitted", unit=task.unit_name)
-    return t(
-        "⬜ %(unit)s – %(done)s/%(all)s items",
-        unit=task.unit_name,
-        done=task.done,
-        all=len(task.items),
-    )
+    upcoming = [(_offer_task(task, t),) for task in tasks if task.editable]
+    rows = (*upcoming[:1], go_home(t))
+    return compose(layout, rows, route=pack("cross.mine", period_id), topic=f"cross:{period_id}")

@@ -1,40 +1,46 @@
 """An appraisal as the appraised unit sees it, and the letters between unit and appraiser."""
 
+from dataclasses import replace
 from datetime import datetime
 
 from markupsafe import Markup
 
 from handlers.i18n import Translator
+from handlers.layout import Entry, Figure, Layout, Status
+from handlers.paging import select_page
 from handlers.route import pack
 from handlers.scoring.appraisal_view import (
     LISTED,
-    SAID,
-    format_change,
     format_declared_points,
     format_points,
     format_recognised_points,
+    list_appraised_item,
 )
-from handlers.scoring.sheets.item_view import format_item_title
+from handlers.scoring.buttons import go_home, make_back_row, make_secondary_button
+from handlers.scoring.layouts import (
+    join_with_dots,
+    lay_out_news,
+    lay_out_period,
+    lay_out_sheet_news,
+)
+from handlers.scoring.sheets.proxy_words import format_who_entered_sheet
 from handlers.screen import (
     Button,
     Rows,
     Screen,
     button,
+    compose,
     join_lines,
     join_paragraphs,
-    split_into_rows,
     to_plain_text,
 )
 from handlers.words import (
     address_as_comrade,
     bold,
+    format_highest_points,
     format_with_code,
-    home_button,
-    name_cluster_period,
-    period_of,
     quote,
     sheet_topic,
-    small,
 )
 from models.scoring.queries.appraisal import AppraisalView, AppraisedItem, Mark, Said
 from models.scoring.queries.appraising import Told
@@ -45,6 +51,9 @@ from models.scoring.tables import ExchangeKind
 # -- questions and explanations, as both sides read them ------------------------------------------
 
 
+PER_PAGE = 6
+REASON_SHOWN = 300
+"""Characters of a reason in the list of changed items."""
 SHOWN = 2
 """Only this many of the newest exchanges are shown: a message holds 4096 characters."""
 SAID_AT_MOST = 600
@@ -56,16 +65,16 @@ def format_questions_and_replies(item: AppraisedItem, t: Translator) -> list[Mar
     older = len(item.exchanges) - SHOWN
     texts = [format_exchange(exchange, t, SAID_AT_MOST) for exchange in item.exchanges[-SHOWN:]]
     if older > 0:
-        texts.insert(0, small(t.n("%(count)s earlier", "%(count)s earlier", older)))
+        texts.insert(0, t.n("%(count)s earlier", "%(count)s earlier", older))
     return texts
 
 
 def format_exchange(said: Said, t: Translator, limit: int = 1000) -> Markup:
     """Format a question or an explanation with its answer, each cut to `limit` characters."""
     is_question = said.kind is ExchangeKind.QUESTION
-    title = t("❓ Question") if is_question else t("💬 Explanation of the unit")
+    title = t("Question of the appraiser") if is_question else t("Explanation of the unit")
     return join_lines(
-        bold(title) + Markup(" ") + small(_format_author(said.by, t.moment(said.at), t)),
+        join_with_dots(bold(title), _format_author(said.by, t.moment(said.at), t)),
         quote(to_plain_text(said.said, limit)),
         *_format_answer(said, t, limit),
     )
@@ -79,8 +88,8 @@ def _format_answer(exchange: Said, t: Translator, limit: int) -> list[Markup]:
         True: t("Explanation accepted"),
         False: t("Kept as appraised"),
     }[exchange.accepted]
-    author = small(_format_author(exchange.answered_by, t.moment(exchange.answered_at), t))
-    return [bold(title) + Markup(" ") + author, quote(to_plain_text(exchange.answer, limit))]
+    author = _format_author(exchange.answered_by, t.moment(exchange.answered_at), t)
+    return [join_with_dots(bold(title), author), quote(to_plain_text(exchange.answer, limit))]
 
 
 def _format_author(name: str, when: str, t: Translator) -> Markup:
@@ -127,83 +136,66 @@ def list_appraisal_buttons(told: Told, t: Translator) -> list[tuple[Button, ...]
     return rows
 
 
-def render_result(view: AppraisalView, now: datetime, t: Translator) -> Screen:
+def render_result(view: AppraisalView, now: datetime, t: Translator, page: int = 0) -> Screen:
     """List the items that were changed or asked about, with the reasons for the changes."""
-    status, items = view.sheet.status, _list_notable_items(view)
-    text = join_paragraphs(
-        join_lines(
-            bold(t("⚖️ Result of the appraisal · %(period)s", period=period_of(status.period, t))),
-            Markup("{}").format(status.unit_name),
-        ),
-        _summarize_result(view, now, t),
-        join_lines(*(_format_item(item, t) for item in items[:LISTED])),
-        len(items) > LISTED and t("… and %(more)s more", more=len(items) - LISTED),
-    )
-    buttons = [
-        button(
-            f"{_choose_sign(item)} {item.code}",
-            "explaining.item",
-            status.sheet_id,
-            item.state.number,
+    sheet_id = view.sheet.status.sheet_id
+    listed = select_page(_list_notable_items(view), page, PER_PAGE, "explaining.show", sheet_id)
+    entries = tuple(
+        replace(
+            list_appraised_item(item, t, REASON_SHOWN),
+            status=_make_item_status(item, t),
+            to=pack("explaining.item", *_locate_item(view, item)),
+            action=t("Explain") if is_item_open_for_explanation(view, item, now) else "",
         )
-        for item in items
-    ]
-    back = button(t("📋 Sheet"), "sheet.show", status.sheet_id)
-    return Screen(
-        text,
-        (
-            *_offer_questions(view, t),
-            *split_into_rows(buttons, 3),
-            *_offer_agreement(view, t),
-            (back, home_button(t)),
+        for item in listed.rows
+    )
+    rows = (
+        *_offer_questions(view, t)[:1],
+        *listed.turning,
+        *_offer_agreement(view, t),
+        (make_secondary_button(t("📋 Sheet"), "sheet.show", sheet_id),),
+        go_home(t),
+    )
+    layout = replace(_lay_out_result(view, now, t), entries=entries)
+    return compose(layout, rows, route=listed.route, topic=sheet_topic(sheet_id))
+
+
+def _lay_out_result(view: AppraisalView, now: datetime, t: Translator) -> Layout:
+    layout = lay_out_sheet_news(t("Result of the appraisal"), view.sheet.status, t)
+    if view.told_at is None or view.explain_until is None:
+        return replace(layout, body=t("The result of the appraisal has not been sent yet."))
+    if not view.differing:
+        return replace(layout, body=t("✅ Every item is recognised as the unit declared it."))
+    count, until = len(view.differing), t.moment(view.explain_until)
+    return replace(
+        layout,
+        status=Status(t("The unit has agreed"), "good") if view.accepted else None,
+        figure=Figure(
+            str(count),
+            t.n("item differs from the self-score", "items differ from the self-score", count),
         ),
-        route=pack("explaining.show", status.sheet_id),
-        topic=sheet_topic(status.sheet_id),
+        body=t("Does the unit explain? Until %(when)s, each item once.", when=until)
+        if is_explanation_period_open(view, now)
+        else t("Explanations were received until %(when)s.", when=until),
+    )
+
+
+def _make_item_status(item: AppraisedItem, t: Translator) -> Status | None:
+    if any(question.waits for question in item.of_kind(ExchangeKind.QUESTION)):
+        return Status(t("has a question"), "waiting")
+    explained = item.of_kind(ExchangeKind.EXPLANATION)
+    if not explained:
+        return None
+    return (
+        Status(t("waiting"), "waiting")
+        if explained[-1].waits
+        else Status(t("explanation answered"))
     )
 
 
 def _list_notable_items(view: AppraisalView) -> list[AppraisedItem]:
     """Return the items that were changed, asked about or explained."""
     return [item for item in view.items.values() if item.mark is Mark.CHANGED or item.exchanges]
-
-
-def _summarize_result(view: AppraisalView, now: datetime, t: Translator) -> Markup:
-    if view.told_at is None or view.explain_until is None:
-        return t("The result of the appraisal has not been sent yet.")
-    count = len(view.differing)
-    if not count:
-        return t("✅ Every item is recognised as the unit declared it.")
-    until = t.moment(view.explain_until)
-    return join_lines(
-        t.n("%(count)s item differs:", "%(count)s items differ:", count),
-        t("Does the unit explain? Until %(when)s, each item once.", when=until)
-        if is_explanation_period_open(view, now)
-        else t("Explanations were received until %(when)s.", when=until),
-        view.accepted and t("✅ The unit has agreed."),
-    )
-
-
-def _format_item(item: AppraisedItem, t: Translator) -> Markup:
-    reason = item.judgement.reason if item.judgement and item.mark is Mark.CHANGED else ""
-    return join_lines(
-        t(
-            "%(sign)s %(code)s %(name)s: %(points)s",
-            sign=_choose_sign(item),
-            code=item.code,
-            name=to_plain_text(t.pick(item.state.item.name_vi, item.state.item.name_en), SAID),
-            points=format_points(item, t),
-        ),
-        reason and small(t("Reason: %(reason)s", reason=to_plain_text(reason, SAID))),
-    )
-
-
-def _choose_sign(item: AppraisedItem) -> str:
-    if any(question.waits for question in item.of_kind(ExchangeKind.QUESTION)):
-        return "❓"
-    explained = item.of_kind(ExchangeKind.EXPLANATION)
-    if not explained:
-        return "≠" if item.mark is Mark.CHANGED else "✅"
-    return "⏳" if explained[-1].waits else "💬"
 
 
 def _offer_questions(view: AppraisalView, t: Translator) -> Rows:
@@ -233,24 +225,24 @@ def render_item(view: AppraisalView, found: AppraisedItem, now: datetime, t: Tra
     """Show an item's appraisal; a typed text or a file begins the unit's explanation."""
     args = _locate_item(view, found)
     is_explainable = is_item_open_for_explanation(view, found, now)
-    text = join_paragraphs(
-        format_item_title(view.sheet, found.state, t),
-        format_declared_and_appraised(found, t),
-        *format_questions_and_replies(found, t),
-        is_explainable
-        and join_lines(
-            bold(t("Please type the explanation (at most 1000 characters).")),
-            small(t("Before sending it, files and pictures may be added here as evidence.")),
-        ),
-        join_lines(
-            t("📎 Evidence: %(count)s", count=found.state.proof.pieces),
-            found.waits
-            and small(t("Until the answer comes, files and pictures may be added here.")),
-        ),
+    layout = replace(
+        lay_out_appraised_item(view, found, t),
+        body=join_paragraphs(*format_questions_and_replies(found, t)),
+        entries=(*list_points(found, t), _count_evidence(found, t)),
     )
-    return Screen(
-        text,
-        (*_list_item_buttons(view, found, t), (_back_to_result(view, t),)),
+    if is_explainable:
+        layout = replace(
+            layout,
+            question=t("Please type the explanation (at most 1000 characters)."),
+            footnote=t("Before sending it, files and pictures may be added here as evidence."),
+            placeholder=t("Explain"),
+        )
+    elif found.waits:
+        hint = t("Until the answer comes, files and pictures may be added here.")
+        layout = replace(layout, footnote=hint)
+    return compose(
+        layout,
+        (*_list_item_buttons(view, found, t), _lead_back_to_result(view, t)),
         route=pack("explaining.item", *args),
         topic=sheet_topic(args[0]),
         asks=pack("explaining.typed", *args) if is_explainable else "",
@@ -258,15 +250,35 @@ def render_item(view: AppraisalView, found: AppraisedItem, now: datetime, t: Tra
     )
 
 
+def lay_out_appraised_item(view: AppraisalView, appraised: AppraisedItem, t: Translator) -> Layout:
+    """Return an item's heading, for its unit and for its appraiser."""
+    item, status = appraised.state.item, view.sheet.status
+    highest = t("at most %(max)s points", max=format_highest_points(item, t))
+    context = join_with_dots(status.unit_name, highest, format_who_entered_sheet(status.proxy, t))
+    return Layout(format_with_code(item, t), context=context, section=t("Appraising"))
+
+
+def list_points(item: AppraisedItem, t: Translator) -> tuple[Entry, ...]:
+    """Return rows for the declared points and, once the reader may see them, the recognised."""
+    declared = Entry(t("Scored by the unit"), format_declared_points(item, t))
+    if item.judgement is None:
+        return (declared,)
+    reason = to_plain_text(item.judgement.reason, SAID_AT_MOST)
+    return declared, Entry(t("Appraisal"), format_recognised_points(item, t), note=reason)
+
+
+def _count_evidence(item: AppraisedItem, t: Translator) -> Entry:
+    return Entry(t("Evidence"), str(item.state.proof.pieces))
+
+
 def format_declared_and_appraised(found: AppraisedItem, t: Translator) -> Markup:
     """Format the declared points and, once the unit may see them, the recognised ones."""
-    judgement = found.judgement
-    return join_lines(
-        t("Declared: <b>%(answer)s</b>", answer=format_declared_points(found, t)),
-        judgement and t("Recognised: <b>%(value)s</b>", value=format_recognised_points(found, t)),
-        judgement
-        and judgement.reason
-        and t("Reason: %(reason)s", reason=to_plain_text(judgement.reason, SAID_AT_MOST)),
+    return Layout("", entries=list_points(found, t)).to_text()
+
+
+def _lead_back_to_result(view: AppraisalView, t: Translator) -> tuple[Button]:
+    return make_back_row(
+        t("◀️ Result of the appraisal"), "explaining.show", view.sheet.status.sheet_id
     )
 
 
@@ -287,29 +299,24 @@ def _locate_item(view: AppraisalView, item: AppraisedItem) -> tuple[int, int]:
     return view.sheet.status.sheet_id, item.state.number
 
 
-def _back_to_result(view: AppraisalView, t: Translator) -> Button:
-    label = t("◀️ Result of the appraisal")
-    return button(label, "explaining.show", view.sheet.status.sheet_id)
-
-
 def confirm_explanation(
     view: AppraisalView, found: AppraisedItem, said: str, t: Translator
 ) -> Screen:
     """Read the explanation back before it is sent."""
     args = _locate_item(view, found)
-    text = join_paragraphs(
-        format_item_title(view.sheet, found.state, t),
-        format_declared_and_appraised(found, t),
-        join_lines(bold(t("💬 Explanation of the unit")), quote(said)),
-        t("📎 Evidence: %(count)s", count=found.state.proof.pieces),
-        small(t("An item is explained once. Files may still be added here before sending.")),
+    layout = replace(
+        lay_out_appraised_item(view, found, t),
+        body=join_lines(bold(t("Explanation of the unit")), quote(said)),
+        entries=(*list_points(found, t), _count_evidence(found, t)),
+        footnote=t("An item is explained once. Files may still be added here before sending."),
     )
     rows = (
         (button(t("📨 Send the explanation"), "explaining.send", *args, style="primary"),),
-        (button(t("✏️ Type it again"), "explaining.item", *args),),
+        (make_secondary_button(t("✏️ Type it again"), "explaining.item", *args),),
+        _lead_back_to_result(view, t),
     )
-    return Screen(
-        text,
+    return compose(
+        layout,
         rows,
         route=pack("explaining.sure", *args),
         topic=sheet_topic(args[0]),
@@ -321,19 +328,21 @@ def confirm_explanation(
 
 def render_question(view: AppraisalView, found: AppraisedItem, said: Said, t: Translator) -> Screen:
     """Show the appraiser's question, and ask for the answer while it waits."""
-    text = join_paragraphs(
-        format_item_title(view.sheet, found.state, t),
-        format_exchange(said, t),
-        said.waits
-        and join_lines(
-            bold(t("Please type the answer (at most 1000 characters).")),
-            small(t("Files and pictures that prove it may be sent here, too.")),
-        ),
-        t("📎 Evidence: %(count)s", count=found.state.proof.pieces),
+    layout = replace(
+        lay_out_appraised_item(view, found, t),
+        body=format_exchange(said, t),
+        entries=(_count_evidence(found, t),),
     )
-    return Screen(
-        text,
-        ((_back_to_result(view, t),),),
+    if said.waits:
+        layout = replace(
+            layout,
+            question=t("Please type the answer (at most 1000 characters)."),
+            footnote=t("Files and pictures that prove it may be sent here, too."),
+            placeholder=t("Your answer to it"),
+        )
+    return compose(
+        layout,
+        (_lead_back_to_result(view, t),),
         route=pack("explaining.question", said.exchange_id),
         topic=sheet_topic(view.sheet.status.sheet_id),
         asks=pack("explaining.replied", said.exchange_id) if said.waits else "",
@@ -346,88 +355,70 @@ def render_question(view: AppraisalView, found: AppraisedItem, said: Said, t: Tr
 
 def render_appointed_letter(period: PeriodState, t: Translator) -> Screen:
     """Tell a unit that the head has appointed it to appraise."""
-    text = t(
-        "The head of %(cluster)s appoints your unit to take part in the appraisal of %(period)s.",
-        **name_cluster_period(period, t),
-    )
-    row = (button(t("⚖️ Appraisal"), "appraisal.show", period.period_id, style="primary"),)
-    return Screen(text, (row,))
+    layout = lay_out_news(t("The head appoints your unit to appraise"), period, t)
+    start = button(t("⚖️ Appraisal"), "appraisal.show", period.period_id, style="primary")
+    return compose(layout, ((start,),))
 
 
 def render_result_letter(view: AppraisalView, now: datetime, t: Translator) -> Screen:
     """Tell a unit what its appraisal has changed, and until when it may explain."""
-    status, changed = view.sheet.status, view.differing
-    text = join_paragraphs(
-        t(
-            "The self-score sheet of %(unit)s (%(period)s) has been appraised.",
-            unit=status.unit_name,
-            period=period_of(status.period, t),
-        ),
-        join_lines(*(format_change(item, t) for item in changed[:LISTED]))
-        if changed
-        else t("✅ Every item is recognised as the unit declared it."),
-        len(changed) > LISTED and t("… and %(more)s more", more=len(changed) - LISTED),
-        changed
-        and is_explanation_period_open(view, now)
-        and view.explain_until is not None
-        and t(
-            "Does the unit explain? Until %(when)s, each item once.",
-            when=t.moment(view.explain_until),
-        ),
+    changed = view.differing
+    layout = replace(
+        _lay_out_result(view, now, t),
+        title=t("The self-score sheet is appraised"),
+        entries=tuple(list_appraised_item(item, t) for item in changed[:LISTED]),
+        footnote=t("… and %(more)s more", more=len(changed) - LISTED) if changed[LISTED:] else "",
     )
-    label = t("⚖️ See the result")
-    return Screen(text, ((button(label, "explaining.show", status.sheet_id, style="primary"),),))
+    look = button(
+        t("⚖️ See the result"), "explaining.show", view.sheet.status.sheet_id, style="primary"
+    )
+    return compose(layout, ((look,),))
 
 
 def render_question_letter(
     view: AppraisalView, found: AppraisedItem, said: Said, t: Translator
 ) -> Screen:
     """Bring the appraiser's question to the unit."""
-    text = join_paragraphs(_name_item(view, found, t), format_exchange(said, t))
-    label = t("❓ Answer the question")
-    row = (button(label, "explaining.question", said.exchange_id, style="primary"),)
-    return Screen(text, (row,))
+    answer = button(
+        t("❓ Answer the question"), "explaining.question", said.exchange_id, style="primary"
+    )
+    return compose(_lay_out_exchange(view, found, said, t), ((answer,),))
 
 
 def render_reply_letter(
     view: AppraisalView, found: AppraisedItem, said: Said, t: Translator
 ) -> Screen:
     """Bring the unit's answer to the appraiser who asked."""
-    sheet_id, number = view.sheet.status.sheet_id, found.state.number
-    row = (button(t("⚖️ Go to the item"), "appraisal.item", sheet_id, number, style="primary"),)
-    return Screen(join_paragraphs(_name_item(view, found, t), format_exchange(said, t)), (row,))
+    look = button(
+        t("⚖️ Go to the item"), "appraisal.item", *_locate_item(view, found), style="primary"
+    )
+    return compose(_lay_out_exchange(view, found, said, t), ((look,),))
 
 
 def render_explained_letter(view: AppraisalView, waiting: int, t: Translator) -> Screen:
     """Tell the appraiser how many of a unit's explanations wait."""
     status = view.sheet.status
-    text = t.n(
-        "%(unit)s explains %(count)s item of its sheet (%(period)s).",
-        "%(unit)s explains %(count)s items of its sheet (%(period)s).",
+    title = t.n(
+        "%(unit)s explains %(count)s item",
+        "%(unit)s explains %(count)s items",
         waiting,
         unit=status.unit_name,
-        period=period_of(status.period, t),
     )
-    label, period_id = t("💬 Answer"), status.period.period_id
-    return Screen(text, ((button(label, "appraisal.answers", period_id, style="primary"),),))
+    answer = button(t("💬 Answer"), "appraisal.answers", status.period.period_id, style="primary")
+    return compose(lay_out_period(title, status.period, t), ((answer,),))
 
 
 def render_answer_letter(
     view: AppraisalView, found: AppraisedItem, said: Said, t: Translator
 ) -> Screen:
     """Tell the unit how its explanation was answered, and the points that count now."""
-    text = join_paragraphs(
-        _name_item(view, found, t),
-        format_exchange(said, t),
-        t("Points now: %(points)s", points=format_points(found, t)),
-    )
-    sheet_id, number = view.sheet.status.sheet_id, found.state.number
-    return Screen(text, ((button(t("⚖️ See the item"), "explaining.item", sheet_id, number),),))
+    points = Entry(t("Points now"), format_points(found, t).striptags())
+    look = button(t("⚖️ See the item"), "explaining.item", *_locate_item(view, found))
+    return compose(replace(_lay_out_exchange(view, found, said, t), entries=(points,)), ((look,),))
 
 
-def _name_item(view: AppraisalView, appraised: AppraisedItem, t: Translator) -> Markup:
-    item, status = appraised.state.item, view.sheet.status
-    return join_lines(
-        Markup("{} · {}").format(status.unit_name, period_of(status.period, t)),
-        bold(format_with_code(item, t)),
-    )
+def _lay_out_exchange(
+    view: AppraisalView, item: AppraisedItem, said: Said, t: Translator
+) -> Layout:
+    title = format_with_code(item.state.item, t)
+    return lay_out_sheet_news(title, view.sheet.status, t, body=format_exchange(said, t))

@@ -8,8 +8,9 @@ from handlers import on
 from handlers.arguments import PageNumber
 from handlers.scoring import objections_view as view
 from handlers.scoring.agreeing import load_unit_scores
+from handlers.scoring.layouts import join_with_dots
 from handlers.scoring.ranking_view import label_score_layer
-from handlers.screen import Screen, join_lines
+from handlers.screen import Screen
 from handlers.turn import Turn
 from models.criteria.rules.settings import Layer
 from models.criteria.rules.table import Item
@@ -98,7 +99,7 @@ def show_objection(turn: Turn, exchange_id: int) -> Screen:
     objection, opened = _load_objection(turn, exchange_id)
     state, row = load_unit_scores(turn, opened)
     t, item = turn.t, state.table_for(row).item(objection.code)
-    points = join_lines(
+    points = join_with_dots(
         *(
             t("%(layer)s: %(points)s", layer=label_score_layer(layer, t), points=t.points(value))
             for layer, value in row.items[objection.code].layers.items()

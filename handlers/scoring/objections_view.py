@@ -1,14 +1,26 @@
 """The screens and letters about objections and agreed points."""
 
+from dataclasses import replace
 from decimal import Decimal
 
 from markupsafe import Markup
 
 from handlers.i18n import Translator
+from handlers.layout import Entry, Figure, Layout, Status
 from handlers.paging import select_page
 from handlers.route import pack
-from handlers.screen import Button, Screen, button, join_lines, join_paragraphs
-from handlers.words import bold, format_highest_points, format_with_code, quote, small
+from handlers.scoring.buttons import go_back, make_back_row, make_secondary_button
+from handlers.scoring.layouts import join_with_dots, name_item
+from handlers.scoring.result_view import list_layers
+from handlers.screen import (
+    NO_WORDS,
+    Screen,
+    button,
+    compose,
+    join_lines,
+    to_plain_text,
+)
+from handlers.words import format_highest_points, format_with_code, quote
 from models.criteria.rules.kinds.rule import Compared
 from models.criteria.rules.table import Item
 from models.scoring.queries.ranking import Objection
@@ -21,43 +33,48 @@ LISTED = 12
 
 def ask_objection(row: TableRow, item: Item, number: int, t: Translator) -> Screen:
     """Ask what should be changed in a unit's item, and why."""
-    text = join_paragraphs(
-        join_lines(bold(t("💬 Object")), _name_item(row.name, item, t)),
-        bold(t("Please type what should be changed, and on what ground.")),
-        small(t("Once sent, every unit of the cluster can read these words.")),
+    layout = replace(
+        _lay_out_item(t("Object"), row.name, item, t),
+        entries=list_layers(row, item, t),
+        question=t("Please type what should be changed, and on what ground."),
+        footnote=t("Once sent, every unit of the cluster can read these words."),
+        placeholder=t("Objection and its ground"),
     )
-    return Screen(
-        text,
-        (_back_to_item(row.sheet_id, number, t),),
+    return compose(
+        layout,
+        (go_back(t, "ranking.item", row.sheet_id, number),),
         route=pack("objections.object", row.sheet_id, number),
         asks=pack("objections.said", row.sheet_id, number),
     )
 
 
+def _lay_out_item(title: str, unit: str, item: Item, t: Translator) -> Layout:
+    context = join_lines(unit, name_item(item, t, 200))
+    return Layout(title, context=context, section=t("Results of scoring"))
+
+
+def _lay_out_dispute(objection: Objection, item: Item, t: Translator) -> Layout:
+    title = t("Objection of %(unit)s", unit=objection.by_unit)
+    return _lay_out_item(title, _name_other_unit(objection, t), item, t)
+
+
+def _name_other_unit(objection: Objection, t: Translator) -> Markup:
+    """Say whose points are in question, unless they are those of the unit that objects."""
+    if objection.is_about_own_points:
+        return NO_WORDS
+    return t("On the points of %(unit)s", unit=to_plain_text(objection.unit, 100))
+
+
 def confirm_objection(row: TableRow, item: Item, number: int, said: str, t: Translator) -> Screen:
     """Read the objection back before it is sent."""
-    send = button(
-        t("📨 Send the objection"), "objections.objected", row.sheet_id, number, style="primary"
-    )
-    return Screen(
-        join_paragraphs(
-            join_lines(bold(t("💬 Object")), _name_item(row.name, item, t)), quote(said)
-        ),
-        ((send,), _back_to_item(row.sheet_id, number, t)),
-        route=pack("objections.resaid", row.sheet_id, number),
+    args = (row.sheet_id, number)
+    send = button(t("📨 Send the objection"), "objections.objected", *args, style="primary")
+    return compose(
+        replace(_lay_out_item(t("Object"), row.name, item, t), body=quote(said)),
+        ((send,), go_back(t, "ranking.item", *args)),
+        route=pack("objections.resaid", *args),
         kept={"said": said},
     )
-
-
-def _name_item(unit: str, item: Item, t: Translator) -> Markup:
-    return join_lines(
-        Markup("{}").format(unit),
-        format_with_code(item, t),
-    )
-
-
-def _back_to_item(sheet_id: int, number: int, t: Translator) -> tuple[Button, ...]:
-    return (button(t("◀️ Back"), "ranking.item", sheet_id, number),)
 
 
 def render_objections(
@@ -66,54 +83,38 @@ def render_objections(
     """Show one page of a period's objections, which are given with the waiting ones first."""
     waiting = sum(objection.waits for objection in found)
     listed = select_page(found, page, LISTED, "objections.objections", period_id)
-    numbered = list(enumerate(listed.rows, listed.first))
-    text = join_paragraphs(
-        bold(t("💬 Objections")),
-        t(
+    layout = Layout(
+        t("Objections"),
+        body=t(
             "%(waiting)s waiting, %(answered)s answered.",
             waiting=waiting,
             answered=len(found) - waiting,
         )
         if found
         else t("No unit has objected."),
-        join_lines(*(_format_objection(number, objection, t) for number, objection in numbered)),
-    )
-    rows = [
-        (
-            button(
-                f"{'⏳' if objection.waits else '✔️'} {number}. "
+        entries=tuple(
+            Entry(
                 f"{objection.by_unit} · {objection.code}",
-                "objections.objection",
-                objection.exchange_id,
-            ),
-        )
-        for number, objection in numbered
-    ]
-    back = (button(t("◀️ Back to the table"), "ranking.show", period_id, 0),)
-    return Screen(
-        text,
-        (*rows, *listed.turning, back),
-        route=listed.route,
-        topic=f"table:{period_id}",
+                status=_make_status(objection, t),
+                note=join_lines(
+                    _name_other_unit(objection, t),
+                    to_plain_text(objection.said, 80),
+                ),
+                to=pack("objections.objection", objection.exchange_id),
+                short=f"{number}. {objection.by_unit} · {objection.code}",
+            )
+            for number, objection in enumerate(listed.rows, listed.first)
+        ),
+        section=t("Results of scoring"),
     )
+    back = make_back_row(t("◀️ Back to the table"), "ranking.show", period_id, 0)
+    return compose(layout, (*listed.turning, back), route=listed.route, topic=f"table:{period_id}")
 
 
-def _format_objection(number: int, objection: Objection, t: Translator) -> Markup:
-    state = (
-        t("waiting")
-        if objection.waits
-        else t("accepted")
-        if objection.accepted
-        else t("answered, points stay")
-    )
-    return t(
-        "%(number)s. %(by)s on %(unit)s, %(code)s: %(state)s",
-        number=number,
-        by=objection.by_unit,
-        unit=objection.unit,
-        code=objection.code,
-        state=state,
-    )
+def _make_status(objection: Objection, t: Translator) -> Status:
+    if objection.waits:
+        return Status(t("waiting"), "waiting")
+    return Status(t("accepted"), "good") if objection.accepted else Status(t("points stay"))
 
 
 def render_objection(
@@ -124,38 +125,34 @@ def render_objection(
     Somebody else must answer an objection to the head's own points, so a reader who `runs` the
     cluster is offered to appoint them.
     """
-    computed = isinstance(item.rule, Compared)
-    text = join_paragraphs(
-        join_lines(
-            bold(t("💬 Objection of %(unit)s", unit=found.by_unit)), _name_item(found.unit, item, t)
-        ),
-        points,
-        quote(found.said),
-        small(Markup("{} · {}").format(found.by, t.moment(found.at))),
-        not found.waits
-        and join_lines(
-            t("Accepted:") if found.accepted else t("The points stay:"), quote(found.answer)
-        ),
-        found.waits
-        and (
-            bold(_explain_answering(item, computed=computed, t=t))
-            if answers
-            else _say_who_answers(t)
-        ),
+    asks = answers and found.waits
+    entries = [Entry(t("Points"), note=points)]
+    if not found.waits:
+        entries.append(Entry(t("Answer to the objection"), note=found.answer))
+    layout = replace(
+        _lay_out_dispute(found, item, t),
+        status=_make_status(found, t),
+        due=join_with_dots(found.by, t.moment(found.at)),
+        body=quote(found.said),
+        entries=tuple(entries),
     )
-    back = (button(t("◀️ Back"), "objections.objections", found.period_id),)
+    if asks:
+        question = _explain_answering(item, computed=isinstance(item.rule, Compared), t=t)
+        layout = replace(layout, question=question, placeholder=t("Correction and reason"))
+    elif found.waits:
+        layout = replace(
+            layout,
+            footnote=t("It is answered by who appraises that unit, never by the unit itself."),
+        )
+    back = go_back(t, "objections.objections", found.period_id)
     team = (button(t("👥 Appoint who appraises"), "appraisal.team", found.period_id),)
-    return Screen(
-        text,
+    return compose(
+        layout,
         (team, back) if runs and found.waits and not answers else (back,),
         route=pack("objections.objection", found.exchange_id),
-        asks=pack("objections.answer", found.exchange_id) if answers and found.waits else "",
+        asks=pack("objections.answer", found.exchange_id) if asks else "",
         topic=f"table:{found.period_id}",
     )
-
-
-def _say_who_answers(t: Translator) -> Markup:
-    return small(t("It is answered by who appraises that unit, never by the unit itself."))
 
 
 def pick_example_points(item: Item, t: Translator) -> str:
@@ -178,26 +175,16 @@ def _explain_answering(item: Item, *, computed: bool, t: Translator) -> Markup:
 
 def confirm_answer(found: Objection, item: Item, typed: str, why: str, t: Translator) -> Screen:
     """Read the answer to an objection back before it is sent."""
-    verdict = (
-        t("Accept the objection: <b>%(typed)s</b>", typed=typed)
-        if typed
-        else t("The points stay as they are.")
+    verdict = t("Accept the objection") if typed else t("The points stay as they are.")
+    layout = replace(
+        _lay_out_dispute(found, item, t),
+        body=quote(found.said),
+        entries=(Entry(verdict, typed, note=why),),
     )
-    text = join_paragraphs(
-        join_lines(
-            bold(t("💬 Objection of %(unit)s", unit=found.by_unit)), _name_item(found.unit, item, t)
-        ),
-        quote(found.said),
-        verdict,
-        quote(why),
-    )
-    rows = (
-        (button(t("📨 Send the answer"), "objections.send", found.exchange_id, style="primary"),),
-        (button(t("◀️ Back"), "objections.objection", found.exchange_id),),
-    )
-    return Screen(
-        text,
-        rows,
+    send = button(t("📨 Send the answer"), "objections.send", found.exchange_id, style="primary")
+    return compose(
+        layout,
+        ((send,), go_back(t, "objections.objection", found.exchange_id)),
         route=pack("objections.answered", found.exchange_id),
         kept={"typed": typed, "why": why},
     )
@@ -205,21 +192,24 @@ def confirm_answer(found: Objection, item: Item, typed: str, why: str, t: Transl
 
 def ask_agreed_points(row: TableRow, item: Item, number: int, t: Translator) -> Screen:
     """Ask for the points that the conference has agreed, and the reason."""
-    computed = isinstance(item.rule, Compared)
-    prompt = (
+    question = (
         t("Please type the recognised result and the reason: 108,5 because …")
-        if computed
+        if isinstance(item.rule, Compared)
         else t(
             "Please type the agreed points (0 to %(max)s) and the reason: %(points)s because …",
             max=format_highest_points(item, t),
             points=pick_example_points(item, t),
         )
     )
-    return Screen(
-        join_paragraphs(
-            join_lines(bold(t("✏️ Agreed points")), _name_item(row.name, item, t)), bold(prompt)
-        ),
-        (_back_to_item(row.sheet_id, number, t),),
+    layout = replace(
+        _lay_out_item(t("Agreed points"), row.name, item, t),
+        entries=list_layers(row, item, t),
+        question=question,
+        placeholder=t("Correction and reason"),
+    )
+    return compose(
+        layout,
+        (go_back(t, "ranking.item", row.sheet_id, number),),
         route=pack("objections.change", row.sheet_id, number),
         asks=pack("objections.changed", row.sheet_id, number),
     )
@@ -230,14 +220,10 @@ def confirm_agreed_points(
 ) -> Screen:
     """Read the agreed points back before they are recorded."""
     save = button(t("✅ Record"), "objections.record", row.sheet_id, number, style="primary")
-    text = join_paragraphs(
-        join_lines(bold(t("✏️ Agreed points")), _name_item(row.name, item, t)),
-        bold(typed),
-        quote(why),
-    )
-    return Screen(
-        text,
-        ((save,), _back_to_item(row.sheet_id, number, t)),
+    layout = _lay_out_item(t("Agreed points"), row.name, item, t)
+    return compose(
+        replace(layout, figure=Figure(typed), body=quote(why)),
+        ((save,), go_back(t, "ranking.item", row.sheet_id, number)),
         route=pack("objections.rechanged", row.sheet_id, number),
         kept={"typed": typed, "why": why},
     )
@@ -245,38 +231,34 @@ def confirm_agreed_points(
 
 def render_objection_letter(found: Objection, t: Translator) -> Screen:
     """Tell whoever appraises the sheet that a unit objects."""
-    text = join_paragraphs(
-        t(
-            "%(by)s objects to the points of %(unit)s, item %(code)s:",
-            by=found.by_unit,
-            unit=found.unit,
-            code=found.code,
-        ),
-        quote(found.said),
+    answer = button(t("💬 Answer"), "objections.objection", found.exchange_id, style="primary")
+    return compose(_lay_out_objection(found, t), ((answer,),))
+
+
+def _lay_out_objection(objection: Objection, t: Translator) -> Layout:
+    title = (
+        t("%(by)s objects to its points", by=objection.by_unit)
+        if objection.is_about_own_points
+        else t(
+            "%(by)s objects to the points of %(unit)s", by=objection.by_unit, unit=objection.unit
+        )
     )
-    to_objection = button(
-        t("💬 Answer"), "objections.objection", found.exchange_id, style="primary"
-    )
-    return Screen(text, ((to_objection,),))
+    return Layout(title, context=_name_code(objection, t), body=quote(objection.said))
+
+
+def _name_code(objection: Objection, t: Translator) -> Markup:
+    return t("On item %(code)s", code=objection.code)
 
 
 def render_questioned_letter(found: Objection, t: Translator) -> Screen:
     """Invite the unit whose points are in question to speak before they are decided."""
-    text = join_paragraphs(
-        t(
-            "%(by)s objects to the points of <b>%(unit)s</b>, item %(code)s:",
-            by=found.by_unit,
-            unit=found.unit,
-            code=found.code,
-        ),
-        quote(found.said),
-        t(
-            "The head of the cluster has not decided yet. The unit is asked to say its own view "
-            "now, if it has one: open the objection, then the item, and press “Object”."
-        ),
+    hint = t(
+        "Nothing is decided yet. If the unit sees it otherwise, open its result, choose the item "
+        "and press “Object”."
     )
-    to_objection = button(t("💬 Look"), "objections.objection", found.exchange_id, style="primary")
-    return Screen(text, ((to_objection,),))
+    look = button(t("💬 Look"), "objections.objection", found.exchange_id, style="primary")
+    own = make_secondary_button(t("Our result"), "ranking.unit", found.sheet_id, 0)
+    return compose(replace(_lay_out_objection(found, t), footnote=hint), ((look,), (own,)))
 
 
 def render_points_letter(
@@ -289,33 +271,26 @@ def render_points_letter(
 ) -> Screen:
     """Tell a unit how the review has changed its points for an item, and why."""
     before, after = ("–" if value is None else t.points(value) for value in points)
-    text = join_paragraphs(
-        t(
-            "The points of the unit for item %(code)s have changed in the review: "
-            "<b>%(before)s → %(after)s</b>.",
-            code=item.code,
-            before=before,
-            after=after,
-        ),
-        Markup("{}").format(t.pick(item.name_vi, item.name_en)),
-        quote(why),
-        t("Its place in the cluster may have changed, too."),
+    earlier = points[0] is not None and t("before: %(points)s", points=before)
+    layout = Layout(
+        t("The unit's points have changed in the review"),
+        context=format_with_code(item, t),
+        figure=Figure(after, join_with_dots(t("points"), earlier)),
+        body=quote(why),
+        footnote=t("Its place in the cluster may have changed, too."),
     )
     to_item = button(t("🏆 See the item"), "ranking.item", sheet_id, number, style="primary")
-    return Screen(text, ((to_item,),))
+    return compose(layout, ((to_item,),))
 
 
 def render_answer_letter(found: Objection, t: Translator) -> Screen:
     """Tell the unit that objected what the answer is."""
-    params = {"code": found.code, "unit": found.unit}
-    outcome = (
-        t("The unit's objection to item %(code)s of %(unit)s has been accepted:", **params)
+    layout = Layout(
+        t("The unit's objection is accepted")
         if found.accepted
-        else t(
-            "The unit's objection to item %(code)s of %(unit)s has been answered; the points stay:",
-            **params,
-        )
+        else t("The unit's objection is answered; the points stay"),
+        context=join_with_dots(_name_code(found, t), found.unit),
+        body=quote(found.answer),
     )
-    text = join_paragraphs(outcome, quote(found.answer))
-    to_objection = button(t("💬 Look"), "objections.objection", found.exchange_id, style="primary")
-    return Screen(text, ((to_objection,),))
+    look = button(t("💬 Look"), "objections.objection", found.exchange_id, style="primary")
+    return compose(layout, ((look,),))

@@ -1,25 +1,30 @@
 """Bodies from outside the cluster: the head's screens, and the home screen of their people."""
 
 from collections.abc import Iterator
+from dataclasses import replace
 
 from markupsafe import Markup
 
 from handlers.i18n import Translator
-from handlers.layout import Layout
+from handlers.layout import Entry, Layout, Status
 from handlers.route import pack
 from handlers.scoring.appraisal_overview_view import format_progress, offer_waiting_sheets
+from handlers.scoring.buttons import go_back, make_back_row, make_secondary_button
+from handlers.scoring.layouts import lay_out_news
 from handlers.screen import (
-    Button,
     Rows,
     Screen,
     button,
     compose,
     join_lines,
-    join_paragraphs,
-    split_into_rows,
     to_plain_text,
 )
-from handlers.words import address_as_comrade, bold, home_button, period_of, role_name, small
+from handlers.words import (
+    address_as_comrade,
+    format_with_code,
+    period_of,
+    role_name,
+)
 from models.criteria.rules.parts import items_under
 from models.criteria.rules.table import Group
 from models.people.access import Actor, Seat
@@ -49,36 +54,37 @@ def _people_topic(state: Outside) -> str:
 def render_outside_bodies(state: Outside, t: Translator) -> Screen:
     """List the outside bodies with their parts; a typed name adds one."""
     args = (state.cluster_id, state.year)
-    text = join_paragraphs(
-        bold(t("🏛 Bodies from outside · %(year)s", year=state.year)),
-        t(
+    layout = Layout(
+        t("Bodies from outside · %(year)s", year=state.year),
+        body=t(
             "A department, for example, scores the items of its own field for all units. It sees "
             "these items and their evidence, and nothing else of the cluster."
         ),
-        join_lines(*(_format_body(body, t) for body in state.bodies)),
-        t("The year has no criteria table in force yet. Parts can be chosen once it has.")
-        if state.loaded is None
-        else bold(t("To add one, please type its name, for example: Sở Tài chính")),
+        entries=tuple(
+            Entry(
+                body.name,
+                status=Status(t("has joined"), "good")
+                if body.joined
+                else Status(t("has not joined"), "waiting"),
+                note=_format_codes(body.codes, t),
+                to=pack("outside.body", *args, body.unit_id),
+                short=body.short_name,
+            )
+            for body in state.bodies
+        ),
     )
-    buttons = [
-        button(f"🏛 {body.short_name}", "outside.body", *args, body.unit_id) for body in state.bodies
-    ]
-    back = (button(t("👥 Units and people"), "people.show", state.cluster_id),)
-    return Screen(
-        text,
-        (*split_into_rows(buttons, 2), (*back, home_button(t))),
+    if state.loaded is None:
+        hint = t("The year has no criteria table in force yet. Parts can be chosen once it has.")
+        layout = replace(layout, footnote=hint)
+    else:
+        question = t("To add one, please type its name, for example: Sở Tài chính")
+        layout = replace(layout, question=question, placeholder=t("Name of the body"))
+    return compose(
+        layout,
+        (make_back_row(t("👥 Units and people"), "people.show", state.cluster_id),),
         route=pack("outside.show", *args),
         topic=_people_topic(state),
         asks="" if state.loaded is None else pack("outside.named", *args),
-    )
-
-
-def _format_body(body: Known, t: Translator) -> Markup:
-    return t(
-        "%(mark)s %(body)s: %(part)s",
-        mark="✅" if body.joined else "⬜",
-        body=body.name,
-        part=_format_codes(body.codes, t),
     )
 
 
@@ -93,69 +99,47 @@ def render_outside_body(state: Outside, here: Known, t: Translator) -> Screen:
     args = (state.cluster_id, state.year, here.unit_id)
     table = state.loaded.table if state.loaded else None
     item_count = len(items_under(table, here.codes)) if table else 0
-    text = join_paragraphs(
-        bold(here.name),
-        join_lines(
+    parts = [
+        Entry(
+            to_plain_text(format_with_code(part, t), CODES_SHOWN),
+            note=t("in part") if set(list_codes_below(part)) & set(here.codes) else "",
+            to=pack("outside.choose", *args, number, int(part.code not in here.codes)),
+            heading="" if number else t("Tick the parts that it scores"),
+            short=t("Part %(code)s", code=part.code),
+            selected=part.code in here.codes,
+        )
+        for number, part in enumerate(table.parts if table else ())
+    ]
+    layout = Layout(
+        here.name,
+        body=join_lines(
             t("Scores: %(part)s", part=_format_codes(here.codes, t)),
             item_count
             and t.n("%(count)s item of each unit", "%(count)s items of each unit", item_count),
         ),
-        join_lines(*(_format_person(person, here, t) for person in here.people)),
-        table
-        and join_lines(
-            bold(t("Tick the parts that it scores.")),
-            small(t("Or type codes of groups and items, for example: II.1, III.2")),
-        ),
+        entries=(*(_list_person(person, here, t) for person in here.people), *parts),
+        footnote=t("Or type codes of groups and items, for example: II.1, III.2") if table else "",
     )
-    parts = [
-        button(
-            f"{_choose_mark(part, here)} {t('Part %(code)s', code=part.code)}",
-            "outside.choose",
-            *args,
-            number,
-            int(_choose_mark(part, here) != "✅"),
-        )
-        for number, part in enumerate(table.parts if table else ())
-    ]
-    people = [
-        (button(f"👤 {person.name}", "people.person", person.mandate_id),) for person in here.people
-    ]
-    needs_person = item_count and not here.people
     label = t("➕ Another person") if here.people else t("🎟 Make an invitation code")
-    last_row: tuple[Button, ...] = (
-        button(t("◀️ Back"), "outside.show", *args[:2]),
-        button(t("✖️ Take the part away"), "outside.releasing", *args),
+    style = "primary" if item_count and not here.people else ""
+    rows = (
+        (button(label, "outside.invite", *args, style=style),),
+        (make_secondary_button(t("✖️ Take the part away"), "outside.releasing", *args),),
+        go_back(t, "outside.show", *args[:2]),
     )
-    return Screen(
-        text,
-        (
-            *split_into_rows(parts, 3),
-            *people,
-            (button(label, "outside.invite", *args, style="primary" if needs_person else ""),),
-            last_row,
-        ),
+    return compose(
+        layout,
+        rows,
         route=pack("outside.body", *args),
         topic=_people_topic(state),
         asks=pack("outside.typed", *args) if table else "",
     )
 
 
-def _choose_mark(part: Group, body: Known) -> str:
-    if part.code in body.codes:
-        return "✅"
-    return "◐" if set(list_codes_below(part)) & set(body.codes) else "⬜"
-
-
-def _format_person(person: Speaker, body: Known, t: Translator) -> Markup:
-    state = (
-        t("has joined")
-        if person.joined
-        else t("has a code")
-        if person.mandate_id in body.invited
-        else t("has not joined")
-    )
-    mark = "🟢" if person.joined else "⚪"
-    return t("%(mark)s %(name)s – %(state)s", mark=mark, name=person.name, state=state)
+def _list_person(person: Speaker, body: Known, t: Translator) -> Entry:
+    waiting = t("has a code") if person.mandate_id in body.invited else t("has not joined")
+    status = Status(t("has joined"), "good") if person.joined else Status(waiting, "waiting")
+    return Entry(person.name, status=status, to=pack("people.person", person.mandate_id))
 
 
 def confirm_unassigning_body(state: Outside, here: Known, t: Translator) -> Screen:
@@ -167,10 +151,11 @@ def confirm_unassigning_body(state: Outside, here: Known, t: Translator) -> Scre
         body=here.name,
     )
     rows = (
-        (button(t("◀️ No"), "outside.body", *args, style="primary"),),
+        (button(t("◀️ No"), "outside.body", *args),),
         (button(t("✖️ Take the part away"), "outside.release", *args, style="danger"),),
     )
-    return Screen(text, rows, route=pack("outside.releasing", *args))
+    layout = Layout(t("Take the part away"), body=text)
+    return compose(layout, rows, route=pack("outside.releasing", *args))
 
 
 # -- the people of a body -------------------------------------------------------------------------
@@ -223,15 +208,10 @@ def _list_steps(state: Overview | None, t: Translator) -> Rows:
 
 def render_charged_letter(state: Overview, t: Translator) -> Screen:
     """Tell a body's people that the sheets are ready to be scored."""
-    text = join_paragraphs(
-        join_lines(
-            bold(t("⚖️ Appraisal · %(period)s", period=period_of(state.period, t))),
-            Markup("{}").format(state.period.cluster_name),
-        ),
-        t.n(
-            "The sheet of %(count)s unit is in. Please score your part of it.",
-            "The sheets of %(count)s units are in. Please score your part of them.",
-            len(state.to_accept),
-        ),
+    body = t.n(
+        "The sheet of %(count)s unit is in. Please score your part of it.",
+        "The sheets of %(count)s units are in. Please score your part of them.",
+        len(state.to_accept),
     )
-    return Screen(text, offer_waiting_sheets(state, t))
+    layout = lay_out_news(t("Appraisal"), state.period, t, body=body)
+    return compose(layout, offer_waiting_sheets(state, t))

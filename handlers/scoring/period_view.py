@@ -8,19 +8,16 @@ from decimal import Decimal
 from markupsafe import Markup
 
 from handlers.i18n import Translator
-from handlers.layout import Layout
+from handlers.layout import Details, Entry, Layout, Status
 from handlers.paging import select_page
 from handlers.route import pack
+from handlers.scoring.buttons import go_back, go_home, make_back_row, make_secondary_button
+from handlers.scoring.layouts import join_with_dots, lay_out_news, lay_out_period, list_warnings
 from handlers.screen import NO_WORDS, Button, Screen, button, compose, join_lines, join_paragraphs
 from handlers.words import (
-    bold,
     format_deadline,
-    home_button,
-    name_cluster_period,
     period_name,
     period_of,
-    quote,
-    small,
 )
 from models.criteria.rules.settings import AVERAGE
 from models.scoring.queries.of_periods import PeriodParts
@@ -80,35 +77,36 @@ def ask_period(
         )
         for code, year in listed.rows
     ]
-    text = join_paragraphs(
-        bold(t("🗓 Open a self-scoring period")),
-        t("Which review is it for?")
+    layout = Layout(
+        t("Open a self-scoring period"),
+        question=t("Which review is it for?") if rows else "",
+        body=""
         if rows
         else t("All periods of %(year)s have been opened already.", year=max(offered)),
     )
-    return Screen(text, (*rows, *listed.turning, (home_button(t),)), route=listed.route)
+    return compose(layout, (*rows, *listed.turning, go_home(t)), route=listed.route)
 
 
 def render_periods(
     cluster_id: int, periods: Sequence[tuple[int, Markup, int | None]], page: int, t: Translator
 ) -> Screen:
     """List a cluster's periods, given as (id, name, id of the reader's own sheet)."""
-    listed = select_page(periods, page, CHOICES, "period.all", cluster_id)
-    rows = [
-        (
-            button(Markup("📊 {}").format(name), "board.show", period_id),
-            *([] if sheet_id is None else [button(t("📋 Our sheet"), "sheet.show", sheet_id)]),
-        )
-        for period_id, name, sheet_id in listed.rows
-    ]
-    text = bold(t("🗂 All periods"))
-    return Screen(text, (*rows, *listed.turning, (home_button(t),)), route=listed.route)
+    listed = select_page(periods, page, CHOICES // 2, "period.all", cluster_id)
+    entries = []
+    for period_id, name, sheet_id in listed.rows:
+        board = pack("board.show", period_id)
+        entries.append(Entry(t("Progress board"), to=board, heading=name, short=name))
+        if sheet_id is not None:
+            own = join_with_dots(t("Our sheet"), name)
+            entries.append(Entry(t("Our sheet"), to=pack("sheet.show", sheet_id), short=own))
+    layout = Layout(t("All periods"), entries=tuple(entries))
+    return compose(layout, (*listed.turning, go_home(t)), route=listed.route)
 
 
 def prompt_for_missing_criteria(
     cluster_id: int, year: int, code: PeriodCode, t: Translator
 ) -> Screen:
-    """Lead to the criteria table that the year lacks."""
+    """Lead to the criteria table that the year lacks, or to a sample."""
     layout = Layout(
         period_name(code, year, t),
         body=t(
@@ -116,8 +114,9 @@ def prompt_for_missing_criteria(
         ),
     )
     table = button(t("📑 Criteria table"), "year.start", cluster_id, year, style="primary")
-    route = pack("period.due", cluster_id, year, code.value)
-    return compose(layout, ((table,), (home_button(t),)), route=route)
+    args = (cluster_id, year, code.value)
+    sample = button(t("Start from a sample instead"), "period.sample", *args)
+    return compose(layout, ((table,), (sample,), go_home(t)), route=pack("period.due", *args))
 
 
 def ask_due(
@@ -130,10 +129,11 @@ def ask_due(
     cancelled_id: int | None = None,
 ) -> Screen:
     """Ask for the deadline, offering the planned date and a few likely ones."""
-    text = join_paragraphs(
-        bold(period_name(code, year, t)),
-        bold(t("Until when are units to submit their sheets?")),
-        t(
+    layout = Layout(
+        period_name(code, year, t),
+        question=t("Until when are units to submit their sheets?"),
+        placeholder="15/11 17:00",
+        footnote=t(
             "Press a date, or type it: 15/11 or 15/11/2026 17:00. Without an hour it ends at "
             "23:59:59."
         ),
@@ -156,10 +156,16 @@ def ask_due(
         for position, choice in enumerate(buttons)
     ]
     if cancelled_id is not None:
-        rows.append((button(t("↩️ Restore the cancelled period"), "period.restore", cancelled_id),))
-    back = (button(t("◀️ Back"), "period.new", cluster_id),)
-    return Screen(
-        text,
+        rows.append(
+            (
+                make_secondary_button(
+                    t("↩️ Restore the cancelled period"), "period.restore", cancelled_id
+                ),
+            )
+        )
+    back = go_back(t, "period.new", cluster_id)
+    return compose(
+        layout,
         (*rows, back),
         route=pack("period.due", cluster_id, year, code.value),
         asks=pack("period.due", cluster_id, year, code.value),
@@ -171,99 +177,95 @@ def render_component_periods(
     cluster_id: int, year: int, code: PeriodCode, parts: PeriodParts, t: Translator
 ) -> Screen:
     """Show the shorter periods that make up a result; offer its table once all are agreed."""
-    text = join_paragraphs(
-        bold(period_name(code, year, t)),
-        t("The points are the average of these periods. Nobody scores anew.")
+    layout = Layout(
+        period_name(code, year, t),
+        body=t("The points are the average of these periods. Nobody scores anew.")
         if parts.how == AVERAGE
         else t("The points are those of these periods together. Nobody scores anew."),
-        join_lines(
-            *_list_with_sign("✅", tuple(parts.agreed), year, t),
-            *_list_with_sign("⬜", parts.missing, year, t),
-            *_list_with_sign("➖", parts.left_out, year, t),
+        entries=(
+            *_list_periods(Status(t("table agreed"), "good"), tuple(parts.agreed), year, t),
+            *_list_periods(Status(t("to be agreed first"), "waiting"), parts.missing, year, t),
+            *_list_periods(Status(t("never opened, not counted")), parts.left_out, year, t),
         ),
-        parts.left_out and t("➖: never opened, so it counts nothing."),
-        t("The units see the table once you open it to them.")
+        footnote=t("The units see the table once you open it to them.")
         if parts.is_complete
-        else t("⬜: its score table has to be agreed first."),
+        else "",
     )
-    create = button(
-        t("✅ Make the score table"), "period.taken", cluster_id, year, code.value, style="primary"
-    )
-    rows = (
-        *([(create,)] if parts.is_complete else []),
-        (button(t("◀️ Back"), "period.new", cluster_id),),
-    )
-    return Screen(text, rows, route=pack("period.due", cluster_id, year, code.value))
+    args = (cluster_id, year, code.value)
+    create = button(t("✅ Make the score table"), "period.taken", *args, style="primary")
+    rows = (*([(create,)] if parts.is_complete else []), go_back(t, "period.new", cluster_id))
+    return compose(layout, rows, route=pack("period.due", *args))
+
+
+def _list_periods(
+    status: Status, codes: Sequence[PeriodCode], year: int, t: Translator
+) -> list[Entry]:
+    names = [str(period_name(code, year, t)) for code in codes]
+    if len(names) > LISTED:
+        return [Entry(t.joined(names), status=status)]
+    return [Entry(name, status=status) for name in names]
 
 
 LISTED = 12
 """Up to this many periods get a line each; more are joined in one line."""
 
 
-def _list_with_sign(
-    sign: str, codes: Sequence[PeriodCode], year: int, t: Translator
-) -> list[Markup]:
-    names = [str(period_name(code, year, t)) for code in codes]
-    if len(names) > LISTED:
-        return [Markup("{} {}").format(sign, t.joined(names))]
-    return [Markup("{} {}").format(sign, name) for name in names]
-
-
 def render_added_up(period: PeriodState, t: Translator) -> Screen:
     """Confirm that the score table has been made from shorter periods."""
-    text = t("✅ The score table of %(period)s has been made.", period=period_of(period, t))
+    layout = lay_out_period(t("The score table is made"), period, t, kind="success")
     to_table = button(
         t("🏆 See the score table"), "ranking.show", period.period_id, 0, style="primary"
     )
-    return Screen(text, ((to_table,), (home_button(t),)), route=to_table.to)
+    return compose(layout, ((to_table,), go_home(t)), route=to_table.to)
 
 
 def render_preview(plan: Plan, now: datetime, t: Translator, warning: Markup = NO_WORDS) -> Screen:
-    """Show the terms of the period and the exact message that everybody will get."""
+    """Show the terms of the period; each leads to its change. The announcement is folded."""
     name = period_name(plan.code, plan.year, t)
-    text = join_paragraphs(
-        bold(t("Please check before opening")),
-        join_lines(
-            t("%(period)s · %(cluster)s", period=name, cluster=plan.cluster_name),
-            t("Criteria table: %(title)s", title=plan.criteria_title),
-            format_deadline(plan.due_at, now, t),
-        ),
-        warning,
-        t.n(
-            "%(units)s units; %(count)s person will receive this message:",
-            "%(units)s units; %(count)s people will receive this message:",
-            plan.people,
-            units=plan.units,
-        ),
-        quote(
-            join_paragraphs(
-                format_period_announcement(plan.cluster_name, name, plan.due_at, t),
-                describe_late_terms(
-                    plan.late_per_day, plan.late_cap, plan.closes_at, plan.grace_days, t
-                ),
-            )
-        ),
-        plan.missing
-        and t(
-            "⚠️ Nobody has joined yet from: %(units)s. They can still be invited after opening.",
-            units=t.joined(plan.missing),
-        ),
-    )
     args = (plan.cluster_id, plan.year, plan.code.value, plan.due_at)
-    rows = (
-        (button(t("✅ Open the period"), "period.open", *args, plan.grace_days, style="primary"),),
-        (
-            button(t("Change the deadline"), "period.due", *args[:3]),
-            button(
-                t("Grace: %(days)s days", days=plan.grace_days),
-                "period.preview",
-                *args,
-                _cycle_grace_days(plan.grace_days),
-            ),
-        ),
-        (button(t("📑 Criteria table"), "criteria.show", *args[:2]), home_button(t)),
+    late = describe_late_terms(plan.late_per_day, plan.late_cap, plan.closes_at, plan.grace_days, t)
+    unjoined = plan.missing and t(
+        "Nobody has joined yet from: %(units)s. They can still be invited after opening.",
+        units=t.joined(plan.missing),
     )
-    return Screen(text, rows, route=pack("period.preview", *args, plan.grace_days))
+    grace, change = t("Grace: %(days)s days", days=plan.grace_days), t("Change it")
+    recipients = t.n(
+        "%(units)s units; %(count)s person will receive this message:",
+        "%(units)s units; %(count)s people will receive this message:",
+        plan.people,
+        units=plan.units,
+    )
+    announcement = join_paragraphs(
+        format_period_announcement(plan.cluster_name, name, plan.due_at, t), late
+    )
+    layout = Layout(
+        t("Please check before opening"),
+        context=name,
+        entries=(
+            *list_warnings(warning),
+            Entry(
+                format_deadline(plan.due_at, now, t),
+                to=pack("period.due", *args[:3]),
+                action=change,
+                short=t("Change the deadline"),
+            ),
+            Entry(
+                grace,
+                note=late,
+                to=pack("period.preview", *args, _cycle_grace_days(plan.grace_days)),
+                action=change,
+            ),
+            Entry(
+                t("Criteria table"), note=plan.criteria_title, to=pack("criteria.show", *args[:2])
+            ),
+            *list_warnings(unjoined),
+        ),
+        details=Details(t("The announcement"), join_lines(recipients, announcement)),
+    )
+    start = button(t("✅ Open the period"), "period.open", *args, plan.grace_days, style="primary")
+    return compose(
+        layout, ((start,), go_home(t)), route=pack("period.preview", *args, plan.grace_days)
+    )
 
 
 def _cycle_grace_days(days: int) -> int:
@@ -293,106 +295,87 @@ def format_period_announcement(
     cluster: str, period: Markup, due_at: datetime, t: Translator
 ) -> Markup:
     """Word the announcement that a period is open."""
-    return t(
-        "%(cluster)s has opened self-scoring for %(period)s. Deadline: %(when)s. Press “Begin "
-        "self-scoring” to start.",
-        cluster=cluster,
-        period=period,
-        when=t.moment(due_at),
+    return _lay_out_announcement(cluster, period, due_at, t).to_text()
+
+
+def _lay_out_announcement(cluster: str, period: Markup, due_at: datetime, t: Translator) -> Layout:
+    return Layout(
+        t("Self-scoring is open"),
+        context=join_with_dots(period, cluster),
+        entries=(_list_deadline(due_at, t),),
     )
+
+
+def _list_deadline(due_at: datetime, t: Translator) -> Entry:
+    return Entry(t("Submit by"), t.moment(due_at))
 
 
 def render_opened(period: PeriodState, t: Translator) -> Screen:
     """Confirm to the head that the period is open."""
-    text = join_paragraphs(
-        t(
-            "✅ Self-scoring for %(period)s is open until %(when)s.",
-            period=period_of(period, t),
-            when=t.moment(period.due_at),
-        ),
-        t("Everybody is being told. The board follows by itself."),
-    )
-    return Screen(
-        text,
-        (_offer_board(period, t), (home_button(t),)),
-        route=pack("board.show", period.period_id),
-    )
+    return _render_receipt(t("Self-scoring is open"), period, t)
 
 
 def render_deadline_moved(period: PeriodState, t: Translator) -> Screen:
     """Confirm to the head that the deadline has moved."""
-    text = t(
-        "✅ The deadline of %(period)s is now %(when)s. Everybody is being told.",
-        period=period_of(period, t),
-        when=t.moment(period.due_at),
-    )
-    return Screen(
-        text,
-        (_offer_board(period, t), (home_button(t),)),
-        route=pack("board.show", period.period_id),
-    )
+    return _render_receipt(t("The deadline is moved"), period, t)
 
 
-def _offer_board(period: PeriodState, t: Translator) -> tuple[Button, ...]:
-    return (button(t("📊 Progress board"), "board.show", period.period_id, style="primary"),)
+def _render_receipt(title: Markup, period: PeriodState, t: Translator) -> Screen:
+    entries, body = (_list_deadline(period.due_at, t),), t("The units are being told.")
+    layout = lay_out_period(title, period, t, body=body, entries=entries, kind="success")
+    board = button(t("📊 Progress board"), "board.show", period.period_id, style="primary")
+    return compose(layout, ((board,), go_home(t)), route=board.to)
 
 
 def ask_new_deadline(period: PeriodState, now: datetime, t: Translator) -> Screen:
     """Ask the head to type another deadline."""
-    text = join_paragraphs(
-        bold(period_of(period, t)),
-        format_deadline(period.due_at, now, t),
-        bold(t("Please type the new deadline, for example 15/11 or 15/11/2026 17:00.")),
-        small(t("Everybody will be told. Sheets that were returned keep their own deadline.")),
+    layout = lay_out_period(
+        t("Move the deadline"),
+        period,
+        t,
+        due=format_deadline(period.due_at, now, t),
+        question=t("Please type the new deadline, for example 15/11 or 15/11/2026 17:00."),
+        footnote=t("Everybody will be told. Sheets that were returned keep their own deadline."),
+        placeholder="15/11 17:00",
     )
-    back = (button(t("◀️ Back to the board"), "board.show", period.period_id),)
-    return Screen(
-        text,
-        (back,),
-        route=pack("period.move", period.period_id),
-        asks=pack("period.move", period.period_id),
-        expects="date",
-    )
+    back = make_back_row(t("◀️ Back to the board"), "board.show", period.period_id)
+    route = pack("period.move", period.period_id)
+    return compose(layout, (back,), route=route, asks=route, expects="date")
 
 
 def confirm_deadline_change(
     period: PeriodState, due_at: datetime, closes_at: datetime, warning: Markup, t: Translator
 ) -> Screen:
     """Show the old and the new deadline before it is moved."""
-    text = join_paragraphs(
-        bold(period_of(period, t)),
-        join_lines(
-            t("Until now: %(when)s", when=t.moment(period.due_at)),
-            bold(t("New: %(when)s", when=t.moment(due_at))),
-            t("No sheet is accepted after %(when)s.", when=t.moment(closes_at)),
-        ),
-        warning,
-        t("Everybody of the cluster will be told."),
-    )
-    rows = (
-        (
-            button(
-                t("✅ Move the deadline"),
-                "period.moved",
-                period.period_id,
-                due_at,
-                style="primary",
+    last_day = t("No sheet is accepted after %(when)s.", when=t.moment(closes_at))
+    layout = lay_out_period(
+        t("Move the deadline for all units?"),
+        period,
+        t,
+        entries=(
+            Entry(t("Deadline until now"), t.moment(period.due_at)),
+            Entry(t("New time to submit by"), t.moment(due_at), note=last_day),
+            *list_warnings(
+                warning, action=t("Another date"), to=pack("period.move", period.period_id)
             ),
         ),
-        (button(t("◀️ Back to the board"), "board.show", period.period_id),),
+        footnote=t("Everybody of the cluster will be told."),
     )
-    return Screen(text, rows, route=pack("period.sure", period.period_id, due_at))
+    move = button(
+        t("✅ Move the deadline"), "period.moved", period.period_id, due_at, style="primary"
+    )
+    back = make_back_row(t("◀️ Back to the board"), "board.show", period.period_id)
+    return compose(layout, ((move,), back), route=pack("period.sure", period.period_id, due_at))
 
 
 def render_opened_letter(period: PeriodState, sheet_id: int | None, t: Translator) -> Screen:
     """Announce that the period is open."""
-    text = join_paragraphs(
-        format_period_announcement(period.cluster_name, period_of(period, t), period.due_at, t),
-        describe_late_terms(
-            period.late_per_day, period.late_cap, period.closes_at, period.grace_days, t
-        ),
+    layout = _lay_out_announcement(period.cluster_name, period_of(period, t), period.due_at, t)
+    late = describe_late_terms(
+        period.late_per_day, period.late_cap, period.closes_at, period.grace_days, t
     )
-    return Screen(text, _offer_sheet_or_board(period, sheet_id, t("📋 Begin self-scoring"), t))
+    rows = _offer_sheet_or_board(period, sheet_id, t("📋 Begin self-scoring"), t)
+    return compose(replace(layout, footnote=late), rows)
 
 
 def _offer_sheet_or_board(
@@ -405,10 +388,6 @@ def _offer_sheet_or_board(
 
 def render_moved_letter(period: PeriodState, sheet_id: int | None, t: Translator) -> Screen:
     """Announce the period's new deadline."""
-    text = t(
-        "%(cluster)s has changed the deadline of self-scoring for %(period)s. New deadline: "
-        "<b>%(when)s</b>.",
-        **name_cluster_period(period, t),
-        when=t.moment(period.due_at),
-    )
-    return Screen(text, _offer_sheet_or_board(period, sheet_id, t("📋 Open the sheet"), t))
+    entries = (Entry(t("New time to submit by"), t.moment(period.due_at)),)
+    layout = lay_out_news(t("The deadline of self-scoring has changed"), period, t, entries=entries)
+    return compose(layout, _offer_sheet_or_board(period, sheet_id, t("📋 Open the sheet"), t))

@@ -1,50 +1,44 @@
-"""The score table: all units, one unit layer by layer, one item, and “what if”."""
+"""The score table of all units, and the words for ranks, grades and proposals."""
 
 from collections.abc import Mapping
+from dataclasses import replace
 from decimal import Decimal
 
 from markupsafe import Markup
 
 from handlers.i18n import Translator
-from handlers.layout import Details, Entry, Layout, Status
-from handlers.paging import Page, select_page
+from handlers.layout import Details, Entry, Figure, Layout, Status
+from handlers.paging import select_page
 from handlers.route import pack
 from handlers.scoring.approval_words import describe_approval
 from handlers.scoring.buttons import (
+    go_home,
     lead_with_primary,
-    make_back_row,
     make_secondary_button,
-    set_button_role,
 )
+from handlers.scoring.layouts import join_with_dots, list_warnings
 from handlers.scoring.papers.standing_words import has_unchecked_floor
 from handlers.scoring.sheets.proxy_words import (
-    describe_proxy,
     format_who_entered_sheet,
 )
 from handlers.screen import (
+    NO_WORDS,
     Row,
     Rows,
     Screen,
     Table,
-    button,
     compose,
     join_lines,
     join_paragraphs,
-    split_into_rows,
     to_plain_text,
 )
 from handlers.words import (
     bold,
     explain_lower_grade,
-    format_highest_points,
-    format_standard_points,
-    format_with_code,
     period_of,
-    small,
 )
 from models.criteria.rules.settings import Layer
-from models.criteria.rules.table import Item
-from models.scoring.queries.scores import ScoreTable, TableItem, TableRow
+from models.scoring.queries.scores import ScoreTable, TableRow
 from models.scoring.rules.stages import Stage
 
 PER_PAGE = 10
@@ -65,22 +59,33 @@ def label_score_layer(layer: Layer, t: Translator) -> Markup:
     }[layer]
 
 
-def render_table(state: ScoreTable, page: int, ways: Rows, t: Translator) -> Screen:
+def render_table(
+    state: ScoreTable, page: int, ways: Rows, t: Translator, own_unit_id: int | None = None
+) -> Screen:
     """Show one page of the score table; `ways` are the buttons for the reader's next steps."""
     period_id = state.period.period_id
     listed = select_page(state.rows, page, PER_PAGE, "ranking.show", period_id)
     is_provisional = state.ranked and not state.stage.is_fixed
-    caveat = " · " + t("Provisional: ranks may still change.") if is_provisional else ""
-    details = join_lines(*(_explain_row(row, state, t) for row in listed.rows))
+    details = join_paragraphs(
+        join_lines(*(_explain_row(row, state, t) for row in listed.rows)), format_legend(state, t)
+    )
     version = t(", version %(number)s", number=state.version) if state.version else ""
+    own = next((row for row in state.rows if row.unit_id == own_unit_id), None)
+    sensitive = state.sensitive and t(
+        "Another fair way of adding up the cross-scores would propose other units. Please look at "
+        "them before agreeing."
+    )
     layout = Layout(
         t("Score table · %(period)s", period=period_of(state.period, t)),
-        context=state.period.cluster_name + caveat,
+        context=t("Provisional: ranks may still change.") if is_provisional else "",
         status=Status(state.stage.said(t) + version, "good" if state.stage.is_fixed else "waiting"),
-        due=_describe_deadline(state, t),
+        due=describe_objection_time(state, t),
+        figure=own and _make_own_figure(state, own, t),
         body=_qualify_table(state, t),
-        footnote=format_legend(state, t),
-        entries=tuple(_list_unit(row, state, t) for row in listed.rows),
+        entries=(
+            *list_warnings(sensitive),
+            *(replace(_list_unit(row, state, t), mine=row is own) for row in listed.rows),
+        ),
         details=Details(t("Details"), details) if details else None,
         section=t("Results of scoring"),
     )
@@ -89,21 +94,59 @@ def render_table(state: ScoreTable, page: int, ways: Rows, t: Translator) -> Scr
         make_secondary_button("📄 PDF", "ranking.pdf", period_id),
         make_secondary_button("📊 Excel", "ranking.excel", period_id),
     )
-    return compose(
-        layout,
-        (
-            *lead_with_primary(ways),
-            *_list_unit_buttons(listed, state),
-            *listed.turning,
-            files,
-            make_back_row(t("🏠 Home"), "home.show"),
-        ),
-        route=listed.route,
-        topic=table_topic(period_id),
+    rows = (*lead_with_primary(ways), *listed.turning, files, go_home(t))
+    return compose(layout, rows, route=listed.route, topic=table_topic(period_id))
+
+
+def _make_own_figure(state: ScoreTable, row: TableRow, t: Translator) -> Figure | None:
+    if row.final is None:
+        return None
+    rank = make_rank_status(state, row, t)
+    return Figure(
+        t.points(row.final), join_with_dots(t("points for our unit"), rank and rank.label)
     )
 
 
-def tabulate_scores(state: ScoreTable, t: Translator) -> Table:
+def make_rank_status(state: ScoreTable, row: TableRow, t: Translator) -> Status | None:
+    """Return a unit's place among the ranked units; None if it has no rank."""
+    if not state.ranked or row.rank is None:
+        return None
+    place = {"rank": row.rank, "all": sum(other.rank is not None for other in state.rows)}
+    if row.tied:
+        return Status(t("Shared rank %(rank)s/%(all)s", **place), "good")
+    return Status(t("Rank %(rank)s/%(all)s", **place), "good")
+
+
+def describe_objection_time(state: ScoreTable, t: Translator) -> Markup:
+    """Say until when units may object; empty unless the table is under review."""
+    until = state.period.review_due_at if state.stage is Stage.REVIEW else None
+    return t("Objections are received until %(when)s.", when=t.moment(until)) if until else NO_WORDS
+
+
+def explain_grade(row: TableRow, state: ScoreTable, t: Translator) -> Markup:
+    """Name a unit's grade with the reason for a lower one, and its grounds of ineligibility."""
+    bands = [band for band in state.table.grades if state.ranked and band.code == row.grade]
+    grounds = [ground for ground in state.table.ineligibility if ground.code in row.grounds]
+    return join_lines(
+        *(Markup("{}: {}").format(band.code, t.pick(band.vi, band.en)) for band in bands),
+        row.held_back and explain_lower_grade(row.held_back, t),
+        _qualify_grade(row, state, t),
+        *(t("⛔ %(grounds)s", grounds=t.pick(ground.vi, ground.en)) for ground in grounds),
+    )
+
+
+def list_proposals(row: TableRow, state: ScoreTable, t: Translator) -> Markup:
+    """Name the honours that a unit is proposed for; empty if there are none."""
+    return _describe_proposal(row, state, t).removeprefix("→ ") if row.honour else NO_WORDS
+
+
+def name_honour(state: ScoreTable, code: str, t: Translator) -> str:
+    """Name one of the table's honours by its code."""
+    honour = next(candidate for candidate in state.table.honours if candidate.code == code)
+    return t.pick(honour.vi, honour.en)
+
+
+def tabulate_scores(state: ScoreTable, t: Translator, own_unit_id: int | None = None) -> Table:
     """Return all units as one table for the page, with every layer that the reader may see."""
     layers = [label_score_layer(layer, t).capitalize() for layer in state.layers]
     names = (t("Unit"), t("Rank"), t("Points"), *layers, t("Grade"), t("Proposal"), t("Note"))
@@ -112,7 +155,8 @@ def tabulate_scores(state: ScoreTable, t: Translator) -> Table:
         tuple(
             Row(
                 _list_cells(row, state, t),
-                pack("ranking.unit", row.sheet_id, 0) if _has_details(row, state) else "",
+                pack("ranking.unit", row.sheet_id, 0) if has_details(row, state) else "",
+                mine=row.unit_id == own_unit_id,
             )
             for row in state.rows
         ),
@@ -148,24 +192,11 @@ def _qualify_table(state: ScoreTable, t: Translator) -> Markup:
     return join_lines(
         approval and bold(approval),
         provisional and not state.ranked and t("Ranks are shown when all points may be seen."),
-        state.sensitive
-        and t(
-            "⚠️ The result is sensitive to the way of adding up cross-scores: another fair way "
-            "would propose other units. Please look at the cross-scores before agreeing."
-        ),
         state.undecided
         and t(
             "Equal units stand for %(honours)s: to be decided by a ballot.",
-            honours=t.joined(_name_honour(state, code, t) for code in state.undecided),
+            honours=t.joined(name_honour(state, code, t) for code in state.undecided),
         ),
-    )
-
-
-def _describe_deadline(state: ScoreTable, t: Translator) -> Markup:
-    """Say until when units may object; empty unless the table is under review."""
-    until = state.period.review_due_at if state.stage is Stage.REVIEW else None
-    return (
-        t("Objections are received until %(when)s.", when=t.moment(until)) if until else Markup("")
     )
 
 
@@ -188,7 +219,8 @@ def _list_unit(row: TableRow, state: ScoreTable, t: Translator) -> Entry:
             row.grounds and t("⛔ %(grounds)s", grounds=", ".join(row.grounds)),
             format_who_entered_sheet(row.proxy, t),
         ),
-        to=pack("ranking.unit", row.sheet_id, 0) if _has_details(row, state) else "",
+        to=pack("ranking.unit", row.sheet_id, 0) if has_details(row, state) else "",
+        short=f"{row.rank}. {row.short_name}" if row.rank else row.short_name,
     )
 
 
@@ -212,20 +244,11 @@ def _qualify_grade(row: TableRow, state: ScoreTable, t: Translator) -> Markup:
     return t("Graded by the entered totals; the minimum of parts or items is unchecked.")
 
 
-def _describe_standing(row: TableRow, state: ScoreTable, t: Translator) -> Markup:
-    if row.final is None:
-        return Markup()
-    if not state.ranked:
-        return t("%(points)s points", points=t.points(row.final))
-    params = {"rank": row.rank or "–", "final": t.points(row.final), "grade": row.grade}
-    return t("Rank %(rank)s · %(final)s points · %(grade)s", **params).rstrip(" ·")
-
-
 def _describe_proposal(row: TableRow, state: ScoreTable, t: Translator) -> Markup:
     decided = ""
     if row.decided_by:
         decided = t(" (decided by %(step)s)", step=name_tie_break(row.decided_by, t))
-    honours = "; ".join(_name_honour(state, code, t) for code in row.honours)
+    honours = "; ".join(name_honour(state, code, t) for code in row.honours)
     return t("→ %(honour)s%(decided)s", honour=honours, decided=decided)
 
 
@@ -236,11 +259,6 @@ def _shorten_proposal(row: TableRow, state: ScoreTable, t: Translator) -> str:
         .removeprefix("→ ")
         .replace("Đề nghị tặng ", "")
     )
-
-
-def _name_honour(state: ScoreTable, code: str, t: Translator) -> str:
-    honour = next(candidate for candidate in state.table.honours if candidate.code == code)
-    return t.pick(honour.vi, honour.en)
 
 
 def name_tie_break(step: str, t: Translator) -> Markup:
@@ -282,229 +300,6 @@ def format_legend(state: ScoreTable, t: Translator) -> Markup:
     )
 
 
-def _list_unit_buttons(listed: Page[TableRow], state: ScoreTable) -> Rows:
-    buttons = [
-        button(f"{row.rank or number}. {row.short_name}", "ranking.unit", row.sheet_id, 0)
-        for number, row in enumerate(listed.rows, listed.first)
-        if _has_details(row, state)
-    ]
-    return split_into_rows(buttons, 2)
-
-
-def _has_details(row: TableRow, state: ScoreTable) -> bool:
+def has_details(row: TableRow, state: ScoreTable) -> bool:
     """Return whether the reader may see any points of the unit's items."""
     return bool(row.submitted and state.layers and any(item.layers for item in row.items.values()))
-
-
-# -- one unit, one item, what if ------------------------------------------------------------------
-
-
-ITEMS_PER_PAGE = 12
-NAMED = 120
-"""Characters of an item's name in a list; the item itself shows all of it."""
-
-
-def render_unit(state: ScoreTable, row: TableRow, page: int, ways: Rows, t: Translator) -> Screen:
-    """Show one page of a unit's items with all layers side by side, marking differences."""
-    items = list(row.items.items())
-    listed = select_page(items, page, ITEMS_PER_PAGE, "ranking.unit", row.sheet_id)
-    order = " → ".join(str(label_score_layer(layer, t)) for layer in state.layers)
-    layout = Layout(
-        row.name,
-        context=period_of(state.period, t),
-        body=join_lines(
-            _describe_standing(row, state, t),
-            row.held_back and explain_lower_grade(row.held_back, t),
-            row.proxy
-            and describe_proxy(row.proxy, t, totals_only=bool(row.collapsed), table=row.collapsed),
-            t("Points: %(order)s. ≠ marks a difference.", order=order),
-        ),
-        entries=tuple(
-            _list_item(
-                state.table_for(row).item(code),
-                item,
-                state,
-                pack("ranking.item", row.sheet_id, number),
-                t,
-            )
-            for number, (code, item) in enumerate(listed.rows, listed.first)
-        ),
-        details=Details(
-            t("By part"),
-            join_lines(format_layers(row.layers, state.layers, t), _format_parts(row, t)),
-        ),
-        section=t("Results of scoring"),
-    )
-    buttons = [
-        button(f"{'≠ ' if item.differs else ''}{code}", "ranking.item", row.sheet_id, number)
-        for number, (code, item) in enumerate(listed.rows, listed.first)
-    ]
-    return compose(
-        layout,
-        (
-            *split_into_rows(buttons, 3),
-            *listed.turning,
-            *set_button_role("link", ways),
-            make_back_row(t("◀️ Back to the table"), "ranking.show", state.period.period_id, 0),
-        ),
-        route=listed.route,
-        topic=table_topic(state.period.period_id),
-    )
-
-
-def _format_parts(row: TableRow, t: Translator) -> Markup:
-    totals = [f"{code} {t.points(points)}" for code, points in row.by_part.items()]
-    if row.late_points:
-        totals.append(str(t("late −%(points)s", points=t.points(row.late_points))))
-    return Markup("{}").format(" · ".join(totals))
-
-
-def _list_item(item: Item, scores: TableItem, state: ScoreTable, to: str, t: Translator) -> Entry:
-    code = to_plain_text(f"{item.code} {t.pick(item.name_vi, item.name_en)}", NAMED)
-    if scores.not_assigned:
-        return Entry(code, note=t("not assigned"), to=to)
-    points = " → ".join(
-        t.points(scores.layers[layer]) if layer in scores.layers else "–" for layer in state.layers
-    )
-    return Entry(code, f"{points} ≠" if scores.differs else points, to=to)
-
-
-def render_item(
-    state: ScoreTable,
-    row: TableRow,
-    found: Item,
-    number: int,
-    declared: Markup,
-    objections: int,
-    ways: Rows,
-    t: Translator,
-) -> Screen:
-    """Show one item of a unit: its answer, each layer's points and those that count.
-
-    `objections`: how many objections to it wait for an answer.
-    """
-    scores = row.items[found.code]
-    final = scores.final
-    text = join_paragraphs(
-        join_lines(
-            bold(f"{found.code}. {t.pick(found.name_vi, found.name_en)}"),
-            small(row.name),
-            row.proxy and small(format_who_entered_sheet(row.proxy, t)),
-        ),
-        declared and t("Declared: %(answer)s", answer=declared),
-        join_lines(
-            *(
-                t(
-                    "%(layer)s: %(points)s",
-                    layer=label_score_layer(layer, t),
-                    points=_format_layer_points(scores, layer, t),
-                )
-                for layer in state.layers
-            ),
-            final is not None
-            and t(
-                "<b>Counts: %(points)s/%(max)s points</b>",
-                points=t.points(final),
-                max=format_standard_points(found, t),
-            ),
-        ),
-        scores.why and t("Reason of the change: %(why)s", why=scores.why),
-        objections
-        and t.n(
-            "💬 %(count)s objection to this item waits for its answer.",
-            "💬 %(count)s objections to this item wait for their answer.",
-            objections,
-        ),
-    )
-    page = (number - 1) // ITEMS_PER_PAGE
-    return Screen(
-        text,
-        (*ways, (button(t("◀️ Back"), "ranking.unit", row.sheet_id, page),)),
-        route=pack("ranking.item", row.sheet_id, number),
-        topic=table_topic(state.period.period_id),
-    )
-
-
-def _format_layer_points(item: TableItem, layer: Layer, t: Translator) -> str:
-    return t.points(item.layers[layer]) if layer in item.layers else "–"
-
-
-def ask_what_if(row: TableRow, found: Item, number: int, t: Translator) -> Screen:
-    """Ask for trial points, to show what they would change."""
-    text = join_paragraphs(
-        join_lines(
-            bold(t("What if the points change?")),
-            Markup("{} · {}").format(row.name, format_with_code(found, t)),
-        ),
-        bold(t("Please type the points, from 0 to %(max)s.", max=format_highest_points(found, t))),
-        small(t("Nothing is saved: this only shows what would move.")),
-    )
-    return Screen(
-        text,
-        ((button(t("◀️ Back"), "ranking.item", row.sheet_id, number),),),
-        route=pack("ranking.imagine", row.sheet_id, number),
-        asks=pack("ranking.imagined", row.sheet_id, number),
-    )
-
-
-def render_what_if(
-    before: ScoreTable, after: ScoreTable, row: TableRow, number: int, what: Markup, t: Translator
-) -> Screen:
-    """Show which ranks, grades and proposals the trial points would change."""
-    new_rows = {new.sheet_id: new for new in after.rows}
-    differences = [
-        _describe_difference(before, old, new_rows[old.sheet_id], t) for old in before.rows
-    ]
-    changes = [line for line in differences if line]
-    text = join_paragraphs(
-        bold(t("If %(what)s", what=what)),
-        join_lines(*changes) if changes else t("Nothing would change."),
-        small(t("Nothing has been saved.")),
-    )
-    return Screen(
-        text,
-        (
-            (button(t("🔮 Other points"), "ranking.imagine", row.sheet_id, number),),
-            (button(t("◀️ Back"), "ranking.item", row.sheet_id, number),),
-        ),
-        route=pack("ranking.item", row.sheet_id, number),
-        asks=pack("ranking.imagined", row.sheet_id, number),
-    )
-
-
-def _describe_difference(
-    state: ScoreTable, before: TableRow, after: TableRow, t: Translator
-) -> Markup:
-    """Say in one line what a unit's points, rank, grade and proposal would become."""
-    if (before.final, before.rank, before.grade, before.honour) == (
-        after.final,
-        after.rank,
-        after.grade,
-        after.honour,
-    ):
-        return Markup("")
-    parts = [
-        _format_change(
-            t("points"),
-            before.final and t.points(before.final),
-            after.final and t.points(after.final),
-        ),
-        _format_change(t("rank"), before.rank, after.rank),
-        _format_change(t("grade"), before.grade, after.grade),
-        _format_change(
-            t("proposal"),
-            before.honour and _name_honour(state, before.honour, t),
-            after.honour and _name_honour(state, after.honour, t),
-        ),
-    ]
-    return t(
-        "• <b>%(unit)s</b>: %(what)s",
-        unit=before.short_name,
-        what=Markup("; ").join(part for part in parts if part),
-    )
-
-
-def _format_change(name: Markup, before: object, after: object) -> Markup:
-    if before == after:
-        return Markup("")
-    return Markup("{} {} → {}").format(name, before or "–", after or "–")

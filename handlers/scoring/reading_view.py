@@ -5,10 +5,13 @@ from collections.abc import Sequence
 from markupsafe import Markup
 
 from handlers.i18n import Translator
+from handlers.layout import Entry, Layout, Status
 from handlers.paging import select_page
+from handlers.scoring.buttons import go_back, go_home, make_secondary_button
+from handlers.scoring.layouts import join_with_dots
 from handlers.scoring.sheets.item_view import explain_scoring
-from handlers.screen import Screen, button, join_lines, join_paragraphs, split_into_rows
-from handlers.words import bold, format_highest_points, format_with_code, home_button, small
+from handlers.screen import Screen, button, compose, split_into_rows
+from handlers.words import format_highest_points, format_with_code
 from models.criteria.queries import Outline
 from models.criteria.rules.kinds import RuleKind
 from models.criteria.rules.table import CriteriaTable, Item
@@ -26,62 +29,54 @@ def render_part(
 ) -> Screen:
     """Show one page of a part's items, with buttons to the other parts."""
     set_id, part = state.version.set_id, table.parts[place]
-    pages = _split_into_pages([_format_item(item, part.code, t) for item in part.items])
+    pages = _split_into_pages([_list_item(item, part.code, t) for item in part.items])
     listed = select_page(pages, page, 1, "criteria.read", set_id, place)
-    text = join_paragraphs(
-        join_lines(
-            bold(t("📑 Criteria table %(year)s", year=state.year)),
-            state.version.state == SetState.DRAFT and t("⚠️ A draft: it is not in force."),
-            bold(format_with_code(part, t)),
-            small(
-                t("No limit")
-                if part.highest == UNCAPPED
-                else t("At most %(points)s points", points=format_highest_points(part, t))
-            ),
+    is_draft = state.version.state == SetState.DRAFT
+    layout = Layout(
+        format_with_code(part, t),
+        context=join_with_dots(
+            t("Criteria table %(year)s", year=state.year),
+            t("No limit")
+            if part.highest == UNCAPPED
+            else t("At most %(points)s points", points=format_highest_points(part, t)),
         ),
-        *listed.rows[0],
+        status=Status(t("A draft: it is not in force"), "waiting") if is_draft else None,
+        entries=tuple(listed.rows[0]),
+        section=t("Criteria table"),
     )
     others = [
-        button(t("Part %(code)s", code=other.code), "criteria.read", set_id, number, 0)
+        button(
+            t("Part %(code)s", code=other.code), "criteria.read", set_id, number, 0, role="choice"
+        )
         for number, other in enumerate(table.parts)
         if number != place
     ]
-    back = button(t("◀️ Back"), "criteria.preview", set_id)
-    return Screen(
-        text,
-        (
-            *listed.turning,
-            *split_into_rows(others, 4),
-            (button(t("📄 To print and sign"), "criteria.paper", set_id),),
-            (*((back,) if runs else ()), home_button(t)),
-        ),
-        route=listed.route,
-        topic=f"cluster:{state.cluster_id}",
+    rows = (
+        *listed.turning,
+        *split_into_rows(others, 4),
+        (make_secondary_button(t("📄 To print and sign"), "criteria.paper", set_id),),
+        go_back(t, "criteria.preview", set_id) if runs else go_home(t),
     )
+    return compose(layout, rows, route=listed.route, topic=f"cluster:{state.cluster_id}")
 
 
-def _split_into_pages(items: Sequence[Markup]) -> list[list[Markup]]:
+def _split_into_pages(items: Sequence[Entry]) -> list[list[Entry]]:
     """Split the items into pages that fit a message and a phone's screen."""
-    pages: list[list[Markup]] = [[]]
+    pages: list[list[Entry]] = [[]]
     for item in items:
-        if len(pages[-1]) == PER_PAGE or sum(map(len, (*pages[-1], item))) > ROOM:
+        length = sum(len(entry.to_text()) for entry in (*pages[-1], item))
+        if len(pages[-1]) == PER_PAGE or length > ROOM:
             pages.append([])
         pages[-1].append(item)
     return pages if pages[0] else pages[1:]
 
 
-def _format_item(item: Item, code: str, t: Translator) -> Markup:
-    name = t.pick(item.name_vi, item.name_en)
-    return join_lines(
-        Markup("<b>{}</b> {}").format(item.code, name)
-        if item.highest == UNCAPPED
-        else t(
-            "<b>%(code)s</b> %(name)s: at most %(max)s points",
-            code=item.code,
-            name=name,
-            max=format_highest_points(item, t),
-        ),
-        small(describe_scoring(item, code, t)),
+def _list_item(item: Item, code: str, t: Translator) -> Entry:
+    highest = t("at most %(max)s points", max=format_highest_points(item, t))
+    return Entry(
+        f"{item.code} {t.pick(item.name_vi, item.name_en)}",
+        "" if item.highest == UNCAPPED else highest,
+        note=describe_scoring(item, code, t),
     )
 
 
@@ -105,12 +100,14 @@ def describe_scoring(item: Item, code: str, t: Translator) -> Markup:
 
 def render_adopted_letter(state: Outline, cluster: str, t: Translator) -> Screen:
     """Tell the members that a criteria table has been adopted."""
-    text = t(
-        "%(cluster)s has adopted the criteria table of %(year)s (version %(number)s). Periods "
-        "opened from now on are scored by it.",
-        cluster=cluster,
-        year=state.year,
-        number=state.version.version,
+    layout = Layout(
+        t(
+            "The criteria table of %(year)s is adopted (version %(number)s)",
+            year=state.year,
+            number=state.version.version,
+        ),
+        context=cluster,
+        body=t("Periods opened from now on are scored by it."),
     )
     to_table = button(t("📑 Read the table"), "criteria.read", state.version.set_id, 0, 0)
-    return Screen(text, ((to_table,),), silent=True)
+    return compose(layout, ((to_table,),), silent=True)

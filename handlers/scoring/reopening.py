@@ -1,15 +1,15 @@
 """Reopening an agreed score table: the head asks, and a second office decides."""
 
 from collections.abc import Mapping
-from dataclasses import replace
 from datetime import datetime
 from typing import Any
 
 from handlers import on
 from handlers.scoring import reopening_view as view
 from handlers.scoring.agreeing import list_review_deadlines, load_period_state
+from handlers.scoring.layouts import add_entries, list_warnings
 from handlers.scoring.ranking import show_table
-from handlers.screen import Screen, join_paragraphs
+from handlers.screen import Screen
 from handlers.turn import Turn
 from models.people.access import Right, has
 from models.people.tables import Person
@@ -51,8 +51,7 @@ def _preview_request(turn: Turn, period_id: int, reason: str) -> Screen:
 def _warn_of_reopening(turn: Turn, period: Period, screen: Screen) -> Screen:
     """Add what rests on the agreed table: its vote, and the dossier that was sent."""
     t, sent_on = turn.t, dossier_sent(turn.session, period.cluster_id, period.year)
-    text = join_paragraphs(
-        screen.text,
+    warnings = list_warnings(
         find_approval(turn.session, period) is TableApproval.APPROVED
         and t("⚠️ A reopened table needs a new vote, even if no points change."),
         period.code is PeriodCode.YEAR_END
@@ -62,7 +61,7 @@ def _warn_of_reopening(turn: Turn, period: Period, screen: Screen) -> Screen:
             day=t.date(sent_on),
         ),
     )
-    return replace(screen, text=text)
+    return add_entries(screen, warnings)
 
 
 @on.act("agreeing.ask")

@@ -2,24 +2,30 @@
 
 from datetime import datetime
 
+from markupsafe import Markup
+
 from handlers.i18n import Translator
 from handlers.route import pack
 from handlers.scoring.agreeing_view import lead_to_table, offer_back_to_score_table
 from handlers.scoring.decisions.timer_view import format_deadline_day
-from handlers.screen import Screen, button, join_lines, join_paragraphs
-from handlers.words import address_as_comrade, bold, name_cluster_period, period_of, quote, small
+from handlers.scoring.layouts import lay_out_news, lay_out_period
+from handlers.screen import Screen, button, compose, join_lines, join_paragraphs
+from handlers.words import address_as_comrade, quote
 from models.scoring.queries.period import PeriodState
 
 
 def ask_reopening_reason(period: PeriodState, t: Translator) -> Screen:
     """Ask the head why the table is to be reopened."""
-    text = join_paragraphs(
-        join_lines(bold(t("Ask to reopen the table")), small(period_of(period, t))),
-        t("Another office of the cluster must confirm it, and every unit is told."),
-        bold(t("Please type the reason.")),
+    layout = lay_out_period(
+        t("Ask to reopen the table"),
+        period,
+        t,
+        body=t("Another office of the cluster must confirm it, and every unit is told."),
+        question=t("Why is it to be reopened?"),
+        placeholder=t("Reason"),
     )
-    return Screen(
-        text,
+    return compose(
+        layout,
         (offer_back_to_score_table(period.period_id, t),),
         route=pack("agreeing.reopen", period.period_id),
         asks=pack("agreeing.reason", period.period_id),
@@ -28,86 +34,75 @@ def ask_reopening_reason(period: PeriodState, t: Translator) -> Screen:
 
 def confirm_reopening(period: PeriodState, why: str, t: Translator) -> Screen:
     """Read the reason back before the request is sent."""
-    text = join_paragraphs(
-        join_lines(bold(t("Ask to reopen the table")), small(period_of(period, t))),
-        quote(why),
-        t("The second confirmation comes from the deputy or the secretary."),
+    layout = lay_out_period(
+        t("Ask to reopen the table"),
+        period,
+        t,
+        body=quote(why),
+        footnote=t("The second confirmation comes from the deputy or the secretary."),
     )
     rows = (
         (button(t("🔓 Ask to reopen"), "agreeing.ask", period.period_id, style="danger"),),
         offer_back_to_score_table(period.period_id, t),
     )
-    return Screen(text, rows, route=pack("agreeing.reasoned", period.period_id), kept={"why": why})
+    route = pack("agreeing.reasoned", period.period_id)
+    return compose(layout, rows, route=route, kept={"why": why})
 
 
 def ask_second_office(
     period: PeriodState, why: str, dates: list[datetime], t: Translator
 ) -> Screen:
     """Ask a second office to confirm or decline the request to reopen the table."""
-    rows = [
+    period_id = period.period_id
+    confirmations = [
         (
             button(
                 t("🔓 Confirm, objections until %(day)s", day=format_deadline_day(due_at, t)),
                 "agreeing.reopened",
-                period.period_id,
+                period_id,
                 due_at,
             ),
         )
         for due_at in dates
     ]
-    text = join_paragraphs(
-        join_lines(bold(t("A request to reopen the agreed table")), small(period_of(period, t))),
-        t("The head of the cluster asks to reopen the table. Reason:"),
-        quote(why),
-        t("With the second confirmation the table is under review again, and every unit is told."),
-    )
-    return Screen(
-        text,
-        (
-            *rows,
-            (button(t("✖️ Leave it as agreed"), "agreeing.dropped", period.period_id),),
-            offer_back_to_score_table(period.period_id, t),
+    layout = lay_out_period(
+        _name_request(t),
+        period,
+        t,
+        body=quote(why),
+        footnote=t(
+            "With the second confirmation the table is under review again, and every unit is told."
         ),
-        route=pack("agreeing.second", period.period_id),
     )
+    decline = button(t("✖️ Leave it as agreed"), "agreeing.dropped", period_id)
+    rows = (*confirmations, (decline,), offer_back_to_score_table(period_id, t))
+    return compose(layout, rows, route=pack("agreeing.second", period_id))
+
+
+def _name_request(t: Translator) -> Markup:
+    return t("The head asks to reopen the agreed score table")
 
 
 def render_reopened_letter(period: PeriodState, t: Translator) -> Screen:
     """Announce that the agreed table is under review again."""
-    text = t(
-        "The agreed score table of %(cluster)s, %(period)s, has been reopened by the head and a "
-        "second office. Objections are received until <b>%(when)s</b>.",
-        **name_cluster_period(period, t),
-        when=t.moment(period.review_due_at) if period.review_due_at else "",
+    until = period.review_due_at
+    body = join_lines(
+        t("The head asked for it, and a second office has confirmed it."),
+        until and t("Objections are received until %(when)s.", when=t.moment(until)),
     )
-    return lead_to_table(text, period, t)
+    return lead_to_table(t("The score table is reopened"), period, t, body)
 
 
 def render_request_letter(period: PeriodState, why: str, t: Translator, *, decides: bool) -> Screen:
     """Announce a request to reopen the table; a reader who `decides` gets a button for that."""
-    text = join_paragraphs(
-        t(
-            "The head of %(cluster)s asks to reopen the agreed score table of %(period)s. Reason:",
-            **name_cluster_period(period, t),
-        ),
-        quote(why),
-    )
     if not decides:
-        return lead_to_table(text, period, t)
+        return lead_to_table(_name_request(t), period, t, quote(why))
     decide = button(t("🔓 Decide"), "agreeing.second", period.period_id, style="primary")
-    return Screen(text, ((decide,),))
+    return compose(lay_out_news(_name_request(t), period, t, body=quote(why)), ((decide,),))
 
 
 def render_declined_letter(period: PeriodState, why: str, by: str, t: Translator) -> Screen:
     """Tell the head that another office or a colleague has declined the reopening."""
-    text = join_paragraphs(
-        t(
-            "The agreed score table of %(period)s is not reopened. %(who)s has declined the "
-            "request with the reason:",
-            period=period_of(period, t),
-            who=address_as_comrade(by, t),
-        ),
-        quote(why),
-        t("The table stays as agreed."),
-    )
-    return lead_to_table(text, period, t)
+    declined = t("Declined by %(who)s. The request's reason was:", who=address_as_comrade(by, t))
+    body = join_paragraphs(declined, quote(why), t("The table stays as agreed."))
+    return lead_to_table(t("The score table is not reopened"), period, t, body)

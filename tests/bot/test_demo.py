@@ -211,7 +211,7 @@ async def the_bloc_answers_an_objection(stage):
         await expect(head.get_by_test_id("message").last).to_contain_text(kind)  # the card is below
 
     await press(head, "Ý kiến của các đơn vị")
-    await press(head, "⏳ 1. Sở Tư pháp")
+    await press(head, "1. Sở Tư pháp")
     await expect(card(head)).to_contain_text("phiếu thu nộp ngày 30/10/2026")
     await types(head, "18 vì phiếu thu ngày 30/10 còn trong thời hạn")
     await press(head, "Gửi trả lời")
@@ -236,6 +236,7 @@ async def a_bonus_is_proved_and_evidence_looked_at(stage):
 
     await press(observer, "Bảng tổng hợp điểm")
     await press(observer, "Cục Thuế")
+    await press(observer, "mục giữ nguyên")
     await press(observer, "I.1.4")
     await press(observer, "Minh chứng")
     await press(observer, "so-thu-ngan-sach")

@@ -265,7 +265,7 @@ async def test_the_adoption_is_confirmed_first_and_told_to_the_members(either_st
     await head.tap("Đồng ý, thông qua")
     await either_stage.later(minutes=1)
 
-    assert sum("đã thông qua bảng tiêu chí năm 2026 (bản 2)" in text for text in officer.texts) == 1
+    assert sum("Đã thông qua bảng tiêu chí năm 2026 (bản 2)" in text for text in officer.texts) == 1
 
     await officer.tap("Đọc bảng tiêu chí")
 

@@ -78,15 +78,15 @@ async def test_a_table_of_quarters_is_scored_by_quarters(stage):
     await head.tap("Thường lệ: thứ Hai 11/01")
     await head.tap("✅ Mở đợt tự chấm điểm")
 
-    assert "đợt tự chấm điểm Quý IV/2026" in "".join(member.texts)
+    assert any("Đã mở đợt" in text and "Quý IV/2026" in text for text in member.texts)
 
     stage.open_period(code=PeriodCode.Q3)
     await member.send("/start")
     await member.seeks("Các đợt chấm điểm")
 
-    assert [label for label in member.buttons if "📊" in label] == [
-        "📊 Quý III/2026",
-        "📊 Quý IV/2026",
+    assert [label for label in member.buttons if label.startswith("Quý")] == [
+        "Quý III/2026",
+        "Quý IV/2026",
     ]
 
 

@@ -103,7 +103,7 @@ async def check_papers(year, units, proposed):
 async def check_screens(year, units, proposed):
     head = year.phone
     await year.act(f"ranking.show:{year.period_id}")
-    rows = re.split(r"\n(?=\d\. )", head.card)[1:]
+    rows = re.split(r"\n(?=\d\. )", head.card.replace("👉 ", ""))[1:]
     for unit, row in zip(units, rows, strict=True):
         name, rank, final = unit["name"], unit["rank"], VI.points(Decimal(unit["final"]))
         own = {pair for pair in proposed if pair[0] == name}
@@ -111,7 +111,8 @@ async def check_screens(year, units, proposed):
         assert row.startswith(f"{rank}. {short}: {final} ")
         assert find_honours([name + row], [name]) == own
         await head.tap_data(f"ranking.unit:{year.stage.rows(Sheet, unit_id=unit['unit'])[0].id}:0")
-        assert f"Hạng {rank} · {final} điểm" in head.card
+        assert f"hạng {rank}/" in head.card.lower()
+        assert f"{final} điểm" in head.card
         await head.tap_data(f"honours.unit:{unit['unit']}")
         assert find_honours([head.card], [name]) == own
 

@@ -88,7 +88,7 @@ async def read_ranking(cluster, year):
         await user.browser.open(f"/s/ranking.show:{period.id}")
         rankings.append(
             {
-                complete_name(cluster.plan, row["Đơn vị"]): (
+                complete_name(cluster.plan, row["Đơn vị"].removesuffix(" đơn vị mình")): (
                     int(row["Hạng"]),
                     read_number(row["Điểm"]),
                 )

@@ -20,6 +20,7 @@ from models.scoring.tables import (
 )
 from models.shared.audit import Audit
 from tests.scoring.agreeing_helpers import MINUS_10, under_review
+from tests.scoring.board_helpers import line
 from tests.scoring.submission_helpers import presses
 from tests.scoring.way import Way
 
@@ -58,7 +59,7 @@ async def test_the_head_leads_the_period_from_closing_to_publishing_in_nine_taps
     await head.tap("✅ Chốt")
 
     assert stage_of(stage) is Stage.APPRAISAL
-    assert any("đã chốt tự chấm điểm" in text for text in member.texts)
+    assert any("Đã chốt tự chấm điểm" in text for text in member.texts)
 
     way.appraise_all()
     await stage.later(seconds=5)
@@ -67,7 +68,7 @@ async def test_the_head_leads_the_period_from_closing_to_publishing_in_nine_taps
     await head.tap("📂 Mở, nhận ý kiến đến thứ Năm")
 
     assert stage_of(stage) is Stage.REVIEW
-    assert any("đã mở bảng tổng hợp điểm" in text for text in member.texts)
+    assert any("Đã mở bảng tổng hợp điểm" in text for text in member.texts)
 
     await to_table(head)
     await head.tap("➡️ Thống nhất")
@@ -86,7 +87,7 @@ async def test_the_head_leads_the_period_from_closing_to_publishing_in_nine_taps
     await head.tap("📣")
 
     assert stage_of(stage) is Stage.PUBLISHED
-    assert any("trân trọng thông báo kết quả" in text for text in member.texts)
+    assert any("Trân trọng thông báo kết quả" in text for text in member.texts)
 
 
 async def test_a_version_keeps_every_number_as_it_was_agreed(stage):
@@ -210,7 +211,7 @@ async def test_an_objection_is_answered_with_a_reason_and_changes_the_table(eith
     await objects(member, way)
 
     assert "1 ý kiến chờ trả lời" in member.card
-    assert any("có ý kiến về điểm của Cục Hải quan" in text for text in head.texts)
+    assert any("Cục Hải quan có ý kiến về điểm của mình" in text for text in head.texts)
 
     await head.tap("💬 Trả lời")
     await head.send("95 vì đã bổ sung báo cáo có xác nhận")
@@ -223,10 +224,10 @@ async def test_an_objection_is_answered_with_a_reason_and_changes_the_table(eith
 
     await to_item(member, way)
 
-    assert "tự chấm: 100" in member.card
-    assert "thẩm định: 80" in member.card
-    assert "thống nhất: 95" in member.card
-    assert "Điểm được tính: 95/100" in member.card
+    assert "Tự chấm: 100" in member.card
+    assert "Thẩm định: 80" in member.card
+    assert "Thống nhất: 95" in member.card
+    assert "95/100 điểm" in member.card
 
     await member.tap("🕘 Lịch sử")
 
@@ -242,7 +243,7 @@ async def test_whose_points_another_unit_objects_to_is_heard_and_told(stage):
     await objects(other, way)
 
     assert "có ý kiến về điểm của Cục Hải quan" in theirs.texts[-1]
-    assert "chưa quyết định" in theirs.texts[-1]
+    assert "chưa được quyết định" in theirs.texts[-1]
 
     await head.tap("💬 Trả lời")
     await head.send("70 vì 2 văn bản ban hành muộn")
@@ -250,7 +251,7 @@ async def test_whose_points_another_unit_objects_to_is_heard_and_told(stage):
     await stage.later(seconds=5)
 
     told = next(text for text in theirs.texts if "đã thay đổi khi thống nhất" in text)
-    assert "100 → 70" in told
+    assert "70 điểm · trước đó 100" in told
     assert "2 văn bản ban hành muộn" in told
     assert not any("đã thay đổi khi thống nhất" in text for text in other.texts)
 
@@ -363,14 +364,14 @@ async def test_a_computed_item_is_agreed_by_its_result_and_all_are_compared_agai
     way = await under_review(stage, {4: far})
     await to_item(head, way, number=2)
 
-    assert "Điểm được tính: 60/60" in head.card
+    assert "60/60 điểm" in head.card
 
     await head.tap("✏️")
     await head.send("115/100 vì số liệu được kiểm tra lại")
     await head.tap("✅ Ghi nhận")
     await to_item(head, way, unit="Bảo hiểm", number=2)
 
-    assert "Điểm được tính: 50/60" in head.card, "10 % of 15 %: two thirds of the other half"
+    assert "50/60 điểm" in head.card, "10 % of 15 %: two thirds of the other half"
 
 
 async def test_a_locked_table_is_reopened_only_by_the_head_and_another_office(either_stage):
@@ -428,7 +429,8 @@ async def test_the_second_office_may_leave_the_table_as_it_is(stage):
     await stage.settle()
 
     assert stage_of(stage) is Stage.LOCKED
-    assert "không được mở lại: đ/c " in head.texts[-1]
+    assert "không được mở lại" in head.texts[-1]
+    assert "Người không đồng ý: đ/c " in head.texts[-1]
     assert "Đề nghị xem lại điểm" in head.texts[-1]
 
     await presses(deputy, f"agreeing.reopened:{way.period_id}:20261130T1659Z")
@@ -448,7 +450,7 @@ async def test_a_ground_keeps_the_points_and_bars_the_honour_with_its_reason(sta
     await head.tap("Ghi nhận K.2")
     await head.send("Văn bản số 12/QĐ của cấp trên")
 
-    assert "⛔ K.2" in head.card
+    assert "đang áp dụng" in line(head, "K.2")
     assert stage.rows(Ineligible)[0].why == "Văn bản số 12/QĐ của cấp trên"
 
     await to_table(head)
@@ -473,8 +475,8 @@ async def test_what_if_shows_what_would_move_and_saves_nothing(stage):
     await head.tap("🔮")
     await head.send("85")
 
-    assert "Cục Thuế: điểm 1.000 → 985; hạng 1 → 8" in head.card
-    assert "Cục Thống kê: hạng 2 → 1" in head.card
+    assert "Cục Thuế · điểm 1.000 → 985; hạng 1 → 8" in head.card
+    assert "Cục Thống kê · hạng 2 → 1" in head.card
     assert len(stage.rows(Audit)) == before
     assert stage.rows(Agreed) == []
 

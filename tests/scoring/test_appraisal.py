@@ -52,7 +52,7 @@ async def test_a_sheet_is_appraised_and_its_unit_told(stage):
     await head.tap("📋")
 
     assert "31 mục chờ thẩm định" in head.card
-    assert "I.1.1: 95 → 90 – chưa đủ minh chứng" in head.card
+    assert "95 → 90 · chưa đủ minh chứng" in line(head, "I.1.1")
 
     await head.tap("Đồng ý 31 mục còn lại")
 
@@ -66,7 +66,7 @@ async def test_a_sheet_is_appraised_and_its_unit_told(stage):
     await head.tap("Gửi kết quả")
 
     letter = next(text for text in unit.texts if "Đã thẩm định bảng" in text)
-    assert "I.1.1: 95 → 90 – chưa đủ minh chứng" in letter
+    assert "được giao: 95 → 90 · chưa đủ minh chứng" in letter
     assert "23:59 ngày 12/11/2026" in letter
     row = rows(stage, way)["I.1.1"]
     assert (row.points, row.reason, row.version) == (Decimal(90), "chưa đủ minh chứng", 1)
@@ -81,8 +81,8 @@ async def test_points_without_a_reason_are_asked_for_it_also_after_a_restart(sta
     await to_item(head)
     await head.send("90")
 
-    assert "Đề nghị nhập lý do" in head.card
-    assert "thẩm định 90" in head.card
+    assert "Đồng chí nhập lý do" in head.card
+    assert "Thẩm định: 90" in head.card
     assert not rows(stage, way)
 
     await head.send("sai")
@@ -169,7 +169,7 @@ async def test_every_change_is_kept_with_old_new_who_and_why(stage):
     await to_item(head)
     await head.tap("🕘")
 
-    assert "90 → 92 – đã xem lại số liệu" in head.card
+    assert "90 → 92 · đã xem lại số liệu" in head.card
 
 
 async def test_nobody_appraises_their_own_unit_whatever_the_button_says(stage):
@@ -232,7 +232,7 @@ async def test_the_head_appoints_a_team_and_takes_it_back(stage):
     await head.tap("Phân công thẩm định")
     await head.tap("⬜ Kho bạc")
 
-    assert "✅ Kho bạc Nhà nước" in head.buttons
+    assert "☑️ Kho bạc Nhà nước" in head.buttons
     assert any("phân công Quý đơn vị" in text for text in treasury.texts)
 
     await to_item(treasury)
@@ -244,7 +244,7 @@ async def test_the_head_appoints_a_team_and_takes_it_back(stage):
 
     assert not rows(stage, way, "Kho bạc")
 
-    await head.tap("✅ Kho bạc")
+    await head.tap("☑️ Kho bạc")
     await presses(treasury, f"appraisal.agree:{way.sheet_of(UNIT)}:2:0")
 
     assert len(rows(stage, way)) == 1
@@ -454,7 +454,7 @@ async def test_a_returned_sheet_is_not_appraised_and_what_changed_waits_again(st
 
     await head.tap("I.1.1")
 
-    assert "đề nghị thẩm định lại" in head.card
+    assert "thẩm định lại" in head.card
 
     await head.tap("Đồng ý 80")
 
@@ -493,7 +493,7 @@ async def test_of_a_computed_item_the_result_is_recognised_and_points_follow(sta
 
     await to_item(head, "I.1.2")
 
-    assert "≠ Thẩm định: 105% / 100%" in head.card
+    assert "Thẩm định: 105% / 100%" in head.card
     assert "khi so với toàn cụm" in head.card
 
 

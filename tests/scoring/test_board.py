@@ -84,7 +84,7 @@ async def test_all_who_owe_are_reminded_once_a_day_and_nobody_else(either_stage)
 
 async def test_one_unit_is_reminded_from_its_own_screen(stage):
     head, half = await begun(stage)
-    await head.tap("📝 Kho bạc")
+    await head.tap("Kho bạc")
 
     assert "Phạm Anh Toàn · ✅ đã tham gia" in head.card
 
@@ -93,7 +93,7 @@ async def test_one_unit_is_reminded_from_its_own_screen(stage):
     assert "Đã nhắc 1 đơn vị" in head.card
     assert sum("Kính nhắc" in text for text in half.texts) == 1
 
-    await head.tap("📝 Kho bạc")
+    await head.tap("Kho bạc")
 
     assert "Hôm nay đã nhắc đơn vị này" in head.card
     assert not any("Nhắc đơn vị này" in label for label in head.buttons)
@@ -104,7 +104,7 @@ async def test_a_unit_of_which_nobody_has_joined_is_invited_not_reminded(stage):
 
     assert any("Nhắc 3 đơn vị" in label for label in head.buttons), "as many as can be reached"
 
-    await head.tap("🚫 Ngân hàng")
+    await head.tap("Ngân hàng")
 
     assert not any("Nhắc" in label for label in head.buttons)
 
@@ -146,16 +146,16 @@ async def test_when_all_have_submitted_nobody_is_reminded(stage):
 
 async def test_the_head_reads_a_units_sheet_page_by_page(stage):
     head, _ = await begun(stage)
-    await head.tap("✅ Cục Hải quan")
+    await head.tap("Cục Hải quan")
     await head.tap("Xem bảng tự chấm điểm")
 
     assert "Mã tiếp nhận" in head.card
-    assert "I.1.1 95% → 95/" in head.card
-    assert "⬜ I.1.2: chưa chấm" in head.card
+    assert "95/100 · 95%" in line(head, "I.1.1")
+    assert "chưa chấm" in line(head, "I.1.2")
 
     await head.tap("▶️")
 
-    assert "I.1.1 " not in head.card
+    assert not any(row.startswith("I.1.1 ") for row in head.card.splitlines())
 
     await head.tap_data(f"board.sheet:{stage.rows(Sheet)[0].id}:999")
 
@@ -179,17 +179,18 @@ async def test_thirty_units_are_paged_through(stage):
     await stage.settle()
     await to_board(head)
 
-    assert "15. ĐV <6>" in head.card
-    assert "ĐV <7>" not in head.card
+    assert "ĐV <3>" in head.card
+    assert "ĐV <4>" not in head.card
 
     await head.tap("▶️")
+    await head.tap("▶️")
 
-    assert "30. ĐV <21>" in head.card
+    assert "ĐV <21>" in head.card
     assert "▶️" not in head.buttons
 
     await head.tap_data(f"board.show:{stage.period().id}:99")
 
-    assert "30. ĐV <21>" in head.card
+    assert "ĐV <21>" in head.card
 
     await head.tap("ĐV <21>")
 

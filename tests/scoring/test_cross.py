@@ -47,9 +47,9 @@ async def test_a_unit_is_scored_as_it_declared_in_five_taps(stage):
     crossing = Round(stage)
     await stage.later(seconds=2)
 
-    assert "được phân công chấm chéo Ngân hàng Nhà nước Chi nhánh Thanh Hóa. Hạn: 23:59" in (
-        phone.text
-    )
+    assert "được phân công chấm chéo" in phone.text
+    assert "Hạn: 23:59" in phone.text
+    assert "Ngân hàng Nhà nước Chi nhánh Thanh Hóa" in phone.text
 
     for label in ("Bắt đầu chấm chéo", REST, "✅ Như đơn vị tự chấm", SUBMIT):
         await phone.tap(label)
@@ -102,7 +102,7 @@ async def test_points_far_from_the_declared_ones_need_a_comment(stage):
     phone, crossing = await at_item(stage)
     await phone.send("30")
 
-    assert "vì sao điểm chênh lệch?" in phone.card
+    assert "Vì sao điểm chênh lệch?" in phone.card
     assert scores(stage, crossing) == {}
 
     await phone.send("chưa đủ minh chứng")
@@ -399,22 +399,22 @@ async def test_a_sheet_with_its_unit_for_correction_is_hidden_and_scored_again(s
     await at_task(stage, phone, crossing)
 
     assert "đã thay đổi 1 nội dung sau khi được chấm" in phone.card
-    assert "đã chấm 17/18 nội dung" in phone.card
+    assert "17/18 mục đã chấm" in phone.card
 
     await phone.tap("▶️ Tiếp tục với I.2.2")
 
-    assert "đề nghị chấm lại" in phone.card
+    assert "chấm lại giúp" in phone.card
 
     await phone.tap("✅ Như đơn vị tự chấm: 36")
 
-    assert "đã chấm 18/18 nội dung" in phone.card
+    assert "18/18 mục đã chấm" in phone.card
 
 
 async def test_what_the_unit_was_not_assigned_is_not_asked(stage):
     answers = {3: {ITEM: Answer(not_assigned=True)}}
     phone, crossing = await given(stage, answers=answers)
 
-    assert "0/17 nội dung" in phone.card
+    assert "0/17 mục" in phone.card
     assert "I.2.2" not in phone.card
 
     await phone.send(f"{NUMBER}=40")

@@ -87,7 +87,7 @@ async def test_nobody_learns_of_peers_scores_before_or_beyond_what_is_theirs(sta
             assert (MEAN in seen) == ("A" in may), (step, role)
             if role not in ("head", "rater"):
                 assert RATER not in seen, (step, role)
-                assert "→ Cục Hải quan" not in seen, (step, role)
+                assert "chấm Cục Hải quan" not in seen, (step, role)
 
     around.score(2, 4, {"I.2.2": POINTS}, WHY, submit=False)
     await look("open")

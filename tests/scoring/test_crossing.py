@@ -39,7 +39,7 @@ async def at_setup(stage, **round_):
 def drawn(card):
     """The pairs on a card, by places."""
     names = {}
-    for line in re.findall(r"^(.+) → (.+)$", card, re.MULTILINE):
+    for line in re.findall(r"^(.+) · chấm (.+)$", card, re.MULTILINE):
         names[place(line[0])] = [place(each) for each in line[1].split(", ") if each != "–"]
     return {(rater, scored) for rater, others in names.items() for scored in others}
 
@@ -65,7 +65,7 @@ async def test_the_head_opens_exactly_what_the_preview_shows(either_stage):
     first = drawn(head.card)
 
     assert "8 đơn vị tham gia; 18 nội dung được chấm chéo" in head.card
-    assert "● 2" in head.buttons, "as the criteria table says"
+    assert "● 2 đơn vị chấm" in head.buttons, "as the criteria table says"
 
     await head.tap("🎲")
     second = drawn(head.card)
@@ -102,7 +102,7 @@ async def test_three_taps_open_a_round_and_each_rater_unit_is_told_whom_it_score
 
 async def test_number_and_deadline_are_chosen_by_buttons_or_typed(stage):
     head, _ = await at_setup(stage)
-    await head.tap("3")
+    await head.tap("3 đơn vị chấm")
 
     assert "Số đơn vị chấm mỗi đơn vị: 3" in head.card
     pairs = drawn(head.card)
@@ -139,7 +139,7 @@ async def test_a_conflict_keeps_two_units_apart_and_can_be_taken_back(stage):
 
     await head.tap("⚖️ Xung đột lợi ích (2)")
 
-    assert "Kho bạc Nhà nước – Bảo hiểm xã hội: cùng ngành dọc" in head.card
+    assert "Kho bạc Nhà nước – Bảo hiểm xã hội · cùng ngành dọc" in head.card
 
     await head.tap("🗑 Kho bạc")
 
@@ -303,14 +303,14 @@ async def test_the_head_follows_without_a_point_and_the_card_follows_by_itself(s
     await head.send("/start")
     await head.seeks("🔎 Tiến độ")
 
-    assert "⬜ Kho bạc Nhà nước → Ngân hàng Nhà nước: 18/18" in head.card
+    assert "Kho bạc Nhà nước chấm Ngân hàng Nhà nước: 18/18" in head.card
     assert "31,37" not in "".join(head.texts)
 
     around.score(3, 4)
     await stage.later(seconds=2)
 
-    assert "✅ Ngân hàng Nhà nước → Cục Hải quan: đã nộp" in head.card
-    assert "đã nộp 1/8 phiếu" in head.card
+    assert "Ngân hàng Nhà nước chấm Cục Hải quan · ✅ đã nộp" in head.card
+    assert "1/8 phiếu chấm chéo đã nộp" in head.card
 
 
 async def test_who_owes_is_reminded_once_a_day(stage):
@@ -346,7 +346,7 @@ async def test_a_round_closes_when_all_is_in(stage):
     await head.seeks("🔎 Tiến độ")
     await head.tap("🔒")
 
-    assert "• Kho bạc Nhà nước: 1" in head.card
+    assert "Kho bạc Nhà nước: 1" in head.card
     assert "🔒 Kết thúc chấm chéo" not in head.buttons
 
     await head.tap_data(f"cross.closed:{around.period_id}")
@@ -363,8 +363,8 @@ async def test_a_round_closes_when_all_is_in(stage):
     await stage.later(seconds=2)
 
     assert "Đã kết thúc lúc 08:30" in "\n".join(head.texts)
-    assert "Tất cả phiếu chấm chéo đã được nộp" in "\n".join(head.texts)
-    assert "đã kết thúc chấm chéo" in other.text
+    assert "8/8 phiếu chấm chéo đã nộp" in "\n".join(head.texts)
+    assert "Đã kết thúc chấm chéo" in other.text
     assert around.row.closed_at is not None
 
 
@@ -382,8 +382,8 @@ async def test_what_is_not_handed_in_is_missing_and_never_a_zero(stage):
     await head.tap("🔒")
 
     assert "Không nộp, coi là thiếu" in head.card
-    assert "• Cục Quản lý thị trường: 1" in head.card
-    assert "• Cục Dự trữ Nhà nước: 1" in head.card
+    assert "Cục Quản lý thị trường: 1" in head.card
+    assert "Cục Dự trữ Nhà nước: 1" in head.card
 
     await head.tap("🔎 Kết quả")
     await head.tap("Cục Hải quan")
@@ -416,8 +416,8 @@ async def test_the_head_and_who_appraises_read_the_results_with_every_comment(st
 
     await head.tap("💬 I.2.2")
 
-    assert "• Cục Thống kê: 40" in head.card
-    assert "⚠️ Kho bạc Nhà nước: 20" in head.card
+    assert "Cục Thống kê: 40" in head.card
+    assert "Kho bạc Nhà nước: 20 · ⚠️ lệch nhiều" in head.card
 
     for forged in (f"cross.results:{around.sheet_id(0)}:0", f"cross.result:{around.sheet_id(0)}:6"):
         await head.tap_data(forged)
@@ -471,7 +471,7 @@ async def test_a_conflict_found_later_ends_the_pairs_tasks_and_keeps_the_record(
 
     await either_stage.later(seconds=2)
 
-    assert "không chấm chéo Cục Hải quan Thanh Hóa nữa" in "\n".join(rater.texts)
+    assert "không còn chấm chéo Cục Hải quan Thanh Hóa" in "\n".join(rater.texts)
 
     await rater.tap_data(f"cross.item:{task}:6")
 

@@ -715,7 +715,7 @@ async def test_an_item_that_was_appraised_is_seen_again_with_what_followed(stage
     await phone.send_file("xep-loai.pdf", sample.pdf())
     await reads(head, f"appraisal.item:{sheet}:{GRADE}")
 
-    assert "✅ Thẩm định" not in head.card
+    assert "✅ đồng ý" not in head.card
     assert "✅ Đồng ý" in head.buttons[0]
 
 

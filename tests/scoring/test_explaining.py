@@ -25,7 +25,7 @@ async def to_explanation(head):
     await head.send("/start")
     await head.seeks("⚖️ Thẩm định")
     await head.tap("Trả lời 1 giải trình")
-    await head.tap("💬")
+    await head.tap(UNIT)
 
 
 async def test_a_unit_sees_what_differs_explains_with_a_file_and_is_answered(either_stage):
@@ -35,7 +35,7 @@ async def test_a_unit_sees_what_differs_explains_with_a_file_and_is_answered(eit
 
     await unit.tap(RESULT)
 
-    assert "2 nội dung khác" in unit.card
+    assert "2 mục khác điểm tự chấm" in unit.card
     assert "95 → 90" in line(unit, "I.1.1")
     assert "hai việc quá hạn" in unit.card
     assert "23:59 ngày 12/11/2026" in unit.card
@@ -100,7 +100,7 @@ async def test_what_came_with_an_explanation_belongs_to_a_sheet_that_is_given_ba
     await unit.send("/start")
     await unit.tap_data(f"evidence.show:{sheet_id}:1")
 
-    assert "quyet-dinh.pdf" in unit.card
+    assert "quyet-dinh.pdf" in " ".join((unit.card, *unit.buttons))
     assert "bổ sung sau khi nộp" not in unit.card
     assert not stage.rows(Evidence)[0].later
 
@@ -128,7 +128,7 @@ async def test_the_appraiser_keeps_the_points_with_a_reason(stage):
     await unit.send("/start")
     await unit.tap(RESULT)
 
-    assert line(unit, "I.1.1").startswith("💬")
+    assert "đã có trả lời" in line(unit, "I.1.1")
 
 
 async def test_other_points_without_a_reason_are_asked_for_it(stage):
@@ -137,7 +137,7 @@ async def test_other_points_without_a_reason_are_asked_for_it(stage):
     await to_explanation(head)
     await head.send("95")
 
-    assert "Đề nghị nhập lý do" in head.card
+    assert "Đồng chí nhập lý do" in head.card
 
     await stage.restart()
     await head.send("Đã bổ sung đủ minh chứng")
@@ -186,7 +186,7 @@ async def test_an_item_is_explained_once(stage):
     await unit.tap("I.1.1")
 
     assert "Chưa có trả lời" in unit.card
-    assert "Đề nghị nhập nội dung giải trình" not in unit.card
+    assert "nhập nội dung giải trình" not in unit.card
 
 
 async def test_after_the_third_working_day_no_explanation_is_taken(stage):
@@ -354,7 +354,7 @@ async def test_several_explanations_in_a_row_make_one_letter(stage):
 
     await head.tap("Trả lời 2 giải trình")
 
-    assert len([label for label in head.buttons if "💬" in label]) == 2
+    assert len([label for label in head.buttons if UNIT in label]) == 2
 
 
 async def test_long_words_on_both_sides_still_fit_a_card(stage):

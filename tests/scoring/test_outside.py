@@ -53,7 +53,7 @@ async def test_the_head_names_a_body_whose_person_scores_its_part_of_all_sheets(
     await guest.tap("Đúng")
     await guest.send("Trần Thị Lan")
 
-    assert "Hệ thống sẽ nhắn tin khi đến lượt" in guest.card, "the units are not done yet"
+    assert "Khi đến lượt, đồng chí sẽ nhận được tin" in guest.card, "the units are not done yet"
 
     way.close()
     await stage.later(seconds=5)
@@ -252,4 +252,4 @@ async def test_the_criteria_table_may_name_the_bodies_with_their_parts(stage):
     await head.seeks("Đơn vị, đại diện")
     await head.tap("Cơ quan chuyên môn")
 
-    assert "⬜ Sở Tài chính: II" in head.card
+    assert "Sở Tài chính · ⏳ chưa tham gia · II" in head.buttons

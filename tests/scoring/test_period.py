@@ -51,14 +51,14 @@ async def test_the_head_opens_a_period_by_buttons_after_a_preview(stage):
     assert "8 đơn vị; 2 người sẽ nhận được tin sau" in head.card
     assert "Chưa có người tham gia: Cục Thống kê, Kho bạc Nhà nước," in head.card
     assert "Cục Hải quan" not in head.card.partition("Chưa có người tham gia")[2]
-    assert "Bảng tiêu chí: Tiêu chí chấm điểm thi đua" in head.card
+    assert "Bảng tiêu chí · Tiêu chí chấm điểm thi đua" in head.card
     assert "23:59 ngày 23/11/2026 (còn 14 ngày)" in head.card
 
     preview = head.card
     await head.tap("✅ Mở đợt tự chấm điểm")
-    letters = [text for text in member.texts if "đã mở đợt tự chấm điểm" in text]
+    letters = [text for text in member.texts if "Đã mở đợt tự chấm điểm" in text]
 
-    assert "Đã mở đợt tự chấm điểm Tổng kết năm 2026" in "".join(head.texts)
+    assert "Đã mở đợt tự chấm điểm\nTổng kết năm 2026" in "".join(head.texts)
     assert len(letters) == 1
     assert letters[0] in preview, "what was shown is what they get, word for word"
     assert len(stage.rows(Sheet)) == 8
@@ -105,7 +105,7 @@ async def test_a_wrong_date_is_refused_with_a_sentence_and_the_question_stays(st
 
     await head.send("15/11")
 
-    assert "Đề nghị kiểm tra trước khi mở" in head.card
+    assert "Kiểm tra trước khi mở" in head.card
     assert not stage.rows(Period)
 
 
@@ -158,7 +158,7 @@ async def test_opening_twice_opens_once_and_writes_once(either_stage):
 
     assert "Đợt tự chấm điểm này đã mở" in head.card
     assert len(either_stage.rows(Period)) == 1
-    assert sum("đã mở đợt tự chấm điểm" in text for text in member.texts) == 1
+    assert sum("Đã mở đợt tự chấm điểm" in text for text in member.texts) == 1
 
 
 async def test_without_a_criteria_table_the_head_is_told_what_to_do(stage):
@@ -173,6 +173,29 @@ async def test_without_a_criteria_table_the_head_is_told_what_to_do(stage):
     assert "Word, Excel" in head.card
 
 
+async def test_without_a_criteria_table_the_head_may_start_from_the_sample(stage):
+    stage.do(lambda session: session.execute(delete(CriteriaSet)))
+    member = await stage.joins("Cục Hải quan")
+    head = await choosing(stage)
+    data = head.data("Dùng bảng mẫu")
+    await presses(member, data)
+
+    assert stage.rows(CriteriaSet) == []
+
+    await head.tap("Dùng bảng mẫu")
+
+    assert "Đây là bảng mẫu" in head.card
+    assert [(row.year, row.state) for row in stage.rows(CriteriaSet)] == [(2026, "draft")]
+
+
+async def test_the_sample_is_no_draft_beside_a_table_in_force(stage):
+    head = await stage.head()
+    await presses(head, f"period.sample:1:2026:{PeriodCode.YEAR_END.value}")
+
+    assert "Hạn nộp bảng tự chấm điểm là khi nào" in head.card
+    assert stage.rows(CriteriaSet, state="draft") == []
+
+
 async def test_the_grace_button_goes_round_and_what_it_says_holds(stage):
     head = await choosing(stage)
     await head.send("15/11")
@@ -184,7 +207,7 @@ async def test_the_grace_button_goes_round_and_what_it_says_holds(stage):
 
     assert "Sau hạn nộp, không tiếp nhận" in head.card
     assert "Nộp muộn:" not in head.card
-    assert "📑 Bảng tiêu chí" in head.buttons
+    assert "Bảng tiêu chí" in head.buttons
 
     await head.tap("✅ Mở đợt tự chấm điểm")
 
@@ -223,7 +246,7 @@ async def test_moving_the_deadline_tells_everybody_and_changes_their_cards(eithe
 
     await head.tap("Đổi hạn nộp")
 
-    assert "Hạn nộp mới của đợt" in "".join(head.texts)
+    assert "Đã đổi hạn nộp" in "".join(head.texts)
     assert any("Hạn nộp mới: 23:59 ngày 20/11/2026" in text for text in member.texts)
     assert "23:59 ngày 20/11/2026 (còn 11 ngày)" in member.chat.posts[card].data["text"]
 
@@ -236,7 +259,7 @@ async def test_moving_there_and_back_and_there_again_tells_of_each(stage):
         await move(head, day)
         await head.tap("Đổi hạn nộp")
 
-    assert sum("đã thay đổi hạn nộp" in text for text in member.texts) == 3
+    assert sum("Đã thay đổi hạn nộp" in text for text in member.texts) == 3
 
 
 async def test_moving_twice_to_the_same_day_tells_once(stage):
@@ -255,7 +278,7 @@ async def test_a_deadline_is_not_moved_into_the_past_nor_by_others(stage):
     await move(head, "8/11/2026")
 
     assert "đã qua" in head.card
-    assert "Đề nghị nhập hạn nộp mới" in head.card
+    assert "Đồng chí nhập hạn nộp mới" in head.card
 
     for data in ("period.move:1", "period.sure:1:20261120T1659Z", "period.moved:1:20261120T1659Z"):
         await presses(member, data)
@@ -275,7 +298,7 @@ async def test_a_period_is_nothing_to_another_cluster(stage):
         await presses(other, data)
 
         assert "đồng chí không tham gia" in other.card
-    assert len(other.texts) == len([text for text in other.texts if "đã mở đợt" not in text])
+    assert len(other.texts) == len([text for text in other.texts if "Đã mở đợt" not in text])
 
 
 async def test_the_year_can_come_of_its_quarters(stage):
@@ -290,7 +313,7 @@ async def test_the_year_can_come_of_its_quarters(stage):
     await stage.settle()
     await open_new(head, "Tổng kết năm")
 
-    assert "✅ Quý III/2026\n⬜ Quý IV/2026" in head.card
+    assert "Quý III/2026 · ✅ đã chốt\nQuý IV/2026 · ⏳ cần chốt trước" in head.card
     assert not any("Lập bảng" in label for label in head.buttons)
 
     stage.do(lambda s: agreed(s, periods[1], {2: "91.01", 4: "118.4"}))
@@ -299,7 +322,7 @@ async def test_the_year_can_come_of_its_quarters(stage):
     await head.tap("Xem bảng tổng hợp điểm")
 
     assert "\nCục Thống kê: 90,51\nKho bạc Nhà nước: 95,5\nNgân hàng" in head.card
-    assert "\nCục Thuế · chưa nộp bảng" in head.card
+    assert "\n👉 Cục Thuế · chưa nộp bảng" in head.card
 
     member = await stage.joins("Kho bạc")
 
@@ -392,7 +415,7 @@ async def test_a_school_scores_by_weeks_and_months_come_of_them(stage):
         stage.do(lambda s, p=period_id, n=points: agreed(s, p, {2: n, 3: "60"}))
     await head.tap("Tháng 9/2026")
 
-    assert "✅ Tuần 1/2026\n✅ Tuần 3/2026\n➖ Tuần 2/2026" in head.card
+    assert "Tuần 1/2026 · ✅ đã chốt\nTuần 3/2026 · ✅ đã chốt\nTuần 2/2026 · không mở" in head.card
 
     await head.tap("Lập bảng điểm")
     await head.tap("Xem bảng tổng hợp điểm")

@@ -22,10 +22,10 @@ async def test_a_cluster_may_always_show_the_points(stage):
 
     assert "đã nộp · 95 điểm" in line(half, "Cục Hải quan")
 
-    await half.tap("✅ Cục Hải quan")
+    await half.tap("Cục Hải quan")
     await half.tap("Xem bảng tự chấm điểm")
 
-    assert "I.1.1 95%" in half.card
+    assert "95%" in line(half, "I.1.1")
 
 
 RIGHTS = {

@@ -276,7 +276,7 @@ async def test_under_review_the_head_may_name_who_answers_objections_to_its_own_
     await stage.later(seconds=5)
     await head.send("/start")
     await head.tap_data(f"objections.objections:{way.period_id}")
-    await head.tap("⏳ 1.")
+    await head.tap("1. ")
     await head.tap("👥")
     await head.tap("Hải quan")
     await stage.later(seconds=5)
@@ -304,7 +304,7 @@ async def test_the_letter_of_the_opening_is_still_true_after_a_change_of_points(
     agrees_points(stage, way, 1, "I.1.1", "80")
     await stage.later(seconds=5)
 
-    assert sum("đã mở bảng tổng hợp điểm" in text for text in member.texts) == 1
+    assert sum("Đã mở bảng tổng hợp điểm" in text for text in member.texts) == 1
 
 
 async def test_an_explanation_reaches_the_head_when_its_appraiser_has_been_dismissed(stage):
@@ -353,9 +353,9 @@ async def test_every_objection_can_be_reached_however_many_there_are(stage):
     count = stage.do(objects)
     await head.send("/start")
     await head.tap_data(f"objections.objections:{way.period_id}")
-    listed = [label for label in head.buttons if "⏳" in label]
+    listed = [label for label in head.buttons if " · " in label]
     while any("▶️" in label for label in head.buttons):
         await head.tap("▶️")
-        listed += [label for label in head.buttons if "⏳" in label]
+        listed += [label for label in head.buttons if " · " in label]
 
     assert len(listed) == len(set(listed)) == count > 12

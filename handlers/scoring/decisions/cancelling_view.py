@@ -3,16 +3,23 @@
 from handlers.i18n import Translator
 from handlers.route import pack
 from handlers.scoring.board_view import board_topic
+from handlers.scoring.buttons import (
+    go_back,
+    go_home,
+    make_back_row,
+    make_secondary_button,
+    set_button_role,
+)
 from handlers.scoring.decisions.timer_view import NAMES_AT_MOST, offer_timer
+from handlers.scoring.layouts import lay_out_news, lay_out_period, lay_out_sheet_news, list_warnings
 from handlers.screen import (
     Screen,
     button,
-    join_lines,
-    join_paragraphs,
+    compose,
     split_into_rows,
     to_plain_text,
 )
-from handlers.words import bold, home_button, name_cluster_period, period_of, small
+from handlers.words import home_button
 from models.scoring.queries.board import Board, Standing
 from models.scoring.queries.period import PeriodState
 from models.scoring.queries.sheet import SheetStatus
@@ -33,12 +40,11 @@ def list_period_options(period: PeriodState, t: Translator) -> Screen:
         buttons.append(button(t("📑 Swap the criteria table"), "swap.show", period_id))
     if stage.is_running:
         buttons.append(button(t("🗑 Cancel this period"), "period.cancel", period_id))
-    buttons.append(button(t("◀️ Back to the board"), "board.show", period_id))
-    text = join_paragraphs(
-        join_lines(bold(t("⚙️ Adjust the period")), small(period_of(period, t))),
-        stage.is_running and t("To give one unit more time, press its name on the board."),
-    )
-    return Screen(text, split_into_rows(buttons, 1), route=pack("period.manage", period_id))
+    hint = t("To give one unit more time, press its name on the board.") if stage.is_running else ""
+    back = make_back_row(t("◀️ Back to the board"), "board.show", period_id)
+    rows = (*set_button_role("menu", split_into_rows(buttons, 1)), back)
+    layout = lay_out_period(t("Adjust the period"), period, t, body=hint)
+    return compose(layout, rows, route=pack("period.manage", period_id))
 
 
 def confirm_cancelling(state: Board, t: Translator) -> Screen:
@@ -48,67 +54,73 @@ def confirm_cancelling(state: Board, t: Translator) -> Screen:
     begun = [
         f"{row.short_name} ({row.answered}/{row.countable})" for row in state.owing if row.answered
     ]
-    work = join_lines(
+    work = list_warnings(
         submitted
         and t(
-            "⚠️ Already submitted: %(units)s.",
-            units=to_plain_text(t.joined(submitted), NAMES_AT_MOST),
+            "Already submitted: %(units)s.", units=to_plain_text(t.joined(submitted), NAMES_AT_MOST)
         ),
         begun
-        and t("⚠️ Already scoring: %(units)s.", units=to_plain_text(t.joined(begun), NAMES_AT_MOST)),
+        and t("Already scoring: %(units)s.", units=to_plain_text(t.joined(begun), NAMES_AT_MOST)),
     )
-    text = join_paragraphs(
-        join_lines(bold(t("Cancel this period?")), small(period_of(state.period, t))),
-        work or t("No unit has scored anything yet."),
-        t(
-            "Reminders stop and the units are told. A period opened anew begins with empty sheets; "
-            "until then this one can be restored."
+    layout = lay_out_period(
+        t("Cancel this period?"),
+        state.period,
+        t,
+        body=t(
+            "Reminders stop and the units are told. The period can be restored until another is "
+            "opened, which begins with empty sheets."
         ),
-        work and t("If only the criteria table is wrong, swap it: matching answers are kept."),
+        entries=work,
+        footnote=t("If only the criteria table is wrong, swap it: matching answers are kept.")
+        if work
+        else t("No unit has scored anything yet."),
     )
     rows = (
         (button(t("◀️ Keep the period"), "period.manage", period_id),),
         (button(t("🗑 Yes, cancel the period"), "period.cancelled", period_id, style="danger"),),
+        go_back(t, "board.show", period_id),
     )
-    return Screen(text, rows, route=pack("period.cancel", period_id), topic=board_topic(period_id))
+    route = pack("period.cancel", period_id)
+    return compose(layout, rows, route=route, topic=board_topic(period_id))
 
 
 def show_cancelled(period: PeriodState, t: Translator) -> Screen:
     """Confirm the cancellation, and offer to open another period or restore this one."""
-    text = t("✅ %(period)s is cancelled. The units are being told.", period=period_of(period, t))
-    buttons = (
-        button(t("🗓 Open a self-scoring period"), "period.new", period.cluster_id, style="primary"),
-        button(t("↩️ Restore the cancelled period"), "period.restore", period.period_id),
-        home_button(t),
+    layout = lay_out_period(
+        t("The period is cancelled"), period, t, body=t("The units are being told."), kind="success"
     )
-    return Screen(text, split_into_rows(buttons, 1), route=buttons[0].to)
+    anew = button(
+        t("🗓 Open a self-scoring period"), "period.new", period.cluster_id, style="primary"
+    )
+    restore = make_secondary_button(
+        t("↩️ Restore the cancelled period"), "period.restore", period.period_id
+    )
+    return compose(layout, ((anew,), (restore,), go_home(t)), route=anew.to)
 
 
 def tell_cancelled(period: PeriodState, t: Translator) -> Screen:
     """Announce a cancellation; the time of opening tells the period from a successor."""
-    text = t(
-        "%(cluster)s has cancelled the self-scoring for %(period)s that was opened at %(when)s. "
-        "No sheet is needed for it.",
-        **name_cluster_period(period, t),
+    body = t(
+        "No sheet is needed for the period that was opened at %(when)s.",
         when=t.moment(period.opened_at) if period.opened_at else "",
     )
-    return Screen(text, ((home_button(t),),))
+    layout = lay_out_news(t("The period is cancelled"), period, t, body=body)
+    return compose(layout, ((home_button(t),),))
 
 
 def tell_restored(period: PeriodState, t: Translator) -> Screen:
     """Announce that a cancelled period is restored."""
-    text = t(
-        "%(cluster)s has restored %(period)s, with its deadlines and all that was entered.",
-        **name_cluster_period(period, t),
-    )
-    return Screen(text, ((home_button(t),),))
+    body = t("Its deadlines and all that was entered are kept.")
+    layout = lay_out_news(t("The period is restored"), period, t, body=body)
+    return compose(layout, ((home_button(t),),))
 
 
 def tell_sheet_return_undone(status: SheetStatus, t: Translator) -> Screen:
     """Tell a unit that the return of its sheet was taken back."""
-    text = t(
-        "The head of the cluster has taken back the return of the unit's sheet (%(period)s). It "
-        "counts as it was submitted; nothing has to be done.",
-        period=period_of(status.period, t),
+    layout = lay_out_sheet_news(
+        t("The head has taken back the return of the sheet"),
+        status,
+        t,
+        body=t("It stays submitted; nothing has to be done."),
     )
-    return Screen(text, ((button(t("📋 Open the sheet"), "sheet.show", status.sheet_id),),))
+    return compose(layout, ((button(t("📋 Open the sheet"), "sheet.show", status.sheet_id),),))

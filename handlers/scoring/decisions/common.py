@@ -1,6 +1,7 @@
 """What the head's screens about a period share: its state, and dates that fit its conference."""
 
 from collections.abc import Iterable
+from dataclasses import replace
 from datetime import datetime
 
 from markupsafe import Markup
@@ -29,11 +30,21 @@ def read_own_status(turn: Turn, sheet_id: int) -> SheetStatus:
     return sheet_status(access.own_sheet(turn.session, turn.me, sheet_id, turn.today), turn.now)
 
 
-def show_board(turn: Turn, period_id: int) -> Screen:
-    """Show the first page of a period's progress board."""
+def show_board(turn: Turn, period_id: int, page: int = 0) -> Screen:
+    """Show a page of a period's progress board; a wide page shows all units as a table."""
     period = access.period_for(turn.session, turn.me, period_id)
     state = board(turn.session, period, turn.me, turn.now, turn.today)
-    return board_view.render_board(state, 0, turn.now, turn.t)
+    unit_id = find_own_unit(turn, period.cluster_id)
+    screen = board_view.render_board(state, page, turn.now, turn.t, unit_id)
+    if not turn.by_page:
+        return screen
+    return replace(screen, table=board_view.tabulate_board(state, turn.t, unit_id))
+
+
+def find_own_unit(turn: Turn, cluster_id: int) -> int | None:
+    """Return the id of the unit that the reader represents in a cluster."""
+    seats = (seat for seat in turn.me.seats if seat.cluster_id == cluster_id)
+    return next((seat.unit_id for seat in seats if seat.unit_id is not None), None)
 
 
 def warn_of_date(

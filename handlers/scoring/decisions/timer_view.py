@@ -1,14 +1,25 @@
 """The screens on which the head ends a time limit, and what units are told of it."""
 
 from collections.abc import Sequence
+from dataclasses import replace
 from datetime import datetime
 
 from markupsafe import Markup
 
 from handlers.i18n import Translator
+from handlers.layout import Entry, Layout
 from handlers.route import pack
-from handlers.screen import Button, Screen, button, join_lines, join_paragraphs, to_plain_text
-from handlers.words import bold, home_button, name_cluster_period, period_of, small
+from handlers.scoring.buttons import go_back, make_back_row
+from handlers.scoring.layouts import lay_out_news, lay_out_period, list_warnings
+from handlers.screen import (
+    Button,
+    Screen,
+    button,
+    compose,
+    join_lines,
+    to_plain_text,
+)
+from handlers.words import home_button
 from models.scoring.queries.period import PeriodState
 from models.scoring.queries.timers import Timer, UnitLimit
 from models.scoring.rules.stages import Stage
@@ -32,48 +43,50 @@ def offer_timer(period_id: int, timer: Timer, t: Translator, style: str = "") ->
 
 
 def list_units_with_time_left(timer: Timer, limits: Sequence[UnitLimit], t: Translator) -> Markup:
-    """List the units that still have time, one line for each limit."""
+    """List the units that still have time as text, one line for each limit."""
     if not limits:
         return t("No unit has time left at present.")
+    return Layout("", entries=list_time_left(timer, limits, t)).to_text()
+
+
+def list_time_left(timer: Timer, limits: Sequence[UnitLimit], t: Translator) -> tuple[Entry, ...]:
+    """Return a row for each limit, with the units that still have time until then."""
     heading = {
-        Timer.SHEETS: t("Not submitted, and still allowed to:"),
-        Timer.EXPLANATIONS: t("Still allowed to explain:"),
-        Timer.OBJECTIONS: t("Still allowed to object:"),
+        Timer.SHEETS: t("Not submitted, and still allowed to"),
+        Timer.EXPLANATIONS: t("Still allowed to explain"),
+        Timer.OBJECTIONS: t("Still allowed to object"),
     }[timer]
     names: dict[datetime, list[str]] = {}
     for limit in limits:
         names.setdefault(limit.until, []).append(limit.short_name)
-    return join_lines(
-        heading,
-        *(
-            t(
-                "• Until %(when)s: %(units)s",
-                when=t.moment(until),
-                units=to_plain_text(t.joined(units), NAMES_AT_MOST),
-            )
-            for until, units in sorted(names.items())
-        ),
+    return tuple(
+        Entry(
+            t("Until %(when)s", when=t.moment(until)),
+            note=to_plain_text(t.joined(units), NAMES_AT_MOST),
+            heading="" if position else heading,
+        )
+        for position, (until, units) in enumerate(sorted(names.items()))
     )
 
 
-def _describe_ending(
+def _lay_out_ending(
     period: PeriodState, timer: Timer, limits: Sequence[UnitLimit], t: Translator
-) -> Markup:
-    returned = [limit.short_name for limit in limits if limit.is_returned]
-    if timer is Timer.SHEETS:
-        consequence = join_lines(
-            t("A unit without a submitted sheet is not ranked."),
-            returned
-            and t(
-                "⚠️ A returned sheet counts only if it is submitted again, or the return is taken "
-                "back: %(units)s.",
-                units=t.joined(returned),
-            ),
-        )
-    else:
-        consequence = t("What units have already sent still needs an answer.")
-    title = join_lines(bold(_name_timer(timer, t)), small(period_of(period, t)))
-    return join_paragraphs(title, list_units_with_time_left(timer, limits, t), consequence)
+) -> Layout:
+    returned = [limit.short_name for limit in limits if limit.is_returned and timer is Timer.SHEETS]
+    warning = returned and t(
+        "⚠️ A returned sheet counts only if it is submitted again, or the return is taken "
+        "back: %(units)s.",
+        units=t.joined(returned),
+    )
+    body = join_lines(
+        not limits and t("No unit has time left at present."),
+        t("A unit without a submitted sheet is not ranked.")
+        if timer is Timer.SHEETS
+        else t("What units have already sent still needs an answer."),
+    )
+    entries = (*list_warnings(warning), *list_time_left(timer, limits, t))
+    title = _name_timer(timer, t).removeprefix("⏱ ")
+    return lay_out_period(title, period, t, body=body, entries=entries)
 
 
 def ask_new_time_limit(
@@ -82,21 +95,19 @@ def ask_new_time_limit(
     """Show whom the timer concerns; a button ends it, a typed moment moves it."""
     closes = period.stage is Stage.SCORING
     can_end = closes or bool(limits)
-    text = join_paragraphs(
-        _describe_ending(period, timer, limits, t),
-        closes and t("Ending now closes self-scoring and begins the appraisal."),
-        bold(
-            t("End it now, or type when it is to end, for example 07/01 14:30.")
-            if can_end
-            else t("Type when it is to end, for example 07/01 14:30.")
-        ),
+    layout = replace(
+        _lay_out_ending(period, timer, limits, t),
+        question=t("End it now, or type when it is to end, for example 07/01 14:30.")
+        if can_end
+        else t("Type when it is to end, for example 07/01 14:30."),
+        footnote=t("Ending now closes self-scoring and begins the appraisal.") if closes else "",
+        placeholder="07/01 14:30",
     )
     args = (period.period_id, timer.value)
     end = (button(t("⏹ End now"), "timer.end", *args, style="danger"),)
-    back = (button(t("◀️ Not yet"), "board.show", period.period_id),)
-    route = pack("timer.show", *args)
-    rows = (end, back) if can_end else (back,)
-    return Screen(text, rows, route, f"board:{period.period_id}", asks=route)
+    back = make_back_row(t("◀️ Not yet"), "board.show", period.period_id)
+    route, rows = pack("timer.show", *args), (end, back) if can_end else (back,)
+    return compose(layout, rows, route=route, topic=f"board:{period.period_id}", asks=route)
 
 
 def confirm_new_time_limit(
@@ -108,22 +119,18 @@ def confirm_new_time_limit(
     t: Translator,
 ) -> Screen:
     """Read a typed end back, with the units that it concerns."""
-    text = join_paragraphs(
-        _describe_ending(period, timer, limits, t),
-        bold(t("New: %(when)s", when=t.moment(until))),
-        warning,
-    )
+    layout = _lay_out_ending(period, timer, limits, t)
+    new = Entry(t("New deadline"), t.moment(until))
     args = (period.period_id, timer.value)
-    rows = (
-        (
-            button(
-                t("✅ Set this time and tell the units"), "timer.set", *args, until, style="primary"
-            ),
-        ),
-        (button(t("◀️ Back"), "timer.show", *args),),
+    save = button(
+        t("✅ Set this time and tell the units"), "timer.set", *args, until, style="primary"
     )
-    route, asks = pack("timer.confirm", *args, until), pack("timer.show", *args)
-    return Screen(text, rows, route, asks=asks)
+    return compose(
+        replace(layout, entries=(new, *list_warnings(warning), *layout.entries)),
+        ((save,), go_back(t, "timer.show", *args)),
+        route=pack("timer.confirm", *args, until),
+        asks=pack("timer.show", *args),
+    )
 
 
 def format_deadline_day(at: datetime, t: Translator) -> str:
@@ -151,9 +158,9 @@ def tell_time_limit_changed(
     period: PeriodState, timer: Timer, until: datetime, now: datetime, t: Translator
 ) -> Screen:
     """Tell a unit that its time limit has changed."""
-    text = join_lines(
-        t("%(cluster)s has changed a time limit of %(period)s.", **name_cluster_period(period, t)),
-        bold(describe_time_limit(timer, until, now, t)),
+    body = join_lines(
+        describe_time_limit(timer, until, now, t),
         timer is Timer.SHEETS and t("A unit without a submitted sheet is not ranked."),
     )
-    return Screen(text, ((home_button(t),),))
+    layout = lay_out_news(t("A time limit has changed"), period, t, body=body)
+    return compose(layout, ((home_button(t),),))

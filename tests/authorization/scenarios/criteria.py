@@ -20,6 +20,7 @@ def play_criteria(play):
     head.type("transcript.number:*", "2=30", keep=False)
     head.press("transcript.say:*", "transcript.back:*")
 
+    head.press("period.sample:1:2027:TK", keep=False)
     head.press("criteria.reuse:1:2027", "criteria.drafted:2")
     play.attempt("criteria.faults:1:2026")
     play.attempt("criteria.table:1")

@@ -48,7 +48,7 @@ async def test_a_cancelled_period_leaves_every_screen_and_can_be_opened_again(ei
     await head.tap("Đồng ý hủy")
     assert stage.period() is None
     assert not list_duties(way)
-    assert was_told(unit, "đã hủy đợt")
+    assert was_told(unit, "Đã hủy đợt")
 
     for label in ("Mở đợt", "Tổng kết", "16/11", "✅ Mở"):
         await head.tap(label)

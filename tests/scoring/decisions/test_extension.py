@@ -122,6 +122,9 @@ async def test_the_head_is_never_offered_to_ask_herself(stage):
     assert "Xin gia hạn" in " ".join(unit.buttons)
     assert "Xin gia hạn" not in " ".join(head.buttons)
 
+    await head.send("xin gia hạn")
+    assert "Xin gia hạn" not in head.buttons
+
     await stage.later(days=30)
     for route in ("home.show", f"extension.ask:{own}"):
         await head.tap_data(route)

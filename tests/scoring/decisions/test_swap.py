@@ -22,6 +22,7 @@ from models.scoring.tables import (
 )
 from models.shared.audit import Audit
 from tests.criteria.rules.criteria_tables import sample_document
+from tests.scoring.board_helpers import line
 from tests.scoring.decisions.steps import (
     UNIT,
     WHY,
@@ -93,7 +94,7 @@ async def test_another_item_under_the_same_code_inherits_nothing(stage):
     adopt_table(stage, replace_first)
     await stage.later(days=40)
     await from_board(head, *SWAP)
-    assert "Bỏ số liệu: I.1.1 Mức hoàn thành" in head.card
+    assert "bỏ số liệu" in line(head, "I.1.1 Mức hoàn thành")
     assert "8 bảng đã nộp" in head.card
     assert "8 kết quả thẩm định" in head.card
 
@@ -121,7 +122,7 @@ async def test_only_the_head_swaps_once_and_never_over_work_she_has_not_seen(sta
     as_unit(way, sheet_act.answer, way.sheet_of(UNIT), "1", "95", None)
     await head.tap("Đổi sang bảng mới")
     assert stage.period().criteria_set_id == old
-    assert "Bỏ số liệu: I.1.1" in head.card
+    assert "bỏ số liệu" in line(head, "I.1.1")
 
     press = head.data("Đổi sang bảng mới")
     for _ in range(2):

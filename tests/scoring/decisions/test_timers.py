@@ -51,7 +51,7 @@ async def test_the_head_gets_from_a_missing_sheet_to_an_agreed_table_in_one_day(
     way.submit_all(but=(find_place(way),))
     await stage.settle()
     await from_board(head, "Chốt tự chấm")
-    assert f"03/12/2026: {UNIT}" in head.card
+    assert f"03/12/2026 · {UNIT}" in head.card
 
     await head.tap("Kết thúc ngay")
     assert stage.period().stage is Stage.APPRAISAL

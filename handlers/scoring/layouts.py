@@ -1,0 +1,57 @@
+"""The headings and rows that the screens and letters about scores share."""
+
+from dataclasses import replace
+from typing import Any
+
+from markupsafe import Markup, escape
+
+from handlers.i18n import Translator
+from handlers.layout import Entry, Layout, warn
+from handlers.screen import Screen, to_plain_text
+from handlers.words import period_of
+from models.criteria.rules.table import Item
+from models.scoring.queries.period import PeriodState
+from models.scoring.queries.sheet import SheetStatus
+
+
+def join_with_dots(*parts: object) -> Markup:
+    """Join the non-empty strings on one line; False and None are skipped."""
+    return Markup(" · ").join(part for part in parts if isinstance(part, str) and part)
+
+
+def name_item(item: Item, t: Translator, limit: int = 80) -> str:
+    """Return an item's code and name, cut to fit a row of a list."""
+    return to_plain_text(f"{item.code} {t.pick(item.name_vi, item.name_en)}", limit)
+
+
+def lay_out_period(title: str, period: PeriodState, t: Translator, **parts: Any) -> Layout:
+    """Return the layout of a screen about a period; `parts` are other fields of `Layout`."""
+    return Layout(title, context=period_of(period, t), **parts)
+
+
+def lay_out_news(title: str, period: PeriodState, t: Translator, **parts: Any) -> Layout:
+    """Return the layout of a letter about a period. It names the cluster: one may be in several."""
+    return Layout(title, context=join_with_dots(period_of(period, t), period.cluster_name), **parts)
+
+
+def lay_out_sheet_news(title: str, status: SheetStatus, t: Translator, **parts: Any) -> Layout:
+    """Return the layout of a screen or letter about one unit's sheet."""
+    context = join_with_dots(period_of(status.period, t), status.unit_name)
+    return Layout(title, context=context, **parts)
+
+
+def list_warnings(*sentences: object, action: str = "", to: str = "") -> tuple[Entry, ...]:
+    """Return a warning row for each sentence that is given. The row draws the sign itself."""
+    return tuple(
+        replace(warn(escape(sentence).removeprefix("⚠️ "), action, to), short=action)
+        for sentence in sentences
+        if isinstance(sentence, str) and sentence
+    )
+
+
+def add_entries(screen: Screen, entries: tuple[Entry, ...]) -> Screen:
+    """Return a structured screen with these rows, which lead nowhere, above its own."""
+    if screen.layout is None or not entries:
+        return screen
+    layout = replace(screen.layout, entries=(*entries, *screen.layout.entries))
+    return replace(screen, layout=layout, text=layout.to_text())
