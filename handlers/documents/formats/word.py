@@ -16,7 +16,7 @@ from zipfile import BadZipFile, ZipFile
 from lxml import etree
 
 from handlers.documents.formats import limits
-from handlers.documents.formats.cells import find_name_cell, format_as_superscript
+from handlers.documents.formats.cells import align_columns, find_name_cell, format_as_superscript
 from handlers.documents.formats.fonts import Decoder, normalize_text
 from handlers.documents.formats.libreoffice import convert_doc
 from handlers.documents.formats.word_styles import (
@@ -219,30 +219,43 @@ class _Reader:
 
     def _read_table(self, table: Element) -> Iterator[Row]:
         number = next(self._table_numbers)
-        rows = list(_find_visible(table, "tr"))
-        for row in rows:
-            properties = read_properties(row.find(f"{W}trPr"))
-            if "del" in properties:
-                continue
-            cells = self._read_cells(row, read_integer(properties, "gridBefore"))
+        rows = [row for row in _find_visible(table, "tr") if "del" not in _read_row_format(row)]
+        spans = list(map(_read_spans, rows))
+        places = align_columns(_read_widths(table), spans)
+        for row, row_spans in zip(rows, spans, strict=True):
+            cells: list[list[Row]] = [[] for _ in range(places[row_spans[-1].stop])]
+            for cell, span in zip(_find_visible(row, "tc"), row_spans[1:], strict=True):
+                cells[places[span.start]] = self._read_cell(cell)
             nested = sum(not line.loose for cell in cells for line in cell)
             if nested > len(rows) and (len(rows) == 1 or sum(map(bool, cells)) == 1):
                 yield from (line for cell in cells for line in cell)  # a frame around the table
             else:
                 yield replace(_join_cells(cells), table=number)
 
-    def _read_cells(self, row: Element, skipped: int) -> list[list[Row]]:
-        """Return the lines in each column of the grid; a merged cell stands in its first."""
-        limits.check_limit(skipped, limits.MOST_COLUMNS)
-        cells: list[list[Row]] = [[] for _ in range(skipped)]
-        for cell in _find_visible(row, "tc"):
-            properties = read_properties(cell.find(f"{W}tcPr"))
-            span = read_integer(properties, "gridSpan", 1)
-            limits.check_limit(len(cells) + span, limits.MOST_COLUMNS)
-            covered = properties.get("vMerge", "restart") != "restart" or "cellDel" in properties
-            cells.append([] if covered else list(self._read_blocks(cell)))
-            cells += [[] for _ in range(span - 1)]
-        return cells
+    def _read_cell(self, cell: Element) -> list[Row]:
+        """Return a cell's lines; a merged cell has them in its first row."""
+        properties = read_properties(cell.find(f"{W}tcPr"))
+        covered = properties.get("vMerge", "restart") != "restart" or "cellDel" in properties
+        return [] if covered else list(self._read_blocks(cell))
+
+
+def _read_row_format(row: Element) -> Properties:
+    return read_properties(row.find(f"{W}trPr"))
+
+
+def _read_widths(table: Element) -> list[int]:
+    widths = (column.get(f"{W}w", "") for column in table.iterfind(f"{W}tblGrid/{W}gridCol"))
+    return [int(width) if re.fullmatch("[0-9]{1,6}", width) else 0 for width in widths]
+
+
+def _read_spans(row: Element) -> list[range]:
+    """Return the columns of Word's grid that a row skips, then those of each of its cells."""
+    spans = [range(max(read_integer(_read_row_format(row), "gridBefore"), 0))]
+    for cell in _find_visible(row, "tc"):
+        width = read_integer(read_properties(cell.find(f"{W}tcPr")), "gridSpan", 1)
+        spans.append(range(spans[-1].stop, spans[-1].stop + max(width, 1)))
+    limits.check_limit(spans[-1].stop, limits.MOST_COLUMNS)
+    return spans
 
 
 def _join_cells(cells: list[list[Row]]) -> Row:
