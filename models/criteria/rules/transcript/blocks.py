@@ -1,7 +1,7 @@
 """Find the tables of criteria among a file's rows, and join those that continue each other."""
 
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from decimal import Decimal
 
 from models.criteria.rules.source import Unused, UnusedKind
@@ -38,6 +38,16 @@ _HEADING_ROWS = 4
 _FULL_SCALE = 100
 
 
+@dataclass(frozen=True, slots=True)
+class Grid:
+    """A run of table rows, `start` to `end`, whose headings end before row `first`."""
+
+    start: int
+    first: int
+    end: int
+    columns: Columns
+
+
 @dataclass(slots=True)
 class Block:
     """Rows `start` to `end` of a file as entries. `headed`: a heading announces points."""
@@ -51,6 +61,7 @@ class Block:
     """The largest sum that a row of its last grid states."""
     beside: str = ""
     """The heading that its last grid stands for, if that holds only bonuses or deductions."""
+    grids: list[Grid] = field(default_factory=list)
 
 
 def find_blocks(rows: Sequence[Row]) -> list[Block]:
@@ -69,7 +80,8 @@ def find_blocks(rows: Sequence[Row]) -> list[Block]:
 def read_prose(rows: Sequence[Row]) -> Block:
     """Read a file without a grid of points as a list, from its first numbered paragraph on."""
     flat = [
-        Row((" ".join(row.cells).strip(),), True, row.bold, row.indent, row.hidden) for row in rows
+        Row((" ".join(row.cells).strip(),), True, row.bold, row.indent, row.hidden, at=row.at)
+        for row in rows
     ]
     entries = ((at, _read_paragraph(row)) for at, row in enumerate(flat))
     starts = (
@@ -99,9 +111,39 @@ def _read_grids(rows: Sequence[Row]) -> Iterator[Block]:
             last = columns
             unused += _report_columns(columns, rows[first:end])
             total = max(filter(None, map(read_total, entries)), default=None)
-            yield Block(
-                start if named else top, end, entries, unused, headed, total, _name_beside(columns)
-            )
+            grids = [Grid(start if named else top, top, end, columns)]
+            beside = _name_beside(columns)
+            yield Block(grids[0].start, end, entries, unused, headed, total, beside, grids)
+
+
+def list_grids(rows: Sequence[Row]) -> Iterator[Grid]:
+    """Yield every run of table rows, whether or not it looks like criteria."""
+    for start, first, end, named in _split_grids(rows):
+        cells = [row.cells for row in rows[first:end]]
+        yield Grid(start, first, end, complete_columns(named or Columns(None, (), None), cells))
+
+
+def change_columns(block: Block, rows: Sequence[Row], grid: Grid) -> Block:
+    """Return the table with the rows of one grid read by that grid's columns."""
+    inside, columns = range(grid.start, grid.end), grid.columns
+    entries, unused = read_entries(convert_weights(rows[grid.first : grid.end], columns), columns)
+    headings = {entry.row.at for entry in block.entries if entry.column < 0}
+    for entry in entries:
+        entry.column = -1 if entry.row.at in headings else entry.column
+    others = [entry for entry in block.entries if entry.row.at not in inside]
+    place = sum(entry.row.at < grid.start for entry in others)
+    old = [own for own in block.grids if own.start in inside]
+    outdated = [x for own in old for x in _report_columns(own.columns, rows[own.first : own.end])]
+    outdated += [x for own in old for x in read_entries(rows[own.first : own.end], own.columns)[1]]
+    unused += _report_columns(columns, rows[grid.first : grid.end])
+    return replace(
+        block,
+        start=min(block.start, grid.start),
+        end=max(block.end, grid.end),
+        entries=[*others[:place], *entries, *others[place:]],
+        unused=[*(entry for entry in block.unused if entry not in outdated), *unused],
+        grids=sorted([*(x for x in block.grids if x not in old), grid], key=lambda x: x.start),
+    )
 
 
 def _name_beside(columns: Columns) -> str:
@@ -160,7 +202,7 @@ def _report_columns(columns: Columns, rows: Sequence[Row]) -> list[Unused]:
     if not any(is_outside_body(get_cell(row.cells, columns.scorer)) for row in rows):
         used -= {columns.scorer}
     names = []
-    for at in range(max(len(columns.labels), *(len(row.cells) for row in rows))):
+    for at in range(max(len(columns.labels), 0, *(len(row.cells) for row in rows))):
         if at not in used:
             cells = filter(has_words, (get_cell(row.cells, at) for row in rows))
             names.append(get_cell(columns.labels, at) or "; ".join(cells))
@@ -171,7 +213,7 @@ def _read_paragraph(row: Row) -> Entry | None:
     """Read a row that holds a single text."""
     if row.hidden or sum(map(bool, row.cells)) > 1:
         return None
-    entries, _ = read_entries([Row((row.text,), loose=True, bold=row.bold)], PROSE)
+    entries, _ = read_entries([Row((row.text,), loose=True, bold=row.bold, at=row.at)], PROSE)
     return next(iter(entries), None)
 
 
@@ -210,6 +252,7 @@ def _join(block: Block, following: Block, rows: Sequence[Row]) -> bool:
             block.entries[-1].unused.append(report_row(row))
     block.entries += following.entries
     block.unused += following.unused
+    block.grids += following.grids
     block.end, block.total, block.beside = following.end, following.total, following.beside
     return True
 
@@ -218,7 +261,8 @@ def _add_heading(grid: Block, last: Entry, between: Sequence[Row]) -> None:
     """Head a grid of bonuses or deductions, with the cap that the paragraph above it names."""
     if not is_beside(last.line.name):
         cap = most_in(between[-1].text) if between and not is_each(between[-1].text) else None
-        grid.entries.insert(0, Entry(Line(0, "", grid.beside, cap), Number(), Row(()), -1))
+        row = Row((), at=grid.start - 1)
+        grid.entries.insert(0, Entry(Line(0, "", grid.beside, cap), Number(), row, -1))
 
 
 def _ends_with_heading(block: Block) -> bool:

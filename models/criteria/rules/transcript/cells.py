@@ -66,7 +66,7 @@ def _blank_repeated_groups(rows: Sequence[Row], columns: Columns) -> Iterator[Ro
     """Treat a group's name that is repeated beside each of its items like a merged cell."""
     above: Cells = ()
     for row in rows:
-        cells = list(row.cells)
+        cells = ["" if at in columns.ignored else cell for at, cell in enumerate(row.cells)]
         if not row.hidden:
             for at in [at for at in columns.texts if get_cell(cells, at)][:-1]:
                 if cells[at] != get_cell(above, at):
@@ -107,6 +107,7 @@ def report_row(row: Row, columns: Columns = PROSE) -> Unused:
     points = cell_points(get_cell(row.cells, columns.points))
     if points is None:
         return Unused(kind, row.text)
+    kind = kind if row.hidden or row.loose else UnusedKind.ROW
     rest = (cell for at, cell in enumerate(row.cells) if at not in (columns.number, columns.points))
     number = get_cell(row.cells, columns.number)
     return Unused(kind, " | ".join(filter(None, rest)), number=number, points=points.points)
@@ -131,6 +132,7 @@ def _read_words(cells: Cells, columns: Columns, row: Row) -> list[Entry]:
     """Make an entry of each filled column of words, from the outermost."""
     texts = [get_cell(cells, at) for at in columns.texts] or [""]
     left = sorted(range(min(columns.texts, default=0)), key=lambda at: at != columns.number)
+    left += [columns.number] if columns.number and columns.number not in left else []
     priced = (columns.points, columns.plus, columns.minus, *columns.spare)
     before = [cells[at] for at in left if get_cell(cells, at) and at not in priced]
     numbers = [number_in(cell) for cell in before]
@@ -147,7 +149,8 @@ def _read_words(cells: Cells, columns: Columns, row: Row) -> list[Entry]:
             own, words = (number, text) if number.style else leading(text)
             name, more = _split_name(words if has_words(words) else text)
             written = own.written if own.style == NUMBERED else ""
-            line = Line(0, written, name, more=more, up_to=is_up_to(words))
+            cell = (*columns.texts, *columns.how, 0, 0)[column]
+            line = Line(0, written, name, more=more, up_to=is_up_to(words), row=row.at, cell=cell)
             # A row is bold by its first words; that says nothing of the columns beside them.
             entries.append(Entry(line, own, row, column, bold=row.bold and not entries))
             number = Number()
@@ -216,7 +219,7 @@ def _read_prices(entry: Entry, cells: Cells, columns: Columns) -> list[Entry]:
         found = cell_points(cell)
         if found is None and at == columns.plus and mentions(cell) and not taken_off(cell):
             for rule in filter(has_words, split_rules(cell)):
-                line = Line(0, "", rule, plus=next(iter(mentions(rule)), None))
+                line = Line(0, "", rule, plus=next(iter(mentions(rule)), None), row=entry.row.at)
                 bonuses.append(Entry(line, Number(), entry.row, entry.column + 1))
         elif found is None or entry.line.minus:
             if has_words(cell):

@@ -66,6 +66,8 @@ class Columns:
     labels: tuple[str, ...] = ()
     weight: int | None = None
     """A column of weights; they stand for the points where a table has none."""
+    ignored: tuple[int, ...] = ()
+    """Columns that are not read even where they stand among the numbers and names."""
 
     @property
     def used(self) -> set[int]:
@@ -234,8 +236,6 @@ def complete_columns(named: Columns, rows: Sequence[Cells]) -> Columns:
         and not get_cell(named.labels, at)
     ]
     texts += [at for at in words if at < min(texts) and _holds_groups(named, at)]
-    inner = [at for at in words if max(texts) < at < max(points, default=0)]
-    texts += [at for at in inner if _holds_items(rows, max(texts), at, max(points))][:1]
     numbering = [at for at in numbers if at < min(texts) and at not in points]
     is_maximum = _MAXIMUM.search(fold(get_cell(named.labels, first)))
     if named.labels and not is_maximum and _holds_scores(rows, max(texts), first):
@@ -263,19 +263,6 @@ def _holds_groups(named: Columns, place: int) -> bool:
     return bool(label) and _purpose(label) in ("", HOW, NUMBER) and not fold(label).endswith("tt")
 
 
-def _holds_items(rows: Sequence[Cells], outer: int, place: int, points: int) -> bool:
-    """Tell whether a column has several scored rows beside one merged name."""
-    groups: list[list[Decimal]] = [[]]
-    for row in rows:
-        if any(row[:place]):
-            groups.append([])
-        found = cell_points(get_cell(row, points))
-        if found and get_cell(row, place) and (groups[-1] or get_cell(row, outer)):
-            groups[-1] += [found.points] if found.points >= 0 else []
-    # A first row that equals the rest together is their subtotal.
-    return any(each[1:] and not (each[2:] and 2 * each[0] == sum(each)) for each in groups)
-
-
 def _holds_scores(rows: Sequence[Cells], words: int, points: int | None) -> bool:
     """Tell whether a column holds scores, often below the maxima that the words state."""
     pairs = [
@@ -297,6 +284,9 @@ def _find_true_maximum(
         return [each.points if each else Decimal(0) for each in cells]
 
     levels = [at for at in amounts if is_degree(get_cell(named.labels, at))]
+    if points and not _purpose(get_cell(named.labels, points[0])):
+        rivals = (at for at in amounts if at > points[0] and not get_cell(named.labels, at))
+        points = [next((at for at in rivals if are_scores(read(points[0]), read(at))), points[0])]
     if levels[1:] and set(points[:1]) <= set(levels):
         return [max(levels, key=lambda at: sum(read(at)))]
     factors = [at for at in amounts if fold(get_cell(named.labels, at)).startswith("he so")]
@@ -306,6 +296,17 @@ def _find_true_maximum(
             if all(x in (0, own) for x, own in zip(products, read(at), strict=True)):
                 return [at]
     return points
+
+
+def are_scores(values: Sequence[Decimal], maxima: Sequence[Decimal]) -> bool:
+    """Tell whether a column's numbers could be what a unit scored out of another column's."""
+    is_within = all(value <= most for value, most in zip(values, maxima, strict=True))
+    return is_within and sum(values) < sum(maxima) <= 4 * sum(values)
+
+
+def holds_self_scores(label: str) -> bool:
+    """Tell whether a heading announces points that somebody fills in later."""
+    return _purpose(label) == OTHER
 
 
 def _choose_points(named: Columns, amounts: Sequence[int]) -> list[int]:

@@ -9,6 +9,7 @@ from dataclasses import dataclass, replace
 from decimal import Decimal
 from enum import StrEnum
 
+from models.criteria.rules.source import UnusedKind
 from models.criteria.rules.transcript.beside import (
     find_cap,
     find_stated_cap,
@@ -17,7 +18,7 @@ from models.criteria.rules.transcript.beside import (
     own_cap,
     price,
 )
-from models.criteria.rules.transcript.model import Line, Transcript
+from models.criteria.rules.transcript.model import ASIDE, STANDARD, Kind, Line, Transcript
 from models.criteria.rules.transcript.scoring import are_ordered
 from models.criteria.rules.transcript.tree import ZERO, Node, steps
 from models.criteria.rules.transcript.wording import is_bonus, is_degree
@@ -114,13 +115,18 @@ def understood(found: Transcript, answers: Sequence[Said], years: Sequence[int])
     said = {each.what: each.value for each in answers if each.line == WHOLE}
     root = _build_tree(found, answers)
     stated = _uncount_bonus(root, found.total)
+    marked = list(_take_marked(root))
     bonus, minus = lift_beside(root)
+    for node in marked:
+        (bonus if node.line.marked == Kind.BONUS else minus).append(node)
     missing = None if stated is None else stated - root.added
     doubts = list(_settle_children(root, missing))
     total = root.added
     if not doubts and Say.ADD_UP not in said and stated not in (None, total):
         doubts.append(Doubt(Open.TOTAL, given=stated, found=total, offers=(Said(Say.ADD_UP),)))
     doubts = [] if Say.ENOUGH in said else doubts
+    if _has_unused_rows(found):
+        doubts = list(map(_drop_corrections, doubts))
     year = int(said.get(Say.YEAR) or 0) or _choose_year(found, years)
     if year not in years:
         offers = tuple(Said(Say.YEAR, value=Decimal(each)) for each in years)
@@ -138,6 +144,17 @@ def understood(found: Transcript, answers: Sequence[Said], years: Sequence[int])
         found,
         stated,
     )
+
+
+def _has_unused_rows(found: Transcript) -> bool:
+    unused = (*found.unused, *(entry for line in found.lines for entry in line.unused))
+    return any(entry.kind is UnusedKind.ROW and entry.points for entry in unused)
+
+
+def _drop_corrections(doubt: Doubt) -> Doubt:
+    """Offer no points to fill a gap that an unused row may explain."""
+    offers = tuple(offer for offer in doubt.offers if offer.what is not Say.POINTS)
+    return replace(doubt, offers=offers or doubt.offers)
 
 
 def _choose_year(found: Transcript, years: Sequence[int]) -> int | None:
@@ -173,6 +190,8 @@ def _build_tree(found: Transcript, answers: Sequence[Said]) -> Node:
     for at, line in enumerate(found.lines):
         own = said.get(at, {})
         node = Node(at, line, levels=line.levels or Say.LEVELS in own, whole=Say.ONE_ITEM in own)
+        node.levels = line.marked == Kind.LEVELS if line.marked else node.levels
+        node.whole |= line.marked == Kind.WHOLE
         if Say.ADD_UP in own or Say.POINTS in own:
             node.line = replace(line, points=own.get(Say.POINTS), each=False, assumed=False)
         while path[-1].line.level >= line.level:
@@ -186,6 +205,25 @@ def _build_tree(found: Transcript, answers: Sequence[Said]) -> Node:
     return path[0]
 
 
+def _take_marked(node: Node) -> Iterator[Node]:
+    """Take out of the tree what the file's owner has called a bonus or a deduction."""
+    children, node.children = node.children, []
+    for child in children:
+        yield from _take_marked(child)
+        if child.line.marked in ASIDE:
+            yield child
+        else:
+            node.children.append(child)
+
+
+def _is_marked_group(node: Node) -> bool:
+    """Tell whether the file's owner has made it a heading, or an item of a line inside."""
+    _, *inside = node.walk()
+    is_heading = node.line.marked in (Kind.PART, Kind.GROUP)
+    has_items = not node.line.marked and any(inner.line.marked in STANDARD for inner in inside)
+    return bool(node.added) and (is_heading or has_items)
+
+
 def _uncount_bonus(root: Node, total: Decimal | None) -> Decimal | None:
     """Keep a bonus that the total includes as a bonus, if its points only cap its items.
 
@@ -194,7 +232,7 @@ def _uncount_bonus(root: Node, total: Decimal | None) -> Decimal | None:
     for node in root.children:
         line = node.line
         is_cap = line.counted and is_bonus(line.name) and node.children and node.added != node.worth
-        if is_cap and total and line.points and line.points < total:
+        if is_cap and not line.marked and total and line.points and line.points < total:
             node.line, total = replace(line, counted=False), total - line.points
     return total
 
@@ -219,7 +257,8 @@ def _settle(node: Node, *, is_capped: bool) -> Iterator[Doubt]:
     scored = [each for each in node.children if each.worth]
     worth, stated = node.worth, node.stated
     flat = not any(each.added for each in scored)
-    if flat and not node.whole and (node.levels or _has_levels(node)):
+    is_group = _is_marked_group(node)
+    if flat and not node.whole and not is_group and (node.levels or _has_levels(node)):
         node.make_item(levels=True)
         return
     differs = stated is not None and node.added != stated
@@ -230,9 +269,10 @@ def _settle(node: Node, *, is_capped: bool) -> Iterator[Doubt]:
     is_item |= differs and (is_listed or node.line.counted)
     is_item |= repeats and (is_listed or len(node.children) > 1)
     doubts = [_ask_sum(node)] if differs and not is_item else []
-    if is_item or is_capped:
+    if (is_item or is_capped) and not is_group:
         node.make_item()
     else:
+        node.levels = False
         missing = None if stated is None else stated - node.added
         doubts = list(_settle_children(node, missing)) or doubts
         node.line = replace(node.line, points=node.added, each=False)

@@ -1,20 +1,29 @@
 """Read the rows of an official's file as transcripts: one for each criteria table in it."""
 
 import re
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from decimal import Decimal
+from itertools import islice
 
 from models.criteria.rules.shape import DEEPEST
 from models.criteria.rules.source import Unused, UnusedKind
-from models.criteria.rules.transcript.blocks import FIRST, Block, find_blocks, read_prose
+from models.criteria.rules.transcript.blocks import (
+    FIRST,
+    Block,
+    Grid,
+    change_columns,
+    find_blocks,
+    read_prose,
+)
 from models.criteria.rules.transcript.cells import NAMED_AT_MOST, has_words, report_row
+from models.criteria.rules.transcript.columns import Columns, are_scores, get_cell, holds_self_scores
 from models.criteria.rules.transcript.faults import add_starting_points
 from models.criteria.rules.transcript.grades import find_grades
 from models.criteria.rules.transcript.model import Line, Row, Transcript, as_data, from_data
 from models.criteria.rules.transcript.places import leading
 from models.criteria.rules.transcript.totals import Body, read_body
-from models.criteria.rules.transcript.wording import MOST_POINTS, clean
+from models.criteria.rules.transcript.wording import MOST_POINTS, cell_points, clean
 from models.shared.points import ZERO
 from models.shared.text import fold
 
@@ -35,6 +44,7 @@ TITLE_AT_MOST = 300
 MOST_TABLES = 12
 """Tables of one file that are offered; shorter ones beyond these are reported as unused."""
 _ROWS_ABOVE = 14
+_MOST_LAYOUTS, _MOST_VARIANTS = 3, 4
 _TITLE = re.compile(r"bang|phieu|tieu chi|thang diem|cham diem|danh gia|chi so")
 _FRAME = re.compile(
     r"cong hoa xa hoi|doc lap\W+tu do"
@@ -50,14 +60,19 @@ _USUAL_SCALES = (10, 50, 100, 200, 500, 1000)
 
 def transcripts(rows: Sequence[Row]) -> tuple[Transcript, ...]:
     """Return the criteria tables among a file's rows; none if it is another kind of paper."""
+    kept, hidden = tidy_rows(rows)
+    tables = find_tables(kept)
+    blocks = [block for block, _ in tables]
+    return tuple(transcribe(block, body, kept, blocks, hidden) for block, body in tables)
+
+
+def tidy_rows(rows: Sequence[Row]) -> tuple[list[Row], list[Unused]]:
+    """Return the rows that hold something, cleaned and numbered, and the hidden sheets."""
     shown = {row.sheet for row in rows if not row.hidden}
     sheets = dict.fromkeys(row.sheet for row in rows if row.sheet not in shown)
-    hidden = [Unused(UnusedKind.HIDDEN_SHEET, name) for name in sheets]
     tidy = (replace(row, cells=tuple(map(_tidy, row.cells))) for row in rows if row.sheet in shown)
-    kept = [row for row in tidy if has_words(row.text)]
-    tables = _read_tables(kept)
-    blocks = [block for block, _ in tables]
-    return tuple(_transcribe(block, body, kept, blocks, hidden) for block, body in tables)
+    kept = [replace(row, at=at) for at, row in enumerate(x for x in tidy if has_words(x.text))]
+    return kept, [Unused(UnusedKind.HIDDEN_SHEET, name) for name in sheets]
 
 
 def _tidy(cell: str) -> str:
@@ -65,11 +80,10 @@ def _tidy(cell: str) -> str:
     return "\n".join(filter(None, map(clean, cell.translate(_WIDE).lstrip("'").splitlines())))
 
 
-def _read_tables(rows: Sequence[Row]) -> list[tuple[Block, Body]]:
+def find_tables(rows: Sequence[Row]) -> list[tuple[Block, Body]]:
     """Return the grids of criteria, or else criteria in prose, or else lists of faults."""
     tables, faults = [], []
-    for block in find_blocks(rows):
-        body = read_body(block.entries)
+    for block, body in (_choose_columns(found, rows) for found in find_blocks(rows)):
         above = rows[max(block.start - _ROWS_ABOVE, 0) : block.start]
         is_announced = block.headed or any(
             "điểm" in row.text.lower() for row in (*above, rows[block.start])
@@ -84,6 +98,66 @@ def _read_tables(rows: Sequence[Row]) -> list[tuple[Block, Body]]:
         tables = [(block, body)] if _holds_criteria(block, body) else faults
     longest = sorted(tables, key=lambda each: -len(each[0].entries))[:MOST_TABLES]
     return sorted(longest, key=lambda each: each[0].start)
+
+
+def _choose_columns(block: Block, rows: Sequence[Row]) -> tuple[Block, Body]:
+    """Read a table; while a sum fails or a row with points has no name, try other columns."""
+    best = block, read_body(block.entries)
+    for columns in list(dict.fromkeys(grid.columns for grid in block.grids))[:_MOST_LAYOUTS]:
+        start = best[0]
+        if not best[1].reading.failed and not _count_nameless(start, rows):
+            break
+        grids = [grid for grid in start.grids if grid.columns == columns]
+        for other in islice(_vary_columns(grids, rows), _MOST_VARIANTS):
+            varied = start
+            for grid in grids:
+                varied = change_columns(varied, rows, replace(grid, columns=other))
+            body = read_body(varied.entries)
+            is_proven = other.points == columns.points or not body.reading.failed
+            if is_proven and _rate(varied, body, rows) > _rate(*best, rows):
+                best = varied, body
+    return best
+
+
+def _rate(block: Block, body: Body, rows: Sequence[Row]) -> tuple[int, int]:
+    lost = sum(x.kind is UnusedKind.ROW for entry in block.entries for x in entry.unused)
+    return body.reading.confirmed - body.reading.failed - lost, -_count_nameless(block, rows)
+
+
+def _count_nameless(block: Block, rows: Sequence[Row]) -> int:
+    """Count the rows that have points, but no words in the columns of names."""
+    return sum(
+        _read_cell(row, grid.columns.points) > 0
+        and not any(has_words(get_cell(row.cells, at)) for at in range(max(grid.columns.texts) + 1))
+        for grid in block.grids
+        for row in rows[grid.first : grid.end]
+        if grid.columns.texts and not row.hidden
+    )
+
+
+def _read_cell(row: Row, column: int | None) -> Decimal:
+    found = cell_points(get_cell(row.cells, column))
+    return found.points if found else ZERO
+
+
+def _vary_columns(grids: Sequence[Grid], rows: Sequence[Row]) -> Iterator[Columns]:
+    """Yield the columns with more of them holding names, then with the points in another one."""
+    columns = grids[0].columns
+    inside = [row for grid in grids for row in rows[grid.first : grid.end] if not row.hidden]
+    points = [_read_cell(row, columns.points) for row in inside]
+    scored = [row for row, value in zip(inside, points, strict=True) if value > 0]
+    texts = columns.texts
+    for at in range(max(texts, default=0) + 1, columns.points or 0):
+        if any(has_words(get_cell(row.cells, at)) and not _read_cell(row, at) for row in scored):
+            texts = (*texts, at)
+            how = tuple(place for place in columns.how if place not in texts)
+            if at not in (columns.proof, columns.scorer, columns.number):
+                yield replace(columns, texts=texts, how=how)
+    for at in range(max((len(row.cells) for row in inside), default=0)):
+        values = [_read_cell(row, at) for row in inside]
+        is_score = are_scores(values, points) or holds_self_scores(get_cell(columns.labels, at))
+        if at not in columns.used and 2 * sum(map(bool, values)) > len(scored) and not is_score:
+            yield replace(columns, points=at, spare=())
 
 
 def _holds_criteria(block: Block, body: Body) -> bool:
@@ -107,7 +181,7 @@ def _holds_criteria(block: Block, body: Body) -> bool:
     return (adds_up or is_dense) and (in_words or is_usual)
 
 
-def _transcribe(
+def transcribe(
     block: Block, body: Body, rows: Sequence[Row], blocks: Sequence[Block], hidden: list[Unused]
 ) -> Transcript:
     """Add the title and the grades to a table, and report the rest of the file."""
@@ -134,10 +208,11 @@ def _transcribe(
         for at, row in enumerate(above, len(below))
         if at not in used and clean(row.text) not in title
     ]
-    *lines, last = body.reading.lines
-    lines.append(replace(last, unused=(*last.unused, *after)))
+    lines = list(body.reading.lines)
+    lines[-1:] = [replace(last, unused=(*last.unused, *after)) for last in lines[-1:]]
     unused = (*hidden, *dict.fromkeys(block.unused), *before)
-    return Transcript(title, year, body.total, tuple(lines), grades, unused)
+    graded = tuple(row.at for at, row in enumerate([*below, *above]) if at in used)
+    return Transcript(title, year, body.total, tuple(lines), grades, unused, None, graded)
 
 
 def _find_title(rows: Sequence[Row], start: int) -> tuple[str, int | None]:

@@ -3,9 +3,33 @@
 from collections.abc import Mapping
 from dataclasses import asdict, dataclass
 from decimal import Decimal
+from enum import StrEnum
 from typing import Any
 
 from models.criteria.rules.source import Unused, UnusedKind
+
+
+class Kind(StrEnum):
+    """What a row of the file is in the criteria table."""
+
+    PART = "part"
+    GROUP = "group"
+    ITEM = "item"
+    WHOLE = "whole"  # one item, which the rows inside explain
+    LEVELS = "levels"  # one item, of whose rows one is chosen
+    NOTE = "note"
+    BONUS = "bonus"
+    DEDUCTION = "deduction"
+    TOTAL = "total"
+    SKIP = "skip"
+    # The last three are only ever read, not chosen.
+    HEADING = "heading"
+    LEVEL = "level"
+    UNUSED = "unused"
+
+
+STANDARD = (Kind.PART, Kind.GROUP, Kind.ITEM, Kind.WHOLE, Kind.LEVELS)
+ASIDE = (Kind.BONUS, Kind.DEDUCTION)
 
 
 @dataclass(frozen=True, slots=True)
@@ -21,6 +45,8 @@ class Row:
     table: int = 0
     """Which table of the file the row belongs to."""
     sheet: str = ""
+    at: int = -1
+    """Its position among the file's rows that hold something."""
 
     @property
     def text(self) -> str:
@@ -55,6 +81,11 @@ class Line:
     """What the file has in or after this row that is no part of any line."""
     assumed: bool = False
     """The file has no such row; the head is asked for its points."""
+    row: int = -1
+    cell: int = -1
+    """The row and the column of the file in which its name stands."""
+    marked: str = ""
+    """The `Kind` that the file's owner has given it."""
 
     @property
     def is_scored(self) -> bool:
@@ -88,6 +119,8 @@ class Transcript:
     """What was left out above the first line."""
     sent_for: int | None = None
     """The year on whose screen the file was sent."""
+    grade_rows: tuple[int, ...] = ()
+    """The rows of the file that the grades were read from."""
 
 
 def as_data(found: Transcript) -> dict[str, Any]:

@@ -131,6 +131,9 @@ class Levels:
             for at in reversed(places):  # the next in the innermost list that it continues
                 if _is_next(self.open[at], number, most):
                     return at
+        for at in known:  # 3.1 without a 3 is beside 2, and so is 4 after it
+            if _begins_next(self.open[at].written, number.written):
+                return at
         if number.written[0].isdigit() and "." in number.written:
             for at in known:  # 2.1 without a 2 is beside 1.1
                 if self.open[at].written.count(".") >= number.written.count("."):
@@ -138,6 +141,11 @@ class Levels:
         # Codes such as TC_A and TC_B have no order, but begin alike.
         alike = (at for at in same if _are_codes(self.open[at].written, number.written))
         return next(alike, None)
+
+
+def _begins_next(before: str, written: str) -> bool:
+    old, new = _split(before), _split(written)
+    return bool(old[1:] or new[1:]) and 0 < _arabic(old[0]) == _arabic(new[0]) - 1
 
 
 def _are_codes(one: str, other: str) -> bool:

@@ -16,7 +16,7 @@ from typing import NamedTuple
 
 from models.criteria.rules.check import MOST_ROWS
 from models.criteria.rules.transcript.cells import Entry
-from models.criteria.rules.transcript.model import Line
+from models.criteria.rules.transcript.model import ASIDE, Line
 from models.criteria.rules.transcript.places import are_linked, find_parents
 from models.criteria.rules.transcript.scoring import are_ordered, sound_like_levels
 from models.criteria.rules.transcript.wording import is_beside, is_bonus, is_degree
@@ -107,6 +107,10 @@ def _group_by_points(entries: Sequence[Entry]) -> list[int]:
     return [0] * len(entries) if missing else levels
 
 
+def _is_aside(line: Line) -> bool:
+    return line.marked in ASIDE if line.marked else is_beside(line.name)
+
+
 def _is_price(line: Line) -> bool:
     """Tell whether a line only gives or takes points; nothing can stand inside such a line."""
     priced = line.points is not None or line.plus or line.minus is not None
@@ -126,7 +130,7 @@ class _Search:
             if parent != ROOT and _is_price(self.lines[parent]):
                 self.hinted[at] = self.hinted[parent]
         self.stated = {at: line.points for at, line in enumerate(self.lines) if line.is_scored}
-        self.beside = {at for at, line in enumerate(self.lines) if is_beside(line.name)}
+        self.beside = {at for at, line in enumerate(self.lines) if _is_aside(line)}
         self.parents = self._find_active_parents()
         self.stated[ROOT] = total
         self.children: dict[int, list[int]] = defaultdict(list)
@@ -317,6 +321,7 @@ class _Search:
                 path.pop()
             levels = bool(choice and choice.levels)
             counted = bool(choice and at in self.beside and not choice.aside)
+            counted = line.marked not in ASIDE if line.marked else counted
             lines.append(replace(line, level=len(path) - 1, levels=levels, counted=counted))
             path.append(at)
         return lines

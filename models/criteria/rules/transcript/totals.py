@@ -9,6 +9,7 @@ from itertools import pairwise
 
 from models.criteria.rules.source import Unused, UnusedKind
 from models.criteria.rules.transcript.cells import Entry
+from models.criteria.rules.transcript.model import Kind
 from models.criteria.rules.transcript.places import (
     BOLD,
     HEADING,
@@ -50,11 +51,15 @@ class Body:
     reading: Reading
     total: Decimal | None
     tail: list[Entry]
+    sums: tuple[tuple[int, Decimal], ...] = ()
+    """The rows of the file that were read as sums, with their points; 0 if these are unused."""
 
 
 def read_total(entry: Entry) -> Decimal | None:
     """Return the points of a row that is called a sum: 0 if it has none, None for other rows."""
     line, name = entry.line, fold(entry.line.name)
+    if line.marked:
+        return abs(line.points or ZERO) if line.marked == Kind.TOTAL else None
     likely = _LIKELY_TOTAL.match(name) and not line.number[-1:].isdigit()
     if not (likely or _TOTAL.fullmatch(name)) or limits_losses(line.text):
         return None
@@ -91,7 +96,8 @@ def _find_closing_rows(
         following = Number() if is_end else entries[at + 1].number
         ends_list = is_end or (following.style == NUMBERED and not are_linked(last, following))
         own = entry.line.points or ZERO
-        if ends_list and called[at] is None and not entry.number.style and own > points > 0:
+        is_open = called[at] is None and not entry.number.style and not entry.line.marked
+        if ends_list and is_open and own > points > 0:
             closing[at] = own
         points = own if own > 0 else points
         last = entry.number if entry.line.number else last
@@ -111,11 +117,11 @@ def _read_with_sums(entries: Sequence[Entry], amounts: Sequence[Decimal | None])
         return Body(Reading([], 0, 0, ZERO), None, [])
     _hint_levels(items, {place for place, _, _ in sums})
     scale_weights(items)
-    total, end = _assign_sums(items, sums)
+    total, end, taken = _assign_sums(items, sums)
     items, tail = _split_tail(items, end)
     if total is None and (body := _try_last_as_total(items, tail)):
-        return body
-    return _make_body(items, find_reading(items, total), total, tail)
+        return replace(body, sums=(*taken, *body.sums))
+    return replace(_make_body(items, find_reading(items, total), total, tail), sums=tuple(taken))
 
 
 def _make_body(
@@ -152,8 +158,9 @@ def _hint_levels(items: Sequence[Entry], after_sums: set[int]) -> None:
 
 def _assign_sums(
     items: Sequence[Entry], sums: Sequence[tuple[int, Decimal, Entry]]
-) -> tuple[Decimal | None, int]:
-    """Give subtotals to their headings. Return the total, and the place where the table ends."""
+) -> tuple[Decimal | None, int, list[tuple[int, Decimal]]]:
+    """Give subtotals to their headings. Return the total, where the table ends, and `Body.sums`."""
+    taken = []
     parents = find_parents([each.line.level for each in items])
     added, below = _estimate_sums(items, parents)
     total, end = None, len(items)
@@ -171,6 +178,7 @@ def _assign_sums(
         ends_here = points == added[ROOT] - below[place]
         is_total = points == largest and not fitting and (is_last or ends_here or not blank)
         above = items[max(place - 1, 0)]
+        taken.append((entry.row.at, points))
         if points and total in (None, points) and (points == added[ROOT] or is_total):
             total, end = points, place if place > first and (is_last or ends_here) else end
         elif points and (fitting or blank) and (total is None or points < total):
@@ -178,11 +186,12 @@ def _assign_sums(
             heading.line = replace(heading.line, points=heading.line.points or points)
         else:
             above.unused.append(Unused(UnusedKind.PARAGRAPH, entry.row.text, points=points or None))
+            taken[-1] = entry.row.at, ZERO
             end = min(end, place) if place > first and is_last else end
         if entry.line.more or entry.line.proof or entry.line.plus or entry.line.minus:
             above.unused.append(Unused(UnusedKind.PARAGRAPH, entry.row.text))
         above.unused += entry.unused
-    return total, end
+    return total, end, taken
 
 
 def _estimate_sums(
@@ -219,7 +228,8 @@ def _split_tail(items: Sequence[Entry], end: int) -> tuple[list[Entry], list[Ent
     closing = len(items)
     for at in reversed(range(len(items))):
         line = items[at].line
-        if (line.points and not line.up_to) or line.plus or line.minus or is_beside(line.name):
+        is_priced = (line.points and not line.up_to) or line.plus or line.minus
+        if is_priced or line.marked or is_beside(line.name):
             break
         if line.points is None and _CLOSING.search(fold(line.name)) and not level(line.name):
             closing = at
@@ -228,8 +238,8 @@ def _split_tail(items: Sequence[Entry], end: int) -> tuple[list[Entry], list[Ent
     heading: Entry | None = None
     for entry in items[end:closing]:
         if heading is None or entry.line.level <= heading.line.level:
-            heading = entry if is_beside(entry.line.name) else None
-        (body if heading else tail).append(entry)
+            heading = entry if entry.line.marked or is_beside(entry.line.name) else None
+        (body if heading or entry.line.marked else tail).append(entry)
     return body, [*tail, *items[closing:]]
 
 
@@ -241,14 +251,15 @@ def _try_last_as_total(items: Sequence[Entry], tail: list[Entry]) -> Body | None
     at = max(scored, key=lambda place: items[place].line.points or ZERO)
     entry, total = items[at], items[at].line.points
     stands_out = not entry.number.style and items[scored[0]].number.style == NUMBERED
-    if at != scored[-1] or not (stands_out or _is_called_sum(entry, items[at - 1])):
+    if entry.line.marked or at != scored[-1] or not (stands_out or _is_called_sum(entry, items[at - 1])):
         return None
     body, rest = _split_tail([*items[:at], *items[at + 1 :]], at)
     reading = find_reading(body, total)
     if reading.worth != total:
         return None
     body[-1].unused += entry.unused
-    return _make_body(body, reading, total, [*rest, *tail])
+    found = _make_body(body, reading, total, [*rest, *tail])
+    return replace(found, sums=((entry.row.at, reading.worth),))
 
 
 def _is_called_sum(entry: Entry, above: Entry) -> bool:

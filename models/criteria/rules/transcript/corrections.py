@@ -1,0 +1,345 @@
+"""Read a criteria table again with the corrections that the file's owner has made in its grid.
+
+A correction is a key and a value: `role.<grid>.<column>`, `kind.<row>`, `points.<row>`, `start` or
+`table`. Keys name places in the file, so each stays valid whatever else is corrected.
+"""
+
+import re
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+from decimal import Decimal
+from enum import StrEnum
+from itertools import accumulate, takewhile
+
+from models.criteria.refusals import NoTableFound
+from models.criteria.rules.source import Unused, UnusedKind
+from models.criteria.rules.transcript.blocks import Block, Grid, change_columns, list_grids
+from models.criteria.rules.transcript.cells import PROSE, Entry, read_entries, report_row
+from models.criteria.rules.transcript.columns import Columns, get_cell, holds_self_scores
+from models.criteria.rules.transcript.faults import add_starting_points
+from models.criteria.rules.transcript.lines import find_tables, tidy_rows, transcribe
+from models.criteria.rules.transcript.model import ASIDE, STANDARD, Kind, Line, Row, Transcript
+from models.criteria.rules.transcript.places import Number, find_parents
+from models.criteria.rules.transcript.totals import Body, read_body
+from models.criteria.rules.transcript.tree import describe
+from models.criteria.rules.transcript.wording import MOST_POINTS, cell_points, is_beside
+from models.shared.points import ZERO, parse_points
+from models.shared.refusals import OutOfRange, UnknownButton
+
+Corrections = Sequence[tuple[str, str]]
+
+OUT, IN = "out", "in"
+"""Values of `kind.<row>` that move a row out of its heading, or into the row above."""
+ALL_TABLES = "all"
+CHOSEN_KINDS = (*STANDARD, Kind.NOTE, *ASIDE, Kind.TOTAL, Kind.SKIP)
+_FEWEST_ROWS = 3
+
+
+class Role(StrEnum):
+    """What a column of the file holds."""
+
+    NUMBER = "number"
+    GROUP = "group"
+    NAME = "name"
+    POINTS = "points"
+    SELF = "self"
+    RULE = "rule"
+    PROOF = "proof"
+    SCORER = "scorer"
+    PLUS = "plus"
+    MINUS = "minus"
+    IGNORE = "ignore"
+
+
+_VALUES = {
+    r"role\.[0-9]{1,5}\.[0-9]{1,3}": "|".join(Role),
+    r"kind\.[0-9]{1,5}": "|".join([*CHOSEN_KINDS, OUT, IN]),
+    "table": f"[0-9]{{1,2}}|{ALL_TABLES}",
+}
+
+
+@dataclass(frozen=True, slots=True)
+class FileTable:
+    """A file's rows and grids, and the criteria table that is read from rows `inside`."""
+
+    rows: Sequence[Row]
+    grids: Sequence[Grid]
+    roles: Mapping[int, Sequence[Role]]
+    """The roles of each grid's columns, by the row in which the grid starts."""
+    leaders: Mapping[int, int]
+    """For each grid the first one with the same columns, whose corrections it follows."""
+    inside: range
+    elsewhere: Sequence[range]
+    """The rows of the file's other criteria tables."""
+    transcript: Transcript
+    sums: Mapping[int, Decimal]
+    marks: Mapping[str, str]
+    """The last value of each corrected key."""
+
+
+def check_correction(key: str, value: str) -> tuple[str, str]:
+    """Return a correction as it is stored. Raises UnknownButton, NotANumber, OutOfRange."""
+    if re.fullmatch(r"points\.[0-9]{1,5}|start", key):
+        points = parse_points(value)
+        if not (ZERO < points <= MOST_POINTS or (points == 0 and key != "start")):
+            raise OutOfRange(Decimal(MOST_POINTS))
+        return key, str(points)
+    if not any(re.fullmatch(k, key) and re.fullmatch(v, value) for k, v in _VALUES.items()):
+        raise UnknownButton
+    return key, value
+
+
+def read_corrected(file: Sequence[Row], chosen: int, corrections: Corrections) -> FileTable:
+    """Read the chosen table of a file, or else its fullest grid. Raises NoTableFound."""
+    rows, hidden = tidy_rows(file)
+    marks = {key: value for key, value in corrections if value not in (OUT, IN)}
+    tables = find_tables(rows) or [_take_fullest_grid(rows)]
+    named = marks.get("table", str(chosen))
+    block, body = tables[0 if named == ALL_TABLES else min(int(named), len(tables) - 1)]
+    others = [other for other, _ in tables if other is not block]
+    known = {grid.end: grid for other, _ in tables for grid in other.grids}
+    grids = [known.get(grid.end, grid) for grid in list_grids(rows)]
+    first = {grid.columns: grid.start for grid in reversed(grids)}
+    leaders = {grid.start: first[grid.columns] for grid in grids}
+    roles, joined = {}, [grid for other in others for grid in other.grids if named == ALL_TABLES]
+    for at, grid in enumerate(grids):
+        roles[grid.start] = list_roles(grid, rows)
+        changes = _list_role_changes(corrections, leaders[grid.start], len(roles[grid.start]))
+        if changes:
+            roles[grid.start] = _change_roles(roles[grid.start], changes)
+            grids[at] = replace(grid, columns=_make_columns(grid.columns, roles[grid.start]))
+        is_marked = any(_is_taken(marks, row) for row in range(grid.start, grid.end))
+        is_inside = block.start <= grid.first < block.end
+        is_asked = is_marked or grid in joined or (changes and leaders[grid.start] == grid.start)
+        if changes if is_inside else is_asked:
+            block = change_columns(block, rows, grids[at])
+    if corrections:
+        block = _mark_entries(block, rows, grids, marks)
+        body = _read_marked(block, rows, corrections)
+    others = [other for other in others if not block.start <= other.start < block.end]
+    transcript = transcribe(block, body, rows, [block, *others], hidden)
+    inside, elsewhere = range(block.start, block.end), [range(x.start, x.end) for x in others]
+    sums = dict(body.sums)
+    return FileTable(rows, grids, roles, leaders, inside, elsewhere, transcript, sums, marks)
+
+
+def _take_fullest_grid(rows: Sequence[Row]) -> tuple[Block, Body]:
+    def count_numbered(grid: Grid) -> int:
+        shown = (row for row in rows[grid.first : grid.end] if not row.hidden)
+        return sum(any(map(cell_points, row.cells[1:])) for row in shown)
+
+    grid = max(list_grids(rows), key=count_numbered, default=None)
+    if grid is None or count_numbered(grid) < _FEWEST_ROWS:
+        raise NoTableFound
+    block = change_columns(Block(grid.start, grid.end, []), rows, grid)
+    return block, read_body(block.entries)
+
+
+def _is_taken(marks: Mapping[str, str], row: int) -> bool:
+    return marks.get(f"kind.{row}", Kind.SKIP) != Kind.SKIP or f"points.{row}" in marks
+
+
+# -- columns --------------------------------------------------------------------------------------
+
+
+def list_roles(grid: Grid, rows: Sequence[Row]) -> list[Role]:
+    """Return the role in which each column of a grid is read."""
+    columns = grid.columns
+    places = {
+        Role.NUMBER: (*range(min(columns.texts, default=0)), columns.number),
+        Role.RULE: columns.how,
+        Role.PROOF: (columns.proof,),
+        Role.SCORER: (columns.scorer,),
+        Role.PLUS: (columns.plus,),
+        Role.MINUS: (columns.minus,),
+        Role.GROUP: columns.texts[:-1],
+        Role.NAME: columns.texts[-1:],
+        Role.POINTS: (columns.points, *columns.spare),
+    }
+    roles = {at: role for role, found in places.items() for at in found}
+    roles |= dict.fromkeys(columns.ignored, Role.IGNORE)
+    return [
+        roles.get(at, Role.SELF if holds_self_scores(get_cell(columns.labels, at)) else Role.IGNORE)
+        for at in range(max(len(row.cells) for row in rows[grid.start : grid.end]))
+    ]
+
+
+def _list_role_changes(corrections: Corrections, grid: int, width: int) -> list[tuple[int, Role]]:
+    prefix = f"role.{grid}."
+    own = ((key.removeprefix(prefix), x) for key, x in corrections if key.startswith(prefix))
+    return [(int(column), Role(value)) for column, value in own if int(column) < width]
+
+
+def _change_roles(roles: Sequence[Role], changes: Sequence[tuple[int, Role]]) -> list[Role]:
+    """Give columns their roles. Points move to the new column; an outer name becomes a group."""
+    roles = list(roles)
+    for column, role in changes:
+        for at in [at for at, old in enumerate(roles) if old is role]:
+            if role is Role.NAME:
+                roles[at] = Role.GROUP if at < column else Role.RULE
+            elif role not in (Role.GROUP, Role.RULE, Role.SELF, Role.NUMBER):
+                roles[at] = Role.IGNORE
+        roles[column] = role
+    return roles
+
+
+def _make_columns(old: Columns, roles: Sequence[Role]) -> Columns:
+    def find(*wanted: Role) -> tuple[int, ...]:
+        return tuple(at for role in wanted for at, own in enumerate(roles) if own is role)
+
+    def find_one(role: Role, before: int | None = None) -> int | None:
+        return before if before in find(role) else next(iter(find(role)), None)
+
+    points = find_one(Role.POINTS, old.points)
+    return Columns(
+        find_one(Role.NUMBER, old.number),
+        find(Role.GROUP, Role.NAME),
+        points,
+        find(Role.RULE),
+        find_one(Role.PROOF),
+        find_one(Role.SCORER),
+        find_one(Role.PLUS),
+        find_one(Role.MINUS),
+        tuple(at for at in find(Role.POINTS) if at != points),
+        old.labels,
+        old.weight if old.weight == points else None,
+        find(Role.IGNORE, Role.SELF),
+    )
+
+
+# -- rows -----------------------------------------------------------------------------------------
+
+
+def _mark_entries(
+    block: Block, rows: Sequence[Row], grids: Sequence[Grid], marks: Mapping[str, str]
+) -> Block:
+    """Give each corrected row's innermost entry its kind and its points."""
+    read = {entry.row.at for entry in block.entries}
+    skipped = {at for at in range(block.start, block.end) if f"kind.{at}" in marks}
+    unread = (row for row in rows if row.at not in read)
+    missing = [row for row in unread if row.at in skipped or _is_taken(marks, row.at)]
+    added = [entry for row in missing for entry in _read_alone(row, grids)]
+    found = sorted([*block.entries, *added], key=lambda entry: entry.row.at)
+    innermost = {entry.line.row: entry.line.cell for entry in found if entry.line.cell >= 0}
+    taken = {report_row(row, _find_columns(row, grids)) for row in missing}
+    entries: list[Entry] = []
+    unused = [x for x in block.unused if x not in taken]
+    for old in found:
+        entry = replace(old, unused=[x for x in old.unused if x not in taken])
+        if innermost.get(entry.line.row) == entry.line.cell:
+            entry.line = _mark_line(entry.line, marks)
+        if entry.line.marked == Kind.NOTE and entries:
+            above = entries[-1].line
+            entries[-1].line = replace(above, more=f"{above.more}\n{describe(entry.line)}".strip())
+        elif entry.line.marked in (Kind.NOTE, Kind.SKIP):
+            left_out = [Unused(UnusedKind.PARAGRAPH, entry.row.text), *entry.unused]
+            (entries[-1].unused if entries else unused).extend(left_out)
+        else:
+            entries.append(entry)
+    places = [block.start, block.end - 1, *(row.at for row in missing)]
+    return replace(block, start=min(places), end=max(places) + 1, entries=entries, unused=unused)
+
+
+def _find_columns(row: Row, grids: Sequence[Grid]) -> Columns:
+    return next((grid.columns for grid in grids if grid.start <= row.at < grid.end), PROSE)
+
+
+def _read_alone(row: Row, grids: Sequence[Grid]) -> Iterator[Entry]:
+    """Read a row that the table had left out, by all its text if it has no name."""
+    columns = _find_columns(row, grids)
+    entries, _ = read_entries([replace(row, hidden=False)], columns)
+    found = cell_points(get_cell(row.cells, columns.points))
+    line = Line(0, "", row.text, found.points if found else None, row=row.at, cell=0)
+    yield from entries or [Entry(line, Number(), row, max(len(columns.texts) - 1, 0))]
+
+
+def _mark_line(line: Line, marks: Mapping[str, str]) -> Line:
+    kind, typed = marks.get(f"kind.{line.row}", ""), marks.get(f"points.{line.row}")
+    if typed is not None:
+        points = Decimal(typed)
+        sign = -1 if (line.points or 0) < 0 else 1
+        line = replace(line, points=sign * points or None, written=typed)
+    if kind in STANDARD and not line.is_scored:
+        points = abs(line.points or line.plus or line.minus or ZERO)
+        line = replace(line, points=points or None, each=False, plus=None, minus=None)
+    return replace(line, marked=kind)
+
+
+def _read_marked(block: Block, rows: Sequence[Row], corrections: Corrections) -> Body:
+    """Let the sums nest the marked entries, then move the rows whose marks say otherwise."""
+    body = read_body(block.entries)
+    if not any(entry.line.marked in STANDARD for entry in block.entries):
+        body = add_starting_points(body, rows[: block.start]) or body
+    lines = list(body.reading.lines)
+    if lines and lines[0].assumed and (start := dict(corrections).get("start")):
+        lines[0] = replace(lines[0], points=Decimal(start))
+    places = {f"kind.{line.row}": at for at, line in enumerate(lines) if line.cell >= 0}
+    outline = _Outline(lines)
+    for key, value in corrections:
+        if key in places and value in (OUT, IN, lines[places[key]].marked):
+            outline.apply(places[key], value)
+    nested = [replace(line, level=level) for line, level in zip(lines, outline.levels, strict=True)]
+    return replace(body, reading=replace(body.reading, lines=nested))
+
+
+class _Outline:
+    """The levels of a table's lines, changed as in a word processor's outline view."""
+
+    def __init__(self, lines: Sequence[Line]) -> None:
+        self.lines, self.levels = lines, [line.level for line in lines]
+
+    def apply(self, at: int, mark: str) -> None:
+        has_items = any(self.lines[inner].is_scored for inner in self._list_inside(at))
+        if mark == OUT:
+            self._move_out(at)
+        elif mark == IN:
+            self._shift([at, *self._list_inside(at)], 1)
+        elif mark == Kind.ITEM:
+            self._shift(self._list_inside(at) if has_items else (), -1)
+            while self._is_aside(find_parents(self.levels)[at]):
+                self._move_out(at)
+        elif mark == Kind.PART and self.levels[at]:
+            self.levels[at] = 0
+        elif mark in STANDARD and not has_items:
+            self._take_following(at)
+        elif mark == Kind.GROUP and not self.levels[at]:
+            self._shift([at, *self._list_inside(at)], 1)
+        for place, parent in enumerate(find_parents(self.levels)):
+            self.levels[place] = 0 if parent < 0 else self.levels[parent] + 1
+
+    def _is_aside(self, at: int) -> bool:
+        line = self.lines[at]
+        return at >= 0 and (line.marked in ASIDE or (is_beside(line.name) and not line.counted))
+
+    def _list_inside(self, at: int) -> range:
+        following = range(at + 1, len(self.levels))
+        ends = (end for end in following if self.levels[end] <= self.levels[at])
+        return range(at + 1, next(ends, len(self.levels)))
+
+    def _shift(self, places: Sequence[int], step: int) -> None:
+        for at in places:
+            self.levels[at] += step
+
+    def _move_out(self, at: int) -> None:
+        """Put a line, and those after it under the same heading, beside that heading."""
+        if (parent := find_parents(self.levels)[at]) >= 0:
+            self._shift(range(at, self._list_inside(parent).stop), -1)
+
+    def _take_following(self, at: int) -> None:
+        """Put inside a line those that add up to its points, or else all up to the next heading."""
+        beside, following = [], self._list_inside(at).stop
+        while following < len(self.levels) and self.levels[following] == self.levels[at]:
+            if self.lines[following].marked in (Kind.PART, *ASIDE) or self._is_aside(following):
+                break
+            beside.append(following)
+            following = self._list_inside(following).stop
+        sums = list(accumulate(max(self.lines[x].points or ZERO, ZERO) for x in beside))
+        if (points := self.lines[at].points) in sums:
+            beside = beside[: sums.index(points) + 1]
+        else:
+            beside = list(takewhile(self._is_plain, beside))
+        self._shift([x for own in beside for x in (own, *self._list_inside(own))], 1)
+
+    def _is_plain(self, at: int) -> bool:
+        has_items = any(self.lines[inner].is_scored for inner in self._list_inside(at))
+        return not has_items and self.lines[at].marked in ("", Kind.ITEM)
