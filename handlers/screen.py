@@ -6,6 +6,7 @@ from typing import Any, Literal, NamedTuple, TypeVar
 
 from markupsafe import Markup
 
+from handlers.file_grid import FileGrid
 from handlers.layout import Entry, Layout, Status
 from handlers.route import pack
 
@@ -164,6 +165,8 @@ class Screen:
     """It speaks of the browser that shows it, so the page draws it anew for each one."""
     under_finger: str = field(default="", repr=False)
     """The payload of the action that has taken the place of the one just pressed."""
+    file_grid: FileGrid | None = None
+    """An uploaded file as the page shows it; `fills` receives the changes to its reading."""
 
     def __post_init__(self) -> None:
         """Leave the style `primary` to the first button that has it."""

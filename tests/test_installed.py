@@ -177,7 +177,7 @@ async def test_one_command_and_a_browser_lead_to_the_first_sheet(installed, tmp_
             await admin.type("Các đơn vị", UNITS)
             await admin.tap("Tiếp tục", "Tạo cụm", "Tiếp theo")
             await admin.attach(word_file(year=str(today.year)))
-            await admin.tap("Đọc tệp", "Dùng bảng này", "Tiếp theo")
+            await admin.tap("Đọc tệp", "Đúng, tiếp tục", "Dùng bảng này", "Tiếp theo")
             await admin.type("Ngày, kèm giờ", f"{conference:%d/%m/%Y}")
             await admin.tap("Tiếp tục", "Chọn ngày này", "Mời các đại diện")
             await expect(admin.page.locator(".copy")).to_have_count(3)

@@ -18,7 +18,8 @@ def talk(view: View, t: Translator, *, fragment: bool = False) -> str:
     """Render a tab: the whole document, or as a `fragment` what is inside its body."""
     fields = read_fields(view.screen, view.filled)
     typed = "" if view.veiled else view.typed
-    if view.filled and not fields:  # their form is gone, but what was typed must not be
+    # Their form is gone, but what was typed must not be.
+    if view.filled and not fields and "file_grid" not in view.screen:
         typed = "\n".join(filter(None, view.filled.values()))
     page = render(
         "chat.html",

@@ -63,6 +63,8 @@ def _serialize_page_parts(screen: Screen, *, with_layout: bool) -> dict[str, Any
         found["expects"] = screen.expects
     if screen.fills:
         found["fills"] = screen.fills
+    if screen.file_grid:
+        found["file_grid"] = asdict(screen.file_grid)
     if screen.fields:
         found["fields"] = [
             {key: value for key, value in asdict(each).items() if value} for each in screen.fields

@@ -58,6 +58,10 @@ def describe_sums(table: Editable, t: Translator) -> Markup:
             *(describe_sum_mismatch(difference, t) for difference in differing[:SUMS_SHOWN]),
             rest and t("⚠️ Further sums that differ: %(count)s.", count=rest),
         )
+    unused = (table.lines[index] for index in table.unused)
+    if lost := sum(line.unused is UnusedKind.ROW and bool(line.points) for line in unused):
+        words = t.n("%(count)s scored row is not used", "%(count)s scored rows are not used", lost)
+        return Markup("⚠️ {}.").format(words)
     if not sums:
         return t("⚠️ No total was found in the file to check against. Please check the points.")
     if sums[0].code:

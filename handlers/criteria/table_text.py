@@ -4,7 +4,8 @@ from handlers.documents.formats.limits import check_workbook_size
 from handlers.documents.formats.rows import read_rows
 from handlers.documents.other_kinds import is_legacy_office_file
 from models.criteria.refusals import NoTableFound
-from models.criteria.rules.transcript.lines import Transcript, transcripts
+from models.criteria.rules.transcript.corrections import read_corrected
+from models.criteria.rules.transcript.lines import Row, Transcript, transcripts
 
 _NEVER_OURS = ("docx", "doc", "xls", "pdf", "txt", "image")
 
@@ -21,6 +22,18 @@ def holds_own_shape(content: bytes, kind: str) -> bool:
 
     document = read_criteria_workbook(content)
     return document.data is None and any(fault.code == "xlsx_not_ours" for fault in document.faults)
+
+
+def read_file(content: bytes, kind: str, is_announced: bool) -> tuple[list[Row], list[Transcript]]:
+    """Return a file's rows and its tables. Raises NoTableFound, and what `read_rows` raises.
+
+    If it was sent as a criteria table, any grid of numbers counts as one: its owner can correct it.
+    """
+    rows = read_rows(content, kind)
+    tables = list(transcripts(rows))
+    if not tables and not is_announced:
+        raise NoTableFound
+    return rows, tables or [read_corrected(rows).transcript]
 
 
 def read_tables(content: bytes, kind: str) -> tuple[Transcript, ...]:

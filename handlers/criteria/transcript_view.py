@@ -1,77 +1,120 @@
-"""Screens of an imported table: what was read, and the next question about it."""
+"""Screens of an imported table: its reading, and the questions that the command line asks."""
 
 from collections.abc import Mapping
-from decimal import Decimal
+from dataclasses import replace
 
 from markupsafe import Markup
 
+from handlers.criteria.transcript_grid import (
+    build_grid,
+    describe_numbers,
+    describe_status,
+    list_warnings,
+    summarize_draft,
+)
 from handlers.i18n import N_, Translator
-from handlers.route import pack
-from handlers.screen import Button, Screen, button, join_lines, join_paragraphs, to_plain_text
+from handlers.layout import Entry, Layout
+from handlers.route import pack, url_of
+from handlers.screen import (
+    Button,
+    Screen,
+    button,
+    compose,
+    join_lines,
+    join_paragraphs,
+    to_plain_text,
+)
+from handlers.turn import Turn
 from handlers.words import bold, small
 from models.criteria.queries import OpenTranscript
 from models.criteria.rules.transcript.doubts import Doubt, Draft, Open, Said, Say
 from models.criteria.rules.transcript.lines import Line
+from models.criteria.rules.transcript.review import Review
 from models.shared.points import ZERO
 
-MOST = Decimal(100_000)
 NAME_SHOWN = 100
 MOST_LISTED = 30
 NAMES_SHOWN, LISTED = 600, 12
 """Characters that the lines of a group share in a question about its sum, from so many lines on."""
 
 
-def render_question(found: OpenTranscript, t: Translator) -> Screen:
-    """Render how far the table is understood, and the next question."""
-    args = (found.id, found.version)
-    year = found.tables[0].sent_for
-    table_args = (found.cluster_id, year) if year else (found.cluster_id,)
-    doubt = found.doubt
-    takes_text = doubt is not None and doubt.kind in (Open.NO_POINTS, Open.SUM)
-    text = join_paragraphs(
-        bold(t("📄 Table read from “%(name)s”", name=found.file_name)),
-        found.draft and summarize_imported_lines(found, found.draft, t),
-        doubt
-        and found.draft
-        and t.n(
-            "%(count)s place to settle:", "%(count)s places to settle:", len(found.draft.doubts)
-        ),
-        doubt and format_question(found, doubt, t),
-    )
+def render_reading(
+    found: OpenTranscript, draft: Draft, review: Review | None, turn: Turn, *, needs_code: bool
+) -> Screen:
+    """Ask whether the file is read correctly: on its grid, or in a chat by a summary and a link."""
+    t, args, route = turn.t, (found.id, found.version), pack("transcript.show", found.id)
+    layout = Layout(t("Is the file read correctly?"), found.file_name, section=t("Criteria table"))
+    grid = build_grid(review, t) if review and turn.by_page else None
+    has_start = any(node.line.assumed for node in draft.base)
     rows: list[tuple[Button, ...]] = []
-    if doubt:
-        offers = enumerate(label_answer(found, doubt, answer, t) for answer in doubt.offers)
-        rows += [(button(label, "transcript.say", *args, at),) for at, label in offers]
-    if doubt is None or doubt.kind in _OF_A_LINE:
-        rows.append((button(t("⏭ Skip, show the table"), "transcript.skip", *args),))
+    if draft.base:
+        rows.append((button(t("Correct, continue"), "transcript.confirm", *args, style="primary"),))
+    if grid is None:
+        layout = _add_summary(layout, draft, review, t)
+        if has_start:
+            question = t("If units do not start from these points, please type the right number.")
+            layout = replace(layout, question=question)
+    if review and turn.page and not turn.by_page:
+        link = turn.page.rstrip("/") + url_of(route)
+        rows.append((Button(to_plain_text(t("🔎 Check and correct on the web page")), url=link),))
+        if needs_code:
+            rows.append((button(t("🔑 Get a code for the web page"), "ways.code"),))
     links = []
-    if found.answers:
-        links.append(button(t("↩️ Last answer"), "transcript.back", *args))
-    if found.draft:
-        links.append(button(t("📄 Correct in Excel"), "transcript.file", found.id))
-    rows += [tuple(links)] if links else []
-    rows.append((button(t("◀️ Back"), "criteria.show", *table_args),))
+    if found.answers or found.corrections:
+        links.append(button(t("↩️ Undo the last change"), "transcript.back", *args, role="link"))
+    if draft.base:
+        links.append(button(t("📄 Correct in Excel"), "transcript.file", found.id, role="link"))
+    return compose(
+        layout,
+        (*rows, *((link_button,) for link_button in links), _offer_back(found, t)),
+        route=route,
+        topic=f"transcription:{found.id}",
+        asks=pack("transcript.number", *args) if has_start else "",
+        takes=pack("criteria.take", *_name_table(found)),
+        fills=pack("transcript.correct", found.id) if grid else "",
+        file_grid=grid,
+    )
+
+
+def _add_summary(layout: Layout, draft: Draft, review: Review | None, t: Translator) -> Layout:
+    entries = tuple(
+        Entry(to_plain_text(f"{x.line.number} {x.line.name}".strip()), t.points(x.worth or ZERO))
+        for x in draft.base[:MOST_LISTED]
+    )
+    warnings = [f"⚠️ {warning}" for warning in list_warnings(review, t)] if review else []
+    return replace(
+        layout,
+        status=review and describe_status(review, t),
+        body=join_lines(
+            summarize_draft(draft, t), review and describe_numbers(review, t), *warnings
+        ),
+        entries=(*entries, Entry("…")) if draft.base[MOST_LISTED:] else entries,
+    )
+
+
+def render_question(found: OpenTranscript, t: Translator) -> Screen:
+    """Ask which of the file's tables is meant, or for which year it is."""
+    doubt = found.doubt
+    if doubt is None:
+        raise ValueError("there is nothing to ask")
+    labels = enumerate(label_answer(found, doubt, answer, t) for answer in doubt.offers)
+    rows = [(button(label, "transcript.say", found.id, found.version, at),) for at, label in labels]
+    title = bold(t("📄 Table read from “%(name)s”", name=found.file_name))
     return Screen(
-        text,
-        tuple(rows),
+        join_paragraphs(title, format_question(found, doubt, t)),
+        (*rows, _offer_back(found, t)),
         route=pack("transcript.show", found.id),
-        asks=pack("transcript.number", *args) if takes_text else "",
-        takes=pack("criteria.take", *table_args),
+        takes=pack("criteria.take", *_name_table(found)),
     )
 
 
-def summarize_imported_lines(found: OpenTranscript, draft: Draft, t: Translator) -> Markup:
-    """Say how many lines were read, and their sum beside the file's own."""
-    total = found.table.total if found.table else None
-    read = t.n(
-        "%(count)s line read, %(points)s points in all.",
-        "%(count)s lines read, %(points)s points in all.",
-        len(found.table.lines) if found.table else 0,
-        points=t.points(draft.total),
-    )
-    if total is None:
-        return read
-    return join_lines(read, t("The file itself says %(points)s.", points=t.points(total)))
+def _name_table(found: OpenTranscript) -> tuple[int, ...]:
+    year = found.tables[0].sent_for
+    return (found.cluster_id, year) if year else (found.cluster_id,)
+
+
+def _offer_back(found: OpenTranscript, t: Translator) -> tuple[Button]:
+    return (button(t("◀️ Back"), "criteria.show", *_name_table(found)),)
 
 
 def describe_import(found: OpenTranscript, t: Translator) -> Markup:
@@ -110,12 +153,10 @@ def format_question(found: OpenTranscript, doubt: Doubt, t: Translator) -> Marku
         return join_lines(
             bold(_format_line_name(found, doubt.line)), t(_OF_A_LINE[doubt.kind], **sums)
         )
-    offered = any(answer.what is Say.POINTS for answer in doubt.offers)
     return join_lines(
         bold(_format_line_name(found, doubt.line)),
         *_describe_children(found, doubt.line, t),
         t(_OF_A_LINE[doubt.kind], **sums),
-        not offered and t("To correct a line, please type its number and points, such as 3=12."),
     )
 
 

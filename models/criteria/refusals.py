@@ -15,10 +15,6 @@ class NoCriteria(Refusal):
     )
 
 
-class LineNeeded(Refusal):
-    words = "Please press, or type a line's number and its points, such as 3=12."
-
-
 class NoTablePasted(Refusal):
     words = (
         "No criteria table was found in the text. Please paste the whole table, each criterion "

@@ -111,7 +111,7 @@ async def test_a_bad_list_gets_a_sentence_and_keeps_what_was_typed(admin, name, 
     assert admin.stage.rows(Unit) == before
 
 
-async def test_the_doubts_of_an_own_table_are_asked_before_it_is_used(admin):
+async def test_an_own_table_is_corrected_on_its_grid_before_it_is_used(admin):
     await admin.create()
     await admin.press("Tiếp theo")
     await admin.press("Đọc tệp", ("bảng.docx", b"no table"))
@@ -119,9 +119,16 @@ async def test_the_doubts_of_an_own_table_are_asked_before_it_is_used(admin):
 
     rows = [(*row[:2], "55") if row[0] == "I" else row for row in ROWS]
     await admin.press("Đọc tệp", ("../bảng.docx", word_file(rows, year="2025")))
-    assert "Cần làm rõ" in admin.words
-    while answers := admin.tree.xpath("//button[@name='line.answer']"):
-        await admin.press(answers[0].text_content())
+    assert "ghi 55, nhưng các dòng bên trong cộng lại là 50" in admin.words
+    [field] = admin.tree.xpath("//input[@placeholder='55']/@name")
+
+    await admin.press("Cập nhật", **{field.removeprefix("line."): "năm mươi"})
+    assert admin.answer.status_code == 422
+    assert "ghi 55" in admin.words
+
+    await admin.press("Đúng, tiếp tục", **{field.removeprefix("line."): "50"})
+    assert "Tổng 100 khớp với tệp" in admin.words, "a change is shown before it is confirmed"
+    await admin.press("Đúng, tiếp tục")
     await admin.press("Dùng bảng này cho năm 2026")
 
     row = admin.stage.rows(CriteriaSet)[-1]

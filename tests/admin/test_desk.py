@@ -183,6 +183,7 @@ async def test_a_table_binds_a_new_cluster_and_is_only_offered_to_a_running_one(
     await admin.create()
     await admin.open(f"/tieu-chi?cum={CLUSTER}&cum={CODE}")
     await admin.press("Đọc tệp", ("bang.docx", word_file()))
+    await admin.press("Đúng, tiếp tục")
     await admin.press("Dùng bảng này")
     await stage.later(seconds=5)
 

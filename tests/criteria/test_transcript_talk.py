@@ -1,4 +1,6 @@
-"""The head sends the cluster's own table, settles what is in doubt, and adopts it."""
+"""The head sends the cluster's own table, checks how it is read, and adopts it."""
+
+import json
 
 import pytest
 
@@ -6,6 +8,10 @@ from models.criteria.queries import content_of
 from models.criteria.tables import CriteriaSet, SetState, Transcription
 from tests.criteria.criteria_talk_helpers import sends
 from tests.criteria.own_tables import DOCX, ROWS, excel_file, word_file
+from tests.file_grid_helpers import correct, read_grid
+from tests.stage import EVERYBODY
+
+CONFIRM = "Đúng, tiếp tục"
 
 
 @pytest.fixture
@@ -22,8 +28,14 @@ def draft(stage):
     return content_of(found[-1])
 
 
-async def test_a_table_without_a_doubt_is_a_draft_at_once(stage, head):
+async def test_a_table_is_summarised_and_becomes_a_draft_when_it_is_confirmed(stage, head):
     await head.send_file("thang-diem.docx", word_file(), mime=DOCX)
+
+    assert "Tổng 100 khớp với tệp" in head.card
+    assert "3 phần · 8 mục · 100 điểm" in head.card
+    assert len(stage.rows(CriteriaSet, cluster_id=1)) == 1
+
+    await head.tap(CONFIRM)
 
     assert "Đã đọc xong “thang-diem.docx”" in head.card
     assert draft(stage)["source"]["total"] == 100
@@ -32,6 +44,7 @@ async def test_a_table_without_a_doubt_is_a_draft_at_once(stage, head):
 
     await head.send("/start")
     await sends(head, excel_file(), "khoi-cac-so.xlsx")
+    await head.tap(CONFIRM)
 
     assert draft(stage)["title_vi"] == "BẢNG CHẤM ĐIỂM THI ĐUA KHỐI CÁC SỞ NĂM 2026"
 
@@ -41,53 +54,62 @@ async def test_a_table_without_a_doubt_is_a_draft_at_once(stage, head):
     assert "Đã thông qua bản 3" in head.card
 
 
-async def test_each_doubt_is_settled_by_a_press_a_number_or_in_excel(stage, head):
-    rows = [row for row in ROWS if not row[1].startswith("Công đoàn")]
-    rows = [(*row[:2], "") if row[1].startswith("Nộp báo cáo") else row for row in rows]
-    await head.tap("2027")
-    await head.send_file("thang-diem.docx", word_file(rows, "2020"), mime=DOCX)
+@pytest.mark.parametrize("by_page", [EVERYBODY])
+async def test_the_grid_is_corrected_and_its_sums_follow(stage, head):
+    rows = [(*row[:2], "") if row[1].startswith("Nộp báo cáo") else row for row in ROWS]
+    rows.insert(11, ("3", "Việc của năm trước", "7"))
+    await head.send_file("thang-diem.docx", word_file(rows), mime=DOCX)
+    old = head.data(CONFIRM)
 
-    assert "ghi 20 điểm, nhưng các dòng bên trong cộng lại là 10 điểm" in head.card
+    assert "Cộng được 97, tệp ghi 100" in read_grid(head)
 
-    old = head.data("Cả mục là 10 điểm")
-    await head.tap("1. Chi bộ hoàn thành")
-    await head.tap("Trả lời lại")
+    await correct(head, "Nộp báo cáo", points="mười")
+    assert "Cộng được 97" in read_grid(head)
+
+    await correct(head, "Nộp báo cáo", points="10")
+    await correct(head, "Việc của năm trước", kind="bonus")
+    assert "có điểm thưởng" in read_grid(head)
+
+    await head.tap("Bỏ thay đổi vừa rồi")
+    assert "Cộng được 107" in read_grid(head)
+
+    await correct(head, "Việc của năm trước", kind="skip")
     await head.tap_data(old)
+    assert len(stage.rows(CriteriaSet, cluster_id=1)) == 1, "that button showed another table"
 
-    assert "cộng lại là 10 điểm" in head.card, "a button of before answers nothing"
-
-    await head.tap("Cả mục là 10 điểm")
-    await stage.restart()
-    await head.seeks("Bảng tiêu chí")
+    await head.tap_data("criteria.show:1:2026")
     await head.tap("Xem tiếp tệp đã đọc")
+    assert "Tổng 100 khớp với tệp" in read_grid(head)
 
-    assert "3. Nộp báo cáo đúng hạn" in head.card
+    await head.tap(CONFIRM)
+    assert [part["max"] for part in draft(stage)["sections"]] == [50, 20, 30]
 
-    await head.send("0")
 
-    assert "3. Nộp báo cáo đúng hạn" in head.card
+async def test_a_chat_names_what_differs_and_offers_it_in_excel(head):
+    rows = [row for row in ROWS if not row[1].startswith("Công đoàn")]
+    await head.send_file("thang-diem.docx", word_file(rows), mime=DOCX)
 
-    await head.send("9 điểm")
+    assert "ghi 20, nhưng các dòng bên trong cộng lại là 10" in head.card
+    assert "✅" not in head.card
 
-    assert "các dòng bên trong cộng lại là 29 điểm" in head.card
-
-    await head.send("2=20")
-
-    assert "các dòng bên trong cộng lại là 34 điểm" in head.card
-
-    await head.tap("Trả lời lại")
     await head.tap("Sửa trong Excel")
     await sends(head, head.files[-1][1])
 
-    assert "Tiêu chí!E11 (III): Các mục bên trong cộng lại được 29 điểm" in head.card
+    assert "(II): Các mục bên trong cộng lại được 10 điểm" in head.card
 
-    await head.tap("Quay lại")
-    await head.tap("Xem tiếp tệp đã đọc")
-    await head.tap("Cả mục là 29 điểm")
-    await head.tap("Tổng là 89 điểm")
 
-    assert draft(stage)["scale"]["base_max"] == 89
-    assert "Bảng tiêu chí năm 2027" in head.card
+async def test_an_import_that_an_earlier_version_began_is_finished_by_its_buttons(stage, head):
+    await head.send_file("lech.docx", word_file(MISCOUNTED[:6]), mime=DOCX)
+
+    def forget_rows(session):
+        row = session.get(Transcription, 1)
+        row.content = json.dumps(json.loads(row.content)["tables"])
+
+    stage.do(forget_rows)
+    await head.tap_data("transcript.say:1:1:1")
+    await head.tap_data("transcript.skip:1:2")
+
+    assert [part["max"] for part in draft(stage)["sections"]] == [10, 9]
 
 
 async def test_the_head_types_the_points_that_a_list_of_faults_starts_from(stage, head):
@@ -96,7 +118,9 @@ async def test_the_head_types_the_points_that_a_list_of_faults_starts_from(stage
 
     assert "Điểm ban đầu, trước khi trừ" in head.card
 
+    await head.send("0")
     await head.send("50")
+    await head.tap(CONFIRM)
 
     assert draft(stage)["scale"]["base_max"] == 50
     assert len(draft(stage)["deductions"]["items"]) == 3
@@ -111,6 +135,7 @@ async def test_a_file_without_a_table_is_told_so(head):
 async def test_last_years_file_becomes_the_table_of_the_year_on_screen(stage, head):
     await head.tap("2027")
     await head.send_file("nam-ngoai.docx", word_file(), mime=DOCX)
+    await head.tap(CONFIRM)
 
     assert "Tệp ghi năm 2026; dự thảo này dùng cho năm 2027" in head.card
     assert [(row.year, row.version) for row in stage.rows(CriteriaSet, cluster_id=1)] == [
@@ -126,6 +151,7 @@ async def test_the_year_is_asked_where_neither_file_nor_screen_gives_one(stage, 
     assert "áp dụng cho năm nào" in head.card
 
     await head.tap("Năm 2027")
+    await head.tap(CONFIRM)
 
     assert draft(stage)["title_vi"].endswith("NĂM 2027")
 
@@ -135,6 +161,7 @@ async def test_a_pasted_table_becomes_a_draft(either_stage):
     head = await either_stage.head()
     await head.seeks("Bảng tiêu chí")
     await head.send("\n".join(map("\t".join, ROWS)))
+    await head.tap(CONFIRM)
 
     assert [each["max"] for each in draft(either_stage)["sections"]] == [50, 20, 30]
     assert "✅" in head.card
@@ -147,26 +174,25 @@ MISCOUNTED = [
 ]
 
 
-async def test_after_five_questions_the_draft_shows_what_still_differs(stage, head):
+async def test_the_draft_shows_what_still_differs(stage, head):
     await head.send_file("lech.docx", word_file(MISCOUNTED), mime=DOCX)
-    for _ in range(5):
-        await head.tap("2. Báo cáo: 5 điểm")
+    await head.tap(CONFIRM)
 
-    assert [each["max"] for each in draft(stage)["sections"]] == [10] * 5 + [9] * 2
+    assert [each["max"] for each in draft(stage)["sections"]] == [9] * 7
     assert "⚠️" in head.card
     assert "✅" not in head.card
 
 
-async def test_only_the_head_skips_the_questions(stage, head):
+async def test_only_the_head_confirms_the_reading(stage, head):
     member = await stage.joins("Kho bạc")
     await head.send_file("lech.docx", word_file(MISCOUNTED), mime=DOCX)
-    skip = head.data("Bỏ qua, xem cả bảng")
-    await member.tap_data(skip)
+    confirm = head.data(CONFIRM)
+    await member.tap_data(confirm)
 
     assert [row.answers for row in stage.rows(Transcription)] == ["[]"]
 
-    await head.tap_data(skip)
-    await head.tap_data(skip)
+    await head.tap_data(confirm)
+    await head.tap_data(confirm)
 
     assert (len(stage.rows(CriteriaSet, cluster_id=1)), draft(stage)["scale"]["base_max"]) == (
         2,
@@ -183,10 +209,12 @@ async def test_a_text_without_a_table_is_told_so(stage, head):
 
 async def test_the_preview_says_that_a_bonus_counts_on_top(head):
     await head.send_file("thang-diem.docx", word_file(), mime=DOCX)
+    await head.tap(CONFIRM)
     assert "cộng ngoài điểm chuẩn" not in head.card
 
     bonus = [("IV", "ĐIỂM THƯỞNG", "5"), ("1", "Có sáng kiến cấp tỉnh", "5")]
     await head.seeks("Bảng tiêu chí")
     await head.send_file("thuong.docx", word_file([*ROWS, *bonus]), mime=DOCX)
+    await head.tap(CONFIRM)
 
     assert "cộng ngoài điểm chuẩn" in head.card

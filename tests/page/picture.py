@@ -46,7 +46,7 @@ async def begin_late(tour):
     file = {"name": "Bảng tiêu chí.docx", "mimeType": DOCX, "buffer": word_file()}
     await page.set_input_files(".attach input", file)
     await tour.press(".send")
-    await expect(page.locator("#card")).to_contain_text("Tổng điểm khớp")
+    await expect(page.locator("#card")).to_contain_text("khớp với tệp")
     yield "criteria"
 
 

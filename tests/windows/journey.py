@@ -74,6 +74,7 @@ async def set_up_cluster(admin, log):
     await admin.tap("Tiếp theo")
     await admin.tap("Đọc tệp", file=("Bảng điểm.docx", word_file(year=year)))
     assert "Hồ sơ đúng hạn" in admin.text, admin.text
+    await admin.tap("Đúng, tiếp tục")
     await admin.tap("Dùng bảng này")
     await admin.tap("Mời các đại diện")
     return year, admin.tree.xpath("string(//input[@name='line.codes']/@value)").split()

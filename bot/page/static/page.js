@@ -2,6 +2,7 @@
 
 import { startComposer } from "./composer.js";
 import { startCountdowns } from "./countdown.js";
+import { startFileGrid } from "./file-grid.js";
 import { startLeftovers } from "./grid-leftovers.js";
 import { startLiveUpdates } from "./live.js";
 import { startNavigation } from "./navigation.js";
@@ -41,6 +42,7 @@ document.addEventListener("click", copyMessage);
 addEventListener("pagehide", () => isPrivate() && talk().replaceChildren());
 addEventListener("pageshow", (event) => event.persisted && location.reload());
 
+startFileGrid();
 if (talk()) {
   startNavigation();
   startPush();

@@ -1,8 +1,8 @@
 """Turn the rows of an official's own file into a criteria document.
 
 `blocks` finds the tables, `columns` and `cells` make lines of their rows, `places` proposes a
-nesting from the numbering, and `lines`, `totals` and `sums` choose the columns and the nesting under
-which the file's own sums add up. That reading is a proposal: `review` says what became of each row,
-and `corrections` applies what the file's owner changes. `doubts` builds the tree, and `document`
-writes it together with a list of everything that was not used.
+nesting from the numbering, and `lines`, `totals` and `sums` choose the columns and the nesting by
+the file's own sums. That reading is a proposal: `review` says what became of each row, and
+`corrections` applies what the file's owner changes. `doubts` builds the tree, and `document` writes
+it together with a list of everything that was not used.
 """

@@ -86,6 +86,7 @@ def _move_running_numbers(entries: Sequence[Entry]) -> None:
         and group.line.number.count(".") == second.line.number.count(".")
         for group, first, second in zip(entries, entries[1:], entries[2:], strict=False)
         if group.row is first.row and group.column < first.column == second.column
+        if not first.number.style
     )
     for group, first in pairwise(entries) if runs_on else ():
         if group.row is first.row and group.column < first.column and not first.number.style:

@@ -1,7 +1,7 @@
 """Which row of a table holds its headings, and what each column is for."""
 
 import re
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from decimal import Decimal
 from operator import mul
@@ -91,7 +91,7 @@ def get_cell(cells: Cells, place: int | None) -> str:
 
 def _purpose(label: str) -> str:
     words = label.partition("(")[0] or label
-    if not words or len(words) > _LONGEST:
+    if not words or len(words) > _LONGEST or words.lower() == "mức":  # not “mục”
         return ""
     said = fold(words)
     tests = (
@@ -213,6 +213,11 @@ def complete_columns(named: Columns, rows: Sequence[Cells]) -> Columns:
     amounts = [at for at in places if _mostly(cell_points(c.split("\n")[0]) for c in held[at])]
     words = [at for at in places if at not in numbers and at not in amounts]
     words = words or [at for at in places if at not in amounts][-1:]
+    remarks = _find_remarks(words, held)
+    words = [at for at in words if at not in remarks or at in named.texts]
+    unknown = (at for at in amounts if not _purpose(get_cell(named.labels, at)))
+    if named.points in words and any(unknown):  # “Điều kiện chấm điểm” heads no points
+        named = replace(named, points=None)
     # Words behind the points explain those before them.
     scale = named.points if named.points in amounts else named.weight
     if scale and not named.spare and any(named.number != at < scale for at in words):
@@ -246,10 +251,22 @@ def complete_columns(named: Columns, rows: Sequence[Cells]) -> Columns:
         texts=tuple(sorted(set(texts))),
         points=first,
         spare=tuple(points[1:]),
+        ignored=tuple(
+            at
+            for at in range(min(texts))
+            if at not in points and (at in remarks or holds_self_scores(get_cell(named.labels, at)))
+        ),
         how=tuple(
             sorted({*named.how, *(at for at in named.texts if at > max(texts))} - {*texts, *points})
         ),
     )
+
+
+def _find_remarks(words: Sequence[int], held: Mapping[int, Sequence[str]]) -> list[int]:
+    """Return the columns that repeat a few words, such as who is in charge; they name no item."""
+    varied = [at for at in words if 2 * len(set(held[at])) > len(held[at])]
+    repeating = [at for at in words if varied and at not in varied]
+    return [at for at in repeating if at > varied[0] or len(set(held[at])) == 1]
 
 
 def _drop_numbering(amounts: Sequence[int], numbers: Sequence[int]) -> list[int]:

@@ -13,11 +13,22 @@ from itertools import accumulate, takewhile
 
 from models.criteria.refusals import NoTableFound
 from models.criteria.rules.source import Unused, UnusedKind
-from models.criteria.rules.transcript.blocks import Block, Grid, change_columns, list_grids
+from models.criteria.rules.transcript.blocks import (
+    Block,
+    Grid,
+    change_columns,
+    find_blocks,
+    list_grids,
+)
 from models.criteria.rules.transcript.cells import PROSE, Entry, read_entries, report_row
 from models.criteria.rules.transcript.columns import Columns, get_cell, holds_self_scores
 from models.criteria.rules.transcript.faults import add_starting_points
-from models.criteria.rules.transcript.lines import find_tables, tidy_rows, transcribe
+from models.criteria.rules.transcript.lines import (
+    choose_columns,
+    find_tables,
+    tidy_rows,
+    transcribe,
+)
 from models.criteria.rules.transcript.model import ASIDE, STANDARD, Kind, Line, Row, Transcript
 from models.criteria.rules.transcript.places import Number, find_parents
 from models.criteria.rules.transcript.totals import Body, read_body
@@ -75,6 +86,9 @@ class FileTable:
     sums: Mapping[int, Decimal]
     marks: Mapping[str, str]
     """The last value of each corrected key."""
+    names: Sequence[str]
+    """How each of the file's tables begins; `chosen` is an index, or ALL_TABLES."""
+    chosen: str
 
 
 def check_correction(key: str, value: str) -> tuple[str, str]:
@@ -89,13 +103,20 @@ def check_correction(key: str, value: str) -> tuple[str, str]:
     return key, value
 
 
-def read_corrected(file: Sequence[Row], chosen: int, corrections: Corrections) -> FileTable:
-    """Read the chosen table of a file, or else its fullest grid. Raises NoTableFound."""
+def read_corrected(
+    file: Sequence[Row], corrections: Corrections = (), chosen: int | None = None
+) -> FileTable:
+    """Read the chosen or longest table of a file, or else its fullest grid. Raises NoTableFound."""
     rows, hidden = tidy_rows(file)
+    # What was corrected in another table says nothing about this one.
+    start = max((at for at, (key, _) in enumerate(corrections) if key == "table"), default=0)
+    corrections = corrections[start:]
     marks = {key: value for key, value in corrections if value not in (OUT, IN)}
     tables = find_tables(rows) or [_take_fullest_grid(rows)]
-    named = marks.get("table", str(chosen))
-    block, body = tables[0 if named == ALL_TABLES else min(int(named), len(tables) - 1)]
+    longest = max(range(len(tables)), key=lambda at: len(tables[at][0].entries))
+    named = marks.get("table", str(longest if chosen is None else chosen))
+    named = named if named == ALL_TABLES else str(min(int(named), len(tables) - 1))
+    block, body = tables[0 if named == ALL_TABLES else int(named)]
     others = [other for other, _ in tables if other is not block]
     known = {grid.end: grid for other, _ in tables for grid in other.grids}
     grids = [known.get(grid.end, grid) for grid in list_grids(rows)]
@@ -119,8 +140,11 @@ def read_corrected(file: Sequence[Row], chosen: int, corrections: Corrections) -
     others = [other for other in others if not block.start <= other.start < block.end]
     transcript = transcribe(block, body, rows, [block, *others], hidden)
     inside, elsewhere = range(block.start, block.end), [range(x.start, x.end) for x in others]
+    names = [x.entries[0].line.name if x.entries else "" for x, _ in tables]
     sums = dict(body.sums)
-    return FileTable(rows, grids, roles, leaders, inside, elsewhere, transcript, sums, marks)
+    return FileTable(
+        rows, grids, roles, leaders, inside, elsewhere, transcript, sums, marks, names, named
+    )
 
 
 def _take_fullest_grid(rows: Sequence[Row]) -> tuple[Block, Body]:
@@ -131,8 +155,9 @@ def _take_fullest_grid(rows: Sequence[Row]) -> tuple[Block, Body]:
     grid = max(list_grids(rows), key=count_numbered, default=None)
     if grid is None or count_numbered(grid) < _FEWEST_ROWS:
         raise NoTableFound
-    block = change_columns(Block(grid.start, grid.end, []), rows, grid)
-    return block, read_body(block.entries)
+    read = (block for block in find_blocks(rows) if block.start < grid.end <= block.end)
+    blank = Block(grid.start, grid.end, [])
+    return choose_columns(next(read, None) or change_columns(blank, rows, grid), rows)
 
 
 def _is_taken(marks: Mapping[str, str], row: int) -> bool:

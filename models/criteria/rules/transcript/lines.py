@@ -4,26 +4,30 @@ import re
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from decimal import Decimal
-from itertools import islice
+from itertools import chain, islice
 
 from models.criteria.rules.shape import DEEPEST
 from models.criteria.rules.source import Unused, UnusedKind
 from models.criteria.rules.transcript.blocks import (
     FIRST,
     Block,
-    Grid,
     change_columns,
     find_blocks,
     read_prose,
 )
 from models.criteria.rules.transcript.cells import NAMED_AT_MOST, has_words, report_row
-from models.criteria.rules.transcript.columns import Columns, are_scores, get_cell, holds_self_scores
+from models.criteria.rules.transcript.columns import (
+    Columns,
+    are_scores,
+    get_cell,
+    holds_self_scores,
+)
 from models.criteria.rules.transcript.faults import add_starting_points
 from models.criteria.rules.transcript.grades import find_grades
 from models.criteria.rules.transcript.model import Line, Row, Transcript, as_data, from_data
 from models.criteria.rules.transcript.places import leading
 from models.criteria.rules.transcript.totals import Body, read_body
-from models.criteria.rules.transcript.wording import MOST_POINTS, cell_points, clean
+from models.criteria.rules.transcript.wording import MOST_POINTS, cell_points, clean, own_points
 from models.shared.points import ZERO
 from models.shared.text import fold
 
@@ -83,7 +87,7 @@ def _tidy(cell: str) -> str:
 def find_tables(rows: Sequence[Row]) -> list[tuple[Block, Body]]:
     """Return the grids of criteria, or else criteria in prose, or else lists of faults."""
     tables, faults = [], []
-    for block, body in (_choose_columns(found, rows) for found in find_blocks(rows)):
+    for block, body in (choose_columns(found, rows) for found in find_blocks(rows)):
         above = rows[max(block.start - _ROWS_ABOVE, 0) : block.start]
         is_announced = block.headed or any(
             "điểm" in row.text.lower() for row in (*above, rows[block.start])
@@ -100,15 +104,17 @@ def find_tables(rows: Sequence[Row]) -> list[tuple[Block, Body]]:
     return sorted(longest, key=lambda each: each[0].start)
 
 
-def _choose_columns(block: Block, rows: Sequence[Row]) -> tuple[Block, Body]:
+def choose_columns(block: Block, rows: Sequence[Row]) -> tuple[Block, Body]:
     """Read a table; while a sum fails or a row with points has no name, try other columns."""
     best = block, read_body(block.entries)
     for columns in list(dict.fromkeys(grid.columns for grid in block.grids))[:_MOST_LAYOUTS]:
         start = best[0]
-        if not best[1].reading.failed and not _count_nameless(start, rows):
-            break
         grids = [grid for grid in start.grids if grid.columns == columns]
-        for other in islice(_vary_columns(grids, rows), _MOST_VARIANTS):
+        inside = [row for grid in grids for row in rows[grid.first : grid.end] if not row.hidden]
+        variants = _vary_groups(columns, inside)
+        if best[1].reading.failed or _count_nameless(start, rows):
+            variants = chain(variants, _vary_columns(columns, inside))
+        for other in islice(variants, _MOST_VARIANTS):
             varied = start
             for grid in grids:
                 varied = change_columns(varied, rows, replace(grid, columns=other))
@@ -125,14 +131,21 @@ def _rate(block: Block, body: Body, rows: Sequence[Row]) -> tuple[int, int]:
 
 
 def _count_nameless(block: Block, rows: Sequence[Row]) -> int:
-    """Count the rows that have points, but no words in the columns of names."""
+    """Count the rows that have points, but no name or only that of the row above."""
     return sum(
         _read_cell(row, grid.columns.points) > 0
-        and not any(has_words(get_cell(row.cells, at)) for at in range(max(grid.columns.texts) + 1))
+        and _read_name(row, grid.columns) in ("", _read_name(rows[row.at - 1], grid.columns))
         for grid in block.grids
         for row in rows[grid.first : grid.end]
         if grid.columns.texts and not row.hidden
     )
+
+
+def _read_name(row: Row, columns: Columns) -> str:
+    places = (*range(min(columns.texts)), *columns.texts)
+    return " ".join(
+        x for at in places if " " in (x := get_cell(row.cells, at)) or at in columns.texts
+    ).strip()
 
 
 def _read_cell(row: Row, column: int | None) -> Decimal:
@@ -140,20 +153,34 @@ def _read_cell(row: Row, column: int | None) -> Decimal:
     return found.points if found else ZERO
 
 
-def _vary_columns(grids: Sequence[Grid], rows: Sequence[Row]) -> Iterator[Columns]:
+def _vary_groups(columns: Columns, inside: Sequence[Row]) -> Iterator[Columns]:
+    """Yield the columns with the groups, “… (20 điểm)”, in one that stands behind the names."""
+    first = min(columns.texts, default=0) + 1
+    for at in range(first, max((len(row.cells) for row in inside), default=0)):
+        cells = [cell for row in inside if (cell := get_cell(row.cells, at))]
+        are_groups = all(own_points(cell)[1] and not cell_points(cell) for cell in cells)
+        if cells[1:] and are_groups and 2 * len(cells) <= len(inside) and at not in columns.how:
+            yield replace(columns, texts=(at, *(x for x in columns.texts if x != at)))
+
+
+def _vary_columns(columns: Columns, inside: Sequence[Row]) -> Iterator[Columns]:
     """Yield the columns with more of them holding names, then with the points in another one."""
-    columns = grids[0].columns
-    inside = [row for grid in grids for row in rows[grid.first : grid.end] if not row.hidden]
     points = [_read_cell(row, columns.points) for row in inside]
     scored = [row for row, value in zip(inside, points, strict=True) if value > 0]
-    texts = columns.texts
-    for at in range(max(texts, default=0) + 1, columns.points or 0):
-        if any(has_words(get_cell(row.cells, at)) and not _read_cell(row, at) for row in scored):
-            texts = (*texts, at)
-            how = tuple(place for place in columns.how if place not in texts)
-            if at not in (columns.proof, columns.scorer, columns.number):
-                yield replace(columns, texts=texts, how=how)
-    for at in range(max((len(row.cells) for row in inside), default=0)):
+    width = max((len(row.cells) for row in inside), default=0)
+    taken = (*columns.texts, columns.proof, columns.scorer, columns.number)
+    unread = [
+        at
+        for at in range(min(columns.texts, default=0), width)
+        if at not in taken
+        and any(has_words(get_cell(row.cells, at)) and not _read_cell(row, at) for row in scored)
+    ]
+    before = [at for at in unread if at < (columns.points or 0)]
+    unread = before or [at for at in unread if at not in columns.how]
+    for count in range(1, len(unread) + 1):
+        texts = tuple(sorted((*columns.texts, *unread[:count])))
+        yield replace(columns, texts=texts, how=tuple(x for x in columns.how if x not in texts))
+    for at in range(width):
         values = [_read_cell(row, at) for row in inside]
         is_score = are_scores(values, points) or holds_self_scores(get_cell(columns.labels, at))
         if at not in columns.used and 2 * sum(map(bool, values)) > len(scored) and not is_score:

@@ -1,6 +1,6 @@
 """The rows that a file yields, and the transcript that is read from them and stored."""
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import asdict, dataclass
 from decimal import Decimal
 from enum import StrEnum
@@ -139,6 +139,11 @@ def from_data(data: Mapping[str, Any]) -> Transcript:
         tuple(map(_restore_unused, data.get("unused", ()))),
         data.get("sent_for"),
     )
+
+
+def restore_rows(data: Sequence[Mapping[str, Any]]) -> tuple[Row, ...]:
+    """Restore rows that were stored as dictionaries."""
+    return tuple(Row(**{**row, "cells": tuple(row["cells"])}) for row in data)
 
 
 def _restore_line(data: Mapping[str, Any]) -> Line:

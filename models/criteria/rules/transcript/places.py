@@ -131,6 +131,10 @@ class Levels:
             for at in reversed(places):  # the next in the innermost list that it continues
                 if _is_next(self.open[at], number, most):
                     return at
+        return self._find_neighbour(number, known, same)
+
+    def _find_neighbour(self, number: Number, known: list[int], same: list[int]) -> int | None:
+        """Find the open number beside which one stands that continues no list."""
         for at in known:  # 3.1 without a 3 is beside 2, and so is 4 after it
             if _begins_next(self.open[at].written, number.written):
                 return at

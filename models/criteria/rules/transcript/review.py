@@ -1,16 +1,24 @@
 """Say what became of each row of a file: its kind, its sum, and its numbers that are not used."""
 
+import re
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from decimal import Decimal
 
-from models.criteria.rules.transcript.corrections import FileTable, Role
-from models.criteria.rules.transcript.doubts import Draft
+from models.criteria.rules.transcript.columns import get_cell
+from models.criteria.rules.transcript.corrections import (
+    Corrections,
+    FileTable,
+    Role,
+    read_corrected,
+)
+from models.criteria.rules.transcript.doubts import Draft, understood
 from models.criteria.rules.transcript.model import ASIDE, STANDARD, Kind, Line, Row
 from models.criteria.rules.transcript.scoring import are_ordered
 from models.criteria.rules.transcript.tree import ZERO, Node
 from models.criteria.rules.transcript.wording import cell_points, mentions
 
+_IGNORED = (Role.SELF, Role.IGNORE)
 _PRICED = (Role.POINTS, Role.PLUS, Role.MINUS)
 
 
@@ -29,12 +37,15 @@ class RowReview:
     """The columns of its numbers that do and do not count."""
     is_explained: bool = False
     """Its points repeat or divide those of the item that it explains."""
+    is_typed: bool = False
 
 
 @dataclass(frozen=True, slots=True)
 class Review:
-    """The rows of a file that are worth showing, in order."""
+    """A file's table, the draft that it makes, and the rows that are worth showing."""
 
+    table: FileTable
+    draft: Draft
     rows: Sequence[RowReview]
     ignored: int
     """How many numbers stand in columns that are not read."""
@@ -44,10 +55,46 @@ class Review:
         """The rows with points that count nowhere, and that nobody has chosen to leave out."""
         return [row for row in self.rows if row.kind is Kind.UNUSED]
 
+    @property
+    def differences(self) -> list[tuple[str, Decimal, Decimal]]:
+        """Each heading whose rows do not add up to its points: its cell, its points, their sum."""
+        return [
+            (get_cell(row.row.cells, at) or row.row.text, given, found)
+            for row in self.rows
+            for at, (given, found) in row.sums.items()
+            if given != found and row.kind is not Kind.TOTAL
+        ]
 
-def review_rows(table: FileTable, draft: Draft) -> Review:
-    """Review the table's rows, and those around it that hold points."""
-    reviews = [RowReview(row) for row in table.rows]
+
+def review_file(
+    rows: Sequence[Row], corrections: Corrections, year: int, chosen: int | None = None
+) -> Review:
+    """Read a file as the table of a year; review its rows, and those around it that hold points.
+
+    Raises NoTableFound.
+    """
+    table = read_corrected(rows, corrections, chosen)
+    draft = understood(replace(table.transcript, sent_for=year), (), (year,))
+    reviews = [RowReview(row, is_typed=f"points.{row.at}" in table.marks) for row in table.rows]
+    _read_kinds(reviews, table, draft)
+    shown, ignored = [], 0
+    grids = {at: grid for grid in table.grids for at in range(grid.start, grid.end)}
+    for review in reviews:
+        at, grid = review.row.at, grids.get(review.row.at)
+        if grid and at < grid.first and review.kind is Kind.SKIP:
+            review.kind = Kind.HEADING
+        elif at not in table.transcript.grade_rows:
+            roles = table.roles[grid.start] if grid and not review.row.loose else ()
+            _sort_numbers(review, roles, table)
+            pairs = zip(review.row.cells, roles if at in table.inside else (), strict=False)
+            ignored += sum(bool(cell_points(cell)) for cell, role in pairs if role in _IGNORED)
+        if at in table.inside or (review.unused and not any(at in x for x in table.elsewhere)):
+            shown.append(review)
+    return Review(table, draft, shown, ignored)
+
+
+def _read_kinds(reviews: Sequence[RowReview], table: FileTable, draft: Draft) -> None:
+    """Give each row the kind of its innermost line, and the sums of its headings."""
     lines = table.transcript.lines
     for node, kind, depth, is_explained in _walk(draft, lines):
         line = lines[node.at]
@@ -65,18 +112,6 @@ def review_rows(table: FileTable, draft: Draft) -> Review:
         reviews[at].kind, reviews[at].points = Kind.TOTAL, points or None
         if points and points == table.transcript.total:
             reviews[at].sums[0] = draft.stated or points, draft.total
-    shown, ignored = [], 0
-    grids = {at: grid for grid in table.grids for at in range(grid.start, grid.end)}
-    for review in reviews:
-        at, grid = review.row.at, grids.get(review.row.at)
-        if grid and at < grid.first and review.kind is Kind.SKIP:
-            review.kind = Kind.HEADING
-        elif at not in table.transcript.grade_rows:
-            roles = table.roles[grid.start] if grid and not review.row.loose else ()
-            ignored += _sort_numbers(review, roles, table)
-        if at in table.inside or (review.unused and not any(at in x for x in table.elsewhere)):
-            shown.append(review)
-    return Review(shown, ignored)
 
 
 def _walk(draft: Draft, lines: Sequence[Line]) -> Iterator[tuple[Node, Kind, int, bool]]:
@@ -95,7 +130,12 @@ def _walk(draft: Draft, lines: Sequence[Line]) -> Iterator[tuple[Node, Kind, int
         are_levels = are_ordered(scored) and max(points) == node.worth
         is_explained = node.whole or are_levels or sum(points) == node.worth
         for inner in (inner for detail in node.details for inner in detail.walk()):
-            yield inner, Kind.LEVEL if are_levels and inner.stated else Kind.NOTE, depth + 1, is_explained
+            yield (
+                inner,
+                Kind.LEVEL if are_levels and inner.stated else Kind.NOTE,
+                depth + 1,
+                is_explained,
+            )
 
     for part in draft.base:
         yield from visit(part, 0)
@@ -104,32 +144,34 @@ def _walk(draft: Draft, lines: Sequence[Line]) -> Iterator[tuple[Node, Kind, int
             yield from ((inner, kind, int(inner is not node), False) for inner in node.walk())
 
 
-def _sort_numbers(review: RowReview, roles: Sequence[Role], table: FileTable) -> int:
-    """Sort a row's numbers into used and unused; return how many stand in ignored columns."""
+def _sort_numbers(review: RowReview, roles: Sequence[Role], table: FileTable) -> None:
+    """Sort a row's numbers into used and unused, and flag the row if its points count nowhere."""
     row, marked = review.row, table.marks.get(f"kind.{review.row.at}")
-    if marked and (review.kind is Kind.SKIP or marked == Kind.WHOLE):
+    if marked in (Kind.WHOLE, Kind.NOTE) or (marked in STANDARD and review.points is None):
         review.kind = Kind(marked)
-    is_price = review.kind is Kind.NOTE and (marked or review.is_explained)
-    counts = review.kind not in (Kind.NOTE, Kind.SKIP) and review.points is not None
-    ignored = 0
+    is_note = review.kind is Kind.NOTE
+    if is_note:
+        counts = bool(marked) or review.is_explained
+    else:
+        counts = review.kind is not Kind.SKIP and review.points is not None
+    is_lost = False
     for at, cell in enumerate(row.cells):
         role = roles[at] if roles else Role.NAME
         found = cell_points(cell.partition("\n")[0])
-        if role in _PRICED and any(digit in cell for digit in "123456789"):
-            is_rule = found is None or found.points < 0 or found.each or role is Role.MINUS
-            is_used = counts or is_price or (review.kind is Kind.NOTE and is_rule and found)
+        if role in _PRICED and re.search("[1-9]", cell):
+            is_price = role is Role.MINUS or (found and (found.points < 0 or found.each))
+            is_used = counts or (is_note and bool(is_price))
             (review.used if is_used else review.unused).append(at)
-        elif role in (Role.IGNORE, Role.SELF):
-            ignored += found is not None
-        elif role is not Role.NUMBER and not counts and not is_price:
-            is_stated = review.points is not None and review.points > 0 and at == review.cell
-            is_left_out = review.kind is Kind.SKIP and any(mentions(cell))
-            if (found and found.points and at) or is_stated or is_left_out:
+            is_lost |= not is_used and not (is_note and found is None)
+        elif role is not Role.NUMBER and role not in _IGNORED and not counts:
+            is_stated = at == review.cell and (review.points or 0) > 0
+            if is_stated or (at and found and found.points > 0):
                 review.unused.append(at)
-    if counts and not review.used:
+                is_lost = True
+            elif not is_note and any(mentions(cell)):
+                review.unused.append(at)
+    if counts and not review.used and review.points:
         review.used.append(review.cell)
     is_open = review.kind in (Kind.NOTE, Kind.SKIP) and not marked and not row.hidden
-    is_remark = review.kind is Kind.SKIP and not any(roles[at] in _PRICED for at in review.unused if roles)
-    if review.unused and is_open and not is_remark and row.at in table.inside:
+    if is_lost and is_open and row.at in table.inside:
         review.kind = Kind.UNUSED
-    return ignored

@@ -159,7 +159,7 @@ def _hint_levels(items: Sequence[Entry], after_sums: set[int]) -> None:
 def _assign_sums(
     items: Sequence[Entry], sums: Sequence[tuple[int, Decimal, Entry]]
 ) -> tuple[Decimal | None, int, list[tuple[int, Decimal]]]:
-    """Give subtotals to their headings. Return the total, where the table ends, and `Body.sums`."""
+    """Give subtotals to their headings. Return the total, the table's end, and `Body.sums`."""
     taken = []
     parents = find_parents([each.line.level for each in items])
     added, below = _estimate_sums(items, parents)
@@ -251,7 +251,11 @@ def _try_last_as_total(items: Sequence[Entry], tail: list[Entry]) -> Body | None
     at = max(scored, key=lambda place: items[place].line.points or ZERO)
     entry, total = items[at], items[at].line.points
     stands_out = not entry.number.style and items[scored[0]].number.style == NUMBERED
-    if entry.line.marked or at != scored[-1] or not (stands_out or _is_called_sum(entry, items[at - 1])):
+    if (
+        entry.line.marked
+        or at != scored[-1]
+        or not (stands_out or _is_called_sum(entry, items[at - 1]))
+    ):
         return None
     body, rest = _split_tail([*items[:at], *items[at + 1 :]], at)
     reading = find_reading(body, total)

@@ -1,0 +1,97 @@
+"""Somebody's own file as the page shows it: its cells, and what each column and row is read as.
+
+A criteria table, a filled sheet and a list of units are all checked on this grid. Its form sends
+only what was changed: a control that is left alone is empty.
+"""
+
+import re
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+from typing import Literal
+
+from handlers.layout import Status
+
+CELL_SHOWN = 200
+_CONTROL = re.compile(r"(role|kind|points)\.[0-9.]+|start|table")
+Options = tuple[tuple[str, str], ...]
+
+
+@dataclass(frozen=True, slots=True)
+class Control:
+    """A choice among `options`, as (value, label), or else an input. It shows `present`."""
+
+    key: str
+    label: str
+    present: str = ""
+    options: Options = ()
+    is_text: bool = False
+    """Its content is edited in place and sent with the form, changed or not."""
+
+
+@dataclass(frozen=True, slots=True)
+class Cell:
+    """A cell of the file. `remark` follows its text; the tone says whether all is well with it."""
+
+    text: str
+    role: Literal["", "name", "number", "points", "ignored"] = ""
+    remark: str = ""
+    tone: Literal["", "good", "waiting", "bad"] = ""
+    control: Control | None = None
+    span: int = 1
+
+
+@dataclass(frozen=True, slots=True)
+class GridRow:
+    """A row of the file behind the choice of its kind."""
+
+    kind: Control
+    cells: tuple[Cell, ...]
+    look: Literal["", "heading", "part", "group", "unused", "skipped"] = ""
+    depth: int = 0
+
+
+@dataclass(frozen=True, slots=True)
+class Section:
+    """Rows that share their columns. A column's label is its heading, or else a sample of it."""
+
+    columns: tuple[Control, ...]
+    rows: tuple[GridRow, ...]
+
+
+@dataclass(frozen=True, slots=True)
+class FileGrid:
+    """The grid, below what its sums show and the `controls` that concern the whole file."""
+
+    status: Status
+    hint: str
+    sections: tuple[Section, ...]
+    summary: str
+    warnings: tuple[str, ...] = ()
+    controls: tuple[Control, ...] = ()
+
+
+def offer_choice(key: str, label: str, present: str, labels: Mapping[str, str]) -> Control:
+    """Return a control that shows `present`, and offers each other value of `labels`."""
+    options = tuple((str(value), str(words)) for value, words in labels.items() if words != present)
+    return Control(key, str(label), str(present), options)
+
+
+def list_changes(filled: Mapping[str, str]) -> list[tuple[str, str]]:
+    """Return the controls of a submitted grid that were changed, with their new values."""
+    return [(key, value) for key, value in filled.items() if value and _CONTROL.fullmatch(key)]
+
+
+def shorten_cell(text: str) -> str:
+    """Cut a cell's text to what is needed to recognise it."""
+    line = " ".join(text.split())
+    return line if len(line) <= CELL_SHOWN else line[:CELL_SHOWN].rsplit(" ", 1)[0] + "…"
+
+
+def name_columns(rows: Sequence[Sequence[str]]) -> dict[int, str]:
+    """Name each column that holds anything by its first filled cell."""
+    names: dict[int, str] = {}
+    for cells in sorted(rows, key=lambda cells: sum(map(bool, cells)) == 1):
+        for at, cell in enumerate(cells):
+            if cell.strip():
+                names.setdefault(at, shorten_cell(cell)[:40])
+    return dict(sorted(names.items()))
