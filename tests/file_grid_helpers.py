@@ -10,7 +10,7 @@ def read_grid(phone):
 
 
 def name_control(tree, words, control):
-    """Return the key of the row's `kind` or `points`, or of the column's `role`, with these words."""
+    """Return the key of a row's `kind` or `points`, or of a column's `role`, by its words."""
     place = f"{GRID}//th" if control == "role" else f"{GRID}//tbody/tr"
     holds = f".//text()[not(parent::option)][contains(., '{words}')]"
     names = tree.xpath(f"{place}[{holds}]//*[starts-with(@name, 'line.{control}.')]/@name")

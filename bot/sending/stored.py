@@ -57,12 +57,8 @@ def _serialize_page_parts(screen: Screen, *, with_layout: bool) -> dict[str, Any
             found["layout"] = _serialize_layout(screen.layout) | added
     if screen.grid:
         found["grid"], found["opens_grid"] = screen.grid, not screen.grid_is_optional
-    if screen.per_device:
-        found["per_device"] = True
-    if screen.expects:
-        found["expects"] = screen.expects
-    if screen.fills:
-        found["fills"] = screen.fills
+    plain = {"per_device": screen.per_device, "expects": screen.expects, "fills": screen.fills}
+    found |= {key: value for key, value in plain.items() if value}
     if screen.file_grid:
         found["file_grid"] = asdict(screen.file_grid)
     if screen.fields:

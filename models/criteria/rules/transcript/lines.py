@@ -173,6 +173,7 @@ def _vary_columns(columns: Columns, inside: Sequence[Row]) -> Iterator[Columns]:
         at
         for at in range(min(columns.texts, default=0), width)
         if at not in taken
+        and len({get_cell(row.cells, at) for row in scored} - {""}) > 1
         and any(has_words(get_cell(row.cells, at)) and not _read_cell(row, at) for row in scored)
     ]
     before = [at for at in unread if at < (columns.points or 0)]
