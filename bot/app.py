@@ -22,6 +22,7 @@ from bot.database import TRANSIENT, Database
 from bot.disk import is_full
 from bot.files.store import Store
 from bot.logs import log_trouble, log_turn, new_reference
+from bot.notifications.group_sender import GroupSender
 from bot.notifications.push_sender import PushSender
 from bot.notifications.sender import REFRESH_ADDRESSES_EVERY, NotificationSender
 from bot.scheduler import Job, PeriodicJob, Scheduler, repeat_every
@@ -60,6 +61,7 @@ from models.people.actions.group import barred, migrate
 from models.people.actions.reachability import lost
 from models.people.queries.push import PUSH
 from models.people.queries.reach import Bar
+from models.people.queries.zalo_group import GROUP_INVITATION
 from models.people.tables import BellKind
 
 SECOND = timedelta(seconds=1)
@@ -80,18 +82,19 @@ class NotifierContacts(Mapping[str, str]):
         self._push = (PUSH,) if pushes else ()
 
     def __getitem__(self, kind: str) -> str:
-        if kind in self._push:
-            return ""
-        found = (bell for each, bell in self._bells.items() if each == kind)
-        if (bell := next(found, None)) is None:
-            raise KeyError(kind)
-        return bell.contact
+        return self._collect()[kind]
 
     def __iter__(self) -> Iterator[str]:
-        return iter((*self._bells, *self._push))
+        return iter(self._collect())
 
     def __len__(self) -> int:
-        return len(self._bells) + len(self._push)
+        return len(self._collect())
+
+    def _collect(self) -> dict[str, str]:
+        contacts: dict[str, str] = {kind: bell.contact for kind, bell in self._bells.items()}
+        if invitation := getattr(self._bells.get(BellKind.ZALO_BOT), "group_invitation", ""):
+            contacts[GROUP_INVITATION] = invitation
+        return contacts | dict.fromkeys(self._push, "")
 
 
 class App:
@@ -152,6 +155,7 @@ class App:
             database, self.bells, clock, chance, self.holder, address
         )
         self.push_sender = PushSender(database, pusher, clock, chance, address)
+        self.group_sender = GroupSender(database, self.bells, clock, chance, address)
         places = NotifierContacts(self.bells, pushes=pusher is not None)
         self.dispatcher = Dispatcher(ways, chance, self.holder, keys, reading, address, places)
         self._page = page
@@ -181,6 +185,7 @@ class App:
             "edit": self.reminders.edit_outdated_letters,
             "papers": self.papers.render_waiting,
             "push": self.push_sender.send_due,
+            "groups": self.group_sender.send_due,
         }
         clock_repair = ClockRepair(database, clock)
         self._periodic: dict[str, PeriodicJob] = {

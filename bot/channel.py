@@ -18,6 +18,8 @@ StoredScreen = Mapping[str, Any]
 """A screen as the database stores it: `text`, and `rows` of buttons."""
 Photo = tuple[str, bytes, Markup]
 """File name, content and caption."""
+BoldRuns = tuple[tuple[int, int], ...]
+"""The start and length of each bold part of a text, in UTF-16 units."""
 
 
 class ChannelError(Exception):
@@ -168,6 +170,7 @@ class Notification:
     text: str = field(repr=False)
     key: str
     at: datetime
+    bold: BoldRuns = ()
 
 
 class Notifier(Protocol):

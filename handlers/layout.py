@@ -136,6 +136,8 @@ class Layout:
     """The page says with this where a chosen file will go, before it is sent."""
     file_buttons: Literal["", "file", "photo"] = ""
     """The page shows a button that sends a file; with `photo`, also one for the camera."""
+    to_share: str = ""
+    """A text for another messenger. The page offers to copy and to share it."""
 
     @property
     def lists_by_buttons(self) -> bool:
@@ -161,6 +163,7 @@ class Layout:
             _join("\n", self.title and _bold(self.title), self.context, state, figure),
             self.body,
             _list_entries(self.entries, with_links=with_links),
+            self.to_share and Markup("<blockquote>{}</blockquote>").format(self.to_share),
             self.details and self.details.text and folded.format(self.details.text),
             self.footnote,
             self.question,

@@ -22,6 +22,10 @@ class Arrival:
     """The message's id, by which a mailbox recognizes duplicates."""
     mine: bool = False
     """Whether the person sent the message rather than received it."""
+    bold: tuple[str, ...] = ()
+    """The parts of the text that are shown in bold."""
+    writer: str = ""
+    """Who has written it, in a group."""
 
 
 class Arrivals(list[Arrival]):

@@ -4,6 +4,7 @@ import asyncio
 import itertools
 import json
 from collections import deque
+from collections.abc import Sequence
 from typing import Any
 
 from starlette.applications import Starlette
@@ -19,6 +20,7 @@ LONGEST = 2000
 A_MONTH = 3000
 SECRET_LENGTHS = range(8, 257)
 BOT_ID = "1783045120994512345"
+BOT_NAME = "Bot Thi đua"
 WEBHOOK_OK = "webhook.ok"
 
 
@@ -46,6 +48,9 @@ class BotPlatform:
         self.stuck: dict[str, Any] | None = None
         """An update with which every poll is answered at once."""
         self.polls = 0
+        self.can_join_groups = True
+        self.groups: set[str] = set()
+        """The groups whose leaders have added the bot, and not removed it."""
         self.busy = 0
         """How many more messages are refused with 429, although the month has some left."""
         self.reaches_webhooks = True
@@ -90,10 +95,31 @@ class BotPlatform:
         }
         return {"event_name": f"message.{name}.received", "message": message}
 
-    def write(self, person: str, text: str) -> None:
-        """Queue a person's text for a bot that polls."""
-        self._waiting.append(self.compose(person, text))
+    def compose_in_group(self, group: str, person: str, text: str) -> dict[str, Any]:
+        """Record a mention of the bot in a group, or a reply to its post; return the event."""
+        number = f"m{next(self._numbers)}"
+        arrival = Arrival(WAY, group, text, self._clock(), key=number, mine=True, writer=person)
+        self.arrivals.append(arrival)
+        message = {
+            "message_id": number,
+            "date": next(self._times),
+            "from": {"id": person, "display_name": person, "is_bot": False},
+            "chat": {"id": group, "chat_type": "GROUP"},
+            "text": text,
+        }
+        return {"event_name": "message.text.received", "message": message}
+
+    def write(self, person: str, text: str, photo: bytes = b"") -> None:
+        """Queue a person's text or photo for a bot that polls."""
+        self._waiting.append(self.compose(person, text, photo))
         self._news.set()
+
+    def write_in_group(self, group: str, person: str, text: str) -> None:
+        """Queue a group's message for a bot that polls, which hears it only if it is mentioned."""
+        event = self.compose_in_group(group, person, text)
+        if group in self.groups and f"@{BOT_NAME}" in text:
+            self._waiting.append(event)
+            self._news.set()
 
     async def post(self, event: dict[str, Any]) -> int:
         """Call the bot's webhook with an event; return its status, or 0 if there is none."""
@@ -122,7 +148,8 @@ class BotPlatform:
         return JSONResponse({"ok": True, "result": result})
 
     async def _get_me(self, _body: dict[str, Any]) -> Any:
-        return {"id": BOT_ID, "account_name": "bot.thidua", "can_join_groups": False}
+        names = {"account_name": "bot.thidua", "display_name": BOT_NAME}
+        return {"id": BOT_ID, **names, "can_join_groups": self.can_join_groups}
 
     async def _set_webhook(self, body: dict[str, Any]) -> Any:
         url, secret = body.get("url", ""), body.get("secret_token", "")
@@ -176,7 +203,7 @@ class BotPlatform:
             raise BotError(400, "Bad request")
         if not 1 <= len(text) <= LONGEST:
             raise BotError(400, "text must have 1 to 2000 characters")
-        if person not in self._known:
+        if person not in self._known | self.groups:
             raise BotError(422, "the user has not interacted with the bot")
         if self.timeouts:
             self.timeouts -= 1
@@ -189,5 +216,13 @@ class BotPlatform:
             raise BotError(429, "Quota exceeded")
         self._spent[month] = self._spent.get(month, 0) + 1
         number = f"m{next(self._numbers)}"
-        self.arrivals.append(Arrival(WAY, person, text, now, key=number))
+        bold = _read_bold(text, body.get("text_styles", ()))
+        self.arrivals.append(Arrival(WAY, person, text, now, key=number, bold=bold))
         return {"message_id": number, "date": next(self._times)}
+
+
+def _read_bold(text: str, styles: Sequence[dict[str, Any]]) -> tuple[str, ...]:
+    """Return the bold parts of a text. Zalo counts their offsets in UTF-16 units."""
+    units = text.encode("utf-16-le")
+    spans = ((2 * run["start"], 2 * run["len"]) for run in styles if "b" in run["st"])
+    return tuple(units[start : start + length].decode("utf-16-le") for start, length in spans)

@@ -23,7 +23,7 @@ from bot.sending import letters
 from models.people.tables import Bell, PushSubscription
 from models.reminders.rules.plan import AT_LEAST
 from models.shared.papers import PaperFile
-from models.shared.post import Alarm, Card, Lease, Letter, LetterState, Mark, Ring
+from models.shared.post import Alarm, Card, GroupPost, Lease, Letter, LetterState, Mark, Ring
 from models.shared.tables import columns, fetch
 
 # -- liveness -------------------------------------------------------------------------------------
@@ -142,6 +142,7 @@ _WAITING = union_all(
     _select_job_if_any(
         "letters", Letter.id, Letter.state == LetterState.WAITING, col(Letter.not_before) <= _NOW
     ),
+    _select_job_if_any("groups", GroupPost.id, col(GroupPost.due_at) <= _NOW),
     _select_job_if_any("bells", Ring.person_id, col(Ring.due_at) <= _NOW),
     _select_job_if_any("bells", Bell.person_id, col(Bell.due_at) <= _NOW),
     _select_job_if_any("push", PushSubscription.device, col(PushSubscription.due_at) <= _NOW),

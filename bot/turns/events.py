@@ -85,6 +85,8 @@ class Event:
     """Its content was discarded before the inbox: it may have been a secret choice."""
     is_queued: bool = False
     """The page held this tap back, so it was made before the present screen was drawn."""
+    from_group: bool = False
+    """It was written in a Zalo group, so it answers no question of the private chat."""
 
 
 # -- updates --------------------------------------------------------------------------------------

@@ -12,6 +12,7 @@ from markupsafe import Markup
 from sqlmodel import Session
 
 from bot.channel import (
+    BoldRuns,
     ChannelUnavailable,
     ChatUnreachable,
     ConversationClosed,
@@ -47,7 +48,7 @@ AT_WORK = timedelta(minutes=10)
 class Messenger(Notifier, Protocol):
     """One of Zalo's two platforms."""
 
-    async def write(self, address: str, text: str) -> int:
+    async def write(self, address: str, text: str, bold: BoldRuns = ()) -> int:
         """Send a text; return when Zalo took it in milliseconds, or 0 if it does not say."""
 
     async def fetch(self, url: str) -> bytes:
@@ -108,12 +109,13 @@ class ZaloChats(TextOnlyChannel):
             LOG.error("bells kind=%s: %s; see `thidua doctor`", link.kind.value, error.words)
             raise ChannelUnavailable from None
 
-    async def _write(self, kind: BellKind, address: str, text: str) -> int:
+    async def _write(self, kind: BellKind, address: str, text: str, bold: BoldRuns = ()) -> int:
+        write = partial(self._messengers[kind].write, address, text)
         run = self._database.run
         if pause := await run(partial(find_pause, kind=kind, now=self._clock())):
             raise RateLimited(pause.total_seconds())
         try:
-            taken_at = await self._messengers[kind].write(address, text)
+            taken_at = await (write(bold) if bold else write())  # a script's may take no styles
         except QuotaExhausted:
             # An Official Account's code names the quota, which concerns only some recipients.
             back_off = partial(self._quota.back_off, kind=kind, now=self._clock())
@@ -136,7 +138,8 @@ class ZaloChats(TextOnlyChannel):
         offer = await self._database.run(
             partial(self._begin_task, kind=kind, chat=chat, route=route)
         )
-        await self._write(kind, notification.address, f"{notification.text}\n{offer}".strip())
+        text = f"{notification.text}\n{offer}".strip()
+        await self._write(kind, notification.address, text, notification.bold)
 
     def _begin_task(self, session: Session, kind: BellKind, chat: int, route: str) -> str:
         """Close the chat's question, so that “ok” to a reminder answers nothing; offer the task."""
@@ -182,6 +185,10 @@ class _Reminders:
     @property
     def contact(self) -> str:
         return self._messenger.contact
+
+    @property
+    def group_invitation(self) -> str:
+        return str(getattr(self._messenger, "group_invitation", ""))
 
     async def notify(self, notification: Notification) -> None:
         await self._chats.remind(self._kind, notification)

@@ -10,6 +10,7 @@ from sqlmodel import Session
 
 from bot.clock import Clock
 from bot.database import Database
+from bot.zalo.group import hear_in_group
 from bot.zalo.messages import Message
 from bot.zalo.prompt import Prompt, parse_option_key
 from bot.zalo.quota import Quota, record_sent
@@ -51,7 +52,8 @@ class Doorway:
 
     async def receive(self, message: Message) -> str:
         """Handle a message, ignoring repeats; return the direct reply, or empty for none."""
-        outcome = await self._database.run(partial(self._sort, message=message, now=self._clock()))
+        sort = self._sort_group_message if message.group else self._sort
+        outcome = await self._database.run(partial(sort, message=message, now=self._clock()))
         if isinstance(outcome, str):
             return outcome
         if self._accept is not None:
@@ -62,6 +64,22 @@ class Doorway:
         """Unlink an address whose owner has unfollowed the account or withdrawn consent."""
         work = partial(unbind, kind=kind, address=address, now=self._clock())
         await self._database.run(work)
+
+    def _sort_group_message(
+        self, session: Session, message: Message, now: datetime
+    ) -> Mapping[str, Any] | str:
+        """Return the update for the writer's private chat, or else the reply in the group."""
+        group, number = number_chat(message.kind, message.group), message.number or now.isoformat()
+        if not _is_first(session, _make_id(group, number), now):
+            return ""
+        has_quota = self._quota.allows_reply(session, message.kind, now)
+        heard = hear_in_group(session, message, now, may_reply=has_quota)
+        if heard.is_private:
+            return _to_update(session, message, _make_id(group, f"private {number}"), now)
+        if not heard.reply or not _is_first(session, _make_id(group, f"minute {now:%F %R}"), now):
+            return ""
+        record_sent(session, message.kind, now)
+        return heard.reply
 
     def _sort(self, session: Session, message: Message, now: datetime) -> Mapping[str, Any] | str:
         """Return the update for the inbox, or else the reply."""
@@ -109,7 +127,7 @@ def _to_update(
 ) -> Mapping[str, Any]:
     """Return a message in Telegram's shape, without what may be a choice in a secret vote."""
     chat = number_chat(message.kind, message.address)
-    withheld = _may_be_secret(session, chat, message.text)
+    withheld = not message.group and _may_be_secret(session, chat, message.text)
     content: dict[str, Any] = {"text": "" if withheld else message.text}
     if message.photo and not withheld:
         file = {"file_id": message.photo, "file_unique_id": "", "width": 0, "height": 0}
@@ -122,7 +140,7 @@ def _to_update(
         "from": {"id": chat, "first_name": ""},
     }
     sent_at = message.sent_at or int(now.timestamp() * 1000)
-    zalo = {"sent_at": sent_at, "withheld": withheld}
+    zalo = {"sent_at": sent_at, "withheld": withheld, "from_group": bool(message.group)}
     return {"update_id": update_id, "message": content | place, "zalo": zalo}
 
 

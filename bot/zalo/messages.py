@@ -25,6 +25,10 @@ class Message:
     """Milliseconds by Zalo's clock; 0 if it does not say."""
     photo: str = ""
     """The address of a photo."""
+    group: str = ""
+    """The group in which it was written; `address` is then its writer's."""
+    is_mention: bool = False
+    """In a group it names the bot, rather than only replying to a post."""
 
 
 def pick(value: object, *path: str) -> object:

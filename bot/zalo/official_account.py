@@ -12,6 +12,7 @@ import httpx
 from starlette.types import ASGIApp
 
 from bot.channel import (
+    BoldRuns,
     ChannelError,
     ChannelUnavailable,
     ConversationClosed,
@@ -100,8 +101,9 @@ class OfficialAccount:
         await self._tokens.settle()
         await self._wire.aclose()
 
-    async def write(self, address: str, text: str) -> int:
+    async def write(self, address: str, text: str, bold: BoldRuns = ()) -> int:
         """Send a text; return when Zalo took it in milliseconds, or 0 if it does not say."""
+        del bold  # an Official Account has only plain text
         if not self.contact:
             await self.check_connection()
         body = {"recipient": {"user_id": address}, "message": {"text": text}}

@@ -9,6 +9,7 @@ from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import asdict, dataclass, field, replace
 from typing import Any, Self
 
+from bot.sending.styled import count_utf16_units
 from bot.zalo.scope import BINDING, HOME, OFFERED
 from handlers.home import zalo_view as view
 from handlers.i18n import Translator
@@ -88,11 +89,6 @@ def is_code(key: str) -> bool:
 def strip_tags(markup: str) -> str:
     """Return formatted text without its tags, keeping its lines."""
     return html.unescape(_TAG.sub("", str(markup))).strip()
-
-
-def count_utf16_units(text: str) -> int:
-    """Return a text's length in the strictest way that Zalo may count it."""
-    return len(text.encode("utf-16-le", "replace")) // 2
 
 
 def compose_prompt(screen: Screen, before: Prompt, page: str, t: Translator, unsent: str) -> Prompt:

@@ -54,6 +54,8 @@ def handle_message(turn: Turn, event: Event, card: Card) -> Screen:
     if turn.person is None or not turn.person.everywhere:
         raise Stranger
     prompt = Prompt.from_stored(card.screen)
+    if event.from_group:
+        card.route, card.asks, card.takes, card.kept = scope.HOME, "", "", {}
     if event.withheld:
         return view.refer_secret_ballot(turn.page, card.route, turn.t)
     if event.kind == "file":
@@ -61,6 +63,8 @@ def handle_message(turn: Turn, event: Event, card: Card) -> Screen:
     elif event.kind == "text":
         if route := WORDS.get(fold(event.text)):
             return _press_button(turn, event, card, route, "")
+        if event.from_group:
+            return handle_event(turn, event, card).screen
         if key := _find_key(event, card, prompt):
             return _press_button(turn, event, card, *prompt.options[key])
         if not card.asks or card.asks.startswith(SHEET):

@@ -12,10 +12,12 @@ from collections.abc import Callable, Mapping
 from contextlib import suppress
 from functools import partial
 from typing import Any
+from urllib.parse import quote
 
 import httpx
 
 from bot.channel import (
+    BoldRuns,
     ChannelError,
     ChannelUnavailable,
     ChatUnreachable,
@@ -35,6 +37,7 @@ from models.people.tables import BellKind
 
 API = "https://bot-api.zaloplatforms.com"
 HOOK = "/zalo/bot"
+INVITE = "https://bot.zaloplatforms.com/groups/invite/"
 STICKER = "message.sticker.received"
 MESSAGES = {f"message.{kind}.received" for kind in ("text", "image", "voice", "unsupported")}
 """The events that are answered. Stickers, and whatever Zalo adds later, are ignored."""
@@ -64,17 +67,24 @@ class ZaloBot:
         self, token: str, api: str = API, transport: httpx.AsyncBaseTransport | None = None
     ) -> None:
         self._wire = make_client(ANSWERED_WITHIN, transport, f"{api}/bot{token}/")
-        self.contact, self._pause = "", FIRST_PAUSE
+        self.contact, self._name, self._pause = "", "", FIRST_PAUSE
+        self.group_invitation = ""
+        """The link by which a group's leader adds the bot; empty if it may not join groups."""
         # Derived from the token, so that every process knows it without a setting of its own.
         self._secret = hmac.digest(token.encode(), b"webhook", "sha256").hex()
 
     async def notify(self, notification: Notification) -> None:
         """Send a notification."""
-        await self.write(notification.address, notification.text)
+        await self.write(notification.address, notification.text, notification.bold)
 
-    async def write(self, address: str, text: str) -> int:
+    async def write(self, address: str, text: str, bold: BoldRuns = ()) -> int:
         """Send a text; return when Zalo took it in milliseconds, or 0 if it does not say."""
-        return read_time(pick(await self._call("sendMessage", chat_id=address, text=text), "date"))
+        send = partial(self._call, "sendMessage", chat_id=address, text=text)
+        if bold:
+            styles = [{"start": start, "len": length, "st": ["b"]} for start, length in bold]
+            with suppress(MessageRejected):  # the words matter more than their style
+                return read_time(pick(await send(text_styles=styles), "date"))
+        return read_time(pick(await send(), "date"))
 
     async def fetch(self, url: str) -> bytes:
         """Download a photo that somebody has sent."""
@@ -84,6 +94,9 @@ class ZaloBot:
         """Fetch the bot's identity, and return its name."""
         me = await self._call("getMe")
         self.contact = f"https://zalo.me/{me['id']}"
+        self._name, account = read_text(me.get("display_name")), read_text(me.get("account_name"))
+        can_join = me.get("can_join_groups") and account
+        self.group_invitation = INVITE + quote(account) if can_join else ""
         return str(me.get("account_name") or me["id"])
 
     async def test_webhook(self) -> str:
@@ -101,7 +114,7 @@ class ZaloBot:
         """Close the connections."""
         await self._wire.aclose()
 
-    async def _call(self, method: str, seconds: float = ANSWERED_WITHIN, **body: str) -> Any:
+    async def _call(self, method: str, seconds: float = ANSWERED_WITHIN, **body: object) -> Any:
         try:
             answer = await self._wire.post(method, json=body, timeout=seconds)
             said = answer.json()
@@ -209,9 +222,9 @@ class ZaloBot:
         return 200
 
     async def _take(self, update: object, door: Doorway) -> None:
-        message = read_update(update)
+        message = read_update(update, self._name)
         if message is not None and (said := await door.receive(message)):
-            await self.write(message.address, said)
+            await self.write(message.group or message.address, said)
 
 
 def _read_outcome(trial: object) -> str:
@@ -220,16 +233,24 @@ def _read_outcome(trial: object) -> str:
     return outcome if _OUTCOME.fullmatch(outcome) else "unknown"
 
 
-def read_update(update: object) -> Message | None:
-    """Return the message in an update from a private chat; None for any other update."""
+def read_update(update: object, bot_name: str = "") -> Message | None:
+    """Return the message in an update, in a group without its mention of the bot; else None."""
     event = pick(update, "result") or update
     message, name = pick(event, "message"), read_text(pick(event, "event_name"))
     address = read_id(pick(message, "chat", "id"))
-    if name and name not in MESSAGES:
-        return None
-    if pick(message, "chat", "chat_type") != "PRIVATE" or not address:
+    place = pick(message, "chat", "chat_type")
+    if (name and name not in MESSAGES) or place not in ("PRIVATE", "GROUP") or not address:
         return None
     photo = read_text(pick(message, "photo_url") or pick(message, "photo"))
     text = read_text(pick(message, "caption" if photo else "text"))
     number, sent_at = read_id(pick(message, "message_id")), read_time(pick(message, "date"))
-    return Message(BellKind.ZALO_BOT, address, number, text, sent_at, photo)
+    if place == "PRIVATE":
+        return Message(BellKind.ZALO_BOT, address, number, text, sent_at, photo)
+    # A name has spaces, so only a known one can be cut out whole.
+    name = re.escape(bot_name) if bot_name else r"\S+"
+    words, mentions = re.subn(f"@{name}", " ", text, count=1, flags=re.IGNORECASE)
+    writer = read_id(pick(message, "from", "id"))
+    is_mention = bool(mentions) or text.startswith("@")
+    return Message(
+        BellKind.ZALO_BOT, writer, number, words.strip(" ,:"), sent_at, "", address, is_mention
+    )

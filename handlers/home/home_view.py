@@ -22,6 +22,7 @@ from handlers.home.unit_tasks import (
     list_unit_tasks,
     make_board_task,
 )
+from handlers.home.zalo_group import warn_of_unreached_units
 from handlers.i18n import Translator
 from handlers.layout import Details, Layout, Status
 from handlers.paging import MENU_LIMIT
@@ -58,10 +59,12 @@ def draw_home(here: Situation, seats: Mapping[int, str]) -> Screen:
         position = SECTIONS.index(SCORING)
         sections[position] = replace(sections[position], badge=Status(t("Handed in"), "good"))
     place = ("" if here.turn.by_page else cluster, here.unit_name)
+    unreached = warn_of_unreached_units(here.turn, here.cluster_id) if here.is_head else ()
     layout = replace(
         first.layout,
         section=cluster,
         context=first.layout.context or " · ".join(filter(None, place)),
+        entries=(*first.layout.entries, *unreached),
     )
     rows = (
         (replace(restyle_button(first.action, ""), style="primary"),),

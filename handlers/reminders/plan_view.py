@@ -54,6 +54,7 @@ def render_reminder_plan(state: PlanState, page: int, now: datetime, t: Translat
     ]
     links = (
         button(t("🪜 Steps"), "ladders.list", desk.cluster_id),
+        button(t("Zalo group"), "zalo.show" if desk.may_run else "zalo.text", desk.cluster_id),
         home_button(t),
     )
     return Screen(

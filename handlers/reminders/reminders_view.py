@@ -1,7 +1,7 @@
 """The letters that remind of duties, and the list of a person's own duties."""
 
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from datetime import datetime
 
 from markupsafe import Markup
@@ -12,12 +12,12 @@ from handlers.paging import select_page
 from handlers.reminders.duty_view import (
     Names,
     format_duty,
-    format_duty_deadline,
     lay_out_duty,
     make_duty_button,
     name_duty,
     name_shared_duty,
 )
+from handlers.reminders.owed_view import Owed, describe_owed
 from handlers.screen import (
     Button,
     Screen,
@@ -25,9 +25,9 @@ from handlers.screen import (
     compose,
     join_lines,
     join_paragraphs,
-    to_plain_text,
 )
-from handlers.words import bold, format_deadline, home_button, quote
+from handlers.words import bold, format_deadline, home_button
+from models.reminders.rules.group import is_public
 from models.reminders.rules.ladder import Tone
 from models.reminders.rules.plan import Item, loudest
 from models.shared.duties import Duty
@@ -102,8 +102,6 @@ def _join(*parts: str | None) -> Markup:
     return Markup(" · ").join(filter(None, parts))
 
 
-MAX_PASTED_LENGTH = 300
-"""The characters of a text for another messenger, where it must fit a notification."""
 PEOPLE_SHOWN = 12
 
 
@@ -119,46 +117,33 @@ class Silent:
     """The address of the page, if others can open it."""
     checkpoint: str = ""
     others: Sequence[Duty] = ()
+    """The further duties for the group's text, also those of units that are reached."""
+    units: Mapping[int, str] = field(default_factory=dict)
+    """The short names of all member units."""
 
 
 def render_pass_on_letter(state: Silent, now: datetime, t: Translator) -> Screen:
-    """List the unreached units, with a text without names to paste into their Zalo group."""
-    unit_lines = [
-        Markup("• {}: {}").format(unit, people or t("has not joined"))
+    """List the unreached units, with the text that a linked Zalo group would have got."""
+    units = [
+        Entry(unit, note=people or t("has not joined"))
         for people, unit in state.people[:PEOPLE_SHOWN]
     ]
-    more = len(state.people) - len(unit_lines)
+    more = len(state.people) - len(units)
+    public = [duty for duty in (state.nearest, *state.others) if is_public(duty)]
+    text = describe_owed(Owed(public, state.units, state.page), now, t)
     layout = Layout(
         t.n(
             "📣 %(count)s unit must be told by hand",
             "📣 %(count)s units must be told by hand",
             len(state.people),
         ),
-        body=join_paragraphs(
-            join_lines(*unit_lines, more > 0 and t("… and %(more)s more", more=more)),
-            t("No reminder reaches them. Please copy this into the cluster's Zalo group:"),
-            quote(_format_text_to_paste(state, now, t)),
-        ),
+        body=t("No reminder reaches them. Please send the text below to the cluster's Zalo group.")
+        if text
+        else t("No reminder reaches them. Please ask them to open their page."),
+        entries=(*units, *([Entry(t("… and %(more)s more", more=more))] if more else [])),
+        to_share=text and join_lines(text, state.checkpoint),
     )
     return compose(layout, ((home_button(t),),))
-
-
-def _format_text_to_paste(state: Silent, now: datetime, t: Translator) -> str:
-    """Say what is owed and until when, as many things as fit; no names, points or choices."""
-    link = t("Open: %(page)s", page=state.page) if state.page else ""
-    ending = ". ".join(filter(None, (state.checkpoint, to_plain_text(link, MAX_PASTED_LENGTH))))
-    room = MAX_PASTED_LENGTH - len(ending) - 1
-    first, *others = (
-        Markup("{}. {}.")
-        .format(name_shared_duty(duty, t), format_duty_deadline(duty, now, t))
-        .striptags()
-        for duty in (state.nearest, *state.others)
-    )
-    text = f"{state.cluster_name}: {first}"
-    for sentence in others:
-        if len(text) + len(sentence) < room:
-            text = f"{text} {sentence}"
-    return f"{to_plain_text(text, room)} {ending}".strip()
 
 
 def render_follow_up(

@@ -4,7 +4,7 @@ A letter is a message in the transactional outbox. It is stored as a kind with p
 rendered in its reader's language when it is sent.
 """
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from datetime import datetime
 from functools import lru_cache
 from typing import Any
@@ -14,8 +14,17 @@ from sqlmodel import Session, col
 from sqlmodel.sql.sqltypes import UTCDateTime
 
 from models.people.queries.reach import awake
-from models.shared.post import Alarm, Letter, LetterState, Mark
-from models.shared.tables import insert_all_new, insert_new, new_row, write
+from models.people.rules.group_posts import POST_RULES
+from models.shared.post import Alarm, GroupPost, Letter, LetterState, Mark, ZaloGroup
+from models.shared.tables import (
+    CLUSTERS,
+    columns,
+    fetch,
+    insert_all_new,
+    insert_new,
+    new_row,
+    write,
+)
 from models.shared.topics import note_changed
 
 _NOW = bindparam("now", type_=UTCDateTime())
@@ -83,10 +92,12 @@ def _make_letter_row(
 def enqueue_group_letter(
     session: Session, now: datetime, kind: str, key: str, cluster_id: int, **params: Any
 ) -> bool:
-    """Queue a letter to a cluster's group; False if it is a duplicate.
+    """Queue a letter to a cluster's groups in Telegram and Zalo; False if it is a duplicate.
 
     It is rendered in the cluster's language, and dropped if the cluster has no group by then.
     """
+    if kind in POST_RULES:
+        enqueue_group_post(session, now, kind, key, cluster_id, **params)
     return insert_new(
         session,
         Letter,
@@ -100,6 +111,38 @@ def enqueue_group_letter(
         attempts=0,
         state=LetterState.WAITING,
     )
+
+
+_LINKED = columns(ZaloGroup.cluster_id).where(
+    col(ZaloGroup.cluster_id).in_(CLUSTERS), col(ZaloGroup.address).is_not(None)
+)
+
+
+def list_linked_clusters(session: Session, cluster_ids: Sequence[int]) -> list[int]:
+    """Return those of the clusters that have linked a Zalo group."""
+    return sorted(row.cluster_id for row in fetch(session, _LINKED, clusters=cluster_ids))
+
+
+def enqueue_group_post(
+    session: Session, at: datetime, kind: str, key: str, cluster_id: int, /, **params: Any
+) -> None:
+    """Queue a post for the cluster's Zalo group, if it has one, to be sent from `at` on.
+
+    A post with the same kind and key is queued only once.
+    """
+    if list_linked_clusters(session, [cluster_id]):
+        insert_new(
+            session,
+            GroupPost,
+            key=f"{cluster_id}:{kind}:{key}",
+            cluster_id=cluster_id,
+            kind=kind,
+            params=params,
+            made_at=at,
+            not_before=at,
+            due_at=at + POST_RULES[kind].wait,
+            attempts=0,
+        )
 
 
 def enqueue_daytime_letters(

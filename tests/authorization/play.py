@@ -28,7 +28,7 @@ from tests.stage import MONDAY
 WORDS = "Theo biên bản cuộc họp của cụm"
 """Good as a name, a reason or a comment."""
 PHOTO = picture()
-BELLS = {"mail": "", "zalo-bot": "https://zalo.example/bot"}
+BELLS = {"mail": "", "zalo-bot": "https://zalo.example/bot", "zalo-group": "https://zalo.example/g"}
 
 
 @dataclass

@@ -12,7 +12,7 @@ from tests.reminders.passing_on_helpers import moves_to_the_page, passed_on
 from tests.reminders.reminding_helpers import DUE_IN, until
 from tests.year.calendar_helpers import Year
 
-PASTE = "Đồng chí chép nội dung sau vào nhóm Zalo của cụm (khối):"
+PASTE = "🔔 "
 
 
 @pytest.mark.telegram  # names who has only a page
@@ -26,12 +26,11 @@ async def test_the_head_learns_whom_to_tell_and_what_to_paste(stage):
     names, pasted = text.split(PASTE)
 
     assert "📣 6 đơn vị cần" in names
-    assert re.search(r"• Kho bạc.*: (?!chưa tham gia)\w", names)
+    assert re.search(r"\nKho bạc.* · (?!chưa tham gia)\w", names)
     assert names.count("chưa tham gia") == 5
     assert "Hải quan" not in names, "its officer's phone sounds"
     assert "Cục Thuế" not in names
-    assert "Cụm thi đua số 10: Bảng tự chấm điểm Tổng kết năm 2026. Hạn" in pasted
-    assert "Kho bạc" not in pasted
+    assert pasted.startswith("Bảng tự chấm điểm Tổng kết năm 2026\nHạn")
     assert len(pasted.strip()) <= 300
 
     before = len(passed_on(stage))
@@ -75,7 +74,7 @@ async def test_units_that_never_joined_are_passed_on_once_for_each_duty(stage):
     stage.open_period(DUE_IN)
     for day in (16, 20, 23, 24):
         await until(stage, day, 9)
-    [text] = [each for each in head.texts if PASTE in each]
+    [text] = [each for each in head.texts if "được nhắc trực tiếp" in each]
 
     assert "📣 7 đơn vị cần" in text
     assert "Bảng tự chấm điểm" in text.split(PASTE)[1]

@@ -5,7 +5,7 @@ import re
 
 import httpx
 
-from bot.playground.zalo_bot import BotPlatform
+from bot.playground.zalo_bot import BOT_NAME, BotPlatform
 from bot.playground.zalo_oa import AccountPlatform
 from bot.zalo.incoming import Doorway
 from bot.zalo.official_account import OfficialAccount
@@ -13,6 +13,7 @@ from bot.zalo.service import add_webhooks
 from bot.zalo.tokens import OaApp
 from bot.zalo.zalo_bot import ZaloBot
 from models.people.tables import BellKind
+from models.shared.days import local
 from tests.notifications.mail_helpers import PAGE
 from tests.page.visitor import Visitor, served
 
@@ -131,3 +132,61 @@ class Chat:
     def transcript(self, start=0):
         signs = {True: "> ", False: ""}
         return "\n\n".join(signs[each.mine] + each.text for each in self.messages[start:])
+
+
+class Group:
+    """A Zalo group to which the bot has been added."""
+
+    def __init__(self, zalo, address="group-10"):
+        self.stage, self.platform, self.address = zalo.stage, zalo.platform, address
+        self.platform.groups.add(address)
+
+    @property
+    def arrivals(self):
+        return [each for each in self.platform.arrivals.of(self.address) if not each.mine]
+
+    @property
+    def posts(self):
+        return [each.text for each in self.arrivals]
+
+    def write(self, text, person="somebody", *, mention=True):
+        """Return the event of a mention of the bot, or else of a reply to one of its posts."""
+        words = f"@{BOT_NAME} {text}" if mention else text
+        return self.platform.compose_in_group(self.address, person, words)
+
+    async def deliver(self, *events):
+        """Return what the bot posts after these events."""
+        before = len(self.posts)
+        for event in events:
+            assert await self.platform.post(event) == 200
+            await self.stage.settle()
+        await self.stage.later(seconds=5)
+        return "\n".join(self.posts[before:])
+
+    async def ask(self, text, person="somebody"):
+        return await self.deliver(self.write(text, person))
+
+    async def wait(self, **time):
+        """Return what the bot posts by itself when some time has passed."""
+        before = len(self.posts)
+        await self.stage.settle()
+        await self.stage.later(**time)
+        await self.stage.later(seconds=30)
+        return "\n".join(self.posts[before:])
+
+    async def link(self, head, cluster_id=1):
+        return await self.ask(await fetch_group_code(head, cluster_id))
+
+    def transcript(self):
+        return "\n\n".join(
+            f"[{local(each.at):%d/%m/%Y %H:%M}] {'> ' if each.mine else ''}{each.text}"
+            for each in self.platform.arrivals.of(self.address)
+        )
+
+
+async def fetch_group_code(head, cluster_id=1):
+    await head.stage.settle()
+    await head.send("/start")
+    await head.tap_data(f"zalo.show:{cluster_id}")
+    await head.tap_data(f"zalo.code:{cluster_id}")
+    return re.findall(r"^\w{4}-\w{4}$", "\n".join(head.texts), re.MULTILINE)[-1]

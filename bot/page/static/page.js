@@ -31,12 +31,19 @@ async function copyMessage({ target }) {
   button.textContent = "✓";
 }
 
+async function shareMessage({ target }) {
+  const text = target.closest(".share")?.parentElement.firstElementChild.innerText;
+  // It rejects when somebody closes the list of apps without choosing one.
+  if (text) await navigator.share({ text }).catch(() => {});
+}
+
 const isSignedOut = document.querySelector("[data-signed-out]") !== null;
 if (person || isSignedOut) forgetOthers();
 
 takeCodeFromLink();
 addEventListener("hashchange", takeCodeFromLink);
 document.addEventListener("click", copyMessage);
+document.addEventListener("click", shareMessage);
 
 // Back must show what is true now, and not even for a moment the choice on a ballot.
 addEventListener("pagehide", () => isPrivate() && talk().replaceChildren());

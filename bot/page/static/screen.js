@@ -61,6 +61,7 @@ function prepare() {
   if (!isPrivate()) for (const field of findFields()) field.dataset.draft = `${questionOf()} ${field.name}`;
   restoreDrafts(talk());
   for (const button of document.querySelectorAll(".copy")) button.hidden = !navigator.clipboard;
+  for (const button of document.querySelectorAll(".share")) button.hidden = !navigator.share;
   announce("page:shown");
 }
 

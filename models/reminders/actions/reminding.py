@@ -9,10 +9,12 @@ from sqlalchemy import exists, select, update
 from sqlmodel import Session, col
 from sqlmodel import select as select_rows
 
+from models.people.outbox import enqueue_group_post, list_linked_clusters
 from models.people.rules.rest import allowed
 from models.people.tables import Cluster, Mandate
 from models.reminders.actions.ringing import desk_of
 from models.reminders.queries import books, is_due
+from models.reminders.rules.group import plan_posts
 from models.reminders.rules.plan import (
     DIGEST_OVER,
     Book,
@@ -66,9 +68,10 @@ def ring(
     """Queue the due reminders of clusters whose alarm is due, and return how many clusters.
 
     Each person gets one letter, keyed by step and person, for the latest step since the cluster was
-    last checked. The head gets the weekly digest, and whom to tell by hand. Sent letters about
-    finished duties are marked stale, and the next alarm is set. Several processes may run this at
-    once, as each locks its own clusters. `but` excludes clusters, and `only` selects one.
+    last checked. The head gets the weekly digest, and whom to tell by hand; a linked Zalo group
+    gets its posts. Sent letters about finished duties are marked stale, and the next alarm is set.
+    Several processes may run this at once, as each locks its own clusters. `but` excludes clusters,
+    and `only` selects one.
     """
     query = select_rows(Alarm).where(is_due(now), col(Alarm.cluster_id).not_in(but))
     if only:
@@ -80,6 +83,7 @@ def ring(
     found = books(session, [alarm.cluster_id for alarm in alarms], now)
     due: dict[Recipient, datetime] = {}
     others: list[dict[str, Any]] = []
+    linked = list_linked_clusters(session, [*found])
     for alarm in alarms:
         book = found[alarm.cluster_id]
         since = min(alarm.ran_until, now)  # if the clock stepped back, keys prevent duplicates
@@ -89,6 +93,10 @@ def ring(
         for person, slot in rung.items():
             due[person] = max(slot, due.get(person, slot))
         others += [*_digests(book, since, now), *_to_pass_on(book, since, now)]
+        for post in plan_posts(book, since, now) if alarm.cluster_id in linked else ():
+            enqueue_group_post(
+                session, post.at, post.kind, post.key, book.cluster_id, **post.params
+            )
         alarm.ran_until, alarm.at = now, next_ring(book, now)
     letters = [*_reminders(due, now), *others]
     # Sorted, so that two processes that queue letters for the same people cannot deadlock.

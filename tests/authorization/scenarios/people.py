@@ -4,6 +4,7 @@ from random import SystemRandom
 
 from models.people.actions import bells, devices, mandates, pins, ways
 from models.people.tables import Bell, BellKind, Invitation, PushSubscription
+from models.shared.post import ZaloGroup
 from tests.authorization.cast import ROLES
 from tests.authorization.scenarios.scoring import open_period
 
@@ -35,6 +36,9 @@ def play_settings(play):
     shown = device[: ways.SHOWN]
     leader.press(f"bells.mute:{shown}", "ways.forget", f"ways.end:{shown}")
     play.head.press("group.link", "features.switch:1:practices:0")
+    play.head.press("zalo.code:1", "zalo.switch:1:votes:0")
+    do(lambda s: setattr(s.get(ZaloGroup, 1), "address", "g1"))
+    play.head.press("zalo.unlink:1")
 
 
 def play_seats(play):

@@ -1,0 +1,166 @@
+"""Write the posts in a cluster's Zalo group. Each says only what every member may know."""
+
+from collections.abc import Callable, Mapping, Sequence
+from datetime import datetime
+from typing import Any
+
+from markupsafe import Markup
+
+from handlers.home import group_posts_view as view
+from handlers.home.group_view import render_voting_status
+from handlers.on import GROUP_LETTERS
+from handlers.record.record_view import describe_checkpoint
+from handlers.reminders.owed_view import describe_owed, format_link
+from handlers.reminders.reminders import load_owed
+from handlers.route import pack
+from handlers.screen import join_lines, join_paragraphs
+from handlers.turn import Turn
+from models.people.rules.group_posts import PostTopic, Question
+from models.people.tables import Cluster
+from models.record.queries import find_chain_head
+from models.reminders.queries import list_public_duties
+from models.reminders.rules.group import find_topic
+from models.scoring.queries.published import load_public_table, load_published_table
+from models.shared.refusals import Refusal
+from models.voting.queries.running import open_in, opened_together
+from models.voting.rules.motion import Form
+from models.year.queries.notices import list_coming_meetings, load_meeting_notice
+
+Params = Mapping[str, Any]
+
+
+def write_post(turn: Turn, cluster_id: int, kind: str, params: Params) -> Markup:
+    """Write a queued post as things stand now; empty if it is no longer true."""
+    try:
+        if kind in _WRITERS:
+            return _WRITERS[kind](turn, cluster_id, params)
+        return _write_shared_letter(turn, kind, params)
+    except Refusal:
+        return Markup()
+
+
+def _write_shared_letter(turn: Turn, kind: str, params: Params) -> Markup:
+    """Write what a Telegram group is told too, with a link in place of its button."""
+    route = ""
+    if kind == "ballot-opened":
+        votes = opened_together(turn.session, params["agenda"], params["opening"], turn.now)
+        if not any(vote.takes_votes(turn.now) and vote.form is not Form.PAPER for vote in votes):
+            return Markup()
+        route = pack("ballot.list", params["agenda"])
+    screen = GROUP_LETTERS[kind](turn, params)
+    if screen is None:
+        return Markup()
+    return join_lines(screen.text, route and format_link(turn.page, route, turn.t))
+
+
+def _write_greeting(turn: Turn, cluster_id: int, _params: Params) -> Markup:
+    return view.greet_group(turn.session.get_one(Cluster, cluster_id).name, turn.t)
+
+
+def _write_reminder(turn: Turn, cluster_id: int, params: Params) -> Markup:
+    """Remind of the `things`, or of all that is near if None, within the `topics` that are on."""
+    things = params["things"]
+    duties = [
+        duty
+        for duty in list_public_duties(turn.session, cluster_id, turn.now, things)
+        if find_topic(duty) in params["topics"]
+    ]
+    return describe_owed(load_owed(turn, cluster_id, duties), turn.now, turn.t)
+
+
+def _write_meeting(turn: Turn, _cluster_id: int, params: Params) -> Markup:
+    notice = load_meeting_notice(turn.session, params["meeting"])
+    if notice.starts_at <= turn.now:
+        return Markup()
+    return view.describe_meeting(notice, turn.page, turn.now, turn.t, news=params["news"])
+
+
+def _write_meeting_eve(turn: Turn, cluster_id: int, params: Params) -> Markup:
+    notice = load_meeting_notice(turn.session, params["meeting"])
+    if notice.is_cancelled or notice.starts_at != datetime.fromisoformat(params["starts"]):
+        return Markup()
+    return _write_meeting(turn, cluster_id, {**params, "news": "near"})
+
+
+def _write_table(turn: Turn, _cluster_id: int, params: Params) -> Markup:
+    table = load_public_table(turn.session, params["period"], turn.today)
+    return view.describe_table(table, turn.page, turn.t)
+
+
+def _write_cancellation(turn: Turn, _cluster_id: int, params: Params) -> Markup:
+    table = load_public_table(turn.session, params["period"], turn.today)
+    return view.say_period_cancelled(table, turn.t)
+
+
+def _write_answer(turn: Turn, cluster_id: int, params: Params) -> Markup:
+    question, t = Question(params["question"]), turn.t
+    if params.get("forwarded"):
+        return view.say_answered_privately(t)
+    if question is Question.PERSONAL:
+        return view.refer_personal_matter(turn.page, t)
+    if question is Question.UNKNOWN:
+        return view.explain_questions(turn.page, t)
+    topic = PostTopic.REMINDERS if question is Question.DUE else PostTopic(question.value)
+    return describe_topic(turn, cluster_id, topic) or view.say_nothing_about(topic, t)
+
+
+def describe_topic(turn: Turn, cluster_id: int, topic: PostTopic) -> Markup:
+    """Say how things stand in a topic, as an answer or a preview; empty if there is nothing."""
+    session, t = turn.session, turn.t
+    if topic is PostTopic.REMINDERS:
+        return _write_reminder(turn, cluster_id, {"things": None, "topics": [*PostTopic]})
+    if topic is PostTopic.MEETINGS:
+        notices = list_coming_meetings(session, cluster_id, turn.now)[:2]
+        return join_paragraphs(*(view.describe_meeting(n, turn.page, turn.now, t) for n in notices))
+    if topic is PostTopic.VOTES:
+        return _describe_open_votes(turn, cluster_id)
+    if topic is PostTopic.RESULTS:
+        table = load_published_table(session, cluster_id, turn.today)
+        return view.describe_table(table, turn.page, t) if table else Markup()
+    return join_lines(describe_checkpoint(find_chain_head(session, cluster_id), t))
+
+
+def _describe_open_votes(turn: Turn, cluster_id: int) -> Markup:
+    votes = open_in(turn.session, cluster_id, turn.now)
+    if not votes:
+        return Markup()
+    name = turn.session.get_one(Cluster, cluster_id).name
+    status = render_voting_status(cluster_id, name, votes, "", turn.now, turn.t)
+    return join_lines(status.text, format_link(turn.page, "", turn.t))
+
+
+def merge_posts(
+    posts: Sequence[tuple[int, str, Params]], topics: Sequence[PostTopic]
+) -> list[tuple[list[int], str, Params]]:
+    """Merge waiting posts (id, kind, parameters) so that nothing is said twice.
+
+    All reminders become one, as do the news of one meeting or table, and the last checkpoint of a
+    year covers the earlier ones. Each result has the ids of the posts that it stands for.
+    """
+    merged: dict[object, tuple[list[int], str, Params]] = {}
+    for post_id, kind, params in posts:
+        same = _SAME_NEWS.get(kind)
+        key = (kind, params.get(same) if same is not None else post_id)
+        ids, _, before = merged.get(key, ([], kind, {}))
+        if kind == "due":
+            things = before.get("things", [])
+            everything = things is None or "thing" not in params
+            news: Params = {"things": None if everything else [*things, params["thing"]]}
+            news = {**news, "topics": topics}
+        else:  # whoever has not read the invitation yet needs no word of its change
+            news = before if before.get("news") == "called" else params
+        merged[key] = [*ids, post_id], kind, news
+    return sorted(merged.values(), key=lambda post: post[1] == "checkpoint")
+
+
+_SAME_NEWS = {"due": "", "meeting": "meeting", "table": "period", "checkpoint": "year"}
+"""For each kind, the parameter that is equal in posts of which one is enough."""
+_WRITERS: Mapping[str, Callable[[Turn, int, Params], Markup]] = {
+    "linked": _write_greeting,
+    "answer": _write_answer,
+    "due": _write_reminder,
+    "period-cancelled": _write_cancellation,
+    "meeting": _write_meeting,
+    "meeting-eve": _write_meeting_eve,
+    "table": _write_table,
+}

@@ -1,0 +1,112 @@
+"""The head links the cluster's Zalo group, previews its posts, or sends a reminder by hand."""
+
+from dataclasses import replace
+from datetime import datetime
+
+from handlers import on
+from handlers.home import zalo_group_view as view
+from handlers.home.group_posts import describe_topic
+from handlers.i18n import translator
+from handlers.layout import Entry
+from handlers.screen import Screen
+from handlers.turn import Turn
+from models.people import access
+from models.people.access import Right
+from models.people.actions import zalo_group as act
+from models.people.queries.members import member_units
+from models.people.queries.zalo_group import GROUP_INVITATION, list_notified_units, load_group
+from models.people.rules.group_posts import PostTopic
+from models.reminders.queries import list_public_duties
+from models.reminders.rules.group import find_topic
+from models.shared.days import days_between
+from models.shared.duties import Duty, DutyKind
+
+WARNED_DAYS = 7
+"""So many days before a deadline, the head's home names the units that nothing reaches."""
+
+
+def _can_join(turn: Turn) -> bool:
+    return bool(turn.bells.get(GROUP_INVITATION))
+
+
+def _preview(turn: Turn, cluster_id: int, topic: PostTopic, right: Right) -> str:
+    cluster = access.cluster_for(turn.session, turn.me, cluster_id, right)
+    return describe_topic(replace(turn, t=translator(cluster.locale)), cluster_id, topic)
+
+
+@on.show("zalo.show")
+def show_zalo_group(turn: Turn, cluster_id: int) -> Screen:
+    """Show whether the group is linked, and which kinds of post it gets."""
+    access.require(turn.me, cluster_id, Right.RUN)
+    group = load_group(turn.session, cluster_id)
+    return view.render_group(group, turn.t, can_join=_can_join(turn))
+
+
+@on.act("zalo.code")
+def make_link_code(turn: Turn, cluster_id: int) -> Screen:
+    """Explain how to add the bot to the group, with the code that links it."""
+    if not _can_join(turn):
+        return show_zalo_group(turn, cluster_id)
+    code = act.make_link_code(turn.session, turn.me, cluster_id, turn.now, turn.chance)
+    return view.render_link_steps(cluster_id, turn.bells[GROUP_INVITATION], code, turn.t)
+
+
+@on.act("zalo.unlink")
+def unlink_group(turn: Turn, cluster_id: int) -> Screen:
+    """Stop posting in the group."""
+    act.unlink_group(turn.session, turn.me, cluster_id, turn.now)
+    notice = turn.t("✅ The bot no longer posts in the group.")
+    return show_zalo_group(turn, cluster_id).with_notice(notice)
+
+
+@on.show("zalo.topic")
+def show_topic(turn: Turn, cluster_id: int, topic: PostTopic) -> Screen:
+    """Say when a kind of post comes, and how it would read now."""
+    preview = _preview(turn, cluster_id, topic, Right.RUN)
+    return view.render_topic(load_group(turn.session, cluster_id), topic, preview, turn.t)
+
+
+@on.act("zalo.switch")
+def switch_topic(turn: Turn, cluster_id: int, topic: PostTopic, is_on: bool) -> Screen:
+    """Switch a kind of post on or off."""
+    act.switch_topic(turn.session, turn.me, cluster_id, topic, turn.now, on=is_on)
+    notice = view.say_switched(topic, turn.t, is_on=is_on)
+    return show_zalo_group(turn, cluster_id).with_notice(notice)
+
+
+@on.show("zalo.text")
+def show_reminder_text(turn: Turn, cluster_id: int) -> Screen:
+    """Show what the members owe, as a text to copy or share."""
+    text = _preview(turn, cluster_id, PostTopic.REMINDERS, Right.REMIND)
+    is_head = access.may(turn.me, cluster_id, Right.RUN)
+    return view.render_reminder_text(cluster_id, text, turn.t, is_head=is_head)
+
+
+def warn_of_unreached_units(turn: Turn, cluster_id: int) -> tuple[Entry, ...]:
+    """Name the units that owe something soon and that nothing reaches, for the head's home."""
+    session, group = turn.session, load_group(turn.session, cluster_id)
+    if group.gets(PostTopic.REMINDERS) and group.gets(PostTopic.MEETINGS):
+        return ()
+    told = {
+        *list_notified_units(session, cluster_id, turn.today),
+        *access.units_of(turn.me, cluster_id),
+    }
+    silent = [u for u in member_units(session, cluster_id, turn.today) if u.unit_id not in told]
+    owing = {
+        duty.unit_id
+        for duty in (list_public_duties(session, cluster_id, turn.now) if silent else ())
+        if _is_worth_a_reminder(duty, turn.now) and not group.gets(find_topic(duty))
+    }
+    names = [unit.short_name for unit in silent if unit.unit_id in owing]
+    if not names:
+        return ()
+    return (view.warn_of_unreached(group, names, turn.t, can_join=_can_join(turn)),)
+
+
+def _is_worth_a_reminder(duty: Duty, now: datetime) -> bool:
+    """Say whether its deadline is near, and it is not about to be settled in the hall."""
+    if duty.is_expected or duty.kind is DutyKind.BALLOT:
+        return False
+    if duty.kind is DutyKind.INVITATION and duty.until and not days_between(now, duty.until):
+        return False
+    return now <= duty.due_at and days_between(now, duty.due_at) <= WARNED_DAYS

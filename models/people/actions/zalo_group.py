@@ -1,0 +1,137 @@
+"""Link a cluster's Zalo group, choose what is posted there, and record how posting goes."""
+
+import re
+from datetime import datetime, timedelta
+from random import Random
+from typing import Any
+
+from sqlalchemy import update
+from sqlmodel import Session, col, select
+
+from models.people import access
+from models.people.access import Actor, Right
+from models.people.actions.codes import CODE_LETTERS, hash_of
+from models.people.outbox import (
+    enqueue_group_post,
+    enqueue_letter_at,
+    invalidate_screens,
+    recheck_reminders,
+)
+from models.people.queries.members import office_people
+from models.people.queries.zalo_group import find_group_cluster, get_topic
+from models.people.refusals import GroupTaken
+from models.people.rules.group_posts import PostTopic, read_topics
+from models.people.tables import Bell
+from models.shared.audit import note
+from models.shared.days import local_date
+from models.shared.post import GroupTrouble, ZaloGroup
+from models.shared.tables import insert_new
+
+CODE_LASTS = timedelta(minutes=30)
+"""Long enough for the group's leader to add the bot first."""
+_CODE = re.compile(rf"(?<![\w-])[{CODE_LETTERS}]{{4}}[-–]?[{CODE_LETTERS}]{{4}}(?![\w-])")
+
+
+def _lock_group(session: Session, me: Actor, cluster_id: int) -> ZaloGroup:
+    access.require(me, cluster_id, Right.RUN)
+    insert_new(session, ZaloGroup, cluster_id=cluster_id, code_hash="", muted="")
+    return session.get_one(ZaloGroup, cluster_id, with_for_update=True)
+
+
+def _redraw(session: Session, cluster_id: int, but: int | None = None) -> None:
+    invalidate_screens(session, get_topic(cluster_id), f"cluster:{cluster_id}", but=but)
+
+
+def make_link_code(
+    session: Session, me: Actor, cluster_id: int, now: datetime, chance: Random
+) -> str:
+    """Make the one-time code that links the group in which it is sent to the bot.
+
+    Only the head may. Only its hash is stored, and it replaces an earlier code.
+    """
+    group = _lock_group(session, me, cluster_id)
+    code = "".join(chance.choice(CODE_LETTERS) for _ in range(8))
+    group.code_hash, group.code_until = hash_of(code), now + CODE_LASTS
+    note(session, now, "zalo-code-made", f"cluster:{cluster_id}", **_name_actor(me, cluster_id))
+    return f"{code[:4]}-{code[4:]}"
+
+
+def _name_actor(me: Actor, cluster_id: int) -> dict[str, Any]:
+    return {"person_id": me.person_id, "cluster_id": cluster_id}
+
+
+def link_group(session: Session, address: str, text: str, now: datetime) -> bool:
+    """Link a Zalo group to the cluster whose valid code its message holds; say whether one does.
+
+    The cluster's former group gets nothing more. Raises GroupTaken.
+    """
+    hashes = _hash_codes(text)
+    valid = (col(ZaloGroup.code_hash).in_(hashes), col(ZaloGroup.code_until) > now)
+    group = session.exec(select(ZaloGroup).where(*valid).with_for_update()).first()
+    if group is None:
+        return False
+    cluster_id = group.cluster_id
+    group.code_hash, group.code_until = "", None  # the whole group has read it
+    if find_group_cluster(session, address) not in (None, cluster_id):
+        raise GroupTaken
+    group.address, group.trouble = address, None
+    note(session, now, "zalo-linked", f"cluster:{cluster_id}", cluster_id=cluster_id)
+    for kind in ("linked", "due"):
+        enqueue_group_post(session, now, kind, f"linked:{hashes[0][:20]}", cluster_id)
+    _redraw(session, cluster_id)
+    recheck_reminders(session, cluster_id, now)
+    return True
+
+
+def _hash_codes(text: str) -> list[str]:
+    return [hash_of(code) for code in _CODE.findall(text.upper())[:5]]
+
+
+def end_personal_codes(session: Session, text: str) -> None:
+    """End a person's code for connecting Zalo that was sent to a group, for others to copy."""
+    if hashes := _hash_codes(text):
+        exposed = col(Bell.code_hash).in_(hashes)
+        session.execute(update(Bell).where(exposed).values(code_hash="", code_until=None))
+
+
+def unlink_group(session: Session, me: Actor, cluster_id: int, now: datetime) -> None:
+    """Stop posting in the cluster's group. Only the head may; repeating it changes nothing."""
+    group = _lock_group(session, me, cluster_id)
+    if group.address is None:
+        return
+    group.address = group.trouble = group.posted_at = None
+    note(session, now, "zalo-unlinked", f"cluster:{cluster_id}", **_name_actor(me, cluster_id))
+    _redraw(session, cluster_id, me.chat)
+
+
+def switch_topic(
+    session: Session, me: Actor, cluster_id: int, topic: PostTopic, now: datetime, *, on: bool
+) -> None:
+    """Switch a kind of post on or off, also for posts that wait. Only the head may."""
+    group = _lock_group(session, me, cluster_id)
+    muted = read_topics(group.muted)
+    if on == (topic not in muted):
+        return
+    group.muted = " ".join(sorted(muted ^ {topic}))
+    actor = _name_actor(me, cluster_id)
+    note(session, now, "zalo-switched", f"cluster:{cluster_id}", new={topic.value: on}, **actor)
+    _redraw(session, cluster_id, me.chat)
+
+
+def record_posting(
+    session: Session, cluster_id: int, trouble: GroupTrouble | None, now: datetime
+) -> None:
+    """Record that a post arrived, or why not. The head then learns whom to remind by hand."""
+    group = session.get(ZaloGroup, cluster_id, with_for_update=True)
+    if group is None or group.address is None:
+        return
+    if trouble is None:
+        group.posted_at = now
+    elif group.trouble is None:
+        today = local_date(now)
+        key, params = f"{cluster_id}:group:{today}", {"cluster": cluster_id, "people": []}
+        for head in office_people(session, cluster_id, today):
+            enqueue_letter_at(session, now, now, "pass-on", key, head, params)
+    if trouble is not group.trouble:
+        group.trouble = trouble
+        _redraw(session, cluster_id)

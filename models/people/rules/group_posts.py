@@ -1,0 +1,98 @@
+"""What the bot posts in a cluster's Zalo group and when, and what it is asked there."""
+
+import re
+from datetime import datetime, timedelta
+from enum import StrEnum
+from typing import NamedTuple
+
+from models.people.rules.rest import allowed
+from models.shared.days import ZONE
+from models.shared.text import fold
+
+QUIET_FROM, QUIET_TO = 21, 7
+
+
+class PostTopic(StrEnum):
+    """The kinds of news that the head can switch off."""
+
+    REMINDERS = "reminders"
+    MEETINGS = "meetings"
+    VOTES = "votes"
+    RESULTS = "results"
+    CHECKPOINTS = "checkpoints"
+
+
+class PostRule(NamedTuple):
+    """How a kind of post is treated. One without a topic is a reply, which is always sent."""
+
+    topic: PostTopic | None
+    wait: timedelta
+    """How long it waits for other news, to share one message with it."""
+
+
+_BRIEFLY, _A_WHILE = timedelta(seconds=20), timedelta(minutes=15)
+POST_RULES = {
+    "linked": PostRule(None, timedelta(seconds=3)),
+    "answer": PostRule(None, timedelta()),
+    "due": PostRule(PostTopic.REMINDERS, _BRIEFLY),
+    "period-cancelled": PostRule(PostTopic.REMINDERS, _BRIEFLY),
+    "meeting": PostRule(PostTopic.MEETINGS, _BRIEFLY),
+    "meeting-eve": PostRule(PostTopic.MEETINGS, _BRIEFLY),
+    "ballot-opened": PostRule(PostTopic.VOTES, _BRIEFLY),
+    "lot-announced": PostRule(PostTopic.VOTES, _BRIEFLY),
+    "ballot-counted": PostRule(PostTopic.RESULTS, _A_WHILE),
+    "lot-result": PostRule(PostTopic.RESULTS, _A_WHILE),
+    "table": PostRule(PostTopic.RESULTS, _A_WHILE),
+    "checkpoint": PostRule(PostTopic.CHECKPOINTS, timedelta(hours=4)),
+}
+
+
+def read_topics(stored: str) -> frozenset[PostTopic]:
+    """Return the topics in a stored list of words."""
+    return frozenset(topic for topic in PostTopic if topic in stored.split())
+
+
+def find_daytime(moment: datetime) -> datetime:
+    """Return the first moment from this one on at which a group may be disturbed."""
+    return allowed(moment, ZONE.key, QUIET_FROM, QUIET_TO)
+
+
+class Question(StrEnum):
+    """What somebody in the group wants to know."""
+
+    DUE = "due"
+    MEETINGS = "meetings"
+    VOTES = "votes"
+    RESULTS = "results"
+    PERSONAL = "personal"
+    """It concerns the asker or their unit alone, so it is not answered in the group."""
+    UNKNOWN = "unknown"
+
+
+_ME = "(?:toi|minh|em|chi|anh|chau|ta)"
+_PATTERNS = {
+    Question.PERSONAL: (
+        r"dang nhap|mat khau|pin|(?:lay|xin|quen|gui|cap)(?: lai)? ma|ma (?:moi|tham gia)"
+        rf"|(?:may|bao nhieu) diem|diem cua|(?:cua|don vi|co quan|ben) {_ME}|xin vang"
+        r"|^(?:nop bai|nop bang|tu cham|cham diem|du hop|menu)(?: diem)?(?: a| nhe)?$|sign in|my"
+    ),
+    Question.RESULTS: r"ket qua|xep hang|cong bo|dung (?:dau|nhat)|results?|ranking",
+    Question.VOTES: r"bieu quyet|bo phieu|bau|votes?|voting",
+    Question.MEETINGS: r"(?<!tong )(?<!phu )(?<!truong )hop|hoi nghi|meeting",
+    Question.DUE: (
+        r"han|khi nao|bao gio|(?:chua|da) (?:nop|xong|ky)|con thieu|tien do|viec gi|nhac"
+        r"|deadline|due|missing"
+    ),
+}
+_ASKS = re.compile(r"\?|\b(?:nao|bao gio|o dau|may gio|ai|gi|hoi (?!nghi))\b")
+
+
+def read_question(text: str, *, is_mention: bool) -> Question | None:
+    """Classify a message to the bot. None is for a mere remark in reply to a post, such as “ok”."""
+    folded = fold(text)
+    if not is_mention and not _ASKS.search(folded):
+        return None
+    for question, pattern in _PATTERNS.items():
+        if re.search(rf"\b(?:{pattern})\b", folded):
+            return question
+    return Question.UNKNOWN if is_mention else None

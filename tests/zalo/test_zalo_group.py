@@ -1,0 +1,433 @@
+"""The cluster's Zalo group. `-s -k year` prints the transcript of a year."""
+
+import re
+from datetime import UTC, datetime, timedelta
+
+import pytest
+from hypothesis import given, settings
+from hypothesis import strategies as st
+from markupsafe import escape
+
+from bot.sending.styled import drop_middle_lines, measure_markup, split_bold
+from bot.zalo.quota import Quota
+from models.criteria.tables import CriteriaSet
+from models.people.rules.group_posts import Question, read_question
+from models.people.tables import Account, Bell, BellKind, Cluster
+from models.scoring.actions import period as period_act
+from models.scoring.actions.cancelling import cancel_period
+from models.scoring.actions.proxy import enter_sheet
+from models.scoring.rules.totals import WHOLE
+from models.scoring.tables import PeriodCode
+from models.shared.post import Alarm, GroupPost, Inbox, ZaloGroup
+from models.voting.actions.hands import enter_remaining_hands
+from models.voting.rules.motion import Form
+from models.year.actions import meeting as meeting_act
+from models.year.actions import rollcall
+from models.year.rules.meeting import Part
+from tests.notifications.mail_helpers import PAGE
+from tests.page.visitor import Visitor, served
+from tests.reminders.reminding_helpers import until
+from tests.scoring.proxy_helpers import Absent
+from tests.scoring.way import Way
+from tests.voting.room import Room, SparseSitting
+from tests.voting.sessions import Sitting
+from tests.year.meetings import OTHER_HEAD, TITLE, Gathering
+from tests.zalo.platforms import Group, Zalo, fetch_group_code
+from tests.zalo.zalo_chat_helpers import answered, start
+
+SHEET = "Bảng tự chấm điểm Tổng kết năm 2026"
+UNREACHED = "đơn vị không nhận được tin nhắc"
+BY_HAND = "được nhắc trực tiếp"
+
+
+async def link_group(stage):
+    zalo = await start(stage)
+    head, group = await stage.head(), Group(zalo)
+    await group.link(head)
+    return zalo, head, group
+
+
+async def live_until(stage, year, month, day):
+    """Let time pass until 8:00 of a day in Vietnam, stopping wherever the bot has work."""
+    end = datetime(year, month, day, 1, tzinfo=UTC)
+    await stage.settle()
+    while (now := stage.clock()) < end:
+        times = [row.at for row in stage.rows(Alarm, cluster_id=1)]
+        times += [row.due_at for row in stage.rows(GroupPost) if row.due_at]
+        await stage.later(
+            seconds=(min([end, *(t for t in times if t > now)]) - now).total_seconds()
+        )
+
+
+# -- linking --------------------------------------------------------------------------------------
+
+
+async def test_a_mention_with_the_code_links_the_group_once(either_stage):
+    stage, zalo = either_stage, await start(either_stage)
+    head, group, other = await stage.head(), Group(zalo), Group(zalo, "other")
+    stage.open_period()
+    code = await fetch_group_code(head)
+
+    assert "https://bot.zaloplatforms.com/groups/invite/bot.thidua" in "".join(head.texts)
+    assert "chưa nối với cụm nào" in await group.ask("hạn nộp khi nào")
+
+    event = group.write(f"mã {code.lower()} nhé")
+    greeting = await group.deliver(event, event)
+
+    assert "nhắc việc của Cụm thi đua số 10" in greeting
+    assert greeting.count(SHEET) == 1
+    assert group.arrivals[-1].bold[1] == f"🔔 {SHEET}"
+    assert await group.wait(minutes=5) == ""
+    assert "chưa nối với cụm nào" in await other.ask(code)
+    assert [row.address for row in stage.rows(ZaloGroup)] == [group.address]
+
+    await head.tap_data("zalo.show:1")
+
+    assert "Đã nối" in head.card
+
+
+async def test_an_old_code_and_another_clusters_group_are_refused(stage):
+    zalo, head, group = await link_group(stage)
+    other_head = await stage.joins(OTHER_HEAD, cluster=stage.rows(Cluster, id=2)[0].code)
+    late = await fetch_group_code(head)
+    await stage.later(minutes=31)
+
+    assert "mã đã hết hạn" in await Group(zalo, "other").ask(late)
+    assert "cụm" in (await group.link(other_head, 2)).lower()
+    assert [row.address for row in stage.rows(ZaloGroup)] == [group.address, None]
+
+
+async def test_a_personal_code_in_a_group_connects_nobody_and_ends(stage):
+    zalo, _, group = await link_group(stage)
+    async with served(stage) as url:
+        visitor = await Visitor(stage, url).joins("Kho bạc")
+        await visitor.look("/s/bells.show")
+        await visitor.tap("Qua Zalo")
+        code = re.search(r"\b\w{4}-\w{4}\b", visitor.secret)[0]
+    await group.ask(code, "her")
+    await zalo.platform.post(zalo.platform.compose("a reader", code))
+
+    assert stage.rows(Bell)[0].address == ""
+
+
+async def test_after_unlinking_nothing_more_is_posted(stage):
+    _, head, group = await link_group(stage)
+    stage.open_period()
+    await head.tap_data("zalo.show:1")
+    await head.tap("Thôi gửi")
+
+    assert await group.wait(minutes=5) == ""
+
+
+# -- posts ----------------------------------------------------------------------------------------
+
+
+async def test_a_year_in_which_only_the_head_has_joined(stage):
+    _, head, group = await link_group(stage)
+    period = Absent(stage)
+    sheets = [sheet.id for sheet in stage.do(period.sheets)]
+
+    def receive_on_paper(*places):
+        for place in places:
+            period.sheet_id = sheets[place]
+            period.do(period.head, enter_sheet, period.paper(**{WHOLE: 990 - 7 * place}), 0)
+
+    await live_until(stage, 2026, 11, 18)
+    period.submit_all(but=range(1, 8))
+    receive_on_paper(1, 2)
+    await live_until(stage, 2026, 11, 21)
+    receive_on_paper(3, 4, 5)
+    await live_until(stage, 2026, 11, 25)
+    receive_on_paper(6, 7)
+    period.close()
+    period.appraise_all()
+    period.open()
+    await live_until(stage, 2026, 12, 1)
+    meeting = Gathering(stage)
+    meeting.change({Part.PLACE: "Hội trường Cục Thuế"})
+    await live_until(stage, 2026, 12, 15)
+
+    assert not re.search(r"\b9\d\d\b", "".join(group.posts))
+
+    meeting.by(rollcall.open_roll, meeting.id, None)
+    hall = SparseSitting(stage, meeting_id=meeting.id)
+    for unit_id, _ in hall.units():
+        meeting.by(rollcall.come, meeting.id, unit_id, 0, who=dict(hall.units())[unit_id])
+    for title in ("Thông qua báo cáo tổng kết", "Thông qua phương hướng năm 2027"):
+        motion = hall.add(form=Form.OPEN, title=title)
+        hall.open()
+        hall.by(enter_remaining_hands, motion, ["yes"])
+        hall.count_or_ask(motion)
+        await stage.later(minutes=4)
+    period.agree()
+    period.publish()
+    await live_until(stage, 2027, 6, 14)
+    table = stage.rows(CriteriaSet, cluster_id=1)[-1].model_dump(exclude={"id"})
+    stage.do(lambda session: session.add(CriteriaSet(**table | {"year": 2027})))
+    stage.open_period(days=11, code=PeriodCode.MID_YEAR)
+    await live_until(stage, 2027, 6, 30)
+    print(group.transcript(), f"\n\n{len(group.posts)} posts")
+
+    reminders = [post for post in group.posts if SHEET in post]
+    assert [re.search(r"Còn (\d) đơn vị|tất cả", post)[1] for post in reminders] == [
+        None,
+        "5",
+        "2",
+    ]
+    assert all(PAGE in post for post in reminders)
+    assert sum(TITLE in post for post in group.posts) == 3
+    assert any(re.search(r"🏆 .*\n1\. Cục Thuế.*\n2\. .*: 983", post) for post in group.posts)
+    assert any("Chuẩn bị" in post and "2027" in post for post in group.posts)
+    assert sum("Thông qua" in post for post in group.posts) == 1
+    assert len(group.posts) <= 15
+    assert all(7 <= (each.at.hour + 7) % 24 < 21 for each in group.arrivals)
+    assert len(stage.rows(Account)) == 1
+    assert not [text for text in head.texts if BY_HAND in text]
+
+
+async def test_an_opened_vote_has_its_link_and_its_result_shares_a_post_with_the_checkpoint(stage):
+    _, _, group = await link_group(stage)
+    sitting = Sitting(stage)
+    motion = sitting.add(title="Thông qua kế hoạch")
+    sitting.open()
+    opened = await group.wait(seconds=1)
+
+    assert "Thông qua kế hoạch" in opened
+    assert f"{PAGE}/s/ballot.list:{sitting.id}" in opened
+
+    sitting.cast(motion, "Kho bạc", "no")
+    status = await group.ask("ai chưa bỏ phiếu")
+
+    assert "Hải quan" in status
+    assert "Kho bạc" not in status
+    assert "đồng ý" not in status.lower()
+
+    for _, unit in sitting.units():
+        if "Kho bạc" not in unit:
+            sitting.cast(motion, unit, "yes")
+    await stage.later(minutes=61)
+    before = len(group.posts)
+    result = await group.wait(minutes=16)
+
+    assert "Thông qua kế hoạch" in result
+    assert "Nhật ký" in result
+    assert await group.wait(hours=5) == ""
+    assert len(group.posts) == before + 1
+
+
+async def test_a_show_of_hands_that_is_over_is_not_announced_as_open(stage):
+    _, _, group = await link_group(stage)
+    room = Room(stage)
+    motion = room.add(form=Form.OPEN)
+    room.open()
+    room.by(enter_remaining_hands, motion, ["yes"])
+    room.count_or_ask(motion)
+    posts = await group.wait(minutes=16)
+
+    assert "ballot.list" not in posts
+    assert "Kết quả" in posts
+
+
+async def test_changes_and_cancellations_are_told_and_end_their_reminders(stage):
+    _, _, group = await link_group(stage)
+    period, meeting = Way(stage), Gathering(stage)
+    await group.wait(minutes=1)
+    meeting.change({Part.PLACE: "Phòng <b>2</b>"})
+    meeting.by(period_act.move_deadline, period.period_id, stage.clock() + timedelta(days=21))
+    news = await group.wait(minutes=1)
+
+    assert "Địa điểm: Phòng <b>2</b>" in news
+    assert "30/11" in news
+
+    meeting.by(meeting_act.cancel, meeting.id, "Trùng lịch")
+    meeting.by(cancel_period, period.period_id)
+    news = await group.wait(minutes=1)
+    count = len(group.posts)
+    await live_until(stage, 2026, 12, 16)
+
+    assert f"Hủy cuộc họp: {TITLE}" in news
+    assert "đã hủy" in news
+    assert not [post for post in group.posts[count:] if TITLE in post or SHEET in post]
+
+
+async def test_news_waits_for_the_morning_but_a_question_is_answered_at_night(stage):
+    _, _, group = await link_group(stage)
+    await until(stage, 9, 22)
+    Gathering(stage)
+
+    assert await group.wait(minutes=5) == ""
+    assert "Hiện không có" in await group.ask("có bỏ phiếu không")
+
+    await until(stage, 10, 7)
+
+    assert f"Mời họp: {TITLE}" in group.posts[-1]
+
+
+async def test_the_head_previews_a_kind_of_post_and_switches_it_off(stage):
+    _, head, group = await link_group(stage)
+    stage.open_period()
+    posted = await group.wait(minutes=1)
+    await head.tap_data("zalo.show:1")
+    await head.tap("Hạn nộp")
+
+    assert posted in head.card
+
+    await head.tap("Tắt loại tin này")
+    Gathering(stage)
+    await live_until(stage, 2026, 11, 21)
+
+    assert [SHEET in post for post in group.posts[2:]] == [False]
+    assert [text for text in head.texts if BY_HAND in text]
+
+
+async def test_a_429_a_timeout_and_a_restart_lose_and_double_no_post(either_stage):
+    stage, (zalo, _, group) = either_stage, await link_group(either_stage)
+    zalo.platform.busy = zalo.platform.timeouts = 1
+    stage.open_period()
+
+    assert await group.wait(seconds=1) == ""
+
+    stage.do(stage.app.group_sender._claim_next)
+    await zalo.restart()
+    for _ in range(4):
+        await group.wait(minutes=3)
+
+    assert zalo.platform.busy == zalo.platform.timeouts == 0
+    assert [SHEET in post for post in group.posts] == [False, True]
+
+
+async def test_once_the_bot_is_removed_the_head_is_told_to_remind_by_hand(stage):
+    zalo, head, group = await link_group(stage)
+    stage.open_period()
+    await group.wait(minutes=1)
+    zalo.platform.groups.clear()
+    await live_until(stage, 2026, 11, 21)
+
+    assert SHEET in next(text for text in head.texts if BY_HAND in text)
+
+    await head.tap_data("zalo.show:1")
+
+    assert "bot còn trong nhóm không" in head.card
+
+    await Group(zalo).ask("hạn nộp")
+    await head.tap_data("zalo.show:1")
+
+    assert "Đã nối" in head.card
+
+
+async def test_where_the_bot_cannot_join_the_same_text_is_copied_or_shared(stage):
+    zalo = Zalo(stage, BellKind.ZALO_BOT)
+    zalo.platform.can_join_groups = False
+    await zalo.restart()
+    stage.open_period()
+    async with served(stage) as url:
+        head = await Visitor(stage, url).joins("Cục Thuế")
+        await head.look("/s/zalo.show:1")
+
+        assert "chưa vào được nhóm Zalo" in head.card
+
+        await head.tap("Tự gửi lời nhắc")
+
+    shared = head.answer.text.partition('class="to-share"')[2]
+    assert shared.index(SHEET) < shared.index("Sao chép") < shared.index("Chia sẻ")
+
+
+async def test_the_heads_home_names_the_unreached_units_until_the_group_is_linked(stage):
+    zalo, head = await start(stage), await stage.head()
+    await stage.joins("Kho bạc")
+    stage.open_period()
+    await head.send("/start")
+
+    assert UNREACHED not in head.card
+
+    await until(stage, 17, 8)
+    await head.send("/start")
+    (warning,) = (line for line in head.card.splitlines() if UNREACHED in line)
+
+    assert f"6 {UNREACHED}" in warning
+    assert "Hải quan" in warning
+    assert "Kho bạc" not in warning
+
+    await head.tap(UNREACHED)
+
+    assert "Nối nhóm Zalo" in head.buttons
+
+    await Group(zalo).link(head)
+    await head.send("/start")
+
+    assert UNREACHED not in head.card
+
+
+# -- questions ------------------------------------------------------------------------------------
+
+
+async def test_a_question_gets_what_every_member_may_know(stage):
+    _, _, group = await link_group(stage)
+    period = Way(stage)
+    period.submit_all(but=(6, 7))
+    Gathering(stage)
+    await group.wait(minutes=1)
+
+    assert "Còn 2 đơn vị" in await group.ask("ai chưa nộp")
+    assert await group.ask("hạn nộp khi nào") == "", "the answer stands just above"
+    assert "15/12" in await group.ask("khi nào họp ạ?")
+    assert "Chưa có kết quả" in await group.ask("cho xem kết quả xếp hạng")
+    assert "không nêu trong nhóm" in await group.ask("Kho bạc được bao nhiêu điểm")
+    assert "có thể hỏi" in await group.ask("xin chào")
+    assert await group.deliver(group.write("Đã nhận, sẽ nộp đúng hạn", mention=False)) == ""
+    assert not [row for row in stage.rows(Inbox) if row.body]
+
+
+async def test_a_personal_question_is_answered_in_private_and_answers_no_item(stage):
+    zalo, _, group = await link_group(stage)
+    chat = await zalo.join("Kho bạc")
+    stage.open_period()
+    await group.wait(minutes=1)
+    await chat.send("A")
+    await chat.choose("Bắt đầu")
+
+    assert "tin nhắn riêng" in await group.ask("95", chat.address)
+
+    await group.ask("đăng nhập", chat.address)
+
+    assert "/vao#" in chat.last
+    assert "/vao#" not in "".join(group.posts)
+    assert not answered(stage)
+
+
+async def test_questions_leave_the_months_last_messages_to_the_reminders(stage):
+    stage.quota = Quota(monthly=1)
+    _, _, group = await link_group(stage)
+    stage.open_period()
+
+    assert SHEET in await group.wait(minutes=1)
+    assert await group.ask("hạn nộp khi nào") == ""
+
+
+@pytest.mark.parametrize(
+    ("text", "question"),
+    [
+        ("cho em hỏi hạn nộp là hôm nào", Question.DUE),
+        ("don vi nao chua nop", Question.DUE),
+        ("bảng tổng hợp khi nào xong", Question.DUE),
+        ("hội nghị họp ở đâu", Question.MEETINGS),
+        ("kết quả bỏ phiếu", Question.RESULTS),
+        ("đơn vị tôi đã nộp chưa", Question.PERSONAL),
+        ("tôi quên mã", Question.PERSONAL),
+        ("nộp bài", Question.PERSONAL),
+        ("", Question.UNKNOWN),
+    ],
+)
+def test_a_mention_is_classified(text, question):
+    assert read_question(text, is_mention=True) is question
+
+
+@settings(max_examples=60, derandomize=True)
+@given(st.lists(st.text(), min_size=1, max_size=20), st.integers(10, 200))
+def test_any_text_stays_text_and_is_cut_to_fit(lines, room):
+    markup = "\n".join(f"<b>{escape(line)}</b>" for line in lines)
+    text, bold = split_bold(markup)
+
+    assert text == "\n".join(lines)
+    assert len(bold) == len([line for line in lines if line])
+    assert measure_markup(drop_middle_lines(markup, room)) <= room
