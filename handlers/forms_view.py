@@ -10,11 +10,15 @@ from markupsafe import Markup
 from handlers import screen
 from handlers.forms import Field, Form, Offer, format_as_typed
 from handlers.i18n import Translator
+from handlers.layout import Entry
+from handlers.route import pack
 from handlers.screen import Rows, Screen, button, join_lines, split_into_rows, to_plain_text
 from models.shared.refusals import Refusal
 
 SAID = 300
 """Characters of a label, a hint or a reason on a page."""
+EXCERPT = 100
+"""Characters of an answer in the overview of a form."""
 PENCIL = "✏️ "
 """Says in a chat that a button changes something."""
 
@@ -43,6 +47,24 @@ def list_field_buttons(form: Form[Any], t: Translator, name: str, *args: object)
     """Return a button for each field, by which it is asked again."""
     fields = form.fields.values()
     return split_into_rows([button(t(field.label), name, *args, field.name) for field in fields], 2)
+
+
+def list_field_entries(
+    form: Form[Any], answers: Mapping[str, str], t: Translator, name: str, *args: object
+) -> tuple[Entry, ...]:
+    """Return a row for each of the `answers`, which shows its start and asks for it again."""
+    entries = []
+    for key, answer in answers.items():
+        excerpt = to_plain_text(" ".join(answer.split()), EXCERPT)
+        entries.append(
+            Entry(
+                t(form.field(key).label),
+                note=excerpt,
+                to=pack(name, *args, key),
+                action=t("Edit") if answer else t("Add"),
+            )
+        )
+    return tuple(entries)
 
 
 def list_page_fields(

@@ -654,7 +654,7 @@ async def test_a_roll_follows_when_its_meeting_is_cancelled_and_a_reason_keeps_t
 
     await officer.tap_data(f"meeting.cancel:{meeting.id}")
     await officer.send("bão số 12 đổ bộ vào đất liền")
-    await officer.tap("🚫 Hủy cuộc họp")
+    await officer.tap("Hủy cuộc họp")
     await stage.later(seconds=2)
 
     assert "đã bị hủy" in card(head)

@@ -1,7 +1,7 @@
 """Screens of an invited unit: its invitation, and the questions that its answer needs."""
 
 from collections.abc import Mapping, Sequence
-from dataclasses import asdict
+from dataclasses import asdict, replace
 from datetime import date, datetime
 from functools import partial
 from typing import Any
@@ -10,24 +10,27 @@ from markupsafe import Markup
 
 from handlers.forms_view import list_page_fields
 from handlers.i18n import Translator
+from handlers.layout import Entry, Layout, Status
 from handlers.paging import select_page
 from handlers.route import pack
-from handlers.screen import Button, File, Screen, button, join_lines, join_paragraphs
-from handlers.words import bold, home_button, quote, small
+from handlers.screen import Button, File, Screen, button, compose, join_lines
+from handlers.words import home_button
 from handlers.year.ics import Event, render_calendar_file
+from handlers.year.layout_parts import collect, fact, list_warnings, make_rows
 from handlers.year.meetings.invited_form import ANSWER, AnswerDraft
 from handlers.year.meetings.meeting_letters_view import (
+    fold_programme,
     format_delegate,
-    format_full_answer,
-    format_invitation,
     format_meeting_kind,
-    format_programme_excerpt,
-    format_time_and_place,
+    lay_out_own_invitation,
+    list_answer_entries,
+    list_time_and_place,
     make_answer_rows,
     make_paper_rows,
     make_topic,
     split_programme,
 )
+from handlers.year.meetings.meeting_view import mark_cancelled
 from models.people.queries.members import Speaker
 from models.year.queries.meeting import Invited, MeetingState
 from models.year.tables import Reply
@@ -46,23 +49,26 @@ def render_meeting(
 
     `there`: the unit is at the meeting already, so it is not asked whether it comes.
     """
-    meeting_id = state.meeting_id
-    can_answer = state.stands(now) and not there
-    rows: list[tuple[Button, ...]] = []
-    if own is not None and can_answer:
-        rows += make_answer_rows(state, own, t)
-    if not state.is_cancelled:
-        rows += make_paper_rows(state, t)
-        rows.append((_make_roll_button(state, now, t),))
-    back = (
-        button(t("◀️ Back to the meeting"), "meeting.show", meeting_id)
-        if office
-        else button(t("◀️ Meetings"), "meeting.list", state.cluster_id)
+    meeting_id, can_answer = state.meeting_id, state.stands(now) and not there
+    rows = make_rows(
+        *(make_answer_rows(state, own, t) if own and can_answer else ()),
+        *(
+            ()
+            if state.is_cancelled
+            else (*make_paper_rows(state, t), _make_roll_button(state, now, t))
+        ),
+        (
+            button(t("◀️ Back to the meeting"), "meeting.show", meeting_id, role="back")
+            if office
+            else button(t("◀️ Meetings"), "meeting.list", state.cluster_id, role="back"),
+            home_button(t),
+        ),
     )
-    rows.append((back, home_button(t)))
-    return Screen(
-        _format_meeting(state, own, t, stands=can_answer, there=there),
-        tuple(rows),
+    return compose(
+        _lay_out_open_invitation(state, own, t)
+        if own and can_answer
+        else _lay_out_summary(state, own, t, there=there),
+        rows,
         route=pack("invited.show", meeting_id, *_list_invitation_args(state, own)),
         takes=_pack_proof_route(state, own) if own and can_answer and _may_send_proof(own) else "",
         topic=make_topic(meeting_id),
@@ -83,45 +89,39 @@ def _may_send_proof(own: Invited | None) -> bool:
 
 
 def _make_roll_button(state: MeetingState, now: datetime, t: Translator) -> Button:
-    style = "primary" if state.started(now) else ""
-    return button(t("📝 Roll call"), "rollcall.show", state.meeting_id, style=style)
+    roll = button(t("Roll call"), "rollcall.show", state.meeting_id)
+    return replace(roll, style="primary") if state.started(now) else replace(roll, role="link")
 
 
-def _format_meeting(
-    state: MeetingState, own: Invited | None, t: Translator, *, stands: bool, there: bool
-) -> Markup:
-    if own is None or not stands:
-        return join_paragraphs(
-            join_lines(
-                bold(Markup("{}").format(state.title)), small(format_meeting_kind(state.kind, t))
-            ),
-            state.is_cancelled
-            and t("🚫 The meeting has been cancelled. Reason: %(why)s", why=state.cancelled_why),
-            format_time_and_place(state, t),
-            format_programme_excerpt(state, t),
-            there and bold(t("✅ The unit is at the meeting.")),
-            t("Your unit is not invited.")
-            if own is None
-            else own.reply and format_full_answer(own, t),
-        )
-    change_hint = (
-        t("The answer can be changed until the meeting begins; the last one counts.")
-        if own.stands
-        else ""
-    )
-    proof_hint = (
-        t("The authorisation can be sent here as a file or a picture.")
-        if _may_send_proof(own) and not own.proof
-        else ""
-    )
-    return join_paragraphs(
-        format_invitation(state, own.name, t),
-        join_lines(
-            format_full_answer(own, t),
-            change_hint and small(change_hint),
-            proof_hint and small(proof_hint),
+def _lay_out_summary(
+    state: MeetingState, own: Invited | None, t: Translator, *, there: bool
+) -> Layout:
+    layout = Layout(
+        state.title,
+        context=format_meeting_kind(state.kind, t),
+        status=Status(t("The unit is at the meeting"), "good") if there else None,
+        entries=(
+            *list_time_and_place(state, t),
+            *(list_answer_entries(own, t) if own and own.reply else ()),
         ),
+        footnote="" if own else t("Your unit is not invited."),
+        details=fold_programme(state, t),
+        section=t("Meetings"),
     )
+    return mark_cancelled(layout, state, t) if state.is_cancelled else layout
+
+
+def _lay_out_open_invitation(state: MeetingState, own: Invited, t: Translator) -> Layout:
+    hints = join_lines(
+        own.stands
+        and t("The answer can be changed until the meeting begins; the last one counts."),
+        _may_send_proof(own) and not own.proof and _ask_for_proof(t),
+    )
+    return replace(lay_out_own_invitation(state, own, t), footnote=hints)
+
+
+def _ask_for_proof(t: Translator) -> Markup:
+    return t("If there is an authorisation, please send it here as a file or a picture.")
 
 
 def render_programme(state: MeetingState, page: int, t: Translator) -> Screen:
@@ -130,31 +130,35 @@ def render_programme(state: MeetingState, page: int, t: Translator) -> Screen:
     current = select_page(
         split_programme(state.programme), page, 1, "invited.programme", meeting_id
     )
-    text = join_paragraphs(
-        join_lines(bold(Markup("{}").format(state.title)), small(t("Programme"))),
-        Markup("{}").format(current.rows[0]) if state.programme else t("(none yet)"),
+    layout = Layout(
+        t("Programme"),
+        context=state.title,
+        body=current.rows[0] if state.programme else t("(none yet)"),
     )
-    back = (button(t("◀️ Back to the invitation"), "invited.show", meeting_id, style="primary"),)
-    return Screen(
-        text,
-        (back, *current.turning),
-        route=current.route,
-        topic=make_topic(meeting_id),
+    back = button(t("◀️ Back to the invitation"), "invited.show", meeting_id, role="back")
+    return compose(
+        layout, make_rows(*current.turning, back), route=current.route, topic=make_topic(meeting_id)
+    )
+
+
+def _lay_out_question(
+    state: MeetingState, own: Invited, t: Translator, question: str, *entries: Entry
+) -> Layout:
+    return Layout(
+        state.title,
+        context=own.name,
+        entries=(*list_time_and_place(state, t), *entries),
+        question=question,
+        section=t("Answers to the invitation"),
     )
 
 
 # -- questions --------------------------------------------------------------------------------
 
 
-def _format_heading(state: MeetingState, own: Invited, t: Translator) -> Markup:
-    return join_lines(
-        bold(Markup("{}").format(state.title)), format_time_and_place(state, t), small(own.name)
-    )
-
-
 def _make_back_row(state: MeetingState, own: Invited, t: Translator) -> tuple[Button, ...]:
     args = (state.meeting_id, *_list_invitation_args(state, own))
-    return (button(t("◀️ Back to the invitation"), "invited.show", *args),)
+    return (button(t("◀️ Back to the invitation"), "invited.show", *args, role="back"),)
 
 
 MAX_COLLEAGUES = 4
@@ -178,25 +182,30 @@ def ask_field(
 ) -> Screen:
     """Ask for one field of the answer; an optional one can be skipped. `people` become buttons."""
     field, args = ANSWER.field(part), (state.meeting_id, *_list_invitation_args(state, own))
-    text = join_paragraphs(
-        _format_heading(state, own, t),
-        said.name and t("Substitute: %(who)s", who=format_delegate(said.name, "", t)),
-        bold(t(field.question)),
-        field.hint and small(t(field.hint)),
+    named = collect(bool(said.name) and _make_substitute_entry(said, t))
+    hints = {"name": t("Full name"), "title": t("Position"), "why": t("Reason")}
+    layout = replace(
+        _lay_out_question(state, own, t, t(field.question), *named),
+        footnote=field.hint and t(field.hint),
+        placeholder=hints[part],
     )
-    skip = (button(t("Go on without a title"), "invited.sure", *args),)
+    rows = make_rows(
+        *(_make_colleague_button(args, person) for person in people[:MAX_COLLEAGUES]),
+        not field.needed and button(t("Go on without a title"), "invited.sure", *args, role="link"),
+        _make_back_row(state, own, t),
+    )
     route, asks = _ROUTES[part]
-    return Screen(
-        text,
-        (
-            *((_make_colleague_button(args, person, t),) for person in people[:MAX_COLLEAGUES]),
-            *((skip,) * (not field.needed)),
-            _make_back_row(state, own, t),
-        ),
+    return compose(
+        layout,
+        rows,
         route=pack(route, *args),
         asks=pack(asks, *args),
         kept=serialize_draft(state.meeting_id, said),
     )
+
+
+def _make_substitute_entry(draft: AnswerDraft, t: Translator) -> Entry:
+    return Entry(t("Attends instead"), format_delegate(draft.name, draft.title, t))
 
 
 def render_substitute_form(
@@ -209,10 +218,10 @@ def render_substitute_form(
 ) -> Screen:
     """Render the page's form for a substitute, with a button for each of the `people`."""
     args = (state.meeting_id, *_list_invitation_args(state, own))
-    return Screen(
-        _format_heading(state, own, t),
+    return compose(
+        _lay_out_question(state, own, t, ""),
         (
-            *((_make_colleague_button(args, person, t),) for person in people[:MAX_COLLEAGUES]),
+            *((_make_colleague_button(args, person),) for person in people[:MAX_COLLEAGUES]),
             _make_back_row(state, own, t),
         ),
         route=pack("invited.substitute", *args),
@@ -222,9 +231,9 @@ def render_substitute_form(
     )
 
 
-def _make_colleague_button(args: tuple[int, ...], person: Speaker, t: Translator) -> Button:
-    who = Markup("{}, {}").format(person.name, person.title) if person.title else person.name
-    return button(t("👤 %(who)s", who=who), "invited.colleague", *args, person.person_id)
+def _make_colleague_button(args: tuple[int, ...], person: Speaker) -> Button:
+    who = f"{person.name}, {person.title}" if person.title else person.name
+    return button(who, "invited.colleague", *args, person.person_id, role="choice")
 
 
 def serialize_draft(meeting_id: int, said: AnswerDraft) -> Mapping[str, Any]:
@@ -233,24 +242,23 @@ def serialize_draft(meeting_id: int, said: AnswerDraft) -> Mapping[str, Any]:
     return {"meeting": meeting_id, **values} if values else {}
 
 
-def _warn_of_replacement(own: Invited, t: Translator, name: str = "") -> Markup:
+def _warn_of_replacement(own: Invited, t: Translator, name: str = "") -> tuple[Entry, ...]:
     """Name the substitute whom the new answer would replace, so that none is dropped unseen."""
     if not own.sends or own.delegate == name:
-        return Markup("")
+        return ()
     who = format_delegate(own.delegate, own.delegate_title, t)
-    return t("⚠️ Until now the unit sends %(who)s, who then need not attend.", who=who)
+    return list_warnings(
+        [t("Until now the unit sends %(who)s, who then need not attend.", who=who)]
+    )
 
 
 def confirm_replacing_substitute(state: MeetingState, own: Invited, t: Translator) -> Screen:
     """Ask before the leader replaces the substitute whom the unit has named."""
     args = (state.meeting_id, *_list_invitation_args(state, own))
+    question = t("Does the leader of the unit attend after all?")
     yes = button(t("✅ The leader attends"), "invited.instead", *args, style="primary")
-    return Screen(
-        join_paragraphs(
-            _format_heading(state, own, t),
-            bold(t("Does the leader of the unit attend after all?")),
-            _warn_of_replacement(own, t),
-        ),
+    return compose(
+        _lay_out_question(state, own, t, question, *_warn_of_replacement(own, t)),
         ((yes,), _make_back_row(state, own, t)),
         route=pack("invited.replacing", *args),
         topic=make_topic(state.meeting_id),
@@ -262,24 +270,17 @@ def confirm_invitation_answer(
 ) -> Screen:
     """Show the answer for confirmation. An authorisation may be uploaded to this screen."""
     args = (state.meeting_id, *_list_invitation_args(state, own))
-    if said.why:
-        paragraphs = (
-            t("%(unit)s asks to be excused from the meeting. Reason:", unit=own.name),
-            quote(said.why),
-        )
-    else:
-        who = bold(format_delegate(said.name, said.title, t))
-        paragraphs = (
-            t("%(unit)s sends %(who)s to the meeting.", unit=own.name, who=who),
-            t("📎 Authorisation: %(name)s", name=said.file)
-            if said.file
-            else t("If there is an authorisation, please send it here as a file or a picture."),
-        )
+    entries = collect(
+        fact(t("Asks to be excused because"), said.why)
+        if said.why
+        else _make_substitute_entry(said, t),
+        bool(said.file) and fact(t("Authorisation"), said.file),
+        *_warn_of_replacement(own, t, said.name),
+    )
+    question = "" if said.why or said.file else _ask_for_proof(t)
     send = button(t("✅ Send this answer"), "invited.send", *args, style="primary")
-    return Screen(
-        join_paragraphs(
-            _format_heading(state, own, t), *paragraphs, _warn_of_replacement(own, t, said.name)
-        ),
+    return compose(
+        _lay_out_question(state, own, t, question, *entries),
         ((send,), _make_back_row(state, own, t)),
         route=pack("invited.sure", *args),
         takes="" if said.why else _pack_proof_route(state, own),

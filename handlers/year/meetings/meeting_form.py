@@ -22,22 +22,22 @@ def _make_field(
 MEETING = Form[MeetingState](
     _make_field(
         Part.STARTS,
-        N_("🕗 Begins"),
+        N_("Begins"),
         N_("time"),
         N_("When does it begin? Please type for example 15/12 14:00."),
     ),
     _make_field(
         Part.ENDS,
-        N_("🕛 Ends"),
+        N_("Ends"),
         N_("time of closing"),
         N_("When does it end? Please type an hour, for example 11:30."),
     ),
     _make_field(
-        Part.PLACE, N_("📍 Place"), N_("place"), N_("Where is it held? Please type the place.")
+        Part.PLACE, N_("Venue"), N_("place"), N_("Where is it held? Please type the place.")
     ),
     _make_field(
         Part.MAP,
-        N_("🗺 Map"),
+        N_("Map"),
         N_("map"),
         N_(
             "Please send the link to the map, for example https://maps.app.goo.gl/… The units get "
@@ -46,7 +46,7 @@ MEETING = Form[MeetingState](
     ),
     _make_field(
         Part.PROGRAMME,
-        N_("🧾 Programme"),
+        N_("Programme"),
         N_("programme"),
         N_("Please type the programme, a line for each item; at most %(limit)s characters."),
         limit=PROGRAMME_LIMIT,
@@ -54,19 +54,19 @@ MEETING = Form[MeetingState](
     ),
     _make_field(
         Part.TITLE,
-        N_("✏️ Title"),
+        N_("Title of the meeting"),
         N_("title"),
         N_("What is the meeting called? Please type its title."),
     ),
     _make_field(
         Part.ANSWER_BY,
-        N_("⏳ Answers by"),
+        N_("Answers by"),
         N_("deadline for answers"),
         N_("Until when are units to answer? Please type for example 12/12 17:00."),
     ),
     _make_field(
         Part.QUORUM,
-        N_("⚖️ Quorum"),
+        N_("Quorum"),
         N_("quorum"),
         N_("Which share of the invited units must be present?"),
         offers=lambda meeting, _today: list(dict.fromkeys((*SHARES, meeting.quorum))),

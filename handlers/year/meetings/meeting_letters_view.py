@@ -7,8 +7,19 @@ from datetime import datetime
 from markupsafe import Markup
 
 from handlers.i18n import Translator
-from handlers.screen import Button, File, Screen, button, join_lines, join_paragraphs
-from handlers.words import address_as_comrade, bold, office_name, quote, small
+from handlers.layout import Details, Entry, Layout, Status
+from handlers.screen import (
+    Button,
+    File,
+    Screen,
+    button,
+    compose,
+    join_lines,
+    join_paragraphs,
+    split_into_rows,
+)
+from handlers.words import address_as_comrade, bold, office_name, quote
+from handlers.year.layout_parts import collect, fact, make_rows
 from handlers.year.meetings.meeting_form import MEETING
 from models.people.tables import Office
 from models.reminders.owed.meetings import invitation
@@ -75,10 +86,25 @@ def format_time_span(starts_at: datetime, ends_at: datetime | None, t: Translato
 
 def format_time_and_place(state: MeetingState, t: Translator) -> Markup:
     """Format the lines with the meeting's time and place."""
-    return join_lines(
-        t("Time: %(when)s", when=bold(format_time_span(state.starts_at, state.ends_at, t))),
-        state.place and t("Place: %(place)s", place=state.place),
+    return join_lines(*(entry.to_text() for entry in list_time_and_place(state, t)))
+
+
+def list_time_and_place(state: MeetingState, t: Translator) -> tuple[Entry, ...]:
+    """Return the rows with the meeting's time and place."""
+    return collect(
+        Entry(t("Time"), format_time_span(state.starts_at, state.ends_at, t)),
+        bool(state.place) and fact(t("Venue"), state.place),
     )
+
+
+def make_deadline_entry(state: MeetingState, t: Translator) -> Entry:
+    """Return the row that says until when units are to answer."""
+    return Entry(t("Answers by"), t.moment(state.answer_by))
+
+
+def fold_programme(state: MeetingState, t: Translator) -> Details | None:
+    """Return the start of the programme, folded; None if there is no programme."""
+    return Details(t("Programme"), shorten_programme(state.programme)) if state.programme else None
 
 
 def warn_of_day_off(starts_at: datetime, t: Translator) -> Markup:
@@ -94,9 +120,8 @@ def warn_of_day_off(starts_at: datetime, t: Translator) -> Markup:
 
 def format_programme_excerpt(state: MeetingState, t: Translator) -> Markup:
     """Format the start of the programme under a heading; empty if there is no programme."""
-    if not state.programme:
-        return Markup("")
-    return join_lines(bold(t("Programme")), Markup("{}").format(shorten_programme(state.programme)))
+    details = fold_programme(state, t)
+    return join_lines(bold(details.label), details.text) if details else Markup()
 
 
 def is_long_programme(programme: str) -> bool:
@@ -169,14 +194,29 @@ def format_delegate(name: str, title: str, t: Translator) -> Markup:
 
 def format_full_answer(one: Invited, t: Translator) -> Markup:
     """Format a unit's answer with its reason, authorisation, author and time."""
-    if one.reply is None or one.at is None:
-        return t("The unit has not answered yet.")
-    return join_lines(
-        bold(t("Answer of the unit: %(answer)s", answer=format_reply(one, t))),
-        one.why and t("Reason: %(why)s", why=one.why),
-        one.proof and t("📎 Authorisation: %(name)s", name=one.proof_name),
-        small(t("%(who)s, %(when)s", who=address_as_comrade(one.by, t), when=t.moment(one.at))),
+    return join_lines(*(entry.to_text() for entry in list_answer_entries(one, t)))
+
+
+def list_answer_entries(invitee: Invited, t: Translator) -> tuple[Entry, ...]:
+    """Return the rows with a unit's answer, its author and time, reason and authorisation."""
+    if invitee.reply is None or invitee.at is None:
+        return (Entry(t("The unit has not answered yet.")),)
+    author = t(
+        "%(who)s, %(when)s", who=address_as_comrade(invitee.by, t), when=t.moment(invitee.at)
     )
+    return collect(
+        Entry(t("The unit has answered"), format_reply(invitee, t), note=author),
+        bool(invitee.why) and fact(t("Reason"), invitee.why),
+        bool(invitee.proof) and fact(t("Authorisation"), invitee.proof_name),
+    )
+
+
+def find_reply_status(invitee: Invited, t: Translator) -> Status:
+    """Return a unit's answer in a word or two."""
+    label = format_reply_label(invitee, t).capitalize()
+    if not invitee.stands:
+        return Status(label, "waiting")
+    return Status(label, "neutral" if invitee.reply is Reply.EXCUSED else "good")
 
 
 def make_paper_files(papers: tuple[Paper, ...]) -> list[File]:
@@ -192,22 +232,33 @@ def make_paper_files(papers: tuple[Paper, ...]) -> list[File]:
 
 def format_invitation(state: MeetingState, unit_name: str | Markup, t: Translator) -> Markup:
     """Format the text of the invitation to one unit."""
-    return join_paragraphs(
-        join_lines(bold(t("INVITATION")), t("To: %(unit)s", unit=unit_name)),
-        t(
+    return lay_out_invitation(state, unit_name, t).to_text()
+
+
+def lay_out_invitation(state: MeetingState, unit_name: str, t: Translator) -> Layout:
+    """Lay out the invitation to one unit."""
+    return Layout(
+        t("INVITATION"),
+        context=t("To: %(unit)s", unit=unit_name),
+        body=t(
             "The %(head)s of %(cluster)s respectfully invites representatives of the unit to "
             "attend: <b>%(title)s</b>.",
             head=office_name(Office.HEAD, state.cluster_kind, t),
             cluster=state.cluster_name,
             title=state.title,
         ),
-        format_time_and_place(state, t),
-        format_programme_excerpt(state, t),
-        t(
-            "The unit is kindly asked to answer before <b>%(when)s</b>.",
-            when=t.moment(state.answer_by),
-        ),
+        entries=(*list_time_and_place(state, t), make_deadline_entry(state, t)),
+        details=fold_programme(state, t),
+        section=t("Meetings"),
     )
+
+
+def lay_out_own_invitation(state: MeetingState, own: Invited, t: Translator) -> Layout:
+    """Lay out a unit's invitation with its answer, if it has given one."""
+    layout = lay_out_invitation(state, own.name, t)
+    entries = list_time_and_place(state, t) if own.stands else layout.entries
+    answer = list_answer_entries(own, t) if own.reply else ()
+    return replace(layout, status=find_reply_status(own, t), entries=(*entries, *answer))
 
 
 def make_answer_rows(
@@ -216,14 +267,14 @@ def make_answer_rows(
     """Make the three answer buttons; none is primary once the unit has answered."""
     args = (state.meeting_id, state.version, own.unit_id)
     style = "" if own.stands else "primary"
-    comes, other = t("✅ We attend"), t("👤 Send a substitute")
+    comes, other = t("✅ We attend"), t("Send a substitute")
     if own.sends:  # a plain "we attend" would read as the substitute's own to press
-        comes, other = t("↩️ The leader attends after all"), t("👤 Send somebody else")
+        comes, other = t("The leader attends after all"), t("Send somebody else")
     return (
         (button(comes, "invited.comes", *args, style=style),),
         (
-            button(other, "invited.substitute", *args),
-            button(t("🙏 Ask to be excused"), "invited.excuse", *args),
+            button(other, "invited.substitute", *args, role="choice"),
+            button(t("Ask to be excused"), "invited.excuse", *args, role="choice"),
         ),
     )
 
@@ -231,18 +282,18 @@ def make_answer_rows(
 def make_paper_rows(state: MeetingState, t: Translator) -> tuple[tuple[Button, ...], ...]:
     """Make the buttons for the map, the calendar file, the papers and the full programme."""
     meeting_id = state.meeting_id
-    first = [Button(str(t("🗺 Map")), url=state.map_url)] if state.map_url else []
-    first.append(button(t("📅 Calendar (.ics)"), "invited.ics", meeting_id))
-    second = []
-    if state.papers:
-        label = t("📎 Papers (%(count)s)", count=len(state.papers))
-        second.append(button(label, "invited.papers", meeting_id))
-    if is_long_programme(state.programme):
-        second.append(button(t("🧾 Whole programme"), "invited.programme", meeting_id, 0))
-    return (tuple(first), *((tuple(second),) if second else ()))
+    papers = t("Papers (%(count)s)", count=len(state.papers))
+    links = collect(
+        bool(state.map_url) and Button(str(t("Map")), url=state.map_url, role="link"),
+        button(t("Calendar (.ics)"), "invited.ics", meeting_id, role="link"),
+        bool(state.papers) and button(papers, "invited.papers", meeting_id, role="link"),
+        is_long_programme(state.programme)
+        and button(t("Whole programme"), "invited.programme", meeting_id, 0, role="link"),
+    )
+    return split_into_rows(links, 2)
 
 
-def _render_letter(state: MeetingState, invitee: Invited, text: Markup, t: Translator) -> Screen:
+def _render_letter(state: MeetingState, invitee: Invited, layout: Layout, t: Translator) -> Screen:
     """Render a letter with the answer buttons. It is updated once the unit has answered."""
     duty = invitation(
         state.cluster_id,
@@ -253,8 +304,12 @@ def _render_letter(state: MeetingState, invitee: Invited, text: Markup, t: Trans
         state.answer_by,
     )
     label = unescape_markup(t("Answer to the invitation: %(title)s", title=state.title))
-    screen = Screen(text, (*make_answer_rows(state, invitee, t), *make_paper_rows(state, t)))
-    return screen if invitee.stands else replace(screen, tells=((duty.key, label),))
+    rows = (*make_answer_rows(state, invitee, t), *make_paper_rows(state, t))
+    return compose(layout, rows, tells=() if invitee.stands else ((duty.key, label),))
+
+
+def _make_open_row(t: Translator, *args: int) -> tuple[Button, ...]:
+    return (button(t("See the invitation"), "invited.show", *args),)
 
 
 def unescape_markup(words: Markup) -> str:
@@ -264,30 +319,20 @@ def unescape_markup(words: Markup) -> str:
 
 def render_invitation(state: MeetingState, own: Invited, t: Translator) -> Screen:
     """Render the invitation letter, with the unit's answer if a colleague has given one."""
-    text = join_paragraphs(
-        format_invitation(state, own.name, t), own.reply and format_full_answer(own, t)
-    )
-    return _render_letter(state, own, text, t)
+    return _render_letter(state, own, lay_out_own_invitation(state, own, t), t)
 
 
 def render_reminder(state: MeetingState, own: Invited, t: Translator) -> Screen:
     """Render the letter that reminds a unit to answer."""
-    request = (
-        t("The unit answered for another time; please answer again for the present one.")
+    layout = Layout(
+        state.title,
+        context=t("Reminder for %(unit)s", unit=own.name),
+        body=t("The unit answered for another time; please answer again for the present one.")
         if own.reply
-        else t("The unit has not answered the invitation yet.")
+        else t("The unit has not answered the invitation yet."),
+        entries=(*list_time_and_place(state, t), make_deadline_entry(state, t)),
     )
-    text = join_paragraphs(
-        t(
-            "Reminder: %(unit)s is invited to <b>%(title)s</b>. %(again)s",
-            unit=own.name,
-            title=state.title,
-            again=request,
-        ),
-        format_time_and_place(state, t),
-        t("Answers wanted by: %(when)s", when=t.moment(state.answer_by)),
-    )
-    return _render_letter(state, own, text, t)
+    return _render_letter(state, own, layout, t)
 
 
 def render_meeting_change_letter(
@@ -297,66 +342,56 @@ def render_meeting_change_letter(
     moved = Part.STARTS in parts
     if moved:  # the end and the deadline for answers move with it
         parts = [part for part in parts if part not in (Part.ENDS, Part.ANSWER_BY)]
-    text = join_paragraphs(
-        join_lines(bold(t("NOTICE OF CHANGE")), t("To: %(unit)s", unit=own.name)),
-        t(
+    layout = Layout(
+        t("NOTICE OF CHANGE"),
+        context=t("To: %(unit)s", unit=own.name),
+        body=t(
             "%(cluster)s has changed the %(parts)s of <b>%(title)s</b>.",
             cluster=state.cluster_name,
             parts=t.joined([t(MEETING.field(part).mention) for part in parts]),
             title=state.title,
         ),
-        join_lines(
-            moved
-            and was is not None
-            and t("Previously: %(when)s", when=format_time_span(was, None, t)),
-            format_time_and_place(state, t),
+        entries=collect(
+            moved and was is not None and Entry(t("Previously"), format_time_span(was, None, t)),
+            *list_time_and_place(state, t),
+            (moved or Part.ANSWER_BY in parts) and make_deadline_entry(state, t),
+            *(() if moved else list_answer_entries(own, t)),
         ),
-        format_programme_excerpt(state, t) if Part.PROGRAMME in parts else "",
-        Part.ANSWER_BY in parts
-        and not moved
-        and t("Answers wanted by: %(when)s", when=t.moment(state.answer_by)),
-        t(
-            "The unit is kindly asked to answer again for the new time before <b>%(when)s</b>.",
-            when=t.moment(state.answer_by),
-        )
-        if moved
-        else format_full_answer(own, t),
+        details=fold_programme(state, t) if Part.PROGRAMME in parts else None,
+        question=t("Please answer again for the new time.") if moved else "",
     )
-    return _render_letter(state, own, text, t)
+    return _render_letter(state, own, layout, t)
 
 
 def render_delegate_named(state: MeetingState, own: Invited, t: Translator) -> Screen:
     """Render the letter to the person whom a unit sends in its leader's place."""
-    text = join_paragraphs(
-        bold(t("You are to attend for your unit")),
-        t(
+    layout = Layout(
+        t("You are to attend for your unit"),
+        body=t(
             "%(unit)s sends you to <b>%(title)s</b> in its leader's place.",
             unit=own.name,
             title=state.title,
         ),
-        format_time_and_place(state, t),
-        format_programme_excerpt(state, t),
-        own.proof and t("📎 Authorisation: %(name)s", name=own.proof_name),
-        t("At the meeting, please report your presence here when the roll is called."),
+        entries=collect(
+            *list_time_and_place(state, t),
+            bool(own.proof) and fact(t("Authorisation"), own.proof_name),
+        ),
+        details=fold_programme(state, t),
+        footnote=t("At the meeting, please report your presence here when the roll is called."),
     )
-    open_button = button(t("✉️ See the invitation"), "invited.show", state.meeting_id)
-    return Screen(text, (*make_paper_rows(state, t), (open_button,)))
+    return compose(layout, (*make_paper_rows(state, t), _make_open_row(t, state.meeting_id)))
 
 
 def render_delegate_released(state: MeetingState, own: Invited, t: Translator) -> Screen:
     """Render the letter to a substitute whom the unit no longer sends."""
-    text = join_paragraphs(
-        bold(t("You need not attend any more")),
-        t(
-            "%(unit)s no longer sends you to <b>%(title)s</b>.",
-            unit=own.name,
-            title=state.title,
+    layout = Layout(
+        t("You need not attend any more"),
+        body=t(
+            "%(unit)s no longer sends you to <b>%(title)s</b>.", unit=own.name, title=state.title
         ),
-        format_time_and_place(state, t),
-        format_full_answer(own, t),
+        entries=(*list_time_and_place(state, t), *list_answer_entries(own, t)),
     )
-    open_button = button(t("✉️ See the invitation"), "invited.show", state.meeting_id)
-    return Screen(text, ((open_button,),))
+    return compose(layout, (_make_open_row(t, state.meeting_id),))
 
 
 def render_follow_up(state: MeetingState, own: Invited, now: datetime, t: Translator) -> Screen:
@@ -365,69 +400,61 @@ def render_follow_up(state: MeetingState, own: Invited, now: datetime, t: Transl
         return render_cancellation(state, own, t)
     if state.stands(now):
         return render_invitation(state, own, t)
-    text = join_paragraphs(
-        join_lines(bold(Markup("{}").format(state.title)), format_time_and_place(state, t)),
-        format_full_answer(own, t),
-        t("The meeting has begun; answers are no longer received."),
+    layout = Layout(
+        state.title,
+        body=t("The meeting has begun; answers are no longer received."),
+        entries=(*list_time_and_place(state, t), *list_answer_entries(own, t)),
     )
-    args = (state.meeting_id, state.version, own.unit_id)
-    open_button = button(t("✉️ See the invitation"), "invited.show", *args)
-    return Screen(text, ((open_button,),))
+    return compose(layout, (_make_open_row(t, state.meeting_id, state.version, own.unit_id),))
 
 
 def render_new_papers(state: MeetingState, t: Translator) -> Screen:
     """Render the letter about papers that were added after the invitation."""
-    text = join_paragraphs(
-        t(
+    layout = Layout(
+        t("New papers for the meeting"),
+        body=t(
             "%(cluster)s has added papers to <b>%(title)s</b>:",
             cluster=state.cluster_name,
             title=state.title,
         ),
-        join_lines(*(Markup("- {}").format(paper.name) for paper in state.papers)),
+        entries=tuple(Entry(paper.name) for paper in state.papers),
     )
-    open_button = button(t("✉️ See the invitation"), "invited.show", state.meeting_id)
-    return Screen(text, (*make_paper_rows(state, t), (open_button,)))
+    return compose(layout, (*make_paper_rows(state, t), _make_open_row(t, state.meeting_id)))
 
 
-def _format_cancellation(state: MeetingState, t: Translator) -> Markup:
-    return join_paragraphs(
-        t(
-            "%(cluster)s has cancelled <b>%(title)s</b>. Reason:",
-            cluster=state.cluster_name,
-            title=state.title,
-        ),
-        quote(state.cancelled_why),
+def _lay_out_cancellation(state: MeetingState, t: Translator) -> Layout:
+    sentence = t(
+        "%(cluster)s has cancelled <b>%(title)s</b>. Reason:",
+        cluster=state.cluster_name,
+        title=state.title,
+    )
+    return Layout(
+        t("NOTICE OF CANCELLATION"),
+        body=join_paragraphs(sentence, quote(state.cancelled_why)),
+        entries=list_time_and_place(state, t),
     )
 
 
 def render_cancellation(state: MeetingState, own: Invited, t: Translator) -> Screen:
     """Render the letter that tells a unit of the cancellation."""
-    text = join_paragraphs(
-        join_lines(bold(t("NOTICE OF CANCELLATION")), t("To: %(unit)s", unit=own.name)),
-        _format_cancellation(state, t),
-        format_time_and_place(state, t),
-        t("The unit has nothing more to do about this meeting."),
-    )
-    label = t("📅 Strike it out of the calendar (.ics)")
-    return Screen(text, ((button(label, "invited.ics", state.meeting_id),),))
+    layout = replace(_lay_out_cancellation(state, t), context=t("To: %(unit)s", unit=own.name))
+    strike = button(t("Strike it out of the calendar (.ics)"), "invited.ics", state.meeting_id)
+    return compose(layout, ((strike,),))
 
 
 def render_observer_letter(state: MeetingState, t: Translator) -> Screen:
     """Render the invitation or the cancellation for the standing body's observers."""
+    rows = make_rows(button(t("See the meeting"), "meeting.show", state.meeting_id))
     if state.is_cancelled:
-        text = join_paragraphs(
-            bold(t("NOTICE OF CANCELLATION")),
-            _format_cancellation(state, t),
-        )
-    else:
-        text = join_paragraphs(
-            bold(t("INVITATION")),
-            t(
-                "%(cluster)s respectfully invites the observers to attend: <b>%(title)s</b>.",
-                cluster=state.cluster_name,
-                title=state.title,
-            ),
-            format_time_and_place(state, t),
-            format_programme_excerpt(state, t),
-        )
-    return Screen(text, ((button(t("🤝 See the meeting"), "meeting.show", state.meeting_id),),))
+        return compose(_lay_out_cancellation(state, t), rows)
+    layout = Layout(
+        t("INVITATION"),
+        body=t(
+            "%(cluster)s respectfully invites the observers to attend: <b>%(title)s</b>.",
+            cluster=state.cluster_name,
+            title=state.title,
+        ),
+        entries=list_time_and_place(state, t),
+        details=fold_programme(state, t),
+    )
+    return compose(layout, rows)

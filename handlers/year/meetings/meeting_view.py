@@ -6,36 +6,45 @@ from datetime import datetime
 
 from markupsafe import Markup
 
-from handlers.forms_view import list_field_buttons
+from handlers.forms_view import list_field_entries
 from handlers.i18n import Translator
+from handlers.layout import Entry, Layout, Progress, Status, warn
 from handlers.paging import select_page
 from handlers.route import pack
 from handlers.screen import (
     Button,
-    Rows,
+    Row,
     Screen,
+    Table,
     button,
-    join_lines,
-    join_paragraphs,
-    split_into_rows,
+    compose,
+    shorten_names,
     to_plain_text,
 )
-from handlers.words import bold, draw_progress_bar, home_button, quote, small
+from handlers.words import home_button
+from handlers.year.layout_parts import (
+    back_button,
+    collect,
+    count_units,
+    fact,
+    list_warnings,
+    make_rows,
+)
 from handlers.year.meetings.meeting_form import MEETING
 from handlers.year.meetings.meeting_letters_view import (
-    choose_reply_icon,
-    format_full_answer,
-    format_invitation,
+    find_reply_status,
     format_meeting_kind,
-    format_programme_excerpt,
     format_reply,
     format_reply_label,
-    format_time_and_place,
+    lay_out_invitation,
+    list_answer_entries,
+    list_time_and_place,
+    make_deadline_entry,
     make_topic,
     warn_of_day_off,
 )
 from models.year.queries.meeting import Invited, Listed, MeetingState, Repeated
-from models.year.rules.meeting import PAPERS_AT_MOST
+from models.year.rules.meeting import Part
 from models.year.tables import MeetingKind, Reply
 
 # -- links to votes and agreements ----------------------------------------------------------------
@@ -43,7 +52,7 @@ from models.year.tables import MeetingKind, Reply
 
 def add_agenda_button(screen: Screen, meeting_id: int, t: Translator) -> Screen:
     """Add a button for the meeting's votes above the screen's last row."""
-    row = (button(t("🗳 Votes and results"), "agenda.of", meeting_id),)
+    row = (button(t("Votes and results"), "agenda.of", meeting_id, role="link"),)
     return replace(screen, rows=(*screen.rows[:-1], row, *screen.rows[-1:]))
 
 
@@ -54,14 +63,14 @@ AGREEMENT_OF = {MeetingKind.SIGNING: 0, MeetingKind.YEAR_END: 1}
 def add_agreement_button(screen: Screen, state: MeetingState, t: Translator) -> Screen:
     """Add a button for the agreement that the meeting signs above the screen's last row."""
     year = state.year + AGREEMENT_OF[state.kind]
-    label = t("✍️ Emulation agreement %(year)s", year=year)
-    row = (button(label, "agreement.year", state.cluster_id, year),)
+    label = t("Emulation agreement %(year)s", year=year)
+    row = (button(label, "agreement.year", state.cluster_id, year, role="link"),)
     return replace(screen, rows=(*screen.rows[:-1], row, *screen.rows[-1:]))
 
 
 def make_session_button(session_id: int, t: Translator) -> Button:
     """Make the button that returns to a voting session's agenda."""
-    return button(t("◀️ Session"), "agenda.show", session_id)
+    return button(t("◀️ Session"), "agenda.show", session_id, role="back")
 
 
 MEETINGS_PER_PAGE = 6
@@ -92,70 +101,55 @@ def render_list(
     """Render the meetings, upcoming ones first. `like` offers the head to repeat the last one."""
     current = select_page(found, page, MEETINGS_PER_PAGE, "meeting.list", cluster_id)
     empty = (
-        t("No meeting has been prepared yet. The first one is prepared with the button below.")
+        t("No meeting has been prepared yet.")
         if runs
         else t("No meeting has been called yet. An invitation will be sent as a message.")
     )
-    text = join_paragraphs(
-        join_lines(bold(t("🤝 Meetings")), Markup("{}").format(cluster_name)),
-        join_lines(*(_format_list_line(meeting, now, t, counts=runs) for meeting in current.rows))
-        or empty,
-    )
-    rows = [
-        (button(_format_label(meeting, t), "meeting.show", meeting.meeting_id),)
-        for meeting in current.rows
-    ]
-    new_button = button(
-        t("➕ Prepare a meeting"), "meeting.new", cluster_id, style="" if like else "primary"
-    )
-    return Screen(
-        text,
-        (
-            *(((_make_repeat_button(like, t),),) if like else ()),
-            *(((new_button,),) if runs else ()),
-            *rows,
-            *current.turning,
-            (home_button(t),),
+    layout = Layout(
+        t("Meetings"),
+        context=cluster_name,
+        body="" if found else empty,
+        entries=tuple(
+            Entry(
+                meeting.title,
+                status=_find_status(meeting, now, t, counts=runs),
+                note=t.moment(meeting.starts_at),
+                to=pack("meeting.show", meeting.meeting_id),
+                short=f"{t.date(meeting.starts_at)} · {format_meeting_kind(meeting.kind, t)}",
+            )
+            for meeting in current.rows
         ),
-        route=current.route,
-        topic=f"cluster:{cluster_id}",
+        section=t("Meetings"),
     )
+    new = button(t("Prepare a meeting"), "meeting.new", cluster_id, style="" if like else "primary")
+    rows = make_rows(
+        like and _make_repeat_button(like, t), runs and new, *current.turning, home_button(t)
+    )
+    return compose(layout, rows, route=current.route, topic=f"cluster:{cluster_id}")
+
+
+def _find_status(meeting: Listed, now: datetime, t: Translator, *, counts: bool) -> Status:
+    if meeting.is_cancelled:
+        return Status(t("cancelled"))
+    if meeting.is_draft:
+        return Status(t("being prepared"), "waiting")
+    if meeting.starts_at <= now:
+        return Status(t("held"))
+    if not counts:
+        return Status(t("called"), "good")
+    label = t(
+        "%(part)s/%(whole)s units have answered", part=meeting.answered, whole=meeting.invited
+    )
+    return Status(label, "good" if meeting.answered == meeting.invited else "waiting")
 
 
 def _make_repeat_button(repeated: Repeated, t: Translator, style: str = "primary") -> Button:
     label = t(
-        "📋 %(kind)s %(day)s, like the last one",
+        "%(kind)s %(day)s, like the last one",
         kind=format_meeting_kind(repeated.kind, t),
         day=t.date(repeated.starts_at),
     )
     return button(label, "meeting.like", repeated.last_id, repeated.starts_at, style=style)
-
-
-def _format_label(meeting: Listed, t: Translator) -> str:
-    return f"{t.date(meeting.starts_at)} · {format_meeting_kind(meeting.kind, t)}"
-
-
-def _format_list_line(meeting: Listed, now: datetime, t: Translator, *, counts: bool) -> Markup:
-    return t(
-        "%(when)s: %(title)s (%(state)s)",
-        when=t.moment(meeting.starts_at),
-        title=meeting.title,
-        state=_format_status(meeting, now, t, counts=counts),
-    )
-
-
-def _format_status(meeting: Listed, now: datetime, t: Translator, *, counts: bool) -> Markup:
-    if meeting.is_cancelled:
-        return t("cancelled")
-    if meeting.is_draft:
-        return t("being prepared")
-    if meeting.starts_at <= now:
-        return t("held")
-    if counts:
-        return t(
-            "%(part)s/%(whole)s units have answered", part=meeting.answered, whole=meeting.invited
-        )
-    return t("called")
 
 
 # -- a new one --------------------------------------------------------------------------------
@@ -163,13 +157,17 @@ def _format_status(meeting: Listed, now: datetime, t: Translator, *, counts: boo
 
 def ask_meeting_kind(cluster_id: int, t: Translator) -> Screen:
     """Ask which kind of meeting to prepare."""
-    rows = [
-        (button(format_meeting_kind(kind, t), "meeting.new", cluster_id, kind.value),)
+    kinds = tuple(
+        Entry(format_meeting_kind(kind, t), to=pack("meeting.new", cluster_id, kind.value))
         for kind in MeetingKind
-    ]
-    text = join_paragraphs(bold(t("🤝 Prepare a meeting")), t("Which meeting is it?"))
-    back = (button(t("◀️ Meetings"), "meeting.list", cluster_id),)
-    return Screen(text, (*rows, back), route=pack("meeting.new", cluster_id))
+    )
+    layout = Layout(t("Which meeting is it?"), entries=kinds, section=t("Prepare a meeting"))
+    rows = (_make_list_row(cluster_id, t),)
+    return compose(layout, rows, route=pack("meeting.new", cluster_id))
+
+
+def _make_list_row(cluster_id: int, t: Translator) -> tuple[Button, ...]:
+    return (button(t("◀️ Meetings"), "meeting.list", cluster_id, role="back"),)
 
 
 def ask_start_time(
@@ -181,22 +179,25 @@ def ask_start_time(
     last: Repeated | None = None,
 ) -> Screen:
     """Ask when the meeting begins: offer times, accept a typed one, or repeat the last meeting."""
-    rows = [
-        (_make_time_button(cluster_id, kind, moment, t, planned=moment == planned),)
-        for moment in offers
-    ]
-    text = join_paragraphs(
-        bold(format_meeting_kind(kind, t)),
-        bold(t("When does the meeting begin?")),
-        t("Press a time, or type it: 15/12 14:00 or 15/12/2026 8:00. Without an hour it is 08:00."),
-        small(t("Nobody is told before you call the meeting.")),
-    )
-    back = (button(t("◀️ Back"), "meeting.new", cluster_id),)
     args = (cluster_id, kind.value)
-    repeat_rows = ((_make_repeat_button(last, t, style=""),),) if last else ()
-    return Screen(
-        text,
-        (*repeat_rows, *rows, (button(t("Meet right now"), "chair.new", *args),), back),
+    layout = Layout(
+        format_meeting_kind(kind, t),
+        question=t("When does the meeting begin?"),
+        footnote=t(
+            "Press a time, or type it: 15/12 14:00 or 15/12/2026 8:00. Without an hour it is 08:00."
+        ),
+        placeholder="15/12 14:00",
+        section=t("Prepare a meeting"),
+    )
+    rows = make_rows(
+        last and _make_repeat_button(last, t, style=""),
+        *(_make_time_button(cluster_id, kind, at, t, planned=at == planned) for at in offers),
+        button(t("Meet right now"), "chair.new", *args, role="link"),
+        back_button(t, "meeting.new", cluster_id),
+    )
+    return compose(
+        layout,
+        rows,
         route=pack("meeting.new", *args),
         asks=pack("meeting.when", *args),
         expects="moment",
@@ -207,7 +208,7 @@ def _make_time_button(
     cluster_id: int, kind: MeetingKind, moment: datetime, t: Translator, *, planned: bool
 ) -> Button:
     label = (
-        t("🗓 By the year's calendar: %(when)s", when=t.moment(moment))
+        t("By the year's calendar: %(when)s", when=t.moment(moment))
         if planned
         else Markup("{} {}").format(t.time(moment), t.day(moment))
     )
@@ -219,47 +220,55 @@ def _make_time_button(
 
 
 def render_draft(state: MeetingState, invited: Sequence[Invited], t: Translator) -> Screen:
-    """Render a draft with a button for each field. Ask for the place if it is missing."""
-    placeholder = t("(none yet)")
-    text = join_paragraphs(
-        join_lines(
-            bold(Markup("{}").format(state.title)),
-            small(
-                t(
-                    "%(kind)s · being prepared, nobody has been told",
-                    kind=format_meeting_kind(state.kind, t),
-                )
-            ),
+    """Render a draft with a row for each field. Ask for the place if it is missing."""
+    meeting_id = state.meeting_id
+    answers = {part.value: _format_answer(getattr(state, part), t) for part in Part}
+    layout = Layout(
+        state.title,
+        context=format_meeting_kind(state.kind, t),
+        status=Status(t("Being prepared, nobody has been told"), "waiting"),
+        entries=(
+            *list_warnings([warn_of_day_off(state.starts_at, t)]),
+            *list_field_entries(MEETING, answers, t, "meeting.part", meeting_id),
+            *_list_editable_entries(state, len(invited), t),
         ),
-        join_lines(
-            format_time_and_place(state, t),
-            not state.place and t("Place: %(place)s", place=placeholder),
-            state.map_url and t("Map: %(url)s", url=state.map_url),
-            t("Papers: %(count)s/%(most)s", count=len(state.papers), most=PAPERS_AT_MOST),
-            t("Answers wanted by: %(when)s", when=t.moment(state.answer_by)),
-            t(
-                "Invited: %(count)s units; at least %(share)s must be present",
-                count=len(invited),
-                share=state.quorum,
-            ),
-        ),
-        format_programme_excerpt(state, t) or t("Programme: %(programme)s", programme=placeholder),
-        warn_of_day_off(state.starts_at, t),
-        not state.place and bold(t("Where is it held? Please type the place.")),
+        question="" if state.place else t("Where is it held? Please type the place."),
+        placeholder="" if state.place else t("Venue"),
+        section=t("Prepare a meeting"),
     )
-    meeting_id, style = state.meeting_id, "primary" if state.place else ""
-    back = button(t("◀️ Meetings"), "meeting.list", state.cluster_id)
-    rows = (
-        (button(t("👀 Check and call"), "meeting.preview", meeting_id, style=style),),
-        *list_field_buttons(MEETING, t, "meeting.part", meeting_id),
-        (
-            button(t("📎 Papers, letters"), "meeting.papers", meeting_id),
-            button(t("👥 Invited units"), "meeting.units", meeting_id),
+    rows = make_rows(
+        button(
+            t("Check and call"),
+            "meeting.preview",
+            meeting_id,
+            style="primary" if state.place else "",
         ),
-        (button(t("🗑 Discard"), "meeting.drop", meeting_id), back),
+        button(t("Discard this draft"), "meeting.drop", meeting_id, role="link"),
+        _make_list_row(state.cluster_id, t),
     )
     asks = "" if state.place else pack("meeting.place", meeting_id)
-    return Screen(text, rows, pack("meeting.show", meeting_id), make_topic(meeting_id), asks)
+    return compose(
+        layout,
+        rows,
+        route=pack("meeting.show", meeting_id),
+        topic=make_topic(meeting_id),
+        asks=asks,
+    )
+
+
+def _format_answer(answer: datetime | str | None, t: Translator) -> str:
+    return t.moment(answer) if isinstance(answer, datetime) else answer or ""
+
+
+def _list_editable_entries(state: MeetingState, units: int, t: Translator) -> tuple[Entry, ...]:
+    return (
+        Entry(
+            t("Papers, letters"),
+            str(len(state.papers)),
+            to=pack("meeting.papers", state.meeting_id),
+        ),
+        Entry(t("Invited units"), str(units), to=pack("meeting.units", state.meeting_id)),
+    )
 
 
 def render_called_meeting(
@@ -276,100 +285,60 @@ def render_called_meeting(
 
     `came` counts the units that have been present at the roll call.
     """
-    meeting_id = state.meeting_id
-    back = (button(t("◀️ Meetings"), "meeting.list", state.cluster_id), home_button(t))
-    text = join_paragraphs(
-        join_lines(
-            bold(Markup("{}").format(state.title)), small(format_meeting_kind(state.kind, t))
-        ),
-        _format_cancellation(state, t),
-        format_time_and_place(state, t),
-        state.stands(now) and warn_of_day_off(state.starts_at, t),
-        _format_attendance(came, len(invited), t)
-        if came and state.started(now)
-        else _format_progress(state, invited, t),
-    )
-    rows: list[tuple[Button, ...]] = [_make_first_row(state, now, t), *_offer_chair(state, now, t)]
-    rows += _make_own_unit_rows(state, own, now, t)
-    if powers.runs and state.stands(now):
-        rows.append(
-            (
-                button(t("✏️ Change"), "meeting.more", meeting_id),
-                button(t("📎 Papers, letters"), "meeting.papers", meeting_id),
-            )
-        )
-        rows.append(
-            (
-                button(t("👥 Invited units"), "meeting.units", meeting_id),
-                button(t("🚫 Cancel the meeting"), "meeting.cancel", meeting_id),
-            )
-        )
-    return Screen(
-        text,
-        (*rows, back),
-        route=pack("meeting.show", meeting_id),
-        topic=make_topic(meeting_id),
-    )
-
-
-def _format_cancellation(state: MeetingState, t: Translator) -> Markup:
-    if not state.is_cancelled:
-        return Markup("")
-    return t("🚫 The meeting has been cancelled. Reason: %(why)s", why=state.cancelled_why)
-
-
-def _format_attendance(came: int, invited: int, t: Translator) -> Markup:
-    """Format how many units have come, which replaces the answers once the meeting begins."""
-    return t(
-        "%(bar)s %(part)s/%(whole)s units have come",
-        bar=draw_progress_bar(came, invited),
-        part=came,
-        whole=invited,
-    )
-
-
-def _format_progress(state: MeetingState, invited: Sequence[Invited], t: Translator) -> Markup:
-    if state.is_cancelled:
-        return Markup("")
-    answered = sum(invitee.stands for invitee in invited)
+    meeting_id, is_ahead = state.meeting_id, state.stands(now)
+    may_change, has_begun = powers.runs and is_ahead, bool(came) and state.started(now)
     waiting = [invitee.short_name for invitee in invited if not invitee.stands]
-    return join_lines(
-        t(
-            "%(bar)s %(part)s/%(whole)s units have answered",
-            bar=draw_progress_bar(answered, len(invited)),
-            part=answered,
-            whole=len(invited),
+    count = came if has_begun else len(invited) - len(waiting)
+    counted = t("units have come") if has_begun else t("units have answered")
+    is_waiting = bool(waiting) and not has_begun and not state.is_cancelled
+    layout = Layout(
+        state.title,
+        context=format_meeting_kind(state.kind, t),
+        figure=count_units(count, len(invited), counted),
+        progress=Progress(count, len(invited)),
+        entries=collect(
+            *list_warnings([warn_of_day_off(state.starts_at, t)] if is_ahead else []),
+            *list_time_and_place(state, t),
+            is_waiting and fact(t("No answer yet"), t.joined(shorten_names(waiting))),
+            is_waiting and make_deadline_entry(state, t),
+            is_ahead
+            and own is not None
+            and Entry(
+                t("Own unit"), status=find_reply_status(own, t), to=pack("invited.show", meeting_id)
+            ),
+            *(_list_editable_entries(state, len(invited), t) if may_change else ()),
         ),
-        waiting and t("Not yet: %(units)s", units=t.joined(waiting)),
-        waiting and t("Answers wanted by: %(when)s", when=t.moment(state.answer_by)),
+        section=t("Meetings"),
     )
-
-
-def _make_first_row(state: MeetingState, now: datetime, t: Translator) -> tuple[Button, ...]:
-    meeting_id = state.meeting_id
-    ahead = state.stands(now)
-    answers = button(
-        t("📋 Answers"), "meeting.answers", meeting_id, style="primary" if ahead else ""
+    answers = button(t("List of answers"), "meeting.answers", meeting_id, role="link")
+    chair = button(t("Chair the meeting"), "chair.show", meeting_id, role="link")
+    main, other = (answers, chair) if is_ahead else (chair, answers)
+    rows = make_rows(
+        replace(main, style="primary", role=""),
+        (other, button(t("Roll call"), "rollcall.show", meeting_id, role="link")),
+        may_change
+        and (
+            button(t("Change the meeting"), "meeting.more", meeting_id, role="link"),
+            button(t("Cancel the meeting"), "meeting.cancel", meeting_id, role="link"),
+        ),
     )
     if state.is_cancelled:
-        return (answers,)
-    return (answers, button(t("📝 Roll call"), "rollcall.show", meeting_id))
+        layout, rows = mark_cancelled(layout, state, t), ((answers,),)
+    back = (*_make_list_row(state.cluster_id, t), home_button(t))
+    return compose(
+        layout, (*rows, back), route=pack("meeting.show", meeting_id), topic=make_topic(meeting_id)
+    )
 
 
-def _offer_chair(state: MeetingState, now: datetime, t: Translator) -> Rows:
-    style = "" if state.stands(now) else "primary"
-    chair = button(t("Chair the meeting"), "chair.show", state.meeting_id, style=style)
-    return () if state.is_cancelled else ((chair,),)
-
-
-def _make_own_unit_rows(
-    state: MeetingState, own: Invited | None, now: datetime, t: Translator
-) -> list[tuple[Button, ...]]:
-    """Make the button to the own unit's invitation, labelled with its answer."""
-    if own is None or not state.stands(now):
-        return []
-    label = t("✉️ Own unit: %(answer)s", answer=format_reply_label(own, t))
-    return [(button(label, "invited.show", state.meeting_id),)]
+def mark_cancelled(layout: Layout, state: MeetingState, t: Translator) -> Layout:
+    """Return a meeting's layout with the reason of its cancellation in place of its progress."""
+    return replace(
+        layout,
+        status=Status(t("The meeting is cancelled"), "bad"),
+        body=t("Reason: %(why)s", why=state.cancelled_why),
+        figure=None,
+        progress=None,
+    )
 
 
 # -- calling and cancelling -----------------------------------------------------------------------
@@ -377,6 +346,8 @@ def _make_own_unit_rows(
 
 UNITS_PER_PAGE = 10
 MAX_REASON_SHOWN = 100
+NAMES_ROOM = 700
+"""Characters of a list of units that stands beside the whole invitation."""
 
 
 def render_preview(
@@ -385,75 +356,87 @@ def render_preview(
     left_out: Sequence[str],
     people: int,
     t: Translator,
+    warnings: Sequence[Entry] = (),
 ) -> Screen:
     """Show the exact invitation and who gets it, with the button that calls the meeting."""
     meeting_id = state.meeting_id
-    not_joined = [invitee.short_name for invitee in invited if not invitee.joined]
-    text = join_paragraphs(
-        bold(t("Please check before calling the meeting")),
-        t.n(
-            "%(units)s units; %(count)s person will receive this message:",
-            "%(units)s units; %(count)s people will receive this message:",
-            people,
-            units=len(invited),
-        )
-        if invited
-        else t("⚠️ No unit is invited yet. Please choose at least one."),
-        quote(format_invitation(state, t("(name of the unit)"), t)),
-        state.papers
-        and t.n(
-            "With it comes %(count)s paper.", "With it come %(count)s papers.", len(state.papers)
+    not_joined = shorten_names([unit.short_name for unit in invited if not unit.joined], NAMES_ROOM)
+    invitation = lay_out_invitation(state, t("(name of the unit)"), t)
+    recipients = t.n(
+        "%(units)s units, %(count)s person",
+        "%(units)s units, %(count)s people",
+        people,
+        units=len(invited),
+    )
+    entries = collect(
+        *invitation.entries,
+        Entry(t("Sent to"), recipients, heading=t("Check before calling")),
+        bool(state.papers) and Entry(t("Papers enclosed"), str(len(state.papers))),
+        bool(left_out)
+        and fact(t("Left out of the invitation"), t.joined(shorten_names(left_out, NAMES_ROOM))),
+        not invited and Entry(t("No unit is invited yet"), warns=True),
+        not state.place
+        and warn(
+            t("The invitation names no place yet."),
+            t("Add"),
+            pack("meeting.part", meeting_id, Part.PLACE),
         ),
-        not state.place and t("⚠️ The invitation names no place yet."),
-        left_out and t("Not invited: %(units)s.", units=t.joined(left_out)),
-        not_joined and t("⚠️ Nobody has joined yet from: %(units)s.", units=t.joined(not_joined)),
-        not_joined
-        and t("If there is a vote, bring paper ballots or have these units join before."),
-        warn_of_day_off(state.starts_at, t),
+        bool(not_joined)
+        and Entry(
+            t("Nobody has joined yet from: %(units)s.", units=t.joined(not_joined)),
+            note=t("If there is a vote, bring paper ballots or have these units join before."),
+            warns=True,
+        ),
+        *list_warnings(
+            [warn_of_day_off(state.starts_at, t)],
+            t("Move the date"),
+            pack("meeting.part", meeting_id, Part.STARTS),
+        ),
+        *warnings,
     )
     call = button(t("📨 Call the meeting and invite"), "meeting.call", meeting_id, style="primary")
-    choose = button(t("👥 Choose units"), "meeting.units", meeting_id, style="primary")
-    rows = ((call if invited else choose,), (button(t("◀️ Back"), "meeting.show", meeting_id),))
-    return Screen(
-        text, rows, route=pack("meeting.preview", meeting_id), topic=make_topic(meeting_id)
+    choose = button(t("Choose units"), "meeting.units", meeting_id, style="primary")
+    return compose(
+        replace(invitation, status=Status(t("Not sent yet"), "waiting"), entries=entries),
+        make_rows(call if invited else choose, back_button(t, "meeting.show", meeting_id)),
+        route=pack("meeting.preview", meeting_id),
+        topic=make_topic(meeting_id),
     )
 
 
 def ask_cancellation_reason(state: MeetingState, t: Translator) -> Screen:
     """Ask why the meeting is cancelled."""
-    text = join_paragraphs(
-        bold(t("🚫 Cancel: %(title)s", title=state.title)),
-        format_time_and_place(state, t),
-        bold(t("Please type the reason. Every invited unit will read it.")),
+    layout = Layout(
+        t("Cancel the meeting"),
+        context=state.title,
+        entries=list_time_and_place(state, t),
+        question=t("Please type the reason. Every invited unit will read it."),
+        placeholder=t("Reason"),
     )
-    return Screen(
-        text,
-        (_make_back_row(state, t),),
-        route=pack("meeting.cancel", state.meeting_id),
-        asks=pack("meeting.why", state.meeting_id),
-    )
+    route, asks = pack("meeting.cancel", state.meeting_id), pack("meeting.why", state.meeting_id)
+    return compose(layout, (_make_back_row(state, t),), route=route, asks=asks)
 
 
 def _make_back_row(state: MeetingState, t: Translator) -> tuple[Button, ...]:
-    return (button(t("◀️ Back to the meeting"), "meeting.show", state.meeting_id),)
+    return (button(t("◀️ Back to the meeting"), "meeting.show", state.meeting_id, role="back"),)
 
 
 def confirm_cancellation(state: MeetingState, why: str, units: int, t: Translator) -> Screen:
     """Show the typed reason, and ask before cancelling the meeting."""
     meeting_id = state.meeting_id
-    text = join_paragraphs(
-        bold(t("🚫 Cancel: %(title)s", title=state.title)),
-        format_time_and_place(state, t),
-        quote(why),
-        t.n(
+    layout = Layout(
+        t("Cancel the meeting"),
+        context=state.title,
+        entries=(*list_time_and_place(state, t), fact(t("Reason"), why)),
+        question=t.n(
             "%(count)s invited unit will be told. A cancelled meeting cannot be taken up again.",
             "%(count)s invited units will be told. A cancelled meeting cannot be taken up again.",
             units,
         ),
     )
-    yes = button(t("🚫 Cancel the meeting"), "meeting.cancelled", meeting_id, style="danger")
-    return Screen(
-        text,
+    yes = button(t("Cancel the meeting"), "meeting.cancelled", meeting_id, style="danger")
+    return compose(
+        layout,
         ((yes,), _make_back_row(state, t)),
         route=pack("meeting.cancelling", meeting_id),
         kept={"meeting": meeting_id, "why": why},
@@ -462,13 +445,14 @@ def confirm_cancellation(state: MeetingState, why: str, units: int, t: Translato
 
 def confirm_discard(state: MeetingState, t: Translator) -> Screen:
     """Ask before discarding a draft."""
-    text = join_paragraphs(
-        bold(t("🗑 Discard: %(title)s", title=state.title)),
-        t("The draft and its papers are no longer shown. Nobody was told of it."),
+    layout = Layout(
+        t("Discard the draft"),
+        context=state.title,
+        body=t("The draft and its papers are no longer shown. Nobody was told of it."),
     )
-    yes = button(t("🗑 Discard the draft"), "meeting.dropped", state.meeting_id, style="danger")
+    yes = button(t("Discard the draft"), "meeting.dropped", state.meeting_id, style="danger")
     route = pack("meeting.drop", state.meeting_id)
-    return Screen(text, ((yes,), _make_back_row(state, t)), route=route)
+    return compose(layout, ((yes,), _make_back_row(state, t)), route=route)
 
 
 # -- answers ----------------------------------------------------------------------------------
@@ -486,32 +470,49 @@ def render_invitation_answers(
     """List who attends, who sends a substitute, who is excused and who has not answered."""
     meeting_id = state.meeting_id
     current = select_page(invited, page, UNITS_PER_PAGE, "meeting.answers", meeting_id)
-    waiting = any(invitee.joined and not invitee.stands for invitee in invited)
-    text = join_paragraphs(
-        join_lines(bold(t("📋 Answers to the invitation")), Markup("{}").format(state.title)),
-        _format_counts(invited, t),
-        join_lines(*(_format_answer_line(invitee, t) for invitee in current.rows)),
-        ahead and t("Answers wanted by: %(when)s", when=t.moment(state.answer_by)),
+    answered = sum(invitee.stands for invitee in invited)
+    entries = [_make_answer_entry(meeting_id, invitee, t) for invitee in invited]
+    layout = Layout(
+        t("Answers to the invitation"),
+        context=state.title,
+        due=t("Answers wanted by: %(when)s", when=t.moment(state.answer_by)) if ahead else "",
+        figure=count_units(answered, len(invited), t("units have answered")),
+        progress=Progress(answered, len(invited)),
+        body=_format_counts(invited, t),
+        entries=tuple(entries[current.first - 1 :][:UNITS_PER_PAGE]),
+        section=t("Meetings"),
     )
-    detail_buttons = [
-        button(
-            f"{'📎' if invitee.proof else '🔎'} {invitee.short_name}",
-            "meeting.reply",
-            meeting_id,
-            invitee.unit_id,
-        )
-        for invitee in current.rows
-        if invitee.reply in (Reply.SUBSTITUTE, Reply.EXCUSED)
-    ]
+    table = Table(
+        (t("Unit"), t("The unit has answered"), t("Note")),
+        tuple(
+            Row((entry.label, find_reply_status(invitee, t).to_text(), entry.note), entry.to)
+            for invitee, entry in zip(invited, entries, strict=True)
+        ),
+    )
     # Not the main button: these units are reminded automatically, and by hand only once a day.
-    remind = button(t("🔔 Remind who has not answered"), "meeting.remind", meeting_id)
-    rows = (
-        *(((remind,),) if ahead and waiting and powers.reminds else ()),
-        *split_into_rows(detail_buttons, 2),
-        *current.turning,
-        _make_back_row(state, t),
+    remind = button(t("Remind who has not answered"), "meeting.remind", meeting_id)
+    waiting = any(invitee.joined and not invitee.stands for invitee in invited)
+    rows = make_rows(
+        ahead and waiting and powers.reminds and remind, *current.turning, _make_back_row(state, t)
     )
-    return Screen(text, rows, route=current.route, topic=make_topic(meeting_id))
+    return compose(layout, rows, route=current.route, topic=make_topic(meeting_id), table=table)
+
+
+def _make_answer_entry(meeting_id: int, invitee: Invited, t: Translator) -> Entry:
+    reply = format_reply(invitee, t)
+    why = to_plain_text(" ".join(invitee.why.split()), MAX_REASON_SHOWN)
+    notes = collect(
+        reply != format_reply_label(invitee, t) and reply,
+        bool(why) and t("Reason: %(why)s", why=why),
+        bool(invitee.proof) and t("with an authorisation"),
+    )
+    has_details = invitee.reply in (Reply.SUBSTITUTE, Reply.EXCUSED)
+    return Entry(
+        invitee.short_name,
+        status=find_reply_status(invitee, t),
+        note=Markup(" · ").join(notes),
+        to=pack("meeting.reply", meeting_id, invitee.unit_id) if has_details else "",
+    )
 
 
 def _format_counts(invited: Sequence[Invited], t: Translator) -> Markup:
@@ -529,37 +530,13 @@ def _format_counts(invited: Sequence[Invited], t: Translator) -> Markup:
     )
 
 
-def _format_answer_line(invitee: Invited, t: Translator) -> Markup:
-    line = t(
-        "%(mark)s %(unit)s: %(answer)s",
-        mark=choose_reply_icon(invitee),
-        unit=invitee.short_name,
-        answer=format_reply(invitee, t),
-    )
-    if not invitee.why:
-        return line
-    return t(
-        "%(line)s. Reason: %(why)s",
-        line=line,
-        why=to_plain_text(" ".join(invitee.why.split()), MAX_REASON_SHOWN),
-    )
-
-
 def render_unit_answer(state: MeetingState, each: Invited, t: Translator) -> Screen:
     """Render one unit's full answer, with a button for its authorisation."""
-    meeting_id = state.meeting_id
-    text = join_paragraphs(
-        join_lines(bold(Markup("{}").format(each.name)), Markup("{}").format(state.title)),
-        format_full_answer(each, t),
+    args = (state.meeting_id, each.unit_id)
+    rows = make_rows(
+        bool(each.proof)
+        and button(t("Send me the authorisation"), "meeting.proof", *args, style="primary"),
+        button(t("◀️ Answers"), "meeting.answers", state.meeting_id, role="back"),
     )
-    fetch = button(
-        t("📎 Send me the authorisation"),
-        "meeting.proof",
-        meeting_id,
-        each.unit_id,
-        style="primary",
-    )
-    back = button(t("◀️ Answers"), "meeting.answers", meeting_id)
-    rows = (*(((fetch,),) if each.proof else ()), (back,))
-    route = pack("meeting.reply", meeting_id, each.unit_id)
-    return Screen(text, rows, route=route, topic=make_topic(meeting_id))
+    layout = Layout(each.name, context=state.title, entries=list_answer_entries(each, t))
+    return compose(layout, rows, route=pack("meeting.reply", *args), topic=make_topic(args[0]))

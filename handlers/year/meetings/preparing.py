@@ -16,8 +16,8 @@ from handlers.year.meetings import preparing_view as view
 from handlers.year.meetings.guests_paper import CODE as LETTER_CODE
 from handlers.year.meetings.guests_paper import build_guest_invitation
 from handlers.year.meetings.meeting import (
-    add_overrun_warning,
     list_invitees,
+    list_overrun_warnings,
     load_editable_meeting,
     load_pre_meeting_deadlines,
     preview_invitation,
@@ -201,12 +201,9 @@ def _preview_changes(turn: Turn, meeting_id: int, changes: Changes) -> Screen:
     if not changes:
         raise UnknownButton
     unit_count = len(list_invitees(turn, meeting))
-    all_changes = _add_implied(turn, state, changes)
-    screen = view.confirm_changes(state, changes, all_changes, unit_count, turn.t)
-    starts_at = changes.get(Part.STARTS)
-    if isinstance(starts_at, datetime):
-        return add_overrun_warning(turn, screen, meeting, starts_at)
-    return screen
+    all_changes, start = _add_implied(turn, state, changes), changes.get(Part.STARTS)
+    warnings = list_overrun_warnings(turn, meeting, start) if isinstance(start, datetime) else ()
+    return view.confirm_changes(state, changes, all_changes, unit_count, turn.t, warnings)
 
 
 @on.act("meeting.changed")
@@ -250,6 +247,13 @@ def add_paper(turn: Turn, meeting_id: int) -> Screen:
         else turn.t("This paper is with the meeting already.")
     )
     return list_papers(turn, meeting_id).with_notice(notice)
+
+
+@on.show("meeting.removing")
+def ask_paper_to_remove(turn: Turn, meeting_id: int) -> Screen:
+    """Ask which paper to remove."""
+    _, state = load_editable_meeting(turn, meeting_id)
+    return view.ask_paper_to_remove(state, turn.t)
 
 
 @on.act("meeting.remove")

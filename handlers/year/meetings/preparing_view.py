@@ -10,6 +10,7 @@ from markupsafe import Markup
 from handlers.forms import Field
 from handlers.forms_view import list_field_buttons, list_page_fields, list_suggested_answers
 from handlers.i18n import Translator
+from handlers.layout import Entry, Layout, Status
 from handlers.paging import select_page
 from handlers.route import pack
 from handlers.screen import (
@@ -17,15 +18,14 @@ from handlers.screen import (
     Rows,
     Screen,
     button,
+    compose,
     join_lines,
-    join_paragraphs,
-    split_into_rows,
-    to_plain_text,
 )
-from handlers.words import bold, quote, small
+from handlers.words import home_button
+from handlers.year.layout_parts import back_button, count_units, list_warnings, make_rows
 from handlers.year.meetings.meeting_form import MEETING
 from handlers.year.meetings.meeting_letters_view import (
-    format_time_and_place,
+    list_time_and_place,
     make_topic,
     shorten_programme,
     warn_of_day_off,
@@ -83,21 +83,29 @@ def render_change_menu(
 ) -> Screen:
     """Ask which field of a called meeting to change. `along` includes the implied changes."""
     meeting_id = state.meeting_id
-    text = join_paragraphs(
-        bold(t("✏️ Change: %(title)s", title=state.title)),
-        along and _format_changes(state, along, t),
-        t("What is to be changed? Nobody is told before you confirm."),
+    layout = Layout(
+        t("Change the meeting"),
+        context=state.title,
+        entries=_list_changes(state, along, t),
+        question=t("What is to be changed? Nobody is told before you confirm."),
     )
-    review = button(t("➡️ Check the changes"), "meeting.sure", meeting_id, style="primary")
-    back = button(t("◀️ Leave it as it is"), "meeting.show", meeting_id)
     fields = list_field_buttons(MEETING, t, "meeting.part", meeting_id)
-    rows = (*(((review,),) if changes else ()), *fields, (back,))
-    return Screen(
-        text,
+    rows = make_rows(
+        bool(changes)
+        and button(t("Check the changes"), "meeting.sure", meeting_id, style="primary"),
+        *(tuple(replace(field, role="choice") for field in row) for row in fields),
+        _make_keep_button(meeting_id, t),
+    )
+    return compose(
+        layout,
         rows,
         route=pack("meeting.more", meeting_id),
         kept=serialize_changes(meeting_id, changes),
     )
+
+
+def _make_keep_button(meeting_id: int, t: Translator) -> Button:
+    return button(t("◀️ Leave it as it is"), "meeting.show", meeting_id, role="back")
 
 
 def ask_field(
@@ -106,14 +114,16 @@ def ask_field(
     """Ask for one field, showing its current value."""
     meeting_id, field = state.meeting_id, MEETING.field(part)
     current_value = changes.get(part, getattr(state, part))
-    text = join_paragraphs(
-        bold(Markup("{}").format(state.title)),
-        t("At present: %(value)s", value=format_meeting_field(current_value, t)),
-        bold(t(field.question, limit=field.limit)),
+    layout = Layout(
+        t(field.label),
+        context=state.title,
+        body=t("At present: %(value)s", value=format_meeting_field(current_value, t)),
+        question=t(field.question, limit=field.limit),
+        placeholder="" if part is Part.QUORUM else t(field.label),
     )
-    back = button(t("◀️ Back"), "meeting.show" if state.is_draft else "meeting.more", meeting_id)
-    return Screen(
-        text,
+    back = back_button(t, "meeting.show" if state.is_draft else "meeting.more", meeting_id)
+    return compose(
+        layout,
         (*_make_offer_rows(state, field, today, t), (back,)),
         route=pack("meeting.part", meeting_id, part),
         asks="" if part is Part.QUORUM else pack("meeting.typed", meeting_id, part),
@@ -128,16 +138,20 @@ def render_form(
     meeting_id = state.meeting_id
     values: dict[str, Any] = {part.value: value for part, value in changes.items()}
     names = [part.value for part in Part if part is not Part.QUORUM]
-    review = button(t("➡️ Check the changes"), "meeting.sure", meeting_id)
-    quorum = button(t(MEETING.field(Part.QUORUM).label), "meeting.part", meeting_id, Part.QUORUM)
-    back = button(t("◀️ Leave it as it is"), "meeting.show", meeting_id)
-    heading = join_lines(
-        bold(t("✏️ Change: %(title)s", title=state.title)),
-        not state.is_draft and t("Nobody is told before you confirm."),
+    layout = Layout(
+        t("Change the meeting"),
+        context=state.title,
+        entries=_list_changes(state, changes, t),
+        footnote="" if state.is_draft else t("Nobody is told before you confirm."),
     )
-    return Screen(
-        join_paragraphs(heading, changes and _format_changes(state, changes, t)),
-        (*(((review,),) if changes else ()), (quorum,), (back,)),
+    rows = make_rows(
+        bool(changes) and button(t("Check the changes"), "meeting.sure", meeting_id),
+        button(t("Quorum"), "meeting.part", meeting_id, Part.QUORUM, role="link"),
+        _make_keep_button(meeting_id, t),
+    )
+    return compose(
+        layout,
+        rows,
         route=pack("meeting.part", meeting_id, asked),
         kept=serialize_changes(meeting_id, changes),
         fields=list_page_fields(MEETING, names, replace(state, **values), asked, today, t),
@@ -152,64 +166,68 @@ def _make_offer_rows(
     meeting_id = state.meeting_id
     shares = tuple(
         button(
-            f"✅ {share}" if share == state.quorum else share, "meeting.share", meeting_id, share
+            f"✅ {share}" if share == state.quorum else share,
+            "meeting.share",
+            meeting_id,
+            share,
+            role="choice",
+            selected=share == state.quorum,
         )
         for _, share in list_suggested_answers(field, state, today, t)
     )
-    if not shares and state.is_draft and not field.needed and getattr(state, field.name):
-        return ((button(t("Leave it out"), "meeting.blank", meeting_id, field.name),),)
-    return (shares,) if shares else ()
+    may_clear = state.is_draft and not field.needed and bool(getattr(state, field.name))
+    clear = button(t("Leave it out"), "meeting.blank", meeting_id, field.name, role="link")
+    return make_rows(shares or (may_clear and clear))
 
 
-def _format_changes(state: MeetingState, changes: Changes, t: Translator) -> Markup:
-    return join_lines(
-        *(
-            t(
-                "%(part)s: %(old)s → %(new)s",
-                part=t(MEETING.field(part).mention),
-                old=format_meeting_field(getattr(state, part.value), t),
-                new=bold(format_meeting_field(value, t)),
-            )
-            for part, value in sorted(changes.items(), key=lambda change: _ORDER.index(change[0]))
-            if part is not Part.PROGRAMME
-        ),
-        changes.get(Part.PROGRAMME) and t("New programme:"),
-        changes.get(Part.PROGRAMME) and quote(format_meeting_field(changes[Part.PROGRAMME], t)),
-    )
+def _list_changes(state: MeetingState, changes: Changes, t: Translator) -> tuple[Entry, ...]:
+    entries = []
+    for part in sorted(changes, key=_ORDER.index):
+        label, new = t(MEETING.field(part).label), format_meeting_field(changes[part], t)
+        old = t("Previously: %(when)s", when=format_meeting_field(getattr(state, part), t))
+        entries.append(
+            Entry(label, note=new) if part is Part.PROGRAMME else Entry(label, new, note=old)
+        )
+    return tuple(entries)
 
 
 def confirm_changes(
-    state: MeetingState, changes: Changes, along: Changes, units: int, t: Translator
+    state: MeetingState,
+    changes: Changes,
+    along: Changes,
+    units: int,
+    t: Translator,
+    warnings: Sequence[Entry] = (),
 ) -> Screen:
     """Show old and new values and their effect on the units, and ask before changing them."""
     meeting_id, starts_at = state.meeting_id, changes.get(Part.STARTS)
-    text = join_paragraphs(
-        bold(t("Please check the change: %(title)s", title=state.title)),
-        _format_changes(state, along, t),
-        isinstance(starts_at, datetime) and warn_of_day_off(starts_at, t),
-        t.n(
-            "%(count)s invited unit will be told what has changed.",
-            "%(count)s invited units will be told what has changed.",
-            units,
-        ),
-        isinstance(starts_at, datetime)
-        and t("All of them are asked to answer again for the new time."),
-    )
-    rows = (
-        (
-            button(
-                t("✅ Change and tell everybody"),
-                "meeting.changed",
-                meeting_id,
-                state.version,
-                style="primary",
+    day_off = [warn_of_day_off(starts_at, t)] if isinstance(starts_at, datetime) else []
+    layout = Layout(
+        t("Check the changes"),
+        context=state.title,
+        entries=(*_list_changes(state, along, t), *list_warnings(day_off), *warnings),
+        question=join_lines(
+            t.n(
+                "%(count)s invited unit will be told what has changed.",
+                "%(count)s invited units will be told what has changed.",
+                units,
             ),
+            starts_at and t("All of them are asked to answer again for the new time."),
         ),
-        (button(t("✏️ Change something else, too"), "meeting.more", meeting_id),),
-        (button(t("◀️ Leave it as it is"), "meeting.show", meeting_id),),
     )
-    return Screen(
-        text,
+    rows = make_rows(
+        button(
+            t("✅ Change and tell everybody"),
+            "meeting.changed",
+            meeting_id,
+            state.version,
+            style="primary",
+        ),
+        button(t("Change something else, too"), "meeting.more", meeting_id, role="link"),
+        _make_keep_button(meeting_id, t),
+    )
+    return compose(
+        layout,
         rows,
         route=pack("meeting.sure", meeting_id),
         kept=serialize_changes(meeting_id, changes),
@@ -218,14 +236,19 @@ def confirm_changes(
 
 def render_changes_saved(state: MeetingState, t: Translator) -> Screen:
     """Report that the meeting has been changed."""
-    text = join_paragraphs(
-        t("✅ The meeting has been changed: %(title)s.", title=state.title),
-        format_time_and_place(state, t),
-        t("Everybody who is invited is told what concerns them."),
+    layout = Layout(
+        t("The meeting has been changed"),
+        context=state.title,
+        body=t("Everybody who is invited is told what concerns them."),
+        entries=list_time_and_place(state, t),
+        kind="success",
     )
-    open_button = button(t("🤝 See the meeting"), "meeting.show", state.meeting_id, style="primary")
+    rows = make_rows(
+        button(t("See the meeting"), "meeting.show", state.meeting_id, style="primary"),
+        home_button(t),
+    )
     route = pack("meeting.show", state.meeting_id)
-    return Screen(text, ((open_button,),), route=route, topic=make_topic(state.meeting_id))
+    return compose(layout, rows, route=route, topic=make_topic(state.meeting_id))
 
 
 # -- papers and units -------------------------------------------------------------------------
@@ -234,35 +257,49 @@ def render_changes_saved(state: MeetingState, t: Translator) -> Screen:
 def render_papers(state: MeetingState, t: Translator) -> Screen:
     """List the meeting's papers. A file sent to this screen is added to them."""
     meeting_id = state.meeting_id
-    names = [f"{position}. {paper.name}" for position, paper in enumerate(state.papers, start=1)]
-    text = join_paragraphs(
-        join_lines(bold(t("📎 Papers")), Markup("{}").format(state.title)),
-        join_lines(*(Markup("{}").format(name) for name in names)) or t("No paper yet."),
-        bold(t("Please send the files here: PDF, Word, Excel or pictures.")),
-        small(
-            t(
-                "At most %(most)s papers. Units get them with the invitation.",
-                most=PAPERS_AT_MOST,
-            )
+    layout = Layout(
+        t("Papers, letters"),
+        context=state.title,
+        body="" if state.papers else t("No paper yet."),
+        entries=tuple(
+            Entry(f"{number}. {paper.name}") for number, paper in enumerate(state.papers, 1)
+        ),
+        question=t("Please send the files here: PDF, Word, Excel or pictures."),
+        footnote=t(
+            "At most %(most)s papers. Units get them with the invitation.", most=PAPERS_AT_MOST
         ),
     )
-    remove_buttons = [
-        button(
-            t("🗑 Remove %(name)s", name=to_plain_text(name, MAX_NAME_SHOWN)),
-            "meeting.remove",
-            paper.paper_id,
-        )
-        for name, paper in zip(names, state.papers, strict=True)
-    ]
-    fetch = ((button(t("📥 Send me the papers"), "meeting.fetch", meeting_id),),) if names else ()
-    back = (button(t("◀️ Back"), "meeting.show", meeting_id, style="primary"),)
-    letter = (button(t("📄 Letter of invitation (Word)"), "meeting.letter", meeting_id),)
-    return Screen(
-        text,
-        (letter, *fetch, *split_into_rows(remove_buttons, 2), back),
+    rows = make_rows(
+        button(t("Letter of invitation (Word)"), "meeting.letter", meeting_id, role="link"),
+        bool(state.papers)
+        and (
+            button(t("Send me the papers"), "meeting.fetch", meeting_id, role="link"),
+            button(t("Remove a paper"), "meeting.removing", meeting_id, role="link"),
+        ),
+        back_button(t, "meeting.show", meeting_id),
+    )
+    return compose(
+        layout,
+        rows,
         route=pack("meeting.papers", meeting_id),
         takes=pack("meeting.paper", meeting_id),
         topic=make_topic(meeting_id),
+    )
+
+
+def ask_paper_to_remove(state: MeetingState, t: Translator) -> Screen:
+    """List the papers; pressing one removes it."""
+    meeting_id = state.meeting_id
+    entries = tuple(
+        Entry(
+            f"{number}. {paper.name}", to=pack("meeting.remove", paper.paper_id), action=t("Remove")
+        )
+        for number, paper in enumerate(state.papers, 1)
+    )
+    layout = Layout(t("Which paper is to be removed?"), context=state.title, entries=entries)
+    rows = make_rows(back_button(t, "meeting.papers", meeting_id))
+    return compose(
+        layout, rows, route=pack("meeting.removing", meeting_id), topic=make_topic(meeting_id)
     )
 
 
@@ -276,43 +313,41 @@ def render_unit_picker(
     """List the units to invite. Once the meeting is called, units can only be added."""
     meeting_id = state.meeting_id
     current = select_page(members, page, UNITS_PER_PAGE, "meeting.units", meeting_id)
-    text = join_paragraphs(
-        join_lines(bold(t("👥 Invited units")), Markup("{}").format(state.title)),
-        t("%(part)s/%(whole)s units of the cluster.", part=len(chosen), whole=len(members)),
-        t("Press a unit to invite it, or not.")
+    layout = Layout(
+        t("Invited units"),
+        context=state.title,
+        figure=count_units(len(chosen), len(members), t("units are invited")),
+        body=""
         if state.is_draft
         else t(
             "The meeting has been called: a unit that is added now gets its invitation at once; "
             "units that were invited stay so."
         ),
-    )
-    picks = [
-        _make_unit_button(state, unit, current.number, invited=unit.unit_id in chosen, t=t)
-        for unit in current.rows
-        if state.is_draft or unit.unit_id not in chosen
-    ]
-    rows = (
-        (button(t("◀️ Back"), "meeting.show", meeting_id, style="primary"),),
-        *split_into_rows(picks, 2),
-        *current.turning,
-        *(_make_all_or_none_rows(meeting_id, t) if state.is_draft else ()),
-    )
-    return Screen(text, rows, route=current.route, topic=make_topic(meeting_id))
-
-
-def _make_unit_button(
-    state: MeetingState, unit: MemberUnit, page: int, *, invited: bool, t: Translator
-) -> Button:
-    args = (state.meeting_id, unit.unit_id, int(not invited), page)
-    if not state.is_draft:
-        return button(t("➕ Invite %(unit)s", unit=unit.short_name), "meeting.pick", *args)
-    return button(f"{'✅' if invited else '⬜'} {unit.short_name}", "meeting.pick", *args)
-
-
-def _make_all_or_none_rows(meeting_id: int, t: Translator) -> tuple[tuple[Button, ...], ...]:
-    return (
-        (
-            button(t("All units"), "meeting.everyone", meeting_id, 1),
-            button(t("No unit"), "meeting.everyone", meeting_id, 0),
+        entries=tuple(
+            _make_unit_entry(state, unit, current.number, t, invited=unit.unit_id in chosen)
+            for unit in current.rows
         ),
     )
+    rows = make_rows(
+        *current.turning,
+        state.is_draft
+        and (
+            button(t("All units"), "meeting.everyone", meeting_id, 1, role="link"),
+            button(t("No unit"), "meeting.everyone", meeting_id, 0, role="link"),
+        ),
+        button(t("Done"), "meeting.show", meeting_id, style="primary"),
+        back_button(t, "meeting.show", meeting_id),
+    )
+    return compose(layout, rows, route=current.route, topic=make_topic(meeting_id))
+
+
+def _make_unit_entry(
+    state: MeetingState, unit: MemberUnit, page: int, t: Translator, *, invited: bool
+) -> Entry:
+    to = pack("meeting.pick", state.meeting_id, unit.unit_id, int(not invited), page)
+    if state.is_draft:
+        return Entry(unit.short_name, to=to, selected=invited)
+    if invited:
+        return Entry(unit.short_name, status=Status(t("Invited"), "good"))
+    label = t("Invite %(unit)s", unit=unit.short_name)
+    return Entry(unit.short_name, to=to, action=t("Invite"), short=label)

@@ -1,0 +1,50 @@
+"""Small parts from which the year's screens are composed."""
+
+from collections.abc import Iterable
+from typing import Literal, TypeVar
+
+from markupsafe import Markup
+
+from handlers.i18n import Translator
+from handlers.layout import Entry, Figure
+from handlers.screen import Button, Rows, button
+
+Part = TypeVar("Part")
+Absent = Literal[False, "", 0] | None
+VALUE_AT_MOST = 36
+"""Characters of a fact that stand beside its label; a longer one stands below it."""
+
+
+def collect(*parts: Part | Absent) -> tuple[Part, ...]:
+    """Return the parts that are present, so that one can be written as `condition and part`."""
+    return tuple(part for part in parts if part)
+
+
+def make_rows(*rows: Button | tuple[Button, ...] | Absent) -> Rows:
+    """Return the rows that are present; a single button is a row of its own."""
+    return tuple((row,) if isinstance(row, Button) else row for row in rows if row)
+
+
+def back_button(t: Translator, name: str, *args: object) -> Button:
+    """Return the Back button, which the page draws as the header's arrow."""
+    return button(t("◀️ Back"), name, *args, role="back")
+
+
+def fact(label: str, text: str, to: str = "", action: str = "") -> Entry:
+    """Return a row that states a fact and, with `to`, leads to where it is changed."""
+    value, note = (text, "") if len(text) <= VALUE_AT_MOST else ("", text)
+    return Entry(label, value, note=note, to=to, action=action)
+
+
+def count_units(done: int, total: int, what: str) -> Figure:
+    """Return a figure such as “6/8 units have signed”."""
+    return Figure(str(done), Markup("/{} {}").format(total, what))
+
+
+def list_warnings(sentences: Iterable[str], action: str = "", to: str = "") -> tuple[Entry, ...]:
+    """Return a row for each warning; the last one leads to the repair that they share."""
+    labels = [sentence.removeprefix("⚠️ ") for sentence in sentences if sentence]
+    return (
+        *(Entry(label, warns=True) for label in labels[:-1]),
+        *(Entry(label, to=to, action=action, short=action, warns=True) for label in labels[-1:]),
+    )
