@@ -17,6 +17,8 @@ from models.shared.refusals import Refusal
 
 SAID = 300
 """Characters of a label, a hint or a reason on a page."""
+VALUE_AT_MOST = 40
+"""Characters of a fact that stand beside its label; a longer one stands below it."""
 EXCERPT = 100
 """Characters of an answer in the overview of a form."""
 PENCIL = "✏️ "
@@ -46,7 +48,17 @@ def list_suggested_answers(
 def list_field_buttons(form: Form[Any], t: Translator, name: str, *args: object) -> Rows:
     """Return a button for each field, by which it is asked again."""
     fields = form.fields.values()
-    return split_into_rows([button(t(field.label), name, *args, field.name) for field in fields], 2)
+    buttons = [button(t(field.label), name, *args, field.name, role="choice") for field in fields]
+    return split_into_rows(buttons, 2)
+
+
+def list_change_links(form: Form[Any], t: Translator, name: str, *args: object) -> Rows:
+    """Return a link for each field of a draft that is shown in full, by which it is changed."""
+    links = [
+        button(t("Change: %(field)s", field=t(field.label)), name, *args, field.name, role="link")
+        for field in form.fields.values()
+    ]
+    return split_into_rows(links, 2)
 
 
 def list_field_entries(
@@ -56,15 +68,15 @@ def list_field_entries(
     entries = []
     for key, answer in answers.items():
         excerpt = to_plain_text(" ".join(answer.split()), EXCERPT)
-        entries.append(
-            Entry(
-                t(form.field(key).label),
-                note=excerpt,
-                to=pack(name, *args, key),
-                action=t("Edit") if answer else t("Add"),
-            )
-        )
+        action = t("Edit") if answer else t("Add")
+        entries.append(fact(t(form.field(key).label), excerpt, pack(name, *args, key), action))
     return tuple(entries)
+
+
+def fact(label: str, text: str, to: str = "", action: str = "") -> Entry:
+    """Return a row that states a fact and, with `to`, leads to where it is changed."""
+    value, note = (text, "") if len(text) <= VALUE_AT_MOST else ("", text)
+    return Entry(label, value, note=note, to=to, action=action)
 
 
 def list_page_fields(

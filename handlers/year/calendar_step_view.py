@@ -1,13 +1,14 @@
 """Screens for one step of the year, and for moving it to another date."""
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from datetime import datetime
 
 from markupsafe import Markup
 
+from handlers.forms_view import fact
 from handlers.i18n import Translator
-from handlers.layout import Layout
+from handlers.layout import Entry, Layout, Progress, Status
 from handlers.route import pack
 from handlers.screen import (
     Button,
@@ -15,10 +16,10 @@ from handlers.screen import (
     button,
     compose,
     join_lines,
-    join_paragraphs,
+    shorten_names,
     split_into_rows,
 )
-from handlers.words import bold, home_button, small
+from handlers.words import home_button
 from handlers.year.calendar_view import Reader, get_calendar_key, make_back_row, make_topic
 from handlers.year.calendar_words import (
     describe_begun_meeting,
@@ -29,6 +30,14 @@ from handlers.year.calendar_words import (
     format_step_date,
     name_calendar_step,
     warn_of_days_off,
+)
+from handlers.year.layout_parts import (
+    back_button,
+    collect,
+    count_units,
+    group,
+    list_warnings,
+    make_rows,
 )
 from models.people.rules.features import Feature
 from models.scoring.tables import PeriodCode
@@ -50,79 +59,70 @@ def render_step(
     calendar: YearCalendar, state: StepState, reader: Reader, now: datetime, t: Translator
 ) -> Screen:
     """Show what a step asks and until when; the main button leads to its task."""
-    day_off_reason = explain_day_off(local_date(state.at), t)
+    day_off = explain_day_off(local_date(state.at), t)
+    missing = [name for unit, name in calendar.units.items() if unit not in state.done_by]
+    is_counted = bool(state.asked and state.by_units) and not state.done
+    done, units = len(state.done_by), len(calendar.units)
+    is_over = calendar.passed(state, now) and not state.done
     layout = Layout(
         name_calendar_step(state.step, t),
         context=t("%(cluster)s · %(year)s", cluster=calendar.cluster_name, year=calendar.year),
-        body=join_paragraphs(
-            describe_step_task(state.step, t),
-            join_lines(
-                t("Planned for: <b>%(when)s</b>", when=format_step_date(state.at, t))
-                if state.done
-                else t("Date: <b>%(when)s</b>", when=format_step_date(state.at, t)),
-                _describe_progress(calendar, state, now, t),
-                state.at != state.usual_at
-                and small(t("Usual date: %(when)s", when=format_step_date(state.usual_at, t))),
-                day_off_reason and t("⚠️ Not a working day: %(why)s.", why=day_off_reason),
-                _describe_link(state, t),
+        status=_find_status(calendar, state, now, t),
+        figure=count_units(done, units, t("units have done it")) if is_counted else None,
+        progress=Progress(done, units) if is_counted else None,
+        body=describe_step_task(state.step, t),
+        entries=collect(
+            Entry(
+                t("Planned for") if state.done else t("Due on"),
+                format_step_date(state.at, t),
+                note=_describe_link(state, t),
             ),
-            _describe_units(calendar, state, t),
+            state.at != state.usual_at
+            and Entry(t("Usual date"), format_step_date(state.usual_at, t)),
+            bool(day_off) and Entry(t("Not a working day: %(why)s.", why=day_off), warns=True),
+            is_counted and fact(t("Still to do it"), t.joined(shorten_names(missing))),
         ),
+        footnote=t("This date is over; nobody is reminded of it.")
+        if is_over
+        else describe_begun_meeting(state, now, t),
+        section=t("Calendar of the year"),
     )
     task = _find_task(calendar, state, reader, t)
     is_done = state.done or (state.by_units and reader.has_done(state))
-    buttons = [
-        *([task if is_done else replace(task, style="primary")] if task else []),
-        *_list_other_buttons(calendar, state, reader, t),
-    ]
-    return compose(
-        layout,
-        (*split_into_rows(buttons, 1), make_back_row(calendar, t), (home_button(t),)),
-        route=pack("calendar.step", *_get_step_key(calendar, state)),
-        topic=make_topic(calendar),
+    rows = make_rows(
+        task and (task if is_done else replace(task, style="primary")),
+        *(replace(other, role="link") for other in _list_other_buttons(calendar, state, reader, t)),
+        (*make_back_row(calendar, t), home_button(t)),
     )
+    route = pack("calendar.step", *_get_step_key(calendar, state))
+    return compose(layout, rows, route=route, topic=make_topic(calendar))
+
+
+def _find_status(calendar: YearCalendar, state: StepState, now: datetime, t: Translator) -> Status:
+    if state.is_skipped:
+        return Status(t("No longer needed"))
+    if state.done:
+        return Status(t("The step is done"), "good")
+    if calendar.passed(state, now):
+        return Status(t("Past"))
+    if state.is_held(now):
+        return Status(t("Under way"), "waiting")
+    days_left = format_days_left(state.at, now, t).removeprefix("⚠️ ")
+    return Status(days_left, "bad" if now > state.at else "waiting")
 
 
 def _get_step_key(calendar: YearCalendar, state: StepState) -> tuple[int, int, str]:
     return (*get_calendar_key(calendar), state.step.value)
 
 
-def _describe_progress(
-    calendar: YearCalendar, state: StepState, now: datetime, t: Translator
-) -> Markup:
-    if state.is_skipped:
-        return t("No longer needed")
-    if state.done:
-        return t("✅ Done.")
-    if calendar.passed(state, now):
-        return small(t("This date is over; nobody is reminded of it."))
-    return describe_begun_meeting(state, now, t) or format_days_left(state.at, now, t)
-
-
 def _describe_link(state: StepState, t: Translator) -> Markup:
     if state.link is None:
         return Markup("")
-    return small(
-        {
-            LinkKind.PERIOD: t("This is the deadline of the self-scoring period that is open."),
-            LinkKind.ROUND: t("This is the deadline of the round of cross-scoring."),
-            LinkKind.MEETING: t("This is the time of the meeting to which the units are invited."),
-        }[state.link.kind]
-    )
-
-
-def _describe_units(calendar: YearCalendar, state: StepState, t: Translator) -> Markup:
-    if not (state.asked and state.by_units) or state.done:
-        return Markup("")
-    missing = [name for unit, name in calendar.units.items() if unit not in state.done_by]
-    return join_lines(
-        t(
-            "%(done)s/%(all)s units have reported that it is done.",
-            done=len(state.done_by),
-            all=len(calendar.units),
-        ),
-        t("Still to do: %(units)s.", units=t.joined(missing)),
-    )
+    return {
+        LinkKind.PERIOD: t("This is the deadline of the self-scoring period that is open."),
+        LinkKind.ROUND: t("This is the deadline of the round of cross-scoring."),
+        LinkKind.MEETING: t("This is the time of the meeting to which the units are invited."),
+    }[state.link.kind]
 
 
 def _find_task(
@@ -141,7 +141,7 @@ def _find_task(
     if state.step in labels:
         return button(labels[state.step], TASK_ROUTES[state.step], *get_calendar_key(calendar))
     if state.link is not None and state.link.kind is LinkKind.MEETING:
-        return button(t("👥 Open the meeting"), "meeting.show", state.link.ref)
+        return button(t("Open the meeting"), "meeting.show", state.link.ref)
     if state.link is not None:
         return button(t("📊 Progress board"), "board.show", state.link.ref)
     return _offer_beginning(calendar, state, t) if reader.may_run and not state.done else None
@@ -150,7 +150,7 @@ def _find_task(
 def _offer_beginning(calendar: YearCalendar, state: StepState, t: Translator) -> Button | None:
     if state.step in MEETING_OF:
         kind = MEETING_OF[state.step].value
-        return button(t("👥 Prepare the meeting"), "meeting.new", calendar.cluster_id, kind)
+        return button(t("Prepare the meeting"), "meeting.new", calendar.cluster_id, kind)
     code = PeriodCode.YEAR_END if state.step is YearStep.GUIDANCE else PERIOD_OF.get(state.step)
     if code is not None:
         return button(
@@ -165,9 +165,9 @@ def _list_other_buttons(
 ) -> Iterator[Button]:
     args = _get_step_key(calendar, state)
     if state.step is YearStep.PLAN and Feature.CONSULTATION in calendar.features:
-        yield button(t("💬 Comments on drafts"), "consult.list", calendar.cluster_id)
+        yield button(t("Comments on drafts"), "consult.list", calendar.cluster_id)
     if state.step in PERIOD_OF and Feature.REPORTS in calendar.features:
-        label = t("👥 Reports of the units") if reader.may_run else t("📝 Report of the unit")
+        label = t("Reports of the units") if reader.may_run else t("Report of the unit")
         yield button(label, "report.year", *get_calendar_key(calendar), PERIOD_OF[state.step].value)
     if not reader.may_run:
         return
@@ -176,9 +176,9 @@ def _list_other_buttons(
         if not state.done:
             yield button(t("✅ It is done"), "calendar.done", *args, 1)
         elif state.done_by:
-            yield button(t("↩️ Not done after all"), "calendar.done", *args, 0)
+            yield button(t("Not done after all"), "calendar.done", *args, 0)
     if state.movable:
-        yield button(t("🗓 Move the date"), "calendar.move", *args)
+        yield button(t("Move the date"), "calendar.move", *args)
 
 
 # -- moving a step ---------------------------------------------------------------------------------
@@ -187,7 +187,7 @@ def _list_other_buttons(
 def _make_back_to_step_row(
     calendar: YearCalendar, state: StepState, t: Translator
 ) -> tuple[Button, ...]:
-    return (button(t("◀️ Back"), "calendar.step", *_get_step_key(calendar, state)),)
+    return (back_button(t, "calendar.step", *_get_step_key(calendar, state)),)
 
 
 def ask_date(
@@ -198,22 +198,20 @@ def ask_date(
     t: Translator,
 ) -> Screen:
     """Ask for a step's new date, offering likely ones as buttons."""
-    text = join_paragraphs(
-        bold(t("🗓 Move: %(step)s", step=name_calendar_step(state.step, t))),
-        t("Date until now: %(when)s", when=format_step_date(state.at, t)),
-        t("Press a date, or type it: 15/11, 15/11/2026 17:00, next Friday."),
+    key = _get_step_key(calendar, state)
+    layout = Layout(
+        t("Move: %(step)s", step=name_calendar_step(state.step, t)),
+        entries=(Entry(t("Date until now"), format_step_date(state.at, t)),),
+        question=t("Press a date, or type it: 15/11, 15/11/2026 17:00, next Friday."),
+        placeholder="15/11",
     )
     dates = [
-        button(format_short_date(at, t, now), "calendar.sure", *_get_step_key(calendar, state), at)
+        button(format_short_date(at, t, now), "calendar.sure", *key, at, role="choice")
         for at in offers
     ]
-    return Screen(
-        text,
-        (*split_into_rows(dates, 2), _make_back_to_step_row(calendar, state, t)),
-        route=pack("calendar.move", *_get_step_key(calendar, state)),
-        asks=pack("calendar.move", *_get_step_key(calendar, state)),
-        expects="date",
-    )
+    rows = (*split_into_rows(dates, 2), _make_back_to_step_row(calendar, state, t))
+    route = pack("calendar.move", *key)
+    return compose(layout, rows, route=route, asks=route, expects="date")
 
 
 def confirm_step_rescheduling(
@@ -222,38 +220,64 @@ def confirm_step_rescheduling(
     ways: Mapping[Way, Sequence[Change]],
     better: datetime | None,
     t: Translator,
+    warnings: Iterable[str] = (),
 ) -> Screen:
     """Show the old and the new date, what else would move, and warnings about days off.
 
     `ways` maps each way of moving the step to its changes; a way that would break the order of the
     steps is missing. `better` is a working day near a date that is a day off.
     """
-    changes = next(iter(ways.values()))
+    key, changes = _get_step_key(calendar, state), next(iter(ways.values()))
     new = next(change.new for change in changes if change.step is state.step)
     along = [change for change in ways.get(Way.ALONG, ()) if change.step is not state.step]
-    text = join_paragraphs(
-        bold(t("🗓 Move: %(step)s", step=name_calendar_step(state.step, t))),
-        join_lines(
-            t("Date until now: %(when)s", when=format_step_date(state.at, t)),
-            bold(t("New date: %(when)s", when=format_step_date(new, t))),
-        ),
-        join_lines(*warn_of_days_off([(state.step, new)], t)),
-        _describe_dependent_moves(along, Way.ALONE in ways, t),
-        _describe_effects(calendar, changes, t),
+    day_off = warn_of_days_off([(state.step, new)], t)
+    repair = (
+        (t("Working day: %(when)s", when=t.day(better)), pack("calendar.sure", *key, better))
+        if better
+        else ()
     )
-    return Screen(
-        text,
-        (
-            *_list_confirm_rows(calendar, state, ways, new, t),
-            *_offer_working_day(calendar, state, better, t),
-            (button(t("Another date"), "calendar.move", *_get_step_key(calendar, state)),),
-            _make_back_to_step_row(calendar, state, t),
+    layout = Layout(
+        t("Move: %(step)s", step=name_calendar_step(state.step, t)),
+        entries=(
+            Entry(t("Date until now"), format_step_date(state.at, t)),
+            Entry(t("New date"), format_step_date(new, t)),
+            *list_warnings(day_off, *repair),
+            *list_warnings(warnings),
+            *_list_dependent_moves(along, t),
         ),
-        route=pack("calendar.sure", *_get_step_key(calendar, state), new),
-        asks=pack("calendar.move", *_get_step_key(calendar, state)),
+        question=t("This step alone cannot be moved there: the steps would be out of order.")
+        if along and Way.ALONE not in ways
+        else "",
+        footnote=_describe_effects(calendar, changes, t),
+    )
+    rows = make_rows(
+        *_list_confirm_rows(calendar, state, ways, new, t),
+        button(t("Another date"), "calendar.move", *key, role="link"),
+        _make_back_to_step_row(calendar, state, t),
+    )
+    return compose(
+        layout,
+        rows,
+        route=pack("calendar.sure", *key, new),
+        asks=pack("calendar.move", *key),
         expects="date",
         kept={way.value: serialize_changes(way_changes) for way, way_changes in ways.items()},
     )
+
+
+def _list_dependent_moves(along: Sequence[Change], t: Translator) -> tuple[Entry, ...]:
+    """List the steps that would move along, with warnings about days off."""
+    moves = (
+        Entry(
+            name_calendar_step(change.step, t),
+            format_step_date(change.new, t),
+            note=t("Previously: %(when)s", when=t.day(change.old)),
+        )
+        for change in along
+    )
+    days_off = warn_of_days_off([(change.step, change.new) for change in along], t)
+    heading = t("These steps would have too little time, and can move along:")
+    return (*group(heading, moves), *list_warnings(days_off))
 
 
 def serialize_changes(changes: Sequence[Change]) -> list[list[str]]:
@@ -261,29 +285,6 @@ def serialize_changes(changes: Sequence[Change]) -> list[list[str]]:
     return [
         [change.step.value, change.old.isoformat(), change.new.isoformat()] for change in changes
     ]
-
-
-def _describe_dependent_moves(along: Sequence[Change], may_stay: bool, t: Translator) -> Markup:
-    """List the steps that would move along, with warnings about days off."""
-    if not along:
-        return Markup("")
-    return join_paragraphs(
-        join_lines(
-            t("These steps would have too little time, and can move along:"),
-            *(
-                t(
-                    "• %(step)s: %(old)s → <b>%(new)s</b>",
-                    step=name_calendar_step(change.step, t),
-                    old=t.day(change.old),
-                    new=format_step_date(change.new, t),
-                )
-                for change in along
-            ),
-        ),
-        join_lines(*warn_of_days_off([(change.step, change.new) for change in along], t)),
-        not may_stay
-        and t("This step alone cannot be moved there: the steps would be out of order."),
-    )
 
 
 def _describe_effects(calendar: YearCalendar, changes: Sequence[Change], t: Translator) -> Markup:
@@ -298,7 +299,7 @@ def _describe_effects(calendar: YearCalendar, changes: Sequence[Change], t: Tran
         ),
         LinkKind.ROUND in kinds
         and t("Cross-scoring is open: its deadline moves with this date, and the units are told."),
-        small(
+        (
             t("Those whose step this is will be told.")
             if calendar.planned_at is not None
             else t("The calendar is not in force yet, so nobody is told.")
@@ -335,31 +336,20 @@ def _list_confirm_rows(
     ]
 
 
-def _offer_working_day(
-    calendar: YearCalendar, state: StepState, better: datetime | None, t: Translator
-) -> list[tuple[Button, ...]]:
-    if better is None:
-        return []
-    label = t("Working day: %(when)s", when=t.day(better))
-    args = (*_get_step_key(calendar, state), better)
-    return [(button(label, "calendar.sure", *args),)]
-
-
 def refer_to_meeting(calendar: YearCalendar, state: StepState, t: Translator) -> Screen:
     """Explain that the step's date is a meeting's, and is changed on the meeting's screen."""
-    text = join_paragraphs(
-        bold(name_calendar_step(state.step, t)),
-        t(
+    layout = Layout(
+        name_calendar_step(state.step, t),
+        body=t(
             "The units are invited to this meeting for %(when)s. The date is changed on the "
             "meeting's own card, so that everybody invited is told.",
             when=format_step_date(state.at, t),
         ),
     )
     meeting_id = state.link.ref if state.link is not None else 0
-    open_button = button(t("👥 Open the meeting"), "meeting.show", meeting_id, style="primary")
-    return Screen(
-        text,
-        ((open_button,), _make_back_to_step_row(calendar, state, t), (home_button(t),)),
-        route=pack("calendar.step", *_get_step_key(calendar, state)),
-        topic=make_topic(calendar),
+    rows = make_rows(
+        button(t("Open the meeting"), "meeting.show", meeting_id, style="primary"),
+        (*_make_back_to_step_row(calendar, state, t), home_button(t)),
     )
+    route = pack("calendar.step", *_get_step_key(calendar, state))
+    return compose(layout, rows, route=route, topic=make_topic(calendar))

@@ -1,24 +1,26 @@
 """Screens and letters of the year's calendar as a whole."""
 
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date, datetime
 
 from markupsafe import Markup
 
 from handlers.i18n import Translator
-from handlers.layout import Entry, Layout, Status
+from handlers.layout import Entry, Layout, Status, warn
 from handlers.route import pack
 from handlers.screen import (
     Button,
+    Row,
     Rows,
     Screen,
+    Table,
     button,
     compose,
     join_lines,
     join_paragraphs,
 )
-from handlers.words import bold, home_button, quote, small
+from handlers.words import home_button, quote
 from handlers.year.calendar_words import (
     announce_next_head_term,
     explain_day_off,
@@ -30,6 +32,7 @@ from handlers.year.calendar_words import (
     warn_of_days_off,
     warn_of_early_dossier,
 )
+from handlers.year.layout_parts import collect, list_warnings, make_rows
 from models.shared.days import holiday, local_date
 from models.year.queries.calendar import LinkKind, StepState, YearCalendar
 from models.year.rules.steps import Copied, YearStep
@@ -64,7 +67,8 @@ def make_topic(calendar: YearCalendar) -> str:
 
 def make_back_row(calendar: YearCalendar, t: Translator) -> tuple[Button, ...]:
     """Make the row with the button back to the calendar."""
-    return (button(t("◀️ Calendar of the year"), "calendar.show", *get_calendar_key(calendar)),)
+    key = get_calendar_key(calendar)
+    return (button(t("◀️ Calendar of the year"), "calendar.show", *key, role="back"),)
 
 
 def get_calendar_key(calendar: YearCalendar) -> tuple[int, int]:
@@ -78,56 +82,77 @@ def get_calendar_key(calendar: YearCalendar) -> tuple[int, int]:
 def render_calendar(calendar: YearCalendar, reader: Reader, now: datetime, t: Translator) -> Screen:
     """List the steps by date, with their states. Only the head sees a draft's steps."""
     is_visible = reader.may_run or calendar.planned_at is not None
-    layout = Layout(
-        t("📅 Calendar of the year %(year)s", year=calendar.year),
-        context=calendar.cluster_name,
-        body=join_lines(
-            calendar.theme and t("Theme of the year: “%(theme)s”", theme=calendar.theme),
-            t("Today: %(day)s", day=t.day(now, get_reference_day(calendar)))
-            if is_visible
-            else announce_next_head_term(reader.heads_from, calendar.year, t)
-            if reader.heads_from
-            else t(
-                "The head of the cluster has not put the calendar of %(year)s in force yet. A "
-                "message will be sent when it is.",
-                year=calendar.year,
-            ),
-            _describe_state(calendar, reader, t),
-        ),
-        entries=tuple(
-            _make_entry(calendar, state, reader, now, t) for state in calendar.steps if is_visible
-        ),
+    steps = calendar.steps if is_visible else ()
+    entries = tuple(_make_entry(calendar, state, reader, now, t) for state in steps)
+    if is_visible:
+        body = t("Today: %(day)s", day=t.day(now, get_reference_day(calendar)))
+    elif reader.heads_from:
+        body = announce_next_head_term(reader.heads_from, calendar.year, t)
+    else:
+        body = t(
+            "The head of the cluster has not put the calendar of %(year)s in force yet. A message"
+            " will be sent when it is.",
+            year=calendar.year,
+        )
+    layout = replace(
+        _lay_out_heading(calendar, t),
+        body=join_lines(body, _describe_draft(calendar, reader, t)),
+        entries=entries,
+        footnote=t("In force since %(day)s.", day=t.date(calendar.planned_at))
+        if calendar.planned_at
+        else "",
     )
-    rows = (
+    rows = make_rows(
         *(_list_action_rows(calendar, reader, t) if is_visible else ()),
-        *_list_year_rows(calendar, reader),
-        (button(t("📑 Criteria table"), "criteria.table", calendar.cluster_id), home_button(t)),
+        button(t("Criteria table"), "criteria.table", calendar.cluster_id, role="link"),
+        _make_year_row(calendar, reader),
+        home_button(t),
     )
     return compose(
         layout,
         rows,
         route=pack("calendar.show", *get_calendar_key(calendar)),
         topic=make_topic(calendar),
+        table=_build_table(calendar, entries, t) if entries else None,
     )
+
+
+def _lay_out_heading(calendar: YearCalendar, t: Translator) -> Layout:
+    theme = calendar.theme and t("Theme of the year: “%(theme)s”", theme=calendar.theme)
+    return Layout(
+        t("Calendar of the year %(year)s", year=calendar.year),
+        context=theme or calendar.cluster_name,
+        section=t("Calendar of the year"),
+    )
+
+
+def _build_table(calendar: YearCalendar, entries: Sequence[Entry], t: Translator) -> Table:
+    rows = (
+        Row(
+            (
+                entry.label,
+                _describe_date(calendar, state, t),
+                _describe_owner(calendar, state, t),
+                entry.status.to_text() if entry.status else "",
+            ),
+            entry.to,
+        )
+        for state, entry in zip(calendar.steps, entries, strict=True)
+    )
+    return Table((t("Step of the year"), t("Date and time"), t("Done by"), t("State")), tuple(rows))
 
 
 def format_heading(calendar: YearCalendar, t: Translator) -> Markup:
     """Format the calendar's year, cluster and theme."""
-    return join_lines(
-        bold(t("📅 Calendar of the year %(year)s", year=calendar.year)),
-        Markup("{}").format(calendar.cluster_name),
-        calendar.theme and t("Theme of the year: “%(theme)s”", theme=calendar.theme),
-    )
+    return _lay_out_heading(calendar, t).to_text()
 
 
-def _describe_state(calendar: YearCalendar, reader: Reader, t: Translator) -> Markup:
-    if calendar.planned_at is not None:
-        return small(t("In force since %(day)s.", day=t.date(calendar.planned_at)))
+def _describe_draft(calendar: YearCalendar, reader: Reader, t: Translator) -> Markup:
+    if calendar.planned_at is not None or not reader.may_run:
+        return Markup()
     if reader.carries_over:
         return t("These are the usual dates. Putting the calendar in force offers last year's.")
-    if reader.may_run:
-        return small(t("A draft: the units see it once it is put in force."))
-    return Markup("")
+    return t("A draft: the units see it once it is put in force.")
 
 
 def find_next_step(
@@ -167,33 +192,30 @@ def _find_status(
 def _make_entry(
     calendar: YearCalendar, state: StepState, reader: Reader, now: datetime, t: Translator
 ) -> Entry:
-    owner_text = name_step_owner(state.step, calendar.kind, t)
-    if state.asked and state.by_units and not state.done:
-        owner_text = format_units_done(state, len(calendar.units), t)
+    name = name_calendar_step(state.step, t)
+    notes = (_describe_date(calendar, state, t), _describe_owner(calendar, state, t))
     return Entry(
-        Markup("{}. {}").format(calendar.place(state), name_calendar_step(state.step, t)),
+        Markup("{}. {}").format(calendar.place(state), name),
         status=_find_status(calendar, state, reader, now, t),
-        note=Markup(" · ").join(filter(None, (*_describe_date(calendar, state, t), owner_text))),
-        to=_make_step_button(calendar, state, t).to,
+        note=Markup(" · ").join(filter(None, notes)),
+        to=pack("calendar.step", *get_calendar_key(calendar), state.step.value),
+        short=name,
     )
 
 
-def _describe_date(calendar: YearCalendar, state: StepState, t: Translator) -> tuple[str, ...]:
+def _describe_owner(calendar: YearCalendar, state: StepState, t: Translator) -> Markup:
+    if state.asked and state.by_units and not state.done:
+        return format_units_done(state, len(calendar.units), t)
+    return name_step_owner(state.step, calendar.kind, t)
+
+
+def _describe_date(calendar: YearCalendar, state: StepState, t: Translator) -> str:
     """Return a step's day and its holiday. A deadline must not read as the day it was done on."""
     day = format_short_date(state.at, t, get_reference_day(calendar))
     if not state.done or (state.link and state.link.kind is LinkKind.MEETING):
-        return day, holiday(local_date(state.at), t.locale)
+        return " · ".join(filter(None, (day, holiday(local_date(state.at), t.locale))))
     was_due = state.link or (calendar.planned_at and calendar.planned_at < state.at)
-    return (t("was due %(day)s", day=day),) if was_due and not state.is_skipped else ()
-
-
-def _make_step_button(calendar: YearCalendar, state: StepState, t: Translator) -> Button:
-    return button(
-        name_calendar_step(state.step, t),
-        "calendar.step",
-        *get_calendar_key(calendar),
-        state.step.value,
-    )
+    return t("was due %(day)s", day=day) if was_due and not state.is_skipped else ""
 
 
 def get_reference_day(calendar: YearCalendar) -> datetime:
@@ -201,51 +223,38 @@ def get_reference_day(calendar: YearCalendar) -> datetime:
     return next(state.usual_at for state in calendar.steps if state.step is YearStep.PLAN)
 
 
-def _list_action_rows(
-    calendar: YearCalendar, reader: Reader, t: Translator
-) -> list[tuple[Button, ...]]:
-    rows: list[tuple[Button, ...]] = []
-    if reader.may_run and calendar.planned_at is None:
-        label = t("✅ Put the calendar in force")
-        route = "year.start" if reader.carries_over else "calendar.making"
-        rows.append((button(label, route, *get_calendar_key(calendar), style="primary"),))
-    rows += [(_make_step_button(calendar, state, t),) for state in calendar.steps]
-    if calendar.scheduled:
-        rows.append((button(t("📅 Day of the conference"), "schedule.show", calendar.cluster_id),))
-    if reader.may_run and calendar.planned_at is None:
-        rows.append(
-            (
-                button(
-                    t("📋 Take last year's dates"), "calendar.copying", *get_calendar_key(calendar)
-                ),
-            )
-        )
-    rows.append(
-        (
-            button(t("📄 Plan as a file"), "basis.plan", *get_calendar_key(calendar)),
-            button(t("📅 Download (.ics)"), "calendar.file", *get_calendar_key(calendar)),
-        )
+def _list_action_rows(calendar: YearCalendar, reader: Reader, t: Translator) -> Rows:
+    key, is_drafting = get_calendar_key(calendar), reader.may_run and calendar.planned_at is None
+    route = "year.start" if reader.carries_over else "calendar.making"
+    links = collect(
+        bool(calendar.scheduled)
+        and button(
+            t("Conference and deadlines"), "schedule.show", calendar.cluster_id, role="link"
+        ),
+        is_drafting and button(t("Take last year's dates"), "calendar.copying", *key, role="link"),
     )
-    if reader.may_run:
-        rows.append(
-            (
-                button(t("🎯 Theme of the year"), "calendar.theme", *get_calendar_key(calendar)),
-                button(t("⚖️ Legal basis"), "basis.show", *get_calendar_key(calendar)),
-            )
-        )
-    return rows
+    return make_rows(
+        is_drafting and button(t("✅ Put the calendar in force"), route, *key, style="primary"),
+        *links,
+        (
+            button(t("Plan as a file"), "basis.plan", *key, role="link"),
+            button(t("Download (.ics)"), "calendar.file", *key, role="link"),
+        ),
+        reader.may_run
+        and (
+            button(t("Theme of the year"), "calendar.theme", *key, role="link"),
+            button(t("Legal basis"), "basis.show", *key, role="link"),
+        ),
+    )
 
 
-def _list_year_rows(calendar: YearCalendar, reader: Reader) -> Rows:
-    row = [
+def _make_year_row(calendar: YearCalendar, reader: Reader) -> tuple[Button, ...]:
+    before, after = calendar.year - 1, calendar.year + 1
+    return tuple(
         button(label, "calendar.show", calendar.cluster_id, year)
-        for label, year in (
-            (f"◀️ {calendar.year - 1}", calendar.year - 1),
-            (f"{calendar.year + 1} ▶️", calendar.year + 1),
-        )
+        for label, year in ((f"◀️ {before}", before), (f"{after} ▶️", after))
         if reader.first_year <= year <= reader.last_year
-    ]
-    return (tuple(row),) if row else ()
+    )
 
 
 # -- issuing the calendar, last year's dates, letters ----------------------------------------------
@@ -255,38 +264,50 @@ def confirm_issuing_calendar(
     calendar: YearCalendar, people: int, now: datetime, t: Translator
 ) -> Screen:
     """Ask before the calendar is put in force, and preview the message that everybody gets."""
-    warnings = warn_of_days_off(
-        [(state.step, state.at) for state in calendar.steps if state.at > now], t
-    )
+    key = get_calendar_key(calendar)
     past_count = sum(state.at <= now and not state.done for state in calendar.steps)
-    text = join_paragraphs(
-        format_heading(calendar, t),
-        t(
-            "Everybody of the cluster will see this calendar, and whoever has to do a step will "
-            "be reminded in time."
-        ),
-        t.n(
-            "%(count)s person will receive this message:",
-            "%(count)s people will receive this message:",
-            people,
-        ),
-        quote(format_issue_text(calendar, now, t)),
-        past_count
-        and t.n(
-            "%(count)s step lies in the past; nobody is reminded of it.",
-            "%(count)s steps lie in the past; nobody is reminded of them.",
-            past_count,
-        ),
-        join_lines(*warnings, warn_of_early_dossier(calendar, t)),
+    days_off = (
+        warn(
+            sentence.removeprefix("⚠️ "),
+            t("Move the date"),
+            pack("calendar.move", *key, state.step.value),
+        )
+        for state in calendar.steps
+        if state.at > now
+        for sentence in warn_of_days_off([(state.step, state.at)], t)
     )
-    confirm = button(
-        t("✅ Put the calendar in force"),
-        "calendar.made",
-        *get_calendar_key(calendar),
-        style="primary",
+    early_dossier = list_warnings(
+        [warn_of_early_dossier(calendar, t)],
+        t("Move the dossier's date"),
+        pack("calendar.move", *key, YearStep.DOSSIER.value),
     )
-    rows = ((confirm,), *offer_dossier_date(calendar, t), make_back_row(calendar, t))
-    return Screen(text, rows, route=pack("calendar.making", *get_calendar_key(calendar)))
+    layout = replace(
+        _lay_out_heading(calendar, t),
+        body=join_paragraphs(
+            t.n(
+                "%(count)s person will receive this message:",
+                "%(count)s people will receive this message:",
+                people,
+            ),
+            quote(format_issue_text(calendar, now, t)),
+        ),
+        entries=(*days_off, *early_dossier),
+        footnote=join_lines(
+            t(
+                "Everybody of the cluster will see this calendar, and whoever has to do a step "
+                "will be reminded in time."
+            ),
+            past_count
+            and t.n(
+                "%(count)s step lies in the past; nobody is reminded of it.",
+                "%(count)s steps lie in the past; nobody is reminded of them.",
+                past_count,
+            ),
+        ),
+    )
+    confirm = button(t("✅ Put the calendar in force"), "calendar.made", *key, style="primary")
+    rows = ((confirm,), make_back_row(calendar, t))
+    return compose(layout, rows, route=pack("calendar.making", *key))
 
 
 def offer_dossier_date(calendar: YearCalendar, t: Translator) -> Rows:
@@ -294,7 +315,7 @@ def offer_dossier_date(calendar: YearCalendar, t: Translator) -> Rows:
     if not calendar.is_dossier_early:
         return ()
     args = (*get_calendar_key(calendar), YearStep.DOSSIER.value)
-    return ((button(t("🗓 Move the dossier's date"), "calendar.move", *args),),)
+    return ((button(t("Move the dossier's date"), "calendar.move", *args),),)
 
 
 def format_issue_text(calendar: YearCalendar, now: datetime, t: Translator) -> Markup:
@@ -317,84 +338,65 @@ def format_issue_text(calendar: YearCalendar, now: datetime, t: Translator) -> M
 
 def render_issue_letter(calendar: YearCalendar, now: datetime, t: Translator) -> Screen:
     """Render the letter that says that the calendar is in force."""
-    open_button = button(
-        t("📅 See the calendar"), "calendar.show", *get_calendar_key(calendar), style="primary"
+    title = t("Calendar of the year %(year)s", year=calendar.year)
+    return _render_letter(calendar, Layout(title, body=format_issue_text(calendar, now, t)), t)
+
+
+def _render_letter(calendar: YearCalendar, layout: Layout, t: Translator) -> Screen:
+    key = get_calendar_key(calendar)
+    return compose(
+        layout, ((button(t("See the calendar"), "calendar.show", *key, style="primary"),),)
     )
-    return Screen(format_issue_text(calendar, now, t), ((open_button,),))
 
 
 def render_move_letter(calendar: YearCalendar, steps: Sequence[YearStep], t: Translator) -> Screen:
     """Render the letter that lists the steps' new dates."""
-    text = join_paragraphs(
-        t(
+    layout = Layout(
+        t("Calendar of the year %(year)s", year=calendar.year),
+        body=t(
             "%(cluster)s has changed dates in the emulation calendar of %(year)s:",
             cluster=calendar.cluster_name,
             year=calendar.year,
         ),
-        join_lines(
-            *(
-                t(
-                    "• %(step)s: <b>%(when)s</b>",
-                    step=name_calendar_step(step, t),
-                    when=format_step_date(calendar.state(step).at, t),
-                )
-                for step in steps
-            )
+        entries=tuple(
+            Entry(name_calendar_step(step, t), format_step_date(calendar.state(step).at, t))
+            for step in steps
         ),
     )
-    open_button = button(
-        t("📅 See the calendar"), "calendar.show", *get_calendar_key(calendar), style="primary"
-    )
-    return Screen(text, ((open_button,),))
+    return _render_letter(calendar, layout, t)
 
 
 def confirm_copying_last_year_dates(
     calendar: YearCalendar, found: Sequence[Copied], t: Translator
 ) -> Screen:
     """List last year's dates, and ask before they are taken over."""
-    text = join_paragraphs(
-        bold(
-            t(
-                "Dates of %(last)s for the year %(year)s",
-                last=calendar.year - 1,
-                year=calendar.year,
-            )
-        ),
-        join_lines(*(_format_copied_date(copied, t) for copied in found)),
-        t("The other steps keep their dates. Every date can still be moved afterwards."),
+    key = get_calendar_key(calendar)
+    layout = Layout(
+        t("Dates of %(last)s for the year %(year)s", last=calendar.year - 1, year=calendar.year),
+        entries=tuple(_make_copied_entry(copied, t) for copied in found),
+        footnote=t("The other steps keep their dates. Every date can still be moved afterwards."),
     )
-    confirm = button(
-        t("✅ Take these dates"), "calendar.copied", *get_calendar_key(calendar), style="primary"
-    )
-    return Screen(
-        text,
-        ((confirm,), make_back_row(calendar, t)),
-        route=pack("calendar.copying", *get_calendar_key(calendar)),
-    )
+    confirm = button(t("✅ Take these dates"), "calendar.copied", *key, style="primary")
+    rows = ((confirm,), make_back_row(calendar, t))
+    return compose(layout, rows, route=pack("calendar.copying", *key))
 
 
-def _format_copied_date(copied: Copied, t: Translator) -> Markup:
-    name, day = name_calendar_step(copied.step, t), format_step_date(copied.at, t)
-    if copied.instead_of is None:
-        return t("• %(step)s: <b>%(when)s</b>", step=name, when=day)
-    return t(
-        "• %(step)s: <b>%(when)s</b>, the working day before %(day)s (%(why)s)",
-        step=name,
-        when=day,
-        day=t.date(copied.instead_of),
-        why=explain_day_off(copied.instead_of, t),
+def _make_copied_entry(copied: Copied, t: Translator) -> Entry:
+    entry = Entry(name_calendar_step(copied.step, t), format_step_date(copied.at, t))
+    if (day := copied.instead_of) is None:
+        return entry
+    note = t(
+        "the working day before %(day)s (%(why)s)", day=t.date(day), why=explain_day_off(day, t)
     )
+    return replace(entry, note=note)
 
 
 def ask_theme(calendar: YearCalendar, limit: int, t: Translator) -> Screen:
     """Ask for the theme of the year."""
-    text = join_paragraphs(
-        format_heading(calendar, t),
-        t("Please type the theme of the year, at most %(limit)s characters.", limit=limit),
+    layout = replace(
+        _lay_out_heading(calendar, t),
+        question=t("Please type the theme of the year, at most %(limit)s characters.", limit=limit),
+        placeholder=t("Theme of the year"),
     )
-    return Screen(
-        text,
-        (make_back_row(calendar, t),),
-        route=pack("calendar.theme", *get_calendar_key(calendar)),
-        asks=pack("calendar.theme", *get_calendar_key(calendar)),
-    )
+    route = pack("calendar.theme", *get_calendar_key(calendar))
+    return compose(layout, (make_back_row(calendar, t),), route=route, asks=route)

@@ -1,6 +1,7 @@
 """Small parts from which the year's screens are composed."""
 
 from collections.abc import Iterable
+from dataclasses import replace
 from typing import Literal, TypeVar
 
 from markupsafe import Markup
@@ -11,8 +12,6 @@ from handlers.screen import Button, Rows, button
 
 Part = TypeVar("Part")
 Absent = Literal[False, "", 0] | None
-VALUE_AT_MOST = 36
-"""Characters of a fact that stand beside its label; a longer one stands below it."""
 
 
 def collect(*parts: Part | Absent) -> tuple[Part, ...]:
@@ -30,12 +29,6 @@ def back_button(t: Translator, name: str, *args: object) -> Button:
     return button(t("◀️ Back"), name, *args, role="back")
 
 
-def fact(label: str, text: str, to: str = "", action: str = "") -> Entry:
-    """Return a row that states a fact and, with `to`, leads to where it is changed."""
-    value, note = (text, "") if len(text) <= VALUE_AT_MOST else ("", text)
-    return Entry(label, value, note=note, to=to, action=action)
-
-
 def count_units(done: int, total: int, what: str) -> Figure:
     """Return a figure such as “6/8 units have signed”."""
     return Figure(str(done), Markup("/{} {}").format(total, what))
@@ -48,3 +41,9 @@ def list_warnings(sentences: Iterable[str], action: str = "", to: str = "") -> t
         *(Entry(label, warns=True) for label in labels[:-1]),
         *(Entry(label, to=to, action=action, short=action, warns=True) for label in labels[-1:]),
     )
+
+
+def group(heading: str, entries: Iterable[Entry]) -> tuple[Entry, ...]:
+    """Return the rows under a heading; without rows there is no heading."""
+    rows = tuple(entries)
+    return (replace(rows[0], heading=heading), *rows[1:]) if rows else ()

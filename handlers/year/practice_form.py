@@ -33,20 +33,20 @@ PRACTICE = Form[PracticeDraft](
         "name",
         N_("What is the model or practice called?"),
         make_line_reader(NAME_AT_MOST),
-        N_("✏️ What it is called"),
+        N_("What it is called"),
     ),
     Field(
         "said",
         N_("How is it done? Please tell it so that another unit can do the same."),
         lambda text, _draft, _now: many_lines(text, SAID_AT_MOST),
-        N_("✏️ How it is done"),
+        N_("How it is done"),
         long=True,
     ),
     Field(
         "results",
         N_("What came of it? Please give figures, for example: 120 files a day instead of 80."),
         lambda text, _draft, _now: many_lines(text, RESULTS_AT_MOST),
-        N_("✏️ What came of it"),
+        N_("What came of it"),
         long=True,
     ),
 )

@@ -4,7 +4,6 @@ from dataclasses import replace
 
 from handlers.documents.paper.letterhead import BLANK, Letterhead, format_letterhead, format_roman
 from handlers.documents.word import Official, render_docx, to_paper_text
-from handlers.forms_view import PENCIL
 from handlers.i18n import Translator
 from handlers.screen import to_plain_text
 from handlers.year.report_form import REPORT
@@ -38,7 +37,7 @@ def render_unit_report(each: ReportState, t: Translator) -> bytes:
     for line in list_known_facts(replace(known, state=state, signed=known.signed or None), t):
         paper.say(f"- {to_paper_text(line)}.")
     for number, field in enumerate(REPORT.fields.values(), start=1):
-        label = to_plain_text(t(field.label)).removeprefix(PENCIL)
+        label = to_plain_text(t(field.label))
         paper.heading(f"{format_roman(number)}. {label.upper()}")
         if text := getattr(each.words, field.name):
             for row in text.splitlines():

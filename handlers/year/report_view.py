@@ -1,36 +1,37 @@
 """Screens of the units' reports: one report, its parts, and who has handed in."""
 
 from collections.abc import Iterable
+from dataclasses import replace
 from datetime import date, datetime
 from textwrap import wrap
 
 from markupsafe import Markup
 
-from handlers.forms import Field
-from handlers.forms_view import PENCIL, list_page_fields
+from handlers.forms_view import list_field_entries, list_page_fields
 from handlers.i18n import Translator
+from handlers.layout import Details, Entry, Layout, Progress, Status, warn
 from handlers.paging import select_page
 from handlers.route import pack
 from handlers.screen import (
     Button,
     Screen,
     button,
+    compose,
     join_lines,
-    join_paragraphs,
-    split_into_rows,
     to_plain_text,
 )
-from handlers.words import bold, format_deadline, home_button, small
+from handlers.words import format_deadline, home_button
+from handlers.year.layout_parts import collect, count_units, make_rows
 from handlers.year.report_form import REPORT
 from models.scoring.tables import PeriodCode, SheetState
 from models.year.queries.goal import Goal
 from models.year.queries.report import Half, Known, Reports, ReportState
-from models.year.rules.report import PART_AT_MOST, Words
+from models.year.rules.report import PART_AT_MOST
 
 PART_PAGE_LENGTH = 3000
 """Characters of a part on one screen."""
 EXCERPT_LENGTH = 100
-"""Characters of a part in the overview; its button shows all of it."""
+"""Unused; kept for scripts that import it."""
 MOVEMENTS_SHOWN = 4
 UNITS_SHOWN = 12
 
@@ -49,11 +50,6 @@ def make_topic(half: Half) -> str:
 
 def _get_half_key(half: Half) -> tuple[int, int, str]:
     return half.cluster_id, half.year, half.code.value
-
-
-def _format_title(report: ReportState, t: Translator) -> Markup:
-    name = name_report(report.half.code, report.half.year, t)
-    return join_lines(bold(Markup("📝 {}").format(name)), Markup("{}").format(report.unit_name))
 
 
 def list_known_facts(known: Known, t: Translator) -> list[Markup]:
@@ -106,46 +102,79 @@ def render_report(
     args = (*_get_half_key(found.half), each.unit_id)
     is_editable = each.unit_id in found.mine and found.sent_on is None
     missing = REPORT.missing(each.words) if is_editable and not each.sha256 else None
-    fact_lines = list_known_facts(each.known, t)
-    text = join_paragraphs(
-        _format_title(each, t),
-        _describe_status(found, each, due_at, now, t),
-        fact_lines
-        and join_lines(
-            t("Known to the bot already:"),
-            *(Markup("• {}").format(line) for line in fact_lines[: MOVEMENTS_SHOWN + 2]),
-            len(fact_lines) > MOVEMENTS_SHOWN + 2
-            and t("… and %(more)s more", more=len(fact_lines) - MOVEMENTS_SHOWN - 2),
+    is_due = each.handed_in_at is None and found.sent_on is None
+    layout = replace(
+        _lay_out_heading(each, t),
+        status=_find_status(found, each, t),
+        due=format_deadline(due_at, now, t) if is_due else "",
+        entries=(*_list_parts(each, t, is_editable=is_editable), *_offer_targets(each, untold, t)),
+        question=t(missing.question) if missing else "",
+        placeholder=t(missing.label) if missing else "",
+        footnote=join_lines(
+            missing and t("Or send the finished report as a file: Word, PDF or Excel."),
+            is_editable
+            and each.handed_in_at
+            and t("It can be changed until the head sends the dossier."),
+            found.sent_on and t("The dossier was sent on %(day)s.", day=t.date(found.sent_on)),
         ),
-        join_lines(
-            *(_format_excerpt(field, each.words, t) for field in REPORT.fields.values()),
-            each.sha256 and Markup("📎 {}").format(each.file_name),
-        ),
-        missing and bold(t(missing.question)),
-        missing and small(t("Or send the finished report as a file: Word, PDF or Excel.")),
-        is_editable
-        and not missing
-        and each.handed_in_at is None
-        and bold(t("Please hand in the report, or add to it first.")),
+        details=_fold_known_facts(each.known, t),
     )
-    label = t("📋 Take over the targets' results")
-    goals_rows = ((button(label, "report.goals", *args, "results"),),) if told else ()
-    return Screen(
-        text,
-        (
-            *goals_rows,
-            *_list_report_rows(found, each, t, is_editable=is_editable),
-            *_offer_targets(each, untold, t),
-            _make_navigation_row(found, t),
+    hand_in = button(t("📤 Hand in the report"), "report.given", *args, style="primary")
+    rows = make_rows(
+        is_editable and is_due and not each.empty and hand_in,
+        told and button(t("Take over the targets' results"), "report.goals", *args, "results"),
+        collect(
+            bool(each.words.results)
+            and button(t("Download as Word"), "report.word", *args, role="link"),
+            is_editable
+            and bool(each.sha256)
+            and button(t("Remove the file"), "report.drop", *args, role="link"),
         ),
+        _make_navigation_row(found, t),
+    )
+    more = pack("report.more", *args, last) if is_editable and last else ""
+    return compose(
+        layout,
+        rows,
         route=pack("report.show", *args, *([last] if last else [])),
         topic=make_topic(found.half),
-        asks=pack("report.typed", *args, missing.name)
-        if missing
-        else pack("report.more", *args, last)
-        if is_editable and last
-        else "",
+        asks=pack("report.typed", *args, missing.name) if missing else more,
         takes=pack("report.file", *args) if is_editable else "",
+    )
+
+
+def _fold_known_facts(known: Known, t: Translator) -> Details | None:
+    facts, shown = list_known_facts(known, t), MOVEMENTS_SHOWN + 2
+    more = len(facts) > shown and t("… and %(more)s more", more=len(facts) - shown)
+    return (
+        Details(t("Figures that are known already"), join_lines(*facts[:shown], more))
+        if facts
+        else None
+    )
+
+
+def _find_status(overview: Reports, report: ReportState, t: Translator) -> Status:
+    if report.handed_in_at is not None:
+        return Status(t("Handed in at %(when)s", when=t.moment(report.handed_in_at)), "good")
+    if overview.sent_on is not None:
+        return Status(t("The unit handed in no report"), "bad")
+    return Status(t("Not handed in yet"), "waiting")
+
+
+def _list_parts(report: ReportState, t: Translator, *, is_editable: bool) -> tuple[Entry, ...]:
+    args = (*_get_half_key(report.half), report.unit_id)
+    texts = {name: getattr(report.words, name) for name in REPORT.fields}
+    shown = {name: text for name, text in texts.items() if text or is_editable}
+    parts = list_field_entries(REPORT, shown, t, "report.part", *args)
+    file = Entry(
+        report.file_name,
+        to=pack("report.open", *args),
+        action=t("Open the file"),
+        short=t("Open the file"),
+    )
+    return collect(
+        *(part if is_editable else replace(part, action="") for part in parts),
+        bool(report.sha256) and file,
     )
 
 
@@ -164,74 +193,17 @@ def _format_goal_result(goal: Goal, t: Translator) -> str:
     return f"- {goal.content.text}: {'; '.join(filter(None, details))}"
 
 
-def _describe_status(
-    overview: Reports, report: ReportState, due_at: datetime, now: datetime, t: Translator
-) -> Markup:
-    if report.handed_in_at is None:
-        if overview.sent_on is not None:
-            return t(
-                "Not handed in. The dossier was sent on %(day)s.", day=t.date(overview.sent_on)
-            )
-        return join_lines(t("⬜ Not handed in yet"), format_deadline(due_at, now, t))
-    handed_in = t("✅ Handed in at %(when)s", when=t.moment(report.handed_in_at))
-    if overview.sent_on is not None:
-        return join_lines(
-            handed_in, t("The dossier was sent on %(day)s.", day=t.date(overview.sent_on))
-        )
-    changes = t("It can be changed until the head sends the dossier.")
-    return join_lines(handed_in, report.unit_id in overview.mine and small(changes))
-
-
-def _format_excerpt(field: Field[Words], parts: Words, t: Translator) -> Markup | str:
-    part_text = getattr(parts, field.name)
-    name = to_plain_text(t(field.label)).removeprefix(PENCIL)
-    return part_text and Markup("<b>{}</b>: {}").format(
-        name, to_plain_text(" ".join(part_text.split()), EXCERPT_LENGTH)
-    )
-
-
-def _list_report_rows(
-    overview: Reports, report: ReportState, t: Translator, *, is_editable: bool
-) -> list[tuple[Button, ...]]:
-    args = (*_get_half_key(overview.half), report.unit_id)
-    rows: list[tuple[Button, ...]] = []
-    if is_editable and report.handed_in_at is None and not report.empty:
-        rows.append((button(t("📤 Hand in the report"), "report.given", *args, style="primary"),))
-    parts = [
-        button(
-            _format_part_label(field, t, is_editable=is_editable), "report.part", *args, field.name
-        )
-        for field in REPORT.fields.values()
-        if is_editable or getattr(report.words, field.name)
-    ]
-    rows += split_into_rows(parts, 2)
-    files = []
-    if report.words.results:
-        files.append(button(t("📝 Word"), "report.word", *args))
-    if report.sha256:
-        files.append(button(t("📎 Open the file"), "report.open", *args))
-        if is_editable:
-            files.append(button(t("🗑 Remove the file"), "report.drop", *args))
-    return [*rows, *([tuple(files)] if files else [])]
-
-
-def _format_part_label(field: Field[Words], t: Translator, *, is_editable: bool) -> str:
-    label = to_plain_text(t(field.label))
-    return label if is_editable else label.replace(PENCIL, "📄 ")
-
-
-def _offer_targets(report: ReportState, untold: int, t: Translator) -> list[tuple[Button, ...]]:
+def _offer_targets(report: ReportState, untold: int, t: Translator) -> tuple[Entry, ...]:
     """Link to unreported targets, which are due before the same scorings as the report."""
-    label = t("🎯 Targets (%(count)s to tell)", count=untold)
-    args = (report.half.cluster_id, report.half.year, report.unit_id)
-    return [(button(label, "goal.list", *args),)] if untold else []
+    label = t("Targets (%(count)s to tell)", count=untold)
+    to = pack("goal.list", report.half.cluster_id, report.half.year, report.unit_id)
+    return (warn(label, t("Tell it"), to),) if untold else ()
 
 
 def _make_navigation_row(overview: Reports, t: Translator) -> tuple[Button, ...]:
-    home = home_button(t)
-    if not overview.may_see:
-        return (home,)
-    return (button(t("👥 All units"), "report.list", *_get_half_key(overview.half)), home)
+    key = _get_half_key(overview.half)
+    all_units = button(t("◀️ All units"), "report.list", *key, role="back")
+    return collect(overview.may_see and all_units, home_button(t))
 
 
 def split_into_pages(said: str) -> list[str]:
@@ -254,37 +226,37 @@ def render_report_section(
     is_editable = each.unit_id in found.mine and found.sent_on is None
     part_text = getattr(each.words, name)
     pager = select_page(split_into_pages(part_text), page, 1, "report.part", *args, name)
-    text = join_paragraphs(
-        _format_title(each, t),
-        join_lines(
-            bold(_format_part_label(field, t, is_editable=False)),
-            *(Markup("{}").format(chunk) for chunk in pager.rows),
+    heading = _lay_out_heading(each, t)
+    layout = replace(
+        heading,
+        title=t(field.label),
+        context=Markup("{} · {}").format(heading.title, each.unit_name),
+        body=join_lines(*pager.rows),
+        question=t(field.question) if is_editable else "",
+        placeholder=t(field.label) if is_editable else "",
+        footnote=join_lines(
+            found.sent_on and t("The dossier was sent on %(day)s.", day=t.date(found.sent_on)),
+            is_editable and part_text and t("What is typed takes the place of the text above."),
         ),
-        is_editable and bold(t(field.question)),
-        found.sent_on and t("The dossier was sent on %(day)s.", day=t.date(found.sent_on)),
-        is_editable and part_text and small(t("What is typed takes the place of the text above.")),
     )
-    back = (button(t("◀️ Back to the report"), "report.show", *args),)
-    drop = (button(t("🗑 Leave this part out"), "report.clear", *args, name),)
-    return Screen(
-        text,
-        (
-            *pager.turning,
-            *((drop,) if is_editable and part_text and not field.needed else ()),
-            back,
-        ),
-        route=pager.route,
-        asks=pack("report.typed", *args, name) if is_editable else "",
-        topic=make_topic(found.half),
+    rows = make_rows(
+        *pager.turning,
+        is_editable
+        and bool(part_text)
+        and not field.needed
+        and button(t("Leave this part out"), "report.clear", *args, name, role="link"),
+        button(t("◀️ Back to the report"), "report.show", *args, role="back"),
     )
+    asks = pack("report.typed", *args, name) if is_editable else ""
+    return compose(layout, rows, route=pager.route, asks=asks, topic=make_topic(found.half))
 
 
 def render_form(each: ReportState, asked: str, today: date, t: Translator) -> Screen:
     """Render all parts as a form for the page."""
     args = (*_get_half_key(each.half), each.unit_id)
-    return Screen(
-        _format_title(each, t),
-        ((button(t("◀️ Back to the report"), "report.show", *args),),),
+    return compose(
+        _lay_out_heading(each, t),
+        ((button(t("◀️ Back to the report"), "report.show", *args, role="back"),),),
         route=pack("report.part", *args, asked),
         fields=list_page_fields(REPORT, REPORT.fields, each.words, asked, today, t),
         fills=pack("report.filled", *args),
@@ -304,52 +276,47 @@ def render_report_list(
     runs: bool,
     late: int,
 ) -> Screen:
-    """List who has handed in, with a button for each report and the head's actions.
+    """List who has handed in, with the head's actions.
 
     `late` is the number of units that can be reminded now.
     """
-    pager = select_page(found.units, page, UNITS_SHOWN, "report.list", *_get_half_key(found.half))
-    name = name_report(found.half.code, found.half.year, t)
-    text = join_paragraphs(
-        join_lines(bold(Markup("📝 {}").format(name)), Markup("{}").format(found.cluster_name)),
-        join_lines(
-            t(
-                "Handed in: %(done)s/%(all)s units",
-                done=found.handed_in,
-                all=len(found.units),
-            ),
-            found.sent_on is None and format_deadline(due_at, now, t),
-        ),
-        join_lines(
-            *(
-                Markup("{} {}. {}").format(
-                    "✅" if report.handed_in_at else "⬜", number, report.short_name
-                )
-                for number, report in enumerate(pager.rows, pager.first)
-            )
-        ),
-        t("Press a number to read that report."),
-    )
-    reports = split_into_rows(
-        [
-            button(f"📄 {number}", "report.show", *_get_half_key(found.half), report.unit_id)
-            for number, report in enumerate(pager.rows, pager.first)
-        ],
-        4,
-    )
-    home = (home_button(t),)
-    actions: list[tuple[Button, ...]] = []
-    if late:
-        label = t.n("📨 Remind %(count)s unit", "📨 Remind %(count)s units", late)
-        actions.append(
-            (button(label, "report.remind", *_get_half_key(found.half), style="primary"),)
+    key = _get_half_key(found.half)
+    entries = [
+        Entry(
+            report.short_name,
+            status=Status(t("Handed in"), "good")
+            if report.handed_in_at
+            else Status(t("Not handed in yet"), "waiting"),
+            to=pack("report.show", *key, report.unit_id),
         )
-    if runs:
-        label, style = t("📝 Draft of the cluster's report"), "" if late else "primary"
-        actions.append((button(label, "report.draft", *_get_half_key(found.half), style=style),))
-    return Screen(
-        text,
-        (*actions, *reports, *pager.turning, home),
-        route=pager.route,
-        topic=make_topic(found.half),
+        for report in found.units
+    ]
+    pager = select_page(entries, page, UNITS_SHOWN, "report.list", *key)
+    layout = Layout(
+        name_report(found.half.code, found.half.year, t),
+        context=found.cluster_name,
+        due="" if found.sent_on else format_deadline(due_at, now, t),
+        figure=count_units(found.handed_in, len(entries), t("units have handed it in")),
+        progress=Progress(found.handed_in, len(entries)),
+        entries=tuple(pager.rows),
+        section=t("Reports of the year"),
     )
+    remind = t.n("📨 Remind %(count)s unit", "📨 Remind %(count)s units", late)
+    rows = make_rows(
+        bool(late) and button(remind, "report.remind", *key, style="primary"),
+        *pager.turning,
+        runs
+        and button(
+            t("Draft of the cluster's report"),
+            "report.draft",
+            *key,
+            style="" if late else "primary",
+        ),
+        home_button(t),
+    )
+    return compose(layout, rows, route=pager.route, topic=make_topic(found.half))
+
+
+def _lay_out_heading(report: ReportState, t: Translator) -> Layout:
+    name = name_report(report.half.code, report.half.year, t)
+    return Layout(name, context=report.unit_name, section=t("Reports of the year"))

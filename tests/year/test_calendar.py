@@ -71,7 +71,7 @@ async def test_the_head_puts_the_year_in_force_and_everybody_is_told_once(stage)
     assert len(letters) == 1
     assert letters[0] in preview, "what was shown is what they get, word for word"
 
-    await member.tap("📅 Xem lịch năm")
+    await member.tap("Xem lịch năm")
 
     assert "Tiếp theo" in line(member, "Kế hoạch")
     assert "thứ Sáu 26/02" in line(member, "Kế hoạch")
@@ -84,7 +84,7 @@ async def test_the_calendar_as_a_file_has_every_step_as_a_whole_day(stage):
     year.in_force()
     member = await stage.joins("Cục Hải quan")
     await opens(member, year)
-    await member.tap("📅 Tải lịch (.ics)")
+    await member.tap("Tải lịch (.ics)")
     ((name, content),) = member.files
 
     events = list(icalendar.Calendar.from_ical(content).walk("VEVENT"))
@@ -425,7 +425,7 @@ async def test_a_meetings_date_is_changed_on_the_meetings_own_card(stage):
     await opens(head, year, "step", "mid_review")
 
     assert "08:00 thứ Năm 15/07/2027" in head.card
-    assert head.data("👥 Xem cuộc họp").startswith("meeting.show:")
+    assert head.data("Xem cuộc họp").startswith("meeting.show:")
 
     await head.tap_data(f"calendar.move:{year.at('mid_review')}")
 
@@ -457,7 +457,7 @@ async def test_last_years_dates_are_taken_over_on_working_days(stage):
     last.moves(YearStep.DOSSIER, end_of_day(date(2026, 12, 26)))
     head = await stage.head()
     await opens(head, year)
-    await head.tap("📋 Lấy theo lịch năm trước")
+    await head.tap("Lấy theo lịch năm trước")
 
     assert "Hội nghị tổng kết: 08:00 thứ Sáu 21/01/2028, ngày làm việc trước" in head.card
     assert "Hồ sơ gửi cơ quan thường trực: thứ Sáu 24/12/2027" in head.card

@@ -39,7 +39,7 @@ async def test_nine_provinces_complete_their_regulation_and_criteria(either_stag
     assert "đề nghị các đơn vị góp ý dự thảo" in north.text
     for phone in (north, south, board):
         await phone.tap("Đọc và góp ý")
-    await says(north, "Điều 2", "Các tỉnh tự chấm điểm, gửi trước ngày 25/11.", "✏️ Đề nghị sửa")
+    await says(north, "Điều 2", "Các tỉnh tự chấm điểm, gửi trước ngày 25/11.", "Đề nghị sửa")
     await says(south, "Điều 3", "Nên bầu ngay tại cuộc họp trù bị")
     await says(board, "Góp ý chung", "Cần bám sát hướng dẫn của Trung ương")
     await third.tap("Nhất trí toàn bộ")
@@ -125,9 +125,9 @@ async def test_seconding_and_taking_back_are_one_press_each(stage):
 
     await other.tap_data("consult.comment:1")
     await other.tap("Đồng tình")
-    assert "👍 Đồng tình: Cục Hải quan" in other.card
+    assert "Đồng tình: Cục Hải quan" in other.card
     await other.tap("Thôi đồng tình")
-    assert "👍 Đồng tình: Cục Hải quan" not in other.card
+    assert "Đồng tình: Cục Hải quan" not in other.card
 
     await unit.tap_data("consult.comment:1")
     stage.clock.advance(timedelta(minutes=1))
@@ -217,7 +217,7 @@ async def test_the_comments_and_the_text_come_on_paper(stage):
     unit, other = await stage.joins("Kho bạc"), await stage.joins("Hải quan")
     head = await put_up(stage)
     await unit.tap("Đọc và góp ý")
-    await says(unit, "Điều 2", "Nộp trước <25/11> & không trễ", "✏️ Đề nghị sửa")
+    await says(unit, "Điều 2", "Nộp trước <25/11> & không trễ", "Đề nghị sửa")
     await other.tap("Nhất trí toàn bộ")
     await head.tap_data("consult.comment:1")
     await head.tap("Không tiếp thu")

@@ -125,7 +125,7 @@ async def test_the_share_of_the_agreement_that_is_carried_out_is_offered(stage):
     assert stage.rows(GoalItem)[0].goal == "contents"
 
     await head.tap_data(f"goal.year:{year.cluster_id}")
-    for said in ("✅ Đã hoàn thành", "✅ Đã hoàn thành", "🔸 Đang thực hiện"):
+    for said in ("✅ Đã hoàn thành", "✅ Đã hoàn thành", "Đang thực hiện"):
         await head.tap("▶️ Báo")
         await head.tap(said)
     await go_to(head, 1)
@@ -177,7 +177,7 @@ async def test_a_unit_takes_over_its_good_practices_with_names_and_pictures(stag
     stage.open_period()
     head = await stage.head()
     await head.tap_data(f"practice.list:{year.cluster_id}")
-    await head.tap("🔗 Tính vào bảng tự chấm điểm")
+    await head.tap("Tính vào bảng tự chấm điểm")
     await head.tap("🔗 III.1.4")
     assert "Đã lưu: III.1.4 ← Cách làm hay được biểu dương" in head.card
 

@@ -68,7 +68,7 @@ async def test_a_unit_tells_its_targets_and_the_head_sees_who_has_not(either_sta
     head, leader = await put_up(stage, CLUSTER_11), await stage.joins("Kho bạc")
     await types(leader, year, targets="Trồng cây | cây | 500")
     await leader.tap("✅ Xác nhận đăng ký")
-    await leader.tap("🎯 Kết quả chỉ tiêu")
+    await leader.tap("Kết quả chỉ tiêu")
 
     assert "Đã báo: 0/4" in leader.card
 
@@ -98,7 +98,7 @@ async def test_a_unit_tells_its_targets_and_the_head_sees_who_has_not(either_sta
     assert "⬜ Kho bạc Nhà nước: đã báo 3/4, đạt 1" in head.card
     assert "Chưa báo đủ: Cục Thuế" in head.card
 
-    await head.tap("🎯 Xem từng chỉ tiêu")
+    await head.tap("Xem từng chỉ tiêu")
     await head.tap("▶️")
     await head.tap("▶️")
     assert "Kho bạc Nhà nước: 0,96 tỷ · 80%" in head.card
@@ -110,7 +110,7 @@ async def test_a_unit_tells_its_targets_and_the_head_sees_who_has_not(either_sta
     assert "đang được nhắc" in head.card
 
     await leader.tap_data(f"report.year:{year.at('TK')}")
-    await leader.tap("📋 Lấy từ kết quả chỉ tiêu")
+    await leader.tap("Lấy từ kết quả chỉ tiêu")
     await leader.send("Không có nợ đọng.")
     results = stage.rows(UnitReport)[0].results
     assert "khen thưởng: đã hoàn thành; 3 hội nghị quán triệt\n- Hưởng ứng" in results
@@ -128,7 +128,7 @@ async def test_targets_are_told_where_movements_and_the_sheet_ask_and_owe_no_rem
     await put_up(stage, CLUSTER_11)
     await leader.send("/start")
     await leader.tap_data(f"movement.list:{year.cluster_id}")
-    await leader.tap("🎯 Chỉ tiêu thi đua")
+    await leader.tap("Chỉ tiêu thi đua")
 
     assert "Đề nghị báo trước đợt chấm điểm ngày 13/11/2026" in leader.card
 

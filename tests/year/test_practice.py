@@ -61,7 +61,7 @@ async def test_what_is_taken_back_is_so_on_every_phone(stage):
     assert any("rút lại việc biểu dương" in each.data["text"] for each in other.posts)
     await unit.tap_data("practice.show:1")
     await unit.tap("Thu hồi nội dung này")
-    await unit.tap("🗑 Thu hồi")
+    await unit.tap("Thu hồi")
     await other.tap_data("practice.follow:1")
     assert "Đơn vị đã thu hồi" in other.toast
     assert len(stage.rows(Letter, kind="practice")) == 2

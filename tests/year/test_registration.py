@@ -79,13 +79,13 @@ async def test_what_a_unit_registered_on_paper_is_noted_and_copied_by_the_head(s
     head, year = await stage.head(), await february(stage)
     customs = await stage.joins("Hải quan", Role.OFFICER)
     await head.tap_data(f"registration.units:{year.at()}")
-    await head.tap("📎 Đăng ký trên giấy")
+    await head.tap("Đăng ký trên giấy")
     await head.tap("Cục Hải quan")
     await head.send_photo(picture("PNG"))
     assert "✅ Đã đăng ký trên giấy" in head.card
     assert len(year.owed()) == 7
 
-    await head.tap("✏️ Nhập nội dung bản giấy")
+    await head.tap("Nhập nội dung bản giấy")
     await head.tap("Tập thể lao động xuất sắc")
     await head.tap("▶️ Chỉ tiêu")
     await head.send("Trồng cây: 500 cây")
@@ -96,7 +96,7 @@ async def test_what_a_unit_registered_on_paper_is_noted_and_copied_by_the_head(s
     assert "Nội dung đã thay đổi" not in "".join(head.buttons), "a copy changes nothing"
 
     await customs.tap_data(f"registration.year:{year.at()}")
-    await customs.tap("📎 Trang đã ký")
+    await customs.tap("Trang đã ký")
     assert customs.files
 
     officer = await stage.joins("Kho bạc", Role.OFFICER)
@@ -127,7 +127,7 @@ async def test_a_change_after_the_day_needs_a_reason_and_is_shown(stage):
 
     assert "Thay đổi sau hạn đăng ký. Lý do: Cơ quan được giao thêm nhiệm vụ" in head.card
 
-    await head.tap("🕘 Nội dung đã thay đổi")
+    await head.tap("Nội dung đã thay đổi")
 
     assert "➕ Tập thể lao động tiên tiến" in head.card
 
@@ -187,7 +187,7 @@ async def test_the_next_year_can_begin_with_this_years_registration(stage):
     await leader.tap("✅ Xác nhận đăng ký")
     await leader.tap_data(f"registration.year:{Year(stage).at()}")
     await leader.tap("✍️ Đăng ký")
-    await leader.tap("📋 Lấy theo năm 2026")
+    await leader.tap("Lấy theo năm 2026")
 
     assert "2. Nông dân sản xuất kinh doanh giỏi: 1.200 hộ" in leader.card
 

@@ -36,7 +36,7 @@ async def test_a_unit_that_owes_its_report_writes_it_and_the_head_reads_it(eithe
     await officer.send("/start")
     await officer.tap("Báo cáo tổng kết năm 2026")
 
-    assert "⬜ Chưa nộp" in officer.card
+    assert "Chưa nộp" in officer.card
     assert "Hạn: 23:59 ngày 13/11/2026" in officer.card
 
     await officer.send("Thu ngân sách đạt 105% dự toán.\nGiải ngân đạt 98%.")
@@ -69,7 +69,7 @@ async def test_a_finished_file_is_the_report_and_what_cannot_be_read_is_none(sta
     await opens(officer, stage)
     await officer.send_file("bao-cao.exe", EXE)
 
-    assert "⬜ Chưa nộp" in officer.card
+    assert "Chưa nộp" in officer.card
 
     content = docx()
     await officer.send_file("Báo cáo tổng kết.docx", content)
@@ -79,7 +79,7 @@ async def test_a_finished_file_is_the_report_and_what_cannot_be_read_is_none(sta
     assert officer.files[-1] == ("Báo cáo tổng kết.docx", content)
 
     await officer.tap("Bỏ tệp")
-    assert "⬜ Chưa nộp" in officer.card
+    assert "Chưa nộp" in officer.card
     assert [row.verb for row in stage.rows(Audit)][-2:] == ["handed in", "file removed"]
 
 

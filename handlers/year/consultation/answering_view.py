@@ -16,25 +16,25 @@ from handlers.screen import (
     button,
     compose,
     join_lines,
-    join_paragraphs,
     to_plain_text,
 )
-from handlers.words import bold, quote
+from handlers.words import quote
 from handlers.year.consultation.commenting_view import (
-    describe_status,
+    add_progress,
+    list_verdicts,
     make_back_row,
-    summarize_verdicts,
 )
 from handlers.year.consultation.words import (
     choose_change_route,
-    format_title,
     is_comment_accepted,
     is_in_table,
+    lay_out_part,
     make_topic,
     name_commented_article,
     name_document,
     warn_of_unapplied_comments,
 )
+from handlers.year.layout_parts import list_warnings, make_rows
 from models.voting.queries.consulted import Outcome
 from models.year.queries.consultation import CommentState, ConsultationState
 from models.year.rules.consultation import WHOLE, Verdict
@@ -59,10 +59,29 @@ def list_head_actions(
             to = pack("consult.wording", consultation_id, each.article, comment_id)
             accept = replace(accept, to=to)
         return (
-            (accept, button(t("☑️ Partly"), "consult.why", comment_id, Verdict.PARTLY.value)),
+            (accept,),
             (
-                button(t("❌ Decline"), "consult.why", comment_id, Verdict.DECLINED.value),
-                button(t("🗳 Let the units vote"), "consult.vote", consultation_id, comment_id),
+                button(
+                    t("Take over a part"),
+                    "consult.why",
+                    comment_id,
+                    Verdict.PARTLY.value,
+                    role="choice",
+                ),
+                button(
+                    t("Do not take it over"),
+                    "consult.why",
+                    comment_id,
+                    Verdict.DECLINED.value,
+                    role="choice",
+                ),
+                button(
+                    t("Let the units vote"),
+                    "consult.vote",
+                    consultation_id,
+                    comment_id,
+                    role="choice",
+                ),
             ),
         )
     change = _offer_change(found, each, outcome, t)
@@ -74,8 +93,8 @@ def list_head_actions(
         onward = button(
             t("🏁 End the consultation"), "consult.ending", consultation_id, style=style
         )
-    reconsider = button(t("↩️ Answer it anew"), "consult.anew", comment_id)
-    return ((change,), (reconsider, onward)) if change else ((reconsider, onward),)
+    reconsider = button(t("Answer it anew"), "consult.anew", comment_id, role="link")
+    return make_rows(change, onward, reconsider)
 
 
 def _offer_change(
@@ -111,21 +130,18 @@ def ask_verdict_reason(
     found: ConsultationState, each: CommentState, verdict: Verdict, t: Translator
 ) -> Screen:
     """Ask why a comment is declined, or accepted only in part."""
-    question = (
-        t("Please type what is taken over, and why not the rest.")
+    layout = replace(
+        lay_out_part(found, each.draft, name_commented_article(each, found, t), t),
+        body=join_lines(f"{each.name}:", quote(to_plain_text(each.said, EXCERPT_LENGTH))),
+        question=t("Please type what is taken over, and why not the rest.")
         if verdict is Verdict.PARTLY
-        else t("Please type why it is not taken over.")
-    )
-    text = join_paragraphs(
-        format_title(found, each.draft, t),
-        join_lines(bold(name_commented_article(each, found, t)), Markup("{}:").format(each.name)),
-        quote(to_plain_text(each.said, EXCERPT_LENGTH)),
-        bold(question),
+        else t("Please type why it is not taken over."),
+        placeholder=t("Reason"),
     )
     args = (each.comment_id, verdict.value)
-    back = button(t("◀️ Back to the comment"), "consult.comment", each.comment_id)
-    return Screen(
-        text,
+    back = button(t("◀️ Back to the comment"), "consult.comment", each.comment_id, role="back")
+    return compose(
+        layout,
         ((back,),),
         route=pack("consult.why", *args),
         asks=pack("consult.because", *args),
@@ -145,28 +161,26 @@ def confirm_ending_consultation(
     consultation_id = found.consultation_id
     is_early = bool(found.silent) and found.takes(now)
     text_changed = found.writing is not None and found.writing.articles != found.draft.articles
+    is_changed = table_changed if found.followed_table else text_changed
     question = (
         t("End it before the deadline? The units can no longer comment then.")
         if is_early
         else t("End it and tell everybody what was taken over?")
     )
     layout = Layout(
-        t("🏁 End the consultation"),
+        t("End the consultation"),
         context=name_document(found.kind, found.year, t),
-        body=join_paragraphs(
-            summarize_verdicts(found, t),
-            describe_status(found, now, t),
-            warn_of_unapplied_comments(found, t),
-            (table_changed if found.followed_table else text_changed)
-            and t("✏️ What has been written since is sent as the final text."),
-        ),
+        body=t("What has been written since is sent as the final text.") if is_changed else "",
+        entries=(*list_verdicts(found, t), *list_warnings([warn_of_unapplied_comments(found, t)])),
         footnote=join_lines(*_name_silent_units(found, joined_units, t)),
         question="" if found.unanswered or found.ended_at else question,
     )
-    rows = [(action,) for action in _list_ending_actions(found, t, is_early=is_early)]
-    route = pack("consult.ending", consultation_id)
+    rows = make_rows(*_list_ending_actions(found, t, is_early=is_early), make_back_row(found, t))
     return compose(
-        layout, (*rows, make_back_row(found, t)), route=route, topic=make_topic(consultation_id)
+        add_progress(layout, found, now, t),
+        rows,
+        route=pack("consult.ending", consultation_id),
+        topic=make_topic(consultation_id),
     )
 
 
@@ -190,12 +204,18 @@ def _list_ending_actions(
     consultation_id = state.consultation_id
     if state.ended_at is not None:
         return []
-    more_time = button(t("🗓 More time for comments"), "consult.time", consultation_id)
+    more_time = button(t("More time for comments"), "consult.time", consultation_id, role="link")
     if state.unanswered:
         label = t("⚖️ Answer comments (%(count)s)", count=len(state.unanswered))
         return [
             button(label, "consult.waiting", consultation_id, style="primary"),
-            button(t("🗳 Let the units vote on the rest"), "consult.vote", consultation_id, WHOLE),
+            button(
+                t("Let the units vote on the rest"),
+                "consult.vote",
+                consultation_id,
+                WHOLE,
+                role="link",
+            ),
             more_time,
         ]
     repairs = [_offer_wording(state, comment, t) for comment in _list_repairs(state)[:1]]

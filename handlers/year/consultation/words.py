@@ -2,12 +2,14 @@
 
 import re
 from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import replace
 from itertools import groupby
 
 from markupsafe import Markup
 
 from handlers.i18n import Translator
-from handlers.screen import join_lines, to_plain_text
+from handlers.layout import Entry, Layout, Status
+from handlers.screen import to_plain_text
 from handlers.words import bold
 from models.voting.queries.consulted import Outcome
 from models.year.queries.consultation import CommentState, ConsultationState
@@ -30,11 +32,44 @@ def name_document(kind: DraftKind, year: int, t: Translator) -> Markup:
 
 def format_title(found: ConsultationState, number: int, t: Translator) -> Markup:
     """Format a screen's heading: the document, the draft's number, and the cluster."""
+    return lay_out_heading(found, number, t).to_text()
+
+
+def lay_out_heading(found: ConsultationState, number: int, t: Translator) -> Layout:
+    """Lay out a screen's heading: the document, the draft's number, and the cluster."""
     name = name_document(found.kind, found.year, t)
-    return join_lines(
-        bold(t("💬 %(document)s, draft %(number)s", document=name, number=number)),
-        Markup("{}").format(found.cluster_name),
+    return Layout(
+        t("%(document)s, draft %(number)s", document=name, number=number),
+        context=found.cluster_name,
+        section=t("Comments on drafts"),
     )
+
+
+def lay_out_part(found: ConsultationState, number: int, title: str, t: Translator) -> Layout:
+    """Lay out the heading of a screen about one part of a draft, such as an article."""
+    heading = lay_out_heading(found, number, t)
+    return replace(heading, title=title, context=heading.title)
+
+
+def make_article_entry(
+    article: Article, before: Article | None, at_most: int, t: Translator
+) -> Entry:
+    """Return an article's row, which says whether it differs from its text `before`."""
+    status = None
+    if before is None:
+        status = Status(t("Newly added"))
+    elif before.text != article.text:
+        status = Status(t("It was changed"))
+    label = format_article_line(article, at_most, t)
+    return Entry(label, status=status, short=name_article(article, t))
+
+
+def find_verdict_status(verdict: Verdict | None, t: Translator) -> Status:
+    """Return a comment's answer as a status."""
+    label = describe_verdict(verdict, t).partition(" ")[2]
+    if verdict in (None, Verdict.VOTE):
+        return Status(label, "waiting")
+    return Status(label, "neutral" if verdict is Verdict.DECLINED else "good")
 
 
 def name_article(each: Article | None, t: Translator) -> Markup:

@@ -8,7 +8,7 @@ from typing import Any
 
 from markupsafe import Markup
 
-from handlers.forms_view import list_page_fields
+from handlers.forms_view import fact, list_page_fields
 from handlers.i18n import Translator
 from handlers.layout import Entry, Layout, Status
 from handlers.paging import select_page
@@ -16,7 +16,7 @@ from handlers.route import pack
 from handlers.screen import Button, File, Screen, button, compose, join_lines
 from handlers.words import home_button
 from handlers.year.ics import Event, render_calendar_file
-from handlers.year.layout_parts import collect, fact, list_warnings, make_rows
+from handlers.year.layout_parts import collect, list_warnings, make_rows
 from handlers.year.meetings.invited_form import ANSWER, AnswerDraft
 from handlers.year.meetings.meeting_letters_view import (
     fold_programme,

@@ -6,6 +6,7 @@ from datetime import datetime
 
 from markupsafe import Markup
 
+from handlers.forms_view import fact
 from handlers.i18n import Translator
 from handlers.layout import Details, Entry, Layout, Status
 from handlers.screen import (
@@ -19,7 +20,7 @@ from handlers.screen import (
     split_into_rows,
 )
 from handlers.words import address_as_comrade, bold, office_name, quote
-from handlers.year.layout_parts import collect, fact, make_rows
+from handlers.year.layout_parts import collect, make_rows
 from handlers.year.meetings.meeting_form import MEETING
 from models.people.tables import Office
 from models.reminders.owed.meetings import invitation

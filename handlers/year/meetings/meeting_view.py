@@ -36,6 +36,7 @@ from handlers.year.meetings.meeting_letters_view import (
     format_meeting_kind,
     format_reply,
     format_reply_label,
+    format_time_span,
     lay_out_invitation,
     list_answer_entries,
     list_time_and_place,
@@ -223,6 +224,7 @@ def render_draft(state: MeetingState, invited: Sequence[Invited], t: Translator)
     """Render a draft with a row for each field. Ask for the place if it is missing."""
     meeting_id = state.meeting_id
     answers = {part.value: _format_answer(getattr(state, part), t) for part in Part}
+    answers[Part.STARTS] = format_time_span(state.starts_at, None, t).unescape()
     layout = Layout(
         state.title,
         context=format_meeting_kind(state.kind, t),

@@ -89,11 +89,10 @@ def render_change_menu(
         entries=_list_changes(state, along, t),
         question=t("What is to be changed? Nobody is told before you confirm."),
     )
-    fields = list_field_buttons(MEETING, t, "meeting.part", meeting_id)
     rows = make_rows(
         bool(changes)
         and button(t("Check the changes"), "meeting.sure", meeting_id, style="primary"),
-        *(tuple(replace(field, role="choice") for field in row) for row in fields),
+        *list_field_buttons(MEETING, t, "meeting.part", meeting_id),
         _make_keep_button(meeting_id, t),
     )
     return compose(

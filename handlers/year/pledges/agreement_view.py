@@ -1,14 +1,14 @@
 """Screens and letters of the year's agreement: its text, the signatures, and the head's draft."""
 
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import datetime
 from typing import Any
 
 from markupsafe import Markup
 
 from handlers.i18n import Translator
-from handlers.layout import Entry, Layout
+from handlers.layout import Entry, Layout, Progress, Status
 from handlers.paging import select_page
 from handlers.route import pack
 from handlers.screen import (
@@ -17,11 +17,12 @@ from handlers.screen import (
     button,
     compose,
     join_lines,
-    join_paragraphs,
+    shorten_names,
     split_into_rows,
     to_plain_text,
 )
-from handlers.words import address_as_comrade, bold, format_deadline, home_button, quote, small
+from handlers.words import address_as_comrade, format_deadline, home_button, quote
+from handlers.year.layout_parts import back_button, collect, count_units, list_warnings, make_rows
 from models.shared.duties import key_of
 from models.year.queries.agreement import AgreementState, UnitWord
 from models.year.refusals import CommentsBeforeSigning
@@ -35,7 +36,6 @@ LABEL_LENGTH = 20
 UNITS_PER_PAGE = 12
 HASH_LENGTH = 10
 """Characters of the text's hash that a button carries and a person reads."""
-Rows = tuple[tuple[Button, ...], ...]
 
 
 def make_topic(agreement_id: int) -> str:
@@ -60,12 +60,6 @@ def count_clauses_per_page(contents: Sequence[Content], room: int | None) -> int
     return next((n for n in sizes if all(sum(x) <= room for x in split_into_rows(lengths, n))), 1)
 
 
-def _format_title(year: int, cluster_name: str, t: Translator) -> Markup:
-    return join_lines(
-        bold(t("✍️ Emulation agreement %(year)s", year=year)), Markup("{}").format(cluster_name)
-    )
-
-
 # -- the agreement ----------------------------------------------------------------------------
 
 
@@ -73,22 +67,20 @@ def render_no_agreement(
     cluster_id: int, cluster_name: str, year: int, last: int | None, t: Translator, *, runs: bool
 ) -> Screen:
     """Say that there is no text to sign yet. `last` is the id of the previous year's agreement."""
-    text = join_paragraphs(
-        _format_title(year, cluster_name, t),
+    body = (
         t("There is no text yet.")
         if runs
-        else t("There is no text yet. Every unit is told when the head puts one up."),
+        else t("There is no text yet. Every unit is told when the head puts one up.")
     )
-    rows = [(home_button(t),)]
-    if last is not None:
-        label = t("✍️ Emulation agreement %(year)s", year=year - 1)
-        rows.insert(0, (button(label, "agreement.show", last),))
-    if runs:
-        write = button(
-            t("✏️ Write the agreement"), "agreement.new", cluster_id, year, style="primary"
-        )
-        rows.insert(0, (write,))
-    return Screen(text, tuple(rows), route=pack("agreement.year", cluster_id, year))
+    earlier = t("Emulation agreement %(year)s", year=year - 1)
+    rows = make_rows(
+        runs
+        and button(t("✏️ Write the agreement"), "agreement.new", cluster_id, year, style="primary"),
+        last is not None and button(earlier, "agreement.show", last, role="link"),
+        home_button(t),
+    )
+    layout = replace(_lay_out_heading(year, cluster_name, t), body=body)
+    return compose(layout, rows, route=pack("agreement.year", cluster_id, year))
 
 
 def render_agreement(
@@ -106,70 +98,78 @@ def render_agreement(
 
     `signs` means that the reader may sign.
     """
-    per_page = count_clauses_per_page(found.contents, room)
-    pager = select_page(found.contents, page, per_page, "agreement.show", found.agreement_id)
+    agreement_id, per_page = found.agreement_id, count_clauses_per_page(found.contents, room)
+    pager = select_page(found.contents, page, per_page, "agreement.show", agreement_id)
     waiting = [unit for unit in mine if not unit.signed and not found.replaced]
     sign_by = min((unit.sign_by for unit in waiting), default=found.sign_by)
-    text = join_paragraphs(
-        _format_title(found.year, found.cluster_name, t),
-        join_lines(
-            *(
-                format_agreement_clause(number, content)
-                for number, content in enumerate(pager.rows, pager.first)
-            )
-        ),
-        found.replaced and bold(t("⚠️ Another text has been put in the place of this one.")),
-        join_lines(
-            t("Signed: %(signed)s/%(all)s units", signed=found.signed, all=len(found.units)),
-            not found.complete and format_deadline(sign_by, now, t),
-        ),
-        not found.replaced and join_lines(*(_format_own_answer(unit, t) for unit in mine)),
-        waiting and not signs and t("The unit's leader signs it."),
+    clauses = (format_agreement_clause(*pair) for pair in enumerate(pager.rows, pager.first))
+    layout = replace(
+        _lay_out_progress(found, t),
+        due="" if found.complete else format_deadline(sign_by, now, t),
+        body=join_lines(*clauses),
+        entries=_list_own_answers(found, mine, t),
+        footnote=t("The unit's leader signs it.") if waiting and not signs else "",
     )
-    rows: list[tuple[Button, ...]] = [
-        (
+    reads_on = signs and bool(waiting) and bool(pager.on)
+    read_on = t(
+        "▶️ Read on (%(page)s/%(pages)s), then sign", page=pager.number + 2, pages=pager.last + 1
+    )
+    rows = make_rows(
+        *(
             button(
                 t("✍️ Sign for %(unit)s", unit=unit.short_name) if mine[1:] else t("✍️ Sign"),
                 "agreement.signing",
-                found.agreement_id,
+                agreement_id,
                 unit.unit_id,
                 style="primary",
-            ),
-        )
-        for unit in waiting
-        if signs and not pager.on
-    ]
-    turning = pager.turning
-    if signs and waiting and pager.on:
-        label = t(
-            "▶️ Read on (%(page)s/%(pages)s), then sign", page=pager.number + 2, pages=pager.last + 1
-        )
-        rows.append(
-            (
-                button(
-                    label, "agreement.show", found.agreement_id, pager.number + 1, style="primary"
-                ),
             )
-        )
-        turning = split_into_rows(pager.back, 1)
-    if found.replaced:
-        rows.append((_make_new_text_button(found, t),))
-    rows.append((button(t("👥 Who has signed"), "agreement.units", found.agreement_id),))
-    rows.append(
+            for unit in waiting
+            if signs and not pager.on
+        ),
+        reads_on
+        and button(read_on, "agreement.show", agreement_id, pager.number + 1, style="primary"),
+        bool(found.replaced) and _make_new_text_button(found, t),
+        pager.back if reads_on else (*pager.back, *pager.on),
+        button(t("Who has signed"), "agreement.units", agreement_id, role="link"),
         (
-            button(t("📄 PDF"), "agreement.paper", found.agreement_id, "pdf"),
-            button(t("📝 Word"), "agreement.paper", found.agreement_id, "docx"),
-        )
+            button(t("Download as PDF"), "agreement.paper", agreement_id, "pdf", role="link"),
+            button(t("Download as Word"), "agreement.paper", agreement_id, "docx", role="link"),
+        ),
+        runs
+        and not found.replaced
+        and button(
+            t("Write another text"), "agreement.new", found.cluster_id, found.year, role="link"
+        ),
+        home_button(t),
     )
-    if runs and not found.replaced:
-        change = button(t("✏️ Another text"), "agreement.new", found.cluster_id, found.year)
-        rows.append((change,))
-    return Screen(
-        text,
-        (*rows, *turning, (home_button(t),)),
-        route=pager.route,
-        topic=make_topic(found.agreement_id),
+    return compose(layout, rows, route=pager.route, topic=make_topic(agreement_id))
+
+
+def _list_own_answers(
+    agreement: AgreementState, mine: Sequence[UnitWord], t: Translator
+) -> tuple[Entry, ...]:
+    if agreement.replaced:
+        return list_warnings([t("Another text has been put in the place of this one.")])
+    return tuple(_make_answer_entry(unit, t) for unit in mine)
+
+
+def _make_answer_entry(unit: UnitWord, t: Translator) -> Entry:
+    if unit.signed is None:
+        return Entry(unit.short_name, status=Status(t("Has not signed"), "waiting"))
+    if not unit.signed:
+        return Entry(unit.short_name, status=Status(t("Does not sign"), "bad"), note=unit.said)
+    signer = t("on paper") if unit.sha256 else address_as_comrade(unit.by, t)
+    notes = collect(
+        t("%(who)s, %(when)s", who=signer, when=t.moment(unit.at) if unit.at else ""),
+        bool(unit.said) and t("With a reservation: %(said)s", said=unit.said),
     )
+    return Entry(
+        unit.short_name, status=Status(t("Has signed"), "good"), note=Markup(" · ").join(notes)
+    )
+
+
+def _count_clauses(contents: Sequence[Content], t: Translator) -> Markup:
+    return t.n("%(count)s content", "%(count)s contents", len(contents))
 
 
 def _make_new_text_button(agreement: AgreementState, t: Translator) -> Button:
@@ -177,60 +177,29 @@ def _make_new_text_button(agreement: AgreementState, t: Translator) -> Button:
     return button(label, "agreement.year", agreement.cluster_id, agreement.year, style="primary")
 
 
-def _format_own_answer(unit: UnitWord, t: Translator) -> Markup:
-    if unit.signed is None:
-        return t("⬜ %(unit)s has not signed yet.", unit=unit.short_name)
-    return _format_answer(unit, t)
-
-
-def _format_answer(unit: UnitWord, t: Translator) -> Markup:
-    if unit.signed is None:
-        return Markup("⬜ {}").format(unit.short_name)
-    if not unit.signed:
-        return join_lines(t("❌ %(unit)s does not sign:", unit=unit.short_name), quote(unit.said))
-    when = t.moment(unit.at) if unit.at else ""
-    signer = t("on paper") if unit.sha256 else address_as_comrade(unit.by, t)
-    signed = t("✅ %(unit)s: %(how)s, %(when)s", unit=unit.short_name, how=signer, when=when)
-    return join_lines(signed, unit.said and t("With a reservation: %(said)s", said=unit.said))
-
-
 # -- signing ----------------------------------------------------------------------------------
 
 
 def confirm_signing(found: AgreementState, unit: UnitWord, t: Translator) -> Screen:
     """Ask before signing, naming the unit and the text's code."""
-    args = (found.agreement_id, unit.unit_id)
-    count = len(found.contents)
-    text = join_paragraphs(
-        small(
-            t(
-                "The signature stands for exactly this text, code %(code)s. If the head changes "
-                "it, every unit signs anew.",
-                code=found.text_hash[:HASH_LENGTH],
-            )
+    args, code = (found.agreement_id, unit.unit_id), found.text_hash[:HASH_LENGTH]
+    layout = replace(
+        _lay_out_heading(found.year, _count_clauses(found.contents, t), t),
+        body=t("Signing for: <b>%(unit)s</b>", unit=unit.name),
+        question=t("Sign it?"),
+        footnote=t(
+            "The signature stands for exactly this text, code %(code)s. If the head changes it, "
+            "every unit signs anew.",
+            code=code,
         ),
-        join_lines(
-            bold(t("✍️ Emulation agreement %(year)s", year=found.year)),
-            t.n("%(count)s content", "%(count)s contents", count),
-            t("Signing for: <b>%(unit)s</b>", unit=unit.name),
-        ),
-        bold(t("Sign it?")),
     )
-    rows = (
-        (
-            button(
-                t("✅ Sign"),
-                "agreement.sign",
-                *args,
-                found.text_hash[:HASH_LENGTH],
-                style="primary",
-            ),
-        ),
-        (button(t("✍️ Sign with a reservation"), "agreement.say", *args, 1),),
-        (button(t("❌ Not sign, and say why"), "agreement.say", *args, 0),),
-        (button(t("◀️ Back to the text"), "agreement.show", found.agreement_id),),
+    rows = make_rows(
+        button(t("✅ Sign"), "agreement.sign", *args, code, style="primary"),
+        button(t("Sign with a reservation"), "agreement.say", *args, 1, role="link"),
+        button(t("Not sign, and say why"), "agreement.say", *args, 0, role="link"),
+        button(t("◀️ Back to the text"), "agreement.show", found.agreement_id, role="back"),
     )
-    return Screen(text, rows, route=pack("agreement.signing", *args), topic=make_topic(args[0]))
+    return compose(layout, rows, route=pack("agreement.signing", *args), topic=make_topic(args[0]))
 
 
 def ask_reservation_or_refusal(
@@ -238,15 +207,16 @@ def ask_reservation_or_refusal(
 ) -> Screen:
     """Ask for a reservation if the unit signs, otherwise for its reason not to sign."""
     args = (found.agreement_id, unit.unit_id, int(signed))
-    question = (
-        t("Please type the reservation with which the unit signs.")
+    layout = replace(
+        _lay_out_heading(found.year, unit.name, t),
+        question=t("Please type the reservation with which the unit signs.")
         if signed
-        else t("Please type why the unit does not sign. The head and all units read it.")
+        else t("Please type why the unit does not sign. The head and all units read it."),
+        placeholder=t("The reservation") if signed else t("Reason"),
     )
-    text = join_paragraphs(Markup("{}").format(unit.name), bold(question))
-    back = (button(t("◀️ Back"), "agreement.signing", *args[:2]),)
-    return Screen(
-        text, (back,), route=pack("agreement.say", *args), asks=pack("agreement.said", *args)
+    rows = make_rows(back_button(t, "agreement.signing", *args[:2]))
+    return compose(
+        layout, rows, route=pack("agreement.say", *args), asks=pack("agreement.said", *args)
     )
 
 
@@ -259,49 +229,49 @@ def confirm_reservation_or_refusal(
         t("Sign with this reservation?") if signed else t("Tell everybody this and not sign?")
     )
     label = t("✅ Sign") if signed else t("❌ Not sign")
-    rows: Rows = (
-        (button(label, "agreement.speak", *args, found.text_hash[:HASH_LENGTH], style="primary"),),
-        (button(t("✏️ Other words"), "agreement.say", *args),),
-        (button(t("◀️ Back"), "agreement.signing", *args[:2]),),
+    rows = make_rows(
+        button(label, "agreement.speak", *args, found.text_hash[:HASH_LENGTH], style="primary"),
+        button(t("Other words"), "agreement.say", *args, role="link"),
+        back_button(t, "agreement.signing", *args[:2]),
+    )
+    layout = replace(
+        _lay_out_heading(found.year, unit.name, t), body=quote(said), question=question
     )
     if found.replaced:  # the typed text stays on screen, but cannot be sent
-        question = t("⚠️ Another text has been put in the place of this one.")
+        layout = replace(layout, entries=_list_own_answers(found, (), t), question="")
         rows = ((_make_new_text_button(found, t),),)
-    text = join_paragraphs(Markup("{}").format(unit.name), quote(said), bold(question))
-    route = pack("agreement.spoken", *args)
-    return Screen(text, rows, route=route, kept={"agreement-word": said})
+    return compose(
+        layout, rows, route=pack("agreement.spoken", *args), kept={"agreement-word": said}
+    )
 
 
 def render_signatures(found: AgreementState, page: int, t: Translator, *, runs: bool) -> Screen:
     """List each unit's answer and signed page; the head can record a signature on paper."""
-    pager = select_page(found.units, page, UNITS_PER_PAGE, "agreement.units", found.agreement_id)
-    on_paper_units = [unit for unit in pager.rows if unit.sha256]
-    text = join_paragraphs(
-        _format_title(found.year, found.cluster_name, t),
-        t("Signed: %(signed)s/%(all)s units", signed=found.signed, all=len(found.units)),
-        join_lines(*(_format_answer(unit, t) for unit in pager.rows)),
-        on_paper_units and t("Press 📄 to see the signed page."),
-        runs and not found.complete and t("Signed on paper? Press the unit and send the page."),
+    agreement_id, may_record = found.agreement_id, runs and not found.replaced
+    pager = select_page(found.units, page, UNITS_PER_PAGE, "agreement.units", agreement_id)
+    entries = []
+    for unit in pager.rows:
+        entry, args = _make_answer_entry(unit, t), (agreement_id, unit.unit_id)
+        if unit.sha256:
+            entry = replace(entry, to=pack("agreement.signed", *args), action=t("The signed page"))
+        elif may_record and not unit.signed:
+            entry = replace(entry, to=pack("agreement.unit", *args))
+        entries.append(entry)
+    layout = replace(
+        _lay_out_progress(found, t),
+        entries=tuple(entries),
+        footnote=t("Signed on paper? Press the unit and send the page.")
+        if may_record and not found.complete
+        else "",
     )
-    waiting = [unit for unit in pager.rows if runs and not unit.signed and not found.replaced]
-    rows = split_into_rows(
-        [
-            button(f"📎 {unit.short_name}", "agreement.unit", found.agreement_id, unit.unit_id)
-            for unit in waiting
-        ]
-        + [
-            button(f"📄 {unit.short_name}", "agreement.signed", found.agreement_id, unit.unit_id)
-            for unit in on_paper_units
-        ],
-        2,
+    rows = make_rows(
+        *pager.turning,
+        may_record
+        and len(_list_silent_units(found)) > 1
+        and button(t("All others signed one page"), "agreement.unit", agreement_id, 0, role="link"),
+        button(t("◀️ Back to the text"), "agreement.show", agreement_id, role="back"),
     )
-    if waiting and len(_list_silent_units(found)) > 1:
-        label = t("📎 All others signed one page")
-        rows = (*rows, (button(label, "agreement.unit", found.agreement_id, 0),))
-    back = (button(t("◀️ Back to the text"), "agreement.show", found.agreement_id),)
-    return Screen(
-        text, (*rows, *pager.turning, back), route=pager.route, topic=make_topic(found.agreement_id)
-    )
+    return compose(layout, rows, route=pager.route, topic=make_topic(agreement_id))
 
 
 def _list_silent_units(agreement: AgreementState) -> list[UnitWord]:
@@ -312,15 +282,17 @@ def _list_silent_units(agreement: AgreementState) -> list[UnitWord]:
 def ask_signed_page(found: AgreementState, unit_id: int, t: Translator) -> Screen:
     """Ask for the page that a unit has signed by hand; unit 0 stands for all silent units."""
     args = (found.agreement_id, unit_id)
-    question = t("Please send a photo or scan of the page that the unit's leader has signed.")
-    if not unit_id:
-        question = t("Please send a photo or scan of the page that all these units have signed.")
     units = [found.unit(unit_id)] if unit_id else _list_silent_units(found)
-    names = join_lines(*(Markup("• {}").format(unit.name) for unit in units))
-    text = join_paragraphs(_format_title(found.year, found.cluster_name, t), names, bold(question))
-    back = (button(t("◀️ Back"), "agreement.units", found.agreement_id),)
-    return Screen(
-        text, (back,), route=pack("agreement.unit", *args), takes=pack("agreement.page", *args)
+    layout = replace(
+        _lay_out_heading(found.year, found.cluster_name, t),
+        entries=tuple(Entry(name) for name in shorten_names([unit.name for unit in units])),
+        question=t("Please send a photo or scan of the page that the unit's leader has signed.")
+        if unit_id
+        else t("Please send a photo or scan of the page that all these units have signed."),
+    )
+    rows = make_rows(back_button(t, "agreement.units", found.agreement_id))
+    return compose(
+        layout, rows, route=pack("agreement.unit", *args), takes=pack("agreement.page", *args)
     )
 
 
@@ -329,13 +301,16 @@ def render_signed_page(
 ) -> Screen:
     """Show the signature that goes with a signed page; the head can remove a mistaken one."""
     args = (found.agreement_id, unit.unit_id)
-    text = join_paragraphs(
-        _format_title(found.year, found.cluster_name, t), _format_answer(unit, t)
+    layout = replace(
+        _lay_out_heading(found.year, found.cluster_name, t), entries=(_make_answer_entry(unit, t),)
     )
-    mistaken = button(t("↩️ Noted by mistake"), "agreement.forget", *args)
-    back = button(t("◀️ Back"), "agreement.units", found.agreement_id)
-    rows = ((mistaken,), (back,)) if runs and not found.replaced else ((back,),)
-    return Screen(text, rows, route=pack("agreement.signed", *args), topic=make_topic(args[0]))
+    rows = make_rows(
+        runs
+        and not found.replaced
+        and button(t("Noted by mistake"), "agreement.forget", *args, role="link"),
+        back_button(t, "agreement.units", found.agreement_id),
+    )
+    return compose(layout, rows, route=pack("agreement.signed", *args), topic=make_topic(args[0]))
 
 
 # -- a new text -------------------------------------------------------------------------------
@@ -376,48 +351,36 @@ def render_draft(
     t: Translator,
     room: int | None = ROOM,
 ) -> Screen:
-    """List the draft's contents, each with a button to edit it, and ask for more."""
-    args = (each.cluster_id, each.year)
-    pager = select_page(
-        each.contents, page, count_clauses_per_page(each.contents, room), "agreement.new", *args
-    )
-    numbered = list(enumerate(pager.rows, pager.first))
-    edits = [
-        button(
-            to_plain_text(f"✏️ {number}. {content.text}", LABEL_LENGTH),
-            "agreement.content",
-            *args,
-            number,
-        )
-        for number, content in numbered
-    ]
-    layout = Layout(
-        t("✍️ Emulation agreement %(year)s", year=each.year),
-        context=name,
-        body=format_deadline(each.sign_by, now, t) if each.sign_by else "",
+    """List the draft's contents, each leading to its editing, and ask for more."""
+    args, per_page = (each.cluster_id, each.year), count_clauses_per_page(each.contents, room)
+    pager = select_page(each.contents, page, per_page, "agreement.new", *args)
+    layout = replace(
+        _lay_out_heading(each.year, name, t),
+        due=format_deadline(each.sign_by, now, t) if each.sign_by else "",
         entries=tuple(
-            Entry(format_agreement_clause(*pair), to=edit.to)
-            for pair, edit in zip(numbered, edits, strict=True)
+            make_clause_entry(number, content, pack("agreement.content", *args, number), t)
+            for number, content in enumerate(pager.rows, pager.first)
         ),
         footnote=t(
-            "A target is typed as “Trees planted: 500 trees”. A table may be copied from Word "
-            "or Excel."
+            "A target is typed as “Trees planted: 500 trees”. A table may be copied from Word or "
+            "Excel."
         ),
         question=join_lines(
             t("Please type the contents, each on a line of its own."),
             t("Or send the agreement as a Word file."),
         ),
+        placeholder=t("Contents of the agreement"),
     )
-    rows: list[tuple[Button, ...]] = [*split_into_rows(edits, 2), *pager.turning]
-    if each.contents:
-        rows += [
-            (button(t("🗓 Sign by"), "agreement.date", *args),),
-            (button(t("▶️ Continue"), "agreement.sending", *args, style="primary"),),
-        ]
-    rows.append((home_button(t),))
+    rows = make_rows(
+        *pager.turning,
+        bool(each.contents)
+        and button(t("▶️ Continue"), "agreement.sending", *args, style="primary"),
+        bool(each.contents) and button(t("Sign by"), "agreement.date", *args, role="link"),
+        home_button(t),
+    )
     return compose(
         layout,
-        tuple(rows),
+        rows,
         route=pager.route,
         asks=pack("agreement.typed", *args),
         takes=pack("agreement.word", *args),
@@ -425,19 +388,31 @@ def render_draft(
     )
 
 
+def make_clause_entry(number: int, content: Content, to: str, t: Translator) -> Entry:
+    """Return the row of a content or target that leads to its editing."""
+    short = to_plain_text(f"{number}. {content.text}", LABEL_LENGTH)
+    return Entry(format_agreement_clause(number, content), to=to, action=t("Edit"), short=short)
+
+
+def lay_out_rewording(number: int, content: Content, t: Translator) -> Layout:
+    """Lay out the question for the new wording of a content or target."""
+    return Layout(
+        t("Change content %(number)s", number=number),
+        body=format_agreement_clause(number, content),
+        question=t("Please type what is to stand there instead."),
+        placeholder=t("The new wording"),
+    )
+
+
 def ask_clause_wording(each: AgreementDraft, number: int, t: Translator) -> Screen:
     """Ask for a content's new wording, with a button that removes it."""
     args = (each.cluster_id, each.year)
-    text = join_paragraphs(
-        format_agreement_clause(number, each.contents[number - 1]),
-        bold(t("Please type what is to stand there instead.")),
+    rows = make_rows(
+        button(t("Remove this content"), "agreement.drop", *args, number, role="link"),
+        back_button(t, "agreement.new", *args),
     )
-    rows = (
-        (button(t("🗑 Leave it out"), "agreement.drop", *args, number),),
-        (button(t("◀️ Back"), "agreement.new", *args),),
-    )
-    return Screen(
-        text,
+    return compose(
+        lay_out_rewording(number, each.contents[number - 1], t),
         rows,
         route=pack("agreement.content", *args, number),
         asks=pack("agreement.changed", *args, number),
@@ -448,11 +423,18 @@ def ask_clause_wording(each: AgreementDraft, number: int, t: Translator) -> Scre
 def ask_signing_deadline(each: AgreementDraft, offers: Sequence[datetime], t: Translator) -> Screen:
     """Ask for the deadline for signing."""
     args = (each.cluster_id, each.year)
-    text = bold(t("Until when are the units to sign? Press a day, or type it: 15/03."))
-    days = [button(t.day(day), "agreement.day", *args, f"{day:%Y-%m-%d}") for day in offers]
-    rows = (*split_into_rows(days, 2), (button(t("◀️ Back"), "agreement.new", *args),))
+    layout = replace(
+        _lay_out_heading(each.year, "", t),
+        question=t("Until when are the units to sign? Press a day, or type it: 15/03."),
+        placeholder="15/03",
+    )
+    days = [
+        button(t.day(day), "agreement.day", *args, f"{day:%Y-%m-%d}", role="choice")
+        for day in offers
+    ]
+    rows = make_rows(*split_into_rows(days, 2), back_button(t, "agreement.new", *args))
     route, asks = pack("agreement.date", *args), pack("agreement.dated", *args)
-    return Screen(text, rows, route=route, asks=asks, kept=each.kept())
+    return compose(layout, rows, route=route, asks=asks, kept=each.kept())
 
 
 def confirm_sending(
@@ -462,45 +444,39 @@ def confirm_sending(
 
     `signed` is the number of signatures under the present text, which the new one voids.
     """
-    args, count = (each.cluster_id, each.year), len(each.contents)
-    text = join_paragraphs(
-        join_lines(
-            bold(t("✍️ Emulation agreement %(year)s", year=each.year)),
-            t.n("%(count)s content", "%(count)s contents", count),
-            each.sign_by and format_deadline(each.sign_by, now, t),
-        ),
-        signed
-        and bold(
-            t.n(
-                "⚠️ %(count)s unit has signed the present text and will have to sign anew.",
-                "⚠️ %(count)s units have signed the present text and will have to sign anew.",
-                signed,
-            )
-        ),
-        t.n("%(count)s unit is asked to sign.", "%(count)s units are asked to sign.", units),
+    args = (each.cluster_id, each.year)
+    voided = t.n(
+        "%(count)s unit has signed the present text and will have to sign anew.",
+        "%(count)s units have signed the present text and will have to sign anew.",
+        signed,
     )
-    rows = (
-        (button(t("📤 Have it signed"), "agreement.put", *args, each.stamp, style="primary"),),
-        (button(t("◀️ Back to the text"), "agreement.new", *args),),
+    layout = replace(
+        _lay_out_heading(each.year, _count_clauses(each.contents, t), t),
+        due=format_deadline(each.sign_by, now, t) if each.sign_by else "",
+        entries=list_warnings([voided] if signed else []),
+        question=t.n(
+            "%(count)s unit is asked to sign.", "%(count)s units are asked to sign.", units
+        ),
     )
-    return Screen(text, rows, route=pack("agreement.sending", *args), kept=each.kept())
+    send = button(t("📤 Have it signed"), "agreement.put", *args, each.stamp, style="primary")
+    return _compose_sending(each, layout, send, t)
+
+
+def _compose_sending(draft: AgreementDraft, layout: Layout, main: Button, t: Translator) -> Screen:
+    args = (draft.cluster_id, draft.year)
+    rows = make_rows(main, button(t("◀️ Back to the text"), "agreement.new", *args, role="back"))
+    return compose(layout, rows, route=pack("agreement.sending", *args), kept=draft.kept())
 
 
 def render_still_consulted(
     each: AgreementDraft, consultation_id: int, until: datetime, t: Translator
 ) -> Screen:
     """Explain that the agreement cannot be signed while the units comment on its draft."""
-    args = (each.cluster_id, each.year)
-    text = join_paragraphs(
-        bold(t("✍️ Emulation agreement %(year)s", year=each.year)),
-        CommentsBeforeSigning(until).said(t),
+    layout = replace(_lay_out_heading(each.year, "", t), body=CommentsBeforeSigning(until).said(t))
+    label = t("To the draft and its comments")
+    return _compose_sending(
+        each, layout, button(label, "consult.show", consultation_id, style="primary"), t
     )
-    label = t("💬 To the draft and its comments")
-    rows = (
-        (button(label, "consult.show", consultation_id, style="primary"),),
-        (button(t("◀️ Back to the text"), "agreement.new", *args),),
-    )
-    return Screen(text, rows, route=pack("agreement.sending", *args), kept=each.kept())
 
 
 # -- letters ----------------------------------------------------------------------------------
@@ -517,33 +493,41 @@ def render_signing_letter(
         (key_of(found.cluster_id, subject, found.agreement_id, unit.unit_id), str(name))
         for unit in waiting
     )
-    count = len(found.contents)
-    text = join_paragraphs(
-        t("%(cluster)s puts up its emulation agreement for signing.", cluster=found.cluster_name),
-        join_lines(
-            bold(t("✍️ Emulation agreement %(year)s", year=found.year)),
-            t.n("%(count)s content", "%(count)s contents", count),
-            format_deadline(found.sign_by, now, t),
+    changed = t("The text has been changed. Please read it and sign anew.")
+    layout = replace(
+        _lay_out_heading(found.year, _count_clauses(found.contents, t), t),
+        due=format_deadline(found.sign_by, now, t),
+        body=t(
+            "%(cluster)s puts up its emulation agreement for signing.", cluster=found.cluster_name
         ),
-        found.replaced and t("⚠️ Another text has been put in the place of this one."),
-        waiting
-        and found.renewed
-        and bold(t("⚠️ The text has been changed. Please read it and sign anew.")),
-        not found.replaced and join_lines(*(_format_own_answer(unit, t) for unit in mine)),
+        entries=(
+            *list_warnings([changed] if waiting and found.renewed else []),
+            *_list_own_answers(found, mine, t),
+        ),
     )
-    label = (
-        t("✍️ Read and sign") if waiting else t("✍️ Emulation agreement %(year)s", year=found.year)
-    )
+    label = t("✍️ Read and sign") if waiting else layout.title
     open_button = button(label, "agreement.show", found.agreement_id, style="primary")
     if found.replaced:
         open_button = _make_new_text_button(found, t)
-    return Screen(text, ((open_button,),), tells=tells)
+    return compose(layout, ((open_button,),), tells=tells)
 
 
 def render_signed_letter(found: AgreementState, t: Translator) -> Screen:
     """Render the letter that says that all units have signed."""
-    text = join_paragraphs(
-        Markup("{}").format(found.cluster_name),
-        bold(t("✅ All units have signed the emulation agreement %(year)s.", year=found.year)),
+    title = t("All units have signed the emulation agreement %(year)s.", year=found.year)
+    pdf = button(t("Download as PDF"), "agreement.paper", found.agreement_id, "pdf")
+    return compose(Layout(title, context=found.cluster_name, kind="success"), ((pdf,),))
+
+
+def _lay_out_heading(year: int, context: str, t: Translator) -> Layout:
+    title = t("Emulation agreement %(year)s", year=year)
+    return Layout(title, context=context, section=t("Emulation agreement"))
+
+
+def _lay_out_progress(agreement: AgreementState, t: Translator) -> Layout:
+    signed, units = agreement.signed, len(agreement.units)
+    return replace(
+        _lay_out_heading(agreement.year, agreement.cluster_name, t),
+        figure=count_units(signed, units, t("units have signed")),
+        progress=Progress(signed, units),
     )
-    return Screen(text, ((button(t("📄 PDF"), "agreement.paper", found.agreement_id, "pdf"),),))

@@ -5,17 +5,17 @@ from collections.abc import Mapping, Sequence
 from markupsafe import Markup
 
 from handlers.i18n import N_, Translator
+from handlers.layout import Entry, Layout
 from handlers.paging import select_page
+from handlers.route import pack
 from handlers.screen import (
-    Button,
     Screen,
     button,
-    join_lines,
-    join_paragraphs,
-    split_into_rows,
+    compose,
     to_plain_text,
 )
-from handlers.words import bold, format_with_code
+from handlers.words import format_with_code
+from handlers.year.layout_parts import back_button, make_rows
 from models.year.queries.goal import Goal, GoalsState
 from models.year.queries.goal_items import Bound
 from models.year.rules.goal_items import COMMENDED, CONTENTS, PRACTICES
@@ -50,34 +50,43 @@ def render_item_goal_links(
     """List the items that ask for a result, and suggest targets with similar names."""
     args = (found.cluster_id, found.year)
     pager = select_page(bound, page, ITEMS_PER_PAGE, "goal.items", *args)
-    text = join_paragraphs(
-        join_lines(
-            bold(t("🔗 Results taken over into the sheet")), Markup("{}").format(found.cluster_name)
-        ),
-        t(
-            "An item can take over a target's result, or the number of good practices. The unit is "
-            "offered it there, and decides itself."
-        ),
-        join_lines(*(_format_item_line(binding, goals, t) for binding in pager.rows))
+    layout = Layout(
+        t("Results taken over into the sheet"),
+        context=found.cluster_name,
+        body=t(
+            "An item can take over a target's result, or the number of good practices. The unit "
+            "is offered it there, and decides itself."
+        )
         if bound
         else t("The criteria table of the year has no item that asks for any of them."),
-        any(binding.item.is_given for binding in bound) and _explain_share(t),
+        entries=tuple(
+            _make_item_entry(binding, goals, pack("goal.item", *args, binding.item.code), t)
+            for binding in pager.rows
+        ),
+        footnote=_explain_share(t) if any(binding.item.is_given for binding in bound) else "",
     )
-    rows: list[tuple[Button, ...]] = []
-    for likely in [binding for binding in bound if not binding.key and binding.alike][
-        :SUGGESTIONS_SHOWN
-    ]:
-        name = to_plain_text(name_goal(likely.alike[0], goals, t), LABEL_LENGTH)
-        label = t("🔗 %(code)s ← %(name)s", code=likely.item.code, name=name)
-        payload = (*args, likely.item.code, likely.alike[0])
-        rows.append((button(label, "goal.bind", *payload, style="primary"),))
-    item_buttons = [
-        button(binding.item.code, "goal.item", *args, binding.item.code) for binding in pager.rows
-    ]
-    back = (button(t("◀️ All units"), "goal.board", *args),)
-    return Screen(
-        text, (*rows, *split_into_rows(item_buttons, 3), *pager.turning, back), route=pager.route
-    )
+    unlinked = [binding for binding in bound if not binding.key and binding.alike]
+    suggestions = []
+    for likely in unlinked[:SUGGESTIONS_SHOWN]:
+        code, key = likely.item.code, likely.alike[0]
+        label = t(
+            "Link %(code)s to: %(name)s",
+            code=code,
+            name=to_plain_text(name_goal(key, goals, t), LABEL_LENGTH),
+        )
+        suggestions.append(button(label, "goal.bind", *args, code, key, style="primary"))
+    back = button(t("◀️ All units"), "goal.board", *args, role="back")
+    return compose(layout, make_rows(*pager.turning, *suggestions, back), route=pager.route)
+
+
+def _make_item_entry(binding: Bound, goals: Mapping[str, Goal], to: str, t: Translator) -> Entry:
+    item, note = binding.item, t("Not linked")
+    if binding.key:
+        note = t(
+            "Bound to: %(name)s", name=to_plain_text(name_goal(binding.key, goals, t), NAME_LENGTH)
+        )
+    name = f"{item.code}. {to_plain_text(t.pick(item.name_vi, item.name_en), NAME_LENGTH)}"
+    return Entry(name, note=note, to=to, short=to_plain_text(name, LABEL_LENGTH))
 
 
 def _explain_share(t: Translator) -> Markup:
@@ -88,15 +97,7 @@ def describe_saved_link(code: str, key: str, goals: Mapping[str, Goal], t: Trans
     """Say what the item is linked to now, since it may be on another page of the list."""
     if not key:
         return t("✅ Saved: %(code)s takes nothing over.", code=code)
-    return t("✅ Saved: %(code)s ← %(name)s", code=code, name=name_goal(key, goals, t))
-
-
-def _format_item_line(binding: Bound, goals: Mapping[str, Goal], t: Translator) -> Markup:
-    name = to_plain_text(t.pick(binding.item.name_vi, binding.item.name_en), NAME_LENGTH)
-    if not binding.key:
-        return Markup("⬜ {}. {}").format(binding.item.code, name)
-    target = to_plain_text(name_goal(binding.key, goals, t), NAME_LENGTH)
-    return Markup("🎯 {}. {} ← <b>{}</b>").format(binding.item.code, name, target)
+    return t("✅ Saved: %(code)s is linked to %(name)s", code=code, name=name_goal(key, goals, t))
 
 
 def ask_goal_for_criteria_item(
@@ -105,26 +106,23 @@ def ask_goal_for_criteria_item(
     """Ask which target an item is linked to; those with a similar name come first."""
     args = (found.cluster_id, found.year, each.item.code)
     pager = select_page(each.fits, page, TARGETS_PER_PAGE, "goal.item", *args)
-    text = join_paragraphs(
-        bold(format_with_code(each.item, t)),
-        each.key and t("Bound to: %(name)s", name=name_goal(each.key, goals, t)),
-        each.item.is_given and _explain_share(t),
-        bold(t("What does this item ask for?"))
+    layout = Layout(
+        format_with_code(each.item, t),
+        context=each.key and t("Bound to: %(name)s", name=name_goal(each.key, goals, t)),
+        body=t("What does this item ask for?")
         if each.fits
         else t("There are no targets with a number to reach yet."),
+        entries=tuple(
+            Entry(
+                name_goal(key, goals, t), to=pack("goal.bind", *args, key), selected=key == each.key
+            )
+            for key in pager.rows
+        ),
+        footnote=_explain_share(t) if each.item.is_given else "",
     )
-    offers = [
-        (
-            button(
-                f"{'✅' if key == each.key else '🎯'} {name_goal(key, goals, t)}",
-                "goal.bind",
-                *args,
-                key,
-            ),
-        )
-        for key in pager.rows
-    ]
-    footer = [button(t("◀️ Back"), "goal.items", *args[:2])]
-    if each.key:
-        footer.insert(0, button(t("✖️ To none"), "goal.bind", *args, "none"))
-    return Screen(text, (*offers, *pager.turning, tuple(footer)), route=pager.route)
+    rows = make_rows(
+        *pager.turning,
+        bool(each.key) and button(t("To none"), "goal.bind", *args, "none", role="link"),
+        back_button(t, "goal.items", *args[:2]),
+    )
+    return compose(layout, rows, route=pager.route)

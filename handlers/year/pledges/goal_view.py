@@ -1,10 +1,13 @@
 """Screens of the year's targets: one unit's, one target, and the overviews for office holders."""
 
 from collections.abc import Sequence
+from dataclasses import replace
 
 from markupsafe import Markup
 
+from handlers.forms_view import fact
 from handlers.i18n import Translator
+from handlers.layout import Entry, Layout, Progress, Status
 from handlers.paging import select_page
 from handlers.route import pack
 from handlers.screen import (
@@ -13,12 +16,12 @@ from handlers.screen import (
     Screen,
     Table,
     button,
-    join_lines,
-    join_paragraphs,
-    split_into_rows,
+    compose,
+    shorten_names,
     to_plain_text,
 )
-from handlers.words import address_as_comrade, bold, draw_progress_bar, home_button, quote, small
+from handlers.words import address_as_comrade, home_button
+from handlers.year.layout_parts import collect, count_units, make_rows
 from models.year.queries.goal import WHOLE, Goal, GoalsState, Told, UnitGoals
 from models.year.rules.agreement import Content
 
@@ -33,10 +36,6 @@ HEADING_LENGTH = 60
 def make_topic(found: GoalsState) -> str:
     """Return the topic of the screens about a year's targets."""
     return f"goals:{found.cluster_id}:{found.year}"
-
-
-def _format_title(state: GoalsState, name: str, t: Translator) -> Markup:
-    return join_lines(bold(t("🎯 Targets of %(year)s", year=state.year)), Markup("{}").format(name))
 
 
 def format_planned_amount(content: Content, t: Translator) -> Markup:
@@ -60,12 +59,6 @@ def format_progress(goal: Goal, t: Translator) -> Markup:
     return Markup("<b>{}</b> · {}").format(report.amount, share)
 
 
-def _choose_icon(goal: Goal) -> str:
-    if goal.told is None:
-        return "⬜"
-    return "✅" if goal.done else "🔸"
-
-
 # -- one unit -------------------------------------------------------------------------------------
 
 
@@ -85,35 +78,40 @@ def render_unit_goals(
     """
     args = (found.cluster_id, found.year, unit.unit_id)
     pager = select_page(unit.goals, page, GOALS_PER_PAGE, "goal.list", *args)
-    numbered = list(enumerate(pager.rows, pager.first))
-    unreported = len(unit.untold)
-    text = join_paragraphs(
-        _format_title(found, unit.name, t),
-        join_lines(*(_format_goal_line(number, goal, t) for number, goal in numbered))
-        if unit.goals
+    told, total = len(unit.goals) - len(unit.untold), len(unit.goals)
+    layout = replace(
+        _lay_out_heading(found, unit.name, t),
+        figure=count_units(told, total, t("targets are told")) if total else None,
+        body=""
+        if total
         else t("There are no targets yet: neither in the agreement nor registered by the unit."),
-        unit.goals
-        and join_lines(
-            t("Told: %(part)s/%(all)s", part=len(unit.goals) - unreported, all=len(unit.goals)),
-            unreported
-            and found.next_at
-            and t("To be told before the scoring of %(day)s.", day=t.date(found.next_at)),
+        entries=tuple(
+            _make_goal_entry(number, goal, pack("goal.one", *args, goal.key), t)
+            for number, goal in enumerate(pager.rows, pager.first)
         ),
+        footnote=t("To be told before the scoring of %(day)s.", day=t.date(found.next_at))
+        if unit.untold and found.next_at
+        else "",
     )
-    goal_buttons = [
-        button(f"🎯 {number}", "goal.one", *args, goal.key) for number, goal in numbered
-    ]
-    rows = [*split_into_rows(goal_buttons, 3), *pager.turning]
-    if own and unreported:
-        rows.insert(0, (_make_next_button(found, unit, t),))
-    rows += _list_sheet_rows(sheet, t)
-    if sees_all:
-        rows.append((button(t("👥 Targets of all units"), "goal.board", *args[:2]),))
-    return Screen(text, (*rows, (home_button(t),)), route=pager.route, topic=make_topic(found))
+    rows = make_rows(
+        own and bool(unit.untold) and _make_next_button(found, unit, t),
+        *pager.turning,
+        bool(sheet) and _make_sheet_button(sheet, t),
+        sees_all and button(t("Targets of all units"), "goal.board", *args[:2], role="link"),
+        home_button(t),
+    )
+    return compose(layout, rows, route=pager.route, topic=make_topic(found))
 
 
-def _list_sheet_rows(sheet: int, t: Translator) -> list[tuple[Button, ...]]:
-    return [(button(t("📋 The unit's sheet"), "sheet.show", sheet),)] if sheet else []
+def _make_sheet_button(sheet: int, t: Translator) -> Button:
+    return button(t("The unit's sheet"), "sheet.show", sheet, role="link")
+
+
+def _make_goal_entry(number: int, goal: Goal, to: str, t: Translator) -> Entry:
+    name = f"{number}. {to_plain_text(goal.content.text, NAME_LENGTH)}"
+    plan = f" ({goal.content.planned})" if goal.content.plan else ""
+    entry = _make_progress_entry(name + plan, goal, t)
+    return replace(entry, to=to, short=to_plain_text(name, NEXT_LABEL_LENGTH))
 
 
 def _make_next_button(state: GoalsState, unit: UnitGoals, t: Translator) -> Button:
@@ -123,20 +121,6 @@ def _make_next_button(state: GoalsState, unit: UnitGoals, t: Translator) -> Butt
     return button(label, "goal.one", *args, style="primary")
 
 
-def _format_goal_line(number: int, goal: Goal, t: Translator) -> Markup:
-    content = goal.content
-    plan = f" ({content.planned})" if content.plan else ""
-    stale = goal.told is not None and not goal.fresh
-    return Markup("{} {}. {}{}: {}{}").format(
-        _choose_icon(goal),
-        number,
-        to_plain_text(content.text, NAME_LENGTH),
-        plan,
-        format_progress(goal, t),
-        small(Markup(" ({})").format(t.date(goal.told.at))) if stale and goal.told else "",
-    )
-
-
 def render_goal(
     found: GoalsState, unit: UnitGoals, goal: Goal, t: Translator, *, own: bool, sheet: int
 ) -> Screen:
@@ -144,51 +128,55 @@ def render_goal(
 
     `sheet` is as for `render_unit_goals`.
     """
-    args = (found.cluster_id, found.year, unit.unit_id)
+    args = (found.cluster_id, found.year, unit.unit_id, goal.key)
     report, is_numeric = goal.told, goal.planned is not None
-    text = join_paragraphs(
-        _format_title(found, unit.name, t),
-        join_lines(bold(goal.content.text), format_planned_amount(goal.content, t)),
-        _describe_report(goal, report, t) if report else t("⬜ Not told yet."),
-        own and bold(_format_question(goal, t)),
-        own
-        and report
-        and not report.file_name
-        and small(t("📎 A photo or file may be sent as proof.")),
-    )
-    rows: list[tuple[Button, ...]] = []
-    if own and not is_numeric:
-        choices = ((t("✅ It is done"), 1), (t("🔸 Under way"), 0))
-        rows.append(
-            tuple(button(label, "goal.done", *args, goal.key, done) for label, done in choices)
-        )
-    if own and goal.fresh and unit.untold:
-        rows.append((_make_next_button(found, unit, t),))
-    if report and report.file_name:
-        rows.append((button(t("📎 Open the file"), "goal.file", *args, goal.key),))
-    rows += _list_sheet_rows(sheet, t)
-    rows.append((button(t("◀️ All targets"), "goal.list", *args),))
-    return Screen(
-        text,
-        tuple(rows),
-        route=pack("goal.one", *args, goal.key),
-        topic=make_topic(found),
-        asks=pack("goal.told", *args, goal.key) if own else "",
-        takes=pack("goal.proof", *args, goal.key) if own else "",
-    )
-
-
-def _describe_report(goal: Goal, report: Told, t: Translator) -> Markup:
-    share = goal.percent
-    return join_lines(
-        t("So far: %(done)s", done=format_progress(goal, t)),
-        share is not None and draw_progress_bar(min(share, WHOLE), WHOLE),
-        report.said and quote(report.said),
-        report.file_name and Markup("📎 {}").format(report.file_name),
-        small(
-            t("%(who)s, %(when)s", who=address_as_comrade(report.by, t), when=t.moment(report.at))
+    layout = replace(
+        _lay_out_heading(found, unit.name, t),
+        title=goal.content.text,
+        body=format_planned_amount(goal.content, t),
+        entries=(
+            _make_progress_entry(t("Reached so far"), goal, t),
+            *(_list_report(goal, report, t) if report else ()),
         ),
-        not goal.fresh and t("⚠️ This was told for an earlier scoring. Please tell it anew."),
+        question=_format_question(goal, t) if own else "",
+        placeholder=(t("480, accepted on 30/05") if is_numeric else t("What has been reached"))
+        if own
+        else "",
+        footnote=t("A photo or file may be sent as proof.")
+        if own and report and not report.file_name
+        else "",
+    )
+    choices = ((t("✅ It is done"), 1), (t("Still under way"), 0))
+    rows = make_rows(
+        own
+        and not is_numeric
+        and tuple(
+            button(label, "goal.done", *args, done, role="choice") for label, done in choices
+        ),
+        own and goal.fresh and bool(unit.untold) and _make_next_button(found, unit, t),
+        bool(report and report.file_name)
+        and button(t("Open the file"), "goal.file", *args, role="link"),
+        bool(sheet) and _make_sheet_button(sheet, t),
+        button(t("◀️ All targets"), "goal.list", *args[:3], role="back"),
+    )
+    return compose(
+        layout,
+        rows,
+        route=pack("goal.one", *args),
+        topic=make_topic(found),
+        asks=pack("goal.told", *args) if own else "",
+        takes=pack("goal.proof", *args) if own else "",
+    )
+
+
+def _list_report(goal: Goal, report: Told, t: Translator) -> tuple[Entry, ...]:
+    author = t("%(who)s, %(when)s", who=address_as_comrade(report.by, t), when=t.moment(report.at))
+    return collect(
+        bool(report.said) and fact(t("Note"), report.said),
+        bool(report.file_name) and fact(t("Attached"), report.file_name),
+        Entry(t("Told by"), note=author),
+        not goal.fresh
+        and Entry(t("This was told for an earlier scoring. Please tell it anew."), warns=True),
     )
 
 
@@ -212,68 +200,72 @@ def render_goal_progress_board(
     args = (found.cluster_id, found.year)
     pager = select_page(found.units, page, UNITS_PER_PAGE, "goal.board", *args)
     silent = [unit.short_name for unit in found.units if unit.untold]
-    listed = join_lines(*(_format_unit_line(unit, t) for unit in pager.rows))
-    text = join_paragraphs(
-        _format_title(found, found.cluster_name, t),
-        listed,
-        join_lines(
-            silent and t("Not told everything: %(units)s.", units=t.joined(silent)),
-            found.next_at and t("Next scoring: %(day)s", day=t.date(found.next_at)),
+    layout = replace(
+        _lay_out_heading(found, found.cluster_name, t),
+        due=t("Next scoring: %(day)s", day=t.date(found.next_at)) if found.next_at else "",
+        entries=tuple(
+            _make_unit_entry(unit, pack("goal.list", *args, unit.unit_id), t) for unit in pager.rows
         ),
+        footnote=t("Not told everything: %(units)s.", units=t.joined(shorten_names(silent)))
+        if silent
+        else "",
     )
-    unit_buttons = [
-        button(unit.short_name, "goal.list", *args, unit.unit_id)
-        for unit in pager.rows
-        if unit.goals
-    ]
-    rows = [*split_into_rows(unit_buttons, 2), *pager.turning]
-    if found.common:
-        label = t("🎯 Target by target")
-        rows.insert(0, (button(label, "goal.across", *args, 0, style="primary"),))
-    if runs and silent:
-        count = len(silent)
-        label = t.n("📨 Remind %(count)s unit", "📨 Remind %(count)s units", count)
-        rows.append((button(label, "goal.remind", *args),))
-    if runs:
-        rows.append((button(t("🔗 Targets in the self-score sheet"), "goal.items", *args),))
-    return Screen(
-        text, (*rows, (home_button(t),)), route=pager.route, topic=make_topic(found), listed=listed
+    remind = t.n("📨 Remind %(count)s unit", "📨 Remind %(count)s units", len(silent))
+    rows = make_rows(
+        bool(found.common)
+        and button(t("Target by target"), "goal.across", *args, 0, style="primary"),
+        *pager.turning,
+        runs and bool(silent) and button(remind, "goal.remind", *args, role="link"),
+        runs and button(t("Targets in the self-score sheet"), "goal.items", *args, role="link"),
+        home_button(t),
     )
+    return compose(layout, rows, route=pager.route, topic=make_topic(found))
 
 
 def render_reminder_letter(found: GoalsState, units: Sequence[UnitGoals], t: Translator) -> Screen:
     """Render the letter that asks the reader's units to report on their targets."""
-    text = join_paragraphs(
-        t(
+    lines = (
+        t.n(
+            "%(unit)s: %(count)s target to tell",
+            "%(unit)s: %(count)s targets to tell",
+            len(unit.untold),
+            unit=unit.short_name,
+        )
+        for unit in units
+    )
+    layout = replace(
+        _lay_out_heading(found, "", t),
+        body=t(
             "%(cluster)s asks the units to tell how far they are with the year's targets.",
             cluster=found.cluster_name,
         ),
-        join_lines(
-            *(
-                t.n(
-                    "%(unit)s: %(count)s target to tell",
-                    "%(unit)s: %(count)s targets to tell",
-                    len(unit.untold),
-                    unit=unit.short_name,
-                )
-                for unit in units
-            )
-        ),
+        entries=tuple(map(Entry, lines)),
     )
-    rows = [
-        (
-            button(
-                t("🎯 Tell: %(unit)s", unit=unit.short_name) if units[1:] else t("🎯 Tell now"),
-                "goal.list",
-                found.cluster_id,
-                found.year,
-                unit.unit_id,
-                style="primary",
-            ),
+    buttons = (
+        button(
+            t("🎯 Tell: %(unit)s", unit=unit.short_name) if units[1:] else t("🎯 Tell now"),
+            "goal.list",
+            found.cluster_id,
+            found.year,
+            unit.unit_id,
+            style="primary",
         )
         for unit in units
-    ]
-    return Screen(text, tuple(rows))
+    )
+    return compose(layout, make_rows(*buttons))
+
+
+def _make_unit_entry(unit: UnitGoals, to: str, t: Translator) -> Entry:
+    if not unit.goals:
+        return Entry(unit.short_name, note=t("no targets"))
+    total, reached = len(unit.goals), sum(goal.done for goal in unit.goals)
+    told = t("told %(told)s/%(all)s", told=total - len(unit.untold), all=total)
+    return Entry(
+        unit.short_name,
+        status=Status(told, "waiting" if unit.untold else "good"),
+        note=t("reached %(done)s", done=reached),
+        to=to,
+    )
 
 
 def build_goal_progress_table(found: GoalsState, t: Translator) -> Table:
@@ -301,42 +293,41 @@ def build_goal_progress_table(found: GoalsState, t: Translator) -> Table:
     )
 
 
-def _format_unit_line(unit: UnitGoals, t: Translator) -> Markup:
-    if not unit.goals:
-        return t("⬜ %(unit)s: no targets", unit=unit.short_name)
-    return t(
-        "%(mark)s %(unit)s: told %(told)s/%(all)s, reached %(done)s",
-        mark="⬜" if unit.untold else "✅",
-        unit=unit.short_name,
-        told=len(unit.goals) - len(unit.untold),
-        all=len(unit.goals),
-        done=sum(goal.done for goal in unit.goals),
-    )
-
-
 def render_goal_by_unit(found: GoalsState, page: int, t: Translator) -> Screen:
     """Show every unit's progress on the agreement's targets, one target a page."""
-    pager = select_page(found.common, page, 1, "goal.across", found.cluster_id, found.year)
-    back = (button(t("◀️ All units"), "goal.board", found.cluster_id, found.year),)
-    if not pager.rows:
-        return Screen(_format_title(found, found.cluster_name, t), (back,), route=pager.route)
-    goal = pager.rows[0]
-    text = join_paragraphs(
-        _format_title(found, found.cluster_name, t),
-        join_lines(
-            bold(Markup("{}. {}").format(pager.first, goal.content.text)),
-            format_planned_amount(goal.content, t),
-        ),
-        join_lines(*(_format_unit_progress(unit, unit.goal(goal.key), t) for unit in found.units)),
+    args, layout = (found.cluster_id, found.year), _lay_out_heading(found, found.cluster_name, t)
+    pager = select_page(found.common, page, 1, "goal.across", *args)
+    for goal in pager.rows:
+        layout = replace(
+            layout,
+            title=f"{pager.first}. {goal.content.text}",
+            body=format_planned_amount(goal.content, t),
+            entries=tuple(
+                _make_progress_entry(unit.short_name, unit.goal(goal.key), t)
+                for unit in found.units
+            ),
+        )
+    rows = make_rows(*pager.turning, button(t("◀️ All units"), "goal.board", *args, role="back"))
+    return compose(layout, rows, route=pager.route, topic=make_topic(found))
+
+
+def _lay_out_heading(state: GoalsState, name: str, t: Translator) -> Layout:
+    return Layout(
+        t("Targets of %(year)s", year=state.year), context=name, section=t("Targets of the year")
     )
-    return Screen(text, (*pager.turning, back), route=pager.route, topic=make_topic(found))
 
 
-def _format_unit_progress(unit: UnitGoals, goal: Goal, t: Translator) -> Markup:
-    stale = goal.told is not None and not goal.fresh
-    return Markup("{} {}: {}{}").format(
-        _choose_icon(goal),
-        unit.short_name,
-        format_progress(goal, t),
-        small(Markup(" ({})").format(t.date(goal.told.at))) if stale and goal.told else "",
+def _make_progress_entry(label: str, goal: Goal, t: Translator) -> Entry:
+    """Return a row with what is reported on a target; an outdated report shows its day."""
+    report = goal.told
+    if report is None:
+        return Entry(label, status=Status(t("not told yet"), "waiting"))
+    state = t("done") if goal.done else t("under way")
+    share = goal.percent
+    return Entry(
+        label,
+        report.amount,
+        status=Status(state if share is None else f"{share}%", "good" if goal.done else "neutral"),
+        note="" if goal.fresh else t.date(report.at),
+        progress=None if share is None else Progress(min(share, WHOLE), WHOLE),
     )

@@ -1,23 +1,32 @@
 """Screens of a registration's draft: titles, targets, the reason for a change, the preview."""
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Any
 from zlib import crc32
 
-from markupsafe import Markup
-
+from handlers.forms_view import fact
 from handlers.i18n import Translator
+from handlers.layout import Entry
 from handlers.paging import select_page
 from handlers.route import pack
-from handlers.screen import Button, Screen, button, join_lines, join_paragraphs, split_into_rows
-from handlers.words import address_as_comrade, bold, quote, small
-from handlers.year.pledges.agreement_view import format_agreement_clause
+from handlers.screen import (
+    Screen,
+    button,
+    compose,
+    join_lines,
+)
+from handlers.words import address_as_comrade
+from handlers.year.layout_parts import back_button, collect, make_rows
+from handlers.year.pledges.agreement_view import (
+    lay_out_rewording,
+    make_clause_entry,
+)
 from handlers.year.pledges.registration_view import (
     TARGETS_PER_PAGE,
-    format_intended_honours,
-    format_targets,
-    format_title,
+    lay_out_heading,
+    list_honours,
+    list_targets,
 )
 from models.year.queries.registration import Registered, UnitRegistration
 from models.year.rules.agreement import Content, as_contents, stored
@@ -81,32 +90,40 @@ def ask_intended_honours(
     `last_year` offers to begin with the previous year's registration.
     """
     pager = select_page(offered, page, TITLES_PER_PAGE, "registration.titles", *draft.at)
-    ticks = [
-        button(
-            f"{'✅' if name in draft.titles else '⬜'} {name}",
-            "registration.title",
-            *draft.at,
-            hash_title(name),
-            int(name not in draft.titles),
-            pager.number,
-        )
-        for name in pager.rows
-    ]
-    text = join_paragraphs(
-        format_title(draft.year, unit, t),
-        format_intended_honours(draft.titles, t),
-        join_lines(
-            bold(t("Which titles and awards does the unit aim at?")),
+    elsewhere = [name for name in draft.titles if name not in pager.rows]
+    layout = replace(
+        lay_out_heading(draft.year, unit, t),
+        body=t("Which titles and awards does the unit aim at?"),
+        entries=tuple(
+            Entry(
+                name,
+                to=pack(
+                    "registration.title",
+                    *draft.at,
+                    hash_title(name),
+                    int(name not in draft.titles),
+                    pager.number,
+                ),
+                selected=name in draft.titles,
+            )
+            for name in pager.rows
+        ),
+        footnote=join_lines(
+            elsewhere and t("Also chosen: %(titles)s", titles="; ".join(elsewhere)),
             t("Press them, or type others, each on a line of its own."),
         ),
+        placeholder=t("Another title"),
     )
-    back = button(t("◀️ Back"), "registration.show", *draft.at)
-    label = t("📋 Begin with that of %(year)s", year=draft.year - 1)
-    copy_rows = ((button(label, "registration.again", *draft.at),),) if last_year else ()
-    onward = button(t("▶️ Targets"), "registration.targets", *draft.at, style="primary")
-    return Screen(
-        text,
-        (*copy_rows, *((tick,) for tick in ticks), *pager.turning, (back, onward)),
+    again = t("Begin with that of %(year)s", year=draft.year - 1)
+    rows = make_rows(
+        *pager.turning,
+        button(t("▶️ Targets"), "registration.targets", *draft.at, style="primary"),
+        last_year and button(again, "registration.again", *draft.at, role="link"),
+        back_button(t, "registration.show", *draft.at),
+    )
+    return compose(
+        layout,
+        rows,
         route=pager.route,
         asks=pack("registration.titled", *draft.at),
         kept=draft.kept(),
@@ -118,37 +135,35 @@ def ask_targets(
 ) -> Screen:
     """List the unit's own targets, and ask for more. `common` counts those of the agreement."""
     pager = select_page(draft.targets, page, TARGETS_PER_PAGE, "registration.targets", *draft.at)
-    text = join_paragraphs(
-        format_title(draft.year, unit, t),
-        draft.targets and format_targets(pager.rows, pager.first, t),
-        common
-        and small(
-            t.n(
-                "The %(count)s target of the emulation agreement holds for all units and need not "
-                "be typed.",
-                "The %(count)s targets of the emulation agreement hold for all units and need not "
-                "be typed.",
-                common,
-            )
-        ),
-        join_lines(
-            bold(t("Please type the unit's own targets, each on a line of its own.")),
-            small(
-                t(
-                    "For example: “Trees planted: 500 trees”. A table may be copied from Word or "
-                    "Excel."
-                )
-            ),
-        ),
+    agreed = t.n(
+        "The %(count)s target of the emulation agreement holds for all units and need not be "
+        "typed.",
+        "The %(count)s targets of the emulation agreement hold for all units and need not be "
+        "typed.",
+        common,
     )
-    numbers = range(pager.first, pager.first + len(pager.rows))
-    edits = [button(f"✏️ {number}", "registration.target", *draft.at, number) for number in numbers]
-    back = button(t("◀️ Titles"), "registration.titles", *draft.at)
-    onward = button(t("▶️ Continue"), "registration.sending", *draft.at, style="primary")
-    footer = (back, onward) if draft.titles or draft.targets else (back,)
-    return Screen(
-        text,
-        (*split_into_rows(edits, 3), *pager.turning, footer),
+    layout = replace(
+        lay_out_heading(draft.year, unit, t),
+        body=agreed if common else "",
+        entries=tuple(
+            make_clause_entry(number, target, pack("registration.target", *draft.at, number), t)
+            for number, target in enumerate(pager.rows, pager.first)
+        ),
+        question=t("Please type the unit's own targets, each on a line of its own."),
+        footnote=t(
+            "For example: “Trees planted: 500 trees”. A table may be copied from Word or Excel."
+        ),
+        placeholder=t("Targets of the unit"),
+    )
+    rows = make_rows(
+        *pager.turning,
+        bool(draft.titles or draft.targets)
+        and button(t("▶️ Continue"), "registration.sending", *draft.at, style="primary"),
+        button(t("◀️ Titles"), "registration.titles", *draft.at, role="back"),
+    )
+    return compose(
+        layout,
+        rows,
         route=pager.route,
         asks=pack("registration.typed", *draft.at),
         expects="text",
@@ -159,16 +174,12 @@ def ask_targets(
 def ask_target(draft: RegistrationDraft, number: int, t: Translator) -> Screen:
     """Ask for a target's new wording, with a button that removes it."""
     args = (*draft.at, number)
-    text = join_paragraphs(
-        format_agreement_clause(number, draft.targets[number - 1]),
-        bold(t("Please type what is to stand there instead.")),
+    rows = make_rows(
+        button(t("Remove this content"), "registration.drop", *args, role="link"),
+        back_button(t, "registration.targets", *draft.at),
     )
-    rows = (
-        (button(t("🗑 Leave it out"), "registration.drop", *args),),
-        (button(t("◀️ Back"), "registration.targets", *draft.at),),
-    )
-    return Screen(
-        text,
+    return compose(
+        lay_out_rewording(number, draft.targets[number - 1], t),
         rows,
         route=pack("registration.target", *args),
         asks=pack("registration.changed", *args),
@@ -178,27 +189,43 @@ def ask_target(draft: RegistrationDraft, number: int, t: Translator) -> Screen:
 
 def ask_change_reason(draft: RegistrationDraft, t: Translator) -> Screen:
     """Ask why the registration changes after the deadline."""
-    text = join_paragraphs(
-        t("The day for registering is over. The head of the cluster reads what changes, and why."),
-        bold(t("Please type the reason for the change.")),
+    layout = replace(
+        lay_out_heading(draft.year, "", t),
+        body=t(
+            "The day for registering is over. The head of the cluster reads what changes, and why."
+        ),
+        question=t("Please type the reason for the change."),
+        placeholder=t("Reason"),
     )
-    back = (button(t("◀️ Back"), "registration.targets", *draft.at),)
-    return Screen(
-        text,
-        (back,),
+    return compose(
+        layout,
+        make_rows(back_button(t, "registration.targets", *draft.at)),
         route=pack("registration.why", *draft.at),
         asks=pack("registration.reason", *draft.at),
         kept=draft.kept(),
     )
 
 
-def _summarize_targets(targets: Sequence[Content], t: Translator) -> Markup:
+def _summarize_targets(targets: Sequence[Content], t: Translator) -> tuple[Entry, ...]:
     """List the targets; of many give only the number, as they have just been shown."""
     if not targets:
-        return t("No target of its own.")
+        return (Entry(t("No target of its own.")),)
     if len(targets) <= TARGETS_PER_PAGE:
-        return format_targets(targets, 1, t)
-    return t.n("%(count)s target of the unit", "%(count)s targets of the unit", len(targets))
+        return list_targets(targets, 1, t)
+    return (
+        Entry(t.n("%(count)s target of the unit", "%(count)s targets of the unit", len(targets))),
+    )
+
+
+def _warn_of_other_text(other: Registered, t: Translator) -> Entry:
+    contents = "; ".join([*other.titles, *(target.text for target in other.targets)])
+    label = t(
+        "%(who)s has typed another text at %(when)s: %(what)s. This one takes its place.",
+        who=address_as_comrade(other.by, t),
+        when=t.time(other.at),
+        what=contents[:EXCERPT_LENGTH],
+    )
+    return Entry(label, warns=True)
 
 
 def confirm_sending(
@@ -214,27 +241,19 @@ def confirm_sending(
     `confirms` means that it counts at once, without waiting for the unit's leader. `other` is what
     a colleague has typed meanwhile, which this draft would replace.
     """
-    text = join_paragraphs(
-        format_title(draft.year, unit.name, t),
-        other
-        and t(
-            "⚠️ %(who)s has typed another text at %(when)s: %(what)s. This one takes its place.",
-            who=address_as_comrade(other.by, t),
-            when=t.time(other.at),
-            what="; ".join([*other.titles, *(target.text for target in other.targets)])[
-                :EXCERPT_LENGTH
-            ],
+    layout = replace(
+        lay_out_heading(draft.year, unit.name, t),
+        entries=collect(
+            other and _warn_of_other_text(other, t),
+            bool(draft.why) and fact(t("Reason for the change"), draft.why),
+            *(list_honours(draft.titles, t) or [Entry(t("No title or award."))]),
+            *_summarize_targets(draft.targets, t),
         ),
-        format_intended_honours(draft.titles, t) or t("No title or award."),
-        _summarize_targets(draft.targets, t),
-        draft.why and join_lines(t("Reason for the change:"), quote(draft.why)),
-        bold(t("Register this?") if confirms else t("Have the unit's leader confirm this?")),
+        question=t("Register this?") if confirms else t("Have the unit's leader confirm this?"),
     )
     label = t("✅ Confirm the registration") if confirms else t("📤 Send it to the leader")
-    rows: list[tuple[Button, ...]] = [
-        (button(label, "registration.put", *draft.at, draft.stamp, style="primary"),),
-        (button(t("◀️ Back to the targets"), "registration.targets", *draft.at),),
-    ]
-    return Screen(
-        text, tuple(rows), route=pack("registration.sending", *draft.at), kept=draft.kept()
+    rows = make_rows(
+        button(label, "registration.put", *draft.at, draft.stamp, style="primary"),
+        button(t("◀️ Back to the targets"), "registration.targets", *draft.at, role="back"),
     )
+    return compose(layout, rows, route=pack("registration.sending", *draft.at), kept=draft.kept())

@@ -1,12 +1,13 @@
 """Screens and the letter of registrations: one unit's, its changes, and those of all units."""
 
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import datetime
 
 from markupsafe import Markup
 
 from handlers.i18n import Translator
+from handlers.layout import Entry, Layout, Progress, Status
 from handlers.paging import select_page
 from handlers.route import pack
 from handlers.screen import (
@@ -15,12 +16,12 @@ from handlers.screen import (
     Screen,
     Table,
     button,
+    compose,
     join_lines,
-    join_paragraphs,
-    split_into_rows,
     to_plain_text,
 )
-from handlers.words import address_as_comrade, bold, format_deadline, home_button, quote, small
+from handlers.words import address_as_comrade, format_deadline, home_button
+from handlers.year.layout_parts import back_button, collect, count_units, group, make_rows
 from handlers.year.pledges.agreement_view import format_agreement_clause
 from models.year.queries.registration import Registered, RegistrationState, UnitRegistration
 from models.year.rules.agreement import Content
@@ -52,7 +53,14 @@ def make_topic(found: RegistrationState) -> str:
 
 def format_title(year: int, name: str, t: Translator) -> Markup:
     """Format the heading: the year, and the name of the unit or cluster."""
-    return join_lines(bold(t("📝 Registration for %(year)s", year=year)), Markup("{}").format(name))
+    return lay_out_heading(year, name, t).to_text()
+
+
+def lay_out_heading(year: int, name: str, t: Translator) -> Layout:
+    """Lay out the heading: the year, and the name of the unit or cluster."""
+    return Layout(
+        t("Registration for %(year)s", year=year), context=name, section=t("Emulation registration")
+    )
 
 
 # -- one unit -------------------------------------------------------------------------------------
@@ -67,89 +75,101 @@ def render_registration(
     t: Translator,
 ) -> Screen:
     """Show what a unit has registered, with the buttons that the reader may use."""
-    args = (found.cluster_id, found.year, unit.unit_id)
-    last = unit.last
+    args, last = (found.cluster_id, found.year, unit.unit_id), unit.last
     pager = select_page(
         last.targets if last else (), page, TARGETS_PER_PAGE, "registration.show", *args
     )
-    text = join_paragraphs(
-        format_title(found.year, unit.name, t),
-        last and format_intended_honours(last.titles, t),
-        last and last.targets and format_targets(pager.rows, pager.first, t),
-        join_lines(
-            _describe_status(found, unit, now, t),
+    is_due = found.planned and not last and not unit.told
+    layout = replace(
+        lay_out_heading(found.year, unit.name, t),
+        status=_find_status(unit, t),
+        due=format_deadline(unit.due_at, now, t) if is_due else "",
+        body=join_lines(
+            _describe_author(unit, t),
             last and last.why and t("Changed after the day. Reason: %(why)s", why=last.why),
-            unit.waiting and not reader.confirms and t("The unit's leader confirms it."),
         ),
+        entries=(
+            *list_honours(last.titles if last else (), t),
+            *list_targets(pager.rows, pager.first, t),
+        ),
+        footnote=t("The unit's leader confirms it.")
+        if unit.waiting and not reader.confirms
+        else "",
     )
-    rows = [*pager.turning, *_list_action_rows(found, unit, reader, t), (home_button(t),)]
-    return Screen(text, tuple(rows), route=pager.route, topic=make_topic(found))
+    rows = make_rows(*pager.turning, *_list_actions(found, unit, reader, t), home_button(t))
+    return compose(layout, rows, route=pager.route, topic=make_topic(found))
 
 
 def format_intended_honours(titles: tuple[str, ...], t: Translator) -> Markup:
     """List the titles that a unit aims at; empty if there are none."""
-    if not titles:
-        return Markup("")
-    return join_lines(
-        bold(t("Titles and awards")), *(Markup("• {}").format(name) for name in titles)
-    )
+    return Layout("", entries=list_honours(titles, t)).to_text()
+
+
+def list_honours(titles: Sequence[str], t: Translator) -> tuple[Entry, ...]:
+    """Return a row for each title that a unit aims at."""
+    return group(t("Titles and awards"), map(Entry, titles))
 
 
 def format_targets(targets: Sequence[Content], first: int, t: Translator) -> Markup:
     """List some of a unit's targets, numbered from `first`."""
-    numbered = (
-        format_agreement_clause(number, target) for number, target in enumerate(targets, first)
+    return Layout("", entries=list_targets(targets, first, t)).to_text()
+
+
+def list_targets(targets: Sequence[Content], first: int, t: Translator) -> tuple[Entry, ...]:
+    """Return a row for each of these targets, numbered from `first`."""
+    numbered = enumerate(targets, first)
+    return group(
+        t("Targets of the unit"), (Entry(format_agreement_clause(*pair)) for pair in numbered)
     )
-    return join_lines(bold(t("Targets of the unit")), *numbered)
 
 
-def _describe_status(
-    state: RegistrationState, unit: UnitRegistration, now: datetime, t: Translator
-) -> Markup:
+def _find_status(unit: UnitRegistration, t: Translator) -> Status:
+    if unit.waiting:
+        return Status(t("Waits for the unit's leader"), "waiting")
+    if unit.confirmed or unit.told:
+        return Status(t("Has registered"), "good")
+    return Status(t("Has not registered"), "waiting")
+
+
+def _describe_author(unit: UnitRegistration, t: Translator) -> Markup:
     if (waiting := unit.waiting) is not None:
         who, when = address_as_comrade(waiting.by, t), t.moment(waiting.at)
-        return t("⏳ Typed by %(who)s, %(when)s. NOT CONFIRMED yet.", who=who, when=when)
+        return t("Typed by %(who)s, %(when)s.", who=who, when=when)
     if (confirmed := unit.confirmed) is not None and confirmed.confirmed_at is not None:
         who, when = address_as_comrade(confirmed.confirmed_by, t), t.moment(confirmed.confirmed_at)
         if confirmed.sha256:
-            return t("✅ Registered on paper; noted by %(who)s, %(when)s.", who=who, when=when)
-        return t("✅ Confirmed by %(who)s, %(when)s.", who=who, when=when)
+            return t("Registered on paper; noted by %(who)s, %(when)s.", who=who, when=when)
+        return t("The registration was confirmed by %(who)s, %(when)s.", who=who, when=when)
     if unit.told:
         return t("The unit has reported that it has registered; what it registered is not here.")
-    return join_lines(
-        t("⬜ The unit has not registered yet."),
-        state.planned and format_deadline(unit.due_at, now, t),
-    )
+    return Markup()
 
 
-def _list_action_rows(
+def _list_actions(
     state: RegistrationState, unit: UnitRegistration, reader: Reader, t: Translator
-) -> Iterator[tuple[Button, ...]]:
+) -> Iterator[Button]:
     args = (state.cluster_id, state.year, unit.unit_id)
-    unconfirmed = unit.waiting if reader.confirms else None
-    if unconfirmed is not None:
+    if unit.waiting is not None and reader.confirms:
         label = t("✅ Confirm the registration")
-        yield (button(label, "registration.confirm", unconfirmed.registration_id, style="primary"),)
+        yield button(label, "registration.confirm", unit.waiting.registration_id, style="primary")
     if reader.copies:
-        label = t("✏️ Change the registration") if unit.last else t("✍️ Register the unit")
-        if not reader.speaks:
-            label = t("✏️ Type what the page says")
-        style = "" if unit.last else "primary"
-        yield (button(label, "registration.titles", *args, style=style),)
+        label = t("Change the registration") if unit.last else t("✍️ Register the unit")
+        label = label if reader.speaks else t("Type what the page says")
+        edit = button(label, "registration.titles", *args)
+        yield replace(edit, role="link") if unit.last else replace(edit, style="primary")
     if unit.last and unit.last.sha256:
-        yield (button(t("📎 The signed page"), "registration.page", *args),)
+        yield button(t("The signed page"), "registration.page", *args, role="menu")
     if unit.confirmed:
-        label = t("🎯 How far the targets are")
-        yield (button(label, "goal.list", *args),)
+        yield button(t("How far the targets are"), "goal.list", *args, role="menu")
     if any(describe_changes(unit, t)):
-        yield (button(t("🕘 What was changed"), "registration.changes", *args),)
+        yield button(t("What was changed"), "registration.changes", *args, role="menu")
     if reader.sees_all:
-        all_units = (state.cluster_id, state.year)
-        yield (button(t("👥 Registrations of all units"), "registration.units", *all_units),)
-    others = [other for other in state.units if other.unit_id in reader.units and other != unit]
-    for other in others:
-        payload = ("registration.show", state.cluster_id, state.year, other.unit_id)
-        yield (button(other.short_name, *payload),)
+        yield button(t("Registrations of all units"), "registration.units", *args[:2], role="menu")
+    for other in state.units:
+        if other.unit_id in reader.units and other != unit:
+            yield button(
+                other.short_name, "registration.show", *args[:2], other.unit_id, role="menu"
+            )
 
 
 # -- what was changed -----------------------------------------------------------------------------
@@ -157,18 +177,20 @@ def _list_action_rows(
 
 def describe_changes(unit: UnitRegistration, t: Translator) -> Iterator[Markup]:
     """Yield the lines on each confirmed change, newest first: when, why, and what changed."""
+    return (Layout("", entries=(entry,)).to_text() for entry in _list_changes(unit, t))
+
+
+def _list_changes(unit: UnitRegistration, t: Translator) -> Iterator[Entry]:
     for text in reversed(unit.texts):
         change = unit.changed_from(text)
         if change is None or text.confirmed_at is None:
             continue
-        when = t.date(text.confirmed_at)
-        yield bold(t("Changed on %(day)s by %(who)s", day=when, who=address_as_comrade(text.by, t)))
-        if text.why:
-            yield quote(text.why)
-        for entry in (*change.titles_gone, *map(_format_target, change.targets_gone)):
-            yield Markup("➖ {}").format(entry)
-        for entry in (*change.titles_new, *map(_format_target, change.targets_new)):
-            yield Markup("➕ {}").format(entry)
+        gone = (*change.titles_gone, *map(_format_target, change.targets_gone))
+        new = (*change.titles_new, *map(_format_target, change.targets_new))
+        day, who = t.date(text.confirmed_at), address_as_comrade(text.by, t)
+        yield Entry(t("Changed on %(day)s by %(who)s", day=day, who=who), note=text.why)
+        yield from (Entry(name, status=Status(t("Taken out"))) for name in gone)
+        yield from (Entry(name, status=Status(t("Newly added"), "good")) for name in new)
 
 
 def _format_target(target: Content) -> str:
@@ -181,11 +203,11 @@ def render_changes(
     """Show what a unit has changed since it first registered."""
     args = (found.cluster_id, found.year, unit.unit_id)
     pager = select_page(
-        tuple(describe_changes(unit, t)), page, CHANGES_PER_PAGE, "registration.changes", *args
+        tuple(_list_changes(unit, t)), page, CHANGES_PER_PAGE, "registration.changes", *args
     )
-    text = join_paragraphs(format_title(found.year, unit.name, t), join_lines(*pager.rows))
-    back = (button(t("◀️ Back to the registration"), "registration.show", *args),)
-    return Screen(text, (*pager.turning, back), route=pager.route, topic=make_topic(found))
+    layout = replace(lay_out_heading(found.year, unit.name, t), entries=tuple(pager.rows))
+    back = (button(t("◀️ Back to the registration"), "registration.show", *args, role="back"),)
+    return compose(layout, (*pager.turning, back), route=pager.route, topic=make_topic(found))
 
 
 # -- all units ------------------------------------------------------------------------------------
@@ -203,67 +225,68 @@ def render_unit_registrations(
     """List what each unit has registered. `reminds` offers to remind the missing ones."""
     args = (found.cluster_id, found.year)
     pager = select_page(found.units, page, UNITS_PER_PAGE, "registration.units", *args)
-    listed = join_lines(*(_format_unit_line(unit, t) for unit in pager.rows))
-    text = join_paragraphs(
-        format_title(found.year, found.cluster_name, t),
-        join_lines(
-            bold(t("Registered: %(part)s/%(all)s units", part=found.done, all=len(found.units))),
-            found.missing and found.planned and format_deadline(found.due_at, now, t),
+    layout = replace(
+        lay_out_heading(found.year, found.cluster_name, t),
+        due=format_deadline(found.due_at, now, t) if found.missing and found.planned else "",
+        figure=count_units(found.done, len(found.units), t("units have registered")),
+        progress=Progress(found.done, len(found.units)),
+        entries=tuple(_make_unit_entry(found, unit, t) for unit in pager.rows),
+    )
+    remind = t.n("📨 Remind %(count)s unit", "📨 Remind %(count)s units", len(found.missing))
+    rows = make_rows(
+        reminds and button(remind, "registration.remind", *args, style="primary"),
+        *pager.turning,
+        runs
+        and bool(found.missing)
+        and button(t("Registered on paper"), "registration.missing", *args, role="link"),
+        any(unit.confirmed for unit in found.units)
+        and (
+            button(t("Download as PDF"), "registration.paper", *args, "pdf", role="link"),
+            button(t("Download as Word"), "registration.paper", *args, "docx", role="link"),
         ),
-        listed,
+        home_button(t),
     )
-    unit_buttons = [
-        button(unit.short_name, "registration.show", *args, unit.unit_id)
-        for unit in pager.rows
-        if unit.last
-    ]
-    rows = [*split_into_rows(unit_buttons, 2), *pager.turning]
-    if reminds:
-        count = len(found.missing)
-        label = t.n("📨 Remind %(count)s unit", "📨 Remind %(count)s units", count)
-        rows.append((button(label, "registration.remind", *args, style="primary"),))
-    if runs and found.missing:
-        rows.append((button(t("📎 Registered on paper"), "registration.missing", *args),))
-    if any(unit.confirmed for unit in found.units):
-        rows.append(
-            (
-                button(t("📄 PDF"), "registration.paper", *args, "pdf"),
-                button(t("📝 Word"), "registration.paper", *args, "docx"),
-            )
-        )
-    return Screen(
-        text, (*rows, (home_button(t),)), route=pager.route, topic=make_topic(found), listed=listed
-    )
+    return compose(layout, rows, route=pager.route, topic=make_topic(found))
 
 
 def ask_paper_unit(found: RegistrationState, page: int, t: Translator) -> Screen:
     """Ask which of the missing units has registered on paper."""
     args = (found.cluster_id, found.year)
     pager = select_page(found.missing, page, UNITS_PER_PAGE, "registration.missing", *args)
-    text = join_paragraphs(
-        format_title(found.year, found.cluster_name, t),
-        bold(t("Which unit has registered on paper?")),
+    layout = replace(
+        lay_out_heading(found.year, found.cluster_name, t),
+        body=t("Which unit has registered on paper?"),
+        entries=tuple(
+            Entry(unit.short_name, to=pack("registration.on", *args, unit.unit_id))
+            for unit in pager.rows
+        ),
     )
-    unit_buttons = [
-        button(unit.short_name, "registration.on", *args, unit.unit_id) for unit in pager.rows
-    ]
-    back = (button(t("◀️ Back"), "registration.units", *args),)
-    return Screen(
-        text, (*split_into_rows(unit_buttons, 2), *pager.turning, back), route=pager.route
-    )
+    rows = make_rows(*pager.turning, back_button(t, "registration.units", *args))
+    return compose(layout, rows, route=pager.route)
 
 
 def ask_signed_page(found: RegistrationState, unit: UnitRegistration, t: Translator) -> Screen:
     """Ask for the signed page on which a unit has registered."""
     args = (found.cluster_id, found.year, unit.unit_id)
-    text = join_paragraphs(
-        format_title(found.year, unit.name, t),
-        bold(t("Please send a photo or scan of the page that the unit's leader has signed.")),
+    question = t("Please send a photo or scan of the page that the unit's leader has signed.")
+    return compose(
+        replace(lay_out_heading(found.year, unit.name, t), question=question),
+        make_rows(back_button(t, "registration.missing", *args[:2])),
+        route=pack("registration.on", *args),
+        takes=pack("registration.take", *args),
     )
-    back = (button(t("◀️ Back"), "registration.missing", *args[:2]),)
-    return Screen(
-        text, (back,), route=pack("registration.on", *args), takes=pack("registration.take", *args)
-    )
+
+
+def _make_unit_entry(state: RegistrationState, unit: UnitRegistration, t: Translator) -> Entry:
+    status, note = _find_status(unit, t), ""
+    if unit.confirmed:
+        status = Status(t("Has registered"), "good")
+        pending = bool(unit.waiting) and t("A change waits for the unit's leader.")
+        note = Markup(" · ").join(collect(_count_contents(unit.confirmed, t), pending))
+    elif unit.told and not unit.waiting:
+        note = t("reported as done")
+    to = pack("registration.show", state.cluster_id, state.year, unit.unit_id) if unit.last else ""
+    return Entry(unit.short_name, status=status, note=note, to=to)
 
 
 def build_registration_table(found: RegistrationState, t: Translator) -> Table:
@@ -293,19 +316,6 @@ def _build_table_row(
     return Row((unit.name, to_plain_text(state), *cells), route)
 
 
-def _format_unit_line(unit: UnitRegistration, t: Translator) -> Markup:
-    if confirmed := unit.confirmed:
-        return join_lines(
-            t("✅ %(unit)s: %(what)s", unit=unit.short_name, what=_count_contents(confirmed, t)),
-            unit.waiting and small(t("A change waits for the unit's leader.")),
-        )
-    if unit.waiting:
-        return t("⏳ %(unit)s: waits for the unit's leader", unit=unit.short_name)
-    if unit.told:
-        return t("✅ %(unit)s: reported as done", unit=unit.short_name)
-    return t("⬜ %(unit)s: not registered", unit=unit.short_name)
-
-
 def _count_contents(registered: Registered, t: Translator) -> str:
     titles, targets = len(registered.titles), len(registered.targets)
     if registered.sha256 and not (titles or targets):
@@ -325,15 +335,11 @@ def render_confirmation_letter(
     found: RegistrationState, unit: UnitRegistration, text: Registered, t: Translator
 ) -> Screen:
     """Render the letter that asks the leader to confirm what a colleague has typed."""
-    body = join_paragraphs(
-        format_title(found.year, unit.name, t),
-        t(
-            "%(who)s has typed the registration: %(what)s. It counts once the leader has "
-            "confirmed it.",
-            who=address_as_comrade(text.by, t),
-            what=_count_contents(text, t),
-        ),
+    body = t(
+        "%(who)s has typed the registration: %(what)s. It counts once the leader has confirmed it.",
+        who=address_as_comrade(text.by, t),
+        what=_count_contents(text, t),
     )
     args = (found.cluster_id, found.year, unit.unit_id)
     open_button = button(t("📝 Read and confirm"), "registration.show", *args, style="primary")
-    return Screen(body, ((open_button,),))
+    return compose(replace(lay_out_heading(found.year, unit.name, t), body=body), ((open_button,),))
