@@ -12,14 +12,7 @@ from handlers.i18n import Translator
 from handlers.layout import Details, Entry, Layout, Progress, Status, warn
 from handlers.paging import select_page
 from handlers.route import pack
-from handlers.screen import (
-    Button,
-    Screen,
-    button,
-    compose,
-    join_lines,
-    to_plain_text,
-)
+from handlers.screen import Button, Screen, button, compose, join_lines, to_plain_text
 from handlers.words import format_deadline, home_button
 from handlers.year.layout_parts import collect, count_units, make_rows
 from handlers.year.report_form import REPORT

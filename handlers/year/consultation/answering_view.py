@@ -9,21 +9,9 @@ from markupsafe import Markup
 from handlers.i18n import Translator
 from handlers.layout import Layout
 from handlers.route import pack
-from handlers.screen import (
-    Button,
-    Rows,
-    Screen,
-    button,
-    compose,
-    join_lines,
-    to_plain_text,
-)
+from handlers.screen import Button, Rows, Screen, button, compose, join_lines, to_plain_text
 from handlers.words import quote
-from handlers.year.consultation.commenting_view import (
-    add_progress,
-    list_verdicts,
-    make_back_row,
-)
+from handlers.year.consultation.commenting_view import add_progress, list_verdicts, make_back_row
 from handlers.year.consultation.words import (
     choose_change_route,
     is_comment_accepted,

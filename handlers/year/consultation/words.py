@@ -79,12 +79,6 @@ def name_article(each: Article | None, t: Translator) -> Markup:
     return Markup("{}").format(each.label) if each.label else t("Opening part")
 
 
-def abbreviate_article_label(each: Article, t: Translator) -> Markup:
-    """Return a label that fits one of three buttons in a row: “Tiêu chí I.2.1” is “I.2.1”."""
-    number = each.label.removeprefix("Tiêu chí ")
-    return Markup("{}").format(number) if number else name_article(each, t)
-
-
 def format_article_line(each: Article, at_most: int, t: Translator) -> Markup:
     """Format an article's label and its first words."""
     beginning = to_plain_text(each.text.partition("\n")[0], at_most)

@@ -10,15 +10,7 @@ from handlers.i18n import Translator
 from handlers.layout import Details, Entry, Layout, Status
 from handlers.paging import select_page
 from handlers.route import pack
-from handlers.screen import (
-    Button,
-    Rows,
-    Screen,
-    button,
-    compose,
-    join_lines,
-    split_into_rows,
-)
+from handlers.screen import Button, Rows, Screen, button, compose, join_lines, split_into_rows
 from handlers.words import format_deadline
 from handlers.year.consultation.commenting_view import ARTICLES_PER_PAGE, EXCERPT_LENGTH
 from handlers.year.consultation.words import (

@@ -9,17 +9,8 @@ from markupsafe import Markup
 from handlers.forms_view import fact
 from handlers.i18n import Translator
 from handlers.layout import Details, Entry, Layout, Status
-from handlers.screen import (
-    Button,
-    File,
-    Screen,
-    button,
-    compose,
-    join_lines,
-    join_paragraphs,
-    split_into_rows,
-)
-from handlers.words import address_as_comrade, bold, office_name, quote
+from handlers.screen import Button, File, Screen, button, compose, join_paragraphs, split_into_rows
+from handlers.words import address_as_comrade, office_name, quote
 from handlers.year.layout_parts import collect, make_rows
 from handlers.year.meetings.meeting_form import MEETING
 from models.people.tables import Office
@@ -85,11 +76,6 @@ def format_time_span(starts_at: datetime, ends_at: datetime | None, t: Translato
     return t("%(begins)s, until %(until)s", begins=begins, until=until)
 
 
-def format_time_and_place(state: MeetingState, t: Translator) -> Markup:
-    """Format the lines with the meeting's time and place."""
-    return join_lines(*(entry.to_text() for entry in list_time_and_place(state, t)))
-
-
 def list_time_and_place(state: MeetingState, t: Translator) -> tuple[Entry, ...]:
     """Return the rows with the meeting's time and place."""
     return collect(
@@ -119,12 +105,6 @@ def warn_of_day_off(starts_at: datetime, t: Translator) -> Markup:
     return t("⚠️ %(day)s is at the weekend.", day=t.date(day))
 
 
-def format_programme_excerpt(state: MeetingState, t: Translator) -> Markup:
-    """Format the start of the programme under a heading; empty if there is no programme."""
-    details = fold_programme(state, t)
-    return join_lines(bold(details.label), details.text) if details else Markup()
-
-
 def is_long_programme(programme: str) -> bool:
     """Return whether an invitation shows only the start of this programme."""
     return shorten_programme(programme) != programme
@@ -148,15 +128,6 @@ def split_programme(programme: str) -> list[str]:
         pages.append(rest[:end])
         rest = rest[end:].lstrip("\n")
     return [*pages, rest]
-
-
-def choose_reply_icon(one: Invited) -> str:
-    """Return the icon that precedes a unit in a list of answers."""
-    if one.reply is None:
-        return "⬜"
-    if not one.to_this_time:
-        return "⚠️"
-    return {Reply.COMES: "✅", Reply.SUBSTITUTE: "👤", Reply.EXCUSED: "➖"}[one.reply]
 
 
 def format_reply(one: Invited, t: Translator) -> Markup:
@@ -193,11 +164,6 @@ def format_delegate(name: str, title: str, t: Translator) -> Markup:
     return t("comrade %(name)s, %(title)s", name=name, title=title)
 
 
-def format_full_answer(one: Invited, t: Translator) -> Markup:
-    """Format a unit's answer with its reason, authorisation, author and time."""
-    return join_lines(*(entry.to_text() for entry in list_answer_entries(one, t)))
-
-
 def list_answer_entries(invitee: Invited, t: Translator) -> tuple[Entry, ...]:
     """Return the rows with a unit's answer, its author and time, reason and authorisation."""
     if invitee.reply is None or invitee.at is None:
@@ -229,11 +195,6 @@ def make_paper_files(papers: tuple[Paper, ...]) -> list[File]:
 
 
 # -- meeting letters ------------------------------------------------------------------------------
-
-
-def format_invitation(state: MeetingState, unit_name: str | Markup, t: Translator) -> Markup:
-    """Format the text of the invitation to one unit."""
-    return lay_out_invitation(state, unit_name, t).to_text()
 
 
 def lay_out_invitation(state: MeetingState, unit_name: str, t: Translator) -> Layout:

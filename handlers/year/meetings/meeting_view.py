@@ -1,4 +1,4 @@
-"""Screens of a cluster's meetings: the list, a draft, calling, answers and cancelling."""
+"""Screens of a cluster's meetings: the list, a draft, calling and cancelling."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
@@ -6,39 +6,20 @@ from datetime import datetime
 
 from markupsafe import Markup
 
-from handlers.forms_view import list_field_entries
+from handlers.forms_view import fact, list_field_entries
 from handlers.i18n import Translator
 from handlers.layout import Entry, Layout, Progress, Status, warn
 from handlers.paging import select_page
 from handlers.route import pack
-from handlers.screen import (
-    Button,
-    Row,
-    Screen,
-    Table,
-    button,
-    compose,
-    shorten_names,
-    to_plain_text,
-)
+from handlers.screen import Button, Screen, button, compose, shorten_names
 from handlers.words import home_button
-from handlers.year.layout_parts import (
-    back_button,
-    collect,
-    count_units,
-    fact,
-    list_warnings,
-    make_rows,
-)
+from handlers.year.layout_parts import back_button, collect, count_units, list_warnings, make_rows
 from handlers.year.meetings.meeting_form import MEETING
 from handlers.year.meetings.meeting_letters_view import (
     find_reply_status,
     format_meeting_kind,
-    format_reply,
-    format_reply_label,
     format_time_span,
     lay_out_invitation,
-    list_answer_entries,
     list_time_and_place,
     make_deadline_entry,
     make_topic,
@@ -46,7 +27,7 @@ from handlers.year.meetings.meeting_letters_view import (
 )
 from models.year.queries.meeting import Invited, Listed, MeetingState, Repeated
 from models.year.rules.meeting import Part
-from models.year.tables import MeetingKind, Reply
+from models.year.tables import MeetingKind
 
 # -- links to votes and agreements ----------------------------------------------------------------
 
@@ -346,8 +327,6 @@ def mark_cancelled(layout: Layout, state: MeetingState, t: Translator) -> Layout
 # -- calling and cancelling -----------------------------------------------------------------------
 
 
-UNITS_PER_PAGE = 10
-MAX_REASON_SHOWN = 100
 NAMES_ROOM = 700
 """Characters of a list of units that stands beside the whole invitation."""
 
@@ -416,10 +395,11 @@ def ask_cancellation_reason(state: MeetingState, t: Translator) -> Screen:
         placeholder=t("Reason"),
     )
     route, asks = pack("meeting.cancel", state.meeting_id), pack("meeting.why", state.meeting_id)
-    return compose(layout, (_make_back_row(state, t),), route=route, asks=asks)
+    return compose(layout, (make_back_row(state, t),), route=route, asks=asks)
 
 
-def _make_back_row(state: MeetingState, t: Translator) -> tuple[Button, ...]:
+def make_back_row(state: MeetingState, t: Translator) -> tuple[Button, ...]:
+    """Make the row with the button back to the meeting."""
     return (button(t("◀️ Back to the meeting"), "meeting.show", state.meeting_id, role="back"),)
 
 
@@ -439,7 +419,7 @@ def confirm_cancellation(state: MeetingState, why: str, units: int, t: Translato
     yes = button(t("Cancel the meeting"), "meeting.cancelled", meeting_id, style="danger")
     return compose(
         layout,
-        ((yes,), _make_back_row(state, t)),
+        ((yes,), make_back_row(state, t)),
         route=pack("meeting.cancelling", meeting_id),
         kept={"meeting": meeting_id, "why": why},
     )
@@ -454,91 +434,4 @@ def confirm_discard(state: MeetingState, t: Translator) -> Screen:
     )
     yes = button(t("Discard the draft"), "meeting.dropped", state.meeting_id, style="danger")
     route = pack("meeting.drop", state.meeting_id)
-    return compose(layout, ((yes,), _make_back_row(state, t)), route=route)
-
-
-# -- answers ----------------------------------------------------------------------------------
-
-
-def render_invitation_answers(
-    state: MeetingState,
-    invited: Sequence[Invited],
-    page: int,
-    powers: Powers,
-    t: Translator,
-    *,
-    ahead: bool,
-) -> Screen:
-    """List who attends, who sends a substitute, who is excused and who has not answered."""
-    meeting_id = state.meeting_id
-    current = select_page(invited, page, UNITS_PER_PAGE, "meeting.answers", meeting_id)
-    answered = sum(invitee.stands for invitee in invited)
-    entries = [_make_answer_entry(meeting_id, invitee, t) for invitee in invited]
-    layout = Layout(
-        t("Answers to the invitation"),
-        context=state.title,
-        due=t("Answers wanted by: %(when)s", when=t.moment(state.answer_by)) if ahead else "",
-        figure=count_units(answered, len(invited), t("units have answered")),
-        progress=Progress(answered, len(invited)),
-        body=_format_counts(invited, t),
-        entries=tuple(entries[current.first - 1 :][:UNITS_PER_PAGE]),
-        section=t("Meetings"),
-    )
-    table = Table(
-        (t("Unit"), t("The unit has answered"), t("Note")),
-        tuple(
-            Row((entry.label, find_reply_status(invitee, t).to_text(), entry.note), entry.to)
-            for invitee, entry in zip(invited, entries, strict=True)
-        ),
-    )
-    # Not the main button: these units are reminded automatically, and by hand only once a day.
-    remind = button(t("Remind who has not answered"), "meeting.remind", meeting_id)
-    waiting = any(invitee.joined and not invitee.stands for invitee in invited)
-    rows = make_rows(
-        ahead and waiting and powers.reminds and remind, *current.turning, _make_back_row(state, t)
-    )
-    return compose(layout, rows, route=current.route, topic=make_topic(meeting_id), table=table)
-
-
-def _make_answer_entry(meeting_id: int, invitee: Invited, t: Translator) -> Entry:
-    reply = format_reply(invitee, t)
-    why = to_plain_text(" ".join(invitee.why.split()), MAX_REASON_SHOWN)
-    notes = collect(
-        reply != format_reply_label(invitee, t) and reply,
-        bool(why) and t("Reason: %(why)s", why=why),
-        bool(invitee.proof) and t("with an authorisation"),
-    )
-    has_details = invitee.reply in (Reply.SUBSTITUTE, Reply.EXCUSED)
-    return Entry(
-        invitee.short_name,
-        status=find_reply_status(invitee, t),
-        note=Markup(" · ").join(notes),
-        to=pack("meeting.reply", meeting_id, invitee.unit_id) if has_details else "",
-    )
-
-
-def _format_counts(invited: Sequence[Invited], t: Translator) -> Markup:
-    def count(reply: Reply) -> int:
-        return sum(invitee.stands and invitee.reply is reply for invitee in invited)
-
-    return t(
-        "%(comes)s attend, %(sends)s send a substitute, %(excused)s excused, %(none)s not "
-        "answered; %(all)s units invited.",
-        comes=count(Reply.COMES),
-        sends=count(Reply.SUBSTITUTE),
-        excused=count(Reply.EXCUSED),
-        none=sum(not invitee.stands for invitee in invited),
-        all=len(invited),
-    )
-
-
-def render_unit_answer(state: MeetingState, each: Invited, t: Translator) -> Screen:
-    """Render one unit's full answer, with a button for its authorisation."""
-    args = (state.meeting_id, each.unit_id)
-    rows = make_rows(
-        bool(each.proof)
-        and button(t("Send me the authorisation"), "meeting.proof", *args, style="primary"),
-        button(t("◀️ Answers"), "meeting.answers", state.meeting_id, role="back"),
-    )
-    layout = Layout(each.name, context=state.title, entries=list_answer_entries(each, t))
-    return compose(layout, rows, route=pack("meeting.reply", *args), topic=make_topic(args[0]))
+    return compose(layout, ((yes,), make_back_row(state, t)), route=route)

@@ -13,14 +13,7 @@ from handlers.i18n import Translator
 from handlers.layout import Entry, Layout, Status
 from handlers.paging import select_page
 from handlers.route import pack
-from handlers.screen import (
-    Button,
-    Rows,
-    Screen,
-    button,
-    compose,
-    join_lines,
-)
+from handlers.screen import Button, Rows, Screen, button, compose, join_lines
 from handlers.words import home_button
 from handlers.year.layout_parts import back_button, count_units, list_warnings, make_rows
 from handlers.year.meetings.meeting_form import MEETING
@@ -32,13 +25,7 @@ from handlers.year.meetings.meeting_letters_view import (
 )
 from models.people.queries.members import MemberUnit
 from models.year.queries.meeting import MeetingState
-from models.year.rules.meeting import (
-    PAPERS_AT_MOST,
-    TIMES,
-    Changes,
-    Part,
-    Value,
-)
+from models.year.rules.meeting import PAPERS_AT_MOST, TIMES, Changes, Part, Value
 
 UNITS_PER_PAGE = 10
 MAX_NAME_SHOWN = 24

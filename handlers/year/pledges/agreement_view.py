@@ -1,9 +1,8 @@
-"""Screens and letters of the year's agreement: its text, the signatures, and the head's draft."""
+"""Screens and letters of the year's agreement: its text and the signatures."""
 
 from collections.abc import Sequence
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from datetime import datetime
-from typing import Any
 
 from markupsafe import Markup
 
@@ -19,20 +18,17 @@ from handlers.screen import (
     join_lines,
     shorten_names,
     split_into_rows,
-    to_plain_text,
 )
 from handlers.words import address_as_comrade, format_deadline, home_button, quote
 from handlers.year.layout_parts import back_button, collect, count_units, list_warnings, make_rows
 from models.shared.duties import key_of
 from models.year.queries.agreement import AgreementState, UnitWord
-from models.year.refusals import CommentsBeforeSigning
-from models.year.rules.agreement import Content, as_contents, stored
+from models.year.rules.agreement import Content
 
 MAX_CONTENTS_PER_PAGE = 20
 """The most contents in one chat message; the editor has a button for each."""
 ROOM, ZALO_ROOM = 2800, 1200
 """Characters of contents that leave room for the rest of a message."""
-LABEL_LENGTH = 20
 UNITS_PER_PAGE = 12
 HASH_LENGTH = 10
 """Characters of the text's hash that a button carries and a person reads."""
@@ -79,7 +75,7 @@ def render_no_agreement(
         last is not None and button(earlier, "agreement.show", last, role="link"),
         home_button(t),
     )
-    layout = replace(_lay_out_heading(year, cluster_name, t), body=body)
+    layout = replace(lay_out_heading(year, cluster_name, t), body=body)
     return compose(layout, rows, route=pack("agreement.year", cluster_id, year))
 
 
@@ -168,7 +164,8 @@ def _make_answer_entry(unit: UnitWord, t: Translator) -> Entry:
     )
 
 
-def _count_clauses(contents: Sequence[Content], t: Translator) -> Markup:
+def format_clause_count(contents: Sequence[Content], t: Translator) -> Markup:
+    """Say how many contents there are."""
     return t.n("%(count)s content", "%(count)s contents", len(contents))
 
 
@@ -184,7 +181,7 @@ def confirm_signing(found: AgreementState, unit: UnitWord, t: Translator) -> Scr
     """Ask before signing, naming the unit and the text's code."""
     args, code = (found.agreement_id, unit.unit_id), found.text_hash[:HASH_LENGTH]
     layout = replace(
-        _lay_out_heading(found.year, _count_clauses(found.contents, t), t),
+        lay_out_heading(found.year, format_clause_count(found.contents, t), t),
         body=t("Signing for: <b>%(unit)s</b>", unit=unit.name),
         question=t("Sign it?"),
         footnote=t(
@@ -208,7 +205,7 @@ def ask_reservation_or_refusal(
     """Ask for a reservation if the unit signs, otherwise for its reason not to sign."""
     args = (found.agreement_id, unit.unit_id, int(signed))
     layout = replace(
-        _lay_out_heading(found.year, unit.name, t),
+        lay_out_heading(found.year, unit.name, t),
         question=t("Please type the reservation with which the unit signs.")
         if signed
         else t("Please type why the unit does not sign. The head and all units read it."),
@@ -234,9 +231,7 @@ def confirm_reservation_or_refusal(
         button(t("Other words"), "agreement.say", *args, role="link"),
         back_button(t, "agreement.signing", *args[:2]),
     )
-    layout = replace(
-        _lay_out_heading(found.year, unit.name, t), body=quote(said), question=question
-    )
+    layout = replace(lay_out_heading(found.year, unit.name, t), body=quote(said), question=question)
     if found.replaced:  # the typed text stays on screen, but cannot be sent
         layout = replace(layout, entries=_list_own_answers(found, (), t), question="")
         rows = ((_make_new_text_button(found, t),),)
@@ -284,7 +279,7 @@ def ask_signed_page(found: AgreementState, unit_id: int, t: Translator) -> Scree
     args = (found.agreement_id, unit_id)
     units = [found.unit(unit_id)] if unit_id else _list_silent_units(found)
     layout = replace(
-        _lay_out_heading(found.year, found.cluster_name, t),
+        lay_out_heading(found.year, found.cluster_name, t),
         entries=tuple(Entry(name) for name in shorten_names([unit.name for unit in units])),
         question=t("Please send a photo or scan of the page that the unit's leader has signed.")
         if unit_id
@@ -302,7 +297,7 @@ def render_signed_page(
     """Show the signature that goes with a signed page; the head can remove a mistaken one."""
     args = (found.agreement_id, unit.unit_id)
     layout = replace(
-        _lay_out_heading(found.year, found.cluster_name, t), entries=(_make_answer_entry(unit, t),)
+        lay_out_heading(found.year, found.cluster_name, t), entries=(_make_answer_entry(unit, t),)
     )
     rows = make_rows(
         runs
@@ -311,172 +306,6 @@ def render_signed_page(
         back_button(t, "agreement.units", found.agreement_id),
     )
     return compose(layout, rows, route=pack("agreement.signed", *args), topic=make_topic(args[0]))
-
-
-# -- a new text -------------------------------------------------------------------------------
-
-
-@dataclass(frozen=True, slots=True)
-class AgreementDraft:
-    """The text that the head has written but not yet sent for signing."""
-
-    cluster_id: int
-    year: int
-    stamp: str
-    contents: tuple[Content, ...] = ()
-    sign_by: datetime | None = None
-
-    def kept(self) -> dict[str, Any]:
-        """Serialize the draft for the screen to keep."""
-        sign_by = self.sign_by.isoformat() if self.sign_by else ""
-        header = [self.cluster_id, self.year, self.stamp, sign_by]
-        return {"agreement": {"at": header, "contents": stored(self.contents)}}
-
-
-def read_draft(kept: Any, cluster_id: int, year: int) -> AgreementDraft | None:
-    """Return the draft that a screen keeps, or None if it is not for this cluster and year."""
-    values = kept.get("agreement")
-    if not values or values["at"][:2] != [cluster_id, year]:
-        return None
-    stamp, sign_by_text = values["at"][2:]
-    sign_by = datetime.fromisoformat(sign_by_text) if sign_by_text else None
-    return AgreementDraft(cluster_id, year, stamp, as_contents(values["contents"]), sign_by)
-
-
-def render_draft(
-    each: AgreementDraft,
-    name: str,
-    page: int,
-    now: datetime,
-    t: Translator,
-    room: int | None = ROOM,
-) -> Screen:
-    """List the draft's contents, each leading to its editing, and ask for more."""
-    args, per_page = (each.cluster_id, each.year), count_clauses_per_page(each.contents, room)
-    pager = select_page(each.contents, page, per_page, "agreement.new", *args)
-    layout = replace(
-        _lay_out_heading(each.year, name, t),
-        due=format_deadline(each.sign_by, now, t) if each.sign_by else "",
-        entries=tuple(
-            make_clause_entry(number, content, pack("agreement.content", *args, number), t)
-            for number, content in enumerate(pager.rows, pager.first)
-        ),
-        footnote=t(
-            "A target is typed as “Trees planted: 500 trees”. A table may be copied from Word or "
-            "Excel."
-        ),
-        question=join_lines(
-            t("Please type the contents, each on a line of its own."),
-            t("Or send the agreement as a Word file."),
-        ),
-        placeholder=t("Contents of the agreement"),
-    )
-    rows = make_rows(
-        *pager.turning,
-        bool(each.contents)
-        and button(t("▶️ Continue"), "agreement.sending", *args, style="primary"),
-        bool(each.contents) and button(t("Sign by"), "agreement.date", *args, role="link"),
-        home_button(t),
-    )
-    return compose(
-        layout,
-        rows,
-        route=pager.route,
-        asks=pack("agreement.typed", *args),
-        takes=pack("agreement.word", *args),
-        kept=each.kept(),
-    )
-
-
-def make_clause_entry(number: int, content: Content, to: str, t: Translator) -> Entry:
-    """Return the row of a content or target that leads to its editing."""
-    short = to_plain_text(f"{number}. {content.text}", LABEL_LENGTH)
-    return Entry(format_agreement_clause(number, content), to=to, action=t("Edit"), short=short)
-
-
-def lay_out_rewording(number: int, content: Content, t: Translator) -> Layout:
-    """Lay out the question for the new wording of a content or target."""
-    return Layout(
-        t("Change content %(number)s", number=number),
-        body=format_agreement_clause(number, content),
-        question=t("Please type what is to stand there instead."),
-        placeholder=t("The new wording"),
-    )
-
-
-def ask_clause_wording(each: AgreementDraft, number: int, t: Translator) -> Screen:
-    """Ask for a content's new wording, with a button that removes it."""
-    args = (each.cluster_id, each.year)
-    rows = make_rows(
-        button(t("Remove this content"), "agreement.drop", *args, number, role="link"),
-        back_button(t, "agreement.new", *args),
-    )
-    return compose(
-        lay_out_rewording(number, each.contents[number - 1], t),
-        rows,
-        route=pack("agreement.content", *args, number),
-        asks=pack("agreement.changed", *args, number),
-        kept=each.kept(),
-    )
-
-
-def ask_signing_deadline(each: AgreementDraft, offers: Sequence[datetime], t: Translator) -> Screen:
-    """Ask for the deadline for signing."""
-    args = (each.cluster_id, each.year)
-    layout = replace(
-        _lay_out_heading(each.year, "", t),
-        question=t("Until when are the units to sign? Press a day, or type it: 15/03."),
-        placeholder="15/03",
-    )
-    days = [
-        button(t.day(day), "agreement.day", *args, f"{day:%Y-%m-%d}", role="choice")
-        for day in offers
-    ]
-    rows = make_rows(*split_into_rows(days, 2), back_button(t, "agreement.new", *args))
-    route, asks = pack("agreement.date", *args), pack("agreement.dated", *args)
-    return compose(layout, rows, route=route, asks=asks, kept=each.kept())
-
-
-def confirm_sending(
-    each: AgreementDraft, units: int, now: datetime, t: Translator, *, signed: int
-) -> Screen:
-    """Ask before the units are asked to sign.
-
-    `signed` is the number of signatures under the present text, which the new one voids.
-    """
-    args = (each.cluster_id, each.year)
-    voided = t.n(
-        "%(count)s unit has signed the present text and will have to sign anew.",
-        "%(count)s units have signed the present text and will have to sign anew.",
-        signed,
-    )
-    layout = replace(
-        _lay_out_heading(each.year, _count_clauses(each.contents, t), t),
-        due=format_deadline(each.sign_by, now, t) if each.sign_by else "",
-        entries=list_warnings([voided] if signed else []),
-        question=t.n(
-            "%(count)s unit is asked to sign.", "%(count)s units are asked to sign.", units
-        ),
-    )
-    send = button(t("📤 Have it signed"), "agreement.put", *args, each.stamp, style="primary")
-    return _compose_sending(each, layout, send, t)
-
-
-def _compose_sending(draft: AgreementDraft, layout: Layout, main: Button, t: Translator) -> Screen:
-    args = (draft.cluster_id, draft.year)
-    rows = make_rows(main, button(t("◀️ Back to the text"), "agreement.new", *args, role="back"))
-    return compose(layout, rows, route=pack("agreement.sending", *args), kept=draft.kept())
-
-
-def render_still_consulted(
-    each: AgreementDraft, consultation_id: int, until: datetime, t: Translator
-) -> Screen:
-    """Explain that the agreement cannot be signed while the units comment on its draft."""
-    layout = replace(_lay_out_heading(each.year, "", t), body=CommentsBeforeSigning(until).said(t))
-    label = t("To the draft and its comments")
-    return _compose_sending(
-        each, layout, button(label, "consult.show", consultation_id, style="primary"), t
-    )
 
 
 # -- letters ----------------------------------------------------------------------------------
@@ -495,7 +324,7 @@ def render_signing_letter(
     )
     changed = t("The text has been changed. Please read it and sign anew.")
     layout = replace(
-        _lay_out_heading(found.year, _count_clauses(found.contents, t), t),
+        lay_out_heading(found.year, format_clause_count(found.contents, t), t),
         due=format_deadline(found.sign_by, now, t),
         body=t(
             "%(cluster)s puts up its emulation agreement for signing.", cluster=found.cluster_name
@@ -519,7 +348,8 @@ def render_signed_letter(found: AgreementState, t: Translator) -> Screen:
     return compose(Layout(title, context=found.cluster_name, kind="success"), ((pdf,),))
 
 
-def _lay_out_heading(year: int, context: str, t: Translator) -> Layout:
+def lay_out_heading(year: int, context: str, t: Translator) -> Layout:
+    """Lay out the heading of the screens about the agreement of a year."""
     title = t("Emulation agreement %(year)s", year=year)
     return Layout(title, context=context, section=t("Emulation agreement"))
 
@@ -527,7 +357,7 @@ def _lay_out_heading(year: int, context: str, t: Translator) -> Layout:
 def _lay_out_progress(agreement: AgreementState, t: Translator) -> Layout:
     signed, units = agreement.signed, len(agreement.units)
     return replace(
-        _lay_out_heading(agreement.year, agreement.cluster_name, t),
+        lay_out_heading(agreement.year, agreement.cluster_name, t),
         figure=count_units(signed, units, t("units have signed")),
         progress=Progress(signed, units),
     )

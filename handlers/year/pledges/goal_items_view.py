@@ -8,12 +8,7 @@ from handlers.i18n import N_, Translator
 from handlers.layout import Entry, Layout
 from handlers.paging import select_page
 from handlers.route import pack
-from handlers.screen import (
-    Screen,
-    button,
-    compose,
-    to_plain_text,
-)
+from handlers.screen import Screen, button, compose, to_plain_text
 from handlers.words import format_with_code
 from handlers.year.layout_parts import back_button, make_rows
 from models.year.queries.goal import Goal, GoalsState

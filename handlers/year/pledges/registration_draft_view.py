@@ -10,18 +10,10 @@ from handlers.i18n import Translator
 from handlers.layout import Entry
 from handlers.paging import select_page
 from handlers.route import pack
-from handlers.screen import (
-    Screen,
-    button,
-    compose,
-    join_lines,
-)
+from handlers.screen import Screen, button, compose, join_lines
 from handlers.words import address_as_comrade
 from handlers.year.layout_parts import back_button, collect, make_rows
-from handlers.year.pledges.agreement_view import (
-    lay_out_rewording,
-    make_clause_entry,
-)
+from handlers.year.pledges.agreement_draft_view import lay_out_rewording, make_clause_entry
 from handlers.year.pledges.registration_view import (
     TARGETS_PER_PAGE,
     lay_out_heading,

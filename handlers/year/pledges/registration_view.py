@@ -10,16 +10,7 @@ from handlers.i18n import Translator
 from handlers.layout import Entry, Layout, Progress, Status
 from handlers.paging import select_page
 from handlers.route import pack
-from handlers.screen import (
-    Button,
-    Row,
-    Screen,
-    Table,
-    button,
-    compose,
-    join_lines,
-    to_plain_text,
-)
+from handlers.screen import Button, Row, Screen, Table, button, compose, join_lines, to_plain_text
 from handlers.words import address_as_comrade, format_deadline, home_button
 from handlers.year.layout_parts import back_button, collect, count_units, group, make_rows
 from handlers.year.pledges.agreement_view import format_agreement_clause
@@ -100,19 +91,9 @@ def render_registration(
     return compose(layout, rows, route=pager.route, topic=make_topic(found))
 
 
-def format_intended_honours(titles: tuple[str, ...], t: Translator) -> Markup:
-    """List the titles that a unit aims at; empty if there are none."""
-    return Layout("", entries=list_honours(titles, t)).to_text()
-
-
 def list_honours(titles: Sequence[str], t: Translator) -> tuple[Entry, ...]:
     """Return a row for each title that a unit aims at."""
     return group(t("Titles and awards"), map(Entry, titles))
-
-
-def format_targets(targets: Sequence[Content], first: int, t: Translator) -> Markup:
-    """List some of a unit's targets, numbered from `first`."""
-    return Layout("", entries=list_targets(targets, first, t)).to_text()
 
 
 def list_targets(targets: Sequence[Content], first: int, t: Translator) -> tuple[Entry, ...]:
