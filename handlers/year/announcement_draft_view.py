@@ -102,19 +102,19 @@ def render_preview(
     """Show the exact message, who gets it and when, with the button that sends it."""
     cluster_id = draft.cluster_id
     layout = replace(
-        lay_out_announcement(
-            replace(like, said=draft.said), t, *_list_audience(cluster_id, audience, t)
-        ),
+        lay_out_announcement(replace(like, said=draft.said), t, *_list_audience(audience, t)),
         status=Status(t("Not sent yet"), "waiting"),
         footnote=t("To change the text, type it again; a file can be sent, too.")
         if draft.said
         else t("To add a text, type it."),
     )
+    choose = button(t("Choose the units"), "announce.units", cluster_id, 0, role="link")
     rows = make_rows(
         bool(audience.units)
         and button(
             t("📤 Send the announcement"), "announce.send", cluster_id, draft.stamp, style="primary"
         ),
+        choose if audience.units else replace(choose, style="primary", role=""),
         bool(draft.sha256)
         and button(t("Without the file"), "announce.nofile", cluster_id, role="link"),
         make_list_button(cluster_id, t),
@@ -122,11 +122,10 @@ def render_preview(
     return _make_draft_screen(draft, layout, rows, pack("announce.preview", cluster_id))
 
 
-def _list_audience(cluster_id: int, audience: Audience, t: Translator) -> tuple[Entry, ...]:
-    count, choose = len(audience.units), t("Choose the units")
-    to = pack("announce.units", cluster_id, 0)
+def _list_audience(audience: Audience, t: Translator) -> tuple[Entry, ...]:
+    count = len(audience.units)
     if not count:
-        return list_warnings([t("No unit has been chosen yet.")], choose, to)
+        return list_warnings([t("No unit has been chosen yet.")])
     names = _join_first_names([unit.short_name for unit in audience.units], t)
     label = (
         t.n("For all %(count)s unit", "For all %(count)s units", count)
@@ -149,7 +148,7 @@ def _list_audience(cluster_id: int, audience: Audience, t: Translator) -> tuple[
         "Nobody can be written to at: %(units)s.", units=_join_first_names(audience.silent, t)
     )
     return (
-        Entry(label, note=Markup(" ").join(notes), to=to, action=t("Edit"), short=choose),
+        Entry(label, note=Markup(" ").join(notes)),
         *list_warnings([unreached] if audience.silent else []),
     )
 

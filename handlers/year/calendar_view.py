@@ -289,7 +289,7 @@ def confirm_issuing_calendar(
                 "%(count)s people will receive this message:",
                 people,
             ),
-            quote(format_issue_text(calendar, now, t)),
+            quote(render_issue_letter(calendar, now, t).text),
         ),
         entries=(*days_off, *early_dossier),
         footnote=join_lines(

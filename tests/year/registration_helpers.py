@@ -11,7 +11,7 @@ async def types(phone, year, titles=("Tập thể lao động xuất sắc",), t
     """Titles are pressed, targets pasted; the last press is left."""
     await phone.send("/start")
     await phone.tap_data(f"registration.year:{year.at()}")
-    await phone.tap("✍️ Đăng ký" if "chưa đăng ký" in phone.card else "Sửa đăng ký")
+    await phone.tap("✍️ Đăng ký" if "Chưa đăng ký" in phone.card else "Sửa đăng ký")
     for each in titles:
         await phone.tap(each)
     await phone.tap("▶️ Chỉ tiêu")

@@ -79,11 +79,11 @@ async def test_an_agreement_is_written_put_up_and_signed(either_stage):
     leader, officer = await stage.joins("Kho bạc"), await stage.joins("Kho bạc", Role.OFFICER)
     head = await put_up(stage)
 
-    assert "Đã ký: 0/8 đơn vị" in head.card
+    assert "0/8 đơn vị đã ký" in head.card
     assert "4. Thu ngân sách nhà nước: 105% dự toán" in head.card
 
     await stage.later(minutes=1)
-    assert "đề nghị các đơn vị ký kết giao ước" in leader.text
+    assert "mời các đơn vị ký kết giao ước" in leader.text
 
     await officer.tap("Đọc và ký")
     assert "Thủ trưởng đơn vị ký giao ước" in officer.card
@@ -94,7 +94,7 @@ async def test_an_agreement_is_written_put_up_and_signed(either_stage):
     assert "Ký thay mặt: Kho bạc" in leader.card
     await leader.tap("✅ Ký")
 
-    assert "Đã ký: 1/8 đơn vị" in leader.card
+    assert "1/8 đơn vị đã ký" in leader.card
     [word] = stage.rows(AgreementWord)
     assert word.signed
 
@@ -109,7 +109,7 @@ async def test_a_text_that_was_changed_is_signed_anew(stage):
     await leader.tap("Đọc và ký")
     await leader.tap("Ký giao ước")
     await head.tap("Soạn văn bản khác")
-    await head.tap("✏️ 2")
+    await head.tap("2. Hưởng ứng")
     await head.send("Hưởng ứng mọi phong trào thi đua của tỉnh")
     await head.tap("Tiếp tục")
     await head.tap("Gửi các đơn vị ký")
@@ -121,7 +121,7 @@ async def test_a_text_that_was_changed_is_signed_anew(stage):
     )
     assert not stage.rows(AgreementWord)
     assert [row.replaced_at is None for row in stage.rows(Agreement)] == [False, True]
-    assert "Nội dung đã thay đổi. Đề nghị đọc và ký lại." in leader.text
+    assert "Nội dung đã thay đổi. Mời đồng chí đọc và ký lại." in leader.text
 
 
 async def test_a_reason_for_a_text_that_is_gone_leads_to_the_new_one(stage):
@@ -152,7 +152,7 @@ async def test_of_two_leaders_of_a_unit_the_second_reads_who_has_signed(stage):
         await phone.tap("Ký giao ước")
     pressed = second.data("✅ Ký")
     await first.tap("✅ Ký")
-    assert "Đã ký: 1/8 đơn vị" in second.card
+    assert "1/8 đơn vị đã ký" in second.card
     await second.tap_data(pressed)
 
     assert len(stage.rows(AgreementWord)) == 1
@@ -176,31 +176,31 @@ async def test_a_reservation_and_a_refusal_are_read_by_all(stage):
 
     assert "Ý kiến kèm theo: Đề nghị làm rõ nội dung 3" in head.card
     assert "Chỉ tiêu thu vượt khả năng" in head.card
-    assert "Đã ký: 1/8 đơn vị" in head.card
+    assert "1/8 đơn vị đã ký" in head.card
 
 
 async def test_the_last_signature_ends_the_step_also_on_paper(stage):
     head = await put_up(stage)
     unit = await stage.joins("Kho bạc")
     await head.tap("Đơn vị đã ký")
-    for label in ("📎 Kho bạc", "📎 Các đơn vị còn lại"):
+    for label in ("Kho bạc", "Các đơn vị còn lại"):
         assert not stage.rows(Letter, kind="agreement-signed")
         await head.tap(label)
-        assert ("Kho bạc Nhà nước" in head.card) is (label == "📎 Kho bạc")
+        assert ("Kho bạc Nhà nước" in head.card) is (label == "Kho bạc")
         await head.send_photo(picture("PNG"))
 
-    assert "Đã ký: 8/8 đơn vị" in head.card
+    assert "8/8 đơn vị đã ký" in head.card
     assert len(stage.rows(Letter, kind="agreement-signed")) == 1
 
     await unit.tap_data(f"agreement.units:{stage.rows(Agreement)[0].id}")
-    await unit.tap("📄 Cục Hải quan")
+    await unit.tap("Cục Hải quan")
     assert unit.files, "everybody can see the signed page"
     assert unit.buttons == ["◀️ Quay lại"]
 
-    await head.tap("📄 Cục Hải quan")
+    await head.tap("Cục Hải quan")
     await head.tap("Ghi nhầm")
-    assert "Đã ký: 7/8 đơn vị" in head.card
-    assert "📎 Cục Hải quan" in head.buttons
+    assert "7/8 đơn vị đã ký" in head.card
+    assert "agreement.unit:" in head.data("Cục Hải quan")
 
 
 def belongs(stage, name, **days):
@@ -225,7 +225,7 @@ async def test_who_joins_later_signs_later_and_who_has_left_has_signed(stage):
     await stage.later(minutes=1)
     for label in ("Đọc và ký", "Ký giao ước", "✅ Ký"):
         await treasury.tap(label)
-    assert "Đã ký: 1/7 đơn vị" in treasury.card
+    assert "1/7 đơn vị đã ký" in treasury.card
 
     belongs(stage, "Kho bạc", to_on=joined - timedelta(days=1))
     stage.clock.advance(timedelta(days=30))
@@ -239,7 +239,7 @@ async def test_who_joins_later_signs_later_and_who_has_left_has_signed(stage):
 
     newcomer = await stage.joins("Hải quan")
     await newcomer.tap_data(f"agreement.year:{cluster_id}:2026")
-    assert "Đã ký: 0/7 đơn vị" in newcomer.card
+    assert "0/7 đơn vị đã ký" in newcomer.card
     assert "15/12/2026" in newcomer.card
     for label in ("Ký giao ước", "✅ Ký"):
         await newcomer.tap(label)

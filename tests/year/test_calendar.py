@@ -123,7 +123,7 @@ async def test_what_would_have_too_little_time_moves_along_or_stays(either_stage
     await opens(head, year, "move", "plan")
     await head.send("10/03/2027 17:00")
 
-    assert "• Ký kết giao ước, phát động thi đua: thứ Hai 15/03 → thứ Bảy 27/03" in head.card
+    assert "phát động thi đua: thứ Bảy 27/03/2027 · Trước đây: thứ Hai 15/03" in head.card
     assert "• Đăng ký chỉ tiêu, danh hiệu thi đua: thứ Tư 31/03 → Thứ" not in head.card
 
     alone = head.data("Chỉ đổi bước này")
@@ -354,7 +354,7 @@ async def test_the_report_is_due_with_the_open_period_and_moves_it(stage):
     assert year.state(YearStep.GUIDANCE).done
 
     await opens(head, year, "step", "year_report")
-    await head.tap("🗓 Đổi ngày")
+    await head.tap("Đổi ngày")
     await head.send("20/11")
 
     assert "hạn nộp đổi theo ngày này" in head.card
@@ -441,7 +441,7 @@ async def test_the_head_is_led_to_what_a_step_is_about(stage):
     year, head = Year(stage), await stage.head()
     await opens(head, year, "step", "preparatory")
 
-    assert head.data("👥 Chuẩn bị").endswith(f"meeting.new:{year.cluster_id}:preparatory")
+    assert head.data("Chuẩn bị").endswith(f"meeting.new:{year.cluster_id}:preparatory")
 
     await opens(head, year, "step", "mid_report")
 
@@ -459,7 +459,7 @@ async def test_last_years_dates_are_taken_over_on_working_days(stage):
     await opens(head, year)
     await head.tap("Lấy theo lịch năm trước")
 
-    assert "Hội nghị tổng kết: 08:00 thứ Sáu 21/01/2028, ngày làm việc trước" in head.card
+    assert "Hội nghị tổng kết: 08:00 thứ Sáu 21/01/2028 · ngày làm việc trước" in head.card
     assert "Hồ sơ gửi cơ quan thường trực: thứ Sáu 24/12/2027" in head.card
 
     await head.tap("✅ Lấy các ngày này")

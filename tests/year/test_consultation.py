@@ -5,6 +5,7 @@ from io import BytesIO
 
 import pytest
 from docx import Document
+from sqlmodel import select
 
 from bot.files.imports import SAMPLES, import_cluster, read_cluster
 from handlers.i18n import translator
@@ -15,6 +16,7 @@ from models.shared.days import local_date
 from models.shared.post import Letter
 from models.voting.tables import Motion, ReviewSession
 from models.year.actions import consultation as act
+from models.year.refusals import DraftChanged
 from models.year.rules.consultation import DraftKind, Verdict
 from models.year.tables import Agreement, Comment, ConsultedDraft
 from tests.databases import CLUSTER, OTHER_CLUSTER, SEEDED_AT
@@ -36,14 +38,14 @@ async def test_nine_provinces_complete_their_regulation_and_criteria(either_stag
     head = await stage.joins("Quảng Ninh", cluster=PROVINCES)
     await puts_up(head, PROVINCES, "Quy chế", REGULATION)
 
-    assert "đề nghị các đơn vị góp ý dự thảo" in north.text
+    assert "mời các đơn vị góp ý dự thảo" in north.text
     for phone in (north, south, board):
         await phone.tap("Đọc và góp ý")
     await says(north, "Điều 2", "Các tỉnh tự chấm điểm, gửi trước ngày 25/11.", "Đề nghị sửa")
     await says(south, "Điều 3", "Nên bầu ngay tại cuộc họp trù bị")
     await says(board, "Góp ý chung", "Cần bám sát hướng dẫn của Trung ương")
     await third.tap("Nhất trí toàn bộ")
-    assert "Đã có ý kiến: 3/8 đơn vị" in third.card
+    assert "3/8 đơn vị đã có ý kiến" in third.card
 
     await head.tap_data("consult.show:1")
     await head.tap("Trả lời ý kiến (3)")
@@ -61,8 +63,8 @@ async def test_nine_provinces_complete_their_regulation_and_criteria(either_stag
     await head.tap("Kết thúc, thông báo các đơn vị")
     await stage.later(minutes=1)
 
-    assert "• Điều 2: Bắc Ninh" in north.text
-    assert "• Điều 3: Ninh Bình (một phần)" in north.text
+    assert "Điều 2: Bắc Ninh" in north.text
+    assert "Điều 3: Ninh Bình (một phần)" in north.text
     await north.tap("Xem văn bản")
     await north.tap("Điều 2")
     assert "trước ngày 15/11. 25/11." in north.card  # the one struck out, the other underlined
@@ -83,9 +85,9 @@ async def test_what_was_typed_for_an_older_draft_is_kept_and_told(stage):
         stage.clock.advance(timedelta(minutes=1))
         await phone.send(f"Ý kiến về {article}")
     await head.tap_data("consult.next:1")
-    await head.tap("✏️ Điều 2")
+    await head.tap("Điều 2")
     await head.send("Các tỉnh nộp trước ngày 20/11.")
-    await head.tap("✏️ Điều 3")
+    await head.tap("Điều 3")
     await head.tap("Bỏ nội dung này")
     await head.tap("Tiếp tục")
     assert "Đã bỏ: Điều 3" in head.card
@@ -93,7 +95,7 @@ async def test_what_was_typed_for_an_older_draft_is_kept_and_told(stage):
     await head.tap("Gửi các đơn vị góp ý")
     await unit.tap_data(presses[0])
 
-    assert "Đã có dự thảo mới sau khi nhập ý kiến" in unit.card
+    assert "Đã có dự thảo mới sau khi nhập ý kiến;" in unit.card
     assert "Điều 2\nCác tỉnh nộp trước ngày 20/11." in unit.card
     assert "Ý kiến về Điều 2" in unit.card
     await unit.tap("💬 Gửi ý kiến")
@@ -277,7 +279,7 @@ async def test_a_year_begins_with_the_text_of_the_last(stage):
     await head.tap("Quy chế")
 
     assert "Quy chế hoạt động năm 2027, dự thảo 1" in head.card
-    assert "Điều 2. Chấm điểm, bình xét" in head.card
+    assert "Điều 2. Chấm điểm, bình xét" in head.buttons
     assert [each.at is None for each in stage.rows(ConsultedDraft)] == [False, True]
 
 
@@ -302,18 +304,19 @@ async def test_a_first_draft_begins_with_what_the_year_says(stage):
     ):
         await head.tap_data(f"consult.new:{cluster_in(stage)}")
         await head.tap(kind)
-        assert first in head.card
+        assert first in " ".join([head.card, *head.buttons])
     await head.tap("Các dự thảo")
-    assert "Kế hoạch hoạt động năm 2027: đang soạn" in head.card
+    assert "Kế hoạch hoạt động năm 2027 · ⏳ Đang soạn" in head.card
     await head.tap("Kế hoạch hoạt động")
-    assert "Đang soạn: Kế hoạch" in head.card
+    assert head.card.startswith("Kế hoạch")
+    assert "Đang soạn" in head.card
 
 
 async def test_the_agreement_is_signed_as_it_was_commented_on(stage):
     head = await stage.head()
     await puts_up(head, CLUSTER, "Giao ước", "1. Chấp hành pháp luật\n2. Trồng cây | cây | 500")
     await head.tap_data(f"agreement.new:{cluster_in(stage)}:2027")
-    assert "2. Trồng cây: 500 cây" in head.card
+    assert "2. Trồng cây: 500 cây" in head.buttons
 
     await head.tap("Tiếp tục")
     assert "Các đơn vị được góp ý dự thảo giao ước này đến" in head.card
@@ -339,7 +342,7 @@ async def test_accepted_words_are_pointed_out_until_the_draft_has_them(stage):
     unit = await stage.joins("Kho bạc")
     head = await put_up(stage)
     await unit.tap_data("consult.show:1")
-    await says(unit, "Điều 2", "Gửi về Cụm trưởng trước ngày 30/11.", press="✏️")
+    await says(unit, "Điều 2", "Gửi về Cụm trưởng trước ngày 30/11.", press="Đề nghị sửa")
     await head.tap_data("consult.waiting:1")
     await head.tap("✅")
     assert "Dự thảo chưa được sửa" in head.card
@@ -368,3 +371,25 @@ async def test_ending_keeps_a_new_draft_that_has_only_a_file(stage, sha256, file
     stage.do(end_with_file)
 
     assert [row.file_name for row in stage.rows(ConsultedDraft) if row.at] == files
+
+
+async def test_a_draft_is_not_sent_with_a_file_that_was_enclosed_after_it_was_shown(stage):
+    head = await put_up(stage)
+    cluster_id, now = cluster_in(stage), stage.clock()
+
+    def enclose_and_send(session):
+        me = access.actor(session, head.user_id, local_date(now))
+        number = act.start(session, me, cluster_id, 2027, DraftKind.REGULATION, now)
+        draft = session.exec(select(ConsultedDraft).filter_by(number=2)).one()
+        shown, until = draft.version, now + timedelta(days=5)
+        act.enclose(session, me, number, "a" * 64, "ban-moi.docx")
+        with pytest.raises(DraftChanged):
+            act.put_up(session, me, number, draft.id, shown, until, now)
+
+        shown = draft.version
+        act.enclose(session, me, number, "a" * 64, "ban-moi.docx")  # the same upload again
+        act.put_up(session, me, number, draft.id, shown, until, now)
+
+    stage.do(enclose_and_send)
+
+    assert [row.file_name for row in stage.rows(ConsultedDraft) if row.at] == ["", "ban-moi.docx"]

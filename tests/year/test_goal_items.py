@@ -82,11 +82,11 @@ async def test_a_unit_takes_over_its_result_and_what_it_types_later_stays(either
     stage.open_period()
     await head.send("/start")
     await head.tap_data(f"goal.items:{year.at()}")
-    assert "🔗 I.1.4 ← Thu ngân sách nhà nước" in head.buttons
+    assert "Gắn I.1.4 với: Thu ngân sách nhà nước" in head.buttons
 
     await head.tap_data(f"goal.item:{year.at('I.1.1')}")
-    await head.tap("🎯 Thu ngân sách")
-    assert "🎯 I.1.1. Mức hoàn thành kế hoạch, dự toán được giao ← Thu ngân sách" in head.card
+    await head.tap("Thu ngân sách")
+    assert "I.1.1. Mức hoàn thành kế hoạch, dự toán được giao · Đang gắn với: Thu" in head.card
 
     await go_to(unit, 1)
     await unit.tap("🎯 Báo kết quả chỉ tiêu trước")
@@ -94,7 +94,7 @@ async def test_a_unit_takes_over_its_result_and_what_it_types_later_stays(either
     await unit.send_photo(picture("PNG"))
     assert not stage.rows(Entry), "nothing is written without a press"
 
-    await unit.tap("📋 Bảng tự chấm điểm")
+    await unit.tap("Bảng tự chấm điểm")
     await unit.tap("▶️ Bắt đầu từ I.1.1")
     taken = unit.data("🎯 Lấy từ chỉ tiêu: 95,86%")
     await unit.tap("🎯 Lấy từ chỉ tiêu: 95,86%")
@@ -106,7 +106,7 @@ async def test_a_unit_takes_over_its_result_and_what_it_types_later_stays(either
     await go_to(unit, 1)
     await unit.send("90")
     await unit.tap_data(f"goal.year:{year.cluster_id}")
-    await unit.tap("🎯 1")
+    await unit.tap("1. Thu ngân sách")
     await unit.send("14.000")
     assert stage.rows(Entry)[0].answer["actual"] == "90.0"
 
@@ -121,7 +121,7 @@ async def test_the_share_of_the_agreement_that_is_carried_out_is_offered(stage):
     stage.open_period()
     await head.send("/start")
     await head.tap_data(f"goal.items:{year.at()}")
-    await head.tap("🔗 III.3.3")
+    await head.tap("Gắn III.3.3")
     assert stage.rows(GoalItem)[0].goal == "contents"
 
     await head.tap_data(f"goal.year:{year.cluster_id}")
@@ -178,8 +178,8 @@ async def test_a_unit_takes_over_its_good_practices_with_names_and_pictures(stag
     head = await stage.head()
     await head.tap_data(f"practice.list:{year.cluster_id}")
     await head.tap("Tính vào bảng tự chấm điểm")
-    await head.tap("🔗 III.1.4")
-    assert "Đã lưu: III.1.4 ← Cách làm hay được biểu dương" in head.card
+    await head.tap("Gắn III.1.4")
+    assert "Đã gắn III.1.4 với: Cách làm hay được biểu dương" in head.card
 
     async def opens():
         await go_to(unit, 1)

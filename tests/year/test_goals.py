@@ -70,12 +70,12 @@ async def test_a_unit_tells_its_targets_and_the_head_sees_who_has_not(either_sta
     await leader.tap("✅ Xác nhận đăng ký")
     await leader.tap("Kết quả chỉ tiêu")
 
-    assert "Đã báo: 0/4" in leader.card
+    assert "0/4 chỉ tiêu đã báo" in leader.card
 
     await leader.tap("▶️ Báo: Thực hiện tốt")
     await leader.tap("✅ Đã hoàn thành")
     await leader.send("3 hội nghị quán triệt")
-    assert "Đến nay: đã hoàn thành" in leader.card, "what is said of it takes nothing back"
+    assert "Đến nay · ✅ đã hoàn thành" in leader.card, "what is said of it takes nothing back"
     assert "3 hội nghị quán triệt" in leader.card
 
     await leader.tap("▶️ Báo: Hưởng ứng")
@@ -90,19 +90,19 @@ async def test_a_unit_tells_its_targets_and_the_head_sees_who_has_not(either_sta
     assert stage.rows(GoalReport)[-1].sha256
     assert stage.rows(GoalReport)[-1].actual == "960"
 
-    await leader.tap("📎 Mở tệp")
+    await leader.tap("Mở tệp")
     assert leader.files
 
     await head.send("/start")
     await head.tap_data(f"goal.board:{year.at()}")
-    assert "⬜ Kho bạc Nhà nước: đã báo 3/4, đạt 1" in head.card
+    assert "Kho bạc Nhà nước · ⏳ đã báo 3/4 · đạt 1" in head.card
     assert "Chưa báo đủ: Cục Thuế" in head.card
 
     await head.tap("Xem từng chỉ tiêu")
     await head.tap("▶️")
     await head.tap("▶️")
     assert "Kho bạc Nhà nước: 0,96 tỷ · 80%" in head.card
-    assert "⬜ Cục Hải quan: chưa báo" in head.card
+    assert "Cục Hải quan · ⏳ chưa báo" in head.card
 
     customs = await stage.joins("Hải quan")
     await head.tap_data(f"goal.board:{year.at()}")
@@ -118,7 +118,7 @@ async def test_a_unit_tells_its_targets_and_the_head_sees_who_has_not(either_sta
     await stage.later(minutes=1)
     assert "Cục Hải quan: còn 3 chỉ tiêu" in customs.text
     await customs.tap("🎯 Báo kết quả")
-    assert "Đã báo: 0/3" in customs.card
+    assert "0/3 chỉ tiêu đã báo" in customs.card
     await head.tap_data(f"goal.remind:{year.at()}")
     assert "hôm nay đã được nhắc" in head.card
 
@@ -130,11 +130,11 @@ async def test_targets_are_told_where_movements_and_the_sheet_ask_and_owe_no_rem
     await leader.tap_data(f"movement.list:{year.cluster_id}")
     await leader.tap("Chỉ tiêu thi đua")
 
-    assert "Đề nghị báo trước đợt chấm điểm ngày 13/11/2026" in leader.card
+    assert "Cần báo trước đợt chấm điểm ngày 13/11/2026" in leader.card
 
     await leader.tap_data(f"report.year:{year.at('TK')}")
 
-    assert "🎯 Báo kết quả chỉ tiêu (3)" in leader.buttons
+    assert "⚠️ Báo kết quả chỉ tiêu (3)" in leader.buttons
     assert not any("Lấy từ kết quả" in each for each in leader.buttons)
 
     stage.open_period()
@@ -142,7 +142,7 @@ async def test_targets_are_told_where_movements_and_the_sheet_ask_and_owe_no_rem
     await leader.tap("chấm điểm")
     await leader.tap("🎯 Báo kết quả chỉ tiêu (3)")
 
-    assert "Đã báo: 0/3" in leader.card
+    assert "0/3 chỉ tiêu đã báo" in leader.card
 
 
 async def test_what_was_told_for_the_last_scoring_is_asked_anew(stage):
@@ -161,8 +161,8 @@ async def test_what_was_told_for_the_last_scoring_is_asked_anew(stage):
     stage.do(in_june)
     await leader.tap("◀️ Các chỉ tiêu")
 
-    assert "Đã báo: 0/1" in leader.card
-    assert "250 · 50% (10/06/2026)" in leader.card
+    assert "0/1 chỉ tiêu đã báo" in leader.card
+    assert "250 · 50% · 10/06/2026" in leader.card
 
     await leader.tap("▶️ Báo: Trồng cây")
     assert "Kết quả này báo cho đợt trước" in leader.card

@@ -81,7 +81,7 @@ async def test_a_substitute_is_named_with_title_and_authorisation(stage):
     await phone.send("Nguyễn Văn An")
     await phone.send("Phó Giám đốc")
 
-    assert "cử đồng chí Nguyễn Văn An, Phó Giám đốc dự họp" in phone.card
+    assert "Người dự thay: đồng chí Nguyễn Văn An, Phó Giám đốc" in phone.card
 
     await phone.send_file("uy-quyen.pdf", sample.pdf())
 
@@ -95,9 +95,9 @@ async def test_a_substitute_is_named_with_title_and_authorisation(stage):
     await head.tap_data(f"meeting.answers:{meeting.id}")
 
     assert "1 cử người thay" in living(head)
-    assert "👤 Kho bạc Nhà nước: cử đồng chí Nguyễn Văn An, Phó Giám đốc dự thay" in living(head)
+    assert "Kho bạc Nhà nước · ✅ Cử người thay · cử đồng chí Nguyễn Văn An, Phó" in living(head)
 
-    await head.tap("📎 Kho bạc")
+    await head.tap("Kho bạc")
     await head.tap("Tải giấy ủy quyền")
 
     assert head.files[-1][0] == "uy-quyen.pdf"
@@ -108,7 +108,7 @@ async def test_a_substitutes_title_may_be_typed_with_the_name(stage):
     await phone.tap("Cử người thay")
     await phone.send("Nguyễn Văn An, Phó Giám đốc")
 
-    assert "cử đồng chí Nguyễn Văn An, Phó Giám đốc dự họp" in phone.card
+    assert "Người dự thay: đồng chí Nguyễn Văn An, Phó Giám đốc" in phone.card
 
 
 async def test_who_is_sent_is_told_and_replaced_only_by_an_answer_that_names_them(stage):
@@ -118,7 +118,7 @@ async def test_who_is_sent_is_told_and_replaced_only_by_an_answer_that_names_the
     letter = leader.card_id
     await leader.tap("Cử người thay")
     name = meeting.person("Kho bạc", Role.OFFICER)
-    await leader.tap(f"👤 {name}")
+    await leader.tap(name)
     await leader.tap("Gửi trả lời")
     await stage.settle()
 
@@ -150,7 +150,7 @@ async def test_another_substitute_is_read_back_with_whom_they_replace(stage):
     await leader.tap("Cử người khác")
     await leader.send("Nguyễn Văn An, Phó Giám đốc")
 
-    assert "cử đồng chí Nguyễn Văn An, Phó Giám đốc dự họp" in leader.card
+    assert "Người dự thay: đồng chí Nguyễn Văn An, Phó Giám đốc" in leader.card
     assert f"Đơn vị đang cử đ/c {name.upper()}" in leader.card
 
 
@@ -183,7 +183,7 @@ async def test_an_absence_is_excused_with_its_reason_which_the_head_reads(stage)
     await phone.tap_data(data)
 
     assert "Lý do: đi công tác <nước ngoài>" in living(phone)
-    assert "Kho bạc Nhà nước: xin vắng. Lý do: đi công tác <nước ngoài>" in living(head), "live"
+    assert "Kho bạc Nhà nước · Xin vắng · Lý do: đi công tác <nước ngoài>" in living(head), "live"
 
 
 @pytest.mark.telegram  # a page asks for name and title together

@@ -214,7 +214,7 @@ async def test_who_is_at_the_roll_call_is_not_asked_whether_they_come(stage):
     assert DutyKind.INVITATION not in owes()
     go(stage, -10)
     await here.tap_data(f"invited.show:{meeting.id}")
-    assert "✅ Đơn vị đang có mặt tại cuộc họp" in card(here)
+    assert "✅ Đơn vị đang có mặt" in card(here)
     assert "✅ Dự họp" not in "".join(buttons(here))
 
 

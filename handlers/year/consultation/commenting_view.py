@@ -206,6 +206,7 @@ def _list_head_actions(
 
 
 def describe_own_response(state: ConsultationState, unit: tuple[int, str], t: Translator) -> Markup:
+    """Say how one of the reader's units has responded to the draft, until it ends."""
     unit_id, name = unit
     if state.ended_at is not None or all(member.unit_id != unit_id for member in state.units):
         return Markup("")

@@ -250,7 +250,7 @@ def render_signatures(found: AgreementState, page: int, t: Translator, *, runs: 
         if unit.sha256:
             entry = replace(entry, to=pack("agreement.signed", *args), action=t("The signed page"))
         elif may_record and not unit.signed:
-            entry = replace(entry, to=pack("agreement.unit", *args))
+            entry = replace(entry, to=pack("agreement.unit", *args), action=t("Send its page"))
         entries.append(entry)
     layout = replace(
         _lay_out_progress(found, t),
