@@ -65,14 +65,12 @@ async def test_nine_contents_are_edited_and_signed_on_one_page(stage):
     head = await stage.head()
     await head.tap_data("agreement.new:1:2026")
     await head.send(NINE)
-    shown = "\
-".join([head.card, *head.buttons])
+    shown = "\n".join([head.card, *head.buttons])
     assert all(line in shown for line in NINE.splitlines())
 
     await head.tap("Tiếp tục")
     await head.tap("Gửi các đơn vị ký")
-    shown = "\
-".join([head.card, *head.buttons])
+    shown = "\n".join([head.card, *head.buttons])
     assert all(line in shown for line in NINE.splitlines())
     assert "Ký giao ước" in " ".join(head.buttons)
 

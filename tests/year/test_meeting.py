@@ -133,16 +133,16 @@ async def test_a_head_prepares_a_meeting_part_by_part_and_calls_it(either_stage)
     await head.tap("Số dự tối thiểu")
     await head.tap("3/4")
 
-    assert "tối thiểu 3/4 số đơn vị" in head.card
+    assert "Số dự tối thiểu: 3/4" in head.card
 
     await head.tap("Tài liệu")
     await head.send_file("bao-cao.pdf", sample.pdf())
     await head.tap("Quay lại")
     await head.tap("Kiểm tra và triệu tập")
 
-    assert "8 đơn vị; 2 người" in head.card
+    assert "8 đơn vị, 2 người" in head.card
     assert "trân trọng kính mời đại diện Quý đơn vị đến dự: Hội nghị tổng kết năm 2026" in head.card
-    assert "Kèm theo 1 tài liệu" in head.card
+    assert "Tài liệu kèm theo: 1" in head.card
     assert not unit.from_bot[-1].data["text"].startswith("GIẤY MỜI"), "nobody is told before"
 
     await head.tap(CALL)
@@ -167,7 +167,7 @@ async def test_a_changed_time_is_told_and_asked_again_and_a_cancelled_meeting_is
     await head.tap("Giờ bắt đầu")
     await head.send("18/12 14:00")
 
-    assert "08:00 ngày 15/12/2026 → 14:00 ngày 18/12/2026" in head.card
+    assert "14:00 ngày 18/12/2026 · Trước đây: 08:00 ngày 15/12/2026" in head.card
     assert meeting.row.starts_at == STARTS, "not before it is confirmed"
 
     await head.tap("Đổi thêm")
@@ -182,11 +182,13 @@ async def test_a_changed_time_is_told_and_asked_again_and_a_cancelled_meeting_is
     await head.tap("Xem cuộc họp")
     await head.tap("Danh sách trả lời")
 
-    assert "⚠️ Kho bạc Nhà nước: dự họp (chưa xác nhận thời gian mới)" in living(head)
+    assert "Kho bạc Nhà nước · ⏳ Chưa trả lời · dự họp (chưa xác nhận thời gian mới)" in living(
+        head
+    )
 
     await unit.tap("Dự họp")
 
-    assert "✅ Kho bạc Nhà nước: dự họp" in living(head)
+    assert "Kho bạc Nhà nước · ✅ Dự họp" in living(head)
 
     await head.tap("Về cuộc họp")
     await head.tap("Hủy cuộc họp")
@@ -210,12 +212,12 @@ async def test_units_are_chosen_and_a_meeting_of_no_units_is_refused(stage):
     head = await stage.head()
     await drafted(head)
     await head.tap("Đơn vị được mời")
-    await head.tap("✅ Bảo hiểm")
+    await head.tap("☑️ Bảo hiểm")
 
     assert "7/8 đơn vị" in head.card
 
     await head.tap("Bỏ chọn tất cả")
-    await head.tap("Quay lại")
+    await head.tap("Xong")
     await head.tap("Kiểm tra và triệu tập")
 
     assert "Chưa mời đơn vị nào" in head.card
@@ -451,6 +453,24 @@ def test_a_meeting_has_ten_papers_at_most_and_each_once(flat):
     assert len(flat.do(known_files)) == PAPERS_AT_MOST - 1, "a sweep leaves them their files"
 
 
+async def test_only_the_head_picks_a_paper_to_remove(stage):
+    head, unit = await stage.head(), await stage.joins("Kho bạc")
+    meeting = Gathering(stage)
+    for number in range(2):
+        meeting.by(act.add_paper, meeting.id, paper(number))
+    await unit.send("/start")
+    await unit.tap_data(f"meeting.removing:{meeting.id}")
+    assert "0.pdf" not in " ".join(unit.buttons)
+
+    await head.send("/start")
+    await head.tap_data(f"meeting.papers:{meeting.id}")
+    await head.tap("Bỏ bớt tài liệu")
+    await head.tap("1. 0.pdf")
+
+    assert "1. 1.pdf" in head.card
+    assert "0.pdf" not in head.card
+
+
 async def test_papers_that_come_after_the_call_are_told_once_a_day(stage):
     unit = await stage.joins("Kho bạc")
     meeting = Gathering(stage)
@@ -459,19 +479,19 @@ async def test_papers_that_come_after_the_call_are_told_once_a_day(stage):
     await stage.settle()
 
     assert len(letters(stage, "meeting-papers")) == 1
-    assert "- 2.pdf" in unit.text
+    assert "2.pdf" in unit.text
 
     for number in (7, 8):
         meeting.by(act.add_paper, meeting.id, paper(number))
     await stage.later(hours=12)
 
-    assert "- 7.pdf" not in unit.text, "of what comes later they are told in the morning"
+    assert "7.pdf" not in unit.text, "of what comes later they are told in the morning"
 
     await stage.later(hours=12)
 
     assert len(letters(stage, "meeting-papers")) == 2
-    assert "- 7.pdf" in unit.text
-    assert "- 8.pdf" in unit.text
+    assert "7.pdf" in unit.text
+    assert "8.pdf" in unit.text
 
 
 def test_a_paper_removed_by_two_at_one_moment_is_removed_once(pg_flat):
@@ -530,7 +550,7 @@ async def test_a_draft_that_is_late_says_before_the_call_until_when_answers_are_
     stage.clock.advance(timedelta(days=35))
     await head.tap_data(f"meeting.preview:{meeting.id}")
 
-    assert "trả lời trước 23:59 ngày 14/12/2026" in head.card
+    assert "Hạn trả lời: 23:59 ngày 14/12/2026" in head.card
 
 
 async def test_a_meeting_called_at_night_for_the_next_morning_is_told_at_once(stage):

@@ -33,7 +33,7 @@ async def test_a_good_practice_is_told_followed_and_commended(either_stage):
     await other.send("Áp dụng tại 3 chi cục, giảm 2 ngày chờ")
     await unit.tap_data("practice.show:1")
 
-    assert "• Cục Hải quan" in unit.card
+    assert "1 đơn vị học tập\nCục Hải quan" in unit.card
     assert "Áp dụng tại 3 chi cục" in unit.card
     await unit.tap("Mở tệp")
     assert unit.files[-1][1]

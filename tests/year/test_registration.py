@@ -45,7 +45,7 @@ async def test_an_officer_types_the_leader_confirms_and_the_head_sees_who_is_mis
     await types(officer, year, ["Tập thể lao động xuất sắc", "Bằng khen của"])
     await officer.tap("📤 Gửi thủ trưởng xác nhận")
 
-    assert "CHƯA ĐƯỢC XÁC NHẬN" in officer.card
+    assert "Chờ thủ trưởng xác nhận" in officer.card
     assert not stage.rows(StepDone), "nothing counts before the leader has confirmed it"
 
     await stage.later(minutes=1)
@@ -60,13 +60,13 @@ async def test_an_officer_types_the_leader_confirms_and_the_head_sees_who_is_mis
 
     await head.send("/start")
     await head.tap_data(f"registration.units:{year.at()}")
-    assert "Đã đăng ký: 1/8 đơn vị" in head.card
-    assert "⬜ Cục Hải quan: chưa đăng ký" in head.card
+    assert "1/8 đơn vị đã đăng ký" in head.card
+    assert "Cục Hải quan · ⏳ Chưa đăng ký" in head.card
 
     await head.tap("📨 Nhắc 7 đơn vị")
     assert stage.rows(Letter, kind="remind")
 
-    await head.tap("📄 PDF")
+    await head.tap("Tải bản PDF")
     assert head.files[-1][0].startswith("tong-hop-dang-ky-thi-dua")
 
 
@@ -82,7 +82,7 @@ async def test_what_a_unit_registered_on_paper_is_noted_and_copied_by_the_head(s
     await head.tap("Đăng ký trên giấy")
     await head.tap("Cục Hải quan")
     await head.send_photo(picture("PNG"))
-    assert "✅ Đã đăng ký trên giấy" in head.card
+    assert "Đã đăng ký trên giấy" in head.card
     assert len(year.owed()) == 7
 
     await head.tap("Nhập nội dung bản giấy")
@@ -92,7 +92,7 @@ async def test_what_a_unit_registered_on_paper_is_noted_and_copied_by_the_head(s
     await head.tap("▶️ Tiếp tục")
     await head.tap("✅ Xác nhận đăng ký")
     assert "1. Trồng cây: 500 cây" in head.card
-    assert "✅ Đã đăng ký trên giấy" in head.card
+    assert "Đã đăng ký trên giấy" in head.card
     assert "Nội dung đã thay đổi" not in "".join(head.buttons), "a copy changes nothing"
 
     await customs.tap_data(f"registration.year:{year.at()}")
@@ -104,7 +104,7 @@ async def test_what_a_unit_registered_on_paper_is_noted_and_copied_by_the_head(s
     await officer.tap("📤 Gửi thủ trưởng xác nhận")
     await head.tap_data(f"registration.on:{year.at(officer_unit(stage))}")
     await head.send_photo(picture("JPEG"))
-    assert "• Tập thể lao động xuất sắc" in head.card, "the leader has signed what was typed"
+    assert "Tập thể lao động xuất sắc" in head.card, "the leader has signed what was typed"
     assert len(year.owed()) == 6
 
 
@@ -117,7 +117,7 @@ async def test_a_change_after_the_day_needs_a_reason_and_is_shown(stage):
     await stage.settle()
     await types(leader, year, ["Tập thể lao động tiên tiến"], "")
 
-    assert "Đề nghị nhập lý do thay đổi" in leader.card
+    assert "cho biết lý do thay đổi" in leader.card
 
     await leader.send("Cơ quan được giao thêm nhiệm vụ")
     await leader.tap("✅ Xác nhận đăng ký")
@@ -129,7 +129,7 @@ async def test_a_change_after_the_day_needs_a_reason_and_is_shown(stage):
 
     await head.tap("Nội dung đã thay đổi")
 
-    assert "➕ Tập thể lao động tiên tiến" in head.card
+    assert "Tập thể lao động tiên tiến · ✅ Mới thêm" in head.card
 
 
 async def test_a_leader_confirms_only_what_is_still_on_screen(stage):
@@ -193,7 +193,7 @@ async def test_the_next_year_can_begin_with_this_years_registration(stage):
 
     await leader.tap("▶️ Tiếp tục")
 
-    assert "• Tập thể lao động xuất sắc" in leader.card
+    assert "Tập thể lao động xuất sắc" in leader.card
     assert "1.200 hộ" in leader.card, "all of it is read back"
 
 

@@ -48,11 +48,11 @@ async def test_a_unit_that_owes_its_report_writes_it_and_the_head_reads_it(eithe
     assert not any("Báo cáo" in label for label in officer.buttons)
 
     await opens(head, stage)
-    assert "Đã nộp: 1/8 đơn vị" in head.card
-    assert "⬜ 5. Cục Hải quan" in head.card
+    assert "1/8 đơn vị đã nộp" in head.card
+    assert "Cục Hải quan · ⏳ Chưa nộp" in head.buttons
 
-    await head.tap("📄 3")
-    await head.tap("📄 Kết quả")
+    await head.tap("Kho bạc")
+    await head.tap("Kết quả")
     assert "Giải ngân đạt 98%." in head.card
 
     await head.tap("Quay lại báo cáo")
