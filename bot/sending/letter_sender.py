@@ -244,11 +244,9 @@ class LetterSender:
         channel_works = asyncio.get_running_loop().time() - answered < RECENT_SECONDS
         if letter.page_id:  # the page first: it ignores a repeated letter
             with suppress(ChannelError):
-                await self._channel.send(letter.page_id, letter.stored, letter=letter.letter_id)
+                await self._edit_or_send(letter, letter.page_id, letter.on_page)
         try:
-            message_id = await self._channel.send(
-                letter.chat_id, letter.stored, silent=letter.silent, letter=letter.letter_id
-            )
+            message_id = await self._edit_or_send(letter, letter.chat_id, letter.message_id)
         except RateLimited as error:
             return self._handle_rate_limit(letter, error.seconds)
         except ChatMoved as error:
@@ -263,7 +261,18 @@ class LetterSender:
         except ChannelUnavailable:
             return self._handle_no_answer(letter, channel_works=channel_works)
         self._answered_at[channel] = asyncio.get_running_loop().time()
-        return result(LetterState.SENT, message_id=message_id)
+        is_edit = message_id == letter.message_id
+        return result(LetterState.SENT, message_id=message_id, is_edit=is_edit)
+
+    async def _edit_or_send(self, letter: OutgoingLetter, chat_id: int, message_id: int) -> int:
+        """Put a letter into this message, or into a new one if it is gone; return its id."""
+        if message_id:
+            with suppress(MessageNotFound, MessageRejected):
+                await self._channel.edit(chat_id, message_id, letter.stored)
+                return message_id
+        return await self._channel.send(
+            chat_id, letter.stored, silent=letter.silent, letter=letter.letter_id
+        )
 
     def _handle_rate_limit(self, letter: OutgoingLetter, seconds: float) -> LetterResult:
         """Pause this chat only, and reschedule the letter."""

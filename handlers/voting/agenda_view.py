@@ -1,30 +1,35 @@
 """The screens of scoring sessions: the list, the agenda, nominations and voters."""
 
 from collections.abc import Sequence
+from dataclasses import replace
+from typing import Any
 
 from markupsafe import Markup
 
 from handlers.i18n import Translator
+from handlers.layout import Entry, Layout, Status, Tone, warn
 from handlers.paging import select_page
 from handlers.route import pack
 from handlers.screen import (
     Button,
+    Rows,
     Screen,
     button,
+    compose,
     join_lines,
-    join_paragraphs,
-    split_into_rows,
     to_plain_text,
 )
 from handlers.voting.words import (
+    as_links,
     describe_draft_gaps,
     format_title,
     format_vote_number,
     format_warnings,
+    list_exits,
     name_motion_state,
     name_voting_form,
 )
-from handlers.words import address_as_comrade, bold, home_button, role_name, small
+from handlers.words import address_as_comrade, home_button, role_name
 from handlers.year.meetings.meeting_view import make_session_button
 from models.people.tables import Role
 from models.voting.queries.agenda import Agenda, Candidate, ListedSession, MotionItem, Warnings
@@ -57,48 +62,50 @@ def render_sessions(
     *,
     prepares: bool,
 ) -> Screen:
-    """List the cluster's sessions, with buttons to the honours, the record and the handover."""
+    """List the cluster's sessions, with links to the honours, the record and the handover."""
     current_page = select_page(found, page, SESSIONS_PER_PAGE, "agenda.list", cluster_id)
-    running = next((review for review in current_page.rows if review.voting), None)
-    create = button(t("➕ Vote without a meeting"), "agenda.new", cluster_id, 0)
-    text = join_paragraphs(
-        join_lines(bold(t("🗳 Votes and results")), Markup("{}").format(cluster_name)),
-        join_lines(*(_format_session(review, t) for review in current_page.rows))
-        or t("There is no scoring session yet."),
+    layout = Layout(
+        t("Votes and results"),
+        body="" if found else t("There is no scoring session yet."),
+        entries=tuple(_describe_session(review, t) for review in current_page.rows),
+        section=cluster_name,
     )
-    return Screen(
-        text,
-        (
-            *(
-                (_make_session_button(review, primary=review is running),)
-                for review in current_page.rows
-            ),
-            *current_page.turning,
-            *(((create,),) if prepares else ()),
-            (
-                button(t("🏅 Honours"), "honours.show", cluster_id, year),
-                button(t("📖 Record"), "record.show", cluster_id, year),
-            ),
-            (button(t("🤝 Handover"), "handover.show", cluster_id, year), home_button(t)),
-        ),
-        route=current_page.route,
-        topic=f"cluster:{cluster_id}",
+    running = [
+        (button(t("Go to the open vote"), "agenda.show", review.session_id, style="primary"),)
+        for review in current_page.rows
+        if review.voting
+    ]
+    links = as_links(
+        button(t("➕ Vote without a meeting"), "agenda.new", cluster_id, 0) if prepares else None,
+        button(t("🏅 Honours"), "honours.show", cluster_id, year),
+        button(t("📖 Record"), "record.show", cluster_id, year),
+        button(t("🤝 Handover"), "handover.show", cluster_id, year),
     )
+    rows = (*running[:1], *current_page.turning, *links, (replace(home_button(t), role="back"),))
+    return compose(layout, rows, route=current_page.route, topic=f"cluster:{cluster_id}")
 
 
-def _make_session_button(review: ListedSession, *, primary: bool) -> Button:
-    style = "primary" if primary else ""
-    return button(to_plain_text(review.title, LABEL), "agenda.show", review.session_id, style=style)
-
-
-def _format_session(review: ListedSession, t: Translator) -> Markup:
+def _describe_session(review: ListedSession, t: Translator) -> Entry:
     if review.voting:
-        state = t("%(count)s being voted on", count=review.voting)
+        status = Status(t("%(count)s being voted on", count=review.voting), "waiting")
     elif review.opened:
-        state = t("%(count)s voted on", count=review.opened)
+        status = Status(t("%(count)s voted on", count=review.opened), "good")
     else:
-        state = t("being prepared")
-    return t("• %(title)s (%(state)s)", title=review.title, state=state)
+        status = Status(t("being prepared"))
+    to = pack("agenda.show", review.session_id)
+    return Entry(review.title, status=status, to=to, short=to_plain_text(review.title, LABEL))
+
+
+def _list_ways_to_sessions(cluster_id: int, t: Translator) -> tuple[Button, ...]:
+    return list_exits(button(t("◀️ All sessions"), "agenda.list", cluster_id), t)
+
+
+def compose_agenda_screen(
+    session_id: int, layout: Layout, rows: Rows, t: Translator, **fields: Any
+) -> Screen:
+    """Return a screen that follows a session's changes, and leads back to its agenda."""
+    exits = list_exits(make_session_button(session_id, t), t)
+    return compose(layout, (*rows, exits), topic=make_topic(session_id), **fields)
 
 
 # -- a new one --------------------------------------------------------------------------------
@@ -108,25 +115,21 @@ def ask_session_kind(
     cluster_id: int, meeting_id: int, about: str, stamp: str, t: Translator
 ) -> Screen:
     """Ask whether a new session begins with the usual motions or with none."""
-    usual = button(
-        t("📋 Usual session"), "agenda.make", cluster_id, meeting_id, 1, stamp, style="primary"
-    )
-    empty = button(t("✍️ Motion by motion"), "agenda.make", cluster_id, meeting_id, 0, stamp)
-    text = join_paragraphs(
-        join_lines(bold(t("🗳 New scoring session")), about and Markup("{}").format(about)),
-        t(
+    args = (cluster_id, meeting_id)
+    usual = button(t("📋 Usual session"), "agenda.make", *args, 1, stamp, style="primary")
+    empty = button(t("✍️ Motion by motion"), "agenda.make", *args, 0, stamp)
+    layout = Layout(
+        t("New scoring session"),
+        context=about,
+        body=t(
             "A usual session takes everything from the agreed score table: its approval, each "
             "proposal of an honour, a choice among equals, and the election of the head and the "
             "deputy of the next year."
         ),
-        small(t("Nothing is put to the vote before it is checked and opened.")),
+        footnote=t("Nothing is put to the vote before it is checked and opened."),
     )
-    back = button(t("◀️ All sessions"), "agenda.list", cluster_id)
-    return Screen(
-        text,
-        ((usual,), (empty,), (back, home_button(t))),
-        route=pack("agenda.new", cluster_id, meeting_id),
-    )
+    rows = ((usual,), (empty,), _list_ways_to_sessions(cluster_id, t))
+    return compose(layout, rows, route=pack("agenda.new", *args))
 
 
 # -- the agenda -------------------------------------------------------------------------------
@@ -144,55 +147,70 @@ def render_office_agenda(
     """Render the agenda for those who prepare it."""
     session_id = found.session_id
     current_page = select_page(found.motions, page, PER_PAGE, "agenda.show", session_id)
-    text = join_paragraphs(
-        _format_heading(found, t),
-        _format_motions(current_page.rows, t)
-        or t("Nothing is on the agenda yet. Please take the usual items, or add one."),
-        found.drafts and format_warnings(warned, t),
-        not runs and small(t("The cluster's head opens the votes.")),
+    motions = (
+        replace(_describe_motion(motion, t), to=_find_route(motion)) for motion in current_page.rows
+    )
+    layout = replace(
+        _describe_agenda(found, t),
+        body=""
+        if found.motions
+        else t("Nothing is on the agenda yet. Please take the usual items, or add one."),
+        entries=(*motions, *_warn_of_missing_voters(found, warned, t)),
+        footnote=join_lines(
+            found.drafts and format_warnings(replace(warned, silent=()), t),
+            not runs and t("The cluster's head opens the votes."),
+        ),
     )
     rows = (
         *_list_main_rows(found, t, runs=runs, votes=votes),
-        *((_make_motion_button(motion),) for motion in current_page.rows),
         *current_page.turning,
-        (
+        *as_links(
             button(t("➕ Add an item"), "agenda.kinds", session_id),
             button(t("👤 Who votes"), "agenda.voters", session_id, 0),
+            *_list_secondary_buttons(found, t, runs=runs),
         ),
-        *_list_secondary_rows(found, t, runs=runs),
-        (button(t("◀️ All sessions"), "agenda.list", found.cluster_id), home_button(t)),
+        _list_ways_to_sessions(found.cluster_id, t),
     )
-    return Screen(text, rows, route=current_page.route, topic=make_topic(session_id))
+    return compose(layout, rows, route=current_page.route, topic=make_topic(session_id))
 
 
-def _format_heading(agenda: Agenda, t: Translator) -> Markup:
-    return join_lines(
-        bold(Markup("🗳 {}").format(agenda.title)),
-        Markup("{}").format(agenda.cluster_name),
-        agenda.meeting_at
-        and small(t("At the meeting of %(when)s", when=t.moment(agenda.meeting_at))),
+def _warn_of_missing_voters(agenda: Agenda, warned: Warnings, t: Translator) -> list[Entry]:
+    if not (agenda.drafts and warned.silent):
+        return []
+    label = t("Nobody can vote here for: %(units)s.", units=t.joined(warned.silent))
+    warning = warn(label, t("View"), pack("agenda.voters", agenda.session_id, 0))
+    return [replace(warning, short=t("Who votes"))]
+
+
+def _describe_agenda(agenda: Agenda, t: Translator) -> Layout:
+    when = (
+        t("At the meeting of %(when)s", when=t.moment(agenda.meeting_at))
+        if agenda.meeting_at
+        else ""
     )
+    return Layout(agenda.title, context=when, section=agenda.cluster_name)
 
 
-def _format_motions(motions: Sequence[MotionItem], t: Translator) -> Markup:
-    return join_lines(*(_format_motion(motion, t) for motion in motions))
-
-
-def _format_motion(motion: MotionItem, t: Translator) -> Markup:
+def _describe_motion(motion: MotionItem, t: Translator) -> Entry:
     title = format_title(motion.title, motion.round, t, TITLE_SHOWN) or t("(no title yet)")
-    return join_lines(
-        t(
-            "%(place)s. %(title)s (%(form)s; %(state)s)",
-            place=format_vote_number(motion),
-            title=title,
-            form=name_voting_form(motion.form, t),
-            state=name_motion_state(motion, t),
-        ),
-        motion.state is MotionState.OPEN
-        and motion.closes_at
-        and t("   until %(when)s", when=t.moment(motion.closes_at)),
+    tones: dict[MotionState, Tone] = {MotionState.OPEN: "waiting", MotionState.CLOSED: "good"}
+    closes_at = motion.closes_at if motion.state is MotionState.OPEN else None
+    notes = (
+        name_voting_form(motion.form, t),
+        t("until %(when)s", when=t.moment(closes_at)) if closes_at else "",
         describe_draft_gaps(motion, t),
     )
+    return Entry(
+        Markup("{}. {}").format(format_vote_number(motion), title),
+        status=Status(name_motion_state(motion, t), tones.get(motion.state, "neutral")),
+        note=Markup(" · ").join(filter(None, notes)),
+    )
+
+
+def _find_route(motion: MotionItem) -> str:
+    """Return the route to a motion's draft, its running vote or its result."""
+    routes = {MotionState.DRAFT: "agenda.motion", MotionState.OPEN: "voting.show"}
+    return pack(routes.get(motion.state, "results.show"), motion.motion_id)
 
 
 def _list_main_rows(
@@ -211,20 +229,7 @@ def _list_main_rows(
     return tuple(rows)
 
 
-def _make_motion_button(motion: MotionItem) -> Button:
-    """Return the button to a motion's draft, its running vote or its result."""
-    sign, route = {
-        MotionState.DRAFT: ("✏️", "agenda.motion"),
-        MotionState.OPEN: ("📊", "voting.show"),
-        MotionState.CLOSED: ("✅", "results.show"),
-        MotionState.VOID: ("✖️", "results.show"),
-    }[motion.state]
-    return button(f"{sign} {format_vote_number(motion)}. {motion.title}", route, motion.motion_id)
-
-
-def _list_secondary_rows(
-    agenda: Agenda, t: Translator, *, runs: bool
-) -> tuple[tuple[Button, ...], ...]:
+def _list_secondary_buttons(agenda: Agenda, t: Translator, *, runs: bool) -> list[Button]:
     session_id = agenda.session_id
     has_elections = any(
         draft.kind in (MotionKind.HEAD, MotionKind.DEPUTY) and draft.round == 1
@@ -239,7 +244,7 @@ def _list_secondary_rows(
         row.append(button(t("🗑 Give up"), "agenda.drop", session_id))
     if agenda.motions:
         row.append(button(t("📋 Take the usual items"), "agenda.fill", session_id))
-    return split_into_rows(row, 2)
+    return row
 
 
 def render_member_agenda(
@@ -256,33 +261,23 @@ def render_member_agenda(
     if found.is_open and votes:
         rows.append((button(t("🗳 Vote"), "ballot.list", session_id, style="primary"),))
     if found.openings:
-        rows.append((button(t("📊 Results"), "results.list", session_id),))
-    rows += [(_make_voter_button(found, unit_id, t),) for unit_id in own]
-    text = join_paragraphs(
-        _format_heading(found, t),
-        _format_motions(current_page.rows, t) or t("Nothing has been put to the vote yet."),
-        join_lines(*(_format_own_voter(found, unit_id, t) for unit_id in own)),
+        rows.append((button(t("📊 Results"), "results.list", session_id, style="primary"),))
+    voters = (
+        Entry(
+            t("Who votes for %(unit)s", unit=unit.short_name),
+            note=_name_voter(unit, t),
+            to=pack("agenda.voter", session_id, unit.unit_id),
+        )
+        for unit in found.units
+        if unit.unit_id in own
     )
-    back = (button(t("◀️ All sessions"), "agenda.list", found.cluster_id), home_button(t))
-    return Screen(
-        text,
-        (*rows, *current_page.turning, back),
-        route=current_page.route,
-        topic=make_topic(session_id),
+    layout = replace(
+        _describe_agenda(found, t),
+        body="" if found.motions else t("Nothing has been put to the vote yet."),
+        entries=(*(_describe_motion(motion, t) for motion in current_page.rows), *voters),
     )
-
-
-def _make_voter_button(agenda: Agenda, unit_id: int, t: Translator) -> Button:
-    name = next((unit.short_name for unit in agenda.units if unit.unit_id == unit_id), "")
-    label = t("👤 Who votes for %(unit)s", unit=name)
-    return button(label, "agenda.voter", agenda.session_id, unit_id)
-
-
-def _format_own_voter(agenda: Agenda, unit_id: int, t: Translator) -> Markup:
-    for unit in agenda.units:
-        if unit.unit_id == unit_id and unit.person_id is not None:
-            return t("%(unit)s votes through: %(name)s", unit=unit.name, name=unit.person_name)
-    return Markup("")
+    rows += [*current_page.turning, _list_ways_to_sessions(found.cluster_id, t)]
+    return compose(layout, tuple(rows), route=current_page.route, topic=make_topic(session_id))
 
 
 # -- nominations, the title, giving up -------------------------------------------------------------
@@ -294,81 +289,66 @@ CANDIDATES_SHOWN = 8
 def ask_nomination_method(found: Agenda, t: Translator) -> Screen:
     """Ask how the candidates for head and deputy are nominated."""
     session_id = found.session_id
-    names = {
-        Way.FREE: t("Free: all but the present head"),
-        Way.ROTATION: t("Rotation"),
-        Way.DEPUTY: t("The deputy moves up"),
-        Way.LEADER: t("The best of the ranking"),
-    }
-    text = join_paragraphs(
-        bold(t("Who stands for head and deputy?")),
-        join_lines(
-            t("• Free: every unit can be elected but the one that is head now."),
-            t(
-                "• Rotation: the unit that has not been head for the longest time, in the order of "
-                "the list of units; for deputy the one after it."
-            ),
-            t("• The deputy moves up: it stands for head; for deputy the next by rotation."),
-            t(
-                "• The best of the ranking: the first stands for head, the next for deputy; equals "
-                "stand together."
-            ),
+    ways = {
+        Way.FREE: (t("Free: all but the present head"), Markup()),
+        Way.ROTATION: (
+            t("Rotation"),
+            t("The unit that has not been head for the longest time; the next for deputy"),
         ),
-        join_lines(*(_format_candidates(election, t) for election in _list_elections(found))),
-        small(t("With one unit only, the question is yes or no.")),
+        Way.DEPUTY: (t("The deputy moves up"), t("For deputy, the next by rotation")),
+        Way.LEADER: (t("The best of the ranking"), t("The next for deputy; equals stand together")),
+    }
+    layout = Layout(
+        t("Who stands for head and deputy?"),
+        entries=tuple(
+            Entry(name, note=note, to=pack("agenda.way", session_id, way.value))
+            for way, (name, note) in ways.items()
+        ),
+        footnote=join_lines(
+            *(_list_candidates(election, t) for election in _list_elections(found)),
+            t("With one unit only, the question is yes or no."),
+        ),
     )
-    rows = [(button(names[way], "agenda.way", session_id, way.value),) for way in Way]
-    return Screen(
-        text,
-        (*rows, (make_session_button(session_id, t), home_button(t))),
-        route=pack("agenda.ways", session_id),
-        topic=make_topic(session_id),
-    )
+    return compose_agenda_screen(session_id, layout, (), t, route=pack("agenda.ways", session_id))
 
 
-def _list_elections(agenda: Agenda) -> list[MotionItem]:
-    return [draft for draft in agenda.drafts if draft.kind in (MotionKind.HEAD, MotionKind.DEPUTY)]
-
-
-def _format_candidates(election: MotionItem, t: Translator) -> Markup:
+def _list_candidates(election: MotionItem, t: Translator) -> Markup:
     hidden = len(election.options) - CANDIDATES_SHOWN
     overflow = [t("… and %(count)s more", count=hidden)] if hidden > 0 else []
     names = t.joined([*(option.label for option in election.options[:CANDIDATES_SHOWN]), *overflow])
     return t("Now: %(title)s: %(names)s", title=election.title, names=names or t("(none yet)"))
 
 
+def _list_elections(agenda: Agenda) -> list[MotionItem]:
+    return [draft for draft in agenda.drafts if draft.kind in (MotionKind.HEAD, MotionKind.DEPUTY)]
+
+
 def ask_session_title(found: Agenda, t: Translator) -> Screen:
     """Ask for the session's new title."""
-    text = join_paragraphs(
-        bold(Markup("{}").format(found.title)), t("Please type the new title of the session.")
-    )
     session_id = found.session_id
-    return Screen(
-        text,
-        ((make_session_button(session_id, t), home_button(t)),),
-        route=pack("agenda.name", session_id),
-        asks=pack("agenda.named", session_id),
-        topic=make_topic(session_id),
+    layout = Layout(
+        found.title,
+        question=t("Please type the new title of the session."),
+        placeholder=t("New title"),
     )
+    route, asks = pack("agenda.name", session_id), pack("agenda.named", session_id)
+    return compose_agenda_screen(session_id, layout, (), t, route=route, asks=asks)
 
 
 def confirm_cancelling_session(found: Agenda, t: Translator) -> Screen:
     """Ask before a session is given up."""
     session_id = found.session_id
-    text = join_paragraphs(
-        bold(t("🗑 Give up the session “%(title)s”?", title=found.title)),
-        t.n(
+    layout = Layout(
+        t("Give up the session “%(title)s”?", title=found.title),
+        body=t.n(
             "Its %(count)s item goes with it. Nothing of it was opened.",
             "Its %(count)s items go with it. Nothing of it was opened.",
             len(found.motions),
         ),
     )
-    yes = Button(str(t("🗑 Give up")), pack("agenda.dropped", session_id), style="danger")
-    return Screen(
-        text,
-        ((yes,), (make_session_button(session_id, t), home_button(t))),
-        route=pack("agenda.drop", session_id),
-        topic=make_topic(session_id),
+    yes = button(t("🗑 Give up"), "agenda.dropped", session_id, style="danger")
+    return compose_agenda_screen(
+        session_id, layout, ((yes,),), t, route=pack("agenda.drop", session_id)
     )
 
 
@@ -379,33 +359,22 @@ VOTERS_PER_PAGE = 6
 
 
 def render_voters(found: Agenda, page: int, t: Translator, *, chooses: bool) -> Screen:
-    """List who votes for each unit; with `chooses`, each unit has a button to change that."""
+    """List who votes for each unit; with `chooses`, each row leads to changing that."""
     session_id = found.session_id
     current_page = select_page(found.units, page, VOTERS_PER_PAGE, "agenda.voters", session_id)
-    text = join_paragraphs(
-        bold(t("👤 Who votes for each unit")),
-        join_lines(
-            *(
-                Markup("• {}: {}").format(unit.short_name, _name_voter(unit, t))
-                for unit in current_page.rows
-            )
-        ),
-        small(_explain_voter_rule(found, t)),
-    )
-    rows = [
-        (button(unit.short_name, "agenda.voter", session_id, unit.unit_id),)
+    entries = tuple(
+        Entry(
+            unit.short_name,
+            note=_name_voter(unit, t),
+            to=pack("agenda.voter", session_id, unit.unit_id) if chooses else "",
+        )
         for unit in current_page.rows
-        if chooses
-    ]
-    return Screen(
-        text,
-        (
-            *rows,
-            *current_page.turning,
-            (make_session_button(session_id, t), home_button(t)),
-        ),
-        route=current_page.route,
-        topic=make_topic(session_id),
+    )
+    layout = Layout(
+        t("Who votes for each unit"), entries=entries, footnote=_explain_voter_rule(found, t)
+    )
+    return compose_agenda_screen(
+        session_id, layout, current_page.turning, t, route=current_page.route
     )
 
 
@@ -430,55 +399,50 @@ def _explain_voter_rule(agenda: Agenda, t: Translator) -> Markup:
 def ask_voter(found: Agenda, unit: RollUnit, people: Sequence[Candidate], t: Translator) -> Screen:
     """Ask which of a unit's people casts its vote; nobody is offered while a vote is open."""
     session_id = found.session_id
-    text = join_paragraphs(
-        bold(t("👤 Who votes for %(unit)s?", unit=unit.name)),
-        t("Now: %(who)s", who=_name_voter(unit, t)),
-        small(_explain_voter_rule(found, t))
+    layout = Layout(
+        t("Who votes for %(unit)s?", unit=unit.name),
+        context=t("Now: %(who)s", who=_name_voter(unit, t)),
+        body=""
         if people
         else t("Nobody of the unit has joined yet; please send invitations first."),
+        entries=tuple(
+            Entry(
+                _name_person(person, t),
+                to=pack("agenda.stand", session_id, unit.unit_id, person.person_id),
+                selected=person.person_id == unit.person_id,
+            )
+            for person in people
+            if not found.is_open
+        ),
+        footnote=_explain_voter_rule(found, t) if people else "",
     )
-    rows = [
-        (_make_person_button(session_id, unit, person, t),)
-        for person in people
-        if not found.is_open
-    ]
-    return Screen(
-        text,
-        (*rows, (make_session_button(session_id, t), home_button(t))),
-        route=pack("agenda.voter", session_id, unit.unit_id),
-        topic=make_topic(session_id),
+    return compose_agenda_screen(
+        session_id, layout, (), t, route=pack("agenda.voter", session_id, unit.unit_id)
     )
 
 
-def _make_person_button(
-    session_id: int, unit: RollUnit, person: Candidate, t: Translator
-) -> Button:
-    mark = "✅ " if person.person_id == unit.person_id else ""
+def _name_person(person: Candidate, t: Translator) -> Markup:
     role = t("leader") if person.role is Role.LEADER else role_name(person.role, t)
-    label = Markup("{}{} ({})").format(mark, person.name, role)
-    return button(label, "agenda.stand", session_id, unit.unit_id, person.person_id)
+    return Markup("{} ({})").format(person.name, role)
 
 
 def render_voter_change(found: Agenda, unit: RollUnit, t: Translator, *, votes: bool) -> Screen:
     """Tell a person that they vote in the place of a unit's leader, or no longer do."""
-    change = (
-        t("You vote for %(unit)s in its leader's place:", unit=unit.name)
-        if votes
-        else t("You no longer vote for %(unit)s:", unit=unit.name)
-    )
-    text = join_paragraphs(
-        join_lines(change, bold(Markup("{}").format(found.title))),
-        votes and t("When a vote is opened, the ballot comes to you here."),
-        not votes and t("Now: %(who)s", who=_name_voter(unit, t)),
-    )
-    return Screen(text, ((button(t("🗳 See the session"), "agenda.show", found.session_id),),))
+    if votes:
+        title = t("You vote for %(unit)s in its leader's place", unit=unit.name)
+        body = t("When a vote is opened, the ballot comes to you here.")
+    else:
+        title = t("You no longer vote for %(unit)s", unit=unit.name)
+        body = t("Now: %(who)s", who=_name_voter(unit, t))
+    agenda = button(t("🗳 See the session"), "agenda.show", found.session_id)
+    return compose(Layout(title, context=found.title, body=body), ((agenda,),))
 
 
 def draw_voter_notice(found: Agenda, unit: RollUnit, by: str, t: Translator) -> Screen:
     """Tell a unit's people of a proxy that was registered or withdrawn."""
-    text = join_lines(
-        bold(found.title),
-        t("👤 Voting for %(unit)s: %(who)s", unit=unit.name, who=_name_voter(unit, t)),
-        t("Arranged by %(who)s.", who=address_as_comrade(by, t)),
+    layout = Layout(
+        t("Voting for %(unit)s: %(who)s", unit=unit.name, who=_name_voter(unit, t)),
+        context=found.title,
+        body=t("Arranged by %(who)s.", who=address_as_comrade(by, t)),
     )
-    return Screen(text, ((button(t("🗳 See the session"), "agenda.show", found.session_id),),))
+    return compose(layout, ((button(t("🗳 See the session"), "agenda.show", found.session_id),),))

@@ -7,7 +7,7 @@ from datetime import datetime
 from markupsafe import Markup
 
 from handlers.i18n import Translator
-from handlers.layout import Details, Layout, Status
+from handlers.layout import Details, Entry, Layout, Status
 from handlers.paging import select_page
 from handlers.route import pack
 from handlers.screen import (
@@ -19,8 +19,8 @@ from handlers.screen import (
     join_paragraphs,
     to_plain_text,
 )
-from handlers.voting.words import format_title, format_vote_number
-from handlers.words import bold, home_button, small
+from handlers.voting.words import as_links, format_numbered_title, format_title
+from handlers.words import bold, home_button
 from models.voting.queries.ballot import BallotState, Line, Vote
 from models.voting.rules.motion import ABSTAIN, NO, YES, Form, Method, Receipt
 from models.voting.tables import MotionState
@@ -90,7 +90,7 @@ def format_ballot_choice(state: BallotState, marks: Sequence[str], t: Translator
         )
     if len(names) == 1:
         return names[0]
-    return join_lines(*(Markup("• {}").format(name) for name in names))
+    return join_lines(*names)
 
 
 def list_secondary_ballot_buttons(
@@ -217,23 +217,25 @@ def _offer_next_vote(
 
 def ask_unit(state: BallotState, votes: Sequence[Line], t: Translator) -> Screen:
     """Ask somebody who votes for several units which one they mean."""
-    first = next((line for line in votes if not line.voted), None)
-    rows = tuple(
-        (
-            button(
-                shorten_label("✅" if line.voted else "⬜", line.name),
-                "ballot.show",
-                state.motion_id,
-                line.unit_id,
-                style="primary" if line is first else "",
-            ),
+    entries = tuple(
+        Entry(
+            line.name,
+            status=Status(t("recorded"), "good")
+            if line.voted
+            else Status(t("not voted yet"), "waiting"),
+            to=pack("ballot.show", state.motion_id, line.unit_id),
         )
         for line in votes
     )
-    question = t("Each unit has a vote of its own. Please choose the unit.")
+    onward = [
+        (button(t("🗳 Vote"), "ballot.show", state.motion_id, line.unit_id, style="primary"),)
+        for line in votes
+        if not line.voted
+    ]
+    body = t("Each unit has a vote of its own. Please choose the unit.")
     return compose(
-        replace(describe_motion(state, t), question=question),
-        (*rows, *_offer_tellers_count(state, t), *list_secondary_ballot_buttons(state, t)),
+        replace(describe_motion(state, t), body=body, entries=entries),
+        (*onward[:1], *_offer_tellers_count(state, t), *list_secondary_ballot_buttons(state, t)),
         route=pack("ballot.show", state.motion_id),
         topic=make_ballot_topic(state),
     )
@@ -314,52 +316,48 @@ def explain_secrecy(
         "🔒 The other units, the head of the cluster and the secretary cannot see what a "
         "unit has chosen."
     )
-    body = join_paragraphs(promise, *_list_promises(t), *_list_limits(t, by_page=by_page))
+    entries = (*_list_promises(t), *_list_limits(t, by_page=by_page))
     back = button(t("Back to the ballot"), "ballot.show", state.motion_id, unit_id, style="primary")
     return compose(
-        Layout(t("Secret ballot"), body=body),
+        Layout(t("Secret ballot"), body=promise, entries=entries),
         ((back,), *list_secondary_ballot_buttons(state, t)),
         route=pack("ballot.about", state.motion_id, unit_id),
         topic=make_ballot_topic(state),
     )
 
 
-def _list_promises(t: Translator) -> tuple[Markup, ...]:
-    return (
-        t(
-            "• Each ballot is sealed (encrypted) at once. Nobody sees any result before the vote "
-            "ends. Until then a unit may vote again; the last ballot counts."
-        ),
-        t(
-            "• When the vote ends, all ballots are opened together, mixed and counted, and the key "
-            "is destroyed. After that, nothing that is stored connects a ballot with a unit."
-        ),
+def _list_promises(t: Translator) -> tuple[Entry, ...]:
+    sealed = t(
+        "Each ballot is sealed (encrypted) at once. Nobody sees any result before the vote "
+        "ends. Until then a unit may vote again; the last ballot counts."
     )
+    mixed = t(
+        "When the vote ends, all ballots are opened together, mixed and counted, and the key "
+        "is destroyed. After that, nothing that is stored connects a ballot with a unit."
+    )
+    return Entry(sealed), Entry(mixed)
 
 
-def _list_limits(t: Translator, *, by_page: bool) -> tuple[Markup, ...]:
-    return (
-        bold(t("Limits that should be known")),
+def _list_limits(t: Translator, *, by_page: bool) -> tuple[Entry, ...]:
+    server = (
         t(
-            "• At the moment of a press, the server knows whose browser it is. If this page was "
+            "At the moment of a press, the server knows whose browser it is. If this page was "
             "opened inside Zalo, Zalo could read it, too: please open it in a browser. Whoever has "
             "full control of the server while the vote is under way could interfere."
         )
         if by_page
         else t(
-            "• At the moment of a press, the bot's server and the messaging platform (Telegram) "
+            "At the moment of a press, the bot's server and the messaging platform (Telegram) "
             "know which account presses. Whoever has full control of the server while the vote is "
             "under way could interfere."
-        ),
-        t(
-            "• With few units, or where all vote alike, the choices may be inferred from the "
-            "result."
-        ),
-        t(
-            "• Which units have voted and which have not is known to the whole cluster. Please "
-            "take no pictures of the ballot on the screen."
-        ),
+        )
     )
+    few = t("With few units, or where all vote alike, the choices may be inferred from the result.")
+    turnout = t(
+        "Which units have voted and which have not is known to the whole cluster. Please "
+        "take no pictures of the ballot on the screen."
+    )
+    return Entry(server, heading=t("Limits that should be known")), Entry(few), Entry(turnout)
 
 
 # -- a session's motions ---------------------------------------------------------------------------
@@ -374,40 +372,50 @@ def render_ballots(
     now: datetime,
     t: Translator,
 ) -> Screen:
-    """List a session's opened motions; those that still take votes come first, with buttons."""
+    """List a session's opened motions; while some take votes, the ended ones are folded."""
     states = sorted(states, key=lambda ballot: not ballot.takes(now))
     current_page = select_page(states, page, PER_PAGE, "ballot.list", session_id)
-    first = next((state for state, line in votes if not line.voted), None)
     open_now = [ballot for ballot in current_page.rows if ballot.takes(now)]
-    folded = [
-        _format_motion(ballot, now, t)
-        for ballot in current_page.rows
-        if open_now and not ballot.takes(now)
-    ]
-    listed = join_lines(
-        *(_format_motion(ballot, now, t) for ballot in open_now or current_page.rows)
-    )
-    label = t("Ended motions (%(count)s)", count=len(folded))
+    ended = [_describe_row(ballot, now, t) for ballot in current_page.rows if not ballot.takes(now)]
+    folded = join_lines(*(entry.to_text() for entry in ended if open_now))
     layout = Layout(
         title,
-        body=join_paragraphs(_describe_progress(states, votes, t), listed),
-        details=Details(label, join_lines(*folded)) if folded else None,
+        body=_describe_progress(states, votes, t),
+        entries=tuple([_describe_row(ballot, now, t) for ballot in open_now] or ended),
+        details=Details(t("Ended motions (%(count)s)", count=len(ended)), folded),
     )
-    rows = tuple(
-        (_make_motion_button(ballot, now, primary=ballot is first),) for ballot in open_now
+    onward = [
+        (button(t("🗳 Vote"), "ballot.show", state.motion_id, style="primary"),)
+        for state, line in votes
+        if not line.voted
+    ]
+    results = button(t("📊 Results"), "results.list", session_id) if ended else None
+    rows = (
+        *onward[:1],
+        *current_page.turning,
+        *as_links(results),
+        (replace(home_button(t), role="back"),),
     )
-    results = button(t("📊 Results"), "results.list", session_id)
-    return compose(
-        layout,
-        (
-            *rows,
-            *current_page.turning,
-            *(((results,),) if len(open_now) < len(current_page.rows) else ()),
-            (home_button(t),),
-        ),
-        route=current_page.route,
-        topic=f"session:{session_id}",
-    )
+    return compose(layout, rows, route=current_page.route, topic=f"session:{session_id}")
+
+
+def _describe_row(state: BallotState, now: datetime, t: Translator) -> Entry:
+    label = format_numbered_title(state, state.title, state.round, t, 300)
+    status, to = _describe_own_state(state, now, t), pack("ballot.show", state.motion_id)
+    return Entry(label, status=status, to=to, short=to_plain_text(label, LABEL))
+
+
+def _describe_own_state(state: BallotState, now: datetime, t: Translator) -> Status:
+    if not state.takes(now):
+        return Status(t("ended"))
+    if state.form is Form.PAPER:
+        return Status(t("paper ballots"))
+    if not state.mine:
+        return Status(t("voted on by others"))
+    if not all(line.voted for line in state.mine):
+        return Status(t("not voted yet"), "waiting")
+    by_hand = any(line.by_hand for line in state.mine)
+    return Status(t("entered by raised hand") if by_hand else t("recorded"), "good")
 
 
 def _describe_progress(
@@ -430,36 +438,6 @@ def _count_votes(votes: Sequence[Vote], t: Translator) -> Markup:
     return join_lines(cast, by_hand, in_writing)
 
 
-def _choose_sign(state: BallotState, now: datetime) -> str:
-    if not state.takes(now):
-        return "🏁"
-    if not state.mine or state.form is Form.PAPER:
-        return "▫️"
-    if not all(line.voted for line in state.mine):
-        return "⬜"
-    return "✋" if any(line.by_hand for line in state.mine) else "✅"
-
-
-def _format_motion(state: BallotState, now: datetime, t: Translator) -> Markup:
-    status = {
-        "🏁": t("ended"),
-        "▫️": t("voted on by others"),
-        "✅": t("recorded"),
-        "✋": t("entered by raised hand"),
-        "⬜": t("not voted yet"),
-    }[_choose_sign(state, now)]
-    if state.form is Form.PAPER and state.takes(now):
-        status = t("paper ballots")
-    sign, title = _choose_sign(state, now), format_title(state.title, state.round, t)
-    return Markup("{} {}. {} – {}").format(sign, format_vote_number(state), title, small(status))
-
-
-def _make_motion_button(state: BallotState, now: datetime, *, primary: bool) -> Button:
-    label = shorten_label(_choose_sign(state, now), f"{format_vote_number(state)}. {state.title}")
-    style = "primary" if primary else ""
-    return button(label, "ballot.show", state.motion_id, style=style)
-
-
 # -- the letter -----------------------------------------------------------------------------------
 
 
@@ -473,29 +451,26 @@ def render_opening_letter(
     """Announce opened votes: which motions, until when, and a button to vote."""
     closes_at = min(state.closes_at for state in states if state.closes_at)
     done = sum(line.voted for _, line in votes)
-    body = join_lines(
-        join_lines(*(_format_opened_motion(ballot, t) for ballot in states[:PER_PAGE])),
-        len(states) > PER_PAGE
-        and t.n(
-            "And %(count)s more motion.", "And %(count)s more motions.", len(states) - PER_PAGE
-        ),
-    )
+    entries = [
+        Entry(
+            format_numbered_title(ballot, ballot.title, ballot.round, t, 300),
+            note=describe_voting_method(ballot.form, t) if ballot.secret else "",
+        )
+        for ballot in states[:PER_PAGE]
+    ]
+    if more := len(states[PER_PAGE:]):
+        entries.append(
+            Entry(t.n("And %(count)s more motion.", "And %(count)s more motions.", more))
+        )
     until = t("Votes are taken until %(when)s.", when=t.moment(closes_at))
     return compose(
         Layout(
             t("Voting has been opened: %(title)s", title=title),
-            body=body,
+            entries=tuple(entries),
             footnote=join_lines(until, _count_votes(votes, t)),
         ),
         ((_make_vote_button(states, done == len(votes), t),),),
         tells=tuple(tells.items()),
-    )
-
-
-def _format_opened_motion(state: BallotState, t: Translator) -> Markup:
-    secret = Markup(" – {}").format(describe_voting_method(state.form, t)) if state.secret else ""
-    return Markup("{}. {}{}").format(
-        format_vote_number(state), format_title(state.title, state.round, t), secret
     )
 
 
@@ -509,6 +484,5 @@ def _make_vote_button(states: Sequence[BallotState], done: bool, t: Translator) 
 
 def render_ended_letter(title: str, session_id: int, t: Translator) -> Screen:
     """Render the announcement once none of its votes is open any more."""
-    text = t("The voting has ended: <b>%(title)s</b>.", title=title)
-    label = t("🗳 See the motions")
-    return Screen(text, ((button(label, "ballot.list", session_id),),))
+    motions = button(t("🗳 See the motions"), "ballot.list", session_id)
+    return compose(Layout(title, status=Status(t("Voting has ended"))), ((motions,),))

@@ -137,16 +137,17 @@ def _compose_papers(
 ) -> Screen:
     """Add the papers to a screen: as a list whose rows are buttons, and as a table for a PC."""
     key = (progress.dossier.cluster_id, progress.dossier.year)
-    kinds = [check.paper.kind for check in progress.checks]
-    papers = [button(name_paper(kind, t), "dossier.paper", *key, kind.value) for kind in kinds]
     entries = tuple(
-        replace(describe_paper(progress, check, t), to=link.to)
-        for check, link in zip(progress.checks, papers, strict=True)
+        replace(
+            describe_paper(progress, check, t),
+            to=pack("dossier.paper", *key, check.paper.kind.value),
+        )
+        for check in progress.checks
     )
     columns = tuple(to_plain_text(title) for title in (t("Paper"), t("State"), t("Remarks")))
     return compose(
         replace(layout, entries=entries, section=progress.dossier.cluster_name),
-        (rows[0], *split_into_rows(papers, LINKS_PER_ROW), *rows[1:]),
+        rows,
         table=Table(columns, tuple(map(_tabulate_entry, entries))),
         topic=make_topic(*key),
         **fields,

@@ -1,20 +1,23 @@
 """An election's screens: who was elected, for which term, and what recording it does."""
 
+from dataclasses import replace
 from datetime import date
 
 from markupsafe import Markup
 
 from handlers.i18n import Translator
+from handlers.layout import Layout
 from handlers.route import pack
 from handlers.screen import (
     Button,
     Rows,
     Screen,
     button,
+    compose,
     join_lines,
-    join_paragraphs,
 )
-from handlers.words import bold, home_button, office_name, small
+from handlers.voting.words import as_links, list_exits
+from handlers.words import bold, office_name
 from models.people.tables import Office
 from models.voting.queries.election import Election, TermState, eve
 
@@ -31,18 +34,39 @@ def format_term(from_on: date, to_on: date, t: Translator) -> Markup:
 
 def render_election(found: Election, tomorrow: date, t: Translator) -> Screen:
     """Show who was elected and, to the head, the term that is to be recorded."""
-    text = join_paragraphs(
-        _format_heading(found, t),
-        _describe_recorded_term(found.recorded, t)
-        if found.recorded
-        else _describe_pending_term(found, t),
-    )
-    return Screen(
-        text,
+    return compose(
+        _add_term(_describe_winner(found, t), found, t),
         (*_list_term_buttons(found, tomorrow, t), *_list_exits(found, t)),
         route=_make_route(found),
         topic=f"election:{found.motion_id}",
     )
+
+
+def _describe_winner(election: Election, t: Translator) -> Layout:
+    office = office_name(election.office, election.kind, t)
+    votes = t("Votes: %(votes)s of %(cast)s valid", votes=election.votes, cast=election.cast)
+    return Layout(
+        t("Elected as %(office)s: %(unit)s", office=office, unit=election.unit_name),
+        context="" if election.votes is None else votes,
+        section=t("Result of the election"),
+    )
+
+
+def _add_term(layout: Layout, election: Election, t: Translator) -> Layout:
+    term = election.recorded or election
+    days = t("Term: %(days)s", days=format_term(term.from_on, term.to_on, t))
+    if election.recorded:
+        footnote = t("The term is recorded. The office begins and ends by itself on these days.")
+        return replace(layout, body=days, footnote=footnote)
+    if not election.may_run:
+        return replace(layout, body=t("The head of the cluster has not recorded the term yet."))
+    body = join_lines(
+        bold(days),
+        *(_warn_of_shortened_term(other, election, t) for other in election.shortened),
+        election.secretary and t("Secretary unit: %(unit)s", unit=election.secretary),
+        _describe_handover(election, t),
+    )
+    return replace(layout, body=body, footnote=t("All units are told once the term is recorded."))
 
 
 def _make_route(election: Election) -> str:
@@ -53,42 +77,6 @@ def _make_route(election: Election) -> str:
         election.motion_id,
         encode_day(election.from_on),
         encode_day(election.to_on),
-    )
-
-
-def _format_heading(election: Election, t: Translator) -> Markup:
-    return join_paragraphs(
-        join_lines(bold(t("🗳 Result of the election")), small(election.cluster_name)),
-        join_lines(
-            t(
-                "Elected as %(office)s: <b>%(unit)s</b>",
-                office=office_name(election.office, election.kind, t),
-                unit=election.unit_name,
-            ),
-            election.votes is not None
-            and t("Votes: %(votes)s of %(cast)s valid", votes=election.votes, cast=election.cast),
-        ),
-    )
-
-
-def _describe_recorded_term(term: TermState, t: Translator) -> Markup:
-    return join_lines(
-        t("Term: %(days)s", days=format_term(term.from_on, term.to_on, t)),
-        small(t("The term is recorded. The office begins and ends by itself on these days.")),
-    )
-
-
-def _describe_pending_term(election: Election, t: Translator) -> Markup:
-    if not election.may_run:
-        return t("The head of the cluster has not recorded the term yet.")
-    return join_paragraphs(
-        join_lines(
-            bold(t("Term: %(days)s", days=format_term(election.from_on, election.to_on, t))),
-            *(_warn_of_shortened_term(term, election, t) for term in election.shortened),
-            election.secretary and t("Secretary unit: %(unit)s", unit=election.secretary),
-            _describe_handover(election, t),
-        ),
-        small(t("All units are told once the term is recorded.")),
     )
 
 
@@ -115,14 +103,11 @@ def _list_term_buttons(election: Election, tomorrow: date, t: Translator) -> Row
     shorten = int(bool(election.shortened))
     args = (election.motion_id, first, last, shorten)
     label = t("✅ Record the term from %(day)s", day=t.date(election.from_on))
-    rows: list[tuple[Button, ...]] = [(button(label, "election.record", *args, style="primary"),)]
-    if election.from_on != tomorrow:
-        days = (encode_day(tomorrow), last)
-        rows.append(
-            (button(t("⏩ Take office at once"), "election.days", election.motion_id, *days),)
-        )
-    rows.append((button(t("🗓 Type other days"), "election.other", election.motion_id),))
-    return tuple(rows)
+    days = (encode_day(tomorrow), last)
+    at_once = button(t("⏩ Take office at once"), "election.days", election.motion_id, *days)
+    other = button(t("🗓 Type other days"), "election.other", election.motion_id)
+    links = as_links(at_once if election.from_on != tomorrow else None, other)
+    return ((button(label, "election.record", *args, style="primary"),), *links)
 
 
 def _list_exits(election: Election, t: Translator) -> Rows:
@@ -133,26 +118,22 @@ def _list_exits(election: Election, t: Translator) -> Rows:
         )
         rows.append((handover,))
     back = button(t("◀️ Result of the vote"), "results.show", election.motion_id)
-    return (*rows, (back, home_button(t)))
+    return (*rows, list_exits(back, t))
 
 
 def ask_term(found: Election, t: Translator) -> Screen:
     """Ask for the first and the last day of the term."""
-    text = join_paragraphs(
-        _format_heading(found, t),
-        bold(t("Please type the first and the last day of the term.")),
-        small(
-            t(
-                "For example: %(first)s - %(last)s",
-                first=t.date(found.from_on),
-                last=t.date(found.to_on),
-            )
-        ),
+    example = t(
+        "For example: %(first)s - %(last)s", first=t.date(found.from_on), last=t.date(found.to_on)
     )
-    back = button(t("◀️ Back"), "election.show", found.motion_id)
-    return Screen(
-        text,
-        ((back, home_button(t)),),
+    question = t("Please type the first and the last day of the term.")
+    layout = replace(
+        _describe_winner(found, t), question=question, footnote=example, placeholder=example
+    )
+    exits = list_exits(button(t("◀️ Back"), "election.show", found.motion_id), t)
+    return compose(
+        layout,
+        (exits,),
         route=pack("election.other", found.motion_id),
         asks=pack("election.typed", found.motion_id),
     )
@@ -160,13 +141,11 @@ def ask_term(found: Election, t: Translator) -> Screen:
 
 def render_election_letter(found: Election, term: TermState, t: Translator) -> Screen:
     """Announce the elected unit and its recorded term."""
-    text = join_paragraphs(
-        join_lines(bold(t("ELECTION RESULT")), small(found.cluster_name)),
-        t(
-            "The conference has elected %(unit)s as %(office)s, %(days)s.",
-            unit=term.unit_name,
-            office=office_name(found.office, found.kind, t),
-            days=format_term(term.from_on, term.to_on, t),
-        ),
+    body = t(
+        "The conference has elected %(unit)s as %(office)s, %(days)s.",
+        unit=term.unit_name,
+        office=office_name(found.office, found.kind, t),
+        days=format_term(term.from_on, term.to_on, t),
     )
-    return Screen(text, ((button(t("See the election"), "election.show", found.motion_id),),))
+    layout = Layout(t("Result of the election"), context=found.cluster_name, body=body)
+    return compose(layout, ((button(t("See the election"), "election.show", found.motion_id),),))

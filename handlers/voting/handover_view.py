@@ -19,7 +19,8 @@ from handlers.screen import (
     split_into_rows,
     to_plain_text,
 )
-from handlers.words import bold, home_button, office_name, small
+from handlers.voting.words import as_links, list_exits
+from handlers.words import home_button, office_name
 from handlers.year.calendar_words import announce_next_head_term
 from models.people.access import Seat
 from models.people.tables import Office
@@ -62,7 +63,7 @@ def show_handover(
 
     `onward` leads the new head into her year; `first_day` is that of her term, while it lies ahead.
     """
-    ticks = _list_ticks(found, t)
+    may_tick = found.gives and not found.done
     layout = Layout(
         _name_handover(found.year, t),
         context=found.cluster_name,
@@ -72,25 +73,16 @@ def show_handover(
             join_lines(_name_sides(found, t), _describe_confirmations(found, t)),
         ),
         entries=tuple(
-            Entry(
-                _name_line(number, line, t),
-                status=_find_status(line, t),
-                note=to_plain_text(line.note, TEXT_LENGTH),
-                to=ticks[number - 1].to if ticks else "",
-            )
+            _offer_tick(found, number, line, t) if may_tick else _describe_line(number, line, t)
             for number, line in enumerate(found.lines, 1)
         ),
     )
     main = _find_main_button(found, t) or onward
-    buttons = [
-        *([main] if main else []),
-        *ticks,
-        *_list_other_buttons(found, t),
-        *([undo] if undo else []),
-    ]
+    record, home = list_record_and_home_buttons(found, t)
+    links = as_links(*_list_other_buttons(found, t), undo, record)
     return compose(
         layout,
-        (*split_into_rows(buttons, 1), list_record_and_home_buttons(found, t)),
+        (*([(main,)] if main else []), *links, (replace(home, role="back"),)),
         route=pack("handover.show", found.cluster_id, found.year),
         topic=f"handover:{found.handover_id}",
     )
@@ -103,7 +95,7 @@ def list_record_and_home_buttons(found: HandoverState, t: Translator) -> tuple[B
 
 
 def _name_handover(year: int, t: Translator) -> Markup:
-    return t("🤝 Handover of the year %(year)s", year=year)
+    return t("Handover of the year %(year)s", year=year)
 
 
 def _name_sides(state: HandoverState, t: Translator) -> Markup:
@@ -112,11 +104,6 @@ def _name_sides(state: HandoverState, t: Translator) -> Markup:
         t("Hands over (%(office)s): <b>%(unit)s</b>", office=office, unit=state.outgoing),
         t("Takes over: <b>%(unit)s</b>", unit=state.incoming),
     )
-
-
-def _format_heading(state: HandoverState, t: Translator) -> Markup:
-    title = bold(_name_handover(state.year, t))
-    return join_lines(title, small(state.cluster_name), _name_sides(state, t))
 
 
 def _name_line(number: int, line: Line, t: Translator) -> str:
@@ -129,9 +116,14 @@ def _find_status(line: Line, t: Translator) -> Status:
     return Status(t("Not handed over"), "neutral" if line.note else "waiting")
 
 
-def _format_line(number: int, line: Line, t: Translator) -> Markup:
+def _describe_line(number: int, line: Line, t: Translator) -> Entry:
     note = to_plain_text(line.note, TEXT_LENGTH)
-    return Entry(_name_line(number, line, t), status=_find_status(line, t), note=note).to_text()
+    return Entry(_name_line(number, line, t), status=_find_status(line, t), note=note)
+
+
+def _offer_tick(state: HandoverState, number: int, line: Line, t: Translator) -> Entry:
+    to = pack("handover.tick", state.handover_id, number - 1, int(not line.given))
+    return replace(_describe_line(number, line, t), status=None, to=to, selected=line.given)
 
 
 def _describe_confirmations(state: HandoverState, t: Translator) -> Markup:
@@ -177,22 +169,6 @@ def _offer_invitation(state: HandoverState, t: Translator) -> Button:
     return button(t("👥 Invite the next head"), "handover.invite", state.handover_id)
 
 
-def _list_ticks(state: HandoverState, t: Translator) -> list[Button]:
-    """Return a button for each line, while the reader may change the list."""
-    if state.done or not state.gives:
-        return []
-    return [
-        button(
-            f"{'☑️' if line.given else '⬜'} {_name_line(place + 1, line, t)}",
-            "handover.tick",
-            state.handover_id,
-            place,
-            int(not line.given),
-        )
-        for place, line in enumerate(state.lines)
-    ]
-
-
 def _list_other_buttons(state: HandoverState, t: Translator) -> Iterator[Button]:
     if state.done:
         yield button(t("📄 Handover minutes"), "handover.minutes", state.cluster_id, state.year)
@@ -212,33 +188,46 @@ def _list_other_buttons(state: HandoverState, t: Translator) -> Iterator[Button]
 
 def ask_why_not_handed_over(found: HandoverState, t: Translator) -> Screen:
     """Ask why some lines are not handed over."""
-    text = join_paragraphs(
-        _format_heading(found, t),
-        join_lines(*(_format_line(number, line, t) for number, line in enumerate(found.lines, 1))),
-        bold(t("Please type the number of the line and the reason, one line each.")),
-        small(t("For example: 6 = no reply has been received yet. A dash takes the words away.")),
+    layout = Layout(
+        _name_handover(found.year, t),
+        entries=tuple(
+            _describe_line(number, line, t) for number, line in enumerate(found.lines, 1)
+        ),
+        question=t("Please type the number of the line and the reason, one line each."),
+        footnote=t("For example: 6 = no reply has been received yet. A dash takes the words away."),
+        placeholder=t("Type the reason"),
     )
-    return _compose_question(found, text, "handover.note", "handover.noted", t)
+    return _compose_question(found, layout, "handover.note", "handover.noted", t)
 
 
 def ask_extra_handover_item(found: HandoverState, t: Translator) -> Screen:
     """Ask what else is handed over."""
-    text = join_paragraphs(
-        _format_heading(found, t),
-        bold(t("Please type what else is handed over, in a few words.")),
-    )
-    return _compose_question(found, text, "handover.more", "handover.added", t)
+    question = t("Please type what else is handed over, in a few words.")
+    layout = Layout(_name_handover(found.year, t), question=question, placeholder=t("Wording"))
+    return _compose_question(found, layout, "handover.more", "handover.added", t)
 
 
 def _compose_question(
-    state: HandoverState, text: Markup, route: str, asks: str, t: Translator
+    state: HandoverState, layout: Layout, route: str, asks: str, t: Translator
 ) -> Screen:
     back = button(t("◀️ Back to the list"), "handover.show", state.cluster_id, state.year)
-    return Screen(
-        text,
-        ((back, home_button(t)),),
+    return compose(
+        layout,
+        (list_exits(back, t),),
         route=pack(route, state.handover_id),
         asks=pack(asks, state.handover_id),
+    )
+
+
+def _compose_letter(state: HandoverState, body: str, style: str, t: Translator) -> Screen:
+    layout = Layout(
+        _name_handover(state.year, t),
+        context=state.cluster_name,
+        body=join_paragraphs(_name_sides(state, t), body),
+    )
+    label = t("🤝 Open the handover list")
+    return compose(
+        layout, ((button(label, "handover.show", state.cluster_id, state.year, style=style),),)
     )
 
 
@@ -305,13 +294,13 @@ def ask_successor(
         body=t("The election chose nobody. Hold it again, or choose the unit that was assigned.")
         if after_vote
         else t("No election is recorded. Choose the unit that was agreed on or assigned."),
-        question=t("Which unit is the head in %(year)s?", year=year + 1),
+        context=t("Which unit is the head in %(year)s?", year=year + 1),
+        entries=tuple(
+            Entry(name, to=pack("handover.successor", cluster_id, year, unit_id))
+            for unit_id, name in outlook.units.items()
+        ),
     )
-    units = [
-        button(name, "handover.successor", cluster_id, year, unit_id)
-        for unit_id, name in outlook.units.items()
-    ]
-    rows = split_into_rows([*units, home_button(t)], 1)
+    rows = ((replace(home_button(t), role="back"),),)
     route, topic = pack("handover.show", cluster_id, year), f"cluster:{cluster_id}"
     return compose(layout, rows, route=route, topic=topic)
 
@@ -381,32 +370,20 @@ def render_head_withdrawn_notice(seat: Seat, year: int, unit: str, t: Translator
 
 def draw_given_letter(found: HandoverState, t: Translator) -> Screen:
     """Ask the incoming head to confirm, now that the outgoing one has."""
-    text = join_paragraphs(
-        _format_heading(found, t),
-        t(
-            "%(outgoing)s has confirmed the handover. %(incoming)s is kindly asked to check the "
-            "list and to confirm.",
-            outgoing=found.outgoing,
-            incoming=found.incoming,
-        ),
+    body = t(
+        "%(outgoing)s has confirmed the handover. %(incoming)s is kindly asked to check the "
+        "list and to confirm.",
+        outgoing=found.outgoing,
+        incoming=found.incoming,
     )
-    label = t("🤝 Open the handover list")
-    open_list = button(label, "handover.show", found.cluster_id, found.year, style="primary")
-    return Screen(text, ((open_list,),))
+    return _compose_letter(found, body, "primary", t)
 
 
 def draw_done_letter(found: HandoverState, t: Translator) -> Screen:
     """Tell a member that both units have confirmed the handover."""
-    given = sum(line.given for line in found.lines)
-    text = join_paragraphs(
-        _format_heading(found, t),
-        t(
-            "Both units have confirmed the handover: %(given)s of %(all)s lines handed over.",
-            given=given,
-            all=len(found.lines),
-        ),
+    body = t(
+        "Both units have confirmed the handover: %(given)s of %(all)s lines handed over.",
+        given=sum(line.given for line in found.lines),
+        all=len(found.lines),
     )
-    open_list = button(
-        t("🤝 Open the handover list"), "handover.show", found.cluster_id, found.year
-    )
-    return Screen(text, ((open_list,),))
+    return _compose_letter(found, body, "", t)

@@ -9,7 +9,7 @@ from handlers.i18n import Translator
 from handlers.layout import Layout
 from handlers.route import pack
 from handlers.screen import Button, Screen, button, compose, split_into_rows, to_plain_text
-from handlers.voting.words import format_title, make_choice_button
+from handlers.voting.words import as_links, format_title, make_choice_button
 from models.voting.queries.hands import ShowOfHands
 from models.voting.queries.running import OnRoll
 from models.voting.rules.motion import ABSTAIN, NO, YES, Method, Option
@@ -88,9 +88,14 @@ def draw_hands(
     ]
     done = button(t("Done"), "voting.follow", motion_id, style="" if enter_remaining else "primary")
     back = button(t("◀️ Back"), "voting.follow", motion_id, role="back")
+    departure = state.meeting_id and button(
+        t("A unit has left"), "rollcall.there", state.meeting_id, 0
+    )
     rows = (
         *split_into_rows(switches, 3),
-        *split_into_rows([*units, *enter_remaining, done, back], 1),
+        *split_into_rows([*units, *enter_remaining, done], 1),
+        *as_links(departure or None),
+        (back,),
     )
     route = pack("hands.show", motion_id, answer)
     return compose(layout, rows, route=route, topic=f"votes:{motion_id}")
@@ -103,6 +108,10 @@ def _draw_unit(
     if unit.voted and hand is None:
         label = t("%(unit)s: voted itself", unit=label)
         return button(label, "hands.show", state.board.progress.motion_id, answer, role="option")
+    if hand and unit.unit_id not in state.there:  # its hand can only be removed
+        label = t("%(unit)s has left: remove its hand", unit=label)
+        args = (state.board.progress.motion_id, (*hand.marks, NO_OPTION)[0], unit.unit_id, 0)
+        return button(label, "hands.set", *args, role="option")
     if unit.unit_id in state.board.marking:
         label = t("%(unit)s: is voting itself", unit=label)
     is_raised = hand is not None and answer in (hand.marks or [NO_OPTION])

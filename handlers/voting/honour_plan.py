@@ -8,7 +8,7 @@ from handlers.screen import Screen
 from handlers.turn import Turn
 from handlers.voting import honour_plan_view as view
 from handlers.voting import opening
-from handlers.voting.conference.screen import redraw_step
+from handlers.voting.conference.screen import draw_step, load_meeting_step, redraw_step
 from handlers.voting.honour_year_view import render_planned_honours, render_proposals
 from handlers.voting.words import make_motion_wording
 from models.criteria.rules.settings import Honour
@@ -19,7 +19,7 @@ from models.voting.actions.honours import propose, set_quota
 from models.voting.queries.honour_plan import HonourPlan, find_due_review, load_plan
 from models.voting.queries.honours import proposals_of, votes_of_year, year_honours
 from models.voting.refusals import NoAgreedTable
-from models.voting.rules.conference import StepKind
+from models.voting.rules.conference import StepKind, StepState
 from models.year.queries.report import dossier_sent
 
 MAX_DIGITS = 2
@@ -75,9 +75,21 @@ def _show_result(turn: Turn, cluster_id: int, year: int, meeting_id: int) -> Scr
     return show_honours(turn, cluster_id, year)
 
 
+def _find_later_step(turn: Turn, meeting_id: int) -> Screen | None:
+    """Return the chair's screen if the browser's Back has led to a choice of a finished step."""
+    if not meeting_id:
+        return None
+    context = load_meeting_step(turn, meeting_id)
+    honours = context.conference.find_step(StepKind.HONOURS)
+    is_over = honours and honours is not context.step and honours.state is StepState.DONE
+    return draw_step(context) if is_over else None
+
+
 @on.show("honours.units")
 def list_units(turn: Turn, cluster_id: int, year: int, meeting_id: int, page: int = 0) -> Screen:
     """List the whole ranking."""
+    if moved_on := _find_later_step(turn, meeting_id):
+        return moved_on
     plan = _require_plan(turn, cluster_id, year, meeting_id)
     return view.render_units(plan, meeting_id, page, turn.t)
 
@@ -85,6 +97,8 @@ def list_units(turn: Turn, cluster_id: int, year: int, meeting_id: int, page: in
 @on.show("honours.row")
 def ask_honour(turn: Turn, cluster_id: int, year: int, unit_id: int, meeting_id: int) -> Screen:
     """Ask which honour a unit is to be proposed for."""
+    if moved_on := _find_later_step(turn, meeting_id):
+        return moved_on
     plan = _require_plan(turn, cluster_id, year, meeting_id)
     row = plan.find_row(unit_id)
     if row is None:

@@ -1,16 +1,20 @@
 """One proposal, the letters about it, and a unit's history."""
 
+from dataclasses import replace
+
 from markupsafe import Markup
 
 from handlers.i18n import Translator
+from handlers.layout import Entry, Layout
 from handlers.paging import select_page
 from handlers.route import pack
 from handlers.screen import (
     Button,
+    Rows,
     Screen,
     button,
+    compose,
     join_lines,
-    join_paragraphs,
 )
 from handlers.voting.honour_words import (
     describe_state,
@@ -18,7 +22,8 @@ from handlers.voting.honour_words import (
     make_topic,
     name_proposed_honour,
 )
-from handlers.words import bold, home_button, quote, small
+from handlers.voting.words import as_links, list_exits
+from handlers.words import bold, home_button, quote
 from models.voting.queries.honours import Proposal
 from models.voting.tables import HonourState
 
@@ -34,52 +39,61 @@ PER_PAGE = 8
 LIVE = frozenset({HonourState.PROPOSED, HonourState.FORWARDED})
 
 
-def _format_heading(proposal: Proposal, t: Translator) -> Markup:
-    vote = format_vote_count(proposal.vote, t)
-    return join_lines(
-        bold(name_proposed_honour(proposal, t)),
-        Markup("{}").format(proposal.unit_name),
-        proposal.rank and t("Rank %(rank)s, year %(year)s", rank=proposal.rank, year=proposal.year),
-        vote and t("Vote: %(vote)s", vote=vote),
-    )
-
-
-def _format_state(proposal: Proposal, t: Translator) -> Markup:
-    return t("State: %(state)s", state=describe_state(proposal, t))
-
-
 def show_proposal(each: Proposal, t: Translator, *, may_run: bool) -> Screen:
     """Show a proposal; the head also gets the buttons that record its outcome."""
-    proposal_id = each.proposal_id
-    rows: list[tuple[Button, ...]] = []
+    proposal_id, links = each.proposal_id, list[Button]()
+    main: Rows = ()
     if may_run and each.state in LIVE:
         label = t("🏅 Record the decision")
-        rows.append((button(label, "honours.decision", proposal_id, style="primary"),))
-        rows.append((button(t("✖️ Not awarded"), "honours.refused", proposal_id),))
-        rows.append((button(t("↩️ Withdraw the proposal"), "honours.back", proposal_id),))
+        main = ((button(label, "honours.decision", proposal_id, style="primary"),),)
+        links.append(button(t("✖️ Not awarded"), "honours.refused", proposal_id))
+        links.append(button(t("↩️ Withdraw the proposal"), "honours.back", proposal_id))
     if may_run:
-        args = (each.cluster_id, each.year, each.unit_id, 0)
-        rows.append((button(t("Add another honour"), "honours.row", *args),))
-    rows.append((button(t("📖 Honours of this unit"), "honours.unit", each.unit_id),))
-    back = button(t("◀️ All honours"), "honours.show", each.cluster_id, each.year)
-    return Screen(
-        join_paragraphs(_format_heading(each, t), _format_state(each, t)),
-        (*rows, (back, home_button(t))),
+        links.append(
+            button(
+                t("Add another honour"), "honours.row", each.cluster_id, each.year, each.unit_id, 0
+            )
+        )
+    links.append(button(t("📖 Honours of this unit"), "honours.unit", each.unit_id))
+    return compose(
+        replace(
+            _describe_proposal(each, t), body=t("State: %(state)s", state=describe_state(each, t))
+        ),
+        (*main, *as_links(*links), list_exits(_back(each.cluster_id, each.year, t), t)),
         route=pack("honours.proposal", proposal_id),
         topic=make_topic(each.cluster_id, each.year),
     )
+
+
+def _describe_proposal(proposal: Proposal, t: Translator) -> Layout:
+    vote = format_vote_count(proposal.vote, t)
+    context = join_lines(
+        proposal.unit_name,
+        proposal.rank and t("Rank %(rank)s, year %(year)s", rank=proposal.rank, year=proposal.year),
+        vote and t("Vote: %(vote)s", vote=vote),
+    )
+    return Layout(name_proposed_honour(proposal, t), context=context, section=t("Honours"))
+
+
+def _list_ways_to_proposal(proposal: Proposal, t: Translator) -> tuple[Button, ...]:
+    return list_exits(button(t("◀️ Back"), "honours.proposal", proposal.proposal_id), t)
 
 
 # -- what the head types ----------------------------------------------------------------------
 
 
 def _compose_question(
-    proposal: Proposal, question: Markup, route: str, asks: str, t: Translator
+    proposal: Proposal, question: Markup, route: str, asks: str, t: Translator, example: str = ""
 ) -> Screen:
-    back = button(t("◀️ Back"), "honours.proposal", proposal.proposal_id)
-    return Screen(
-        join_paragraphs(_format_heading(proposal, t), question),
-        ((back, home_button(t)),),
+    layout = replace(
+        _describe_proposal(proposal, t),
+        question=question,
+        footnote=example,
+        placeholder=example or t("Type the reason"),
+    )
+    return compose(
+        layout,
+        (_list_ways_to_proposal(proposal, t),),
         route=pack(route, proposal.proposal_id),
         asks=pack(asks, proposal.proposal_id),
     )
@@ -87,30 +101,27 @@ def _compose_question(
 
 def ask_award_decision_reference(each: Proposal, t: Translator) -> Screen:
     """Ask for the number, the day and the issuer of the awarding decision."""
-    question = join_lines(
-        bold(t("Please type the decision: number, day, issuer.")),
-        small(t("For example: 231/QĐ-TTg, 14/03/2027, Thủ tướng Chính phủ")),
-    )
-    return _compose_question(each, question, "honours.decision", "honours.decided", t)
+    question = t("Please type the decision: number, day, issuer.")
+    example = t("For example: 231/QĐ-TTg, 14/03/2027, Thủ tướng Chính phủ")
+    return _compose_question(each, question, "honours.decision", "honours.decided", t, example)
 
 
 def confirm_decision(each: Proposal, number: str, day: str, issuer: str, t: Translator) -> Screen:
     """Read the typed decision back before it is recorded."""
-    text = join_paragraphs(
-        _format_heading(each, t),
-        t(
+    layout = replace(
+        _describe_proposal(each, t),
+        body=t(
             "Decision %(number)s of %(day)s, %(issuer)s",
             number=bold(number),
             day=day,
             issuer=issuer,
         ),
-        small(t("To change it, type it again. The unit is told.")),
+        footnote=t("To change it, type it again. The unit is told."),
     )
     yes = button(t("✅ Record the decision"), "honours.award", each.proposal_id, style="primary")
-    back = button(t("◀️ Back"), "honours.proposal", each.proposal_id)
-    return Screen(
-        text,
-        ((yes,), (back, home_button(t))),
+    return compose(
+        layout,
+        ((yes,), _list_ways_to_proposal(each, t)),
         route=pack("honours.deciding", each.proposal_id),
         asks=pack("honours.decided", each.proposal_id),
         kept={"decision": f"{number}; {day}; {issuer}"},
@@ -119,13 +130,13 @@ def confirm_decision(each: Proposal, number: str, day: str, issuer: str, t: Tran
 
 def ask_rejection_reason(each: Proposal, t: Translator) -> Screen:
     """Ask why the honour was not awarded."""
-    question = bold(t("Please type why the unit is not given the honour. The unit is told."))
+    question = t("Please type why the unit is not given the honour. The unit is told.")
     return _compose_question(each, question, "honours.refused", "honours.not_awarded", t)
 
 
 def ask_withdrawal_reason(each: Proposal, t: Translator) -> Screen:
     """Ask why the proposal is withdrawn."""
-    question = bold(t("Please type why the proposal is withdrawn. The unit is told."))
+    question = t("Please type why the proposal is withdrawn. The unit is told.")
     return _compose_question(each, question, "honours.back", "honours.withdrawn", t)
 
 
@@ -134,13 +145,13 @@ def ask_withdrawal_reason(each: Proposal, t: Translator) -> Screen:
 
 def render_honour_letter(each: Proposal, cluster_name: str, t: Translator) -> Screen:
     """Tell a unit that its proposal was made, sent on, decided or withdrawn."""
-    text = join_paragraphs(
-        join_lines(bold(t("HONOURS %(year)s", year=each.year)), small(cluster_name)),
-        t("To: %(unit)s", unit=each.unit_name),
-        _describe_news(each, cluster_name, t),
+    layout = Layout(
+        t("Honours of %(year)s", year=each.year),
+        context=each.unit_name,
+        body=_describe_news(each, cluster_name, t),
     )
     see_proposals = button(t("See the proposals"), "honours.show", each.cluster_id, each.year)
-    return Screen(text, ((see_proposals,),))
+    return compose(layout, ((see_proposals,),))
 
 
 def _describe_news(proposal: Proposal, cluster_name: str, t: Translator) -> Markup:
@@ -180,27 +191,18 @@ def render_history(
 ) -> Screen:
     """List a unit's proposals and honours over the years."""
     current_page = select_page(rows, page, PER_PAGE, "honours.unit", unit_id)
-    text = join_paragraphs(
-        join_lines(bold(t("📖 Honours of this unit")), Markup("{}").format(name)),
-        join_lines(*(_format_history_line(proposal, t) for proposal in current_page.rows))
-        if rows
-        else t("No proposal has been recorded for this unit."),
+    layout = Layout(
+        t("Honours of this unit"),
+        context=name,
+        body="" if rows else t("No proposal has been recorded for this unit."),
+        entries=tuple(
+            Entry(
+                name_proposed_honour(proposal, t),
+                str(proposal.year),
+                note=describe_state(proposal, t),
+            )
+            for proposal in current_page.rows
+        ),
     )
-    back = [
-        button(t("◀️ All honours"), "honours.show", proposal.cluster_id, proposal.year)
-        for proposal in rows[:1]
-    ]
-    return Screen(
-        text,
-        (*current_page.turning, (*back, home_button(t))),
-        route=current_page.route,
-    )
-
-
-def _format_history_line(proposal: Proposal, t: Translator) -> Markup:
-    params = {
-        "year": proposal.year,
-        "honour": name_proposed_honour(proposal, t),
-        "state": describe_state(proposal, t),
-    }
-    return t("• %(year)s: %(honour)s, %(state)s", **params)
+    exits = list_exits(_back(rows[0].cluster_id, rows[0].year, t), t) if rows else (home_button(t),)
+    return compose(layout, (*current_page.turning, exits), route=current_page.route)

@@ -19,23 +19,24 @@ from handlers.screen import (
     button,
     compose,
     join_lines,
-    join_paragraphs,
     split_into_rows,
     to_plain_text,
 )
 from handlers.voting.voters_view import list_voter_lines
 from handlers.voting.words import (
+    as_links,
     describe_presence,
     describe_required_majority,
     describe_required_turnout,
     describe_voting_duration,
+    format_numbered_title,
     format_title,
     format_vote_number,
     list_agenda_and_home_links,
+    list_exits,
     make_choice_button,
     name_form_in_sentence,
 )
-from handlers.words import bold, home_button, small
 from models.shared.days import local_date
 from models.voting.queries.opening import MotionToOpen, Opening
 from models.voting.rules.motion import FEW, PRESETS, Absent, Form, MotionKind, QuorumOn
@@ -76,6 +77,25 @@ def list_warnings(
         *_warn_of_both_offices(chosen, t),
         *_warn_of_expired_rules(chosen, now, t),
     ]
+
+
+def _list_warning_rows(
+    state: Opening, chosen: Sequence[MotionToOpen], now: datetime, t: Translator
+) -> list[Entry]:
+    """Return the warnings as rows; those that can be repaired lead there."""
+    agenda, voters = (
+        pack("agenda.show", state.session_id, 0),
+        pack("agenda.voters", state.session_id, 0),
+    )
+    rows = []
+    for sentence in list_warnings(state, chosen, now, t):
+        row = Entry(sentence.removeprefix("⚠️ "), warns=True)
+        if sentence in (*_warn_of_incomplete(state, t), *_warn_of_expired_rules(chosen, now, t)):
+            row = replace(row, to=agenda, action=t("Correct"), short=t("Correct the item"))
+        elif sentence in _ask_for_proxies(state, t):
+            row = replace(row, to=voters, action=t("Correct"), short=t("Register a proxy"))
+        rows.append(row)
+    return rows
 
 
 def _is_all_paper(chosen: Sequence[MotionToOpen]) -> bool:
@@ -321,10 +341,8 @@ def _lay_out_plan(state: Opening, plan: Plan, now: datetime, t: Translator) -> L
         if state.drafts
         else t("Nothing waits to be opened in this session."),
         context=state.title,
-        body=join_lines(
-            *list_warnings(state, chosen, now, t), list_voter_lines(state.voter_notes, t)
-        ),
-        entries=tuple(entries),
+        body=list_voter_lines(state.voter_notes, t),
+        entries=(*_list_warning_rows(state, chosen, now, t), *entries),
         details=Details(t("Voting rules"), rules),
         question="" if _is_all_paper(chosen) else _describe_closing(plan, now, t),
         footnote=t("A closing time can be typed, too: 17:00, or 17:00 28/11."),
@@ -341,12 +359,13 @@ def _add_warning(
         title = t("Opened now, there will be too few votes: %(count)s needed", count=able + missing)
     else:
         title = t("Some units in the room cannot vote")
-    listed = join_lines(*(entry.to_text() for entry in layout.entries))
+    listed = join_lines(*(entry.to_text() for entry in layout.entries if not entry.warns))
     return Layout(
         title,
         status=Status(t("Not opened yet"), "bad"),
         figure=Figure(str(able), t("/%(all)s units can vote", all=len(state.units))),
         body=layout.body,
+        entries=tuple(entry for entry in layout.entries if entry.warns),
         footnote=join_lines(layout.title, listed, layout.question),
         details=layout.details,
     )
@@ -457,7 +476,12 @@ def _list_detail_links(state: Opening, t: Translator) -> tuple[Button, ...]:
         return choice, voters_link
     quick = [draft.motion_id for draft in state.drafts if draft.kind is MotionKind.QUICK]
     return voters_link, *(
-        button(t("🗑 Delete"), "agenda.delete", motion_id, role="link") for motion_id in quick
+        link
+        for motion_id in quick
+        for link in (
+            button(t("👥 Quorum"), "agenda.part", motion_id, "quorum", role="link"),
+            button(t("🗑 Delete"), "agenda.delete", motion_id, role="link"),
+        )
     )
 
 
@@ -474,40 +498,43 @@ def ask_motions(state: Opening, plan: Plan, page: int, t: Translator) -> Screen:
     """Ask which motions are opened together; a press marks or unmarks one."""
     session_id = state.session_id
     current_page = select_page(state.drafts, page, PER_PAGE, "voting.choose", session_id)
-    text = join_paragraphs(
-        bold(t("Which motions are opened now?")),
-        t("Chosen: %(count)s/%(all)s motions", count=len(plan.versions), all=len(state.drafts)),
-        join_lines(*(_format_draft(draft, t) for draft in current_page.rows)),
-        small(t("The others stay in preparation and can be opened later, one by one or together.")),
+    layout = Layout(
+        t("Which motions are opened now?"),
+        context=t(
+            "Chosen: %(count)s/%(all)s motions", count=len(plan.versions), all=len(state.drafts)
+        ),
+        entries=tuple(
+            _describe_draft(state, plan, draft, current_page.number, t)
+            for draft in current_page.rows
+        ),
+        footnote=t(
+            "The others stay in preparation and can be opened later, one by one or together."
+        ),
     )
     rows = (
-        *((_make_toggle(state, plan, draft, current_page.number),) for draft in current_page.rows),
-        (
+        *current_page.turning,
+        *as_links(
             button(t("All motions"), "voting.all", session_id, 1, current_page.number),
             button(t("No motion"), "voting.all", session_id, 0, current_page.number),
         ),
-        *current_page.turning,
-        (
-            button(t("➡️ Continue"), "voting.open", session_id, style="primary"),
-            home_button(t),
-        ),
+        (button(t("➡️ Continue"), "voting.open", session_id, style="primary"),),
+        list_agenda_and_home_links(session_id, t),
     )
-    topic = f"session:{state.session_id}"
-    return Screen(text, rows, route=current_page.route, topic=topic, kept=plan.kept())
+    topic = f"session:{session_id}"
+    return compose(layout, rows, route=current_page.route, topic=topic, kept=plan.kept())
 
 
-def _format_draft(draft: MotionToOpen, t: Translator) -> Markup:
-    """Give a draft's number and title, of which its button shows only the beginning."""
-    return Markup("{}. {}").format(
-        format_vote_number(draft), format_title(draft.title, draft.round, t, LONGEST_TITLE)
-    )
-
-
-def _make_toggle(state: Opening, plan: Plan, draft: MotionToOpen, page: int) -> Button:
+def _describe_draft(
+    state: Opening, plan: Plan, draft: MotionToOpen, page: int, t: Translator
+) -> Entry:
     is_chosen = draft.motion_id in plan.versions
-    mark = "✅" if is_chosen else "⚠️" if draft.missing else "⬜"
-    label = f"{mark} {format_vote_number(draft)}. {to_plain_text(draft.title, LABEL)}"
-    return button(label, "voting.pick", state.session_id, draft.motion_id, int(not is_chosen), page)
+    return Entry(
+        format_numbered_title(draft, draft.title, draft.round, t, LONGEST_TITLE),
+        status=Status(t("incomplete"), "bad") if draft.missing else None,
+        to=pack("voting.pick", state.session_id, draft.motion_id, int(not is_chosen), page),
+        short=f"{format_vote_number(draft)}. {to_plain_text(draft.title, LABEL)}",
+        selected=is_chosen,
+    )
 
 
 def render_voters(state: Opening, plan: Plan, page: int, t: Translator) -> Screen:
@@ -515,27 +542,22 @@ def render_voters(state: Opening, plan: Plan, page: int, t: Translator) -> Scree
     current_page = select_page(
         state.units, page, VOTERS_PER_PAGE, "voting.voters", state.session_id
     )
-    entries = []
-    for number, unit in enumerate(current_page.rows, current_page.first):
-        params = {"number": number, "unit": unit.short_name}
-        if unit.person_id is None:
-            entries.append(t("%(number)s. %(unit)s – <b>nobody yet</b>", **params))
-        elif unit.substitute:
-            entries.append(
-                t("%(number)s. %(unit)s – %(who)s (authorised)", who=unit.person_name, **params)
+    layout = Layout(
+        t("Who votes for each unit"),
+        entries=tuple(
+            Entry(unit.short_name, status=Status(t("nobody yet"), "bad"))
+            if unit.person_id is None
+            else Entry(
+                unit.short_name,
+                note=t("%(name)s (substitute)", name=unit.person_name)
+                if unit.substitute
+                else unit.person_name,
             )
-        else:
-            entries.append(t("%(number)s. %(unit)s – %(who)s", who=unit.person_name, **params))
-    text = join_paragraphs(
-        bold(t("Who votes for each unit")),
-        join_lines(*entries),
-        small(t("The list is fixed when voting is opened. Units without anybody stay on it.")),
-    )
-    rows = (
-        *current_page.turning,
-        (
-            button(t("◀️ Back"), "voting.open", state.session_id),
-            home_button(t),
+            for unit in current_page.rows
         ),
+        footnote=t("The list is fixed when voting is opened. Units without anybody stay on it."),
     )
-    return Screen(text, rows, route=current_page.route, kept=plan.kept())
+    exits = list_exits(button(t("◀️ Back"), "voting.open", state.session_id), t)
+    return compose(
+        layout, (*current_page.turning, exits), route=current_page.route, kept=plan.kept()
+    )

@@ -6,7 +6,9 @@ from handlers.i18n import Translator
 from handlers.layout import Details, Entry, Layout
 from handlers.route import pack
 from handlers.screen import Screen, button, compose, join_lines, shorten_names
+from handlers.voting.motion_rules_view import QUORUMS
 from handlers.voting.words import (
+    as_links,
     describe_threshold,
     describe_voting_duration,
     format_share,
@@ -26,6 +28,8 @@ class Question(NamedTuple):
     cluster_id: int
     text: str
     stamp: str
+    quorum: str = ""
+    """A share such as `1-2` in place of the cluster's usual one."""
 
 
 def draw_question_prompt(cluster_id: int, t: Translator) -> Screen:
@@ -78,7 +82,34 @@ def draw_preview(
         ),
         (button(t("Open a named vote"), "quick.open", *args, 0, style="primary"),),
         (button(t("Open a secret ballot"), "quick.open", *args, 1),),
+        *as_links(
+            button(
+                t("Quorum: %(share)s", share=format_share(*terms.quorum)),
+                "quick.quorum",
+                cluster_id,
+                minutes,
+            )
+        ),
         (button(t("🏠 Home"), "home.show", role="back"),),
     )
     route, asks = pack("quick.new", cluster_id, minutes), pack("quick.typed", cluster_id, minutes)
     return compose(layout, rows, route=route, asks=asks, kept={"quick": list(question)})
+
+
+def ask_quorum(question: Question, content: Content, minutes: int, t: Translator) -> Screen:
+    """Offer the usual quorums; each leads back to the question."""
+    args, present = (question.cluster_id, minutes), format_share(*content.terms.quorum)
+    shares = {quorum: quorum.replace("-", "/") for quorum in QUORUMS}
+    entries = tuple(
+        Entry(
+            t("At least %(share)s of the units must vote", share=share),
+            to=pack("quick.new", *args, quorum),
+            selected=share == present,
+        )
+        for quorum, share in shares.items()
+    )
+    layout = Layout(t("Quorum"), context=content.title, entries=entries, section=t("Quick vote"))
+    back = button(t("◀️ Back"), "quick.new", *args, role="back")
+    return compose(
+        layout, ((back,),), route=pack("quick.quorum", *args), kept={"quick": list(question)}
+    )

@@ -27,17 +27,19 @@ from handlers.screen import (
 )
 from handlers.voting.opening_view import round_up_to_minute
 from handlers.voting.words import (
+    as_links,
     describe_current_quorum,
     describe_required_majority,
     format_deadline,
+    format_numbered_title,
     format_title,
-    format_vote_number,
     join_unit_names,
     list_agenda_and_home_links,
+    list_exits,
     name_form_in_sentence,
     name_voting_form,
 )
-from handlers.words import bold, bot_button, home_button, small
+from handlers.words import bold, bot_button, small
 from models.voting.queries.running import Board, OnRoll, Progress
 from models.voting.queries.witnessing import HandList
 from models.voting.rules.motion import Absent, Form, Method
@@ -113,12 +115,23 @@ def explain_wait(state: Board, now: datetime, t: Translator) -> Markup:
             )
     if marking := [unit for unit in vote.roll if unit.unit_id in state.marking]:
         return t("Voting themselves just now: %(units)s.", units=join_unit_names(marking, t))
-    if vote.form is Form.PAPER or not (state.missing and vote.takes_votes(now)):
-        return NO_WORDS
-    return _explain_missing(state, t)
+    return (
+        _explain_missing(state, t)
+        if vote.form is not Form.PAPER and vote.takes_votes(now)
+        else NO_WORDS
+    )
+
+
+def is_short_of_votes(state: Board) -> bool:
+    """Return whether a vote lacks its quorum although everybody who can vote has voted."""
+    return not (state.has_quorum or state.missing or state.hands_missing)
 
 
 def _explain_missing(state: Board, t: Translator) -> Markup:
+    if is_short_of_votes(state):
+        return t("Wait for more units, or end this vote and hold it again in another way.")
+    if not state.missing:
+        return NO_WORDS
     if state.waits_for_absent:
         return t(
             "Not here, but still entitled to vote: %(units)s. If they do not, the votes are "
@@ -143,8 +156,7 @@ def _explain_notice(hand_list: HandList, now: datetime, t: Translator) -> Markup
 def _lay_out_turnout(state: Board, t: Translator) -> Layout:
     """Return the motion's title and, while votes come in, its turnout."""
     progress, entitled = state.progress, len(state.progress.roll)
-    title = format_title(progress.title, progress.round, t)
-    layout = Layout(title, context=name_voting_form(progress.form, t), section=state.session_title)
+    layout = _describe_vote(state, t)
     if progress.form is Form.PAPER or not progress.is_open:
         return layout
     return replace(
@@ -176,14 +188,14 @@ def tabulate_turnout(state: Board, t: Translator) -> Table | None:
 
 def _describe_unit_state(unit: OnRoll, awaited: set[OnRoll], t: Translator) -> Markup:
     if unit.voted:
-        return t("✅ has voted")
+        return Status(t("has voted"), "good").to_text()
     if unit.excluded:
-        return t("– not on its own matter")
+        return t("not on its own matter")
     if unit in awaited:
-        return t("⬜ not voted yet")
+        return Status(t("not voted yet"), "waiting").to_text()
     if not unit.voter:
-        return t("🚫 nobody votes for it")
-    return t("– not at the meeting")
+        return Status(t("nobody votes for it"), "bad").to_text()
+    return t("not at the meeting")
 
 
 def format_heading(state: Board, t: Translator) -> Markup:
@@ -260,6 +272,8 @@ def list_next_steps(state: Board, now: datetime, t: Translator) -> Rows:
         # At a meeting everybody has watched the vote, so there is nothing to confirm.
         route = "voting.end" if state.at_meeting else "voting.ending"
         steps.append(button(t("⏹ End and count"), route, motion_id))
+    elif state.may_run and is_short_of_votes(state) and progress.takes_votes(now):
+        steps.append(button(t("End it, to vote again"), "voting.ending", motion_id))
     if progress.takes_votes(now):
         is_contested = hand_list and hand_list.objectors and not state.awaits_witness
         by_hand = _list_hand_steps(state, t)
@@ -297,7 +311,7 @@ def _list_other_actions(state: Board, now: datetime, t: Translator) -> Rows:
         links["tellers.written"] = t("📄 Written opinions")
     if state.may_run and progress.takes_votes(now) and progress.form is not Form.PAPER:
         links["voting.more"] = t("⏰ More time")
-        if not state.missing and not state.can_end:
+        if not (state.missing or state.can_end or is_short_of_votes(state)):
             links["voting.ending"] = t("End early")
     if state.may_run:
         links["voting.voiding"] = t("✖️ Declare void")
@@ -311,8 +325,7 @@ def _takes_written(progress: Progress) -> bool:
 
 
 def _list_board_exits(progress: Progress, t: Translator) -> tuple[Button, ...]:
-    back = button(t("◀️ All votes"), "voting.run", progress.session_id, role="link")
-    return (back, replace(home_button(t), role="link"))
+    return list_exits(button(t("◀️ All votes"), "voting.run", progress.session_id), t)
 
 
 def render_ended_vote(state: Board, t: Translator) -> Screen:
@@ -352,7 +365,7 @@ def render_open_votes(
     current_page = select_page(open_now, page, PER_PAGE, "voting.run", session_id)
     ended_count = len(votes) - len(open_now)
     layout = Layout(
-        t("🗳 Votes under way"),
+        t("Votes under way"),
         context=title,
         body="" if open_now else t("No vote of this session is open at present."),
         entries=tuple(_draw_entry(vote, now, t) for vote in current_page.rows),
@@ -379,34 +392,29 @@ def render_open_votes(
             (button(t("Count of paper ballots"), "tellers.show", vote.motion_id, style=style),)
             for vote in on_paper[:1]
         ),
-        *((_make_vote_button(vote),) for vote in current_page.rows),
-        *current_page.turning,
         *(((cast,),) if casting else ()),
-        *(((results,),) if ended_count else ()),
+        *current_page.turning,
+        *as_links(results if ended_count else None),
         list_agenda_and_home_links(session_id, t),
     )
     screen_topic = f"group:{votes[0].cluster_id}" if votes else f"session:{session_id}"
     return compose(layout, rows, route=current_page.route, topic=screen_topic)
 
 
-def _make_vote_button(vote: Progress) -> Button:
-    """Label a vote's button with its number first, because the titles of honours begin alike."""
-    return button(
-        to_plain_text(f"{format_vote_number(vote)}. {vote.title}", LABEL),
-        "voting.show",
-        vote.motion_id,
-    )
-
-
 def _draw_entry(vote: Progress, now: datetime, t: Translator) -> Entry:
-    title = Markup("{}. {}").format(
-        format_vote_number(vote), format_title(vote.title, vote.round, t, TITLE)
-    )
-    to = pack("voting.show", vote.motion_id)
+    title = format_numbered_title(vote, vote.title, vote.round, t, TITLE)
+    entry = Entry(title, to=pack("voting.show", vote.motion_id), short=to_plain_text(title, LABEL))
     if vote.form is Form.PAPER:
-        return Entry(title, note=name_form_in_sentence(vote.form, t), to=to)
+        return replace(entry, note=name_form_in_sentence(vote.form, t))
     until = format_deadline(vote.closes_at, now, t)
-    return Entry(title, f"{vote.voted}/{len(vote.roll)}", note=until, to=to)
+    return replace(entry, value=f"{vote.voted}/{len(vote.roll)}", note=until)
+
+
+def _describe_vote(state: Board, t: Translator) -> Layout:
+    """Return a vote's title, form and session, with which a question about it begins."""
+    progress = state.progress
+    title = format_title(progress.title, progress.round, t)
+    return Layout(title, context=name_voting_form(progress.form, t), section=state.session_title)
 
 
 # -- more time, an early end, voiding --------------------------------------------------------------
@@ -414,53 +422,55 @@ def _draw_entry(vote: Progress, now: datetime, t: Translator) -> Entry:
 
 def ask_later_closing_time(state: Board, now: datetime, t: Translator) -> Screen:
     """Ask for a later closing time."""
-    progress = state.progress
-    offers = [
-        (t("+5 minutes"), round_up_to_minute(progress.closes_at + timedelta(minutes=5))),
-        (t("+15 minutes"), round_up_to_minute(progress.closes_at + timedelta(minutes=15))),
-        (t("+1 hour"), round_up_to_minute(progress.closes_at + timedelta(hours=1))),
-    ]
-    text = join_paragraphs(
-        format_heading(state, t),
-        t("⏰ Open %(until)s", until=format_deadline(progress.closes_at, now, t)),
-        t(
-            "Until when is it to be open? Press a button, or type the moment: 17:00, or 17:00 "
-            "28/11."
-        ),
-        small(
-            t("The closing time can only be made later; it is recorded and posted in the group.")
+    progress, motion_id = state.progress, state.progress.motion_id
+    offers = {5: t("+5 minutes"), 15: t("+15 minutes"), 60: t("+1 hour")}
+    layout = replace(
+        _describe_vote(state, t),
+        due=format_deadline(progress.closes_at, now, t),
+        question=t("Until when is it to be open?"),
+        placeholder=t("17:00, or 17:00 28/11"),
+        footnote=join_lines(
+            t("A closing time can be typed, too: 17:00, or 17:00 28/11."),
+            t("The closing time can only be made later; it is recorded and posted in the group."),
         ),
     )
-    motion_id = progress.motion_id
-    rows = (
-        tuple(button(label, "voting.extend", motion_id, at, role="choice") for label, at in offers),
-        _list_back_links(progress, t),
+    choices = tuple(
+        button(
+            label,
+            "voting.extend",
+            motion_id,
+            round_up_to_minute(progress.closes_at + timedelta(minutes=minutes)),
+            role="choice",
+        )
+        for minutes, label in offers.items()
     )
-    route = pack("voting.more", motion_id)
-    asks = pack("voting.later", motion_id)
-    return Screen(text, rows, route=route, asks=asks, expects="moment", topic=make_topic(motion_id))
+    return compose(
+        layout,
+        (choices, _list_back_links(progress, t)),
+        route=pack("voting.more", motion_id),
+        asks=pack("voting.later", motion_id),
+        expects="moment",
+        topic=make_topic(motion_id),
+    )
 
 
 def _list_back_links(progress: Progress, t: Translator) -> tuple[Button, ...]:
-    back = button(t("◀️ Back"), "voting.show", progress.motion_id, role="link")
-    return (back, replace(home_button(t), role="link"))
+    return list_exits(button(t("◀️ Back"), "voting.show", progress.motion_id), t)
 
 
 def confirm_extension(state: Board, closes_at: datetime, t: Translator) -> Screen:
     """Read a typed closing time back before the vote is extended."""
     progress = state.progress
-    text = join_paragraphs(
-        format_heading(state, t),
-        join_lines(
-            t("Closing time until now: %(when)s", when=t.moment(progress.closes_at)),
-            bold(t("New closing time: %(when)s", when=t.moment(closes_at))),
-        ),
+    entries = (
+        Entry(t("Closing time until now"), t.moment(progress.closes_at)),
+        Entry(t("New closing time"), t.moment(closes_at)),
     )
-    extend = button(
-        t("✅ Give more time"), "voting.extend", progress.motion_id, closes_at, style="primary"
+    args = (progress.motion_id, closes_at)
+    extend = button(t("✅ Give more time"), "voting.extend", *args, style="primary")
+    layout = replace(_describe_vote(state, t), entries=entries)
+    return compose(
+        layout, ((extend,), _list_back_links(progress, t)), route=pack("voting.later", *args)
     )
-    route = pack("voting.later", progress.motion_id, closes_at)
-    return Screen(text, ((extend,), _list_back_links(progress, t)), route=route)
 
 
 def confirm_ending_vote(state: Board, t: Translator) -> Screen:
@@ -489,65 +499,64 @@ def confirm_ending_all(
     session_id: int, title: str, votes: Sequence[Progress], t: Translator
 ) -> Screen:
     """Name the finished votes, and ask once before all of them are counted."""
-    text = join_paragraphs(
-        join_lines(bold(t("End these votes now and count?")), small(title)),
-        join_lines(*(_format_finished_vote(vote, t) for vote in votes)),
-        t("All ballots are opened at once; after that nobody can vote or change a vote."),
+    layout = Layout(
+        t("End these votes now and count?"),
+        context=title,
+        entries=tuple(
+            Entry(
+                format_numbered_title(vote, vote.title, vote.round, t, TITLE),
+                f"{vote.voted}/{len(vote.roll)}",
+            )
+            for vote in votes
+        ),
+        body=t("All ballots are opened at once; after that nobody can vote or change a vote."),
     )
     label = t.n("⏹ End and count %(count)s vote", "⏹ End and count %(count)s votes", len(votes))
     end = button(label, "voting.end_all", session_id, style="primary")
-    back = button(t("◀️ All votes"), "voting.run", session_id)
-    return Screen(
-        text,
-        ((end,), (back, home_button(t))),
+    return compose(
+        layout,
+        ((end,), list_exits(button(t("◀️ All votes"), "voting.run", session_id), t)),
         route=pack("voting.ending_all", session_id),
         kept={"ending": [vote.motion_id for vote in votes]},
     )
 
 
-def _format_finished_vote(vote: Progress, t: Translator) -> Markup:
-    title = format_title(vote.title, vote.round, t, TITLE)
-    return Markup("{}. {} ({}/{})").format(
-        format_vote_number(vote), title, vote.voted, len(vote.roll)
-    )
-
-
 def ask_void_reason(state: Board, t: Translator) -> Screen:
     """Ask why a vote is to be declared void."""
-    progress = state.progress
-    text = join_paragraphs(
-        format_heading(state, t),
-        bold(t("Why is this vote to be declared void? Please type the reason.")),
-        t(
+    layout = replace(
+        _describe_vote(state, t),
+        body=t(
             "What was cast is not counted; sealed ballots are destroyed unopened. Everybody is "
             "told the reason, and it is recorded."
         ),
+        question=t("Why is this vote to be declared void? Please type the reason."),
+        placeholder=t("Type the reason"),
     )
-    motion_id = progress.motion_id
-    route = pack("voting.voiding", motion_id)
-    return Screen(
-        text, (_list_back_links(progress, t),), route=route, asks=pack("voting.why", motion_id)
+    motion_id, rows = state.progress.motion_id, (_list_back_links(state.progress, t),)
+    return compose(
+        layout, rows, route=pack("voting.voiding", motion_id), asks=pack("voting.why", motion_id)
     )
 
 
 def confirm_void(state: Board, why: str, t: Translator) -> Screen:
     """Read the reason back before the vote is declared void."""
-    progress = state.progress
-    text = join_paragraphs(
-        format_heading(state, t),
-        bold(t("Declare this vote void?")),
-        t("Reason: %(why)s", why=why),
-        t("This cannot be taken back: a repetition is a new vote."),
-        small(t("To change the reason, type it again.")),
+    layout = replace(
+        _describe_vote(state, t),
+        body=join_paragraphs(
+            t("Reason: %(why)s", why=why),
+            t("This cannot be taken back: a repetition is a new vote."),
+        ),
+        question=t("Declare this vote void?"),
+        footnote=t("To change the reason, type it again."),
     )
-    motion_id = progress.motion_id
+    motion_id = state.progress.motion_id
     void = button(t("✖️ Declare void"), "voting.void", motion_id, style="danger")
-    return Screen(
-        text,
-        ((void,), _list_back_links(progress, t)),
+    return compose(
+        layout,
+        ((void,), _list_back_links(state.progress, t)),
         route=pack("voting.voiding", motion_id),
         asks=pack("voting.why", motion_id),
-        kept={"void": progress.motion_id, "why": why},
+        kept={"void": motion_id, "why": why},
     )
 
 
@@ -569,21 +578,17 @@ def render_reminder(
     t: Translator,
 ) -> Screen:
     """Remind a voter of the motions that still wait for their unit's vote."""
-    closes_at = min(vote.closes_at for vote in votes)
-    text = join_paragraphs(
+    layout = Layout(
         t.n(
-            "%(cluster)s reminds you: %(count)s motion of <b>%(title)s</b> still waits for your "
-            "unit's vote.",
-            "%(cluster)s reminds you: %(count)s motions of <b>%(title)s</b> still wait for your "
-            "unit's vote.",
+            "%(count)s motion waits for your vote",
+            "%(count)s motions wait for your vote",
             len(votes),
-            cluster=cluster,
-            title=title,
         ),
-        t("⏰ Open %(until)s", until=format_deadline(closes_at, now, t)),
+        context=f"{title} · {cluster}",
+        due=format_deadline(min(vote.closes_at for vote in votes), now, t),
     )
     cast = button(t("🗳 Cast the vote"), "ballot.list", session_id, style="primary")
-    return Screen(text, ((cast,),))
+    return compose(layout, ((cast,),))
 
 
 # -- the group ------------------------------------------------------------------------------------
@@ -595,45 +600,32 @@ def render_group_notice(
     """Announce opened votes to the group, with their hashes, which nobody can take back there."""
     if not votes:
         return None
-    brief = len(votes) > FEW
-    motions = [
-        _format_briefly(number, vote) if brief else _format_in_full(number, vote, t)
+    is_brief = len(votes) > FEW
+    entries = [
+        Entry(
+            Markup("{}. {}").format(
+                number, format_title(vote.title, vote.round, t, SHORT_TITLE if is_brief else 200)
+            ),
+            note=join_lines(not is_brief and _summarise_terms([vote], t), _format_hash(vote)),
+        )
         for number, vote in enumerate(votes[:MOTIONS_SHOWN], 1)
     ]
-    hidden = len(votes) - MOTIONS_SHOWN
-    text = join_paragraphs(
-        join_lines(bold(t("🗳 %(cluster)s has opened voting", cluster=cluster)), small(title)),
-        brief and _summarise_terms(votes, t),
-        *motions,
-        hidden > 0 and t.n("… and %(count)s more motion", "… and %(count)s more motions", hidden),
-        small(
-            t(
-                "The line of digits is the fingerprint of the motion, its options, its rules and "
-                "the list of units: whoever keeps this message can show later that nothing of it "
-                "was changed."
-            )
+    if hidden := len(votes[MOTIONS_SHOWN:]):
+        entries.append(
+            Entry(t.n("… and %(count)s more motion", "… and %(count)s more motions", hidden))
+        )
+    layout = Layout(
+        t("%(cluster)s has opened voting", cluster=cluster),
+        context=title,
+        body=_summarise_terms(votes, t) if is_brief else "",
+        entries=tuple(entries),
+        footnote=t(
+            "The line of digits is the fingerprint of the motion, its options, its rules and "
+            "the list of units: whoever keeps this message can show later that nothing of it "
+            "was changed."
         ),
     )
-    return Screen(text, ((bot_button(bot_name, t),),))
-
-
-def _format_in_full(number: int, vote: Progress, t: Translator) -> Markup:
-    form, need = (
-        name_form_in_sentence(vote.form, t),
-        describe_required_majority(vote.method, vote.terms, len(vote.roll), t),
-    )
-    head = Markup("{}. {}").format(number, format_title(vote.title, vote.round, t, 200))
-    return join_lines(
-        bold(head),
-        Markup("{}; {}").format(form, need),
-        vote.form is not Form.PAPER and t("⏰ Until %(when)s", when=t.moment(vote.closes_at)),
-        _format_hash(vote),
-    )
-
-
-def _format_briefly(number: int, vote: Progress) -> Markup:
-    head = Markup("{}. {}").format(number, to_plain_text(vote.title, SHORT_TITLE))
-    return join_lines(head, _format_hash(vote))
+    return compose(layout, ((bot_button(bot_name, t),),))
 
 
 def _summarise_terms(votes: Sequence[Progress], t: Translator) -> Markup:
@@ -646,7 +638,7 @@ def _summarise_terms(votes: Sequence[Progress], t: Translator) -> Markup:
     return join_lines(
         t.joined(forms),
         ends and t("⏰ Until %(when)s", when=t.joined(ends)),
-        *(Markup("• {}").format(need) for need in list(needs)[:FEW]),
+        *list(needs)[:FEW],
     )
 
 

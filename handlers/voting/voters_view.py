@@ -2,13 +2,13 @@
 
 from collections import defaultdict
 from collections.abc import Sequence
-from dataclasses import replace
 from datetime import date
 
 from markupsafe import Markup
 
 from handlers.i18n import Translator
-from handlers.screen import Screen, join_lines, join_paragraphs, to_plain_text
+from handlers.screen import Screen, join_lines, to_plain_text
+from handlers.voting.words import extend_letter
 from models.voting.rules.voters import VoterNote
 
 _ROOM = 300
@@ -51,4 +51,4 @@ def list_voter_lines(notes: Sequence[VoterNote], t: Translator) -> Markup:
 
 def add_voter_lines(notice: Screen, notes: Sequence[VoterNote], t: Translator) -> Screen:
     """Put the notes below a notice."""
-    return replace(notice, text=join_paragraphs(notice.text, list_voter_lines(notes, t)))
+    return extend_letter(notice, footnote=list_voter_lines(notes, t))

@@ -6,10 +6,12 @@ from datetime import datetime
 from typing import Any
 
 from handlers import on
+from handlers.arguments import PageNumber
 from handlers.screen import Screen
 from handlers.turn import Turn
 from handlers.voting import witnessing_view as view
 from handlers.voting.following import find_chair_screen
+from handlers.voting.hands_view import NO_OPTION
 from handlers.voting.outcome import results
 from handlers.voting.outcome.hands_words import list_reservations
 from models.people.access import units_of
@@ -133,7 +135,9 @@ def show_counted_hands(turn: Turn, session_id: int) -> Screen:
 
 
 @on.show("hands.disputing")
-def confirm_dispute(turn: Turn, motion_id: int, unit_id: int) -> Screen:
+def confirm_dispute(
+    turn: Turn, motion_id: int, unit_id: int, answer: str = NO_OPTION, page: PageNumber = 0
+) -> Screen:
     """Ask before a dispute goes into the record."""
     motion = motion_for(turn.session, turn.me, motion_id)
     reader = _load_reader(turn, motion.session_id)
@@ -147,13 +151,16 @@ def confirm_dispute(turn: Turn, motion_id: int, unit_id: int) -> Screen:
         return show_counted_hands(turn, motion.session_id)
     if not act.can_dispute(turn.session, motion):
         raise MinutesIssued
-    return view.confirm_dispute(hand, reader, turn.t)
+    return view.confirm_dispute(hand, reader, turn.t, answer, page)
 
 
 @on.act("hands.dispute")
-def dispute_counted_hand(turn: Turn, motion_id: int, unit_id: int) -> Screen:
-    """Record that the unit did not vote as its hand was counted."""
-    act.dispute_hand(turn.session, turn.me, motion_id, unit_id, turn.now)
+def dispute_counted_hand(
+    turn: Turn, motion_id: int, unit_id: int, answer: str = NO_OPTION
+) -> Screen:
+    """Record that the unit did not vote as its hand was counted, and how it says it voted."""
+    real_answer = "" if answer == NO_OPTION else answer
+    act.dispute_hand(turn.session, turn.me, motion_id, unit_id, turn.now, real_answer)
     session_id = motion_for(turn.session, turn.me, motion_id).session_id
     notice = turn.t("✅ Your objection is in the record, and will be in the minutes.")
     return show_counted_hands(turn, session_id).with_notice(notice)
@@ -172,6 +179,15 @@ def write_witness_request(turn: Turn, params: Mapping[str, Any]) -> Screen | Non
     return (
         view.convert_to_message(view.draw_entered_hands(hands, reader, turn.t)) if hands else None
     )
+
+
+@on.follow_up("witness-asked")
+def update_witness_request(
+    turn: Turn, params: Mapping[str, Any], _tells: Sequence[tuple[str, str]]
+) -> Screen:
+    """Rewrite a sent request for a witness after its lists were withdrawn or counted."""
+    reader = _load_reader(turn, params["agenda"])
+    return write_witness_request(turn, params) or view.draw_settled_request(reader, turn.t)
 
 
 @on.letter("hands-entered")

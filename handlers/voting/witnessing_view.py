@@ -7,9 +7,9 @@ from markupsafe import Markup
 
 from handlers.i18n import Translator
 from handlers.layout import Entry, Figure, Layout, Progress, Status
+from handlers.paging import page_menu
 from handlers.route import pack
 from handlers.screen import (
-    Button,
     Rows,
     Screen,
     button,
@@ -23,7 +23,7 @@ from handlers.screen import (
 from handlers.voting.hands_view import NO_OPTION, describe_raised_hand_choice, map_answers_to_labels
 from handlers.voting.words import format_title
 from handlers.words import bold, home_button
-from models.voting.queries.hands import OwnHand
+from models.voting.queries.hands import OwnHand, list_other_answers
 from models.voting.queries.results import Result
 from models.voting.queries.witnessing import HandList, stamp_lists
 from models.voting.rules.motion import YES, Method, method_of, read_options
@@ -143,7 +143,7 @@ def _lay_out_lists(lists: Sequence[HandList], reader: Reader, t: Translator) -> 
     for name, hand_list in zip(titles, lists, strict=True):
         figure, progress = _count_agreeing(hand_list, t)
         if progress and progress.done == progress.total and not hand_list.written:
-            unanimous.append(Markup("• {}: {}/{}").format(name, progress.done, progress.total))
+            unanimous.append(Markup("{}: {}/{}").format(name, progress.done, progress.total))
         else:
             details = _describe_list(hand_list, reader, _ROOM // len(lists), t)
             divided.append(join_lines(bold(name), figure and figure.to_text(), details))
@@ -249,23 +249,17 @@ def _list_entries(hands: Sequence[OwnHand], reader: Reader, t: Translator) -> li
     ]
 
 
-def _link_entries(
-    entries: Sequence[Entry], buttons: Sequence[Button | None]
-) -> tuple[tuple[Entry, ...], Rows]:
-    """Make each entry that has a button stand for it."""
-    pairs = zip(entries, buttons, strict=True)
-    linked = tuple(replace(entry, to=link.to) if link else entry for entry, link in pairs)
-    return linked, tuple((link,) for link in buttons if link)
-
-
 def draw_entered_hands(hands: Sequence[OwnHand], reader: Reader, t: Translator) -> Screen:
     """List a unit's hands in open votes, each leading to the ballot that replaces it."""
-    entries = _list_entries(hands, reader, t)
-    buttons = [
-        button(t("Vote yourself: %(title)s", title=entry.label), "ballot.show", hand.motion.id)
-        for entry, hand in zip(entries, hands, strict=True)
-    ]
-    linked, rows = _link_entries(entries, buttons)
+    linked = tuple(
+        replace(
+            _add_entry_time(entry, hand, t),
+            to=pack("ballot.show", hand.motion.id),
+            action=t("Vote yourself"),
+            short=t("Vote yourself: %(title)s", title=entry.label),
+        )
+        for entry, hand in zip(_list_entries(hands, reader, t), hands, strict=True)
+    )
     layout = Layout(
         t("A written opinion was entered for your unit")
         if _has_written(hands)
@@ -273,7 +267,7 @@ def draw_entered_hands(hands: Sequence[OwnHand], reader: Reader, t: Translator) 
         entries=linked,
         footnote=t("If that is wrong, open the vote and cast your own, which replaces this."),
     )
-    return _compose_screen(layout, rows, "hands.mine", reader, t)
+    return _compose_screen(layout, (), "hands.mine", reader, t)
 
 
 def draw_counted_hands(
@@ -285,24 +279,24 @@ def draw_counted_hands(
     can_vote: bool = False,
 ) -> Screen:
     """List a unit's counted hands; those in the motions `disputable` lead to their dispute."""
-    entries = _list_entries(hands, reader, t)
-    buttons = [
-        button(
-            t("Not right: %(title)s", title=entry.label),
-            "hands.disputing",
-            hand.motion.id,
-            hand.unit_id,
+    linked = tuple(
+        replace(
+            _add_entry_time(entry, hand, t),
+            to=pack("hands.disputing", hand.motion.id, hand.unit_id),
+            action=t("Not right"),
+            short=t("Not right: %(title)s", title=entry.label),
         )
         if hand.motion.id in disputable and not hand.is_disputed
-        else None
-        for entry, hand in zip(entries, hands, strict=True)
-    ]
-    linked, rows = _link_entries(entries, buttons)
+        else entry
+        for entry, hand in zip(_list_entries(hands, reader, t), hands, strict=True)
+    )
     layout = Layout(
         _name_counted(hands, t),
         body="" if hands else t("No hand is entered for your unit, and none awaits you."),
         entries=linked,
-        footnote=t("If one is wrong, choose it before the minutes are issued.") if rows else "",
+        footnote=t("If one is wrong, choose it before the minutes are issued.")
+        if any(entry.to for entry in linked)
+        else "",
     )
     if hands and not disputable:
         body = t("The minutes have been issued. If a hand is wrong, please tell the head.")
@@ -312,45 +306,74 @@ def draw_counted_hands(
         onward = button(t("🗳 Cast my vote"), "ballot.list", reader.session_id, style="primary")
     # An empty list gives way to whatever is entered next.
     route = "hands.counted" if hands else "hands.check"
-    return _compose_screen(layout, (*rows, (onward,)), route, reader, t)
+    return _compose_screen(layout, ((onward,),), route, reader, t)
 
 
 def add_own_hands(
     message: Screen, hands: Sequence[OwnHand], reader: Reader, t: Translator
 ) -> Screen:
     """Begin a message about results with the reader's hands, and offer to dispute them."""
-    if len({_state_counted(hand, t) for hand in hands}) == 1:
-        own = _state_counted(hands[0], t)
-    else:
+    results = message.layout or Layout("", footnote=message.text)
+    layout = replace(results, title=_state_counted(hands[0], t).striptags(), context=results.title)
+    if len({_state_counted(hand, t) for hand in hands}) > 1:
         entries = _list_entries(hands[:_HANDS_IN_MESSAGE], reader, t)
         shown = (
             replace(entry, label=to_plain_text(entry.label, _ANSWER_SHOWN)).to_text()
             for entry in entries
         )
-        own = join_lines(bold(_name_counted(hands, t)), *shown)
+        layout = replace(layout, title=_name_counted(hands, t), body=join_lines(*shown))
     dispute = button(t("That is not how we voted"), "hands.counted", reader.session_id)
     if len(hands) == 1:
         dispute = button(dispute.label, "hands.disputing", hands[0].motion.id, hands[0].unit_id)
-    return replace(
-        message, text=join_paragraphs(own, message.text), rows=(*message.rows, (dispute,))
+    return compose(layout, (*message.rows, (dispute,)))
+
+
+def _add_entry_time(entry: Entry, hand: OwnHand, t: Translator) -> Entry:
+    entered = t("entered at %(when)s", when=t.moment(hand.entered_at))
+    return replace(entry, note=Markup(" · ").join(filter(None, (entry.note, entered))))
+
+
+def confirm_dispute(
+    hand: OwnHand, reader: Reader, t: Translator, answer: str = "", page: int = 0
+) -> Screen:
+    """Ask before a unit denies its hand, and let it say how it really voted."""
+    args, options = (hand.motion.id, hand.unit_id), read_options(hand.motion.options)
+    labels = map_answers_to_labels(method_of(hand.motion.kind, options), options, t)
+    others = list_other_answers(hand.motion, hand.marks)
+    answer = answer if answer in others else ""
+    current_page = page_menu(others, page, "hands.disputing", *args, answer or NO_OPTION)
+    entries = tuple(
+        Entry(
+            labels[key],
+            to=pack(
+                "hands.disputing", *args, NO_OPTION if key == answer else key, current_page.number
+            ),
+            selected=key == answer,
+        )
+        for key in current_page.rows
     )
-
-
-def confirm_dispute(hand: OwnHand, reader: Reader, t: Translator) -> Screen:
-    """Ask before a unit denies its hand."""
-    args = (hand.motion.id, hand.unit_id)
     layout = Layout(
         format_title(hand.motion.title, hand.motion.round, t),
         body=_state_counted(hand, t),
-        question=t("Put on record that your unit did not vote like that?"),
+        entries=entries,
+        question=t("Tick how your unit voted, then put that on record.")
+        if entries
+        else t("Put on record that your unit did not vote like that?"),
         footnote=t("It will stand in the record and the minutes. The result does not change."),
         section=t("Named vote"),
     )
-    rows = (
-        (button(t("Record the objection"), "hands.dispute", *args, style="primary"),),
-        (button(t("◀️ Back"), "hands.counted", reader.session_id, role="back"),),
+    record = button(
+        t("Record the objection"), "hands.dispute", *args, answer or NO_OPTION, style="primary"
     )
-    return compose(layout, rows, route=pack("hands.disputing", *args))
+    back = button(t("◀️ Back"), "hands.counted", reader.session_id, role="back")
+    return compose(layout, (*current_page.turning, (record,), (back,)), route=current_page.route)
+
+
+def draw_settled_request(reader: Reader, t: Translator) -> Screen:
+    """Return what stands in place of a request for a witness that is no longer needed."""
+    motions = button(t("🗳 See the motions"), "ballot.list", reader.session_id)
+    layout = Layout(t("Named vote"), body=t("Nothing waits for your confirmation any more."))
+    return compose(layout, ((motions,),))
 
 
 def draw_dispute_notice(result: Result, reservations: Sequence[Markup], t: Translator) -> Screen:

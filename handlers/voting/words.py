@@ -9,8 +9,19 @@ from typing import Protocol
 from markupsafe import Markup
 
 from handlers.i18n import Translator, translator
-from handlers.screen import Button, button, join_lines, to_plain_text
-from handlers.words import bold, draw_progress_bar, home_button, office_name
+from handlers.layout import Layout
+from handlers.screen import (
+    Button,
+    Rows,
+    Screen,
+    button,
+    compose,
+    join_lines,
+    join_paragraphs,
+    split_into_rows,
+    to_plain_text,
+)
+from handlers.words import bold, home_button, office_name
 from models.people.tables import ClusterKind, Office
 from models.shared.days import local_date
 from models.shared.refusals import Refusal
@@ -206,11 +217,10 @@ def describe_majority_rules(item: MotionItem, units: int, t: Translator) -> Mark
         return Markup("")
     shares = t.joined([format_majority(threshold, t) for threshold in terms.thresholds])
     return join_lines(
-        t("⚖️ Passed with: %(shares)s", shares=shares or t("(none yet)")),
-        describe_needed_votes(terms, units, t)
-        and Markup("   {}").format(describe_needed_votes(terms, units, t)),
-        terms.min_yes and t("   and at least %(count)s votes for it", count=terms.min_yes),
-        terms.source and t("📜 Basis: %(source)s", source=terms.source),
+        t("Passed with: %(shares)s", shares=shares or t("(none yet)")),
+        describe_needed_votes(terms, units, t),
+        terms.min_yes and t("and at least %(count)s votes for it", count=terms.min_yes),
+        terms.source and t("Basis: %(source)s", source=terms.source),
     )
 
 
@@ -219,8 +229,8 @@ def describe_quorum(terms: Terms, units: int, t: Translator) -> Markup:
     share = Fraction(*terms.quorum)
     params = {"share": format_share(*terms.quorum), "count": needed(share, units), "units": units}
     if terms.quorum_on is QuorumOn.PRESENCE:
-        return t("👥 Valid if %(share)s are present: %(count)s/%(units)s units", **params)
-    return t("👥 Valid if %(share)s vote: %(count)s/%(units)s units", **params)
+        return t("Valid if %(share)s are present: %(count)s/%(units)s units", **params)
+    return t("Valid if %(share)s vote: %(count)s/%(units)s units", **params)
 
 
 def name_own_unit_rule(own: OwnUnit, t: Translator) -> Markup:
@@ -254,7 +264,7 @@ def name_tie_step(step: TieStep, t: Translator) -> Markup:
 def describe_tie_steps(terms: Terms, t: Translator) -> Markup:
     """List a motion's steps for breaking a tie, in their order."""
     steps = [f"{place}) {name_tie_step(step, t)}" for place, step in enumerate(terms.ties, 1)]
-    return t("🤝 With equal votes: %(steps)s", steps="; ".join(steps) or t("(none)"))
+    return t("With equal votes: %(steps)s", steps="; ".join(steps) or t("(none)"))
 
 
 # -- votes -----------------------------------------------------------------------------------------
@@ -391,17 +401,9 @@ def describe_current_quorum(progress: Progress, present: int, t: Translator) -> 
 
 
 def format_turnout(progress: Progress, t: Translator) -> Markup:
-    """Format how many units have voted, as a bar and in numbers."""
-    return join_lines(
-        draw_progress_bar(progress.voted, len(progress.roll)),
-        bold(
-            t(
-                "%(voted)s/%(all)s units have voted",
-                voted=progress.voted,
-                all=len(progress.roll),
-            )
-        ),
-    )
+    """Say how many units have voted."""
+    voted, entitled = progress.voted, len(progress.roll)
+    return bold(t("%(voted)s/%(all)s units have voted", voted=voted, all=entitled))
 
 
 def format_deadline(closes_at: datetime, now: datetime, t: Translator) -> Markup:
@@ -442,10 +444,26 @@ def make_choice_button(label: str, name: str, *args: object, selected: bool) -> 
     return button("✅ " * selected + label, name, *args, role="choice", selected=selected)
 
 
+def format_numbered_title(
+    vote: Numbered, title: str, round_: int, t: Translator, limit: int = 120
+) -> Markup:
+    """Format a vote's number and title for a row of a list."""
+    return Markup("{}. {}").format(format_vote_number(vote), format_title(title, round_, t, limit))
+
+
+def list_exits(back: Button, t: Translator) -> tuple[Button, ...]:
+    """Return a screen's last row: `back` as the header's arrow, and home."""
+    return replace(back, role="back"), home_button(t)
+
+
+def as_links(*buttons: Button | None) -> Rows:
+    """Return buttons as light links, two in a row; None is skipped."""
+    return split_into_rows([replace(link, role="link") for link in buttons if link], 2)
+
+
 def list_agenda_and_home_links(session_id: int, t: Translator) -> tuple[Button, ...]:
-    """Return the links to a session's agenda and home."""
-    agenda = button(t("◀️ Agenda"), "agenda.show", session_id, role="link")
-    return agenda, replace(home_button(t), role="link")
+    """Return the ways back to a session's agenda and home."""
+    return list_exits(button(t("◀️ Agenda"), "agenda.show", session_id), t)
 
 
 def join_unit_names(units: Sequence[OnRoll], t: Translator) -> str:
@@ -518,3 +536,10 @@ def format_warnings(found: Warnings, t: Translator) -> Markup:
             "been."
         ),
     )
+
+
+def extend_letter(letter: Screen, *, footnote: str) -> Screen:
+    """Return a letter with a last paragraph added."""
+    layout = letter.layout or Layout("", body=letter.text)
+    layout = replace(layout, footnote=join_paragraphs(layout.footnote, footnote))
+    return compose(layout, letter.rows, tells=letter.tells)

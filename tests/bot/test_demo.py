@@ -255,7 +255,7 @@ async def the_provinces_end_a_vote(stage):
     await expect(card(head)).to_contain_text("6/9 đơn vị đã bỏ phiếu")
 
     await press(member, "Bỏ phiếu")
-    await press(member, "⬜ 3.3")
+    await press(member, "3.3")
     for label in (
         "Không đồng ý",
         "Xác nhận",
@@ -277,7 +277,7 @@ async def the_provinces_end_a_vote(stage):
         )
         await expect(column).to_contain_text("Không đạt tỷ lệ quy định")
     await press(head, "Xem kết quả")
-    await expect(card(head)).to_contain_text("✔ 4.1. Bầu Cụm trưởng năm 2027: Hải Phòng")
+    await expect(card(head)).to_contain_text("4.1. Bầu Cụm trưởng năm 2027 · Hải Phòng")
     assert stage.errors == []
 
 

@@ -67,8 +67,8 @@ async def test_the_usual_items_of_a_meeting_are_prepared_with_one_press(either_s
     meeting = Gathering(stage)
     head = await stage.head()
     await presses(head, f"agenda.of:{meeting.id}")
-    make = head.data("📋 Phiên thường lệ")
-    await head.tap("📋 Phiên thường lệ")
+    make = head.data("📋 Chương trình thường lệ")
+    await head.tap("📋 Chương trình thường lệ")
 
     assert "Đã đưa 7 nội dung vào chương trình" in head.card
     assert "Tại hội nghị lúc 08:00 ngày 15/12/2026" in head.card
@@ -113,7 +113,7 @@ async def test_the_terms_are_those_of_the_criteria_table_exactly(stage):
     assert flag.terms["source"] == "Bảng tiêu chí thi đua năm 2026"
     assert flag.subject == {"unit": 1, "honour": "CTD_CP", "period": 1}
 
-    await head.tap("✏️ 2")
+    await head.tap("2. Đề nghị")
 
     assert "≥ 70% số đơn vị có quyền biểu quyết" in head.card
     assert "cần ít nhất 6/8 phiếu" in head.card
@@ -297,9 +297,9 @@ async def test_a_session_is_named_and_given_up_once(either_stage):
     assert "Phiên bình xét <đợt 1>" in head.card
     assert stage.rows(ReviewSession)[0].title == "Phiên bình xét <đợt 1>"
 
-    await head.tap("🗑 Bỏ phiên này")
-    yes = head.data("🗑 Bỏ phiên này")
-    await head.tap("🗑 Bỏ phiên này")
+    await head.tap("🗑 Bỏ chương trình này")
+    yes = head.data("🗑 Bỏ chương trình này")
+    await head.tap("🗑 Bỏ chương trình này")
 
     assert "Đã bỏ chương trình" in head.toast
 
@@ -332,7 +332,7 @@ async def test_the_secretary_prepares_but_does_not_open_or_give_up(stage):
 
     assert len(motions(stage)) == 2
     assert not [label for label in secretary.buttons if "mở bỏ phiếu" in label]
-    assert not [label for label in secretary.buttons if "Bỏ phiên" in label]
+    assert not [label for label in secretary.buttons if "Bỏ chương trình" in label]
     with pytest.raises(NotForYou):
         Sitting(stage).by(act.drop, 2, who="Cục Hải quan")
 
@@ -417,7 +417,7 @@ async def test_a_leader_registers_a_substitute_and_takes_it_back(either_stage):
     named = await stage.joins("Cục Hải quan", Role.OFFICER)
     leader = await stage.joins("Cục Hải quan")
     await presses(leader, f"agenda.show:{sitting.id}")
-    await leader.tap("👤 Người bỏ phiếu: Cục Hải quan")
+    await leader.tap("Người bỏ phiếu: Cục Hải quan")
     officer = next(label for label in leader.buttons if "Cán bộ" in label)
     await leader.tap(officer)
     await leader.tap(officer)

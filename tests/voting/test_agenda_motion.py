@@ -67,10 +67,10 @@ async def test_a_choice_is_put_together_by_taps_and_typed_words(either_stage):
 
     await head.tap("✏️ Nội dung")
     await head.send("Bình chọn  đơn vị <tiêu biểu>\nnăm 2026")
-    await head.tap("📋 Phương án (0)")
+    await head.tap("Phương án (0)")
     for unit in ("Cục Hải quan", "Kho bạc Nhà nước", "Cục Thống kê"):
         await head.tap(f"⬜ {unit}")
-    await head.tap("✅ Cục Thống kê")
+    await head.tap("☑️ Cục Thống kê")
     await head.send("Không chọn đơn vị nào\n\nĐể năm sau")
 
     assert "Đã chọn: 4" in head.card
@@ -81,14 +81,14 @@ async def test_a_choice_is_put_together_by_taps_and_typed_words(either_stage):
     assert "Chọn 1 trong 4" in head.card
     assert "Chưa đủ" not in head.card
 
-    await head.tap("🔢 Số được chọn")
+    await head.tap("Số được chọn")
     await head.tap("2")
 
     assert "Chọn 2 trong 4" in head.card
 
-    await head.tap("🗳 Hình thức")
+    await head.tap("Hình thức")
     await head.tap("Phiếu giấy")
-    await head.tap("⚖️ Tỷ lệ thông qua")
+    await head.tap("Tỷ lệ thông qua")
 
     for decree in ("91/2017", "152/2025"):
         assert decree not in head.card, "its time is over"
@@ -123,14 +123,14 @@ async def test_a_choice_is_put_together_by_taps_and_typed_words(either_stage):
     assert len(terms(stage)["thresholds"]) == 2
 
     await head.tap("◀️ Nội dung 1")
-    await head.tap("👥 Số cần tham gia")
+    await head.tap("Số cần tham gia")
     await head.tap("3/4")
     await head.tap("Tính theo điểm danh")
 
     assert "ít nhất 3/4 có mặt (6/8 đơn vị)" in head.card
 
     await head.tap("◀️ Nội dung 1")
-    await head.tap("🤝 Khi bằng phiếu")
+    await head.tap("Khi bằng phiếu")
     await head.tap("Xếp lại từ đầu")
     await head.tap("Bốc thăm")
     await head.tap("Cùng được chọn")
@@ -139,13 +139,13 @@ async def test_a_choice_is_put_together_by_taps_and_typed_words(either_stage):
     assert terms(stage)["ties"] == ["lot", "share"]
 
     await head.tap("◀️ Nội dung 1")
-    await head.tap("🏢 Vắng mặt")
+    await head.tap("Vắng mặt")
     await head.tap("bằng văn bản")
     await head.tap("◀️ Nội dung 1")
-    await head.tap("📜 Căn cứ")
+    await head.tap("Căn cứ")
     await head.send("Điều 7 Quy chế hoạt động của cụm")
 
-    assert "📜 Căn cứ: Điều 7 Quy chế hoạt động của cụm" in head.card
+    assert "Căn cứ · Điều 7 Quy chế hoạt động của cụm" in head.card
     assert motion(stage).form is Form.PAPER
     assert terms(stage)["absent"] == "written"
 
@@ -161,7 +161,7 @@ async def test_an_honour_is_for_a_unit_and_words_its_own_title(stage):
     assert not motion(stage).title, "first the unit, as its own-unit rule rests on it"
 
     await presses(head, "agenda.motion:1")
-    await head.tap("🏅 Đơn vị, khen thưởng")
+    await head.tap("Đơn vị, khen thưởng")
     await head.tap("Cục Hải quan")
     await head.tap("Bằng khen")
 
@@ -170,7 +170,7 @@ async def test_an_honour_is_for_a_unit_and_words_its_own_title(stage):
     )
     assert motion(stage).subject == {"unit": 5, "honour": "BK_CTUBND"}
 
-    await head.tap("🏢 Vắng mặt")
+    await head.tap("Vắng mặt")
     await head.tap("Đơn vị được xét không bỏ phiếu")
 
     assert terms(stage)["own_unit"] == "excluded"
@@ -222,7 +222,7 @@ async def test_every_screen_of_every_kind_can_be_drawn(stage):
 
 async def test_thirty_options_are_taken_and_one_more_is_not(stage):
     head = await begins(stage, "Bình chọn")
-    await head.tap("📋 Phương án (0)")
+    await head.tap("Phương án (0)")
     await head.send(THIRTY)
 
     assert len(motion(stage).options) == 30
@@ -257,7 +257,7 @@ async def test_one_candidate_is_approved_or_not_and_one_option_is_no_choice(stag
 
 async def test_a_button_of_an_older_card_changes_nothing(stage):
     head = await begins(stage, "Văn bản")
-    await head.tap("🗳 Hình thức")
+    await head.tap("Hình thức")
     old = head.data("Bỏ phiếu kín")
     await head.tap("Bỏ phiếu kín")
     await presses(head, old)
@@ -502,17 +502,17 @@ def test_thirty_one_units_are_picked_from_page_by_page():
     seen = []
     for page in range(9):
         screen = options_view.render_options(item, members, page, t)
-        seen += [each.label for row in screen.rows for each in row if each.label[0] in "✅⬜"]
+        seen += [each.label for row in screen.rows for each in row if each.label[0] in "☑⬜"]
 
         assert len(str(screen.text)) < 4096
-        assert len(screen.rows) <= 6
+        assert len(screen.layout.entries) <= 8
     for page in range(9):
         assert len(options_view.ask_option_to_remove(item, page, t).rows) <= 10
     card = options_view.render_motion(item, ClusterKind.CUM, 31, 30, t)
 
     assert "20 phương án khác" in card.text
     assert len(str(card.text)) < 4096
-    assert sum(label.startswith("✅ Đ") for label in seen) >= 30
+    assert sum(label.startswith("☑️ Đ") for label in seen) >= 30
 
 
 async def test_the_ladder_holds_every_step_and_still_fits_its_button(stage):

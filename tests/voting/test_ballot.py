@@ -97,7 +97,8 @@ async def test_six_motions_are_voted_on_one_after_the_other(stage):
 
     await phone.tap("🗳 Bỏ phiếu")
     assert "Đã bỏ phiếu 0/6 nội dung" in phone.card
-    assert phone.buttons[:2] == ["⬜ 1. Nội dung 1", "⬜ 2. Nội dung 2"]
+    assert phone.buttons[:2] == ["🗳 Bỏ phiếu", "1. Nội dung 1 · ⏳ chưa bỏ phiếu"]
+    assert "Nội dung 1" not in phone.card
     await phone.tap("2. Nội dung 2")
     for number in range(1, 7):
         await phone.tap("Đồng ý")
@@ -108,7 +109,7 @@ async def test_six_motions_are_voted_on_one_after_the_other(stage):
 
     assert not any("tiếp theo" in label for label in phone.buttons)
     await phone.tap("Các nội dung")
-    assert phone.card.count("đã ghi nhận") == 6
+    assert "".join(phone.buttons).count("đã ghi nhận") == 6
 
 
 async def test_a_named_vote_shows_the_present_choice(stage):
@@ -402,7 +403,7 @@ async def test_the_units_second_person_is_told_who_votes(stage):
     assert "Người bỏ phiếu của đơn vị là đồng chí Trịnh Tiến Khánh" in officer.card
     assert not any("ồng ý" in label for label in officer.buttons)
     await officer.tap_data(f"ballot.list:{sitting.id}")
-    assert "do người khác bỏ phiếu" in officer.card
+    assert "do người khác bỏ phiếu" in officer.buttons[0]
     for name in ("show", "vote", "sure"):
         await officer.tap_data(f"ballot.{name}:{motion}:{unit}")
         assert "Người bỏ phiếu của đơn vị" in officer.card
@@ -427,7 +428,8 @@ async def test_who_votes_for_two_units_votes_for_each(stage):
     await opened(stage, phone, sitting)
     await phone.tap("🗳 Bỏ phiếu")
 
-    assert phone.buttons[:2] == ["⬜ Cục Hải quan Thanh Hóa", "⬜ Cục Dự trữ Nhà nước khu vực…"]
+    assert phone.buttons[:2] == ["🗳 Bỏ phiếu", "Cục Hải quan Thanh Hóa"]
+    assert phone.card.count("chưa bỏ phiếu") == 2
     await phone.tap("Cục Dự trữ")
     assert "Phiếu của Cục Dự trữ" in phone.card
     await phone.tap("Đồng ý")
@@ -482,7 +484,7 @@ async def test_paper_ballots_are_not_cast_in_the_chat(stage):
     assert "phiếu giấy" in phone.card
     await phone.tap_data(f"ballot.list:{sitting.id}")
 
-    assert "bỏ phiếu giấy" in phone.card
+    assert "bỏ phiếu giấy" in phone.buttons[0]
     assert "Hiện không có nội dung" in phone.card
 
 
@@ -517,7 +519,7 @@ async def test_units_that_are_not_there_are_told_what_to_do(stage, absent, said)
     assert said in phone.card
     await phone.tap_data(f"ballot.list:{sitting.id}")
 
-    assert "do người khác bỏ phiếu" in phone.card
+    assert "do người khác bỏ phiếu" in phone.buttons[0]
 
 
 def change_terms(stage, motion_id, **changes):
@@ -534,14 +536,14 @@ async def test_a_long_agenda_is_paged_and_what_has_ended_stands_last(stage):
     await opened(stage, phone, sitting)
     sitting.by(run.void, first, "Nhầm danh sách")
     await phone.tap("🗳 Bỏ phiếu")
-    assert "⬜ 2." in living(phone)
-    assert "🏁 1." not in living(phone)
+    assert "số 1 · ⏳ chưa bỏ phiếu" in living(phone)
+    assert "đã kết thúc" not in living(phone)
     assert all(len(label) <= 30 for label in phone.buttons)
     await phone.tap("▶️")
-    assert "🏁 1." in living(phone)
+    assert "số 0 · đã kết thúc" in living(phone)
     assert phone.data("📊 Kết quả") == f"results.list:{sitting.id}"
     await phone.tap("◀️")
-    await phone.tap("⬜ 9.")
+    await phone.tap("9. ")
     assert "đơn vị số 8" in living(phone)
 
 
@@ -600,4 +602,5 @@ async def test_ended_motions_are_folded_while_others_are_open(stage):
 
     text = stage.rows(Card, chat_id=phone.user_id)[0].screen["text"]
     shown, folded = text.split("<blockquote expandable>")
-    assert ("⬜ 2." in shown, "🏁 1." in shown, "🏁 1." in folded) == (True, False, True)
+    assert "2. Nội dung 2 · ⏳ chưa bỏ phiếu" in phone.buttons
+    assert ("Nội dung 1" in shown, "1. Nội dung 1 · đã kết thúc" in folded) == (False, True)

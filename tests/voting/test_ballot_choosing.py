@@ -54,7 +54,7 @@ async def test_two_of_four_are_set_and_taken_back_and_a_third_is_refused(stage):
     await phone.tap("1. Đơn vị A")
     await phone.tap("2. Đơn vị B")
     await phone.tap("Tiếp tục")
-    assert "• Đơn vị D\n• Đơn vị B" in phone.card
+    assert "Đơn vị D\nĐơn vị B" in phone.card
     await phone.tap("Chọn lại")
     assert "đã chọn 2" in phone.card
     await phone.tap("Tiếp tục")

@@ -201,7 +201,7 @@ async def test_the_letter_is_edited_once_all_is_cast_and_not_sent_if_it_was(eith
 
     assert not any("Đã mở bỏ phiếu" in text for text in early.texts)
     assert "Đã mở bỏ phiếu" in phone.text
-    assert "1. Nội dung 1 – Bỏ phiếu kín\n2. Nội dung 2" in phone.text
+    assert "1. Nội dung 1 · Bỏ phiếu kín\n2. Nội dung 2" in phone.text
     assert "Đã bỏ phiếu 0/2" in phone.text
     voter = sitting.voter(VOTER)[0].id
     (letter,) = either_stage.rows(Letter, kind="ballot-open", person_id=voter)
@@ -223,7 +223,7 @@ async def test_a_letter_of_one_motion_that_is_over_says_so(stage):
     await stage.later(hours=2)
     await stage.later(seconds=2)
 
-    assert any("Việc bỏ phiếu đã kết thúc" in text for text in phone.texts)
+    assert any(text.endswith("\nĐã kết thúc") for text in phone.texts)
 
 
 async def test_who_must_be_there_is_asked_only_if_they_are(stage):

@@ -382,3 +382,19 @@ async def test_the_way_back_survives_a_reload_of_a_side_screen(stage, election):
     (back,) = tab.tree.xpath(f"//button[contains(., '{BACK}') or contains(@title, '{BACK}')]")
     await tab.press(back.get("value"))
     assert tab.route == f"chair.show:{election.meeting.id}"
+
+
+async def test_going_back_to_the_choice_of_an_honour_shows_the_present_step(stage, scored):
+    picker = f"honours.row:{scored.meeting.cluster_id}:2026:1:{scored.meeting.id}"
+    await scored.tap("không biểu quyết")
+    await scored.phone.tap_data(picker)
+    assert scored.card.route == picker
+
+    await scored.show()
+    while not scored.card.screen["text"].count("giới thiệu đơn vị nào"):
+        await scored.follow("Mở bình xét")
+        motion = scored.open_motions[0]
+        keys = tuple(option["key"] for option in motion.options[: motion.terms["seats"]])
+        await scored.vote(*[keys] * 8)
+    await scored.phone.tap_data(picker)
+    assert scored.card.route == f"chair.show:{scored.meeting.id}"

@@ -48,24 +48,24 @@ async def test_both_heads_confirm_the_list_after_new_year(either_stage):
     number = handing.sitting.cluster_id
     await presses(going, f"handover.show:{number}:2026")
 
-    assert "🤝 Bàn giao nhiệm vụ năm 2026" in going.card
-    assert "9. Cờ luân lưu của đơn vị trưởng · ⏳ Chưa giao" in going.card
+    assert "Bàn giao nhiệm vụ năm 2026" in going.card
+    assert "⬜ 9. Cờ luân lưu của đơn vị trưởng" in going.card
     assert "✅ Xác nhận đã bàn giao" not in going.buttons
     await going.tap("⬜ 1. Quy chế")
-    assert "✅ Đã giao" in line(going, "1. Quy chế")
+    assert "☑️ 1. Quy chế" in going.card
     await going.tap("✏️ Ghi lý do")
     await going.send("6 = chưa có văn bản trả lời\n8 - không có")
-    assert line(going, "6. Báo cáo").endswith("Chưa giao · chưa có văn bản trả lời")
+    assert line(going, "⬜ 6. Báo cáo").endswith(" · chưa có văn bản trả lời")
     await going.tap("➕ Thêm nội dung")
     await going.send("Con dấu <cụm>")
-    assert "11. Con dấu <cụm> · ⏳ Chưa giao" in going.card
+    assert "⬜ 11. Con dấu <cụm>" in going.card
     await going.tap("☑️ Đã giao tất cả")
-    assert "✅ Đã giao" in line(going, "11. Con dấu")
-    assert "Chưa giao" in line(going, "6. Báo cáo")
+    assert "☑️ 11. Con dấu" in going.card
+    assert "⬜ 6. Báo cáo" in going.card
     await going.tap("✅ Xác nhận đã bàn giao")
 
     assert "Bên giao đã xác nhận" in going.card
-    assert any("Đề nghị Kho bạc Nhà nước tỉnh kiểm tra danh mục và xác nhận" in text
+    assert any("Mời Kho bạc Nhà nước tỉnh kiểm tra danh mục và xác nhận" in text
                for text in coming.texts)  # fmt: skip
     await coming.tap("🤝 Mở danh mục bàn giao")
     assert not any("Quy chế" in label for label in coming.buttons)
@@ -107,7 +107,7 @@ async def test_the_calendars_step_leads_to_the_list(stage):
     await presses(going, f"calendar.step:{handing.sitting.cluster_id}:2026:handover")
     await going.tap("🤝 Danh mục bàn giao")
 
-    assert "🤝 Bàn giao nhiệm vụ năm 2026" in going.card
+    assert "Bàn giao nhiệm vụ năm 2026" in going.card
 
 
 async def test_the_outgoing_head_is_reminded_though_it_is_head_no_more(stage):

@@ -83,7 +83,7 @@ async def test_the_votes_propose_what_seed_001_tells_of(either_stage):
     assert "Bằng khen của Chủ tịch UBND tỉnh (10/10 phiếu)" in living(head)
     assert living(head).count("đã đề nghị") == 4
     assert "Cờ thi đua của Chính phủ: 1/1 chỉ tiêu" in living(head)
-    assert any("đề nghị tặng Quý đơn vị: Bằng khen của Chủ tịch UBND tỉnh" in text
+    assert any("đề nghị tặng đơn vị mình: Bằng khen của Chủ tịch UBND tỉnh" in text
                for text in third.texts)  # fmt: skip
     await third.tap("Xem các đề nghị")
     assert "Cờ thi đua của Chính phủ (hạng 1, 10/10 phiếu): đề nghị tặng" in third.card
@@ -102,7 +102,7 @@ async def test_the_votes_propose_what_seed_001_tells_of(either_stage):
     await head.tap("✅ Ghi quyết định")
 
     assert f"{GIVEN} theo Quyết định số 45/QĐ-UBND ngày 09/11/2026" in living(head)
-    assert any(f"Quý đơn vị {GIVEN} Bằng khen" in text for text in third.texts)
+    assert any(f"Đơn vị mình {GIVEN} Bằng khen" in text for text in third.texts)
     kinds = [each.kind for each in stage.rows(RecordEntry)]
     assert kinds.count("honours") == 4
     assert kinds.count("honour-decided") == 5
@@ -145,7 +145,7 @@ async def test_a_proposal_ends_with_a_reason(stage):
 
     assert "cấp có thẩm quyền không xét tặng: Không đủ tiêu chuẩn" in head.card
     await head.tap("📖 Khen thưởng của đơn vị")
-    assert "• Năm 2026: Bằng khen của Chủ tịch UBND tỉnh" in head.card
+    assert "Bằng khen của Chủ tịch UBND tỉnh: 2026" in head.card
 
 
 async def test_members_see_proposals_and_do_nothing(stage):
@@ -259,7 +259,7 @@ async def test_a_letter_that_is_no_longer_true_is_not_sent(stage):
     honours.by(act.withdraw, honours.proposal("Kho bạc").id, "Đơn vị xin rút")
     await stage.settle()
 
-    letters = [text for text in other.texts if "KHEN THƯỞNG NĂM 2026" in text]
+    letters = [text for text in other.texts if "Khen thưởng năm 2026" in text]
     assert len(letters) == 1
     assert "đã được rút" in letters[0]
     assert head.texts

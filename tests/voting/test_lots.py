@@ -67,9 +67,9 @@ async def test_a_lot_is_announced_drawn_confirmed_and_told(either_stage):
     await stage.later(seconds=5)
     await head.tap("Xem kết quả")
     await head.tap("Bốc thăm")
-    assert "Đề nghị nhập nguồn công khai" in living(head)
+    assert "Đồng chí nhập nguồn công khai" in living(head)
     await head.send("xổ số")
-    assert "Đề nghị nhập nguồn công khai" in living(head)
+    assert "Đồng chí nhập nguồn công khai" in living(head)
     await head.send(SOURCE)
     assert SOURCE in living(head)
     assert not stage.rows(LotDraw)
@@ -90,7 +90,7 @@ async def test_a_lot_is_announced_drawn_confirmed_and_told(either_stage):
         head.data("Xác nhận đúng")
     await stage.later(seconds=5)
     assert "12 345" not in member.text
-    assert "Đề nghị xác nhận số bốc thăm" in deputy.text
+    assert "Đồng chí xác nhận số bốc thăm" in deputy.text
     letter = deputy.card_id
     await deputy.tap("Xác nhận đúng", message_id=letter)
     await deputy.tap("Xác nhận đúng", message_id=letter)

@@ -74,7 +74,7 @@ async def test_candidates_count_when_no_two_other_units_have_joined(stage):
 
     await member.tap("Kiểm phiếu giấy")
     await member.tap("Nhập số liệu")
-    assert "không hợp lệ → Kho bạc → Hải quan" in member.card
+    assert "không hợp lệ, Kho bạc, Hải quan" in member.card
     await member.send("8 8 0 6 2")
     await member.tap("Xác nhận")
 

@@ -115,3 +115,26 @@ async def test_in_an_empty_room_it_stays_a_draft_of_the_meetings_only_session(st
     assert "không đủ phiếu" in head.card
     assert {each.state for each in stage.rows(Motion)} == {MotionState.DRAFT}
     assert [each.meeting_id for each in stage.rows(ReviewSession)] == [meeting.id]
+
+
+async def test_its_quorum_is_chosen_beside_the_question_and_keeps_the_duration(stage):
+    head, room = await stage.head(), Room(stage)
+    await head.tap_data(f"quick.new:{room.cluster_id}")
+    await head.send("Nghỉ giải lao?")
+    for label in ("5 phút", "Số cần tham gia: 2/3", "1/2", "công khai"):
+        await head.tap(label)
+
+    [motion] = stage.rows(Motion)
+    assert motion.terms["quorum"] == [1, 2]
+    assert motion.closes_at - motion.opened_at <= timedelta(minutes=6)
+
+
+async def test_one_that_was_held_back_by_a_warning_keeps_its_duration(stage):
+    head, room = await stage.head(), Room(stage, "Kho bạc", "Hải quan", "Thống kê")
+    await head.tap_data(f"quick.new:{room.cluster_id}")
+    await head.send("Nghỉ giải lao?")
+    for label in ("công khai", "Số cần tham gia", "1/2"):
+        await head.tap(label)
+    await head.tap_data(f"voting.open:{room.id}")
+
+    assert "10 phút" in head.card

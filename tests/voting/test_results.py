@@ -85,9 +85,9 @@ async def test_everybody_is_told_and_reads_the_result(stage):
     assert "Cụm thi đua số 10 thống nhất đề nghị tặng Cờ thi đua của Chính phủ" in told[0]
     assert "Không đạt tỷ lệ quy định" in told[0]
     await member.tap("Xem kết quả")
-    assert "✔ 1. Đề nghị tặng Cờ" in living(member)
+    assert "1. Đề nghị tặng Cờ" in living(member)
     assert "đạt, 7/8 phiếu" in living(member)
-    assert "✖ 2. Thông qua Quy chế: không đạt, 5/8 phiếu" in living(member)
+    assert "2. Thông qua Quy chế · không đạt, 5/8 phiếu" in living(member)
     await member.tap("1")
     card = living(member)
     outcome = (
@@ -445,12 +445,12 @@ async def test_many_results_are_one_short_letter(stage):
         sitting.cast_all(each, *["yes"] * 8)
     await stage.later(minutes=61)
 
-    assert member.text.count("✔") == 12
+    assert member.text.count("· đạt, 8/8 phiếu") == 12
     assert "… và 2 nội dung khác." in member.text
     await member.tap("Xem kết quả")
     assert len(living(member)) < 4096
     await member.tap("▶️")
-    assert "14. Nội dung 13" in living(member)
+    assert "14. Nội dung 13 · đạt, 8/8 phiếu" in member.buttons
 
 
 async def test_the_group_gets_the_results_in_short_and_nothing_else(stage):

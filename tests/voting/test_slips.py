@@ -89,7 +89,7 @@ async def test_a_unanimous_slip_takes_one_tap_and_a_difference_is_shown(stage):
 
     assert len(stage.rows(PaperCount)) == 6
     assert "Khen #Ngân hàng" in living(second)
-    assert "≠" in living(second)
+    assert "⚠️ lệch" in living(second)
 
 
 @pytest.mark.parametrize("seed", range(20))

@@ -102,8 +102,8 @@ async def test_two_tellers_count_and_the_head_ends_it_by_one_press(either_stage)
     await other.tap("✅ Xác nhận")
     await stage.later(seconds=2)
 
-    assert "≠ Đồng ý: 6 | 5" in living(head) or "≠ Đồng ý: 5 | 6" in living(head)
-    assert "Số liệu khác nhau" in living(head)
+    assert "Đồng ý: 6 | 5 · ⚠️ lệch" in living(head) or "Đồng ý: 5 | 6 · ⚠️ lệch" in living(head)
+    assert "kiểm lại các dòng bị lệch" in living(head)
     assert not any("Chốt" in label for label in buttons(head))
 
     await other.tap("✏️ Sửa số liệu")
@@ -436,14 +436,14 @@ async def test_the_head_enters_what_an_absent_unit_has_written(either_stage):
     assert "Chưa bỏ phiếu, chưa có ý kiến: 7" in living(head)
     assert not any("Hải quan" in label for label in buttons(head))
 
-    await head.tap("⬜ Kho bạc")
+    await head.tap("Kho bạc")
 
     assert "Đơn vị có ý kiến thế nào?" in living(head)
     assert not any("Ghi nhận" in label for label in buttons(head))
 
     await head.tap("⬜ Không đồng ý")
 
-    assert "Đề nghị gửi ảnh hoặc tệp" in living(head)
+    assert "Đồng chí gửi ảnh hoặc tệp" in living(head)
     assert not any("Ghi nhận" in label for label in buttons(head))
 
     await head.tap_data(f"tellers.heard:{motion}:{sitting.unit('Kho bạc')}")
@@ -464,9 +464,9 @@ async def test_the_head_enters_what_an_absent_unit_has_written(either_stage):
 
     await head.tap_data(f"tellers.written:{motion}:0")
 
-    assert any(label.startswith("✅ Kho bạc") for label in buttons(head))
+    assert any(label == "Kho bạc Nhà nước · ✅ đã ghi nhận" for label in buttons(head))
 
-    await head.tap("✅ Kho bạc")
+    await head.tap("Kho bạc")
 
     assert "Ý kiến bằng văn bản" in living(head)
     assert "Không đồng ý" in living(head)
@@ -507,7 +507,7 @@ async def test_choosing_ranking_and_answering_in_writing(stage):
 
     assert "Lựa chọn không phù hợp" in living(head)
 
-    await head.tap("✅ Tập thể 0")
+    await head.tap("☑️ Tập thể 0")
     await head.tap("⬜ Tập thể 1")
     await head.send_file("mot.pdf", pdf())
     await head.tap("✅ Ghi nhận")

@@ -57,7 +57,7 @@ async def test_two_proposals_of_the_same_honour_are_told_apart(stage):
     sitting.open()
     await goes(head, f"voting.run:{sitting.id}")
 
-    assert [each[:3] for each in labels(head)[:2]] == ["1. ", "2. "]
+    assert [each[:3] for each in labels(head)[1:3]] == ["1. ", "2. "]
     assert f"2. {CERTIFICATE}" in living(head)
 
 
@@ -77,7 +77,7 @@ async def test_a_further_round_is_told_from_the_first(stage):
     await stage.later(seconds=5)
     assert "2. Bầu Cụm trưởng (vòng 2)" in voter.text
     await goes(voter, f"ballot.list:{sitting.id}")
-    assert "2. Bầu Cụm trưởng (vòng 2)" in living(voter)
+    assert "2. Bầu Cụm trưởng (vòng 2)" in living(voter) + "".join(labels(voter))
 
 
 async def test_the_head_is_warned_before_both_offices_are_opened_together(stage):
@@ -90,7 +90,7 @@ async def test_the_head_is_warned_before_both_offices_are_opened_together(stage)
     assert "nên mở bầu phó sau khi có kết quả bầu trưởng" in living(head)
 
     await goes(head, f"voting.choose:{sitting.id}")
-    await head.tap("✅ 2.")
+    await head.tap("☑️ 2.")
     await head.tap("➡️ Tiếp tục")
 
     assert "nên mở bầu phó" not in living(head)
@@ -337,7 +337,7 @@ async def test_the_document_itself_lies_beside_the_vote(stage, form):
     number = sitting.add(MotionKind.DOCUMENT, form)
     await goes(head, f"agenda.motion:{number}")
 
-    assert "Đề nghị gửi tệp văn bản vào đây" in living(head)
+    assert "Đồng chí gửi tệp văn bản vào đây" in living(head)
 
     await head.send_file("quy-che.pdf", pdf())
 

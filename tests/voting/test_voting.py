@@ -155,7 +155,7 @@ async def test_all_finished_votes_are_counted_by_two_presses(stage):
     await presses(head, f"voting.run:{sitting.id}")
     await head.tap("⏹ Kiểm phiếu 5 nội dung đã đủ phiếu")
 
-    assert "5. Nội dung e (8/8)" in living(head)
+    assert "5. Nội dung e: 8/8" in living(head)
     assert "Còn thiếu" not in living(head)
     assert sitting.motion(done[0]).state is MotionState.OPEN
 
@@ -346,7 +346,7 @@ async def test_the_preview_warns_of_what_may_go_wrong(stage):
     await head.tap("◀️ Quay lại")
     await head.tap("☑️ Chọn nội dung")
 
-    assert any(label.startswith("⚠️ 1. Chưa xong") for label in buttons(head))
+    assert "⬜ 1. Chưa xong · ⚠️ chưa đủ nội dung" in buttons(head)
 
 
 def _accounts(person_id):
@@ -449,11 +449,11 @@ async def test_a_reminder_reaches_who_has_not_voted_once_in_ten_minutes(
     assert "Hải quan" not in reminded
 
     def reminders(phone):
-        return [text for text in phone.texts if "kính nhắc" in text]
+        return [text for text in phone.texts if "chờ phiếu của đơn vị mình" in text]
 
     assert not reminders(done)
     assert len(reminders(late)) == 1
-    assert "còn 1 nội dung" in reminders(late)[0]
+    assert "Còn 1 nội dung" in reminders(late)[0]
 
     await head.tap("🔔 Nhắc")
 
@@ -976,7 +976,7 @@ async def test_thirty_motions_are_paged_and_fit(stage):
     await head.tap("☑️ Chọn nội dung")
     await head.tap("▶️")
 
-    assert any(label.startswith("✅ 9.") for label in buttons(head))
+    assert any(label.startswith("☑️ 9.") for label in buttons(head))
 
     await head.tap("➡️ Tiếp tục")
     await head.tap("🗳 Mở bỏ phiếu: 30 nội dung")

@@ -1,6 +1,7 @@
 """No joined unit's vote is decided by a hand that it could not check."""
 
 from datetime import timedelta
+from functools import partial
 
 import pytest
 
@@ -16,6 +17,7 @@ from models.voting.queries.witnessing import list_hand_lists, stamp_lists
 from models.voting.refusals import (
     BallotBeingMarked,
     HandsChanged,
+    MarksInvalid,
     MinutesIssued,
     NoHandCounted,
     NotAWitness,
@@ -115,6 +117,7 @@ async def test_several_votes_take_one_press_one_tap_and_one_message(stage):
 
     assert hall.states == {MotionState.CLOSED}
     assert hall.list_messages("Hải quan") == ["ballot-open", "witness-asked", "hands-counted"]
+    assert sum("Nội dung 1" in text for text in hall.customs.texts) == 1
     assert hall.customs.text.startswith("Đơn vị mình được tính theo giơ tay: Đồng ý.")
     assert hall.customs.text.count("8/8 phiếu là giơ tay") == 4
 
@@ -434,3 +437,49 @@ async def test_the_hall_and_the_text_for_zalo_count_the_hands(stage):
         return draw_slide(session, load_conference(session, meeting, now), now, translator("vi"))
 
     assert "7 phiếu giơ tay" in stage.do(read_slide).layout.context
+
+
+async def test_a_dispute_says_how_the_unit_really_voted(either_stage):
+    hall = await Hall.open(either_stage)
+    room, unit = hall.room, hall.room.unit("Hải quan")
+    await hall.ask_for_count()
+    await witness_hands(either_stage)
+    for answer in ("yes", "perhaps"):
+        with pytest.raises(MarksInvalid):
+            room.by(
+                partial(witnessing.dispute_hand, answer=answer), hall.motion, unit, who="Hải quan"
+            )
+
+    for label in ("không biểu quyết như vậy", "Không đồng ý", "Ghi ý kiến"):
+        await hall.customs.tap(label)
+
+    claim = "Cục Hải quan Thanh Hóa cho biết đã biểu quyết: Không đồng ý."
+    assert claim in await hall.read_result()
+    assert claim in said_in(room, numbered(room))
+    assert room.motion(hall.motion).result["votes"]["yes"] == 8
+
+
+async def test_the_hand_of_a_unit_that_has_left_is_removed_where_hands_are_entered(stage):
+    hall = await Hall.open(stage)
+    room, unit = hall.room, hall.room.unit("Thống kê")
+    room.by(enter_remaining_hands, hall.motion, ["yes"])
+    room.by(rollcall.tick_out, room.meeting.id, stage.rows(Presence, unit_id=unit)[0].id)
+
+    await hall.head.tap_data(f"hands.show:{hall.motion}")
+    await hall.head.tap("Thống kê đã về: xóa phiếu")
+
+    assert unit not in room.list_marks(hall.motion)
+
+
+async def test_too_few_votes_lead_to_voting_again(stage):
+    head, room = await stage.head(), Room(stage)
+    motion = room.add(form=Form.SECRET)
+    room.open()
+    room.cast(motion, "Cục Thuế", "yes")
+    await head.tap_data(f"chair.show:{room.meeting.id}")
+    assert "Không đủ phiếu" in head.card
+    assert head.buttons[0] == "Kết thúc để bỏ phiếu lại"
+
+    await head.tap("Kết thúc để bỏ phiếu lại")
+    await head.tap("không có kết quả")
+    assert "Bỏ phiếu lại" in head.buttons

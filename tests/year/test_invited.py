@@ -587,3 +587,16 @@ def test_a_meeting_on_the_second_day_of_tet_is_warned_of():
     assert "Mùng hai Tết" in warn_of_day_off(second, t)
     assert "cuối tuần" in warn_of_day_off(datetime(2026, 12, 13, 1, tzinfo=UTC), t)
     assert not warn_of_day_off(STARTS, t)
+
+
+def test_checking_in_answers_the_invitation_unless_the_meeting_is_postponed(flat):
+    meeting = Gathering(flat)
+    asked = ("invitation", meeting.unit("Kho bạc"))
+    flat.clock.advance(STARTS - timedelta(minutes=30) - flat.clock())
+    meeting.by(rollcall.open_roll, meeting.id, None)
+    meeting.by(rollcall.come, meeting.id, asked[1], 0, who="Kho bạc")
+    assert asked not in meeting.owed()
+
+    meeting.change({Part.STARTS: STARTS + timedelta(days=7)})
+
+    assert asked in meeting.owed()

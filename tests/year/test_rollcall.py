@@ -79,14 +79,16 @@ async def test_units_report_themselves_and_everybody_sees_it_live(either_stage):
     await head.tap("60 phút (đến 08:40)")
 
     assert "đang mở đến 08:40" in card(head)
-    assert "Có mặt 0/8 đơn vị, chưa đủ điều kiện (tối thiểu 2/3 = 6)" in card(head)
-    assert any(f"đã mở điểm danh {TITLE}, đến 08:40" in text for text in tax.texts)
+    assert "Chưa đủ điều kiện · tối thiểu 2/3 = 6\n0/8 đơn vị có mặt" in card(head)
+    assert any(f"Điểm danh · {TITLE}" in text and "đến 08:40" in text for text in tax.texts)
 
-    letter = next(post.id for post in reversed(tax.posts) if "đã mở" in post.data.get("text", ""))
+    letter = next(
+        post.id for post in reversed(tax.posts) if "Điểm danh ·" in post.data.get("text", "")
+    )
     await tax.tap("✅ Có mặt")
 
     assert "Đã ghi nhận Cục Hải quan Thanh Hóa có mặt lúc 07:40" in card(tax)
-    assert "Có mặt 1/8 đơn vị" in card(tax)
+    assert "1/8 đơn vị có mặt" in card(tax)
     assert "Kho bạc" not in card(tax), "a member sees how many, not who"
 
     await officer.tap("✅ Có mặt")
@@ -98,10 +100,10 @@ async def test_units_report_themselves_and_everybody_sees_it_live(either_stage):
     await late.tap("✅ Có mặt")
     await stage.later(seconds=2)
 
-    assert "Có mặt 2/8 đơn vị" in card(head), "it follows by itself"
+    assert "2/8 đơn vị có mặt" in card(head), "it follows by itself"
     assert "✅" in line(head, "Cục Hải quan")
-    assert "⏰" in line(head, "Kho bạc")
-    assert "(muộn 12 phút)" in line(head, "Kho bạc")
+    assert "✅" in line(head, "Kho bạc")
+    assert "muộn 12 phút" in line(head, "Kho bạc")
     assert "chưa trả lời" in line(head, "Cục Thống kê")
 
     await tax.tap("🚪 Tôi ra về")
@@ -111,8 +113,8 @@ async def test_units_report_themselves_and_everybody_sees_it_live(either_stage):
     await tax.tap("🚪 Ghi nhận ra về")
     await stage.later(seconds=2)
 
-    assert "đã ra về (07:40–08:12)" in card(tax)
-    assert "🚪" in line(head, "Cục Hải quan")
+    assert "Đã ra về · 07:40–08:12" in card(tax)
+    assert "Đã ra về" in line(head, "Cục Hải quan")
 
     await tax.tap("✅ Có mặt", message_id=letter)
 
@@ -123,7 +125,7 @@ async def test_units_report_themselves_and_everybody_sees_it_live(either_stage):
     await tax.tap("✅ Có mặt")
 
     assert len(meeting.stays()) == 3
-    assert "có mặt từ 08:22" in card(tax)
+    assert "Có mặt · từ 08:22" in card(tax)
 
 
 async def test_the_head_ticks_names_corrects_and_ends(stage):
@@ -136,12 +138,12 @@ async def test_the_head_ticks_names_corrects_and_ends(stage):
     await head.tap("⬜ Ngân hàng")
     await head.tap("⬜ Cục Thống kê")
 
-    assert "Có mặt 2/8" in card(head)
+    assert "2/8 đơn vị có mặt" in card(head)
     assert not any("Ngân hàng" in label for label in buttons(head))
 
     await head.tap("◀️ Về danh sách")
     await head.tap("👥 Đang có mặt (2)")
-    await head.tap("✅ Ngân hàng")
+    await head.tap("Ngân hàng")
 
     assert "chưa ghi họ tên (được điểm danh hộ)" in card(head)
 
@@ -150,7 +152,7 @@ async def test_the_head_ticks_names_corrects_and_ends(stage):
     assert "Lê  Văn <Khách>" in card(head)
 
     await head.tap("◀️ Về danh sách có mặt")
-    await head.tap("✅ Cục Thống kê")
+    await head.tap("Cục Thống kê")
     name = next(label for label in buttons(head) if not label.startswith(("🚪", "✖️", "◀️")))
     await head.tap(name)
 
@@ -164,7 +166,7 @@ async def test_the_head_ticks_names_corrects_and_ends(stage):
         row.verb for row in stage.rows(Audit, thing=f"meeting:{meeting.id}")
     }
 
-    await head.tap("✅ Ngân hàng")
+    await head.tap("Ngân hàng")
     await head.tap("🚪 Ra về lúc này")
     await head.tap("🚪 Ghi nhận ra về")
 
@@ -233,7 +235,7 @@ async def test_a_letter_comes_only_to_those_who_are_not_there_and_only_while_it_
     await stage.settle()
 
     def calls(phone):
-        return sum("đã mở điểm danh" in text for text in phone.texts)
+        return sum("Điểm danh đang mở" in text for text in phone.texts)
 
     assert (calls(there), calls(late)) == (1, 2)
 
@@ -671,7 +673,7 @@ async def test_a_name_for_a_stay_that_was_just_taken_out_is_not_said_to_be_noted
     await head.send("Lê Văn Khách")
 
     assert "Đã ghi nhận" not in card(head)
-    assert "Chưa có mặt." in card(head)
+    assert "Chưa có mặt" in card(head)
 
 
 def test_thirty_units_with_long_reasons_fit_on_a_phone():
@@ -688,8 +690,7 @@ def test_thirty_units_with_long_reasons_fit_on_a_phone():
     t = translator("vi")
     first, last = (view.render_attendance(state, page, at(0), t) for page in (0, 99))
 
-    assert "15. " in first.text
-    assert "16. " in last.text
+    assert [len(screen.layout.entries) for screen in (first, last)] == [12, 6]
     for screen in (
         first,
         last,
@@ -697,5 +698,5 @@ def test_thirty_units_with_long_reasons_fit_on_a_phone():
         view.render_absent_units(state, 99, t),
     ):
         assert len(screen.text) < 4000
-        assert len(screen.rows) <= 8
+        assert len(screen.rows) <= 10
         assert all(len(button.label) <= 40 for row in screen.rows for button in row)

@@ -40,8 +40,14 @@ def draw_honours(context: StepContext) -> Panel:
         )
         panel = replace(panel, action=context.offer_act(label, "chair.open"))
 
+    # A change after the step is made in the year's list, and returns there.
+    is_done = (
+        context.step.state is StepState.DONE and context.step is not context.conference.current
+    )
+    meeting_id = 0 if is_done else meeting.id
+
     def route_of(row: PlanRow) -> str:
-        args = (plan.cluster_id, plan.year, row.unit_id, meeting.id)
+        args = (plan.cluster_id, plan.year, row.unit_id, meeting_id)
         return pack("honours.row", *args) if may_edit else ""
 
     ranking = lay_out_ranking(choose_top_rows(plan), route_of, t)
@@ -52,12 +58,12 @@ def draw_honours(context: StepContext) -> Panel:
         body=join_lines(
             explain_suggested_honours(plan, t) if may_edit else warn_of_quotas(plan, t),
             # A prepared motion for which no honour was chosen has no place in the rows.
-            *(f"• {draft.title}" for draft in votes.drafts if not draft.subject.get("honour")),
+            *(draft.title for draft in votes.drafts if not draft.subject.get("honour")),
         ),
         entries=ranking.entries,
         footnote=t("Only the units present vote.") if is_short else "",
     )
-    links = list_plan_links(plan, meeting.id, t) if may_edit else []
+    links = list_plan_links(plan, meeting_id, t) if may_edit else []
     return replace(
         panel,
         layout=layout,

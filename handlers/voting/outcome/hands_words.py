@@ -4,6 +4,7 @@ from markupsafe import Markup
 
 from handlers.i18n import Translator
 from handlers.screen import join_lines
+from handlers.voting.outcome.results_words import name_choice
 from models.voting.queries.results import Result
 
 
@@ -61,5 +62,13 @@ def list_reservations(result: Result, t: Translator) -> list[Markup]:
         result.objections and objected,
         result.disputes
         and t("%(units)s denied having voted as entered.", units=t.joined(result.disputes)),
+        *(
+            t(
+                "%(unit)s says that it voted: %(answer)s.",
+                unit=unit,
+                answer=name_choice(result, key, t),
+            )
+            for unit, key in result.real_answers
+        ),
     )
     return [sentence for sentence in sentences if sentence]

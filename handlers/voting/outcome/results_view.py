@@ -12,13 +12,14 @@ from handlers.paging import Page, select_page
 from handlers.route import pack
 from handlers.screen import (
     Button,
+    Row,
     Rows,
     Screen,
+    Table,
     button,
     compose,
     join_lines,
     join_paragraphs,
-    split_into_rows,
     to_plain_text,
 )
 from handlers.voting.outcome import results_words
@@ -29,8 +30,8 @@ from handlers.voting.outcome.hands_words import (
     describe_who_witnessed,
 )
 from handlers.voting.outcome.lots_view import format_drawn_number, make_confirm_button
-from handlers.voting.words import format_vote_number
-from handlers.words import bold, bot_button, home_button, quote, small
+from handlers.voting.words import as_links, format_vote_number, list_exits
+from handlers.words import bold, bot_button, home_button
 from models.voting.queries.minutes import NumberedPaper
 from models.voting.queries.results import Named, NamedVote, Result, SessionResults
 from models.voting.rules.motion import Form, Method, MotionKind, Receipt
@@ -57,51 +58,63 @@ class Reader:
 def render_results(found: SessionResults, page: int, reader: Reader, t: Translator) -> Screen:
     """Render the list of a session's results."""
     current_page = select_page(found.results, page, PER_PAGE, "results.list", found.session_id)
-    text = join_paragraphs(
-        join_lines(
-            bold(t("Results: %(title)s", title=found.title)),
-            Markup("{}").format(found.cluster_name),
-        ),
-        join_lines(*(format_result_line(result, t) for result in current_page.rows))
-        or t("Nothing has been opened yet."),
+    layout = Layout(
+        t("Results: %(title)s", title=found.title),
+        body="" if found.results else t("Nothing has been opened yet."),
+        entries=tuple(_link_result(result, t) for result in current_page.rows),
+        section=found.cluster_name,
     )
-    rows = [
-        *_list_result_buttons(current_page.rows),
+    rows = (
         *current_page.turning,
         *_list_export_buttons(found, reader, t),
-        (
-            button(t("◀️ The agenda"), "agenda.show", found.session_id),
-            home_button(t),
-        ),
-    ]
-    return Screen(
-        text,
-        tuple(rows),
-        route=current_page.route,
-        topic=f"session:{found.session_id}",
+        list_exits(button(t("◀️ The agenda"), "agenda.show", found.session_id), t),
+    )
+    table = _tabulate_results(found.results, t)
+    return compose(
+        layout, rows, route=current_page.route, topic=f"session:{found.session_id}", table=table
     )
 
 
-def _list_result_buttons(results: Sequence[Result]) -> Rows:
-    ended = [result for result in results if result.state is not MotionState.OPEN]
-    return split_into_rows(
-        [button(f"{format_vote_number(x)}. {x.title}", "results.show", x.motion_id) for x in ended],
-        1,
-    )
+def _describe_result(result: Result, t: Translator) -> Entry:
+    """Return a result as a row: its number and title, and the outcome in a few words."""
+    title = to_plain_text(results_words.format_result_title(result, t), TITLE)
+    outcome = to_plain_text(results_words.abbreviate_outcome(result, t), TITLE)
+    note = Markup("{}{}").format(bold(outcome), describe_entered_vote_count(result, t))
+    return Entry(f"{format_vote_number(result)}. {title}", note=note)
+
+
+def _link_result(result: Result, t: Translator) -> Entry:
+    to = "" if result.state is MotionState.OPEN else pack("results.show", result.motion_id)
+    return replace(_describe_result(result, t), to=to)
+
+
+def _tabulate_results(results: Sequence[Result], t: Translator) -> Table:
+    rows = []
+    for result in results:
+        entry = _link_result(result, t)
+        verdict = name_verdict(result, t) if entry.to else Status(t("Voting is open"), "waiting")
+        cells = (
+            entry.label,
+            results_words.name_voting_form(result.form, t),
+            verdict.to_text(),
+            entry.note,
+        )
+        rows.append(Row(tuple(to_plain_text(cell, SENTENCE) for cell in cells), entry.to))
+    columns = (t("Wording"), t("Form"), t("State"), t("Result of the vote"))
+    return Table(tuple(map(to_plain_text, columns)), tuple(rows))
 
 
 def _list_export_buttons(results: SessionResults, reader: Reader, t: Translator) -> Rows:
     if not results.ended:
         return ()
-    have_all_ended = len(results.ended) == len(results.results)
-    style = "primary" if reader.prepares and have_all_ended else ""
-    return (
-        (
-            button(t("🖼 Picture"), "results.picture", results.session_id),
-            button(t("📄 Count minutes"), "results.papers", results.session_id, style=style),
-        ),
-        (_make_share_button(results, t),),
+    minutes = button(t("📄 Count minutes"), "results.papers", results.session_id)
+    links = (
+        button(t("🖼 Picture"), "results.picture", results.session_id),
+        _make_share_button(results, t),
     )
+    if reader.prepares and len(results.ended) == len(results.results):
+        return ((replace(minutes, style="primary"),), *as_links(*links))
+    return as_links(minutes, *links)
 
 
 def _make_share_button(results: SessionResults, t: Translator) -> Button:
@@ -110,15 +123,7 @@ def _make_share_button(results: SessionResults, t: Translator) -> Button:
 
 def format_result_line(result: Result, t: Translator) -> Markup:
     """Format a result as one line of a list."""
-    return Markup("{mark} {place}. {title} <b>{said}</b>{hands}").format(
-        mark=results_words.choose_result_icon(result),
-        place=format_vote_number(result),
-        title=results_words.punctuate_title(
-            to_plain_text(results_words.format_result_title(result, t), TITLE)
-        ),
-        said=to_plain_text(results_words.abbreviate_outcome(result, t), TITLE),
-        hands=describe_entered_vote_count(result, t),
-    )
+    return _describe_result(result, t).to_text()
 
 
 def render_count_minutes(
@@ -130,35 +135,30 @@ def render_count_minutes(
     more: bool,
 ) -> Screen:
     """List the numbered count minutes. `more`: some results are in none of them yet."""
-    text = join_paragraphs(
-        bold(t("Count minutes: %(title)s", title=found.title)),
-        join_lines(*(_format_paper(paper, t) for paper in made))
-        or t("No minutes have a number yet."),
-        more
-        and reader.prepares
-        and t("The minutes get the next number of the year when they are made, and keep it."),
+    may_number = more and reader.prepares
+    layout = Layout(
+        t("Count minutes: %(title)s", title=found.title),
+        body="" if made else t("No minutes have a number yet."),
+        entries=tuple(
+            Entry(t("No. %(n)s, made at %(when)s", n=paper.full, when=t.moment(paper.at)))
+            for paper in made
+        ),
+        footnote=t("The minutes get the next number of the year when they are made, and keep it.")
+        if may_number
+        else "",
     )
     rows: list[tuple[Button, ...]] = []
-    if more and reader.prepares:
+    if may_number:
         label = t("📄 Make the minutes")
         rows.append((button(label, "results.number", found.session_id, style="primary"),))
     for paper in made[-3:]:
         word = button(
             t("⬇️ No. %(n)s (Word)", n=f"{paper.number:02}"), "results.docx", paper.paper_id
         )
-        rows.append((word, button(t("⬇️ PDF"), "results.pdf", paper.paper_id)))
-    back = button(t("📊 All results"), "results.list", found.session_id, 0)
-    rows.append((back, home_button(t)))
-    return Screen(
-        text,
-        tuple(rows),
-        route=pack("results.papers", found.session_id),
-        topic=f"session:{found.session_id}",
-    )
-
-
-def _format_paper(paper: NumberedPaper, t: Translator) -> Markup:
-    return t("No. %(n)s, made at %(when)s", n=paper.full, when=t.moment(paper.at))
+        rows += as_links(word, button(t("⬇️ PDF"), "results.pdf", paper.paper_id))
+    rows.append(list_exits(button(t("📊 All results"), "results.list", found.session_id, 0), t))
+    route = pack("results.papers", found.session_id)
+    return compose(layout, tuple(rows), route=route, topic=f"session:{found.session_id}")
 
 
 NAME = 60
@@ -374,41 +374,43 @@ def render_named_votes(
     result: Result, cast: Sequence[NamedVote], page: int, t: Translator
 ) -> Screen:
     """Render a page of the named votes, by unit."""
-    pages = _split_into_pages([_format_named_vote(result, vote, t) for vote in cast])
+    pages = _split_into_pages([_describe_named_vote(result, vote, t) for vote in cast])
     current_page = select_page(pages, page, 1, "results.votes", result.motion_id)
-    text = join_paragraphs(
-        bold(t("Votes by unit: %(title)s", title=results_words.format_result_title(result, t))),
-        join_lines(*current_page.rows[0]) or t("No unit has voted."),
+    layout = Layout(
+        t("Votes by unit: %(title)s", title=results_words.format_result_title(result, t)),
+        body="" if cast else t("No unit has voted."),
+        entries=tuple(current_page.rows[0]),
     )
-    return _render_detail_page(result, text, current_page, t)
+    return _render_detail_page(result, layout, current_page, t)
 
 
-def _split_into_pages(votes: Sequence[Markup]) -> list[list[Markup]]:
+def _split_into_pages(votes: Sequence[Entry]) -> list[list[Entry]]:
     """Split votes into pages of ten, or fewer if they are long. There is always one page."""
-    pages: list[list[Markup]] = [[]]
+    pages: list[list[Entry]] = [[]]
     for vote in votes:
-        length = sum(len(line.striptags()) for line in pages[-1])
-        if len(pages[-1]) == PER_PAGE or (pages[-1] and length + len(vote.striptags()) > ROOM):
+        length = sum(len(entry.to_text().striptags()) for entry in (*pages[-1], vote))
+        if len(pages[-1]) == PER_PAGE or (pages[-1] and length > ROOM):
             pages.append([])
         pages[-1].append(vote)
     return pages
 
 
-def _format_named_vote(result: Result, vote: NamedVote, t: Translator) -> Markup:
-    aside = t(" (in writing)") if vote.written else Markup()
+def _describe_named_vote(result: Result, vote: NamedVote, t: Translator) -> Entry:
+    how = t("in writing") if vote.written else Markup()
     if vote.hand_by:
-        aside = t(" (by hand, entered by %(name)s)", name=vote.hand_by)
+        how = t("by hand, entered by %(name)s", name=vote.hand_by)
     if result.method is Method.COMMENT:
-        unit = t("%(unit)s%(aside)s:", unit=vote.unit.short_name, aside=aside)
-        return join_lines(bold(unit), quote(vote.said))
+        return Entry(vote.unit.short_name, note=join_lines(how, vote.said))
     room = NAME if len(vote.marks) <= MANY else NAME // 2
     names = [
         to_plain_text(results_words.name_choice(result, key, t, short=True), room)
         for key in vote.marks
     ]
-    choices = " → ".join(names) if result.method is Method.RANK else ", ".join(names)
-    chosen = choices or str(t("No opinion"))
-    return t("%(unit)s: %(said)s%(aside)s", unit=vote.unit.short_name, said=chosen, aside=aside)
+    if result.method is Method.RANK:
+        names = [f"{place}. {name}" for place, name in enumerate(names, 1)]
+    if len(names) > 1:
+        return Entry(vote.unit.short_name, note=join_lines(", ".join(names), how))
+    return Entry(vote.unit.short_name, names[0] if names else t("No opinion"), note=how)
 
 
 def render_fingerprints(
@@ -416,28 +418,20 @@ def render_fingerprints(
 ) -> Screen:
     """Render a page with the fingerprint of each unit's opened envelope."""
     current_page = select_page(found, page, PER_PAGE, "results.prints", result.motion_id)
-    text = join_paragraphs(
-        bold(t("Check marks: %(title)s", title=results_words.format_result_title(result, t))),
-        t(
+    layout = Layout(
+        t("Check marks: %(title)s", title=results_words.format_result_title(result, t)),
+        entries=tuple(Entry(unit.short_name, mark[:PRINT]) for _, unit, mark in current_page.rows),
+        footnote=t(
             "Each unit compares its line with the mark it was shown when it voted. A mark says "
             "that the envelope was counted unchanged; it says nothing about the choice."
         ),
-        join_lines(
-            *(
-                t("%(unit)s: <code>%(mark)s</code>", unit=unit.short_name, mark=mark[:PRINT])
-                for _, unit, mark in current_page.rows
-            )
-        ),
     )
-    return _render_detail_page(result, text, current_page, t)
+    return _render_detail_page(result, layout, current_page, t)
 
 
-def _render_detail_page(result: Result, text: Markup, page: Page[Any], t: Translator) -> Screen:
-    back = (
-        button(t("◀️ The result"), "results.show", result.motion_id),
-        home_button(t),
-    )
-    return Screen(text, (*page.turning, back), route=page.route)
+def _render_detail_page(result: Result, layout: Layout, page: Page[Any], t: Translator) -> Screen:
+    exits = list_exits(button(t("◀️ The result"), "results.show", result.motion_id), t)
+    return compose(layout, (*page.turning, exits), route=page.route)
 
 
 # -- results letters ------------------------------------------------------------------------------
@@ -454,74 +448,59 @@ def render_results_letter(
     found: SessionResults, results: Sequence[Result], t: Translator
 ) -> Screen:
     """Render one letter for all votes that were opened together."""
-    text = join_paragraphs(_format_heading(found, t), *_describe_results(results, t))
     only = results[0] if len(results) == 1 else None
     link = (
         button(t("📊 See the result"), "results.show", only.motion_id, style="primary")
         if only
         else button(t("📊 See the results"), "results.list", found.session_id, 0, style="primary")
     )
-    return Screen(text, ((link,), (_make_share_button(found, t),)))
+    return compose(_announce_results(found, results, t), ((link,), (_make_share_button(found, t),)))
 
 
 def render_results_group_letter(
     found: SessionResults, results: Sequence[Result], bot: str, t: Translator
 ) -> Screen:
     """Render the results of votes that were opened together for the cluster's group."""
-    return Screen(
-        join_paragraphs(_format_heading(found, t), *_describe_results(results, t)),
-        ((bot_button(bot, t),),),
-    )
+    return compose(_announce_results(found, results, t), ((bot_button(bot, t),),))
 
 
-def _format_heading(results: SessionResults, t: Translator) -> Markup:
-    return join_lines(
-        bold(t("Results of the votes: %(title)s", title=results.title)),
-        Markup("{}").format(results.cluster_name),
-    )
-
-
-def _describe_results(results: Sequence[Result], t: Translator) -> list[Markup]:
+def _announce_results(found: SessionResults, results: Sequence[Result], t: Translator) -> Layout:
     """Describe a few results in sentences, and many in one line each."""
-    omitted = len(results) - AT_ONCE
-    more = (
-        t.n("… and %(count)s more.", "… and %(count)s more.", omitted) if omitted > 0 else Markup()
+    layout = Layout(
+        t("Results of the votes: %(title)s", title=found.title), context=found.cluster_name
     )
-    if len(results) > AT_ONCE // 2:
-        witnesses = dict.fromkeys(
-            describe_who_witnessed(result, t)
-            if result.witness
-            else describe_who_counted_ballots(result, t)
-            for result in results
-        )
-        return [
-            join_lines(*(_describe_briefly(result, t) for result in results[:AT_ONCE]), more),
-            join_lines(to_plain_text(join_lines(*witnesses), SENTENCE)),
-        ]
-    return [
-        join_lines(
-            bold(_format_numbered_title(result, t)),
-            to_plain_text(results_words.describe_outcome(result, t), SENTENCE),
-            to_plain_text(
-                describe_hands(result, t) or describe_who_counted_ballots(result, t), SENTENCE
-            ),
-        )
+    if len(results) <= AT_ONCE // 2:
+        return replace(layout, entries=tuple(_describe_in_full(result, t) for result in results))
+    entries = [_describe_briefly(result, t) for result in results[:AT_ONCE]]
+    if omitted := len(results[AT_ONCE:]):
+        entries.append(Entry(t.n("… and %(count)s more.", "… and %(count)s more.", omitted)))
+    witnesses = dict.fromkeys(
+        describe_who_witnessed(result, t)
+        if result.witness
+        else describe_who_counted_ballots(result, t)
         for result in results
-    ]
-
-
-def _format_numbered_title(result: Result, t: Translator) -> str:
-    title = results_words.format_result_title(result, t).unescape()
-    return f"{format_vote_number(result)}. {title}"
-
-
-def _describe_briefly(result: Result, t: Translator) -> Markup:
-    """Format a result's line. If the head declared it void, everybody also gets the reason."""
-    by_head = result.state is MotionState.VOID and result.void_why.startswith(results_words.BY_HEAD)
-    return join_lines(
-        format_result_line(result, t),
-        by_head and small(to_plain_text(results_words.describe_outcome(result, t), REASON)),
     )
+    return replace(
+        layout, entries=tuple(entries), footnote=to_plain_text(join_lines(*witnesses), SENTENCE)
+    )
+
+
+def _describe_in_full(result: Result, t: Translator) -> Entry:
+    title = results_words.format_result_title(result, t)
+    entered = describe_hands(result, t) or describe_who_counted_ballots(result, t)
+    sentences = (results_words.describe_outcome(result, t), entered)
+    return Entry(
+        Markup("{}. {}").format(format_vote_number(result), title),
+        note=join_lines(*(to_plain_text(sentence, SENTENCE) for sentence in sentences)),
+    )
+
+
+def _describe_briefly(result: Result, t: Translator) -> Entry:
+    """Return a result's row. If the head declared it void, everybody also gets the reason."""
+    entry = _describe_result(result, t)
+    by_head = result.state is MotionState.VOID and result.void_why.startswith(results_words.BY_HEAD)
+    reason = by_head and to_plain_text(results_words.describe_outcome(result, t), REASON)
+    return replace(entry, note=join_lines(entry.note, reason))
 
 
 # -- lots -----------------------------------------------------------------------------------------
@@ -533,50 +512,53 @@ def render_lot_announcement(result: Result, bot: str, t: Translator) -> Screen |
     if lot is None:
         return None
     candidates = result.count.candidates if result.count else ()
-    text = join_paragraphs(
-        bold(
-            t("A lot is announced: %(title)s", title=results_words.format_result_title(result, t))
+    layout = Layout(
+        t("A lot is announced: %(title)s", title=results_words.format_result_title(result, t)),
+        context=t("Among: %(names)s", names=t.joined(result.by_name(candidates))),
+        body=join_lines(
+            t("Public source of the number: %(source)s", source=lot.source),
+            t("Commitment: <code>%(mark)s</code>", mark=lot.commitment),
         ),
-        t("Among: %(names)s", names=t.joined(result.by_name(candidates))),
-        t("Public source of the number: %(source)s", source=lot.source),
-        t("Commitment: <code>%(mark)s</code>", mark=lot.commitment),
-        t("With this mark anyone can show later that neither list nor source was changed."),
+        footnote=t(
+            "With this mark anyone can show later that neither list nor source was changed."
+        ),
     )
-    return Screen(text, ((bot_button(bot, t),),))
+    return compose(layout, ((bot_button(bot, t),),))
 
 
 def describe_lot_result(result: Result, t: Translator) -> Markup:
     """Say which number was drawn and what the lot has decided."""
-    return join_paragraphs(
-        bold(t("The lot was drawn: %(title)s", title=results_words.format_result_title(result, t))),
-        format_drawn_number(result, t),
-        results_words.describe_outcome(result, t),
+    return _announce_lot_result(result, t).to_text()
+
+
+def _announce_lot_result(result: Result, t: Translator) -> Layout:
+    return Layout(
+        t("The lot was drawn: %(title)s", title=results_words.format_result_title(result, t)),
+        context=format_drawn_number(result, t),
+        body=results_words.describe_outcome(result, t),
     )
 
 
 def render_lot_letter(result: Result, t: Translator) -> Screen:
     """Render the letter that tells every member what a lot has decided."""
     link = button(t("📊 See the result"), "results.show", result.motion_id, style="primary")
-    return Screen(describe_lot_result(result, t), ((link,),))
+    return compose(_announce_lot_result(result, t), ((link,),))
 
 
 def render_lot_group_letter(result: Result, bot: str, t: Translator) -> Screen:
     """Render what a lot has decided for the cluster's group."""
-    return Screen(describe_lot_result(result, t), ((bot_button(bot, t),),))
+    return compose(_announce_lot_result(result, t), ((bot_button(bot, t),),))
 
 
 def render_lot_confirmation_letter(result: Result, mark: str, t: Translator) -> Screen:
     """Ask the deputy and the secretary to confirm the drawn number."""
-    lot = result.lot
-    text = join_paragraphs(
-        bold(
-            t(
-                "Please confirm what was drawn: %(title)s",
-                title=results_words.format_result_title(result, t),
-            )
+    lot, title = result.lot, results_words.format_result_title(result, t)
+    layout = Layout(
+        t("Please confirm what was drawn: %(title)s", title=title),
+        body=join_lines(
+            lot and t("Public source of the number: %(source)s", source=lot.source),
+            format_drawn_number(result, t),
         ),
-        lot and t("Public source of the number: %(source)s", source=lot.source),
-        format_drawn_number(result, t),
     )
     link = button(t("🎲 The lot"), "lots.show", result.motion_id)
-    return Screen(text, ((make_confirm_button(result, mark, t),), (link,)))
+    return compose(layout, ((make_confirm_button(result, mark, t),), (link,)))

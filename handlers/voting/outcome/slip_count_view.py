@@ -71,7 +71,7 @@ def _describe_line(count: PaperCounts, line: Mapping[str, int], t: Translator) -
 
 
 def _describe_order(count: PaperCounts, names: Sequence[str], t: Translator) -> Markup:
-    order = Markup(" → ").join(name_count_line(name, count, t) for name in names)
+    order = Markup(", ").join(name_count_line(name, count, t) for name in names)
     return t("Type the numbers with spaces: %(order)s", order=order)
 
 

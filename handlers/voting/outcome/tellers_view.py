@@ -7,7 +7,7 @@ from typing import Any
 from markupsafe import Markup
 
 from handlers.i18n import Translator
-from handlers.layout import Details, Layout, Status
+from handlers.layout import Details, Entry, Layout, Status
 from handlers.route import pack
 from handlers.screen import (
     Button,
@@ -24,9 +24,9 @@ from handlers.voting.words import (
     describe_required_turnout,
     format_title,
     list_agenda_and_home_links,
+    list_exits,
 )
-from handlers.words import home_button
-from models.voting.queries.tellers import TELLERS, PaperCounts, TellerCount
+from models.voting.queries.tellers import TELLERS, PaperCounts
 from models.voting.refusals import CountsDoNotAddUp
 from models.voting.rules.motion import ABSTAIN, NO, YES, Method
 from models.voting.rules.paper import (
@@ -104,6 +104,7 @@ def render_counts(state: PaperCounts, t: Translator) -> Screen:
             and not state.may_count
             and t("Your unit may not count this motion: ask two units that are not on the ballot."),
         ),
+        entries=_compare_counts(state, t),
         footnote=_describe_order(state, 0, t) if awaits_mine else "",
         details=Details(t("Voting rules"), rules),
     )
@@ -142,7 +143,7 @@ def _describe_state(state: PaperCounts, t: Translator) -> Status:
 
 
 def _describe_order(state: PaperCounts, first: int, t: Translator) -> Markup:
-    order = Markup(" → ").join(name_count_line(name, state, t) for name in state.lines[first:])
+    order = Markup(", ").join(name_count_line(name, state, t) for name in state.lines[first:])
     return t("Or type all numbers at once, with spaces: %(order)s", order=order)
 
 
@@ -170,30 +171,22 @@ def _describe_counts(state: PaperCounts, t: Translator) -> Markup:
     ]
     if not shown:
         return join_lines(t("Counts have been entered by:"), *tellers)
-    return join_paragraphs(
-        join_lines(*tellers),
-        join_lines(*_compare_counts(state, shown, t)),
-        _describe_next_step(state, t),
-    )
+    return join_paragraphs(join_lines(*tellers), _describe_next_step(state, t))
 
 
 def _label_teller(number: int) -> str:
     return chr(ord("A") + number)
 
 
-def _compare_counts(
-    state: PaperCounts, counts: Sequence[TellerCount], t: Translator
-) -> list[Markup]:
-    """Format each line with all tellers' numbers, and mark the lines in which they differ."""
-    rows = []
-    for name in state.lines:
-        values = [(count.numbers or {}).get(name, 0) for count in counts]
-        mark = "" if len(set(values)) == 1 else "≠ "
-        numbers = " | ".join(str(number) for number in values)
-        rows.append(
-            Markup("{}{}: <b>{}</b>").format(mark, name_count_line(name, state, t), numbers)
-        )
-    return rows
+def _compare_counts(state: PaperCounts, t: Translator) -> tuple[Entry, ...]:
+    """List each line with the numbers that the reader may see, and mark those that differ."""
+    counts = [count.numbers for count in state.counts if count.numbers is not None][:TELLERS_SHOWN]
+    entries = []
+    for name in state.lines if counts else ():
+        values = [str(numbers.get(name, 0)) for numbers in counts]
+        status = Status(t("differs"), "bad") if len(set(values)) > 1 else None
+        entries.append(Entry(name_count_line(name, state, t), " | ".join(values), status))
+    return tuple(entries)
 
 
 def _describe_next_step(state: PaperCounts, t: Translator) -> Markup:
@@ -201,9 +194,7 @@ def _describe_next_step(state: PaperCounts, t: Translator) -> Markup:
         return t("A person of a second unit is still to count.")
     if state.agreed:
         return Markup()
-    return t(
-        "⚠️ The counts differ in the lines marked ≠. Please count again; each can correct the own."
-    )
+    return t("Please count the marked lines again; each teller can correct their own count.")
 
 
 def _list_actions(state: PaperCounts, t: Translator) -> Rows:
@@ -236,8 +227,9 @@ def render_count_entry(state: PaperCounts, said: Sequence[int], t: Translator) -
     complete = len(said) == len(state.lines)
     layout = replace(
         _lay_out(state, t),
-        body=join_lines(
-            *(_format_entered_line(number, state, said, t) for number in range(len(said)))
+        entries=tuple(
+            Entry(Markup("{}. {}").format(line, name_count_line(name, state, t)), str(number))
+            for line, (name, number) in enumerate(zip(state.lines, said, strict=False), 1)
         ),
         question=_ask_confirmation(state, said, t)
         if complete
@@ -252,10 +244,7 @@ def render_count_entry(state: PaperCounts, said: Sequence[int], t: Translator) -
     rows = (
         *(_offer_confirmation(state, said, t) if complete else _offer_numbers(state, said)),
         *_offer_undo(state, said, t),
-        (
-            button(t("◀️ Back"), "tellers.show", state.motion_id, role="link"),
-            replace(home_button(t), role="link"),
-        ),
+        list_exits(button(t("◀️ Back"), "tellers.show", state.motion_id), t),
     )
     return compose(
         layout,
@@ -269,15 +258,6 @@ def render_count_entry(state: PaperCounts, said: Sequence[int], t: Translator) -
 def serialize_count(motion_id: int, said: Sequence[int]) -> Mapping[str, Any]:
     """Return a count that is being entered in the form in which the screen keeps it."""
     return {"paper": motion_id, "said": list(said)}
-
-
-def _format_entered_line(
-    number: int, state: PaperCounts, numbers: Sequence[int], t: Translator
-) -> Markup:
-    name = name_count_line(state.lines[number], state, t)
-    return t(
-        "%(number)s. %(name)s: <b>%(said)s</b>", number=number + 1, name=name, said=numbers[number]
-    )
 
 
 def _ask_next_number(state: PaperCounts, numbers: Sequence[int], t: Translator) -> Markup:

@@ -1,12 +1,14 @@
 """Screens of the written opinions of absent units: which unit, what it chose, and its paper."""
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Any
 
 from markupsafe import Markup
 
+from handlers import layout as parts
 from handlers.i18n import Translator
+from handlers.layout import Layout, Status
 from handlers.paging import select_page
 from handlers.route import pack
 from handlers.screen import (
@@ -15,12 +17,13 @@ from handlers.screen import (
     Rows,
     Screen,
     button,
+    compose,
     join_lines,
     join_paragraphs,
     to_plain_text,
 )
-from handlers.voting.words import format_title
-from handlers.words import bold, home_button, quote
+from handlers.voting.words import as_links, format_title, list_exits
+from handlers.words import quote
 from models.voting.queries.running import OnRoll
 from models.voting.queries.tellers import Opinion, Writing
 from models.voting.rules.motion import ABSTAIN, NO, YES, Method, is_valid
@@ -74,35 +77,38 @@ def render_written_opinions(state: Writing, page: int, t: Translator) -> Screen:
     """List the absent units that have given a written opinion, and those that still can."""
     units = [*(opinion.unit for opinion in state.opinions), *state.waiting]
     current_page = select_page(units, page, PER_PAGE, "tellers.written", state.motion_id)
-    text = join_paragraphs(
-        _format_opinions_heading(state, t),
-        t("An absent unit that has not voted can be heard in writing; its paper is attached."),
-        join_lines(
+    layout = Layout(
+        t("Written opinions"),
+        context=format_title(state.title, state.round, t),
+        body=join_lines(
             t("Heard in writing: %(count)s", count=len(state.opinions)),
             t("Neither voted nor heard: %(count)s", count=len(state.waiting)),
         ),
-        not state.is_open and t("The vote is over; nothing can be entered any more."),
+        entries=tuple(
+            parts.Entry(
+                unit.short_name,
+                status=Status(t("recorded"), "good") if state.opinion(unit.unit_id) else None,
+                to=pack("tellers.opinion", state.motion_id, unit.unit_id),
+            )
+            for unit in current_page.rows
+        ),
+        footnote=t(
+            "An absent unit that has not voted can be heard in writing; its paper is attached."
+        )
+        if state.is_open
+        else t("The vote is over; nothing can be entered any more."),
     )
     rows = (
-        *((_make_unit_button(state, unit),) for unit in current_page.rows),
         *current_page.turning,
-        (
-            button(t("◀️ Back"), "voting.show", state.motion_id),
-            home_button(t),
-        ),
+        list_exits(button(t("◀️ Back"), "voting.show", state.motion_id), t),
     )
-    return Screen(text, rows, route=current_page.route, topic=f"votes:{state.motion_id}")
+    return compose(layout, rows, route=current_page.route, topic=f"votes:{state.motion_id}")
 
 
-def _format_opinions_heading(state: Writing, t: Translator) -> Markup:
-    title = format_title(state.title, state.round, t)
-    return bold(Markup("📄 {} · {}").format(t("Written opinions"), title))
-
-
-def _make_unit_button(state: Writing, unit: OnRoll) -> Button:
-    mark = "✅" if state.opinion(unit.unit_id) else "⬜"
-    label = f"{mark} {unit.short_name}"
-    return button(label, "tellers.opinion", state.motion_id, unit.unit_id)
+def _describe_unit(state: Writing, unit: OnRoll, t: Translator) -> Layout:
+    return Layout(
+        unit.name, context=format_title(state.title, state.round, t), section=t("Written opinions")
+    )
 
 
 # -- one unit -------------------------------------------------------------------------------------
@@ -110,22 +116,21 @@ def _make_unit_button(state: Writing, unit: OnRoll) -> Button:
 
 def render_opinion(state: Writing, found: Opinion, t: Translator) -> Screen:
     """Render the written opinion that was entered for a unit."""
-    chosen = _format_choices(state, found.marks, found.said, t)
-    text = join_paragraphs(
-        _format_opinions_heading(state, t),
-        bold(found.unit.name),
-        t("Heard in writing:"),
-        quote(chosen),
-        t("Paper: %(name)s", name=found.paper_name),
+    args = (state.motion_id, found.unit.unit_id)
+    layout = replace(
+        _describe_unit(state, found.unit, t),
+        body=join_lines(
+            t("Heard in writing:"), quote(_format_choices(state, found.marks, found.said, t))
+        ),
+        footnote=t("Paper: %(name)s", name=found.paper_name),
     )
-    motion_id, unit_id = state.motion_id, found.unit.unit_id
-    correct = button(t("✏️ Enter again"), "tellers.fill", motion_id, unit_id, 0)
-    rows = (
-        (button(t("📎 See the paper"), "tellers.paper", motion_id, unit_id),),
-        *(((correct,),) if state.is_open else ()),
-        _list_opinion_exits(state, t),
+    links = as_links(
+        button(t("📎 See the paper"), "tellers.paper", *args),
+        button(t("✏️ Enter again"), "tellers.fill", *args, 0) if state.is_open else None,
     )
-    return Screen(text, rows, route=pack("tellers.opinion", motion_id, unit_id))
+    return compose(
+        layout, (*links, _list_opinion_exits(state, t)), route=pack("tellers.opinion", *args)
+    )
 
 
 def make_opinion_file(found: Opinion) -> File:
@@ -149,38 +154,26 @@ def render_opinion_form(
     state: Writing, unit: OnRoll, entry: Entry, page: int, t: Translator
 ) -> Screen:
     """Ask what the unit has written and for its paper. One button saves both."""
-    motion_id, unit_id = state.motion_id, entry.unit_id
-    ready = is_complete(state, entry)
-    text = join_paragraphs(
-        _format_opinions_heading(state, t),
-        bold(unit.name),
-        _ask_choices(state, entry, t),
-        t("📎 Paper: %(name)s", name=entry.file[1])
+    args = (state.motion_id, entry.unit_id)
+    choices, paging = _list_choices(state, entry, page, t)
+    layout = replace(
+        _describe_unit(state, unit, t),
+        body=_ask_choices(state, entry, t),
+        entries=choices,
+        question=t("📎 Paper: %(name)s", name=entry.file[1])
         if entry.file[0]
         else t("📎 Please send a picture or a file of the paper."),
     )
-    enter = button(t("✅ Enter the opinion"), "tellers.heard", motion_id, unit_id, style="primary")
-    rows = (
-        *_list_choice_buttons(state, entry, page, t),
-        *(((enter,),) if ready and entry.file[0] else ()),
-        _list_opinion_exits(state, t),
-    )
-    return Screen(
-        text,
-        rows,
-        route=pack("tellers.fill", motion_id, unit_id, page),
-        asks=pack("tellers.words", motion_id, unit_id) if state.method is Method.COMMENT else "",
-        takes=pack("tellers.take", motion_id, unit_id),
+    enter = button(t("✅ Enter the opinion"), "tellers.heard", *args, style="primary")
+    is_ready = is_complete(state, entry) and entry.file[0]
+    return compose(
+        layout,
+        (*paging, *(((enter,),) if is_ready else ()), _list_opinion_exits(state, t)),
+        route=pack("tellers.fill", *args, page),
+        asks=pack("tellers.words", *args) if state.method is Method.COMMENT else "",
+        takes=pack("tellers.take", *args),
         kept=entry.kept(),
     )
-
-
-def is_complete(state: Writing, entry: Entry) -> bool:
-    """Return whether the draft's choices make a valid vote."""
-    if state.method is Method.COMMENT:
-        return bool(entry.said)
-    keys = (YES, NO, ABSTAIN) if state.method is Method.APPROVE else [o.key for o in state.options]
-    return is_valid(state.method, keys, state.seats, entry.marks)
 
 
 def _ask_choices(state: Writing, entry: Entry, t: Translator) -> Markup:
@@ -198,40 +191,38 @@ def _ask_choices(state: Writing, entry: Entry, t: Translator) -> Markup:
     return join_paragraphs(question, ranked and _format_choices(state, entry.marks, "", t))
 
 
-def _list_choice_buttons(state: Writing, entry: Entry, page: int, t: Translator) -> Rows:
+def _list_choices(
+    state: Writing, entry: Entry, page: int, t: Translator
+) -> tuple[tuple[parts.Entry, ...], Rows]:
+    """Return a page of the answers to tick or to rank, and the buttons below it."""
     if state.method is Method.COMMENT:
-        return ()
-    names = label_choices(state, t)
-    keys = list(names)
-    if state.method is Method.RANK:
-        keys = [key for key in keys if key not in entry.marks]
-    motion_id, unit_id = state.motion_id, entry.unit_id
-    current_page = select_page(keys, page, PER_PAGE, "tellers.fill", motion_id, unit_id)
-    rows = [
-        (_make_choice_button(state, entry, key, names[key], current_page.number),)
-        for key in current_page.rows
-    ]
-    undo = button(
-        t("↩️ Take the last one back"),
-        "tellers.mark",
-        motion_id,
-        unit_id,
-        "-",
-        0,
-        current_page.number,
+        return (), ()
+    names, ranks = label_choices(state, t), state.method is Method.RANK
+    keys, args = (
+        [key for key in names if not (ranks and key in entry.marks)],
+        (state.motion_id, entry.unit_id),
     )
-    can_undo = state.method is Method.RANK and entry.marks
-    return (*rows, *current_page.turning, *(((undo,),) if can_undo else ()))
+    current_page = select_page(keys, page, PER_PAGE, "tellers.fill", *args)
+    choices = tuple(
+        parts.Entry(
+            names[key],
+            to=pack("tellers.mark", *args, key, int(key not in entry.marks), current_page.number),
+            short=to_plain_text(names[key], WRITTEN_LABEL),
+            selected=None if ranks else key in entry.marks,
+        )
+        for key in current_page.rows
+    )
+    undo = button(t("↩️ Take the last one back"), "tellers.mark", *args, "-", 0, current_page.number)
+    return choices, (*current_page.turning, *as_links(undo if ranks and entry.marks else None))
 
 
-def _make_choice_button(state: Writing, entry: Entry, key: str, name: Markup, page: int) -> Button:
-    is_marked = key in entry.marks
-    mark = "✅ " if is_marked else "" if state.method is Method.RANK else "⬜ "
-    label = f"{mark}{to_plain_text(name, WRITTEN_LABEL)}"
-    wanted = int(not is_marked)
-    return button(label, "tellers.mark", state.motion_id, entry.unit_id, key, wanted, page)
+def is_complete(state: Writing, entry: Entry) -> bool:
+    """Return whether the draft's choices make a valid vote."""
+    if state.method is Method.COMMENT:
+        return bool(entry.said)
+    keys = (YES, NO, ABSTAIN) if state.method is Method.APPROVE else [o.key for o in state.options]
+    return is_valid(state.method, keys, state.seats, entry.marks)
 
 
 def _list_opinion_exits(state: Writing, t: Translator) -> tuple[Button, ...]:
-    back = button(t("◀️ Back"), "tellers.written", state.motion_id, 0)
-    return (back, home_button(t))
+    return list_exits(button(t("◀️ Back"), "tellers.written", state.motion_id, 0), t)

@@ -407,13 +407,7 @@ def split_programme(programme: str) -> list[str]:
 
 def _format_closing(roll: Roll, t: Translator) -> str:
     ended = _format_moment(roll.closed_at, t) if roll.closed_at else BLANK * 4
-    return to_paper_text(
-        t(
-            "The meeting ended at %(when)s. These minutes were read to those present and approved "
-            "by them./.",
-            when=ended,
-        )
-    )
+    return to_paper_text(t("The meeting ended at %(when)s./.", when=ended))
 
 
 def _list_signers(state: Minutes, t: Translator) -> list[dict[str, str]]:

@@ -1,23 +1,28 @@
 """Screens of the roll call: the live list, one's own unit, ticking units in and out."""
 
+from dataclasses import replace
 from datetime import date, datetime
 
 from markupsafe import Markup
 
 from handlers.i18n import Translator
-from handlers.paging import Page, select_page
+from handlers.layout import Entry, Figure, Layout, Progress, Status
+from handlers.paging import select_page
 from handlers.route import pack
 from handlers.screen import (
     Button,
+    Row,
     Rows,
     Screen,
+    Table,
     button,
+    compose,
     join_lines,
     join_paragraphs,
     split_into_rows,
     to_plain_text,
 )
-from handlers.words import bold, draw_progress_bar, home_button, small
+from handlers.words import home_button
 from models.people.queries.members import Speaker
 from models.shared.days import local_date
 from models.year.queries.rollcall import Roll, RollUnit, Stay
@@ -33,9 +38,25 @@ MAX_REASON_SHOWN = 80
 
 def format_heading(state: Roll, t: Translator) -> Markup:
     """Format the roll's heading with the meeting's title, time and place."""
-    return join_lines(
-        bold(t("📝 Roll call · %(title)s", title=state.title)),
-        small(join_lines(t.moment(state.starts_at), state.place)),
+    return _describe_roll(state, t).to_text()
+
+
+def _describe_roll(state: Roll, t: Translator) -> Layout:
+    context = join_lines(t.moment(state.starts_at), state.place)
+    return Layout(state.title, context=context, section=t("Roll call"))
+
+
+def _describe_turnout(state: Roll, t: Translator) -> Layout:
+    """Return the roll's heading with the number of units present, and whether they suffice."""
+    quorum = state.quorum
+    return replace(
+        _describe_roll(state, t),
+        status=Status(t("Quorum reached"), "good")
+        if quorum.met
+        else Status(t("No quorum yet"), "waiting"),
+        due=t("at least %(share)s = %(needed)s", share=quorum.share, needed=quorum.needed),
+        figure=Figure(str(quorum.present), t("/%(all)s units present", all=quorum.units)),
+        progress=Progress(quorum.present, quorum.units),
     )
 
 
@@ -51,7 +72,7 @@ def format_roll_call_status(state: Roll, now: datetime, t: Translator) -> Markup
         earliest = t.moment(roll_from(state.starts_at))
         return t("Roll call has not been opened; that is possible from %(when)s.", when=earliest)
     if now < state.until:
-        return t("🟢 Roll call is open until %(when)s.", when=format_hour(state.until, state, t))
+        return t("Roll call is open until %(when)s.", when=format_hour(state.until, state, t))
     return t(
         "Roll call was closed at %(when)s. Who comes later is noted by the secretary or the head.",
         when=format_hour(state.until, state, t),
@@ -62,7 +83,7 @@ def format_quorum(state: Roll, t: Translator) -> Markup:
     """Format how many units are present, and whether that is a quorum."""
     quorum = state.quorum
     params = {"present": quorum.present, "all": quorum.units, "share": quorum.share}
-    summary = (
+    return (
         t(
             "%(present)s/%(all)s units present, quorum reached (at least %(share)s = %(needed)s)",
             needed=quorum.needed,
@@ -75,7 +96,6 @@ def format_quorum(state: Roll, t: Translator) -> Markup:
             **params,
         )
     )
-    return join_lines(draw_progress_bar(quorum.present, quorum.units), bold(summary))
 
 
 def format_hour(moment: datetime, state: Roll, t: Translator) -> str:
@@ -99,54 +119,30 @@ def format_stay_span(stay: Stay, state: Roll, t: Translator) -> Markup:
 
 def format_own_unit(unit: RollUnit, state: Roll, t: Translator) -> Markup:
     """Format a unit's attendance for the people who speak for it."""
-    current_stay = unit.here
-    if current_stay is not None:
-        who = current_stay.name or t("no name given")
-        since = format_hour(current_stay.span.since, state, t)
-        return t(
-            "✅ %(unit)s: present from %(since)s (%(who)s)", unit=unit.name, since=since, who=who
-        )
-    if unit.stays:
-        spans = t.joined([format_stay_span(stay, state, t) for stay in unit.stays])
-        return t("🚪 %(unit)s: has left (%(spans)s)", unit=unit.name, spans=spans)
-    return t("⬜ %(unit)s: not reported yet", unit=unit.name)
+    return _describe_unit(unit, state, t).to_text()
 
 
 def format_unit_line(unit: RollUnit, number: int, state: Roll, t: Translator) -> Markup:
-    """Format a unit's line in the list: since when and by whom it is present, or its answer."""
-    params = {"number": number, "unit": unit.short_name}
-    current_stay = unit.here
-    if current_stay is not None:
-        mark = "⏰" if unit.late else "✅"
-        return t(
-            "%(mark)s %(number)s. %(unit)s – %(since)s%(late)s%(who)s",
-            mark=mark,
-            since=format_hour(current_stay.span.since, state, t),
-            late=_format_lateness(unit, t),
-            who=_format_attendee(current_stay, t),
-            **params,
+    """Format a unit's numbered line: since when and by whom it is present, or its answer."""
+    return Markup("{}. {}").format(number, format_own_unit(unit, state, t))
+
+
+def _describe_unit(unit: RollUnit, state: Roll, t: Translator) -> Entry:
+    """Return a unit's row: since when and by whom it is present, or its answer."""
+    if not unit.stays:
+        return Entry(
+            unit.short_name,
+            status=Status(t("Not there yet"), "waiting"),
+            note=format_invitation_answer(unit, t),
         )
-    if unit.stays:
-        spans = t.joined([format_stay_span(stay, state, t) for stay in unit.stays])
-        return t(
-            "🚪 %(number)s. %(unit)s – %(spans)s%(late)s",
-            spans=spans,
-            late=_format_lateness(unit, t),
-            **params,
-        )
-    return t(
-        "⬜ %(number)s. %(unit)s – %(answer)s", answer=format_invitation_answer(unit, t), **params
+    stays = [unit.here] if unit.here else unit.stays
+    notes = (
+        t.joined([format_stay_span(stay, state, t) for stay in stays]),
+        t.n("%(count)s minute late", "%(count)s minutes late", unit.late) if unit.late else "",
+        unit.here.name if unit.here else "",
     )
-
-
-def _format_lateness(unit: RollUnit, t: Translator) -> Markup:
-    if not unit.late:
-        return Markup()
-    return t.n(" (%(count)s minute late)", " (%(count)s minutes late)", unit.late)
-
-
-def _format_attendee(stay: Stay, t: Translator) -> Markup:
-    return t(", %(who)s", who=stay.name) if stay.name else Markup()
+    status = Status(t("Is present"), "good") if unit.here else Status(t("Has left"))
+    return Entry(unit.short_name, status=status, note=Markup(", ").join(filter(None, notes)))
 
 
 def format_invitation_answer(unit: RollUnit, t: Translator) -> Markup:
@@ -164,7 +160,7 @@ def format_invitation_answer(unit: RollUnit, t: Translator) -> Markup:
 # -- rollcall -------------------------------------------------------------------------------------
 
 
-PER_PAGE = 15
+PER_PAGE = 12
 
 
 def make_topic(meeting_id: int) -> str:
@@ -178,38 +174,47 @@ def make_topic(meeting_id: int) -> str:
 def render_attendance(state: Roll, page: int, now: datetime, t: Translator) -> Screen:
     """Render the live list for office holders; for a member, the own unit and the quorum."""
     current = select_page(state.units, page, PER_PAGE, "rollcall.show", state.meeting_id)
-    text = join_paragraphs(
-        format_heading(state, t),
-        join_lines(
-            format_roll_call_status(state, now, t), state.called_at and format_quorum(state, t)
-        ),
-        _format_units(state, current, t)
-        if state.may_look
-        else join_lines(*(format_own_unit(unit, state, t) for unit in _list_own_units(state))),
+    units = current.rows if state.may_look else _list_own_units(state)
+    layout = replace(
+        _describe_turnout(state, t) if state.called_at else _describe_roll(state, t),
+        body=format_roll_call_status(state, now, t),
+        entries=tuple(_describe_unit(unit, state, t) for unit in units),
     )
-    rows = (
+    actions = (
         *_make_own_unit_rows(state, now, t),
         *_make_keeper_rows(state, now, t),
-        *(current.turning if state.may_look else ()),
         *_make_minutes_rows(state, t),
+    )
+    rows = (
+        *(current.turning if state.may_look else ()),
+        *(
+            row if row[0].style else tuple(replace(link, role="link") for link in row)
+            for row in actions
+        ),
         make_exit_row(state, t),
     )
-    return Screen(text, rows, route=current.route, topic=make_topic(state.meeting_id))
+    table = _tabulate_units(state, t) if state.may_look else None
+    return compose(
+        layout, rows, route=current.route, topic=make_topic(state.meeting_id), table=table
+    )
+
+
+def _tabulate_units(state: Roll, t: Translator) -> Table:
+    rows = []
+    for unit in state.units:
+        entry = _describe_unit(unit, state, t)
+        cells = (unit.name, entry.status.to_text() if entry.status else "", entry.note)
+        rows.append(
+            Row(
+                tuple(to_plain_text(cell, MAX_NOTE_SHOWN) for cell in cells),
+                mine=unit.unit_id in state.mine,
+            )
+        )
+    return Table(tuple(map(to_plain_text, (t("Unit"), t("State"), t("Remarks")))), tuple(rows))
 
 
 def _list_own_units(state: Roll) -> list[RollUnit]:
     return [unit for unit in state.units if unit.unit_id in state.mine]
-
-
-def _format_units(state: Roll, page: Page[RollUnit], t: Translator) -> Markup:
-    unit_lines = (
-        format_unit_line(unit, number, state, t)
-        for number, unit in enumerate(page.rows, page.first)
-    )
-    return join_paragraphs(
-        join_lines(*unit_lines),
-        small(t("✅ present · ⏰ present, came late · 🚪 has left · ⬜ not there")),
-    )
 
 
 # -- buttons --------------------------------------------------------------------------------------
@@ -280,16 +285,22 @@ MAX_NOTE_SHOWN = 900
 def render_notes(state: Roll, page: int, t: Translator) -> Screen:
     """Render the notes of the discussion. Typed text is appended as another note."""
     current = select_page(state.said, page, NOTES_PER_PAGE, "rollcall.notes", state.meeting_id)
-    text = join_paragraphs(
-        format_heading(state, t),
-        join_lines(
-            *(Markup("• {}").format(to_plain_text(note, MAX_NOTE_SHOWN)) for note in current.rows)
-        ),
-        bold(t("Who says what? Please type it; it stands in the minutes.")),
+    layout = Layout(
+        t("Note the discussion"),
+        context=state.title,
+        entries=tuple(Entry(to_plain_text(note, MAX_NOTE_SHOWN)) for note in current.rows),
+        question=t("Who says what? Please type it; it stands in the minutes."),
+        placeholder=t("Unit: what it says"),
     )
-    drop = button(t("🗑 Without the last one"), "rollcall.unsaid", state.meeting_id, len(state.said))
-    return Screen(
-        text,
+    drop = button(
+        t("🗑 Without the last one"),
+        "rollcall.unsaid",
+        state.meeting_id,
+        len(state.said),
+        role="link",
+    )
+    return compose(
+        layout,
         (*current.turning, *(((drop,),) if state.said else ()), make_back_row(state, t)),
         route=current.route,
         topic=make_topic(state.meeting_id),
@@ -300,13 +311,13 @@ def render_notes(state: Roll, page: int, t: Translator) -> Screen:
 def make_exit_row(state: Roll, t: Translator) -> tuple[Button, ...]:
     """Make the row of buttons to the meeting and to the home screen."""
     route = "meeting.show" if state.may_run else "invited.show"
-    meeting = button(t("◀️ The meeting"), route, state.meeting_id)
+    meeting = button(t("◀️ The meeting"), route, state.meeting_id, role="back")
     return (meeting, home_button(t))
 
 
 def make_back_row(state: Roll, t: Translator) -> tuple[Button, ...]:
     """Make the row with the button that returns to the roll."""
-    return (button(t("◀️ Back to the roll"), "rollcall.show", state.meeting_id),)
+    return (button(t("◀️ Back to the roll"), "rollcall.show", state.meeting_id, role="back"),)
 
 
 # -- opening and ending ---------------------------------------------------------------------------
@@ -321,9 +332,7 @@ def ask_duration(
     counts the units that will receive a message.
     """
     others = len(state.units) - state.quorum.present - told
-    text = join_paragraphs(
-        format_heading(state, t),
-        bold(t("For how long can people report themselves?")),
+    body = join_lines(
         told
         and t.n(
             "Everybody of the %(count)s unit that is not there is told, with a button to press.",
@@ -336,11 +345,16 @@ def ask_duration(
             "%(count)s units get no message: please tick them in.",
             others,
         ),
-        small(t("It can be closed at any time. Who comes later is ticked in by hand.")),
+    )
+    layout = replace(
+        _describe_roll(state, t),
+        body=body,
+        question=t("For how long can people report themselves?"),
+        footnote=t("It can be closed at any time. Who comes later is ticked in by hand."),
     )
     rows = [_make_duration_row(state, minutes, until, t) for minutes, until in offers]
-    return Screen(
-        text, (*rows, make_back_row(state, t)), route=pack("rollcall.open", state.meeting_id)
+    return compose(
+        layout, (*rows, make_back_row(state, t)), route=pack("rollcall.open", state.meeting_id)
     )
 
 
@@ -359,11 +373,10 @@ def _make_duration_row(
 def confirm_ending_meeting(state: Roll, t: Translator) -> Screen:
     """Ask before ending the meeting, which fixes the attendance list."""
     names = [unit.short_name for unit in state.absent]
-    text = join_paragraphs(
-        format_heading(state, t),
-        format_quorum(state, t),
-        names and t("Never there: %(units)s.", units=t.joined(names)),
-        t(
+    layout = replace(
+        _describe_turnout(state, t),
+        body=t("Never there: %(units)s.", units=t.joined(names)) if names else "",
+        question=t(
             "Ending the meeting fixes the list: nobody is ticked in or out any more. Units that "
             "are present now count as present until the end."
         ),
@@ -372,7 +385,7 @@ def confirm_ending_meeting(state: Roll, t: Translator) -> Screen:
         (button(t("◀️ Go on with it"), "rollcall.show", state.meeting_id, style="primary"),),
         (button(t("🏁 End the meeting now"), "rollcall.end", state.meeting_id, style="danger"),),
     )
-    return Screen(text, rows, route=pack("rollcall.ending", state.meeting_id))
+    return compose(layout, rows, route=pack("rollcall.ending", state.meeting_id))
 
 
 # -- the letter -----------------------------------------------------------------------------------
@@ -384,14 +397,11 @@ def render_roll_letter(state: Roll, now: datetime, t: Translator) -> Screen | No
     if not state.open_at(now) or state.until is None or not waiting:
         return None
     several = len(state.mine) > 1
-    text = join_paragraphs(
-        t(
-            "%(cluster)s has opened the roll call of <b>%(title)s</b>, until <b>%(when)s</b>.",
-            cluster=state.cluster_name,
-            title=state.title,
-            when=format_hour(state.until, state, t),
-        ),
-        t(
+    layout = Layout(
+        t("Roll call · %(title)s", title=state.title),
+        context=state.cluster_name,
+        due=t("Roll call is open until %(when)s.", when=format_hour(state.until, state, t)),
+        body=t(
             "Whoever represents %(unit)s is asked to press the button when there.",
             unit=t.joined([unit.name for unit in waiting]),
         ),
@@ -401,13 +411,13 @@ def render_roll_letter(state: Roll, now: datetime, t: Translator) -> Screen | No
         for unit in waiting
     ]
     open_button = button(t("📝 Roll call"), "rollcall.show", state.meeting_id)
-    return Screen(text, (*rows, (open_button,)))
+    return compose(layout, (*rows, (open_button,)))
 
 
 # -- ticking --------------------------------------------------------------------------------------
 
 
-TICKED_PER_PAGE = 10
+TICKED_PER_PAGE = 8
 MAX_NAMES = 4
 """How many of a unit's people are offered as its attendee; other names are typed."""
 
@@ -417,58 +427,46 @@ DELEGATE = 0
 
 def render_absent_units(state: Roll, page: int, t: Translator) -> Screen:
     """List the absent units; a press marks one as present."""
-    waiting = [unit for unit in state.units if unit.here is None]
-    current = select_page(waiting, page, TICKED_PER_PAGE, "rollcall.tick", state.meeting_id)
-    buttons = [
-        button(
-            f"⬜ {unit.short_name}",
-            "rollcall.in",
-            state.meeting_id,
-            unit.unit_id,
-            len(unit.stays),
-            current.number,
-        )
-        for unit in current.rows
-    ]
-    text = join_paragraphs(
-        format_heading(state, t),
-        format_quorum(state, t),
-        t("Press a unit to note that it is there now.")
+    meeting_id, waiting = state.meeting_id, [unit for unit in state.units if unit.here is None]
+    current = select_page(waiting, page, TICKED_PER_PAGE, "rollcall.tick", meeting_id)
+    layout = replace(
+        _describe_turnout(state, t),
+        context="",
+        body=t("Press a unit to note that it is there now.")
         if waiting
         else t("Every unit that is invited is there."),
+        entries=tuple(
+            Entry(
+                unit.short_name,
+                to=pack("rollcall.in", meeting_id, unit.unit_id, len(unit.stays), current.number),
+                selected=False,
+            )
+            for unit in current.rows
+        ),
     )
-    rows = (
-        *split_into_rows(buttons, 2),
-        *current.turning,
-        make_back_row(state, t),
-    )
-    return Screen(text, rows, route=current.route, topic=make_topic(state.meeting_id))
+    rows = (*current.turning, make_back_row(state, t))
+    return compose(layout, rows, route=current.route, topic=make_topic(meeting_id))
 
 
 def render_attended_units(state: Roll, page: int, t: Translator) -> Screen:
     """List the units that are or were present; a press opens one."""
     current = select_page(state.attended, page, TICKED_PER_PAGE, "rollcall.there", state.meeting_id)
-    buttons = [
-        button(
-            f"{'✅' if unit.here else '🚪'} {unit.short_name}",
-            "rollcall.unit",
-            state.meeting_id,
-            unit.unit_id,
+    entries = tuple(
+        replace(
+            _describe_unit(unit, state, t),
+            note="",
+            to=pack("rollcall.unit", state.meeting_id, unit.unit_id),
         )
         for unit in current.rows
-    ]
-    text = join_paragraphs(
-        format_heading(state, t),
+    )
+    body = (
         t("Open a unit to say who stands for it, or that it leaves.")
-        if buttons
-        else t("No unit is there yet."),
+        if entries
+        else t("No unit is there yet.")
     )
-    rows = (
-        *split_into_rows(buttons, 2),
-        *current.turning,
-        make_back_row(state, t),
-    )
-    return Screen(text, rows, route=current.route, topic=make_topic(state.meeting_id))
+    layout = replace(_describe_roll(state, t), body=body, entries=entries)
+    rows = (*current.turning, make_back_row(state, t))
+    return compose(layout, rows, route=current.route, topic=make_topic(state.meeting_id))
 
 
 def render_unit_attendance(
@@ -477,11 +475,14 @@ def render_unit_attendance(
     """Render one unit of the roll: its answer, its stays and who attends for it."""
     current_stay = row.here if state.going_on else None
     has_name = current_stay is not None and current_stay.name
-    text = join_paragraphs(
-        join_lines(bold(row.name), small(state.title)),
-        t("Answer to the invitation: %(answer)s", answer=format_invitation_answer(row, t)),
-        join_lines(*(_format_stay(stay, state, t) for stay in row.stays)) or t("Not there."),
-        current_stay and bold(t("Who stands for the unit? Press a name, or type it.")),
+    layout = Layout(
+        row.name,
+        context=t("Answer to the invitation: %(answer)s", answer=format_invitation_answer(row, t)),
+        status=_describe_unit(row, state, t).status,
+        entries=tuple(Entry(_format_stay(stay, state, t)) for stay in row.stays),
+        question=t("Who stands for the unit? Press a name, or type it.") if current_stay else "",
+        section=state.title,
+        placeholder=t("Full name") if current_stay else "",
     )
     meeting_id, unit_id = state.meeting_id, row.unit_id
     rows = (
@@ -492,10 +493,10 @@ def render_unit_attendance(
             else ()
         ),
         *_make_change_rows(state, row, t),
-        (button(t("◀️ Back to those present"), "rollcall.there", state.meeting_id, 0),),
+        (button(t("◀️ Back to those present"), "rollcall.there", state.meeting_id, 0, role="back"),),
     )
-    return Screen(
-        text,
+    return compose(
+        layout,
         rows,
         route=pack("rollcall.unit", meeting_id, unit_id),
         topic=make_topic(state.meeting_id),
@@ -510,14 +511,16 @@ def ask_another_attendee(
 ) -> Screen:
     """Ask who else attends for the unit."""
     meeting_id, unit_id = state.meeting_id, row.unit_id
-    text = join_paragraphs(
-        join_lines(bold(row.name), small(state.title)),
-        _format_stay(here, state, t),
-        bold(t("Who else is there for the unit? Press a name, or type it.")),
+    layout = Layout(
+        row.name,
+        body=_format_stay(here, state, t),
+        question=t("Who else is there for the unit? Press a name, or type it."),
+        section=state.title,
+        placeholder=t("Full name"),
     )
-    back = (button(t("◀️ Back"), "rollcall.unit", meeting_id, unit_id),)
-    return Screen(
-        text,
+    back = (button(t("◀️ Back"), "rollcall.unit", meeting_id, unit_id, role="back"),)
+    return compose(
+        layout,
         (*_make_name_rows(state, row, here, people, more=True), back),
         route=pack("rollcall.more", meeting_id, unit_id),
         topic=make_topic(state.meeting_id),
@@ -572,9 +575,7 @@ def confirm_departure(
 ) -> Screen:
     """Ask before noting a departure, and say what becomes of the unit's hand in an open vote."""
     is_own_unit = row.unit_id in state.mine
-    text = join_paragraphs(
-        format_heading(state, t),
-        bold(t("%(unit)s leaves before the end", unit=row.name)),
+    body = join_paragraphs(
         t(
             "The time is noted in the list and in the minutes, and the unit does not count for the "
             "quorum any more until it comes back."
@@ -600,16 +601,19 @@ def confirm_departure(
         label = t("It left before the vote: remove its hand")
         remove = button(label, "rollcall.leave", meeting_id, unit_id, here.presence_id, 1)
         rows = [(remove,), (leave,), (stay,)]  # both answers stay in sight on a phone
-    return Screen(text, tuple(rows), route=pack("rollcall.leaving", meeting_id, unit_id))
+    layout = Layout(
+        t("%(unit)s leaves before the end", unit=row.name), body=body, section=state.title
+    )
+    return compose(layout, tuple(rows), route=pack("rollcall.leaving", meeting_id, unit_id))
 
 
 def confirm_attendance_removal(state: Roll, row: RollUnit, last: Stay, t: Translator) -> Screen:
     """Ask before removing a stay that was noted by mistake."""
-    text = join_paragraphs(
-        format_heading(state, t),
-        bold(row.name),
-        _format_stay(last, state, t),
-        t(
+    layout = Layout(
+        row.name,
+        context=_format_stay(last, state, t),
+        section=state.title,
+        body=t(
             "This was noted by mistake: it is taken out of the list and of the minutes. The "
             "history keeps what was noted, and by whom."
         ),
@@ -628,4 +632,4 @@ def confirm_attendance_removal(state: Roll, row: RollUnit, last: Stay, t: Transl
             ),
         ),
     )
-    return Screen(text, rows, route=pack("rollcall.striking", meeting_id, unit_id))
+    return compose(layout, rows, route=pack("rollcall.striking", meeting_id, unit_id))

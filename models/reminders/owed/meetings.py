@@ -5,7 +5,7 @@ from dataclasses import replace
 from datetime import datetime
 from typing import Any
 
-from sqlalchemy import Row, bindparam
+from sqlalchemy import Row, bindparam, func
 from sqlmodel import Session, col
 
 from models.people.tables import Membership, valid_on
@@ -13,6 +13,7 @@ from models.reminders.owed.survey import Survey
 from models.shared.days import local_date
 from models.shared.duties import Duty, DutyKind
 from models.shared.tables import CLUSTERS, TODAY, columns, fetch
+from models.year.rules.meeting import is_roll_current
 from models.year.tables import Invitee, Meeting, Presence, Reply
 
 _INVITED = (
@@ -41,13 +42,13 @@ _INVITED = (
         col(Meeting.starts_at) > bindparam("now"),
     )
     .add_columns(
-        columns(Presence.id)
+        columns(func.max(Presence.came_at))
         .where(
             col(Presence.meeting_id) == Meeting.id,
             col(Presence.unit_id) == Invitee.unit_id,
         )
-        .exists()
-        .label("came")
+        .scalar_subquery()
+        .label("came_at")
     )
 )
 
@@ -57,7 +58,8 @@ def owed(
 ) -> list[Duty]:
     """List the duties to answer an invitation, and to attend a meeting that a unit accepted.
 
-    An answer for an earlier start time does not count. Checking in at the roll call does.
+    An answer for an earlier start time does not count. Checking in at the roll call does, unless
+    the meeting was postponed beyond that roll call.
     """
     if survey and not survey.has.meeting:
         return []
@@ -68,7 +70,8 @@ def owed(
 
 def _duties(row: Row[Any]) -> list[Duty]:
     found = []
-    if not row.came and (row.reply is None or row.seen_version < row.time_version):
+    has_come = row.came_at is not None and is_roll_current(row.came_at, row.starts_at)
+    if not has_come and (row.reply is None or row.seen_version < row.time_version):
         newcomer = row.from_on > local_date(row.answer_by)
         due_at = row.starts_at if newcomer else row.answer_by
         asked = invitation(row.cluster_id, row.id, row.unit_id, row.title, row.starts_at, due_at)

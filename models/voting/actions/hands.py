@@ -21,6 +21,7 @@ from models.people.tables import Unit
 from models.record.actions import append
 from models.shared.audit import note_all
 from models.shared.days import local_date
+from models.voting.actions.vote_messages import WARNING_EDITS_WITHIN, make_thread_params
 from models.voting.actions.witnessing import withdraw_request
 from models.voting.queries.motion import check_open, motion_for, roll_of, there_now, voted
 from models.voting.queries.witnessing import NOTICE, find_unconfirmed_choices
@@ -271,9 +272,9 @@ def _announce(
     people = people_of(session, cluster_id, frozenset(unit_ids), local_date(now))
     key = f"{session_id}:{now:%Y%m%dT%H%M%S%f}"
     readers, due = sorted({*people} - {me.person_id}), now + TELL_AFTER
-    enqueue_letters(
-        session, due, "hands-entered", key, readers, agenda=session_id, at=now.isoformat()
-    )
+    params = {"agenda": session_id, "at": now.isoformat()}
+    thread = make_thread_params(session, motions[-1], WARNING_EDITS_WITHIN)
+    enqueue_letters(session, due, "hands-entered", key, readers, **params, **thread)
     invalidate_screens(
         session,
         *(f"person:{person_id}" for person_id in people),

@@ -14,6 +14,7 @@ from models.people.outbox import enqueue_letters
 from models.people.tables import Account
 from models.shared.post import Letter, LetterState
 from models.shared.tables import columns, write
+from models.voting.actions.vote_messages import make_thread_params
 from models.voting.queries.following import list_followed_sessions
 from models.voting.tables import Motion, ReviewSession
 
@@ -35,7 +36,7 @@ def enqueue_opening_letters(
         waiting = _find_page_readers(session, voters)
     key, params = (
         f"{agenda.id}:{agenda.openings}",
-        {"agenda": agenda.id, "opening": agenda.openings},
+        {"agenda": agenda.id, "opening": agenda.openings, **make_thread_params(session, opened[0])},
     )
     for due, people in ((now, {*voters} - waiting), (now + REPORTED_WITHIN, waiting)):
         enqueue_letters(session, due, "ballot-open", key, sorted(people), **params)

@@ -26,6 +26,7 @@ def add_quick_vote(
     session_title: str,
     stamp: str,
     now: datetime,
+    minutes: int = 0,
 ) -> Motion:
     """Add a quick vote as a draft; the same stamp again returns the first one.
 
@@ -38,7 +39,7 @@ def add_quick_vote(
     found = agenda.lock_session(session, me, session_id, Right.RUN)
     if made := find_quick_vote(session, me, cluster_id, stamp):
         return made
-    subject = {"draft": draft_key(me, stamp)}
+    subject = {"draft": draft_key(me, stamp), "minutes": minutes}
     draft = MotionDraft(
         content.kind, content.form, content.terms, options=content.options, subject=subject
     )

@@ -15,8 +15,14 @@ from models.shared.audit import note
 from models.shared.days import local_date
 from models.voting.actions.counting import close_early
 from models.voting.actions.running import mark_motions
+from models.voting.actions.vote_messages import (
+    WARNING_EDITS_WITHIN,
+    make_thread_params,
+    outdate_witness_requests,
+)
 from models.voting.keys import Keys
 from models.voting.queries.following import opening_topic
+from models.voting.queries.hands import list_other_answers
 from models.voting.queries.minutes import papers_of, uncovered
 from models.voting.queries.motion import motion_for, motions_of, session_for
 from models.voting.queries.witnessing import (
@@ -28,6 +34,7 @@ from models.voting.queries.witnessing import (
 )
 from models.voting.refusals import (
     HandsChanged,
+    MarksInvalid,
     MinutesIssued,
     NoHandCounted,
     NotAWitness,
@@ -78,7 +85,10 @@ def _ask_for_witness(session: Session, me: Actor, motions: Sequence[Motion], now
     readers.update(people_of(session, cluster_id, units, local_date(now)))
     key = f"{session_id}:{stamp_lists(lists)}:{now:%Y%m%dT%H%M%S}"
     readers.discard(me.person_id)
-    enqueue_letters(session, now, "witness-asked", key, sorted(readers), agenda=session_id)
+    thread = make_thread_params(session, motions[-1], WARNING_EDITS_WITHIN)
+    enqueue_letters(
+        session, now, "witness-asked", key, sorted(readers), agenda=session_id, **thread
+    )
     mark_motions(session, motions, by=me.chat)
     invalidate_screens(session, opening_topic(cluster_id))
 
@@ -124,7 +134,9 @@ def object_to_hands(
 
 def withdraw_request(session: Session, motion_id: int) -> None:
     """Stop waiting for a witness of an open vote; its notice period must begin again."""
-    session.execute(delete(HandCheck).where(col(HandCheck.motion_id) == motion_id))
+    withdrawn = delete(HandCheck).where(col(HandCheck.motion_id) == motion_id)
+    if session.execute(withdrawn.returning(col(HandCheck.motion_id))).first():
+        outdate_witness_requests(session, session.get_one(Motion, motion_id))
 
 
 def _lock_lists(
@@ -160,12 +172,16 @@ def can_dispute(session: Session, motion: Motion) -> bool:
     return motion.state is MotionState.CLOSED and bool(uncovered(session, [motion], since))
 
 
-def dispute_hand(session: Session, me: Actor, motion_id: int, unit_id: int, now: datetime) -> None:
+def dispute_hand(
+    session: Session, me: Actor, motion_id: int, unit_id: int, now: datetime, answer: str = ""
+) -> None:
     """Put on record that a unit did not vote as it was entered. The result stands.
+
+    `answer` is the key of what the unit says that it voted for, if it says so.
 
     Who: anybody who speaks for the unit. When: after the count, until its minutes are issued. Does:
     appends to the record and tells the units that ran the vote; twice changes nothing. Refuses:
-    NotYourCluster, NotForYou, NoHandCounted, MinutesIssued.
+    NotYourCluster, NotForYou, NoHandCounted, MinutesIssued, MarksInvalid.
     """
     motion = motion_for(session, me, motion_id)
     agenda = session_for(session, me, motion.session_id, lock=True)  # as numbering minutes does
@@ -178,7 +194,9 @@ def dispute_hand(session: Session, me: Actor, motion_id: int, unit_id: int, now:
         return
     if not can_dispute(session, motion):
         raise MinutesIssued
-    _add_dispute(session, me, motion_id, unit_id, OWN_HAND, now)
+    if answer and answer not in list_other_answers(motion, vote.marks):
+        raise MarksInvalid
+    _add_dispute(session, me, motion_id, unit_id, OWN_HAND, now).answer = answer
     facts = {"ballot": motion.seal, "unit": codes_of(session, [unit_id])[unit_id]}
     append(session, motion.cluster_id, agenda.year, "hand-disputed", facts, now, me)
     _log(session, me, motion, "hand-disputed", now)
@@ -197,16 +215,12 @@ def dispute_hand(session: Session, me: Actor, motion_id: int, unit_id: int, now:
 
 def _add_dispute(
     session: Session, me: Actor, motion_id: int, unit_id: int, list_hash: str, now: datetime
-) -> None:
-    session.add(
-        HandDispute(
-            motion_id=motion_id,
-            unit_id=unit_id,
-            list_hash=list_hash,
-            person_id=me.person_id,
-            at=now,
-        )
+) -> HandDispute:
+    dispute = HandDispute(
+        motion_id=motion_id, unit_id=unit_id, list_hash=list_hash, person_id=me.person_id, at=now
     )
+    session.add(dispute)
+    return dispute
 
 
 def _log(session: Session, me: Actor, motion: Motion, verb: str, now: datetime) -> None:

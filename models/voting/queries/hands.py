@@ -13,7 +13,16 @@ from models.people.tables import Person
 from models.voting.queries.motion import motion_for, there_now
 from models.voting.queries.running import Board, OnRoll, board_of
 from models.voting.refusals import NoHands
-from models.voting.rules.motion import Option, read_options
+from models.voting.rules.motion import (
+    ABSTAIN,
+    NO,
+    YES,
+    Method,
+    Option,
+    method_of,
+    read_options,
+    read_terms,
+)
 from models.voting.rules.turnout import allows_hands
 from models.voting.tables import (
     IS_ENTERED,
@@ -44,6 +53,7 @@ class ShowOfHands:
     """The entered hands, by unit id."""
     there: frozenset[int] = frozenset()
     """The units at the meeting."""
+    meeting_id: int | None = None
 
     @property
     def listed(self) -> list[OnRoll]:
@@ -69,8 +79,9 @@ def load_show_of_hands(session: Session, me: Actor, motion_id: int, now: datetim
     if not allows_hands(motion.form, board.progress.method):
         raise NoHands
     hands = load_hands(session, [motion_id])[motion_id]
-    there = there_now(session, session.get_one(ReviewSession, motion.session_id), now)
-    return ShowOfHands(board, read_options(motion.options), hands, there)
+    agenda = session.get_one(ReviewSession, motion.session_id)
+    there = there_now(session, agenda, now)
+    return ShowOfHands(board, read_options(motion.options), hands, there, agenda.meeting_id)
 
 
 def load_hands(session: Session, motion_ids: Sequence[int]) -> dict[int, dict[int, Hand]]:
@@ -106,6 +117,8 @@ class CheckedHands:
     is_unwitnessed: bool = False
     objections: list[int] = field(default_factory=list)
     disputes: list[int] = field(default_factory=list)
+    real_answers: dict[int, str] = field(default_factory=dict)
+    """What the disputing units say that they voted for."""
 
 
 def load_hand_checks(session: Session, motion_ids: Sequence[int]) -> dict[int, CheckedHands]:
@@ -121,7 +134,21 @@ def load_hand_checks(session: Session, motion_ids: Sequence[int]) -> dict[int, C
         state = checked[dispute.motion_id]
         units = state.disputes if dispute.list_hash == OWN_HAND else state.objections
         units.append(dispute.unit_id)
+        if dispute.answer:
+            state.real_answers[dispute.unit_id] = dispute.answer
     return checked
+
+
+def list_other_answers(motion: Motion, marks: Sequence[str]) -> list[str]:
+    """List what a unit could have voted for instead; nothing unless a vote has a single mark."""
+    options = read_options(motion.options)
+    method = method_of(motion.kind, options)
+    keys = []
+    if method is Method.APPROVE:
+        keys = [YES, NO, ABSTAIN]
+    elif method is Method.CHOOSE and read_terms(motion.terms).seats == 1:
+        keys = [option.key for option in options]
+    return [key for key in keys if key not in marks]
 
 
 def has_open_hand(session: Session, meeting_id: int, unit_id: int) -> bool:

@@ -320,6 +320,8 @@ def recorded(form: Form, count: Count) -> dict[str, Any]:
     fields.
     """
     result = count.stored()
+    # Not the valid ballots, as on screens: a verifier can count only envelopes, so a forger could
+    # hide any totals by calling some invalid. The two differ only if an envelope was tampered with.
     if form is not Form.SECRET or count.sizes.cast >= SHOWN_FROM:
         return result
     # The winners' order would reveal who got more votes; only a ranking keeps it, as its decision.
