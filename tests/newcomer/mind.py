@@ -87,7 +87,7 @@ class Mind:
             ("^Địa danh", lambda _: "Thanh Hóa"),
             ("^Số (tờ trình|biên bản|báo cáo)", lambda _: "05"),
             ("nhập các nội dung giao ước", lambda _: "\n".join(plan.agreement)),
-            (r"Nhập thay: (.+?) (?:Sơ kết|Tổng kết).*tổng điểm: (\d+)", self._read_paper_sheet),
+            (r"Nhập thay: (.+?) (?:Sơ kết|Tổng kết).*Tổng điểm của đơn vị", self._read_paper_sheet),
             (r"tối đa ([\d,]+) điểm(?!.*mức nào).*(?:bao nhiêu|mấy) điểm", self._score_item),
         )
         for pattern, recall in known:

@@ -203,9 +203,9 @@ async def test_the_history_of_the_item_names_the_file_that_came_and_went(stage):
     await phone.tap("🗑")
     await phone.tap_data(f"sheet.history:{sheet_of(phone)}:{B4}")
 
-    assert "gửi minh chứng “qd.pdf”" in phone.card
-    assert "ghi số, ngày ban hành của “qd.pdf”" in phone.card
-    assert "xóa minh chứng “qd.pdf”" in phone.card
+    assert "Gửi minh chứng “qd.pdf”" in phone.card
+    assert "Ghi số, ngày ban hành của “qd.pdf”" in phone.card
+    assert "Xóa minh chứng “qd.pdf”" in phone.card
 
 
 # -- what counts without evidence -------------------------------------------------------------

@@ -106,7 +106,7 @@ async def test_a_long_filled_table_is_previewed_on_one_page(stage):
     await head.send_file("a.docx", content)
 
     for phone in (unit, head):
-        assert "Tổng điểm: 39" in phone.card
+        assert phone.points == "39"
         assert "39 mục đạt điểm tối đa" in phone.card
         assert "P1.7" in phone.card
         assert "▶️" not in phone.buttons

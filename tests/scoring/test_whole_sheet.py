@@ -46,10 +46,15 @@ async def test_a_whole_sheet_takes_little_more_than_one_act_an_item(stage):
     await hands.tap("Bắt đầu từ I.1.1")
     for done in range(1, ITEMS + 1):
         await hands.answer()
+        if done == 3:  # its deduction
+            await hands.answer()
         if done % 5 == 0:
             await stage.restart()
 
         assert stage.rows(Sheet, id=sheet)[0].answered == done, phone.card
+
+    for _part in ("bonuses", "penalties"):
+        await hands.tap("Không có, tiếp tục")
 
     assert "32/32 mục" in phone.card
 

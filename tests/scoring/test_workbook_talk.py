@@ -48,7 +48,7 @@ async def test_the_workbook_goes_out_above_the_card_that_takes_it_back(stage):
 
     assert phone.files[-1][0] == "bang-tu-cham-diem_cuc-hai-quan-thanh-hoa_2026.xlsx"
     assert at.page["A2"].value == "Cục Hải quan Thanh Hóa"
-    assert "gửi lại tại đây" in phone.text
+    assert "gửi lại tệp tại đây" in phone.text
     assert phone.posts[-1].id == phone.card_id
 
 
@@ -61,7 +61,7 @@ async def test_a_whole_sheet_is_filled_in_at_a_desk_and_taken_when_confirmed(eit
     at.note("I.1.1", "Kèm báo cáo")
     await phone.send_file("bang.xlsx", at.save())
 
-    assert f"{len(answers)} nội dung sẽ thay đổi" in phone.card
+    assert f"{len(answers)} mục sẽ thay đổi" in phone.card
     assert "Trang 1/4" in phone.card
     assert entries(either_stage, phone) == {}
 
@@ -72,7 +72,7 @@ async def test_a_whole_sheet_is_filled_in_at_a_desk_and_taken_when_confirmed(eit
     await phone.tap(f"Ghi nhận {len(answers)} thay đổi")
     view = view_on(either_stage, phone)
 
-    assert f"Đã ghi nhận từ tệp Excel: {len(answers)} nội dung" in phone.card
+    assert f"Đã ghi nhận từ tệp Excel: {len(answers)} mục" in phone.card
     assert {code: state.answer for code, state in view.items.items()} == answers
     assert view.items["I.1.1"].note == "Kèm báo cáo"
     (row,) = either_stage.rows(Sheet, id=sheet_of(phone))
@@ -106,7 +106,7 @@ async def test_wrong_cells_are_named_and_the_right_ones_can_be_taken(stage):
     assert f"Ô {at.place('I.1.1')} (I.1.1): " in phone.card
     assert "“nhiều”" in phone.card
 
-    await phone.tap("Ghi nhận 1 nội dung đúng")
+    await phone.tap("Ghi nhận 1 mục đúng")
 
     assert "trong chính tệp này" in phone.card
     assert set(entries(stage, phone)) == {"I.3.4"}
@@ -205,7 +205,7 @@ async def test_points_typed_and_rows_deleted_are_named(stage):
     assert f"Ô {at.place('I.1.1', POINTS)} (I.1.1): " in phone.card
     assert "cột G" in phone.card
     assert "III.3.3: " in phone.card
-    await phone.tap("Ghi nhận 1 nội dung đúng")
+    await phone.tap("Ghi nhận 1 mục đúng")
 
     assert set(entries(stage, phone)) == {"I.3.4"}
 

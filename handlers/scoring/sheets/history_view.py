@@ -5,20 +5,20 @@ from decimal import Decimal
 from markupsafe import Markup
 
 from handlers.i18n import Translator
+from handlers.layout import Entry, Layout
 from handlers.route import pack
-from handlers.scoring.sheets.item_view import format_answer, format_item_title
+from handlers.scoring.buttons import make_back_row
+from handlers.scoring.sheets.item_view import format_answer
 from handlers.screen import (
     Screen,
-    button,
+    compose,
     join_lines,
-    join_paragraphs,
     to_plain_text,
 )
 from handlers.words import (
     address_as_comrade,
-    bold,
+    format_with_code,
     sheet_topic,
-    small,
 )
 from models.criteria.rules.settings import Layer
 from models.criteria.rules.table import Item
@@ -30,19 +30,27 @@ def render_history(
 ) -> Screen:
     """List who changed an item of the unit's own sheet, when, and from what to what."""
     state, sheet_id = view.items[code], view.status.sheet_id
-    entries = [_describe_change(state.item, change, t) for change in changes]
-    text = join_paragraphs(
-        format_item_title(view, state, t),
-        bold(t("History of changes")),
-        join_lines(*entries) if entries else t("Nothing has been changed yet."),
-    )
-    back = (button(t("◀️ Back"), "sheet.item", sheet_id, state.number),)
-    return Screen(
-        text,
-        (back,),
+    return compose(
+        _lay_out_history(state.item, "", changes, t),
+        (make_back_row(t("◀️ Back"), "sheet.item", sheet_id, state.number),),
         route=pack("sheet.history", sheet_id, state.number),
         topic=sheet_topic(sheet_id),
     )
+
+
+def _lay_out_history(item: Item, unit: str, changes: tuple[Change, ...], t: Translator) -> Layout:
+    return Layout(
+        t("History of changes"),
+        context=join_lines(format_with_code(item, t), unit),
+        body="" if changes else t("Nothing has been changed yet."),
+        entries=tuple(_list_change(item, change, t) for change in changes),
+    )
+
+
+def _list_change(item: Item, change: Change, t: Translator) -> Entry:
+    who = address_as_comrade(change.by, t) if change.by else t("automatically")
+    made = t("%(who)s, %(when)s", who=who, when=t.moment(change.at))
+    return Entry(_describe_change(item, change, t), note=made)
 
 
 MAX_TEXT_LENGTH = 100
@@ -53,59 +61,43 @@ EVIDENCE_VERBS = frozenset({"attached", "linked", "described", "removed"})
 
 
 def _describe_evidence_change(change: Change, t: Translator) -> Markup:
-    params = {
-        "when": t.moment(change.at),
-        "who": address_as_comrade(change.by, t),
-        "name": to_plain_text(change.what, MAX_TEXT_LENGTH),
-    }
+    name = to_plain_text(change.what, MAX_TEXT_LENGTH)
     if change.verb == "removed":
-        return t("• %(when)s, %(who)s: evidence “%(name)s” removed", **params)
+        return t("Evidence “%(name)s” removed", name=name)
     if change.verb == "described":
-        return t("• %(when)s, %(who)s: number and date of “%(name)s”", **params)
-    return t("• %(when)s, %(who)s: evidence “%(name)s” added", **params)
+        return t("Number and date of “%(name)s”", name=name)
+    return t("Evidence “%(name)s” added", name=name)
 
 
 def render_points_history(
     unit: str, sheet_id: int, number: int, item: Item, changes: tuple[Change, ...], t: Translator
 ) -> Screen:
     """List every change of an item's points for the score table: who, when, from, to and why."""
-    entries = [_describe_change(item, change, t) for change in changes]
-    text = join_paragraphs(
-        join_lines(bold(f"{item.code}. {t.pick(item.name_vi, item.name_en)}"), small(unit)),
-        bold(t("History of changes")),
-        join_lines(*entries) if entries else t("Nothing has been changed yet."),
+    return compose(
+        _lay_out_history(item, unit, changes, t),
+        (make_back_row(t("◀️ Back"), "ranking.item", sheet_id, number),),
+        route=pack("ranking.history", sheet_id, number),
     )
-    back = (button(t("◀️ Back"), "ranking.item", sheet_id, number),)
-    return Screen(text, (back,), route=pack("ranking.history", sheet_id, number))
 
 
 def _describe_points_change(change: Change, t: Translator) -> Markup:
-    when = t.moment(change.at)
-    who = address_as_comrade(change.by, t) if change.by else t("the system")
-    if change.verb in ("objected", "kept", "accepted"):
-        text = {
-            "objected": t("objected"),
-            "kept": t("answered, the points stay"),
-            "accepted": t("accepted the objection"),
-        }[change.verb]
-        return t("• %(when)s, %(who)s: %(said)s. %(why)s", when=when, who=who, said=text,
-                 why=to_plain_text(change.why, MAX_TEXT_LENGTH))  # fmt: skip
-    layer = {
-        Layer.SELF: t("computed"),
-        Layer.CROSS: t("cross-scored"),
-        Layer.STANDING: t("appraised"),
-        Layer.AGREED: t("agreed"),
-    }[change.layer]
-    text = t(
-        "• %(when)s, %(who)s: %(layer)s %(old)s → %(new)s",
-        when=when,
-        who=who,
-        layer=layer,
-        old=t.points(Decimal(change.old_points)) if change.old_points else "–",
-        new=t.points(Decimal(change.new_points)) if change.new_points else "–",
-    )
+    text = {
+        "objected": t("objected"),
+        "kept": t("answered, the points stay"),
+        "accepted": t("accepted the objection"),
+    }.get(change.verb)
+    if text is None:
+        layer = {
+            Layer.SELF: t("computed"),
+            Layer.CROSS: t("cross-scored"),
+            Layer.STANDING: t("appraised"),
+            Layer.AGREED: t("agreed"),
+        }[change.layer]
+        stated = (change.old_points, change.new_points)
+        points = " → ".join(t.points(Decimal(value)) for value in stated if value)
+        text = layer + " " + (points if change.new_points else t("withdrawn again"))
     reason = to_plain_text(change.why, MAX_TEXT_LENGTH)
-    return Markup("{}. {}").format(text, reason) if reason else text
+    return Markup("{}. {}").format(text.capitalize(), reason) if reason else text.capitalize()
 
 
 def _describe_change(item: Item, change: Change, t: Translator) -> Markup:
@@ -113,24 +105,11 @@ def _describe_change(item: Item, change: Change, t: Translator) -> Markup:
         return _describe_points_change(change, t)
     if change.verb in EVIDENCE_VERBS:
         return _describe_evidence_change(change, t)
-    nothing = t("no answer")
-    old = (
-        to_plain_text(format_answer(item, change.old, t), MAX_TEXT_LENGTH)
-        if change.old
-        else nothing
-    )
-    new = (
-        to_plain_text(format_answer(item, change.new, t), MAX_TEXT_LENGTH)
-        if change.new
-        else nothing
-    )
-    when, who = t.moment(change.at), address_as_comrade(change.by, t)
     if change.verb == "annotated":
-        return t(
-            "• %(when)s, %(who)s: note “%(note)s”", when=when, who=who, note=change.new_note[:100]
-        )
-    if change.verb == "undid":
-        return t(
-            "• %(when)s, %(who)s: undone, %(old)s → %(new)s", when=when, who=who, old=old, new=new
-        )
-    return t("• %(when)s, %(who)s: %(old)s → %(new)s", when=when, who=who, old=old, new=new)
+        return t("Note: %(note)s", note=change.new_note[:MAX_TEXT_LENGTH] or t("(removed)"))
+    old, new = (
+        to_plain_text(format_answer(item, answer, t), MAX_TEXT_LENGTH) if answer else t("no answer")
+        for answer in (change.old, change.new)
+    )
+    text = Markup("{} → {}").format(old, new)
+    return t("Undo") + ": " + text if change.verb == "undid" else text

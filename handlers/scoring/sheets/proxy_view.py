@@ -7,14 +7,15 @@ from datetime import date, timedelta
 from markupsafe import Markup
 
 from handlers.i18n import Translator
-from handlers.layout import Layout
+from handlers.layout import Details, Entry, Figure, Layout, Status
 from handlers.paging import select_page
 from handlers.route import pack
+from handlers.scoring.buttons import make_back_row, set_button_role
 from handlers.scoring.sheets.filled_table import describe_mismatched_totals
 from handlers.scoring.sheets.item_view import format_answer
 from handlers.scoring.sheets.proxy_draft import Draft
-from handlers.scoring.sheets.sheet_view import summarize_part
-from handlers.scoring.sheets.submission_view import describe_receipt, warn_late
+from handlers.scoring.sheets.sheet_view import make_part_entry
+from handlers.scoring.sheets.submission_view import describe_receipt, name_sheet, warn_late
 from handlers.screen import (
     Button,
     Field,
@@ -27,12 +28,9 @@ from handlers.screen import (
     to_plain_text,
 )
 from handlers.words import (
-    bold,
     format_highest_points,
     format_with_code,
     period_of,
-    sheet_title,
-    small,
 )
 from models.criteria.rules.answers import Answer
 from models.criteria.rules.kinds import ADDED
@@ -43,7 +41,7 @@ from models.scoring.rules.stages import Stage
 from models.scoring.rules.totals import WHOLE, collapse, list_scorable
 from models.shared.days import local_date
 
-UNITS_SHOWN, LINES_SHOWN, DAYS_OFFERED = 16, 10, 3
+UNITS_SHOWN, LINES_SHOWN, DAYS_OFFERED = 12, 10, 3
 
 
 def list_units(state: Board, page: int, t: Translator, own_unit_id: int | None = None) -> Screen:
@@ -55,42 +53,46 @@ def list_units(state: Board, page: int, t: Translator, own_unit_id: int | None =
     is_complete = state.may_run and not state.owing and state.period.stage is Stage.SCORING
     own_rows = [row for row in state.owing if row.unit_id == own_unit_id]
     layout = Layout(
-        t("✍️ Enter for a unit"),
+        t("Enter for a unit"),
         context=period_of(state.period, t),
         body=join_lines(
             not waiting and t("No other unit is left to enter."),
             own_rows and t("Your own unit scores itself; its sheet is not handed in yet."),
-            any(row.proxy for row in rows) and t("✅ entered already; press to correct it."),
+        ),
+        entries=tuple(
+            Entry(
+                row.short_name,
+                status=Status(t("Entered"), "good")
+                if row.proxy
+                else Status(t("Not submitted"), "waiting"),
+                to=pack("proxy.show", row.sheet_id),
+            )
+            for row in current_page.rows
         ),
         question=t("Which unit has sent its sheet on paper or as a file?") if waiting else "",
         footnote=t("Once self-scoring is closed, no unit can change its sheet.")
         if is_complete
         else "",
     )
-    units = [
-        button(f"{'✅' if row.proxy else '⬜'} {row.short_name}", "proxy.show", row.sheet_id)
-        for row in current_page.rows
-    ]
     onward = []
     if is_complete:
         onward = [button(t("Close self-scoring and appraise"), "appraisal.begin", period_id)]
     elif own_rows and not waiting:
         onward = [button(t("📋 The unit's sheet"), "sheet.show", own_rows[0].sheet_id)]
-    style = "" if waiting or onward else "primary"
-    back = button(t("◀️ Back to the board"), "board.show", period_id, style=style)
+    back = button(t("◀️ Back to the board"), "board.show", period_id)
+    back = replace(back, role="back") if waiting or onward else replace(back, style="primary")
     main = [(replace(step, style="primary"),) for step in onward]
     return compose(
         layout,
-        (*main, *split_into_rows(units, 2), *current_page.turning, (back,)),
+        (*main, *current_page.turning, (back,)),
         route=current_page.route,
         topic=f"board:{period_id}",
     )
 
 
-def _format_title(status: SheetStatus, t: Translator) -> Markup:
-    return join_lines(
-        bold(t("✍️ Entering for %(unit)s", unit=status.unit_name)),
-        small(period_of(status.period, t)),
+def _lay_out_entry(status: SheetStatus, t: Translator) -> Layout:
+    return Layout(
+        t("Entering for: %(unit)s", unit=status.unit_name), context=period_of(status.period, t)
     )
 
 
@@ -102,30 +104,41 @@ def render_draft(
     warnings = list(_list_warnings(view, table, draft, t))
     entries = [*warnings, *(_list_points(view, draft, t) if has_points else ())]
     current_page = select_page(entries, page, LINES_SHOWN, "proxy.show", status.sheet_id)
-    text = join_paragraphs(
-        _format_title(status, t),
-        join_lines(
-            *current_page.rows,
-            current_page.last
-            and small(
-                t(
-                    "Page %(page)s of %(pages)s",
-                    page=current_page.number + 1,
-                    pages=current_page.last + 1,
-                )
-            ),
-        ),
-        has_points
-        and join_lines(
-            t("<b>Total: %(points)s points</b>", points=t.points(view.points)),
-            t("Received on %(day)s", day=t.date(draft.received_on)),
-            warn_late(status, t),
-        ),
-        t("📎 Original: %(names)s", names=to_plain_text(", ".join(draft.files.values()), 200))
-        if draft.files
-        else has_points and t("📎 No original yet: send its file or a photo here."),
-        _explain_saving(status, table, draft, t) if has_points else _ask_points(table, t),
+    layout = replace(_lay_out_entry(status, t), entries=tuple(current_page.rows))
+    original = draft.files and t(
+        "📎 Original: %(names)s", names=to_plain_text(", ".join(draft.files.values()), 200)
     )
+    if has_points:
+        pages = current_page.last + 1
+        layout = replace(
+            layout,
+            status=Status(t("Not saved yet"), "waiting"),
+            due=t("Received on %(day)s", day=t.date(draft.received_on)),
+            figure=Figure(t.points(view.points), t("self-scored points")),
+            body=join_lines(warn_late(status, t), _warn_of_saving(status, draft, t)),
+            footnote=join_lines(
+                pages > 1
+                and t("Page %(page)s of %(pages)s", page=current_page.number + 1, pages=pages),
+                original or t("📎 No original yet: send its file or a photo here."),
+                t(
+                    "To correct points before saving, type for example %(example)s",
+                    example=_format_example(
+                        table if draft.answers else collapse(table, draft.totals)
+                    ),
+                ),
+            ),
+        )
+    else:
+        layout = replace(
+            layout,
+            body=join_lines(original),
+            question=t(
+                "What is the unit's total? Or send the Word or Excel table that it filled in."
+            ),
+            placeholder=t("For example %(points)s", points=int(table.scale.base_max * 95 / 100)),
+            details=_explain_typing(table, t),
+            file_buttons="photo",
+        )
     form = (
         [button(t("📝 Fill in the whole table"), "proxy.form", status.sheet_id)] if by_page else []
     )
@@ -136,12 +149,15 @@ def render_draft(
         draft.stamp,
         style="" if warnings else "primary",
     )
-    return Screen(
-        text,
+    return compose(
+        layout,
         (
             *(((save,),) if has_points else ()),
             *current_page.turning,
-            *split_into_rows([*form, *_offer_changes(status, draft, t)], 2),
+            *set_button_role(
+                "menu", split_into_rows([*form, *_offer_changes(status, draft, t)], 2)
+            ),
+            make_back_row(t("◀️ Back"), "proxy.units", status.period.period_id),
         ),
         route=current_page.route,
         asks=pack("proxy.typed", status.sheet_id),
@@ -150,71 +166,64 @@ def render_draft(
     )
 
 
-def _ask_points(table: CriteriaTable, t: Translator) -> Markup:
+def _explain_typing(table: CriteriaTable, t: Translator) -> Details:
     parts = "; ".join(
         f"{section.code}={section.max.normalize():f}" for section in table.sections[:3]
     )
-    return join_lines(
-        bold(t("Please send the Word or Excel table that the unit filled in, or type:")),
-        t("• the total: <code>%(example)s</code>", example=int(table.scale.base_max * 95 / 100)),
-        t("• or each part: <code>%(example)s</code>", example=parts),
-        t("• or each item, a line each: <code>%(example)s</code>", example=_format_example(table)),
+    text = join_lines(
+        t("Each part: <code>%(example)s</code>", example=parts),
+        t("Each item, a line each: <code>%(example)s</code>", example=_format_example(table)),
     )
+    return Details(t("Type parts or items"), text)
 
 
 def _format_example(table: CriteriaTable) -> str:
     return f"{table.items[0].code}={table.items[0].max.normalize():f}"
 
 
-def _explain_saving(
-    status: SheetStatus, table: CriteriaTable, draft: Draft, t: Translator
-) -> Markup:
+def _warn_of_saving(status: SheetStatus, draft: Draft, t: Translator) -> Markup:
     stage = status.period.stage
-    example = _format_example(table if draft.answers else collapse(table, draft.totals))
-    return small(
-        join_lines(
-            t("To correct points before saving, type for example %(example)s", example=example),
-            draft.seen
-            and stage is not Stage.SCORING
-            and t("Changed items lose their appraised and agreed points."),
-            stage is Stage.REVIEW
-            and t("The score table is open: these points go into it at once, as a new version."),
-        )
+    return join_lines(
+        draft.seen
+        and stage is not Stage.SCORING
+        and t("Changed items lose their appraised and agreed points."),
+        stage is Stage.REVIEW
+        and t("The score table is open: these points go into it at once, as a new version."),
     )
 
 
 def _list_warnings(
     view: SheetView, table: CriteriaTable, draft: Draft, t: Translator
-) -> Iterator[Markup]:
+) -> Iterator[Entry]:
     answers = {code: state.answer for code, state in view.items.items() if state.answer}
     for label, reason in (
         *draft.warnings.items(),
         *describe_mismatched_totals(table, answers, draft.totals, t),
     ):
-        yield t("⚠️ %(code)s: %(why)s", code=label, why=reason)
+        yield Entry(Markup("{}: {}").format(label, reason), warns=True)
     if answers and (missing := view.totals.missing):
         heading = t.n(
-            "⚠️ %(count)s item has no answer and will count 0 points:",
-            "⚠️ %(count)s items have no answer and will count 0 points:",
+            "%(count)s item has no answer: 0 points.",
+            "%(count)s items have no answer: 0 points.",
             len(missing),
         )
-        yield heading + " " + to_plain_text(", ".join(missing), 120)
+        yield Entry(heading, note=to_plain_text(", ".join(missing), 120), warns=True)
 
 
-def _list_points(view: SheetView, draft: Draft, t: Translator) -> Iterator[Markup]:
+def _list_points(view: SheetView, draft: Draft, t: Translator) -> Iterator[Entry]:
     if WHOLE not in view.items:
         for part in view.loaded.table.parts:
-            yield summarize_part(view, part, t)
+            yield make_part_entry(view, part, t)
     # Of a long table, only what is not full points is worth a look.
     full = _find_full_items(view, draft) if len(draft.answers) > LINES_SHOWN else set()
     if full:
-        yield t.n("%(count)s item has full points.", "%(count)s items have full points.", len(full))
+        yield Entry(
+            t.n("%(count)s item has full points.", "%(count)s items have full points.", len(full))
+        )
     for code, state in view.items.items():
         if code in draft.answers and code not in full:
             answer = to_plain_text(format_answer(state.item, draft.answers[code], t))
-            yield Markup("• {}: {}").format(
-                to_plain_text(format_with_code(state.item, t), 40), answer
-            )
+            yield Entry(to_plain_text(format_with_code(state.item, t)), note=answer)
 
 
 def _find_full_items(view: SheetView, draft: Draft) -> set[str]:
@@ -238,7 +247,6 @@ def _offer_changes(status: SheetStatus, draft: Draft, t: Translator) -> Iterator
         yield button(t("Detach the original"), "proxy.clear", sheet_id, 1)
     if draft.seen:
         yield button(t("🗑 Remove the entry"), "proxy.drop", sheet_id)
-    yield button(t("◀️ Back"), "proxy.units", status.period.period_id)
 
 
 def render_form(status: SheetStatus, table: CriteriaTable, draft: Draft, t: Translator) -> Screen:
@@ -254,11 +262,11 @@ def render_form(status: SheetStatus, table: CriteriaTable, draft: Draft, t: Tran
         )
         for code, item in list_scorable(table).items()
     )
-    return Screen(
-        join_paragraphs(
-            _format_title(status, t), t("Fill in the total, or the parts, or the items.")
+    return compose(
+        replace(
+            _lay_out_entry(status, t), body=t("Fill in the total, or the parts, or the items.")
         ),
-        ((button(t("◀️ Back"), "proxy.show", status.sheet_id),),),
+        (make_back_row(t("◀️ Back"), "proxy.show", status.sheet_id),),
         route=pack("proxy.form", status.sheet_id),
         kept=draft.kept,
         fields=fields,
@@ -272,14 +280,17 @@ def ask_day_sheet_received(status: SheetStatus, draft: Draft, today: date, t: Tr
     days = {today - timedelta(days=back) for back in range(DAYS_OFFERED)}
     days.add(min(today, local_date(status.due_at)))
     offers = [button(t.date(day), "proxy.dated", status.sheet_id, day) for day in sorted(days)]
-    text = join_paragraphs(
-        _format_title(status, t),
-        bold(t("On which day was the unit's sheet received?")),
-        t("Up to and including %(day)s it is in time.", day=t.date(status.due_at)),
+    layout = replace(
+        _lay_out_entry(status, t),
+        question=t("On which day was the unit's sheet received?"),
+        footnote=t("Up to and including %(day)s it is in time.", day=t.date(status.due_at)),
     )
-    return Screen(
-        text,
-        (*split_into_rows(offers, 2), (button(t("◀️ Back"), "proxy.show", status.sheet_id),)),
+    return compose(
+        layout,
+        (
+            *set_button_role("choice", split_into_rows(offers, 2)),
+            make_back_row(t("◀️ Back"), "proxy.show", status.sheet_id),
+        ),
         route=pack("proxy.day", status.sheet_id),
         asks=pack("proxy.dated", status.sheet_id),
         expects="date",
@@ -294,8 +305,8 @@ def ask_removal(status: SheetStatus, draft: Draft, t: Translator) -> Screen:
     remove = button(
         t("🗑 Remove the entry"), "proxy.remove", status.sheet_id, draft.seen, style="danger"
     )
-    return Screen(
-        join_paragraphs(_format_title(status, t), question),
+    return compose(
+        replace(_lay_out_entry(status, t), question=question),
         ((back,), (remove,)),
         route=pack("proxy.drop", status.sheet_id),
         kept=draft.kept,
@@ -323,4 +334,5 @@ def write_receipt(view: SheetView, t: Translator, *, own: bool) -> Screen:
 def compose_sheet_notice(text: Markup, status: SheetStatus, t: Translator, *, own: bool) -> Screen:
     """Put a text below the sheet's heading, with a button that opens the sheet."""
     link = button(t("📋 Open the sheet"), "sheet.show" if own else "board.unit", status.sheet_id)
-    return Screen(join_paragraphs(sheet_title(status, t), text), ((link,),))
+    layout = Layout(t("Self-score sheet"), context=name_sheet(status, t), body=text)
+    return compose(layout, ((link,),))

@@ -6,7 +6,7 @@ from decimal import Decimal
 from markupsafe import Markup
 
 from handlers.i18n import Translator
-from handlers.layout import Figure
+from handlers.layout import Entry, Figure
 from handlers.route import pack
 from handlers.scoring.appraisal_view import (
     lay_out_appraisal,
@@ -20,13 +20,14 @@ from handlers.scoring.sheets.proxy_words import (
 )
 from handlers.scoring.sheets.sheet_view import render_collapsed_part_points
 from handlers.scoring.sheets.submission_view import make_total_figure, warn_late
-from handlers.screen import Button, Screen, button, compose
-from handlers.words import bold, format_standard_points, sheet_topic
+from handlers.screen import Button, Screen, button, compose, to_plain_text
+from handlers.words import format_standard_points, format_with_code, sheet_topic
 from models.criteria.rules.kinds import ADDED
 from models.scoring.queries.appraisal import AppraisalView, AppraisedItem
 from models.shared.points import ZERO, to_hundredths
 
-ITEMS_SHOWN = 16
+NAME_LENGTH = 60
+ITEMS_SHOWN = 12
 """How many items are listed; the rest are counted."""
 
 
@@ -53,11 +54,13 @@ def render_whole_sheet(
             count=sum(state.proof.pieces for state in sheet.items.values()),
         ),
         not outside and warn_late(status, t),
-        below and not outside and bold(t("Below the most, or without evidence")),
-        *(_format_item(item, t) for item in below[:ITEMS_SHOWN]),
-        len(below) > ITEMS_SHOWN and t("… and %(more)s more", more=len(below) - ITEMS_SHOWN),
         list_changes(view, t),
     )
+    entries = [_list_item(item, status.sheet_id, t) for item in below[:ITEMS_SHOWN]]
+    if entries and not outside:
+        entries[0] = replace(entries[0], heading=t("Below the most, or without evidence"))
+    if below[ITEMS_SHOWN:]:
+        entries.append(Entry(t("… and %(more)s more", more=len(below) - ITEMS_SHOWN)))
     typing_hint = t(
         "Other points may be typed here, a line each: %(code)s=0 vì chưa có minh chứng",
         code=next(iter(view.items)),
@@ -69,6 +72,7 @@ def render_whole_sheet(
     layout = replace(
         lay_out_appraisal(view, t, *body),
         figure=figure,
+        entries=tuple(entries),
         details=render_collapsed_part_points(sheet, t),
         footnote=typing_hint if outside else _describe_delivery(view, t),
     )
@@ -124,15 +128,15 @@ def _needs_attention(item: AppraisedItem) -> bool:
     return item.state.unproven or points is None or points < maximum
 
 
-def _format_item(item: AppraisedItem, t: Translator) -> Markup:
-    state = item.state
+def _list_item(item: AppraisedItem, sheet_id: int, t: Translator) -> Entry:
+    state, pieces = item.state, item.state.proof.pieces
     points = "–" if item.declared is None else t.points(item.declared or ZERO)
     answer = format_answer(state.item, state.answer, t) if state.answer else t("no answer")
-    return t(
-        "• %(code)s: %(answer)s → %(points)s/%(max)s%(evidence)s",
-        code=item.code,
-        answer=answer,
-        points=points,
-        max=format_standard_points(state.item, t),
-        evidence=f" 📎{state.proof.pieces}" if state.proof.pieces else "",
+    files = pieces and t.n("%(count)s attachment", "%(count)s attachments", pieces)
+    return Entry(
+        to_plain_text(format_with_code(state.item, t), NAME_LENGTH),
+        f"{points}/{format_standard_points(state.item, t)}",
+        note=" · ".join(to_plain_text(text, NAME_LENGTH) for text in (answer, files) if text),
+        to=pack("appraisal.item", sheet_id, state.number),
+        short=item.code,
     )

@@ -1,17 +1,28 @@
 """The screens that explain a sheet's Excel workbook and preview what an upload would change."""
 
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from markupsafe import Markup
 
 from handlers.i18n import Translator
+from handlers.layout import Entry, Figure, Layout, Status
 from handlers.paging import select_page
 from handlers.route import pack
+from handlers.scoring.buttons import make_back_row, make_secondary_button
 from handlers.scoring.sheetbook.reading import Change
 from handlers.scoring.sheets.item_view import format_answer
-from handlers.screen import Button, Rows, Screen, button, join_lines, join_paragraphs, to_plain_text
-from handlers.words import bold, sheet_title, sheet_topic, small
+from handlers.scoring.sheets.submission_view import name_sheet
+from handlers.screen import (
+    Button,
+    Rows,
+    Screen,
+    button,
+    compose,
+    join_lines,
+    to_plain_text,
+)
+from handlers.words import sheet_topic
 from models.criteria.rules.answers import Answer
 from models.criteria.rules.items import work_out
 from models.criteria.rules.kinds import ADDED
@@ -49,20 +60,18 @@ class Preview:
 def render_instructions(view: SheetView, t: Translator) -> Screen:
     """Explain how the workbook is filled in and sent back; a file sent to this screen is read."""
     status = view.status
-    text = join_paragraphs(
-        sheet_title(status, t),
-        join_lines(
-            t("📄 The sheet as an Excel workbook:"),
-            t("1. Fill in the yellow cells; points are worked out by themselves."),
-            t("2. Save the file and send it here."),
-            t("3. Check what would change, then confirm."),
-        )
+    layout = Layout(
+        t("Fill in the sheet in Excel"),
+        context=name_sheet(status, t),
+        body=t("Fill in the yellow cells, save, and send the file here. You see the changes first.")
         if status.editable
         else t("📄 The workbook is a copy: the sheet cannot be changed at present."),
+        file_buttons="file" if status.editable else "",
+        section=t("Self-assessment"),
     )
-    fetch = button(t("📄 Send the workbook"), "workbook.get", status.sheet_id, style="primary")
-    return Screen(
-        text,
+    fetch = make_secondary_button(t("📄 Send the workbook"), "workbook.get", status.sheet_id)
+    return compose(
+        layout,
         ((fetch,), _offer_back(view, t)),
         route=pack("workbook.show", status.sheet_id),
         topic=sheet_topic(status.sheet_id),
@@ -90,28 +99,34 @@ def render_preview(view: SheetView, found: Preview, page: int, t: Translator) ->
     entries = [*_list_errors(found, t), *_list_changes(view, listed, t)]
     entries += _list_conflicts(view, found, t)
     current_page = select_page(entries, page, LINES_PER_PAGE, "workbook.preview", status.sheet_id)
-    pages = current_page.last + 1
-    text = join_paragraphs(
-        sheet_title(status, t),
-        join_lines(
-            _format_counts(found, t),
-            found.total and t("<b>Total: %(points)s points</b>", points=found.total),
+    pages, invalid = current_page.last + 1, _count_invalid_cells(found)
+    layout = Layout(
+        t.n("%(count)s item would change", "%(count)s items would change", len(found.changes)),
+        context=name_sheet(status, t),
+        status=Status(t.n("%(count)s cell is wrong", "%(count)s cells are wrong", invalid), "bad")
+        if invalid
+        else Status(t("Not saved yet"), "waiting"),
+        figure=Figure(found.total, t("self-scored points")) if found.total else None,
+        body=join_lines(
             full
             and t.n("%(count)s item has full points.", "%(count)s items have full points.", full),
+            invalid
+            and t("Please mend these cells and send the file again; nothing has been saved yet."),
         ),
-        join_lines(*current_page.rows),
-        pages > 1
-        and small(t("Page %(page)s of %(pages)s", page=current_page.number + 1, pages=pages)),
-        _count_invalid_cells(found)
-        and t("Please mend these cells and send the file again; nothing has been saved yet."),
+        entries=tuple(current_page.rows),
+        footnote=t("Page %(page)s of %(pages)s", page=current_page.number + 1, pages=pages)
+        if pages > 1
+        else "",
+        file_buttons="file" if invalid else "",
+        section=t("Self-assessment"),
     )
     rows = (
         *_offer_applying(view, found, t),
         *current_page.turning,
         _offer_back(view, t),
     )
-    return Screen(
-        text,
+    return compose(
+        layout,
         rows,
         route=current_page.route,
         topic=sheet_topic(status.sheet_id),
@@ -132,47 +147,38 @@ def _count_invalid_cells(preview: Preview) -> int:
     return sum(bool(error.cell) for error in preview.faults)
 
 
-def _format_counts(preview: Preview, t: Translator) -> Markup:
-    invalid, changed = _count_invalid_cells(preview), len(preview.changes)
-    return join_lines(
-        invalid and bold(t.n("⚠️ %(count)s cell is wrong", "⚠️ %(count)s cells are wrong", invalid)),
-        bold(t.n("📄 %(count)s item would change", "📄 %(count)s items would change", changed)),
-    )
-
-
-def _list_errors(preview: Preview, t: Translator) -> list[Markup]:
+def _list_errors(preview: Preview, t: Translator) -> list[Entry]:
     return [
-        t("⚠️ Cell %(cell)s (%(code)s): %(why)s", cell=error.cell, code=error.code, why=error.why)
-        if error.cell
-        else t("⚠️ %(code)s: %(why)s", code=error.code, why=error.why)
+        Entry(
+            t("Cell %(cell)s (%(code)s): %(why)s", cell=error.cell, code=error.code, why=error.why)
+            if error.cell
+            else f"{error.code}: {error.why}",
+            warns=True,
+        )
         for error in preview.faults
     ]
 
 
-def _list_conflicts(view: SheetView, preview: Preview, t: Translator) -> list[Markup]:
+def _list_conflicts(view: SheetView, preview: Preview, t: Translator) -> list[Entry]:
     """List the items changed on both sides; the sheet wins unless the person chooses the file."""
-    if not preview.both:
-        return []
-    heading = t("⚠️ Changed in the sheet as well, after this file was fetched (sheet → file):")
-    return [heading, *_list_changes(view, preview.both, t)]
+    entries = _list_changes(view, preview.both, t)
+    heading = t("Changed in the sheet as well, after this file was fetched (sheet → file)")
+    return [replace(entry, heading=heading) for entry in entries[:1]] + entries[1:]
 
 
-def _list_changes(view: SheetView, changes: Sequence[Change], t: Translator) -> list[Markup]:
-    entries: list[Markup] = []
+def _list_changes(view: SheetView, changes: Sequence[Change], t: Translator) -> list[Entry]:
+    entries = []
     for change in changes:
         item = view.items[change.code].item
         if change.old != change.new:
+            old, new = (_shorten_answer(item, answer, t) for answer in (change.old, change.new))
+            name = to_plain_text(t.pick(item.name_vi, item.name_en), MAX_TEXT_LENGTH)
             entries.append(
-                t(
-                    "• <b>%(code)s</b>: %(old)s → <b>%(new)s</b>",
-                    code=change.code,
-                    old=_shorten_answer(item, change.old, t),
-                    new=_shorten_answer(item, change.new, t),
-                )
+                Entry(Markup("{}: {} → <b>{}</b>").format(item.code, old, new), note=name)
             )
         if change.note_old != change.note_new:
             note = to_plain_text(change.note_new, MAX_TEXT_LENGTH) or t("(removed)")
-            entries.append(t("• <b>%(code)s</b>, note: %(note)s", code=change.code, note=note))
+            entries.append(Entry(t("%(code)s, note: %(note)s", code=change.code, note=note)))
     return entries
 
 
@@ -202,4 +208,4 @@ def _offer_applying(view: SheetView, preview: Preview, t: Translator) -> Rows:
 
 
 def _offer_back(view: SheetView, t: Translator) -> tuple[Button, ...]:
-    return (button(t("◀️ Back to the sheet"), "sheet.show", view.status.sheet_id),)
+    return make_back_row(t("◀️ Back to the sheet"), "sheet.show", view.status.sheet_id)
