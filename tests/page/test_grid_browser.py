@@ -398,7 +398,7 @@ async def test_the_appraiser_has_each_items_evidence_beside_it(stage, way, page)
 
 
 async def test_the_result_column_of_our_own_workbook_pastes_back(stage, page):
-    unit = await stage.joins(UNIT)
+    unit = await stage.joins(UNIT, Role.OFFICER)
     await unit.tap_data(f"sheet.show:{page.sheet_id}")
     await unit.send("1=98\n2=120/100\n3=95; 2\n4=56/50\n5=2\n6=12/12\n7=1 0\n12=đạt")
     await unit.tap_data(f"workbook.get:{page.sheet_id}")
@@ -406,7 +406,7 @@ async def test_the_result_column_of_our_own_workbook_pastes_back(stage, page):
     workbook["G9"] = 125
     column = ["" if one.value is None else str(one.value) for one in workbook["G"][5:]]
     before = {entry.code: entry.answer for entry in stage.rows(Entry)}
-    await page.reload()
+    await expect(cell(page, SECOND, "target")).to_have_value("100", timeout=15_000)
     await cell(page, FIRST).focus()
     await page.evaluate(PASTE, "\n".join(column))
     await page.get_by_role("button", name=re.compile(r"Dán \d+ ô")).click()

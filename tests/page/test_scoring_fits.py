@@ -30,7 +30,7 @@ async def test_each_question_is_seen_with_all_its_choices_without_scrolling(stag
         answers = "#card [value^='sheet.set']"
         wanted = tour.page.locator(f"#card h1, #card .ask, {answers}, [value^='sheet.step']")
         questions = []
-        for _ in range(32 + 1 + 4):  # the items, one deduction and four targets
+        while await tour.page.locator("#card .ask").count():
             questions.append(await tour.page.inner_text("#card .ask"))
 
             assert await wanted.evaluate_all(FIND_HIDDEN) == []
@@ -45,7 +45,7 @@ async def test_each_question_is_seen_with_all_its_choices_without_scrolling(stag
             await tour.press("#card .primary")
 
         assert "32/32 mục" in await tour.page.inner_text("#card")
-        assert any("Chỉ tiêu được giao là bao nhiêu (triệu đồng)?" in each for each in questions)
+        assert "Chỉ tiêu được giao là bao nhiêu (%)?" in questions
 
         submit = "#card [value^='sheet.submit']"
         papers = tour.page.locator("#card .current").get_by_text("gửi kèm:")
