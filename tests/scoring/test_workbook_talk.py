@@ -48,7 +48,7 @@ async def test_the_workbook_goes_out_above_the_card_that_takes_it_back(stage):
 
     assert phone.files[-1][0] == "bang-tu-cham-diem_cuc-hai-quan-thanh-hoa_2026.xlsx"
     assert at.page["A2"].value == "Cục Hải quan Thanh Hóa"
-    assert "gửi lại tệp tại đây" in phone.text
+    assert "gửi tệp vào đây" in phone.text
     assert phone.posts[-1].id == phone.card_id
 
 

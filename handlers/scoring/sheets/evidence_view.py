@@ -251,7 +251,9 @@ def render_list(
         section=t("Evidence of %(code)s", code=code),
         file_hint=name_file_target(state, t) if is_open else "",
         file_buttons="photo" if is_open else "",
+        placeholder=t("Or paste a link") if is_open else "",
     )
+    layout = replace(layout, due=layout.context, context="")  # leaves room for the photos
     links = []
     if waiting := find_evidence_lacking_decision(view, state, pieces):
         label = t("Add the decision's number and date")

@@ -57,6 +57,7 @@ from handlers.words import (
     format_standard_points,
     format_with_code,
     part_name,
+    period_of,
     quote,
     sheet_topic,
 )
@@ -136,6 +137,8 @@ def _lay_out_receipt(view: SheetView, t: Translator) -> Layout:
     may_object = status.proxy and status.period.stage is Stage.REVIEW
     return replace(
         lay_out_sheet(status, t),
+        title=period_of(status.period, t),
+        context=status.unit_name,
         kind="success" if is_waiting else "card",
         figure=make_total_figure(view, t),
         body=join_lines(

@@ -333,7 +333,7 @@ def list_attachment_warnings(view: SheetView, t: Translator) -> tuple[Entry, ...
     if not (papers := warn_missing_attachments(view, t)):
         return ()
     to = pack("sheetfiles.show", view.status.sheet_id)
-    return (Entry(t("Attach the signed sheet"), note=papers, to=to, action=t("Send")),)
+    return (Entry(t("Attach the signed sheet"), note=papers, to=to),)
 
 
 def warn_missing(view: SheetView, t: Translator) -> Markup:
