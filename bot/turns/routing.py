@@ -11,7 +11,10 @@ from bot.turns.drafts import Drafts
 from bot.turns.events import Event, FileRef
 from bot.turns.outcome import DownloadNeeded
 from handlers.home import group, home
-from handlers.intents.conversation import TYPED, Place, interpret_text
+from handlers.intents.conversation import CONVERSATION_KEYS, Place, interpret_text
+from handlers.intents.guesses import keep_guess, mark_as_guessed
+from handlers.intents.replies import Opening, point_to_screen
+from handlers.intents.reply_view import render_reply
 from handlers.route import get_route_name, unpack
 from handlers.scoring.sheets import filing, workbook
 from handlers.screen import Button, Screen
@@ -68,14 +71,21 @@ def handle_event(turn: Turn, event: Event, card: Card) -> Result:
     """Call the event's handler. Raises Refusal, or DownloadNeeded for a file not yet here."""
     if event.kind == "text" and (result := _handle_typed_request(turn, event, card)):
         return result
-    if TYPED in turn.kept and not (event.kind == "tap" and event.text.startswith("ask.")):
-        turn = replace(turn, kept={key: x for key, x in turn.kept.items() if key != TYPED})
+    if not {"tap": event.text, "text": card.asks}.get(event.kind, "").startswith("ask."):
+        turn = _hide_conversation(turn)
     drafts = Drafts(hide_way_back(turn), card, event.text if event.kind == "tap" else "")
     result = _dispatch_by_kind(drafts.turn, event, card)
     request = {"tap": event.text, "file": card.takes}.get(event.kind, "")
     return replace(
         result, screen=return_to_chair_screen(turn, request, drafts.save_changes(result.screen))
     )
+
+
+def _hide_conversation(turn: Turn) -> Turn:
+    if CONVERSATION_KEYS.isdisjoint(turn.kept):
+        return turn
+    kept = {key: value for key, value in turn.kept.items() if key not in CONVERSATION_KEYS}
+    return replace(turn, kept=kept)
 
 
 def _dispatch_by_kind(turn: Turn, event: Event, card: Card) -> Result:
@@ -99,7 +109,8 @@ def render_card_route(turn: Turn, card: Card) -> Screen:
     try:
         name, args = unpack(card.route)
         shown = replace(turn, args=args, kept=card.kept)
-        return keep_way_back(shown, ROUTES.get(name, home.show_home)(hide_way_back(shown)))
+        screen = ROUTES.get(name, home.show_home)(hide_way_back(shown))
+        return keep_guess(shown, keep_way_back(shown, screen))
     except Refusal:
         return home.show_home(turn)
 
@@ -140,9 +151,21 @@ def _handle_typed_request(turn: Turn, event: Event, card: Card) -> Result | None
         return None
     if isinstance(found, Screen):
         return Result(keep_way_back(turn, found), below=True)
-    if unpack(found)[0] not in ROUTES:
+    return _open_screen(turn, event, card, found)
+
+
+def _open_screen(turn: Turn, event: Event, card: Card, found: str | Opening) -> Result:
+    """Open a screen for a typed text. A question gets only a button to one that asks for text."""
+    route = found if isinstance(found, str) else found.link.to
+    if unpack(route)[0] not in ROUTES:
         raise UnknownButton
-    return replace(handle_event(turn, replace(event, kind="tap", text=found), card), below=True)
+    screen = handle_event(turn, replace(event, kind="tap", text=route), card).screen
+    if isinstance(found, Opening):
+        if found.is_question and screen.asks:
+            sentence = point_to_screen(turn, found.link)
+            screen = keep_way_back(turn, render_reply(sentence, [found.link], turn.t, route="ask.offer"))
+        screen = mark_as_guessed(screen.with_notice(found.notice) if found.notice else screen)
+    return Result(screen, below=True)
 
 
 def _describe_place(turn: Turn, card: Card) -> Place:
@@ -158,7 +181,7 @@ def _describe_place(turn: Turn, card: Card) -> Place:
         showing,
         [each.label for each in buttons if each not in showing],
         takes_date=card.screen.get("expects") in ("date", "moment"),
-        holds_input=bool(hide_way_back(turn).kept.keys() - {TYPED, "cast"}),
+        holds_input=bool(hide_way_back(turn).kept.keys() - CONVERSATION_KEYS - {"cast"}),
         redraw=partial(render_card_route, turn, card),
     )
 

@@ -8,7 +8,9 @@ from handlers import on
 from handlers.home.overview import describe_next_calendar_step
 from handlers.home.situation import Situation
 from handlers.i18n import Translator
+from handlers.intents.commands.command import format_when, name_units
 from handlers.intents.facts import Facts
+from handlers.intents.periods import split_period_key
 from handlers.intents.reply_view import render_reply
 from handlers.reminders.duty_view import (
     describe_time_left,
@@ -20,15 +22,17 @@ from handlers.route import pack
 from handlers.scoring.ranking import read_table
 from handlers.screen import Button, Screen, button, join_lines, to_plain_text
 from handlers.turn import Turn
-from handlers.words import address_as_comrade, office_name, period_of
+from handlers.words import address_as_comrade, office_name, period_name, period_of, small
 from models.people.queries.members import speakers
 from models.people.tables import Office, Role
 from models.scoring.access import period_for
-from models.scoring.queries.board import Standing, board
+from models.scoring.queries.board import Standing, UnitRow
+from models.scoring.queries.scores import ScoreTable
+from models.year.queries.calendar import STEP_OF, year_calendar
 from models.scoring.queries.period import accepted_until
 from models.scoring.queries.sheet import SheetStatus, my_sheet
 from models.scoring.rules.stages import Stage
-from models.scoring.tables import SheetState
+from models.scoring.tables import Period, PeriodCode, SheetState
 from models.shared.refusals import UnknownButton
 from models.year.queries.meeting import meeting_for
 
@@ -40,6 +44,8 @@ def _tell_deadline(facts: Facts) -> Answer:
     t, now, status, period = facts.turn.t, facts.turn.now, facts.status, facts.latest
     if period is None or not (period.stage is Stage.SCORING or (status and status.editable)):
         return _tell_next_due(facts)
+    if facts.named_units:
+        return _tell_own_deadlines(facts, period)
     due_at = status.due_at if status else period.due_at
     sentence = t(
         "The sheet is due at <b>%(time)s %(day)s</b> (%(left)s).",
@@ -50,6 +56,46 @@ def _tell_deadline(facts: Facts) -> Answer:
     if status is None:
         return sentence, button(t("Progress board"), "board.show", period.id)
     return join_lines(sentence, _describe_sheet(status, t)), _make_sheet_button(status, t)
+
+
+def _tell_own_deadlines(facts: Facts, period: Period) -> Answer:
+    t = facts.turn.t
+    lines = (
+        t(
+            "%(unit)s: due at <b>%(when)s</b>.",
+            unit=row.short_name,
+            when=format_when(facts, row.own_due_at or period.due_at),
+        )
+        for row in facts.rows
+        if row.unit_id in facts.named_units
+    )
+    return join_lines(*lines), button(t("Progress board"), "board.show", period.id)
+
+
+def _tell_objection_deadline(facts: Facts) -> Answer:
+    t, period = facts.turn.t, facts.latest
+    if period is None or not period.stage.is_open or period.review_due_at is None:
+        sentence = t("The time for objections is set when the score table is opened; it is not yet.")
+        return sentence, button(t("Calendar"), "calendar.show", facts.cluster)
+    when = format_when(facts, period.review_due_at)
+    sentence = t("Objections are taken until <b>%(when)s</b>.", when=when)
+    if period.stage.is_fixed or period.review_due_at < facts.turn.now:
+        sentence = t("The time for objections is over.")
+    return sentence, button(t("Open the score table"), "ranking.show", period.id, 0)
+
+
+def _tell_report_deadline(facts: Facts) -> Answer:
+    turn, t, code = facts.turn, facts.turn.t, PeriodCode(facts.half)
+    calendar = year_calendar(turn.session, facts.cluster, facts.year, turn.now)
+    report = t(
+        "The written report for %(period)s is due at <b>%(when)s</b>.",
+        period=period_name(code, facts.year, t),
+        when=format_when(facts, calendar.state(STEP_OF[code]).at),
+    )
+    # People also call the sheet a report.
+    sheet = facts.look_up("scoring") and _tell_deadline(facts)[0]
+    link = button(t("Open the report"), "report.year", facts.cluster, facts.year, code)
+    return join_lines(report, sheet), link
 
 
 def _tell_lateness(facts: Facts) -> Answer:
@@ -109,6 +155,8 @@ def _make_sheet_button(status: SheetStatus, t: Translator) -> Button:
 
 
 def _tell_status(facts: Facts) -> Answer:
+    if facts.named_units:
+        return _tell_progress_of_units(facts)
     if facts.status is None:
         return _tell_late(facts)
     return _describe_sheet(facts.status, facts.turn.t), _make_sheet_button(
@@ -118,6 +166,8 @@ def _tell_status(facts: Facts) -> Answer:
 
 def _tell_missing(facts: Facts) -> Answer:
     turn, t, status = facts.turn, facts.turn.t, facts.status
+    if facts.named_units not in ((), (facts.unit,)):
+        return _tell_progress_of_units(facts)
     if status is None or not status.editable:
         return _tell_status(facts) if status else _tell_next_due(facts)
     sheet = my_sheet(turn.session, turn.me, status.sheet_id, turn.now)
@@ -147,9 +197,27 @@ def _tell_of_evidence(facts: Facts) -> Answer:
     return sentence, button(t("Open the sheet"), "sheet.show", status.sheet_id)
 
 
+def _tell_evidence_sent(facts: Facts) -> Answer:
+    turn, t, status = facts.turn, facts.turn.t, facts.status
+    if status is None:
+        return _say_no_scoring(facts)
+    items = my_sheet(turn.session, turn.me, status.sheet_id, turn.now).items.values()
+    proven = [entry.item.code for entry in items if entry.evidence]
+    unproven = [entry.item.code for entry in items if entry.unproven]
+    sentence = join_lines(
+        t("Evidence has been sent for %(codes)s.", codes=", ".join(proven))
+        if proven
+        else t("No evidence has been sent yet."),
+        unproven and t("Evidence is missing for %(codes)s.", codes=_join_first_names(unproven, t)),
+    )
+    return sentence, button(t("Open the sheet"), "sheet.show", status.sheet_id)
+
+
 def _tell_points(facts: Facts) -> Answer:
     t, status = facts.turn.t, facts.status
-    ranked = _describe_rank(facts, facts.unit)
+    if facts.named_units not in ((), (facts.unit,)):
+        return _tell_unit(facts)
+    ranked = _describe_rank(facts, (facts.unit or 0,))
     if ranked and (facts.table == facts.period or status is None):
         return ranked
     if status is None:
@@ -164,63 +232,114 @@ def _tell_points(facts: Facts) -> Answer:
     return join_lines(sentence, later), _make_sheet_button(status, t)
 
 
-def _describe_rank(facts: Facts, unit_id: int | None) -> Answer | None:
-    """Say a unit's points and rank, from the table as this person may read it."""
-    turn, t = facts.turn, facts.turn.t
-    if not facts.table:
+def _read_score_table(facts: Facts) -> ScoreTable | None:
+    turn = facts.turn
+    return read_table(turn, period_for(turn.session, turn.me, facts.table)) if facts.table else None
+
+
+def _describe_rank(facts: Facts, unit_ids: Sequence[int]) -> Answer | None:
+    """Say the points and ranks of units, from the table as this person may read it."""
+    t, table = facts.turn.t, _read_score_table(facts)
+    if table is None:
         return None
-    table = read_table(turn, period_for(turn.session, turn.me, facts.table))
-    row = next((candidate for candidate in table.rows if candidate.unit_id == unit_id), None)
-    if row is None or row.final is None:
+    lines = [
+        join_lines(
+            t(
+                "%(unit)s, %(period)s: <b>%(points)s</b> points.",
+                unit=row.short_name,
+                period=period_of(table.period, t),
+                points=t.points(row.final),
+            ),
+            row.rank and t("Rank <b>%(rank)s</b> of %(all)s.", rank=row.rank, all=len(table.rows)),
+        )
+        if row.final is not None
+        else t("%(unit)s has no points in the table yet.", unit=row.short_name)
+        for row in table.rows
+        if row.unit_id in unit_ids
+    ]
+    if all(row.final is None for row in table.rows if row.unit_id in unit_ids):
         return None
-    params = {"unit": row.short_name, "period": period_of(table.period, t)}
+    provisional = not table.stage.is_fixed and t("This is provisional: the table is not agreed yet.")
+    link = button(t("Open the score table"), "ranking.show", facts.table, 0)
+    return join_lines(*lines, provisional), link
+
+
+def _tell_leaders(facts: Facts) -> Answer:
+    """Name the first three units and the last."""
+    t, table = facts.turn.t, _read_score_table(facts)
+    rows = [row for row in table.rows if row.final is not None] if table else []
+    if table is None or not rows:
+        sentence = t("Ranks are known once the score table is open.")
+        return sentence, button(t("Calendar"), "calendar.show", facts.cluster)
+    lines = [
+        Markup("{}{}: <b>{}</b>").format(
+            f"{row.rank}. " if row.rank else "", row.short_name, t.points(row.final)
+        )
+        for row in rows
+        if row.final is not None
+    ]
     sentence = join_lines(
-        t("%(unit)s, %(period)s: <b>%(points)s</b> points.", points=t.points(row.final), **params),
-        row.rank and t("Rank <b>%(rank)s</b> of %(all)s.", rank=row.rank, all=len(table.rows)),
+        facts.table != facts.period and period_of(table.period, t),
+        *(lines if len(lines) <= MAX_NAMED else (*lines[:3], "…", lines[-1])),
         not table.stage.is_fixed and t("This is provisional: the table is not agreed yet."),
     )
     return sentence, button(t("Open the score table"), "ranking.show", facts.table, 0)
 
 
 def _tell_late(facts: Facts) -> Answer:
-    turn, t = facts.turn, facts.turn.t
-    if facts.latest is None:
+    t, progress = facts.turn.t, facts.board
+    if progress is None:
         return _say_no_scoring(facts)
-    progress = board(turn.session, facts.latest, turn.me, turn.now, turn.today)
+    if facts.named_units:
+        return _tell_progress_of_units(facts)
     late = [row.short_name for row in progress.owing]
-    sentence = t(
-        "<b>%(count)s/%(all)s</b> units have not handed in: %(names)s.",
-        count=len(late),
-        all=len(progress.rows),
-        names=_join_first_names(late, t),
+    done = [row.short_name for row in progress.rows if row not in progress.owing]
+    sentence = join_lines(
+        t(
+            "<b>%(count)s/%(all)s</b> units have not handed in: %(names)s.",
+            count=len(late),
+            all=len(progress.rows),
+            names=_join_first_names(late, t),
+        ),
+        done and t("These have handed in: %(names)s.", names=_join_first_names(done, t)),
     )
     link = button(t("Progress board"), "board.show", facts.period)
     return sentence if late else t("All units have handed in."), link
 
 
 def _tell_unit(facts: Facts) -> Answer:
-    turn, t = facts.turn, facts.turn.t
-    ranked = _describe_rank(facts, facts.named_unit)
+    ranked = _describe_rank(facts, facts.named_units)
     if ranked and facts.table == facts.period:
         return ranked
-    if facts.latest is None:
+    sentence, link = _tell_progress_of_units(facts)
+    return join_lines(sentence, ranked and ranked[0]), link
+
+
+def _tell_progress_of_units(facts: Facts) -> Answer:
+    t, progress = facts.turn.t, facts.board
+    if progress is None:
         return _say_no_scoring(facts)
-    progress = board(turn.session, facts.latest, turn.me, turn.now, turn.today)
-    row = next(
-        (candidate for candidate in progress.rows if candidate.unit_id == facts.named_unit), None
-    )
-    if row is None:
-        return _tell_late(facts)
+    rows = [row for row in progress.rows if row.unit_id in facts.named_units]
+    absent = tuple(set(facts.named_units) - {row.unit_id for row in rows})
     sentence = join_lines(
+        *(_describe_progress(row, t) for row in rows),
+        (absent or not rows) and t("%(unit)s has no sheet in this period.", unit=name_units(facts, absent)),
+    )
+    if len(rows) == 1 and progress.may_read and rows[0].points is not None:
+        return sentence, button(rows[0].short_name, "board.unit", rows[0].sheet_id)
+    return sentence, button(t("Progress board"), "board.show", facts.period)
+
+
+def _describe_progress(row: UnitRow, t: Translator) -> Markup:
+    return join_lines(
         t("%(unit)s <b>has handed in</b>.", unit=row.short_name)
         if row.standing is Standing.SUBMITTED
         else t("%(unit)s <b>has not handed in</b>.", unit=row.short_name),
+        row.standing is Standing.UNDER_WAY
+        and t("It has scored %(done)s/%(all)s items.", done=row.answered, all=row.countable),
         row.points is not None
         and t("Self-scored: %(points)s points.", points=t.points(row.points)),
     )
-    if progress.may_read and row.points is not None:
-        return sentence, button(row.short_name, "board.unit", row.sheet_id)
-    return sentence, button(t("Progress board"), "board.show", facts.period)
 
 
 def _tell_turnout(facts: Facts) -> Answer:
@@ -291,6 +410,16 @@ def _tell_offices(facts: Facts) -> Answer:
     return join_lines(*holders, members), button(t("The cluster"), "menu.cluster", facts.cluster)
 
 
+def _tell_contacts(facts: Facts) -> Answer:
+    t = facts.turn.t
+    offices, link = _tell_offices(facts)
+    holders = offices.splitlines()[:-1]
+    if not facts.look_up("run"):
+        head = office_name(Office.HEAD, facts.turn.seat.cluster_kind, t)
+        link = button(t("Ask the %(head)s", head=head), "ask.head", facts.cluster)
+    return join_lines(*holders, t("I keep no phone numbers, but I can pass a question on.")), link
+
+
 def _join_first_names(names: Sequence[str], t: Translator) -> str:
     more = len(names) - MAX_NAMED
     rest = t("… and %(more)s more", more=more).unescape() if more > 0 else ""
@@ -299,6 +428,10 @@ def _join_first_names(names: Sequence[str], t: Translator) -> str:
 
 _QUESTIONS: dict[str, Callable[[Facts], Answer]] = {
     "deadline": _tell_deadline,
+    "objecting": _tell_objection_deadline,
+    "reporting": _tell_report_deadline,
+    "proven": _tell_evidence_sent,
+    "leaders": _tell_leaders,
     "lateness": _tell_lateness,
     "status": _tell_status,
     "missing": _tell_missing,
@@ -309,16 +442,48 @@ _QUESTIONS: dict[str, Callable[[Facts], Answer]] = {
     "turnout": _tell_turnout,
     "meeting": _tell_meeting,
     "offices": _tell_offices,
+    "contacts": _tell_contacts,
 }
 
 
+_TIMELESS = ("turnout", "meeting", "offices", "contacts", "reporting", "evidence")
+"""The questions that are not about a scoring period."""
+_OF_OWN_UNIT = ("deadline", "status", "missing", "points", "proven")
+
+
 @on.show("ask.answer")
-def answer_question(turn: Turn, question: str, unit_id: int = 0) -> Screen:
-    """Answer a question about the cluster at hand, or about one of its units."""
-    facts = Facts(turn)
+def answer_question(
+    turn: Turn, question: str, unit_id: int = 0, period_key: str = "", *other_units: int
+) -> Screen:
+    """Answer a question about the cluster at hand or some of its units, in a period."""
+    facts, t = Facts(turn), turn.t
     if question not in _QUESTIONS or not facts.cluster:
         raise UnknownButton
-    facts.named_unit = unit_id
-    sentence, link = _QUESTIONS[question](facts)
-    route = pack("ask.answer", question, unit_id) if unit_id else pack("ask.answer", question)
-    return render_reply(sentence, [link], turn.t, route=route)
+    facts.focus((unit_id, *other_units) if unit_id else (), period_key)
+    if period_key and facts.latest is None and question not in _TIMELESS:
+        sentence, link = _say_no_such_period(facts)
+    else:
+        sentence, link = _QUESTIONS[question](facts)
+        sentence = join_lines(_name_scope(facts, question), sentence)
+    scope = (unit_id, period_key, *other_units) if period_key or other_units else (unit_id,)
+    route = pack("ask.answer", question, *(scope if any(scope) else ()))
+    return render_reply(sentence, [link], t, route=route)
+
+
+def _name_scope(facts: Facts, question: str) -> Markup | None:
+    """Name the period that an answer is about, and the unit if the answer does not."""
+    if question in _TIMELESS or facts.latest is None:
+        return None
+    is_own = question in _OF_OWN_UNIT and facts.named_units in ((), (facts.unit,))
+    unit = name_units(facts, (facts.unit or 0,)) if is_own else ""
+    period = period_name(facts.latest.code, facts.latest.year, facts.turn.t)
+    return small(Markup(" · ").join(filter(None, (unit, period))))
+
+
+def _say_no_such_period(facts: Facts) -> Answer:
+    t, (year, code) = facts.turn.t, split_period_key(facts.named_period)
+    sentence = t("There is no earlier scoring period.")
+    if year or code:
+        name = period_name(code, year or facts.year, t) if code else str(year)
+        sentence = t("The cluster has no scoring period for %(period)s here.", period=name)
+    return sentence, button(t("All periods"), "period.all", facts.cluster)

@@ -3,18 +3,24 @@
 from datetime import date
 from functools import cached_property
 
+from handlers.intents import names
 from handlers.intents.intents import Target
+from handlers.intents.periods import choose_period, split_period_key
+from handlers.intents.sentence import Sentence
+from handlers.intents.spelling import Words, split_words
 from handlers.screen import Button, button
 from handlers.turn import Turn
+from models.criteria.queries import Loaded
+from models.criteria.rules.table import Item
 from models.people.access import Right, has
 from models.people.queries.features import load_features
 from models.people.queries.members import MemberUnit, member_units
 from models.people.rules.features import Feature
 from models.scoring import access
-from models.scoring.queries.board import latest_period, periods_of, sheet_of
+from models.scoring.queries.board import Board, UnitRow, board, latest_period, periods_of, sheet_of, table_for
 from models.scoring.queries.sheet import SheetStatus, sheet_status
 from models.scoring.rules.stages import Stage
-from models.scoring.tables import Period, PeriodCode, SheetState
+from models.scoring.tables import REVIEWS, Period, PeriodCode, SheetState
 from models.shared.days import local_date
 from models.voting.queries.agenda import sessions_of
 from models.voting.queries.running import Progress, open_in
@@ -24,6 +30,8 @@ from models.year.rules.meeting import review_year
 RIGHTS = {right.name.lower(): right for right in Right}
 FEATURES = {feature.value: feature for feature in Feature}
 STAGES = {stage.value: stage for stage in Stage}
+UNITS_IN_ANSWER = 6
+"""So many ids fit into a button."""
 YEAR_END_REPORTS_FROM = 9
 """The month from which units report on the whole year."""
 
@@ -40,6 +48,26 @@ class Facts:
         self.has_bells = turn.by_page and bool(turn.bells)
         self.named_unit = self.named_item = 0
         """The id of the unit and the number of the item that the request names."""
+        self.named_units: tuple[int, ...] = ()
+        self.named_period = ""
+        """The key of the period that the request names; see `periods.py`."""
+
+    def renew(self) -> "Facts":
+        """Return the facts for another request of the same turn."""
+        fresh = Facts(self.turn)
+        shared = ("units", "_features", "_periods", "_meetings", "votes")
+        vars(fresh).update({name: vars(self)[name] for name in shared if name in vars(self)})
+        return fresh
+
+    def focus(self, unit_ids: tuple[int, ...], period_key: str) -> None:
+        """Make the facts those of these units and of that period, in place of the latest."""
+        self.named_units = unit_ids[:UNITS_IN_ANSWER]
+        self.named_unit = unit_ids[0] if unit_ids else 0
+        if period_key != self.named_period:
+            for name in ("latest", "table", "sheet", "named_sheet", "status", "board", "criteria"):
+                vars(self).pop(name, None)
+            self.named_period = period_key
+            self.year = split_period_key(period_key)[0] or self.year
 
     def look_up(self, name: str) -> object:
         """Return a fact; it is false where the thing does not exist or is not allowed."""
@@ -58,6 +86,10 @@ class Facts:
     def make_button(self, target: Target) -> Button:
         """Return the button to a target whose needs are met."""
         route = target.to.format_map({name: self.look_up(name) for name in target.needs})
+        if route.startswith("ask.answer:") and (self.named_units or self.named_period):
+            first, *others = self.named_units or (0,)
+            scope = (first, self.named_period, *others) if others or self.named_period else (first,)
+            route = ":".join((*route.split(":")[:2], *map(str, scope)))
         return button(self.turn.t.pick(target.vi, target.en), *route.split(":"))
 
     @cached_property
@@ -71,8 +103,68 @@ class Facts:
 
     @cached_property
     def latest(self) -> Period | None:
-        """The period that was opened last."""
+        """The period that the request names, or else the one that was opened last."""
+        if self.named_period:
+            return choose_period(self.named_period, self._periods)
         return latest_period(self.session, self.cluster)
+
+    @cached_property
+    def _periods(self) -> list[Period]:
+        return periods_of(self.session, self.cluster)
+
+    @cached_property
+    def board(self) -> Board | None:
+        """The period's progress as this person may see it."""
+        turn = self.turn
+        return self.latest and board(self.session, self.latest, turn.me, turn.now, turn.today)
+
+    @property
+    def rows(self) -> tuple[UnitRow, ...]:
+        """The units on the progress board."""
+        return self.board.rows if self.board else ()
+
+    @property
+    def owing(self) -> list[int]:
+        """The ids of the units that have not handed in."""
+        return [row.unit_id for row in self.board.owing] if self.board else []
+
+    @property
+    def may_ask_time(self) -> bool:
+        """Whether no request of the own unit for more time is waiting."""
+        return not any(row.asks_time for row in self.rows if row.unit_id == self.unit)
+
+    @cached_property
+    def criteria(self) -> Loaded | None:
+        """The period's criteria table."""
+        return table_for(self.session, self.latest) if self.latest else None
+
+    @property
+    def _items(self) -> list[Item]:
+        return list(self.criteria.items.values()) if self.criteria else []
+
+    def get_item(self, number: int) -> Item | None:
+        """Return the item with this number, counted from 1."""
+        return next(iter(self._items[number - 1 : number]), None) if number > 0 else None
+
+    def find_item(self, code: str) -> int:
+        """Return the number of the item with this code, or 0; “2.1” does if one code ends so."""
+        if (loaded := self.criteria) is None:
+            return 0
+        item = loaded.find(code)
+        codes = [item.code] if item else [full for full in loaded.items if full.endswith(f".{code}")]
+        return loaded.number_of[codes[0]] if len(codes) == 1 else 0
+
+    def find_title(self, words: Words) -> tuple[int, float]:
+        """Return the number of the item whose title holds most of these words, and that share."""
+        titles = [f"{item.name_vi} {item.name_en}" for item in self._items]
+        index, share = names.find_item_by_title(words, titles)
+        return (self.find_item(self._items[index].code), share) if share else (0, 0.0)
+
+    def find_subject(self, sentence: Sentence) -> int:
+        """Return the number of the item whose subject a sentence mentions, or 0."""
+        titles = [item.name_vi for item in self._items]
+        index = names.find_item_by_subject(split_words(sentence.line), titles)
+        return 0 if index is None else self.find_item(self._items[index].code)
 
     @property
     def period(self) -> int | None:
@@ -93,7 +185,7 @@ class Facts:
     def table(self) -> int | None:
         """The id of the latest period whose score table the person may read."""
         early = Stage.APPRAISAL if self.look_up("see_points") else None
-        periods = periods_of(self.session, self.cluster)
+        periods = list(filter(None, [self.latest])) if self.named_period else self._periods
         return next(
             (period.id for period in periods if period.stage.is_open or period.stage is early), None
         )
@@ -202,5 +294,7 @@ class Facts:
     @property
     def half(self) -> str:
         """The code of the half of the year on which units report next."""
+        if (code := split_period_key(self.named_period)[1]) in REVIEWS:
+            return code
         is_early = self.turn.today < date(self.year, YEAR_END_REPORTS_FROM, 1)
         return (PeriodCode.MID_YEAR if is_early else PeriodCode.YEAR_END).value

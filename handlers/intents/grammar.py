@@ -3,6 +3,7 @@
 import re
 from enum import Enum, auto
 
+from handlers.intents.sentence import Sentence
 from handlers.intents.spelling import Words
 
 
@@ -91,3 +92,46 @@ def is_refusal(words: Words) -> bool:
 def is_negated(words: Words) -> bool:
     """Say whether the words begin with any negation."""
     return is_refusal(words) or bool(_NEGATION.search(" ".join(words)))
+
+
+def asks_for_facts(sentence: Sentence) -> bool:
+    """Say whether a sentence asks who, when, where, how or why, or whether something is done."""
+    return bool(
+        sentence.find(
+            r"(?:khi|lúc|chừng|hôm|ngày|chỗ|thế|cách|mục|phòng|ở) nào|bao (?:giờ|nhiêu|lâu)|ở đâu|(?:làm|tại|vì|thì|ra) sao"
+            r"|^(?:\S+ ){0,1}(?<!nhắc )(?<!giục )(?<!hối )(?:ai|sao|đơn vị nào|bên nào)|(?:có|những|còn) ai(?! chưa)|(?:là|làm|những|cần|có) gì|mấy (?:giờ|điểm)"
+            r"|(?:chưa|sao|gì|ai|nào)(?: (?:ạ|vậy|nhỉ|thế|em|rồi|\?))*$|có (?:bị|phải|cần|sao|được (?!không))|^nếu(?! không có gì| được)"
+            r"|^(?:who|what|when|where|which|how|why)"
+        )
+    )
+
+
+def is_yes_no_question(sentence: Sentence) -> bool:
+    """Say whether a sentence ends as a question; “… được không?” is a polite request instead."""
+    return bool(sentence.find(r"(?:(?<!được )không|à|hả|nhỉ|(?<!được không )\?)(?: (?:ạ|vậy|em|\?))*$"))
+
+
+def forbids(sentence: Sentence) -> bool:
+    """Say whether a sentence asks that a command not be given: “đừng nhắc”, “khỏi gia hạn”."""
+    return bool(
+        sentence.find(
+            r"(?:đừng|chớ|khỏi|khoan|không|chưa)(?: (?:cần|có|phải|muốn|vội|nên|cho))*"
+            r" (?:nhắc|giục|gia hạn|trả|mời|lùi|dời|cử|khiếu nại|đôn đốc|thêm)|don't|dont|do not"
+        )
+    )
+
+
+def is_report(sentence: Sentence) -> bool:
+    """Say whether a clause tells how things are, as the run-up to a request does."""
+    tells = r"đã|đang|vừa|xong|rồi|vì|do|bị|chưa|không|sau khi|thưa|kính|nếu|để|quá|sắp|lỡ|nhầm"
+    return bool(sentence.find(tells)) and not is_order(sentence)
+
+
+def is_order(sentence: Sentence) -> bool:
+    """Say whether a clause asks for something in so many words."""
+    return bool(
+        sentence.find(
+            r"muốn|xin(?! cảm| trân| chào)|nhờ|phiền|đề nghị|giúp|hộ|liệt kê|cho (?:\S+ )?(?:xem|hỏi|biết|xin)"
+            r"|^(?:xem|mở|tải|in|xuất|nộp|gửi|sửa|nhắc|cho|kiểm tra)"
+        )
+    )

@@ -82,6 +82,10 @@ class Matcher:
         """Return the words of a text, however it was typed."""
         return split_words(text, self._counts)
 
+    def knows_pair(self, pair: tuple[str, str]) -> bool:
+        """Say whether two words stand side by side in an example."""
+        return pair in self._pairs
+
     def correct(self, words: Words) -> Words:
         """Replace an unknown word by a known one that is one slip away and fits its neighbours."""
         corrected = list(words)

@@ -1,4 +1,4 @@
-"""Find the unit and the item that a request names."""
+"""Find the units and the item that a request names."""
 
 import re
 from collections import Counter
@@ -6,9 +6,14 @@ from collections.abc import Iterator, Sequence
 from functools import lru_cache
 from itertools import pairwise
 
-from handlers.intents.intents import UNIT
-from handlers.intents.spelling import Words, split_words
+from handlers.intents.intents import UNIT, load_matcher
+from handlers.intents.sentence import Sentence
+from handlers.intents.spelling import Words, is_syllable, split_words
 from models.people.queries.members import MemberUnit
+from models.shared.text import fold
+
+STRANGER = "xstranger"
+"""The word that stands for the name of a body that is not in the cluster."""
 
 _KIND_OF_BODY = re.compile(
     r"^(?:(?:chi cuc|tong cuc|cuc|so|ban|phong|hoi|tinh|thanh pho|ubnd|uy ban nhan dan|uy ban"
@@ -17,7 +22,7 @@ _KIND_OF_BODY = re.compile(
 _ITEM_CODE = re.compile(
     r"(?<![\w./])(?:(?:m[uụ]c[j5]?|mu[j5]c|ti[eê]+u ch[ií]s?|tc|c[aâ]+u|item|criterion)"
     r" ?(?:s[oố] )?((?:[a-z]{1,4}\.)?[0-9]{1,3}(?:\.\w{1,3}){0,4})"
-    r"|([a-z]{1,4}(?:\.[0-9]{1,3}){1,4}))(?!\w)",
+    r"|([a-z]{1,4}(?:\.[0-9]{1,3}){1,4}))(?![\w/])",
     re.IGNORECASE,
 )
 _AROUND_ITEM = frozenset(
@@ -26,6 +31,16 @@ _AROUND_ITEM = frozenset(
         "item open show the "
     )
 )
+_ORDINARY = (
+    r"(?<!cục )(?<!bên )(?<!sở )(?:thống kê (?:giúp|xem|số|các|tình|danh|lại|những|tiến)"
+    r"|quản lý (?:người|tài|đại|đơn)|kế hoạch (?:năm|công|hoạt|của|thi|dự)|thuê)"
+)
+"""Phrases that begin like a unit's name, and are none."""
+_OTHER_BODY = (
+    r"(?:sở|chi cục|cục|công an|tòa án|bưu điện|điện lực|viện kiểm)(?! nào| gì| đó| này| mình| tôi| em| ta)"
+    r"(?: (?!nộp|đã|chưa|đến|tới|thêm|được|và|với|thì|có|xếp|đứng|gửi|bao|mấy|sao|vì|x)[^\W\d]+){1,4}"
+)
+LONGEST_NAME = 12
 SHORTEST_INITIALS = 3
 TITLE_SHARE = 0.6
 """The share of a request's word pairs that an item's title must hold."""
@@ -46,6 +61,61 @@ def find_unit(words: Words, units: Sequence[MemberUnit]) -> tuple[int, Words] | 
         return None
     _, alias, unit_id = max(hits)
     return unit_id, tuple(text.replace(f" {alias} ", f" {UNIT} ", 1).split())
+
+
+def mark_units(sentence: Sentence, units: Sequence[MemberUnit]) -> Sentence:
+    """Put a slot with the unit's id in place of each name, and mark the names of strangers."""
+    owners = _map_aliases(tuple((unit.unit_id, unit.name, unit.short_name) for unit in units))
+    ordinary = sentence.find(_ORDINARY)
+    skipped = sentence.locate(ordinary)[0] if ordinary and ordinary[0] != "thue" else -1
+    words, spans, start = fold(sentence.line).split(), [], 0
+    while start < len(words):
+        stop, unit_id = _match_name(sentence, words, start, owners)
+        if unit_id and start != skipped:
+            spans.append((start, stop, unit_id))
+        start = stop
+    for start, stop, unit_id in reversed(spans):
+        sentence = sentence.merge(start, stop, UNIT, unit_id)
+    named = sentence.drop(rf"(?:chi cục|cục|sở)(?= {UNIT})")
+    return named.mark(_OTHER_BODY, STRANGER, lambda match: _read_stranger(named.extract(match)))
+
+
+def _read_stranger(name: Sentence) -> str | None:
+    """Return a body's name, unless it begins with a bare “so”, which is mostly “số”."""
+    return None if name.typed.startswith("so ") else name.typed
+
+
+def _match_name(
+    sentence: Sentence, words: list[str], start: int, owners: dict[str, int]
+) -> tuple[int, int]:
+    """Return the end of the longest name that begins at a word, and its unit or 0."""
+    for stop in range(min(start + LONGEST_NAME, len(words)), start, -1):
+        if unit_id := owners.get(" ".join(words[start:stop])):
+            return stop, unit_id
+    # Initials such as “TK” are also short forms of ordinary words, and have been spelt out.
+    token = sentence.tokens[start]
+    typed = sentence.text[token.start : token.end]
+    stop = start + sum(other.start == token.start for other in sentence.tokens[start : start + 4])
+    may_be_initials = typed.isupper() or (fold(typed) == token.word and not is_syllable(token.word))
+    return stop, owners.get(f"{fold(typed)}.", 0) if may_be_initials else 0
+
+
+@lru_cache(maxsize=64)
+def _map_aliases(units: tuple[tuple[int, str, str], ...]) -> dict[str, int]:
+    """Map each alias that only one unit has to that unit; two initials end with a full stop."""
+    aliases = {
+        unit_id: _list_aliases(name, short_name) | _list_nicknames(short_name)
+        for unit_id, name, short_name in units
+    }
+    owners = Counter(alias for unit_aliases in aliases.values() for alias in unit_aliases)
+    return {alias: unit for unit, names in aliases.items() for alias in names if owners[alias] == 1}
+
+
+def _list_nicknames(short_name: str) -> set[str]:
+    """Return “hq.” for Hải quan, and “thi truong” for Quản lý thị trường."""
+    words = _KIND_OF_BODY.sub("", " ".join(split_words(short_name))).split()
+    initials = {f"{words[0][0]}{words[1][0]}."} if words[1:] else set()
+    return initials | ({" ".join(words[2:])} - {"nha nuoc", "xa hoi"} if words[3:] else set())
 
 
 @lru_cache(maxsize=1024)
@@ -80,6 +150,14 @@ def find_item_by_title(words: Words, titles: Sequence[str]) -> tuple[int, float]
     # Half a pair is added because one pair alone, such as “hội nghị”, proves little.
     share = len(held[best].intersection(needed)) / (len(needed) + 0.5)
     return best, share if share >= TITLE_SHARE else 0.0
+
+
+def find_item_by_subject(words: Words, titles: Sequence[str]) -> int | None:
+    """Return the index of the one title that shares most pairs of words with a longer sentence."""
+    pairs = {pair for pair in pairwise(words) if not load_matcher().knows_pair(pair)}
+    shared = [len(_list_pairs(title) & pairs) for title in titles]
+    most = max(shared, default=0)
+    return shared.index(most) if most and shared.count(most) == 1 else None
 
 
 @lru_cache(maxsize=4096)

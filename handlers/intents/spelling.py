@@ -28,6 +28,9 @@ _SHORT_FORMS = """
     vb=van_ban hs=ho_so bq=bieu_quyet bp=bo_phieu bxh=bang_xep_hang xh=xep_hang tk=tai_khoan
     cq=co_quan nd=noi_dung tg=thoi_gian tgian=thoi_gian sd=su_dung dt=dien_thoai qd=quyet_dinh
     ct=cum_truong gm=giay_moi yk=y_kien tl=tai_lieu ld=lanh_dao dl=deadline ki=ky li=ly
+    gh=gia_han sk=so_ket db=dai_bieu nx=nua lun=luon sdt=so_dien_thoai hnao=hom_nao trc=truoc
+    bik=biet bit=biet mn=moi_nguoi mng=moi_nguoi lh=lien_he gt=giay_to hnghi=hoi_nghi ctac=cong_tac
+    dg=danh_gia tdg=tu_danh_gia thx=thanks xn=xac_nhan uq=uy_quyen nv=nhiem_vu
     coi=xem mail=email gmail=email xls=excel xlsx=excel exel=excel docx=word u=you
 """
 _SPELT_OUT = {

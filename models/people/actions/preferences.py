@@ -9,7 +9,7 @@ from models.people.outbox import invalidate_screens, recheck_reminders
 from models.people.refusals import (
     NotYourCluster,
 )
-from models.people.rules.rest import QUIET_HOURS, read_zone
+from models.people.rules.rest import is_quiet_span, read_zone
 from models.people.tables import (
     Person,
 )
@@ -50,9 +50,9 @@ def choose_quiet_hours(session: Session, me: Actor, quiet_from: int, quiet_to: i
     """Set the local hours in which the actor's messages that can wait are held back.
 
     Who: anybody with a seat. Does: stores the hours; equal ones mean none. Refuses: UnknownButton
-    for hours that are not offered.
+    for hours that do not span a night.
     """
-    if (quiet_from, quiet_to) not in QUIET_HOURS:
+    if not is_quiet_span(quiet_from, quiet_to):
         raise UnknownButton
     person = session.get_one(Person, me.person_id)
     person.quiet_from, person.quiet_to = quiet_from, quiet_to

@@ -33,7 +33,13 @@ def _zones() -> Mapping[str, str]:
 
 
 QUIET_HOURS = ((20, 7), (21, 7), (22, 6), (0, 0))
-"""What a person may choose; equal hours mean no quiet hours."""
+"""What the settings offer; equal hours mean no quiet hours."""
+_EVENING, _MORNING = range(17, 24), range(4, 10)
+
+
+def is_quiet_span(quiet_from: int, quiet_to: int) -> bool:
+    """Say whether these can be quiet hours: none, or from an evening to the next morning."""
+    return (quiet_from, quiet_to) in QUIET_HOURS or (quiet_from in _EVENING and quiet_to in _MORNING)
 
 
 def local_moment(day: Any, hour: int, zone: ZoneInfo) -> datetime:

@@ -1,0 +1,153 @@
+"""A command with its slots, and what every kind of command must provide."""
+
+from collections.abc import Mapping
+from dataclasses import dataclass, replace
+from datetime import datetime
+from enum import StrEnum
+from typing import Any, NamedTuple, Self
+
+from markupsafe import Markup
+
+from handlers.intents.facts import Facts
+from handlers.screen import Button
+
+COMMAND = "typed-command"
+"""The key under which a screen stores its command."""
+
+
+class Verb(StrEnum):
+    """What a command does."""
+
+    EXTEND = "extend"
+    MOVE_DEADLINE = "move"
+    ASK_TIME = "asktime"
+    REMIND = "remind"
+    REMIND_VOTERS = "voters"
+    REMIND_INVITED = "invited"
+    RETURN = "return"
+    OBJECT = "object"
+    ANNOUNCE = "announce"
+    QUICK_VOTE = "vote"
+    CALL_MEETING = "call"
+    MOVE_MEETING = "shift"
+    ATTEND = "attend"
+    SUBSTITUTE = "substitute"
+    EXCUSE = "excuse"
+    QUIET = "quiet"
+
+
+class Slot(StrEnum):
+    """What can be asked for or corrected; each value is a field of `Command`."""
+
+    UNITS = "units"
+    AT = "at"
+    TEXT = "text"
+    PLACE = "place"
+    NAME = "name"
+    ITEM = "item"
+    HOURS = "hours"
+
+
+@dataclass(frozen=True, slots=True)
+class Command:
+    """What was said. It is stored with the card, so that exactly what is shown is done."""
+
+    verb: Verb
+    cluster: int = 0
+    units: tuple[int, ...] = ()
+    at: str = ""
+    """A moment in ISO format."""
+    days: int = 0
+    minutes: int = 0
+    text: str = ""
+    place: str = ""
+    name: str = ""
+    title: str = ""
+    """A substitute's position, or the kind of a meeting."""
+    item: int = 0
+    hours: tuple[int, ...] = ()
+    subject: int = 0
+    """The id of the period, meeting or vote that the confirmation is about."""
+    version: int = 0
+    stamp: str = ""
+    remarks: tuple[str, ...] = ()
+    """Sentences about what was said and could not be used."""
+    then: str = ""
+    """A second request of the same message, which is served afterwards."""
+
+    @classmethod
+    def from_stored(cls, stored: Mapping[str, Any]) -> Self:
+        """Load a command from JSON, which has lists for tuples."""
+        values: dict[str, Any] = {
+            name: tuple(value) if isinstance(value, list) else value
+            for name, value in stored.items()
+        }
+        return cls(**{**values, "verb": Verb(values["verb"])})
+
+    @property
+    def moment(self) -> datetime:
+        """The moment that was named."""
+        return datetime.fromisoformat(self.at)
+
+    def remark(self, sentence: Markup) -> Self:
+        """Return the command with a sentence about something that is not used."""
+        return replace(self, remarks=tuple(dict.fromkeys((*self.remarks, sentence.striptags()))))
+
+
+class Proposal(NamedTuple):
+    """The words of a confirmation."""
+
+    title: str
+    lines: tuple[object, ...]
+    label: str
+    """Of the button that does it."""
+
+
+class Kind:
+    """How one verb is completed, shown and run. `needs` are names of `Facts`."""
+
+    needs: tuple[str, ...] = ()
+    required: tuple[Slot, ...] = ()
+    optional: tuple[Slot, ...] = ()
+
+    def name(self, facts: Facts) -> Markup:
+        """Name the command."""
+        raise NotImplementedError
+
+    def complete(self, facts: Facts, command: Command) -> Command:
+        """Add the usual values, and remark on what cannot be used. Raises Refusal."""
+        del facts
+        return command
+
+    def list_required(self, command: Command) -> tuple[Slot, ...]:
+        """Return the slots without which the command cannot be run."""
+        del command
+        return self.required
+
+    def list_units(self, facts: Facts) -> list[int]:
+        """Return the units that the command can be about."""
+        return [unit.unit_id for unit in facts.units]
+
+    def ask_text(self, facts: Facts) -> Markup:
+        """Ask for the free text."""
+        return facts.turn.t("What is the reason?")
+
+    def propose(self, facts: Facts, command: Command) -> Proposal:
+        """Say what would be done; this is also shown while slots are missing."""
+        raise NotImplementedError
+
+    def run(self, facts: Facts, command: Command) -> tuple[Markup, Button]:
+        """Do it; return the receipt and a button to the screen that shows the result."""
+        raise NotImplementedError
+
+
+def name_units(facts: Facts, unit_ids: tuple[int, ...]) -> str:
+    """List the short names of units."""
+    names = {unit.unit_id: unit.short_name for unit in facts.units}
+    return ", ".join(names[unit_id] for unit_id in unit_ids if unit_id in names)
+
+
+def format_when(facts: Facts, moment: datetime) -> str:
+    """Format a moment with its weekday, by which a wrong date is noticed."""
+    t = facts.turn.t
+    return f"{t.time(moment)} {t.day(moment, facts.turn.now)}"

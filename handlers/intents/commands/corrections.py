@@ -1,0 +1,90 @@
+"""Change a command that is on the card by a further text."""
+
+from dataclasses import replace
+
+from handlers.intents.commands.command import Command, Slot, Verb
+from handlers.intents.commands.free_text import EVERYBODY, read_person, separate_place_and_topic
+from handlers.intents.commands.reading import (
+    fill_time,
+    fill_units,
+    read_free_text,
+    read_quiet_hours,
+)
+from handlers.intents.facts import Facts
+from handlers.intents.follow_ups import FILLERS, Exchange
+from handlers.intents.intents import ITEM, UNIT
+from handlers.intents.moments import TIMES
+from handlers.intents.sentence import Sentence
+from handlers.intents.slots import mark_slots
+from models.shared.text import checked_reason, many_lines
+from models.year.actions.announcement import checked_said
+from models.year.rules.meeting import PLACE_LIMIT, person_name
+
+_CORRECTING = (
+    r"à|không|nhầm|thôi|đổi|sửa|chuyển|lùi|thành|sang|lại|cho|đến|tới|hết|hạn|vào|lúc|là|thêm|cả|nữa|luôn|cũng"
+    r"|như|bỏ|trừ|bớt|ra|chỉ|mỗi|sáng|chiều|buổi|đi|chứ|quên|nhắc|gia|tương tự|phải|mà"
+)
+_LONGEST_SLOT = 300
+
+
+def fill_slot(facts: Facts, command: Command, slot: Slot, text: str) -> Command:
+    """Read a text as the value of one slot; remark on it if it is none. Raises Refusal."""
+    command = replace(command, remarks=())
+    if slot is Slot.TEXT:
+        is_message = command.verb is Verb.ANNOUNCE
+        return replace(command, text=checked_said(text) if is_message else checked_reason(read_free_text(text)))
+    sentence = mark_slots(facts, many_lines(text, _LONGEST_SLOT))
+    if slot is Slot.PLACE:
+        return replace(command, place=many_lines(sentence.drop("^(?:ở|tại)").typed, PLACE_LIMIT))
+    if slot is Slot.NAME:
+        name, title = read_person(sentence)
+        return replace(command, name=person_name(name), title=title or command.title)
+    filled = _read_value(facts, command, slot, sentence)
+    if filled == command and not getattr(command, slot):
+        return command.remark(facts.turn.t("I did not understand “%(words)s”.", words=text))
+    return filled
+
+
+def _read_value(facts: Facts, command: Command, slot: Slot, sentence: Sentence) -> Command:
+    if slot is Slot.HOURS:
+        return replace(command, hours=read_quiet_hours(sentence))
+    if slot is Slot.ITEM:
+        code = next(iter(sentence.list_values(ITEM)), sentence.text.strip())
+        return replace(command, item=facts.find_item(code) or facts.find_subject(sentence))
+    if slot is Slot.UNITS and sentence.find(EVERYBODY) and command.verb is Verb.EXTEND:
+        command = replace(command, verb=Verb.MOVE_DEADLINE, units=(), text="")
+    elif slot is Slot.UNITS:
+        command = fill_units(facts, command, sentence, Exchange())
+    return fill_time(facts, command, sentence)
+
+
+def correct_command(
+    facts: Facts, command: Command, sentence: Sentence, slots: tuple[Slot, ...]
+) -> Command | None:
+    """Apply “đến thứ hai thôi”, “thêm Kho bạc” or “vì …”; None if the text corrects nothing."""
+    command = replace(command, remarks=())
+    if Slot.TEXT in slots and sentence.find("^(?:lý do|vì|bởi vì|tại vì|do)(?! sao)"):
+        return fill_slot(facts, command, Slot.TEXT, sentence.text)
+    if Slot.PLACE in slots:
+        sentence, place, _ = separate_place_and_topic(sentence)
+        if place and not Sentence.read(place).find("đâu|nào"):
+            return fill_time(facts, replace(command, place=place), sentence)
+    has_time = Slot.AT in slots and sentence.list_typed(*TIMES)
+    units = tuple(sentence.list_values(UNIT)) if Slot.UNITS in slots else ()
+    rest = sentence.drop("|".join((UNIT, *TIMES, FILLERS, _CORRECTING)))
+    if rest.tokens or not (has_time or units):
+        return None
+    if units:
+        command = replace(command, units=_combine_units(command.units, units, sentence))
+    return fill_time(facts, command, sentence) if has_time else command
+
+
+def _combine_units(
+    before: tuple[int, ...], named: tuple[int, ...], sentence: Sentence
+) -> tuple[int, ...]:
+    if sentence.find("bỏ|trừ|bớt"):
+        return tuple(unit for unit in before if unit not in named)
+    if sentence.find("không phải"):
+        return tuple(unit for unit in named if unit not in before)
+    is_added = sentence.find("thêm|cả|nữa|cũng|và|còn|luôn") and not sentence.find("chỉ|nhầm")
+    return tuple(dict.fromkeys((*before, *named))) if is_added else named

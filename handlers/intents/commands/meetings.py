@@ -1,0 +1,236 @@
+"""Commands about meetings: calling and moving one, and answering its invitation."""
+
+from dataclasses import replace
+from datetime import timedelta
+
+from markupsafe import Markup
+
+from handlers import on
+from handlers.documents.editions import in_cluster_language
+from handlers.intents.commands.command import (
+    Command,
+    Kind,
+    Proposal,
+    Slot,
+    format_when,
+    name_units,
+)
+from handlers.intents.commands.scoring import describe_reason
+from handlers.intents.facts import Facts
+from handlers.screen import Button, button
+from handlers.words import bold
+from handlers.year.meetings.meeting_letters_view import propose_title
+from models.shared.days import local_date
+from models.year.actions import invited, meeting
+from models.year.queries.meeting import begins, colleagues, invitees, meeting_for
+from models.year.rules.meeting import Part, Value, at_hour, checked_text
+from models.year.tables import Meeting, MeetingKind, Reply
+from models.shared.text import fold
+
+
+def _describe_place(facts: Facts, place: str) -> Markup | str:
+    return place and facts.turn.t("It is held at %(place)s.", place=place)
+
+
+def _link_meeting(facts: Facts, meeting_id: int) -> Button:
+    return button(facts.turn.t("Open the invitation"), "meeting.show", meeting_id)
+
+
+class CallMeeting(Kind):
+    """The head calls a meeting."""
+
+    needs, required = ("run",), (Slot.AT, Slot.PLACE)
+    optional = (Slot.TEXT, Slot.UNITS)
+
+    def name(self, facts: Facts) -> Markup:
+        return facts.turn.t("Send the invitations")
+
+    def ask_text(self, facts: Facts) -> Markup:
+        return facts.turn.t("What is the meeting about?")
+
+    def complete(self, facts: Facts, command: Command) -> Command:
+        if command.days:
+            start = at_hour(facts.turn.today + timedelta(days=command.days))
+            command = replace(command, at=start.isoformat(), days=0)
+        place = command.place and checked_text(Part.PLACE, command.place)
+        return replace(command, place=place, title=command.title or MeetingKind.THEMATIC.value)
+
+    def _make_title(self, facts: Facts, command: Command) -> str:
+        kind, t = MeetingKind(command.title), in_cluster_language(facts.turn, facts.cluster).t
+        start = command.moment if command.at else facts.turn.now
+        return propose_title(kind, meeting.year_of(kind, start), t)
+
+    def propose(self, facts: Facts, command: Command) -> Proposal:
+        t, coming = facts.turn.t, facts.coming
+        lines = (
+            self._make_title(facts, command),
+            command.at and bold(format_when(facts, command.moment)),
+            _describe_place(facts, command.place),
+            command.text and t("About: %(text)s", text=command.text),
+            t("To: %(names)s", names=name_units(facts, command.units) or t("all units")),
+            coming
+            and t(
+                "Already called: %(title)s, %(when)s.",
+                title=coming.title,
+                when=format_when(facts, coming.starts_at),
+            ),
+        )
+        return Proposal(t("Call this meeting?"), lines, self.name(facts))
+
+    def run(self, facts: Facts, command: Command) -> tuple[Markup, Button]:
+        turn, title = facts.turn, self._make_title(facts, command)
+        session, kind = turn.session, MeetingKind(command.title)
+        meeting_id = meeting.prepare(
+            session, turn.me, command.cluster, kind, title, command.moment, turn.now
+        )
+        changes: dict[Part, Value] = {Part.PLACE: command.place}
+        changes |= {Part.PROGRAMME: command.text} if command.text else {}
+        meeting.change(session, turn.me, meeting_id, changes, 0, turn.now)
+        units = [*command.units, facts.unit or 0] if command.units else self.list_units(facts)
+        meeting.choose(session, turn.me, meeting_id, units, turn.now)
+        on.ACTS["meeting.call"](replace(turn, args=(str(meeting_id),), kept={}))
+        when = format_when(facts, command.moment)
+        receipt = turn.t("✅ The invitations for %(when)s are being sent.", when=when)
+        return receipt, _link_meeting(facts, meeting_id)
+
+
+class _OfMeeting(Kind):
+    """A command about the coming meeting, as it was when the confirmation was first shown."""
+
+    def complete(self, facts: Facts, command: Command) -> Command:
+        if command.subject:
+            return command
+        coming = meeting_for(facts.session, facts.turn.me, facts.meeting or 0)
+        return replace(command, subject=coming.id, version=coming.version)
+
+    def _load(self, facts: Facts, command: Command) -> Meeting:
+        return meeting_for(facts.session, facts.turn.me, command.subject)
+
+    def _describe(self, facts: Facts, command: Command) -> Markup:
+        called = self._load(facts, command)
+        return Markup("{}, {}").format(called.title, format_when(facts, begins(called)))
+
+
+class MoveMeeting(_OfMeeting):
+    """The head changes the time or the place of the coming meeting."""
+
+    needs, optional = ("run", "ahead"), (Slot.AT, Slot.PLACE)
+
+    def name(self, facts: Facts) -> Markup:
+        return facts.turn.t("Change it and tell the units")
+
+    def list_required(self, command: Command) -> tuple[Slot, ...]:
+        return () if command.place else (Slot.AT,)
+
+    def complete(self, facts: Facts, command: Command) -> Command:
+        command = super().complete(facts, command)
+        if command.days:
+            start = begins(self._load(facts, command)) + timedelta(days=command.days)
+            command = replace(command, at=start.isoformat(), days=0)
+        if command.text:
+            remark = facts.turn.t("The notice has a fixed text, without “%(words)s”.", words=command.text)
+            command = replace(command, text="").remark(remark)
+        return command
+
+    def propose(self, facts: Facts, command: Command) -> Proposal:
+        t = facts.turn.t
+        lines = (
+            self._describe(facts, command),
+            command.at and t("New time: <b>%(when)s</b>", when=format_when(facts, command.moment)),
+            command.place and t("New place: <b>%(place)s</b>", place=command.place),
+        )
+        return Proposal(t("Change the meeting?"), lines, self.name(facts))
+
+    def run(self, facts: Facts, command: Command) -> tuple[Markup, Button]:
+        turn = facts.turn
+        changes: dict[Part, Value] = {Part.STARTS: command.moment} if command.at else {}
+        changes |= {Part.PLACE: command.place} if command.place else {}
+        meeting.change(turn.session, turn.me, command.subject, changes, command.version, turn.now)
+        receipt = turn.t("✅ The meeting has been changed. The units are being told.")
+        return receipt, _link_meeting(facts, command.subject)
+
+
+class RemindInvited(_OfMeeting):
+    """The head or the secretary reminds the units that have not answered the invitation."""
+
+    needs = ("remind", "ahead")
+
+    def name(self, facts: Facts) -> Markup:
+        return facts.turn.t("Send the reminder")
+
+    def propose(self, facts: Facts, command: Command) -> Proposal:
+        t, called = facts.turn.t, self._load(facts, command)
+        units = invitees(facts.session, called, facts.turn.today)
+        lines = (
+            ", ".join(unit.short_name for unit in units if not unit.stands),
+            self._describe(facts, command),
+            command.units and t("This reminder goes to all who have not answered."),
+        )
+        return Proposal(t("Remind them to answer the invitation?"), lines, self.name(facts))
+
+    def run(self, facts: Facts, command: Command) -> tuple[Markup, Button]:
+        turn = facts.turn
+        count = meeting.remind(turn.session, turn.me, command.subject, turn.now)
+        receipt = turn.t.n(
+            "🔔 %(count)s unit has been reminded.", "🔔 %(count)s units have been reminded.", count
+        )
+        return receipt, _link_meeting(facts, command.subject)
+
+
+class Attend(_OfMeeting):
+    """A unit answers that its leader comes."""
+
+    needs, reply = ("ahead", "invited"), Reply.COMES
+
+    def name(self, facts: Facts) -> Markup:
+        return facts.turn.t("Send the answer")
+
+    def _ask(self, facts: Facts) -> Markup:
+        return facts.turn.t("Confirm that the unit attends?")
+
+    def propose(self, facts: Facts, command: Command) -> Proposal:
+        person = ", ".join(filter(None, (command.name, command.title)))
+        lines = (
+            person and bold(person),
+            describe_reason(facts, command),
+            name_units(facts, (facts.unit or 0,)),
+            self._describe(facts, command),
+        )
+        return Proposal(self._ask(facts), lines, self.name(facts))
+
+    def run(self, facts: Facts, command: Command) -> tuple[Markup, Button]:
+        turn, answer = facts.turn, invited.Answer(self.reply, command.name, command.title, command.text)
+        invited.answer(
+            turn.session, turn.me, command.subject, answer, command.version, turn.now, unit_id=facts.unit
+        )
+        link = button(turn.t("Open the invitation"), "invited.show", command.subject)
+        return turn.t("✅ The answer to the invitation has been sent."), link
+
+
+class Excuse(Attend):
+    """A unit answers that nobody can come."""
+
+    required, reply = (Slot.TEXT,), Reply.EXCUSED
+
+    def _ask(self, facts: Facts) -> Markup:
+        return facts.turn.t("Ask to be excused from the meeting?")
+
+
+class Substitute(Attend):
+    """A unit answers that somebody comes in its leader's place."""
+
+    required, reply = (Slot.NAME,), Reply.SUBSTITUTE
+
+    def _ask(self, facts: Facts) -> Markup:
+        return facts.turn.t("Send a substitute to the meeting?")
+
+    def complete(self, facts: Facts, command: Command) -> Command:
+        """Complete “chị Hạnh” to the one colleague of that name."""
+        turn, command = facts.turn, super().complete(facts, command)
+        people = colleagues(
+            turn.session, turn.me, self._load(facts, command), facts.unit or 0, local_date(turn.now)
+        )
+        named = [person for person in people if f" {fold(person.name)}".endswith(f" {fold(command.name)}")]
+        if len(named) != 1:
+            return command
+        return replace(command, name=named[0].name, title=command.title or named[0].title)

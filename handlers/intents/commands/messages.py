@@ -1,0 +1,124 @@
+"""Commands about messages and votes: announcing, a quick vote, reminding voters, quiet hours."""
+
+from dataclasses import replace
+
+from markupsafe import Markup
+
+from handlers.intents.commands.command import Command, Kind, Proposal, Slot, name_units
+from handlers.intents.facts import Facts
+from handlers.screen import Button, button, to_plain_text
+from handlers.words import quote
+from models.people.actions.preferences import choose_quiet_hours
+from models.people.queries.reach import rest_of
+from models.people.rules.rest import QUIET_HOURS, is_quiet_span
+from models.voting.actions import running
+from models.year.actions import announcement
+
+
+class Announce(Kind):
+    """The head sends an announcement to all units, or to some."""
+
+    needs, required, optional = ("run",), (Slot.TEXT,), (Slot.UNITS,)
+
+    def name(self, facts: Facts) -> Markup:
+        return facts.turn.t("Send the announcement")
+
+    def ask_text(self, facts: Facts) -> Markup:
+        return facts.turn.t("What is to be announced?")
+
+    def propose(self, facts: Facts, command: Command) -> Proposal:
+        t = facts.turn.t
+        lines = (
+            command.text and quote(command.text),
+            t("To: %(names)s", names=name_units(facts, command.units) or t("all units")),
+        )
+        return Proposal(t("Send this announcement?"), lines, self.name(facts))
+
+    def run(self, facts: Facts, command: Command) -> tuple[Markup, Button]:
+        turn, t = facts.turn, facts.turn.t
+        draft = announcement.ToSend(
+            command.stamp, command.text, units=frozenset(command.units) or None
+        )
+        sent = announcement.send(turn.session, turn.me, command.cluster, draft, turn.now)
+        link = button(t("Who has read it"), "announce.show", sent)
+        return t("✅ The announcement has been sent."), link
+
+
+class QuickVote(Kind):
+    """The head puts a question to the vote; the quick vote's own preview confirms it."""
+
+    needs = ("run",)
+
+    def name(self, facts: Facts) -> Markup:
+        return facts.turn.t("Quick vote")
+
+
+class RemindVoters(Kind):
+    """The head or the secretary reminds those who have not voted."""
+
+    needs = ("remind", "vote")
+
+    def name(self, facts: Facts) -> Markup:
+        return facts.turn.t("Send the reminder")
+
+    def complete(self, facts: Facts, command: Command) -> Command:
+        return replace(command, subject=command.subject or facts.vote or 0)
+
+    def propose(self, facts: Facts, command: Command) -> Proposal:
+        t = facts.turn.t
+        vote = next((vote for vote in facts.votes if vote.motion_id == command.subject), None)
+        lines = (
+            vote and ", ".join(voter.short_name for voter in vote.waiting),
+            vote and quote(to_plain_text(vote.title, 120)),
+            command.units and t("This reminder goes to all who have not voted."),
+        )
+        return Proposal(t("Remind them to vote?"), lines, self.name(facts))
+
+    def run(self, facts: Facts, command: Command) -> tuple[Markup, Button]:
+        turn, t = facts.turn, facts.turn.t
+        count = running.remind(turn.session, turn.me, command.subject, turn.now)
+        receipt = t.n(
+            "🔔 %(count)s person is being reminded.", "🔔 %(count)s people are being reminded.", count
+        )
+        return receipt, button(t("Follow the vote"), "voting.show", command.subject)
+
+
+class Quiet(Kind):
+    """A person sets their quiet hours."""
+
+    required = (Slot.HOURS,)
+
+    def name(self, facts: Facts) -> Markup:
+        return facts.turn.t("Set the quiet hours")
+
+    def complete(self, facts: Facts, command: Command) -> Command:
+        """Keep the hour that was not said as it is."""
+        if not command.hours:
+            return command
+        rest = rest_of(facts.session, facts.turn.me.person_id)
+        present = (rest.quiet_from, rest.quiet_to)
+        usual = present if present[0] != present[1] else QUIET_HOURS[0]
+        hours = [kept if said < 0 else said for said, kept in zip(command.hours, usual, strict=True)]
+        if is_quiet_span(*hours):
+            return replace(command, hours=tuple(hours))
+        remark = facts.turn.t("Quiet hours can begin from 17:00 to 23:00, and end from 4:00 to 9:00.")
+        return replace(command, hours=()).remark(remark)
+
+    def propose(self, facts: Facts, command: Command) -> Proposal:
+        t = facts.turn.t
+        lines = (
+            command.hours and _describe_hours(facts, command),
+            t("Messages that can wait are held back until the morning."),
+        )
+        return Proposal(t("Set these quiet hours?"), lines, self.name(facts))
+
+    def run(self, facts: Facts, command: Command) -> tuple[Markup, Button]:
+        turn, t = facts.turn, facts.turn.t
+        choose_quiet_hours(turn.session, turn.me, *command.hours)
+        receipt = t("✅ Quiet hours: %(hours)s.", hours=_describe_hours(facts, command))
+        return receipt, button(t("See the settings"), "settings.show")
+
+
+def _describe_hours(facts: Facts, command: Command) -> Markup:
+    evening, morning = command.hours
+    return facts.turn.t("<b>%(evening)s:00</b> to <b>%(morning)s:00</b>", evening=evening, morning=morning)

@@ -1,0 +1,323 @@
+"""Commands about sheets: more time, reminding, returning, objecting."""
+
+from dataclasses import replace
+from datetime import datetime, timedelta
+
+from markupsafe import Markup
+
+from handlers.intents.commands.command import (
+    Command,
+    Kind,
+    Proposal,
+    Slot,
+    format_when,
+    name_units,
+)
+from handlers.intents.facts import Facts
+from handlers.scoring.decisions.common import cap_deadlines_to_schedule, warn_of_date
+from handlers.screen import Button, button
+from handlers.words import bold, office_name, period_name, quote
+from models.people.tables import Office
+from models.scoring import access
+from models.scoring.actions import agreeing, extension, period
+from models.scoring.queries.board import UnitRow, sheet_of
+from models.scoring.refusals import NoMoreTime
+from models.scoring.tables import Period
+from models.shared.days import end_of_day, local_date
+from models.shared.refusals import StaleCard
+from models.year.rules.schedule import Milestone
+
+DAYS_TO_CORRECT = 3
+
+
+class _OfPeriod(Kind):
+    """A command about the latest period, which must still be the latest when it is run."""
+
+    def complete(self, facts: Facts, command: Command) -> Command:
+        return replace(command, subject=command.subject or _get_period(facts, command).id)
+
+
+def _get_period(facts: Facts, command: Command) -> Period:
+    if facts.latest is None or command.subject not in (0, facts.latest.id):
+        raise StaleCard
+    return facts.latest
+
+
+def _name_period(facts: Facts, command: Command) -> Markup:
+    latest = _get_period(facts, command)
+    return period_name(latest.code, latest.year, facts.turn.t)
+
+
+def _list_rows(facts: Facts, command: Command) -> list[UnitRow]:
+    return [row for row in facts.rows if row.unit_id in command.units]
+
+
+def _list_sheets(facts: Facts, command: Command) -> list[int]:
+    _get_period(facts, command)
+    return [row.sheet_id for row in _list_rows(facts, command)]
+
+
+def _keep_units(facts: Facts, command: Command, possible: list[int]) -> Command:
+    """Drop the units that the command cannot be about, and say why."""
+    t, rows = facts.turn.t, {row.unit_id: row for row in facts.rows}
+    for unit_id in (unit_id for unit_id in command.units if unit_id not in possible):
+        name, row = name_units(facts, (unit_id,)), rows.get(unit_id)
+        if row is None:
+            why = t("%(unit)s has no sheet in this period.", unit=name)
+        elif unit_id not in facts.owing:
+            why = t("%(unit)s <b>has handed in</b>.", unit=name)
+        elif row.reminded_today:
+            why = t("%(unit)s has not handed in, and was reminded today.", unit=name)
+        elif facts.board and row in facts.board.unheard:
+            why = t("%(unit)s has not handed in, and nobody of it has joined.", unit=name)
+        else:
+            why = t("%(unit)s <b>has not handed in</b>.", unit=name)
+        command = command.remark(why)
+    return replace(command, units=tuple(unit for unit in command.units if unit in possible))
+
+
+def _count_days(command: Command, start: datetime) -> Command:
+    """Turn a number of days into the end of the day that many days after `start`."""
+    if not command.days:
+        return command
+    due_at = end_of_day(local_date(start) + timedelta(days=command.days))
+    return replace(command, at=due_at.isoformat(), days=0)
+
+
+def _describe_deadline(facts: Facts, command: Command) -> Markup | str:
+    t = facts.turn.t
+    return command.at and t("Until <b>%(when)s</b>", when=format_when(facts, command.moment))
+
+
+def describe_reason(facts: Facts, command: Command) -> Markup | str:
+    """Return the line with the reason; empty without one."""
+    return command.text and facts.turn.t("Reason: %(why)s", why=command.text)
+
+
+def _link_board(facts: Facts, command: Command) -> Button:
+    return button(facts.turn.t("Progress board"), "board.show", command.subject)
+
+
+class Extend(_OfPeriod):
+    """The head gives some units a later deadline."""
+
+    needs, required, optional = ("run", "running"), (Slot.UNITS, Slot.AT), (Slot.TEXT,)
+
+    def name(self, facts: Facts) -> Markup:
+        return facts.turn.t("Give more time")
+
+    def list_units(self, facts: Facts) -> list[int]:
+        return facts.owing
+
+    def complete(self, facts: Facts, command: Command) -> Command:
+        turn, due_at = facts.turn, _get_period(facts, command).due_at
+        command = _keep_units(facts, super().complete(facts, command), facts.owing)
+        rows = _list_rows(facts, command)
+        if rows:
+            own = (row.own_due_at for row in rows if row.own_due_at)
+            command = _count_days(command, max(turn.now, due_at, *own))
+        if command.at and command.moment <= due_at:
+            command = replace(command, at="").remark(NoMoreTime(due_at).said(turn.t))
+        if command.text or not rows:
+            return command
+        sheet = access.load_sheet_for_head(turn.session, turn.me, rows[0].sheet_id, turn.today).sheet
+        head = office_name(Office.HEAD, turn.seat.cluster_kind, turn.t)
+        usual = turn.t("By decision of the %(head)s", head=head).unescape()
+        return replace(command, text=(not rows[1:] and sheet.time_asked_why) or usual)
+
+    def propose(self, facts: Facts, command: Command) -> Proposal:
+        t, count, latest = facts.turn.t, len(command.units), _get_period(facts, command)
+        title = t.n("Give %(count)s unit more time?", "Give %(count)s units more time?", count)
+        lines = (
+            name_units(facts, command.units),
+            _describe_deadline(facts, command),
+            command.days and t("Days to add: %(count)s", count=command.days),
+            describe_reason(facts, command),
+            _name_period(facts, command),
+            command.at and warn_of_date(facts.turn, latest, Milestone.LATE, command.moment),
+        )
+        return Proposal(title, lines, self.name(facts))
+
+    def run(self, facts: Facts, command: Command) -> tuple[Markup, Button]:
+        turn = facts.turn
+        for sheet_id in _list_sheets(facts, command):
+            extension.grant_time(
+                turn.session, turn.me, sheet_id, command.moment, command.text, turn.now
+            )
+        names, when = name_units(facts, command.units), format_when(facts, command.moment)
+        receipt = turn.t("✅ %(unit)s has until %(when)s.", unit=names, when=when)
+        return receipt, _link_board(facts, command)
+
+
+class MoveDeadline(_OfPeriod):
+    """The head moves the deadline of the whole cluster."""
+
+    needs, required = ("run", "scoring"), (Slot.AT,)
+
+    def name(self, facts: Facts) -> Markup:
+        return facts.turn.t("Move the deadline")
+
+    def complete(self, facts: Facts, command: Command) -> Command:
+        start = max(facts.turn.now, _get_period(facts, command).due_at)
+        if command.text:
+            remark = facts.turn.t("The notice has a fixed text, without “%(words)s”.", words=command.text)
+            command = replace(command, text="").remark(remark)
+        return _count_days(super().complete(facts, command), start)
+
+    def propose(self, facts: Facts, command: Command) -> Proposal:
+        t, latest = facts.turn.t, _get_period(facts, command)
+        lines = (
+            _describe_deadline(facts, command),
+            t("At present: %(when)s", when=format_when(facts, latest.due_at)),
+            _name_period(facts, command),
+            command.at and warn_of_date(facts.turn, latest, Milestone.LATE, command.moment),
+        )
+        return Proposal(t("Move the deadline for all units?"), lines, self.name(facts))
+
+    def run(self, facts: Facts, command: Command) -> tuple[Markup, Button]:
+        turn, when = facts.turn, format_when(facts, command.moment)
+        period.move_deadline(turn.session, turn.me, command.subject, command.moment, turn.now)
+        receipt = turn.t("✅ The deadline is now %(when)s. All units are being told.", when=when)
+        return receipt, _link_board(facts, command)
+
+
+class AskTime(_OfPeriod):
+    """A unit asks the head for more time."""
+
+    needs, required, optional = ("running", "unsent", "may_ask_time"), (Slot.TEXT,), (Slot.AT,)
+
+    def name(self, facts: Facts) -> Markup:
+        return facts.turn.t("Request more time")
+
+    def complete(self, facts: Facts, command: Command) -> Command:
+        turn, command = facts.turn, super().complete(facts, command)
+        return _count_days(command, max(turn.now, facts.status.due_at if facts.status else turn.now))
+
+    def propose(self, facts: Facts, command: Command) -> Proposal:
+        lines = (
+            name_units(facts, (facts.unit or 0,)),
+            _describe_deadline(facts, command),
+            describe_reason(facts, command),
+            _name_period(facts, command),
+        )
+        t = facts.turn.t
+        return Proposal(t("Ask for more time?"), lines, t("Send the request"))
+
+    def run(self, facts: Facts, command: Command) -> tuple[Markup, Button]:
+        turn, t, reason = facts.turn, facts.turn.t, command.text
+        if command.at:
+            when = format_when(facts, command.moment)
+            reason = t("%(why)s (asks for time until %(when)s)", why=reason, when=when).unescape()
+        extension.ask_for_time(turn.session, turn.me, facts.sheet or 0, reason, turn.now)
+        receipt = t("✅ The request has been sent. The answer comes as a message.")
+        return receipt, button(t("Go on scoring"), "sheet.show", facts.sheet)
+
+
+class Remind(_OfPeriod):
+    """The head or the secretary reminds units of their sheets."""
+
+    needs, required = ("remind", "running"), (Slot.UNITS,)
+
+    def name(self, facts: Facts) -> Markup:
+        return facts.turn.t("Send the reminder")
+
+    def list_units(self, facts: Facts) -> list[int]:
+        return [row.unit_id for row in facts.board.to_remind] if facts.board else []
+
+    def complete(self, facts: Facts, command: Command) -> Command:
+        return _keep_units(facts, super().complete(facts, command), self.list_units(facts))
+
+    def propose(self, facts: Facts, command: Command) -> Proposal:
+        t, count = facts.turn.t, len(command.units)
+        title = t.n("Remind %(count)s unit to hand in?", "Remind %(count)s units to hand in?", count)
+        lines = (name_units(facts, command.units), _name_period(facts, command))
+        return Proposal(title, lines, self.name(facts))
+
+    def run(self, facts: Facts, command: Command) -> tuple[Markup, Button]:
+        turn = facts.turn
+        for sheet_id in _list_sheets(facts, command):
+            period.remind(turn.session, turn.me, command.subject, sheet_id, turn.now)
+        receipt = turn.t("🔔 Reminded: %(names)s.", names=name_units(facts, command.units))
+        return receipt, _link_board(facts, command)
+
+
+class Return(_OfPeriod):
+    """The head returns sheets for correction."""
+
+    needs, required, optional = ("run", "running"), (Slot.UNITS, Slot.TEXT), (Slot.AT,)
+
+    def name(self, facts: Facts) -> Markup:
+        return facts.turn.t("Return the sheet")
+
+    def list_units(self, facts: Facts) -> list[int]:
+        return [row.unit_id for row in facts.rows if row.unit_id not in facts.owing]
+
+    def complete(self, facts: Facts, command: Command) -> Command:
+        turn, latest = facts.turn, _get_period(facts, command)
+        command = _keep_units(facts, super().complete(facts, command), self.list_units(facts))
+        command = _count_days(command, turn.now)
+        if command.at and command.moment >= latest.due_at:
+            return command
+        if command.at:
+            when = format_when(facts, command.moment)
+            remark = turn.t("%(when)s is before the period's own deadline, which stays.", when=when)
+            return replace(command, at=latest.due_at.isoformat()).remark(remark)
+        usual = end_of_day(turn.today + timedelta(days=DAYS_TO_CORRECT))
+        (fitting,) = cap_deadlines_to_schedule(turn, latest, Milestone.APPRAISAL, [usual])
+        return replace(command, at=max(fitting, latest.due_at).isoformat())
+
+    def propose(self, facts: Facts, command: Command) -> Proposal:
+        t = facts.turn.t
+        lines = (
+            bold(name_units(facts, command.units)) if command.units else "",
+            describe_reason(facts, command),
+            t("To be handed in again by <b>%(when)s</b>", when=format_when(facts, command.moment)),
+            _name_period(facts, command),
+        )
+        return Proposal(t("Return the sheet for correction?"), lines, self.name(facts))
+
+    def run(self, facts: Facts, command: Command) -> tuple[Markup, Button]:
+        turn = facts.turn
+        for sheet_id in _list_sheets(facts, command):
+            period.return_sheet(
+                turn.session, turn.me, sheet_id, command.text, command.moment, turn.now
+            )
+        receipt = turn.t("↩️ Returned to %(names)s.", names=name_units(facts, command.units))
+        return receipt, _link_board(facts, command)
+
+
+class Object(_OfPeriod):
+    """A unit objects to an item's points, its own or another unit's."""
+
+    needs, required = ("review", "unit"), (Slot.ITEM, Slot.TEXT)
+
+    def name(self, facts: Facts) -> Markup:
+        return facts.turn.t("Send the objection")
+
+    def ask_text(self, facts: Facts) -> Markup:
+        return facts.turn.t("What is the objection?")
+
+    def complete(self, facts: Facts, command: Command) -> Command:
+        if others := name_units(facts, command.units[1:]):
+            remark = facts.turn.t("One unit at a time: %(names)s is left out.", names=others)
+            command = command.remark(remark)
+        units = command.units[:1] or (facts.unit or 0,)
+        return replace(super().complete(facts, command), units=units)
+
+    def propose(self, facts: Facts, command: Command) -> Proposal:
+        item = facts.get_item(command.item)
+        lines = (
+            item and bold(f"{item.code} {facts.turn.t.pick(item.name_vi, item.name_en)}"),
+            Markup("{} · {}").format(name_units(facts, command.units), _name_period(facts, command)),
+            command.text and quote(command.text),
+        )
+        return Proposal(facts.turn.t("Object to these points?"), lines, self.name(facts))
+
+    def run(self, facts: Facts, command: Command) -> tuple[Markup, Button]:
+        turn, t, item = facts.turn, facts.turn.t, facts.get_item(command.item)
+        sheet_id = sheet_of(turn.session, _get_period(facts, command).id, command.units[0])
+        if item is None or sheet_id is None:
+            raise StaleCard
+        agreeing.object_to(turn.session, turn.me, sheet_id, item.code, command.text, turn.now)
+        receipt = t("📨 The objection has been received; its answer comes as a message.")
+        return receipt, button(t("See the objections"), "objections.objections", command.subject)

@@ -1,0 +1,67 @@
+"""Find the scoring period that a sentence names.
+
+It is kept as a key that fits a button: `2025-` (a year), `0-SK6` (a kind), `2026-Q3`, or `before`.
+"""
+
+import re
+from collections.abc import Sequence
+from datetime import date
+
+from handlers.intents.moments import read_number
+from handlers.intents.sentence import Sentence
+from models.scoring.tables import Period, PeriodCode
+
+PERIOD, BEFORE = "xperiod", "before"
+_YEAR = r"(?P<last>năm (?:ngoái|trước|rồi|vừa rồi|qua)|last year)|(?P<earlier>năm kia)"
+_PERIODS = (
+    rf"{_YEAR}|(?:năm )?(?P<year>20[0-9]{{2}})|(?P<this>năm nay|(?:kỳ|đợt) này)"
+    r"|(?P<before>(?:kỳ|đợt|lần|quý|tháng) (?:trước|vừa rồi))"
+    r"|(?P<half>(?:6|sáu) tháng(?: đầu(?: năm)?)?(?! cuối)|6 t|nửa (?:đầu năm|năm đầu)|giữa năm"
+    r"|(?<!họp )(?<!nghị )sơ kết)"
+    r"|(?P<whole>(?:(?<=kỳ )|(?<=đợt )|(?<=điểm )|(?<=còn ))(?:tổng kết|cuối năm))"
+    r"|quý (?P<quarter>[1-4]|i{1,3}|iv|một|hai|ba|bốn)|tháng (?P<month>1[0-2]|[1-9])"
+)
+_QUARTERS = {"i": "1", "ii": "2", "iii": "3", "iv": "4"}
+
+
+def mark_periods(sentence: Sentence, today: date) -> Sentence:
+    """Put a slot with a year and a kind, either of which may be empty, in place of each period."""
+    return sentence.mark(_PERIODS, PERIOD, lambda match: _read_period(match, today))
+
+
+def _read_period(match: re.Match[str], today: date) -> tuple[int, str]:
+    if match["quarter"]:
+        return 0, f"Q{read_number(_QUARTERS.get(match['quarter'], match['quarter']))}"
+    if match["month"] or match["year"]:
+        return int(match["year"] or 0), f"T{match['month']}" if match["month"] else ""
+    return {
+        "last": (today.year - 1, ""),
+        "earlier": (today.year - 2, ""),
+        "before": (0, BEFORE),
+        "half": (0, PeriodCode.MID_YEAR.value),
+        "whole": (0, PeriodCode.YEAR_END.value),
+    }.get(match.lastgroup or "", (0, ""))
+
+
+def read_period_key(sentence: Sentence) -> str:
+    """Return the key of the period that a sentence names; empty for the present one."""
+    named = sentence.list_values(PERIOD)
+    year = max((year for year, _ in named), default=0)
+    code = next((code for _, code in named if code), "")
+    return BEFORE if code == BEFORE else f"{year}-{code}" if year or code else ""
+
+
+def split_period_key(key: str) -> tuple[int, str]:
+    """Return a key's year and kind; 0 and empty where it names none, or is malformed."""
+    found = re.fullmatch(r"([0-9]{1,4})-(\w*)", key)
+    is_valid = found and found[2] in ("", *PeriodCode)
+    return (int(found[1]), found[2]) if found and is_valid else (0, "")
+
+
+def choose_period(key: str, periods: Sequence[Period]) -> Period | None:
+    """Return the newest of the periods that fits a key."""
+    if key == BEFORE:
+        return next(iter(periods[1:]), None)
+    year, code = split_period_key(key)
+    fitting = (period for period in periods if year in (0, period.year) and code in ("", period.code))
+    return next(fitting, None)

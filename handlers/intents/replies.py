@@ -1,0 +1,170 @@
+"""Turn what was understood into a reply: an answer, a confirmation, a screen to open, or offers."""
+
+from dataclasses import replace
+from typing import NamedTuple
+
+from markupsafe import Markup
+
+from handlers import on
+from handlers.intents.commands import card
+from handlers.intents.commands.command import Command
+from handlers.intents.facts import FEATURES, RIGHTS, Facts
+from handlers.intents.intents import load_intents
+from handlers.intents.reply_view import add_reply, list_examples, render_reply
+from handlers.intents.request import Request
+from handlers.intents.small_talk import reply_to_remark
+from handlers.route import get_route_name, unpack
+from handlers.screen import NO_WORDS, Button, Screen, button, join_lines, join_paragraphs
+from handlers.turn import Turn
+from handlers.words import office_name
+from models.people.tables import Office
+from models.shared.text import WORDS_AT_MOST
+
+TYPED = "typed-request"
+"""The key under which a screen stores a typed text until its writer says what it is."""
+ANSWERING = ("ask.answer", "ask.rule")
+"""The routes whose screens are a sentence with a button."""
+
+
+class Opening(NamedTuple):
+    """A screen that a typed text leads to by a guess."""
+
+    link: Button
+    is_question: bool = False
+    notice: Markup = NO_WORDS
+
+
+def is_answer(request: Request) -> bool:
+    """Say whether a request is served by a sentence."""
+    return request.is_sure and get_route_name(request.offers[0].to) in ANSWERING
+
+
+def _draw(turn: Turn, route: str) -> Screen:
+    name, args = unpack(route)
+    return on.ROUTES[name](replace(turn, args=args, kept={}))
+
+
+def serve_requests(turn: Turn, requests: list[Request]) -> Screen | Opening:
+    """Serve the one or two requests of a message."""
+    first, *rest = requests
+    if not rest:
+        return _serve_one(turn, first)
+    second = rest[0]
+    if first.command and second.command and not _find_lack(turn, first.command):
+        return _serve_one(turn, replace(first, command=replace(first.command, then=second.text)))
+    for request, other in ((first, second), (second, first)):
+        if request.command and not _find_lack(turn, request.command):
+            confirmation = card.render_command(Facts(turn), request.command)
+            return add_reply(confirmation, *compose_reply(turn, other))
+    (said, links), (also, more) = compose_reply(turn, first), compose_reply(turn, second)
+    answers = [request.offers[0].to for request in requests if is_answer(request)]
+    if not answers and first.is_sure and second.is_sure:
+        said, also = turn.t("Two things, then. Which one first?"), NO_WORDS
+    buttons = list({link.to: link for link in (*links, *more)}.values())
+    route = answers[-1] if answers else "ask.offer"
+    return render_reply(join_paragraphs(said, also), buttons, turn.t, route=route)
+
+
+def _find_lack(turn: Turn, command: Command) -> str:
+    return card.find_lack(Facts(turn), command)
+
+
+def _serve_one(turn: Turn, request: Request) -> Screen | Opening:
+    if request.command and not _find_lack(turn, request.command):
+        return card.render_command(Facts(turn), request.command)
+    if request.is_sure and not request.strangers:
+        return Opening(request.offers[0], request.is_question, _mention_unused(turn, request))
+    return render_offers(turn, request)
+
+
+def _mention_unused(turn: Turn, request: Request) -> Markup:
+    if not request.unused:
+        return NO_WORDS
+    return turn.t("I could not use “%(words)s” here.", words="”, “".join(request.unused))
+
+
+def point_to_screen(turn: Turn, link: Button) -> Markup:
+    """Say where something is done."""
+    return turn.t("That is under “%(place)s”.", place=link.label)
+
+
+def compose_reply(turn: Turn, request: Request) -> tuple[Markup, list[Button]]:
+    """Return a reply as a sentence with buttons, which can also stand above another screen."""
+    t, offers = turn.t, list(request.offers)
+    if request.command:
+        return _offer_command(turn, request, request.command)
+    if request.strangers and request.is_understood:
+        link = button(t("The cluster"), "ask.answer", "offices")
+        return t("The cluster has no unit “%(name)s”.", name=request.strangers[0]), [link]
+    if not request.is_sure:
+        return _explain_doubt(turn, request)
+    if not is_answer(request):
+        return join_lines(point_to_screen(turn, offers[0]), _mention_unused(turn, request)), offers[:1]
+    answer = _draw(turn, offers[0].to)
+    return answer.text, [link for row in answer.rows for link in row if link.role != "back"]
+
+
+def _explain_doubt(turn: Turn, request: Request) -> tuple[Markup, list[Button]]:
+    t, offers = turn.t, list(request.offers)
+    if request.remark:
+        return reply_to_remark(request.remark, t), []
+    if request.is_refusal:
+        return t("All right, nothing has been done."), []
+    if request.barred:
+        target, lack = request.barred
+        return _explain_lack(turn, t.pick(target.vi, target.en), lack), offers[:2]
+    if not offers:
+        return join_lines(t("I did not understand that."), list_examples(t)), []
+    return t("Did you mean one of these?"), offers
+
+
+def _offer_command(turn: Turn, request: Request, command: Command) -> tuple[Markup, list[Button]]:
+    """Offer a command's confirmation, or say why there is none and what there is instead."""
+    facts = Facts(turn)
+    name, lack = card.KINDS[command.verb].name(facts).striptags(), card.find_lack(facts, command)
+    if not lack:
+        return turn.t("That is on another screen."), [button(name, "ask.take")]
+    targets = load_intents()[request.intents[0]].targets
+    instead = [facts.make_button(target) for target in targets if not facts.find_lack(target)]
+    return _explain_lack(turn, name, lack), instead[:1]
+
+
+def _explain_lack(turn: Turn, what: str, lack: str) -> Markup:
+    t = turn.t
+    if lack in RIGHTS:
+        return t("“%(what)s” is for those who run the cluster.", what=what)
+    if lack in FEATURES:
+        return t("“%(what)s” is not switched on in this cluster.", what=what)
+    return {
+        "named_item": t("I did not find that item in the criteria table."),
+        "ahead": t("No meeting has been called."),
+        "vote": t("No vote is open now."),
+        "review": t("Objections are taken while the score table is open for review; it is not now."),
+        "may_ask_time": t("The unit's request for more time is waiting for an answer."),
+        "period": t("There is no such scoring period."),
+    }.get(lack, t("“%(what)s” is not available just now.", what=what))
+
+
+def render_offers(turn: Turn, request: Request) -> Screen:
+    """Reply to a text that leads nowhere by itself; a member may pass it on to the head."""
+    facts = Facts(turn)
+    sentence, buttons = compose_reply(turn, request)
+    # While a vote is open, a stray sentence may well be somebody's choice.
+    stored = {} if facts.votes or len(turn.text) > WORDS_AT_MOST else {TYPED: ["", turn.text]}
+    if facts.seat and not (facts.look_up("run") or request.is_refusal or request.remark):
+        head = office_name(Office.HEAD, facts.seat.cluster_kind, turn.t)
+        label = turn.t("Ask the %(head)s", head=head)
+        if not any(offer.to.startswith("ask.head:") for offer in buttons):
+            buttons.append(
+                button(label, "ask.head", facts.cluster, role="link" if buttons else "menu")
+            )
+    return render_reply(sentence, buttons, turn.t, route="ask.offer", kept=stored)
+
+
+def serve_without_opening(turn: Turn, requests: list[Request]) -> Screen:
+    """Serve requests with an answer or a confirmation; another screen gets a button."""
+    served = serve_requests(turn, requests)
+    if isinstance(served, Screen):
+        return served
+    route = served.link.to if is_answer(requests[0]) else "ask.offer"
+    return render_reply(*compose_reply(turn, requests[0]), turn.t, route=route)

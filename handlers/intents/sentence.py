@@ -1,0 +1,170 @@
+"""A typed sentence as normalised words that remember where they stand in the text.
+
+Patterns are written in Vietnamese with diacritics. A letter in a pattern also matches the bare
+letter, so “họ” finds `họ` and `ho`, but not `hộ`.
+"""
+
+import re
+from collections.abc import Callable, Iterator
+from dataclasses import dataclass, replace
+from functools import cache, cached_property
+from typing import Any, NamedTuple, Self
+from unicodedata import normalize
+
+from handlers.intents.intents import load_matcher
+from models.shared.text import fold
+
+BREAKS = frozenset(",;:?")
+"""Punctuation that is kept as words; a full stop or a line break becomes a semicolon."""
+
+_TOKEN = re.compile(
+    r"(?P<literal>\b[A-Za-z]{1,4}(?:\.[0-9]{1,3})+|[0-9]+(?:[/:.,-][0-9]+)*(?:[hg][0-9]{0,2}\b)?)"
+    r"|(?P<word>[đĐdD]/[cC]\b|[^\W_]+(?:['’][a-z]+)?)|(?P<sign>[,;:?.!\n]|(?<= )[-–](?= ))"
+)
+_TONE_PLACES = {"oà": "òa", "oá": "óa", "oả": "ỏa", "oạ": "ọa", "uỷ": "ủy", "uỳ": "ùy"}
+_VARIANTS = """
+    tui=tôi tớ=tôi tụi=chúng bọn=chúng hông=không hổng=không hem=không nỏ=không khum=không
+    hong=không hôg=không chửa=chưa rùi=rồi ròi=rồi rui=rồi gởi=gửi goi=gửi mần=làm răng=sao
+    rứa=vậy rua=vậy dậy=vậy dzậy=vậy zậy=vậy ni=này nớ=đó nì=này chừ=giờ bữa=hôm bua=hôm
+    giùm=giúp dùm=giúp gium=giúp nghen=nhé hen=nhé nghe=nhé nha=nhé nhá=nhé hỉ=nhỉ hè=nhỉ
+    hén=nhỉ nhể=nhỉ ngó=xem vô=vào biểu=bảo nạp=nộp nhứt=nhất mô=nào chi=gì
+    kì=kỳ lí=lý kí=ký đ/c=đồng_chí d/c=đồng_chí ổng=ông bả=bà bển=bên_đó trển=trên
+"""
+_STANDARD = {
+    variant: tuple(words.split("_"))
+    for variant, words in (entry.split("=") for entry in _VARIANTS.split())
+}
+_ONLY_WHERE = {
+    "mô": r"mô(?! (hình|tả|hinh))",
+    "chi": r"(cái|việc|làm|thiếu|có|những|tin|là|mục|mần|nộp) chi(?! (cục|nhánh|tiết|tiêu|bộ))",
+    "nha": r"nha(?! nuoc| khach| van)",
+    "hen": r"hen\W*$",
+    "nghe": r"nghe\W*$",
+    "biểu": r"(?<!đại )(?<!phát )(?<!tiêu )biểu (mấy|họ|tụi|bên|các)",
+    "nạp": r"(?<!kết )nạp",
+    "goi": r"goi (bang|bai|bao|minh|file|anh)",
+    "hong": r"hong(?! [a-z]+ (di|du|pho))",
+}
+"""Variants that are also ordinary words, and the surroundings in which they are variants."""
+
+
+class Token(NamedTuple):
+    """A word, the part of the text that it stands for, and what a slot has read there."""
+
+    word: str
+    start: int
+    end: int
+    value: Any = None
+
+
+@cache
+def compile_pattern(pattern: str) -> re.Pattern[str]:
+    """Compile a pattern that matches whole words, with or without their diacritics."""
+    lenient = re.sub(r"[^\x00-\x7f]", lambda letter: f"[{letter[0]}{fold(letter[0])}]", pattern)
+    return re.compile(rf"(?<!\S)(?:{lenient})(?!\S)")
+
+
+@dataclass(frozen=True)
+class Sentence:
+    """Some or all of the words of a text."""
+
+    text: str
+    tokens: tuple[Token, ...]
+
+    @classmethod
+    def read(cls, text: str) -> Self:
+        """Split a text, spelling out short forms and replacing regional words."""
+        text = normalize("NFC", text)
+        tokens = (
+            Token(word, *found.span())
+            for found in _TOKEN.finditer(text)
+            for word in _normalise_token(found)
+        )
+        return cls(text, tuple(tokens))
+
+    @cached_property
+    def line(self) -> str:
+        """The words, separated by spaces."""
+        return " ".join(token.word for token in self.tokens)
+
+    @property
+    def typed(self) -> str:
+        """These words as they were typed."""
+        return self.text[self.tokens[0].start : self.tokens[-1].end] if self.tokens else ""
+
+    def find(self, pattern: str) -> re.Match[str] | None:
+        """Find a pattern in the line."""
+        return compile_pattern(pattern).search(self.line)
+
+    def cut(self, start: int, stop: int | None = None) -> Self:
+        """Return the words from one index up to another."""
+        return replace(self, tokens=self.tokens[start:stop])
+
+    def locate(self, match: re.Match[str], group: int | str = 0) -> tuple[int, int]:
+        """Return the indexes of the first word of a match and of the word after it."""
+        start, end = match.span(group)
+        return len(self.line[:start].split()), len(self.line[:end].split())
+
+    def extract(self, match: re.Match[str], group: int | str = 0) -> Self:
+        """Return the words of a match's group; none if it took no part."""
+        return self.cut(*self.locate(match, group)) if match[group] else self.cut(0, 0)
+
+    def drop(self, pattern: str) -> Self:
+        """Return the sentence without the words that match."""
+        spans = [self.locate(match) for match in compile_pattern(pattern).finditer(self.line)]
+        dropped = {index for start, stop in spans for index in range(start, stop)}
+        kept = (token for index, token in enumerate(self.tokens) if index not in dropped)
+        return replace(self, tokens=tuple(kept)) if dropped else self
+
+    def merge(self, start: int, stop: int, word: str, value: Any) -> Self:
+        """Return the sentence with one slot in place of a run of words."""
+        slot = Token(word, self.tokens[start].start, self.tokens[stop - 1].end, value)
+        return replace(self, tokens=(*self.tokens[:start], slot, *self.tokens[stop:]))
+
+    def mark(self, pattern: str, word: str, read: Callable[[re.Match[str]], Any]) -> Self:
+        """Put a slot in place of every match for which `read` returns a value."""
+        marked = self
+        for match in reversed(list(compile_pattern(pattern).finditer(self.line))):
+            if (value := read(match)) is not None:
+                marked = marked.merge(*self.locate(match), word, value)
+        return marked
+
+    def list_values(self, word: str) -> list[Any]:
+        """Return what the slots of one kind have read."""
+        return [token.value for token in self.tokens if token.word == word]
+
+    def list_typed(self, *words: str) -> list[str]:
+        """Return the slots of these kinds as they were typed."""
+        return [self.text[token.start : token.end] for token in self.tokens if token.word in words]
+
+    def split(self, pattern: str) -> Iterator[Self]:
+        """Yield the parts between the matches of a pattern, except empty ones."""
+        start = 0
+        for match in compile_pattern(pattern).finditer(self.line):
+            stop, following = self.locate(match)
+            if stop > start:
+                yield self.cut(start, stop)
+            start = following
+        if start < len(self.tokens):
+            yield self.cut(start)
+
+
+def _normalise_token(found: re.Match[str]) -> tuple[str, ...]:
+    typed = found[0].lower()
+    if found["sign"]:
+        return (typed if typed in BREAKS else "," if typed in "-–" else ";",)
+    if found["literal"]:
+        return (typed,)
+    if typed in _STANDARD and _is_variant(typed, found):
+        return _STANDARD[typed]
+    spelt = load_matcher().split(typed)
+    if typed.isascii() or spelt != (fold(typed),):
+        return spelt
+    return (typed[:-2] + _TONE_PLACES.get(typed[-2:], typed[-2:]),)
+
+
+def _is_variant(word: str, found: re.Match[str]) -> bool:
+    if found[0].istitle() and found.start():  # part of a name
+        return False
+    around = found.string[max(found.start() - 8, 0) : found.end() + 16].lower()
+    return word not in _ONLY_WHERE or bool(re.search(_ONLY_WHERE[word], around))

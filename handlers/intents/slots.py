@@ -1,0 +1,31 @@
+"""Mark all that a sentence names: units, an item, a period, and times."""
+
+from handlers.intents import names
+from handlers.intents.facts import Facts
+from handlers.intents.intents import ITEM
+from handlers.intents.moments import mark_times
+from handlers.intents.periods import mark_periods
+from handlers.intents.sentence import Sentence
+
+THEM = "xthem"
+"""The word that stands for units which were spoken of before: “họ”, “hai bên đó”."""
+_THEM = (
+    r"(?:(?:cả |mấy |các |những |chúng |hai |ba |bốn |[2-9] )*(?:đơn vị|bên|ông|anh|chỗ|nơi|cục|sở|đứa)"
+    r" (?:đó|đấy|ấy|này|kia|trên|còn lại))|(?<!giúp )họ(?! tên)|chúng nó|người ta|cả (?:hai|2)(?: bên| đơn vị)?|them"
+    r"(?! \S)"
+)
+
+
+def mark_slots(facts: Facts, text: str) -> Sentence:
+    """Read a text, with a slot in place of everything that it names."""
+    sentence = Sentence.read(text)
+    if code := names.find_item_code(sentence.text):
+        inside = [
+            index
+            for index, token in enumerate(sentence.tokens)
+            if code.start() <= token.start < code.end()
+        ]
+        sentence = sentence.merge(inside[0], inside[-1] + 1, ITEM, code[code.lastindex or 0])
+    sentence = names.mark_units(sentence, facts.units)
+    sentence = mark_periods(mark_times(sentence, facts.turn.today), facts.turn.today)
+    return sentence.mark(_THEM, THEM, str)
