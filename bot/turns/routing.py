@@ -163,7 +163,9 @@ def _open_screen(turn: Turn, event: Event, card: Card, found: str | Opening) -> 
     if isinstance(found, Opening):
         if found.is_question and screen.asks:
             sentence = point_to_screen(turn, found.link)
-            screen = keep_way_back(turn, render_reply(sentence, [found.link], turn.t, route="ask.offer"))
+            screen = keep_way_back(
+                turn, render_reply(sentence, [found.link], turn.t, route="ask.offer")
+            )
         screen = mark_as_guessed(screen.with_notice(found.notice) if found.notice else screen)
     return Result(screen, below=True)
 

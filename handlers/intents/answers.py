@@ -27,13 +27,13 @@ from models.people.queries.members import speakers
 from models.people.tables import Office, Role
 from models.scoring.access import period_for
 from models.scoring.queries.board import Standing, UnitRow
-from models.scoring.queries.scores import ScoreTable
-from models.year.queries.calendar import STEP_OF, year_calendar
 from models.scoring.queries.period import accepted_until
+from models.scoring.queries.scores import ScoreTable
 from models.scoring.queries.sheet import SheetStatus, my_sheet
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import Period, PeriodCode, SheetState
 from models.shared.refusals import UnknownButton
+from models.year.queries.calendar import STEP_OF, year_calendar
 from models.year.queries.meeting import meeting_for
 
 Answer = tuple[Markup, Button]
@@ -75,7 +75,9 @@ def _tell_own_deadlines(facts: Facts, period: Period) -> Answer:
 def _tell_objection_deadline(facts: Facts) -> Answer:
     t, period = facts.turn.t, facts.latest
     if period is None or not period.stage.is_open or period.review_due_at is None:
-        sentence = t("The time for objections is set when the score table is opened; it is not yet.")
+        sentence = t(
+            "The time for objections is set when the score table is opened; it is not yet."
+        )
         return sentence, button(t("Calendar"), "calendar.show", facts.cluster)
     when = format_when(facts, period.review_due_at)
     sentence = t("Objections are taken until <b>%(when)s</b>.", when=when)
@@ -202,7 +204,7 @@ def _tell_evidence_sent(facts: Facts) -> Answer:
     if status is None:
         return _say_no_scoring(facts)
     items = my_sheet(turn.session, turn.me, status.sheet_id, turn.now).items.values()
-    proven = [entry.item.code for entry in items if entry.evidence]
+    proven = [entry.item.code for entry in items if entry.proof.pieces]
     unproven = [entry.item.code for entry in items if entry.unproven]
     sentence = join_lines(
         t("Evidence has been sent for %(codes)s.", codes=", ".join(proven))
@@ -259,7 +261,9 @@ def _describe_rank(facts: Facts, unit_ids: Sequence[int]) -> Answer | None:
     ]
     if all(row.final is None for row in table.rows if row.unit_id in unit_ids):
         return None
-    provisional = not table.stage.is_fixed and t("This is provisional: the table is not agreed yet.")
+    provisional = not table.stage.is_fixed and t(
+        "This is provisional: the table is not agreed yet."
+    )
     link = button(t("Open the score table"), "ranking.show", facts.table, 0)
     return join_lines(*lines, provisional), link
 
@@ -323,7 +327,8 @@ def _tell_progress_of_units(facts: Facts) -> Answer:
     absent = tuple(set(facts.named_units) - {row.unit_id for row in rows})
     sentence = join_lines(
         *(_describe_progress(row, t) for row in rows),
-        (absent or not rows) and t("%(unit)s has no sheet in this period.", unit=name_units(facts, absent)),
+        (absent or not rows)
+        and t("%(unit)s has no sheet in this period.", unit=name_units(facts, absent)),
     )
     if len(rows) == 1 and progress.may_read and rows[0].points is not None:
         return sentence, button(rows[0].short_name, "board.unit", rows[0].sheet_id)

@@ -23,9 +23,27 @@ from handlers.intents.grammar import Control
 from handlers.intents.guesses import GUESSED
 from handlers.intents.intents import UNIT
 from handlers.intents.replies import TYPED as TYPED  # noqa: PLC0414 - others import it from here
-from handlers.intents.replies import Opening, compose_reply, is_answer, render_offers, serve_requests, serve_without_opening
-from handlers.intents.reply_view import add_reply, explain_control_words, list_examples, render_reply
-from handlers.intents.request import BY_CUE, LONGEST, Request, extract_meaningful_words, match_text_to_intent
+from handlers.intents.replies import (
+    Opening,
+    compose_reply,
+    is_answer,
+    render_offers,
+    serve_requests,
+    serve_without_opening,
+)
+from handlers.intents.reply_view import (
+    add_reply,
+    explain_control_words,
+    list_examples,
+    render_reply,
+)
+from handlers.intents.request import (
+    BY_CUE,
+    LONGEST,
+    Request,
+    extract_meaningful_words,
+    match_text_to_intent,
+)
 from handlers.intents.slots import mark_slots
 from handlers.intents.small_talk import Remark
 from handlers.intents.spelling import Words
@@ -40,6 +58,7 @@ DONE = "done-command"
 """The key under which a receipt stores its command, which “Kho bạc cũng vậy” repeats."""
 CONVERSATION_KEYS = frozenset({TYPED, GUESSED, COMMAND, DONE})
 """What a card keeps of the conversation. Only the `ask.` routes see it."""
+_READ_BACK_ANYWAY = (FieldKind.MESSAGE, FieldKind.VERBATIM, FieldKind.REASON)
 LONGEST_REMARK = 12
 """The most words in small talk that is kept out of a field."""
 
@@ -75,6 +94,8 @@ def interpret_text(turn: Turn, place: Place) -> Reply | None:
     """
     words = extract_meaningful_words(turn.text)
     control = grammar.match_control_phrase(words)
+    if not control and place.route.startswith("sheet.item") and grammar.asks_to_skip(turn.text):
+        control = Control.SKIP
     if control and (reply := _obey_control(turn, place, control)):
         return reply
     if not place.asks:
@@ -89,11 +110,12 @@ def interpret_text(turn: Turn, place: Place) -> Reply | None:
 def _read_back_first_text(turn: Turn, place: Place) -> Screen | None:
     """Ask before a text goes to a question that a guess has opened."""
     field = classify_field(place.asks, takes_date=place.takes_date)
-    is_read_back_anyway = field in (FieldKind.MESSAGE, FieldKind.VERBATIM, FieldKind.REASON)
     names_its_item = field is FieldKind.VALUE and "=" in turn.text
-    if turn.kept.get(GUESSED) != place.asks or is_read_back_anyway or names_its_item:
+    if turn.kept.get(GUESSED) != place.asks or field in _READ_BACK_ANYWAY or names_its_item:
         return None
-    sentence = turn.t("Is “%(text)s” your answer here? It is not saved yet.", text=to_plain_text(turn.text, 200))
+    sentence = turn.t(
+        "Is “%(text)s” your answer here? It is not saved yet.", text=to_plain_text(turn.text, 200)
+    )
     return _offer_as_answer(turn, place, sentence, [])
 
 
@@ -109,7 +131,9 @@ def _serve_request(turn: Turn, place: Place, words: Words, *, is_control: bool) 
         raise NotUnderstood
     requests = read_message(turn, turn.text, recall_exchange(place.route))
     first = requests[0]
-    is_value = turn.text.lstrip()[0].isdigit() and not (first.offers or first.command or first.remark)
+    is_value = turn.text.lstrip()[0].isdigit() and not (
+        first.offers or first.command or first.remark
+    )
     if is_value or (place.is_ballot and not first.is_sure):
         raise NotUnderstood
     if first.remark and not place.route.startswith("ask.offer"):
@@ -129,7 +153,11 @@ def _correct_command(turn: Turn) -> Screen | None:
     slots = card.list_slots(command) if COMMAND in turn.kept else (Slot.UNITS, Slot.AT)
     slots = tuple(slot for slot in slots if slot in card.list_slots(command))
     corrected = correct_command(facts, command, mark_slots(facts, turn.text), slots)
-    if corrected is None or card.find_lack(facts, corrected) or not (corrected.units or COMMAND in turn.kept):
+    if (
+        corrected is None
+        or card.find_lack(facts, corrected)
+        or not (corrected.units or COMMAND in turn.kept)
+    ):
         return None
     return card.render_command(facts, corrected)
 
@@ -209,10 +237,8 @@ def _catch_request(turn: Turn, place: Place, words: Words) -> Reply | None:
     if any(line in f" {' '.join(extract_meaningful_words(label))} " for label in labels):
         return None
     field = classify_field(place.asks, takes_date=place.takes_date)
-    if field is FieldKind.VERBATIM:
-        return None
     threshold = find_intent_score_threshold(field, text, words)
-    if threshold is None and field in (FieldKind.MESSAGE, FieldKind.REASON):
+    if threshold is None and field in _READ_BACK_ANYWAY:
         return None
     requests = read_message(turn, text, recall_exchange(place.route))
     if _is_meant_for_field(requests[0], place, field, threshold):
@@ -250,7 +276,9 @@ def _reply_in_field(turn: Turn, place: Place, requests: list[Request], field: Fi
 
 
 def _offer_as_answer(turn: Turn, place: Place, sentence: Markup, buttons: list[Button]) -> Screen:
-    keep = button(turn.t("Use it as my answer"), "ask.keep", hash_typed_text(place.asks + turn.text))
+    keep = button(
+        turn.t("Use it as my answer"), "ask.keep", hash_typed_text(place.asks + turn.text)
+    )
     screen = place.redraw()
     screen = replace(screen, kept={**screen.kept, TYPED: [place.asks, turn.text]})
     return add_reply(screen, sentence, [*buttons, keep])

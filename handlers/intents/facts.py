@@ -17,7 +17,15 @@ from models.people.queries.features import load_features
 from models.people.queries.members import MemberUnit, member_units
 from models.people.rules.features import Feature
 from models.scoring import access
-from models.scoring.queries.board import Board, UnitRow, board, latest_period, periods_of, sheet_of, table_for
+from models.scoring.queries.board import (
+    Board,
+    UnitRow,
+    board,
+    latest_period,
+    periods_of,
+    sheet_of,
+    table_for,
+)
 from models.scoring.queries.sheet import SheetStatus, sheet_status
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import REVIEWS, Period, PeriodCode, SheetState
@@ -151,7 +159,9 @@ class Facts:
         if (loaded := self.criteria) is None:
             return 0
         item = loaded.find(code)
-        codes = [item.code] if item else [full for full in loaded.items if full.endswith(f".{code}")]
+        codes = (
+            [item.code] if item else [full for full in loaded.items if full.endswith(f".{code}")]
+        )
         return loaded.number_of[codes[0]] if len(codes) == 1 else 0
 
     def find_title(self, words: Words) -> tuple[int, float]:

@@ -31,7 +31,11 @@ _INTENT_OF_QUESTION = {
     "proven": "evidence_sent",
 }
 _SEQUELS = (
-    ("meeting", r"ở (?:đâu|nào)|(?:chỗ|phòng|hôm|ngày|lúc|khi) nào|địa điểm|mấy giờ|thứ mấy", "next_meeting"),
+    (
+        "meeting",
+        r"ở (?:đâu|nào)|(?:chỗ|phòng|hôm|ngày|lúc|khi) nào|địa điểm|mấy giờ|thứ mấy",
+        "next_meeting",
+    ),
     ("meeting", r"ai|đơn vị nào|(?:mấy|bao nhiêu) (?:người|đơn vị)", "replies"),
     ("meeting", r"nội dung|chương trình|tài liệu|gì", "attend"),
     ("deadline", r"trễ|muộn|chậm|quá|không kịp", "lateness"),
@@ -73,7 +77,9 @@ def recall_exchange(route: str) -> Exchange:
         units = tuple(int(word) for word in (unit, *others) if word.isdecimal() and int(word))
         return Exchange(question, units, period, route=route)
     is_item = name in ("sheet.item", "evidence.show") and args[1:] and args[1].isdecimal()
-    return Exchange(_QUESTION_OF_SCREEN.get(name, ""), item=int(args[1]) if is_item else 0, route=route)
+    return Exchange(
+        _QUESTION_OF_SCREEN.get(name, ""), item=int(args[1]) if is_item else 0, route=route
+    )
 
 
 def find_follow_up(sentence: Sentence, last: Exchange) -> str:
@@ -103,4 +109,6 @@ def leans_on_last(sentence: Sentence) -> bool:
 
 def speaks_of_self(sentence: Sentence) -> bool:
     """Say whether a sentence is about the writer's own unit."""
-    return bool(sentence.drop(r"(?:cho|giúp|hộ) (?:tôi|mình)|(?:tôi|mình) (?:muốn|hỏi|cần)").find(_OWN))
+    return bool(
+        sentence.drop(r"(?:cho|giúp|hộ) (?:tôi|mình)|(?:tôi|mình) (?:muốn|hỏi|cần)").find(_OWN)
+    )

@@ -53,6 +53,7 @@ _STATEMENT = re.compile(
     r"^(don vi )?(da|chua|khong|chi de|thieu|theo|do|vi|sai|de nghi|hoan thanh|dat"
     r"|can cu|trung|thay bang|cung)\b"
 )
+_LONGEST_SKIP = 100
 _SUBJECT = r"^(?:(?:thoi|don vi|toi|minh|em|anh|chi|xin|i|we) )*"
 _REFUSAL = re.compile(
     _SUBJECT + r"((dung|khoi) (co|can|voi|nhac|nop|gui|mo|xoa|nhan|bao|khoa|chot|huy|tao|cong|moi)"
@@ -108,7 +109,9 @@ def asks_for_facts(sentence: Sentence) -> bool:
 
 def is_yes_no_question(sentence: Sentence) -> bool:
     """Say whether a sentence ends as a question; “… được không?” is a polite request instead."""
-    return bool(sentence.find(r"(?:(?<!được )không|à|hả|nhỉ|(?<!được không )\?)(?: (?:ạ|vậy|em|\?))*$"))
+    return bool(
+        sentence.find(r"(?:(?<!được )không|à|hả|nhỉ|(?<!được không )\?)(?: (?:ạ|vậy|em|\?))*$")
+    )
 
 
 def forbids(sentence: Sentence) -> bool:
@@ -133,5 +136,15 @@ def is_order(sentence: Sentence) -> bool:
         sentence.find(
             r"muốn|xin(?! cảm| trân| chào)|nhờ|phiền|đề nghị|giúp|hộ|liệt kê|cho (?:\S+ )?(?:xem|hỏi|biết|xin)"
             r"|^(?:xem|mở|tải|in|xuất|nộp|gửi|sửa|nhắc|cho|kiểm tra)"
+        )
+    )
+
+
+def asks_to_skip(text: str) -> bool:
+    """Say whether a sentence asks to leave the item on screen for later."""
+    return len(text) <= _LONGEST_SKIP and bool(
+        Sentence.read(text).find(
+            r"bỏ qua|(?:qua|sang|chuyển|làm)(?: sang| qua)? (?:cái|mục|câu|tiêu chí|phần) (?:khác|sau|kế|tiếp)"
+            r"|(?:mục|cái|câu|chỗ) này(?: \S+){0,3} (?:sau|khoan|để (?:đó|đấy|trống|lại|mai))"
         )
     )

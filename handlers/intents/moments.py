@@ -29,13 +29,15 @@ _DAYS = (
     r"(?! đầu| cuối)(?: năm (?P<year>20[0-9]{2}))?"
     rf"|(?:(?P<week>{_WEEK}) )?(?P<weekday>{_WEEKDAY})(?: (?P<which>{_WEEK}|này|tới))?"
     rf"|(?:ngày|mùng|mồng) (?P<bare>{_NUMBER})(?: tây)?(?! ngày| xhour)"
+    r"|(?:(?<=đến )|(?<=sang )|(?<=hết ))(?P<number>[0-9]{1,2})(?=$| (?:cơ|nhé|đi|thôi|chứ|,|;))"
     r"|(?P<edge>(?:cuối|hết|đầu) tuần)(?: (?P<edge_week>này|sau|tới))?"
     r"|(?P<plain>hôm nay|(?:ngày )?mai|ngày (?:kia|mốt)|(?:(?<=sáng )|(?<=chiều ))(?:nay|mốt)"
     r"|(?:cuối|hết) tháng(?: (?:này|sau|[0-9]{1,2}))?|tomorrow|(?:mon|tues|wednes|thurs|fri)day)"
 )
 _HOURS = (
     r"(?:(?P<clock>[0-9]{1,2})[hg:](?P<past>[0-9]{2})?"
-    rf"|(?P<hour>{_NUMBER}) giờ(?: (?P<minute>[0-5][05])(?: phút)?(?! tháng))?)(?P<half> rưỡi)?"
+    rf"|(?P<hour>{_NUMBER})(?: giờ(?: (?P<minute>[0-5][05])(?: phút)?(?! tháng))?|(?= rưỡi(?! [tp]))))"
+    r"(?P<half> rưỡi)?"
     r"(?: (?P<part>sáng|trưa|chiều|đêm|tối(?! (?:không|sẽ|muốn|bận))))?"
 )
 _DAWN, _NOON, _FRIDAY, _WEEK_DAYS = 5, 12, "thu 6", 7
@@ -73,7 +75,11 @@ def mark_times(sentence: Sentence, today: date) -> Sentence:
     timed = sentence.mark(_HOURS, HOUR, _read_hour)
     named = timed.mark(_DAYS, DAY, lambda match: _read_day(timed, match, today))
     return (
-        named.mark(rf"(?P<count>{_NUMBER}|nửa) (?P<unit>ngày|hôm|tuần|days?|weeks?)", SPAN, _count_days)
+        named.mark(
+            rf"(?P<count>{_NUMBER}|nửa) (?P<unit>ngày|hôm|tuần|days?|weeks?|nguoi$)",
+            SPAN,
+            _count_days,
+        )
         .mark(rf"(?P<count>{_NUMBER}|nửa) (?P<unit>phút|tiếng)", MINUTES, _count_minutes)
         .mark(r"(?:tuần|tháng) (?:sau|tới)|(?:vài|ít|dăm) (?:ba )?(?:ngày|hôm)", VAGUE, str)
     )
@@ -90,7 +96,7 @@ def _read_day(sentence: Sentence, match: re.Match[str], today: date) -> str | No
     """Reword a day for `parse_moment`; None for a word that only looks like one."""
     if match["date"]:  # a weekday beside it stays, so that it is checked
         return re.sub(r" tuan \w+| ,", "", fold(match[0]))
-    if match["day"] or match["bare"]:
+    if match["day"] or match["bare"] or match["number"]:
         return _word_date(match, today)
     if match["weekday"]:
         return fold(f"{match['weekday']} {match['week'] or match['which'] or ''}")
@@ -103,7 +109,10 @@ def _read_day(sentence: Sentence, match: re.Match[str], today: date) -> str | No
 
 
 def _word_date(match: re.Match[str], today: date) -> str:
-    day, month = read_number(match["day"] or match["bare"]), fold(match["month"] or "")
+    day, month = (
+        read_number(match["day"] or match["bare"] or match["number"]),
+        fold(match["month"] or ""),
+    )
     is_next = match["month"] in ("sau", "tới", "toi") or (not month and day < today.day)
     number = today.month % 12 + 1 if is_next else today.month
     if month not in ("", "nay") and not is_next:
@@ -131,7 +140,9 @@ def read_moment(
     Raises NotADate, NoSuchDay, DateInPast, DateTooFar.
     """
     days, said = sentence.list_values(DAY), sentence.list_values(HOUR)
-    found = sentence.find(rf"(?P<part>{_PART}) (?:{DAY}|{HOUR})|{DAY} (?:buổi |vào buổi )?(?P<after>sáng|chiều)|buổi (?P<alone>{_PART})")
+    found = sentence.find(
+        rf"(?P<part>{_PART}) (?:{DAY}|{HOUR})|{DAY} (?:buổi |vào buổi )?(?P<after>sáng|chiều)|buổi (?P<alone>{_PART})"
+    )
     part = fold(found["part"] or found["after"] or found["alone"]) if found else ""
     if found and found["part"] == "toi":  # also “tới”, until
         part = ""

@@ -63,5 +63,7 @@ def choose_period(key: str, periods: Sequence[Period]) -> Period | None:
     if key == BEFORE:
         return next(iter(periods[1:]), None)
     year, code = split_period_key(key)
-    fitting = (period for period in periods if year in (0, period.year) and code in ("", period.code))
+    fitting = (
+        period for period in periods if year in (0, period.year) and code in ("", period.code)
+    )
     return next(fitting, None)

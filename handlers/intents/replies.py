@@ -99,7 +99,9 @@ def compose_reply(turn: Turn, request: Request) -> tuple[Markup, list[Button]]:
     if not request.is_sure:
         return _explain_doubt(turn, request)
     if not is_answer(request):
-        return join_lines(point_to_screen(turn, offers[0]), _mention_unused(turn, request)), offers[:1]
+        return join_lines(point_to_screen(turn, offers[0]), _mention_unused(turn, request)), offers[
+            :1
+        ]
     answer = _draw(turn, offers[0].to)
     return answer.text, [link for row in answer.rows for link in row if link.role != "back"]
 
@@ -139,7 +141,9 @@ def _explain_lack(turn: Turn, what: str, lack: str) -> Markup:
         "named_item": t("I did not find that item in the criteria table."),
         "ahead": t("No meeting has been called."),
         "vote": t("No vote is open now."),
-        "review": t("Objections are taken while the score table is open for review; it is not now."),
+        "review": t(
+            "Objections are taken while the score table is open for review; it is not now."
+        ),
         "may_ask_time": t("The unit's request for more time is waiting for an answer."),
         "period": t("There is no such scoring period."),
     }.get(lack, t("“%(what)s” is not available just now.", what=what))

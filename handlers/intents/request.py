@@ -108,10 +108,14 @@ def read_request(facts: Facts, sentence: Sentence, last: Exchange) -> Request:
     is_question = grammar.asks_for_facts(sentence) or grammar.is_yes_no_question(sentence)
     cued = find_cued_intent(sentence)
     sequel = find_follow_up(sentence, last)
-    if sequel and (not (cued or score >= SURE) or matches[0].intent == "unit" or sequel == cued):
+    is_only_name = bool(matches) and matches[0].intent in ("unit", "meetings", "reports")
+    if sequel and (not (cued or _is_clear(matches)) or is_only_name or sequel == cued):
         cued, score = sequel, 0.0
     remark = find_remark(sentence)
-    if remark and (remark is Remark.LATER and not is_question and score < AS_EXAMPLE or not (cued or score >= SURE)):
+    if remark and (
+        (remark is Remark.LATER and not is_question and score < AS_EXAMPLE)
+        or not (cued or score >= SURE)
+    ):
         return Request(remark=remark, text=text)
     # An example such as “không dự họp được” is itself negated, and then means what it says.
     example = matches[0].example if matches else ()
@@ -206,7 +210,9 @@ def _offer(facts: Facts, matches: list[Match], *, is_clear: bool) -> Request:
             break
     intents = tuple(candidate.intent for candidate in matches[: 1 if is_clear else OFFERED])
     is_sure = is_clear and not barred
-    return Request(matches[0].score, tuple(offers.values()), is_sure, barred=barred, intents=intents)
+    return Request(
+        matches[0].score, tuple(offers.values()), is_sure, barred=barred, intents=intents
+    )
 
 
 def _list_unused(facts: Facts, sentence: Sentence, request: Request) -> tuple[str, ...]:
@@ -216,7 +222,9 @@ def _list_unused(facts: Facts, sentence: Sentence, request: Request) -> tuple[st
     targets = load_intents()[request.intents[0]].targets
     target = next(option for option in targets if not facts.find_lack(option))
     if target.to.startswith("ask.answer"):  # an answer names what it is about
-        return tuple(sentence.list_typed(UNIT)[len(facts.named_units) :][:3] if facts.named_units else ())
+        return tuple(
+            sentence.list_typed(UNIT)[len(facts.named_units) :][:3] if facts.named_units else ()
+        )
     takes = {
         UNIT: {"named_unit", "named_sheet"},
         ITEM: {"named_item"},

@@ -23,7 +23,8 @@ class Remark(StrEnum):
 _PATTERNS = {
     Remark.LATER: (
         rf"^(?:(?:thôi|ừ|à|ờ|vậy|thế|ok|,|{_ME}) )*(?:để (?:xday|lát|chút|tí|sau|hôm|khi|lúc|chiều|tối|đó|đấy|xvague|(?:(?:{_ME}) )?(?:hỏi|xem|tìm|kiểm tra|tính|nghĩ|coi|tra|lục|gọi))"
-        r"|(?:chờ|đợi|khoan|từ từ|hượm|hẵng|gượm|lát|tí|chút|xíu)(?! nộp| nhắc))"
+        rf"|(?:chờ|đợi)(?: (?:{_ME}))? (?:(?:một |1 )?(?:chút|tí|tý|lát|xíu|tẹo)|đã|xminutes)"
+        r"|(?:khoan|từ từ|hượm|gượm|lát|tí|chút|xíu)(?! nộp| nhắc))"
         rf"|(?:xday|lát(?: nữa)?|tí(?: nữa)?|chiều|tối|hôm khác) (?:(?:{_ME}) )?(?:làm|tính)(?: tiếp| sau)?(?: \S+)?$"
         rf"|(?:{_ME}) (?:đang bận|bận (?:chút|tí|rồi)|đi (?:ăn|đón|họp đã|ra)|chưa (?:soạn|có số|rõ|biết|nhớ|chắc)|không (?:nhớ|rõ|chắc))"
         r"|(?:tạm )?(?:nghỉ|dừng|ngưng) (?:tay|đã|chút|tí|ở đây|tại đây)|hỏi lại|nghe điện thoại|có khách"

@@ -4,7 +4,8 @@ from handlers.intents import grammar
 from handlers.intents.commands.command import Verb
 from handlers.intents.facts import Facts
 from handlers.intents.follow_ups import Exchange, recall_exchange
-from handlers.intents.request import LONGEST, Request, read_request
+from handlers.intents.intents import UNIT
+from handlers.intents.request import BY_CUE, LONGEST, Request, read_request
 from handlers.intents.sentence import Sentence, compile_pattern
 from handlers.intents.slots import mark_slots
 from handlers.turn import Turn
@@ -17,7 +18,7 @@ _THEN = (
 )
 _PLAINLY_THEN = r"đồng thời|tiện thể|nhân tiện|sau đó|(?:rồi|và|xong) (?:nhắc|cho (?:tôi )?xem|xem|gia hạn|mở|mời họp)"
 _DICTATED = (Verb.ANNOUNCE, Verb.QUICK_VOTE)
-_SPLITS_TRIED = 5
+_SPLITS_TRIED, _WORDS_AT_LEAST = 5, 2
 _SAME_MATTER = ({"attend"}, {"points", "unit"}, {"hand_in", "score"}, {"item", "correct"}, {"help"})
 
 
@@ -36,6 +37,9 @@ def read_message(turn: Turn, text: str, last: Exchange) -> list[Request]:
     for joint in joints[:_SPLITS_TRIED]:
         start, stop = sentence.locate(joint)
         first, second = sentence.cut(0, start), sentence.cut(stop)
+        is_list = first.find(f"{UNIT}$") and second.find(f"^(?:bên |cả )?{UNIT}")
+        if is_list and not sentence.cut(start, stop).find("[?;]|còn"):
+            continue
         if is_dictated and not sentence.cut(start, stop + 3).find(_PLAINLY_THEN):
             continue
         parts = _read_parts(facts, first, second, last)
@@ -59,10 +63,11 @@ def _read_parts(facts: Facts, first: Sentence, second: Sentence, last: Exchange)
     """Return those of two parts that are clear requests; the second follows up on the first."""
     parts = []
     for part in (first, second):
-        if len(part.drop(r",|;|\?|ạ|nhé|không|chưa").tokens) < len((first, second)):
+        if len(part.drop(r",|;|\?|ạ|nhé|không|chưa").tokens) < _WORDS_AT_LEAST:
             return []
         request = read_request(facts.renew(), part, last)
-        is_asked = request.command or request.is_question or not grammar.is_report(part)
+        is_plain = request.score >= BY_CUE and not grammar.is_report(part)
+        is_asked = request.command or request.is_question or is_plain or grammar.is_order(part)
         if request.is_understood and is_asked and request.intents != ("home",):
             parts.append(request)
             last = recall_request(request, last)
@@ -82,11 +87,16 @@ def _are_two(whole: Request, first: Request, second: Request) -> bool:
     if first.command and second.command:
         is_same = first.command.verb is second.command.verb
         if is_same:  # “Hải quan đến 18/11, Kho bạc đến 20/11”
-            return bool(first.command.units and second.command.units) and first.command.units != second.command.units
+            return (
+                bool(first.command.units and second.command.units)
+                and first.command.units != second.command.units
+            )
         return first.intents != second.intents
     if whole.command and whole.command.text:
         other = second if first.command else first
-        if other.text.lower() in whole.command.text.lower() and not (other.is_question or grammar.is_order(Sentence.read(other.text))):
+        if other.text.lower() in whole.command.text.lower() and not (
+            other.is_question or grammar.is_order(Sentence.read(other.text))
+        ):
             return False
     if first.offers and second.offers and first.offers[0].to == second.offers[0].to:
         return False

@@ -120,7 +120,7 @@ async def test_a_command_only_opens_its_screen(stage):
     await head.send("nhắc các đơn vị")
 
     assert card_of(stage, phone).route.startswith("sheet.check:")
-    assert card_of(stage, head).route.startswith("board.show:")
+    assert card_of(stage, head).route.startswith("ask.command:remind")
     assert len(stage.rows(Letter)) == letters
     assert SheetState.SUBMITTED not in {row.state for row in stage.rows(Sheet)}
 
@@ -201,6 +201,7 @@ async def test_a_name_is_taken_but_a_request_is_not(stage):
     await phone.send("đổi tên")
     await phone.send("xem bảng xếp hạng")
     await phone.send("Lê Thị Hân")
+    await phone.tap("Dùng làm câu trả lời")
 
     names = {each.name for each in stage.rows(Person)}
     assert "Lê Thị Hân" in names

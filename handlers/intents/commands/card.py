@@ -197,7 +197,10 @@ def ask_what_to_change(turn: Turn) -> Screen:
         Slot.HOURS: t("Change the day or hour"),
     }
     rows = (
-        *((button(labels[slot], "ask.command", command.verb, slot),) for slot in list_slots(command)),
+        *(
+            (button(labels[slot], "ask.command", command.verb, slot),)
+            for slot in list_slots(command)
+        ),
         (button(t("Leave it as it is"), "ask.command", command.verb, role="back"),),
     )
     kind = KINDS[command.verb]
@@ -221,7 +224,9 @@ def choose_slot_value(turn: Turn, slot: Slot, value: str) -> Screen:
         return render_command(facts, replace(command, at=moment.isoformat(), days=0))
     if slot is not Slot.UNITS:
         raise UnknownButton
-    units = [unit for unit in KINDS[command.verb].list_units(facts) if value in (str(unit), EVERY_UNIT)]
+    units = [
+        unit for unit in KINDS[command.verb].list_units(facts) if value in (str(unit), EVERY_UNIT)
+    ]
     if value == EVERY_UNIT and command.verb is Verb.EXTEND and facts.look_up("scoring"):
         return render_command(facts, replace(command, verb=Verb.MOVE_DEADLINE, units=(), text=""))
     return render_command(facts, replace(command, units=tuple(units)))

@@ -32,7 +32,9 @@ def fill_slot(facts: Facts, command: Command, slot: Slot, text: str) -> Command:
     command = replace(command, remarks=())
     if slot is Slot.TEXT:
         is_message = command.verb is Verb.ANNOUNCE
-        return replace(command, text=checked_said(text) if is_message else checked_reason(read_free_text(text)))
+        return replace(
+            command, text=checked_said(text) if is_message else checked_reason(read_free_text(text))
+        )
     sentence = mark_slots(facts, many_lines(text, _LONGEST_SLOT))
     if slot is Slot.PLACE:
         return replace(command, place=many_lines(sentence.drop("^(?:ở|tại)").typed, PLACE_LIMIT))

@@ -116,7 +116,11 @@ def find_message(sentence: Sentence, verb: str) -> tuple[Sentence, str] | None:
     if len(message.drop(_COURTESY).tokens) < _CONTENT_AT_LEAST or message.find("^một việc"):
         return None
     text = sentence.text[message.tokens[0].start :].strip()
-    return sentence.cut(0, stop), _capitalise(text.rstrip("”\"") if sentence.text[: message.tokens[0].start].rstrip().endswith(("“", '"')) else text)
+    return sentence.cut(0, stop), _capitalise(
+        text.rstrip('”"')
+        if sentence.text[: message.tokens[0].start].rstrip().endswith(("“", '"'))
+        else text
+    )
 
 
 def _capitalise(text: str) -> str:
@@ -138,11 +142,15 @@ def find_motion(sentence: Sentence) -> tuple[Sentence, str] | None:
         return None
     stop = sentence.locate(match)[1]
     frame, question = sentence.cut(0, stop), sentence.cut(stop)
-    if ending := question.find(rf"(?:(?:,|;) )?(?:(?:trong|thời gian|hạn|mở)(?: vòng)? (?:{MINUTES}|{SPAN}|{HOUR})|(?:bỏ )?phiếu kín)(?: \S+){{0,4}}$"):
+    if ending := question.find(
+        rf"(?:(?:,|;) )?(?:(?:trong|thời gian|hạn|mở)(?: vòng)? (?:{MINUTES}|{SPAN}|{HOUR})|(?:bỏ )?phiếu kín)(?: \S+){{0,4}}$"
+    ):
         start = question.locate(ending)[0]
         frame = replace(frame, tokens=frame.tokens + question.tokens[start:])
         question = question.cut(0, start)
-    if len(question.drop(_COURTESY).tokens) <= _CONTENT_AT_LEAST or question.find("^(?:đồng ý hay không|một việc)$"):
+    if len(question.drop(_COURTESY).tokens) <= _CONTENT_AT_LEAST or question.find(
+        "^(?:đồng ý hay không|một việc)$"
+    ):
         return None
     return frame, _capitalise(_list_options(question))
 
@@ -151,7 +159,9 @@ def _list_options(question: Sentence) -> str:
     """Add the options of “họp ở A hay B” on lines of their own."""
     text = question.drop(r"(?:(?:nhé|ạ|,|;)(?: |$))+$").typed
     choice = question.drop(_COURTESY)
-    match = choice.find(rf"(?:(?:ở|tại|vào|chọn|đi|:) |(?=(?:sáng |chiều )?{DAY} ))(?P<options>(?:(?!ở |tại |: )\S+ ){{1,12}}(?:hay|hoặc) (?!không|chưa|thôi).+)")
+    match = choice.find(
+        rf"(?:(?:ở|tại|vào|chọn|đi|:) |(?=(?:sáng |chiều )?{DAY} ))(?P<options>(?:(?!ở |tại |: )\S+ ){{1,12}}(?:hay|hoặc) (?!không|chưa|thôi).+)"
+    )
     if match is None or "\n" in text:
         return text
     options = choice.extract(match, "options").split(",|(?:hay|hoặc)(?: là)?(?: ở| tại| vào)?")
@@ -161,7 +171,10 @@ def _list_options(question: Sentence) -> str:
 def separate_place_and_topic(sentence: Sentence) -> tuple[Sentence, str, str]:
     """Split a call to a meeting into the rest, the place and what the meeting is about."""
     stops = rf",|;|{DAY}|{HOUR}|(?:vào|lúc|từ|sáng|chiều) (?:lúc |sáng |chiều )?x\S+"
-    place, topic = "tại(?! liệu)|ở|địa điểm(?: họp)?(?: là| sang| về| :)*", "(?:để |về việc |về |nội dung(?: là| :)? |vì |(?=bàn ))"
+    place, topic = (
+        "tại(?! liệu)|ở|địa điểm(?: họp)?(?: là| sang| về| :)*",
+        "(?:để |về việc |về |nội dung(?: là| :)? |vì |(?=bàn ))",
+    )
     parts = []
     for pattern in (
         rf"(?:{place}|(?=hội trường|phòng họp|trực tuyến)\b) ?(?P<words>(?:(?!(?:{stops}|để|về|bàn|nội dung|vì)(?!\S))\S+ ?)+)(?<! )",
@@ -190,6 +203,7 @@ def find_substitute(sentence: Sentence) -> tuple[str, str] | None:
         rf"(?:{sends}) (?P<who>.+?) (?:{goes}(?: thay)?(?! \S+ chấm)|thay(?: mặt)?)",
         rf".*(?:nhờ|để|cho) (?P<who>.+?) {goes} thay",
         rf"(?:^|(?<=, )|(?<=; ))(?P<who>(?:(?!không |bận |; )\S+ )+?){goes} thay",
+        rf"(?:^|(?<=, ))(?P<who>(?:{_HONORIFIC}|{_POSITION}) (?:\S+ )+?)(?:sẽ )?thay (?:mặt )?(?:tôi|mình)",
         rf"(?:cử|ủy quyền cho) (?P<who>(?:{_HONORIFIC}|{_POSITION}) .+)",
     ):
         if match := sentence.find(pattern):
@@ -199,7 +213,9 @@ def find_substitute(sentence: Sentence) -> tuple[str, str] | None:
 
 def read_person(words: Sentence) -> tuple[str, str]:
     """Split “anh Lê An, Phó Giám đốc” or “phó giám đốc Lê An” into the name and the position."""
-    words = words.drop(_COURTESY).drop(rf"^(?:(?:{_NOBODY}|{'|'.join(TIMES)}) )*(?:{_HONORIFIC})(?= \S)")
+    words = words.drop(_COURTESY).drop(
+        rf"^(?:(?:{_NOBODY}|{'|'.join(TIMES)}) )*(?:{_HONORIFIC})(?= \S)"
+    )
     name, position = words, words.cut(0, 0)
     if match := words.find(_POSITION):
         start, stop = words.locate(match)

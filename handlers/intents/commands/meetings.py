@@ -21,11 +21,11 @@ from handlers.screen import Button, button
 from handlers.words import bold
 from handlers.year.meetings.meeting_letters_view import propose_title
 from models.shared.days import local_date
+from models.shared.text import fold
 from models.year.actions import invited, meeting
 from models.year.queries.meeting import begins, colleagues, invitees, meeting_for
 from models.year.rules.meeting import Part, Value, at_hour, checked_text
 from models.year.tables import Meeting, MeetingKind, Reply
-from models.shared.text import fold
 
 
 def _describe_place(facts: Facts, place: str) -> Markup | str:
@@ -128,7 +128,9 @@ class MoveMeeting(_OfMeeting):
             start = begins(self._load(facts, command)) + timedelta(days=command.days)
             command = replace(command, at=start.isoformat(), days=0)
         if command.text:
-            remark = facts.turn.t("The notice has a fixed text, without “%(words)s”.", words=command.text)
+            remark = facts.turn.t(
+                "The notice has a fixed text, without “%(words)s”.", words=command.text
+            )
             command = replace(command, text="").remark(remark)
         return command
 
@@ -199,9 +201,18 @@ class Attend(_OfMeeting):
         return Proposal(self._ask(facts), lines, self.name(facts))
 
     def run(self, facts: Facts, command: Command) -> tuple[Markup, Button]:
-        turn, answer = facts.turn, invited.Answer(self.reply, command.name, command.title, command.text)
+        turn, answer = (
+            facts.turn,
+            invited.Answer(self.reply, command.name, command.title, command.text),
+        )
         invited.answer(
-            turn.session, turn.me, command.subject, answer, command.version, turn.now, unit_id=facts.unit
+            turn.session,
+            turn.me,
+            command.subject,
+            answer,
+            command.version,
+            turn.now,
+            unit_id=facts.unit,
         )
         link = button(turn.t("Open the invitation"), "invited.show", command.subject)
         return turn.t("✅ The answer to the invitation has been sent."), link
@@ -230,7 +241,11 @@ class Substitute(Attend):
         people = colleagues(
             turn.session, turn.me, self._load(facts, command), facts.unit or 0, local_date(turn.now)
         )
-        named = [person for person in people if f" {fold(person.name)}".endswith(f" {fold(command.name)}")]
+        named = [
+            person
+            for person in people
+            if f" {fold(person.name)}".endswith(f" {fold(command.name)}")
+        ]
         if len(named) != 1:
             return command
         return replace(command, name=named[0].name, title=command.title or named[0].title)

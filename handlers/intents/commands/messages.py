@@ -78,7 +78,9 @@ class RemindVoters(Kind):
         turn, t = facts.turn, facts.turn.t
         count = running.remind(turn.session, turn.me, command.subject, turn.now)
         receipt = t.n(
-            "🔔 %(count)s person is being reminded.", "🔔 %(count)s people are being reminded.", count
+            "🔔 %(count)s person is being reminded.",
+            "🔔 %(count)s people are being reminded.",
+            count,
         )
         return receipt, button(t("Follow the vote"), "voting.show", command.subject)
 
@@ -98,10 +100,14 @@ class Quiet(Kind):
         rest = rest_of(facts.session, facts.turn.me.person_id)
         present = (rest.quiet_from, rest.quiet_to)
         usual = present if present[0] != present[1] else QUIET_HOURS[0]
-        hours = [kept if said < 0 else said for said, kept in zip(command.hours, usual, strict=True)]
+        hours = [
+            kept if said < 0 else said for said, kept in zip(command.hours, usual, strict=True)
+        ]
         if is_quiet_span(*hours):
             return replace(command, hours=tuple(hours))
-        remark = facts.turn.t("Quiet hours can begin from 17:00 to 23:00, and end from 4:00 to 9:00.")
+        remark = facts.turn.t(
+            "Quiet hours can begin from 17:00 to 23:00, and end from 4:00 to 9:00."
+        )
         return replace(command, hours=()).remark(remark)
 
     def propose(self, facts: Facts, command: Command) -> Proposal:
@@ -121,4 +127,6 @@ class Quiet(Kind):
 
 def _describe_hours(facts: Facts, command: Command) -> Markup:
     evening, morning = command.hours
-    return facts.turn.t("<b>%(evening)s:00</b> to <b>%(morning)s:00</b>", evening=evening, morning=morning)
+    return facts.turn.t(
+        "<b>%(evening)s:00</b> to <b>%(morning)s:00</b>", evening=evening, morning=morning
+    )

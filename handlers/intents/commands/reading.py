@@ -47,7 +47,7 @@ _ABSENT = (
 )
 _ATTEND = (
     r"xác nhận(?: \S+){0,3} (?:dự|tham dự|đi họp|có mặt)|(?:sẽ|có|vẫn) (?:đi |đến |tham )?dự"
-    r"|sẽ (?:có mặt|đi họp)|(?:có|vẫn) đi họp|(?:tôi|mình|em|chị|anh) (?:đi họp|dự họp|tham dự|dự được|đi được)"
+    r"|sẽ(?: \S+){0,2} (?:có mặt|đi họp|về họp|đến họp)|(?:đi|về|dự) họp (?:chứ|chớ)|(?:có|vẫn) đi họp|(?:tôi|mình|em|chị|anh) (?:đi họp|dự họp|tham dự|dự được|đi được)"
 )
 _CALL = (
     rf"(?:mời|triệu tập|tổ chức|(?:lên|đặt|xếp|tạo) lịch|tạo|hẹn)(?: \S+){{0,6}}? (?:{MEETING})"
@@ -86,7 +86,9 @@ def fill_units(facts: Facts, command: Command, sentence: Sentence, last: Exchang
     spared = {unit for part in excepted for unit in part.list_values(UNIT)}
     for name in sentence.list_values(STRANGER):
         command = command.remark(facts.turn.t("The cluster has no unit “%(name)s”.", name=name))
-    return replace(command, units=tuple(unit for unit in dict.fromkeys(units) if unit not in spared))
+    return replace(
+        command, units=tuple(unit for unit in dict.fromkeys(units) if unit not in spared)
+    )
 
 
 def fill_time(facts: Facts, command: Command, sentence: Sentence) -> Command:
@@ -212,7 +214,9 @@ def _read_quick_vote(facts: Facts, sentence: Sentence, _last: Exchange) -> Comma
     if found is None or (grammar.asks_for_facts(found[0]) and not sentence.find(":")):
         return None
     frame, question = found
-    if not frame.find(":|việc|về|xem") and (grammar.asks_for_facts(sentence) or not facts.look_up("run")):
+    if not frame.find(":|việc|về|xem") and (
+        grammar.asks_for_facts(sentence) or not facts.look_up("run")
+    ):
         return None
     minutes = [
         *frame.list_values(MINUTES),
@@ -237,16 +241,32 @@ def _read_meeting(facts: Facts, sentence: Sentence, last: Exchange) -> Command |
     return fill_time(facts, fill_units(facts, command, frame, last), frame)
 
 
-def _read_substitute(_facts: Facts, sentence: Sentence, _last: Exchange) -> Command | None:
+def _read_substitute(facts: Facts, sentence: Sentence, _last: Exchange) -> Command | None:
     found = free_text.find_substitute(sentence)
-    return None if found is None else Command(Verb.SUBSTITUTE, name=found[0], title=found[1])
+    if found is None:
+        return None
+    return _check_meeting_day(
+        facts, Command(Verb.SUBSTITUTE, name=found[0], title=found[1]), sentence
+    )
 
 
-def _read_absence(_facts: Facts, sentence: Sentence, _last: Exchange) -> Command | None:
+def _read_absence(facts: Facts, sentence: Sentence, _last: Exchange) -> Command | None:
     if sentence.find(_ABSENT):
-        return Command(Verb.EXCUSE, text=separate_reason(sentence, _ABSENT)[1])
+        frame, reason = separate_reason(sentence, _ABSENT)
+        return _check_meeting_day(facts, Command(Verb.EXCUSE, text=reason), frame)
     is_coming = sentence.find(_ATTEND) and not sentence.find("chưa|không|nhắc")
-    return Command(Verb.ATTEND) if is_coming else None
+    return _check_meeting_day(facts, Command(Verb.ATTEND), sentence) if is_coming else None
+
+
+def _check_meeting_day(facts: Facts, command: Command, sentence: Sentence) -> Command:
+    """Remark on a day that was said and is not that of the coming meeting."""
+    days = sentence.list_typed(DAY)
+    if not days or facts.coming is None:
+        return command
+    said = fill_time(facts, command, sentence.drop(HOUR))
+    if said.at and local_date(said.moment) == local_date(facts.coming.starts_at):
+        return command
+    return command.remark(facts.turn.t("“%(day)s” is not the day of this meeting.", day=days[-1]))
 
 
 def _read_quiet(_facts: Facts, sentence: Sentence, _last: Exchange) -> Command | None:

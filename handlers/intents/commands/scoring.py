@@ -120,7 +120,9 @@ class Extend(_OfPeriod):
             command = replace(command, at="").remark(NoMoreTime(due_at).said(turn.t))
         if command.text or not rows:
             return command
-        sheet = access.load_sheet_for_head(turn.session, turn.me, rows[0].sheet_id, turn.today).sheet
+        sheet = access.load_sheet_for_head(
+            turn.session, turn.me, rows[0].sheet_id, turn.today
+        ).sheet
         head = office_name(Office.HEAD, turn.seat.cluster_kind, turn.t)
         usual = turn.t("By decision of the %(head)s", head=head).unescape()
         return replace(command, text=(not rows[1:] and sheet.time_asked_why) or usual)
@@ -160,7 +162,9 @@ class MoveDeadline(_OfPeriod):
     def complete(self, facts: Facts, command: Command) -> Command:
         start = max(facts.turn.now, _get_period(facts, command).due_at)
         if command.text:
-            remark = facts.turn.t("The notice has a fixed text, without “%(words)s”.", words=command.text)
+            remark = facts.turn.t(
+                "The notice has a fixed text, without “%(words)s”.", words=command.text
+            )
             command = replace(command, text="").remark(remark)
         return _count_days(super().complete(facts, command), start)
 
@@ -191,7 +195,9 @@ class AskTime(_OfPeriod):
 
     def complete(self, facts: Facts, command: Command) -> Command:
         turn, command = facts.turn, super().complete(facts, command)
-        return _count_days(command, max(turn.now, facts.status.due_at if facts.status else turn.now))
+        return _count_days(
+            command, max(turn.now, facts.status.due_at if facts.status else turn.now)
+        )
 
     def propose(self, facts: Facts, command: Command) -> Proposal:
         lines = (
@@ -229,7 +235,9 @@ class Remind(_OfPeriod):
 
     def propose(self, facts: Facts, command: Command) -> Proposal:
         t, count = facts.turn.t, len(command.units)
-        title = t.n("Remind %(count)s unit to hand in?", "Remind %(count)s units to hand in?", count)
+        title = t.n(
+            "Remind %(count)s unit to hand in?", "Remind %(count)s units to hand in?", count
+        )
         lines = (name_units(facts, command.units), _name_period(facts, command))
         return Proposal(title, lines, self.name(facts))
 
@@ -308,7 +316,9 @@ class Object(_OfPeriod):
         item = facts.get_item(command.item)
         lines = (
             item and bold(f"{item.code} {facts.turn.t.pick(item.name_vi, item.name_en)}"),
-            Markup("{} · {}").format(name_units(facts, command.units), _name_period(facts, command)),
+            Markup("{} · {}").format(
+                name_units(facts, command.units), _name_period(facts, command)
+            ),
             command.text and quote(command.text),
         )
         return Proposal(facts.turn.t("Object to these points?"), lines, self.name(facts))

@@ -39,7 +39,9 @@ _EVENING, _MORNING = range(17, 24), range(4, 10)
 
 def is_quiet_span(quiet_from: int, quiet_to: int) -> bool:
     """Say whether these can be quiet hours: none, or from an evening to the next morning."""
-    return (quiet_from, quiet_to) in QUIET_HOURS or (quiet_from in _EVENING and quiet_to in _MORNING)
+    return (quiet_from, quiet_to) in QUIET_HOURS or (
+        quiet_from in _EVENING and quiet_to in _MORNING
+    )
 
 
 def local_moment(day: Any, hour: int, zone: ZoneInfo) -> datetime:

@@ -1,0 +1,169 @@
+"""Judge the chat's reply to a labelled phrase, for `measure.py`.
+
+right: every label is served, with every slot. offered: the bot asked back, and a button leads
+there. lost: it said that it did not understand, or could not use a slot. wrong: it confidently did
+something else. stored: data changed that should not have, or the wrong value was saved.
+"""
+
+import re
+from dataclasses import dataclass
+from datetime import date, timedelta
+from decimal import Decimal
+
+from markupsafe import Markup
+
+from models.scoring.queries.board import table_for
+from models.shared.post import Card
+from models.shared.text import fold
+
+VERDICTS = ("right", "offered", "lost", "wrong", "stored")
+RULE = r"ask\.rule"
+ROUTES = {
+    "start": r"sheet\.(show|item)",
+    "progress": r"ask\.answer:(missing|status)",
+    "edit": r"sheet\.(item|show)",
+    "skip": r"sheet\.(item|show|check)",
+    "attach": r"evidence\.show|ask\.answer:evidence|sheetfiles",
+    "evidence_list": r"ask\.answer:proven|evidence\.show",
+    "submit": r"sheet\.check",
+    "withdraw": r"sheet\.recall",
+    "deadline": r"ask\.answer:(deadline|lateness|reporting|objecting|turnout)",
+    "todo": r"reminders\.mine",
+    "score": r"ask\.answer:(points|unit)",
+    "ranking": r"ranking\.show|ask\.answer:(leaders|points|unit)",
+    "object": r"ask\.command:object|ranking\.unit",
+    "meeting": r"ask\.answer:meeting|invited\.show",
+    "attend": r"ask\.command:attend",
+    "excuse": r"ask\.command:(excuse|substitute)",
+    "substitute": r"ask\.command:substitute",
+    "vote": r"ballot\.",
+    "vote_result": r"results\.",
+    "quiet": r"ask\.command:quiet|settings\.quiet",
+    "export": r"sheet\.downloads|workbook\.|ranking\.show|menu\.papers|meeting\.show|results\.",
+    "contacts": r"ask\.answer:(contacts|offices)|ask\.head|people\.",
+    "help": r"help\.show",
+    "who_submitted": r"ask\.answer:(late|status|unit)\b|board\.show",
+    "extend": r"ask\.command:(extend|move|asktime)",
+    "remind": r"ask\.command:(remind|voters|invited)",
+    "return": r"ask\.command:return",
+    "announce": r"ask\.command:announce|announce\.(new|preview)",
+    "call_meeting": r"ask\.command:call|meeting\.new",
+    "open_vote": r"quick\.new",
+    "attendance": r"meeting\.answers|ask\.answer:replies",
+    "rule_late": rf"ask\.answer:lateness|{RULE}",
+    "why_changed": rf"explaining\.|{RULE}",
+}
+"""The screens that serve each label; other labels that begin with `rule_`, and `what_if`: RULE."""
+PHRASES = {
+    "progress": "Chưa chấm|đã chấm",
+    "deadline": "Hạn nộp",
+    "score": r"\d điểm",
+    "ranking": "Xếp thứ",
+    "meeting": "08:00",
+    "who_submitted": "chưa nộp|đã nộp",
+    "rule_late": "nộp muộn|Nộp muộn",
+    "rule_item": "tối đa|Tối đa",
+    "rule_evidence": "inh chứng",
+}
+"""What shows an answer that stands above another screen, or beside a second answer."""
+REMARKS = ("smalltalk", "aside", "pause")
+ASKS_BACK = "cần việc nào"
+ADMITS = "chưa hiểu|⚠️|Không tìm thấy|chưa áp dụng|chưa lưu|Hiện không"
+PERIOD_NAMES = {"SK6": "so ket", "TK": "tong ket"}
+DUE = date(2026, 11, 16)
+
+
+@dataclass
+class Reply:
+    card: Card
+    buttons: list
+    stored: bool
+    answers: dict
+
+    @property
+    def text(self):
+        return Markup(self.card.screen["text"]).striptags()  # noqa: S704
+
+    @property
+    def routes(self):
+        return " ".join(button.get("to", "") for button in self.buttons)
+
+    def __str__(self):
+        return f"{self.card.route} | {self.text[:230]} | {self.answers or self.routes[:70]}"
+
+
+def judge(phrase, reply, cluster):
+    wanted = phrase["want"]
+    if wanted == ["answer"]:
+        return judge_answer(phrase, reply, cluster)
+    if reply.stored:
+        return "stored"
+    if all(is_served(label, phrase, reply) for label in wanted):
+        if has_slots(phrase, reply, cluster):
+            return "right"
+        return "lost" if re.search(ADMITS, reply.text) or reply.card.asks else "wrong"
+    if ASKS_BACK in reply.text:
+        is_offered = any(re.search(ROUTES.get(label, RULE), reply.routes) for label in wanted)
+        return "offered" if is_offered else "lost"
+    return "lost" if re.search(ADMITS, reply.text) else "wrong"
+
+
+def is_served(label, phrase, reply):
+    card, route = reply.card, ROUTES.get(label, RULE)
+    if label in REMARKS:  # the screen stays, or the reply is only a word or a way home
+        stays = "item" in phrase or "before" in phrase
+        is_harmless = stays or card.route in ("help.show", "ask.offer", "home.show")
+        return is_harmless and ASKS_BACK not in reply.text
+    if re.match(route, card.route):
+        return label != "skip" or phrase.get("item", "?") not in reply.text
+    if ASKS_BACK in reply.text:
+        return False
+    has_own_button = re.search("bên dưới|hai việc", reply.text) and re.search(route, reply.routes)
+    if len(phrase["want"]) == 1 and "item" not in phrase:
+        return bool(has_own_button)
+    is_next = label == phrase["want"][-1] and "Việc tiếp theo" in reply.text
+    return bool(has_own_button or is_next or re.search(PHRASES.get(label, "(?!)"), reply.text))
+
+
+def has_slots(phrase, reply, cluster):
+    slots, shown = phrase["slots"], fold(reply.text)
+    wanted = [
+        " ".join(fold(unit).removeprefix("cuc ").split()[:2]) for unit in slots.get("units", ())
+    ]
+    if "date" in slots and phrase["want"][0] in ("extend", "call_meeting", "return"):
+        wanted.append(f"{date.fromisoformat(slots['date']):%d/%m}")
+    if "number" in slots and phrase["want"][0] == "extend":
+        wanted.append(f"{DUE + timedelta(days=slots['number']):%d/%m}")
+    wanted += [slots[name].removeprefix("0") for name in ("time", "time_end") if name in slots]
+    if "period" in slots and not reply.card.route.startswith(("sheet.", "ask.rule", "ask.offer")):
+        is_about_period = {"score", "ranking", "deadline", "who_submitted"} & set(phrase["want"])
+        wanted += [PERIOD_NAMES[slots["period"]]] if is_about_period else []
+    words = re.findall(r"\w+", fold(slots.get("text", "")))
+    has_text = sum(word in shown for word in words) >= len(words) * 0.7
+    code = slots.get("item") if "item" not in phrase else None
+    has_item = (
+        not code or code in reply.text or f":{cluster.numbers.get(code)} " in f"{reply.routes} "
+    )
+    return has_text and has_item and all(part in shown for part in wanted)
+
+
+def judge_answer(phrase, reply, cluster):
+    answer, value = reply.answers.get(phrase["item"]), phrase["slots"]["value"]
+    if not answer:
+        return "stored" if reply.answers else "lost"
+    if isinstance(value, str):
+        stage = cluster.stage
+        period = stage.period()
+        item = stage.do(lambda session: table_for(session, period)).items[phrase["item"]]
+        names = re.findall(r"code='(\w+)'[^)]*?vi='([^']*)'", repr(item))
+        is_right = (answer.get("tier"), value) in names
+    elif isinstance(value, dict):
+        given = {code: count for code, count in answer.get("counts", {}).items() if count}
+        is_right = given == {code: count for code, count in value.items() if count}
+    else:
+        counted = sum(answer.get("counts", {}).values())
+        given = next(
+            (answer[key] for key in ("actual", "count", "points") if key in answer), counted
+        )
+        is_right = Decimal(given) == Decimal(str(value))
+    return "right" if is_right else "stored" if reply.stored else "lost"
