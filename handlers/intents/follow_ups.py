@@ -11,7 +11,8 @@ from handlers.intents.periods import PERIOD
 from handlers.intents.sentence import Sentence
 
 FILLERS = (
-    r"thì sao|thế nào|ra sao|đơn vị|thế|vậy|còn|thì|sao|bên|của|với|và|nữa|rồi|so|nhé|nhỉ|ạ|à|hả|cơ|ơi|em|anh|chị"
+    r"thì sao|thế nào|ra sao|đơn vị|thế|vậy|còn|thì|sao|bên|của|với|và|nữa|rồi|so|nhé|nhỉ|ạ|à"
+    r"|hả|cơ|ơi|em|anh|chị"
     r"|cháu|bạn|ừ|ờ|dạ|ok|hồi|kỳ|đợt|năm|cái|xem|cho|,|;|\?|what about|how about|and"
 )
 """Words that carry nothing in an elliptical sentence."""

@@ -99,9 +99,12 @@ def asks_for_facts(sentence: Sentence) -> bool:
     """Say whether a sentence asks who, when, where, how or why, or whether something is done."""
     return bool(
         sentence.find(
-            r"(?:khi|lúc|chừng|hôm|ngày|chỗ|thế|cách|mục|phòng|ở) nào|bao (?:giờ|nhiêu|lâu)|ở đâu|(?:làm|tại|vì|thì|ra) sao"
-            r"|^(?:\S+ ){0,1}(?<!nhắc )(?<!giục )(?<!hối )(?:ai|sao|đơn vị nào|bên nào)|(?:có|những|còn) ai(?! chưa)|(?:là|làm|những|cần|có) gì|mấy (?:giờ|điểm)"
-            r"|(?:chưa|sao|gì|ai|nào)(?: (?:ạ|vậy|nhỉ|thế|em|rồi|\?))*$|có (?:bị|phải|cần|sao|được (?!không))|^nếu(?! không có gì| được)"
+            r"(?:khi|lúc|chừng|hôm|ngày|chỗ|thế|cách|mục|phòng|ở) nào|bao (?:giờ|nhiêu|lâu)"
+            r"|ở đâu|(?:làm|tại|vì|thì|ra) sao"
+            r"|^(?:\S+ ){0,1}(?<!nhắc )(?<!giục )(?<!hối )(?:ai|sao|đơn vị nào|bên nào)"
+            r"|(?:có|những|còn) ai(?! chưa)|(?:là|làm|những|cần|có) gì|mấy (?:giờ|điểm)"
+            r"|(?:chưa|sao|gì|ai|nào)(?: (?:ạ|vậy|nhỉ|thế|em|rồi|\?))*$"
+            r"|có (?:bị|phải|cần|sao|được (?!không))|^nếu(?! không có gì| được)"
             r"|^(?:who|what|when|where|which|how|why)"
         )
     )
@@ -134,7 +137,8 @@ def is_order(sentence: Sentence) -> bool:
     """Say whether a clause asks for something in so many words."""
     return bool(
         sentence.find(
-            r"muốn|xin(?! cảm| trân| chào)|nhờ|phiền|đề nghị|giúp|hộ|liệt kê|cho (?:\S+ )?(?:xem|hỏi|biết|xin)"
+            r"muốn|xin(?! cảm| trân| chào)|nhờ|phiền|đề nghị|giúp|hộ|liệt kê"
+            r"|cho (?:\S+ )?(?:xem|hỏi|biết|xin)"
             r"|^(?:xem|mở|tải|in|xuất|nộp|gửi|sửa|nhắc|cho|kiểm tra)"
         )
     )
@@ -144,7 +148,8 @@ def asks_to_skip(text: str) -> bool:
     """Say whether a sentence asks to leave the item on screen for later."""
     return len(text) <= _LONGEST_SKIP and bool(
         Sentence.read(text).find(
-            r"bỏ qua|(?:qua|sang|chuyển|làm)(?: sang| qua)? (?:cái|mục|câu|tiêu chí|phần) (?:khác|sau|kế|tiếp)"
+            r"bỏ qua|(?:qua|sang|chuyển|làm)(?: sang| qua)? (?:cái|mục|câu|tiêu chí"
+            r"|phần) (?:khác|sau|kế|tiếp)"
             r"|(?:mục|cái|câu|chỗ) này(?: \S+){0,3} (?:sau|khoan|để (?:đó|đấy|trống|lại|mai))"
         )
     )

@@ -36,7 +36,8 @@ _DAYS = (
 )
 _HOURS = (
     r"(?:(?P<clock>[0-9]{1,2})[hg:](?P<past>[0-9]{2})?"
-    rf"|(?P<hour>{_NUMBER})(?: giờ(?: (?P<minute>[0-5][05])(?: phút)?(?! tháng))?|(?= rưỡi(?! [tp]))))"
+    rf"|(?P<hour>{_NUMBER})(?: giờ(?: (?P<minute>[0-5][05])(?: phút)?(?! tháng))?"
+    r"|(?= rưỡi(?! [tp]))))"
     r"(?P<half> rưỡi)?"
     r"(?: (?P<part>sáng|trưa|chiều|đêm|tối(?! (?:không|sẽ|muốn|bận))))?"
 )
@@ -113,7 +114,9 @@ def _word_date(match: re.Match[str], today: date) -> str:
         read_number(match["day"] or match["bare"] or match["number"]),
         fold(match["month"] or ""),
     )
-    is_next = match["month"] in ("sau", "tới", "toi") or (not month and day < today.day)
+    is_next = (month in ("sau", "toi") and match["month"] != "sáu") or (
+        not month and day < today.day
+    )
     number = today.month % 12 + 1 if is_next else today.month
     if month not in ("", "nay") and not is_next:
         number = read_number(month)
@@ -121,13 +124,13 @@ def _word_date(match: re.Match[str], today: date) -> str:
 
 
 def _count_days(match: re.Match[str]) -> int | None:
-    is_weeks = match["unit"].startswith(("tu", "week"))
+    is_weeks = fold(match["unit"]).startswith(("tu", "week"))
     return read_number(match["count"]) * (_WEEK_DAYS if is_weeks else 1) or None
 
 
 def _count_minutes(match: re.Match[str]) -> int:
     count = read_number(match["count"])
-    return count if match["unit"].startswith("ph") else count * 60 or 30
+    return count if fold(match["unit"]).startswith("ph") else count * 60 or 30
 
 
 def read_moment(
@@ -141,7 +144,8 @@ def read_moment(
     """
     days, said = sentence.list_values(DAY), sentence.list_values(HOUR)
     found = sentence.find(
-        rf"(?P<part>{_PART}) (?:{DAY}|{HOUR})|{DAY} (?:buổi |vào buổi )?(?P<after>sáng|chiều)|buổi (?P<alone>{_PART})"
+        rf"(?P<part>{_PART}) (?:{DAY}|{HOUR})|{DAY} (?:buổi |vào buổi )?(?P<after>sáng|chiều)"
+        rf"|buổi (?P<alone>{_PART})"
     )
     part = fold(found["part"] or found["after"] or found["alone"]) if found else ""
     if found and found["part"] == "toi":  # also “tới”, until

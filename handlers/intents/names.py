@@ -37,8 +37,11 @@ _ORDINARY = (
 )
 """Phrases that begin like a unit's name, and are none."""
 _OTHER_BODY = (
-    r"(?:sở|chi cục|cục|công an|tòa án|bưu điện|điện lực|viện kiểm)(?! nào| gì| đó| này| mình| tôi| em| ta)"
-    r"(?: (?!nộp|đã|chưa|đến|tới|thêm|được|và|với|thì|có|xếp|đứng|gửi|bao|mấy|sao|vì|x)[^\W\d]+){1,4}"
+    r"(?:sở|chi cục|cục|công an|tòa án|bưu điện|điện lực|viện kiểm)(?! nào| vừa| mới| gì| đó"
+    r"| này| mình"
+    r"| tôi| em| ta)"
+    r"(?: (?!nộp|đã|chưa|đến|tới|thêm|được|và|với|thì|có|xếp|đứng|gửi|bao|mấy|sao|vì"
+    r"|x)[^\W\d]+){1,4}"
 )
 LONGEST_NAME = 12
 SHORTEST_INITIALS = 3

@@ -31,7 +31,7 @@ def mark_periods(sentence: Sentence, today: date) -> Sentence:
 
 def _read_period(match: re.Match[str], today: date) -> tuple[int, str]:
     if match["quarter"]:
-        return 0, f"Q{read_number(_QUARTERS.get(match['quarter'], match['quarter']))}"
+        return 0, f"Q{read_number(_QUARTERS.get(match['quarter'].lower(), match['quarter']))}"
     if match["month"] or match["year"]:
         return int(match["year"] or 0), f"T{match['month']}" if match["month"] else ""
     return {

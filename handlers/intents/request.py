@@ -28,8 +28,24 @@ BY_TITLE = 0.6
 """The score of an item whose title holds the whole request."""
 BY_CUE = 0.7
 """The score of a request that is recognised by its cue, or as a command."""
-AS_EXAMPLE = 0.8
-"""From this score on, a sentence is so like an example that no cue overrules it."""
+OVER_CUE, AS_EXAMPLE = 0.55, 0.8
+"""The scores from which likeness overrules a cue for another intent, and for a kindred one."""
+_KINDRED = (
+    {
+        "unit",
+        "points",
+        "status",
+        "missing",
+        "late",
+        "leaders",
+        "ranking",
+        "download_table",
+        "periods",
+    },
+    {"deadline", "objection_deadline", "report_deadline", "lateness", "reports", "criteria"},
+    {"item", "correct", "evidence", "evidence_sent", "score"},
+    {"meetings", "next_meeting", "attend", "replies"},
+)
 _INTENT_OF_VERB = {
     Verb.EXTEND: "more_time",
     Verb.MOVE_DEADLINE: "more_time",
@@ -122,7 +138,7 @@ def read_request(facts: Facts, sentence: Sentence, last: Exchange) -> Request:
     if grammar.is_refusal(words) and "dừng" not in text.lower() and not grammar.is_refusal(example):
         return Request(score, is_refusal=True)
     is_clear = _is_clear(matches) and (not grammar.is_negated(words) or grammar.is_negated(example))
-    if cued and score < AS_EXAMPLE:
+    if cued and not (is_clear and _overrules(matches[0], cued, score)):
         matches, is_clear = [Match(cued, max(score, BY_CUE), ())], True
     if not matches:
         return Request(text=text)
@@ -132,9 +148,15 @@ def read_request(facts: Facts, sentence: Sentence, last: Exchange) -> Request:
         request,
         is_question=is_question,
         unused=_list_unused(facts, sentence, request),
-        strangers=tuple(sentence.list_values(names.STRANGER)),
+        strangers=_list_strangers(facts, sentence, request),
         text=text,
     )
+
+
+def _overrules(best: Match, cued: str, score: float) -> bool:
+    """Say whether the likeness to an example counts more than a cue for another intent."""
+    is_refined = any({best.intent, cued} <= kin for kin in _KINDRED)
+    return score >= (AS_EXAMPLE if is_refined else OVER_CUE)
 
 
 def _is_clear(matches: list[Match]) -> bool:
@@ -215,9 +237,18 @@ def _offer(facts: Facts, matches: list[Match], *, is_clear: bool) -> Request:
     )
 
 
+def _list_strangers(facts: Facts, sentence: Sentence, request: Request) -> tuple[str, ...]:
+    """List the bodies outside the cluster, if the request can only be about members."""
+    strangers = sentence.list_values(names.STRANGER)
+    is_of_members = not _OF_UNITS.isdisjoint(request.intents)
+    return tuple(strangers) if strangers and is_of_members and not facts.votes else ()
+
+
 def _list_unused(facts: Facts, sentence: Sentence, request: Request) -> tuple[str, ...]:
     """List the slots that were said and that the screen to be opened does not take."""
-    if not request.is_sure:
+    names_something = any(token.value is not None for token in sentence.tokens)
+    # While a vote is open, a name may be somebody's choice, which is never repeated.
+    if not request.is_sure or not names_something or facts.votes:
         return ()
     targets = load_intents()[request.intents[0]].targets
     target = next(option for option in targets if not facts.find_lack(option))

@@ -1,7 +1,7 @@
 """A typed sentence as normalised words that remember where they stand in the text.
 
 Patterns are written in Vietnamese with diacritics. A letter in a pattern also matches the bare
-letter, so “họ” finds `họ` and `ho`, but not `hộ`.
+letter, so “ảnh” finds `ảnh`, and `anh` unless the rest of the text has its diacritics.
 """
 
 import re
@@ -61,8 +61,16 @@ class Token(NamedTuple):
 @cache
 def compile_pattern(pattern: str) -> re.Pattern[str]:
     """Compile a pattern that matches whole words, with or without their diacritics."""
-    lenient = re.sub(r"[^\x00-\x7f]", lambda letter: f"[{letter[0]}{fold(letter[0])}]", pattern)
-    return re.compile(rf"(?<!\S)(?:{lenient})(?!\S)")
+    lenient = re.sub(
+        r"[^\x00-\x7f]", lambda letter: f"(?-i:[{letter[0]}{fold(letter[0])}])", pattern
+    )
+    return re.compile(rf"(?<!\S)(?:{lenient})(?!\S)", re.IGNORECASE)
+
+
+def _has_diacritics(text: str) -> bool:
+    """Say whether most words have diacritics, so that a bare one is meant as it stands."""
+    words = [word for word in text.split() if word[0].isalpha()]
+    return 2 * sum(not word.isascii() for word in words) > len(words)
 
 
 @dataclass(frozen=True)
@@ -85,8 +93,14 @@ class Sentence:
 
     @cached_property
     def line(self) -> str:
-        """The words, separated by spaces."""
-        return " ".join(token.word for token in self.tokens)
+        """The words, separated by spaces; in capitals those that are meant without diacritics."""
+        is_exact = _has_diacritics(self.text)
+        return " ".join(
+            word.upper()
+            if is_exact and word.isascii() and self.text[start:end].lower() == word
+            else word
+            for word, start, end, _ in self.tokens
+        )
 
     @property
     def typed(self) -> str:
@@ -132,7 +146,8 @@ class Sentence:
 
     def list_values(self, word: str) -> list[Any]:
         """Return what the slots of one kind have read."""
-        return [token.value for token in self.tokens if token.word == word]
+        slots = (token for token in self.tokens if token.value is not None)
+        return [token.value for token in slots if token.word == word]
 
     def list_typed(self, *words: str) -> list[str]:
         """Return the slots of these kinds as they were typed."""

@@ -10,8 +10,10 @@ from handlers.intents.sentence import Sentence
 THEM = "xthem"
 """The word that stands for units which were spoken of before: “họ”, “hai bên đó”."""
 _THEM = (
-    r"(?:(?:cả |mấy |các |những |chúng |hai |ba |bốn |[2-9] )*(?:đơn vị|bên|ông|anh|chỗ|nơi|cục|sở|đứa)"
-    r" (?:đó|đấy|ấy|này|kia|trên|còn lại))|(?<!giúp )họ(?! tên)|chúng nó|người ta|cả (?:hai|2)(?: bên| đơn vị)?|them"
+    r"(?:(?:cả |mấy |các |những |chúng |hai |ba |bốn |[2-9] )*(?:đơn vị|bên|ông|anh|chỗ|nơi|cục"
+    r"|sở|đứa)"
+    r" (?:đó|đấy|ấy|này|kia|trên|còn lại))|(?<!giúp )họ(?! tên)|chúng nó|người ta|cả (?:hai"
+    r"|2)(?: bên| đơn vị)?|them"
     r"(?! \S)"
 )
 

@@ -22,22 +22,34 @@ class Remark(StrEnum):
 
 _PATTERNS = {
     Remark.LATER: (
-        rf"^(?:(?:thôi|ừ|à|ờ|vậy|thế|ok|,|{_ME}) )*(?:để (?:xday|lát|chút|tí|sau|hôm|khi|lúc|chiều|tối|đó|đấy|xvague|(?:(?:{_ME}) )?(?:hỏi|xem|tìm|kiểm tra|tính|nghĩ|coi|tra|lục|gọi))"
+        rf"^(?:(?:thôi|ừ|à|ờ|vậy|thế|ok|,|{_ME}) )*(?:để (?:xday|lát|chút|tí|sau|hôm|khi|lúc"
+        rf"|chiều|tối|đó|đấy|xvague|(?:(?:{_ME}) )?(?:hỏi|xem|tìm|kiểm tra|tính|nghĩ|coi|tra|lục"
+        r"|gọi))"
         rf"|(?:chờ|đợi)(?: (?:{_ME}))? (?:(?:một |1 )?(?:chút|tí|tý|lát|xíu|tẹo)|đã|xminutes)"
         r"|(?:khoan|từ từ|hượm|gượm|lát|tí|chút|xíu)(?! nộp| nhắc))"
-        rf"|(?:xday|lát(?: nữa)?|tí(?: nữa)?|chiều|tối|hôm khác) (?:(?:{_ME}) )?(?:làm|tính)(?: tiếp| sau)?(?: \S+)?$"
-        rf"|(?:{_ME}) (?:đang bận|bận (?:chút|tí|rồi)|đi (?:ăn|đón|họp đã|ra)|chưa (?:soạn|có số|rõ|biết|nhớ|chắc)|không (?:nhớ|rõ|chắc))"
-        r"|(?:tạm )?(?:nghỉ|dừng|ngưng) (?:tay|đã|chút|tí|ở đây|tại đây)|hỏi lại|nghe điện thoại|có khách"
+        rf"|(?:xday|lát(?: nữa)?|tí(?: nữa)?|chiều|tối|hôm khác) (?:(?:{_ME}) )?(?:làm"
+        r"|tính)(?: tiếp| sau)?(?: \S+)?$"
+        rf"|(?:{_ME}) (?:đang bận|bận (?:chút|tí|rồi)|đi (?:ăn|đón|họp đã|ra)|chưa (?:soạn|có số"
+        r"|rõ|biết|nhớ|chắc)|không (?:nhớ|rõ|chắc))"
+        r"|(?:tạm )?(?:nghỉ|dừng|ngưng) (?:tay|đã|chút|tí|ở đây|tại đây)|hỏi lại"
+        r"|nghe điện thoại|có khách"
     ),
-    Remark.THANKS: r"(?:cảm|cám) ơn|thanks?|tks|(?:giỏi|tốt|hay|tiện|nhanh|tuyệt) (?:quá|lắm|thật|ghê|vời)|vất vả",
+    Remark.THANKS: (
+        r"(?:cảm|cám) ơn|thanks?|tks|vất vả"
+        r"|(?:giỏi|tốt|hay|tiện|nhanh|tuyệt) (?:quá|lắm|thật|ghê|vời)"
+    ),
     Remark.NOTED: (
-        r"(?:biết|hiểu|rõ|nhớ|thấy|được|ok) rồi|ra (?:thế|vậy|là)|(?:thế|vậy) (?:à|hả|ư|thôi|thì thôi|cũng được)$"
-        r"|hỏi (?:cho biết|vậy|thế|chơi|thử)|^(?:ừ|ờ|à|ừm|ồ|haha|hihi)(?: \S+)?$|(?:gõ|nhắn|bấm) (?:nhầm|lộn)$"
+        r"(?:biết|hiểu|rõ|nhớ|thấy|được|ok) rồi|ra (?:thế|vậy|là)"
+        r"|(?:thế|vậy) (?:à|hả|ư|thôi|thì thôi|cũng được)$"
+        r"|hỏi (?:cho biết|vậy|thế|chơi|thử)|^(?:ừ|ờ|à|ừm|ồ|haha|hihi)(?: \S+)?$"
+        r"|(?:gõ|nhắn|bấm) (?:nhầm|lộn)$"
     ),
     Remark.GREETING: r"^(?:xin |kính |\S+ )?chào|^chúc|tạm biệt|hẹn gặp|khỏe không",
     Remark.CHAT: (
-        r"trời(?! ơi)|thời tiết|ăn (?:cơm|trưa|sáng|gì)|cà phê|(?:cốc|ấm|ly|chén|uống) (?:chè|trà|nước)|bóng đá|giá vàng"
-        r"|(?:mệt|chán|buồn ngủ|đói|nóng|lạnh|khó|rắc rối|dài|lâu|lag) (?:quá|thật|ghê|thế)|mấy tuổi|người hay máy"
+        r"trời(?! ơi)|thời tiết|ăn (?:cơm|trưa|sáng|gì)|cà phê"
+        r"|(?:cốc|ấm|ly|chén|uống) (?:chè|trà|nước)|bóng đá|giá vàng"
+        r"|(?:mệt|chán|buồn ngủ|đói|nóng|lạnh|khó|rắc rối|dài|lâu|lag) (?:quá|thật|ghê|thế)"
+        r"|mấy tuổi|người hay máy"
         r"|mạng (?:\S+ ){0,2}(?:chậm|yếu)|^(?!bot|em|anh|chị|bạn|cháu|ad|trời)\S+ ơi"
     ),
 }

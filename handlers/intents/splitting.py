@@ -13,10 +13,14 @@ from handlers.turn import Turn
 LONGEST_DICTATED = 3000
 """The most characters in a message that dictates an announcement."""
 _THEN = (
-    r"(?:(?:,|;|\?) )?(?:(?:và |rồi )?(?:đồng thời|tiện thể|nhân tiện|tiện đây|sẵn tiện|sau đó|ngoài ra)"
+    r"(?:(?:,|;|\?) )?(?:(?:và |rồi )?(?:đồng thời|tiện thể|nhân tiện|tiện đây|sẵn tiện|sau đó"
+    r"|ngoài ra)"
     r"|với (?:lại|cả)|xong(?: rồi| thì)?|rồi|và|với|mà|còn|tiện)|,|;|\?"
 )
-_PLAINLY_THEN = r"đồng thời|tiện thể|nhân tiện|sau đó|(?:rồi|và|xong) (?:nhắc|cho (?:tôi )?xem|xem|gia hạn|mở|mời họp)"
+_PLAINLY_THEN = (
+    r"đồng thời|tiện thể|nhân tiện|sau đó|(?:rồi|và|xong) (?:nhắc|cho (?:tôi )?xem|xem|gia hạn"
+    r"|mở|mời họp)"
+)
 _DICTATED = (Verb.ANNOUNCE, Verb.QUICK_VOTE)
 _SPLITS_TRIED, _WORDS_AT_LEAST = 5, 2
 _SAME_MATTER = ({"attend"}, {"points", "unit"}, {"hand_in", "score"}, {"item", "correct"}, {"help"})

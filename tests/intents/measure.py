@@ -39,7 +39,7 @@ from tests.year.meetings import Gathering
 MEMBER = "Ngân hàng"
 CHAT_TABLES = {"inbox", "card", "mark", "topic", "letter", "alarm", "lease", "ring"}
 LATER_SCENES = {"vote": 1, "vote_result": 2, "return": 3, "withdraw": 3, "object": 4}
-"""Labels that cannot be served while the sheets are being filled in, by the scene that they need."""
+"""The scenes of the labels that cannot be served while the sheets are being filled in."""
 
 
 def make_database(folder):

@@ -143,7 +143,7 @@ async def test_a_member_asks_for_time_but_gives_none(stage):
     await confirm(stage, phone)
 
     reason = stage.rows(Sheet, unit_id=CUSTOMS)[0].time_asked_why
-    assert reason == "đang quyết toán (xin đến 23:59 thứ Tư 25/11)"
+    assert reason == "Bên em đang quyết toán (xin đến 23:59 thứ Tư 25/11)"
     assert not list_extended(stage)
 
 

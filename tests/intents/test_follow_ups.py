@@ -11,7 +11,7 @@ from handlers.intents.splitting import read_message
 from models.scoring.tables import Entry
 from models.shared.post import Card
 from models.shared.refusals import Refusal
-from models.year.tables import Report
+from models.year.tables import UnitReport
 from tests.intents.turns import with_turn
 from tests.scoring.way import Way
 from tests.year.meetings import Gathering
@@ -40,12 +40,12 @@ async def test_a_question_arms_no_field_and_small_talk_is_not_a_report(stage):
     await phone.send("viết báo cáo tổng kết")
     await phone.send("Thu ngân sách vượt dự toán.")
 
-    assert not stage.rows(Report)
+    assert not stage.rows(UnitReport)
 
     await phone.tap("Dùng làm câu trả lời")
     await phone.send("ừ chị biết rồi")
 
-    assert [row.results for row in stage.rows(Report)] == ["Thu ngân sách vượt dự toán."]
+    assert [row.results for row in stage.rows(UnitReport)] == ["Thu ngân sách vượt dự toán."]
 
 
 @pytest.mark.by_page_too
@@ -96,9 +96,9 @@ async def test_two_questions_get_two_answers(stage):
 
 async def test_a_slot_that_a_screen_does_not_take_is_named(stage):
     phone = await at_home(stage)
-    await phone.send("xem bảng tiêu chí năm 2024")
+    await phone.send("xem nhật ký của cụm ngày 20/11")
 
-    assert "chưa áp dụng được “năm 2024”" in phone.card
+    assert "chưa áp dụng được “ngày 20/11”" in phone.card
 
 
 async def test_any_jumble_of_words_gets_a_reply_or_a_refusal(stage):
@@ -107,8 +107,10 @@ async def test_any_jumble_of_words_gets_a_reply_or_a_refusal(stage):
     chance = Random(5)  # noqa: S311 - the same jumbles each time
     phrases = [phrase for intent in load_intents().values() for phrase in intent.phrases]
     listed = (
-        "gia hạn cho|nhắc|trả lại|thông báo|mời họp|cử|đi thay|biểu quyết|đừng nhắn|khiếu nại|dời họp"
-        "|Hải quan|KBNN|họ|trừ|vì|:|,|?|và|rồi|tại|31/2|0/0|25h|18/11|thứ sáu|ngày 99|hai mươi tư giờ"
+        "gia hạn cho|nhắc|trả lại|thông báo|mời họp|cử|đi thay|biểu quyết|đừng nhắn|khiếu nại"
+        "|dời họp"
+        "|Hải quan|KBNN|họ|trừ|vì|:|,|?|và|rồi|tại|31/2|0/0|25h|18/11|thứ sáu|ngày 99"
+        "|hai mươi tư giờ"
         "|999 ngày|tháng 13|quý iv|năm 2025|mục 0|I.1.2|<b>|hay|\n|“|😀|ba mươi|tuần sau|từ 9-5"
     )
     pieces = listed.split("|")

@@ -21,7 +21,8 @@ from models.year.actions.announcement import checked_said
 from models.year.rules.meeting import PLACE_LIMIT, person_name
 
 _CORRECTING = (
-    r"à|không|nhầm|thôi|đổi|sửa|chuyển|lùi|thành|sang|lại|cho|đến|tới|hết|hạn|vào|lúc|là|thêm|cả|nữa|luôn|cũng"
+    r"à|không|nhầm|thôi|đổi|sửa|chuyển|lùi|thành|sang|lại|cho|đến|tới|hết|hạn|vào|lúc|là|thêm"
+    r"|cả|nữa|luôn|cũng"
     r"|như|bỏ|trừ|bớt|ra|chỉ|mỗi|sáng|chiều|buổi|đi|chứ|quên|nhắc|gia|tương tự|phải|mà"
 )
 _LONGEST_SLOT = 300

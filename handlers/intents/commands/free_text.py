@@ -12,37 +12,53 @@ from models.year.tables import MeetingKind
 
 _PERSON = "tôi|mình|em|anh|chị|cô|chú|cháu|bạn|bot|đồng chí"
 LEAD = (
-    rf"(?:(?:{_PERSON}|ơi|à|ừ|dạ|vâng|ok|chào|alo|này|thế|vậy|rồi|giờ|thì|nhờ|phiền|làm ơn|vui lòng|hãy"
+    rf"(?:(?:{_PERSON}|ơi|à|ừ|dạ|vâng|ok|chào|alo|này|thế|vậy|rồi|giờ|thì|nhờ|phiền|làm ơn"
+    r"|vui lòng|hãy"
     r"|giúp|hộ|cho|muốn|cần|xin|có thể|đề nghị|tiện|,|;) )*"
 )
 """Whatever may stand before the verb of a command."""
 EVERYBODY = (
-    r"(?:(?:tất cả|toàn bộ|toàn thể) )?(?:các|mọi) (?:đơn vị|bên|đồng chí)(?: thành viên| trong (?:cụm|khối))?"
+    r"(?:(?:tất cả|toàn bộ|toàn thể) )?(?:các|mọi) (?:đơn vị|bên|đồng chí)(?: thành viên"
+    r"| trong (?:cụm|khối))?"
     r"|mọi người|(?:cả|toàn) (?:cụm|khối|bộ)|tất cả|anh em|chung|everyone|everybody|all units"
 )
 MEETING = r"(?<!tổng )(?<!phối )(?<!trường )(?<!phù )họp|hội nghị"
 _COURTESY = (
-    rf"(?:(?:nhé|ạ|nhỉ|với|đi|luôn|giúp(?: (?:{_PERSON}))?|(?:có )?được không|(?:xin |{_PERSON} )?cảm ơn(?: \S+){{0,3}}"
+    rf"(?:(?:nhé|ạ|nhỉ|với|đi|luôn|giúp(?: (?:{_PERSON}))?|(?:có )?được không|(?:xin "
+    rf"|{_PERSON} )?cảm ơn(?: \S+){{0,3}}"
     rf"|(?:nhé|ạ) (?:{_PERSON})|,|;|:|\?)(?: |$))+$"
 )
 _FRAME_WORDS = (
     rf"{EVERYBODY}|{_PERSON}|{UNIT}|{THEM}|{STRANGER}|{ITEM}|{PERIOD}|{'|'.join(TIMES)}|{MEETING}"
-    r"|cụm trưởng|đơn vị|(?:chưa|chậm|trễ) nộp|tự chấm|thi đua|thời (?:hạn|gian)|làm ơn|vui lòng|có thể|đề nghị"
-    r"|cảm ơn|được không|tổng kết|thẩm định|kết quả|hồ sơ|báo cáo|hoàn thành|khẩn trương|bị trừ|sắp tới|thông cảm"
-    r"|cho|của|bên|và|với|về|đến|tới|sang|qua|hết|trước|trong|vào|lúc|từ|thêm|nữa|lại|hạn|chót|cuối|nộp|bài|bảng"
-    r"|điểm|sửa|gửi|ngày|hôm|sáng|chiều|trưa|xin|phép|muốn|cần|nhờ|phiền|hãy|giúp|hộ|nhé|ạ|ơi|dạ|vâng|à|đi|luôn"
-    r"|ngay|gấp|sớm|nhanh|lên|giờ|thì|là|thế|vậy|rồi|riêng|mấy|các|những|hai|cả|cái|một|lần|tiếng|chút|này|đó"
-    r"|chúng|cuộc|buổi|cụm|khối|được|để|chào|thôi|ừ|ok|mới|nào|ai|dùm|mong|kính|thưa|trừ|ngoại|lời|tin|dự|ở|\?"
+    r"|cụm trưởng|đơn vị|(?:chưa|chậm|trễ) nộp|tự chấm|thi đua|thời (?:hạn|gian)|làm ơn"
+    r"|vui lòng|có thể|đề nghị"
+    r"|cảm ơn|được không|tổng kết|thẩm định|kết quả|hồ sơ|báo cáo|hoàn thành|khẩn trương|bị trừ"
+    r"|sắp tới|thông cảm"
+    r"|cho|của|bên|và|với|về|đến|tới|sang|qua|hết|trước|trong|vào|lúc|từ|thêm|nữa|lại|hạn|chót"
+    r"|cuối|nộp|bài|bảng"
+    r"|điểm|sửa|gửi|ngày|hôm|sáng|chiều|trưa|xin|phép|muốn|cần|nhờ|phiền|hãy|giúp|hộ|nhé|ạ|ơi"
+    r"|dạ|vâng|à|đi|luôn"
+    r"|ngay|gấp|sớm|nhanh|lên|giờ|thì|là|thế|vậy|rồi|riêng|mấy|các|những|hai|cả|cái|một|lần"
+    r"|tiếng|chút|này|đó"
+    r"|chúng|cuộc|buổi|cụm|khối|được|để|chào|thôi|ừ|ok|mới|nào|ai|dùm|mong|kính|thưa|trừ|ngoại"
+    r"|lời|tin|dự|ở|\?"
 )
 """Words that belong to the wording of a command, and say nothing that must be passed on."""
-_BECAUSE = r"(?:với |kèm )?lý do(?: là| vì)?(?: :)?|(?:bởi|tại) vì|(?<!đơn )vì|(?<!hôm )(?<!lý )do|because|:"
+_BECAUSE = (
+    r"(?:với |kèm )?lý do(?: là| vì)?(?: :)?|(?:bởi|tại) vì|(?<!đơn )vì|(?<!hôm )(?<!lý )do"
+    r"|because|:"
+)
 _CONTENT_AT_LEAST = 2
 _HONORIFIC = "đồng chí|anh|chị|ông|bà|cô|chú|em|duoc"
 _POSITION = (
-    r"(?:phó |quyền )?(?:tổng )?(?:giám đốc|(?:chi )?cục (?:trưởng|phó)|chánh \S+ \S+|trưởng (?:phòng|ban)|chủ tịch)"
+    r"(?:phó |quyền )?(?:tổng )?(?:giám đốc|(?:chi )?cục (?:trưởng|phó)|chánh \S+ \S+"
+    r"|trưởng (?:phòng|ban)|chủ tịch)"
     r"|phó (?:phòng|ban|văn phòng)|chuyên viên|kế toán trưởng|pgd|pct|cvp"
 )
-_NOBODY = r"người(?: khác)?|cấp phó|cán bộ|đại diện|ai(?: đó)?|một|phó|của|tôi|mình|sẽ|là|cho|bên|đơn vị|,|:"
+_NOBODY = (
+    r"người(?: khác)?|cấp phó|cán bộ|đại diện|ai(?: đó)?|một|phó|của|tôi|mình|sẽ|là|cho|bên"
+    r"|đơn vị|,|:"
+)
 _KINDS = {
     MeetingKind.PREPARATORY: "trù bị",
     MeetingKind.MID_YEAR: "sơ kết",
@@ -105,7 +121,8 @@ def _separate_loose_words(clause: Sentence, trigger: str) -> tuple[Sentence, lis
 def find_message(sentence: Sentence, verb: str) -> tuple[Sentence, str] | None:
     """Split “thông báo cho cả cụm là …” into the address and the message; None without one."""
     address = (
-        rf"giúp(?: (?:{_PERSON}))?|cho|tới|đến|với|gửi|bên|và|{EVERYBODY}|{UNIT}|{THEM}|{STRANGER}|cụm(?= :| là)"
+        rf"giúp(?: (?:{_PERSON}))?|cho|tới|đến|với|gửi|bên|và|{EVERYBODY}|{UNIT}|{THEM}"
+        rf"|{STRANGER}|cụm(?= :| là)"
         r"|biết|khẩn|gấp|mới|nhé|(?:nội dung )?như sau|nội dung|,"
     )
     match = sentence.find(rf"^{LEAD}(?:{verb})(?: (?:{address}))*(?: là| rằng)?(?: :)?")
@@ -130,11 +147,14 @@ def _capitalise(text: str) -> str:
 def find_motion(sentence: Sentence) -> tuple[Sentence, str] | None:
     """Split “lấy ý kiến nhanh: …” into the command and the question, with options on own lines."""
     verb = (
-        rf"(?:(?:mở|tạo|tổ chức|làm|lập|lấy|cho(?: (?:{EVERYBODY}|cụm))?)(?: giúp(?: \S+)?)?(?: một| cái| cuộc| 1)* )"
-        r"(?:biểu quyết|bình chọn|bỏ phiếu|thăm dò|vote|poll)|biểu quyết|(?:lấy|xin|hỏi|thăm dò) ý kiến|thăm dò"
+        rf"(?:(?:mở|tạo|tổ chức|làm|lập|lấy|cho(?: (?:{EVERYBODY}|cụm))?)(?: giúp(?: \S+)?)?"
+        r"(?: một| cái| cuộc| 1)* )"
+        r"(?:biểu quyết|bình chọn|bỏ phiếu|thăm dò|vote|poll)|biểu quyết"
+        r"|(?:lấy|xin|hỏi|thăm dò) ý kiến|thăm dò"
     )
     terms = (
-        rf"nhanh|kín|công khai|giúp(?: (?:{_PERSON}))?|{EVERYBODY}|cụm|cho|(?:trong|thời gian|hạn)(?: vòng)?|{MINUTES}|{SPAN}"
+        rf"nhanh|kín|công khai|giúp(?: (?:{_PERSON}))?|{EVERYBODY}|cụm|cho"
+        rf"|(?:trong|thời gian|hạn)(?: vòng)?|{MINUTES}|{SPAN}"
         rf"|(?<=trong ){HOUR}|,|về|việc|xem|nội dung|câu hỏi|là|với|:"
     )
     match = sentence.find(rf"^{LEAD}(?:{verb})(?: (?:{terms}))*")
@@ -143,7 +163,8 @@ def find_motion(sentence: Sentence) -> tuple[Sentence, str] | None:
     stop = sentence.locate(match)[1]
     frame, question = sentence.cut(0, stop), sentence.cut(stop)
     if ending := question.find(
-        rf"(?:(?:,|;) )?(?:(?:trong|thời gian|hạn|mở)(?: vòng)? (?:{MINUTES}|{SPAN}|{HOUR})|(?:bỏ )?phiếu kín)(?: \S+){{0,4}}$"
+        rf"(?:(?:,|;) )?(?:(?:trong|thời gian|hạn|mở)(?: vòng)? (?:{MINUTES}|{SPAN}|{HOUR})"
+        rf"|(?:bỏ )?phiếu kín)(?: \S+){{0,4}}$"
     ):
         start = question.locate(ending)[0]
         frame = replace(frame, tokens=frame.tokens + question.tokens[start:])
@@ -160,7 +181,8 @@ def _list_options(question: Sentence) -> str:
     text = question.drop(r"(?:(?:nhé|ạ|,|;)(?: |$))+$").typed
     choice = question.drop(_COURTESY)
     match = choice.find(
-        rf"(?:(?:ở|tại|vào|chọn|đi|:) |(?=(?:sáng |chiều )?{DAY} ))(?P<options>(?:(?!ở |tại |: )\S+ ){{1,12}}(?:hay|hoặc) (?!không|chưa|thôi).+)"
+        rf"(?:(?:ở|tại|vào|chọn|đi|:) |(?=(?:sáng |chiều )?{DAY} ))(?P<options>(?:(?!ở |tại "
+        rf"|: )\S+ ){{1,12}}(?:hay|hoặc) (?!không|chưa|thôi).+)"
     )
     if match is None or "\n" in text:
         return text
@@ -175,10 +197,11 @@ def separate_place_and_topic(sentence: Sentence) -> tuple[Sentence, str, str]:
         "tại(?! liệu)|ở|địa điểm(?: họp)?(?: là| sang| về| :)*",
         "(?:để |về việc |về |nội dung(?: là| :)? |vì |(?=bàn ))",
     )
-    parts = []
+    rooms, parts = "hội trường|phòng họp|trực tuyến", []
     for pattern in (
-        rf"(?:{place}|(?=hội trường|phòng họp|trực tuyến)\b) ?(?P<words>(?:(?!(?:{stops}|để|về|bàn|nội dung|vì)(?!\S))\S+ ?)+)(?<! )",
-        rf"{topic}(?P<words>(?:(?!(?:{stops})(?!\S))\S+ ?)+)(?<! )",
+        rf"(?:(?:{place}) |(?={rooms}))"
+        rf"(?P<words>{_match_until(rf'{stops}|để|về|bàn|nội dung|vì')})",
+        rf"{topic}(?P<words>{_match_until(stops)})",
     ):
         match = sentence.find(pattern)
         parts.append(quote(sentence.extract(match, "words")) if match else "")
@@ -186,6 +209,12 @@ def separate_place_and_topic(sentence: Sentence) -> tuple[Sentence, str, str]:
             start, stop = sentence.locate(match)
             sentence = replace(sentence, tokens=sentence.tokens[:start] + sentence.tokens[stop:])
     return sentence, _capitalise(parts[0]), _capitalise(parts[1])
+
+
+def _match_until(stops: str) -> str:
+    """Return the pattern of a run of words that ends before one of `stops`."""
+    word = rf"(?!(?:{stops})(?!\S))\S+"
+    return f"{word}(?: {word})*"
 
 
 def find_meeting_kind(sentence: Sentence) -> str:
@@ -200,10 +229,10 @@ def find_substitute(sentence: Sentence) -> tuple[str, str] | None:
     sends = r"cử|ủy quyền(?: cho)?|phân công|giao(?: cho)?"
     for pattern in (
         rf"(?:người )?{goes} thay(?: \S+)? (?:là|:) (?P<who>.+)",
-        rf"(?:{sends}) (?P<who>.+?) (?:{goes}(?: thay)?(?! \S+ chấm)|thay(?: mặt)?)",
+        rf"(?:{sends}) (?!{goes})(?P<who>.+?)(?: ,)? (?:{goes}|thay)",
         rf".*(?:nhờ|để|cho) (?P<who>.+?) {goes} thay",
         rf"(?:^|(?<=, )|(?<=; ))(?P<who>(?:(?!không |bận |; )\S+ )+?){goes} thay",
-        rf"(?:^|(?<=, ))(?P<who>(?:{_HONORIFIC}|{_POSITION}) (?:\S+ )+?)(?:sẽ )?thay (?:mặt )?(?:tôi|mình)",
+        rf"(?P<who>(?:{_HONORIFIC}|{_POSITION}) (?:[^ ,;]+ )+?)(?:sẽ )?thay (?:mặt )?(?:tôi|mình)",
         rf"(?:cử|ủy quyền cho) (?P<who>(?:{_HONORIFIC}|{_POSITION}) .+)",
     ):
         if match := sentence.find(pattern):

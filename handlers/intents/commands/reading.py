@@ -25,37 +25,55 @@ _TIME = "|".join(TIMES)
 _WHO = rf"{UNIT}|{THEM}|{STRANGER}"
 _VOTE = "bỏ phiếu|biểu quyết|bầu|bình chọn|phiếu|vote"
 _MORE_TIME = (
-    r"gia hạn|(?:lùi|dời|nới|kéo dài|kéo|giãn|đổi|chuyển|hoãn|đẩy|lui|thêm|đặt lại)(?: \S+){0,2} hạn|khất"
-    rf"|thêm (?:thời gian|{SPAN}|{VAGUE}|mấy (?:ngày|hôm))|(?:xin|cho)(?: \S+){{0,5}} nộp (?:muộn|trễ|chậm|sau|bù)"
-    rf"|(?:cho|để) (?:bên )?(?:{_WHO})(?: \S+){{0,5}} (?:đến|tới|sang|qua)(?: hết| sáng| chiều)? (?:{_TIME})"
-    rf"|xin(?: \S+){{0,3}} (?:đến|tới|sang|vào)(?: hết)? (?:{DAY}|{VAGUE})|xin (?:lùi|hoãn|dời)|extend"
+    r"gia hạn|(?:lùi|dời|nới|kéo dài|kéo|giãn|đổi|chuyển|hoãn|đẩy|lui|thêm"
+    r"|đặt lại)(?: \S+){0,2} hạn|khất"
+    rf"|thêm (?:thời gian|{SPAN}|{VAGUE}|mấy (?:ngày|hôm))"
+    rf"|(?:xin|cho)(?: \S+){{0,5}} nộp (?:muộn|trễ|chậm|sau|bù)"
+    rf"|(?:cho|để) (?:bên )?(?:{_WHO})(?: \S+){{0,5}} (?:đến|tới|sang|qua)(?: hết| sáng"
+    rf"| chiều)? (?:{_TIME})"
+    rf"|xin(?: \S+){{0,3}} (?:đến|tới|sang|vào)(?: hết)? (?:{DAY}|{VAGUE})|xin (?:lùi|hoãn|dời)"
+    r"|extend"
 )
-_REMIND = r"nhắc(?: nhở)?|đôn đốc|đốc thúc|thúc giục|giục|hối(?: thúc)?(?= x| mấy| các| bên| giúp)|thúc(?<!kết thúc)|remind"
+_REMIND = (
+    r"nhắc(?: nhở)?|đôn đốc|đốc thúc|thúc giục|giục|hối(?: thúc)?(?= x| mấy| các| bên| giúp)"
+    r"|thúc(?<!kết thúc)(?<!chính thúc)(?<!hình thúc)|remind"
+)
 _RETURN = (
-    rf"trả(?! lời)(?: \S+){{0,2}} (?:lại|về|bài|bảng|hồ sơ|{_WHO})"
+    rf"(?<!kiểm )(?<!phúc )(?<!thẩm )trả(?! lời)(?: \S+){{0,2}} (?:lại|về|bài|bảng|hồ sơ|{_WHO})"
     rf"|(?:yêu cầu|bảo|cho|bắt|đề nghị) (?:bên )?(?:{_WHO}) (?:làm|chấm|sửa|nộp) lại"
 )
 _OBJECT = (
-    r"khiếu nại|phúc khảo|phúc tra|kiến nghị|phản đối|(?:không|chưa) (?:đồng ý|nhất trí|đồng tình|chịu|phục)"
-    rf"|(?:đề nghị|xin|nhờ|yêu cầu)(?: \S+){{0,2}} (?:xem(?: xét)?|chấm) lại|(?:có|nêu|gửi|xin) ý kiến(?= (?:về |với |ở )?(?:điểm|{ITEM}))"
-    rf"|(?:trừ|chấm)(?: \S+){{0,3}} (?:oan|sai|không đúng|chưa đúng|chưa thỏa đáng)|ý kiến (?:về )?{ITEM}"
+    r"khiếu nại|phúc khảo|phúc tra|kiến nghị|phản đối"
+    r"|(?:không|chưa) (?:đồng ý|nhất trí|đồng tình|chịu|phục)"
+    rf"|(?:đề nghị|xin|nhờ|yêu cầu)(?: \S+){{0,2}} (?:xem(?: xét)?|chấm) lại"
+    rf"|(?:có|nêu|gửi|xin) ý kiến(?= (?:về |với |ở )?(?:điểm|{ITEM}))"
+    rf"|(?:trừ|chấm)(?: \S+){{0,3}} (?:oan|sai|không đúng|chưa đúng|chưa thỏa đáng)"
+    rf"|ý kiến (?:về )?{ITEM}"
 )
 _ABSENT = (
-    r"(?:xin|báo)(?: phép)?(?: được| cho \S+)? (?:vắng|nghỉ)(?! hưu)(?: mặt)?|vắng (?:mặt|họp)|(?:tôi|mình|em|chị|anh|sẽ) vắng|cáo lỗi"
-    r"|không (?:thể )?(?:đi|dự|tham dự|đến|tới|về|có mặt)(?: dự)?(?: họp| hội nghị| cuộc họp)?(?: \S+){0,3} được"
-    r"|không (?:thể )?(?:đi |đến |tham )?(?:dự|họp)|không tham gia (?:được )?(?:họp|hội nghị|cuộc họp)"
+    r"(?:xin|báo)(?: phép)?(?: được| cho \S+)? (?:vắng|nghỉ)(?! hưu)(?: mặt)?|vắng (?:mặt|họp)"
+    r"|(?:tôi|mình|em|chị|anh|sẽ) vắng|cáo lỗi"
+    r"|không (?:thể )?(?:đi|dự|tham dự|đến|tới|về|có mặt)(?: dự)?(?: họp| hội nghị| cuộc họp)?"
+    r"(?: \S+){0,3} được"
+    r"|không (?:thể )?(?:đi |đến |tham )?(?:dự|họp)|không tham gia (?:được )?(?:họp|hội nghị"
+    r"|cuộc họp)"
 )
 _ATTEND = (
     r"xác nhận(?: \S+){0,3} (?:dự|tham dự|đi họp|có mặt)|(?:sẽ|có|vẫn) (?:đi |đến |tham )?dự"
-    r"|sẽ(?: \S+){0,2} (?:có mặt|đi họp|về họp|đến họp)|(?:đi|về|dự) họp (?:chứ|chớ)|(?:có|vẫn) đi họp|(?:tôi|mình|em|chị|anh) (?:đi họp|dự họp|tham dự|dự được|đi được)"
+    r"|sẽ(?: \S+){0,2} (?:có mặt|đi họp|về họp|đến họp)|(?:đi|về|dự) họp (?:chứ|chớ)"
+    r"|(?:có|vẫn) đi họp|(?:tôi|mình|em|chị|anh) (?:đi họp|dự họp|tham dự|dự được|đi được)"
 )
 _CALL = (
     rf"(?:mời|triệu tập|tổ chức|(?:lên|đặt|xếp|tạo) lịch|tạo|hẹn)(?: \S+){{0,6}}? (?:{MEETING})"
     rf"|^{LEAD}(?:(?:{_TIME}|sáng|chiều|cụm|cả) )*họp"
 )
-_SHIFT = rf"(?:dời|lùi|hoãn|đổi|chuyển)(?: \S+){{0,3}} (?:{MEETING})|(?:{MEETING})(?: \S+){{0,2}} (?:dời|lùi|chuyển|đổi) (?:sang|đến|qua|về)"
+_SHIFT = (
+    rf"(?:dời|lùi|hoãn|đổi|chuyển)(?: \S+){{0,3}} (?:{MEETING})"
+    rf"|(?:{MEETING})(?: \S+){{0,2}} (?:dời|lùi|chuyển|đổi) (?:sang|đến|qua|về)"
+)
 _QUIET = (
-    r"(?:đừng|không|chớ|khỏi|ngừng|tắt|miễn)(?: \S+){0,2} (?:nhắn|nhắc|báo|phiền|gửi tin|nhận tin|chuông)"
+    r"(?:đừng|không|chớ|khỏi|ngừng|tắt|miễn)(?: \S+){0,2} (?:nhắn|nhắc|báo|phiền|gửi tin"
+    r"|nhận tin|chuông)"
     r"|yên lặng|im lặng|yên tĩnh|giờ nghỉ|chỉ (?:nhắn|nhắc|gửi|báo)"
 )
 _NOON = 12
@@ -153,8 +171,14 @@ def _read_return(facts: Facts, sentence: Sentence, last: Exchange) -> Command | 
 
 
 def _read_reminder(facts: Facts, sentence: Sentence, last: Exchange) -> Command | None:
-    urge = rf"{_REMIND}|^{LEAD}(?:nhắn|bảo|kêu|báo|gọi)(?= (?:cho )?(?:bên )?(?:{_WHO}|{EVERYBODY}|mấy)(?: \S+){{0,3}} nộp)"
-    other = r"(?:lịch|mốc|tự|bị|được|lần|tin|tần suất|dừng|đặt|bớt|nhận) nhắc|nhắc (?:tôi|mình|em|chị|anh|việc|trước|nhiều|tự động|hoài|mãi)"
+    urge = (
+        rf"{_REMIND}|^{LEAD}(?:nhắn|bảo|kêu|báo|gọi)(?= (?:cho )?(?:bên )?(?:{_WHO}|{EVERYBODY}"
+        rf"|mấy)(?: \S+){{0,3}} nộp)"
+    )
+    other = (
+        r"(?:lịch|mốc|tự|bị|được|lần|tin|tần suất|dừng|đặt|bớt|nhận) nhắc"
+        r"|nhắc (?:tôi|mình|em|chị|anh|việc|trước|nhiều|tự động|hoài|mãi)"
+    )
     if not sentence.find(urge) or sentence.find(other):
         return None
     frame, words = separate_reason(sentence, urge)
@@ -166,6 +190,11 @@ def _read_reminder(facts: Facts, sentence: Sentence, last: Exchange) -> Command 
         return fill_units(facts, Command(Verb.REMIND_INVITED), named, last)
     if sentence.find("báo cáo(?! tự)|giao ước|đăng ký|góp ý"):
         return None
+    is_of_sheets = (
+        is_of_sheets
+        or sentence.find("chưa|chậm|trễ|late|handed|behind")
+        or not sentence.find(rf"{_WHO}|{EVERYBODY}")
+    )
     if words and not is_of_sheets and (told := free_text.find_message(sentence, _REMIND)):
         return fill_units(facts, Command(Verb.ANNOUNCE, text=told[1]), told[0], last)
     command = fill_units(facts, Command(Verb.REMIND), named, last)
@@ -188,13 +217,15 @@ def _read_objection(facts: Facts, sentence: Sentence, last: Exchange) -> Command
     command = fill_units(facts, Command(Verb.OBJECT, text=reason, item=item), frame, last)
     if codes and not item:
         return command.remark(facts.turn.t("I did not find that item in the criteria table."))
-    return command if item or reason or facts.look_up("review") else None
+    # While a vote is open, “tôi không đồng ý …” may be somebody's choice.
+    return command if item or (not facts.votes and (reason or facts.look_up("review"))) else None
 
 
 def _read_announcement(facts: Facts, sentence: Sentence, last: Exchange) -> Command | None:
     verb = (
         r"(?:(?:gửi|đăng|ra|soạn|phát|tạo|viết)(?: giúp(?: \S+)?)?(?: một| cái| 1)? )?thông báo"
-        rf"|(?:nhắn(?: tin)?|báo(?: tin)?|gửi(?: tin(?: nhắn)?)?|phổ biến|nói)(?=(?: giúp(?: \S+)?)?(?: cho| tới| đến| với)? (?:{EVERYBODY}|{_WHO}))"
+        r"|(?:nhắn(?: tin)?|báo(?: tin)?|gửi(?: tin(?: nhắn)?)?|phổ biến|nói)(?=(?: giúp"
+        rf"(?: \S+)?)?(?: cho| tới| đến| với)? (?:{EVERYBODY}|{_WHO}))"
         r"|announce"
     )
     told = free_text.find_message(sentence, verb)
@@ -254,7 +285,9 @@ def _read_absence(facts: Facts, sentence: Sentence, _last: Exchange) -> Command 
     if sentence.find(_ABSENT):
         frame, reason = separate_reason(sentence, _ABSENT)
         return _check_meeting_day(facts, Command(Verb.EXCUSE, text=reason), frame)
-    is_coming = sentence.find(_ATTEND) and not sentence.find("chưa|không|nhắc")
+    is_coming = sentence.find(_ATTEND) and not sentence.find(
+        rf"chưa|không|nhắc|(?:mấy|bao nhiêu|những) (?:đơn vị|người)|{UNIT}"
+    )
     return _check_meeting_day(facts, Command(Verb.ATTEND), sentence) if is_coming else None
 
 
