@@ -166,7 +166,8 @@ def _open_screen(turn: Turn, event: Event, card: Card, found: str | Opening) -> 
             screen = keep_way_back(
                 turn, render_reply(sentence, [found.link], turn.t, route="ask.offer")
             )
-        screen = mark_as_guessed(screen.with_notice(found.notice) if found.notice else screen)
+        screen = screen.with_notice(found.notice) if found.notice else screen
+        screen = screen if found.is_explicit else mark_as_guessed(screen)
     return Result(screen, below=True)
 
 

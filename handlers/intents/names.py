@@ -36,12 +36,13 @@ _ORDINARY = (
     r"|quản lý (?:người|tài|đại|đơn)|kế hoạch (?:năm|công|hoạt|của|thi|dự)|thuê)"
 )
 """Phrases that begin like a unit's name, and are none."""
+_AFTER_NAME = (
+    "nộp|đã|chưa|đến|tới|thêm|được|và|với|thì|có|xếp|đứng|gửi|bao|mấy|sao|vì|đi|họp|làm|sẽ|cũng|nhé"
+)
 _OTHER_BODY = (
-    r"(?:sở|chi cục|cục|công an|tòa án|bưu điện|điện lực|viện kiểm)(?! nào| vừa| mới| gì| đó"
-    r"| này| mình"
-    r"| tôi| em| ta)"
-    r"(?: (?!nộp|đã|chưa|đến|tới|thêm|được|và|với|thì|có|xếp|đứng|gửi|bao|mấy|sao|vì"
-    r"|x)[^\W\d]+){1,4}"
+    r"(?:sở|chi cục|cục|công an|tòa án|bưu điện|điện lực|viện kiểm)"
+    r"(?! (?:trưởng|phó|nào|vừa|mới|gì|đó|này|mình|tôi|em|ta)(?!\S))"
+    rf"(?: (?!(?:{_AFTER_NAME})(?!\S)|x)[^\W\d]+){{1,4}}"
 )
 LONGEST_NAME = 12
 SHORTEST_INITIALS = 3

@@ -27,11 +27,12 @@ ANSWERING = ("ask.answer", "ask.rule")
 
 
 class Opening(NamedTuple):
-    """A screen that a typed text leads to by a guess."""
+    """A screen that a typed text leads to."""
 
     link: Button
     is_question: bool = False
     notice: Markup = NO_WORDS
+    is_explicit: bool = False
 
 
 def is_answer(request: Request) -> bool:
@@ -73,7 +74,8 @@ def _serve_one(turn: Turn, request: Request) -> Screen | Opening:
     if request.command and not _find_lack(turn, request.command):
         return card.render_command(Facts(turn), request.command)
     if request.is_sure and not request.strangers:
-        return Opening(request.offers[0], request.is_question, _mention_unused(turn, request))
+        notice = _mention_unused(turn, request)
+        return Opening(request.offers[0], request.is_question, notice, request.is_explicit)
     return render_offers(turn, request)
 
 

@@ -66,6 +66,7 @@ _INTENT_OF_VERB = {
 }
 _OF_UNITS = frozenset({"points", "status", "missing", "unit"})
 """Questions that a short follow-up asks about the same units."""
+_OPENS_ITEM = rf"^{ITEM}$|(?:sửa|chữa|mở|chấm|nhập|điền|open|change)(?: lại)?(?: điểm)? {ITEM}"
 _BY_SUBJECT = frozenset({"correct", "evidence"})
 
 
@@ -88,6 +89,8 @@ class Request:
     command: Command | None = None
     remark: Remark | None = None
     is_question: bool = False
+    is_explicit: bool = False
+    """It orders an item to be opened by its code, which is as good as a press."""
     unused: tuple[str, ...] = ()
     """Slots, as they were typed, of which the first offer knows nothing."""
     strangers: tuple[str, ...] = ()
@@ -147,6 +150,7 @@ def read_request(facts: Facts, sentence: Sentence, last: Exchange) -> Request:
     return replace(
         request,
         is_question=is_question,
+        is_explicit=request.intents == ("item",) and bool(sentence.find(_OPENS_ITEM)),
         unused=_list_unused(facts, sentence, request),
         strangers=_list_strangers(facts, sentence, request),
         text=text,

@@ -197,10 +197,10 @@ def separate_place_and_topic(sentence: Sentence) -> tuple[Sentence, str, str]:
         "tại(?! liệu)|ở|địa điểm(?: họp)?(?: là| sang| về| :)*",
         "(?:để |về việc |về |nội dung(?: là| :)? |vì |(?=bàn ))",
     )
+    venue = _match_until(rf"{stops}|để|về|bàn|nội dung|vì")
     rooms, parts = "hội trường|phòng họp|trực tuyến", []
     for pattern in (
-        rf"(?:(?:{place}) |(?={rooms}))"
-        rf"(?P<words>{_match_until(rf'{stops}|để|về|bàn|nội dung|vì')})",
+        rf"(?:(?:{place}) |(?={rooms}))(?P<words>{venue})",
         rf"{topic}(?P<words>{_match_until(stops)})",
     ):
         match = sentence.find(pattern)
