@@ -80,7 +80,7 @@ def render_table(
         context=t("Provisional: ranks may still change.") if is_provisional else "",
         status=Status(state.stage.said(t) + version, "good" if state.stage.is_fixed else "waiting"),
         due=describe_objection_time(state, t),
-        figure=own and _make_own_figure(state, own, t),
+        figure=_make_own_figure(state, own, t) if own else None,
         body=_qualify_table(state, t),
         entries=(
             *list_warnings(sensitive),

@@ -522,7 +522,7 @@ async def test_an_appointed_unit_reads_results_and_the_deputy_those_of_the_head(
     around.close()
     await stage.later(seconds=2)
     await appointed.send("/start")
-    await appointed.seeks("🔎 Kết quả")
+    await appointed.seeks("🔎 Kết quả chấm chéo")
 
     assert "Cục Thống kê" not in " ".join(appointed.buttons), "never its own sheet"
 
@@ -531,7 +531,7 @@ async def test_an_appointed_unit_reads_results_and_the_deputy_those_of_the_head(
     assert "chấm chéo 20 (1/1 phiếu)" in appointed.card
 
     await deputy.send("/start")
-    await deputy.seeks("🔎 Kết quả")
+    await deputy.seeks("🔎 Kết quả chấm chéo")
     await deputy.tap("Cục Thuế")
     await deputy.tap("💬 I.2.2")
 

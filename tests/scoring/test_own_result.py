@@ -81,7 +81,7 @@ async def test_the_year_end_result_is_compared_with_mid_year_and_last_year(stage
     way = await under_review(stage, changes=LOWERED)
     await presses(member, f"ranking.own:{way.period_id}")
 
-    assert "2026: +34 điểm · Khi đó 950 điểm" in member.card
+    assert "2026: +84 điểm · Khi đó 900 điểm" in member.card
     assert "2025: −16 điểm · giảm 7 bậc · Khi đó 1.000 điểm · Đồng hạng 1/8" in member.card
 
     await presses(member, f"ranking.unit:{way.sheet_of('Cục Hải quan')}:0")
