@@ -447,7 +447,7 @@ async def test_a_rater_sees_evidence_of_what_is_asked_and_comes_back_to_the_item
     await phone.tap("▶️")
     await phone.tap("📎 Minh chứng (1)")
 
-    assert "a.pdf" in phone.card
+    assert "a.pdf" in " ".join(phone.buttons)
 
     await phone.tap("◀️ Về nội dung") if "◀️ Về nội dung" in phone.buttons else await phone.tap("◀️")
 
