@@ -159,12 +159,7 @@ def _list_parts(report: ReportState, t: Translator, *, is_editable: bool) -> tup
     texts = {name: getattr(report.words, name) for name in REPORT.fields}
     shown = {name: text for name, text in texts.items() if text or is_editable}
     parts = list_field_entries(REPORT, shown, t, "report.part", *args)
-    file = Entry(
-        report.file_name,
-        to=pack("report.open", *args),
-        action=t("Open the file"),
-        short=t("Open the file"),
-    )
+    file = Entry(t("Open the file"), note=report.file_name, to=pack("report.open", *args))
     return collect(
         *(part if is_editable else replace(part, action="") for part in parts),
         bool(report.sha256) and file,

@@ -141,7 +141,7 @@ async def test_on_a_page_all_parts_are_one_form_that_keeps_what_is_refused(stage
     await officer.tap("Kết quả")
     await officer.send("Đạt 105%")
 
-    assert "Đạt 105%" in officer.card
+    assert "Đạt 105%" in officer.tree.text_content()
 
     await officer.tap("Kết quả")
     does(stage, head, honours.forward, local_date(stage.clock()))
