@@ -275,7 +275,7 @@ async def test_the_adoption_is_confirmed_first_and_told_to_the_members(either_st
 async def test_members_can_always_open_the_table(stage):
     officer = await stage.joins("Kho bạc", Role.OFFICER)
     await officer.tap_data("calendar.show:1:2026")
-    await officer.tap("📑 Bảng tiêu chí")
+    await officer.tap("Bảng tiêu chí")
 
     assert "I. Nhiệm vụ chính trị" in officer.card
 

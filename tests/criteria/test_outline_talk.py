@@ -254,7 +254,7 @@ async def test_an_imported_item_is_bound_to_a_target(stage):
     head, unit = await put_up(stage, BUDGET), await stage.joins("Kho bạc")
     stage.open_period()
     await head.tap_data("goal.items:1:2026")
-    await head.tap("🔗 I.1 ← Thu ngân sách")
+    await head.tap("Gắn I.1 với: Thu ngân sách")
     await go_to(unit, 1)
     await unit.tap("Báo kết quả chỉ tiêu trước")
     await unit.send("11.600")

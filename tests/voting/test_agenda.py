@@ -388,11 +388,11 @@ async def test_the_meeting_shows_members_the_way_once_something_was_opened(stage
     member = await stage.joins("Cục Hải quan")
     await presses(member, f"meeting.show:{meeting.id}")
 
-    assert "🗳 Biểu quyết, kết quả" not in member.buttons
+    assert "Biểu quyết, kết quả" not in member.buttons
 
     sitting.open()
     await presses(member, f"meeting.show:{meeting.id}")
-    await member.tap("🗳 Biểu quyết, kết quả")
+    await member.tap("Biểu quyết, kết quả")
 
     assert "1. Nội dung 1" in member.card
 
