@@ -56,10 +56,10 @@ async def test_the_next_agreement_is_signed_at_the_year_end_conference(stage):
     await head.tap("Tiếp tục")
     await head.tap("Gửi các đơn vị ký")
     await unit.tap_data(f"meeting.show:{meeting}")
-    await unit.tap("✍️ Giao ước thi đua năm 2027")
+    await unit.tap("Giao ước thi đua năm 2027")
     await unit.tap("Ký giao ước")
     await unit.tap("✅ Ký")
     await unit.seeks("Văn bản, hồ sơ")
-    await unit.tap("✍️ Giao ước thi đua năm 2027")
+    await unit.tap("Giao ước thi đua năm 2027")
 
     assert "✅ Kho bạc Nhà nước" in unit.card
