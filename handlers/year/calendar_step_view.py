@@ -90,7 +90,7 @@ def render_step(
     task = _find_task(calendar, state, reader, t)
     is_done = state.done or (state.by_units and reader.has_done(state))
     rows = make_rows(
-        task and (task if is_done else replace(task, style="primary")),
+        task is not None and (task if is_done else replace(task, style="primary")),
         *(replace(other, role="link") for other in _list_other_buttons(calendar, state, reader, t)),
         (*make_back_row(calendar, t), home_button(t)),
     )

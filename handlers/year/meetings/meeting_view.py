@@ -105,7 +105,10 @@ def render_list(
     )
     new = button(t("Prepare a meeting"), "meeting.new", cluster_id, style="" if like else "primary")
     rows = make_rows(
-        like and _make_repeat_button(like, t), runs and new, *current.turning, home_button(t)
+        like is not None and _make_repeat_button(like, t),
+        runs and new,
+        *current.turning,
+        home_button(t),
     )
     return compose(layout, rows, route=current.route, topic=f"cluster:{cluster_id}")
 
@@ -172,7 +175,7 @@ def ask_start_time(
         section=t("Prepare a meeting"),
     )
     rows = make_rows(
-        last and _make_repeat_button(last, t, style=""),
+        last is not None and _make_repeat_button(last, t, style=""),
         *(_make_time_button(cluster_id, kind, at, t, planned=at == planned) for at in offers),
         button(t("Meet right now"), "chair.new", *args, role="link"),
         back_button(t, "meeting.new", cluster_id),

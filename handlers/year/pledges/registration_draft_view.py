@@ -236,7 +236,7 @@ def confirm_sending(
     layout = replace(
         lay_out_heading(draft.year, unit.name, t),
         entries=collect(
-            other and _warn_of_other_text(other, t),
+            other is not None and _warn_of_other_text(other, t),
             bool(draft.why) and fact(t("Reason for the change"), draft.why),
             *(list_honours(draft.titles, t) or [Entry(t("No title or award."))]),
             *_summarize_targets(draft.targets, t),
