@@ -22,10 +22,14 @@ class Arrival:
     """The message's id, by which a mailbox recognizes duplicates."""
     mine: bool = False
     """Whether the person sent the message rather than received it."""
-    bold: tuple[str, ...] = ()
-    """The parts of the text that are shown in bold."""
-    writer: str = ""
-    """Who has written it, in a group."""
+    bold: tuple[tuple[int, int], ...] = ()
+    """The start and length of each bold part of the text, in UTF-16 units as Zalo counts them."""
+    has_file: bool = False
+
+    def list_bold_parts(self) -> list[str]:
+        """Return the parts of the text that are shown in bold."""
+        units = self.text.encode("utf-16-le")
+        return [units[2 * at : 2 * (at + size)].decode("utf-16-le") for at, size in self.bold]
 
 
 class Arrivals(list[Arrival]):

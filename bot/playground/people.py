@@ -1,5 +1,6 @@
 """The people's side over HTTP: what a person with the app would do and see."""
 
+import base64
 from typing import Any
 
 from starlette.datastructures import UploadFile
@@ -178,15 +179,22 @@ class PeopleSide:
         return json_reply([seen(each) for each in self._window(request).arrived()])
 
     async def write(self, request: Request) -> Response:
-        """Send a Zalo message as a person without Telegram."""
-        text, write = str((await read_json(request)).get("text") or ""), self._window(request).write
-        if write is None or not text.strip():
+        """Send a Zalo message as a person without Telegram. A `photo` comes in base64."""
+        body, write = await read_json(request), self._window(request).write
+        text = str(body.get("text") or "").strip()
+        try:
+            photo = base64.b64decode(str(body.get("photo") or ""), validate=True)
+        except ValueError:
+            raise PlaygroundError(400, "The photo cannot be read.") from None
+        if write is None or not (text or photo):
             raise PlaygroundError(400, "Nothing can be written here.")
-        write(text.strip())
+        write(text, photo)
         return json_reply({"ok": True})
 
     def _window(self, request: Request) -> Window:
         found = self.world.windows.get(request.path_params["id"])
+        if found and request.query_params.get("chat") == "group":
+            found = found.group
         if found is None:
             raise PlaygroundError(404, "There is nobody of this number.")
         return found

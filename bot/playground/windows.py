@@ -23,12 +23,14 @@ class Window:
     cookie: tuple[str, str] = field(default=("", ""), repr=False)
     """The name and value of the cookie that signs the browser in to their page."""
     arrived: Callable[[], Sequence[Arrival]] = tuple
-    write: Callable[[str], None] | None = None
-    """Sends a message as this person; None if the channel takes no replies."""
+    write: Callable[..., None] | None = None
+    """Sends a text, or a caption and a photo, as this person; None if the channel takes none."""
     path: str = "/"
     """Where their page opens."""
     hall: str = field(default="", repr=False)
     """The path of the hall screen, if the person chairs a meeting."""
+    group: "Window | None" = None
+    """The Zalo group in which this person reads and writes."""
 
 
 def seen(arrival: Arrival) -> Json:
@@ -38,6 +40,8 @@ def seen(arrival: Arrival) -> Json:
         "text": arrival.text,
         "at": arrival.at.isoformat(),
         "mine": arrival.mine,
+        "bold": arrival.bold,
+        "has_file": arrival.has_file,
     }
 
 
@@ -53,6 +57,7 @@ def described(window: Window) -> Json:
             "writes": window.write is not None,
             "path": window.path,
             "hall": window.hall,
+            "group": window.group.way if window.group else "",
         },
     }
 

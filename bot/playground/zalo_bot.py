@@ -4,7 +4,6 @@ import asyncio
 import itertools
 import json
 from collections import deque
-from collections.abc import Sequence
 from typing import Any
 
 from starlette.applications import Starlette
@@ -82,7 +81,9 @@ class BotPlatform:
         """Record a person's text or photo (with neither, a document); return its event."""
         self._known.add(person)
         number, now = f"m{next(self._numbers)}", self._clock()
-        self.arrivals.append(Arrival(WAY, person, text, now, key=number, mine=True))
+        self.arrivals.append(
+            Arrival(WAY, person, text, now, key=number, mine=True, has_file=bool(photo))
+        )
         name, content = ("text", {"text": text}) if text else ("unsupported", {})
         if photo:
             name, content = "image", {"photo_url": self.pictures.put(photo), "caption": text}
@@ -98,7 +99,7 @@ class BotPlatform:
     def compose_in_group(self, group: str, person: str, text: str) -> dict[str, Any]:
         """Record a mention of the bot in a group, or a reply to its post; return the event."""
         number = f"m{next(self._numbers)}"
-        arrival = Arrival(WAY, group, text, self._clock(), key=number, mine=True, writer=person)
+        arrival = Arrival(WAY, group, text, self._clock(), key=number, mine=True)
         self.arrivals.append(arrival)
         message = {
             "message_id": number,
@@ -216,13 +217,7 @@ class BotPlatform:
             raise BotError(429, "Quota exceeded")
         self._spent[month] = self._spent.get(month, 0) + 1
         number = f"m{next(self._numbers)}"
-        bold = _read_bold(text, body.get("text_styles", ()))
+        styles = body.get("text_styles", ())
+        bold = tuple((run["start"], run["len"]) for run in styles if "b" in run["st"])
         self.arrivals.append(Arrival(WAY, person, text, now, key=number, bold=bold))
         return {"message_id": number, "date": next(self._times)}
-
-
-def _read_bold(text: str, styles: Sequence[dict[str, Any]]) -> tuple[str, ...]:
-    """Return the bold parts of a text. Zalo counts their offsets in UTF-16 units."""
-    units = text.encode("utf-16-le")
-    spans = ((2 * run["start"], 2 * run["len"]) for run in styles if "b" in run["st"])
-    return tuple(units[start : start + length].decode("utf-16-le") for start, length in spans)

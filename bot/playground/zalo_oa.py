@@ -161,20 +161,25 @@ class AccountPlatform:
 
     # -- what people do -----------------------------------------------------------------------
 
-    def compose(self, person: str, text: str = "", photo: bytes = b"") -> dict[str, Any]:
-        """Record a person's text or photo (with neither, a document); return its event."""
+    def compose(
+        self, person: str, text: str = "", photo: bytes = b"", file_name: str = ""
+    ) -> dict[str, Any]:
+        """Record a person's text, photo or named document (else a recording); return its event."""
         now, number = self._clock(), f"m{next(self._numbers)}"
         self._wrote[person] = now
-        self.arrivals.append(Arrival(WAY, person, text, now, key=number, mine=True))
+        self.arrivals.append(
+            Arrival(WAY, person, text, now, key=number, mine=True, has_file=bool(photo))
+        )
         name, message = "text", dict[str, Any](text=text, msg_id=number)
         if photo or not text:
-            name = "image" if photo else "file"
-            message["attachments"] = [{"type": name, "payload": {"url": self.pictures.put(photo)}}]
+            name = "file" if file_name else "image" if photo else "audio"
+            payload = {"url": self.pictures.put(photo)} | ({"name": file_name} if file_name else {})
+            message["attachments"] = [{"type": name, "payload": payload}]
         return self._describe(f"user_send_{name}", sender={"id": person}, message=message)
 
-    async def write(self, person: str, text: str) -> int:
-        """Send a person's text to the account; return the webhook's status."""
-        return await self.post(self.compose(person, text))
+    async def write(self, person: str, text: str, photo: bytes = b"") -> int:
+        """Send a person's text or photo to the account; return the webhook's status."""
+        return await self.post(self.compose(person, text, photo))
 
     async def unfollow(self, person: str) -> int:
         """Report that a person unfollowed the account; return the webhook's status."""

@@ -82,14 +82,15 @@ class ZaloChats(TextOnlyChannel):
     ) -> int:
         """Send a card, and return as its message id the time at which Zalo accepted it."""
         del silent, letter  # letters stay on the page; Zalo gets notifications
-        return await self._reply(chat, Prompt.from_stored(shown).text)
+        prompt = Prompt.from_stored(shown)
+        return await self._reply(chat, prompt.text, tuple((run[0], run[1]) for run in prompt.bold))
 
     async def send_secret(self, chat: int, words: Markup) -> None:
         """Send a text that must not be stored."""
         await self._reply(chat, strip_tags(words))
 
     async def download_file(self, chat: int, file: str) -> bytes:
-        """Download a photo by its address."""
+        """Download a photo or a document by its address."""
         return await self._messengers[(await self._find(chat)).kind].fetch(file)
 
     async def _find(self, chat: int) -> ZaloLink:
@@ -98,10 +99,10 @@ class ZaloChats(TextOnlyChannel):
             raise MessageRejected
         return link
 
-    async def _reply(self, chat: int, text: str) -> int:
+    async def _reply(self, chat: int, text: str, bold: BoldRuns = ()) -> int:
         link = await self._find(chat)
         try:
-            return await self._write(link.kind, link.address, text)
+            return await self._write(link.kind, link.address, text, bold)
         except (ConversationClosed, ChatUnreachable, QuotaExhausted):
             # Given up soon; the person's next message gets a new reply.
             raise MessageRejected from None
@@ -151,11 +152,13 @@ class ZaloChats(TextOnlyChannel):
         is_secret = scope.invites_secret_choice(session, route)
         is_recent = card.used_at is not None and card.used_at <= now < card.used_at + AT_WORK
         if not is_secret and is_recent and (card.asks or Prompt.from_stored(card.screen).options):
+            card.screen = Prompt.from_stored(card.screen).interrupt().store_in(card.screen)
             return ""
         can_reply = self._quota.allows_reply(session, kind, now)
         is_offered = can_reply and not is_secret and scope.is_offered(session, route)
         options = {LETTERS[0]: [route, "OK"]} if is_offered else {}
-        prompt = replace(Prompt.from_stored(card.screen), options=options, after_photo=False)
+        before = Prompt.from_stored(card.screen)
+        prompt = replace(before, options=options, after_photo=False, was_interrupted=False)
         card.screen, card.person_id = prompt.store_in({"text": "", "rows": []}), person.person_id
         card.route = route if is_offered or is_secret else scope.HOME
         card.asks = card.takes = card.topic = ""

@@ -129,7 +129,10 @@ def _to_update(
     chat = number_chat(message.kind, message.address)
     withheld = not message.group and _may_be_secret(session, chat, message.text)
     content: dict[str, Any] = {"text": "" if withheld else message.text}
-    if message.photo and not withheld:
+    if message.file_name and not withheld:
+        document = {"file_id": message.photo, "file_unique_id": "", "file_name": message.file_name}
+        content = {"document": document}
+    elif message.photo and not withheld:
         file = {"file_id": message.photo, "file_unique_id": "", "width": 0, "height": 0}
         content = {"photo": [file], "caption": message.text}
     elif not message.text and not withheld:

@@ -13,7 +13,7 @@ _EARLIEST, _LATEST = 10**12, 10**15
 
 @dataclass(frozen=True, slots=True, repr=False)
 class Message:
-    """An incoming message. Without text and photo it is a document, a recording or the like."""
+    """An incoming message. Without text and file it is a recording, a quote or the like."""
 
     kind: BellKind
     address: str
@@ -24,11 +24,13 @@ class Message:
     sent_at: int = 0
     """Milliseconds by Zalo's clock; 0 if it does not say."""
     photo: str = ""
-    """The address of a photo."""
+    """The address of a photo or a document."""
     group: str = ""
     """The group in which it was written; `address` is then its writer's."""
     is_mention: bool = False
     """In a group it names the bot, rather than only replying to a post."""
+    file_name: str = ""
+    """The name of a document; a photo has none."""
 
 
 def pick(value: object, *path: str) -> object:

@@ -82,7 +82,7 @@ class OfficialAccount:
         await self.write(notification.address, notification.text)
 
     async def fetch(self, url: str) -> bytes:
-        """Download a photo that somebody has sent."""
+        """Download a photo or a document that somebody has sent."""
         return await fetch_photo(self._wire, url)
 
     async def check_connection(self) -> str:
@@ -211,12 +211,15 @@ def read_event(event: object) -> Message | None:
     address = read_id(pick(event, "sender", "id"))
     if not name.startswith("user_send_") or name == "user_send_sticker" or not address:
         return None
-    attachments, photo = pick(message, "attachments"), ""
-    if name == "user_send_image" and isinstance(attachments, list) and attachments:
-        photo = read_text(pick(attachments[0], "payload", "url"))
+    attachments, url, file_name = pick(message, "attachments"), "", ""
+    file = pick(attachments[0], "payload") if isinstance(attachments, list) and attachments else {}
+    if name in ("user_send_image", "user_send_file"):
+        url = read_text(pick(file, "url"))
+    if name == "user_send_file" and url:
+        file_name = read_id(pick(file, "name")) or "file"
     text = "" if attachments and name == "user_send_file" else read_text(pick(message, "text"))
     number, sent_at = read_id(pick(message, "msg_id")), read_time(pick(event, "timestamp"))
-    return Message(BellKind.ZALO_OA, address, number, text, sent_at, photo)
+    return Message(BellKind.ZALO_OA, address, number, text, sent_at, url, file_name=file_name)
 
 
 def _trouble(said: dict[str, Any]) -> ChannelError:

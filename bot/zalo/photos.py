@@ -1,11 +1,12 @@
-"""Downloads a photo that was sent in Zalo. Its address comes from outside, so it is checked."""
+"""Downloads a file that was sent in Zalo. Its address comes from outside, so it is checked."""
 
 import httpx
 
 from bot.channel import LARGEST_FILE, ChannelUnavailable, MessageRejected
 from models.shared.refusals import FileTooLarge
 
-PICTURE_HOSTS = (".zdn.vn", ".zadn.vn")
+PICTURE_HOSTS = (".zdn.vn", ".zadn.vn", ".dlfl.vn")
+"""Zalo's hosts of photos and documents."""
 
 
 def is_picture_url(address: str) -> bool:

@@ -23,8 +23,11 @@ _OFFERED = {
     "sheet": "show part parts item target faults which again doubt note history check recall"
     " goal set step sure meant unnote undo submit withdraw",
     "approval": "hand submit",
-    "evidence": "show",
-    "filing": "where put",
+    "evidence": "show describe",
+    "filing": "where put signed",
+    "sheetfiles": "show remove",
+    "workbook": "preview apply",
+    "report": "show part goals clear drop given",
     "invited": "show programme comes instead replacing substitute colleague naming excuse"
     " sure send",
     "ballot": "list show vote page sure pick toggle rank cast",
@@ -41,6 +44,8 @@ BINDING = frozenset(
     {
         "sheet.submit",
         "sheet.withdraw",
+        "workbook.apply",
+        "report.given",
         "approval.hand",
         "approval.submit",
         "ballot.cast",

@@ -12,10 +12,12 @@ from datetime import datetime, timedelta
 from bot.sending.cards import draw_card
 from bot.turns.events import Event
 from bot.turns.outcome import Effects
-from bot.turns.routing import handle_event
+from bot.turns.routing import handle_event, render_card_route
 from bot.zalo import scope
 from bot.zalo.prompt import Prompt, compose_prompt, is_code, parse_option_key
+from bot.zalo.words import read_word
 from handlers.home import zalo_view as view
+from handlers.home.zalo_view import Word
 from handlers.route import get_route_name, pack
 from handlers.scoring.sheets import filing
 from handlers.scoring.sheets.sheet import MAX_TYPED_LENGTH
@@ -44,6 +46,7 @@ _TAKE_LINES = (SHEET, "evidence.typed", "filing.typed")
 _ITEM = r"[\w.]{0,9}\d[\w.]{0,9} ?="
 _STARTS_WITH_ITEM = re.compile(_ITEM)
 _BEFORE_ITEM = re.compile(rf"(?:; ?|, )(?={_ITEM})")
+_SIGNED_COPY = re.compile(r"^(?:ban|bang)(?: tu cham| diem)*(?: da| co chu)? ky\b|^signed sheet")
 _CAPTION = re.compile(
     r"\s*(?:mục|muc|item)\s+([\w.]{0,19}\w)[\s.:,–-]*(.*)", re.IGNORECASE | re.DOTALL
 )
@@ -60,13 +63,13 @@ def handle_message(turn: Turn, event: Event, card: Card) -> Screen:
         return view.refer_secret_ballot(turn.page, card.route, turn.t)
     if event.kind == "file":
         event = _route_photo(turn, event, card, prompt)
-    elif event.kind == "text":
-        if route := WORDS.get(fold(event.text)):
-            return _press_button(turn, event, card, route, "")
-        if event.from_group:
-            return handle_event(turn, event, card).screen
+    elif route := event.kind == "text" and WORDS.get(fold(event.text)):
+        return _press_button(turn, event, card, route, "")
+    elif event.kind == "text" and not event.from_group:
         if key := _find_key(event, card, prompt):
             return _press_button(turn, event, card, *prompt.options[key])
+        if screen := _serve_word(turn, event, card, prompt):
+            return screen
         if not card.asks or card.asks.startswith(SHEET):
             event = replace(event, text=split_answers(event.text))
         _route_text(turn, event, card, prompt)
@@ -85,7 +88,11 @@ def _is_late(event: Event, card: Card) -> bool:
 
 def _find_key(event: Event, card: Card, prompt: Prompt) -> str:
     """Return the option that a text chooses; empty if it is meant as something else."""
-    key = parse_option_key(event.text) or ("" if card.asks else prompt.find_label(event.text))
+    key = (
+        parse_option_key(event.text)
+        or _find_offered_word(event.text, prompt)
+        or ("" if card.asks else prompt.find_label(event.text))
+    )
     if not key:
         return ""
     if is_code(key):  # it belongs to one question, whenever it comes
@@ -98,6 +105,26 @@ def _find_key(event: Event, card: Card, prompt: Prompt) -> str:
             raise NoSuchChoice
         return ""
     return key
+
+
+def _find_offered_word(text: str, prompt: Prompt) -> str:
+    word = read_word(text)
+    if word is Word.SKIP and word not in prompt.options:  # an optional item has only “next”
+        word = Word.NEXT
+    return word.value if word and word in prompt.options else ""
+
+
+def _serve_word(turn: Turn, event: Event, card: Card, prompt: Prompt) -> Screen | None:
+    """Serve a word that works without a button of its own; None for any other text."""
+    word, is_at_item = read_word(event.text), card.asks.startswith(SHEET)
+    if word is Word.DETAILS and is_at_item:
+        return render_card_route(turn, card)
+    if word is Word.AGREE and (prompt.was_interrupted or any(map(is_code, prompt.options))):
+        return render_card_route(turn, card).with_notice(view.ask_to_confirm_anew(turn.t))
+    is_at_sheet = card.topic.startswith("sheet:") and (is_at_item or not card.asks)
+    if word is Word.SUBMIT and is_at_sheet and (sheet := filing.find_open_sheet(turn, card.topic)):
+        return _press_button(turn, event, card, pack("sheet.check", sheet), "")
+    return None
 
 
 def _press_button(turn: Turn, event: Event, card: Card, route: str, label: str) -> Screen:
@@ -123,9 +150,13 @@ def _route_text(turn: Turn, event: Event, card: Card, prompt: Prompt) -> None:
 
 
 def _route_photo(turn: Turn, event: Event, card: Card, prompt: Prompt) -> Event:
-    """Direct a photo to the item that its caption names; have a late one ask for its item."""
+    """Direct a file to what its caption names; have a late one ask for its item."""
     if event.file is None:
         raise PhotosOnly(view.build_screen_url(turn.page, card.route))
+    is_signed_copy = _SIGNED_COPY.search(fold(event.file.caption))
+    if is_signed_copy and (sheet_id := filing.find_unit_sheet(turn, card.topic)):
+        card.takes = pack("sheetfiles.take", sheet_id)
+        return event
     named = _CAPTION.fullmatch(event.file.caption)
     if named and (sheet_id := filing.find_open_sheet(turn, card.topic)):
         sheet = my_sheet(turn.session, turn.me, sheet_id, turn.now)
@@ -158,9 +189,11 @@ def store_reply(
     )
     if event.withheld:
         screen = screen.with_notice(view.say_message_discarded(turn.t))
+    in_full = read_word(event.text) is Word.DETAILS
     unsent = before.warnings if card.made < card.wanted else ""
     prompt = replace(
-        compose_prompt(screen, before, turn.page, turn.t, unsent),
+        compose_prompt(screen, before, turn.page, turn.t, unsent, in_full=in_full),
+        was_interrupted=False,
         heard=max(before.heard, event.sent_at),
         after_photo=event.upload is not None,
     )

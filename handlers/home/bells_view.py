@@ -6,9 +6,10 @@ from dataclasses import replace
 from markupsafe import Markup
 
 from handlers.i18n import Translator
+from handlers.layout import Details, Entry, Layout, Status
 from handlers.reminders.ringing import Alert
-from handlers.screen import Button, Screen, button, join_lines, join_paragraphs, to_plain_text
-from handlers.words import bold, small
+from handlers.screen import Button, Screen, button, compose, to_plain_text
+from handlers.words import bold
 from models.people.queries.push import PushDevice, PushState
 from models.people.queries.reach import BellState
 from models.people.tables import BellKind, BellTrouble
@@ -41,22 +42,23 @@ def render_notification_settings(
     is_set_up = any(bell.address for bell in bells) or any(
         device.state is PushState.WORKING for device in devices
     )
-    text = join_paragraphs(
-        bold(t("🔔 Being told of news")),
-        not (bells or subscribed)
-        and t("Choose where reminders of deadlines, meetings and votes should come."),
-        join_lines(
+    is_in_app = current is not None and _is_in_app(current.kind)
+    layout = Layout(
+        t("Being told of news"),
+        body=t("🔑 Signing in by e-mail is on: whoever reads that mailbox can act in your name.")
+        if any(bell.signs_in for bell in bells)
+        else "",
+        entries=(
             *(_describe_device(device, t, is_here=device is current) for device in subscribed),
-            *(_describe_address(bell, t) for bell in bells),
+            *(_describe_address(bell, t) for bell in bells if bell.address),
         ),
-        any(bell.signs_in for bell in bells)
-        and t("🔑 Signing in by e-mail is on: whoever reads that mailbox can act in your name."),
-        awaits_code and _ask_for_code(by_kind[BellKind.MAIL], t),
-        current
-        and _is_in_app(current.kind)
-        and not is_set_up
-        and small(_advise_on_push(current.kind, t)),
+        footnote=_advise_on_push("Zalo", t) if is_in_app and not is_set_up else "",
     )
+    if awaits_code:
+        layout = replace(layout, question=_ask_for_code(by_kind[BellKind.MAIL], t))
+    elif not (bells or subscribed):
+        question = t("Choose where reminders of deadlines, meetings and votes should come.")
+        layout = replace(layout, question=question)
     choices = [
         button(_label_setup_button(kind, t), *_get_setup_route(kind))
         for kind in sorted(BellKind, key=lambda kind: kind is BellKind.MAIL)
@@ -64,10 +66,10 @@ def render_notification_settings(
     ]
     if current and current.state is not PushState.WORKING and not _is_in_app(current.kind):
         is_off = current.state is PushState.OFF
-        label = t("🔔 Notifications on this device") if is_off else t("🔔 Send another trial")
+        label = t("Notifications on this device") if is_off else t("Send another trial")
         choices.insert(0, button(label, "bells.device"))
     if is_set_up:
-        choices.insert(0, button(t("✅ Done"), "join.next"))
+        choices.insert(0, button(t("Done"), "join.next"))
     else:
         choices.append(button(t("Later"), "join.next", role="link"))
     if not awaits_code and not choices[0].role:
@@ -83,8 +85,8 @@ def render_notification_settings(
         label = t("Switch off: %(name)s", name=_name_device(device, t, is_here=device is current))
         rows.append((button(label, "bells.mute", device.id, role="link"),))
     back = (button(t("◀️ Settings"), "settings.show", role="back"),)
-    return Screen(
-        text,
+    return compose(
+        layout,
         (*rows, back),
         route="bells.show",
         topic=topic,
@@ -102,13 +104,13 @@ def _name_device(device: PushDevice, t: Translator, *, is_here: bool) -> str:
     return t("This device") if is_here else device.kind or t("Another device")
 
 
-def _describe_device(device: PushDevice, t: Translator, *, is_here: bool) -> Markup:
+def _describe_device(device: PushDevice, t: Translator, *, is_here: bool) -> Entry:
     name = _name_device(device, t, is_here=is_here)
     if device.state is PushState.WORKING:
-        return t("✅ %(name)s: notifications arrive", name=name)
+        return Entry(name, status=Status(t("notifications arrive"), "good"))
     if device.state is PushState.TRIED:
-        return t("⏳ %(name)s: a trial notification is on its way", name=name)
-    return t("⚠️ %(name)s: the last notification did not arrive", name=name)
+        return Entry(name, status=Status(t("a trial notification is on its way"), "waiting"))
+    return Entry(name, status=Status(t("the last notification did not arrive"), "bad"))
 
 
 def _advise_on_push(kind: str, t: Translator) -> Markup:
@@ -127,14 +129,12 @@ def _advise_on_push(kind: str, t: Translator) -> Markup:
 
 def explain_push(kind: str, t: Translator) -> Screen:
     """Say what to do on a kind of device where notifications could not be switched on."""
-    text = join_paragraphs(
-        bold(t("Notifications could not be switched on")), _advise_on_push(kind, t)
-    )
+    layout = Layout(t("Notifications could not be switched on"), body=_advise_on_push(kind, t))
     rows = (
         (button(t("Try again"), "bells.device", style="primary"),),
-        (button(t("Choose another way"), "bells.show"),),
+        (button(t("Choose another way"), "bells.show", role="link"),),
     )
-    return Screen(text, rows, route="bells.device", per_device=True)
+    return compose(layout, rows, route="bells.device", per_device=True)
 
 
 def _get_setup_route(kind: BellKind) -> tuple[str, ...]:
@@ -143,27 +143,26 @@ def _get_setup_route(kind: BellKind) -> tuple[str, ...]:
 
 def _label_setup_button(kind: BellKind, t: Translator) -> Markup:
     return {
-        BellKind.MAIL: t("➕ By e-mail"),
-        BellKind.ZALO_BOT: t("➕ By Zalo (bot)"),
-        BellKind.ZALO_OA: t("➕ By Zalo (official account)"),
+        BellKind.MAIL: t("By e-mail"),
+        BellKind.ZALO_BOT: t("By Zalo (bot)"),
+        BellKind.ZALO_OA: t("By Zalo (official account)"),
     }[kind]
 
 
-def _describe_address(bell: BellState, t: Translator) -> Markup | str:
-    if not bell.address:
-        return ""
-    name = name_channel(bell.kind, t)
-    if bell.kind is BellKind.MAIL:
-        name += Markup(" {}").format(bell.address)
+def _describe_address(bell: BellState, t: Translator) -> Entry:
+    notes = [bell.address] if bell.kind is BellKind.MAIL else []
     if bell.trouble is not None:
-        return Markup("🔕 {}: {}").format(name, _describe_trouble(bell.trouble, t))
-    if bell.fault:
-        return t("⚠️ %(name)s: the last text could not be sent", name=name)
-    if bell.on_its_way:
-        return t("🔔 %(name)s: a text is on its way", name=name)
-    if bell.rang_at is not None:
-        return t("🔔 %(name)s: last used at %(when)s", name=name, when=t.moment(bell.rang_at))
-    return t("🔔 %(name)s: ready", name=name)
+        status = Status(t("paused"), "bad")
+        notes.append(_describe_trouble(bell.trouble, t))
+    elif bell.fault:
+        status = Status(t("the last text could not be sent"), "bad")
+    elif bell.on_its_way:
+        status = Status(t("a text is on its way"), "waiting")
+    else:
+        status = Status(t("ready for texts"), "good")
+        if bell.rang_at is not None:
+            notes.append(t("last used at %(when)s", when=t.moment(bell.rang_at)))
+    return Entry(name_channel(bell.kind, t), status=status, note=Markup(" · ").join(notes))
 
 
 def _describe_trouble(trouble: BellTrouble, t: Translator) -> Markup:
@@ -191,25 +190,31 @@ def _ask_for_code(bell: BellState, t: Translator) -> Markup:
 def _list_address_buttons(
     bell: BellState, t: Translator, offers_sign_in: bool
 ) -> list[tuple[Button, ...]]:
-    name = name_channel(bell.kind, t)
-    trial = button(t("🔔 Try %(name)s", name=name), "bells.try", bell.kind.value)
-    remove = button(t("Remove %(name)s", name=name), "bells.remove", bell.kind.value)
-    change = button(t("✏️ Another address"), "bells.mail")
+    name, kind = name_channel(bell.kind, t), bell.kind.value
+    trial = button(t("Try %(name)s", name=name), "bells.try", kind, role="link")
+    remove = button(t("Remove %(name)s", name=name), "bells.remove", kind, role="link")
+    change = button(t("Another address"), "bells.mail", role="link")
     login = (
-        button(t("Switch off signing in by e-mail"), "bells.allow", 0)
+        button(t("Switch off signing in by e-mail"), "bells.allow", 0, role="link")
         if bell.signs_in
-        else button(t("🔑 Sign in by e-mail"), "bells.login")
+        else button(t("Sign in by e-mail"), "bells.login", role="link")
     )
     mail_rows = [(change,), (login,)] if offers_sign_in or bell.signs_in else [(change,)]
     return [(trial, remove), *(mail_rows if bell.kind is BellKind.MAIL else [])]
 
 
+def _make_back_row(t: Translator) -> tuple[Button]:
+    return (button(t("◀️ Back"), "bells.show", role="back"),)
+
+
 def ask_sign_in(address: str, t: Translator) -> Screen:
     """Warn of shared mailboxes before an address may be used to sign in."""
-    text = join_paragraphs(
-        bold(t("🔑 Sign in by e-mail")),
-        t("If you lose your phone, a code sent to %(address)s opens your page.", address=address),
-        t(
+    layout = Layout(
+        t("Sign in by e-mail"),
+        body=t(
+            "If you lose your phone, a code sent to %(address)s opens your page.", address=address
+        ),
+        question=t(
             "⚠️ Whoever reads that mailbox can then sign in, change the sheet and vote in your "
             "name. Do not allow it for a shared mailbox, such as the clerk's."
         ),
@@ -217,45 +222,39 @@ def ask_sign_in(address: str, t: Translator) -> Screen:
     rows = (
         (button(t("No, reminders only"), "bells.allow", 0, style="primary"),),
         (button(t("Only I read it: allow"), "bells.allow", 1),),
+        _make_back_row(t),
     )
-    return Screen(text, rows, route="bells.login")
+    return compose(layout, rows, route="bells.login")
 
 
 def ask_email_address(t: Translator) -> Screen:
     """Ask for the e-mail address to notify."""
-    text = join_paragraphs(
-        bold(t("➕ By e-mail")),
-        t(
-            "Please type your e-mail address, for example van.an@tinh.gov.vn. A code is sent "
-            "there, which is then typed here."
-        ),
+    layout = Layout(
+        t("By e-mail"),
+        question=t("What is your e-mail address? A code is sent there to confirm it."),
+        placeholder="van.an@tinh.gov.vn",
     )
-    back = (button(t("◀️ Back"), "bells.show"),)
-    return Screen(text, (back,), route="bells.mail", asks="bells.mail")
+    return compose(layout, (_make_back_row(t),), route="bells.mail", asks="bells.mail")
 
 
 def render_zalo_code(kind: BellKind, place: str, code: str, topic: str, t: Translator) -> Screen:
     """Explain how to connect Zalo. The code goes in a message that is never stored."""
-    secret = t(
-        "The code to send in Zalo: <b>%(code)s</b>. It holds for 5 minutes and for this account "
-        "alone; please do not pass it on.",
-        code=code,
-    )
-    text = join_paragraphs(
-        bold(name_channel(kind, t)),
-        join_lines(
-            t("1. Open “%(place)s” in Zalo on your phone.", place=place),
-            kind is BellKind.ZALO_OA and t("2. Press “Follow” (Quan tâm) there."),
-            t("Then send the code as a message. This page shows it as soon as it has arrived."),
+    layout = Layout(
+        name_channel(kind, t),
+        question=t("Open Zalo, press “Follow” (Quan tâm), and send this code there:")
+        if kind is BellKind.ZALO_OA
+        else t("Open Zalo, and send this code to the bot:"),
+        footnote=t(
+            "It holds for 5 minutes and is for you alone. If nothing happens, send it again."
         ),
-        small(t("If nothing happens within a minute, please send the code once more.")),
+        details=Details(t("Zalo is on another device"), t("Open %(place)s there.", place=place)),
     )
     rows = (
         (Button(to_plain_text(t("Open Zalo")), url=place, style="primary"),),
-        (button(t("🔄 Another code"), "bells.bind", kind.value),),
-        (button(t("◀️ Back"), "bells.show"),),
+        (button(t("Another code"), "bells.bind", kind.value, role="link"),),
+        _make_back_row(t),
     )
-    return Screen(text, rows, route="bells.show", topic=topic, secrets=(secret,))
+    return compose(layout, rows, route="bells.show", topic=topic, secrets=(bold(code),))
 
 
 def say_zalo_unavailable(t: Translator) -> Markup:

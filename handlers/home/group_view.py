@@ -7,12 +7,14 @@ from datetime import datetime
 from markupsafe import Markup
 
 from handlers.i18n import Translator
+from handlers.layout import Entry, Layout
 from handlers.scoring.board_view import format_progress
 from handlers.screen import (
     NAMES_SHOWN,
     Button,
     Screen,
     button,
+    compose,
     join_lines,
     join_paragraphs,
     shorten_names,
@@ -131,8 +133,8 @@ def _name_missing_units(votes: Sequence[Progress], t: Translator) -> Markup | st
 
 def render_idle_status(cluster_id: int, cluster_name: str, t: Translator) -> Screen:
     """Render the card of a linked group before any period is open."""
-    text = join_paragraphs(bold(cluster_name), t("No self-scoring period is open at present."))
-    return Screen(text, (), route="group.status", topic=f"group:{cluster_id}")
+    layout = Layout(cluster_name, body=t("No self-scoring period is open at present."))
+    return compose(layout, route="group.status", topic=f"group:{cluster_id}")
 
 
 def render_link_offer(added_by: int, t: Translator) -> Screen:
@@ -141,8 +143,8 @@ def render_link_offer(added_by: int, t: Translator) -> Screen:
         "If this is the group of an emulation cluster, the head of the cluster is asked to "
         "press the button below."
     )
-    return Screen(
-        text,
+    return compose(
+        Layout("", body=text),
         ((button(t("🔗 Link this group to the cluster"), "group.link", style="primary"),),),
         route="group.status",
         kept={"by": added_by},
@@ -175,13 +177,19 @@ def render_missing_rights_letter(
             group=group,
         )
     )
-    steps = join_lines(
-        t("Whoever manages the group appoints it:"),
-        t("1. Press the button below and choose the group."),
-        t("2. Leave “Pin messages” switched on, and confirm."),
+    layout = Layout(
+        t("The cluster's group"),
+        body=problem,
+        entries=(
+            Entry(
+                t("1. Press the button below and choose the group."),
+                heading=t("Whoever manages the group appoints it:"),
+            ),
+            Entry(t("2. Leave “Pin messages” switched on, and confirm.")),
+        ),
+        footnote=t("The card is then pinned by itself."),
     )
-    outcome = t("The card is then pinned by itself.")
-    return Screen(join_paragraphs(problem, steps, outcome), ((_make_appoint_button(bot_name, t),),))
+    return compose(layout, ((replace(_make_appoint_button(bot_name, t), style="primary"),),))
 
 
 def _make_appoint_button(bot_name: str, t: Translator) -> Button:

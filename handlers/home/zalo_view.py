@@ -1,5 +1,8 @@
 """What the bot says in Zalo beyond its ordinary screens."""
 
+from collections.abc import Sequence
+from enum import StrEnum
+
 from markupsafe import Markup
 
 from handlers.home.welcome_view import link_guides
@@ -7,6 +10,35 @@ from handlers.i18n import Translator
 from handlers.route import url_of
 from handlers.screen import Button, Screen, join_lines, join_paragraphs, to_plain_text
 from models.people.access import Seat
+
+
+class Word(StrEnum):
+    """An action that is asked for by the same word in every message."""
+
+    CHANGE = "change"
+    SKIP = "skip"
+    NEXT = "next"
+    SUBMIT = "submit"
+    EVIDENCE = "evidence"
+    NOTE = "note"
+    DETAILS = "details"
+    BACK = "back"
+    AGREE = "agree"
+
+
+def name_word(word: Word, t: Translator) -> Markup:
+    """Return a word as it is to be typed."""
+    return {
+        Word.CHANGE: t("<b>change</b>"),
+        Word.SKIP: t("<b>skip</b>"),
+        Word.NEXT: t("<b>next</b>"),
+        Word.SUBMIT: t("<b>submit</b>"),
+        Word.EVIDENCE: t("<b>evidence</b>"),
+        Word.NOTE: t("<b>note</b>"),
+        Word.DETAILS: t("<b>details</b>"),
+        Word.BACK: t("<b>back</b>"),
+        Word.AGREE: t("<b>agree</b>"),
+    }[word]
 
 
 def build_screen_url(page: str, route: str) -> str:
@@ -38,22 +70,39 @@ def render_zalo_help(page: str, t: Translator, seat: Seat | None = None) -> Scre
             t("• Choose by sending the letter before a line. Numbers are answers to items."),
             t("• Answer several items at once, a line each: 3=95"),
             t("• Send a photo as evidence, captioned with its item: item 3"),
+            t("• Send the signed sheet as photos, captioned: signed sheet"),
+            t("• At any item: “change” the last answer, “skip”, “details”, “submit”."),
             t("• Send “sign in” for a code that opens the page."),
         ),
-        join_lines(t("Secret ballots, files and everything else are on the page:"), page),
+        join_lines(t("Secret ballots and everything else are on the page:"), page),
         link_guides(seat, page, t),
     )
     return Screen(text, route="help.show")
 
 
-def format_reply_hint(t: Translator, *, has_letters: bool, has_code: bool) -> Markup:
-    """Return the last line of a message, which says how to reply."""
-    parts = (
-        has_code and t("To confirm, send the code."),
-        has_letters and t("To choose, send the letter."),
-        t("MENU: home."),
+def format_reply_hint(
+    t: Translator,
+    *,
+    has_letters: bool,
+    has_code: bool,
+    words: Sequence[Word] = (),
+    can_agree: bool = False,
+) -> Markup:
+    """Return the end of a message, which says how to reply."""
+    listed = Markup(" · ").join([*(name_word(word, t) for word in words), Markup("<b>MENU</b>")])
+    return join_lines(
+        t("To confirm, send %(word)s.", word=name_word(Word.AGREE, t))
+        if can_agree
+        else has_code and t("To confirm, send the code."),
+        t("Send a letter, or: %(words)s", words=listed)
+        if has_letters
+        else t("Or send: %(words)s", words=listed),
     )
-    return Markup(" ").join(part for part in parts if part)
+
+
+def ask_to_confirm_anew(t: Translator) -> Markup:
+    """Say that an “agree” has confirmed nothing, above the screen that it may have meant."""
+    return t("⚠️ Nothing is confirmed yet. Please read this, and answer as its last lines say.")
 
 
 def point_to_rest(url: str, t: Translator) -> Markup:

@@ -18,6 +18,7 @@ from handlers.screen import to_plain_text
 from handlers.turn import Turn
 from models.people.access import Actor
 from models.reminders.queries import books, own_duties
+from models.shared.days import local_date
 from models.shared.duties import Duty, DutyKind
 from models.voting.queries.record import find_head_for_letter
 from models.year.rules.steps import YearStep
@@ -215,15 +216,17 @@ class Alert:
     what: str
     checkpoint: str
     link: str
+    also: str = ""
+    """The sentence that names what else is due on the same day."""
 
     def to_text(self, t: Translator) -> tuple[str, str]:
-        """Return subject and text. Only the cluster's name is cut to make them fit."""
+        """Return subject and text. Only the cluster's name is cut, and `also` comes on top."""
         link = t("Open: %(page)s", page=self.link) if self.link else Markup()
         ending = ". ".join(filter(None, (self.checkpoint, to_plain_text(link, MAX_ALERT_LENGTH))))
         room = MAX_ALERT_LENGTH - len(self.what) - len(ending) - len(": . ")
         name = to_plain_text(self.cluster, room) if self.cluster and room > 1 else ""
         subject = f"{name}: {self.what}" if name else self.what
-        return subject, f"{subject}. {ending}".strip()
+        return subject, " ".join(filter(None, (f"{subject}.", self.also, ending)))
 
 
 def format_alert(turn: Turn, letters: Sequence[tuple[str, Mapping[str, Any]]]) -> tuple[str, str]:
@@ -241,7 +244,24 @@ def make_alert(
     )
     heads = (find_head_for_letter(turn.session, *letter) for letter in reversed(letters))
     checkpoint = describe_checkpoint(next(filter(None, heads), None), turn.t)
-    return Alert(cluster, to_plain_text(what, MAX_ALERT_LENGTH), checkpoint, link)
+    also = _name_others_due(turn, duty) if duty else ""
+    return Alert(cluster, to_plain_text(what, MAX_ALERT_LENGTH), checkpoint, link, also)
+
+
+def _name_others_due(turn: Turn, named: Duty) -> str:
+    """Name the reader's other duties that fall due on the same day as the one named."""
+    if named.is_expected:
+        return ""
+    names = dict.fromkeys(
+        _name_without_titles(duty, turn.t)
+        for duty in own_duties(turn.session, turn.me, turn.now)
+        if duty.key != named.key
+        and duty.kind is not DutyKind.MEETING
+        and local_date(duty.due_at) == local_date(named.due_at)
+    )
+    if not names:
+        return ""
+    return turn.t("Due on the same day: %(tasks)s.", tasks=Markup("; ").join(names)).striptags()
 
 
 def _choose_subject(

@@ -309,6 +309,18 @@ async def others_need_no_telegram(stage):
         await column.get_by_role("textbox").press("Enter")
         arrivals = column.get_by_test_id("arrivals")
         await expect(arrivals).to_contain_text("Hạn nộp là")
+    photo = {"name": "a.jpg", "mimeType": "image/jpeg", "buffer": picture()}
+    await by_zalo.get_by_role("textbox").fill("mục I.1.1")
+    await by_zalo.get_by_test_id("zalo-photo").set_input_files(photo)
+    await expect(
+        by_zalo.get_by_test_id("arrivals").locator(".bubble:not(.own)").last
+    ).to_contain_text("I.1.1")
+    await by_zalo.get_by_test_id("group-tab").click()
+    await expect(by_zalo.get_by_test_id("group")).to_contain_text("Bảng tự chấm điểm")
+    await by_zalo.get_by_role("textbox").fill("kết quả")
+    await by_zalo.get_by_role("textbox").press("Enter")
+    await expect(by_zalo.get_by_test_id("group")).to_contain_text("@Bot Thi đua kết quả")
+    await by_zalo.get_by_test_id("arrivals-tab").click()
     await by_zalo.get_by_test_id("ring-link").first.click()
     await expect(by_zalo.frame_locator("iframe").locator("#card")).to_contain_text("Chưa nộp")
 

@@ -22,7 +22,7 @@ async def test_the_bot_greets_a_group_without_naming_anything(stage):
     group = Group(stage, head)
     await stage.settle()
 
-    assert "đề nghị Cụm trưởng" in group.card
+    assert "mời Cụm trưởng" in group.card
     assert not any(word in group.card for word in SECRETS)
     assert len(group.posts) == 1
 
@@ -167,7 +167,7 @@ async def test_who_may_not_pin_says_so_once_and_pins_as_soon_as_it_is_appointed(
     await group.says(head, "/start@thidua_playground_bot")
 
     assert not group.chat.pins
-    assert "đề nghị người quản lý nhóm chỉ định bot" in group.card
+    assert "mời người quản lý nhóm chỉ định bot" in group.card
     assert len(group.posts) == 1
     assert sum("không được phép ghim" in text for text in head.texts) == 1
     assert "admin=pin_messages" in str(head.posts[-1].data["reply_markup"])

@@ -297,7 +297,7 @@ async def test_an_address_for_reminders_is_no_way_in(stage, url, post, how):
         await visitor.tap("Tắt đăng nhập")
     if how == "another address":
         address = "vanthu@tinh.gov.vn"
-        await visitor.tap("✏️")
+        await visitor.tap("Địa chỉ khác")
         await visitor.say(address)
         await stage.settle()
         await visitor.look()

@@ -56,7 +56,7 @@ async def test_a_newcomer_is_offered_push_gets_a_trial_and_then_reminders(either
 
         await report_shown(visitor, subscription)
         await visitor.look("/s/bells.show")
-        assert "Máy này: đã nhận được thông báo" in visitor.card
+        assert "Máy này\nđã nhận được thông báo" in visitor.card
 
         await open_period(stage)
         [_, message] = subscription.messages

@@ -120,5 +120,5 @@ async def test_who_has_only_the_page_sets_up_e_mail_in_the_running_program(insta
             await asyncio.to_thread(program.stop)
     log = await asyncio.to_thread(Path(program.log.name).read_text, "utf-8")
 
-    assert "van.an@tinh.gov.vn: sẵn sàng" in visitor.card
+    assert "sẵn sàng van.an@tinh.gov.vn" in visitor.card
     assert "van.an" not in log

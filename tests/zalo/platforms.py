@@ -17,6 +17,7 @@ from models.shared.days import local
 from tests.notifications.mail_helpers import PAGE
 from tests.page.visitor import Visitor, served
 
+FILE_EVENTS = ("image.received", "send_image", "send_file")
 TOKEN = "1783:very-secret"
 
 
@@ -68,7 +69,7 @@ class Zalo:
             visitor = await Visitor(self.stage, url).joins(unit)
             await visitor.look("/s/bells.show")
             await visitor.tap("Qua Zalo")
-            await chat.send(visitor.secret.partition("Zalo: ")[2][:9])
+            await chat.send(visitor.secret[:9])
             if agrees:
                 await visitor.look("/may")
                 await visitor.press("Tôi đồng ý")
@@ -111,7 +112,7 @@ class Chat:
         for event in events:
             assert await self.platform.post(event) == 200
             await self.stage.settle()
-        if any("image" in event["event_name"] for event in events):
+        if any(event["event_name"].endswith(FILE_EVENTS) for event in events):
             await self.stage.later(seconds=5)
         return self.received[-1] if self.received else ""
 
@@ -119,10 +120,9 @@ class Chat:
         return await self.deliver(self.write(text, photo))
 
     def key(self, label):
-        """Return the letter or code before a label in the last message."""
-        found = re.search(
-            rf"(?:^|· )([A-Z]|X\d\d)\. [^·\n]*{re.escape(label)}", self.last, re.MULTILINE
-        )
+        """Return the letter, word or code before a label in the last message."""
+        key = r"([A-Z](?=\.)|X\d\d|(?:nộp|tiếp|bỏ qua|minh chứng)(?=:))"
+        found = re.search(rf"(?:^|· ){key}[.:] [^·\n]*{re.escape(label)}", self.last, re.MULTILINE)
         assert found, f"no choice {label!r} in:\n{self.last}"
         return found[1]
 

@@ -83,7 +83,7 @@ async def test_a_code_binds_a_ring_comes_and_unfollowing_ends_it(stage, official
         visitor = await Visitor(stage, url).joins("Kho bạc")
         await to_bells(visitor)
         await visitor.tap("Qua Zalo")
-        code = visitor.secret.partition("Zalo: ")[2][:9]
+        code = visitor.secret[:9]
 
         assert f"https://zalo.me/{platform.oa_id}" in visitor.card
         assert await platform.write("84a", "xin chào") == 200

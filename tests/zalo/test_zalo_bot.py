@@ -45,7 +45,7 @@ async def answered(platform, count):
 async def code_on(visitor):
     await to_bells(visitor)
     await visitor.tap("Qua Zalo")
-    return visitor.secret.partition("Zalo: ")[2][:9]
+    return visitor.secret[:9]
 
 
 async def bound(stage, url, platform, person="6ede01"):
@@ -75,7 +75,7 @@ async def test_the_code_that_the_page_shows_binds_who_sends_it(stage, url, zalo)
     await stage.settle()
     await visitor.look()
 
-    assert "Zalo (bot): sẵn sàng" in visitor.card
+    assert "Zalo (bot)\nsẵn sàng" in visitor.card
 
     zalo.write("another", code)
 
@@ -95,7 +95,7 @@ async def test_a_code_ends_after_five_minutes_and_with_the_next_one(stage, url, 
 
     assert "chỉ gửi tin báo ngắn" in await answered(zalo, 1)
 
-    second = visitor.secret.partition("Zalo: ")[2][:9]
+    second = visitor.secret[:9]
     await stage.later(minutes=6)
     zalo.write("b", second)
 

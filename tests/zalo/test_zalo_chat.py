@@ -326,7 +326,7 @@ async def test_the_head_opens_a_named_vote_and_a_code_casts_only_what_it_read_ba
 
     assert NOT_ON_OFFER in await voter.send(abandoned)
 
-    for eager in ("xác nhận", "ok", "đồng ý"):
+    for eager in ("xác nhận", "ok", "không đồng ý"):
         await voter.send(eager)
         assert not stage.rows(OpenVote)
 

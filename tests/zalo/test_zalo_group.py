@@ -76,7 +76,7 @@ async def test_a_mention_with_the_code_links_the_group_once(either_stage):
 
     assert "nhắc việc của Cụm thi đua số 10" in greeting
     assert greeting.count(SHEET) == 1
-    assert group.arrivals[-1].bold[1] == f"🔔 {SHEET}"
+    assert group.arrivals[-1].list_bold_parts()[1] == f"🔔 {SHEET}"
     assert await group.wait(minutes=5) == ""
     assert "chưa nối với cụm nào" in await other.ask(code)
     assert [row.address for row in stage.rows(ZaloGroup)] == [group.address]

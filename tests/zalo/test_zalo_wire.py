@@ -207,7 +207,7 @@ async def test_the_bots_webhook_takes_only_calls_with_its_secret(stage):
 
 
 def test_a_letter_that_numbers_a_line_of_the_sheet_is_no_key():
-    rows = ((Button("A. Nhiệm vụ", "sheet.part:1:0"), Button("Kiểm tra và nộp", "sheet.check:1")),)
+    rows = ((Button("A. Nhiệm vụ", "sheet.part:1:0"), Button("Xem lại", "sheet.parts:1")),)
     screen = Screen(escape("Tổng: 95\n✅ B. Điểm thưởng: +0"), rows)
 
     assert list(compose_prompt(screen, Prompt(), PAGE, translator("vi"), "").options) == ["C", "D"]

@@ -70,8 +70,8 @@ export function sendFile(person, { file, kind, caption, chat_id }) {
 
 export const press = (person, facts) => call("POST", `people/${person}/presses`, { json: facts });
 
-export const arrivals = (person) => call("GET", `windows/${person}/arrivals`);
-export const write = (person, text) => call("POST", `windows/${person}/arrivals`, { json: { text } });
+export const arrivals = (person, chat) => call("GET", `windows/${person}/arrivals?chat=${chat}`);
+export const write = (person, chat, json) => call("POST", `windows/${person}/arrivals?chat=${chat}`, { json });
 
 export const clock = () => call("GET", "clock");
 export const setClock = (facts) => call("PUT", "clock", { json: facts });

@@ -6,94 +6,146 @@ import { avatar, el, icon } from "./dom.js";
 const LOOK_MS = 1500;
 const LINK = /(https?:\/\/[\w.-]+(?::\d+)?(?:\/\S*)?)/u;
 
-export class Window {
-  constructor(person, board) {
-    Object.assign(this, { person, board, seen: -1 });
-    const { port, way, writes, path, hall } = person.window;
-    // The same host as ours: its cookies are let in only there.
-    const address = `http://${location.hostname}:${port}`;
-    this.frame = el("iframe", { src: address + path, title: `Trang của ${person.first_name}` });
-    this.list = el("div", { class: "arrivals", "data-testid": "arrivals" });
-    this.side = el("div", { class: "aside", hidden: true }, this.list, writes ? this.#writer(way) : null);
-    this.pageTab = this.#tab("Trình duyệt", () => this.#turn(false), "page-tab");
-    this.sideTab = this.#tab(way, () => this.#turn(true), "arrivals-tab");
+function readBase64(file) {
+  return new Promise((resolve, reject) => {
+    const reader = new FileReader();
+    reader.onload = () => resolve(reader.result.split(",")[1]);
+    reader.onerror = () => reject(reader.error);
+    reader.readAsDataURL(file);
+  });
+}
+
+/** One tab of messages: the person's own (`chat` is "own"), or their Zalo group's. */
+class Messages {
+  constructor(owner, chat, label, writes) {
+    Object.assign(this, { owner, chat, seen: -1 });
+    const testid = chat === "own" ? "arrivals" : "group";
+    this.list = el("div", { class: "arrivals", "data-testid": testid });
+    this.node = el("div", { class: "aside", hidden: true }, this.list, writes ? this.#writer(label) : null);
     this.badge = el("span", { class: "badge", hidden: true });
-    this.sideTab.append(this.badge);
-    const close = el("button", { type: "button", class: "round", "aria-label": "Đóng màn hình này" }, icon("close"));
-    close.addEventListener("click", () => board.toggle(person.id, false));
-    const words = [el("h2", { title: person.first_name }, person.first_name), el("p", {}, person.note)];
-    const header = el("header", { class: "phone-header" }, avatar(person.first_name, person.id));
-    header.append(el("div", { class: "phone-words" }, ...words), close);
-    const tabs = el("div", { class: "chat-tabs", role: "tablist", hidden: !way }, this.pageTab, this.sideTab);
-    if (hall) {
-      const show = () => window.open(address + hall, "_blank", "noopener");
-      header.insertBefore(el("button", { type: "button", class: "primary", "data-testid": "hall", onclick: show }, "Màn chiếu ↗"), close);
-    }
-    const facts = { class: "phone window", "data-testid": "column", "data-person-id": person.id };
-    this.node = el("section", { ...facts, "aria-label": person.first_name }, header, tabs, this.frame, this.side);
-    this.#turn(false);
+    this.tab = owner.makeTab(label, this, `${testid}-tab`);
+    this.tab.append(this.badge);
   }
 
-  #tab(words, run, testid) {
-    const tab = el("button", { type: "button", role: "tab", "data-testid": testid }, el("span", {}, words));
-    tab.addEventListener("click", run);
-    return tab;
-  }
-
-  #turn(aside) {
-    this.frame.hidden = aside;
-    this.side.hidden = !aside;
-    this.pageTab.setAttribute("aria-selected", String(!aside));
-    this.sideTab.setAttribute("aria-selected", String(aside));
-    if (aside) this.badge.hidden = true;
-  }
-
-  #writer(way) {
-    const field = el("input", { "aria-label": `Nhắn trong ${way}`, placeholder: "Nhắn tin…", maxlength: 500 });
-    const form = el("form", { class: "answer" }, field, el("button", { class: "round", "aria-label": "Gửi" }, icon("send")));
-    form.addEventListener("submit", async (event) => {
-      event.preventDefault();
+  #writer(label) {
+    const placeholder = this.chat === "own" ? "Nhắn tin…" : "Hỏi bot trong nhóm…";
+    const field = el("input", { "aria-label": `Nhắn trong ${label}`, placeholder, maxlength: 500 });
+    const send = async (file) => {
       const text = field.value.trim();
-      if (!text) return;
+      if (!text && !file) return;
       field.value = "";
-      await api.write(this.person.id, text).catch((error) => this.board.complain(error.message));
+      try {
+        await api.write(this.owner.person.id, this.chat, { text, photo: file && (await readBase64(file)) });
+      } catch (error) {
+        this.owner.board.complain(error.message);
+      }
+    };
+    const form = el("form", { class: "answer" }, field, el("button", { class: "round", "aria-label": "Gửi" }, icon("send")));
+    form.addEventListener("submit", (event) => {
+      event.preventDefault();
+      send();
     });
+    if (this.chat === "own") {
+      const picker = el("input", { type: "file", accept: "image/*", hidden: true, "data-testid": "zalo-photo" });
+      picker.addEventListener("change", async () => {
+        await send(picker.files[0]);
+        picker.value = "";
+      });
+      const facts = { type: "button", class: "round", "aria-label": "Gửi ảnh", onclick: () => picker.click() };
+      form.prepend(picker, el("button", facts, icon("attach")));
+    }
     return form;
   }
 
-  /** On their phone the browser opens; here it is the other tab, at this person's own port. */
-  #link(address) {
-    const link = el("a", { href: address, "data-testid": "ring-link" }, address);
-    link.addEventListener("click", (event) => {
-      event.preventDefault();
-      const { pathname, hash } = new URL(address);
-      this.frame.src = new URL(this.frame.src).origin + pathname + hash;
-      this.#turn(false);
-    });
-    return link;
+  #drawWords(text) {
+    return text.split(LINK).map((part, index) => (index % 2 ? this.owner.makeLink(part) : part));
   }
 
-  #draw({ subject, text, at, mine }) {
-    const parts = text.split(LINK).map((part, index) => (index % 2 ? this.#link(part) : part));
+  #draw({ subject, text, at, mine, bold, has_file: hasFile }) {
+    const parts = hasFile ? ["🖼 Ảnh "] : [];
+    let position = 0;
+    for (const [start, length] of bold) {
+      parts.push(...this.#drawWords(text.slice(position, start)), el("strong", {}, text.slice(start, start + length)));
+      position = start + length;
+    }
+    parts.push(...this.#drawWords(text.slice(position)));
     const time = new Date(at).toLocaleTimeString("vi", { hour: "2-digit", minute: "2-digit", timeZone: "Asia/Ho_Chi_Minh" });
     const words = el("p", { class: "words" }, ...parts);
     const head = subject ? el("b", {}, subject) : null;
     return el("div", { class: `bubble${mine ? " own" : ""}` }, head, words, el("small", {}, time));
   }
 
+  async sync() {
+    const arrived = await api.arrivals(this.owner.person.id, this.chat);
+    if (arrived.length === this.seen) return;
+    this.list.replaceChildren(...arrived.map((each) => this.#draw(each)));
+    this.list.scrollTop = this.list.scrollHeight;
+    const fresh = arrived.length - Math.max(this.seen, 0);
+    this.badge.textContent = String(fresh);
+    this.badge.hidden = !this.node.hidden || fresh <= 0;
+    this.seen = arrived.length;
+  }
+}
+
+export class Window {
+  constructor(person, board) {
+    Object.assign(this, { person, board });
+    const { port, way, writes, path, hall, group } = person.window;
+    // The same host as ours: its cookies are let in only there.
+    const address = `http://${location.hostname}:${port}`;
+    this.frame = el("iframe", { src: address + path, title: `Trang của ${person.first_name}` });
+    this.pageTab = this.makeTab("Trình duyệt", null, "page-tab");
+    this.sides = [new Messages(this, "own", way, writes)];
+    if (group) this.sides.push(new Messages(this, "group", group, true));
+    const close = el("button", { type: "button", class: "round", "aria-label": "Đóng màn hình này" }, icon("close"));
+    close.addEventListener("click", () => board.toggle(person.id, false));
+    const words = [el("h2", { title: person.first_name }, person.first_name), el("p", {}, person.note)];
+    const header = el("header", { class: "phone-header" }, avatar(person.first_name, person.id));
+    header.append(el("div", { class: "phone-words" }, ...words), close);
+    const tabs = el("div", { class: "chat-tabs", role: "tablist", hidden: !way }, this.pageTab, ...this.sides.map((side) => side.tab));
+    if (hall) {
+      const show = () => window.open(address + hall, "_blank", "noopener");
+      header.insertBefore(el("button", { type: "button", class: "primary", "data-testid": "hall", onclick: show }, "Màn chiếu ↗"), close);
+    }
+    const facts = { class: "phone window", "data-testid": "column", "data-person-id": person.id };
+    this.node = el("section", { ...facts, "aria-label": person.first_name }, header, tabs, this.frame, ...this.sides.map((side) => side.node));
+    this.#turn(null);
+  }
+
+  /** A tab that shows a side, or the page if that is null. */
+  makeTab(words, side, testid) {
+    const tab = el("button", { type: "button", role: "tab", "data-testid": testid }, el("span", {}, words));
+    tab.addEventListener("click", () => this.#turn(side));
+    return tab;
+  }
+
+  #turn(shown) {
+    this.frame.hidden = Boolean(shown);
+    this.pageTab.setAttribute("aria-selected", String(!shown));
+    for (const side of this.sides) {
+      side.node.hidden = side !== shown;
+      side.tab.setAttribute("aria-selected", String(side === shown));
+    }
+    if (shown) shown.badge.hidden = true;
+  }
+
+  /** On their phone the browser opens; here it is the other tab, at this person's own port. */
+  makeLink(address) {
+    const link = el("a", { href: address, "data-testid": "ring-link" }, address);
+    link.addEventListener("click", (event) => {
+      event.preventDefault();
+      const { pathname, hash } = new URL(address);
+      this.frame.src = new URL(this.frame.src).origin + pathname + hash;
+      this.#turn(null);
+    });
+    return link;
+  }
+
   // What the board and the poller ask of every column ------------------------------------------
 
   /** As a phone does: asked to wait, it takes its time; in its turn among many it must not. */
   async sync(wait) {
-    const arrived = await api.arrivals(this.person.id);
-    if (arrived.length !== this.seen) {
-      this.list.replaceChildren(...arrived.map((each) => this.#draw(each)));
-      this.list.scrollTop = this.list.scrollHeight;
-      const fresh = arrived.length - Math.max(this.seen, 0);
-      this.badge.textContent = String(fresh);
-      this.badge.hidden = !this.side.hidden || fresh <= 0;
-      this.seen = arrived.length;
-    }
+    for (const side of this.sides) await side.sync();
     if (wait) await new Promise((resolve) => setTimeout(resolve, LOOK_MS));
     return true;
   }
@@ -101,7 +153,7 @@ export class Window {
   interrupt() {}
 
   lost() {
-    this.seen = -1;
+    for (const side of this.sides) side.seen = -1;
   }
 
   async refreshChats() {}

@@ -1,0 +1,202 @@
+"""Zalo's short rendering, its fixed words and its files. `-s -k receipt` prints a transcript."""
+
+import re
+
+import pytest
+
+from bot.zalo.prompt import Prompt, compose_prompt
+from bot.zalo.words import read_word
+from handlers.home.zalo_view import Word
+from handlers.i18n import translator
+from handlers.layout import Entry, Layout
+from handlers.screen import compose
+from models.people.tables import BellKind
+from models.scoring.tables import SheetFile, Submission
+from models.voting.rules.motion import Form
+from models.voting.tables import OpenVote
+from models.year.tables import UnitReport
+from tests.notifications.mail_helpers import PAGE, opens_a_period
+from tests.sample_files import pdf, picture
+from tests.voting.room import SparseSitting
+from tests.year.calendar_helpers import Year
+from tests.year.meetings import Gathering
+from tests.zalo.platforms import Group
+from tests.zalo.zalo_chat_helpers import answered, at_first_item, start
+
+NOT_YET = "Chưa xác nhận"
+
+
+async def answer_all(chat, send=None):
+    """Take the first choice of each question, until the sheet is checked."""
+    for _ in range(80):
+        if "Kiểm tra trước khi nộp" in chat.last:
+            return
+        choice = re.search(r"^([A-Z])\. (?!Không giao)", chat.last, re.MULTILINE)
+        answer = choice[1] if choice else "110"
+        await (send or chat.send)(answer if "chi tiết" in chat.last else "nộp")
+    pytest.fail(chat.last)
+
+
+async def ready_to_submit(stage):
+    chat = await at_first_item(stage)
+    await answer_all(chat)
+    return chat
+
+
+@pytest.mark.parametrize("is_faulty", [False, True], ids=["smooth", "faulty"])
+async def test_from_the_groups_reminder_to_the_receipt(stage, is_faulty):
+    zalo = await start(stage)
+    chat, group = await zalo.join("Kho bạc"), Group(zalo)
+    await group.link(await stage.head())
+    await opens_a_period(stage)
+    await group.wait(minutes=11)
+    begin = len(chat.messages)
+
+    async def send(text):
+        count = len(chat.received)
+        if is_faulty and count % 11 == 0:
+            chat.write(text)  # Zalo loses it, and she sends it again
+        zalo.platform.busy = int(is_faulty and count == 9)
+        event = chat.write(text)
+        await chat.deliver(*[event] * (1 + is_faulty))
+        if is_faulty and count == 9:
+            await zalo.restart()
+            await stage.later(minutes=2)
+
+    assert "Bảng tự chấm điểm" in group.posts[-1]
+
+    await group.ask("tự chấm điểm", chat.address)
+    await chat.choose("Bắt đầu")
+    await answer_all(chat, send)
+    await send("Dạ, đồng ý ạ")
+    sent = sum(each.mine for each in chat.messages[begin:])
+    replies = [each.text for each in chat.messages[begin:] if not each.mine]
+    items = sorted(len(text) for text in replies if "chi tiết" in text)
+    print(chat.transcript(begin), f"\n{sent} sent, {len(replies)} received; lengths: {items}")
+
+    (submission,) = stage.rows(Submission)
+    assert submission.receipt in "".join(replies[-2:])
+    assert len(answered(stage)) == 32
+    assert len(replies) <= len(items) + 4
+    assert items[len(items) * 3 // 4] <= 300
+
+
+async def test_the_same_words_change_skip_and_explain_at_every_item(stage):
+    chat = await at_first_item(stage)
+    await chat.send("95")
+
+    assert chat.last.endswith("sửa · bỏ qua · chi tiết · MENU")
+    assert {"A.", "sửa", "bỏ qua"} <= set(chat.messages[-1].list_bold_parts())
+    assert "I.1.1 ·" in await chat.send("Sửa")
+    assert "I.1.1: 80/100" in await chat.send("80")
+
+    brief = await chat.send("bo qua")
+    full = await chat.send("chi tiết")
+
+    assert "I.1.2 ·" in brief
+    assert "I.1.2 ·" in full
+    assert len(brief) < len(full)
+    assert "ghi chú" in full
+    assert "Vẫn nộp" in await chat.send("nộp")
+    assert NOT_YET in await chat.send("đồng ý"), "an incomplete sheet needs its code"
+    assert not stage.rows(Submission)
+    assert list(answered(stage)) == ["I.1.1"]
+
+
+async def test_agreeing_confirms_only_the_newest_message(stage):
+    chat = await ready_to_submit(stage)
+    early = chat.write("đồng ý")
+    await chat.send("nộp")
+
+    assert "câu hỏi trước" in await chat.deliver(early)
+
+    Gathering(stage)
+    await stage.settle()
+    await stage.later(minutes=1)
+
+    assert "invited.show" in chat.last
+    assert NOT_YET in await chat.send("đồng ý")
+    assert not stage.rows(Submission)
+
+    await chat.send("đồng ý")
+
+    assert len(stage.rows(Submission)) == 1
+
+
+async def test_agreeing_never_casts_a_vote_against(stage):
+    voter = await (await start(stage)).join("Kho bạc")
+    await stage.head()
+    sitting = SparseSitting(stage)
+    sitting.add(form=Form.OPEN)
+    sitting.open()
+    await stage.settle()
+    await stage.later(minutes=1)
+    await voter.send("A")
+    await voter.choose("Nội dung 1")
+    await voter.choose("Không đồng ý")
+    await voter.send("đồng ý")
+
+    assert not stage.rows(OpenVote)
+
+    await voter.send("đồng ý")
+
+    assert [vote.marks for vote in stage.rows(OpenVote)] == [["yes"]]
+
+
+async def test_the_signed_sheet_comes_as_photos(stage):
+    chat = await at_first_item(stage)
+    pages = [chat.write("" if n else "Bản ký", picture(size=(40, 40 + n))) for n in range(2)]
+    await chat.deliver(*pages)
+
+    assert len(stage.rows(SheetFile)) == 2
+    assert "Việc này làm trên trang" not in chat.last
+
+
+async def test_a_document_comes_through_the_official_account(stage):
+    chat = await at_first_item(stage, BellKind.ZALO_OA)
+    await chat.send("nộp")
+    await chat.choose("đã ký")
+    await chat.deliver(chat.platform.compose(chat.address, "", pdf(), "Bảng điểm.pdf"))
+
+    assert [file.name for file in stage.rows(SheetFile)] == ["Bảng điểm.pdf"]
+
+
+async def test_a_reminder_names_the_report_of_the_same_day_which_is_sent_in_zalo(stage):
+    chat = await (await start(stage, BellKind.ZALO_OA)).join("Kho bạc")
+    Year(stage, 2026).in_force()
+    await opens_a_period(stage)
+
+    assert re.search("Bảng tự chấm điểm.*Cùng hạn: Báo cáo", chat.last)
+
+    await chat.send("việc cần làm")
+    await chat.choose("Báo cáo")
+    await chat.deliver(chat.platform.compose(chat.address, "", pdf(), "Báo cáo.pdf"))
+
+    assert [report.handed_in_at is not None for report in stage.rows(UnitReport)] == [True]
+
+
+def test_each_entry_is_printed_once_and_has_a_letter_if_it_opens_in_zalo():
+    rows = [Entry(f"Mục {n}", "95", to=f"sheet.item:1:{n}") for n in range(4)]
+    screen = compose(Layout("Phần I", entries=(*rows, Entry("Tệp", "3", to="workbook.show:1"))))
+    prompt = compose_prompt(screen, Prompt(), PAGE, translator("vi"), "")
+
+    assert "A. Mục 0: 95\nB. Mục 1: 95\nC. Mục 2: 95\nD. Mục 3: 95\nTệp: 3" in prompt.text
+    assert prompt.text.count("Mục 0") == 1
+    assert list(prompt.options) == [*"ABCD"]
+
+
+@pytest.mark.parametrize(
+    ("text", "word"),
+    [
+        ("Đồng ý.", Word.AGREE),
+        ("vâng, tôi đồng ý ạ", Word.AGREE),
+        ("không đồng ý", None),
+        ("đồng ý?", None),
+        ("đồng ý à", None),
+        ("đã nộp", None),
+        ("sửa mục 1", None),
+        ("BO QUA", Word.SKIP),
+    ],
+)
+def test_only_a_whole_message_is_a_word(text, word):
+    assert read_word(text) is word
