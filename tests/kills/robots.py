@@ -92,7 +92,8 @@ class Robot:
 
     def _new(self, data):
         number = int(data.split(":")[2])
-        return number != 1 and self._last.get(number) != meaning(data)
+        is_whole_answer = data.count(":") == 4  # a deduction's count has one argument more
+        return is_whole_answer and number != 1 and self._last.get(number) != meaning(data)
 
     def _card(self):
         armed = [

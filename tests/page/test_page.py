@@ -164,6 +164,7 @@ async def test_a_whole_sheet_is_one_table_and_a_wrong_line_stays_in_its_field(st
     good = {
         f"n{number}": "1" if each.tag == "select" else "95"
         for number, each in zip(numbers, fields, strict=True)
+        if number != "2.target"
     }
     await visitor.fill(**good | {"n1": "không rõ"})
     back = visitor.tree.xpath("//*[@name='line.1']")[0]
@@ -176,6 +177,7 @@ async def test_a_whole_sheet_is_one_table_and_a_wrong_line_stays_in_its_field(st
     reason = visitor.tree.get_element_by_id(back.get("aria-describedby").split()[0])
     assert "đề nghị" in reason.text_content().lower()
     assert len(saved) > 25
+    assert {"actual": "95.0", "target": "95.0"} in [change["answer"] for change in saved]
 
     await visitor.fill(n1="92,5")
 

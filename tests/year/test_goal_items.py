@@ -184,8 +184,8 @@ async def test_a_unit_takes_over_its_good_practices_with_names_and_pictures(stag
     async def opens():
         await go_to(unit, 1)
         await unit.tap("Phần I")
-        await unit.tap("▶️")
-        await unit.tap("▶️")
+        await unit.tap("Phần II")
+        await unit.tap("Phần III")
         await unit.tap("III.1.4")
 
     await opens()

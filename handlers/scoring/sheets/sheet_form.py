@@ -1,5 +1,6 @@
 """The page's form of all items: a field for each number, as in the worksheet."""
 
+import re
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from typing import Any
@@ -11,6 +12,7 @@ from handlers.screen import Field, to_plain_text
 from models.scoring.queries.sheet import ItemState, SheetView
 from models.shared.refusals import Refusal
 
+_FURTHER_KEY = re.compile(r"([0-9]+)\.(target|count[0-9]+)")
 MAX_REASON_LENGTH = 200
 """Characters of the sentence that says why an answer was refused."""
 
@@ -42,11 +44,12 @@ def write_lines(view: SheetView, filled: Mapping[str, str], t: Translator) -> st
     typed = {key: " ".join(text.split()) for key, text in filled.items() if text.strip()}
     further: dict[str, dict[str, str]] = {}
     for key, text in typed.items():
-        number, _, name = key.partition(".")
+        match = _FURTHER_KEY.fullmatch(key)
+        number, name = match.groups() if match else (key, "")
         further.setdefault(number, {})[name] = text
     states = {str(state.number): state for state in view.items.values()}
     return "\n".join(
-        f"{number}={_combine(states[number], texts, t) if number in states else texts.get('')}"
+        f"{number}={_combine(states[number], texts, t) if number in states else texts.get('', '?')}"
         for number, texts in further.items()
     )
 
