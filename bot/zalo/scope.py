@@ -34,7 +34,7 @@ _OFFERED = {
     "hands": "check confirm object mine counted disputing dispute",
     "results": "show",
     "board": "show remind",
-    "quick": "new open",
+    "quick": "new quorum open",
     "voting": "open opened show run remind",
 }
 OFFERED = frozenset(
