@@ -31,6 +31,7 @@ from tests.documents.count_minutes_helpers import numbered, said_in
 from tests.late_starter_helpers import read_word
 from tests.record.record_helpers import checked
 from tests.voting.room import Room
+from tests.voting.voting_helpers import primary
 from tests.voting.witnesses import witness_hands
 from tests.year.meetings import living
 
@@ -476,10 +477,11 @@ async def test_too_few_votes_lead_to_voting_again(stage):
     motion = room.add(form=Form.SECRET)
     room.open()
     room.cast(motion, "Cục Thuế", "yes")
+    await stage.later(seconds=2)
     await head.tap_data(f"chair.show:{room.meeting.id}")
     assert "Không đủ phiếu" in head.card
     assert head.buttons[0] == "Kết thúc để bỏ phiếu lại"
 
     await head.tap("Kết thúc để bỏ phiếu lại")
     await head.tap("không có kết quả")
-    assert "Bỏ phiếu lại" in head.buttons
+    assert primary(head) == ["Bỏ phiếu lại"]

@@ -246,7 +246,8 @@ def _tell_of_removal(
     session: Session, me: Actor, motion: Motion, unit_id: int, now: datetime
 ) -> None:
     key = f"{motion.id}:{unit_id}:{now:%Y%m%dT%H%M%S%f}"
-    params = {"motion": motion.id, "unit": unit_id, "marks": None}
+    thread = make_thread_params(session, motion, WARNING_EDITS_WITHIN)
+    params = {"motion": motion.id, "unit": unit_id, "marks": None, **thread}
     units, today = frozenset({unit_id}), local_date(now)
     for person_id in people_of(session, motion.cluster_id, units, today, but=me.person_id):
         enqueue_letter_at(session, now, now + TELL_AFTER, "hand-entered", key, person_id, params)
