@@ -7,6 +7,7 @@ from functools import partial
 
 from starlette.responses import Response
 
+from bot.admin.unit_grid import UnitForm
 from bot.admin.visit import Visit, redirect
 from bot.files.inspection import inspect
 from bot.files.workers import Workers
@@ -19,10 +20,8 @@ from models.admin.rules.unit_list import (
     Cells,
     ListedUnit,
     add_short_names,
-    read_units,
     split_pasted,
 )
-from models.people.rules.roster_check import MOST_UNITS
 from models.people.rules.unit_change import NAME_LIMIT
 from models.people.tables import NAME_AT_MOST
 from models.shared.days import local_date
@@ -36,7 +35,7 @@ COUNCIL = "Hội đồng Thi đua - Khen thưởng"
 async def show_form(visit: Visit) -> Response:
     """Show the first step; after a refusal, the step that was refused, as it was typed."""
     if visit.get("step") == "create":
-        return _show_units(visit, _list_typed_units(visit))
+        return _show_units(visit, UnitForm.restore(visit.typed))
     return visit.page("new_cluster", council=COUNCIL, years=_list_years(visit))
 
 
@@ -46,8 +45,9 @@ def _list_years(visit: Visit) -> list[str]:
     return [str(year) for year in range(today.year, review_year(today) - 1, -1)]
 
 
-def _show_units(visit: Visit, units: Sequence[ListedUnit]) -> Response:
-    return visit.page("new_units", units=units, short_limit=NAME_LIMIT)
+def _show_units(visit: Visit, form: UnitForm) -> Response:
+    grid, hidden = form.build_grid(visit.t), form.write_hidden()
+    return visit.page("new_units", units=form.units, grid=grid, hidden=hidden)
 
 
 async def take_form(visit: Visit) -> Response:
@@ -58,10 +58,14 @@ async def take_form(visit: Visit) -> Response:
     if visit.get("step") != "create":
         if namesake := await visit.run(partial(find_namesake, name=name)):
             raise ClusterNameTaken(namesake.name)
-        units = read_units(await _read_list(visit))
-        check_unit_count(units)
-        return _show_units(visit, units)
-    named = add_short_names([each for each in _list_typed_units(visit) if each.name])
+        form = UnitForm.read(await _read_list(visit))
+        if not form.can_be_corrected:
+            check_unit_count(list(form.units.values()))
+        return _show_units(visit, form)
+    form = UnitForm.restore(visit.typed)
+    if form.apply_changes(visit.typed) or visit.get("update"):
+        return _show_units(visit, form)
+    named = add_short_names(list(form.units.values()))
     units = [_check_unit(visit, each) for each in named]
     new = NewCluster(name, council, int(visit.get("year")), units, visit.t.locale)
     return redirect(f"/cum/{await visit.run(partial(create_cluster, new=new, now=visit.now))}")
@@ -77,20 +81,6 @@ def _read_file(name: str, content: bytes) -> Sequence[Cells]:
     workers = Workers()
     kind = "txt" if name.lower().endswith(".txt") else workers.run(inspect, name, content, "").kind
     return [row.cells for row in workers.run(read_rows, content, kind) if not row.hidden]
-
-
-def _list_typed_units(visit: Visit) -> list[ListedUnit]:
-    offices = {visit.get("deputy"): "deputy", visit.get("head"): "head"}
-    return [
-        ListedUnit(
-            visit.get(f"name.{at}"),
-            visit.get(f"short.{at}"),
-            visit.get(f"person.{at}"),
-            office=offices.get(str(at), ""),
-        )
-        for at in range(MOST_UNITS)
-        if f"name.{at}" in visit.typed
-    ]
 
 
 def _check_unit(visit: Visit, unit: ListedUnit) -> ListedUnit:

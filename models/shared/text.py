@@ -95,6 +95,12 @@ def _is_hidden(character: str) -> bool:
 # -- comparing ------------------------------------------------------------------------------------
 
 
+def spell_alike(name: str) -> str:
+    """Return a key that is equal for one name in any case, and for “Hòa” and “Hoà”, not “Hóa”."""
+    words = unicodedata.normalize("NFD", name.casefold()).split()
+    return " ".join("".join(sorted(word, key=unicodedata.combining)) for word in words)
+
+
 def fold(text: str) -> str:
     """Normalise case, accents and spaces for comparing: "  Không  ĐẠT " -> "khong dat"."""
     apart = unicodedata.normalize("NFD", unicodedata.normalize("NFC", text).lower())

@@ -18,6 +18,7 @@ from tests.admin.clerk import CODE, NAME, UNITS
 from tests.admin.clusters_helpers import join, set_up
 from tests.criteria.own_tables import ROWS, word_file
 from tests.databases import CLUSTER
+from tests.file_grid_helpers import name_control
 from tests.office_files import make_xlsx
 from tests.voting.sessions import Sitting
 
@@ -87,6 +88,26 @@ async def test_units_are_read_from_a_workbook_and_can_be_corrected(admin):
     assert "<b>Sở</b> Du lịch Cụm trưởng · Đại diện" in admin.words
     assert "0/2 đơn vị" in admin.words
     assert len(admin.stage.rows(Cluster, name=NAME)) == 1
+
+
+async def test_a_list_is_put_right_on_its_grid(admin):
+    lines = ("Khối\tXã An Hòa", "Khối\tXã An Hóa", "Khối\tXã An Bình")
+    await admin.open("/tao-cum")
+    await admin.press("Tiếp tục", name=NAME, units="\n".join(lines))
+    await admin.press("Cập nhật", **{name_control(admin.tree, "Xã An Hòa", "role"): "name"})
+    await admin.press("Cập nhật", **{name_control(admin.tree, "An Bình", "kind"): "skip"})
+    await admin.press("Tạo cụm", add="Xã An Hoà", head="0")
+    assert "3 đơn vị" in admin.words, "an added unit is shown first"
+
+    await admin.press("Tạo cụm")
+    assert "hai đơn vị cùng tên" in admin.words
+
+    await admin.press("Tạo cụm", **{"name.3": "Xã An Lạc", "short.3": ""})
+    assert [unit.name for unit in admin.stage.rows(Unit)[-3:]] == [
+        "Xã An Hòa",
+        "Xã An Hóa",
+        "Xã An Lạc",
+    ]
 
 
 @pytest.mark.parametrize(

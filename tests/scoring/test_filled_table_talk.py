@@ -12,6 +12,7 @@ from tests import sample_files
 from tests.criteria.long_tables_helpers import long_table
 from tests.criteria.own_tables import HEADINGS, word_file
 from tests.databases import CLUSTER, SEEDED_AT
+from tests.file_grid_helpers import correct, read_grid
 from tests.scoring.filled_tables import fill, own_document
 from tests.scoring.way import Way
 from tests.stage import EVERYBODY
@@ -93,6 +94,29 @@ async def test_a_unit_hands_in_its_filled_table(stage, name, make):
 
     assert [each.points for each in stage.rows(Submission)] == [86]
     assert [each.name for each in stage.rows(SheetFile)] == [name]
+
+
+@pytest.mark.parametrize("by_page", [EVERYBODY])
+@pytest.mark.parametrize(("route", "save"), [("workbook", "8 thay đổi"), ("proxy", "Lưu 86")])
+async def test_a_filled_table_is_put_right_on_its_grid(stage, route, save):
+    sheet_id = open_with(stage, own_document())
+    phone = await (stage.head() if route == "proxy" else stage.joins(UNIT))
+    rows = fill({10: "19"})
+    rows[9] = ("1", "Sinh hoạt đều đặn", *rows[9][2:])
+    await phone.tap_data(f"{route}.show:{sheet_id}")
+    await phone.send_file("tu-cham.docx", word_file(rows))
+
+    assert "Còn 2 dòng có điểm chưa dùng" in read_grid(phone)
+
+    await correct(phone, "Sinh hoạt đều đặn", kind="II.1")
+    await correct(phone, "Công đoàn", points="9" * 50)
+    await correct(phone, "Công đoàn", points="9")
+
+    assert "Tổng 86 khớp với tệp" in read_grid(phone)
+
+    await phone.tap(save)
+
+    assert stage.rows(Sheet, id=sheet_id)[0].points == 86
 
 
 async def test_a_long_filled_table_is_previewed_on_one_page(stage):

@@ -89,13 +89,19 @@ def format_caption(t: Translator) -> Markup:
     return t("Please fill in the yellow cells, save, and send the file back here.")
 
 
-def render_preview(view: SheetView, found: Preview, page: int, t: Translator) -> Screen:
-    """List the invalid cells and the changes, a page at a time, with buttons to apply them."""
+def render_preview(
+    view: SheetView, found: Preview, page: int, t: Translator, *, has_grid: bool = False
+) -> Screen:
+    """List the invalid cells and the changes, a page at a time, with buttons to apply them.
+
+    Above the file's grid, only the changes that overwrite an answer are listed.
+    """
     status = view.status
     listed = [
         change for change in found.changes if not (found.total and _gives_full_points(view, change))
     ]
     full = len(found.changes) - len(listed)
+    listed = [change for change in listed if change.old or not has_grid]
     entries = [*_list_errors(found, t), *_list_changes(view, listed, t)]
     entries += _list_conflicts(view, found, t)
     current_page = select_page(entries, page, LINES_PER_PAGE, "workbook.preview", status.sheet_id)

@@ -3,12 +3,12 @@
 import re
 import unicodedata
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 
 from models.admin.rules.unit_line import find_office, read_personal_name, split_line
 from models.people.rules.unit_change import SHORT_NAME_LIMIT, shorten_name
-from models.shared.text import fold, has_hidden
+from models.shared.text import fold, has_hidden, spell_alike
 
 Cells = Sequence[str]
 
@@ -22,6 +22,20 @@ _REGION = re.compile(
     r" (?:tỉnh(?! (?:ủy|uỷ|đoàn|hội))|thành phố|[kK]hu vực|(?:[-–] )?[cC]hi nhánh)\b.*"
 )
 _SLUG_LIMIT = 26
+_BODY = (
+    r"(?:Sở|Ban|Phòng|Cục|Chi cục|Chi nhánh|Văn phòng|UBND|Ủy ban|Uỷ ban|Trường|Trung tâm|Viện"
+    r"|Bệnh viện|Công ty|Ngân hàng|Kho bạc|Bảo hiểm|Thanh tra|Tòa án|Toà án|Công an|Đài|Báo"
+    r"|Hội(?! đồng)|Liên đoàn|Liên minh|Bưu điện|Điện lực|Xã|Phường|Huyện)\b"
+)
+"""Words with which the name of a public body begins."""
+_NEXT_BODY = re.compile(rf"(?:, |(?<!HĐND) và )(?:và )?(?=(?:[Cc]ác )?{_BODY})")
+_INTRODUCTION = re.compile(rf"(?:[^:]*(?::| gồm(?: có)?:?) ?|{_LABEL.pattern})?(?={_BODY})")
+_NO_UNIT = re.compile(
+    r"(?:[ivx]+\W+)?(?:(?:cum|khoi)(?: thi dua| so| \d| [ivx]+\b| cac )|danh sach|tong (?:cong|so)"
+    r"|noi nhan|gom\b|dieu \d|cac (?:don vi|thanh vien))"
+)
+NAME, PERSON, OFFICE, SKIP = "name", "person", "office", "skip"
+"""The roles of a column."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -34,30 +48,149 @@ class ListedUnit:
     office: str = ""
 
 
+@dataclass(frozen=True, slots=True)
+class ListedRow:
+    """A row of the list and the unit that it would make; `is_unit` says whether it does."""
+
+    cells: Cells
+    unit: ListedUnit
+    is_unit: bool
+    is_doubtful: bool = False
+    """It is left out, although it sounds like a unit."""
+
+
 def split_pasted(text: str) -> list[Cells]:
     """Split pasted text into rows of cells. A single line is a list with semicolons."""
     lines = [line for line in text.splitlines() if line.strip()]
     if len(lines) == 1:
         lines = lines[0].split(";")
-    return [re.split(r"[\t|;]", line) for line in lines]
+    rows: list[Cells] = []
+    for line in lines:
+        cells = re.split(r"[\t|;]", line)
+        is_list = "\t" not in line and sum(map(_sounds_like_unit, cells)) > 1
+        rows += [[cell] for cell in cells] if is_list else [cells]
+    return rows
 
 
 def read_units(rows: Sequence[Cells]) -> list[ListedUnit]:
     """Return the units of a table or a list, without its titles, headings and numbering."""
+    return [row.unit for row in read_list(rows) if row.is_unit]
+
+
+def read_list(rows: Sequence[Cells], roles: Mapping[int, str] | None = None) -> list[ListedRow]:
+    """Read each row that holds words. `roles` are those of the columns, if they were chosen."""
     cleaned = [[_clean(cell) for cell in row] for row in rows]
-    for at, row in enumerate(cleaned):
+    cleaned = _split_sentences([row for row in cleaned if any(map(_has_letters, row))])
+    first, named = _find_headings(cleaned)
+    columns = roles or named
+    if NAME in columns.values():
+        units = [_read_columns(row, columns) for row in cleaned]
+    else:
+        units = list(map(_guess_row, cleaned))
+    taken = [at for at in _list_members(cleaned, units, first) if _has_letters(units[at].name)]
+    repeated = _merge_offices(units, taken)
+    taken = [at for at in taken if at not in repeated]
+    for at, unit in zip(taken, add_short_names([units[at] for at in taken]), strict=True):
+        units[at] = unit
+    known = {spell_alike(units[at].name) for at in taken}
+    members = set(taken)
+    return [
+        ListedRow(
+            row,
+            unit,
+            at in members,
+            _sounds_like_unit(unit.name) and spell_alike(unit.name) not in known,
+        )
+        for at, (row, unit) in enumerate(zip(cleaned, units, strict=True))
+    ]
+
+
+def _sounds_like_unit(text: str) -> bool:
+    return re.match(_BODY, _drop_numbering(text.strip())) is not None
+
+
+def _split_sentences(rows: Sequence[Cells]) -> list[Cells]:
+    """Give a row to each unit of a sentence: “Gồm: Sở Nội vụ, Sở Tư pháp và Sở Y tế”."""
+    split: list[Cells] = []
+    for row in rows:
+        text = " ".join(filter(None, row))
+        start = _INTRODUCTION.match(text) if sum(map(bool, row)) == 1 else None
+        names = _NEXT_BODY.split(text[start.end() :]) if start else []
+        is_introduced = start and not _LABEL.fullmatch(start[0] or "-")
+        if start and len(names) > (1 if is_introduced or not rows[1:] else 2):
+            office = start[0] if find_office(start[0]) else ""
+            split += [[f"- {office}{name}" if rows[1:] else name] for name in names]
+        else:
+            split.append(row)
+    return split
+
+
+def _find_headings(rows: Sequence[Cells]) -> tuple[int, dict[int, str]]:
+    """Return the first row below the headings, and the columns that these name."""
+    for at, row in enumerate(rows):
         headings = [fold(cell) for cell in row]
         names = [n for n, cell in enumerate(headings) if _UNIT_HEADING.fullmatch(cell)]
-        if names and not _lists_member(headings):
+        has_unit = any(map(_sounds_like_unit, row))
+        if names and not has_unit and not _lists_member(headings):
             people = [n for n, cell in enumerate(headings) if _PERSON_HEADING.search(cell)]
-            found = [
-                _read_row(each, _get_cell(each, names), _get_cell(each, people))
-                for each in _drop_unnumbered(cleaned[at + 1 :])
-            ]
-            break
-    else:
-        found = [_guess_row(row) for row in _drop_unnumbered(cleaned)]
-    return add_short_names([each for each in found if _has_letters(each.name)])
+            others = dict.fromkeys(range(max(map(len, rows))), OFFICE)
+            return at + 1, others | dict.fromkeys(people[:1], PERSON) | {names[0]: NAME}
+    return 0, {}
+
+
+def _read_columns(row: Cells, roles: Mapping[int, str]) -> ListedUnit:
+    def read(role: str) -> str:
+        return next((cell for at, cell in enumerate(row) if roles.get(at) == role and cell), "")
+
+    shown = [cell for at, cell in enumerate(row) if roles.get(at, SKIP) != SKIP]
+    return _read_row(shown, read(NAME), read(PERSON))
+
+
+def _list_members(rows: Sequence[Cells], units: Sequence[ListedUnit], first: int) -> list[int]:
+    """Leave out titles and signatures: what stands around a numbered list, or names the cluster."""
+
+    def is_title(at: int) -> bool:
+        text = next(filter(_has_letters, rows[at]))
+        introduces = text.endswith(":") or _NO_UNIT.match(fold(_drop_numbering(text)))
+        return bool(introduces) and not _sounds_like_unit(units[at].name)
+
+    places = [at for at in range(first, len(rows)) if not is_title(at)]
+    firsts = {at: next(filter(None, rows[at])) for at in places}
+    numbered = [at for at, text in firsts.items() if text.isdecimal() or _LABEL.match(text)]
+    if not numbered[1:]:
+        return places
+
+    def belongs(at: int) -> bool:
+        is_next = at == numbered[-1] + 1 or (first and at == numbered[0] - 1)
+        is_near = is_next and _sounds_like_unit(units[at].name)
+        return numbered[0] <= at <= numbered[-1] or bool(units[at].office or is_near)
+
+    return list(filter(belongs, places))
+
+
+def _merge_offices(units: list[ListedUnit], taken: Sequence[int]) -> set[int]:
+    """Where a line such as “Cụm trưởng: …” repeats a unit, give it the office; return the line."""
+    plain = {spell_alike(units[at].name): at for at in taken if not units[at].office}
+    repeated = set()
+    for at in taken:
+        unit = units[at]
+        if unit.office and not unit.person and spell_alike(unit.name) in plain:
+            own = plain[spell_alike(unit.name)]
+            units[own] = replace(units[own], office=unit.office)
+            repeated.add(at)
+    return repeated
+
+
+def list_roles(rows: Sequence[ListedRow]) -> dict[int, str]:
+    """Say for each column what was mostly read from it."""
+    counts: dict[int, Counter[str]] = {}
+    for row in rows:
+        for at, cell in enumerate(row.cells) if row.is_unit else ():
+            texts = {NAME: row.unit.name, PERSON: row.unit.person}
+            role = next((role for role, text in texts.items() if text and text in cell), "")
+            counts.setdefault(at, Counter())[role or (OFFICE if find_office(cell) else "")] += 1
+    found = {at: [role for role, _ in own.most_common() if role] for at, own in counts.items()}
+    return {at: roles[0] if roles else SKIP for at, roles in found.items()}
 
 
 def _lists_member(row: Cells) -> bool:
@@ -75,19 +208,6 @@ def _clean(cell: str) -> str:
 
 def _has_letters(text: str) -> bool:
     return any(map(str.isalpha, text))
-
-
-def _get_cell(row: Cells, columns: Sequence[int]) -> str:
-    return row[columns[0]] if columns and columns[0] < len(row) else ""
-
-
-def _drop_unnumbered(rows: Sequence[Cells]) -> Sequence[Cells]:
-    """Keep only the numbered rows of a numbered list: the others are titles and signatures."""
-    firsts = (next(filter(None, row), "") for row in rows)
-    numbered = [
-        row for row, x in zip(rows, firsts, strict=True) if x.isdecimal() or _LABEL.match(x)
-    ]
-    return numbered if numbered[1:] else rows
 
 
 def _guess_row(row: Cells) -> ListedUnit:
@@ -114,10 +234,10 @@ def _read_row(row: Cells, name_cell: str, person_cell: str) -> ListedUnit:
 def add_short_names(units: Sequence[ListedUnit]) -> list[ListedUnit]:
     """Fill in missing short names; where two would be equal, shorten the full names less."""
     proposals = [unit.short_name or _propose_short_name(unit.name) for unit in units]
-    counts = Counter(map(fold, proposals))
+    counts = Counter(map(spell_alike, proposals))
     return [
         replace(unit, short_name=unit.short_name or shorten_name(unit.name))
-        if counts[fold(proposal)] > 1
+        if counts[spell_alike(proposal)] > 1
         else replace(unit, short_name=proposal)
         for unit, proposal in zip(units, proposals, strict=True)
     ]

@@ -24,7 +24,7 @@ from models.shared.documents import (
     whole,
 )
 from models.shared.points import LARGEST
-from models.shared.text import fold
+from models.shared.text import spell_alike
 
 # -- roster shape ---------------------------------------------------------------------------------
 # Which keys stand where, and what each may hold, one value at a time.
@@ -282,11 +282,11 @@ def _size(code: str, count: int, limit: int) -> Fault:
 
 
 def _repeated(roster: Entry, key: str, code: str) -> Iterator[Fault]:
-    """Yield a fault for each unit that repeats a value, ignoring case, accents and spaces."""
+    """Yield a fault for each unit that repeats a value, ignoring case and spaces."""
     first: dict[str, str] = {}
     for index, unit in _entries(roster, "units"):
         value = as_text(unit.get(key))
-        name = fold(value)
+        name = spell_alike(value)
         if name and name in first:
             params = {"value": brief(value), "unit": first[name]}
             yield Fault(("units", index, key), code, params)

@@ -10,7 +10,7 @@ from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from decimal import Decimal
-from itertools import pairwise
+from itertools import islice
 
 from models.criteria.rules.answers import Answer, says_not_assigned
 from models.criteria.rules.items import check_answer, given_points
@@ -19,18 +19,12 @@ from models.criteria.rules.kinds.rule import DEDUCTIONS, Compared
 from models.criteria.rules.table import CriteriaTable, Group, Item
 from models.criteria.rules.transcript.lines import Row
 from models.scoring.refusals import NoSelfScores
+from models.scoring.rules.score_column import SKIP, ScannedRow, list_unnamed_columns, scan_rows
 from models.scoring.rules.totals import WHOLE, list_scorable
 from models.shared.points import MINUS, ZERO, parse_points
 from models.shared.refusals import Refusal
 from models.shared.text import fold
 
-_HEADINGS = (
-    re.compile(r"\btu (cham|danh gia|cho diem|nhan)\b|self.?score"),
-    re.compile(r"^(so )?diem (dat|thuc hien|don vi|cham$)|^don vi cham$"),
-)
-"""Headings of the self-score column; the second counts only in a file without the first."""
-_NOT_POINTS = re.compile(r"giai trinh|thuyet minh|can cu|ly do|tai lieu|minh chung|^bang ")
-_HEADING_AT_MOST = 60
 _NUMBERING = re.compile(r"^\W*(?:(?:[0-9]+(?:\.[0-9]+)*|[ivx]+|[a-z])[.)/]|[0-9]+(?:\.[0-9]+)+)\s+")
 _TOTAL = re.compile(
     r"(tong|cong|total)"
@@ -42,8 +36,18 @@ _WORDS_AT_LEAST = 3
 _WORDS_TELLING = 6
 """How many words must agree for a row that is not where its criterion is expected."""
 _SHOWN = 80
+_COLUMNS_TRIED = 4
 
 Words = tuple[str, ...]
+
+
+@dataclass(slots=True)
+class FilledRow:
+    """What became of a row: the `code` that it is taken for, and whether its cell is lost."""
+
+    scanned: ScannedRow
+    code: str = ""
+    is_lost: bool = False
 
 
 @dataclass(slots=True)
@@ -58,6 +62,11 @@ class FilledTable:
     totals: dict[str, Decimal] = field(default_factory=dict)
     unmatched: list[tuple[str, str]] = field(default_factory=list)
     refused: list[tuple[str, str, Refusal]] = field(default_factory=list)
+    file: Sequence[Row] = ()
+    rows: dict[int, FilledRow] = field(default_factory=dict)
+    """The file's rows, and by their positions those that stand below a self-score heading."""
+    guessed: Sequence[tuple[str, str]] = ()
+    """The choice of a column in a file without such a heading, as a correction."""
 
 
 def read_points(item: Item, text: str) -> Answer:
@@ -86,59 +95,43 @@ def _strip_figure(text: str, most: Decimal) -> str:
     return points.strip() if slash and parse_points(out_of.strip()) == most else figure
 
 
-def read_self_scores(rows: Sequence[Row], table: CriteriaTable) -> FilledTable:
-    """Match the rows of a file to the criteria. Raises NoSelfScores if no points fit any."""
-    cells = next(filter(None, (list(_scan(rows, heading)) for heading in _HEADINGS)), [])
-    matcher = _Matcher(table)
-    for labels, cell, hidden in cells:
-        matcher.take_row(labels, cell, hidden=hidden)
+def read_self_scores(
+    rows: Sequence[Row], table: CriteriaTable, corrections: Sequence[tuple[str, str]] = ()
+) -> FilledTable:
+    """Match the rows of a file to the criteria. Raises NoSelfScores if no points fit any.
+
+    The sender's corrections are a column's role (`role.<first row of its table>.<column>`), the
+    code that a row stands for (`kind.<row>`) and its points (`points.<row>`).
+    """
+    rows = [row for row in rows if any(row.cells)]
+    scanned, guessed = scan_rows(rows, corrections), []
+    if not scanned and not corrections:
+        guessed = _guess_column(rows, table)
+        scanned = scan_rows(rows, guessed)
+    matcher = _Matcher(table, dict(corrections))
+    for row in scanned:
+        matcher.take_row(row)
     found = matcher.finish()
-    if matcher.at < 0 or not (found.answers or found.totals or found.refused):
+    if not corrections and (matcher.at < 0 or not (found.answers or found.totals or found.refused)):
         raise NoSelfScores
+    found.file, found.guessed = rows, guessed
     return found
 
 
-def _scan(rows: Sequence[Row], heading: re.Pattern[str]) -> Iterator[tuple[list[str], str, bool]]:
-    """Yield (the row's texts, its cell, whether it is only to be reported) below the heading."""
-    column, table, others = 0, None, list[int]()
-    for row, below in pairwise([*rows, Row(())]):
-        named = [at for at, cell in enumerate(row.cells) if at and _is_heading(cell, heading)]
-        # Inside a table a criterion or a remark may mention self-scoring too.
-        is_new = (row.sheet, row.table) != table or column in named
-        if named and is_new and not any(cell.strip().isdigit() for cell in row.cells):
-            column = next((at for at in named if "diem" in fold(row.cells[at])), named[0])
-            column, others = _divide_column(row, below, column)
-            table = (row.sheet, row.table)
-        elif column:
-            cell = "".join(row.cells[column : column + 1]).strip()
-            labels = [each for each in row.cells[:column] if re.search(r"[^\W\dIVX]{2}", each)]
-            if not any(row.cells[: min(column, 2)]) and not re.search("[0-9]", cell):
-                continue  # a second row of headings
-            if not labels and all(len(each.strip("() ")) == 1 for each in row.cells[: column + 1]):
-                continue  # the row "(1) (2) (3)" below the headings
-            yield labels, cell if cell.strip("-–—.… ") else "", row.hidden
-            for other in (row.cells[at] for at in others if at < len(row.cells)):
-                if re.search("[1-9]", other):
-                    yield labels, other, True
-
-
-def _divide_column(heading: Row, below: Row, column: int) -> tuple[int, list[int]]:
-    """Where the heading spans several columns, return that of the points and those of extras."""
-    titles = {}
-    for at in range(column, len(below.cells)):
-        if at > column and any(heading.cells[at : at + 1]):
-            break
-        titles[at] = fold(below.cells[at])
-    if not titles.get(column) or re.search("[0-9]", titles[column]):
-        return column, []
-    extras = [at for at, title in titles.items() if re.search(r"\b(thuong|cong|tru)\b", title)]
-    points = (at for at, title in titles.items() if "diem" in title and at not in extras)
-    return next(points, column), extras
-
-
-def _is_heading(cell: str, heading: re.Pattern[str]) -> bool:
-    text = fold(cell) if len(cell) <= _HEADING_AT_MOST else ""
-    return bool(heading.search(text)) and not _NOT_POINTS.search(text)
+def _guess_column(rows: Sequence[Row], table: CriteriaTable) -> list[tuple[str, str]]:
+    """Without a heading, take the first column that scores most items, and not all in full."""
+    for choice in islice(list_unnamed_columns(rows), _COLUMNS_TRIED):
+        scanned, matcher = scan_rows(rows, [choice]), _Matcher(table, {})
+        for row in scanned:
+            matcher.take_row(row)
+        found = matcher.finish()
+        points = {
+            code: x.actual if x.points is None else x.points for code, x in found.answers.items()
+        }
+        falls_short = any(value != table.item(code).max for code, value in points.items())
+        if 2 * len(points) > len(table.codes) and falls_short and not found.refused[1:]:
+            return [choice]
+    return []
 
 
 def _split_words(text: str) -> Words:
@@ -167,6 +160,10 @@ def _agree_with(item: Item, own_cell: str, cells_below: Sequence[str]) -> bool:
     return points in (*figures, sum(figures, ZERO), item.max - sum(figures, ZERO))
 
 
+def _shorten(labels: Sequence[str]) -> str:
+    return " ".join(" ".join(labels).split())[:_SHOWN]
+
+
 def _walk(node: Group | Item) -> Iterator[Group | Item]:
     yield node
     for child in node.children if isinstance(node, Group) else ():
@@ -176,7 +173,7 @@ def _walk(node: Group | Item) -> Iterator[Group | Item]:
 class _Matcher:
     """Follows a file's rows through the criteria, so that equal names are told apart by order."""
 
-    def __init__(self, table: CriteriaTable) -> None:
+    def __init__(self, table: CriteriaTable, corrections: Mapping[str, str]) -> None:
         self.table, self.found = table, FilledTable()
         self.nodes = [node for part in table.parts for node in _walk(part)]
         self.extras_from = sum(1 for part in table.sections for _ in _walk(part))
@@ -192,15 +189,35 @@ class _Matcher:
             elif at < self.extras_from:
                 self.beginning[name[:_WORDS_TELLING]].append(at)
         self.at = -1
-        self.cells: dict[str, str] = {}
+        self.corrections = corrections
+        self.places = {node.code: at for at, node in enumerate(self.nodes)}
+        self.chosen = {code: key for key, code in corrections.items() if key.startswith("kind.")}
+        """Code -> the row that the sender has chosen for it."""
+        self.cells = {code: "" for code in self.chosen if code in self.places}
         """Code -> the cell in its row, for every row that was matched."""
+        self.last = ""
+        """The code to which the present row's cell went."""
         self.below: dict[str, list[tuple[str, str]]] = defaultdict(list)
         """Item code -> words and cell of the filled rows that are its levels."""
         self.notes: dict[str, list[tuple[str, str]]] = defaultdict(list)
         """Item code -> words and cell of the rows that explain it or name its violations."""
 
-    def take_row(self, labels: Sequence[str], cell: str, *, hidden: bool) -> None:
-        label = " ".join(" ".join(labels).split())[:_SHOWN]
+    def take_row(self, row: ScannedRow) -> None:
+        key, self.last = f"kind.{row.at}", ""
+        code = self.corrections.get(key, "")
+        if row.is_extra:
+            if code != SKIP and f"points.{row.at}" not in self.corrections:
+                self.found.unmatched.append((_shorten(row.labels), row.cell))
+                self.found.rows[row.at].is_lost = True
+            return
+        if code in self.places and self.chosen[code] == key:
+            self.at, self.cells[code], self.last = self.places[code], row.cell, code
+        elif code != SKIP:
+            self._match(row.labels, row.cell, hidden=row.is_hidden)
+        self.found.rows[row.at] = FilledRow(row, SKIP if code == SKIP else self.last)
+
+    def _match(self, labels: Sequence[str], cell: str, *, hidden: bool) -> None:
+        label = _shorten(labels)
         texts = [] if hidden else [_split_words(each) for each in labels]
         # The import may have turned the lines below a name into the item's rule.
         first_lines = [_split_words(each.partition("\n")[0]) for each in labels if texts]
@@ -245,7 +262,7 @@ class _Matcher:
                 self.at, node = at, self.nodes[at]
                 self.cells[node.code] = ""
         if node:
-            self.cells[node.code] = cell
+            self.cells[node.code], self.last = cell, node.code
         return node is not None
 
     def _find(self, words: Words) -> int | None:
@@ -275,7 +292,7 @@ class _Matcher:
         codes = (self.nodes[at].code for at in places)
         code = next((each for each in codes if each not in self.cells), None)
         if code:
-            self.cells[code] = cell
+            self.cells[code], self.last = cell, code
         return code is not None
 
     def _take_total(self, texts: Sequence[Words], cell: str) -> bool:
@@ -283,10 +300,11 @@ class _Matcher:
         if not cell or not _TOTAL.fullmatch(label):
             return False
         part = self.table.part_of(self.nodes[self.at].code)
-        if _OF_PART.fullmatch(label) or (label == "cong" and part in self.table.sections[:-1]):
-            self.cells[part.code] = cell
-        else:
-            self.cells[WHOLE] = cell
+        is_last = part not in self.table.sections[:-1]
+        self.last = (
+            part.code if _OF_PART.fullmatch(label) or (label == "cong" and not is_last) else WHOLE
+        )
+        self.cells[self.last] = cell
         return True
 
     def finish(self) -> FilledTable:
@@ -305,7 +323,19 @@ class _Matcher:
         for code, item in list_scorable(self.table).items():
             if cell := self.cells.get(code):
                 self._read_cell(item, cell)
+        self._mark_lost_rows()
         return self.found
+
+    def _mark_lost_rows(self) -> None:
+        unmatched, refused = set(self.found.unmatched), {code for code, *_ in self.found.refused}
+        for row in self.found.rows.values():
+            label = _shorten(row.scanned.labels)
+            if row.code in self.places:
+                label = self.nodes[self.places[row.code]].name_vi[:_SHOWN]
+            is_unmatched = row.code != SKIP and (label, row.scanned.cell) in unmatched
+            row.is_lost |= row.code in refused or (
+                is_unmatched and row.code not in self.table.by_code
+            )
 
     def _settle_group(self, group: Group) -> None:
         """Give a heading's points to its only item; report those that no item accounts for."""

@@ -36,6 +36,24 @@ def test_people_and_offices_are_found_with_or_without_headings(headings):
     assert found == [("Lê Văn An", "deputy"), ("", "head")]
 
 
+@pytest.mark.parametrize(
+    ("text", "offices"),
+    [
+        ("{0}\tKhối trưởng\n{1}\tThành viên\n{2}\tThành viên", ["head", "", ""]),
+        ("2. Khối 2:\n- {0}\n- {1}\n- {2}\n+ Khối trưởng: {1}", ["", "head", ""]),
+        ("Cụm trưởng: {0}\nCụm phó: {1}\nThành viên:\n1. {2}", ["head", "deputy", ""]),
+        ("1. {0}\n2. {1}\n3. {2}\nCụm phó: {2}\nNơi nhận", ["", "", "deputy"]),
+        ("{0}, {1} và {2}", ["", "", ""]),
+        ("Cụm thi đua số 3 gồm: {0}, {1}, {2}.", ["", "", ""]),
+        ("1. {0}\n{1}\n3. {2}", ["", "", ""]),
+    ],
+)
+def test_offices_sentences_and_missing_numbers_are_understood(text, offices):
+    units = read_units(split_pasted(text.format(*NAMES)))
+
+    assert [(unit.name, unit.office) for unit in units] == list(zip(NAMES, offices, strict=True))
+
+
 def test_long_names_that_begin_alike_get_short_names_that_differ():
     names = [f"Trung tâm Y tế khu vực {each}" for each in ("Hoằng Hóa", "Quảng Xương")]
     names += ["Ủy ban nhân dân xã Thọ Xuân", "Kho bạc Nhà nước tỉnh Thanh Hóa"]

@@ -103,10 +103,8 @@ def play_sheet(play):
     leader.press("sheet.sure:2")
     leader.type("sheet.noted:2:2")
     leader.press("sheet.unnote:2:2")
-    items = make_criteria()["sections"][0]["children"]
-    rows = [(each["code"], each["name_vi"], each["max"], each["max"]) for each in items]
-    filled = make_xlsx([("TT", "Nội dung", "Điểm chuẩn", "Tự chấm"), *rows])
-    leader.upload("workbook.take:2", filled, "xlsx")
+    leader.upload("workbook.take:2", make_filled_table(), "xlsx")
+    leader.fill("workbook.correct:2", {"points.1": "1"})
     leader.press("workbook.apply:*")
 
     leader.upload("filing.take:2")
@@ -133,10 +131,19 @@ def play_sheet(play):
     leader.press(f"approval.submit:2:{read_stamp(play)}")
 
 
+def make_filled_table():
+    items = make_criteria()["sections"][0]["children"]
+    rows = [(each["code"], each["name_vi"], each["max"], each["max"]) for each in items]
+    return make_xlsx([("TT", "Nội dung", "Điểm chuẩn", "Tự chấm"), *rows])
+
+
 def play_proxy(play):
     head = play.head
     open_period(play)
     play.secretary.type("proxy.typed:1", ANSWERS, case="heads-sheet")
+    with play.preparing():
+        head.upload("proxy.take:2", make_filled_table(), "xlsx")
+    head.fill("proxy.correct:2", {"points.1": "1"})
     head.fill("proxy.filled:2", {"I.2": "30"})
     head.press("proxy.workbook:2", "proxy.clear:2:0", "proxy.dated:2:2026-11-09")
     head.type("proxy.dated:2", "09/11/2026")

@@ -6,6 +6,7 @@ from unicodedata import normalize
 
 import pytest
 
+from handlers.documents.formats.rows import read_rows
 from handlers.scoring.sheets.proxy_draft import split_typed_points
 from models.criteria.rules.answers import Answer
 from models.criteria.rules.table import read_table
@@ -13,6 +14,7 @@ from models.criteria.rules.transcript.lines import Row
 from models.scoring.refusals import NoSelfScores, NotTypedPoints
 from models.scoring.rules.filled_table import fill_with_totals, read_self_scores
 from models.scoring.rules.totals import WHOLE
+from tests.criteria.drawn_tables import draw_table
 from tests.criteria.own_tables import HEADINGS, ROWS
 from tests.scoring.filled_tables import fill, own_document
 
@@ -119,6 +121,34 @@ def test_below_a_divided_heading_points_are_taken_and_extras_are_named():
     found = read_self_scores([Row(each) for each in rows], TABLE)
 
     assert (found.answers, found.unmatched) == ({"II.1": Answer(Decimal(9))}, [(ROWS[9][1], "1")])
+
+
+@pytest.mark.parametrize("step", [-300, -28, 28, 300])
+@pytest.mark.parametrize("border", [2, 3, 4])
+def test_a_cell_belongs_to_the_heading_above_it_when_a_border_is_moved(border, step):
+    rows = [("TT", "Nội dung", "Điểm tối đa", "Điểm tự chấm", "Minh chứng")]
+    rows += [(*row, "") for row in fill()]
+    content = draw_table(rows, lambda row, at: step * (at == border and row > 2))
+
+    assert read_self_scores(read_rows(content, "docx"), TABLE).answers == read(fill()).answers
+
+
+def test_a_number_beside_an_empty_cell_under_the_same_heading_is_named():
+    rows = [("TT", "Nội dung", "Tự chấm", "", "Ghi chú"), ("1", ROWS[9][1], "9", "", "")]
+    rows.append(("2", ROWS[10][1], "", "8", ""))
+
+    found = read_self_scores([Row(row) for row in rows], TABLE)
+
+    assert (found.unmatched, found.rows[2].is_lost) == ([(ROWS[10][1], "8")], True)
+
+
+def test_without_headings_the_scores_are_told_from_the_maxima_and_the_column_can_be_changed():
+    rows = [Row(tuple(row)) for row in fill()]
+
+    assert read_self_scores(rows, TABLE).answers == read(fill()).answers
+    assert read_self_scores(rows, TABLE, [("role.0.2", "self")]).totals[WHOLE] == 100
+    with pytest.raises(NoSelfScores):
+        read_self_scores(list(map(Row, ROWS)), TABLE)
 
 
 def test_a_bonus_row_is_found_below_its_criterion():

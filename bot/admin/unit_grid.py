@@ -1,0 +1,184 @@
+"""The grid on which a list of units is checked. All its state is in the form's own fields."""
+
+import json
+import re
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, replace
+
+from handlers.file_grid import (
+    Cell,
+    Control,
+    FileGrid,
+    GridRow,
+    Section,
+    list_changes,
+    name_columns,
+    offer_choice,
+    shorten_cell,
+)
+from handlers.i18n import Translator
+from handlers.layout import Status
+from models.admin.rules.unit_list import (
+    NAME,
+    OFFICE,
+    PERSON,
+    SKIP,
+    Cells,
+    ListedUnit,
+    add_short_names,
+    list_roles,
+    read_list,
+)
+from models.people.rules.roster_check import FEWEST_UNITS, MOST_UNITS
+from models.shared.refusals import UnknownButton
+
+MOST_ROWS = 4 * MOST_UNITS
+_UNIT = "unit"
+
+
+@dataclass(slots=True)
+class Line:
+    """A row of the list. Its `slot` numbers its fields; `name` is the unit that it would make."""
+
+    slot: int
+    cells: list[str]
+    name: str
+    is_doubtful: bool = False
+
+
+@dataclass(slots=True)
+class UnitForm:
+    """The list's rows, the roles of its columns, and the units by the slots of their rows."""
+
+    lines: list[Line]
+    roles: dict[int, str]
+    units: dict[int, ListedUnit]
+
+    @classmethod
+    def read(cls, rows: Sequence[Cells], roles: Mapping[int, str] | None = None) -> "UnitForm":
+        """Read a list. Its units get the first slots; of a long paper only they are kept."""
+        listed = read_list(rows, roles)
+        if len(listed) > MOST_ROWS:
+            listed = [row for row in listed if row.is_unit or row.is_doubtful]
+        order = sorted(range(len(listed)), key=lambda at: not listed[at].is_unit)
+        slots = {at: slot for slot, at in enumerate(order)}
+        lines = [
+            Line(slots[at], [*map(shorten_cell, row.cells)], row.unit.name, row.is_doubtful)
+            for at, row in enumerate(listed)
+        ]
+        units = {slots[at]: row.unit for at, row in enumerate(listed) if row.is_unit}
+        return cls(lines, dict(roles or list_roles(listed)), units)
+
+    @classmethod
+    def restore(cls, typed: Mapping[str, str]) -> "UnitForm":
+        """Read the submitted form; a unit whose name was cleared is left out."""
+        try:
+            rows, roles = json.loads(typed.get("list") or "[[], {}]")
+            lines = [Line(int(a), list(map(str, b)), str(c), bool(d)) for a, b, c, d in rows]
+            form = cls(lines, {int(at): str(role) for at, role in roles.items()}, {})
+        except (ValueError, TypeError, AttributeError, OverflowError, RecursionError):
+            raise UnknownButton from None
+        slots = [int(key[5:]) for key in typed if re.fullmatch(r"name\.[0-9]{1,4}", key)]
+        known = [line.slot for line in lines]
+        form.lines += [Line(slot, [], "") for slot in sorted(set(slots) - set(known))]
+        offices = {typed.get("deputy"): "deputy", typed.get("head"): "head"}
+        for slot in (line.slot for line in form.lines):
+            name, short, person = (
+                typed.get(f"{x}.{slot}", "") for x in ("name", "short", "person")
+            )
+            if name:
+                form.units[slot] = ListedUnit(name, short, person, offices.get(str(slot), ""))
+        return form
+
+    @property
+    def can_be_corrected(self) -> bool:
+        """Whether the grid has enough rows for a cluster, and not too many units to show."""
+        return len(self.lines) >= FEWEST_UNITS and len(self.units) <= MOST_UNITS
+
+    def write_hidden(self) -> dict[str, str]:
+        """Return the hidden field from which `restore` gets the rows back."""
+        rows = [[line.slot, line.cells, line.name, line.is_doubtful] for line in self.lines]
+        return {"list": json.dumps([rows, self.roles], ensure_ascii=False)}
+
+    def apply_changes(self, typed: Mapping[str, str]) -> bool:
+        """Apply the changed kinds and roles, and add a unit; say whether there was any of that."""
+        changes = dict(list_changes(typed))
+        for line in self.lines:
+            kind = changes.get(f"kind.{line.slot}")
+            line.is_doubtful &= kind is None
+            if kind == _UNIT:
+                self._add(line.slot, line.name or " ".join(line.cells))
+            elif kind == SKIP:
+                self.units.pop(line.slot, None)
+        width = max((len(line.cells) for line in self.lines), default=0)
+        for at in range(width):
+            if (role := changes.get(f"role.{at}")) in (NAME, PERSON, OFFICE, SKIP):
+                self._change_role(at, str(role))
+        if name := typed.get("add", ""):
+            self._add_line(name)
+        return bool(changes or name)
+
+    def _add(self, slot: int, name: str) -> None:
+        self.units[slot] = add_short_names([*self.units.values(), ListedUnit(name)])[-1]
+
+    def _add_line(self, name: str) -> None:
+        slot = max((line.slot for line in self.lines), default=-1) + 1
+        self.lines.append(Line(slot, [], name))
+        self._add(slot, name)
+
+    def _change_role(self, column: int, role: str) -> None:
+        """Read the rows again by their columns; units that were added by hand stay."""
+        roles = {at: SKIP if own == role != OFFICE else own for at, own in self.roles.items()}
+        added = [
+            self.units[x.slot].name for x in self.lines if not x.cells and x.slot in self.units
+        ]
+        form = self.read([line.cells for line in self.lines], roles | {column: role})
+        self.lines, self.roles, self.units = form.lines, form.roles, form.units
+        for name in added:
+            self._add_line(name)
+
+    def build_grid(self, t: Translator) -> FileGrid:
+        """Show each row as it was written, beside the unit that is made of it."""
+        names = name_columns([line.cells for line in self.lines])
+        labels = {
+            NAME: t("Name of the unit"),
+            PERSON: t("Representative"),
+            OFFICE: t("Office in the cluster"),
+            SKIP: t("Not read"),
+        }
+        columns = tuple(
+            offer_choice(
+                f"role.{at}", name, labels.get(self.roles.get(at, ""), labels[SKIP]), labels
+            )
+            for at, name in names.items()
+        )
+        rows = tuple(self._build_row(line, list(names), t) for line in self.lines)
+        doubts = sum(line.is_doubtful and line.slot not in self.units for line in self.lines)
+        count = t.n("%(count)s unit", "%(count)s units", len(self.units)).unescape()
+        doubt = t.n("%(count)s row may be a unit", "%(count)s rows may be units", doubts)
+        return FileGrid(
+            Status(doubt.unescape(), "waiting") if doubts else Status(count),
+            t("A representative who is not named types their name on joining.").unescape(),
+            (Section(columns if columns[1:] else (), rows),),
+            count if doubts else "",
+        )
+
+    def _build_row(self, line: Line, columns: Sequence[int], t: Translator) -> GridRow:
+        labels = {_UNIT: t("A unit"), SKIP: t("Not read")}
+        key, label = f"kind.{line.slot}", t("Kind of row %(number)s", number=line.slot + 1)
+        cells = [Cell("".join(line.cells[at : at + 1]), "ignored") for at in columns]
+        unit = self.units.get(line.slot)
+        if unit is None:
+            present = t("Not used yet") if line.is_doubtful else labels[SKIP]
+            kind = offer_choice(key, label, present, labels)
+            cells[-1:] = [replace(cell, span=4) for cell in cells[-1:]]
+            return GridRow(kind, tuple(cells), "unused" if line.is_doubtful else "skipped")
+        fields = (
+            ("name", t("Name of the unit"), unit.name),
+            ("short", t("Short name"), unit.short_name),
+            ("person", t("Representative"), unit.person),
+        )
+        for field, words, value in fields:
+            control = Control(f"{field}.{line.slot}", str(words), value, is_text=True)
+            cells.append(Cell("", "name", control=control))
+        return GridRow(offer_choice(key, label, labels[_UNIT], labels), tuple(cells))
