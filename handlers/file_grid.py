@@ -12,7 +12,7 @@ from typing import Literal
 from handlers.layout import Status
 
 CELL_SHOWN = 200
-_CONTROL = re.compile(r"(role|kind|points)\.[0-9.]+|start|table")
+_CONTROL = re.compile(r"(role|kind|points)\.[0-9.]+|rule\..+|start|table")
 Options = tuple[tuple[str, str], ...]
 
 
@@ -33,7 +33,7 @@ class Cell:
     """A cell of the file. `remark` follows its text; the tone says whether all is well with it."""
 
     text: str
-    role: Literal["", "name", "number", "points", "ignored"] = ""
+    role: Literal["", "name", "number", "points", "ignored", "examples"] = ""
     remark: str = ""
     tone: Literal["", "good", "waiting", "bad"] = ""
     control: Control | None = None

@@ -9,6 +9,7 @@ from markupsafe import Markup
 from bot.files.workers import Workers
 from bot.refusals import UnsettledError
 from handlers.criteria.import_report_view import LISTED, describe_entry, describe_sums
+from handlers.criteria.proposals_view import describe_proposal
 from handlers.criteria.table_rules_view import describe_rules
 from handlers.criteria.table_text import read_tables
 from handlers.criteria.transcript_view import format_question, label_answer
@@ -18,6 +19,7 @@ from models.criteria.rules.editing.lines import read_lines
 from models.criteria.rules.table import read_table
 from models.criteria.rules.transcript.document import document
 from models.criteria.rules.transcript.doubts import Said
+from models.criteria.rules.transcript.proposals import list_proposals
 from models.criteria.tables import SetState
 
 Ask = Callable[[str, Sequence[str]], int]
@@ -46,7 +48,9 @@ def own_table(
         answers = (*answers, _answer(found, t, ask))
 
 
-def report_import(data: Mapping[str, Any], t: Translator) -> list[str]:
+def report_import(
+    data: Mapping[str, Any], t: Translator, *, with_examples: bool = True
+) -> list[str]:
     """Describe an imported table as the preview does: its sums, rules and unused lines."""
     if "source" not in data:
         return []
@@ -55,7 +59,8 @@ def report_import(data: Mapping[str, Any], t: Translator) -> list[str]:
     )
     unused = (describe_entry(table.lines[at], LISTED, t) for at in table.unused)
     parts = (describe_sums(table, t), describe_rules(table, t), *unused)
-    return [line.striptags() for part in parts for line in part.splitlines()]
+    report = [line.striptags() for part in parts for line in part.splitlines()]
+    return report + [describe_proposal(rule, t) for rule in list_proposals(data) if with_examples]
 
 
 def _questions(found: OpenTranscript, t: Translator) -> list[str]:

@@ -104,6 +104,15 @@ ITEMS = Listing(
             later=True,
         ),
         Column("Tên tiếng Anh", "name_en", width=40, printed=False),
+        Column(
+            "Điểm trần",
+            "ceiling",
+            FLAG,
+            10,
+            hint="Phần này cộng các mục con, nhưng không quá điểm tối đa của phần",
+            printed=False,
+            later=True,
+        ),
     ),
 )
 CHECK_HEADING = "Kiểm tra"

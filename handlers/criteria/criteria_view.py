@@ -8,6 +8,7 @@ from markupsafe import Markup
 
 from handlers.criteria.faults_view import describe_cell_fault
 from handlers.criteria.import_report_view import describe_sums, describe_unused_entries
+from handlers.criteria.proposals_view import warn_of_contradictions
 from handlers.criteria.table_rules_view import describe_rules, warn_of_added_rules
 from handlers.i18n import Translator
 from handlers.paging import select_page
@@ -27,6 +28,7 @@ from models.criteria.queries import Editable, Outline, Part, Version
 from models.criteria.rules.changes import Comparison
 from models.criteria.rules.table import Item
 from models.criteria.rules.terms import UNCAPPED
+from models.criteria.rules.transcript.proposals import Proposal
 from models.criteria.tables import SetState
 from models.scoring.tables import PeriodCode
 from models.shared.documents import Fault
@@ -56,6 +58,8 @@ class Shown:
     """The cluster's own file that has been read and still raises questions."""
     outdated: tuple[tuple[int, PeriodCode], ...] = ()
     """The running periods that are scored by another version than the one in force."""
+    contradictions: tuple[Proposal, ...] = ()
+    """The rules of the table in force that do not do what their words say."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -75,6 +79,7 @@ def render_table(state: Shown, t: Translator) -> Screen:
     text = join_paragraphs(
         bold(t("📑 Criteria table %(year)s", year=state.year)),
         _describe_outline(state.current, t) if state.current else _explain_missing_table(state, t),
+        warn_of_contradictions(state.contradictions, t),
         _list_versions(state.versions, t),
         join_lines(
             *(

@@ -419,6 +419,8 @@ def _write_sum_checks(
         inside = (
             f"SUMPRODUCT((${parent}${top}:${parent}${end}=$A{line})*1,${most}${top}:${most}${end})"
         )
+        is_capped = row - FIRST < len(rows) and rows[row - FIRST].get("ceiling")
+        inside = f"MIN({inside},${most}{line})" if is_capped else inside
         formula = (
             f'=IF(${kind}{line}<>"{KIND_WORDS[RuleKind.GROUP]}","",'
             f'IF(ROUND({inside}-${most}{line},2)=0,"✓","Lệch "&ROUND({inside}-${most}{line},2)))'
@@ -442,6 +444,7 @@ def _compute_sum_check(rows: tuple[Mapping[str, Any], ...], index: int) -> str:
     code = rows[index]["code"]
     inside = sum((_read_maximum(row) for row in rows if row["parent"] == code), Decimal(0))
     difference = inside - _read_maximum(rows[index])
+    difference = min(difference, Decimal(0)) if rows[index].get("ceiling") else difference
     return f"Lệch {float(difference):g}" if difference else "✓"
 
 

@@ -37,6 +37,7 @@ ROLES: Mapping[Role, str] = {
 }
 KINDS: Mapping[str, str] = {
     Kind.PART: N_("A part"),
+    Kind.CEILING: N_("Part with a ceiling"),
     Kind.GROUP: N_("Group of items"),
     Kind.ITEM: N_("An item"),
     Kind.WHOLE: N_("One item with the rows below"),
@@ -184,7 +185,7 @@ def _build_row(row: RowReview, roles: Mapping[int, Role], t: Translator) -> Grid
     control = offer_choice(f"kind.{row.row.at}", label, t(KINDS[row.kind]), labels)
     cells = tuple(_build_cells(row, roles, t))
     match row.kind:
-        case Kind.PART | Kind.TOTAL:
+        case Kind.PART | Kind.CEILING | Kind.TOTAL:
             return GridRow(control, cells, "part")
         case Kind.HEADING | Kind.GROUP | Kind.UNUSED:
             return GridRow(control, cells, row.kind.value, row.depth)

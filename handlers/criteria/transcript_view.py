@@ -48,7 +48,7 @@ def render_reading(
     has_start = any(node.line.assumed for node in draft.base)
     rows: list[tuple[Button, ...]] = []
     if draft.base:
-        rows.append((button(t("Correct, continue"), "transcript.confirm", *args, style="primary"),))
+        rows.append((button(t("Correct, continue"), "transcript.read", *args, style="primary"),))
     if grid is None:
         layout = _add_summary(layout, draft, review, t)
         if has_start:

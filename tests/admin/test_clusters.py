@@ -11,7 +11,7 @@ from bot.files.imports import cluster_data
 from models.criteria.tables import CriteriaSet, SetState
 from models.people.rules.consent import ESTABLISHED_AFTER
 from models.people.rules.roster_check import check_roster
-from models.people.tables import Cluster, ConsentRequest, Invitation, Mandate, Unit
+from models.people.tables import Cluster, ConsentRequest, Invitation, Mandate, Unit, UnitName
 from models.schema import METADATA
 from models.shared.post import Letter, LetterState
 from tests.admin.clerk import CODE, NAME, UNITS
@@ -103,7 +103,7 @@ async def test_a_list_is_put_right_on_its_grid(admin):
     assert "hai đơn vị cùng tên" in admin.words
 
     await admin.press("Tạo cụm", **{"name.3": "Xã An Lạc", "short.3": ""})
-    assert [unit.name for unit in admin.stage.rows(Unit)[-3:]] == [
+    assert [unit.name for unit in admin.stage.rows(UnitName)[-3:]] == [
         "Xã An Hòa",
         "Xã An Hóa",
         "Xã An Lạc",

@@ -4,11 +4,15 @@ import json
 
 import pytest
 
+from bot.files.imports import import_criteria
 from models.criteria.queries import content_of
+from models.criteria.rules.table import read_table
 from models.criteria.tables import CriteriaSet, SetState, Transcription
 from tests.criteria.criteria_talk_helpers import sends
 from tests.criteria.own_tables import DOCX, ROWS, excel_file, word_file
+from tests.databases import CLUSTER, SEEDED_AT
 from tests.file_grid_helpers import correct, read_grid
+from tests.scoring.filled_tables import own_document
 from tests.stage import EVERYBODY
 
 CONFIRM = "Đúng, tiếp tục"
@@ -28,6 +32,52 @@ def draft(stage):
     return content_of(found[-1])
 
 
+async def confirm_all(head):
+    """Confirm the reading, and the rules where any are proposed."""
+    await head.tap(CONFIRM)
+    if "tính đúng chưa" in head.card:
+        await head.tap("Đúng, dùng")
+
+
+def list_kinds(stage):
+    return [item.kind for item in read_table(draft(stage)).items if item.kind != "points"]
+
+
+@pytest.mark.parametrize(
+    ("taps", "kinds"),
+    [
+        (["Đúng, dùng 2"], ["tiered", "subtract"]),
+        (["Không dùng I.1", "Đúng, dùng 1"], ["subtract"]),
+        (["Không dùng I.1", "Dùng I.1", "Đúng, dùng 2"], ["tiered", "subtract"]),
+        (["Không dùng cách tính nào"], []),
+    ],
+)
+async def test_only_the_rules_that_she_accepts_are_applied(stage, head, taps, kinds):
+    await head.send_file("thang-diem.docx", word_file(), mime=DOCX)
+    await head.tap(CONFIRM)
+
+    assert "0 lần → 12 điểm" in head.card
+    assert "2 lần → 11 điểm" in head.card
+
+    for label in taps:
+        await head.tap(label)
+
+    assert list_kinds(stage) == kinds
+
+
+async def test_the_head_is_told_of_an_adopted_rule_that_contradicts_its_words(stage, head):
+    assert "không đúng như lời" not in head.card
+    data = own_document()
+    words = {"name_vi": "Dự họp (mỗi lần vắng bị giảm 2 điểm)", "kind": "count"}
+    data["sections"][1]["children"][0] |= {**words, "params": {"per_unit": 2}}
+    row = stage.do(lambda s: import_criteria(s, CLUSTER, data, SEEDED_AT, adopted=True).content)
+    await head.tap_data("criteria.show:1:2026")
+
+    assert "không đúng như lời" in head.card
+    assert "0 lần → 0 điểm; 1 lần → 2 điểm" in head.card
+    assert stage.rows(CriteriaSet, state=SetState.ADOPTED, cluster_id=1)[0].content == row
+
+
 async def test_a_table_is_summarised_and_becomes_a_draft_when_it_is_confirmed(stage, head):
     await head.send_file("thang-diem.docx", word_file(), mime=DOCX)
 
@@ -35,7 +85,7 @@ async def test_a_table_is_summarised_and_becomes_a_draft_when_it_is_confirmed(st
     assert "3 phần · 8 mục · 100 điểm" in head.card
     assert len(stage.rows(CriteriaSet, cluster_id=1)) == 1
 
-    await head.tap(CONFIRM)
+    await confirm_all(head)
 
     assert "Đã đọc xong “thang-diem.docx”" in head.card
     assert draft(stage)["source"]["total"] == 100
@@ -44,7 +94,7 @@ async def test_a_table_is_summarised_and_becomes_a_draft_when_it_is_confirmed(st
 
     await head.send("/start")
     await sends(head, excel_file(), "khoi-cac-so.xlsx")
-    await head.tap(CONFIRM)
+    await confirm_all(head)
 
     assert draft(stage)["title_vi"] == "BẢNG CHẤM ĐIỂM THI ĐUA KHỐI CÁC SỞ NĂM 2026"
 
@@ -81,7 +131,7 @@ async def test_the_grid_is_corrected_and_its_sums_follow(stage, head):
     await head.tap("Xem tiếp tệp đã đọc")
     assert "Tổng 100 khớp với tệp" in read_grid(head)
 
-    await head.tap(CONFIRM)
+    await confirm_all(head)
     assert [part["max"] for part in draft(stage)["sections"]] == [50, 20, 30]
 
 
@@ -120,7 +170,7 @@ async def test_the_head_types_the_points_that_a_list_of_faults_starts_from(stage
 
     await head.send("0")
     await head.send("50")
-    await head.tap(CONFIRM)
+    await confirm_all(head)
 
     assert draft(stage)["scale"]["base_max"] == 50
     assert len(draft(stage)["deductions"]["items"]) == 3
@@ -135,7 +185,7 @@ async def test_a_file_without_a_table_is_told_so(head):
 async def test_last_years_file_becomes_the_table_of_the_year_on_screen(stage, head):
     await head.tap("2027")
     await head.send_file("nam-ngoai.docx", word_file(), mime=DOCX)
-    await head.tap(CONFIRM)
+    await confirm_all(head)
 
     assert "Tệp ghi năm 2026; dự thảo này dùng cho năm 2027" in head.card
     assert [(row.year, row.version) for row in stage.rows(CriteriaSet, cluster_id=1)] == [
@@ -151,7 +201,7 @@ async def test_the_year_is_asked_where_neither_file_nor_screen_gives_one(stage, 
     assert "áp dụng cho năm nào" in head.card
 
     await head.tap("Năm 2027")
-    await head.tap(CONFIRM)
+    await confirm_all(head)
 
     assert draft(stage)["title_vi"].endswith("NĂM 2027")
 
@@ -161,7 +211,7 @@ async def test_a_pasted_table_becomes_a_draft(either_stage):
     head = await either_stage.head()
     await head.seeks("Bảng tiêu chí")
     await head.send("\n".join(map("\t".join, ROWS)))
-    await head.tap(CONFIRM)
+    await confirm_all(head)
 
     assert [each["max"] for each in draft(either_stage)["sections"]] == [50, 20, 30]
     assert "✅" in head.card
@@ -176,7 +226,7 @@ MISCOUNTED = [
 
 async def test_the_draft_shows_what_still_differs(stage, head):
     await head.send_file("lech.docx", word_file(MISCOUNTED), mime=DOCX)
-    await head.tap(CONFIRM)
+    await confirm_all(head)
 
     assert [each["max"] for each in draft(stage)["sections"]] == [9] * 7
     assert "⚠️" in head.card
@@ -209,12 +259,12 @@ async def test_a_text_without_a_table_is_told_so(stage, head):
 
 async def test_the_preview_says_that_a_bonus_counts_on_top(head):
     await head.send_file("thang-diem.docx", word_file(), mime=DOCX)
-    await head.tap(CONFIRM)
+    await confirm_all(head)
     assert "cộng ngoài điểm chuẩn" not in head.card
 
     bonus = [("IV", "ĐIỂM THƯỞNG", "5"), ("1", "Có sáng kiến cấp tỉnh", "5")]
     await head.seeks("Bảng tiêu chí")
     await head.send_file("thuong.docx", word_file([*ROWS, *bonus]), mime=DOCX)
-    await head.tap(CONFIRM)
+    await confirm_all(head)
 
     assert "cộng ngoài điểm chuẩn" in head.card

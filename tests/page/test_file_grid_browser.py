@@ -37,5 +37,7 @@ async def test_the_sums_follow_each_change(stage, viewport):
             "(x => x.scrollWidth <= x.clientWidth)(document.querySelector('.sections'))"
         )
         await page.get_by_role("button", name="Đúng, tiếp tục").click()
+        await page.locator("tr", has_text="trễ hạn").locator("select").select_option("no")
+        await page.get_by_role("button", name="Đúng, dùng 1 cách tính").click()
         await expect(page.locator("#card")).to_contain_text("Đã đọc xong")
         assert errors == []

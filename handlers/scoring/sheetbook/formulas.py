@@ -147,6 +147,8 @@ class Formulas:
             marks = _format_range(MARK, heading.row + 1, heading.last)
             maxima = _format_range(MOST, heading.row + 1, heading.last)
             maximum = f'({maximum}-SUMIF({marks},"{NOT_ASSIGNED}",{maxima}))'
+        if heading.group.standard < heading.group.worth:
+            maximum = f"MIN({maximum},{format_formula_number(heading.group.standard)})"
         return f"{BEGUN}{heading.row}*{maximum}" if self.optional(heading) else maximum
 
     def rescaled(self, base: str, assigned: str) -> str:

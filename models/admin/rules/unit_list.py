@@ -88,7 +88,7 @@ def read_list(rows: Sequence[Cells], roles: Mapping[int, str] | None = None) -> 
     else:
         units = list(map(_guess_row, cleaned))
     taken = [at for at in _list_members(cleaned, units, first) if _has_letters(units[at].name)]
-    repeated = _merge_offices(units, taken)
+    repeated = _merge_offices(cleaned, units, taken)
     taken = [at for at in taken if at not in repeated]
     for at, unit in zip(taken, add_short_names([units[at] for at in taken]), strict=True):
         units[at] = unit
@@ -168,13 +168,15 @@ def _list_members(rows: Sequence[Cells], units: Sequence[ListedUnit], first: int
     return list(filter(belongs, places))
 
 
-def _merge_offices(units: list[ListedUnit], taken: Sequence[int]) -> set[int]:
+def _merge_offices(
+    rows: Sequence[Cells], units: list[ListedUnit], taken: Sequence[int]
+) -> set[int]:
     """Where a line such as “Cụm trưởng: …” repeats a unit, give it the office; return the line."""
     plain = {spell_alike(units[at].name): at for at in taken if not units[at].office}
     repeated = set()
     for at in taken:
-        unit = units[at]
-        if unit.office and not unit.person and spell_alike(unit.name) in plain:
+        unit, before = units[at], " ".join(rows[at]).partition(units[at].name)[0]
+        if find_office(before) and not unit.person and spell_alike(unit.name) in plain:
             own = plain[spell_alike(unit.name)]
             units[own] = replace(units[own], office=unit.office)
             repeated.add(at)

@@ -94,12 +94,14 @@ def _below(path: Path, node: Data, depth: int) -> Iterator[Placed]:
 
 
 def _sum(path: Path, node: Data, key: str, code: str) -> Iterator[Fault]:
-    """Check that a parent's maximum is exactly the sum of its children's."""
+    """Check that a parent's maximum is the sum of its children's; a ceiling may be less."""
     most = number(node, "max")
     parts = [as_number(as_mapping(child).get("max")) for child in as_list(node.get(key))]
     known = [part for part in parts if part is not None]
     if most is not None and known and len(known) == len(parts):
-        yield from _difference((*path, "max"), code, sum(known, Decimal(0)), most)
+        together = sum(known, Decimal(0))
+        is_capped = node.get("ceiling") is True and together > most > 0
+        yield from _difference((*path, "max"), code, most if is_capped else together, most)
 
 
 def _worth(path: Path, node: Data) -> Iterator[Fault]:

@@ -52,7 +52,7 @@ def only(table: CriteriaTable, items: Collection[str]) -> CriteriaTable:
     Its standard points become the sum of theirs, so that their points are not rescaled.
     """
     sections = tuple(found for part in table.sections if (found := _kept(part, items)))
-    whole = sum((part.worth for part in sections), ZERO)
+    whole = sum((part.standard for part in sections), ZERO)
     return replace(
         table,
         sections=sections,

@@ -119,9 +119,8 @@ def _unassigned(table: CriteriaTable, codes: frozenset[str]) -> dict[str, Decima
 def _reachable(table: CriteriaTable, part: Group, not_assigned: frozenset[str]) -> Decimal:
     """Return the most that a unit can get in `part`, less unassigned items under rescaling."""
     gone = (part.codes & not_assigned) if not_assigned else NO_CODES
-    return part.worth - sum(
-        (table.by_code[code].max for code in gone if not counts_in_full(table, code)), ZERO
-    )
+    lost = (table.by_code[code].max for code in gone if not counts_in_full(table, code))
+    return min(part.worth - sum(lost, ZERO), part.standard)
 
 
 def _rescaled(base: Decimal, assigned_max: Decimal, base_max: Decimal) -> Decimal:

@@ -121,9 +121,10 @@ _LEAVES: Mapping[str, Check] = {
 
 
 def _group(depth: int) -> Check:
+    own = {"stated_max": any_number, **({"ceiling": flag} if depth == 1 else {})}
     return record(
         {"code": _CODE, **_ASKED, "max": POINTS, "children": listing(_node(depth + 1), least=1)},
-        {**_ASKED_TOO, **_SCORED_BY, "kind": choice({RuleKind.GROUP}), "stated_max": any_number},
+        {**_ASKED_TOO, **_SCORED_BY, "kind": choice({RuleKind.GROUP}), **own},
     )
 
 

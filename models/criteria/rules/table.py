@@ -82,7 +82,7 @@ class Item(Terms):
 
 @dataclass(frozen=True)
 class Group:
-    """A heading: in the sections, the sum of its children; in bonus and deductions, their cap."""
+    """A heading. Its max is the sum of its children, or their cap in a part that has one."""
 
     code: str
     name_vi: str
@@ -104,6 +104,11 @@ class Group:
     def worth(self) -> Decimal:
         """What all leaves together could give, before the cap."""
         return sum((item.max for item in self.items), ZERO)
+
+    @property
+    def standard(self) -> Decimal:
+        """What the leaves give together, up to its max: a section's max may be a ceiling."""
+        return min(self.max or self.worth, self.worth)
 
     @cached_property
     def highest(self) -> Decimal:
@@ -152,6 +157,8 @@ class CriteriaTable:
         """Part code -> the most it counts: a section's items may go above their standard points."""
         above = {
             part.code: sum((item.highest - item.max for item in part.items), ZERO)
+            if part.standard == part.worth
+            else ZERO
             for part in self.sections
         }
         return {

@@ -24,7 +24,7 @@ from models.shared.documents import (
     whole,
 )
 from models.shared.points import LARGEST
-from models.shared.text import spell_alike
+from models.shared.text import fold, spell_alike
 
 # -- roster shape ---------------------------------------------------------------------------------
 # Which keys stand where, and what each may hold, one value at a time.
@@ -282,15 +282,15 @@ def _size(code: str, count: int, limit: int) -> Fault:
 
 
 def _repeated(roster: Entry, key: str, code: str) -> Iterator[Fault]:
-    """Yield a fault for each unit that repeats a value, ignoring case and spaces."""
-    first: dict[str, str] = {}
+    """Yield a fault for each unit that repeats a value, in any case or without any accents."""
+    earlier: dict[str, dict[str, str]] = {}
     for index, unit in _entries(roster, "units"):
         value = as_text(unit.get(key))
-        name = spell_alike(value)
-        if name and name in first:
-            params = {"value": brief(value), "unit": first[name]}
-            yield Fault(("units", index, key), code, params)
-        first.setdefault(name, brief(as_text(unit.get("code"))))
+        name, alike = spell_alike(value), earlier.setdefault(fold(value), {})
+        same = next(iter(alike), name) if name.isascii() else name
+        if name and (first := alike.get(same, alike.get(fold(value)))) is not None:
+            yield Fault(("units", index, key), code, {"value": brief(value), "unit": first})
+        alike.setdefault(name, brief(as_text(unit.get("code"))))
 
 
 def _former_names(path: Path, unit: Entry) -> Iterator[Fault]:

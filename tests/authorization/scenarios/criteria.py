@@ -14,12 +14,14 @@ II\tĐOÀN THỂ\t40
 def play_criteria(play):
     head = play.head
     head.press("criteria.paper:1", "criteria.file:1:2026")
-    head.upload("criteria.take:1:2026", word_file(), "docx", keep=False)
+    head.upload("criteria.take:1:2026", word_file(), "docx")
+    head.fill("transcript.decide:1", {"rule.I.1": "no"}, keep=False)
+    head.press("transcript.rule:1:1:0:0", "transcript.confirm:1:1", keep=False)
     head.type("transcript.paste:1:2026", WITH_GAPS)
-    head.press("transcript.file:1", "transcript.confirm:*", keep=False)
-    head.press("transcript.skip:1:1", keep=False)
-    head.type("transcript.number:1:1", "30", keep=False)
-    head.press("transcript.say:1:1:0")
+    head.press("transcript.file:1", "transcript.read:*", keep=False)
+    head.press("transcript.skip:1:2", keep=False)
+    head.type("transcript.number:1:2", "30", keep=False)
+    head.press("transcript.say:1:2:0")
     head.fill("transcript.correct:1", {"points.3": "30"})
     head.press("transcript.back:*")
 

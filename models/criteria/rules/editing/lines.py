@@ -144,6 +144,8 @@ def _build(lines: Sequence[Line], inside: str, taken: set[str]) -> list[Node]:
             own = as_code(line.code).rpartition(".")[2] if line.parent is None else ""
             line.node["code"] = _take_code(parent["code"], own, len(parent[inside]) + 1, taken)
         node = dict(line.node)
+        if parent is not root or not line.is_heading or inside != "children":
+            node.pop("ceiling", None)  # only a section has one
         if line.is_heading:
             node[inside] = []
             open_headings.append((line.depth, node))
@@ -173,7 +175,10 @@ def _take_code(parent: str, own: str, place: int, taken: set[str]) -> str:
 def _add_up(nodes: Sequence[Node]) -> Decimal:
     for node in nodes:
         if "children" in node:
-            node["max"] = write_number(_add_up(node["children"]))
+            added, ceiling = _add_up(node["children"]), number(node, "max")
+            if node.get("ceiling"):
+                added = min(added, number(node, "stated_max") or ceiling or added)
+            node["max"] = write_number(added)
     return sum((number(node, "max") or ZERO for node in nodes), ZERO)
 
 

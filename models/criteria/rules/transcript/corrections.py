@@ -1,7 +1,8 @@
 """Read a criteria table again with the corrections that the file's owner has made in its grid.
 
 A correction is a key and a value: `role.<grid>.<column>`, `kind.<row>`, `points.<row>`, `start` or
-`table`. Keys name places in the file, so each stays valid whatever else is corrected.
+`table`. Keys name places in the file, so each stays valid whatever else is corrected. With
+`rule.<code>` she accepts or declines an item's rule.
 """
 
 import re
@@ -42,6 +43,7 @@ Corrections = Sequence[tuple[str, str]]
 OUT, IN = "out", "in"
 """Values of `kind.<row>` that move a row out of its heading, or into the row above."""
 ALL_TABLES = "all"
+ACCEPT, DECLINE = "yes", "no"
 CHOSEN_KINDS = (*STANDARD, Kind.NOTE, *ASIDE, Kind.TOTAL, Kind.SKIP)
 _FEWEST_ROWS = 3
 
@@ -65,6 +67,7 @@ class Role(StrEnum):
 _VALUES = {
     r"role\.[0-9]{1,5}\.[0-9]{1,3}": "|".join(Role),
     r"kind\.[0-9]{1,5}": "|".join([*CHOSEN_KINDS, OUT, IN]),
+    r"rule\.[\w.-]{1,40}": f"{ACCEPT}|{DECLINE}",
     "table": f"[0-9]{{1,2}}|{ALL_TABLES}",
 }
 
@@ -103,6 +106,12 @@ def check_correction(key: str, value: str) -> tuple[str, str]:
     return key, value
 
 
+def list_declined(corrections: Corrections) -> set[str]:
+    """Return the codes of the items whose rules are declined."""
+    last = dict(corrections).items()
+    return {key[5:] for key, value in last if key.startswith("rule.") and value == DECLINE}
+
+
 def read_corrected(
     file: Sequence[Row], corrections: Corrections = (), chosen: int | None = None
 ) -> FileTable:
@@ -110,7 +119,7 @@ def read_corrected(
     rows, hidden = tidy_rows(file)
     # What was corrected in another table says nothing about this one.
     start = max((at for at, (key, _) in enumerate(corrections) if key == "table"), default=0)
-    corrections = corrections[start:]
+    corrections = [pair for pair in corrections[start:] if not pair[0].startswith("rule.")]
     marks = {key: value for key, value in corrections if value not in (OUT, IN)}
     tables = find_tables(rows) or [_take_fullest_grid(rows)]
     longest = max(range(len(tables)), key=lambda at: len(tables[at][0].entries))
@@ -323,7 +332,7 @@ class _Outline:
             self._shift(self._list_inside(at) if has_items else (), -1)
             while self._is_aside(find_parents(self.levels)[at]):
                 self._move_out(at)
-        elif mark == Kind.PART and self.levels[at]:
+        elif mark in (Kind.PART, Kind.CEILING) and self.levels[at]:
             self.levels[at] = 0
         elif mark in STANDARD and not has_items:
             self._take_following(at)
@@ -354,7 +363,9 @@ class _Outline:
         """Put inside a line those that add up to its points, or else all up to the next heading."""
         beside, following = [], self._list_inside(at).stop
         while following < len(self.levels) and self.levels[following] == self.levels[at]:
-            if self.lines[following].marked in (Kind.PART, *ASIDE) or self._is_aside(following):
+            if self.lines[following].marked in (Kind.PART, Kind.CEILING, *ASIDE) or self._is_aside(
+                following
+            ):
                 break
             beside.append(following)
             following = self._list_inside(following).stop

@@ -28,13 +28,16 @@ from models.criteria.rules.transcript.scoring import (
     scoring_of,
     shorten,
     split_rules,
+    write_every,
 )
 from models.criteria.rules.transcript.tree import ZERO, Node, describe, steps
 from models.criteria.rules.transcript.wording import (
     Priced,
     clean,
     find_reference,
+    has_other_numbers,
     is_beside,
+    is_each,
     limits_losses,
     most_in,
 )
@@ -177,7 +180,11 @@ class _Writer:
 
     def _write_entries(self, nodes: Sequence[Node], depth: int) -> Iterator[Entry]:
         for node in nodes:
-            if not _is_group(node):
+            if node.ceiling and depth > 1:  # only a part can have a ceiling
+                yield self._write_item(
+                    replace(node, children=[], details=node.children, whole=True)
+                )
+            elif not _is_group(node):
                 yield self._write_item(node)
             elif depth > DEEPEST:
                 yield from self._write_entries(node.children, depth)
@@ -186,7 +193,7 @@ class _Writer:
                 entry["children"] = list(self._write_entries(node.children, depth + 1))
                 if self.source.lines and (line := self.source.lines[node.at]).is_scored:
                     entry["stated_max"] = plain(line.points or ZERO)
-                yield {**entry, "max": plain(node.added)}
+                yield {**entry, "max": plain(node.added), **_write_ceiling(node, entry)}
 
     def _write_item(self, node: Node) -> Entry:
         worth = node.worth or ZERO
@@ -222,7 +229,12 @@ class _Writer:
         elif node.levels:
             node = replace(node, children=[], details=node.children)
         elif once := price(node):
-            values["per_unit"] = plain(min(once, most or once))
+            rules = [x for inner in node.walk() for x in split_rules(inner.line.text) if is_each(x)]
+            if not any(map(has_other_numbers, rules)):
+                values |= {
+                    "per_unit": plain(min(once, most or once)),
+                    **write_every(" ".join(rules)),
+                }
         return self._write_words(node, Scoring(kind, values, kept=_list_words(node)))
 
     def _write_words(self, node: Node, scoring: Scoring) -> Entry:
@@ -273,6 +285,15 @@ class _Writer:
 
 def _is_group(node: Node) -> bool:
     return bool(node.children) and not node.levels
+
+
+def _write_ceiling(part: Node, entry: Entry) -> Entry:
+    """Cap a part. Its name says so, because every screen and paper shows the name."""
+    if not part.ceiling:
+        return {}
+    name, most = entry["name_vi"], plain(part.worth or ZERO)
+    said = "" if most_in(name) else f" (tối đa {most:g} điểm)".replace(".", ",")
+    return {"max": most, "ceiling": True, "name_vi": shorten(name, NAME_AT_MOST - len(said)) + said}
 
 
 def _list_details(node: Node) -> list[Node]:

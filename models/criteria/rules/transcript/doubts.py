@@ -120,6 +120,7 @@ def understood(found: Transcript, answers: Sequence[Said], years: Sequence[int])
     for node in marked:
         (bonus if node.line.marked == Kind.BONUS else minus).append(node)
     missing = None if stated is None else stated - root.added
+    _find_ceilings(_without_frame(root.children), do_add_up=not missing)
     doubts = list(_settle_children(root, missing))
     total = root.added
     if not doubts and Say.ADD_UP not in said and stated not in (None, total):
@@ -219,7 +220,7 @@ def _take_marked(node: Node) -> Iterator[Node]:
 def _is_marked_group(node: Node) -> bool:
     """Tell whether the file's owner has made it a heading, or an item of a line inside."""
     _, *inside = node.walk()
-    is_heading = node.line.marked in (Kind.PART, Kind.GROUP)
+    is_heading = node.line.marked in (Kind.PART, Kind.CEILING, Kind.GROUP)
     has_items = not node.line.marked and any(inner.line.marked in STANDARD for inner in inside)
     return bool(node.added) and (is_heading or has_items)
 
@@ -247,6 +248,37 @@ def _without_frame(base: list[Node]) -> list[Node]:
 # -- what is in doubt -----------------------------------------------------------------------------
 
 
+def _find_ceilings(parts: Sequence[Node], *, do_add_up: bool) -> None:
+    """Mark the parts whose points cap their rows: by their words, their rows, or the head's mark.
+
+    One overfull part may be a typing error; several, whose points add up, are capped by design.
+    """
+    priced = {part.at for part in parts if _make_items_of_prices(part)}
+    overfull = [x for x in parts if x.stated and x.added > x.stated and not _has_levels(x)]
+    for part in overfull:
+        is_read = part.line.up_to or part.at in priced or (do_add_up and len(overfull) > 1)
+        is_read &= not part.line.counted and not part.levels
+        part.ceiling = is_read and not part.whole and not part.line.marked
+    for part in parts:
+        if part.line.marked == Kind.CEILING and part.stated:
+            part.ceiling = part.added > part.stated
+
+
+def _make_items_of_prices(part: Node) -> bool:
+    """Make an item, worth at most its part, of each numbered row that only has a price."""
+    has_items = any(child.stated and child.line.number for child in part.children)
+    priced = [child for child in part.children if _is_numbered_price(child)]
+    for child in priced if has_items and part.stated else ():
+        more = f"{child.line.more}\n{child.line.written.lstrip('+ ')}".strip()
+        child.line = replace(child.line, points=part.stated, each=False, more=more)
+    return bool(priced and has_items and part.stated)
+
+
+def _is_numbered_price(node: Node) -> bool:
+    line = node.line
+    return bool(line.number) and line.each and (line.points or 0) > 0 and not node.children
+
+
 def _settle(node: Node, *, is_capped: bool) -> Iterator[Doubt]:
     """Decide whether a line is a group, an item with levels, or an item with explanations.
 
@@ -257,6 +289,9 @@ def _settle(node: Node, *, is_capped: bool) -> Iterator[Doubt]:
     scored = [each for each in node.children if each.worth]
     worth, stated = node.worth, node.stated
     flat = not any(each.added for each in scored)
+    if node.ceiling:
+        yield from _settle_children(node, ZERO)
+        return
     is_group = _is_marked_group(node)
     if flat and not node.whole and not is_group and (node.levels or _has_levels(node)):
         node.make_item(levels=True)
@@ -288,7 +323,7 @@ def _settle_children(node: Node, missing: Decimal | None) -> Iterator[Doubt]:
             items.append(child)
         elif child.line.number and not child.is_rule:
             blank.append(child)
-        else:
+        elif not (_is_numbered_price(child) and items and items[-1].line.number):
             (items or [node])[-1].details.append(child)
     node.children = items
     if missing is None:  # a gap in a list is asked about, but not the headings around it
@@ -297,7 +332,7 @@ def _settle_children(node: Node, missing: Decimal | None) -> Iterator[Doubt]:
         yield from (_ask_points(each, missing if len(blank) == 1 else None) for each in blank)
     # One overfull group may be a typing error; several, whose points add up, are capped by design.
     overfull = {each.at for each in items if each.stated and each.added > each.stated}
-    overfull -= {each.at for each in items if _has_levels(each)}
+    overfull -= {each.at for each in items if _has_levels(each) or each.ceiling}
     capped = overfull if not missing and len(overfull) > 1 else set()
     for child in items:
         yield from _settle(child, is_capped=child.at in capped)

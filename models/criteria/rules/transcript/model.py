@@ -13,6 +13,7 @@ class Kind(StrEnum):
     """What a row of the file is in the criteria table."""
 
     PART = "part"
+    CEILING = "ceiling"  # a part that counts its rows up to its own points
     GROUP = "group"
     ITEM = "item"
     WHOLE = "whole"  # one item, which the rows inside explain
@@ -28,7 +29,7 @@ class Kind(StrEnum):
     UNUSED = "unused"
 
 
-STANDARD = (Kind.PART, Kind.GROUP, Kind.ITEM, Kind.WHOLE, Kind.LEVELS)
+STANDARD = (Kind.PART, Kind.CEILING, Kind.GROUP, Kind.ITEM, Kind.WHOLE, Kind.LEVELS)
 ASIDE = (Kind.BONUS, Kind.DEDUCTION)
 
 

@@ -101,7 +101,7 @@ def _read_kinds(reviews: Sequence[RowReview], table: FileTable, draft: Draft) ->
         if line.row < 0:
             continue
         review = reviews[line.row]
-        if kind in (Kind.PART, Kind.GROUP) and line.is_scored:
+        if kind in (Kind.PART, Kind.CEILING, Kind.GROUP) and line.is_scored:
             review.sums[line.cell] = line.points or ZERO, node.worth or ZERO
         is_outer = review.kind is not Kind.SKIP and line.cell < review.cell
         if not is_outer and not (review.kind in STANDARD and kind in ASIDE):
@@ -119,7 +119,8 @@ def _walk(draft: Draft, lines: Sequence[Line]) -> Iterator[tuple[Node, Kind, int
 
     def visit(node: Node, depth: int) -> Iterator[tuple[Node, Kind, int, bool]]:
         if node.children and not node.levels:
-            yield node, Kind.GROUP if depth else Kind.PART, depth, False
+            part = Kind.CEILING if node.ceiling else Kind.PART
+            yield node, Kind.GROUP if depth else part, depth, False
             for child in node.children:
                 yield from visit(child, depth + 1)
         else:

@@ -12,7 +12,9 @@ from models.criteria.rules.transcript.model import Line
 from models.criteria.rules.transcript.wording import (
     Priced,
     clauses,
+    count_per_price,
     given_each,
+    has_other_numbers,
     is_degree,
     level,
     limits_losses,
@@ -121,6 +123,8 @@ def _read_losses(rules: Sequence[str], most: Decimal, given: Sequence[Priced]) -
             rest.append(rule)
     if not losses or len(caps) > 1 or any(each.points > most for each in losses):
         return None
+    if any(has_other_numbers(loss.words) or count_per_price(loss.words) > 1 for loss in losses):
+        return None
     values = {**_violations(losses), **({"params": {"taken_max": plain(caps[0])}} if caps else {})}
     return Scoring(RuleKind.SUBTRACT, values, kept=tuple(rest))
 
@@ -146,7 +150,15 @@ def _read_count(rules: Sequence[str], most: Decimal) -> Scoring | None:
         return None
     if _ON_TOP.search(gain.words) and most not in map(most_in, rules):
         return None  # it may come on top of the item's points
-    return Scoring(RuleKind.COUNT, {"params": {"per_unit": plain(gain.points)}}, kept=tuple(rules))
+    if has_other_numbers(gain.words):
+        return None
+    params = {"per_unit": plain(gain.points), **write_every(gain.words)}
+    return Scoring(RuleKind.COUNT, {"params": params}, kept=tuple(rules))
+
+
+def write_every(rule: str) -> dict[str, int]:
+    """Write for how many events a sentence's price is, unless it is for each."""
+    return {"every": every} if (every := count_per_price(rule)) > 1 else {}
 
 
 def _violations(losses: Sequence[Priced]) -> Mapping[str, Any]:

@@ -284,13 +284,15 @@ class _Search:
             return state._replace(cost=state.cost + MISMATCH * self._is_emptied(node, stated))
         if node.added == stated and (node.children > 1 or node.at == ROOT):
             return state._replace(confirmed=state.confirmed + 1)
+        is_ceiling = node.at != ROOT and self.lines[node.at].up_to and not node.must_add_up
+        is_ceiling &= node.highest <= stated < node.added and node.children > 1
         if node.must_add_up:
             may_be_levels = node.children > 1 and {node.at + 1, node.last} <= self.degrees
         else:
             may_be_levels = (
                 node.at in self.ordered or node.children == 1 or node.last in self.degrees
             )
-        if node.highest == stated and node.at != ROOT and may_be_levels:
+        if is_ceiling or (node.highest == stated and node.at != ROOT and may_be_levels):
             return state
         price = UNPROVEN if node.must_add_up else MISMATCH
         return state._replace(cost=state.cost + price, failed=state.failed + 1)

@@ -27,6 +27,8 @@ class Node:
     """Lines that are not items, but explain how this one is scored."""
     whole: bool = False
     """The head has said that it is one item, whatever stands inside."""
+    ceiling: bool = False
+    """It counts the sum of its children up to its own points."""
 
     @property
     def stated(self) -> Decimal | None:

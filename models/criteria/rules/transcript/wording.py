@@ -32,6 +32,25 @@ _TAKEN = re.compile(
     rf"\s*{_N}\s*(?:(?:điểm|đ)(?!\w)|(?=/\D)|$)",
     re.IGNORECASE,
 )
+_TAKEN_EACH = re.compile(
+    rf"(?:\b(?:trừ|phạt|giảm|mất)\b(?:[^0-9;]|\b0?1 (?!điểm|đ\b)){{0,60}}?|\s[-−–]){_POINTS}(?! nóng| đen)",
+    re.IGNORECASE,
+)
+"""Further wordings of a deduction, which are certain only beside “mỗi” or “/lần”."""
+_AWARDED = re.compile(r"\b(?:được|cộng|thưởng|thêm|tính|đạt|cho)\W*[0-9]|\+ ?[0-9]", re.IGNORECASE)
+_FAULT = re.compile(
+    r"\b(?:trừ|giảm|phạt|mất|bị|vi phạm|chậm|muộn|trễ|thiếu|vắng|sai|lỗi|không|chưa|quá hạn"
+    r"|kỷ luật|để xảy ra|tồn đọng|khiếu)\b",
+    re.IGNORECASE,
+)
+_NUMBER_WORDS = {"hai": 2, "ba": 3, "bốn": 4, "năm": 5, "sáu": 6, "bảy": 7, "tám": 8, "mười": 10}
+_PER = re.compile(
+    r"(?:\b(?:mỗi|(?<!căn )cứ)(?: có| đủ| thêm)? |(?:điểm|đ) ?/ ?)"
+    rf"([0-9]{{1,4}}|(?<!mỗi )(?<!/)(?<!/ )năm|{'|'.join(sorted(set(_NUMBER_WORDS) - {'năm'}))})"
+    r" (?!điểm|đ\b|%|triệu|tỷ|nghìn)(?=[^\W\d])",
+    re.IGNORECASE,
+)
+_ONE = re.compile(r"(?<![0-9.,])0?1 (?!%|triệu|tỷ)(?=[^\W\d])")
 _EACH = re.compile(
     r"\b(?:mỗi|(?<!căn )cứ)\b|(?:điểm|đ)\s*(?:/|(?:cho|đối với) (?:một|1|01|từng)\b)", re.IGNORECASE
 )
@@ -162,6 +181,8 @@ def clauses(text: str) -> list[str]:
 def taken_off(clause: str) -> Priced | None:
     """Parse a deduction and its price: “Mỗi báo cáo chậm trừ 2 điểm”."""
     found = _TAKEN.search(clause)
+    if found is None and is_each(clause) and not _AWARDED.search(clause):
+        found = _TAKEN_EACH.search(_AT_MOST.sub("", clause))
     points = amount(found[1]) if found else None
     if found is None or not points or len(_MENTION.findall(clause)) > 1 + _capped(clause):
         return None
@@ -173,9 +194,28 @@ def given_each(clause: str) -> Priced | None:
     if _TAKEN.search(clause) or not _EACH.search(clause):
         return None
     without_cap = _AT_MOST.sub("", clause)
+    if taken_off(clause) or (_FAULT.search(without_cap) and not _is_award(without_cap)):
+        return None  # it may be a penalty
     found = _MENTION.findall(without_cap)
     points = amount(found[0]) if len(found) == 1 else None
     return Priced(clause, points, most_in(clause)) if points else None
+
+
+def _is_award(clause: str) -> bool:
+    return re.search(r"\b(?:được|cộng|thưởng)\W*[0-9]", clause, re.IGNORECASE) is not None
+
+
+def count_per_price(clause: str) -> int:
+    """Return for how many events a price is: 5 for “Cứ 5 bài được 1 điểm”."""
+    found = _PER.search(clause)
+    return (_NUMBER_WORDS.get(found[1].lower()) or int(found[1]) or 1) if found else 1
+
+
+def has_other_numbers(clause: str) -> bool:
+    """Tell whether a sentence has a number besides its price, its cap and its count of events."""
+    rest = _PER.sub(" ", _AT_MOST.sub("", clause), count=1)
+    rest = _MENTION.sub("", _TAKEN.sub("", rest), count=1)
+    return re.search("[0-9]", _ONE.sub("", rest)) is not None
 
 
 def level(clause: str) -> Priced | None:

@@ -1,0 +1,112 @@
+"""The rules that were read from a file's wording are proposals: no sum can confirm them.
+
+Each is shown with worked examples. One that is declined becomes freely given points.
+"""
+
+from collections.abc import Collection, Iterator, Mapping
+from copy import deepcopy
+from dataclasses import dataclass
+from decimal import Decimal
+from typing import Any
+
+from models.criteria.rules.answers import Answer
+from models.criteria.rules.items import work_out
+from models.criteria.rules.kinds import ADDED, RuleKind
+from models.criteria.rules.table import CriteriaTable, Item, read_table
+from models.criteria.rules.transcript.document import NAME_AT_MOST
+from models.criteria.rules.transcript.scoring import find_points, shorten
+from models.criteria.rules.transcript.wording import clauses, count_per_price, taken_off
+from models.shared.points import ZERO
+
+_TIMES = 2
+"""How often something happens in an example."""
+
+
+@dataclass(frozen=True, slots=True)
+class Example:
+    """What an item gives: for a level's `words`, or if something happens so many `times`."""
+
+    words: str
+    times: int | None
+    points: Decimal
+
+
+@dataclass(frozen=True, slots=True)
+class Proposal:
+    """An item with a rule, and what that rule gives. The points of a deduction are negative."""
+
+    item: Item
+    examples: tuple[Example, ...]
+
+
+def list_proposals(data: Mapping[str, Any]) -> list[Proposal]:
+    """List the rules of an imported table's document, which must be valid."""
+    proposals = (Proposal(item, tuple(_work_examples(item))) for item in read_table(data).items)
+    return [proposal for proposal in proposals if proposal.examples]
+
+
+def _work_examples(item: Item) -> Iterator[Example]:
+    def score(answer: Answer) -> Decimal:
+        points = work_out(item, answer).points or ZERO
+        return ZERO - points if item.kind is RuleKind.DEDUCTION else points
+
+    for place, tier in enumerate(item.tiers, 1):
+        yield Example(tier.vi, None, score(Answer(tier=place)))
+    if item.kind is RuleKind.SUBTRACT:
+        none = {violation.code: 0 for violation in item.violations}
+        yield Example("", 0, score(Answer(counts=none)))
+        for violation in item.violations:
+            points = score(Answer(counts=none | {violation.code: _TIMES}))
+            yield Example(violation.vi, _TIMES, points)
+    elif item.per_unit:
+        for times in (0, item.every, _TIMES * item.every):
+            yield Example("", times, score(Answer(count=times)))
+
+
+def decline_rules(data: Mapping[str, Any], codes: Collection[str]) -> dict[str, Any]:
+    """Return the document with these items scored freely; their rules stay in their words."""
+    changed = deepcopy(dict(data))
+    waiting = [*changed["sections"], changed.get("bonus", {}), changed.get("deductions", {})]
+    while waiting:
+        entry = waiting.pop()
+        inside = entry.get("children") or entry.get("items") or []
+        waiting += inside
+        if entry.get("code") in codes and not inside:
+            _free_entry(entry)
+    return changed
+
+
+def _free_entry(entry: dict[str, Any]) -> None:
+    def write(points: float) -> str:
+        return f"{points:g} điểm".replace(".", ",")
+
+    words = [f"{tier['vi']}: {write(tier['points'])}" for tier in entry.pop("tiers", ())]
+    for loss in entry.pop("violations", ()):
+        is_priced = find_points(loss["vi"])
+        words.append(loss["vi"] if is_priced else f"{loss['vi']}: trừ {write(loss['points'])}")
+    price = {**entry.pop("params", {}), **entry}.get("per_unit")
+    if price and price != entry.get("max") and not find_points(entry["name_vi"]):
+        words.append(f"{write(price)}/lần")
+    for key in ("per_unit", "every"):
+        entry.pop(key, None)
+    if missing := [rule for rule in words if rule not in entry["name_vi"]]:
+        entry["name_vi"] = shorten(f"{entry['name_vi']} ({'; '.join(missing)})", NAME_AT_MOST)
+    entry["kind"] = entry["kind"] if entry["kind"] in ADDED else RuleKind.POINTS.value
+
+
+def find_contradictions(table: CriteriaTable) -> list[Proposal]:
+    """List the rules that contradict their own words, as earlier versions could read them.
+
+    These are a penalty that earns points, and a price for several events that is paid for each.
+    """
+    return [
+        Proposal(item, tuple(_work_examples(item))) for item in table.items if _contradicts(item)
+    ]
+
+
+def _contradicts(item: Item) -> bool:
+    if item.kind is RuleKind.SUBTRACT:
+        return any(count_per_price(violation.vi) > 1 for violation in item.violations)
+    priced = [rule for rule in clauses(item.name_vi) if item.per_unit in find_points(rule)]
+    earns = item.kind is RuleKind.COUNT and any(map(taken_off, priced))
+    return earns or (item.every == 1 and any(count_per_price(rule) > 1 for rule in priced))
