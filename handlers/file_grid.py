@@ -11,7 +11,8 @@ from typing import Literal
 
 from handlers.layout import Status
 
-CELL_SHOWN = 200
+CELL_SHOWN, GLIMPSE = 200, 40
+"""Characters that are shown of a cell, and of one that does not bear on the points."""
 _CONTROL = re.compile(r"(role|kind|points)\.[0-9.]+|rule\..+|start|table")
 Options = tuple[tuple[str, str], ...]
 
@@ -44,7 +45,7 @@ class Cell:
 class GridRow:
     """A row of the file behind the choice of its kind."""
 
-    kind: Control
+    kind: Control | None
     cells: tuple[Cell, ...]
     look: Literal["", "heading", "part", "group", "unused", "skipped"] = ""
     depth: int = 0
@@ -81,10 +82,10 @@ def list_changes(filled: Mapping[str, str]) -> list[tuple[str, str]]:
     return [(key, value) for key, value in filled.items() if value and _CONTROL.fullmatch(key)]
 
 
-def shorten_cell(text: str) -> str:
+def shorten_cell(text: str, limit: int = CELL_SHOWN) -> str:
     """Cut a cell's text to what is needed to recognise it."""
     line = " ".join(text.split())
-    return line if len(line) <= CELL_SHOWN else line[:CELL_SHOWN].rsplit(" ", 1)[0] + "…"
+    return line if len(line) <= limit else line[:limit].rsplit(" ", 1)[0] + "…"
 
 
 def name_columns(rows: Sequence[Sequence[str]]) -> dict[int, str]:
@@ -93,5 +94,5 @@ def name_columns(rows: Sequence[Sequence[str]]) -> dict[int, str]:
     for cells in sorted(rows, key=lambda cells: sum(map(bool, cells)) == 1):
         for at, cell in enumerate(cells):
             if cell.strip():
-                names.setdefault(at, shorten_cell(cell)[:40])
+                names.setdefault(at, shorten_cell(cell, GLIMPSE))
     return dict(sorted(names.items()))

@@ -1,6 +1,7 @@
 """The rules that were read from a file's wording, shown as worked examples to be accepted."""
 
 from collections.abc import Collection, Sequence
+from dataclasses import replace
 
 from markupsafe import Markup
 
@@ -25,7 +26,7 @@ from models.criteria.rules.transcript.proposals import Example, Proposal
 
 PER_PAGE = 4
 EXAMPLES_SHOWN = 6
-WORDS_SHOWN, NAME_SHOWN = 90, 200
+WORDS_SHOWN, NAME_SHOWN, RULE_SHOWN = 90, 200, 1300
 CONTRADICTIONS_SHOWN = 2
 
 
@@ -54,10 +55,14 @@ def build_rules_grid(
         item, is_free = proposal.item, proposal.item.code in declined
         label = t("Rule of item %(code)s", code=item.code)
         present = labels[DECLINE if is_free else ACCEPT]
+        words, examples = [f"{item.code} {item.name_vi}"], proposal.examples
+        if len(item.violations) == 1:
+            words += [] if item.violations[0].vi in item.name_vi else [item.violations[0].vi]
+            examples = tuple(replace(example, words="") for example in examples)
         worth = t("at most %(points)s points", points=t.points(item.max)) if item.max else ""
         cells = (
-            Cell(shorten_cell(f"{item.code} {item.name_vi}"), "name", str(worth)),
-            Cell("\n".join(describe_example(x, t) for x in proposal.examples), "examples"),
+            Cell(shorten_cell(" · ".join(words), RULE_SHOWN), "name", worth and f"· {worth}"),
+            Cell("\n".join(describe_example(example, t) for example in examples), "examples"),
         )
         control = offer_choice(f"rule.{item.code}", label, present, labels)
         rows.append(GridRow(control, cells, "skipped" if is_free else ""))

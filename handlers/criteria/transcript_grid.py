@@ -5,6 +5,7 @@ from dataclasses import replace
 from itertools import groupby
 
 from handlers.file_grid import (
+    GLIMPSE,
     Cell,
     Control,
     FileGrid,
@@ -216,8 +217,8 @@ def _build_cells(row: RowReview, roles: Mapping[int, Role], t: Translator) -> It
             yield _add_sum(Cell(text, "name", span=span), row, at, t)
         elif at in row.unused:
             yield Cell(text, "name" if is_words else "", str(t("not used")), "waiting", span=span)
-        elif role in (Role.IGNORE, Role.SELF):
-            yield Cell(text, "ignored")
+        elif role in (Role.IGNORE, Role.SELF, Role.PROOF):
+            yield Cell(shorten_cell(text, GLIMPSE), "ignored")
         else:
             yield Cell(
                 text, "name" if is_words else "number" if role is Role.NUMBER else "", span=span

@@ -10,6 +10,7 @@ from typing import Any
 
 from handlers.criteria.transcript_grid import describe_use
 from handlers.file_grid import (
+    GLIMPSE,
     Cell,
     Control,
     FileGrid,
@@ -168,8 +169,10 @@ def _offer_items(
         present = t("Not used yet")
     elif row.code == SKIP:
         present = t("Not read")
+    elif row.code:
+        present = t("Row of sums") if row.code == WHOLE else t("Group of items")
     else:
-        present = t("Row of sums") if row.code else t("Explanation")
+        present = t("Explanation")
     label = t("Kind of row %(number)s", number=at + 1)
     return offer_choice(f"kind.{at}", label, present, labels)
 
@@ -202,5 +205,7 @@ def _build_cells(
             control = Control(f"points.{row.scanned.at}", label, shorten_cell(row.scanned.cell))
             remark = str(t("not used")) if row.is_lost else ""
             yield Cell("", "points", remark, "waiting", control)
+        elif role == NAME:
+            yield Cell(text, "name")
         else:
-            yield Cell(text, "name" if role == NAME else "ignored" if at else "number")
+            yield Cell(shorten_cell(text, GLIMPSE), "ignored" if at else "number")

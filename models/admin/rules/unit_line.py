@@ -15,8 +15,8 @@ OFFICES = {
     "head": r"(?:cụm|khối) trưởng|trưởng (?:cụm|khối)",
 }
 _ROLE = re.compile(
-    rf"(?:là |làm )?(?:đơn vị )?(?:{'|'.join(OFFICES.values())}|thành viên|thư ký)"
-    r"(?: thi đua)?(?: (?:năm )?[0-9]{4})?|(?:người )?đại diện",
+    rf"(?:là |làm )?(?:các )?(?:đơn vị )?(?:{'|'.join(OFFICES.values())}|thành viên|thư ký)"
+    r"(?: thi đua)?(?: (?:năm )?[0-9]{4})?(?: gồm(?: có)?)?|(?:người )?đại diện",
     re.IGNORECASE,
 )
 _JOB = re.compile(

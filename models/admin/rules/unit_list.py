@@ -32,8 +32,9 @@ _NEXT_BODY = re.compile(rf"(?:, |(?<!HĐND) và )(?:và )?(?=(?:[Cc]ác )?{_BODY
 _INTRODUCTION = re.compile(rf"(?:[^:]*(?::| gồm(?: có)?:?) ?|{_LABEL.pattern})?(?={_BODY})")
 _NO_UNIT = re.compile(
     r"(?:[ivx]+\W+)?(?:(?:cum|khoi)(?: thi dua| so| \d| [ivx]+\b| cac )|danh sach|tong (?:cong|so)"
-    r"|noi nhan|gom\b|dieu \d|cac (?:don vi|thanh vien))"
+    r"|noi nhan|(?:gom|giao(?! duc| thong)|phan cong)\b|dieu \d|cac (?:don vi|thanh vien))"
 )
+_APPOINTMENT = re.compile(r"(?:(?<=trưởng)|(?<=phó)|(?<=khối)|(?<=cụm)|(?<=[0-9]))(?:[,;.]| và) |;")
 NAME, PERSON, OFFICE, SKIP = "name", "person", "office", "skip"
 """The roles of a column."""
 
@@ -67,7 +68,8 @@ def split_pasted(text: str) -> list[Cells]:
     rows: list[Cells] = []
     for line in lines:
         cells = re.split(r"[\t|;]", line)
-        is_list = "\t" not in line and sum(map(_sounds_like_unit, cells)) > 1
+        names = (cell.rpartition(":")[2] for cell in cells)
+        is_list = "\t" not in line and sum(map(_sounds_like_unit, names)) > 1
         rows += [[cell] for cell in cells] if is_list else [cells]
     return rows
 
@@ -90,6 +92,7 @@ def read_list(rows: Sequence[Cells], roles: Mapping[int, str] | None = None) -> 
     taken = [at for at in _list_members(cleaned, units, first) if _has_letters(units[at].name)]
     repeated = _merge_offices(cleaned, units, taken)
     taken = [at for at in taken if at not in repeated]
+    _read_appointments(cleaned, units, taken)
     for at, unit in zip(taken, add_short_names([units[at] for at in taken]), strict=True):
         units[at] = unit
     known = {spell_alike(units[at].name) for at in taken}
@@ -99,7 +102,11 @@ def read_list(rows: Sequence[Cells], roles: Mapping[int, str] | None = None) -> 
             row,
             unit,
             at in members,
-            _sounds_like_unit(unit.name) and spell_alike(unit.name) not in known,
+            any(
+                _sounds_like_unit(name) and spell_alike(name.strip(" .")) not in known
+                for name in (unit.name, " ".join(row).rpartition(": ")[2])
+            )
+            and not unit.office,
         )
         for at, (row, unit) in enumerate(zip(cleaned, units, strict=True))
     ]
@@ -154,7 +161,8 @@ def _list_members(rows: Sequence[Cells], units: Sequence[ListedUnit], first: int
         introduces = text.endswith(":") or _NO_UNIT.match(fold(_drop_numbering(text)))
         return bool(introduces) and not _sounds_like_unit(units[at].name)
 
-    places = [at for at in range(first, len(rows)) if not is_title(at)]
+    ends = (at for at, row in enumerate(rows) if fold(" ".join(row)).startswith("noi nhan"))
+    places = [at for at in range(first, next(ends, len(rows))) if not is_title(at)]
     firsts = {at: next(filter(None, rows[at])) for at in places}
     numbered = [at for at, text in firsts.items() if text.isdecimal() or _LABEL.match(text)]
     if not numbered[1:]:
@@ -181,6 +189,22 @@ def _merge_offices(
             units[own] = replace(units[own], office=unit.office)
             repeated.add(at)
     return repeated
+
+
+def _read_appointments(
+    rows: Sequence[Cells], units: list[ListedUnit], taken: Sequence[int]
+) -> None:
+    """Read offices from sentences around the list: “Giao Sở Y tế làm Cụm trưởng”."""
+    others = set(range(len(rows))) - set(taken)
+    parts = (part for at in sorted(others) for part in _APPOINTMENT.split(" ".join(rows[at])))
+    held = {units[at].office for at in taken}
+    for part in parts:
+        if (office := find_office(part)) and office not in held:
+            named = [at for at in taken if units[at].name.casefold() in part.casefold()]
+            if named:
+                at = max(named, key=lambda place: len(units[place].name))
+                units[at] = replace(units[at], office=office)
+                held.add(office)
 
 
 def list_roles(rows: Sequence[ListedRow]) -> dict[int, str]:

@@ -43,6 +43,11 @@ def test_people_and_offices_are_found_with_or_without_headings(headings):
         ("2. Khối 2:\n- {0}\n- {1}\n- {2}\n+ Khối trưởng: {1}", ["", "head", ""]),
         ("Cụm trưởng: {0}\nCụm phó: {1}\nThành viên:\n1. {2}", ["head", "deputy", ""]),
         ("1. {0}\n2. {1}\n3. {2}\nCụm phó: {2}\nNơi nhận", ["", "", "deputy"]),
+        ("Cụm trưởng: {0}\nCác thành viên: {1}; {2}.", ["head", "", ""]),
+        (
+            "1. {0}\n2. {1}\n3. {2}\nGiao {2} làm Cụm trưởng, {0} làm Cụm phó.\nNơi nhận:\n- Lưu",
+            ["deputy", "", "head"],
+        ),
         ("{0}, {1} và {2}", ["", "", ""]),
         ("Cụm thi đua số 3 gồm: {0}, {1}, {2}.", ["", "", ""]),
         ("1. {0}\n{1}\n3. {2}", ["", "", ""]),

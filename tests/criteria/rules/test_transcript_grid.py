@@ -55,6 +55,20 @@ def test_the_sums_choose_the_column_of_items_beside_merged_groups():
     assert (status.tone, shape(data)) == ("good", [[[5, 20, 10], [15, [6, 4]]], [[15, 25]]])
 
 
+def test_numbers_between_groups_and_items_belong_to_the_items():
+    text = """
+    Nhóm tiêu chí | TT | Tiêu chí | Điểm tối đa
+    I. Nhiệm vụ (30 điểm) | 1 | Kế hoạch | 10
+     | 2 | Báo cáo | 20
+    II. Điểm thưởng (tối đa 5 điểm) | 3 | Sáng kiến | 4
+     | 4 | Mô hình | 3
+     | | Tổng cộng | 30
+    """
+    status, data = review(make_rows(text))
+
+    assert (status.tone, shape(data), data["bonus"]["max"]) == ("good", [[10, 20]], 5)
+
+
 def test_an_unused_row_takes_the_tick_away_and_no_answer_fills_its_gap():
     rows = make_rows(HEADINGS, PARTS.replace("2 | Trả hồ sơ đúng hạn", " | "), TOTAL)
     [doubt, *_] = review_file(rows, (), 2026).draft.doubts

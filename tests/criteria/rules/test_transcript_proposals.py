@@ -37,6 +37,7 @@ def list_examples(data):
         ("Mỗi 01 lần muộn trừ 2 điểm, tối đa 3 điểm", [(0, 10), (2, 7)]),
         ("Cứ 5 bài được đăng được 1 điểm", [(0, 0), (5, 1), (10, 2)]),
         ("Cứ ba bài được 1 điểm", [(0, 0), (3, 1), (6, 2)]),
+        ("Mỗi năm (05) bài được tính 1 điểm", [(0, 0), (5, 1), (10, 2)]),
         ("1 điểm/5 bài", [(0, 0), (5, 1), (10, 2)]),
         ("Mỗi năm có một bài được 2 điểm", [(0, 0), (1, 2), (2, 4)]),
         ("Cứ 3 lượt đi muộn trừ 1 điểm", []),
@@ -85,6 +86,13 @@ def test_declined_rules_leave_a_valid_table_with_their_words():
     assert (list_proposals(free), check_table(free)) == ([], [])
     assert find(free, "I.2")["name_vi"] == "Giao ban (Tốt: 20 điểm; Khá: 10 điểm; Yếu: 0 điểm)"
     assert find(free, "III.1")["name_vi"] == "Bài đăng báo (1 điểm/lần)"
+
+
+def test_deductions_that_add_up_to_their_parts_cap_are_caps_themselves():
+    faults = "III | Điểm trừ (tối đa 10 điểm) | 10\n1 | Bị kỷ luật | 6\n2 | Mất đoàn kết | {}"
+    capped, repeatable = (read(HEADINGS, PARTS, TOTAL, faults.format(points)) for points in (4, 3))
+
+    assert (find(capped, "III.2")["max"], find(repeatable, "III.2")["max"]) == (4, 10)
 
 
 def test_a_stored_price_for_each_of_five_is_a_contradiction():

@@ -143,7 +143,7 @@ def test_parts_that_are_capped_by_design_keep_their_points_without_an_answer(par
     rows = make_rows("Nội dung | Mức điểm", part.format(1), part.format(2), "Cộng | 100")
     data, _ = write_document(*transcripts(rows))
 
-    assert (add_up(shape(data)), "bonus" in data) == (100, False)
+    assert (sum(part["max"] for part in data["sections"]), "bonus" in data) == (100, False)
 
 
 def test_what_is_hidden_is_left_out_and_reported():

@@ -145,7 +145,11 @@ def _read_words(cells: Cells, columns: Columns, row: Row) -> list[Entry]:
     if not any(map(has_words, texts)):
         texts, how = [*texts, how], ""
     entries: list[Entry] = []
+    # A column of numbers between groups and items numbers the items.
+    numbered = next((n for n, at in enumerate(columns.texts) if at > (columns.number or 0)), 0)
+    waiting, number = number, Number()
     for column, text in enumerate(texts):
+        number = waiting if column == numbered else number
         if has_words(text):
             own, words = (number, text) if number.style else leading(text)
             name, more = _split_name(words if has_words(words) else text)

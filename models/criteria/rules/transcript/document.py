@@ -206,7 +206,9 @@ class _Writer:
     def write_beside(self, nodes: Sequence[Node], kind: RuleKind, cap: Decimal | None) -> Entry:
         """Write the part of bonuses or of deductions."""
         code, name = ("DT", "Điểm thưởng") if kind is RuleKind.BONUS else ("TR", "Điểm trừ")
-        items = [self._write_beside_item(each, kind, cap) for each in leaves(nodes)]
+        caps = [own_cap(leaf) or ZERO for leaf in leaves(nodes)]
+        are_caps = len(caps) > 1 and all(caps) and sum(caps) == cap
+        items = [self._write_beside_item(x, kind, cap, is_capped=are_caps) for x in leaves(nodes)]
         head = nodes[0]
         if len(nodes) > 1 or not is_beside(head.line.name):
             return {"code": code, "name_vi": name, "items": items}
@@ -218,9 +220,13 @@ class _Writer:
         code = code if head.line.level else head.line.number or code
         return {"code": code, "name_vi": shorten(head.line.name), "items": items, _LINE: head.at}
 
-    def _write_beside_item(self, node: Node, kind: RuleKind, cap: Decimal | None) -> Entry:
+    def _write_beside_item(
+        self, node: Node, kind: RuleKind, cap: Decimal | None, *, is_capped: bool
+    ) -> Entry:
+        """Write a bonus or deduction. `is_capped`: the rows' points add up to their part's cap."""
         own = own_cap(node)
-        if kind is RuleKind.DEDUCTION and own == price(node) and not most_in(node.line.text):
+        is_capped = is_capped or bool(most_in(node.line.text))
+        if kind is RuleKind.DEDUCTION and own == price(node) and not is_capped:
             own = None  # a fault can be repeated, whether or not the row says “each”
         most = min(filter(None, (own, cap)), default=None)
         values: Entry = {"max": plain(most)} if most else {}

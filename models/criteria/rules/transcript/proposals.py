@@ -80,7 +80,10 @@ def _free_entry(entry: dict[str, Any]) -> None:
     def write(points: float) -> str:
         return f"{points:g} điểm".replace(".", ",")
 
-    words = [f"{tier['vi']}: {write(tier['points'])}" for tier in entry.pop("tiers", ())]
+    words = []
+    for tier in entry.pop("tiers", ()):
+        worth = write(tier["points"])
+        words.append(tier["vi"] if tier["vi"].endswith(f" {worth}") else f"{tier['vi']}: {worth}")
     for loss in entry.pop("violations", ()):
         is_priced = find_points(loss["vi"])
         words.append(loss["vi"] if is_priced else f"{loss['vi']}: trừ {write(loss['points'])}")

@@ -154,7 +154,7 @@ def _sort_numbers(review: RowReview, roles: Sequence[Role], table: FileTable) ->
     if is_note:
         counts = bool(marked) or review.is_explained
     else:
-        counts = review.kind is not Kind.SKIP and review.points is not None
+        counts = review.kind in ASIDE or (review.kind is not Kind.SKIP and bool(review.points))
     is_lost = False
     for at, cell in enumerate(row.cells):
         role = roles[at] if roles else Role.NAME

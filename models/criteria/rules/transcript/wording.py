@@ -33,7 +33,8 @@ _TAKEN = re.compile(
     re.IGNORECASE,
 )
 _TAKEN_EACH = re.compile(
-    rf"(?:\b(?:trừ|phạt|giảm|mất)\b(?:[^0-9;]|\b0?1 (?!điểm|đ\b)){{0,60}}?|\s[-−–]){_POINTS}(?! nóng| đen)",
+    rf"(?:\b(?:trừ|phạt|giảm|mất)\b(?:[^0-9;]|\b0?1 (?!điểm|đ\b)){{0,60}}?|\s[-−–])"
+    rf"{_POINTS}(?! nóng| đen)",
     re.IGNORECASE,
 )
 """Further wordings of a deduction, which are certain only beside “mỗi” or “/lần”."""
@@ -45,9 +46,9 @@ _FAULT = re.compile(
 )
 _NUMBER_WORDS = {"hai": 2, "ba": 3, "bốn": 4, "năm": 5, "sáu": 6, "bảy": 7, "tám": 8, "mười": 10}
 _PER = re.compile(
-    r"(?:\b(?:mỗi|(?<!căn )cứ)(?: có| đủ| thêm)? |(?:điểm|đ) ?/ ?)"
+    r"(?:\b(?:mỗi|(?<!căn )cứ)(?: có| đủ| thêm)? |(?<=[mđ]) ?/ ?)(?:\w+ \((?=[0-9]+\)))?"
     rf"([0-9]{{1,4}}|(?<!mỗi )(?<!/)(?<!/ )năm|{'|'.join(sorted(set(_NUMBER_WORDS) - {'năm'}))})"
-    r" (?!điểm|đ\b|%|triệu|tỷ|nghìn)(?=[^\W\d])",
+    r"\)? (?!điểm|đ\b|%|triệu|tỷ|nghìn)(?=[^\W\d])",
     re.IGNORECASE,
 )
 _ONE = re.compile(r"(?<![0-9.,])0?1 (?!%|triệu|tỷ)(?=[^\W\d])")
