@@ -33,7 +33,7 @@ async def test_observers_and_guests_are_invited_and_the_agreement_is_at_hand(sta
     assert "Địa điểm: Hội trường A" in words
 
     await unit.tap_data(f"meeting.show:{stage.rows(Meeting)[0].id}")
-    await unit.tap("✍️ Giao ước thi đua")
+    await unit.tap("Giao ước thi đua")
 
     assert "năm 2027" in unit.card
 

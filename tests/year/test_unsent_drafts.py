@@ -37,7 +37,7 @@ async def test_nine_contents_come_back_and_are_sent_once(either_stage):
 async def test_a_draft_comes_back_until_it_is_discarded(stage, route):
     head, route = await leave_draft(stage, route)
     await head.tap_data(route)
-    assert WORDS in head.card
+    assert WORDS in " ".join([head.card, *head.buttons])
     await head.tap("Bỏ bản này")
     assert WORDS not in head.card
     await head.send("/start")

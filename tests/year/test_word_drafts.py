@@ -21,7 +21,7 @@ async def test_the_card_quotes_what_was_left_out(head):
     signatures = table(("THƯ KÝ", "&lt;b&gt;An"))
     await head.send_file("a.docx", make_docx(ARTICLE, "<w:p><blip/></w:p>", signatures))
 
-    assert "Nộp muộn không được xét" in head.card
+    assert "Nộp muộn không được xét" in " ".join(head.buttons)
     assert "Không đưa vào dự thảo: “THƯ KÝ <b>An”" in head.card
     assert "Hình ảnh, biểu đồ" in head.card
 
