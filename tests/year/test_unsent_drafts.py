@@ -15,11 +15,16 @@ from tests.year.practice_helpers import tells
 from tests.year.unsent_drafts_helpers import NINE, WORDS, leave_draft
 
 
+def shown(phone):
+    """Return all words of the screen; a short list stands only on its buttons."""
+    return " ".join([phone.card, *phone.buttons])
+
+
 @pytest.mark.by_page_too
 async def test_nine_contents_come_back_and_are_sent_once(either_stage):
     head, route = await leave_draft(either_stage, text=NINE)
     await head.tap_data(route.replace("2026", "2027"))
-    assert "thứ 1" not in head.card
+    assert "thứ 1" not in shown(head)
     await head.tap_data(route)
     assert "đang soạn dở" in head.card
     await head.tap("Tiếp tục")
@@ -37,12 +42,12 @@ async def test_nine_contents_come_back_and_are_sent_once(either_stage):
 async def test_a_draft_comes_back_until_it_is_discarded(stage, route):
     head, route = await leave_draft(stage, route)
     await head.tap_data(route)
-    assert WORDS in " ".join([head.card, *head.buttons])
+    assert WORDS in shown(head)
     await head.tap("Bỏ bản này")
-    assert WORDS not in head.card
+    assert WORDS not in shown(head)
     await head.send("/start")
     await head.tap_data(route)
-    assert WORDS not in head.card
+    assert WORDS not in shown(head)
 
 
 async def test_a_registration_and_a_sheet_for_another_unit_come_back(stage):
