@@ -10,6 +10,7 @@ from random import Random
 
 from sqlmodel import SQLModel
 
+from bot.files.imports import read_sample_criteria
 from bot.session import WorkSession
 from handlers import tables
 from handlers.i18n import translator
@@ -198,6 +199,7 @@ class Play:
             keys=self.keys,
             page="https://thidua.example",
             bells=BELLS,
+            read_sample_table=read_sample_criteria,
             **request,
         )
 
