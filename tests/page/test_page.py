@@ -175,7 +175,7 @@ async def test_a_whole_sheet_is_one_table_and_a_wrong_line_stays_in_its_field(st
     assert back.get("value") == "không rõ"
     assert back.get("aria-invalid") == "true"
     reason = visitor.tree.get_element_by_id(back.get("aria-describedby").split()[0])
-    assert "đề nghị" in reason.text_content().lower()
+    assert "nhập số" in reason.text_content()
     assert len(saved) > 25
     assert {"actual": "95.0", "target": "95.0"} in [change["answer"] for change in saved]
 

@@ -35,10 +35,10 @@ async def test_each_question_is_seen_with_all_its_choices_without_scrolling(stag
 
             assert await wanted.evaluate_all(FIND_HIDDEN) == []
 
-            if await tour.page.locator(answers).count():
-                await tour.press(answers)
-            else:
+            if questions[-1].startswith("Kết quả là bao nhiêu"):
                 await tour.answer("120")
+            else:
+                await tour.press(answers)
 
         for part in ("điểm thưởng", "điểm trừ"):
             assert f"Đơn vị có {part} nào" in await tour.page.inner_text("#card .current")

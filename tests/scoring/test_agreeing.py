@@ -231,8 +231,8 @@ async def test_an_objection_is_answered_with_a_reason_and_changes_the_table(eith
 
     await member.tap("🕘 Lịch sử")
 
-    assert "thống nhất 80 → 95. đã bổ sung báo cáo có xác nhận" in member.card
-    assert "thẩm định" in member.card
+    assert "Thống nhất 80 → 95. đã bổ sung báo cáo có xác nhận" in member.card
+    assert "Thẩm định" in member.card
     assert REASON in member.card
 
 

@@ -562,7 +562,7 @@ async def test_the_history_of_a_number_names_raters_only_to_its_appraisers(stage
     await head.send("/start")
     await head.tap_data(history)
 
-    assert "chấm chéo – → 20. thiếu ba báo cáo" in head.card
+    assert "Chấm chéo 20. thiếu ba báo cáo" in head.card
     assert "không bao giờ nộp" not in head.card, "what was not handed in is nobody's to read"
 
     around.way.appraise_all()
@@ -572,4 +572,4 @@ async def test_the_history_of_a_number_names_raters_only_to_its_appraisers(stage
     await scored.tap_data(history)
 
     assert "Lịch sử" in scored.card
-    assert "chấm chéo" not in scored.card
+    assert "chấm chéo" not in scored.card.lower()

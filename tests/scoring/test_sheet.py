@@ -274,7 +274,7 @@ async def test_a_wrong_answer_is_answered_with_what_to_do_and_changes_nothing(st
     await phone.send(text)
 
     assert phone.card.startswith("⚠️")
-    assert "đề nghị" in phone.card.lower()
+    assert "đồng chí" in phone.card.partition("\n")[0].lower()
     assert "I.1.1 · tối đa" in phone.card
     assert not entries(stage, phone)
     assert phone.card_id > before, "the card stands below what was typed"
