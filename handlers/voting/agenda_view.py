@@ -25,7 +25,7 @@ from handlers.voting.words import (
     format_title,
     format_vote_number,
     format_warnings,
-    list_exits,
+    list_ways_back,
     name_motion_state,
     name_voting_form,
 )
@@ -97,14 +97,14 @@ def _describe_session(review: ListedSession, t: Translator) -> Entry:
 
 
 def _list_ways_to_sessions(cluster_id: int, t: Translator) -> tuple[Button, ...]:
-    return list_exits(button(t("◀️ All sessions"), "agenda.list", cluster_id), t)
+    return list_ways_back(button(t("◀️ All sessions"), "agenda.list", cluster_id), t)
 
 
 def compose_agenda_screen(
     session_id: int, layout: Layout, rows: Rows, t: Translator, **fields: Any
 ) -> Screen:
     """Return a screen that follows a session's changes, and leads back to its agenda."""
-    exits = list_exits(make_session_button(session_id, t), t)
+    exits = list_ways_back(make_session_button(session_id, t), t)
     return compose(layout, (*rows, exits), topic=make_topic(session_id), **fields)
 
 

@@ -16,7 +16,7 @@ from handlers.screen import (
     compose,
     join_lines,
 )
-from handlers.voting.words import as_links, list_exits
+from handlers.voting.words import as_links, list_ways_back
 from handlers.words import bold, office_name
 from models.people.tables import Office
 from models.voting.queries.election import Election, TermState, eve
@@ -118,7 +118,7 @@ def _list_exits(election: Election, t: Translator) -> Rows:
         )
         rows.append((handover,))
     back = button(t("◀️ Result of the vote"), "results.show", election.motion_id)
-    return (*rows, list_exits(back, t))
+    return (*rows, list_ways_back(back, t))
 
 
 def ask_term(found: Election, t: Translator) -> Screen:
@@ -130,7 +130,7 @@ def ask_term(found: Election, t: Translator) -> Screen:
     layout = replace(
         _describe_winner(found, t), question=question, footnote=example, placeholder=example
     )
-    exits = list_exits(button(t("◀️ Back"), "election.show", found.motion_id), t)
+    exits = list_ways_back(button(t("◀️ Back"), "election.show", found.motion_id), t)
     return compose(
         layout,
         (exits,),

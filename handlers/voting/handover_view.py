@@ -19,7 +19,7 @@ from handlers.screen import (
     split_into_rows,
     to_plain_text,
 )
-from handlers.voting.words import as_links, list_exits
+from handlers.voting.words import as_links, list_ways_back
 from handlers.words import home_button, office_name
 from handlers.year.calendar_words import announce_next_head_term
 from models.people.access import Seat
@@ -213,7 +213,7 @@ def _compose_question(
     back = button(t("◀️ Back to the list"), "handover.show", state.cluster_id, state.year)
     return compose(
         layout,
-        (list_exits(back, t),),
+        (list_ways_back(back, t),),
         route=pack(route, state.handover_id),
         asks=pack(asks, state.handover_id),
     )

@@ -22,7 +22,7 @@ from handlers.voting.honour_words import (
     make_topic,
     name_proposed_honour,
 )
-from handlers.voting.words import as_links, list_exits
+from handlers.voting.words import as_links, list_ways_back
 from handlers.words import bold, home_button, quote
 from models.voting.queries.honours import Proposal
 from models.voting.tables import HonourState
@@ -59,7 +59,7 @@ def show_proposal(each: Proposal, t: Translator, *, may_run: bool) -> Screen:
         replace(
             _describe_proposal(each, t), body=t("State: %(state)s", state=describe_state(each, t))
         ),
-        (*main, *as_links(*links), list_exits(_back(each.cluster_id, each.year, t), t)),
+        (*main, *as_links(*links), list_ways_back(_back(each.cluster_id, each.year, t), t)),
         route=pack("honours.proposal", proposal_id),
         topic=make_topic(each.cluster_id, each.year),
     )
@@ -76,7 +76,7 @@ def _describe_proposal(proposal: Proposal, t: Translator) -> Layout:
 
 
 def _list_ways_to_proposal(proposal: Proposal, t: Translator) -> tuple[Button, ...]:
-    return list_exits(button(t("◀️ Back"), "honours.proposal", proposal.proposal_id), t)
+    return list_ways_back(button(t("◀️ Back"), "honours.proposal", proposal.proposal_id), t)
 
 
 # -- what the head types ----------------------------------------------------------------------
@@ -204,5 +204,7 @@ def render_history(
             for proposal in current_page.rows
         ),
     )
-    exits = list_exits(_back(rows[0].cluster_id, rows[0].year, t), t) if rows else (home_button(t),)
+    exits = (
+        list_ways_back(_back(rows[0].cluster_id, rows[0].year, t), t) if rows else (home_button(t),)
+    )
     return compose(layout, (*current_page.turning, exits), route=current_page.route)

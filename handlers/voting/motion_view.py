@@ -32,7 +32,7 @@ from handlers.voting.words import (
     describe_tie_steps,
     format_vote_number,
     label_motion_kind,
-    list_exits,
+    list_ways_back,
     name_absent_rule,
     name_motion_state,
     name_own_unit_rule,
@@ -76,7 +76,7 @@ def compose_motion_screen(
     layout = replace(
         layout, context=f"{format_vote_number(item)}. {item.title}" if item.title else ""
     )
-    exits = list_exits(make_back_button(item, t), t)
+    exits = list_ways_back(make_back_button(item, t), t)
     return compose(layout, (*rows, exits), topic=make_topic(item.session_id), **fields)
 
 
@@ -283,7 +283,7 @@ def ask_option_to_remove(item: MotionItem, page: int, t: Translator) -> Screen:
     back = button(t("◀️ Options"), "agenda.options", item.motion_id, 0)
     return compose(
         Layout(t("Which option is to be removed?"), context=item.title, entries=entries),
-        (*current_page.turning, list_exits(back, t)),
+        (*current_page.turning, list_ways_back(back, t)),
         route=current_page.route,
         topic=make_topic(item.session_id),
     )

@@ -33,7 +33,7 @@ from handlers.voting.words import (
     format_title,
     format_vote_number,
     list_agenda_and_home_links,
-    list_exits,
+    list_ways_back,
     make_choice_button,
     name_form_in_sentence,
 )
@@ -557,7 +557,7 @@ def render_voters(state: Opening, plan: Plan, page: int, t: Translator) -> Scree
         ),
         footnote=t("The list is fixed when voting is opened. Units without anybody stay on it."),
     )
-    exits = list_exits(button(t("◀️ Back"), "voting.open", state.session_id), t)
+    exits = list_ways_back(button(t("◀️ Back"), "voting.open", state.session_id), t)
     return compose(
         layout, (*current_page.turning, exits), route=current_page.route, kept=plan.kept()
     )

@@ -35,7 +35,7 @@ from handlers.voting.words import (
     format_title,
     join_unit_names,
     list_agenda_and_home_links,
-    list_exits,
+    list_ways_back,
     name_form_in_sentence,
     name_voting_form,
 )
@@ -325,7 +325,7 @@ def _takes_written(progress: Progress) -> bool:
 
 
 def _list_board_exits(progress: Progress, t: Translator) -> tuple[Button, ...]:
-    return list_exits(button(t("◀️ All votes"), "voting.run", progress.session_id), t)
+    return list_ways_back(button(t("◀️ All votes"), "voting.run", progress.session_id), t)
 
 
 def render_ended_vote(state: Board, t: Translator) -> Screen:
@@ -455,7 +455,7 @@ def ask_later_closing_time(state: Board, now: datetime, t: Translator) -> Screen
 
 
 def _list_back_links(progress: Progress, t: Translator) -> tuple[Button, ...]:
-    return list_exits(button(t("◀️ Back"), "voting.show", progress.motion_id), t)
+    return list_ways_back(button(t("◀️ Back"), "voting.show", progress.motion_id), t)
 
 
 def confirm_extension(state: Board, closes_at: datetime, t: Translator) -> Screen:
@@ -515,7 +515,7 @@ def confirm_ending_all(
     end = button(label, "voting.end_all", session_id, style="primary")
     return compose(
         layout,
-        ((end,), list_exits(button(t("◀️ All votes"), "voting.run", session_id), t)),
+        ((end,), list_ways_back(button(t("◀️ All votes"), "voting.run", session_id), t)),
         route=pack("voting.ending_all", session_id),
         kept={"ending": [vote.motion_id for vote in votes]},
     )

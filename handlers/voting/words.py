@@ -451,7 +451,7 @@ def format_numbered_title(
     return Markup("{}. {}").format(format_vote_number(vote), format_title(title, round_, t, limit))
 
 
-def list_exits(back: Button, t: Translator) -> tuple[Button, ...]:
+def list_ways_back(back: Button, t: Translator) -> tuple[Button, ...]:
     """Return a screen's last row: `back` as the header's arrow, and home."""
     return replace(back, role="back"), home_button(t)
 
@@ -463,7 +463,7 @@ def as_links(*buttons: Button | None) -> Rows:
 
 def list_agenda_and_home_links(session_id: int, t: Translator) -> tuple[Button, ...]:
     """Return the ways back to a session's agenda and home."""
-    return list_exits(button(t("◀️ Agenda"), "agenda.show", session_id), t)
+    return list_ways_back(button(t("◀️ Agenda"), "agenda.show", session_id), t)
 
 
 def join_unit_names(units: Sequence[OnRoll], t: Translator) -> str:

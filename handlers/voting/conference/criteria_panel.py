@@ -4,10 +4,12 @@ from dataclasses import replace
 
 from handlers.i18n import Translator
 from handlers.layout import Entry, Layout, Status
+from handlers.route import pack
 from handlers.voting.conference.manners import offer_voting_methods
 from handlers.voting.conference.panel import Panel, StepContext
 from handlers.voting.conference.vote_panels import offer_rules
 from handlers.year.consultation.words import name_document
+from models.people.access import Right
 from models.year.queries.consultation import ConsultationState, find_consultation
 from models.year.rules.consultation import DraftKind
 
@@ -16,17 +18,15 @@ def draw_criteria_step_panel(context: StepContext) -> Panel:
     """Lead through the comments on both documents, if there are any, to the vote on them."""
     turn, t, cluster_id = context.turn, context.turn.t, context.conference.cluster.id
     year = context.conference.meeting.year + 1
-    entries, rows, running = [], [], []
+    entries, running, may_consult = [], [], context.may(Right.RUN)
     for kind in (DraftKind.CRITERIA, DraftKind.REGULATION):
         state = find_consultation(turn.session, cluster_id, year, kind, turn.today)
         name = name_document(kind, year, t)
-        link = context.offer(
-            t("Comments: %(document)s", document=name), "consult.open", cluster_id, year, kind
-        )
-        entries.append(Entry(name, status=_describe_state(state, t), to=link.to if link else ""))
-        rows += [(link,)] if link else []
+        to = pack("consult.open", cluster_id, year, kind) if may_consult else ""
+        short = t("Comments: %(document)s", document=name)
+        entries.append(Entry(name, status=_describe_state(state, t), to=to, short=short))
         running += [state] if state and state.drafts and state.ended_at is None else []
-    panel = Panel(Layout(context.title, entries=tuple(entries)), rows=tuple(rows))
+    panel = Panel(Layout(context.title, entries=tuple(entries)))
     if not context.next_votes.can_open:
         return panel
     if running:
@@ -38,7 +38,7 @@ def draw_criteria_step_panel(context: StepContext) -> Panel:
     hint = t("To change either of them, open it and take the units' comments first.")
     return replace(
         panel,
-        layout=replace(panel.layout, footnote=hint if rows else ""),
+        layout=replace(panel.layout, footnote=hint if may_consult else ""),
         action=context.offer_act(t("Vote on adopting them"), "chair.open"),
         links=(offer_rules(context),),
         choices=offer_voting_methods(context),

@@ -9,7 +9,7 @@ from handlers.layout import Details, Layout, Status
 from handlers.route import pack
 from handlers.screen import Button, Screen, button, compose, join_lines, join_paragraphs
 from handlers.voting.outcome import results_words
-from handlers.voting.words import list_exits
+from handlers.voting.words import list_ways_back
 from handlers.words import bold
 from models.voting.queries.results import Result
 
@@ -26,7 +26,7 @@ def render_tiebreak_draw(
     rows: list[tuple[Button, ...]] = []
     if lot is not None and lot.drawn and not is_confirmed and confirms:
         rows.append((make_confirm_button(result, mark, t),))
-    rows.append(list_exits(button(t("◀️ The result"), "results.show", result.motion_id), t))
+    rows.append(list_ways_back(button(t("◀️ The result"), "results.show", result.motion_id), t))
     return compose(
         _add_next_step(_describe_lot(result, t), result, t, runs=runs),
         tuple(rows),
@@ -64,7 +64,7 @@ def render_source_confirmation(result: Result, source: str, t: Translator) -> Sc
     )
     rows = (
         (button(t("📣 Announce the lot"), "lots.commit", result.motion_id, style="primary"),),
-        list_exits(button(t("◀️ Another source"), "lots.show", result.motion_id), t),
+        list_ways_back(button(t("◀️ Another source"), "lots.show", result.motion_id), t),
     )
     route, asks = pack("lots.committing", result.motion_id), pack("lots.source", result.motion_id)
     return compose(layout, rows, route=route, asks=asks, kept={"source": source})

@@ -30,7 +30,7 @@ from handlers.voting.outcome.hands_words import (
     describe_who_witnessed,
 )
 from handlers.voting.outcome.lots_view import format_drawn_number, make_confirm_button
-from handlers.voting.words import as_links, format_vote_number, list_exits
+from handlers.voting.words import as_links, format_vote_number, list_ways_back
 from handlers.words import bold, bot_button, home_button
 from models.voting.queries.minutes import NumberedPaper
 from models.voting.queries.results import Named, NamedVote, Result, SessionResults
@@ -67,7 +67,7 @@ def render_results(found: SessionResults, page: int, reader: Reader, t: Translat
     rows = (
         *current_page.turning,
         *_list_export_buttons(found, reader, t),
-        list_exits(button(t("◀️ The agenda"), "agenda.show", found.session_id), t),
+        list_ways_back(button(t("◀️ The agenda"), "agenda.show", found.session_id), t),
     )
     table = _tabulate_results(found.results, t)
     return compose(
@@ -156,7 +156,7 @@ def render_count_minutes(
             t("⬇️ No. %(n)s (Word)", n=f"{paper.number:02}"), "results.docx", paper.paper_id
         )
         rows += as_links(word, button(t("⬇️ PDF"), "results.pdf", paper.paper_id))
-    rows.append(list_exits(button(t("📊 All results"), "results.list", found.session_id, 0), t))
+    rows.append(list_ways_back(button(t("📊 All results"), "results.list", found.session_id, 0), t))
     route = pack("results.papers", found.session_id)
     return compose(layout, tuple(rows), route=route, topic=f"session:{found.session_id}")
 
@@ -430,7 +430,7 @@ def render_fingerprints(
 
 
 def _render_detail_page(result: Result, layout: Layout, page: Page[Any], t: Translator) -> Screen:
-    exits = list_exits(button(t("◀️ The result"), "results.show", result.motion_id), t)
+    exits = list_ways_back(button(t("◀️ The result"), "results.show", result.motion_id), t)
     return compose(layout, (*page.turning, exits), route=page.route)
 
 

@@ -24,7 +24,7 @@ from handlers.voting.words import (
     describe_required_turnout,
     format_title,
     list_agenda_and_home_links,
-    list_exits,
+    list_ways_back,
 )
 from models.voting.queries.tellers import TELLERS, PaperCounts
 from models.voting.refusals import CountsDoNotAddUp
@@ -244,7 +244,7 @@ def render_count_entry(state: PaperCounts, said: Sequence[int], t: Translator) -
     rows = (
         *(_offer_confirmation(state, said, t) if complete else _offer_numbers(state, said)),
         *_offer_undo(state, said, t),
-        list_exits(button(t("◀️ Back"), "tellers.show", state.motion_id), t),
+        list_ways_back(button(t("◀️ Back"), "tellers.show", state.motion_id), t),
     )
     return compose(
         layout,

@@ -22,7 +22,7 @@ from handlers.screen import (
     join_paragraphs,
     to_plain_text,
 )
-from handlers.voting.words import as_links, format_title, list_exits
+from handlers.voting.words import as_links, format_title, list_ways_back
 from handlers.words import quote
 from models.voting.queries.running import OnRoll
 from models.voting.queries.tellers import Opinion, Writing
@@ -100,7 +100,7 @@ def render_written_opinions(state: Writing, page: int, t: Translator) -> Screen:
     )
     rows = (
         *current_page.turning,
-        list_exits(button(t("◀️ Back"), "voting.show", state.motion_id), t),
+        list_ways_back(button(t("◀️ Back"), "voting.show", state.motion_id), t),
     )
     return compose(layout, rows, route=current_page.route, topic=f"votes:{state.motion_id}")
 
@@ -225,4 +225,4 @@ def is_complete(state: Writing, entry: Entry) -> bool:
 
 
 def _list_opinion_exits(state: Writing, t: Translator) -> tuple[Button, ...]:
-    return list_exits(button(t("◀️ Back"), "tellers.written", state.motion_id, 0), t)
+    return list_ways_back(button(t("◀️ Back"), "tellers.written", state.motion_id, 0), t)
