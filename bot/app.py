@@ -16,7 +16,7 @@ from apscheduler.triggers.cron import CronTrigger
 from markupsafe import Markup
 from sqlalchemy.exc import DBAPIError
 
-from bot.channel import Channel, ChannelError, Notifier, Pusher, RateLimited
+from bot.channel import Channel, ChannelError, MessageRejected, Notifier, Pusher, RateLimited
 from bot.clock import Clock, system_clock
 from bot.database import TRANSIENT, Database
 from bot.disk import is_full
@@ -25,6 +25,7 @@ from bot.logs import log_trouble, log_turn, new_reference
 from bot.notifications.group_sender import GroupSender
 from bot.notifications.push_sender import PushSender
 from bot.notifications.sender import REFRESH_ADDRESSES_EVERY, NotificationSender
+from bot.notifications.traffic import STORED_EVERY, TrafficLog
 from bot.scheduler import Job, PeriodicJob, Scheduler, repeat_every
 from bot.sealing import KeyStore
 from bot.sending import cards, letters
@@ -62,7 +63,7 @@ from models.people.actions.reachability import lost
 from models.people.queries.push import PUSH
 from models.people.queries.reach import Bar
 from models.people.queries.zalo_group import GROUP_INVITATION
-from models.people.tables import BellKind
+from models.people.tables import BellKind, channel_of
 
 SECOND = timedelta(seconds=1)
 STOP_WITHIN = 8.0
@@ -125,7 +126,8 @@ class App:
             self._data_paths.append(Path(str(database.engine.url.database)))
         self.holder = holder or uuid.uuid4().hex
         chance = chance or SystemRandom()
-        ways = self.ways = ChannelRouter(keys, telegram, page, zalo)
+        self.traffic = TrafficLog(database, clock, bells or {})
+        ways = self.ways = ChannelRouter(keys, telegram, page, zalo, self._note_telegram_send)
         self.shown: BatchWriter[cards.CardResult] = BatchWriter(self._record_card_results, gather)
         self.posted: BatchWriter[letters.LetterResult] = BatchWriter(
             self._record_letter_results, gather
@@ -196,6 +198,7 @@ class App:
             "editions": (self.papers.issue_missing, repeat_every(SECOND)),
             "count": (self.counting.count_due_votes, repeat_every(SECOND)),
             "addresses": (notifications.refresh_addresses, repeat_every(REFRESH_ADDRESSES_EVERY)),
+            "traffic": (self.traffic.store, repeat_every(STORED_EVERY)),
             "notify": (notifications.send_due, repeat_every(SECOND)),
         }
         self.jobs = Scheduler(clock_repair.request, PAUSE_AFTER_STEP)
@@ -285,6 +288,13 @@ class App:
         else:
             self.upkeep.force_daily_redraw()  # cards may have been drawn without the bot's name
 
+    def _note_telegram_send(self, error: ChannelError | None) -> None:
+        if error is None:
+            self.traffic.note("telegram", "sent_at")
+        elif type(error) in (ChannelError, MessageRejected):
+            names = (type(cause).__name__ for cause in (error, error.__cause__) if cause)
+            self.traffic.report("telegram", f"sendMessage: {' from '.join(names)}")
+
     def on_alive(self) -> None:
         """Note that Telegram has answered a poll."""
         was_silent = self.upkeep.is_telegram_silent()
@@ -311,6 +321,8 @@ class App:
 
     async def accept(self, raws: list[Mapping[str, Any]]) -> None:
         """Store updates in the inbox; they may be acknowledged once this returns."""
+        if any(channel_of(lane) == "telegram" for lane in map(get_lane_id, raws) if lane):
+            self.traffic.note("telegram", "heard_at")
         write = partial(inbox.store_updates, raws=raws, now=self.clock())
         written = self.database.soon(partial(self.database.do, write))
         if self.database.is_sqlite:  # their turns come next, and are committed with them

@@ -7,6 +7,7 @@ from email.utils import parseaddr
 from ipaddress import ip_network
 from pathlib import Path
 from typing import Any, Literal
+from urllib.parse import urlsplit
 
 from pydantic import (
     Field,
@@ -28,6 +29,12 @@ TELEGRAM = "https://api.telegram.org"
 STORAGE = frozenset({"database_url", "files_dir", "keys_dir", "backup_dir"})
 """The settings that say where the data is."""
 _MAY_BE_EMPTY = frozenset({"web_listen", "monitor_listen"})
+
+
+def split_sender(sender: str) -> tuple[str, str]:
+    """Return the name and the address in `Name <address>`. The name may hold a comma."""
+    named = re.fullmatch(r'\s*"?([^<>@"]*?)"?\s*<([^<>]+)>\s*', sender)
+    return (named[1], named[2]) if named else parseaddr(sender)
 
 
 class Config(BaseSettings):
@@ -119,6 +126,13 @@ class Config(BaseSettings):
         default=True,
         description="Whether browsers may show reminders as notifications. Needs an https "
         "PUBLIC_URL and a way out to the Internet.",
+    )
+
+    push_contact: str = Field(
+        default="",
+        pattern=r"^$|^[!-?A-~]+@[!-?A-~]+$",
+        description="The e-mail address at which push services can reach you. Empty: postmaster at "
+        "PUBLIC_URL's host, or SMTP_SENDER if that host is local, which Apple refuses.",
     )
 
     smtp_host: str = Field(
@@ -255,13 +269,19 @@ class Config(BaseSettings):
         """Require one ASCII mail address, with or without a name, if mail is configured."""
         if not value and info.data.get("smtp_host"):
             raise ValueError("is needed with SMTP_HOST")
-        _, address = parseaddr(value)
+        _, address = split_sender(value)
         good = (
             value.isprintable() and address.isascii() and re.fullmatch(r"[^@\s]+@[^@\s]+", address)
         )
         if value and not good:
             raise ValueError("must be an address: Thi đua <thidua@tinh.gov.vn>")
         return value
+
+    def choose_push_contact(self) -> str:
+        """Return the contact that is configured for push services, or one that Apple accepts."""
+        host = urlsplit(self.public_url).hostname or ""
+        is_local = not re.search(r"\.[a-z]{2,}$", host) or host.endswith((".local", ".lan"))
+        return self.push_contact or (split_sender(self.smtp_sender)[1] if is_local else "")
 
     @property
     def public_url_has_path(self) -> bool:

@@ -114,7 +114,9 @@ async def _serve(webhook: str | None, config: Config, stop: asyncio.Event, bind:
         address=address,
         bells=chats.bells,
         zalo=chats,
-        pusher=WebPusher(address) if config.offers_push else None,
+        pusher=WebPusher(address, contact=config.choose_push_contact())
+        if config.offers_push
+        else None,
     )
     door = Doorway(database, system_clock, address, app.accept, quota)
     telegram, zalo_webhook = _make_telegram(config), ""

@@ -3,17 +3,21 @@
 import asyncio
 import json
 from collections.abc import Mapping
+from functools import partial
 
 from pydantic import SecretStr, ValidationError
 from starlette.exceptions import HTTPException
 from starlette.responses import Response
 
-from bot.admin.trials import Trial, try_group
+from bot.admin.proofs import confirm_trial_mail, describe_proof
+from bot.admin.trials import Trial, try_group, try_mail_delivery
 from bot.admin.visit import Visit, redirect
 from bot.config import Config
 from bot.files.store import write_durably
 from bot.stored_settings import GROUPS, locate_group
 from handlers.i18n import N_
+from models.people.rules.addresses import read_address
+from models.shared.proofs import forget_proof, load_proof
 from models.shared.text import has_hidden
 
 LONGEST = 2000
@@ -68,10 +72,17 @@ def _get_group(visit: Visit) -> str:
 
 
 async def show_groups(visit: Visit) -> Response:
-    """List the groups, and which are set up."""
+    """List the groups, which are set up, and which have carried messages both ways."""
     config = visit.load_config()
-    groups = [(each, visit.t(TITLES[each]), _is_set(config, each)) for each in GROUPS]
-    return visit.page("settings", groups=groups)
+    proofs = await visit.run(
+        lambda session: {channel: load_proof(session, channel) for channel in (*GROUPS, "push")}
+    )
+    groups = [
+        (group, visit.t(TITLES[group]), _is_set(config, group), proofs[group].is_connected)
+        for group in GROUPS
+    ]
+    push = describe_proof("push", proofs["push"], visit.t) if config.offers_push else None
+    return visit.page("settings", groups=groups, push=push)
 
 
 async def show_group(visit: Visit, trial: Trial | None = None) -> Response:
@@ -81,8 +92,12 @@ async def show_group(visit: Visit, trial: Trial | None = None) -> Response:
         (name, t(LABELS[name]), None if name in SECRETS else str(getattr(config, name)))
         for name in GROUPS[group]
     ]
+    proof = await visit.run(partial(load_proof, channel=group))
+    has_proof = group != "address" and _is_set(config, group)
     return visit.page(
         "setting",
+        proof=describe_proof(group, proof, t) if has_proof else None,
+        awaits_code=proof.awaits_code,
         group=group,
         heading=t(TITLES[group]),
         hint=t(HINTS[group]),
@@ -98,24 +113,44 @@ async def change(visit: Visit) -> Response:
     group, config, action = _get_group(visit), visit.load_config(), visit.get("do")
     if action == "try" and _is_set(config, group):
         return await show_group(visit, await try_group(visit.services, config, group, visit.t))
+    if action in ("send", "confirm") and group == "mail" and _is_set(config, group):
+        return await _prove_mail(visit, config)
     if action not in ("save", "force", "off") or config.is_fixed(group):
         return redirect(f"/cai-dat/{group}")
     if action == "off":
         locate_group(config.keys_dir, group).unlink(missing_ok=True)
+        await visit.run(partial(forget_proof, channel=group))
         return redirect("/cai-dat")
+    return await _try_and_save(visit, config, group)
+
+
+async def _try_and_save(visit: Visit, config: Config, group: str) -> Response:
     # An empty field clears the secret, so a stored password never goes to a newly typed server.
     values = {name: visit.get(name) for name in GROUPS[group]}
     if wrong := _find_wrong(config, group, values):
         visit.trouble = visit.t("Please check “%(field)s”.", field=visit.t(LABELS[wrong]))
         return await show_group(visit)
     trial = None
-    if (group, action) != ("address", "force"):  # many servers cannot reach their own address
+    if (group, visit.get("do")) != ("address", "force"):  # some cannot reach their own address
         trial = await try_group(visit.services, config.with_values(values), group, visit.t)
         if not trial.good:
             visit.trouble = visit.t("Nothing was saved. %(why)s", why=trial.said)
             return await show_group(visit, trial)
     await asyncio.to_thread(_save, config, group, values)
+    await visit.run(partial(forget_proof, channel=group))
     return await show_group(visit, trial)
+
+
+async def _prove_mail(visit: Visit, config: Config) -> Response:
+    """Send a trial mail to the typed address, or take its code."""
+    if visit.get("do") == "send":
+        address = read_address(visit.get("address"))
+        return await show_group(
+            visit, await try_mail_delivery(visit.services, config, address, visit.t)
+        )
+    if not await confirm_trial_mail(visit.services, visit.get("code")):
+        visit.trouble = visit.t("That is not the code of the last trial mail.")
+    return await show_group(visit)
 
 
 def _find_wrong(config: Config, group: str, values: Mapping[str, str]) -> str:

@@ -1,12 +1,13 @@
-"""Try a group of settings against the service that it names. Nothing is sent to anybody.
+"""Try a group of settings against the service that it names.
 
 The HTTP clients are imported on first use, so that a server with only the page does not load them.
 """
 
 from dataclasses import dataclass
 
+from bot.admin.proofs import send_trial_mail
 from bot.admin.visit import Services
-from bot.channel import ChannelError, NotConfigured
+from bot.channel import ChannelError, ChatUnreachable, NotConfigured
 from bot.config import Config
 from bot.notifiers import bells_of
 from bot.page.visits import LOOPBACK
@@ -24,7 +25,7 @@ class Trial:
 
 
 async def try_group(services: Services, config: Config, group: str, t: Translator) -> Trial:
-    """Try a group that is set up in `config`."""
+    """Try a group that is set up in `config`. Nothing is sent to anybody."""
     import httpx
 
     try:
@@ -41,7 +42,24 @@ async def try_group(services: Services, config: Config, group: str, t: Translato
     except (ChannelError, TimeoutError, httpx.HTTPError, httpx.InvalidURL, UnicodeError):
         said = t("There is no answer. Please check what was entered, and the server's network.")
     else:
-        return Trial(good=True, said=t("It works: %(answer)s", answer=answer))
+        return Trial(good=True, said=t("The settings are accepted: %(answer)s", answer=answer))
+    return Trial(good=False, said=said)
+
+
+async def try_mail_delivery(
+    services: Services, config: Config, address: str, t: Translator
+) -> Trial:
+    """Send a trial mail, and say how the mail server has answered."""
+    try:
+        await send_trial_mail(services, config, address, t)
+    except NotConfigured as error:
+        said = t("The service refuses these settings (%(why)s).", why=error.words)
+    except ChatUnreachable:
+        said = t("The mail server does not know this address.")
+    except ChannelError:
+        said = t("There is no answer. Please check what was entered, and the server's network.")
+    else:
+        return Trial(good=True, said=t("The trial mail is on its way. Please type its code."))
     return Trial(good=False, said=said)
 
 

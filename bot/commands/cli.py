@@ -223,9 +223,10 @@ def doctor() -> None:
     good = True
     for finding in asyncio.run(examine()):
         good = good and finding.good
-        out.print(f"{'[green]✓[/]' if finding.good else '[red]✗[/]'} {finding.what}: ", end="")
+        sign = "[green]✓[/]" if finding.good else "[red]✗[/]"
+        out.print(f"{'[yellow]![/]' if finding.is_open else sign} {finding.what}: ", end="")
         out.print(finding.said, markup=False)
-        if not finding.good and finding.mend:
+        if (finding.is_open or not finding.good) and finding.mend:
             out.print(f"    → {finding.mend}", markup=False)
     raise typer.Exit(0 if good else 1)
 

@@ -13,6 +13,7 @@ from urllib.parse import urlsplit
 import httpx
 from sqlalchemy.exc import SQLAlchemyError
 
+from bot.admin.proofs import ProofText, describe_proof
 from bot.backups.schedule import OVERDUE_AFTER, find_newest_backup
 from bot.channel import ChannelError, NotConfigured, Notifier
 from bot.clock import system_clock
@@ -25,14 +26,17 @@ from bot.database import NEWEST, Database
 from bot.disk import LOW_BELOW, room
 from bot.home import home, is_relocating, list_endangered_folders
 from bot.notifiers import bells_of
+from bot.outbound import make_client
 from bot.page.public_address import find_proxy_fault
 from bot.page.visits import LOOPBACK
 from bot.refusals import NewerDatabase, PortTaken, RelocationUnfinished
 from bot.telegram.channel import make_bot, translate_errors
 from bot.telegram.interface import TokenUnknownError
 from bot.telegram.service import greet
+from bot.zalo.zalo_bot import WEBHOOK_OK, ZaloBot
 from handlers.i18n import N_
 from models.people.tables import BellKind
+from models.shared.proofs import load_proof
 from models.shared.refusals import Refusal
 
 SKEW_AT_MOST = timedelta(seconds=30)
@@ -51,6 +55,8 @@ class Finding:
     good: bool
     said: str
     mend: str = ""
+    is_open: bool = False
+    """Nothing is known to be wrong, but `mend` is still to be done."""
 
 
 async def examine() -> list[Finding]:
@@ -76,13 +82,14 @@ async def examine() -> list[Finding]:
             for each in list_endangered_folders()
         ),
         _disk(config),
-        _database(config),
+        database := _database(config),
         _files(config),
         _keys(config),
         *_backups(config),
         *await _page(config),
         *await _telegram(config),
         *await _bells(config),
+        *(_proofs(config) if database.good else ()),
     ]
 
 
@@ -293,7 +300,7 @@ async def _bells(config: Config) -> list[Finding]:
     database = Database(config.database_url)
     bells = bells_of(config, database, system_clock)
     try:
-        found = await examine_bells(bells)
+        found = [*await examine_bells(bells), *await examine_zalo_webhook(bells)]
     finally:
         for bell in bells.values():
             await bell.stop()
@@ -325,10 +332,52 @@ async def examine_bells(bells: Mapping[BellKind, Notifier]) -> list[Finding]:
     return found
 
 
+async def examine_zalo_webhook(bells: Mapping[BellKind, Notifier]) -> list[Finding]:
+    """Have Zalo call the bot's webhook, if it has one and the day's tests are not used up."""
+    bot, outcome = bells.get(BellKind.ZALO_BOT), ""
+    with suppress(ChannelError):  # the check of the bot itself reports that
+        outcome = await bot.test_webhook() if isinstance(bot, ZaloBot) else ""
+    mend = t(
+        "let Zalo in (the whole certificate chain, TLS 1.2, the agent Java/…), or set "
+        "ZALO_BOT_POLLING=true"
+    )
+    return [Finding(t("Zalo's webhook"), outcome == WEBHOOK_OK, outcome, mend)] if outcome else []
+
+
+def _proofs(config: Config) -> list[Finding]:
+    """Say of each channel whether real messages have gone out and come back."""
+    channels = {
+        "telegram": (config.telegram_token, "Telegram"),
+        "mail": (config.smtp_host, t("mail")),
+        "zalo-bot": (config.zalo_bot_token, t("Zalo bot")),
+        "zalo-oa": (config.zalo_oa_app_id, t("Zalo account")),
+        "push": (config.offers_push, t("Notifications in browsers")),
+    }
+    database, findings = Database(config.database_url), []
+    try:
+        for channel, (is_set, name) in channels.items():
+            if is_set:
+                proof = database.do(partial(load_proof, channel=channel))
+                findings += _describe_proof(name, describe_proof(channel, proof, translator()))
+    finally:
+        database.close()
+    return findings
+
+
+def _describe_proof(name: str, proof: ProofText) -> list[Finding]:
+    what, is_open = t("%(channel)s, out and back", channel=name), bool(proof.advice)
+    findings = [Finding(what, good=True, said=proof.traffic, mend=proof.advice, is_open=is_open)]
+    if proof.report:
+        mend = t("It holds no secret, name or message. You can send it to the program's makers.")
+        what = t("The last unexpected reply")
+        findings.append(Finding(what, good=True, said=proof.report, mend=mend, is_open=True))
+    return findings
+
+
 async def _clock(config: Config) -> Finding:
     """Compare this machine's clock with the `Date` header of the Bot API server."""
     try:
-        async with httpx.AsyncClient() as client:
+        async with make_client(5.0) as client:
             answer = await client.head(config.telegram_api_url)
     except httpx.HTTPError as error:
         return Finding(

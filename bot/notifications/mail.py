@@ -3,13 +3,14 @@
 import asyncio
 import re
 import smtplib
+import socket
 import ssl
 from collections.abc import Callable
 from contextlib import suppress
 from dataclasses import dataclass, field
 from email.header import Header
 from email.mime.text import MIMEText
-from email.utils import format_datetime, formataddr, parseaddr
+from email.utils import format_datetime, formataddr
 from typing import Literal, TypeVar
 
 from bot.channel import (
@@ -20,6 +21,7 @@ from bot.channel import (
     Notification,
     RateLimited,
 )
+from bot.config import split_sender
 
 T = TypeVar("T")
 TIMEOUT = 15.0
@@ -63,7 +65,7 @@ def letter(server: MailServer, notification: Notification) -> MIMEText:
     `Header` folds the subject, because `EmailMessage` loses spaces where it breaks a Vietnamese
     one.
     """
-    name, address = parseaddr(server.sender)
+    name, address = split_sender(server.sender)
     domain = address.rpartition("@")[2]
     message = MIMEText(notification.text, "plain", "utf-8")
     subject = Header(" ".join(notification.subject.split()), "utf-8", header_name="Subject")
@@ -96,7 +98,7 @@ class Mail:
         return f"{self._server.host} takes mail from {self._server.sender}"
 
     def _probe(self, wire: smtplib.SMTP) -> None:
-        sender = parseaddr(self._server.sender)[1]
+        sender = split_sender(self._server.sender)[1]
         wire.ehlo_or_helo_if_needed()
         code, words = wire.mail(sender)
         if code not in ACCEPTED:
@@ -132,11 +134,17 @@ class Mail:
 
     def _connected(self) -> smtplib.SMTP:
         server, safely = self._server, ssl.create_default_context()
+        # Without a dotted name smtplib greets as [127.0.0.1], at which Google's relay hangs up.
+        own_name = socket.getfqdn()
+        if "." not in own_name or own_name.startswith("localhost") or not own_name.isascii():
+            own_name = split_sender(server.sender)[1].rpartition("@")[2]
         wire: smtplib.SMTP
         if server.security == "tls":
-            wire = smtplib.SMTP_SSL(server.host, server.port, timeout=TIMEOUT, context=safely)
+            wire = smtplib.SMTP_SSL(
+                server.host, server.port, own_name, timeout=TIMEOUT, context=safely
+            )
         else:
-            wire = smtplib.SMTP(server.host, server.port, timeout=TIMEOUT)
+            wire = smtplib.SMTP(server.host, server.port, own_name, timeout=TIMEOUT)
         try:
             if server.security == "starttls":
                 wire.starttls(context=safely)

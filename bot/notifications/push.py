@@ -4,6 +4,7 @@ Both are imported on first use: push is offered by default, but perhaps nobody s
 """
 
 import json
+import re
 from functools import cached_property
 from http import HTTPStatus
 from typing import TYPE_CHECKING
@@ -17,6 +18,7 @@ from bot.channel import (
     RateLimited,
     VapidKey,
 )
+from bot.clock import system_clock
 from models.people.rules.push import is_known_endpoint
 
 if TYPE_CHECKING:
@@ -26,15 +28,23 @@ TIMEOUT = 8.0
 KEPT_SECONDS = 4 * 24 * 3600
 """A push service keeps a message so long for a device that is off: over a long weekend."""
 BUSY_SECONDS = 60.0
+TOKEN_SECONDS = 6 * 3600
+"""A token lasts twice as long. Apple asks for at most one new token an hour."""
+_REASON = re.compile(r'"reason"\s*:\s*"([A-Za-z]{1,40})"')
 
 
 class WebPusher:
     """Sends to the push services of browser makers, and to no other host."""
 
     def __init__(
-        self, public_url: str, transport: "httpx.AsyncBaseTransport | None" = None
+        self,
+        public_url: str,
+        transport: "httpx.AsyncBaseTransport | None" = None,
+        contact: str = "",
     ) -> None:
-        self._contact = f"postmaster@{urlsplit(public_url).hostname}"
+        self._contact = contact or f"postmaster@{urlsplit(public_url).hostname}"
+        self._tokens = dict[tuple[str | None, str], tuple[float, str]]()
+        """For each push service and key: when its authorization was signed, and its text."""
         self._transport = transport
 
     @cached_property
@@ -68,8 +78,10 @@ class WebPusher:
             seconds = answer.headers.get("Retry-After", "")
             raise RateLimited(float(seconds) if seconds.isdecimal() else BUSY_SECONDS)
         if not answer.is_success:
+            reason = _REASON.search(answer.text[:200])
             raise NotConfigured(
-                f"{answer.url.host} answers {status}: check PUBLIC_URL and the clock"
+                f"{answer.url.host} answers {status}{f' {reason[1]}' if reason else ''}: "
+                "check PUSH_CONTACT, PUBLIC_URL and the clock"
             )
 
     def _seal(self, message: PushMessage, key: VapidKey) -> tuple[bytes, dict[str, str]]:
@@ -83,6 +95,15 @@ class WebPusher:
         )
         sealed = sealer.get(json.dumps(dict(message.payload), ensure_ascii=False), target)
         headers = {name: str(value) for name, value in sealed.headers.items()}
+        service, now = (
+            (urlsplit(message.endpoint).hostname, key.public_pem),
+            system_clock().timestamp(),
+        )
+        signed_at, token = self._tokens.get(service, (0.0, ""))
+        if signed_at <= now < signed_at + TOKEN_SECONDS:
+            headers["authorization"] = token
+        else:
+            self._tokens[service] = now, headers["authorization"]
         # At normal urgency a sleeping Android phone gets it only when it is picked up.
         return sealed.encrypted, headers | {"urgency": "high"}
 

@@ -27,6 +27,7 @@ from models.people.queries.ways import SHOWN
 from models.people.tables import Account, Device, PushKey, PushSubscription
 from models.reminders.actions.ringing import GATHERED, unheard
 from models.shared.post import Letter
+from models.shared.proofs import record_traffic
 from models.shared.tables import insert_new
 
 AT_ONCE = 20
@@ -137,6 +138,7 @@ def record_sent(session: Session, claimed: OutgoingPush, now: datetime) -> None:
         row.letters = [each for each in row.letters if each not in claimed.letters]
         row.due_at = now + GATHERED if row.letters else None
         row.attempts, row.fault, row.fault_at = 0, "", None
+        record_traffic(session, "push", "sent_at", now)
 
 
 def delete_expired_subscription(session: Session, claimed: OutgoingPush, now: datetime) -> None:

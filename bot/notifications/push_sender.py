@@ -22,6 +22,7 @@ from bot.notifications import push_queue
 from bot.notifications.sender import ASKED_TO_WAIT, LONGEST_WAIT, NO_ANSWER
 from handlers.i18n import translator
 from handlers.turn import Turn
+from models.shared.proofs import record_report
 
 
 class PushSender:
@@ -77,6 +78,8 @@ class PushSender:
         except NotConfigured as error:
             LOG.error("push: %s", error.words)
             record = partial(push_queue.record_failure, fault=error.words)
+            report = partial(record_report, channel="push", report=error.words, now=self._clock())
+            await self._database.run(report)
         except ChannelUnavailable:
             pass
         except Exception as error:  # noqa: BLE001 - one message must not hold up the others

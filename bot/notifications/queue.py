@@ -39,6 +39,7 @@ from models.people.tables import Bell, BellKind, BellTrouble, Person
 from models.reminders.actions.ringing import rung, unheard
 from models.shared.days import local_date
 from models.shared.post import Letter, Ring
+from models.shared.proofs import record_traffic
 from models.shared.tables import columns
 
 HOLD = timedelta(minutes=2)
@@ -225,6 +226,8 @@ def record_delivery(session: Session, outgoing: OutgoingNotification, now: datet
         rang(session, bell, now)
     elif not bell.address:
         bell.fault, bell.fault_at = "", None
+    session.flush()  # the channel's shared row is locked last
+    record_traffic(session, outgoing.kind.value, "sent_at", now)
 
 
 def record_fault(

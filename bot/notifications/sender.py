@@ -35,6 +35,7 @@ from bot.notifications.queue import (
 from bot.sending.letters import take_lease
 from models.people.actions.bells import keep_up
 from models.people.tables import BellKind, BellTrouble
+from models.shared.proofs import record_report
 
 LEASE_NAME = "bells"
 """Stored, so it must match that of an older process during an upgrade."""
@@ -180,3 +181,6 @@ def _record_failure(
     else:
         reschedule_notification(session, outgoing, until)
     record_fault(session, outgoing, fault, now)
+    if outgoing.kind is BellKind.MAIL and fault not in (NO_ANSWER, ASKED_TO_WAIT):
+        session.flush()  # the channel's shared row is locked last
+        record_report(session, outgoing.kind.value, fault, now)

@@ -117,6 +117,8 @@ class _Talk:
         await self._writer.drain()
 
     async def _answer(self, word: bytes, rest: bytes) -> str:
+        if word in (b"EHLO", b"HELO") and rest.startswith(b"[127."):
+            return "421 4.7.0 try again later"  # as Google's relay does
         if word == b"MAIL" and not self._known:
             return "530 5.7.0 authentication required"
         if word == b"DATA" and self._recipients:

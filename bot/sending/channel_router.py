@@ -1,11 +1,11 @@
 """Routes each call to the channel that a chat id belongs to, and decrypts screens for it."""
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from typing import Literal
 
 from markupsafe import Markup
 
-from bot.channel import Channel, ChannelUnavailable, Photo, StoredScreen
+from bot.channel import Channel, ChannelError, ChannelUnavailable, Photo, StoredScreen
 from bot.sending.stored import decrypt_screen
 from models.people.tables import channel_of
 from models.voting.keys import Keys
@@ -20,8 +20,10 @@ class ChannelRouter:
         telegram: Channel | None,
         page: Channel | None,
         zalo: Channel | None = None,
+        on_telegram_send: Callable[[ChannelError | None], None] = lambda _error: None,
     ) -> None:
         self.telegram, self.page, self.zalo, self._keys = telegram, page, zalo, keys
+        self._on_telegram_send = on_telegram_send
 
     def _find_channel(self, chat: int) -> Channel:
         found = {"page": self.page, "zalo": self.zalo}.get(channel_of(chat), self.telegram)
@@ -44,7 +46,16 @@ class ChannelRouter:
     ) -> int:
         """Decrypt and send a screen, and return the message's id."""
         shown = decrypt_screen(shown, self._keys)
-        return await self._find_channel(chat).send(chat, shown, silent=silent, letter=letter)
+        channel = self._find_channel(chat)
+        try:
+            message = await channel.send(chat, shown, silent=silent, letter=letter)
+        except ChannelError as error:
+            if channel is self.telegram:
+                self._on_telegram_send(error)
+            raise
+        if channel is self.telegram:
+            self._on_telegram_send(None)
+        return message
 
     async def edit(self, chat: int, message: int, shown: StoredScreen) -> None:
         """Decrypt a screen, and replace a message with it."""

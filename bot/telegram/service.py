@@ -4,7 +4,8 @@ import asyncio
 import hashlib
 import hmac
 import socket
-from collections.abc import Awaitable, Callable
+from collections.abc import Awaitable, Callable, Mapping
+from typing import Any
 from urllib.parse import urlparse
 
 from telegram import Bot, BotCommand, BotCommandScopeAllPrivateChats
@@ -160,7 +161,16 @@ def webhook_secret(token: str) -> str:
 async def listen_at(
     bot: Bot, url: str, listener: socket.socket, callbacks: Callbacks, stop: asyncio.Event
 ) -> None:
-    """Serve the webhook on `listener`, and register its public URL, until told to stop."""
+    """Serve the webhook on `listener`, and register its public URL, until told to stop.
+
+    If Telegram cannot deliver anything there, the bot is polled instead.
+    """
+    has_heard = asyncio.Event()
+
+    async def accept(raws: list[Mapping[str, Any]]) -> None:
+        has_heard.set()
+        await callbacks.accept(raws)
+
     secret = webhook_secret(bot.token)
     address = f"{url.rstrip('/')}/telegram"
 
@@ -169,14 +179,22 @@ async def listen_at(
             address, secret_token=secret, allowed_updates=list(ALLOWED_UPDATES), max_connections=40
         )
 
-    async with served(webhook_app(callbacks.accept, secret, callbacks.is_ready), listener):
+    async with served(webhook_app(accept, secret, callbacks.is_ready), listener):
         if await _heard(bot, callbacks, stop) and await _told(bot, stop, tell):
             LOG.info("webhook at %s as @%s", urlparse(address).netloc, bot.username)
-            await watch_token(bot, callbacks, stop)
+            await watch_token(bot, callbacks, stop, has_heard)
+            if not stop.is_set():
+                LOG.warning("Telegram cannot reach the webhook: polling instead")
+                await listen(bot, callbacks, stop)
 
 
-async def watch_token(bot: Bot, callbacks: Callbacks, stop: asyncio.Event) -> None:
-    """Ask now and then whether the token is valid: once it is revoked, a webhook falls silent."""
+async def watch_token(
+    bot: Bot, callbacks: Callbacks, stop: asyncio.Event, has_heard: asyncio.Event | None = None
+) -> None:
+    """Ask now and then whether the token is valid: once it is revoked, a webhook falls silent.
+
+    Returns early if updates pile up at Telegram while the webhook `has_heard` none.
+    """
     while True:
         await pause(stop, WATCH_SECONDS)
         if stop.is_set():
@@ -184,6 +202,10 @@ async def watch_token(bot: Bot, callbacks: Callbacks, stop: asyncio.Event) -> No
         try:
             async with asyncio.timeout(RETRY_SECONDS):
                 await bot.get_me()
+                if has_heard is not None and not has_heard.is_set():
+                    state = await bot.get_webhook_info()
+                    if state.pending_update_count and state.last_error_date:
+                        return
         except InvalidToken:
             LOG.error("Telegram does not know this TELEGRAM_TOKEN")
             callbacks.on_token(False)

@@ -183,7 +183,7 @@ class _Reminders:
 
     def __init__(self, chats: ZaloChats, kind: BellKind, messenger: Messenger) -> None:
         self._chats, self._kind, self._messenger = chats, kind, messenger
-        self.pause = messenger.pause
+        self.pause, self.reports = messenger.pause, getattr(messenger, "reports", None)
 
     @property
     def contact(self) -> str:

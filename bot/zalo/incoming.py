@@ -6,7 +6,7 @@ from datetime import datetime
 from functools import partial
 from typing import Any
 
-from sqlmodel import Session
+from sqlmodel import Session, col, select
 
 from bot.clock import Clock
 from bot.database import Database
@@ -21,8 +21,9 @@ from handlers.home.bells_view import write_zalo_reply
 from handlers.i18n import translator
 from models.people.actions.bells import bind, unbind
 from models.people.queries.zalo import find_link, is_bound, number_chat
-from models.people.tables import BellKind
-from models.shared.post import Card, Inbox
+from models.people.tables import Bell, BellKind
+from models.shared.post import Card, Inbox, ZaloGroup
+from models.shared.proofs import PRECISION, Direction, load_proof, record_traffic
 from models.shared.tables import insert_new
 from models.shared.text import fold
 
@@ -52,13 +53,32 @@ class Doorway:
 
     async def receive(self, message: Message) -> str:
         """Handle a message, ignoring repeats; return the direct reply, or empty for none."""
-        sort = self._sort_group_message if message.group else self._sort
+        await self._record(message.kind, "heard_at")
+        is_trial = fold(message.text) == fold(zalo_view.TRIAL_WORDS)
+        sort_private = self._answer_trial if is_trial else self._sort
+        sort = self._sort_group_message if message.group else sort_private
         outcome = await self._database.run(partial(sort, message=message, now=self._clock()))
         if isinstance(outcome, str):
             return outcome
         if self._accept is not None:
             await self._accept([outcome])
         return ""
+
+    async def record_reply(self, kind: BellKind) -> None:
+        """Record that Zalo has taken a direct reply."""
+        await self._record(kind, "sent_at")
+
+    async def _record(self, kind: BellKind, direction: Direction) -> None:
+        work = partial(record_traffic, channel=kind.value, direction=direction, now=self._clock())
+        await self._database.run(work)
+
+    def read_clock(self) -> datetime:
+        """Return the present time."""
+        return self._clock()
+
+    async def has_missed_a_code(self, since: datetime) -> bool:
+        """Say whether a code for the bot has run out since then, while nothing at all came in."""
+        return await self._database.run(partial(_has_missed_a_code, since, self._clock()))
 
     async def left(self, kind: BellKind, address: str) -> None:
         """Unlink an address whose owner has unfollowed the account or withdrawn consent."""
@@ -110,6 +130,26 @@ class Doorway:
         if is_known and not may_talk and self._accept is not None:
             reply += "\n" + zalo_view.invite_to_talk(self._page, t)
         return reply
+
+    def _answer_trial(self, session: Session, message: Message, now: datetime) -> str:
+        chat = number_chat(message.kind, message.address)
+        if not self._quota.allows_reply(session, message.kind, now):
+            return ""
+        if not _is_first(session, _make_id(chat, f"trial {now:%F %R}"), now):
+            return ""
+        record_sent(session, message.kind, now)
+        return zalo_view.say_connection_works(translator("vi"))
+
+
+def _has_missed_a_code(since: datetime, now: datetime, session: Session) -> bool:
+    heard_at = load_proof(session, BellKind.ZALO_BOT.value).heard_at
+    if heard_at is not None and heard_at >= since - PRECISION:
+        return False
+    personal = select(Bell.person_id).where(
+        Bell.kind == BellKind.ZALO_BOT, col(Bell.code_until).between(since, now)
+    )
+    of_groups = select(ZaloGroup.cluster_id).where(col(ZaloGroup.code_until).between(since, now))
+    return any(session.exec(unused).first() for unused in (personal, of_groups))
 
 
 def _make_id(chat: int, key: str) -> int:

@@ -1,5 +1,6 @@
 """A message from either of Zalo's platforms, and the reading of their loosely specified JSON."""
 
+import json
 from dataclasses import dataclass
 
 from models.people.tables import BellKind
@@ -31,6 +32,14 @@ class Message:
     """In a group it names the bot, rather than only replying to a post."""
     file_name: str = ""
     """The name of a document; a photo has none."""
+
+
+def read_json(content: bytes) -> object:
+    """Return the value in a body; the body itself if it is no JSON."""
+    try:
+        return json.loads(content)
+    except (ValueError, RecursionError):
+        return content
 
 
 def pick(value: object, *path: str) -> object:

@@ -4,6 +4,7 @@ import asyncio
 import hashlib
 import hmac
 import json
+from collections import deque
 from collections.abc import Callable, Mapping
 from functools import partial
 from typing import Any
@@ -26,8 +27,9 @@ from bot.database import TRANSIENT, Database
 from bot.logs import LOG, log_trouble
 from bot.outbound import make_client
 from bot.zalo.incoming import Doorway
-from bot.zalo.messages import Message, pick, read_id, read_text, read_time
+from bot.zalo.messages import Message, pick, read_id, read_json, read_text, read_time
 from bot.zalo.photos import fetch_photo
+from bot.zalo.reports import describe_reply
 from bot.zalo.tokens import OaApp, Tokens
 from bot.zalo.webhook import Webhook
 from models.people.tables import BellKind
@@ -76,6 +78,8 @@ class OfficialAccount:
         self._way = NEW
         self._under_way = set[asyncio.Task[None]]()
         self.contact = ""
+        self.reports = deque[str](maxlen=1)
+        """The description of the last unexpected reply, until it is stored."""
 
     async def notify(self, notification: Notification) -> None:
         """Send a notification."""
@@ -128,9 +132,12 @@ class OfficialAccount:
         headers = {"access_token": token}
         try:
             answer = await self._wire.request(method, self._api + path, json=body, headers=headers)
-            said = answer.json()
-        except (httpx.HTTPError, ValueError):
+        except httpx.HTTPError:
             raise ChannelUnavailable from None
+        said = read_json(answer.content)
+        is_expected = pick(said, "error") in (0, *TROUBLES, *OTHER_KIND, *DEAD_TOKEN)
+        if not (is_expected or answer.is_server_error):
+            self.reports.append(describe_reply(path, said, answer.status_code))
         if not isinstance(said, dict):
             raise ChannelUnavailable
         return said
@@ -203,6 +210,7 @@ class OfficialAccount:
             await door.left(BellKind.ZALO_OA, read_id(who))
         elif (message := read_event(event)) and (said := await door.receive(message)):
             await self.write(message.address, said)
+            await door.record_reply(message.kind)
 
 
 def read_event(event: object) -> Message | None:

@@ -9,6 +9,7 @@ from models.people.actions.bells import resume_spent
 from models.people.tables import BellKind
 from models.shared.days import local_date
 from models.shared.post import ZaloUsage
+from models.shared.proofs import record_traffic
 from models.shared.tables import insert_new
 
 FREE_PLAN = 3000
@@ -60,6 +61,8 @@ def record_accepted(session: Session, kind: BellKind, now: datetime) -> None:
     if usage.refusals:
         usage.refusals, usage.paused_until = 0, None
         resume_spent(session, kind)
+    session.flush()  # the channel's shared row is locked last
+    record_traffic(session, kind.value, "sent_at", now)
 
 
 def count_sent(session: Session, kind: BellKind, now: datetime) -> int:

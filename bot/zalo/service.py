@@ -78,6 +78,13 @@ def add_webhooks(page: ASGIApp, bells: Mapping[BellKind, Notifier], door: Doorwa
     return page
 
 
+async def _receive(bot: "ZaloBot", door: Doorway, webhook: str) -> None:
+    """Receive by the webhook for as long as that works, and by polling from then on."""
+    await bot.listen(door, webhook)
+    await bot.wait_for_silence(door)
+    await bot.listen(door)
+
+
 @asynccontextmanager
 async def listening(
     bells: Mapping[BellKind, Notifier], door: Doorway, webhook: str = ""
@@ -85,7 +92,7 @@ async def listening(
     """Receive Zalo's messages during a block. Without the URL `webhook`, the bot is polled."""
     tasks = []
     if bot := bells.get(BellKind.ZALO_BOT):
-        tasks.append(asyncio.create_task(cast("ZaloBot", bot).listen(door, webhook)))
+        tasks.append(asyncio.create_task(_receive(cast("ZaloBot", bot), door, webhook)))
     if account := bells.get(BellKind.ZALO_OA):
         tasks.append(asyncio.create_task(cast("OfficialAccount", account).listen(door)))
     try:

@@ -8,9 +8,11 @@ import asyncio
 import hmac
 import json
 import re
+from collections import deque
 from collections.abc import Callable, Mapping
 from contextlib import suppress
 from functools import partial
+from itertools import count
 from typing import Any
 from urllib.parse import quote
 
@@ -31,8 +33,9 @@ from bot.database import TRANSIENT
 from bot.logs import LOG, log_trouble
 from bot.outbound import make_client
 from bot.zalo.incoming import Doorway
-from bot.zalo.messages import Message, pick, read_id, read_text, read_time
+from bot.zalo.messages import Message, pick, read_id, read_json, read_text, read_time
 from bot.zalo.photos import fetch_photo
+from bot.zalo.reports import describe_reply
 from models.people.tables import BellKind
 
 API = "https://bot-api.zaloplatforms.com"
@@ -46,6 +49,10 @@ POLL_SECONDS = 30
 FIRST_PAUSE, LONGEST_PAUSE = 1.0, 300.0
 """Seconds from an error to the next poll; the pause doubles each time."""
 NOTHING_NEW, NO_MORE_TESTS = 408, 426
+WEBHOOK_OK = "webhook.ok"
+WATCH_SECONDS, WATCHES_PER_TEST = 60.0, 360
+"""How often a webhook's silence is checked, and how rarely Zalo's limited test is used."""
+EXPECTED_ERRORS = (401, 403, 408, 410, 422, 429)
 _OUTCOME = re.compile(r"webhook(\.\w{1,20}){1,3}")
 TROUBLES: dict[object, Callable[[], ChannelError]] = {
     400: MessageRejected,
@@ -68,6 +75,8 @@ class ZaloBot:
     ) -> None:
         self._wire = make_client(ANSWERED_WITHIN, transport, f"{api}/bot{token}/")
         self.contact, self._name, self._pause = "", "", FIRST_PAUSE
+        self.reports = deque[str](maxlen=1)
+        """The description of the last unexpected reply, until it is stored."""
         self.group_invitation = ""
         """The link by which a group's leader adds the bot; empty if it may not join groups."""
         # Derived from the token, so that every process knows it without a setting of its own.
@@ -93,6 +102,9 @@ class ZaloBot:
     async def check_connection(self) -> str:
         """Fetch the bot's identity, and return its name."""
         me = await self._call("getMe")
+        if not read_id(pick(me, "id")):
+            self.reports.append(describe_reply("getMe", me))
+            raise ChannelUnavailable
         self.contact = f"https://zalo.me/{me['id']}"
         self._name, account = read_text(me.get("display_name")), read_text(me.get("account_name"))
         can_join = me.get("can_join_groups") and account
@@ -117,16 +129,20 @@ class ZaloBot:
     async def _call(self, method: str, seconds: float = ANSWERED_WITHIN, **body: object) -> Any:
         try:
             answer = await self._wire.post(method, json=body, timeout=seconds)
-            said = answer.json()
-        except (httpx.HTTPError, ValueError):
+        except httpx.HTTPError:
             raise ChannelUnavailable from None
+        said = read_json(answer.content)
         if not isinstance(said, dict):
+            if not answer.is_server_error:
+                self.reports.append(describe_reply(method, said, answer.status_code))
             raise ChannelUnavailable
         if not said.get("ok"):
             code = read_id(said.get("error_code", said.get("errorCode")))
             number = int(code) if code.isascii() and code.isdecimal() else 0
             if (method, number) in (("getUpdates", NOTHING_NEW), ("testWebhook", NO_MORE_TESTS)):
                 return None
+            if number not in EXPECTED_ERRORS and method not in ("deleteWebhook", "testWebhook"):
+                self.reports.append(describe_reply(method, said, answer.status_code))
             trouble = TROUBLES.get(number, ChannelUnavailable)()
             raise trouble
         return said.get("result")
@@ -152,6 +168,21 @@ class ZaloBot:
             except Exception as error:  # noqa: BLE001 - one odd update must not end the polling
                 log_trouble("zalo-bot", error)
                 await asyncio.sleep(self.pause)
+
+    async def wait_for_silence(self, door: Doorway) -> None:
+        """Return once the webhook is seen to deliver nothing, whatever its trial call found."""
+        since = door.read_clock()
+        for round_number in count(1):
+            await asyncio.sleep(WATCH_SECONDS)
+            try:
+                outcome = "" if round_number % WATCHES_PER_TEST else await self.test_webhook()
+                if outcome not in ("", WEBHOOK_OK) or await door.has_missed_a_code(since):
+                    LOG.warning(
+                        "Zalo's webhook delivers nothing (%s): polling", outcome or "silent"
+                    )
+                    return
+            except (ChannelError, *TRANSIENT) as error:
+                log_trouble("zalo-bot", error)
 
     async def _greet(self, webhook: str) -> bool:
         """Register or delete the webhook, with retries; return True if it replaces polling."""
@@ -223,8 +254,12 @@ class ZaloBot:
 
     async def _take(self, update: object, door: Doorway) -> None:
         message = read_update(update, self._name)
-        if message is not None and (said := await door.receive(message)):
+        if message is None:
+            if update and pick(pick(update, "result") or update, "event_name") != STICKER:
+                self.reports.append(describe_reply("update", update))
+        elif said := await door.receive(message):
             await self.write(message.group or message.address, said)
+            await door.record_reply(message.kind)
 
 
 def _read_outcome(trial: object) -> str:

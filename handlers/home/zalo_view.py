@@ -11,6 +11,9 @@ from handlers.route import url_of
 from handlers.screen import Button, Screen, join_lines, join_paragraphs, to_plain_text
 from models.people.access import Seat
 
+TRIAL_WORDS = "kiểm tra kết nối"
+"""What an operator sends to see that messages travel both ways. It needs no account."""
+
 
 class Word(StrEnum):
     """An action that is asked for by the same word in every message."""
@@ -131,6 +134,11 @@ def invite_to_talk(page: str, t: Translator) -> str:
     """Tell somebody who is only reminded in Zalo where to agree to more."""
     words = t("To work right here in Zalo, agree to it at %(page)s", page=f"{page.rstrip('/')}/may")
     return words.unescape()
+
+
+def say_connection_works(t: Translator) -> str:
+    """Answer the operator's trial message."""
+    return t("✅ Your message has arrived. The connection works both ways.").unescape()
 
 
 def say_quota_spent(page: str, t: Translator) -> str:

@@ -58,7 +58,9 @@ def render_calendar_file(name: str, events: Iterable[Event], *, cancelled: bool 
     calendar.add("version", "2.0")
     calendar.add("calscale", "GREGORIAN")
     calendar.add("method", "CANCEL" if cancelled else "PUBLISH")
-    calendar.add("x-wr-calname", icalendar.vText(_clean_line(name)))
+    events = list(events)
+    if len(events) != 1:  # with a name, Outlook opens a single meeting as a new calendar
+        calendar.add("x-wr-calname", icalendar.vText(_clean_line(name)))
     for event in events:
         calendar.add_component(_build_component(event, name, cancelled=cancelled))
     return bytes(calendar.to_ical())

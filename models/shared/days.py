@@ -329,12 +329,31 @@ def enter_days(off: Mapping[date, str], open_days: Iterable[date]) -> None:
     _swapped.update(open_days)
 
 
+_INVALIDS_DAY_SINCE = 2027
+"""By the amendment of the Labour Code of 21 November 2026, which `holidays` does not know yet."""
+
+
 @cache
 def days_off(year: int, locale: str = "vi") -> Mapping[date, str]:
     """Map a year's public holidays in Vietnam to their names in "vi" or "en"."""
     from holidays.countries.vietnam import Vietnam  # late: it takes a fifth of a second
 
-    return dict(Vietnam(years=year, language="vi" if locale == "vi" else "en_US"))
+    days = dict(Vietnam(years=year, language="vi" if locale == "vi" else "en_US"))
+    if year >= _INVALIDS_DAY_SINCE:
+        day = date(year, 7, 27)
+        name = "Ngày Thương binh - Liệt sĩ" if locale == "vi" else "War Invalids and Martyrs Day"
+        days.setdefault(day, name)
+        if day.weekday() >= _SATURDAY:  # a holiday on a weekend is made up for on Monday
+            days.setdefault(day + timedelta(days=7 - day.weekday()), name)
+    return days
+
+
+@cache
+def _list_working_weekends(year: int) -> frozenset[date]:
+    """Return the Saturdays and Sundays that the government has swapped for a day off."""
+    from holidays.countries.vietnam import Vietnam
+
+    return frozenset(Vietnam(years=year).weekend_workdays)
 
 
 def holiday(day: date, locale: str = "vi") -> str:
@@ -348,7 +367,9 @@ def is_working(day: date) -> bool:
     """Return whether offices are open on that day."""
     if day in _swapped or day in _decreed:
         return day in _swapped
-    return day.weekday() < _SATURDAY and day not in days_off(day.year)
+    if day.weekday() >= _SATURDAY:
+        return day in _list_working_weekends(day.year)
+    return day not in days_off(day.year)
 
 
 def working_day_by(day: date) -> date:

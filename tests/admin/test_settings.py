@@ -41,7 +41,7 @@ async def test_mail_is_saved_only_once_it_works_and_its_password_is_never_shown(
         assert "Đã lưu" in admin.words
         assert PASSWORD not in admin.answer.text + (await admin.open("/cai-dat/mail")).text
         await admin.press("Thử thông số đã lưu")
-        assert "Đã kết nối được" in admin.words
+        assert "Thông số đúng" in admin.words
 
         await admin.press("Thử và lưu")  # the stored password is not used for typed settings
         assert "Chưa lưu" in admin.words
@@ -114,7 +114,7 @@ async def test_signing_in_by_mail_is_offered_only_where_it_works(stage, may):
 
     await member.tap_data("bells.show")
 
-    assert any("🔑" in each for each in member.buttons) == may
+    assert any("Đăng nhập bằng thư" in each for each in member.buttons) == may
 
 
 async def test_the_environment_decides_a_whole_group(stage, tmp_path):
@@ -155,7 +155,7 @@ async def test_the_running_program_takes_settings_up_and_outlives_a_revoked_toke
         locate_group(tmp_path / "keys", "telegram").write_text('{"telegram_token": "revoked"}')
         await said(program, "does not know the token")
 
-        assert "Thư điện tử Đã có" in (await admin.open("/cai-dat") and admin.words)
+        assert "Thư điện tử Chưa kiểm chứng" in (await admin.open("/cai-dat") and admin.words)
         # Whoever chose the mail server could read sign-in codes, so none are sent through it.
         assert (await admin.wire.post("/mat", data={"address": "a@b.example"})).status_code == 404
     finally:
@@ -165,3 +165,25 @@ async def test_the_running_program_takes_settings_up_and_outlives_a_revoked_toke
 
     assert program.process.returncode == 0
     assert programs.TOKEN not in (tmp_path / "bot.log").read_text()
+
+
+async def test_mail_counts_as_connected_once_the_code_of_a_trial_mail_is_typed(admin):
+    server = MailServer(system_clock)
+    async with server.listening() as port:
+        await save(admin, "mail", **MAIL, smtp_port=str(port))
+        assert "Chưa kiểm chứng" in admin.words
+
+        await admin.press("Gửi thư thử", address="no address")
+        assert server.arrivals == []
+
+        await admin.press("Gửi thư thử", address="an@tinh.example")
+        await admin.press("Xác nhận mã", code="x")
+        assert "Chưa kiểm chứng" in admin.words
+
+        await admin.press("Xác nhận mã", code=server.arrivals[0].subject[-6:])
+        assert "Đã thông hai chiều" in admin.words
+        await admin.open("/cai-dat")
+        assert "Đã thông hai chiều" in admin.words
+
+        await save(admin, "mail", **MAIL, smtp_port=str(port))
+        assert "Chưa kiểm chứng" in admin.words

@@ -524,6 +524,7 @@ async def test_the_doctor_finds_nothing_wrong_with_a_good_installation(place, mo
         "page",
         "token",
         "clock",
+        "Telegram, out and back",
     ]
     assert all(each.good for each in found), found
 

@@ -124,3 +124,9 @@ def test_an_empty_calendar_is_still_one():
 
     assert not events
     assert calendar["x-wr-calname"] == "Lịch năm 2026"
+
+
+def test_a_single_meeting_has_no_calendar_name():
+    calendar, _ = read(render_calendar_file("Cụm 10", [Event("1@x", "a", NINE)]))
+
+    assert "x-wr-calname" not in calendar

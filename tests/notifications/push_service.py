@@ -100,6 +100,7 @@ class PushService:
 
     def __init__(self):
         self.subscriptions, self.answers, self.requests = {}, [], 0
+        self.tokens = set()
 
     def subscribe(self, server_key):
         subscription = Subscription(server_key)
@@ -108,6 +109,7 @@ class PushService:
 
     async def _take(self, request):
         self.requests += 1
+        self.tokens.add(request.headers["authorization"])
         if self.answers:
             return self.answers.pop(0)
         subscription = self.subscriptions.get(request.path_params["name"])

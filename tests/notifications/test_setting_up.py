@@ -3,6 +3,7 @@
 import httpx
 import pytest
 
+from bot.channel import Notification
 from bot.clock import system_clock
 from bot.commands.doctor import examine, examine_bells
 from bot.config import ConfigError, load_config
@@ -103,3 +104,36 @@ async def test_the_doctor_tries_both_ways_of_zalo(stage):
     assert not [each for each in bad if each.good]
     assert "ZALO_BOT_TOKEN" in bad[0].said
     assert "allow the app again" in bad[1].said
+
+
+async def test_mail_greets_by_a_name_and_takes_a_comma_in_the_senders(env, stage, monkeypatch):
+    monkeypatch.setattr("socket.getfqdn", lambda: "server")
+    monkeypatch.setattr("socket.gethostbyname", lambda _: "127.0.0.1")
+    server = MailServer(system_clock)
+    env("SMTP_HOST", "127.0.0.1")
+    env("SMTP_SENDER", "Ban Thi đua, Khen thưởng <thidua@tinh.gov.vn>")
+    env("SMTP_SECURITY", "none")
+    async with server.listening() as port:
+        env("SMTP_PORT", f"{port}")
+        mail = bells_of(load_config(), stage.database, stage.clock)[BellKind.MAIL]
+        await mail.notify(Notification("an@tinh.example", "Hạn nộp", "Hạn", "1", stage.clock()))
+
+    assert [arrival.subject for arrival in server.arrivals] == ["Hạn nộp"]
+
+
+@pytest.mark.parametrize(
+    ("url", "contact", "chosen"),
+    [
+        ("https://thidua.tinh.gov.vn", "", ""),
+        ("https://192.168.1.10", "", "a@tinh.gov.vn"),
+        ("https://thidua.local", "", "a@tinh.gov.vn"),
+        ("https://192.168.1.10", "b@tinh.gov.vn", "b@tinh.gov.vn"),
+    ],
+)
+def test_push_services_get_no_contact_at_a_local_host(env, url, contact, chosen):
+    env("PUBLIC_URL", url)
+    env("SMTP_HOST", "mail")
+    env("SMTP_SENDER", "Thi đua <a@tinh.gov.vn>")
+    env("PUSH_CONTACT", contact)
+
+    assert load_config().choose_push_contact() == chosen

@@ -92,3 +92,9 @@ def test_what_the_government_decrees_later_is_entered_by_the_operator(entered):
     for wrong in ("27/13/2027", "27/07", "Tết", "1/1/20277"):
         with pytest.raises(ValueError, match="is no day such as"):
             read_days(wrong)
+
+
+def test_27_july_is_a_holiday_from_2027_and_a_swapped_saturday_is_a_working_day():
+    days = (date(2026, 7, 27), date(2027, 7, 27), date(2030, 7, 29), date(2026, 8, 22))
+
+    assert [is_working(day) for day in days] == [True, False, False, True]

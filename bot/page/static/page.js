@@ -7,6 +7,7 @@ import { startLeftovers } from "./grid-leftovers.js";
 import { startLiveUpdates } from "./live.js";
 import { startNavigation } from "./navigation.js";
 import { startPush } from "./push.js";
+import { startSaving } from "./saving.js";
 import { isPrivate, startScreen, talk } from "./screen.js";
 import { forgetOthers, person } from "./storage.js";
 import { startUnread } from "./unread.js";
@@ -44,6 +45,7 @@ takeCodeFromLink();
 addEventListener("hashchange", takeCodeFromLink);
 document.addEventListener("click", copyMessage);
 document.addEventListener("click", shareMessage);
+startSaving();
 
 // Back must show what is true now, and not even for a moment the choice on a ballot.
 addEventListener("pagehide", () => isPrivate() && talk().replaceChildren());

@@ -18,6 +18,7 @@ from models.people.refusals import NoSuchBell, TooManyCodes
 from models.people.rules.addresses import read_address
 from models.people.tables import Account, Bell, BellKind, BellTrouble, Device
 from models.shared.days import local_date
+from models.shared.proofs import record_traffic
 from models.shared.refusals import Refusal
 from models.shared.tables import insert_new
 
@@ -157,6 +158,7 @@ def confirm_mail(session: Session, me: Actor, typed: str, now: datetime) -> bool
     bell.address = bell.asked
     _works(bell)
     _changed(session, me.person_id, now, me.chat)
+    record_traffic(session, BellKind.MAIL.value, "heard_at", now)
     return True
 
 

@@ -12,6 +12,7 @@ from models.people.queries.ways import SHOWN
 from models.people.refusals import NoSuchBell, UnknownPushService
 from models.people.rules.push import is_known_endpoint
 from models.people.tables import Account, Device, PushSubscription
+from models.shared.proofs import record_traffic
 from models.shared.tables import insert_new
 
 
@@ -76,6 +77,7 @@ def confirm_shown(session: Session, me: Actor, device_id: str, now: datetime) ->
     if not row.confirmed:
         show_reach(session, me.person_id, now)
     row.confirmed, row.confirm_by = True, None
+    record_traffic(session, "push", "heard_at", now)
 
 
 def owe_pushes(

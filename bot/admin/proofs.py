@@ -1,0 +1,85 @@
+"""Words a channel's proof for the set-up page and `thidua doctor`, and sends the trial mail."""
+
+import secrets
+from dataclasses import dataclass
+from datetime import datetime
+from functools import partial
+
+from bot import __version__
+from bot.admin.visit import Services
+from bot.channel import Notification
+from bot.config import Config
+from bot.notifiers import bells_of
+from handlers.home.zalo_view import TRIAL_WORDS
+from handlers.i18n import N_, Translator
+from models.people.actions.codes import hash_of
+from models.people.tables import BellKind
+from models.shared.proofs import Proof, confirm_trial, record_trial
+
+_STEPS = {
+    "mail": N_("Under Connections → E-mail, send a trial mail and type its code."),
+    "zalo-bot": N_("In Zalo, send “%(words)s” to the bot. It should answer within a minute."),
+    "zalo-oa": N_("In Zalo, send “%(words)s” to the account. It should answer within a minute."),
+    "telegram": N_("In Telegram, send /start to the bot. It should answer at once."),
+    "push": N_("Join a cluster on a phone, and switch on notifications in its settings."),
+}
+_REMEDIES = {
+    "mail": N_("If no mail comes, look among the unwanted mail, and check SPF and DKIM."),
+    "zalo-bot": N_(
+        "If it does not, set ZALO_BOT_POLLING=true, and check that no other program uses the token."
+    ),
+    "zalo-oa": N_("If it does not, check the app's webhook, its events and ZALO_OA_SECRET_KEY."),
+    "telegram": N_("If it does not, check that no other program uses the token."),
+    "push": N_("If none appears, check that the server reaches the Internet, and PUSH_CONTACT."),
+}
+
+
+@dataclass(frozen=True, slots=True)
+class ProofText:
+    """A proof in words. `advice` is empty once the channel is connected."""
+
+    traffic: str
+    advice: str
+    report: str
+    """For the program's makers, so it is in English."""
+
+
+def describe_proof(channel: str, proof: Proof, t: Translator) -> ProofText:
+    """Say when a channel last worked in each direction, and what is left to do."""
+
+    def name_time(moment: datetime | None) -> str:
+        return t.moment(moment) if moment else t("not yet")
+
+    traffic = t(
+        "Last message out: %(sent)s. Last message back: %(heard)s.",
+        sent=name_time(proof.sent_at),
+        heard=name_time(proof.heard_at),
+    )
+    step, remedy = t(_STEPS[channel], words=TRIAL_WORDS), t(_REMEDIES[channel])
+    advice = "" if proof.is_connected else f"{step.unescape()} {remedy.unescape()}"
+    report = ""
+    if proof.reported_at:
+        report = f"thidua {__version__} {channel} {proof.reported_at:%F %R} UTC {proof.report}"
+    return ProofText(traffic.unescape(), advice, report)
+
+
+async def send_trial_mail(services: Services, config: Config, address: str, t: Translator) -> None:
+    """Mail a code to an address, to be typed back. May raise ChannelError."""
+    code, now = f"{secrets.randbelow(10**6):06}", services.clock()
+    subject = t("Code: %(code)s", code=code).unescape()
+    text = t("This is a trial of the mail settings. Its code is %(code)s.", code=code).unescape()
+    notifiers = bells_of(config, services.database, services.clock)
+    try:
+        mail = Notification(address, subject, text, f"trial-{secrets.token_hex(8)}", now)
+        await notifiers[BellKind.MAIL].notify(mail)
+    finally:
+        for notifier in notifiers.values():
+            await notifier.stop()
+    record = partial(record_trial, channel="mail", code_hash=hash_of(code), now=now)
+    await services.database.run(record)
+
+
+async def confirm_trial_mail(services: Services, typed: str) -> bool:
+    """Say whether this is the trial mail's code, which proves that mail arrives."""
+    confirm = partial(confirm_trial, channel="mail", code_hash=hash_of(typed), now=services.clock())
+    return await services.database.run(confirm)
