@@ -66,7 +66,7 @@ MEETING = Form[MeetingState](
     ),
     _make_field(
         Part.QUORUM,
-        N_("Quorum"),
+        N_("Least attendance"),
         N_("quorum"),
         N_("Which share of the invited units must be present?"),
         offers=lambda meeting, _today: list(dict.fromkeys((*SHARES, meeting.quorum))),

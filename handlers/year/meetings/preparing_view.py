@@ -132,7 +132,7 @@ def render_form(
     )
     rows = make_rows(
         bool(changes) and button(t("Check the changes"), "meeting.sure", meeting_id),
-        button(t("Quorum"), "meeting.part", meeting_id, Part.QUORUM, role="link"),
+        button(t("Least attendance"), "meeting.part", meeting_id, Part.QUORUM, role="link"),
         _make_keep_button(meeting_id, t),
     )
     return compose(
