@@ -62,4 +62,4 @@ async def test_the_next_agreement_is_signed_at_the_year_end_conference(stage):
     await unit.seeks("Văn bản, hồ sơ")
     await unit.tap("Giao ước thi đua năm 2027")
 
-    assert "✅ Kho bạc Nhà nước" in unit.card
+    assert "Kho bạc Nhà nước · ✅ Đã ký" in unit.card
