@@ -121,6 +121,11 @@ async def test_no_role_sees_in_any_state_on_any_surface_what_is_not_for_it(stage
     await look("published")
 
 
+def read_all(phone):
+    """Return the card with its buttons, which may be the rows of its list."""
+    return "\n".join((phone.card, *phone.buttons))
+
+
 async def test_before_all_may_be_seen_neither_rank_nor_order_gives_anything_away(stage, people):
     way = Way(stage)
     way.submit_all({PLACE: {"I.1.1": Answer(Decimal("93.37"))}, 0: {"I.1.1": Answer(Decimal(71))}})
@@ -132,15 +137,17 @@ async def test_before_all_may_be_seen_neither_rank_nor_order_gives_anything_away
     await head.tap("Bảng tổng hợp điểm")
 
     assert "Thứ hạng hiển thị khi" in head.card, "its own unit's appraisal is not told yet"
-    assert "70,01" not in head.card
-    assert "970,01" not in head.card
-    assert "đồng hạng" not in head.card
-    assert head.card.index("Cục Thuế") < head.card.index("Cục Thống kê"), "the order of the roster"
+    assert "70,01" not in read_all(head)
+    assert "970,01" not in read_all(head)
+    assert "đồng hạng" not in read_all(head)
+    assert read_all(head).index("Cục Thuế") < read_all(head).index("Cục Thống kê"), (
+        "the order of the roster"
+    )
 
     way.tell(0)
     await stage.later(seconds=5)
     await head.send("/start")
     await head.seeks("Bảng tổng hợp điểm")
 
-    assert "970,01" in head.card
-    assert head.card.index("Cục Thống kê") < head.card.index("Cục Thuế")
+    assert "970,01" in read_all(head)
+    assert read_all(head).index("Cục Thống kê") < read_all(head).index("Cục Thuế")
