@@ -418,7 +418,7 @@ async def test_a_leader_registers_a_substitute_and_takes_it_back(either_stage):
     leader = await stage.joins("Cục Hải quan")
     await presses(leader, f"agenda.show:{sitting.id}")
     await leader.tap("Người bỏ phiếu: Cục Hải quan")
-    officer = next(label for label in leader.buttons if "Cán bộ" in label)
+    officer = "Cán bộ"
     await leader.tap(officer)
     await leader.tap(officer)
     row = stage.rows(Substitute)[0]

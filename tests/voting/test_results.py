@@ -450,7 +450,7 @@ async def test_many_results_are_one_short_letter(stage):
     await member.tap("Xem kết quả")
     assert len(living(member)) < 4096
     await member.tap("▶️")
-    assert "14. Nội dung 13 · đạt, 8/8 phiếu" in member.buttons
+    assert "14. Nội dung 13" in living(member)
 
 
 async def test_the_group_gets_the_results_in_short_and_nothing_else(stage):

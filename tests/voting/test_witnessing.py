@@ -484,4 +484,5 @@ async def test_too_few_votes_lead_to_voting_again(stage):
 
     await head.tap("Kết thúc để bỏ phiếu lại")
     await head.tap("không có kết quả")
-    assert primary(head) == ["Bỏ phiếu lại"]
+    await head.tap("Xem kết quả")
+    assert primary(head) == ["🔁 Tổ chức bỏ phiếu lại"]
