@@ -1,7 +1,7 @@
 """Screens of the criteria table: its overview, the faults of an upload, and a draft's changes."""
 
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Any
 
 from markupsafe import Markup
@@ -9,8 +9,12 @@ from markupsafe import Markup
 from handlers.criteria.faults_view import describe_cell_fault
 from handlers.criteria.import_report_view import describe_sums, describe_unused_entries
 from handlers.criteria.proposals_view import warn_of_contradictions
-from handlers.criteria.table_rules_view import describe_rules, warn_of_added_rules
+from handlers.criteria.table_rules_view import (
+    list_rule_entries,
+    warn_of_added_rules,
+)
 from handlers.i18n import Translator
+from handlers.layout import Details, Entry, Figure, Layout, warn
 from handlers.paging import select_page
 from handlers.route import pack
 from handlers.screen import (
@@ -18,12 +22,18 @@ from handlers.screen import (
     Rows,
     Screen,
     button,
+    compose,
     join_lines,
     join_paragraphs,
     shorten_names,
+    split_into_rows,
     to_plain_text,
 )
-from handlers.words import bold, format_standard_points, home_button, period_name, small
+from handlers.words import (
+    format_standard_points,
+    make_home_row,
+    period_name,
+)
 from models.criteria.queries import Editable, Outline, Part, Version
 from models.criteria.rules.changes import Comparison
 from models.criteria.rules.table import Item
@@ -76,28 +86,36 @@ class SentTable:
 
 def render_table(state: Shown, t: Translator) -> Screen:
     """Render the overview of a year's table."""
-    text = join_paragraphs(
-        bold(t("📑 Criteria table %(year)s", year=state.year)),
-        _describe_outline(state.current, t) if state.current else _explain_missing_table(state, t),
-        warn_of_contradictions(state.contradictions, t),
-        _list_versions(state.versions, t),
-        join_lines(
-            *(
-                t(
-                    "⚠️ %(period)s is still scored by an earlier version.",
-                    period=period_name(code, state.year, t),
-                )
-                for _, code in state.outdated
-            )
-        ),
-        t(
-            "📎 Send the cluster's table for %(year)s here as it is (Word, Excel or PDF), or paste "
+    outdated = tuple(
+        warn(
+            t(
+                "%(period)s is still scored by an earlier version.",
+                period=period_name(code, state.year, t),
+            ),
+            t("Switch the table"),
+            pack("swap.show", period_id),
+        )
+        for period_id, code in state.outdated
+    )
+    layout = Layout(
+        t("Criteria table %(year)s", year=state.year),
+        body=warn_of_contradictions(state.contradictions, t),
+        entries=outdated,
+        details=Details(t("Versions"), _list_versions(state.versions, t)),
+        footnote=t(
+            "Send the cluster's table for %(year)s here as it is (Word, Excel or PDF), or paste "
             "its text. Nothing changes until it is adopted.",
             year=state.year,
         ),
+        placeholder=t("Paste the table's text"),
     )
-    return Screen(
-        text,
+    if state.current:
+        layout = _add_outline(layout, state.current, t)
+    else:
+        body = join_paragraphs(_explain_missing_table(state, t), layout.footnote)
+        layout = replace(layout, body=body, footnote="")
+    return compose(
+        layout,
         _list_buttons(state, t),
         route=pack("criteria.show", state.cluster_id, state.year),
         topic=f"cluster:{state.cluster_id}",
@@ -106,29 +124,26 @@ def render_table(state: Shown, t: Translator) -> Screen:
     )
 
 
-def _describe_part(part: Part, name: str, t: Translator) -> Markup:
-    if part.max == UNCAPPED:
-        return t("%(code)s. %(name)s: no cap", code=part.code, name=name)
-    points = t.points(part.max)
-    return t("%(code)s. %(name)s: %(points)s points", code=part.code, name=name, points=points)
+def _make_part_entry(part: Part, name: str, t: Translator) -> Entry:
+    points = (
+        t("no cap") if part.max == UNCAPPED else t("%(points)s points", points=t.points(part.max))
+    )
+    return Entry(f"{part.code}. {name}", points)
 
 
-def _describe_outline(state: Outline, t: Translator) -> Markup:
+def _add_outline(layout: Layout, state: Outline, t: Translator) -> Layout:
+    """Add the table's own title, its total and its parts to a card."""
     names = shorten_names(
         [_shorten_name(t.pick(part.name_vi, part.name_en)) for part in state.parts], PARTS_ROOM
     )
-    parts = [_describe_part(*pair, t) for pair in zip(state.parts, names, strict=True)]
-    return join_paragraphs(
-        Markup("{}").format(t.pick(state.title_vi, state.title_en)),
-        join_lines(
-            *parts,
-            t.n(
-                "In all %(points)s points, %(count)s item.",
-                "In all %(points)s points, %(count)s items.",
-                state.items - state.extra_items,
-                points=t.points(state.base_max),
-            ),
-        ),
+    parts = [_make_part_entry(*pair, t) for pair in zip(state.parts, names, strict=True)]
+    count = state.items - state.extra_items
+    caption = t.n("standard points, %(count)s item", "standard points, %(count)s items", count)
+    return replace(
+        layout,
+        context=t.pick(state.title_vi, state.title_en),
+        figure=Figure(t.points(state.base_max), caption),
+        entries=(*layout.entries, *parts),
     )
 
 
@@ -165,43 +180,51 @@ def _describe_state(version: Version, t: Translator) -> Markup:
     return t("adopted on %(day)s", day=when)
 
 
-def _list_buttons(state: Shown, t: Translator) -> tuple[tuple[Button, ...], ...]:
-    rows: list[tuple[Button, ...]] = []
-    for period_id, code in state.outdated:
+def _list_buttons(state: Shown, t: Translator) -> Rows:
+    steps: list[Button] = []
+    for period_id, code in state.outdated[:1]:
         label = t("🔁 Use it for %(period)s", period=period_name(code, state.year, t))
-        rows.append((button(label, "swap.show", period_id, style="primary"),))
+        steps.append(button(label, "swap.show", period_id, style="primary"))
     if state.waiting is not None:
         label = t("📄 Go on with the file that was read")
-        rows.append((button(label, "transcript.show", state.waiting, style="primary"),))
+        steps.append(button(label, "transcript.show", state.waiting, style="primary"))
     draft = _find_waiting_draft(state)
     if draft is not None:
         label = t("Review version %(number)s", number=draft.version)
-        rows.append((button(label, "criteria.preview", draft.set_id, style="primary"),))
-    if state.current:
-        read = button(t("📖 Read it by part"), "criteria.read", state.current.version.set_id, 0, 0)
-        rows += [(read,), _edit_buttons(state.current.version.set_id, t)]
+        steps.append(button(label, "criteria.preview", draft.set_id, style="primary"))
+    args = (state.cluster_id, state.year)
     if state.before is not None:
         label = t("📋 Use the table of %(year)s again", year=state.before)
-        style = "" if rows else "primary"
-        rows.append((button(label, "criteria.reuse", state.cluster_id, state.year, style=style),))
-    if state.current or state.before is not None:
-        args = (state.cluster_id, state.year)
-        rows.append((button(t("📄 Fetch the Excel workbook"), "criteria.file", *args),))
-    rows.append(
-        tuple(
-            button(t("Year %(year)s", year=year), "criteria.show", state.cluster_id, year)
-            for year in state.years
-            if year != state.year
+        steps.append(
+            button(label, "criteria.reuse", *args, style="" if state.current else "primary")
         )
-    )
-    rows.append((home_button(t),))
-    return tuple(rows)
-
-
-def _edit_buttons(set_id: int, t: Translator, *, urgent: bool = False) -> tuple[Button, ...]:
+    menu: list[Button] = []
+    if state.current:
+        set_id = state.current.version.set_id
+        menu += [_make_read_button(set_id, t), *_edit_buttons(set_id, t)]
+    if state.current or state.before is not None:
+        menu.append(button(t("Fetch the Excel workbook"), "criteria.file", *args, role="menu"))
+    years = [
+        button(t("Year %(year)s", year=year), "criteria.show", state.cluster_id, year, role="link")
+        for year in state.years
+        if year != state.year
+    ]
     return (
-        button(t("✏️ Edit the rows"), "outline.show", set_id, style="primary" if urgent else ""),
-        button(t("✏️ Grades, honours, votes"), "rules.show", set_id),
+        *split_into_rows(steps, 1),
+        *split_into_rows(menu, 2),
+        *split_into_rows(years, 3),
+        make_home_row(t),
+    )
+
+
+def _make_read_button(set_id: int, t: Translator) -> Button:
+    return button(t("Read it by part"), "criteria.read", set_id, 0, 0, role="menu")
+
+
+def _edit_buttons(set_id: int, t: Translator) -> tuple[Button, Button]:
+    return (
+        button(t("Edit the rows"), "outline.show", set_id, role="menu"),
+        button(t("Grades, honours, votes"), "rules.show", set_id, role="menu"),
     )
 
 
@@ -253,32 +276,32 @@ def _render_fault_page(
 ) -> Screen:
     faults = stored["faults"]
     paging = select_page(faults, page, FAULTS_SHOWN, "criteria.faults", cluster_id)
-    sentences = [
-        describe_cell_fault(cell, Fault((), code, params), t) for cell, code, params in paging.rows
-    ]
     pages, year = paging.last + 1, [stored["year"]] if stored.get("year") else []
     rest = int(stored["all"]) - len(faults) if paging.number == paging.last else 0
-    text = join_paragraphs(
-        bold(
-            t.n(
-                "⚠️ “%(name)s” has %(count)s fault; the table is unchanged.",
-                "⚠️ “%(name)s” has %(count)s faults; the table is unchanged.",
-                int(stored["all"]),
-                name=stored["name"],
-            )
+    layout = Layout(
+        t.n(
+            "“%(name)s” has %(count)s fault; the table is unchanged.",
+            "“%(name)s” has %(count)s faults; the table is unchanged.",
+            int(stored["all"]),
+            name=stored["name"],
         ),
-        join_lines(*(Markup("• {}").format(sentence) for sentence in sentences)),
-        pages > 1 and small(t("Page %(page)s of %(pages)s", page=paging.number + 1, pages=pages)),
-        rest > 0
-        and t.n(
-            "%(count)s more fault will be told once these are corrected.",
-            "%(count)s more faults will be told once these are corrected.",
-            rest,
+        body=t("Please correct the file and send it here again."),
+        entries=tuple(
+            Entry(describe_cell_fault(cell, Fault((), code, params), t))
+            for cell, code, params in paging.rows
         ),
-        t("Please correct the file and send it here again."),
+        footnote=join_lines(
+            pages > 1 and t("Page %(page)s of %(pages)s", page=paging.number + 1, pages=pages),
+            rest > 0
+            and t.n(
+                "%(count)s more fault will be told once these are corrected.",
+                "%(count)s more faults will be told once these are corrected.",
+                rest,
+            ),
+        ),
     )
-    return Screen(
-        text,
+    return compose(
+        layout,
         (*paging.turning, (_make_back_button(cluster_id, t, *year),)),
         route=paging.route,
         takes=pack("criteria.take", cluster_id, *year),
@@ -287,7 +310,7 @@ def _render_fault_page(
 
 
 def _make_back_button(cluster_id: int, t: Translator, *year: int) -> Button:
-    return button(t("◀️ Back"), "criteria.show", cluster_id, *year)
+    return button(t("◀️ Back"), "criteria.show", cluster_id, *year, role="back")
 
 
 def describe_unchanged(version: int, t: Translator) -> Markup:
@@ -307,56 +330,56 @@ def describe_adoption(version: int, year: int, t: Translator) -> Markup:
 
 def render_draft(state: SentTable, table: Editable, t: Translator) -> Screen:
     """Render a draft: what it holds, what it changes, and the button that adopts it."""
-    outline = state.outline
-    text = join_paragraphs(
-        bold(
-            t(
-                "📑 Criteria table %(year)s, version %(number)s (draft)",
-                year=outline.year,
-                number=outline.version.version,
-            )
+    outline, set_id = state.outline, state.outline.version.set_id
+    layout = Layout(
+        t(
+            "Criteria table %(year)s, version %(number)s (draft)",
+            year=outline.year,
+            number=outline.version.version,
         ),
-        join_lines(_describe_outline(outline, t), describe_sums(table, t)),
-        table.table.scale.may_exceed_base
-        and t("Bonuses count on top of the standard points, outside the cap of any part."),
-        describe_unused_entries(table, t),
-        describe_rules(table, t),
-        state.changes
-        and join_lines(
-            bold(
-                t("Against version %(number)s, which is in force:", number=state.current)
-                if state.before is None
-                else t("Against the table of %(year)s:", year=state.before)
+        body=join_lines(
+            describe_sums(table, t),
+            table.table.scale.may_exceed_base
+            and t("Bonuses count on top of the standard points, outside the cap of any part."),
+        ),
+        details=Details(t("What was not used"), describe_unused_entries(table, t)),
+        footnote=join_lines(
+            state.opened
+            and t(
+                "Opened already: %(periods)s. They keep the version that they were opened with; "
+                "after adoption, a running one can be switched to this.",
+                periods=t.joined(
+                    [str(period_name(code, outline.year, t)) for code in state.opened]
+                ),
             ),
-            *_summarize_changes(state.changes, outline.items, t),
+            t("Please adopt it only when the members have agreed to it."),
         ),
-        state.opened
-        and t(
-            "Opened already: %(periods)s. They keep the version that they were opened with; "
-            "after adoption, a running one can be switched to this.",
-            periods=t.joined([str(period_name(code, outline.year, t)) for code in state.opened]),
-        ),
-        t("Please adopt it only when the members have agreed to it."),
     )
-    set_id = outline.version.set_id
-    look = (
-        button(t("📖 Read it by part"), "criteria.read", set_id, 0, 0),
-        button(t("📄 To print and sign"), "criteria.paper", set_id),
+    if table.unused:
+        label = t("Not used (%(count)s)", count=len(table.unused))
+        layout = replace(
+            layout, entries=(warn(label, t("Look at it"), pack("outline.unused", set_id)),)
+        )
+    layout = _add_outline(layout, outline, t)
+    entries = (*layout.entries, *list_rule_entries(table, t), *_list_change_entries(state, t))
+    edit_rows, edit_rules = _edit_buttons(set_id, t)
+    adopt = button(t("✅ Adopt this version"), "criteria.adopting", set_id)
+    main, other = (edit_rows, adopt) if table.differences else (adopt, edit_rows)
+    menu = (
+        replace(other, role="menu"),
+        edit_rules,
+        _make_read_button(set_id, t),
+        button(t("To print and sign"), "criteria.paper", set_id, role="menu"),
+        button(t("Correct in Excel"), "criteria.drafted", set_id, role="menu"),
     )
-    unused = button(t("🔎 Not used (%(count)s)", count=len(table.unused)), "outline.unused", set_id)
-    correct = button(t("📄 Correct in Excel"), "criteria.drafted", set_id)
-    style = "" if table.differences else "primary"
-    adopt = button(t("✅ Adopt this version"), "criteria.adopting", set_id, style=style)
-    return Screen(
-        text,
+    return compose(
+        replace(layout, entries=entries),
         (
-            _edit_buttons(set_id, t, urgent=bool(table.differences)),
-            (unused, correct) if table.unused else (correct,),
-            look,
-            (adopt,),
+            (replace(main, style="primary", role=""),),
+            *split_into_rows(menu, 2),
             (_make_back_button(outline.cluster_id, t, outline.year),),
         ),
-        route=pack("criteria.preview", outline.version.set_id),
+        route=pack("criteria.preview", set_id),
         topic=f"cluster:{outline.cluster_id}",
         takes=pack("criteria.take", outline.cluster_id, outline.year),
     )
@@ -372,19 +395,25 @@ def confirm_adoption(
 ) -> Screen:
     """Ask before adopting a draft: what it means, who is told, and what to settle first."""
     set_id = state.version.set_id
-    text = join_paragraphs(
-        bold(
-            t(
-                "Have the members agreed to the criteria table of %(year)s, version %(number)s?",
-                year=state.year,
-                number=state.version.version,
-            )
+    added = warn_of_added_rules(table, t)
+    check = replace(
+        warn(added, t("Look at it"), pack("rules.show", set_id)), short=t("Grades, honours, votes")
+    )
+    layout = Layout(
+        t(
+            "Have the members agreed to the criteria table of %(year)s, version %(number)s?",
+            year=state.year,
+            number=state.version.version,
         ),
-        warning,
-        table.differences and describe_sums(table, t),
-        warn_of_added_rules(table, t),
-        t("Periods opened from now on are scored by it. It cannot be taken back, only replaced."),
-        t.n(
+        body=join_paragraphs(
+            warning,
+            table.differences and describe_sums(table, t),
+            t(
+                "Periods opened from now on are scored by it. It cannot be taken back, only replaced."
+            ),
+        ),
+        entries=(check,) if added else (),
+        footnote=t.n(
             "%(count)s representative is told and can read it.",
             "%(count)s representatives are told and can read it.",
             people,
@@ -394,25 +423,38 @@ def confirm_adoption(
         t("✅ Yes, adopt it"), "criteria.adopt", *table.key, style="" if repairs else "primary"
     )
     no = button(t("◀️ No"), "criteria.preview", set_id)
-    return Screen(
-        text,
+    return compose(
+        layout,
         (*repairs, (no,), (yes,)),
         route=pack("criteria.adopting", set_id),
         topic=f"cluster:{state.cluster_id}",
     )
 
 
-def _summarize_changes(changes: Comparison, items: int, t: Translator) -> Iterable[Markup | bool]:
-    """List the changes, or say in one line that all items are new."""
-    if len(changes.added) < items:
-        return list_table_differences(changes, t)
-    return [t("• All items are new.")]
+def _list_change_entries(state: SentTable, t: Translator) -> list[Entry]:
+    """List the changes under a heading, or say in one line that all items are new."""
+    if state.changes is None:
+        return []
+    heading = (
+        t("Against version %(number)s, which is in force:", number=state.current)
+        if state.before is None
+        else t("Against the table of %(year)s:", year=state.before)
+    )
+    if len(state.changes.added) >= state.outline.items:
+        return [Entry(t("All items are new."), heading=heading)]
+    lines = [t("Nothing that counts is different.")] if state.changes.nothing else []
+    lines += _describe_differences(state.changes, t)
+    return [Entry(line, heading="" if position else heading) for position, line in enumerate(lines)]
 
 
 def list_table_differences(found: Comparison, t: Translator) -> Iterable[Markup | bool]:
     """Yield a line for each kind of difference between two tables."""
     if found.nothing:
         yield t("Nothing that counts is different.")
+    yield from map(Markup("• {}").format, _describe_differences(found, t))
+
+
+def _describe_differences(found: Comparison, t: Translator) -> Iterable[Markup]:
     yield from _format_change(t("Added"), [_describe_item(item, t) for item in found.added], t)
     yield from _format_change(
         t("Taken out"), [_describe_item(item, t) for item in found.removed], t
@@ -422,8 +464,10 @@ def list_table_differences(found: Comparison, t: Translator) -> Iterable[Markup 
     )
     codes = [Markup("{}").format(item.code) for item in found.reworded]
     yield from _format_change(t("Changed in name, rule or evidence"), codes, t)
-    yield found.regrouped and t("• Groups, or the places of items in them, are different.")
-    yield found.resettled and t("• General information, grades or other lists are different.")
+    if found.regrouped:
+        yield t("Groups, or the places of items in them, are different.")
+    if found.resettled:
+        yield t("General information, grades or other lists are different.")
 
 
 def _format_change(heading: Markup, entries: list[Markup], t: Translator) -> Iterable[Markup]:
@@ -432,7 +476,7 @@ def _format_change(heading: Markup, entries: list[Markup], t: Translator) -> Ite
     more = len(entries) - MOST_ITEMS
     items = Markup("; ").join(entries[:MOST_ITEMS])
     rest = t.n(" and %(count)s more", " and %(count)s more", more) if more > 0 else Markup()
-    yield Markup("• {}: {}{}").format(heading, items, rest)
+    yield Markup("{}: {}{}").format(heading, items, rest)
 
 
 def _describe_item(item: Item, t: Translator) -> Markup:

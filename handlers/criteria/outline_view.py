@@ -14,23 +14,23 @@ from handlers.criteria.import_report_view import (
     describe_sum_mismatch,
 )
 from handlers.i18n import N_, Translator
+from handlers.layout import Entry, Layout, Status
 from handlers.paging import select_page
 from handlers.route import pack
 from handlers.screen import (
-    LABEL_LIMIT,
     NAMES_SHOWN,
     Button,
     Field,
     Rows,
     Screen,
     button,
+    compose,
     join_lines,
     join_paragraphs,
     shorten_names,
     split_into_rows,
     to_plain_text,
 )
-from handlers.words import bold, small
 from models.criteria.queries import Editable
 from models.criteria.rules.editing.lines import Line
 from models.criteria.rules.editing.rows import Cursor, Edit, list_edits
@@ -48,14 +48,14 @@ NUMBERS_SHOWN = 6
 
 MENUS: Mapping[str, Mapping[Edit, str]] = {
     "role": {
-        Edit.PART: N_("📁 A part (I, II, III…)"),
-        Edit.ITEM: N_("▫️ An item that is scored"),
-        Edit.MERGE_LEVELS: N_("▫️ An item; the rows inside are its levels"),
-        Edit.BONUS: N_("➕ Bonus points"),
-        Edit.DEDUCTION: N_("➖ Deducted points"),
-        Edit.NOTE: N_("💬 A note to the row above"),
-        Edit.IGNORE: N_("🚫 Ignore it"),
-        Edit.UNGROUP: N_("✂️ Ignore the heading, keep the rows inside"),
+        Edit.PART: N_("A part (I, II, III…)"),
+        Edit.ITEM: N_("An item that is scored"),
+        Edit.MERGE_LEVELS: N_("An item; the rows inside are its levels"),
+        Edit.BONUS: N_("Bonus points"),
+        Edit.DEDUCTION: N_("Deducted points"),
+        Edit.NOTE: N_("A note to the row above"),
+        Edit.IGNORE: N_("Ignore it"),
+        Edit.UNGROUP: N_("Ignore the heading, keep the rows inside"),
     },
     "rule": {
         Edit.FREE: N_("Points are given freely"),
@@ -66,16 +66,16 @@ MENUS: Mapping[str, Mapping[Edit, str]] = {
         Edit.TARGET: N_("By the share of a target reached"),
     },
     "place": {
-        Edit.INDENT: N_("➡️ Put it inside the row above"),
-        Edit.OUTDENT: N_("⬅️ End the group before this row"),
-        Edit.CODE: N_("🔢 Change its number"),
-        Edit.ADD: N_("➕ Add items below"),
+        Edit.INDENT: N_("Put it inside the row above"),
+        Edit.OUTDENT: N_("End the group before this row"),
+        Edit.CODE: N_("Change its number"),
+        Edit.ADD: N_("Add items below"),
     },
 }
 _MENU_NAMES = {
-    "role": N_("🔀 Kind of row"),
-    "rule": N_("🧮 Scoring rule"),
-    "place": N_("↔️ Level, number, new rows"),
+    "role": N_("Kind of row"),
+    "rule": N_("Scoring rule"),
+    "place": N_("Level, number, new rows"),
 }
 QUESTIONS: Mapping[Edit, str] = {
     Edit.POINTS: N_("How many points at most?"),
@@ -92,40 +92,46 @@ _RULES: Mapping[str, Edit] = {
     RuleKind.PROPORTIONAL: Edit.TARGET,
     RuleKind.TARGET_LEADER: Edit.TARGET,
 }
-_SIGNS = {SECTIONS: "", BONUS: "➕ ", DEDUCTIONS: "➖ "}
+_SIGNS = {BONUS: "+", DEDUCTIONS: "−"}
+ROW_SHOWN = 100
+"""Characters of a row's wording in a list."""
 
 
 def render_outline(table: Editable, page: int, t: Translator) -> Screen:
-    """Render a page of rows as buttons, with a jump to every part."""
+    """Render a page of rows, with a jump to every part."""
     paging = select_page(table.listed, page, PER_PAGE, "outline.show", table.set_id)
     parts = [
-        Button(t("Part %(code)s", code=line.code).unescape(), paging.way(position // PER_PAGE))
+        Button(
+            t("Part %(code)s", code=line.code).unescape(),
+            paging.way(position // PER_PAGE),
+            role="choice",
+        )
         for position, index in enumerate(table.listed)
         if (line := table.lines[index]).area and not line.depth and paging.last > 1
     ]
-    text = join_paragraphs(
-        join_lines(
-            describe_version(table, t),
+    version = lay_out_version(table, t)
+    layout = replace(
+        version,
+        due=t("Page %(page)s of %(pages)s", page=paging.number + 1, pages=paging.last + 1)
+        if paging.last
+        else "",
+        body=join_lines(
+            version.body,
             *(describe_sum_mismatch(difference, t) for difference in table.differences[:1]),
         ),
-        join_lines(
-            t("Press a row to change it, or type its number or a few of its words."),
-            paging.last
-            and small(
-                t("Page %(page)s of %(pages)s", page=paging.number + 1, pages=paging.last + 1)
-            ),
-        ),
+        entries=tuple(_make_row_entry(table, index, t) for index in paging.rows),
+        footnote=t("Press a row to change it, or type its number or a few of its words."),
+        placeholder=t("Find a row"),
     )
     # A page pins the row of the primary button, so the arrows stay under the thumb.
     done = button(t("Done editing"), "criteria.preview", table.set_id, style="primary")
     rows = (
-        *_list_row_buttons(table, paging.rows, t),
         (*paging.back, done, *paging.on),
         *split_into_rows(parts, 4),
         *split_into_rows(offer_undo(table, "outline.undo", t, paging.number), 1),
     )
-    return Screen(
-        text,
+    return compose(
+        layout,
         rows,
         route=paging.route,
         asks=pack("outline.find", table.set_id),
@@ -135,33 +141,56 @@ def render_outline(table: Editable, page: int, t: Translator) -> Screen:
 
 def render_matches(table: Editable, found: Sequence[int], t: Translator) -> Screen:
     """Render the first rows that contain the words searched for."""
-    text = join_lines(
+    is_cut = len(found) > PER_PAGE
+    layout = Layout(
         t("Rows with these words: %(count)s.", count=len(found)),
-        len(found) > PER_PAGE and t("These are the first. Type more words to narrow them down."),
+        body=t("These are the first. Type more words to narrow them down.") if is_cut else "",
+        entries=tuple(_make_row_entry(table, index, t) for index in found[:PER_PAGE]),
+        placeholder=t("Find a row"),
     )
-    back = button(t("📋 All rows"), "outline.show", table.set_id)
-    rows = (*_list_row_buttons(table, found[:PER_PAGE], t), (back,))
-    return Screen(text, rows, route=back.to, asks=pack("outline.find", table.set_id))
+    back = button(t("All rows"), "outline.show", table.set_id, role="back")
+    return compose(layout, ((back,),), route=back.to, asks=pack("outline.find", table.set_id))
 
 
-def describe_version(table: Editable, t: Translator) -> Markup:
-    """Say which table is being edited, and that an adopted one gets a new draft."""
-    return join_lines(
-        bold(
-            t(
-                "✏️ Table of %(year)s, version %(number)s",
-                year=table.data["year"],
-                number=table.version,
-            )
-        ),
-        table.state != SetState.DRAFT
-        and t("A change makes a new draft. This version stays as it is."),
+def lay_out_version(table: Editable, t: Translator) -> Layout:
+    """Begin a card with the table that is being edited; an adopted one gets a new draft."""
+    is_draft = table.state == SetState.DRAFT
+    return Layout(
+        t("Table of %(year)s, version %(number)s", year=table.data["year"], number=table.version),
+        body="" if is_draft else t("A change makes a new draft. This version stays as it is."),
     )
+
+
+def _make_row_entry(table: Editable, index: int, t: Translator) -> Entry:
+    line = table.lines[index]
+    points = "" if line.points is None else to_plain_text(t.points(line.points), 12)
+    status = None
+    if not line.area:
+        status = Status(
+            t(KINDS[line.unused]) if line.unused is UnusedKind.NOTE else t("does not count")
+        )
+    elif line.area == SECTIONS and line.is_heading:
+        status = Status(t("Subtotal"))
+    return Entry(
+        to_plain_text(_name_row(line), ROW_SHOWN),
+        points and _SIGNS.get(line.area, "") + points,
+        status,
+        to=pack("outline.row", *table.key, index),
+        warns=line.area == SECTIONS and line.is_heading and _find_difference(line) is not None,
+    )
+
+
+def _name_row(line: Line) -> str:
+    return f"{line.code} {line.name}".strip() or "…"
 
 
 def offer_undo(table: Editable, route: str, t: Translator, *args: object) -> tuple[Button, ...]:
     """Return the undo button, if there is an edit to take back."""
-    return (button(t("↩️ Undo the edit"), route, *table.key, *args),) if table.can_undo else ()
+    return (
+        (button(t("Undo the edit"), route, *table.key, *args, role="link"),)
+        if table.can_undo
+        else ()
+    )
 
 
 def describe_saved_edit(before: Editable, after: Editable, t: Translator) -> Markup:
@@ -176,25 +205,6 @@ def describe_saved_edit(before: Editable, after: Editable, t: Translator) -> Mar
             old=t.points(before.total),
             new=t.points(after.total),
         ),
-    )
-
-
-def _list_row_buttons(table: Editable, indexes: Iterable[int], t: Translator) -> Rows:
-    return tuple(
-        (button(_format_label(table.lines[n], t), "outline.row", *table.key, n),) for n in indexes
-    )
-
-
-def _format_label(line: Line, t: Translator) -> str:
-    if not line.area:
-        sign = "💬 " if line.unused is UnusedKind.NOTE else "🚫 "
-    elif line.area == SECTIONS and line.is_heading:
-        sign = "⚠️ " if _find_difference(line) else "📁 "
-    else:
-        sign = _SIGNS[line.area]
-    points = "" if line.points is None else f" · {to_plain_text(t.points(line.points), 12)}"
-    return (
-        to_plain_text(sign + f"{line.code} {line.name}".strip(), LABEL_LIMIT - len(points)) + points
     )
 
 
@@ -213,20 +223,22 @@ def render_row(table: Editable, index: int, t: Translator) -> Screen:
     at, key = Cursor(table.lines, index), (*table.key, index)
     possible, difference = list_edits(at), _find_difference(at.line)
     numbers = [line for line in at.list_unused_below() if line.unused is UnusedKind.NUMBER]
-    text = join_paragraphs(
-        bold(f"{at.line.code} {at.line.name}".strip() or "…"),
-        join_lines(describe_row_kind(at, t), *describe_rule(at.line, t)),
-        difference and describe_sum_mismatch(difference, t),
-        join_lines(*(describe_entry(line, BRIEF, t) for line in numbers[:NUMBERS_SHOWN])),
+    rule = describe_rule(at.line, t)
+    facts = (*rule[1:], *(describe_entry(line, BRIEF, t) for line in numbers[:NUMBERS_SHOWN]))
+    layout = Layout(
+        _name_row(at.line),
+        context=describe_row_kind(at, t),
+        body=join_lines(*rule[:1], difference and describe_sum_mismatch(difference, t)),
+        entries=tuple(map(Entry, facts)),
     )
-    direct = {Edit.POINTS: t("✏️ Change points"), Edit.WORDING: t("✏️ Change wording")}
+    direct = {Edit.POINTS: t("Change points"), Edit.WORDING: t("Change wording")}
     changes = [
-        button(words, "outline.ask", *key, edit)
+        button(words, "outline.ask", *key, edit, role="menu")
         for edit, words in direct.items()
         if edit in possible
     ]
     changes += [
-        button(t(_MENU_NAMES[name]), "outline.menu", *key, name)
+        button(t(_MENU_NAMES[name]), "outline.menu", *key, name, role="menu")
         for name, edits in MENUS.items()
         if not possible.isdisjoint(edits)
     ]
@@ -235,13 +247,15 @@ def render_row(table: Editable, index: int, t: Translator) -> Screen:
     page = len(before) // PER_PAGE
     navigation = (
         *(button("◀️", "outline.row", *table.key, n) for n in before[-1:]),
-        button(t("📋 All rows"), "outline.show", table.set_id, page),
+        button(t("All rows"), "outline.show", table.set_id, page),
         *(button("▶️", "outline.row", *table.key, n) for n in after[:1]),
     )
-    last = (*offer_undo(table, "outline.undo", t, page), back_to_table(table, t))
-    return Screen(
-        text, (*split_into_rows(changes, 2), navigation, last), route=pack("outline.row", *key)
+    last = (
+        *offer_undo(table, "outline.undo", t, page),
+        replace(back_to_table(table, t), role="back"),
     )
+    rows = (*split_into_rows(changes, 2), navigation, last)
+    return compose(layout, rows, route=pack("outline.row", *key))
 
 
 def describe_row_kind(at: Cursor, t: Translator) -> Markup:
@@ -257,7 +271,7 @@ def describe_row_kind(at: Cursor, t: Translator) -> Markup:
             t("up to %(points)s", points=points) if points else t("no cap of its own"),
         ]
     elif line.is_heading:
-        details = [t("📁 Sum of the rows inside"), points]
+        details = [t("Sum of the rows inside"), points]
     else:
         details = [t("Item in %(code)s", code=line.parent), points]
     return Markup(" · ").join(filter(None, details))
@@ -278,7 +292,7 @@ def describe_rule(line: Line, t: Translator) -> list[Markup]:
     entries = _list_entries(line, rule)
     names = shorten_names([name for name, _ in entries], ENTRIES_ROOM)
     listed = zip(names, (t.points(points) for _, points in entries), strict=True)
-    return [t(MENUS["rule"][rule]), *(Markup("• {}: {}").format(*entry) for entry in listed)]
+    return [t(MENUS["rule"][rule]), *(Markup("{}: {}").format(*entry) for entry in listed)]
 
 
 def _list_entries(line: Line, rule: Edit) -> list[tuple[str, Decimal]]:
@@ -290,27 +304,26 @@ def render_edit_menu(table: Editable, index: int, name: str, t: Translator) -> S
     """Render one group of a row's edits."""
     at, key = Cursor(table.lines, index), (*table.key, index)
     possible, inside = list_edits(at), len(at.list_inside())
-    choices = [
-        (
-            button(
-                t(words),
-                "outline.ask" if needs_typed_value(at.line, edit) else "outline.edit",
-                *key,
-                edit,
+    choices = tuple(
+        Entry(
+            t(words),
+            to=pack(
+                "outline.ask" if needs_typed_value(at.line, edit) else "outline.edit", *key, edit
             ),
         )
         for edit, words in MENUS[name].items()
         if edit in possible
-    ]
-    text = join_paragraphs(
-        join_lines(_format_label(at.line, t), describe_row_kind(at, t)),
-        name == "role"
-        and inside
-        and t("This also concerns the rows inside it (%(count)s).", count=inside),
-        bold(t(_MENU_NAMES[name])),
     )
-    back = button(t("◀️ Back"), "outline.row", *key)
-    return Screen(text, (*choices, (back,)), route=pack("outline.menu", *key, name))
+    layout = Layout(
+        t(_MENU_NAMES[name]),
+        context=join_lines(to_plain_text(_name_row(at.line), ROW_SHOWN), describe_row_kind(at, t)),
+        body=t("This also concerns the rows inside it (%(count)s).", count=inside)
+        if name == "role" and inside
+        else "",
+        entries=choices,
+    )
+    back = button(t("◀️ Back"), "outline.row", *key, role="back")
+    return compose(layout, ((back,),), route=pack("outline.menu", *key, name))
 
 
 def needs_typed_value(line: Line, edit: Edit) -> bool:
@@ -323,22 +336,21 @@ def ask_edit_value(
 ) -> Screen:
     """Ask for an edit's points or words."""
     at, key = Cursor(table.lines, index), (*table.key, index)
-    rows: Rows = ((button(t("◀️ Back"), "outline.row", *key),),)
+    rows: Rows = ((button(t("◀️ Back"), "outline.row", *key, role="back"),),)
     if edit is Edit.POINTS and Edit.UNCAP in list_edits(at):
-        rows = ((button(t("No limit"), "outline.edit", *key, Edit.UNCAP),), *rows)
-    screen = Screen(
-        Markup("{}").format(_format_label(at.line, t)),
-        rows,
-        route=pack("outline.ask", *key, edit),
-        asks=pack("outline.typed", *key, edit),
+        rows = ((button(t("No limit"), "outline.edit", *key, Edit.UNCAP, role="choice"),), *rows)
+    layout = Layout(
+        to_plain_text(_name_row(at.line), ROW_SHOWN),
+        context=describe_row_kind(at, t),
+        question=t(QUESTIONS.get(edit, QUESTIONS[Edit.POINTS])),
     )
-    asked = t(QUESTIONS.get(edit, QUESTIONS[Edit.POINTS]))
-    if edit is Edit.WORDING:
-        return ask_to_rewrite(screen, asked, at.line.name, by_page=by_page)
-    if edit in (Edit.LEVELS, Edit.LESS, Edit.ADD):
-        present = write_entries(_list_entries(at.line, edit), t)
-        return ask_to_rewrite(screen, asked, present, by_page=by_page)
-    return replace(screen, text=join_paragraphs(screen.text, bold(asked)))
+    route, asks = pack("outline.ask", *key, edit), pack("outline.typed", *key, edit)
+    if edit not in (Edit.WORDING, Edit.LEVELS, Edit.LESS, Edit.ADD):
+        return compose(layout, rows, route=route, asks=asks)
+    present = (
+        at.line.name if edit is Edit.WORDING else write_entries(_list_entries(at.line, edit), t)
+    )
+    return ask_to_rewrite(layout, rows, present, route=route, asks=asks, by_page=by_page)
 
 
 def write_entries(entries: Iterable[tuple[str, Decimal]], t: Translator) -> str:
@@ -349,12 +361,17 @@ def write_entries(entries: Iterable[tuple[str, Decimal]], t: Translator) -> str:
     )
 
 
-def ask_to_rewrite(screen: Screen, asked: Markup, present: str, *, by_page: bool) -> Screen:
+def ask_to_rewrite(
+    layout: Layout, rows: Rows, present: str, *, route: str, asks: str, by_page: bool
+) -> Screen:
     """Ask for a text that need not be retyped: a page has it in the field, a chat to be copied."""
     if by_page:
-        field = Field(
-            "text", asked.striptags(), kind="lines", value=present, needed=True, asked=True
+        title = to_plain_text(layout.question, NAMES_SHOWN)
+        field = Field("text", title, kind="lines", value=present, needed=True, asked=True)
+        return compose(
+            replace(layout, question=""), rows, route=route, asks=asks, fields=(field,), fills=asks
         )
-        return replace(screen, fields=(field,), fills=screen.asks)
     copy = present and Markup("<code>{}</code>").format(to_plain_text(present, NAMES_SHOWN))
-    return replace(screen, text=join_paragraphs(screen.text, copy, bold(asked)))
+    return compose(
+        replace(layout, body=join_paragraphs(layout.body, copy)), rows, route=route, asks=asks
+    )

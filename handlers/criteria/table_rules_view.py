@@ -1,6 +1,7 @@
 """A table's grades, honours and majorities, each with its origin, and the ways to correct them."""
 
 from collections.abc import Mapping
+from dataclasses import replace
 from decimal import ROUND_UP, Decimal
 from fractions import Fraction
 
@@ -9,23 +10,23 @@ from markupsafe import Markup
 from handlers.criteria.import_report_view import back_to_table
 from handlers.criteria.outline_view import (
     ask_to_rewrite,
-    describe_version,
+    lay_out_version,
     offer_undo,
     write_entries,
 )
 from handlers.i18n import N_, Translator
+from handlers.layout import Entry, Layout
 from handlers.route import pack
 from handlers.screen import (
     Button,
     Rows,
     Screen,
     button,
+    compose,
     join_lines,
-    join_paragraphs,
     shorten_names,
-    split_into_rows,
 )
-from handlers.words import bold, small
+from handlers.words import make_choice
 from models.criteria.queries import Editable
 from models.criteria.rules.origins import (
     BALLOT,
@@ -89,12 +90,24 @@ _QUESTIONS = {
 
 def describe_rules(table: Editable, t: Translator) -> Markup:
     """Describe grades, honours and majority, and name other rules if they were added."""
+    return join_lines(*(entry.to_text() for entry in list_rule_entries(table, t)))
+
+
+def list_rule_entries(table: Editable, t: Translator) -> list[Entry]:
+    """List grades, honours and majority briefly, and name other rules if they were added."""
     added = (Origin.EARLIER, Origin.UNKNOWN)
     others = [key for key in (GROUNDS, FINAL_SCORE) if find_origin(table.data, key) in added]
-    return join_paragraphs(
-        *(_describe_rule(table, key, t, BRIEF_ROOM) for key in (GRADES, HONOURS, BALLOT)),
-        join_lines(*(_name_with_origin(table, key, t) for key in others)),
-    )
+    return [
+        *(_make_rule_entry(table, key, t, BRIEF_ROOM) for key in (GRADES, HONOURS, BALLOT)),
+        *(Entry(_name_with_origin(table, key, t)) for key in others),
+    ]
+
+
+def _make_rule_entry(table: Editable, key: str, t: Translator, room: int = ROOM) -> Entry:
+    lines = [line.unescape() for line in _list_entries(table, key, t)]
+    if not lines:
+        return Entry(t(NAMES[key]), t("none"))
+    return Entry(_name_with_origin(table, key, t), note="; ".join(shorten_names(lines, room)))
 
 
 def warn_of_added_rules(table: Editable, t: Translator) -> Markup:
@@ -107,21 +120,12 @@ def warn_of_added_rules(table: Editable, t: Translator) -> Markup:
     if not added:
         return Markup()
     names = Markup("; ").join(added)
-    return t("⚠️ These are not from the file, and will apply as well: %(rules)s.", rules=names)
+    return t("These are not from the file, and will apply as well: %(rules)s.", rules=names)
 
 
 def _name_with_origin(table: Editable, key: str, t: Translator) -> Markup:
     origin = t(_ORIGINS[find_origin(table.data, key)])
-    return Markup("{} ({})").format(bold(t(NAMES[key])), small(origin))
-
-
-def _describe_rule(table: Editable, key: str, t: Translator, room: int = ROOM) -> Markup:
-    entries = [entry.unescape() for entry in _list_entries(table, key, t)]
-    if not entries:
-        return t("%(name)s: none", name=bold(t(NAMES[key])))
-    return join_lines(
-        _name_with_origin(table, key, t), *(f"• {entry}" for entry in shorten_names(entries, room))
-    )
+    return Markup("{} ({})").format(t(NAMES[key]), origin)
 
 
 def _list_entries(table: Editable, key: str, t: Translator) -> list[Markup]:
@@ -174,52 +178,57 @@ def _describe_share(share: Fraction, t: Translator) -> str:
 
 
 def render_rules(table: Editable, t: Translator) -> Screen:
-    """Render all rules with their origins, and a button for each."""
+    """List all rules with their origins; each leads to its correction."""
     keys = [
         GRADES,
         HONOURS,
         BALLOT,
         *(key for key in (GROUNDS, FINAL_SCORE) if table.data.get(key)),
     ]
-    text = join_paragraphs(
-        describe_version(table, t), *(_describe_rule(table, key, t) for key in keys)
+    entries = {key: _make_rule_entry(table, key, t) for key in keys} | {
+        TITLE: Entry(t(NAMES[TITLE]))
+    }
+    layout = replace(
+        lay_out_version(table, t),
+        entries=tuple(
+            replace(entry, to=pack("rules.one", table.set_id, key), short=t(NAMES[key]))
+            for key, entry in entries.items()
+        ),
     )
-    changes = [
-        button("✏️ " + t(NAMES[key]), "rules.one", table.set_id, key) for key in (*keys, TITLE)
-    ]
-    last = (*offer_undo(table, "rules.undo", t), back_to_table(table, t))
-    return Screen(
-        text, (*split_into_rows(changes, 2), last), route=pack("rules.show", table.set_id)
-    )
+    last = (*offer_undo(table, "rules.undo", t), replace(back_to_table(table, t), role="back"))
+    return compose(layout, (last,), route=pack("rules.show", table.set_id))
 
 
 def render_rule(table: Editable, key: str, t: Translator, *, by_page: bool) -> Screen:
     """Render one rule, to be typed anew or removed."""
     done = button(t("Done editing"), "rules.show", table.set_id, style="primary")
-    rows: Rows = ((done if key == BALLOT else button(t("◀️ Back"), "rules.show", table.set_id),),)
+    back = button(t("◀️ Back"), "rules.show", table.set_id, role="back")
+    rows: Rows = ((done if key == BALLOT else back,),)
     if table.data.get(key) and table.data[key] != NO_GRADES:
         has_default = key in (BALLOT, FINAL_SCORE)
-        label = t("🗑 Remove it, use the default") if has_default else t("🗑 Remove this rule")
+        label = t("Remove it, use the default") if has_default else t("Remove this rule")
         rows = ((button(label, "rules.remove", *table.key, key, style="danger"),), *rows)
-    text = bold(t(NAMES[key])) if key in _QUESTIONS else _describe_rule(table, key, t)
     route, asks = pack("rules.one", table.set_id, key), pack("rules.typed", *table.key, key)
-    if key == BALLOT:
-        text = join_paragraphs(
-            text, bold(t("Press what applies, or type another majority, such as 60%%."))
+    if key in _QUESTIONS:
+        has_minimums = key == GRADES and any(
+            band.min_each_section or band.min_each_item for band in table.table.grades
         )
-        return Screen(text, (*_list_ballot_choices(table, t), *rows), route=route, asks=asks)
-    if key not in _QUESTIONS:
-        return Screen(
-            join_paragraphs(text, t("Its details are changed in the Excel workbook.")),
-            rows,
-            route=route,
+        layout = Layout(
+            t(NAMES[key]),
+            body=t("Grades that are entered here go by the total alone.") if has_minimums else "",
+            question=t(_QUESTIONS[key]),
         )
-    if key == GRADES and any(
-        band.min_each_section or band.min_each_item for band in table.table.grades
-    ):
-        text = join_paragraphs(text, t("Grades that are entered here go by the total alone."))
-    screen = Screen(text, rows, route=route, asks=asks)
-    return ask_to_rewrite(screen, t(_QUESTIONS[key]), _write_rule(table, key, t), by_page=by_page)
+        present = _write_rule(table, key, t)
+        return ask_to_rewrite(layout, rows, present, route=route, asks=asks, by_page=by_page)
+    lines = shorten_names([line.unescape() for line in _list_entries(table, key, t)], ROOM)
+    layout = Layout(_name_with_origin(table, key, t), entries=tuple(map(Entry, lines)))
+    if key != BALLOT:
+        footnote = t("Its details are changed in the Excel workbook.")
+        return compose(replace(layout, footnote=footnote), rows, route=route)
+    layout = replace(
+        layout, question=t("Press what applies, or type another majority, such as 60%%.")
+    )
+    return compose(layout, (*_list_ballot_choices(table, t), *rows), route=route, asks=asks)
 
 
 def _write_rule(table: Editable, key: str, t: Translator) -> str:
@@ -237,8 +246,7 @@ def _list_ballot_choices(table: Editable, t: Translator) -> Rows:
     ballot = table.table.ballot
 
     def offer(words: str, key: str, value: object, present: object) -> Button:
-        mark = "● " if value == present else ""
-        return button(mark + words, "rules.set", *table.key, key, value)
+        return make_choice(words, "rules.set", *table.key, key, value, selected=value == present)
 
     share = exact_share(ballot.min_share)
     shares = map(Fraction, ("1/2", "2/3", "7/10", "4/5"))

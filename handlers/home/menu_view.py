@@ -197,7 +197,7 @@ def _list_cluster_buttons(menu: Ways, t: Translator) -> list[Button]:
         buttons.append(button(t("👥 Units, people"), "people.show", menu.cluster_id))
         buttons.append(button(t("Add a secretary"), "secretary.ask", menu.cluster_id))
     if unit_id := menu.seat.unit_id:
-        buttons.append(button(t("👤 Our representatives"), "seats.show", menu.cluster_id, unit_id))
+        buttons.append(button(t("Our representatives"), "seats.show", menu.cluster_id, unit_id))
     if has(menu.seat, Right.REMIND):
         buttons.append(button(t("📨 Reminders"), "reminders.plan", menu.cluster_id))
     buttons.append(button(t("Questions and replies"), "ask.list", menu.cluster_id))

@@ -9,7 +9,7 @@ from handlers.i18n import Translator
 from handlers.layout import Details, Entry, Layout
 from handlers.route import pack
 from handlers.screen import Button, Rows, Screen, button, compose, join_lines
-from handlers.words import home_button
+from handlers.words import make_home_row
 from handlers.year.calendar_view import offer_dossier_date
 from handlers.year.calendar_words import format_step_date, name_calendar_step, warn_of_early_dossier
 from models.year.queries.next_year import CarryOver, TableSource
@@ -51,7 +51,7 @@ def draw_carry_over(
         main = button(t("💬 Comments on drafts"), "consult.show", plan.consultation_id)
     main = main if repairs else replace(main, style="primary")
     moving = offer_dossier_date(plan.calendar, t) if is_draft else ()
-    rows = (*repairs, (main,), *moving, (table,), (home_button(t),))
+    rows = (*repairs, (main,), *moving, make_home_row(t))
     route = pack("year.start", cluster_id, year)
     return compose(layout, rows, route=route, topic=f"cluster:{cluster_id}")
 

@@ -6,9 +6,15 @@ from datetime import datetime
 from markupsafe import Markup
 
 from handlers.i18n import N_, Translator
+from handlers.layout import Details, Layout
 from handlers.reminders.ringing import ABOUT
-from handlers.screen import Screen, button, join_lines, join_paragraphs
-from handlers.words import bold, role_name, small
+from handlers.screen import (
+    Screen,
+    button,
+    compose,
+    join_lines,
+)
+from handlers.words import role_name
 from models.people.rules.invitation import last_day
 from models.personal import Dossier, Message, SeatHeld, WayIn
 from models.shared.post import LetterState
@@ -133,17 +139,18 @@ def describe_retained_data(found: Dossier, t: Translator) -> Markup:
 
 def render_personal_data(found: Dossier, t: Translator) -> Screen:
     """Render the settings screen that offers people their own data."""
-    text = join_paragraphs(
-        bold(t("🗂 My data")),
-        t("You can have everything that is kept of you as an Excel file."),
-        t(
+    layout = Layout(
+        t("My data"),
+        body=t("You can have everything that is kept of you as an Excel file."),
+        footnote=t(
             "To have it deleted, please write to who runs this bot once you no longer represent a "
             "unit."
         ),
-        small(describe_retained_data(found, t)),
+        details=Details(t("What cannot be deleted"), describe_retained_data(found, t)),
+        section=t("Settings"),
     )
     rows = (
-        (button(t("📄 Send me the file"), "personal.file", style="primary"),),
-        (button(t("◀️ Settings"), "settings.show"),),
+        (button(t("Send me the file"), "personal.file", style="primary"),),
+        (button(t("◀️ Settings"), "settings.show", role="back"),),
     )
-    return Screen(text, rows, route="personal.show")
+    return compose(layout, rows, route="personal.show")

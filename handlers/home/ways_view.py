@@ -7,33 +7,45 @@ from datetime import datetime
 from markupsafe import Markup
 
 from handlers.i18n import Translator
-from handlers.layout import Layout
-from handlers.screen import Screen, button, compose, join_lines, join_paragraphs, to_plain_text
-from handlers.words import bold, home_button, small
+from handlers.layout import Entry, Layout, Status
+from handlers.screen import (
+    Screen,
+    button,
+    compose,
+    join_lines,
+    join_paragraphs,
+    to_plain_text,
+)
+from handlers.words import home_button, make_home_row
 from models.people.queries.ways import Way
 from models.people.rules.pin import MOST_TRIES
 
 
 def render_logins(found: Collection[str], t: Translator, *, may_forget: bool) -> Screen:
     """List the channels through which the person signs in, and offer a code to add one."""
-    names = {"page": t("the page in a browser"), "telegram": t("Telegram"), "zalo": "Zalo"}
-    text = join_paragraphs(
-        bold(t("📲 Open on another device")),
-        t(
+    names = {"page": t("Browser"), "telegram": t("Telegram"), "zalo": "Zalo"}
+    in_use = Status(t("In use"), "good")
+    layout = Layout(
+        t("Open on another device"),
+        body=t(
             "A code opens your page in one more browser, or adds your Telegram. You stay one "
             "person with one vote, and everything looks the same everywhere."
         ),
-        join_lines(
-            t("So far you come in by:"),
-            *(Markup("✅ {}").format(name) for channel, name in names.items() if channel in found),
+        entries=tuple(
+            Entry(name, status=in_use) for channel, name in names.items() if channel in found
         ),
+        section=t("Settings"),
     )
     rows = (
         (button(t("Make a code"), "ways.code", style="primary"),),
-        *(((button(t("🔐 Have no PIN any more"), "ways.forget"),),) if may_forget else ()),
-        (button(t("◀️ Settings"), "settings.show"), home_button(t)),
+        *(
+            ((button(t("Have no PIN any more"), "ways.forget", role="link"),),)
+            if may_forget
+            else ()
+        ),
+        (button(t("◀️ Settings"), "settings.show", role="back"), home_button(t)),
     )
-    return Screen(text, rows, route="ways.show")
+    return compose(layout, rows, route="ways.show")
 
 
 def attach_login_code(screen: Screen, code: str, page: str, bot: str, t: Translator) -> Screen:
@@ -57,7 +69,7 @@ def describe_login_code(code: str, page: str, bot: str, t: Translator) -> Markup
             t("In Telegram press this, or send the code to the bot:"),
             Markup("https://t.me/{}?start={}").format(bot, plain),
         ),
-        small(t("It works once, within 5 minutes. Please give it to nobody: it is for you only.")),
+        t("It works once, within 5 minutes. Please give it to nobody: it is for you only."),
     )
 
 
@@ -82,38 +94,39 @@ def write_recovery_mail(code: str, page: str, t: Translator) -> tuple[str, str]:
 
 def warn_of_new_browser(browser: Way, t: Translator) -> Screen:
     """Warn that a new browser has signed in, and offer to sign it out."""
-    text = join_paragraphs(
+    layout = Layout(
         t(
-            "🔐 A new device has opened your page: %(kind)s.",
+            "A new device has opened your page: %(kind)s.",
             kind=browser.kind or t("an unknown browser"),
         ),
-        t("If that was you, there is nothing to do. If not, please sign it out at once."),
-        t("Lost your old phone? Sign it out under “Devices” in the menu of the page."),
+        body=t("If that was you, there is nothing to do. If not, please sign it out at once."),
+        footnote=t("Lost your old phone? Sign it out under “Devices” in the menu of the page."),
     )
     sign_out = button(t("That was not me: sign it out"), "ways.end", browser.id, style="danger")
-    return Screen(text, ((sign_out,),))
+    return compose(layout, ((sign_out,),))
 
 
 def explain_own_browser(t: Translator) -> Screen:
     """Explain that the warning about a new device means the one in the reader's hand."""
-    text = t(
+    body = t(
         "That message is about the device you are using now, so it stays signed in. To sign out, "
         "press “Devices” in the menu of the page."
     )
-    return Screen(text, ((home_button(t),),), route="home.show")
+    return compose(
+        Layout(t("This is your own device"), body=body), (make_home_row(t),), route="home.show"
+    )
 
 
 def warn_of_new_chat(t: Translator) -> Screen:
     """Warn that a Telegram account was added to the reader's logins."""
-    return Screen(
-        join_paragraphs(
-            t("🔐 A Telegram account has been added and opens the same as your page."),
-            t(
-                "If that was you, there is nothing to do. If not, please press “Devices” in the "
-                "menu of your page and end it there."
-            ),
-        )
+    layout = Layout(
+        t("A Telegram account has been added and opens the same as your page."),
+        body=t(
+            "If that was you, there is nothing to do. If not, please press “Devices” in the "
+            "menu of your page and end it there."
+        ),
     )
+    return compose(layout)
 
 
 def warn_of_wrong_pins(by_invitation: int, in_browsers: int, t: Translator) -> Screen:
@@ -131,17 +144,20 @@ def warn_of_wrong_pins(by_invitation: int, in_browsers: int, t: Translator) -> S
 
 def render_seat_taken_letter(place: str, by: str, at: datetime, t: Translator) -> Screen:
     """Tell the former holder of a seat that somebody has used an invitation to it."""
-    text = join_paragraphs(
-        t(
-            "⚠️ Somebody else represents %(unit)s since %(when)s: a new invitation to your seat was "
-            "used.",
-            unit=place or t("your unit"),
-            when=t.moment(at),
+    layout = Layout(
+        t("Somebody else has taken your place as the unit's representative"),
+        body=join_lines(
+            t(
+                "Somebody else represents %(unit)s since %(when)s: a new invitation to your seat "
+                "was used.",
+                unit=place or t("your unit"),
+                when=t.moment(at),
+            ),
+            by and t("The invitation was made by %(name)s.", name=by),
         ),
-        by and t("The invitation was made by %(name)s.", name=by),
-        t(
+        footnote=t(
             "If you knew of this, there is nothing to do. If not, please ask the head of the "
             "cluster, and tell the other units. With a new invitation and your PIN you come back."
         ),
     )
-    return Screen(text)
+    return compose(layout)

@@ -3,12 +3,26 @@
 from markupsafe import Markup
 
 from handlers.i18n import Translator
+from handlers.layout import Details, Layout
 from handlers.route import GUIDES_PATH
-from handlers.screen import Button, Screen, button, join_lines, join_paragraphs, to_plain_text
-from handlers.words import address_as_comrade, bold, home_button, role_name
+from handlers.screen import (
+    Button,
+    Screen,
+    button,
+    compose,
+    join_lines,
+    join_paragraphs,
+    to_plain_text,
+)
+from handlers.words import (
+    address_as_comrade,
+    make_home_row,
+    role_name,
+)
 from models.people.access import Seat
 from models.people.queries.ways import InvitationState, Offer
 from models.people.tables import Office
+from models.shared.text import is_placeholder_name
 
 # -- commands -------------------------------------------------------------------------------------
 # The menu of commands: few, each also reachable by a button.
@@ -31,46 +45,47 @@ def list_commands(t: Translator) -> list[tuple[str, str]]:
 
 def render_welcome(t: Translator) -> Screen:
     """Tell a stranger only what the bot is for, and how to join."""
-    return Screen(
-        join_paragraphs(
-            t(
-                "Here the units of an emulation cluster assess their year, are reminded of what is "
-                "due, and vote."
-            ),
-            t(
-                "To take part, please enter your unit's invitation code. Who has none asks the "
-                "head of the cluster for it."
-            ),
+    layout = Layout(
+        t("Welcome"),
+        body=t(
+            "Here the units of an emulation cluster assess their year, are reminded of what is "
+            "due, and vote."
         ),
-        route="home.show",
+        question=t(
+            "To take part, please enter your unit's invitation code. Who has none asks the "
+            "head of the cluster for it."
+        ),
+        placeholder=t("Invitation code"),
     )
+    return compose(layout, route="home.show")
 
 
 def confirm_joining(state: InvitationState, t: Translator) -> Screen:
     """Say whom an invitation is for, and ask to confirm before it is used."""
+    title = (
+        t("The code is for the representative of this unit")
+        if state.unit_name and is_placeholder_name(state.person_name)
+        else t("The code is for %(who)s", who=address_as_comrade(state.person_name, t))
+    )
     role = role_name(state.role, t)
-    text = join_paragraphs(
-        bold(t("Please confirm")),
-        join_lines(
-            t("The code is for %(who)s", who=address_as_comrade(state.person_name, t)),
-            Markup("{} · {}").format(role, state.unit_name) if state.unit_name else role,
-            Markup("{}").format(state.cluster_name),
-        ),
-        t("Is this right?"),
+    layout = Layout(
+        title,
+        context=state.cluster_name,
+        body=Markup("{} · {}").format(role, state.unit_name) if state.unit_name else role,
+        question=t("Is this right?"),
     )
     yes = button(t("Yes, this is right"), "join.accept", state.invitation_id, style="primary")
-    return Screen(
-        text,
-        ((yes,), (button(t("No, this is a mistake"), "join.decline"),)),
-        route="home.show",
-        kept={"invitation": state.invitation_id},
-    )
+    rows = ((yes,), _make_decline_row(t))
+    return compose(layout, rows, route="home.show", kept={"invitation": state.invitation_id})
+
+
+def _make_decline_row(t: Translator) -> tuple[Button]:
+    return (button(t("No, this is a mistake"), "join.decline", role="link"),)
 
 
 def confirm_login(offer: Offer, t: Translator) -> Screen:
     """Say who made a login code, and ask to confirm before it is used."""
-    text = join_paragraphs(
-        bold(t("Please confirm")),
+    body = join_paragraphs(
         t(
             "This code was made by %(who)s. If that is you, you can go on here as well: the same "
             "seat, the same work, one vote.",
@@ -82,23 +97,19 @@ def confirm_login(offer: Offer, t: Translator) -> Screen:
             "any longer.",
             who=address_as_comrade(offer.former, t),
         ),
-        t("Are you %(name)s?", name=offer.name),
     )
-    yes = button(t("Yes, that is me"), "join.way", style="primary")
-    return Screen(
-        text,
-        ((yes,), (button(t("No, this is a mistake"), "join.decline"),)),
-        route="home.show",
-        kept={"way": offer.code_hash},
-    )
+    layout = Layout(t("Are you %(name)s?", name=offer.name), body=body)
+    rows = ((button(t("Yes, that is me"), "join.way", style="primary"),), _make_decline_row(t))
+    return compose(layout, rows, route="home.show", kept={"way": offer.code_hash})
 
 
 def render_declined_invitation(t: Translator) -> Screen:
     """Ask to return a code that was meant for somebody else."""
-    return Screen(
-        t("Nothing has been confirmed. Please return the code to the head of the cluster."),
-        route="home.show",
+    layout = Layout(
+        t("Nothing has been confirmed"),
+        body=t("Please return the code to the head of the cluster."),
     )
+    return compose(layout, route="home.show")
 
 
 def list_guides(seat: Seat | None, t: Translator) -> list[tuple[Markup, str]]:
@@ -126,39 +137,39 @@ def render_help(
     seat: Seat | None, t: Translator, *, by_page: bool = False, page: str = ""
 ) -> Screen:
     """Explain how to use the bot, for this person's role and for a chat or the page."""
-    points = [
-        t("1. Press a button, or ask in your own words: “when is the deadline”, “our points”.")
-        if seat is not None
-        else t("1. Press a button, or type the answer when a question is asked."),
+    tips = join_paragraphs(
+        t("Numbers may be written with a comma or a point: 92,5 or 92.5."),
         t(
-            "2. Every answer is saved at once. It is safe to stop and to go on later, on any "
-            "device."
-        ),
-        t("3. Numbers may be written with a comma or a point: 92,5 or 92.5."),
-        t(
-            "4. In the list of a section several answers may be typed at once, a line for each: "
+            "In the list of a section several answers may be typed at once, a line for each: "
             "the item's number, an equals sign, the result."
         ),
-        t("5. “Home page” in the menu ☰ always leads home.")
-        if by_page
-        else t("5. /start always shows the present screen again."),
-    ]
-    if seat is not None and Office.HEAD in seat.offices:
-        points.append(
+        seat is not None
+        and Office.HEAD in seat.offices
+        and t(
+            "The head of the cluster opens periods, follows the board, reminds and "
+            "invites with the buttons of the home card."
+        ),
+    )
+    layout = Layout(
+        t("Help"),
+        body=join_paragraphs(
+            t("Press a button, or ask in your own words: “when is the deadline”, “our points”.")
+            if seat is not None
+            else t("Press a button, or type the answer when a question is asked."),
             t(
-                "6. The head of the cluster opens periods, follows the board, reminds and "
-                "invites with the buttons of the home card."
-            )
-        )
+                "Every answer is saved at once. It is safe to stop and to go on later, on any "
+                "device."
+            ),
+            t("“Home page” in the menu ☰ always leads home.")
+            if by_page
+            else t("/start always shows the present screen again."),
+        ),
+        details=Details(t("More tips"), tips),
+        footnote="" if by_page else link_guides(seat, page, t),
+    )
     guides = list_guides(seat, t) if by_page else []
-    rows = (
-        *((Button(to_plain_text(name), url=path, role="tool"),) for name, path in guides),
-        (home_button(t),),
-    )
-    links = "" if by_page else link_guides(seat, page, t)
-    return Screen(
-        join_paragraphs(bold(t("Help")), join_lines(*points), links), rows, route="help.show"
-    )
+    rows = tuple((Button(to_plain_text(name), url=path, role="menu"),) for name, path in guides)
+    return compose(layout, (*rows, make_home_row(t)), route="help.show")
 
 
 def say_joined(t: Translator, *, silent: bool) -> Markup:

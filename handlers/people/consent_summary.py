@@ -133,12 +133,12 @@ def name_approvers(session: Session, request: ConsentRequest, today: date, t: Tr
         if person.person_id in approvers
     ]
     people.sort(key=lambda person: person.unit_id not in request.awaited)
+    names = [
+        f"{person.name} ({_name_unit(session, person.unit_id or 0, today)})"
+        for person in people[:_MAX_APPROVERS_NAMED]
+    ]
     return join_lines(
-        people and t("These people can confirm it:"),
-        *(
-            f"• {person.name} ({_name_unit(session, person.unit_id or 0, today)})"
-            for person in people[:_MAX_APPROVERS_NAMED]
-        ),
+        people and t("These people can confirm it: %(names)s.", names="; ".join(names)),
         t(
             "If nobody of the unit or of the deputy's unit can, ask whoever runs the server to "
             "confirm request No. %(number)s.",

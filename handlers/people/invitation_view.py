@@ -7,7 +7,7 @@ from markupsafe import Markup
 
 from handlers.i18n import Translator
 from handlers.screen import join_lines, join_paragraphs
-from handlers.words import address_as_comrade, role_name, small
+from handlers.words import address_as_comrade, role_name
 from models.people.queries.members import Speaker
 from models.people.rules.invitation import last_day
 from models.shared.text import is_placeholder_name
@@ -59,7 +59,7 @@ def format_invitation(
         )
         if len(links) > 1
         else "",
-        small(
+        (
             t(
                 "Valid once, until the end of %(day)s. Please pass this message on to that person "
                 "only.",

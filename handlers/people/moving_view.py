@@ -2,63 +2,63 @@
 
 from collections.abc import Sequence
 
-from markupsafe import Markup
-
 from handlers.i18n import Translator
-from handlers.paging import select_page
-from handlers.people.people_view import make_topic
+from handlers.layout import Entry, Layout
+from handlers.paging import page_menu
+from handlers.people.people_view import make_person_row, make_topic
 from handlers.route import pack
-from handlers.screen import Button, Screen, button, join_lines, join_paragraphs, split_into_rows
-from handlers.words import address_as_comrade, bold, home_button, role_name, small
+from handlers.screen import (
+    Screen,
+    button,
+    compose,
+    join_paragraphs,
+)
+from handlers.words import (
+    address_as_comrade,
+    home_button,
+    role_name,
+)
 from models.people.queries.members import MemberUnit, Speaker
-
-PER_PAGE = 16
-
-
-def _make_back_row(speaker: Speaker, t: Translator) -> tuple[Button, ...]:
-    return (button(t("◀️ Leave it as it is"), "people.person", speaker.mandate_id),)
 
 
 def ask_if_same_person(each: Speaker, name: str, t: Translator) -> Screen:
     """Ask whether a typed name corrects this person's or names a successor."""
-    text = join_paragraphs(
-        join_lines(bold(Markup("{} → {}").format(each.name, name))),
+    layout = Layout(
         t("Is this the same person?"),
-        small(
-            t(
-                "A corrected name shows in all lists and papers. If somebody else takes over, "
-                "%(who)s sees and does nothing for the unit any more.",
-                who=address_as_comrade(each.name, t),
-            )
+        entries=_compare(each.name, name, t),
+        footnote=t(
+            "A corrected name shows in all lists and papers. If somebody else takes over, "
+            "%(who)s sees and does nothing for the unit any more.",
+            who=address_as_comrade(each.name, t),
         ),
     )
     rows = (
-        (button(t("✏️ Yes, correct the name"), "moving.name", each.mandate_id, style="primary"),),
-        (button(t("👤 No, somebody else takes over"), "moving.replace", each.mandate_id),),
-        _make_back_row(each, t),
+        (button(t("Yes, correct the name"), "moving.name", each.mandate_id, style="primary"),),
+        (button(t("No, somebody else takes over"), "moving.replace", each.mandate_id),),
+        make_person_row(each, t),
     )
-    return Screen(text, rows, route=pack("moving.typed", each.mandate_id), kept={"name": name})
+    return compose(layout, rows, route=pack("moving.typed", each.mandate_id), kept={"name": name})
+
+
+def _compare(before: str, after: str, t: Translator) -> tuple[Entry, Entry]:
+    return Entry(t("Until now"), note=before), Entry(t("From now on"), note=after)
 
 
 def ask_successor(each: Speaker, t: Translator) -> Screen:
     """Ask for the name of the person who takes over the seat."""
-    text = join_paragraphs(
-        bold(t("Please type the full name of the person who takes over.")),
-        t("So far it is: %(name)s", name=each.name),
+    layout = Layout(
+        t("Somebody else"),
+        context=t("So far it is: %(name)s", name=each.name),
+        question=t("Please type the full name of the person who takes over."),
+        placeholder=t("Name"),
     )
     route = pack("moving.other", each.mandate_id)
-    return Screen(
-        text,
-        (_make_back_row(each, t),),
-        route=route,
-        asks=route,
-    )
+    return compose(layout, (make_person_row(each, t),), route=route, asks=route)
 
 
 def confirm_seat_handover(each: Speaker, place: str, name: str, t: Translator) -> Screen:
     """Ask before giving the seat to somebody else."""
-    text = join_paragraphs(
-        bold(Markup("{} → {}").format(each.name, name)),
+    body = join_paragraphs(
         t(
             "%(who)s becomes %(role)s of %(place)s and gets a code to pass on.",
             who=address_as_comrade(name, t),
@@ -70,11 +70,12 @@ def confirm_seat_handover(each: Speaker, place: str, name: str, t: Translator) -
             who=address_as_comrade(each.name, t),
         ),
     )
+    layout = Layout(t("Replace %(former)s by %(name)s?", former=each.name, name=name), body=body)
     rows = (
-        (button(t("👤 Take over"), "moving.replace", each.mandate_id, style="primary"),),
-        _make_back_row(each, t),
+        (button(t("Replace the person"), "moving.replace", each.mandate_id, style="primary"),),
+        make_person_row(each, t),
     )
-    return Screen(text, rows, route=pack("moving.typed", each.mandate_id), kept={"name": name})
+    return compose(layout, rows, route=pack("moving.typed", each.mandate_id), kept={"name": name})
 
 
 def ask_new_unit(
@@ -82,41 +83,42 @@ def ask_new_unit(
 ) -> Screen:
     """Ask to which unit the person moves."""
     others = [unit for unit in found if unit.unit_id != each.unit_id]
-    current = select_page(others, page, PER_PAGE, "moving.units", each.mandate_id)
-    buttons = [
-        button(unit.short_name, "moving.to", each.mandate_id, unit.unit_id) for unit in current.rows
-    ]
-    text = join_paragraphs(
-        bold(each.name), t("For which unit does this person speak from today on?")
+    current = page_menu(others, page, "moving.units", each.mandate_id)
+    layout = Layout(
+        t("For which unit does this person speak from today on?"),
+        context=each.name,
+        entries=tuple(
+            Entry(unit.short_name, to=pack("moving.to", each.mandate_id, unit.unit_id))
+            for unit in current.rows
+        ),
     )
-    return Screen(
-        text,
-        (*split_into_rows(buttons, 2), *current.turning, _make_back_row(each, t)),
-        route=current.route,
-        topic=make_topic(cluster_id),
-    )
+    rows = (*current.turning, make_person_row(each, t))
+    return compose(layout, rows, route=current.route, topic=make_topic(cluster_id))
 
 
 def confirm_move(each: Speaker, before: str, unit: MemberUnit, t: Translator) -> Screen:
     """Ask before moving the person to another unit."""
-    text = join_paragraphs(
-        bold(Markup("{}: {} → {}").format(each.name, before, unit.name)),
-        t(
+    layout = Layout(
+        t("Move %(who)s to another unit?", who=address_as_comrade(each.name, t)),
+        body=t(
             "From today on this person sees and does everything for %(new)s, and nothing for "
             "%(old)s any more. What was done stays.",
             new=unit.name,
             old=before,
         ),
-        t("No new code is needed.")
+        footnote=t("No new code is needed.")
         if each.joined
         else t("Codes that are out end; please make a new one afterwards."),
     )
     args = (each.mandate_id, unit.unit_id)
-    rows = ((button(t("🔁 Move"), "moving.move", *args, style="primary"),), _make_back_row(each, t))
-    return Screen(text, rows, route=pack("moving.to", *args))
+    rows = (
+        (button(t("🔁 Move"), "moving.move", *args, style="primary"),),
+        make_person_row(each, t),
+    )
+    return compose(layout, rows, route=pack("moving.to", *args))
 
 
 def render_move_letter(place: str, t: Translator) -> Screen:
     """Render the letter to a person who now represents another unit."""
-    text = t("From today on you represent %(place)s in the cluster.", place=place)
-    return Screen(text, ((home_button(t),),))
+    title = t("From today on you represent %(place)s in the cluster.", place=place)
+    return compose(Layout(title), ((home_button(t),),))

@@ -1,12 +1,14 @@
 """Screens in which the head sees and invites the units' representatives."""
 
-from collections.abc import Sequence
+from collections import defaultdict
+from collections.abc import Collection, Sequence
 from dataclasses import replace
 from datetime import datetime
 
 from markupsafe import Markup
 
 from handlers.i18n import LOCALES, Translator, translator
+from handlers.layout import Entry, Figure, Layout, Progress, Status, warn
 from handlers.paging import select_page
 from handlers.route import pack
 from handlers.screen import (
@@ -15,18 +17,23 @@ from handlers.screen import (
     Screen,
     Table,
     button,
+    compose,
     join_lines,
-    join_paragraphs,
     split_into_rows,
     to_plain_text,
 )
-from handlers.words import address_as_comrade, bold, home_button, office_name, role_name, small
+from handlers.words import (
+    address_as_comrade,
+    make_home_row,
+    office_name,
+    role_name,
+)
 from models.people.queries.members import MemberUnit, Speaker
 from models.people.queries.ways import Unrepresented
 from models.people.rules.invitation import last_day
 from models.people.tables import NAME_AT_MOST, ClusterKind, Role
 
-PER_PAGE = 16
+PER_PAGE = 12
 MAY_BE_NAMED = (Role.LEADER, Role.OFFICER, Role.SUBSTITUTE)
 
 
@@ -52,86 +59,59 @@ def render_units(
     """
     current = select_page(found, page, PER_PAGE, "people.show", cluster_id)
     uninvited = sum(not entry.invited for entry in alone)
-    joined = {
-        unit.unit_id: [speaker.joined for speaker in people if speaker.unit_id == unit.unit_id]
-        for unit in current.rows
-    }
-    unit_lines = join_lines(
-        *(
-            t(
-                "%(mark)s %(unit)s: %(joined)s/%(all)s have joined",
-                mark="✅" if any(joined[unit.unit_id]) else "⬜",
-                unit=unit.name,
-                joined=sum(joined[unit.unit_id]),
-                all=len(joined[unit.unit_id]),
+    invited = {entry.unit.unit_id for entry in alone if entry.invited}
+    represented = len(found) - len(alone)
+    layout = Layout(
+        t("Units and people"),
+        figure=Figure(str(represented), t("/%(all)s units have joined", all=len(found))),
+        progress=Progress(represented, len(found)),
+        entries=tuple(
+            Entry(
+                unit.short_name,
+                status=_describe_joining(unit, people, t, has_code=unit.unit_id in invited),
+                to=pack("people.unit", cluster_id, unit.unit_id),
             )
             for unit in current.rows
-        )
-    )
-    text = join_paragraphs(
-        bold(t("👥 Units and people")),
-        unit_lines,
-        len(alone) > uninvited
-        and t.n(
-            "⏳ %(count)s unit has a code that nobody has used yet.",
-            "⏳ %(count)s units have codes that nobody has used yet.",
-            len(alone) - uninvited,
         ),
-        small(t("Press a unit to see its people and to invite them.")),
     )
-    buttons = [
-        button(
-            f"{'✅' if any(joined[unit.unit_id]) else '⬜'} {unit.short_name}",
-            "people.unit",
-            cluster_id,
-            unit.unit_id,
-        )
-        for unit in current.rows
-    ]
-    return Screen(
-        text,
-        (
-            *(((_make_invite_all_row(cluster_id, uninvited, t)),) if uninvited else ()),
-            *split_into_rows(buttons, 2),
-            *current.turning,
-            (button(t("✏️ Add, rename, merge units"), "units.show", cluster_id),),
-            (_make_approval_button(cluster_id, t, on=approve),),
-            (
-                button(t("🏛 Bodies from outside"), "outside.show", cluster_id),
-                home_button(t),
-            ),
-        ),
-        route=current.route,
-        topic=make_topic(cluster_id),
-        listed=unit_lines,
+    rows = (
+        *((_make_invite_all_row(cluster_id, uninvited, t),) if uninvited else ()),
+        *current.turning,
+        (button(t("Add, rename, merge units"), "units.show", cluster_id, role="menu"),),
+        (_make_approval_button(cluster_id, t, on=approve),),
+        (button(t("Bodies from outside"), "outside.show", cluster_id, role="menu"),),
+        make_home_row(t),
     )
+    return compose(layout, rows, route=current.route, topic=make_topic(cluster_id))
+
+
+def _describe_joining(
+    unit: MemberUnit, people: Sequence[Speaker], t: Translator, *, has_code: bool
+) -> Status:
+    joined = [speaker.joined for speaker in people if speaker.unit_id == unit.unit_id]
+    if any(joined):
+        return Status(t("%(joined)s/%(all)s people", joined=sum(joined), all=len(joined)), "good")
+    return Status(t("Has a code"), "waiting") if has_code else Status(t("Not invited"))
 
 
 def make_units_table(
     cluster_id: int, found: tuple[MemberUnit, ...], people: tuple[Speaker, ...], t: Translator
 ) -> Table:
     """Make the page's table of all units and their people."""
-    people_by_unit = {
-        member.unit_id: [speaker for speaker in people if speaker.unit_id == member.unit_id]
-        for member in found
-    }
+    names: dict[tuple[int | None, bool], list[str]] = defaultdict(list)
+    for speaker in people:
+        names[speaker.unit_id, speaker.joined].append(speaker.name)
+    columns = t("Unit"), t("People who have joined"), t("People who have not joined")
     return Table(
-        (to_plain_text(t("Unit")), to_plain_text(t("Represented by"))),
+        tuple(map(to_plain_text, columns)),
         tuple(
             Row(
-                (
-                    member.name,
-                    "; ".join(map(_format_marked_name, people_by_unit[member.unit_id])),
-                ),
-                pack("people.unit", cluster_id, member.unit_id),
+                (unit.name, *(", ".join(names[unit.unit_id, joined]) for joined in (True, False))),
+                pack("people.unit", cluster_id, unit.unit_id),
             )
-            for member in found
+            for unit in found
         ),
     )
-
-
-def _format_marked_name(speaker: Speaker) -> str:
-    return f"{'✅' if speaker.joined else '⬜'} {speaker.name}"
 
 
 def _make_approval_button(cluster_id: int, t: Translator, *, on: bool) -> Button:
@@ -140,7 +120,8 @@ def _make_approval_button(cluster_id: int, t: Translator, *, on: bool) -> Button
         if on
         else t("⬜ Leaders approve sheets before submitting")
     )
-    return button(label, "approval.choose", cluster_id, int(not on))
+    badge = Status(t("Switched on"), "good") if on else Status(t("Switched off"))
+    return button(label, "approval.choose", cluster_id, int(not on), role="menu", badge=badge)
 
 
 def _make_invite_all_row(cluster_id: int, count: int, t: Translator) -> tuple[Button, ...]:
@@ -155,35 +136,38 @@ def _make_invite_all_row(cluster_id: int, count: int, t: Translator) -> tuple[Bu
 def confirm_invite_all(cluster_id: int, found: Sequence[Unrepresented], t: Translator) -> Screen:
     """Ask before inviting all units at once: list who gets a code and who has one already."""
     uninvited = [entry for entry in found if not entry.invited]
-    waiting = [entry for entry in found if entry.invited]
-    text = join_paragraphs(
-        bold(t("🎟 Invite the units without a representative")),
-        uninvited
-        and join_lines(
-            t("Each gets a message with its own code, which you pass on:"),
-            *(_format_invitee(entry, t) for entry in uninvited),
+    waiting = [entry.unit.short_name for entry in found if entry.invited]
+    layout = Layout(
+        t("Invite the units without a representative"),
+        body=join_lines(
+            uninvited and t("Each gets a message with its own code, which you pass on:"),
+            not found and t("Every unit has a representative."),
         ),
-        waiting
-        and join_lines(
-            t("These have a code already, which stays good; it can be made anew at the unit:"),
-            *(Markup("• {}").format(entry.unit.short_name) for entry in waiting),
-        ),
-        not found and t("Every unit has a representative."),
+        entries=tuple(_make_invitee_entry(entry, t) for entry in uninvited),
+        footnote=t(
+            "These have a code already, which stays good: %(units)s.", units=t.joined(waiting)
+        )
+        if waiting
+        else "",
     )
-    back = (button(t("◀️ All units"), "people.show", cluster_id),)
     label = t.n("🎟 Make %(count)s code", "🎟 Make %(count)s codes", len(uninvited))
     make = button(label, "people.all", cluster_id, len(uninvited), style="primary")
-    return Screen(
-        text,
-        (*(((make,),) if uninvited else ()), back),
+    return compose(
+        layout,
+        (*(((make,),) if uninvited else ()), make_units_row(cluster_id, t)),
         route=pack("people.inviting", cluster_id),
         topic=make_topic(cluster_id),
     )
 
 
-def _format_invitee(entry: Unrepresented, t: Translator) -> Markup:
+def _make_invitee_entry(entry: Unrepresented, t: Translator) -> Entry:
     who = address_as_comrade(entry.speaker.name, t) if entry.speaker else t("its representative")
-    return Markup("• {}: {}").format(entry.unit.short_name, who)
+    return Entry(entry.unit.short_name, note=who)
+
+
+def make_units_row(cluster_id: int, t: Translator) -> tuple[Button]:
+    """Return the row that leads back to the list of units."""
+    return (button(t("◀️ All units"), "people.show", cluster_id, role="back"),)
 
 
 def add_invitations(screen: Screen, messages: Sequence[Markup], t: Translator) -> Screen:
@@ -206,121 +190,126 @@ def render_unit(
     here: MemberUnit,
     people: tuple[Speaker, ...],
     t: Translator,
+    declined: Collection[int] = (),
 ) -> Screen:
-    """Render a unit's people, with the buttons that add one."""
-    offices = [office_name(office, kind, t) for office in sorted(here.offices)]
-    text = join_paragraphs(
-        join_lines(bold(here.name), offices and small(Markup(" · ").join(offices))),
-        join_lines(*(_format_speaker(speaker, t) for speaker in people))
-        if people
-        else t("This unit has no representative yet."),
+    """List a unit's people, and offer to add one. `declined`: seats whose joining was refused."""
+    entries = tuple(
+        Entry(
+            speaker.name,
+            status=Status(t("Joining was declined"), "bad")
+            if speaker.mandate_id in declined
+            else _describe_reach(speaker, t),
+            note=_describe_role(speaker, t),
+            to=pack("people.person", speaker.mandate_id),
+        )
+        for speaker in people
     )
-    rows = [(button(speaker.name, "people.person", speaker.mandate_id),) for speaker in people]
-    add_buttons = tuple(
+    layout = Layout(
+        here.name,
+        context=Markup(" · ").join(office_name(office, kind, t) for office in sorted(here.offices)),
+        body="" if people else t("This unit has no representative yet."),
+        entries=entries,
+        section=t("Units and people"),
+    )
+    additions = [
         button(
-            t("➕ %(role)s", role=role_name(role, t)),
+            t("Add: %(role)s", role=role_name(role, t)),
             "people.add",
             cluster_id,
             here.unit_id,
             role.value,
+            role="menu",
         )
         for role in MAY_BE_NAMED
-    )
-    back = (button(t("◀️ All units"), "people.show", cluster_id),)
-    return Screen(
-        text,
-        (*rows, *((add_button,) for add_button in add_buttons), back),
+    ]
+    return compose(
+        layout,
+        (*split_into_rows(additions, 1), make_units_row(cluster_id, t)),
         route=pack("people.unit", cluster_id, here.unit_id),
         topic=make_topic(cluster_id),
     )
 
 
-def _format_speaker(speaker: Speaker, t: Translator) -> Markup:
-    mark = (
-        "🟢"
-        if speaker.has_bell
-        else "🟡"
-        if speaker.reachable
-        else "🔴"
-        if speaker.joined
-        else "⚪"
-    )
-    state = (
-        t("has joined")
-        if speaker.has_bell
-        else t("has joined by the page; nothing sounds there")
-        if speaker.reachable
-        else t("has blocked the bot")
-        if speaker.joined
-        else t("has not joined")
-    )
-    return t(
-        "%(mark)s %(name)s – %(role)s, %(state)s",
-        mark=mark,
-        name=speaker.name,
-        role=role_name(speaker.role, t),
-        state=state,
-    )
+def _describe_reach(speaker: Speaker, t: Translator) -> Status:
+    if speaker.has_bell or speaker.reachable:
+        return Status(t("has joined"), "good")
+    if speaker.joined:
+        return Status(t("has blocked the bot"), "bad")
+    return Status(t("has not joined"), "waiting")
+
+
+def _describe_role(speaker: Speaker, t: Translator) -> Markup:
+    role = role_name(speaker.role, t)
+    if speaker.reachable and not speaker.has_bell:
+        return t("%(role)s; uses the page, where nothing sounds", role=role)
+    return role
 
 
 def render_person(
-    cluster_id: int, each: Speaker, t: Translator, *, until: datetime | None = None
+    cluster_id: int,
+    each: Speaker,
+    t: Translator,
+    *,
+    until: datetime | None = None,
+    needs_consent: bool = False,
 ) -> Screen:
     """Render one person, with the buttons that invite, rename, move or remove them.
 
-    `until`: when the last of their unused codes expires.
+    `until`: when the last of their unused codes expires. `needs_consent`: whoever uses a code
+    must be confirmed first.
     """
-    text = join_paragraphs(
-        bold(each.name),
-        _format_speaker(each, t),
-        until
-        and t(
-            "🎟 A code is out that nobody has used yet, good until the end of %(day)s.",
-            day=t.date(last_day(until)),
+    layout = Layout(
+        each.name,
+        context=_describe_role(each, t),
+        status=_describe_reach(each, t),
+        body=join_lines(
+            until
+            and t(
+                "A code is out that nobody has used yet, good until the end of %(day)s.",
+                day=t.date(last_day(until)),
+            ),
+            needs_consent
+            and t(
+                "Once the code is used, somebody of the unit or of the deputy's unit confirms the "
+                "person. Until then the unit's representatives stay as they are."
+            ),
         ),
-        each.joined and small(t("A new code passes this seat on to whoever uses it.")),
+        footnote=t("A new code passes this seat on to whoever uses it.") if each.joined else "",
+        section=t("Units and people"),
     )
-    label = (
-        t("🎟 Make another code")
-        if until
-        else t("🎟 Invite again")
-        if each.joined
-        else t("🎟 Make an invitation code")
-    )
+    label = t("Invite again") if each.joined else t("Make an invitation code")
     style = "" if each.joined or until else "primary"
-    rows: list[tuple[Button, ...]] = [
-        (button(label, "people.invite", each.mandate_id, style=style),)
-    ]
-    if until:
-        rows.append((button(t("End the codes that are out"), "people.revoke", each.mandate_id),))
-    rows.append(
-        (
-            button(t("✏️ Correct the name"), "people.rename", each.mandate_id),
-            button(t("Ends representing the unit"), "people.ending", each.mandate_id),
-        )
+    invite = button(
+        t("Make another code") if until else label, "people.invite", each.mandate_id, style=style
     )
+    changes = [
+        *([(t("End the codes that are out"), "people.revoke")] if until else []),
+        (t("Correct the name"), "people.rename"),
+    ]
+    back = make_units_row(cluster_id, t)
     if each.role == Role.APPRAISER:
-        rows.append((button(t("👤 Somebody else"), "moving.other", each.mandate_id),))
-        rows.append((button(t("🏛 Bodies from outside"), "outside.show", cluster_id),))
+        changes.append((t("Somebody else"), "moving.other"))
+        back = (button(t("Bodies from outside"), "outside.show", cluster_id, role="back"),)
     elif each.unit_id is not None:
-        rows.append(
-            (
-                button(t("👤 Somebody else"), "moving.other", each.mandate_id),
-                button(t("🔁 Another unit"), "moving.units", each.mandate_id),
-            )
-        )
-        rows.append((button(t("◀️ Back to the unit"), "people.unit", cluster_id, each.unit_id),))
-    return Screen(
-        text,
-        tuple(rows),
+        changes += [(t("Somebody else"), "moving.other"), (t("Another unit"), "moving.units")]
+        back = _make_unit_row(cluster_id, each.unit_id, t)
+    changes.append((t("Ends representing the unit"), "people.ending"))
+    menu = [button(words, route, each.mandate_id, role="menu") for words, route in changes]
+    return compose(
+        layout,
+        ((invite,), *split_into_rows(menu, 2), back),
         route=pack("people.person", each.mandate_id),
         topic=make_topic(cluster_id),
     )
 
 
+def _make_unit_row(cluster_id: int, unit_id: int, t: Translator) -> tuple[Button]:
+    return (button(t("◀️ Back to the unit"), "people.unit", cluster_id, unit_id, role="back"),)
+
+
 def confirm_seat_end(each: Speaker, t: Translator, *, waits: bool = False) -> Screen:
     """Ask before ending a seat. `waits`: it ends only once somebody else has consented."""
-    text = (
+    body = (
         t(
             "The seat of %(who)s ends only when somebody of the unit or of the deputy's unit "
             "confirms; then they lose access. What was done stays. Send the request?",
@@ -335,10 +324,11 @@ def confirm_seat_end(each: Speaker, t: Translator, *, waits: bool = False) -> Sc
     )
     label = t("End once confirmed") if waits else t("End")
     rows = (
-        (button(t("◀️ No"), "people.person", each.mandate_id, style="primary"),),
+        (button(t("◀️ No"), "people.person", each.mandate_id),),
         (button(label, "people.end", each.mandate_id, style="danger"),),
     )
-    return Screen(text, rows, route=pack("people.ending", each.mandate_id))
+    layout = Layout(t("Ends representing the unit"), body=body)
+    return compose(layout, rows, route=pack("people.ending", each.mandate_id))
 
 
 def make_placeholder_name(unit: str, t: Translator) -> str:
@@ -353,38 +343,46 @@ def is_placeholder_for_unit(name: str, unit: str) -> bool:
 
 def ask_corrected_name(each: Speaker, t: Translator) -> Screen:
     """Ask for the correct name of a person who has one already."""
-    back = (button(t("◀️ Leave it as it is"), "people.person", each.mandate_id),)
-    text = join_paragraphs(bold(each.name), bold(t("Please type the person's full name.")))
-    return Screen(
-        text,
-        (back,),
+    layout = Layout(
+        each.name, question=t("Please type the person's full name."), placeholder=t("Name")
+    )
+    return compose(
+        layout,
+        (make_person_row(each, t),),
         route=pack("people.rename", each.mandate_id),
         asks=pack("people.renamed", each.mandate_id),
     )
+
+
+def make_person_row(speaker: Speaker, t: Translator) -> tuple[Button]:
+    """Return the row that leads back to a person without changing anything."""
+    return (button(t("◀️ Leave it as it is"), "people.person", speaker.mandate_id, role="back"),)
 
 
 def ask_name(
     cluster_id: int, here: MemberUnit, role: Role, t: Translator, *, leader: Speaker | None = None
 ) -> Screen:
     """Ask for a new representative's name. `leader`: whom the head may mean to replace."""
-    text = join_paragraphs(
-        join_lines(bold(here.name), role_name(role, t)),
-        leader
-        and t(
-            "⚠️ The unit has a leader already: %(who)s. For a successor press “Somebody else”. "
-            "A name typed here adds one more leader.",
-            who=address_as_comrade(leader.name, t),
-        ),
-        bold(t("Please type the person's full name.")),
+    warnings = []
+    if leader:
+        warning = warn(
+            t("The unit has a leader already: %(who)s.", who=address_as_comrade(leader.name, t)),
+            t("Somebody else"),
+            pack("moving.other", leader.mandate_id),
+            note=t("A name typed here adds one more leader."),
+        )
+        warnings.append(replace(warning, short=warning.action))
+    layout = Layout(
+        t("Add: %(role)s", role=role_name(role, t)),
+        context=here.name,
+        entries=tuple(warnings),
+        question=t("Please type the person's full name."),
+        placeholder=t("Name"),
     )
-    back = (button(t("◀️ Back to the unit"), "people.unit", cluster_id, here.unit_id),)
     args = (cluster_id, here.unit_id, role.value)
-    successor_rows = (
-        [(button(t("👤 Somebody else"), "moving.other", leader.mandate_id),)] if leader else []
-    )
-    return Screen(
-        text,
-        (*successor_rows, back),
+    return compose(
+        layout,
+        (_make_unit_row(cluster_id, here.unit_id, t),),
         route=pack("people.add", *args),
         asks=pack("people.named", *args),
     )
@@ -403,8 +401,12 @@ def add_invitation(screen: Screen, message: Markup, t: Translator) -> Screen:
 
 def render_joined_letter(name: str, place: str, cluster_id: int, t: Translator) -> Screen:
     """Render the letter that tells the inviter who has joined."""
-    text = t("%(who)s (%(place)s) has joined.", who=address_as_comrade(name, t), place=place)
-    return Screen(text, ((button(t("👥 Units and people"), "people.show", cluster_id),),))
+    title = t("%(who)s (%(place)s) has joined.", who=address_as_comrade(name, t), place=place)
+    return _compose_letter(Layout(title), cluster_id, t)
+
+
+def _compose_letter(layout: Layout, cluster_id: int, t: Translator) -> Screen:
+    return compose(layout, ((button(t("Units and people"), "people.show", cluster_id),),))
 
 
 MAX_NAMED = 30
@@ -421,26 +423,34 @@ def render_missing_letter(
 ) -> Screen:
     """Render the letter that tells the head whom the bot's new account cannot reach yet."""
     unnamed_count = len(found) - MAX_NAMED
-    text = join_paragraphs(
-        t("⚠️ The bot has a new account in Telegram. No messages reach these people yet:"),
-        join_lines(
-            *(Markup("• {} ({})").format(name, unit) for name, unit in found[:MAX_NAMED]),
+    layout = Layout(
+        t("The bot has a new account in Telegram"),
+        body=join_lines(
+            t("No messages reach the people below yet."),
+            t("Please ask them to open this link and press Start. Nothing of theirs is lost."),
+            Markup("https://t.me/{}").format(bot_name),
+        ),
+        entries=tuple(Entry(name, note=unit) for name, unit in found[:MAX_NAMED]),
+        footnote=join_lines(
             unnamed_count > 0
             and t.n("and %(count)s more person", "and %(count)s more people", unnamed_count),
+            has_group and t("The cluster's group needs the new bot, too: please add it there."),
         ),
-        t("Please ask them to open this link and press Start. Nothing of theirs is lost."),
-        Markup("https://t.me/{}").format(bot_name),
-        has_group and t("The cluster's group needs the new bot, too: please add it there."),
     )
-    return Screen(text, ((button(t("👥 Units and people"), "people.show", cluster_id),),))
+    return _compose_letter(layout, cluster_id, t)
 
 
 def render_unreachable_letter(name: str, place: str, cluster_id: int, t: Translator) -> Screen:
     """Render the letter that tells the head of a person whom messages do not reach."""
-    text = t(
-        "⚠️ Messages do not reach %(who)s (%(place)s): the bot has been blocked or the account "
-        "is closed. Please contact this person by another way.",
-        who=address_as_comrade(name, t),
-        place=place,
+    layout = Layout(
+        t(
+            "Messages do not reach %(who)s (%(place)s)",
+            who=address_as_comrade(name, t),
+            place=place,
+        ),
+        body=t(
+            "The bot has been blocked or the account is closed. Please contact this person by "
+            "another way."
+        ),
     )
-    return Screen(text, ((button(t("👥 Units and people"), "people.show", cluster_id),),))
+    return _compose_letter(layout, cluster_id, t)

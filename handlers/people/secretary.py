@@ -7,9 +7,9 @@ from handlers.layout import Entry, Layout, Status
 from handlers.people.people import invite_person, show_person
 from handlers.people.people_view import make_topic
 from handlers.route import pack
-from handlers.screen import Screen, button, compose
+from handlers.screen import Screen, compose
 from handlers.turn import Turn
-from handlers.words import home_button
+from handlers.words import make_home_row
 from models.people import access
 from models.people.access import Right
 from models.people.actions.mandates import add_speaker
@@ -34,21 +34,25 @@ def ask_secretary(turn: Turn, cluster_id: int) -> Screen:
     """Ask for the secretary's name, and list who does this work already."""
     t = turn.t
     unit_id, officers = _load_officers(turn, cluster_id)
-    buttons = [button(officer.name, "people.person", officer.mandate_id) for officer in officers]
     states = {True: Status(t("has joined"), "good"), False: Status(t("has not joined"), "waiting")}
     layout = Layout(
         t("Add a secretary"),
         body=t("The secretary is an officer of your unit and can do all that you do here."),
         entries=tuple(
-            Entry(officer.name, status=states[officer.joined], to=link.to)
-            for officer, link in zip(officers, buttons, strict=True)
+            Entry(
+                officer.name,
+                status=states[officer.joined],
+                to=pack("people.person", officer.mandate_id),
+            )
+            for officer in officers
         ),
         footnote=_say_who_signs(turn, cluster_id, unit_id, has_officer=bool(officers)),
         question=t("Please type the person's full name."),
+        placeholder=t("Name"),
     )
     return compose(
         layout,
-        (*((link,) for link in buttons), (home_button(t),)),
+        (make_home_row(t),),
         route=pack("secretary.ask", cluster_id),
         asks=pack("secretary.named", cluster_id),
         topic=make_topic(cluster_id),

@@ -5,10 +5,20 @@ from collections.abc import Iterator, Mapping, Sequence
 from markupsafe import Markup
 
 from handlers.i18n import Translator
-from handlers.paging import select_page
+from handlers.layout import Entry, Layout
+from handlers.paging import page_menu
+from handlers.people.people_view import make_topic, make_units_row
 from handlers.route import pack
-from handlers.screen import Button, Screen, button, join_lines, join_paragraphs, split_into_rows
-from handlers.words import bold, office_name, small
+from handlers.screen import (
+    Button,
+    Screen,
+    button,
+    compose,
+    join_lines,
+    join_paragraphs,
+    split_into_rows,
+)
+from handlers.words import office_name
 from models.people.queries.members import MemberUnit
 from models.people.rules.unit_change import ChangeKind, UnitRequest
 from models.people.tables import ClusterKind, Office, UnitChange
@@ -16,20 +26,19 @@ from models.voting.queries.membership import Effects
 
 KEPT = "unit_request"
 CHANGES_SHOWN = 3
-UNITS_SHOWN = 12
 
 
 def _name_kind(kind: ChangeKind, t: Translator) -> Markup:
     return {
-        ChangeKind.ADD: t("➕ Add a unit"),
-        ChangeKind.RENAME: t("✏️ Rename a unit"),
-        ChangeKind.MERGE: t("🔗 Merge units"),
-        ChangeKind.END: t("➖ Dissolved, or leaves"),
+        ChangeKind.ADD: t("Add a unit"),
+        ChangeKind.RENAME: t("Rename a unit"),
+        ChangeKind.MERGE: t("Merge units"),
+        ChangeKind.END: t("Dissolved, or leaves"),
     }[kind]
 
 
 def _make_back_row(cluster_id: int, t: Translator) -> tuple[Button]:
-    return (button(t("◀️ Back"), "units.show", cluster_id),)
+    return (button(t("◀️ Back"), "units.show", cluster_id, role="back"),)
 
 
 def describe_unit_change(request: UnitRequest, names: Sequence[str], t: Translator) -> Markup:
@@ -56,25 +65,28 @@ def render_unit_change_menu(
     cluster_id: int, changes: Sequence[UnitChange], t: Translator, new_unit: int | None = None
 ) -> Screen:
     """List the latest changes and offer further ones; `new_unit` still needs a representative."""
-    latest = (
-        Markup("• {}").format(_describe_change(change, t)) for change in changes[:CHANGES_SHOWN]
+    layout = Layout(
+        t("Add, rename, merge units"),
+        body="" if changes else t("Each change is shown before it is made."),
+        entries=tuple(Entry(_describe_change(change, t)) for change in changes[:CHANGES_SHOWN]),
     )
-    text = join_paragraphs(
-        bold(t("✏️ Add, rename, merge units")),
-        join_lines(*latest) or t("Each change is shown before it is made."),
-    )
-    kinds = [
-        button(_name_kind(kind, t), "units.ask", cluster_id, kind.value) for kind in ChangeKind
-    ]
-    rows = [*split_into_rows(kinds, 2)]
+    rows: list[tuple[Button, ...]] = []
     if new_unit:
         label = t("👥 Invite representatives")
-        rows.insert(0, (button(label, "people.unit", cluster_id, new_unit, style="primary"),))
+        rows.append((button(label, "people.unit", cluster_id, new_unit, style="primary"),))
     if changes:
-        rows.append((button(t("↩️ Undo the latest change"), "units.undo", changes[0].id),))
-    rows.append((button(t("◀️ All units"), "people.show", cluster_id),))
-    return Screen(
-        text, tuple(rows), route=pack("units.show", cluster_id), topic=f"people:{cluster_id}"
+        rows.append(
+            (button(t("Undo the latest change"), "units.undo", changes[0].id, role="link"),)
+        )
+    kinds = [
+        button(_name_kind(kind, t), "units.ask", cluster_id, kind.value, role="menu")
+        for kind in ChangeKind
+    ]
+    return compose(
+        layout,
+        (*rows, *split_into_rows(kinds, 2), make_units_row(cluster_id, t)),
+        route=pack("units.show", cluster_id),
+        topic=make_topic(cluster_id),
     )
 
 
@@ -88,19 +100,18 @@ def ask_unit(
     """Ask which unit changes; in a merger, then with which one it merges."""
     first, route = members.get(request.unit_id), ("units.ask", cluster_id, request.kind.value)
     offered = [unit for unit in members.values() if unit is not first]
-    current = select_page(offered, page, UNITS_SHOWN, *route, request.unit_id, 0)
+    current = page_menu(offered, page, *route, request.unit_id, 0)
     chosen = [first.unit_id] if first else []
-    buttons = [button(unit.short_name, *route, *chosen, unit.unit_id) for unit in current.rows]
-    question = (
-        t("With which unit does %(unit)s merge?", unit=first.name)
+    layout = Layout(
+        _name_kind(request.kind, t),
+        body=t("With which unit does %(unit)s merge?", unit=first.name)
         if first
-        else t("Choose the unit.")
+        else t("Choose the unit."),
+        entries=tuple(
+            Entry(unit.short_name, to=pack(*route, *chosen, unit.unit_id)) for unit in current.rows
+        ),
     )
-    return Screen(
-        join_paragraphs(bold(_name_kind(request.kind, t)), question),
-        (*split_into_rows(buttons, 2), *current.turning, _make_back_row(cluster_id, t)),
-        route=current.route,
-    )
+    return compose(layout, (*current.turning, _make_back_row(cluster_id, t)), route=current.route)
 
 
 def ask_name(
@@ -108,14 +119,14 @@ def ask_name(
 ) -> Screen:
     """Ask for the new name; in a merger, either unit may go on instead."""
     merges, units = request.kind is ChangeKind.MERGE, request.unit_ids
-    text = join_paragraphs(
-        join_lines(
-            bold(_name_kind(request.kind, t)), *(members[unit_id].name for unit_id in units)
-        ),
-        t("Choose the unit that goes on. If they form a new unit, type its name.")
+    layout = Layout(
+        _name_kind(request.kind, t),
+        context=join_lines(*(members[unit_id].name for unit_id in units)),
+        question=t("Choose the unit that goes on. If they form a new unit, type its name.")
         if merges
         else t("Type the unit's full name as it is to be."),
-        small(t("A short name may follow a semicolon: Department of Home Affairs; Home Affairs")),
+        footnote=t("A short name may follow a semicolon: Department of Home Affairs; Home Affairs"),
+        placeholder=t("The unit's name"),
     )
     rows = [
         (
@@ -125,13 +136,14 @@ def ask_name(
                 cluster_id,
                 unit,
                 into,
+                role="choice",
             ),
         )
         for unit, into in ((units, units[::-1]) if merges else ())
     ]
     args = (cluster_id, request.kind.value, request.unit_id, request.other_id)
-    return Screen(
-        text,
+    return compose(
+        layout,
         (*rows, _make_back_row(cluster_id, t)),
         route=pack("units.ask", *args),
         asks=pack("units.name", *args),
@@ -143,16 +155,17 @@ def render_preview(
 ) -> Screen:
     """Say what the change does, and take another effective day."""
     notes = [*_list_notes(request, effects, t), *_list_office_notes(kind, request, effects, t)]
-    text = join_paragraphs(
-        bold(describe_unit_change(request, effects.names, t)),
-        join_lines(*(Markup("• {}").format(note) for note in notes)),
-        small(t("The units will be told. If it takes effect on another day, type that: 01/07.")),
+    layout = Layout(
+        describe_unit_change(request, effects.names, t),
+        entries=tuple(map(Entry, notes)),
+        footnote=t("The units will be told. If it takes effect on another day, type that: 01/07."),
+        section=_name_kind(request.kind, t),
     )
     confirm = button(
         t("✅ Make this change"), "units.change", cluster_id, request.fingerprint, style="primary"
     )
-    return Screen(
-        text,
+    return compose(
+        layout,
         ((confirm,), _make_back_row(cluster_id, t)),
         route=pack("units.preview", cluster_id),
         asks=pack("units.day", cluster_id),
@@ -199,23 +212,22 @@ def _list_office_notes(
 
 def ask_undo(change: UnitChange, t: Translator) -> Screen:
     """Ask before a change is taken back."""
-    text = join_paragraphs(
-        bold(t("↩️ Undo the latest change")),
+    body = join_paragraphs(
         _describe_change(change, t),
         t("Units, offices and representatives will be as before. The units will be told."),
     )
     undo = button(t("↩️ Undo this change"), "units.undone", change.id, style="danger")
     rows = ((undo,), _make_back_row(change.cluster_id, t))
-    return Screen(text, rows, route=pack("units.undo", change.id))
+    layout = Layout(t("Undo the latest change"), body=body)
+    return compose(layout, rows, route=pack("units.undo", change.id))
 
 
 def render_unit_change_letter(cluster_name: str, change: UnitChange, t: Translator) -> Screen:
     """Tell the cluster's people of a change, or that it was taken back."""
     description = _describe_change(change, t)
     if change.undone_at:
-        return Screen(
-            join_lines(bold(cluster_name), t("This change has been taken back:"), description)
-        )
+        title = t("This change has been taken back:")
+        return compose(Layout(title, context=cluster_name, body=description))
     leaves = UnitRequest.from_json(change.request).leaving
     note = t("Representatives of a unit that ends need a new invitation to go on.")
-    return Screen(join_lines(bold(cluster_name), description, leaves and small(note)))
+    return compose(Layout(description, context=cluster_name, body=note if leaves else ""))

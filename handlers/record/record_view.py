@@ -1,12 +1,22 @@
 """Screens and texts of the record: its overview, its milestones and the group's checkpoints."""
 
+from dataclasses import replace
+
 from markupsafe import Markup
 
 from handlers.i18n import Translator
+from handlers.layout import Details, Entry, Figure, Layout
 from handlers.paging import select_page
 from handlers.route import pack
-from handlers.screen import Rows, Screen, button, join_lines, join_paragraphs, to_plain_text
-from handlers.words import bold, bot_button, home_button, small
+from handlers.screen import (
+    Rows,
+    Screen,
+    button,
+    compose,
+    join_lines,
+    to_plain_text,
+)
+from handlers.words import bot_button, make_home_row
 from models.record.queries import ChainHead
 from models.record.rules import SHORT
 from models.voting.queries.record import PER_PAGE, Milestone, RecordState
@@ -67,49 +77,43 @@ def name_export(cluster: str, year: int) -> str:
 
 def render_record(state: RecordState, t: Translator) -> Screen:
     """Render the overview of a year's record."""
-    heading = join_lines(
-        bold(t("📖 Record of %(year)s", year=state.year)), Markup("{}").format(state.cluster_name)
+    layout = Layout(
+        t("Record of %(year)s", year=state.year),
+        context=state.cluster_name,
+        body=t("Nothing has been recorded for this year yet."),
     )
-    return Screen(
-        join_paragraphs(heading, *_format_summary(state, t)),
+    if state.count:
+        explanation = t(
+            "Each entry holds the hash of the one before: if any is changed, all later hashes "
+            "change. Whoever downloads the file can check it without this program."
+        )
+        layout = replace(
+            layout,
+            figure=Figure(str(state.count), t("entries of the record")),
+            body=t("Head of the chain: %(mark)s", mark=format_checkpoint(state.count, state.head)),
+            entries=tuple(_make_entry(milestone, t) for milestone in state.milestones),
+            details=Details(t("How it can be checked"), explanation),
+        )
+    return compose(
+        layout,
         _list_buttons(state, t),
         route=pack("record.show", state.cluster_id, state.year, state.page),
         topic=f"record:{state.cluster_id}",
     )
 
 
-def _format_summary(state: RecordState, t: Translator) -> tuple[Markup, ...]:
-    if not state.count:
-        return (t("Nothing has been recorded for this year yet."),)
-    return (
-        join_lines(
-            t("Entries: %(count)s", count=state.count),
-            t("Head of the chain: %(mark)s", mark=format_checkpoint(state.count, state.head)),
-        ),
-        join_lines(*(_format_milestone(milestone, t) for milestone in state.milestones)),
-        small(
-            t(
-                "Each entry holds the hash of the one before: if any is changed, all later hashes "
-                "change. Whoever downloads the file can check it without this program."
-            )
-        ),
-    )
-
-
-def _format_milestone(milestone: Milestone, t: Translator) -> Markup:
-    params = {
-        "seq": milestone.seq,
-        "what": describe_milestone(milestone, t),
-        "when": t.moment(milestone.at),
-    }
-    return t("%(seq)s. %(what)s, %(when)s", **params)
+def _make_entry(milestone: Milestone, t: Translator) -> Entry:
+    label = Markup("{}. {}").format(milestone.seq, describe_milestone(milestone, t))
+    return Entry(label, note=t.moment(milestone.at))
 
 
 def _list_buttons(state: RecordState, t: Translator) -> Rows:
     args = (state.cluster_id, state.year)
     download = button(t("⬇️ Download"), "record.take", *args, style="primary")
     other_years = tuple(
-        button(t("Record of %(year)s", year=year), "record.show", state.cluster_id, year)
+        button(
+            t("Record of %(year)s", year=year), "record.show", state.cluster_id, year, role="link"
+        )
         for year in state.years
         if abs(year - state.year) == 1
     )
@@ -117,7 +121,7 @@ def _list_buttons(state: RecordState, t: Translator) -> Rows:
         *(((download,),) if state.count else ()),
         *select_page(range(state.count), state.page, PER_PAGE, "record.show", *args).turning,
         *((other_years,) if other_years else ()),
-        (home_button(t),),
+        make_home_row(t),
     )
 
 
@@ -145,17 +149,13 @@ def verifier_caption(name: str, state: RecordState, t: Translator) -> Markup:
 
 def render_checkpoint(each: Milestone, year: int, bot_name: str, t: Translator) -> Screen:
     """Render a silent checkpoint message, which nobody can alter once the group has it."""
-    text = join_paragraphs(
-        join_lines(
-            bold(t("Record of %(year)s, entry No. %(seq)s", year=year, seq=each.seq)),
-            describe_milestone(each, t),
-            t("Checkpoint: %(mark)s", mark=format_checkpoint(each.seq, each.hash)),
-        ),
-        small(
-            t(
-                "Please keep this message: with this checkpoint anyone can show that nothing up "
-                "to this entry has been changed."
-            )
+    layout = Layout(
+        t("Record of %(year)s, entry No. %(seq)s", year=year, seq=each.seq),
+        context=describe_milestone(each, t),
+        body=t("Checkpoint: %(mark)s", mark=format_checkpoint(each.seq, each.hash)),
+        footnote=t(
+            "Please keep this message: with this checkpoint anyone can show that nothing up "
+            "to this entry has been changed."
         ),
     )
-    return Screen(text, ((bot_button(bot_name, t),),), silent=True)
+    return compose(layout, ((bot_button(bot_name, t),),), silent=True)

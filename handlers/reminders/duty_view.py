@@ -202,7 +202,10 @@ def lay_out_duty(duty: Duty, names: Names, now: datetime, t: Translator) -> Layo
         status=Status(t("Not handed in"), status.tone),
         figure=Figure(str(done), t("/%(all)s items", all=countable)),
         progress=Progress(done, countable),
-        body=join_lines(0 < countable <= done and _format_progress(duty, t), layout.body),
+        body=join_lines(
+            0 < countable <= done and t("<b>Everything is scored, but NOT SUBMITTED yet.</b>"),
+            layout.body,
+        ),
     )
 
 
@@ -215,23 +218,8 @@ def describe_time_left(due_at: datetime, now: datetime, t: Translator) -> Markup
 
 
 def format_duty(duty: Duty, names: Names, now: datetime, t: Translator) -> Markup:
-    """Format an own duty: name, progress, deadline, and cluster if the reader has several."""
-    cluster = names.clusters.get(duty.cluster_id, "")
-    return join_lines(
-        Markup("<b>{}</b>").format(name_duty(duty, names, t)),
-        cluster and Markup("{}").format(cluster),
-        "done" in duty.about and _format_progress(duty, t),
-        format_duty_deadline(duty, now, t),
-        _warn_of_cutoff(duty, now, t),
-    )
-
-
-def _format_progress(duty: Duty, t: Translator) -> Markup:
-    """Format a sheet's progress, stressing that a complete sheet must still be submitted."""
-    done, countable = duty.about["done"], duty.about["all"]
-    if 0 < countable <= done:
-        return t("<b>Everything is scored, but NOT SUBMITTED yet.</b>")
-    return t("The unit has completed %(done)s/%(all)s items.", done=done, all=countable)
+    """Format a duty's card as text."""
+    return lay_out_duty(duty, names, now, t).to_text()
 
 
 def _warn_of_cutoff(duty: Duty, now: datetime, t: Translator) -> Markup | str:

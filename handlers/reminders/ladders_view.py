@@ -6,6 +6,7 @@ from dataclasses import dataclass
 from markupsafe import Markup
 
 from handlers.i18n import Translator
+from handlers.layout import Entry, Layout, Status
 from handlers.paging import page_menu
 from handlers.route import pack
 from handlers.screen import (
@@ -13,11 +14,10 @@ from handlers.screen import (
     Rows,
     Screen,
     button,
-    join_lines,
-    join_paragraphs,
+    compose,
     split_into_rows,
 )
-from handlers.words import bold, office_name, small
+from handlers.words import make_choice, office_name
 from models.people.tables import ClusterKind, Office
 from models.reminders.plan import Desk
 from models.reminders.rules.ladder import (
@@ -110,17 +110,13 @@ def _format_recipients(rung: Rung, desk: Desk, t: Translator) -> str:
     return ", ".join(format_audience(audience, desk.kind, t) for audience in audiences)
 
 
-def _format_step(number: int, rung: Rung, state: LadderState, t: Translator) -> Markup:
-    return join_lines(
-        t(
-            "%(number)s. <b>%(days)s</b>, %(hour)s:00",
-            number=number,
-            days=format_step_day(rung.days, state.kind, t),
-            hour=rung.hour,
-        ),
-        Markup("{} · {}").format(
-            format_tone(rung.tone, t), _format_recipients(rung, state.desk, t)
-        ),
+def _make_step_entry(rung: Rung, state: LadderState, t: Translator, *, opens: bool) -> Entry:
+    recipients = _format_recipients(rung, state.desk, t)
+    return Entry(
+        format_step_day(rung.days, state.kind, t),
+        f"{rung.hour}:00",
+        note=Markup("{} · {}").format(format_tone(rung.tone, t), recipients),
+        to=pack("ladders.step", *state.at, rung.days) if opens else "",
     )
 
 
@@ -147,198 +143,193 @@ def render_reminder_schedules(
     t: Translator,
 ) -> Screen:
     """List the kinds of duty, each with the days on which it is reminded of."""
-    text = join_paragraphs(
-        join_lines(bold(t("🪜 Steps of the reminders")), Markup("{}").format(desk.cluster_name)),
-        join_lines(*(_format_summary(kind, ladders[kind], t, own=kind in own) for kind in ladders)),
-        small(t("The numbers are days before the deadline.")),
+    current = page_menu([*ladders], page, "ladders.list", desk.cluster_id)
+    layout = Layout(
+        t("Steps of the reminders"),
+        context=desk.cluster_name,
+        entries=tuple(
+            Entry(
+                format_duty_kind(kind, t),
+                status=Status(t("changed")) if kind in own else None,
+                note=_summarize(ladders[kind], t),
+                to=pack("ladders.show", desk.cluster_id, kind.value),
+            )
+            for kind in current.rows
+        ),
     )
-    buttons = [
-        button(format_duty_kind(kind, t), "ladders.show", desk.cluster_id, kind.value)
-        for kind in ladders
-    ]
-    current = page_menu(buttons, page, "ladders.list", desk.cluster_id)
-    back = (button(t("◀️ The reminders to come"), "reminders.plan", desk.cluster_id),)
-    return Screen(
-        text,
-        (*split_into_rows(current.rows, 2), *current.turning, back),
-        route=current.route,
-        topic=f"reminders:{desk.cluster_id}",
-    )
+    back = button(t("◀️ The reminders to come"), "reminders.plan", desk.cluster_id, role="back")
+    rows = (*current.turning, (back,))
+    return compose(layout, rows, route=current.route, topic=f"reminders:{desk.cluster_id}")
 
 
-def _format_summary(kind: DutyKind, ladder: Ladder, t: Translator, *, own: bool) -> Markup:
+def _summarize(ladder: Ladder, t: Translator) -> Markup:
     days = ", ".join(str(rung.days) for rung in ladder.rungs)
-    line = Markup("{}: {}").format(format_duty_kind(kind, t), days)
-    if ladder.after_days:
-        overdue = list_overdue_days(ladder.after_days, daily=ladder.daily)
-        line += Markup(" ") + t("(+%(count)s after)", count=len(overdue))
-    return line + (Markup(" · ") + t("changed") if own else Markup(""))
+    summary = t("%(days)s days before the deadline", days=days)
+    if not ladder.after_days:
+        return summary
+    overdue = list_overdue_days(ladder.after_days, daily=ladder.daily)
+    return Markup("{} {}").format(summary, t("(+%(count)s after)", count=len(overdue)))
 
 
 # -- one ladder ---------------------------------------------------------------------------------
 
 
 def render_reminder_ladder(state: LadderState, t: Translator) -> Screen:
-    """Render a ladder's steps; the head also gets the buttons that change them."""
-    text = join_paragraphs(
-        join_lines(_format_title(state, t), Markup("{}").format(state.desk.cluster_name)),
-        *(
-            _format_step(number, rung, state, t)
-            for number, rung in enumerate(state.ladder.rungs, start=1)
-        ),
+    """Render a ladder's steps; for the head, each leads to its change."""
+    may_run = state.desk.may_run
+    overdue = Entry(
         _format_overdue_rule(state.ladder, t),
-        small(
-            t("A step that falls on a day off comes on the last working day before it.")
-            if state.desk.may_run
-            else t("Only the head of the cluster changes these steps.")
-        ),
+        to=pack("ladders.afters", *state.at) if may_run else "",
+        short=t("After the deadline"),
     )
-    rows = _make_change_rows(state, t) if state.desk.may_run else ()
-    back = (button(t("◀️ All kinds"), "ladders.list", state.desk.cluster_id),)
-    return Screen(
-        text,
-        (*rows, back),
+    layout = Layout(
+        _format_title(state, t),
+        context=state.desk.cluster_name,
+        entries=(
+            *(_make_step_entry(rung, state, t, opens=may_run) for rung in state.ladder.rungs),
+            overdue,
+        ),
+        footnote=t("A step that falls on a day off comes on the last working day before it.")
+        if may_run
+        else t("Only the head of the cluster changes these steps."),
+    )
+    back = button(t("◀️ All kinds"), "ladders.list", state.desk.cluster_id, role="back")
+    return compose(
+        layout,
+        (*(_make_change_rows(state, t) if may_run else ()), (back,)),
         route=pack("ladders.show", *state.at),
         topic=f"reminders:{state.desk.cluster_id}",
     )
 
 
 def _format_title(state: LadderState, t: Translator) -> Markup:
-    return bold(t("🪜 Reminders: %(kind)s", kind=format_duty_kind(state.kind, t)))
+    return t("Reminders: %(kind)s", kind=format_duty_kind(state.kind, t))
 
 
 def _make_change_rows(state: LadderState, t: Translator) -> Rows:
-    step_buttons = [
-        button(t("Step %(number)s", number=number), "ladders.step", *state.at, rung.days)
-        for number, rung in enumerate(state.ladder.rungs, start=1)
-    ]
-    other = (
-        button(t("🕘 Change the hour"), "ladders.hours", *state.at),
-        button(t("After the deadline"), "ladders.afters", *state.at),
+    links = [button(t("Change the hour"), "ladders.hours", *state.at, role="link")]
+    if state.own:
+        links.append(button(t("The usual steps"), "ladders.sure", *state.at, role="link"))
+    return (
+        (button(t("Change the days"), "ladders.days", *state.at, style="primary"),),
+        tuple(links),
     )
-    days = (button(t("✏️ Change the days"), "ladders.days", *state.at, style="primary"),)
-    usual = (button(t("↩️ The usual steps"), "ladders.sure", *state.at),)
-    return (days, *split_into_rows(step_buttons, 4), other, *((usual,) if state.own else ()))
 
 
 def _make_back_row(state: LadderState, t: Translator) -> tuple[Button, ...]:
-    return (button(t("◀️ Back to the steps"), "ladders.show", *state.at),)
+    return (button(t("◀️ Back to the steps"), "ladders.show", *state.at, role="back"),)
 
 
 def ask_days(state: LadderState, most: int, furthest: int, t: Translator) -> Screen:
     """Ask the head to type the days before the deadline on which to remind."""
     current_days = ", ".join(str(rung.days) for rung in state.ladder.rungs)
-    text = join_paragraphs(
+    layout = Layout(
         _format_title(state, t),
-        t("Days before the deadline now: %(days)s", days=current_days),
-        bold(t("Please type the days before the deadline, for example 14, 7, 3, 1, 0.")),
-        small(
-            t(
-                "0 is the day of the deadline. At most %(most)s steps, at most %(furthest)s days "
-                "ahead.",
-                most=most,
-                furthest=furthest,
-            )
+        context=t("Days before the deadline now: %(days)s", days=current_days),
+        question=t("Please type the days before the deadline, for example 14, 7, 3, 1, 0."),
+        footnote=t(
+            "0 is the day of the deadline. At most %(most)s steps, at most %(furthest)s days "
+            "ahead.",
+            most=most,
+            furthest=furthest,
         ),
+        placeholder=current_days,
     )
     payload = pack("ladders.days", *state.at)
-    return Screen(text, (_make_back_row(state, t),), route=payload, asks=payload)
+    return compose(layout, (_make_back_row(state, t),), route=payload, asks=payload)
 
 
 def ask_hour(state: LadderState, t: Translator) -> Screen:
     """Ask at which hour of the reader's day reminders are sent."""
     current_hours = {rung.hour for rung in state.ladder.rungs}
-    buttons = [
-        button(
-            _mark_choice(f"{hour}:00", chosen={hour} == current_hours),
-            "ladders.hour",
-            *state.at,
-            hour,
-        )
+    choices = [
+        make_choice(f"{hour}:00", "ladders.hour", *state.at, hour, selected={hour} == current_hours)
         for hour in range(EARLIEST_HOUR, LATEST_HOUR + 1)
     ]
-    text = join_paragraphs(
+    layout = Layout(
         _format_title(state, t),
-        bold(t("At which hour are reminders to come?")),
-        small(t("It is the hour of each reader's own time zone; quiet hours are kept.")),
+        question=t("At which hour are reminders to come?"),
+        footnote=t("It is the hour of each reader's own time zone; quiet hours are kept."),
     )
-    rows = (*split_into_rows(buttons, 4), _make_back_row(state, t))
-    return Screen(text, rows, route=pack("ladders.hours", *state.at))
+    rows = (*split_into_rows(choices, 4), _make_back_row(state, t))
+    return compose(layout, rows, route=pack("ladders.hours", *state.at))
 
 
 def ask_overdue_days(state: LadderState, t: Translator) -> Screen:
     """Ask how often reminders come after the deadline, and for how long."""
-    buttons = [
-        button(
-            _mark_choice(str(days), chosen=days == state.ladder.after_days),
+    ladder = state.ladder
+    durations = [
+        make_choice(
+            t.n("for %(count)s day", "for %(count)s days", days) if days else t("No reminder"),
             "ladders.after",
             *state.at,
             days,
+            selected=days == ladder.after_days,
         )
         for days in OFFERED_AFTER
     ]
     frequencies = tuple(
-        button(
-            _mark_choice(label, chosen=daily == state.ladder.daily),
-            "ladders.daily",
-            *state.at,
-            int(daily),
-        )
+        make_choice(label, "ladders.daily", *state.at, int(daily), selected=daily == ladder.daily)
         for label, daily in ((t("Daily"), True), (t("Weekly"), False))
     )
-    text = join_paragraphs(
+    layout = Layout(
         _format_title(state, t),
-        _format_overdue_rule(state.ladder, t),
-        bold(t("How often, and for how many working days, is a late unit reminded?")),
-        small(t("0: none after the deadline. They also end once the task can no longer be done.")),
+        body=_format_overdue_rule(ladder, t),
+        question=t("How often, and for how many working days, is a late unit reminded?"),
+        footnote=t("Reminders also end once the task can no longer be done."),
     )
-    return Screen(
-        text,
-        (frequencies, *split_into_rows(buttons, 4), _make_back_row(state, t)),
+    return compose(
+        layout,
+        (
+            frequencies,
+            tuple(durations[:1]),
+            *split_into_rows(durations[1:], 3),
+            _make_back_row(state, t),
+        ),
         route=pack("ladders.afters", *state.at),
         topic=f"reminders:{state.desk.cluster_id}",
     )
 
 
 def render_reminder_step(state: LadderState, number: int, t: Translator) -> Screen:
-    """Render one step, with buttons for its tone and its recipients."""
+    """Render one step, with its recipients as a tick list and a choice of tones."""
     rung = state.ladder.rungs[number]
-    text = join_paragraphs(
-        _format_title(state, t),
-        _format_step(number + 1, rung, state, t),
-        t("Choose how the reminder sounds and who receives it."),
+    layout = Layout(
+        Markup("{}, {}:00").format(format_step_day(rung.days, state.kind, t), rung.hour),
+        context=_format_title(state, t),
+        body=t("Choose how the reminder sounds and who receives it."),
+        entries=tuple(_make_audience_entry(state, rung, audience, t) for audience in Audience),
     )
     tones = [
-        (
-            button(
-                _mark_choice(format_tone(tone, t), chosen=tone is rung.tone),
-                "ladders.tone",
-                *state.at,
-                rung.days,
-                tone.value,
-            ),
+        make_choice(
+            format_tone(tone, t),
+            "ladders.tone",
+            *state.at,
+            rung.days,
+            tone.value,
+            selected=tone is rung.tone,
         )
         for tone in Tone
     ]
-    audiences = [(_make_audience_toggle(state, rung, audience, t),) for audience in Audience]
-    return Screen(
-        text,
-        (*tones, *audiences, _make_back_row(state, t)),
+    return compose(
+        layout,
+        (*split_into_rows(tones, 1), _make_back_row(state, t)),
         route=pack("ladders.step", *state.at, rung.days),
         topic=f"reminders:{state.desk.cluster_id}",
     )
 
 
-def _make_audience_toggle(
+def _make_audience_entry(
     state: LadderState, rung: Rung, audience: Audience, t: Translator
-) -> Button:
+) -> Entry:
     """Make a toggle whose payload holds the whole audience as it will be after the press."""
-    chosen = audience in rung.audience
-    wanted = rung.audience - {audience} if chosen else rung.audience | {audience}
-    letters = _encode_audience(wanted)
-    label = format_audience(audience, state.desk.kind, t)
-    marked_label = Markup("{} {}").format("☑" if chosen else "☐", label)
-    return button(marked_label, "ladders.audience", *state.at, rung.days, letters)
+    return Entry(
+        format_audience(audience, state.desk.kind, t),
+        to=pack(
+            "ladders.audience", *state.at, rung.days, _encode_audience(rung.audience ^ {audience})
+        ),
+        selected=audience in rung.audience,
+    )
 
 
 def _encode_audience(audience: Iterable[Audience]) -> str:
@@ -346,20 +337,16 @@ def _encode_audience(audience: Iterable[Audience]) -> str:
     return "".join(sorted(group.value[0] for group in audience)) or "-"
 
 
-def _mark_choice(label: str | Markup, *, chosen: bool) -> Markup:
-    return Markup("{} {}").format("●" if chosen else "○", label)
-
-
 def confirm_reset(state: LadderState, usual: Ladder, t: Translator) -> Screen:
     """Ask before replacing the cluster's own steps by the usual ones."""
-    text = join_paragraphs(
-        _format_title(state, t),
-        bold(t("Return to the usual steps?")),
-        *(_format_step(number, rung, state, t) for number, rung in enumerate(usual.rungs, start=1)),
-        _format_overdue_rule(usual, t),
+    steps = (_make_step_entry(rung, state, t, opens=False) for rung in usual.rungs)
+    layout = Layout(
+        t("Return to the usual steps?"),
+        context=_format_title(state, t),
+        entries=(*steps, Entry(_format_overdue_rule(usual, t))),
     )
     yes = (button(t("↩️ Return to the usual steps"), "ladders.reset", *state.at, style="primary"),)
-    return Screen(text, (yes, _make_back_row(state, t)), route=pack("ladders.sure", *state.at))
+    return compose(layout, (yes, _make_back_row(state, t)), route=pack("ladders.sure", *state.at))
 
 
 AUDIENCE_BY_INITIAL = {audience.value[0]: audience for audience in Audience}

@@ -8,19 +8,26 @@ from itertools import groupby
 from markupsafe import Markup
 
 from handlers.i18n import Translator
+from handlers.layout import Details, Entry, Layout, Status, warn
 from handlers.paging import select_page
 from handlers.reminders.duty_view import Names, name_shared_duty
 from handlers.reminders.ladders_view import format_step_day, format_tone
 from handlers.reminders.reminders_view import MAX_UNITS_NAMED, Reminder, render_reminder
 from handlers.route import pack
-from handlers.screen import Button, Screen, button, join_lines, join_paragraphs, to_plain_text
-from handlers.words import bold, home_button, office_name, quote, small
+from handlers.screen import (
+    Button,
+    Screen,
+    button,
+    compose,
+    join_lines,
+    to_plain_text,
+)
+from handlers.words import make_home_row, office_name
 from handlers.year.calendar_words import name_calendar_step
 from models.people.tables import Office
 from models.reminders.plan import Desk, Owed, PlanState, SlotState, WeekState
 from models.reminders.rules.plan import Planned, mark_of
 from models.shared.duties import Duty, DutyKind
-from models.year.queries.calendar import StepState
 
 # -- reminder plan --------------------------------------------------------------------------------
 
@@ -41,37 +48,41 @@ def render_reminder_plan(state: PlanState, page: int, now: datetime, t: Translat
     """Render a page of the planned reminders, the next one first."""
     desk = state.desk
     current = select_page(state.planned, page, PER_PAGE, "reminders.plan", desk.cluster_id)
-    text = join_paragraphs(
-        join_lines(bold(t("📨 Reminders to come")), Markup("{}").format(desk.cluster_name)),
-        not current.rows
-        and t("No reminder is to come: nobody owes anything that has a deadline ahead."),
-        *(_format_entry(planned, now, t) for planned in current.rows),
-        current.rows and small(t("As things stand now: whoever finishes before is not reminded.")),
+    layout = Layout(
+        t("Reminders to come"),
+        context=desk.cluster_name,
+        body=t("As things stand now: whoever finishes before is not reminded.")
+        if current.rows
+        else t("No reminder is to come: nobody owes anything that has a deadline ahead."),
+        entries=tuple(_make_entry(planned, desk, now, t) for planned in current.rows),
     )
-    rows = [
-        (_make_open_button(planned, desk, t, first=number == 1),)
-        for number, planned in enumerate(current.rows, current.first)
-    ]
-    links = (
-        button(t("🪜 Steps"), "ladders.list", desk.cluster_id),
-        button(t("Zalo group"), "zalo.show" if desk.may_run else "zalo.text", desk.cluster_id),
-        home_button(t),
-    )
-    return Screen(
-        text,
-        (*rows, *current.turning, links),
-        route=current.route,
-        topic=f"reminders:{desk.cluster_id}",
-    )
+    steps = button(t("Steps of reminding"), "ladders.list", desk.cluster_id, role="menu")
+    group_route = "zalo.show" if desk.may_run else "zalo.text"
+    group = button(t("Zalo group"), group_route, desk.cluster_id, role="menu")
+    rows = (*current.turning, (steps, group), make_home_row(t))
+    return compose(layout, rows, route=current.route, topic=f"reminders:{desk.cluster_id}")
 
 
-def _format_entry(planned: Planned, now: datetime, t: Translator) -> Markup:
-    return join_lines(
-        bold(format_moment(planned.at, now, t)),
-        name_shared_duty(planned.duties[0], t),
+def _make_entry(planned: Planned, desk: Desk, now: datetime, t: Translator) -> Entry:
+    what = name_shared_duty(planned.duties[0], t)
+    notes = (
+        what,
         _format_step_and_tone(planned, t),
-        t("⏸ Held back: nobody receives it.") if planned.held else _format_reach(planned, t),
+        "" if planned.held else _format_reach(planned, t),
     )
+    return Entry(
+        format_moment(planned.at, now, t),
+        status=_describe_hold(planned, t),
+        note=Markup(" · ").join(filter(None, notes)),
+        to=pack("reminders.slot", *_list_payload_args(desk, planned)),
+        short=to_plain_text(
+            Markup("{} · {}").format(t.short_date(planned.at), what), MAX_LABEL_LENGTH
+        ),
+    )
+
+
+def _describe_hold(planned: Planned, t: Translator) -> Status | None:
+    return Status(t("Held back"), "waiting") if planned.held else None
 
 
 def _format_step_and_tone(planned: Planned, t: Translator) -> Markup:
@@ -88,21 +99,6 @@ def _format_reach(planned: Planned, t: Translator) -> Markup:
     )
 
 
-def _make_open_button(planned: Planned, desk: Desk, t: Translator, *, first: bool) -> Button:
-    label = Markup("{}{} · {}").format(
-        "⏸ " if planned.held else "",
-        t.short_date(planned.at),
-        name_shared_duty(planned.duties[0], t),
-    )
-    style = "primary" if first else ""
-    return button(
-        to_plain_text(label, MAX_LABEL_LENGTH),
-        "reminders.slot",
-        *_list_payload_args(desk, planned),
-        style=style,
-    )
-
-
 def _list_payload_args(desk: Desk, planned: Planned) -> tuple[object, ...]:
     return desk.cluster_id, planned.at, mark_of(planned.thing)
 
@@ -113,49 +109,53 @@ def _list_payload_args(desk: Desk, planned: Planned) -> tuple[object, ...]:
 def render_planned_reminder(state: SlotState, now: datetime, t: Translator) -> Screen:
     """Render one planned reminder: its recipients, and the text that they will read."""
     planned = state.planned
-    text = join_paragraphs(
-        join_lines(
-            bold(t("📨 Reminder at %(when)s", when=format_moment(planned.at, now, t))),
-            name_shared_duty(planned.duties[0], t),
-            small(_format_step_and_tone(planned, t)),
+    reader = state.units.get(state.reader_unit, "")
+    layout = Layout(
+        t("Reminder at %(when)s", when=format_moment(planned.at, now, t)),
+        context=join_lines(
+            name_shared_duty(planned.duties[0], t), _format_step_and_tone(planned, t)
         ),
-        planned.held and bold(t("⏸ Held back: nobody receives it.")),
-        join_lines(*_describe_recipients(state, t)),
-        join_lines(
-            t("As %(unit)s will read it:", unit=state.units.get(state.reader_unit, "")),
-            quote(_format_sample(state, t)),
-        ),
+        status=_describe_hold(planned, t),
+        entries=tuple(_list_recipients(state, t)),
+        details=Details(t("What %(unit)s will read", unit=reader), _format_sample(state, t)),
+        section=t("Reminders to come"),
     )
-    return Screen(
-        text,
+    return compose(
+        layout,
         (*_make_change_rows(state, t), (_make_back_button(state.desk, t),)),
         route=pack("reminders.slot", *_list_payload_args(state.desk, planned)),
         topic=f"reminders:{state.desk.cluster_id}",
     )
 
 
-def _describe_recipients(state: SlotState, t: Translator) -> Iterable[Markup]:
+def _list_recipients(state: SlotState, t: Translator) -> Iterable[Entry]:
     planned = state.planned
     if planned.own:
-        yield t.n(
-            "%(count)s recipient of the units that owe it: %(units)s.",
-            "%(count)s recipients of the units that owe it: %(units)s.",
-            len(planned.own),
-            units=_join_unit_names(planned.told, state.units, t),
+        yield Entry(
+            t.n(
+                "%(count)s recipient of the units that owe it: %(units)s.",
+                "%(count)s recipients of the units that owe it: %(units)s.",
+                len(planned.own),
+                units=_join_unit_names(planned.told, state.units, t),
+            )
         )
     if planned.desk:
-        yield t.n(
-            "%(count)s recipient of the list of who is behind (%(head)s, %(secretary)s).",
-            "%(count)s recipients of the list of who is behind (%(head)s, %(secretary)s).",
-            len(planned.desk),
-            head=office_name(Office.HEAD, state.desk.kind, t),
-            secretary=office_name(Office.SECRETARY, state.desk.kind, t),
+        yield Entry(
+            t.n(
+                "%(count)s recipient of the list of who is behind (%(head)s, %(secretary)s).",
+                "%(count)s recipients of the list of who is behind (%(head)s, %(secretary)s).",
+                len(planned.desk),
+                head=office_name(Office.HEAD, state.desk.kind, t),
+                secretary=office_name(Office.SECRETARY, state.desk.kind, t),
+            )
         )
     if state.unheard:
-        yield t(
-            "⚠️ Nobody can be reached of: %(units)s.",
-            units=_join_unit_names(state.unheard, state.units, t),
+        units = _join_unit_names(state.unheard, state.units, t)
+        repair = pack("people.show", state.desk.cluster_id) if state.desk.may_run else ""
+        warning = warn(
+            t("Nobody can be reached of: %(units)s.", units=units), t("Invite them"), repair
         )
+        yield replace(warning, short=t("Units and people"))
 
 
 def _join_unit_names(unit_ids: tuple[int, ...], units: Mapping[int, str], t: Translator) -> str:
@@ -188,13 +188,13 @@ def _make_change_rows(state: SlotState, t: Translator) -> Iterable[tuple[Button,
     args = _list_payload_args(state.desk, planned)
     yield (button(t("📨 Remind now"), "reminders.now", *args, style="primary"),)
     if planned.held:
-        yield (button(t("▶️ Let this reminder go out"), "reminders.release", *args),)
+        yield (button(t("Let this reminder go out"), "reminders.release", *args, role="link"),)
     else:
-        yield (button(t("⏸ Hold back this reminder"), "reminders.hold", *args),)
+        yield (button(t("Hold back this reminder"), "reminders.hold", *args, role="link"),)
 
 
 def _make_back_button(desk: Desk, t: Translator) -> Button:
-    return button(t("◀️ The reminders to come"), "reminders.plan", desk.cluster_id)
+    return button(t("◀️ The reminders to come"), "reminders.plan", desk.cluster_id, role="back")
 
 
 # -- notices -------------------------------------------------------------------------------------
@@ -221,91 +221,75 @@ def render_week_letter(
     state: WeekState, late: datetime | None, now: datetime, t: Translator
 ) -> Screen:
     """Render the head's weekly summary: what is due, who is behind, what will be sent."""
-    text = join_paragraphs(
-        join_lines(
-            bold(t("📅 The cluster's work this week")),
-            Markup("{}").format(state.desk.cluster_name),
-            small(t("Until %(when)s", when=format_moment(state.until, now, t))),
-            late and small(t("Late reminder: it was to come at %(when)s.", when=t.moment(late))),
+    due = [
+        *(_make_due_entry(pending, now, t) for pending in state.due),
+        *(
+            Entry(name_calendar_step(step.step, t), note=format_moment(step.at, now, t))
+            for step in state.steps
         ),
-        _format_section(
-            t("Due this week"),
-            [
-                *(_format_due(pending, now, t) for pending in state.due),
-                *_format_calendar_steps(state.steps, now, t),
-            ],
-            t,
+    ]
+    layout = Layout(
+        t("The cluster's work this week"),
+        context=state.desk.cluster_name,
+        due=t("Until %(when)s", when=format_moment(state.until, now, t)),
+        entries=(
+            *_group(t("Due this week"), due, t),
+            *_group(t("Behind"), [_make_behind_entry(pending, t) for pending in state.behind], t),
+            *_group(t("Reminders of this week"), [*_list_planned(state.planned, now, t)], t),
         ),
-        _format_section(t("Behind"), [_format_behind(pending, t) for pending in state.behind], t),
-        _format_section(t("Reminders of this week"), [*_format_planned(state.planned, now, t)], t),
+        footnote=t("Late reminder: it was to come at %(when)s.", when=t.moment(late))
+        if late
+        else "",
     )
-    return Screen(text, tuple(_make_week_rows(state, t)))
+    return compose(layout, tuple(_make_week_rows(state, t)))
 
 
-def _format_section(title: Markup, entries: Sequence[Markup], t: Translator) -> Markup | None:
-    if not entries:
-        return None
-    hidden = len(entries) - MAX_SECTION_LINES
-    more = hidden > 0 and t.n("And %(count)s more thing.", "And %(count)s more things.", hidden)
-    return join_lines(
-        bold(title), *(Markup("– {}").format(entry) for entry in entries[:MAX_SECTION_LINES]), more
-    )
+def _group(heading: str, entries: Sequence[Entry], t: Translator) -> Iterable[Entry]:
+    """Put the first entries under a heading, and count the others."""
+    yield from (replace(first, heading=heading) for first in entries[:1])
+    yield from entries[1:MAX_SECTION_LINES]
+    if hidden := len(entries[MAX_SECTION_LINES:]):
+        yield Entry(t.n("And %(count)s more thing.", "And %(count)s more things.", hidden))
 
 
-def _format_due(pending: Owed, now: datetime, t: Translator) -> Markup:
-    at, what = format_moment(pending.duty.due_at, now, t), name_shared_duty(pending.duty, t)
-    if pending.duty.kind is DutyKind.MEETING:
-        return t("%(when)s: %(what)s", when=at, what=what)
-    return t.n(
-        "%(when)s: %(what)s (%(count)s unit has not finished)",
-        "%(when)s: %(what)s (%(count)s units have not finished)",
-        len(pending.units),
-        when=at,
-        what=what,
-    )
+def _make_due_entry(pending: Owed, now: datetime, t: Translator) -> Entry:
+    note = format_moment(pending.duty.due_at, now, t)
+    if pending.duty.kind is not DutyKind.MEETING:
+        note = t.n(
+            "%(when)s · %(count)s unit has not finished",
+            "%(when)s · %(count)s units have not finished",
+            len(pending.units),
+            when=note,
+        )
+    return Entry(name_shared_duty(pending.duty, t), note=note)
 
 
-def _format_calendar_steps(
-    steps: Iterable[StepState], now: datetime, t: Translator
-) -> Iterable[Markup]:
-    for state in steps:
-        what = name_calendar_step(state.step, t)
-        yield t("%(when)s: %(what)s", when=format_moment(state.at, now, t), what=what)
-
-
-def _format_behind(pending: Owed, t: Translator) -> Markup:
+def _make_behind_entry(pending: Owed, t: Translator) -> Entry:
     names = pending.units
     units = (
         t.joined(names)
         if len(names) <= MAX_UNITS_NAMED
         else f"{', '.join(names[:MAX_UNITS_NAMED])}, …"
     )
-    return t("%(what)s: %(units)s", what=name_shared_duty(pending.duty, t), units=units)
+    return Entry(name_shared_duty(pending.duty, t), note=units)
 
 
-def _format_planned(planned: Iterable[Planned], now: datetime, t: Translator) -> Iterable[Markup]:
-    """Yield a line for each moment, since a person gets one message for several duties."""
+def _list_planned(planned: Iterable[Planned], now: datetime, t: Translator) -> Iterable[Entry]:
+    """Yield an entry for each moment, since a person gets one message for several duties."""
     for at, together in groupby(planned, key=lambda reminder: reminder.at):
         group = list(together)
         unheld = [reminder for reminder in group if not reminder.held]
         names = dict.fromkeys(
             name_shared_duty(reminder.duties[0], t) for reminder in unheld or group
         )
-        what = t.joined(names)
-        if not unheld:
-            yield t("%(when)s: %(what)s (held back)", when=format_moment(at, now, t), what=what)
-            continue
-        yield t.n(
-            "%(when)s: %(what)s (%(count)s recipient)",
-            "%(when)s: %(what)s (%(count)s recipients)",
-            len(frozenset[int]().union(*(reminder.own | reminder.desk for reminder in unheld))),
-            when=format_moment(at, now, t),
-            what=what,
-        )
+        people = frozenset[int]().union(*(reminder.own | reminder.desk for reminder in unheld))
+        reach = Status(t.n("%(count)s recipient", "%(count)s recipients", len(people)))
+        status = reach if unheld else _describe_hold(group[0], t)
+        yield Entry(format_moment(at, now, t), status=status, note=t.joined(names))
 
 
 def _make_week_rows(state: WeekState, t: Translator) -> Iterable[tuple[Button, ...]]:
     cluster_id = state.desk.cluster_id
     yield (button(t("📨 The cluster's reminders"), "reminders.plan", cluster_id, style="primary"),)
     if state.period_id is not None:
-        yield (button(t("📊 Progress board"), "board.show", state.period_id),)
+        yield (button(t("📊 Progress board"), "board.show", state.period_id, role="link"),)

@@ -11,7 +11,6 @@ from handlers.layout import Entry, Layout
 from handlers.paging import select_page
 from handlers.reminders.duty_view import (
     Names,
-    format_duty,
     lay_out_duty,
     make_duty_button,
     name_duty,
@@ -24,9 +23,8 @@ from handlers.screen import (
     button,
     compose,
     join_lines,
-    join_paragraphs,
 )
-from handlers.words import bold, format_deadline, home_button
+from handlers.words import format_deadline, home_button, make_home_row
 from models.reminders.rules.group import is_public
 from models.reminders.rules.ladder import Tone
 from models.reminders.rules.plan import Item, loudest
@@ -69,10 +67,10 @@ def render_reminder(state: Reminder, now: datetime, t: Translator) -> Screen:
     if own:
         card = lay_out_duty(own[0], state.names, now, t)
         card = replace(card, title=t("Reminder: %(what)s", what=card.title))
-    others = (lay_out_duty(duty, state.names, now, t) for duty in own[1:MAX_BUTTONS])
+    others = (_make_entry(duty, state.names, now, t) for duty in own[1:MAX_BUTTONS])
     layout = replace(
         card,
-        entries=(*map(_make_entry, others), *_list_behind_entries(state, now, t)),
+        entries=(*others, *_list_behind_entries(state, now, t)),
         footnote=join_lines(
             len(own) > MAX_BUTTONS and _format_more(len(own) - MAX_BUTTONS, t),
             late and t("Late reminder: it was to come at %(when)s.", when=t.moment(late)),
@@ -87,14 +85,16 @@ def render_reminder(state: Reminder, now: datetime, t: Translator) -> Screen:
     )
 
 
-def _make_entry(card: Layout) -> Entry:
-    note = _join(
-        card.context, card.figure.to_text() if card.figure else "", *card.body.splitlines()
-    )
+def _make_entry(duty: Duty, names: Names, now: datetime, t: Translator) -> Entry:
+    """Make the row that says how a duty stands, and opens it."""
+    card = lay_out_duty(duty, names, now, t)
+    action = make_duty_button(duty, names, t, first=False)
     return Entry(
         card.title,
         status=card.status and replace(card.status, label=card.due or card.status.label),
-        note=note,
+        note=_join(card.context, card.figure and card.figure.to_text(), *card.body.splitlines()),
+        to=action.to,
+        short=action.label,
     )
 
 
@@ -163,7 +163,7 @@ def render_follow_up(
         ),
     )
     if not state.items:
-        return Screen(outcomes, ((home_button(t),),))
+        return compose(Layout("", body=outcomes), ((home_button(t),),))
     screen = render_reminder(state, now, t)
     return screen.with_notice(outcomes) if outcomes else screen
 
@@ -172,7 +172,7 @@ def render_superseded_reminder(slot: datetime, told: Sequence[str], t: Translato
     """Shorten a reminder that a later one repeats to a single line."""
     what = Markup("; ").join(told)
     text = t("Reminded on %(day)s: %(what)s. See the later reminder.", day=t.day(slot), what=what)
-    return Screen(text, ((home_button(t),),))
+    return compose(Layout("", body=text), ((home_button(t),),))
 
 
 def _format_more(count: int, t: Translator) -> Markup:
@@ -204,8 +204,8 @@ def _join_unit_names(units: Sequence[str], t: Translator) -> str:
 
 
 def _make_rows(state: Reminder, t: Translator) -> Iterable[tuple[Button, ...]]:
-    for number, duty in enumerate(state.own[:MAX_BUTTONS]):
-        yield (make_duty_button(duty, state.names, t, first=number == 0),)
+    if state.own:
+        yield (make_duty_button(state.own[0], state.names, t, first=True),)
     if state.behind:
         cluster_id = next(iter(state.behind.values()))[0].cluster_id
         style = "" if state.own else "primary"
@@ -237,14 +237,9 @@ def render_own_duties(
     """List the duties of the person's units, the nearest first."""
     current = select_page(duties, page, PER_PAGE, "reminders.mine")
     nothing = t("Nothing is waiting for the unit just now. A message will come when something is.")
-    text = join_paragraphs(
-        bold(t("🗂 What is to be done")),
-        *(format_duty(duty, names, now, t) for duty in current.rows),
-        not duties and nothing,
+    layout = Layout(
+        t("What is to be done"),
+        body="" if duties else nothing,
+        entries=tuple(_make_entry(duty, names, now, t) for duty in current.rows),
     )
-    rows = [
-        (make_duty_button(duty, names, t, first=number == 1),)
-        for number, duty in enumerate(current.rows, current.first)
-    ]
-    home = (home_button(t),)
-    return Screen(text, (*rows, *current.turning, home), route="reminders.mine")
+    return compose(layout, (*current.turning, make_home_row(t)), route="reminders.mine")
