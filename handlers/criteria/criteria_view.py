@@ -108,6 +108,7 @@ def render_table(state: Shown, t: Translator) -> Screen:
             year=state.year,
         ),
         placeholder=t("Paste the table's text"),
+        file_buttons="file",
     )
     if state.current:
         layout = _add_outline(layout, state.current, t)
@@ -286,6 +287,7 @@ def _render_fault_page(
             name=stored["name"],
         ),
         body=t("Please correct the file and send it here again."),
+        file_buttons="file",
         entries=tuple(
             Entry(describe_cell_fault(cell, Fault((), code, params), t))
             for cell, code, params in paging.rows
@@ -409,7 +411,8 @@ def confirm_adoption(
             warning,
             table.differences and describe_sums(table, t),
             t(
-                "Periods opened from now on are scored by it. It cannot be taken back, only replaced."
+                "Periods opened from now on are scored by it. It cannot be taken back, only "
+                "replaced."
             ),
         ),
         entries=(check,) if added else (),
