@@ -31,7 +31,7 @@ async def head(stage):
 async def test_the_head_sees_what_the_table_holds(head):
     assert "Bảng tiêu chí năm 2026" in head.card
     assert "I. Nhiệm vụ chính trị, chuyên môn của ngành: 600 điểm" in head.card
-    assert "Tổng 1.000 điểm chuẩn, 32 mục" in head.card
+    assert "1.000 điểm chuẩn, 32 mục" in head.card
     assert "Bản 1: thông qua ngày" in head.card
 
 
@@ -112,7 +112,7 @@ async def test_a_cell_full_of_text_hides_no_fault(stage, head):
     (card,) = stage.rows(Card, chat_id=head.chat.id)
 
     assert head.card.count("• ") == 15
-    assert "Đề nghị sửa tệp và gửi lại vào đây" in head.card
+    assert "sửa tệp rồi gửi lại vào đây" in head.card
     assert len(json.dumps(card.kept)) < 10_000
 
 

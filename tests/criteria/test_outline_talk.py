@@ -196,15 +196,15 @@ async def test_rules_show_their_origin_and_are_corrected_or_removed(stage):
         assert f"{name} (lấy từ bảng trước" in head.card
     assert "≥ 70%" in head.card
 
-    await taps(head, "Xếp loại, khen thưởng", "✏️ Xếp loại")
+    await taps(head, "Xếp loại, khen thưởng", "Xếp loại")
     await head.send("Tốt = 70\nĐạt = 0")
-    assert "Xếp loại (do trưởng cụm, khối nhập)\n• Từ 70 điểm: Tốt" in head.card
+    assert "Xếp loại (do trưởng cụm, khối nhập) · Từ 70 điểm: Tốt" in head.card
 
-    await taps(head, "✏️ Khen thưởng", "Bỏ quy định", "✏️ Tỷ lệ", "Bỏ, dùng mặc định")
+    await taps(head, "Khen thưởng", "Bỏ quy định", "Tỷ lệ", "Bỏ, dùng mặc định")
     assert "Khen thưởng: không có" in head.card
     assert "Tỷ lệ biểu quyết (mặc định của phần mềm" in head.card
 
-    await taps(head, "✏️ Tỷ lệ", "≥ 2/3", "có mặt", "Tham gia 3/4")
+    await taps(head, "Tỷ lệ", "≥ 2/3", "có mặt", "Tham gia 3/4")
     table = load(newest(stage).content).table
     assert (table.honours, table.ballot.pass_basis, table.ballot.quorum) == ((), "present", "3/4")
     assert table.ballot.min_share == Decimal("0.6667")

@@ -135,7 +135,7 @@ async def test_who_forgot_the_pin_removes_it_in_telegram_if_that_is_older(stage,
         await each.send("/settings")
         await each.tap("Mở trên thiết bị khác")
 
-    assert "🔐 Bỏ mã PIN" not in young.buttons
+    assert "Bỏ mã PIN" not in young.buttons
 
     await phone.tap("Bỏ mã PIN")
 

@@ -54,7 +54,7 @@ async def test_somebody_turned_away_is_not_listed_until_they_try_again(stage):
 
     assert "Phạm Anh Toàn" in leader.card
     assert name not in leader.card
-    assert f"Bị từ chối tham gia: {name}" in head.card
+    assert f"{name} · ⚠️ Bị từ chối tham gia" in head.card
 
     await use(stage.stranger(), invite(head, mandate_of(stage, name)))
     await press(leader, f"seats.show:{place}")

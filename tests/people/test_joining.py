@@ -53,7 +53,7 @@ async def test_a_stranger_is_asked_for_a_code_and_told_nothing_else(stage):
     told = "\n".join(phone.texts)
 
     assert "các đơn vị của cụm, khối thi đua tự đánh giá" in told, "what this is"
-    assert "Nếu chưa có mã, đề nghị liên hệ Cụm trưởng" in told, "and how to come in"
+    assert "Nếu chưa có, đồng chí hỏi Cụm trưởng" in told, "and how to come in"
     for secret in ("Thanh Hóa", "Cụm thi đua", "Cục Thuế", "nộp", "điểm"):
         assert secret not in told.replace("nộp.", "")
 

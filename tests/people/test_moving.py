@@ -24,13 +24,13 @@ async def test_somebody_else_takes_over_a_seat(either_stage):
     await head.tap("Người khác thay")
     await head.send("Lê Thị Lan")
 
-    assert "Phạm Anh Toàn → Lê Thị Lan" in head.card
+    assert "Thay Phạm Anh Toàn bằng Lê Thị Lan?" in head.card
     assert "Lê Thị Lan" not in {row.name for row in stage.rows(Person)}, "only said so far"
 
     await head.tap("Thay người")
     code = code_in(head.from_bot[-1].data["text"])
 
-    assert "Lê Thị Lan – Thủ trưởng đơn vị, chưa tham gia" in head.card
+    assert "Lê Thị Lan\nThủ trưởng đơn vị\n⏳ chưa tham gia" in head.card
     assert "vẫn giữ nguyên" in head.card
 
     phone = stage.stranger()

@@ -19,7 +19,7 @@ from tests.scoring.submission_helpers import presses
 async def names(head, name, unit="Kho bạc"):
     """The head names a new substitute."""
     await to_unit(head, unit)
-    await head.tap("➕ Người thay thế")
+    await head.tap("Thêm Người thay thế")
     await head.send(name)
 
 
@@ -27,17 +27,17 @@ async def test_the_list_says_how_many_of_each_unit_have_joined(stage):
     head = await stage.head()
     await head.seeks("Đơn vị, đại diện")
 
-    assert "✅ Cục Thuế Thanh Hóa: 1/2 người đã tham gia" in head.card
-    assert "⬜ Cục Hải quan Thanh Hóa: 0/3 người đã tham gia" in head.card
+    assert "Cục Thuế · ✅ 1/2 người" in head.buttons
+    assert "Cục Hải quan · Chưa mời" in head.buttons
 
     await stage.joins("Cục Hải quan")
 
-    assert "✅ Cục Hải quan Thanh Hóa: 1/3 người đã tham gia" in head.card
+    assert "Cục Hải quan · ✅ 1/3 người" in head.buttons
 
     await head.tap("Cục Hải quan")
 
-    assert "🟢 Trịnh Tiến Khánh – Thủ trưởng đơn vị, đã tham gia" in head.card
-    assert "⚪ Nguyễn Hồng Oanh – Cán bộ làm công tác TĐKT, chưa tham gia" in head.card
+    assert "Trịnh Tiến Khánh · ✅ đã tham gia · Thủ trưởng đơn vị" in head.card
+    assert "Nguyễn Hồng Oanh · ⏳ chưa tham gia · Cán bộ làm công tác TĐKT" in head.card
 
 
 async def test_only_the_head_of_this_cluster_sees_people_and_invites(stage):
@@ -122,7 +122,7 @@ async def test_a_new_representative_is_named_and_invited(stage):
     head = await stage.head()
     await names(head, "  Nguyễn   Văn <Tèo> ")
 
-    assert "Nguyễn Văn <Tèo> – Người thay thế, chưa tham gia" in head.card
+    assert "Nguyễn Văn <Tèo>\nNgười thay thế\n⏳ chưa tham gia" in head.card
 
     await head.tap("Tạo mã tham gia")
     phone = stage.stranger()
@@ -144,7 +144,7 @@ async def test_a_name_that_is_none_is_refused_and_asked_again(stage, name, said)
     await names(head, name)
 
     assert said in head.card
-    assert "Đề nghị nhập đầy đủ họ và tên" in head.card
+    assert "nhập đầy đủ họ và tên" in head.card
     assert len(stage.rows(Person)) == before
 
     await head.send("Nguyễn Văn A")
@@ -207,7 +207,7 @@ async def test_who_blocks_the_bot_is_shown_to_the_head_and_is_back_after_start(e
 
     await to_unit(head)
 
-    assert "🔴 Phạm Anh Toàn – Thủ trưởng đơn vị, đã chặn bot" in head.card
+    assert "Phạm Anh Toàn · ⚠️ đã chặn bot · Thủ trưởng đơn vị" in head.card
 
     either_stage.open_period()
     await either_stage.settle()
@@ -215,7 +215,7 @@ async def test_who_blocks_the_bot_is_shown_to_the_head_and_is_back_after_start(e
     await phone.send("/start")
     await to_unit(head)
 
-    assert "🟢 Phạm Anh Toàn" in head.card
+    assert "Phạm Anh Toàn · ✅ đã tham gia" in head.card
     assert "Bắt đầu tự chấm điểm" in " ".join(phone.buttons)
     assert not either_stage.rows(Card, chat_id=phone.user_id)[0].dead
 
@@ -279,7 +279,7 @@ async def test_all_units_without_a_representative_are_invited_by_two_taps(either
     assert "6 tin" in head.card
     assert head.buttons, "the card stands below the messages"
     assert not any("chưa có đại diện" in label for label in head.buttons), "all are invited"
-    assert "7 đơn vị đã có mã, chưa có người tham gia" in head.card
+    assert sum("⏳ Đã có mã" in label for label in head.buttons) == 7
 
     stranger = stage.stranger()
     text = next(each for each in head.texts if "Cục Hải quan" in each and "?start=" in each)
@@ -345,7 +345,7 @@ async def test_the_head_corrects_a_name(stage):
     await head.tap("Sửa họ tên")
     await head.send("Phạm Anh Toán")
 
-    assert "Phạm Anh Toàn → Phạm Anh Toán" in head.card
+    assert "Đang ghi là · Phạm Anh Toàn\nVừa nhập là · Phạm Anh Toán" in head.card
     assert "Phạm Anh Toán" not in {row.name for row in stage.rows(Person)}
 
     await head.tap("Đúng, sửa họ tên")

@@ -66,7 +66,7 @@ async def test_every_member_opens_the_record_and_takes_it_away(stage, who):
     await opens(stage, phone)
 
     assert "Nhật ký năm 2026" in phone.card
-    assert "Số mục: 3" in phone.card
+    assert "\n3 mục đã ghi" in phone.card
     assert "3. Hai đơn vị xác nhận bàn giao, " in phone.card
     assert phone.buttons == ["⬇️ Tải về", "🏠 Trang chính"]
 
@@ -111,11 +111,11 @@ async def test_years_and_pages_are_turned(stage):
     await phone.tap("▶️")
 
     assert "1. " in phone.card
-    assert "Số mục: 8" in phone.card
+    assert "\n8 mục đã ghi" in phone.card
 
     await phone.tap("Nhật ký năm 2027")
 
-    assert "Số mục: 1" in phone.card
+    assert "\n1 mục đã ghi" in phone.card
     assert "Nhật ký năm 2026" in phone.buttons
 
     await phone.tap("🏠")
@@ -129,7 +129,7 @@ async def test_the_card_follows_the_record_by_itself(either_stage):
     add(either_stage)
     await either_stage.later(seconds=2)
 
-    assert "Số mục: 1" in phone.card
+    assert "\n1 mục đã ghi" in phone.card
     assert phone.buttons[0] == "⬇️ Tải về"
 
 
@@ -141,12 +141,12 @@ async def test_another_cluster_and_strangers_see_nothing(stage):
     for name in ("show", "take"):
         await phone.tap_data(f"record.{name}:{cluster_id(stage, OTHER_CLUSTER)}:2026")
 
-        assert "Số mục" not in phone.card
+        assert "mục đã ghi" not in phone.card
         assert not phone.files
 
         await stranger.tap_data(f"record.{name}:{cluster_id(stage)}:2026", stranger.posts[-1].id)
 
-        assert "Số mục" not in stranger.text
+        assert "mục đã ghi" not in stranger.text
         assert not stranger.files
 
 

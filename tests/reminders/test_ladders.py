@@ -28,8 +28,8 @@ async def at_sheets(stage):
 async def test_the_usual_steps_stand_there_in_plain_words(stage):
     head = await at_sheets(stage)
 
-    assert "1. Trước hạn 14 ngày, lúc 9:00\nnhẹ nhàng, không chuông · cán bộ phụ trách" in head.card
-    assert "5. Đúng ngày đến hạn, lúc 9:00\nkhẩn trương, có chuông" in head.card
+    assert "Trước hạn 14 ngày: 9:00 · nhẹ nhàng, không chuông · cán bộ phụ trách" in head.card
+    assert "Đúng ngày đến hạn: 9:00 · khẩn trương, có chuông" in head.card
     assert "danh sách gửi Cụm trưởng" in head.card
     assert "nhắc như lần cuối vào ngày làm việc thứ 1, 5 và 10" in head.card
     assert not stage.rows(LadderSetting), "looking changes nothing"
@@ -44,7 +44,7 @@ async def test_the_head_types_other_days_and_they_ring(either_stage):
     await head.send("12, 5, 5, 0")
 
     assert "Đã thay đổi các mốc nhắc" in head.card
-    assert "2. Trước hạn 5 ngày" in head.card
+    assert "Trước hạn 5 ngày: 9:00" in head.card
     assert [rung.days for rung in stored(stage).rungs] == [12, 5, 0]
 
     await until(stage, 11, 9)
@@ -75,19 +75,20 @@ async def test_days_beyond_the_limits_are_refused_and_nothing_changes(stage):
 
 async def test_a_steps_tone_and_readers_are_toggled(stage):
     head = await at_sheets(stage)
-    await head.tap("Mốc 2")
+    await head.tap("Trước hạn 7 ngày")
     again = head.data("○ khẩn trương")
     await head.tap("○ khẩn trương")
-    await head.tap("☐ thủ trưởng")
+    await head.tap("⬜ thủ trưởng")
     await presses(head, again)
 
-    assert "khẩn trương, có chuông · cán bộ phụ trách, thủ trưởng đơn vị" in head.card
+    chosen = [label for label in head.buttons if label[0] in "●☑"]
+    assert chosen == ["☑️ cán bộ phụ trách", "☑️ thủ trưởng đơn vị", "● khẩn trương, có chuông"]
     rung = stored(stage).rungs[1]
     assert (rung.tone, rung.audience) == (Tone.URGENT, {Audience.OFFICER, Audience.LEADER})
     assert len(stage.rows(Audit, verb="ladder changed")) == 2, "pressed twice, changed once"
 
-    await head.tap("☑ thủ trưởng")
-    await head.tap("☑ cán bộ")
+    await head.tap("☑️ thủ trưởng")
+    await head.tap("☑️ cán bộ")
 
     assert "Cần có ít nhất một lần nhắc và người nhận" in head.card
     assert stored(stage).rungs[1].audience == {Audience.OFFICER}
@@ -103,14 +104,14 @@ async def test_hour_and_days_after_are_chosen_and_the_usual_steps_come_back(stag
     await head.tap("Đổi giờ")
     await head.tap("15:00")
     await head.tap("Sau hạn")
-    await head.tap("○ 0")
+    await head.tap("○ Không nhắc")
 
     assert "Sau hạn: không nhắc." in head.card
     assert ({rung.hour for rung in stored(stage).rungs}, stored(stage).after_days) == ({15}, 0)
 
     await head.tap("Các loại việc")
 
-    assert "Bảng tự chấm điểm: 14, 7, 3, 1, 0 · đã điều chỉnh" in head.card
+    assert "Bảng tự chấm điểm · đã điều chỉnh · Trước hạn 14, 7, 3, 1, 0 ngày\n" in head.card
 
     await head.tap("Bảng tự chấm điểm")
     await head.tap("thường dùng")
@@ -120,7 +121,7 @@ async def test_hour_and_days_after_are_chosen_and_the_usual_steps_come_back(stag
 
     await head.tap("Dùng các mốc này")
 
-    assert "lúc 9:00" in head.card
+    assert "ngày: 9:00" in head.card
     assert not stage.rows(LadderSetting)
 
 
@@ -147,7 +148,7 @@ async def test_screen_list_and_overdue_reminders_agree(stage, choice, sentence, 
 
     await head.tap("Các loại việc")
 
-    assert f"14, 7, 3, 1, 0 (sau hạn: {len(days)} lần) · đã điều chỉnh" in head.card
+    assert f"đã điều chỉnh · Trước hạn 14, 7, 3, 1, 0 ngày (sau hạn: {len(days)} lần)" in head.card
 
     await until(stage, 16, 10)
     sent_on = []

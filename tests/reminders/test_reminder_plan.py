@@ -37,8 +37,8 @@ async def begun(stage, *, days=DUE_IN):
 async def test_the_head_sees_what_will_go_out_when_and_to_whom(stage):
     head, _ = await begun(stage)
 
-    assert "09:00 thứ Hai 16/11\nBảng tự chấm điểm Tổng kết năm 2026" in head.card
-    assert "Trước hạn 7 ngày · nhẹ nhàng, không chuông\n3 người nhận" in head.card
+    assert "09:00 thứ Hai 16/11 · Bảng tự chấm điểm Tổng kết năm 2026" in head.card
+    assert "Trước hạn 7 ngày · nhẹ nhàng, không chuông · 3 người nhận" in head.card
     assert "đơn vị hoàn thành trước thì không được nhắc nữa" in head.card
     assert max(map(len, head.buttons)) <= 40
 
@@ -225,9 +225,10 @@ async def test_on_monday_the_head_and_the_secretary_are_told_of_the_week(either_
 
     (text,) = weeks(head)
     assert "Từ nay đến 08:00 thứ Hai 30/11" in text
-    assert "Đến hạn trong tuần\n– 23:59 thứ Hai 23/11: Bảng tự chấm điểm" in text
-    assert "(8 đơn vị chưa hoàn thành)" in text
-    assert "Sẽ nhắc trong tuần\n– 09:00 thứ Hai 23/11: Bảng tự chấm điểm" in text
+    assert "Đến hạn trong tuần\nBảng tự chấm điểm" in text
+    assert "23:59 thứ Hai 23/11 · 8 đơn vị chưa hoàn thành" in text
+    assert "Sẽ nhắc trong tuần\n09:00 thứ Hai 23/11 · " in text
+    assert "người nhận · Bảng tự chấm điểm" in text
     assert "Nhắc muộn" not in text
     assert len(weeks(officers[1])) == 1, "the secretary's unit"
     assert weeks(officers[0]) == []
@@ -290,7 +291,7 @@ async def test_the_calendars_steps_of_the_week_are_told_too(stage):
     stage.do(lambda session: _in_force(stage, session))
     await until(stage, 7, 8, month=12)
 
-    assert "– 23:59 thứ Năm 10/12: Họp trù bị" in weeks(head)[-1]
+    assert "Họp trù bị · 23:59 thứ Năm 10/12" in weeks(head)[-1]
 
 
 def _in_force(stage, session):

@@ -72,7 +72,7 @@ async def test_a_sheet_that_was_never_handed_in_is_not_called_done(stage):
     await until(stage, 25, 9)  # the 24th is a holiday
     message = officer.from_bot[-1].id
 
-    assert "Sau 23:59 ngày 25/11/2026, hệ thống không nhận bảng nữa" in officer.text
+    assert "Sau 23:59 ngày 25/11/2026 sẽ không nhận bảng nữa" in officer.text
 
     await until(stage, 26, 9)
 
