@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
+from math import ceil
 
 from markupsafe import Markup
 
@@ -30,9 +31,11 @@ from handlers.screen import Button, Rows, Screen, button, compose, join_lines, s
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import SheetState
 
+SEATS_LISTED = 1
 UNIT_SHORTCUTS = 2
-"""In a chat they share one row, so that a unit's home has four rows of buttons."""
-CHAT_LINES = 14
+"""In a chat they share one row."""
+UNIT_ROWS, HEAD_ROWS, CHAT_LINES = 4, 7, 14
+"""What a phone shows of a chat's message at once: rows of buttons, and lines."""
 
 
 def draw_home(here: Situation, seats: Mapping[int, str]) -> Screen:
@@ -66,12 +69,14 @@ def draw_home(here: Situation, seats: Mapping[int, str]) -> Screen:
         context=first.layout.context or " · ".join(filter(None, place)),
         entries=(*first.layout.entries, *unreached),
     )
-    rows = (
+    above = (
         (replace(restyle_button(first.action, ""), style="primary"),),
         *split_into_rows(links, 2),
-        *split_into_rows([*listed, *shortcuts], 1 if here.is_head and not shown else 2),
-        *split_into_rows(sections, 2),
     )
+    below, personal = split_into_rows(sections, 2), [*listed, *shortcuts]
+    taken = len(above) + sum(bool(entry.to) for entry in layout.entries) + len(below)
+    free_rows = max((HEAD_ROWS if here.is_head else UNIT_ROWS) - taken, 1)
+    rows = (*above, *split_into_rows(personal, ceil(len(personal) / free_rows) or 1), *below)
     layout = _add_overview(here, layout, write_overview(here, first.layout, others))
     return compose(layout, rows, route="home.show", topic=f"cluster:{here.cluster_id}")
 
@@ -159,7 +164,7 @@ def _is_submitted(situation: Situation) -> bool:
 
 def offer_seat_switch(seats: Mapping[int, str], t: Translator) -> Rows:
     """Return the menu's line that leads to the reader's other seat, or to a choice of them."""
-    if len(seats) > 1:
+    if len(seats) > SEATS_LISTED:
         words = t("Other clusters (%(count)s)", count=len(seats))
         return ((button(words, "settings.seats", role="menu"),),)
     return tuple(

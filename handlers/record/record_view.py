@@ -89,7 +89,7 @@ def render_record(state: RecordState, t: Translator) -> Screen:
         )
         layout = replace(
             layout,
-            figure=Figure(str(state.count), t("entries of the record")),
+            figure=Figure(str(state.count), t.n("entry recorded", "entries recorded", state.count)),
             body=t("Head of the chain: %(mark)s", mark=format_checkpoint(state.count, state.head)),
             entries=tuple(_make_entry(milestone, t) for milestone in state.milestones),
             details=Details(t("How it can be checked"), explanation),

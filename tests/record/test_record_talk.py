@@ -87,7 +87,7 @@ async def test_a_milestone_names_its_vote(stage):
     a_vote(stage)
     await opens(stage, phone)
 
-    assert f"1. Mở bỏ phiếu: {TITLE}, " in phone.card
+    assert f"1. Mở bỏ phiếu: {TITLE} · " in phone.card
 
 
 async def test_a_year_without_entries_says_so_and_has_nothing_to_download(stage):
@@ -172,7 +172,7 @@ async def test_the_record_reads_in_english_too(stage):
     add(stage)
     await opens(stage, phone)
 
-    assert "Entries: 1" in phone.card
+    assert "1 entry recorded" in phone.card
     assert "Handover confirmed by both units" in phone.card
 
 
