@@ -53,7 +53,7 @@ def draw_home(here: Situation, seats: Mapping[int, str]) -> Screen:
         shortcuts.insert(0, button(t("Quick vote"), "quick.new", here.cluster_id, role="menu"))
     room = (MENU_LIMIT - 1 - len(sections) if here.is_head else UNIT_SHORTCUTS) - len(shortcuts)
     links = links[:room]
-    shown = {way.to for way in (*links, *first.layout.entries)}
+    shown = {link.to for link in links} | {entry.to for entry in first.layout.entries}
     unlisted = [task for task in others if task.action.to not in shown]
     listed = _list_other_tasks(here, unlisted, room - len(links))
     if _is_submitted(here) and not any(
