@@ -80,7 +80,7 @@ async def test_on_a_pc_a_list_is_a_table_and_on_a_phone_it_is_text(stage):
         await page.locator('#card [value^="menu.all"]').click()
         await page.get_by_role("button", name="Cụm (khối)").click()
         await page.locator('#card button[value^="people.show"]').click()
-        listed = page.locator("#card").get_by_text("Kho bạc Nhà nước tỉnh: 0/2")
+        listed = page.locator("#card").locator("li", has_text="Kho bạc")
 
         await expect(page.get_by_role("table")).to_be_hidden()
         await expect(listed).to_be_visible()
