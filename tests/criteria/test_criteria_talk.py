@@ -96,7 +96,7 @@ async def test_many_faults_are_told_a_page_at_a_time(head):
     await sends(head, edited(WRITTEN, *changes))
     first = head.card
 
-    assert first.count("\nTiêu chí!") == 15
+    assert first.count("\nMức điểm!") == 15
 
     await head.tap("▶️")
     told = first + head.card
@@ -111,7 +111,7 @@ async def test_a_cell_full_of_text_hides_no_fault(stage, head):
     await sends(head, edited(WRITTEN, *changes))
     (card,) = stage.rows(Card, chat_id=head.chat.id)
 
-    assert head.card.count("\nTiêu chí!") == 15
+    assert head.card.count("\nMức điểm!") == 15
     assert "sửa tệp rồi gửi lại vào đây" in head.card
     assert len(json.dumps(card.kept)) < 10_000
 

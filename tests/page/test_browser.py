@@ -94,7 +94,7 @@ async def test_on_a_pc_a_list_is_a_table_and_on_a_phone_it_is_text(stage):
 
         await line.get_by_role("rowheader").get_by_role("button").click()
 
-        await expect(page.locator("#card")).to_contain_text("Thủ trưởng đơn vị, chưa tham gia")
+        await expect(page.locator("#card")).to_contain_text("chưa tham gia Thủ trưởng đơn vị")
 
 
 async def test_what_leads_on_is_within_reach_whether_button_or_field(stage):
