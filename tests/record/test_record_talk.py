@@ -67,7 +67,7 @@ async def test_every_member_opens_the_record_and_takes_it_away(stage, who):
 
     assert "Nhật ký năm 2026" in phone.card
     assert "\n3 mục đã ghi" in phone.card
-    assert "3. Hai đơn vị xác nhận bàn giao, " in phone.card
+    assert "3. Hai đơn vị xác nhận bàn giao · " in phone.card
     assert phone.buttons == ["⬇️ Tải về", "🏠 Trang chính"]
 
     await phone.tap("⬇️ Tải về")
