@@ -24,7 +24,7 @@ async def test_the_language_changes_cards_and_letters_and_back(either_stage):
     either_stage.open_period()
     await either_stage.settle()
 
-    assert "has opened self-scoring for Year-end review 2026" in phone.text
+    assert "Self-scoring is open\nYear-end review 2026" in phone.text
 
     await phone.send("/start")
 

@@ -224,7 +224,7 @@ async def test_on_monday_the_head_and_the_secretary_are_told_of_the_week(either_
     await until(stage, 23, 8)
 
     (text,) = weeks(head)
-    assert "Từ nay đến 08:00 thứ Hai 30/11" in text
+    assert "Đến 08:00 thứ Hai 30/11" in text
     assert "Đến hạn trong tuần\nBảng tự chấm điểm" in text
     assert "23:59 thứ Hai 23/11 · 8 đơn vị chưa hoàn thành" in text
     assert "Sẽ nhắc trong tuần\n09:00 thứ Hai 23/11 · " in text
