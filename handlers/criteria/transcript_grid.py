@@ -18,7 +18,14 @@ from handlers.file_grid import (
 from handlers.i18n import N_, Translator
 from handlers.layout import Status
 from models.criteria.rules.transcript.blocks import Grid
-from models.criteria.rules.transcript.corrections import ALL_TABLES, CHOSEN_KINDS, IN, OUT, Role
+from models.criteria.rules.transcript.corrections import (
+    ALL_TABLES,
+    CHOSEN_KINDS,
+    GROUP_KINDS,
+    IN,
+    OUT,
+    Role,
+)
 from models.criteria.rules.transcript.doubts import Draft
 from models.criteria.rules.transcript.model import STANDARD, Kind
 from models.criteria.rules.transcript.review import Review, RowReview
@@ -213,8 +220,9 @@ def _build_cells(row: RowReview, roles: Mapping[int, Role], t: Translator) -> It
             places, span = places[1:], span + 1
         if at == scored and row.kind is not Kind.HEADING:
             yield _build_points(row, at, text, t)
-        elif at in row.sums and (at != row.cell or scored is None):
-            yield _add_sum(Cell(text, "name", span=span), row, at, t)
+        elif at in row.groups or (at in row.sums and scored is None):
+            cell = Cell(text, "name", control=_offer_group_kinds(row, at, t), span=span)
+            yield _add_sum(cell, row, at, t) if at in row.sums else cell
         elif at in row.unused:
             yield Cell(text, "name" if is_words else "", str(t("not used")), "waiting", span=span)
         elif role in (Role.IGNORE, Role.SELF, Role.PROOF):
@@ -223,6 +231,14 @@ def _build_cells(row: RowReview, roles: Mapping[int, Role], t: Translator) -> It
             yield Cell(
                 text, "name" if is_words else "number" if role is Role.NUMBER else "", span=span
             )
+
+
+def _offer_group_kinds(row: RowReview, at: int, t: Translator) -> Control | None:
+    if at not in row.groups:
+        return None
+    labels = {kind.value: t(KINDS[kind]) for kind in GROUP_KINDS}
+    key, label = f"kind.{row.row.at}.{at}", shorten_cell(row.row.cells[at], GLIMPSE)
+    return offer_choice(key, label, t(KINDS[row.groups[at]]), labels)
 
 
 def _build_points(row: RowReview, at: int, text: str, t: Translator) -> Cell:

@@ -11,6 +11,7 @@ from models.criteria.refusals import NoTableFound
 from models.criteria.rules.check import check_table
 from models.criteria.rules.transcript.corrections import (
     CHOSEN_KINDS,
+    GROUP_KINDS,
     IN,
     OUT,
     Role,
@@ -69,6 +70,28 @@ def test_numbers_between_groups_and_items_belong_to_the_items():
     assert (status.tone, shape(data), data["bonus"]["max"]) == ("good", [[10, 20]], 5)
 
 
+def test_items_behind_the_points_are_found_under_the_heading_of_an_explanation():
+    text = """
+    Nội dung | Điểm | Yêu cầu
+    I. Nhiệm vụ (30 điểm) | 10 | Lập kế hoạch
+     | 20 | Gửi báo cáo
+    II. Phong trào (70 điểm) | 30 | Phát động
+     | 40 | Sơ kết
+    Tổng cộng | 100 |
+    """
+    status, data = review(make_rows(text))
+
+    assert (status.tone, shape(data)) == ("good", [[10, 20], [30, 40]])
+
+
+def test_a_column_of_rules_is_known_by_its_words_and_a_missing_first_part_is_made():
+    text = PARTS.replace("I | Chuyên môn | 60", "").replace("| 20", "| 20 | Mỗi lần trễ trừ 1 điểm")
+    status, data = review(make_rows(f"{HEADINGS} | Cộng, trừ thế nào", text, TOTAL))
+
+    assert (status.tone, shape(data)) == ("good", SHAPE)
+    assert data["sections"][0]["children"][1]["kind"] == "subtract"
+
+
 def test_an_unused_row_takes_the_tick_away_and_no_answer_fills_its_gap():
     rows = make_rows(HEADINGS, PARTS.replace("2 | Trả hồ sơ đúng hạn", " | "), TOTAL)
     [doubt, *_] = review_file(rows, (), 2026).draft.doubts
@@ -110,6 +133,8 @@ PLAIN = (
         (PLAIN, "kind.4=part kind.1=part points.3=30", [[20, 30], [30]]),
         (PLAIN, "kind.1=skip kind.4=note", [[20, 25, 30]]),
         (PLAIN, "kind.2=in kind.3=in kind.3=out", [[20], [25], [40], [30]]),
+        (MERGED, "kind.2.0=bonus", [[[15, [6, 4]]], [[15, 25]]]),
+        (MERGED, "kind.6.1=whole", [[[5, 20, 10], [15, 10]], [[15, 25]]]),
         (HEADINGS + PARTS, "kind.1=whole", [[60], [25, 15]]),
         (HEADINGS + PARTS, "kind.4=group", [[40, 20, [25, 15]]]),
         (HEADINGS + PARTS, "kind.4=item", [[40, 20], [40], [25], [15]]),
@@ -166,6 +191,7 @@ def test_any_corrections_leave_a_grid_and_a_valid_table(seed):
     choices = (
         lambda: f"kind.{chance.randrange(14)}={chance.choice([*CHOSEN_KINDS, IN, OUT])}",
         lambda: f"kind.{chance.randrange(14)}={chance.choice(CHOSEN_KINDS[:5])}",
+        lambda: f"kind.{chance.randrange(14)}.{chance.randrange(2)}={chance.choice(GROUP_KINDS)}",
         lambda: f"points.{chance.randrange(14)}={chance.randrange(30)}",
         lambda: f"role.1.{chance.randrange(5)}={chance.choice(list(Role))}",
     )

@@ -95,6 +95,13 @@ def test_deductions_that_add_up_to_their_parts_cap_are_caps_themselves():
     assert (find(capped, "III.2")["max"], find(repeatable, "III.2")["max"]) == (4, 10)
 
 
+def test_a_rule_in_brackets_belongs_to_the_deduction_above_it():
+    faults = "III | Điểm trừ | -10\n1 | Kỷ luật | -6\n| (Trừ 2 điểm/người) |\n2 | Mất đoàn kết | -4"
+    items = read(HEADINGS, PARTS, TOTAL, faults)["deductions"]["items"]
+
+    assert [(item["per_unit"], item["max"]) for item in items] == [(2, 6), (4, 4)]
+
+
 def test_a_stored_price_for_each_of_five_is_a_contradiction():
     data = read_rule("Cứ 5 bài được đăng được 1 điểm")
     del find(data, "I.1")["params"]["every"]

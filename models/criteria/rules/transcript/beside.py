@@ -159,8 +159,22 @@ def leaves(nodes: Sequence[Node]) -> list[Node]:
     return [leaf for node in nodes for leaf in _list_items(node, is_part=len(nodes) == 1)]
 
 
+def _attach_rules(nodes: Sequence[Node]) -> list[Node]:
+    """Give a rule in brackets to the numbered line above it, whose cell has the points."""
+    joined: list[Node] = []
+    for node in nodes:
+        is_rule = node.line.name.startswith("(") and not node.line.number and not node.line.written
+        if is_rule and joined and joined[-1].line.number and _get_cell_points(joined[-1]):
+            joined[-1] = replace(joined[-1], details=[*joined[-1].details, node])
+        else:
+            joined.append(node)
+    return joined
+
+
 def _list_items(node: Node, *, is_part: bool = False) -> Iterator[Node]:
-    priced = [each for each in node.children if _is_priced(each) and not _is_cap(each)]
+    priced = [
+        each for each in _attach_rules(node.children) if _is_priced(each) and not _is_cap(each)
+    ]
     cap = _find_heading_cap(node)
     whole = replace(node, children=[], details=[*node.details, *node.children])
     explains = not any(each.line.number or _get_cell_points(each) for each in priced)

@@ -147,6 +147,9 @@ def _read_words(cells: Cells, columns: Columns, row: Row) -> list[Entry]:
     entries: list[Entry] = []
     # A column of numbers between groups and items numbers the items.
     numbered = next((n for n, at in enumerate(columns.texts) if at > (columns.number or 0)), 0)
+    # So does one before a group that has a number of its own.
+    if texts[numbered + 1 :] and all(texts[numbered : numbered + 2]) and not merged:
+        numbered += leading(texts[numbered])[0].style == NUMBERED
     waiting, number = number, Number()
     for column, text in enumerate(texts):
         number = waiting if column == numbered else number

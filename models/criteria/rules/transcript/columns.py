@@ -202,6 +202,17 @@ def guessed(rows: Sequence[Cells]) -> Columns | None:
 
 def complete_columns(named: Columns, rows: Sequence[Cells]) -> Columns:
     """Correct and complete what the headings say by what the columns hold."""
+    columns = _complete_names_and_points(named, rows)
+    rules = []
+    for at in range(min(columns.texts, default=0) + 1, max(map(len, rows), default=0)):
+        cells = [cell for row in rows if (cell := get_cell(row, at))]
+        priced = sum(map(_states_rule, cells))
+        is_open = at not in columns.used and _purpose(get_cell(named.labels, at)) != OTHER
+        rules += [at] if is_open and 3 * priced > len(cells) else []
+    return replace(columns, how=tuple(sorted((*columns.how, *rules))))
+
+
+def _complete_names_and_points(named: Columns, rows: Sequence[Cells]) -> Columns:
     held: dict[int, list[str]] = {}
     for row in rows:
         filled = [(at, cell) for at, cell in enumerate(row) if cell]
@@ -260,6 +271,11 @@ def complete_columns(named: Columns, rows: Sequence[Cells]) -> Columns:
             sorted({*named.how, *(at for at in named.texts if at > max(texts))} - {*texts, *points})
         ),
     )
+
+
+def _states_rule(cell: str) -> bool:
+    """Tell whether a cell names points, other than alone or in brackets behind a name."""
+    return bool(mentions(cell)) and not cell_points(cell) and own_points(cell)[0] == cell
 
 
 def _find_remarks(words: Sequence[int], held: Mapping[int, Sequence[str]]) -> list[int]:

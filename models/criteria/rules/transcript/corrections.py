@@ -45,6 +45,8 @@ OUT, IN = "out", "in"
 ALL_TABLES = "all"
 ACCEPT, DECLINE = "yes", "no"
 CHOSEN_KINDS = (*STANDARD, Kind.NOTE, *ASIDE, Kind.TOTAL, Kind.SKIP)
+GROUP_KINDS = (Kind.PART, Kind.CEILING, Kind.GROUP, Kind.WHOLE, *ASIDE)
+"""What a cell can be that heads the items beside it; its key is `kind.<row>.<column>`."""
 _FEWEST_ROWS = 3
 
 
@@ -67,6 +69,7 @@ class Role(StrEnum):
 _VALUES = {
     r"role\.[0-9]{1,5}\.[0-9]{1,3}": "|".join(Role),
     r"kind\.[0-9]{1,5}": "|".join([*CHOSEN_KINDS, OUT, IN]),
+    r"kind\.[0-9]{1,5}\.[0-9]{1,3}": "|".join(GROUP_KINDS),
     r"rule\.[\w.-]{1,40}": f"{ACCEPT}|{DECLINE}",
     "table": f"[0-9]{{1,2}}|{ALL_TABLES}",
 }
@@ -262,6 +265,8 @@ def _mark_entries(
         entry = replace(old, unused=[x for x in old.unused if x not in taken])
         if innermost.get(entry.line.row) == entry.line.cell:
             entry.line = _mark_line(entry.line, marks)
+        else:
+            entry.line = replace(entry.line, marked=marks.get(_name_cell(entry.line), ""))
         if entry.line.marked == Kind.NOTE and entries:
             above = entries[-1].line
             entries[-1].line = replace(above, more=f"{above.more}\n{describe(entry.line)}".strip())
@@ -272,6 +277,10 @@ def _mark_entries(
             entries.append(entry)
     places = [block.start, block.end - 1, *(row.at for row in missing)]
     return replace(block, start=min(places), end=max(places) + 1, entries=entries, unused=unused)
+
+
+def _name_cell(line: Line) -> str:
+    return f"kind.{line.row}.{line.cell}"
 
 
 def _find_columns(row: Row, grids: Sequence[Grid]) -> Columns:
@@ -308,6 +317,7 @@ def _read_marked(block: Block, rows: Sequence[Row], corrections: Corrections) ->
     if lines and lines[0].assumed and (start := dict(corrections).get("start")):
         lines[0] = replace(lines[0], points=Decimal(start))
     places = {f"kind.{line.row}": at for at, line in enumerate(lines) if line.cell >= 0}
+    places |= {_name_cell(line): at for at, line in enumerate(lines)}
     outline = _Outline(lines)
     for key, value in corrections:
         if key in places and value in (OUT, IN, lines[places[key]].marked):

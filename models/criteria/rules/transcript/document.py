@@ -171,6 +171,11 @@ class _Writer:
             part = {"code": "I", "name_vi": title, "kind": RuleKind.GROUP.value, "max": total}
             return [{**part, "children": list(self._write_entries(base, 2))}]
         parts = list(self._write_entries(base, 1))
+        if (count := _count_orphans(base)) > 1:
+            total = plain(sum((node.worth or ZERO for node in base[:count]), ZERO))
+            part = {"name_vi": "Nội dung chung", "kind": RuleKind.GROUP.value}
+            part |= {"code": "I" if base[count].line.number == "II" else "A", "max": total}
+            parts[:count], base = [{**part, "children": parts[:count]}], base[count - 1 :]
         for at, each in enumerate(parts):
             if each["kind"] != RuleKind.GROUP:
                 name = shorten(base[at].line.name, NAME_AT_MOST)
@@ -287,6 +292,12 @@ class _Writer:
                 text = describe(replace(line, points=None))
                 yield Unused(UnusedKind.ROW, f"{text} {line.proof}", code, line.number, line.points)
             yield from (replace(each, after=code) for each in (*self.unused[at], *line.unused))
+
+
+def _count_orphans(base: Sequence[Node]) -> int:
+    """Count the items before the second part, where the first part's own row is missing."""
+    count = next((at for at, node in enumerate(base) if _is_group(node)), 0)
+    return count if base and base[count].line.number in ("II", "B") else 0
 
 
 def _is_group(node: Node) -> bool:

@@ -120,6 +120,8 @@ def choose_columns(block: Block, rows: Sequence[Row]) -> tuple[Block, Body]:
                 varied = change_columns(varied, rows, replace(grid, columns=other))
             body = read_body(varied.entries)
             is_proven = other.points == columns.points or not body.reading.failed
+            if set(other.texts) & {at for at in columns.how if at > (columns.points or 0)}:
+                is_proven = body.reading.confirmed > best[1].reading.confirmed
             if is_proven and _rate(varied, body, rows) > _rate(*best, rows):
                 best = varied, body
     return best
@@ -177,7 +179,7 @@ def _vary_columns(columns: Columns, inside: Sequence[Row]) -> Iterator[Columns]:
         and any(has_words(get_cell(row.cells, at)) and not _read_cell(row, at) for row in scored)
     ]
     before = [at for at in unread if at < (columns.points or 0)]
-    unread = before or [at for at in unread if at not in columns.how]
+    unread = before or unread
     for count in range(1, len(unread) + 1):
         texts = tuple(sorted((*columns.texts, *unread[:count])))
         yield replace(columns, texts=texts, how=tuple(x for x in columns.how if x not in texts))

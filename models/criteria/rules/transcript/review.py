@@ -32,6 +32,8 @@ class RowReview:
     points: Decimal | None = None
     cell: int = 0
     sums: dict[int, tuple[Decimal, Decimal]] = field(default_factory=dict)
+    groups: dict[int, Kind] = field(default_factory=dict)
+    """The kinds of its cells that head the items beside them."""
     used: list[int] = field(default_factory=list)
     unused: list[int] = field(default_factory=list)
     """The columns of its numbers that do and do not count."""
@@ -96,6 +98,7 @@ def review_file(
 def _read_kinds(reviews: Sequence[RowReview], table: FileTable, draft: Draft) -> None:
     """Give each row the kind of its innermost line, and the sums of its headings."""
     lines = table.transcript.lines
+    innermost = {line.row: line.cell for line in lines if line.cell >= 0}
     for node, kind, depth, is_explained in _walk(draft, lines):
         line = lines[node.at]
         if line.row < 0:
@@ -103,7 +106,9 @@ def _read_kinds(reviews: Sequence[RowReview], table: FileTable, draft: Draft) ->
         review = reviews[line.row]
         if kind in (Kind.PART, Kind.CEILING, Kind.GROUP) and line.is_scored:
             review.sums[line.cell] = line.points or ZERO, node.worth or ZERO
-        is_outer = review.kind is not Kind.SKIP and line.cell < review.cell
+        is_outer = innermost.get(line.row, line.cell) != line.cell
+        if is_outer and line.cell >= 0:
+            review.groups.setdefault(line.cell, Kind.WHOLE if kind is Kind.ITEM else kind)
         if not is_outer and not (review.kind in STANDARD and kind in ASIDE):
             review.kind, review.depth, review.cell = kind, depth, line.cell
             review.points = line.points or line.plus or line.minus or node.worth
@@ -142,7 +147,9 @@ def _walk(draft: Draft, lines: Sequence[Line]) -> Iterator[tuple[Node, Kind, int
         yield from visit(part, 0)
     for kind, nodes in ((Kind.BONUS, draft.bonus), (Kind.DEDUCTION, draft.minus)):
         for node in nodes:
-            yield from ((inner, kind, int(inner is not node), False) for inner in node.walk())
+            for inner in node.walk():
+                is_priced = inner is node or inner.is_rule or inner.line.plus
+                yield inner, kind if is_priced else Kind.NOTE, int(inner is not node), False
 
 
 def _sort_numbers(review: RowReview, roles: Sequence[Role], table: FileTable) -> None:
@@ -166,7 +173,7 @@ def _sort_numbers(review: RowReview, roles: Sequence[Role], table: FileTable) ->
             is_lost |= not is_used and not (is_note and found is None)
         elif role is not Role.NUMBER and role not in _IGNORED and not counts:
             is_stated = at == review.cell and (review.points or 0) > 0
-            if is_stated or (at and found and found.points > 0):
+            if is_stated or (at and found and found.points > 0 and not (is_note and found.each)):
                 review.unused.append(at)
                 is_lost = True
             elif not is_note and any(mentions(cell)):
