@@ -32,7 +32,7 @@ CONTRADICTIONS_SHOWN = 2
 
 def describe_example(example: Example, t: Translator) -> str:
     """Write an example as “2 lần → 8 điểm”, after its words if it has any."""
-    times = example.times is not None and t.n("%(count)s time", "%(count)s times", example.times)
+    times = "" if example.times is None else t.n("%(count)s time", "%(count)s times", example.times)
     case = ": ".join(filter(None, (to_plain_text(example.words, WORDS_SHOWN), times)))
     return t("%(case)s → %(points)s points", case=case, points=t.points(example.points)).unescape()
 

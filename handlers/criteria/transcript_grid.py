@@ -173,7 +173,7 @@ def _build_section(
 ) -> Section:
     if grid is None:
         return Section((), tuple(_build_row(row, {}, t) for row in rows))
-    table, labels = review.table, {role: t(words) for role, words in ROLES.items()}
+    table, labels = review.table, {role.value: t(words) for role, words in ROLES.items()}
     own = [x for x in table.grids if table.leaders[x.start] == grid.start]
     names = name_columns([row.cells for x in own for row in table.rows[x.start : x.end]])
     known = dict(enumerate(table.roles[grid.start]))
@@ -195,8 +195,12 @@ def _build_row(row: RowReview, roles: Mapping[int, Role], t: Translator) -> Grid
     match row.kind:
         case Kind.PART | Kind.CEILING | Kind.TOTAL:
             return GridRow(control, cells, "part")
-        case Kind.HEADING | Kind.GROUP | Kind.UNUSED:
-            return GridRow(control, cells, row.kind.value, row.depth)
+        case Kind.HEADING:
+            return GridRow(control, cells, "heading")
+        case Kind.GROUP:
+            return GridRow(control, cells, "group", row.depth)
+        case Kind.UNUSED:
+            return GridRow(control, cells, "unused", row.depth)
         case Kind.SKIP | Kind.NOTE | Kind.LEVEL:
             return GridRow(control, cells, "skipped", row.depth)
     return GridRow(control, cells, "", row.depth)

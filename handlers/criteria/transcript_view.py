@@ -84,7 +84,7 @@ def _add_summary(layout: Layout, draft: Draft, review: Review | None, t: Transla
     warnings = [f"⚠️ {warning}" for warning in list_warnings(review, t)] if review else []
     return replace(
         layout,
-        status=review and describe_status(review, t),
+        status=describe_status(review, t) if review else None,
         body=join_lines(
             summarize_draft(draft, t), review and describe_numbers(review, t), *warnings
         ),

@@ -81,8 +81,8 @@ def read_units(rows: Sequence[Cells]) -> list[ListedUnit]:
 
 def read_list(rows: Sequence[Cells], roles: Mapping[int, str] | None = None) -> list[ListedRow]:
     """Read each row that holds words. `roles` are those of the columns, if they were chosen."""
-    cleaned = [[_clean(cell) for cell in row] for row in rows]
-    cleaned = _split_sentences([row for row in cleaned if any(map(_has_letters, row))])
+    tidy = ([_clean(cell) for cell in row] for row in rows)
+    cleaned = _split_sentences([row for row in tidy if any(map(_has_letters, row))])
     first, named = _find_headings(cleaned)
     columns = roles or named
     if NAME in columns.values():
