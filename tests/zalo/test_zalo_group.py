@@ -103,7 +103,7 @@ async def test_a_personal_code_in_a_group_connects_nobody_and_ends(stage):
         visitor = await Visitor(stage, url).joins("Kho bạc")
         await visitor.look("/s/bells.show")
         await visitor.tap("Qua Zalo")
-        code = re.search(r"\b\w{4}-\w{4}\b", visitor.secret)[0]
+        code = visitor.secret[:9]
     await group.ask(code, "her")
     await zalo.platform.post(zalo.platform.compose("a reader", code))
 
