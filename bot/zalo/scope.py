@@ -15,7 +15,7 @@ HOME = "home.show"
 _OFFERED = {
     "home": "show seat",
     "help": "show",
-    "ask": "answer offer keep head send inquiry reply list command edit fill run take",
+    "ask": "answer offer keep head send inquiry reply list command edit fill run take rule",
     "menu": "all cluster meetings news papers scoring",
     "section": "meeting sheet",
     "reminders": "mine",

@@ -132,7 +132,7 @@ def _list_entries(table: Editable, key: str, t: Translator) -> list[Markup]:
     rules = table.table
     if key == GRADES:
         bands = () if table.data[GRADES] == NO_GRADES else rules.grades
-        return [_describe_band(band, table.total, t) for band in bands]
+        return [describe_band(band, table.total, t) for band in bands]
     if key == HONOURS:
         return [
             Markup("{} × {}").format(honour.count, t.pick(honour.vi, honour.en))
@@ -158,7 +158,8 @@ def _compute_least_points(band: Band, total: Decimal) -> Decimal:
     return (band.min_total * total / 100).quantize(HUNDREDTH, ROUND_UP)
 
 
-def _describe_band(band: Band, total: Decimal, t: Translator) -> Markup:
+def describe_band(band: Band, total: Decimal, t: Translator) -> Markup:
+    """Say from how many points a grade is given, and what else it needs."""
     least = t.points(_compute_least_points(band, total))
     text = t("From %(points)s points: %(name)s", points=least, name=t.pick(band.vi, band.en))
     if band.min_total != _compute_least_points(band, total):

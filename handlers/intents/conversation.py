@@ -17,11 +17,12 @@ from handlers.intents.commands import card
 from handlers.intents.commands.command import COMMAND, Command, Slot
 from handlers.intents.commands.corrections import correct_command
 from handlers.intents.facts import Facts
-from handlers.intents.fields import FieldKind, classify_field, find_intent_score_threshold
+from handlers.intents.fields import LOW, FieldKind, classify_field, find_intent_score_threshold
 from handlers.intents.follow_ups import Exchange, recall_exchange
 from handlers.intents.grammar import Control
 from handlers.intents.guesses import GUESSED
 from handlers.intents.intents import UNIT
+from handlers.intents.names import find_item_code
 from handlers.intents.replies import TYPED as TYPED  # noqa: PLC0414 - others import it from here
 from handlers.intents.replies import (
     Opening,
@@ -44,13 +45,15 @@ from handlers.intents.request import (
     extract_meaningful_words,
     match_text_to_intent,
 )
+from handlers.intents.sentence import Sentence
 from handlers.intents.slots import mark_slots
-from handlers.intents.small_talk import Remark
+from handlers.intents.small_talk import Remark, find_remark
 from handlers.intents.spelling import Words
 from handlers.intents.splitting import read_message
 from handlers.route import unpack
 from handlers.screen import Button, Screen, button, join_lines, to_plain_text
 from handlers.turn import Turn
+from models.criteria.rules.worded_answers import read_worded_answer
 from models.shared.refusals import NotUnderstood, StaleCard
 
 HOME = "home.show"
@@ -102,9 +105,26 @@ def interpret_text(turn: Turn, place: Place) -> Reply | None:
         return _serve_request(turn, place, words, is_control=control is not None)
     if place.asks.startswith("ask.slot:"):
         return _serve_beside_slot(turn, place)
-    is_plain_answer = control or turn.text.lstrip()[:1].isdigit()
+    is_plain_answer = control or _is_answer_to_item(turn, place)
     reply = None if is_plain_answer else _catch_request(turn, place, words)
     return reply or _read_back_first_text(turn, place)
+
+
+def _is_answer_to_item(turn: Turn, place: Place) -> bool:
+    """Say whether a text begins with a figure or is a worded answer, and asks for nothing."""
+    text, is_item = turn.text.strip(), place.asks.startswith("sheet.typed")
+    if len(text) > LONGEST or not any(map(str.isalpha, text)):
+        return text[:1].isdigit()
+    sentence = Sentence.read(text)
+    if is_item and sentence.find("(?:mấy|bao nhiêu|nhiêu) điểm|thì sao|thế nào|khi nào|bao giờ"):
+        return False
+    if text[:1].isdigit() or not is_item:
+        return text[:1].isdigit()
+    item = Facts(turn).get_item(recall_exchange(place.route).item)
+    reading = item and read_worded_answer(item, text)
+    return bool(
+        reading and reading.is_sure and not find_item_code(text) and not find_remark(sentence)
+    )
 
 
 def _read_back_first_text(turn: Turn, place: Place) -> Screen | None:
@@ -238,6 +258,12 @@ def _catch_request(turn: Turn, place: Place, words: Words) -> Reply | None:
         return None
     field = classify_field(place.asks, takes_date=place.takes_date)
     threshold = find_intent_score_threshold(field, text, words)
+    if (
+        field is FieldKind.VALUE
+        and len(text) <= LONGEST
+        and grammar.asks_for_facts(Sentence.read(text))
+    ):
+        threshold = LOW
     if threshold is None and field in _READ_BACK_ANYWAY:
         return None
     requests = read_message(turn, text, recall_exchange(place.route))

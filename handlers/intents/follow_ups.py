@@ -77,7 +77,15 @@ def recall_exchange(route: str) -> Exchange:
         question, unit, period, *others = (*args, "", "")
         units = tuple(int(word) for word in (unit, *others) if word.isdecimal() and int(word))
         return Exchange(question, units, period, route=route)
-    is_item = name in ("sheet.item", "evidence.show") and args[1:] and args[1].isdecimal()
+    if name == "ask.rule" and args:
+        subject = "".join(args[1:2])
+        is_of_item = subject.isdecimal() and args[0] not in ("regulation", "agreement")
+        return Exchange(f"rule-{args[0]}", item=int(subject) if is_of_item else 0, route=route)
+    is_item = (
+        name in ("sheet.item", "sheet.doubt", "evidence.show", "explaining.item")
+        and args[1:]
+        and args[1].isdecimal()
+    )
     return Exchange(
         _QUESTION_OF_SCREEN.get(name, ""), item=int(args[1]) if is_item else 0, route=route
     )

@@ -12,6 +12,7 @@ from handlers.intents.intents import ITEM, UNIT, Target, load_intents, load_matc
 from handlers.intents.matcher import Match
 from handlers.intents.moments import TIMES
 from handlers.intents.periods import PERIOD, read_period_key
+from handlers.intents.rulebook.questions import find_rule_route
 from handlers.intents.sentence import BREAKS, Sentence
 from handlers.intents.slots import THEM, mark_slots
 from handlers.intents.small_talk import Remark, find_remark
@@ -122,6 +123,9 @@ def read_request(facts: Facts, sentence: Sentence, last: Exchange) -> Request:
         return Request(BY_CUE, intents=(_INTENT_OF_VERB[command.verb],), command=command, text=text)
     if not words:
         return Request()
+    if route := find_rule_route(facts, sentence, last):
+        link = Button(facts.turn.t("The rule").unescape(), route)
+        return Request(BY_CUE, (link,), True, intents=("rule",), is_question=True, text=text)
     matches = [match for match in _rank(facts, sentence) if match.score >= POSSIBLE]
     score = matches[0].score if matches else 0.0
     is_question = grammar.asks_for_facts(sentence) or grammar.is_yes_no_question(sentence)

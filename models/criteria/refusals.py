@@ -46,6 +46,13 @@ class YesOrNoNeeded(Refusal):
 
 
 @dataclass(eq=False)
+class AnswerNotRead(Refusal):
+    text: str
+    example: str
+    words = "“%(text)s” is not read as a number. For this item type, for example, %(example)s."
+
+
+@dataclass(eq=False)
 class NotAssignable(Refusal):
     code: str
     words = "Item %(code)s applies to every unit and cannot be marked as not assigned."

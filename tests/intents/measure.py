@@ -123,8 +123,11 @@ class Cluster:
         buttons = [button for row in card.screen["rows"] for button in row]
         if phrase["want"] == ["answer"] and not stored:
             # An answer that is read back counts if its confirmation stores the right value.
-            confirming = ("sheet.sure", "sheet.meant", "sheet.read", "sheet.confirm")
-            for payload in [b["to"] for b in buttons if b.get("to", "").startswith(confirming)][:1]:
+            confirming = ("sheet.sure", "sheet.meant", "sheet.set")
+            offered = [
+                button.get("to", "") for button in buttons[:1] if "lưu" in str(card.screen["text"])
+            ]
+            for payload in [payload for payload in offered if payload.startswith(confirming)]:
                 await phone.tap_data(payload)
         entries = stage.rows(Entry, sheet_id=self.way.sheet_of(MEMBER)) if code else []
         if entries:

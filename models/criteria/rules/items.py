@@ -1,5 +1,6 @@
 """Parse, check and score a unit's answer to an item, by the rule of the item's kind."""
 
+import re
 from collections.abc import Mapping
 from contextlib import suppress
 from decimal import Decimal
@@ -10,6 +11,7 @@ from models.criteria.rules.kinds.rule import Working, earned
 from models.criteria.rules.kinds.violations import taken
 from models.criteria.rules.spoken import read_spoken
 from models.criteria.rules.table import Item
+from models.criteria.rules.worded_answers import is_asked, read_worded_answer
 from models.shared.points import MINUS, ZERO, parse_points, rounded
 from models.shared.refusals import OutOfRange, Refusal, TooLow
 from models.shared.text import one_line
@@ -41,8 +43,14 @@ def _read(item: Item, line: str, assigned_target: Decimal | None) -> Answer:
     try:
         return item.rule.read(item, line, assigned_target)
     except Refusal:
+        if is_asked(line):
+            raise
         with suppress(Refusal):
             return item.rule.read(item, read_spoken(item.kind, line), assigned_target)
+        reading = read_worded_answer(item, line) if re.search(r"[^\W\d]|%", line) else None
+        if reading and reading.is_sure:
+            with suppress(Refusal):
+                return item.rule.read(item, reading.figures, assigned_target)
         raise
 
 

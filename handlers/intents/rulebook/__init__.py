@@ -1,0 +1,1 @@
+"""Questions about the cluster's rules, answered from its own table and texts."""

@@ -1,0 +1,314 @@
+"""Answer a question about the rules by quoting the cluster's table, regulation or agreement."""
+
+from decimal import Decimal
+
+from markupsafe import Markup
+
+from handlers import on
+from handlers.criteria.table_rules_view import describe_band
+from handlers.intents.commands.command import name_units
+from handlers.intents.facts import Facts
+from handlers.intents.reply_view import render_reply
+from handlers.intents.rulebook.questions import Topic, list_articles, list_headings
+from handlers.route import pack
+from handlers.scoring.ranking import read_table
+from handlers.scoring.sheets.item_view import explain_scoring, format_answer, format_calculation
+from handlers.screen import Button, Screen, button, join_lines, to_plain_text
+from handlers.turn import Turn
+from handlers.words import bold, period_name, period_of, quote, small
+from models.criteria.rules.items import parse_answer, work_out
+from models.criteria.rules.partial_answers import lacks_target
+from models.criteria.rules.settings import Layer
+from models.criteria.rules.table import CriteriaTable, Group, Item
+from models.criteria.rules.terms import UNCAPPED
+from models.scoring.access import period_for
+from models.scoring.queries.sheet import ItemState, my_sheet
+from models.scoring.rules.evidence import asked_types
+from models.shared.points import parse_decimal
+from models.shared.refusals import Refusal, UnknownButton
+
+Answer = tuple[Markup, Button]
+LINES_AT_MOST, NAME_LIMIT, QUOTE_LIMIT = 8, 160, 1200
+
+
+def _link_table(facts: Facts) -> Button:
+    return button(facts.turn.t("See the criteria table"), "criteria.table", facts.cluster)
+
+
+def _link_item(facts: Facts, number: int) -> Button:
+    if not facts.sheet:
+        return _link_table(facts)
+    return button(facts.turn.t("Open this item"), "sheet.item", facts.sheet, number)
+
+
+def _name(facts: Facts, node: Item | Group) -> Markup:
+    t = facts.turn.t
+    name = bold(f"{node.code} {to_plain_text(t.pick(node.name_vi, node.name_en), NAME_LIMIT)}")
+    if node.highest >= UNCAPPED:
+        return name
+    return t("%(name)s: at most %(points)s points.", name=name, points=t.points(node.highest))
+
+
+def _load_state(facts: Facts, item: Item, number: int) -> ItemState:
+    """Return the item with the own unit's target; without a sheet, as nobody has answered it."""
+    turn = facts.turn
+    states = my_sheet(turn.session, turn.me, facts.sheet, turn.now).items if facts.sheet else {}
+    blank = ItemState(item, number, "", None, False, None, "", 0, "", None, None, False)
+    return states.get(item.code, blank)
+
+
+def _explain_item(facts: Facts, table: CriteriaTable, item: Item, number: int) -> Markup:
+    t = facts.turn.t
+    levels = (
+        Markup("• {}: <b>{}</b>").format(
+            to_plain_text(t.pick(tier.vi, tier.en), NAME_LIMIT), t.points(tier.points)
+        )
+        for tier in item.tiers[:LINES_AT_MOST]
+    )
+    basis = explain_scoring(_load_state(facts, item, number), t)
+    return join_lines(_name(facts, item), basis, *levels, _list_evidence(facts, table, item))
+
+
+def _list_evidence(facts: Facts, table: CriteriaTable, item: Item) -> Markup:
+    t = facts.turn.t
+    kinds = [
+        to_plain_text(t.pick(kind.vi, kind.en), NAME_LIMIT) for kind in asked_types(table, item)
+    ]
+    if not kinds:
+        return t("The table asks for no evidence here.")
+    return join_lines(
+        t("Evidence asked for: %(kinds)s", kinds="; ".join(kinds[:LINES_AT_MOST])),
+        item.evidence_required and t("Without evidence the item brings no points."),
+    )
+
+
+def _explain_heading(facts: Facts, heading: Group) -> Markup:
+    shown = (_name(facts, child) for child in heading.children[:LINES_AT_MOST])
+    more = len(heading.children) - LINES_AT_MOST
+    return join_lines(
+        _name(facts, heading),
+        *(Markup("• ") + line.striptags() for line in shown),
+        more > 0 and facts.turn.t("… and %(more)s more", more=more),
+    )
+
+
+def _explain_evidence(facts: Facts, table: CriteriaTable, item: Item | None) -> Markup:
+    t = facts.turn.t
+    kinds = (
+        asked_types(table, item)
+        if item
+        else [kind for kind in table.evidence_types.values() if not kind.auto]
+    )
+    formats = {"image": t("photo"), "url": t("link")}
+    lines = [
+        Markup("• {} ({})").format(
+            to_plain_text(t.pick(kind.vi, kind.en), NAME_LIMIT),
+            ", ".join(str(formats.get(name, name)) for name in kind.formats) or t("any file"),
+        )
+        for kind in kinds[:LINES_AT_MOST]
+    ]
+    return join_lines(
+        item and _name(facts, item),
+        t("The table asks for this evidence:")
+        if lines
+        else t("The table asks for no evidence here."),
+        *lines,
+        item and item.evidence_required and t("Without evidence the item brings no points."),
+    )
+
+
+def _suppose(facts: Facts, table: CriteriaTable, item: Item, number: int, figures: str) -> Markup:
+    """Work out what a result would give; nothing is stored."""
+    t, target = facts.turn.t, _load_state(facts, item, number).target
+    try:
+        answer = parse_answer(item, figures.replace("~", "/"), target)
+    except Refusal as refusal:
+        why = (
+            t("That depends on the unit's target.")
+            if lacks_target(item, target)
+            else refusal.said(t)
+        )
+        return join_lines(why, _explain_item(facts, table, item, number))
+    working = work_out(item, answer, assigned_target=target)
+    result = Markup("{} {}").format(
+        format_answer(item, answer, t), format_calculation(item, working, t)
+    )
+    return join_lines(_name(facts, item), result, t("This is only a trial: nothing is saved."))
+
+
+def _explain_grades(facts: Facts, table: CriteriaTable, figures: str) -> Markup:
+    t, most = facts.turn.t, table.scale.base_max
+    if not table.has_grades:
+        return t("The table gives points and ranks, but no grades.")
+    verdict = None
+    if figures:
+        total = parse_decimal(figures.replace(".", ","))
+        band = next(
+            (band for band in table.grades if total * 100 >= band.min_total * most),
+            table.grades[-1],
+        )
+        verdict = t(
+            "%(points)s of %(most)s points: <b>%(grade)s</b>, if the other conditions are met.",
+            points=t.points(total),
+            most=t.points(most),
+            grade=t.pick(band.vi, band.en),
+        )
+    return join_lines(
+        verdict, *(Markup("• ") + describe_band(band, most, t) for band in table.grades)
+    )
+
+
+def _explain_honours(facts: Facts, table: CriteriaTable) -> Markup:
+    t = facts.turn.t
+    grades = {band.code: t.pick(band.vi, band.en) for band in table.grades}
+    honours = [
+        Markup("• {} × {}").format(honour.count, t.pick(honour.vi, honour.en))
+        + (
+            t(", from the grade “%(grade)s”", grade=grades[honour.needs_grade])
+            if honour.needs_grade in grades
+            else ""
+        )
+        + (t(", confirmed by a vote") if honour.needs_ballot else "")
+        for honour in table.honours[:LINES_AT_MOST]
+    ]
+    steps = {
+        "deductions": t("the deductions"),
+        "bonus": t("the bonus points"),
+        "layer_mean": t("the mean of the scores given"),
+        "secret_ballot": t("a secret ballot"),
+    }
+    ties = [
+        steps.get(step.by) or t("part %(code)s", code=step.section) for step in table.tie_breakers
+    ]
+    grounds = "; ".join(t.pick(ground.vi, ground.en) for ground in table.ineligibility)
+    return join_lines(
+        t("Honours go by rank:") if honours else t("The table names no honours."),
+        *honours,
+        ties and t("Equal points are decided by: %(steps)s.", steps=Markup(" → ").join(ties)),
+        grounds
+        and t(
+            "Grounds for exclusion: %(grounds)s", grounds=to_plain_text(grounds, QUOTE_LIMIT // 2)
+        ),
+    )
+
+
+def _explain_changes(facts: Facts, item: Item | None) -> Answer:
+    """Quote why the own unit's points differ from its self-score, as far as it may see them."""
+    turn, t = facts.turn, facts.turn.t
+    if facts.sent and facts.table != facts.period and not facts.look_up("scoring"):
+        link = button(t("Appraisal and explanations"), "explaining.show", facts.sheet)
+        return t("The appraisal gives its reason for each item that it changes."), link
+    table = (
+        read_table(turn, period_for(turn.session, turn.me, facts.table)) if facts.table else None
+    )
+    row = next((row for row in table.rows if row.unit_id == facts.unit), None) if table else None
+    if table is None or row is None:
+        return t("No points of the unit have been appraised yet."), _link_table(facts)
+    lines = [
+        Markup("<b>{}</b>: {} → {}. {}").format(
+            code,
+            _format_points(facts, scored.layers.get(Layer.SELF)),
+            _format_points(facts, scored.final),
+            to_plain_text(scored.why, 2 * NAME_LIMIT),
+        )
+        for code, scored in row.items.items()
+        if scored.differs and (item is None or item.code == code)
+    ]
+    unchanged = (
+        t("%(code)s is as the unit scored it.", code=item.code)
+        if item
+        else t("All items are as the unit scored them.")
+    )
+    sentence = join_lines(
+        small(
+            Markup("{} · {}").format(name_units(facts, (row.unit_id,)), period_of(table.period, t))
+        ),
+        *(lines[:LINES_AT_MOST] or [unchanged]),
+        lines[LINES_AT_MOST:] and t("… and %(more)s more", more=len(lines) - LINES_AT_MOST),
+        bool(row.late_points)
+        and t("Deducted for lateness: %(points)s points.", points=t.points(abs(row.late_points))),
+    )
+    return sentence, button(t("See the unit's points"), "ranking.unit", row.sheet_id, 0)
+
+
+def _format_points(facts: Facts, points: Decimal | None) -> str:
+    return "–" if points is None else facts.turn.t.points(points)
+
+
+def _explain_voting(facts: Facts, topic: Topic) -> Answer:
+    t = facts.turn.t
+    link = button(t("Scoring, ballots"), "agenda.list", facts.cluster)
+    if topic is Topic.SECRECY:
+        return t(
+            "In a secret ballot the head, the secretary and the other units see only that a unit "
+            "has voted, not its choice. Whoever runs the server during the vote could find it "
+            "out, so use paper for a delicate matter. In a named vote everybody sees each choice."
+        ), link
+    ballot = facts.criteria.table.ballot if facts.criteria else None
+    sentence = join_lines(
+        t("Each unit has one vote. Its leader casts it, or a registered proxy."),
+        ballot and t("Taking part: at least %(share)s of the units", share=ballot.quorum),
+        ballot and not ballot.own_unit_vote_allowed and t("A unit may not vote for itself."),
+        t("Each ballot states the majority that it needs."),
+    )
+    return sentence, link
+
+
+def _quote_article(facts: Facts, topic: Topic, index: int) -> Answer:
+    t, articles = facts.turn.t, list_articles(facts, topic)
+    if index not in range(len(articles)):
+        raise UnknownButton
+    source = t("The regulation of %(year)s, as last put to the units, says:", year=facts.year)
+    link = button(t("Read the whole text"), "consult.list", facts.cluster)
+    if topic is Topic.AGREEMENT:
+        source = t("The agreement of %(year)s says:", year=facts.year)
+        link = button(t("Read the whole text"), "agreement.year", facts.cluster)
+    return join_lines(source, quote(to_plain_text(articles[index], QUOTE_LIMIT))), link
+
+
+def _quote_table(facts: Facts, topic: Topic, subject: int, figures: str) -> Answer:
+    if facts.criteria is None or facts.latest is None:
+        raise UnknownButton
+    table, item, headings = facts.criteria.table, facts.get_item(subject), list_headings(facts)
+    if topic is Topic.GRADES:
+        sentence = _explain_grades(facts, table, figures)
+    elif topic is Topic.HONOURS:
+        sentence = _explain_honours(facts, table)
+    elif topic is Topic.EVIDENCE:
+        sentence = _explain_evidence(facts, table, item)
+    elif item and topic is Topic.SUPPOSED:
+        sentence = _suppose(facts, table, item, subject, figures)
+    elif item:
+        sentence = _explain_item(facts, table, item, subject)
+    elif -subject - 1 in range(len(headings)):
+        sentence = _explain_heading(facts, headings[-subject - 1])
+    else:
+        raise UnknownButton
+    t = facts.turn.t
+    source = t(
+        "Criteria table, %(period)s", period=period_name(facts.latest.code, facts.latest.year, t)
+    )
+    return join_lines(small(source), sentence), _link_item(facts, subject) if item else _link_table(
+        facts
+    )
+
+
+@on.show("ask.rule")
+def answer_rule_question(
+    turn: Turn, topic: Topic, subject: int = 0, figures: str = "", period_key: str = ""
+) -> Screen:
+    """Answer a question about the rules; `figures` is a supposed result or total, with ~ for /."""
+    facts = Facts(turn)
+    if not facts.cluster:
+        raise UnknownButton
+    facts.focus((), period_key)
+    if topic in (Topic.SECRECY, Topic.VOTERS):
+        sentence, link = _explain_voting(facts, topic)
+    elif topic in (Topic.REGULATION, Topic.AGREEMENT):
+        sentence, link = _quote_article(facts, topic, subject)
+    elif topic is Topic.CHANGED:
+        sentence, link = _explain_changes(facts, facts.get_item(subject))
+    else:
+        sentence, link = _quote_table(facts, topic, subject, figures)
+    route = pack("ask.rule", topic, subject, figures, period_key)
+    return render_reply(sentence, [link], turn.t, route=route)

@@ -1,0 +1,157 @@
+"""Find the numbers in a Vietnamese sentence, in digits or in words: “một ngàn rưỡi”, “hăm hai”."""
+
+import re
+from dataclasses import dataclass
+from decimal import Decimal
+from typing import NamedTuple
+from unicodedata import normalize
+
+from models.shared.points import parse_decimal
+from models.shared.text import fold
+
+_DIGITS = {"một": 1, "hai": 2, "ba": 3, "bốn": 4, "năm": 5, "sáu": 6, "bảy": 7, "bẩy": 7}
+_DIGITS |= {"tám": 8, "chín": 9}
+_LAST_DIGITS = {"mốt": 1, "tư": 4, "lăm": 5, "nhăm": 5, "không": 0}
+"""Digits that never begin a number."""
+_TENS = {"mười": 10, "hăm": 20, "băm": 30}
+SCALES = {"nghìn": 10**3, "ngàn": 10**3, "triệu": 10**6, "tỷ": 10**9, "tỉ": 10**9}
+_JOINTS = ("mươi", "chục", "trăm", "linh", "lẻ", "rưỡi", "rưởi", "phẩy", "phảy")
+_MARKED = {fold(word): word for word in (*_JOINTS, *_LAST_DIGITS, *SCALES, *_TENS, *_DIGITS)}
+_TOKEN = re.compile(r"[0-9]+(?:[.,][0-9]+)*|[^\W\d_]+|[%/,;?]")
+_NO_NUMBER = re.compile(
+    r"\bn[ăa]m (?:20[0-9]{2}|nay|r[ồo]i|qua|h[ọo]c)\b|\b(?:c[ảa]|trong|cu[ốo]i|ho[ạa]ch) n[ăa]m\b"
+    r"(?! (?:m[ưu][ơo]i|tr[ăa]m|ng[àah]))|\bt[ỷỉyi] l[ệe]\b"
+)
+_PERCENT = re.compile(r"ph[ầa]n tr[ăa]m|per ?cent|％")
+_TEN, _HUNDRED = 10, 100
+
+
+class Number(NamedTuple):
+    """A number, and the words that it takes up."""
+
+    value: Decimal
+    start: int
+    stop: int
+    is_percent: bool = False
+    is_absolute: bool = False
+    """It was said in millions or billions, whatever the unit of the question."""
+
+
+def split_sentence(text: str) -> list[str]:
+    """Return words, figures and signs; number words get their diacritics if the text has none."""
+    plain = _NO_NUMBER.sub(" ", _PERCENT.sub("%", normalize("NFC", text).lower()))
+    words: list[str] = _TOKEN.findall(plain)
+    return [_MARKED.get(word, word) for word in words] if text.isascii() else words
+
+
+@dataclass(slots=True)
+class _Sum:
+    """A number while its words are read."""
+
+    total: Decimal = Decimal(0)
+    group: Decimal = Decimal(0)
+    digits: Decimal | None = None
+    place: int = 1
+    """The last hundred or scale: a half, or a lone digit after it, is a part of that."""
+    scale: int = 1
+
+    def add_digit(self, digit: int) -> None:
+        self.digits = Decimal(digit) if self.digits is None else self.digits * _TEN + digit
+
+    def multiply(self, factor: int) -> None:
+        self.group += (1 if self.digits is None else self.digits) * factor
+        self.digits, self.place = None, 1 if factor == _TEN else factor
+
+    def add_scale(self, scale: int) -> None:
+        if scale > self.scale:
+            self.total, self.scale = (self.value or 1) * scale, scale
+        else:
+            self.total += (self.group + (self.digits or 0)) * scale
+        self.group, self.digits, self.place = Decimal(0), None, scale
+
+    @property
+    def value(self) -> Decimal:
+        digits = self.digits or Decimal(0)
+        if self.place > 1 and digits < _TEN:  # “hai trăm tư” is 240, “một tỷ hai” 1.2 billion
+            digits *= self.place // _TEN
+        return self.total + self.group + digits
+
+    def read(self, word: str) -> bool:
+        """Add a word; False if it is no part of a number."""
+        digit = _DIGITS.get(word, _LAST_DIGITS.get(word))
+        if word in ("mươi", "chục") or (word == "mười" and self.digits is not None):
+            self.multiply(_TEN)
+        elif word in _TENS:
+            self.group, self.place = self.group + _TENS[word], 1
+        elif word in SCALES:
+            self.add_scale(SCALES[word])
+        elif word == "trăm":
+            self.multiply(_HUNDRED)
+        elif word in ("rưỡi", "rưởi"):
+            self.group += Decimal(self.place) / 2
+        elif word in ("linh", "lẻ"):
+            self.place = 1
+        elif digit is not None:
+            self.add_digit(digit)
+        else:
+            return False
+        return True
+
+
+def find_numbers(words: list[str]) -> list[Number]:
+    """Return the numbers among the words. Raises what `parse_decimal` raises."""
+    numbers, start = [], 0
+    while start < len(words):
+        word, is_zero_point = words[start], words[start : start + 2] == ["không", "phẩy"]
+        if word[0].isdigit() or word in (*_DIGITS, *_TENS, "trăm", "chục") or is_zero_point:
+            numbers.append(_read_number(words, start))
+        start = max(start + 1, numbers[-1].stop if numbers else 0)
+    return numbers
+
+
+def _read_number(words: list[str], start: int) -> Number:
+    number, stop = _Sum(), start
+    while stop < len(words):
+        word, following = words[stop], "".join(words[stop + 1 : stop + 2])
+        if (
+            word[0].isdigit()
+            and number.digits is None
+            and (stop == start or words[stop - 1] in SCALES)
+        ):
+            number.digits = parse_decimal(word)
+        elif word in ("phẩy", "phảy") and (
+            decimals := find_numbers(_take_decimals(words, stop + 1))
+        ):
+            zeros = "0" * (following == "không")
+            whole = number.group + (number.digits or 0)
+            number.group, number.place = Decimal(0), 1
+            number.digits = whole + Decimal(f"0.{zeros}{int(decimals[0].value)}")
+            stop += decimals[0].stop
+        elif _ends_number(words, start, stop) or not number.read(word):
+            break
+        stop += 1
+    value, is_percent = number.value, words[stop : stop + 1] == ["%"]
+    if is_percent and words[stop + 1 : stop + 2] == ["rưỡi"]:
+        value, stop = value + Decimal("0.5"), stop + 1
+    return Number(value, start, stop + is_percent, is_percent, number.scale > SCALES["nghìn"])
+
+
+def _ends_number(words: list[str], start: int, stop: int) -> bool:
+    """Say whether a word that could be a digit begins something else: “2 năm”, “ba không đạt”."""
+    word, following = words[stop], "".join(words[stop + 1 : stop + 2])
+    if word == "không":
+        return following not in ("trăm", "phẩy")
+    return (
+        stop > start and words[stop - 1][0].isdigit() and word in {*_DIGITS, *_LAST_DIGITS, *_TENS}
+    )
+
+
+def _take_decimals(words: list[str], start: int) -> list[str]:
+    taken: list[str] = []
+    for word in words[start : start + 3]:
+        if not (
+            word in {*_DIGITS, *_LAST_DIGITS, "mươi", "mười"} or (word.isdecimal() and not taken)
+        ):
+            break
+        taken.append("năm" if word == "lăm" and not taken else word)
+    return taken

@@ -1,0 +1,125 @@
+"""Answers in words are read with the item in hand: saved if sure, and otherwise proposed."""
+
+from decimal import Decimal
+from random import Random
+
+import pytest
+
+from bot.files.imports import SAMPLES, read_criteria
+from handlers.i18n import translator
+from models.criteria.rules.number_words import find_numbers, split_sentence
+from models.criteria.rules.table import read_table
+from models.criteria.rules.worded_answers import read_worded_answer
+from tests.scoring.sheet_helpers import at_item, entries
+
+ONES = ("không", "một", "hai", "ba", "bốn", "năm", "sáu", "bảy", "tám", "chín")
+
+
+@pytest.fixture(scope="module")
+def table():
+    return read_table(read_criteria(SAMPLES / "criteria" / "cum-cac-tinh.yaml", translator("vi")))
+
+
+def spell(number):
+    hundreds, tens, ones = number // 100, number // 10 % 10, number % 10
+    words = [ONES[hundreds], "trăm"] if hundreds else []
+    words += (
+        [ONES[tens], "mươi"]
+        if tens > 1
+        else ["mười"]
+        if tens
+        else ["linh"] * bool(hundreds and ones)
+    )
+    last = {1: "mốt" if tens > 1 else "một", 5: "lăm" if tens else "năm"}.get(ones, ONES[ones])
+    return " ".join(words + [last] * bool(ones))
+
+
+def read_values(text):
+    return [number.value for number in find_numbers(split_sentence(text))]
+
+
+def test_every_number_below_a_thousand_is_read_from_its_words():
+    assert [read_values(f"được {spell(number)} bài") for number in range(1, 1000)] == [
+        [number] for number in range(1, 1000)
+    ]
+
+
+@pytest.mark.parametrize(
+    ("text", "value"),
+    [
+        ("băm lăm", "35"),
+        ("hai trăm rưỡi", "250"),
+        ("hai trăm tư", "240"),
+        ("ba tỷ hai", "3200000000"),
+        ("2 tỷ 350 triệu", "2350000000"),
+        ("tám rưỡi", "8.5"),
+        ("chín hai phẩy không năm", "92.05"),
+        ("năm nay tỷ lệ là năm mươi", "50"),
+        ("tam muoi lam", "85"),
+    ],
+)
+def test_spoken_forms_of_numbers(text, value):
+    assert read_values(text) == [Decimal(value)]
+
+
+@pytest.mark.parametrize(
+    ("code", "text", "expected"),
+    [
+        ("I.1", "bên em đạt chín mươi lăm phần trăm ạ", ("95%", True)),
+        ("I.1", "khoảng 95", ("95", False)),
+        ("I.1", "70 à", ("70", False)),
+        ("I.1", "chưa đạt 95%", None),
+        ("I.1", "vượt 5%", None),
+        ("I.2", "kế hoạch 100 tỷ, thực hiện 120 tỷ", ("120/100", True)),
+        ("I.2", "500 triệu", ("0,5", True)),
+        ("I.4", "đứng thứ 31", ("3", True)),
+        ("II.1", "năm nay không hoàn thành", ("4", True)),
+        ("III.1", "mua hai cân cam", ("2", False)),
+        ("III.3", "vắng một cuộc họp", ("1 0", False)),
+        ("III.3", "không vắng, 3 báo cáo chậm", ("0 3", True)),
+    ],
+)
+def test_a_reading_is_sure_only_if_nothing_else_is_said(table, code, text, expected):
+    assert read_worded_answer(table.item(code), text) == expected
+
+
+def test_any_sentence_is_read_or_left_alone(table):
+    chance = Random(3)  # noqa: S311 - the same sentences each time
+    pieces = [
+        *ONES,
+        "mươi",
+        "trăm",
+        "tỷ",
+        "rưỡi",
+        "phẩy",
+        "%",
+        "1.000",
+        "9,5",
+        ",",
+        "trên",
+        "chậm",
+        "²",
+        "٣",
+    ]
+    for _ in range(1500):
+        text = " ".join(chance.choices(pieces, k=chance.randrange(9)))
+        reading = read_worded_answer(chance.choice(table.items), text)
+
+        assert reading is None or reading.figures[0].isdigit(), text
+
+
+@pytest.mark.by_page_too
+async def test_a_question_about_a_number_is_proposed_and_a_statement_saved(stage):
+    phone = await at_item(stage, 1)
+    await phone.send("70 à")
+
+    assert not entries(stage, phone)
+
+    await phone.tap("Đúng, lưu")
+
+    assert Decimal(entries(stage, phone)["I.1.1"].answer["actual"]) == 70
+
+    phone = await at_item(stage, 1)
+    await phone.send("đạt tám mươi lăm phần trăm")
+
+    assert Decimal(entries(stage, phone)["I.1.1"].answer["actual"]) == 85
