@@ -86,7 +86,8 @@ def mark_units(sentence: Sentence, units: Sequence[MemberUnit]) -> Sentence:
 
 def _read_stranger(name: Sentence) -> str | None:
     """Return a body's name, unless it begins with a bare “so”, which is mostly “số”."""
-    return None if name.typed.startswith("so ") else name.typed
+    is_spelt_out = len({token.start for token in name.tokens}) < len(name.tokens)
+    return None if is_spelt_out or name.typed.startswith("so ") else name.typed
 
 
 def _match_name(

@@ -118,14 +118,18 @@ def match_text_to_intent(facts: Facts, text: str) -> Request:
 
 def read_request(facts: Facts, sentence: Sentence, last: Exchange) -> Request:
     """Read a sentence with marked slots as one request. What it names is noted in `facts`."""
-    text, words = sentence.typed, _list_words(sentence)
+    text = sentence.typed
     if command := read_command(facts, sentence, last):
         return Request(BY_CUE, intents=(_INTENT_OF_VERB[command.verb],), command=command, text=text)
-    if not words:
-        return Request()
     if route := find_rule_route(facts, sentence, last):
         link = Button(facts.turn.t("The rule").unescape(), route)
         return Request(BY_CUE, (link,), True, intents=("rule",), is_question=True, text=text)
+    return _match_intent(facts, sentence, last) if sentence.drop("[,;:?]").tokens else Request()
+
+
+def _match_intent(facts: Facts, sentence: Sentence, last: Exchange) -> Request:
+    """Find the intent by the last exchange, by a cue, or by likeness to the examples."""
+    text, words = sentence.typed, _list_words(sentence)
     matches = [match for match in _rank(facts, sentence) if match.score >= POSSIBLE]
     score = matches[0].score if matches else 0.0
     is_question = grammar.asks_for_facts(sentence) or grammar.is_yes_no_question(sentence)

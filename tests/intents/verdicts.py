@@ -149,14 +149,17 @@ def has_slots(phrase, reply, cluster):
 
 def judge_answer(phrase, reply, cluster):
     answer, value = reply.answers.get(phrase["item"]), phrase["slots"]["value"]
+    if reply.card.route.startswith("sheet.target:"):  # the result is read; its target is asked for
+        return (
+            "right" if Decimal(reply.card.route.split(":")[3]) == Decimal(str(value)) else "wrong"
+        )
     if not answer:
         return "stored" if reply.answers else "lost"
     if isinstance(value, str):
         stage = cluster.stage
         period = stage.period()
         item = stage.do(lambda session: table_for(session, period)).items[phrase["item"]]
-        names = re.findall(r"code='(\w+)'[^)]*?vi='([^']*)'", repr(item))
-        is_right = (answer.get("tier"), value) in names
+        is_right = item.tiers[answer["tier"] - 1].vi == value
     elif isinstance(value, dict):
         given = {code: count for code, count in answer.get("counts", {}).items() if count}
         is_right = given == {code: count for code, count in value.items() if count}

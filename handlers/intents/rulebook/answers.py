@@ -310,5 +310,5 @@ def answer_rule_question(
         sentence, link = _explain_changes(facts, facts.get_item(subject))
     else:
         sentence, link = _quote_table(facts, topic, subject, figures)
-    route = pack("ask.rule", topic, subject, figures, period_key)
+    route = pack("ask.rule", topic, subject, figures, period_key).rstrip(":")
     return render_reply(sentence, [link], turn.t, route=route)

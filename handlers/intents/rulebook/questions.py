@@ -49,38 +49,50 @@ _TOPICS = (
     (
         Topic.SECRECY,
         _VOTE,
-        r"(?:ai|trưởng|khác|ký|đạo|trị|người ta|xthem)(?: \S+){0,3} (?:biết|xem|thấy|đọc|coi)"
-        r"|lộ|bí mật|ẩn danh|nặc danh|giấu tên|kín (?:không|thật|hay|là|nghĩa)|có kín"
-        r"|(?:hiện|ghi) tên|công khai (?:không|hay|tên)",
+        (
+            r"(?:ai|trưởng|khác|ký|đạo|trị|người ta|xthem)(?: \S+){0,3} (?:biết|xem|thấy|đọc|coi)"
+            r"|lộ|bí mật|ẩn danh|nặc danh|giấu tên|kín (?:không|thật|hay|là|nghĩa)|có kín"
+            r"|(?:hiện|ghi) tên|công khai (?:không|hay|tên)"
+        ),
     ),
     (
         Topic.VOTERS,
         _VOTE,
-        r"quyền|(?:ai|nào|có|thì|mới) (?:\S+ )?được (?:\S+ ){0,3}(?:bỏ|bầu|biểu|bình)"
-        r"|(?:mấy|bao nhiêu) (?:lá )?phiếu(?! (?:rồi|tán|đồng))"
-        r"|(?:tự |bầu |phiếu )cho (?:chính |đơn vị )*mình|thay (?:\S+ ){0,3}(?:được )?không"
-        r"|(?:cần|phải) (?:\S+ ){0,2}(?:bao nhiêu|mấy)|hợp lệ|quá bán",
+        (
+            r"quyền|(?:ai|nào|có|thì|mới) (?:\S+ )?được (?:\S+ ){0,3}(?:bỏ|bầu|biểu|bình)"
+            r"|(?:mấy|bao nhiêu) (?:lá )?phiếu(?! (?:rồi|tán|đồng))"
+            r"|(?:tự |bầu |phiếu )cho (?:chính |đơn vị )*mình|thay (?:\S+ ){0,3}(?:được )?không"
+            r"|(?:cần|phải) (?:\S+ ){0,2}(?:bao nhiêu|mấy)|hợp lệ|quá bán"
+        ),
     ),
     (
         Topic.CHANGED,
-        r"sao|lý do|ai (?:trừ|sửa|hạ)|(?:ở|những) (?:đâu|mục nào|chỗ nào)"
-        r"|căn cứ (?:nào|vào đâu|gì)",
-        r"bị (?:trừ|hạ|giảm|cắt|sửa|tụt|điều chỉnh|mất|đổi|bớt|gạt)|thấp hơn|mất (?:\S+ )?điểm"
-        r"|lại (?:trừ|giảm|thấp|hạ|khác)|chỉ (?:còn|được)|ai (?:trừ|sửa|hạ)|tụt|lệch"
-        r"|điểm.* (?:giảm|khác|thay đổi)|không được (?:tính|cộng)",
+        (
+            r"sao|lý do|ai (?:trừ|sửa|hạ)|(?:ở|những) (?:đâu|mục nào|chỗ nào)"
+            r"|căn cứ (?:nào|vào đâu|gì)"
+        ),
+        (
+            r"bị (?:trừ|hạ|giảm|cắt|sửa|tụt|điều chỉnh|mất|đổi|bớt|gạt)|thấp hơn|mất (?:\S+ )?điểm"
+            r"|lại (?:trừ|giảm|thấp|hạ|khác)|chỉ (?:còn|được)|ai (?:trừ|sửa|hạ)|tụt|lệch"
+            r"|điểm.* (?:giảm|khác|thay đổi)|không được (?:tính|cộng)"
+        ),
     ),
     (
         Topic.HONOURS,
-        r"(?:bằng|đồng|ngang|cùng) (?:điểm|hạng)|điểm (?:bằng|ngang) nhau"
-        rf"|(?:{_HONOUR}).* (?:điều kiện|tiêu chuẩn|cần|phải|mấy|bao nhiêu)"
-        rf"|(?:điều kiện|tiêu chuẩn|thế nào|làm sao|mấy|bao nhiêu).* (?:{_HONOUR}|được cờ)",
+        (
+            r"(?:bằng|đồng|ngang|cùng) (?:điểm|hạng)|điểm (?:bằng|ngang) nhau"
+            rf"|(?:{_HONOUR}).* (?:điều kiện|tiêu chuẩn|cần|phải|mấy|bao nhiêu)"
+            rf"|(?:điều kiện|tiêu chuẩn|thế nào|làm sao|mấy|bao nhiêu).* (?:{_HONOUR}|được cờ)"
+        ),
         "",
     ),
     (
         Topic.GRADES,
         r"xếp loại|loại (?:gì|nào|tốt)|xuất sắc|hoàn thành tốt",
-        r"(?:bao nhiêu|mấy|nhiêu|[0-9]\S*|trăm|mươi) điểm|điều kiện|tiêu chuẩn"
-        r"|(?:thì|mới|để) (?:được|đạt|xếp)|mấy (?:mức|loại)|ngưỡng|cần",
+        (
+            r"(?:bao nhiêu|mấy|nhiêu|[0-9]\S*|trăm|mươi) điểm|điều kiện|tiêu chuẩn"
+            r"|(?:thì|mới|để) (?:được|đạt|xếp)|mấy (?:mức|loại)|ngưỡng|cần"
+        ),
     ),
 )
 """A topic fits if both of its patterns are found."""
@@ -110,9 +122,10 @@ _FIGURES_AT_MOST, _SEQUEL_WORDS_AT_MOST = 24, 6
 
 def find_rule_route(facts: Facts, sentence: Sentence, last: Exchange) -> str:
     """Return the route that answers a question about the rules; empty for any other sentence."""
-    is_question = grammar.asks_for_facts(sentence) or grammar.is_yes_no_question(sentence)
-    is_question = is_question or bool(
-        sentence.find(rf"{_HOW_SCORED}|điều kiện|tiêu chuẩn|mấy|lý do|sao|ai|nào|gì")
+    is_question = bool(
+        grammar.asks_for_facts(sentence)
+        or grammar.is_yes_no_question(sentence)
+        or sentence.find(rf"{_HOW_SCORED}|điều kiện|tiêu chuẩn|mấy|lý do|sao|ai|nào|gì")
     )
     if not facts.cluster:
         return ""
@@ -267,7 +280,7 @@ def _find_by_subject(facts: Facts, sentence: Sentence) -> int:
     texts = [" ; ".join((item.name_vi, *(fault.vi for fault in item.violations))) for item in items]
     scores = _count_shared(sentence, [*texts, *(heading.name_vi for heading in headings)])
     table = facts.criteria.table if facts.criteria else None
-    index = _pick_best(scores, 0.85)
+    index = _pick_best(scores, 0.55 if sentence.find("trừ") and not sentence.find("sao") else 0.85)
     if index is not None:
         return index + 1 if index < len(items) else len(items) - index - 1
     for words, part in (

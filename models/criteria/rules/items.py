@@ -1,6 +1,5 @@
 """Parse, check and score a unit's answer to an item, by the rule of the item's kind."""
 
-import re
 from collections.abc import Mapping
 from contextlib import suppress
 from decimal import Decimal
@@ -47,7 +46,7 @@ def _read(item: Item, line: str, assigned_target: Decimal | None) -> Answer:
             raise
         with suppress(Refusal):
             return item.rule.read(item, read_spoken(item.kind, line), assigned_target)
-        reading = read_worded_answer(item, line) if re.search(r"[^\W\d]|%", line) else None
+        reading = read_worded_answer(item, line)
         if reading and reading.is_sure:
             with suppress(Refusal):
                 return item.rule.read(item, reading.figures, assigned_target)

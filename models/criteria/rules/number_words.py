@@ -23,6 +23,8 @@ _NO_NUMBER = re.compile(
     r"(?! (?:m[ưu][ơo]i|tr[ăa]m|ng[àah]))|\bt[ỷỉyi] l[ệe]\b"
 )
 _PERCENT = re.compile(r"ph[ầa]n tr[ăa]m|per ?cent|％")
+THOUSANDS = re.compile(r"[1-9][0-9]{0,2}\.[0-9]{3}")
+"""Read as thousands, though it might be a decimal."""
 _TEN, _HUNDRED = 10, 100
 
 
@@ -118,7 +120,9 @@ def _read_number(words: list[str], start: int) -> Number:
             and number.digits is None
             and (stop == start or words[stop - 1] in SCALES)
         ):
-            number.digits = parse_decimal(word)
+            number.digits = parse_decimal(
+                word.replace(".", "") if THOUSANDS.fullmatch(word) else word
+            )
         elif word in ("phẩy", "phảy") and (
             decimals := find_numbers(_take_decimals(words, stop + 1))
         ):

@@ -12,7 +12,13 @@ from typing import NamedTuple
 from models.criteria.rules.answers import PERCENT
 from models.criteria.rules.kinds import RuleKind
 from models.criteria.rules.kinds.measured import Measured
-from models.criteria.rules.number_words import SCALES, Number, find_numbers, split_sentence
+from models.criteria.rules.number_words import (
+    SCALES,
+    THOUSANDS,
+    Number,
+    find_numbers,
+    split_sentence,
+)
 from models.criteria.rules.table import Item
 from models.criteria.rules.terms import Tier, Violation
 from models.shared.refusals import Refusal
@@ -66,6 +72,8 @@ def is_asked(text: str) -> bool:
 
 def read_worded_answer(item: Item, text: str, *, is_supposed: bool = False) -> Reading | None:
     """Return the answer that a sentence holds, if any; `is_supposed` reads it from a question."""
+    if not re.search(r"[^\W\d]|[%?]", text):  # figures alone are the item's own business
+        return None
     words = split_sentence(text)
     try:
         numbers = find_numbers(words)
@@ -81,7 +89,7 @@ def read_worded_answer(item: Item, text: str, *, is_supposed: bool = False) -> R
         return None
     own = _split(item.name_vi, item.unit, *(part.vi for part in (*item.tiers, *item.violations)))
     is_known = set(line.split()) <= {"#", *_USUAL, *own}
-    is_hedged = _HEDGE.search(line) and not (item.tiers and not numbers)
+    is_hedged = THOUSANDS.search(text) or (_HEDGE.search(line) and (numbers or not item.tiers))
     return Reading(
         reading.figures, reading.is_sure and is_known and not is_hedged and not is_asked(text)
     )
