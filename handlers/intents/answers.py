@@ -419,6 +419,15 @@ def _tell_contacts(facts: Facts) -> Answer:
     t = facts.turn.t
     offices, link = _tell_offices(facts)
     holders = offices.splitlines()[:-1]
+    if facts.named_units:
+        people = speakers(facts.session, facts.cluster, facts.turn.today)
+        holders = [
+            Markup("{}: {}").format(
+                name_units(facts, (person.unit_id,)), address_as_comrade(person.name, t)
+            )
+            for person in people
+            if person.unit_id and person.unit_id in facts.named_units and person.role is Role.LEADER
+        ]
     if not facts.look_up("run"):
         head = office_name(Office.HEAD, facts.turn.seat.cluster_kind, t)
         link = button(t("Ask the %(head)s", head=head), "ask.head", facts.cluster)

@@ -281,6 +281,8 @@ def _is_meant_for_field(
     if threshold is None or request.score < threshold:
         return True
     is_addressed = request.is_question or grammar.is_question_or_command(request.text, words)
+    if field is FieldKind.VALUE and not is_addressed and request.score < BY_CUE:
+        return True
     # A try at a value gets the field's own refusal, which says how to write one.
     is_value = place.takes_date or field is FieldKind.VALUE
     return is_value and not (request.is_understood or is_addressed)

@@ -139,7 +139,8 @@ def is_order(sentence: Sentence) -> bool:
         sentence.find(
             r"muốn|xin(?! cảm| trân| chào)|nhờ|phiền|đề nghị|giúp|hộ|liệt kê"
             r"|cho (?:\S+ )?(?:xem|hỏi|biết|xin)"
-            r"|^(?:xem|mở|tải|in|xuất|nộp|gửi|sửa|nhắc|cho|kiểm tra)"
+            r"|^(?:xem|mở|tải|in|xuất|nộp|gửi|sửa|nhắc|cho|kiểm tra|rút|đưa|báo|lấy|vào|chấm"
+            r"|thu hồi)"
         )
     )
 

@@ -24,6 +24,8 @@ LONGEST = 400
 """The most characters in a request; a longer text is not matched."""
 SURE, LEAD, POSSIBLE = 0.42, 0.11, 0.17
 """The score and the lead over the next intent that need no asking back; the least that is shown."""
+SURE_IF_ALONE, TIMES_AHEAD = 0.33, 1.6
+"""A lower score does if it is so many times that of the next intent."""
 OFFERED = 3
 BY_TITLE = 0.6
 """The score of an item whose title holds the whole request."""
@@ -68,6 +70,7 @@ _INTENT_OF_VERB = {
 _OF_UNITS = frozenset({"points", "status", "missing", "unit"})
 """Questions that a short follow-up asks about the same units."""
 _OPENS_ITEM = rf"^{ITEM}$|(?:sửa|chữa|mở|chấm|nhập|điền|open|change)(?: lại)?(?: điểm)? {ITEM}"
+_ABOUT_UNIT_AT_MOST = 6
 _BY_SUBJECT = frozenset({"correct", "evidence"})
 
 
@@ -136,11 +139,18 @@ def _match_intent(facts: Facts, sentence: Sentence, last: Exchange) -> Request:
     cued = find_cued_intent(sentence)
     sequel = find_follow_up(sentence, last)
     is_only_name = bool(matches) and matches[0].intent in ("unit", "meetings", "reports")
-    if sequel and (not (cued or _is_clear(matches)) or is_only_name or sequel == cued):
+    if sequel and (
+        not (cued or _is_clear(matches)) or is_only_name or sequel in (cued, "download_table")
+    ):
         cued, score = sequel, 0.0
     remark = find_remark(sentence)
     if remark and (
-        (remark is Remark.LATER and not is_question and score < AS_EXAMPLE)
+        (
+            remark is Remark.LATER
+            and not is_question
+            and score < AS_EXAMPLE
+            and not grammar.is_order(sentence)
+        )
         or not (cued or score >= SURE)
     ):
         return Request(remark=remark, text=text)
@@ -153,6 +163,8 @@ def _match_intent(facts: Facts, sentence: Sentence, last: Exchange) -> Request:
         matches, is_clear = [Match(cued, max(score, BY_CUE), ())], True
     if not matches:
         return Request(text=text)
+    if matches[0].intent == "unit" and not is_question and len(words) > _ABOUT_UNIT_AT_MOST:
+        is_clear = False  # a unit's name alone does not explain a long order
     _note_slots(facts, sentence, last, matches[0].intent, is_follow_up=cued == sequel != "")
     request = _offer(facts, matches, is_clear=is_clear)
     return replace(
@@ -173,7 +185,9 @@ def _overrules(best: Match, cued: str, score: float) -> bool:
 
 def _is_clear(matches: list[Match]) -> bool:
     best, *others = matches or [Match("", 0.0, ())]
-    return best.score >= SURE and all(best.score - other.score >= LEAD for other in others[:1])
+    second = others[0].score if others else 0.0
+    is_alone = best.score >= SURE_IF_ALONE and best.score >= second * TIMES_AHEAD
+    return is_alone or (best.score >= SURE and best.score - second >= LEAD)
 
 
 def _list_words(sentence: Sentence, *, with_units: bool = True) -> Words:
@@ -260,7 +274,7 @@ def _list_unused(facts: Facts, sentence: Sentence, request: Request) -> tuple[st
     """List the slots that were said and that the screen to be opened does not take."""
     names_something = any(token.value is not None for token in sentence.tokens)
     # While a vote is open, a name may be somebody's choice, which is never repeated.
-    if not request.is_sure or not names_something or facts.votes:
+    if not request.is_sure or request.intents == ("rule",) or not names_something or facts.votes:
         return ()
     targets = load_intents()[request.intents[0]].targets
     target = next(option for option in targets if not facts.find_lack(option))

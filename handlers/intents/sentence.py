@@ -27,7 +27,7 @@ _VARIANTS = """
     hong=không hôg=không chửa=chưa rùi=rồi ròi=rồi rui=rồi gởi=gửi goi=gửi mần=làm răng=sao
     rứa=vậy rua=vậy dậy=vậy dzậy=vậy zậy=vậy ni=này nớ=đó nì=này chừ=giờ bữa=hôm bua=hôm
     giùm=giúp dùm=giúp gium=giúp nghen=nhé hen=nhé nghe=nhé nha=nhé nhá=nhé hỉ=nhỉ hè=nhỉ
-    dìa=về chớ=chứ hén=nhỉ nhể=nhỉ ngó=xem vô=vào biểu=bảo nạp=nộp nhứt=nhất mô=nào chi=gì
+    vầng=vâng í=đó vc=việc s=sao sl=số_liệu đk=đăng_ký mí=mấy ri=vậy dìa=về chớ=chứ hén=nhỉ nhể=nhỉ ngó=xem vô=vào biểu=bảo nạp=nộp nhứt=nhất mô=nào chi=gì
     kì=kỳ lí=lý kí=ký đ/c=đồng_chí d/c=đồng_chí ổng=ông bả=bà bển=bên_đó trển=trên
 """
 _STANDARD = {

@@ -39,6 +39,7 @@ _PATTERNS = {
         r"|(?:giỏi|tốt|hay|tiện|nhanh|tuyệt) (?:quá|lắm|thật|ghê|vời)"
     ),
     Remark.NOTED: (
+        r"^(?:\S+ ){1,2}(?:nhỉ|ghê|thật|quá|đấy|thế)$|^(?:ôi|ối|chà|ui|trời ơi|may quá)|yên tâm|"
         r"(?:biết|hiểu|rõ|nhớ|thấy|được|ok) rồi|ra (?:thế|vậy|là)"
         r"|(?:thế|vậy) (?:à|hả|ư|thôi|thì thôi|cũng được)$"
         r"|hỏi (?:cho biết|vậy|thế|chơi|thử)|^(?:ừ|ờ|à|ừm|ồ|haha|hihi)(?: \S+)?$"
@@ -49,7 +50,8 @@ _PATTERNS = {
         r"trời(?! ơi)|thời tiết|ăn (?:cơm|trưa|sáng|gì)|cà phê"
         r"|(?:cốc|ấm|ly|chén|uống) (?:chè|trà|nước)|bóng đá|giá vàng"
         r"|(?:mệt|chán|buồn ngủ|đói|nóng|lạnh|khó|rắc rối|dài|lâu|lag) (?:quá|thật|ghê|thế)"
-        r"|mấy tuổi|người hay máy"
+        r"|mấy tuổi|người hay (?:là )?máy|robot|tên (?:là )?gì|kể chuyện|yêu|xinh|dễ thương"
+        r"|nghỉ hưu rồi"
         r"|mạng (?:\S+ ){0,2}(?:chậm|yếu)|^(?!bot|em|anh|chị|bạn|cháu|ad|trời)\S+ ơi"
     ),
 }

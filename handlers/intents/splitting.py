@@ -1,5 +1,7 @@
 """Read a message as one request, or as two."""
 
+import re
+
 from handlers.intents import grammar
 from handlers.intents.commands.command import Verb
 from handlers.intents.facts import Facts
@@ -15,7 +17,7 @@ LONGEST_DICTATED = 3000
 _THEN = (
     r"(?:(?:,|;|\?) )?(?:(?:và |rồi )?(?:đồng thời|tiện thể|nhân tiện|tiện đây|sẵn tiện|sau đó"
     r"|ngoài ra)"
-    r"|với (?:lại|cả)|xong(?: rồi| thì)?|rồi|và|với|mà|còn|tiện)|,|;|\?"
+    r"|với (?:lại|cả)|xong(?: rồi| thì)?|rồi|và|với|cùng|mà|còn|tiện|để)|,|;|\?"
 )
 _PLAINLY_THEN = (
     r"đồng thời|tiện thể|nhân tiện|sau đó|(?:rồi|và|xong) (?:nhắc|cho (?:tôi )?xem|xem|gia hạn"
@@ -37,7 +39,8 @@ def read_message(turn: Turn, text: str, last: Exchange) -> list[Request]:
         return [whole]
     is_dictated = whole.command is not None and whole.command.verb in _DICTATED
     joints = list(compile_pattern(_THEN).finditer(sentence.line))
-    fallback = None
+    fallback: Request | None = None
+    doubtful: list[Request] = []
     for joint in joints[:_SPLITS_TRIED]:
         start, stop = sentence.locate(joint)
         first, second = sentence.cut(0, start), sentence.cut(stop)
@@ -49,8 +52,44 @@ def read_message(turn: Turn, text: str, last: Exchange) -> list[Request]:
         parts = _read_parts(facts, first, second, last)
         if parts[1:] and _are_two(whole, *parts):
             return parts
-        fallback = fallback or next(iter(parts), None)
-    return [whole if whole.is_understood or whole.remark or not fallback else fallback]
+        if (
+            len(parts) == 1
+            and not whole.command
+            and (rest := _read_rest(facts, sentence, joint, parts[0]))
+        ):
+            doubtful = doubtful or [parts[0], rest]
+        fallback = (
+            parts[-1]
+            if len(parts) == 1 and (not fallback or grammar.is_order(second))
+            else fallback
+        )
+    if doubtful or not fallback:
+        return doubtful or [whole]
+    # In “we have handed in, and ask to withdraw”, the run-up must not decide.
+    is_outweighed = (
+        not whole.command
+        and not whole.is_question
+        and grammar.is_order(Sentence.read(fallback.text))
+    )
+    return [fallback if is_outweighed or not (whole.is_understood or whole.remark) else whole]
+
+
+def _read_rest(
+    facts: Facts, sentence: Sentence, joint: re.Match[str], first: Request
+) -> Request | None:
+    """Return the unclear order that follows a clear request, so that it is not dropped unsaid."""
+    start, stop = sentence.locate(joint)
+    rest = sentence.cut(stop)
+    is_joined = sentence.cut(start, stop).find("và|rồi|xong|đồng thời|tiện thể|nhân tiện|sau đó")
+    if (
+        not is_joined
+        or rest.typed == first.text
+        or not grammar.is_order(rest)
+        or not rest.tokens[_WORDS_AT_LEAST:]
+    ):
+        return None
+    request = read_request(facts.renew(), rest, Exchange())
+    return request if request.offers and not request.is_sure else None
 
 
 def _read_dictation(facts: Facts, text: str, last: Exchange) -> Request:

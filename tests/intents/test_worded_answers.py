@@ -73,6 +73,8 @@ def test_spoken_forms_of_numbers(text, value):
         ("I.2", "kế hoạch 100 tỷ, thực hiện 120 tỷ", ("120/100", True)),
         ("I.2", "500 triệu", ("0,5", True)),
         ("I.4", "đứng thứ 31", ("3", True)),
+        ("I.4", "ngoài hạng 30", ("3", False)),
+        ("I.4", "mức ba", ("3", True)),
         ("II.1", "năm nay xếp loại tốt", ("2", True)),
         ("II.1", "chưa được xuất sắc", None),
         ("III.1", "mua hai cân cam", ("2", False)),

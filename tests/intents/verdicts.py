@@ -64,6 +64,8 @@ PHRASES = {
     "rule_late": "nộp muộn|Nộp muộn",
     "rule_item": "tối đa|Tối đa",
     "rule_evidence": "inh chứng",
+    "why_changed": "giữ nguyên điểm|→",
+    "evidence_list": "minh chứng nào|Đã có minh chứng",
 }
 """What shows an answer that stands above another screen, or beside a second answer."""
 REMARKS = ("smalltalk", "aside", "pause")

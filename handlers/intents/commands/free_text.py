@@ -29,6 +29,7 @@ _COURTESY = (
     rf"|(?:nhé|ạ) (?:{_PERSON})|,|;|:|\?)(?: |$))+$"
 )
 _FRAME_WORDS = (
+    r"xét|đồng ý|nhất trí|chấp thuận|(?:chậm|muộn) nhất|"
     rf"{EVERYBODY}|{_PERSON}|{UNIT}|{THEM}|{STRANGER}|{ITEM}|{PERIOD}|{'|'.join(TIMES)}|{MEETING}"
     r"|cụm trưởng|đơn vị|(?:chưa|chậm|trễ) nộp|tự chấm|thi đua|thời (?:hạn|gian)|làm ơn"
     r"|vui lòng|có thể|đề nghị"
@@ -149,7 +150,8 @@ def find_motion(sentence: Sentence) -> tuple[Sentence, str] | None:
     verb = (
         rf"(?:(?:mở|tạo|tổ chức|làm|lập|lấy|cho(?: (?:{EVERYBODY}|cụm))?)(?: giúp(?: \S+)?)?"
         r"(?: một| cái| cuộc| 1)* )"
-        r"(?:biểu quyết|bình chọn|bỏ phiếu|thăm dò|vote|poll)|biểu quyết"
+        r"(?:biểu quyết|bình chọn|bỏ phiếu|thăm dò|vote|poll|khảo sát|phiếu(?: (?:hỏi|lấy"
+        r"|xin) ý kiến)?)|biểu quyết"
         r"|(?:lấy|xin|hỏi|thăm dò) ý kiến|thăm dò"
     )
     terms = (
@@ -158,7 +160,7 @@ def find_motion(sentence: Sentence) -> tuple[Sentence, str] | None:
         rf"|(?<=trong ){HOUR}|,|về|việc|xem|nội dung|câu hỏi|là|với|:"
     )
     match = sentence.find(rf"^{LEAD}(?:{verb})(?: (?:{terms}))*")
-    if match is None or sentence.find("dự thảo(?! .*không)"):
+    if match is None or (sentence.find("dự thảo") and not sentence.find(":|không|thông qua")):
         return None
     stop = sentence.locate(match)[1]
     frame, question = sentence.cut(0, stop), sentence.cut(stop)

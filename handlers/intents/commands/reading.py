@@ -25,6 +25,9 @@ _TIME = "|".join(TIMES)
 _WHO = rf"{UNIT}|{THEM}|{STRANGER}"
 _VOTE = "bỏ phiếu|biểu quyết|bầu|bình chọn|phiếu|vote"
 _MORE_TIME = (
+    r"nới|du di|châm chước|linh động|nộp (?:chậm nhất|muộn nhất)"
+    r"|(?:được|cho|để) nộp (?:đến|tới|sang|vào)|"
+    rf"hạn (?:mới|của {UNIT}) (?:là|sang|thành)|cộng (?:thêm )?{SPAN}|"
     r"gia hạn|(?:lùi|dời|nới|kéo dài|kéo|giãn|đổi|chuyển|hoãn|đẩy|lui|thêm"
     r"|đặt lại)(?: \S+){0,2} hạn|khất"
     rf"|thêm (?:thời gian|{SPAN}|{VAGUE}|mấy (?:ngày|hôm))"
@@ -39,10 +42,14 @@ _REMIND = (
     r"|thúc(?<!kết thúc)(?<!chính thúc)(?<!hình thúc)|remind"
 )
 _RETURN = (
+    r"(?:gửi|chuyển|hoàn) trả|bác (?:bảng|bài|hồ sơ)"
+    r"|(?:không|chưa) (?:nhận|chấp nhận|duyệt) (?:bảng|bài|hồ sơ) (?:của )?xunit|"
     rf"(?<!kiểm )(?<!phúc )(?<!thẩm )trả(?! lời)(?: \S+){{0,2}} (?:lại|về|bài|bảng|hồ sơ|{_WHO})"
     rf"|(?:yêu cầu|bảo|cho|bắt|đề nghị) (?:bên )?(?:{_WHO}) (?:làm|chấm|sửa|nộp) lại"
 )
 _OBJECT = (
+    r"thắc mắc(?= (?:về )?(?:điểm|xitem))|kháng nghị|(?:xin|đề nghị) (?:cộng|trả|tính|khôi phục"
+    r"|giữ)(?: lại| nguyên)? điểm|"
     r"khiếu nại|phúc khảo|phúc tra|kiến nghị|phản đối"
     r"|(?:không|chưa) (?:đồng ý|nhất trí|đồng tình|chịu|phục)"
     rf"|(?:đề nghị|xin|nhờ|yêu cầu)(?: \S+){{0,2}} (?:xem(?: xét)?|chấm) lại"
@@ -51,6 +58,10 @@ _OBJECT = (
     rf"|ý kiến (?:về )?{ITEM}"
 )
 _ABSENT = (
+    r"(?:xin|cho \S+) (?:cáo|kiếu|khất họp|miễn)|cáo (?:bận|vắng|ốm)|nghỉ (?:buổi )?họp"
+    r"|đành vắng|xin lỗi.* vắng|"
+    r"(?:vắng|nghỉ) (?:buổi|cuộc|hội nghị)|(?:không|chẳng) (?:sang|qua|ra|lên|vào|góp mặt"
+    r"|thu xếp)(?: \S+){0,3} (?:họp|hội nghị)|"
     r"(?:xin|báo)(?: phép)?(?: được| cho \S+)? (?:vắng|nghỉ)(?! hưu)(?: mặt)?|vắng (?:mặt|họp)"
     r"|(?:tôi|mình|em|chị|anh|sẽ) vắng|cáo lỗi"
     r"|không (?:thể )?(?:đi|dự|tham dự|đến|tới|về|có mặt)(?: dự)?(?: họp| hội nghị| cuộc họp)?"
@@ -59,6 +70,10 @@ _ABSENT = (
     r"|cuộc họp)"
 )
 _ATTEND = (
+    r"(?:tôi|mình|em|chị|anh|chú|bác|cô)(?: sẽ| có)? (?:sang|qua|lên|về|đến|tới|ra) (?:dự|họp)"
+    r"|nhận lời|"
+    r"(?:đăng ký|ghi tên)(?: \S+){0,3} (?:dự|đi họp)"
+    r"|sẽ (?:đến|tới|đi|tham gia)(?: \S+)? (?:đúng giờ|đầy đủ|họp|hội nghị)|"
     r"xác nhận(?: \S+){0,3} (?:dự|tham dự|đi họp|có mặt)|(?:sẽ|có|vẫn) (?:đi |đến |tham )?dự"
     r"|sẽ(?: \S+){0,2} (?:có mặt|đi họp|về họp|đến họp)|(?:đi|về|dự) họp (?:chứ|chớ)"
     r"|(?:có|vẫn) đi họp|(?:tôi|mình|em|chị|anh) (?:đi họp|dự họp|tham dự|dự được|đi được)"
@@ -72,6 +87,8 @@ _SHIFT = (
     rf"|(?:{MEETING})(?: \S+){{0,2}} (?:dời|lùi|chuyển|đổi) (?:sang|đến|qua|về)"
 )
 _QUIET = (
+    r"(?:đừng|không|khỏi|ngừng|thôi) (?:gửi|gọi|réo)|để (?:\S+ )?(?:yên|ngủ|nghỉ)"
+    r"|tắt (?:\S+ )?(?:báo|tiếng)|"
     r"(?:đừng|không|chớ|khỏi|ngừng|tắt|miễn)(?: \S+){0,2} (?:nhắn|nhắc|báo|phiền|gửi tin"
     r"|nhận tin|chuông)"
     r"|yên lặng|im lặng|yên tĩnh|giờ nghỉ|chỉ (?:nhắn|nhắc|gửi|báo)"
@@ -149,9 +166,19 @@ def _read_with_reason(
 
 
 def _read_more_time(facts: Facts, sentence: Sentence, last: Exchange) -> Command | None:
-    if not sentence.find(_MORE_TIME) or sentence.find(rf"{_VOTE}|giải trình|hạn (?:góp ý|báo cáo)"):
+    # A unit with a day or a span, in no question, can only be given time.
+    is_implied = (
+        sentence.find(UNIT)
+        and sentence.find(rf"{SPAN}|(?:đến|tới|sang|hạn)(?: \S+){{0,2}} {DAY}")
+        and not grammar.is_yes_no_question(sentence)
+        and not sentence.find(rf"{MEETING}|đã nộp|(?:muộn|trễ|chậm) {SPAN} rồi")
+    )
+    if not (is_implied or sentence.find(_MORE_TIME)) or sentence.find(
+        rf"{_VOTE}|giải trình|hạn (?:góp ý|báo cáo)"
+    ):
         return None
-    command = _read_with_reason(facts, Verb.EXTEND, sentence, _MORE_TIME, last)
+    trigger = _MORE_TIME if sentence.find(_MORE_TIME) else rf"{SPAN}|{DAY}"
+    command = _read_with_reason(facts, Verb.EXTEND, sentence, trigger, last)
     if not facts.look_up("run"):
         if set(command.units) - {facts.unit} or sentence.find(EVERYBODY):
             return command
@@ -223,6 +250,7 @@ def _read_objection(facts: Facts, sentence: Sentence, last: Exchange) -> Command
 
 def _read_announcement(facts: Facts, sentence: Sentence, last: Exchange) -> Command | None:
     verb = (
+        r"loan (?:báo|tin)|(?:đăng|phát|đưa) tin|truyền đạt|thông tin(?= (?:cho|tới|đến))|"
         r"(?:(?:gửi|đăng|ra|soạn|phát|tạo|viết)(?: giúp(?: \S+)?)?(?: một| cái| 1)? )?thông báo"
         r"|(?:nhắn(?: tin)?|báo(?: tin)?|gửi(?: tin(?: nhắn)?)?|phổ biến|nói)(?=(?: giúp"
         rf"(?: \S+)?)?(?: cho| tới| đến| với)? (?:{EVERYBODY}|{_WHO}))"
@@ -274,7 +302,7 @@ def _read_meeting(facts: Facts, sentence: Sentence, last: Exchange) -> Command |
 
 def _read_substitute(facts: Facts, sentence: Sentence, _last: Exchange) -> Command | None:
     found = free_text.find_substitute(sentence)
-    if found is None:
+    if found is None or _asks_about_rules(sentence) or sentence.find("^(?:thế |vậy )?còn"):
         return None
     return _check_meeting_day(
         facts, Command(Verb.SUBSTITUTE, name=found[0], title=found[1]), sentence
@@ -282,6 +310,8 @@ def _read_substitute(facts: Facts, sentence: Sentence, _last: Exchange) -> Comma
 
 
 def _read_absence(facts: Facts, sentence: Sentence, _last: Exchange) -> Command | None:
+    if _asks_about_rules(sentence):
+        return None
     if sentence.find(_ABSENT):
         frame, reason = separate_reason(sentence, _ABSENT)
         return _check_meeting_day(facts, Command(Verb.EXCUSE, text=reason), frame)
@@ -289,6 +319,10 @@ def _read_absence(facts: Facts, sentence: Sentence, _last: Exchange) -> Command 
         rf"chưa|không|nhắc|(?:mấy|bao nhiêu|những) (?:đơn vị|người)|{UNIT}"
     )
     return _check_meeting_day(facts, Command(Verb.ATTEND), sentence) if is_coming else None
+
+
+def _asks_about_rules(sentence: Sentence) -> bool:
+    return bool(sentence.find(rf"{_VOTE}|trừ|điểm")) and grammar.is_yes_no_question(sentence)
 
 
 def _check_meeting_day(facts: Facts, command: Command, sentence: Sentence) -> Command:
@@ -302,11 +336,14 @@ def _check_meeting_day(facts: Facts, command: Command, sentence: Sentence) -> Co
     return command.remark(facts.turn.t("“%(day)s” is not the day of this meeting.", day=days[-1]))
 
 
-def _read_quiet(_facts: Facts, sentence: Sentence, _last: Exchange) -> Command | None:
+def _read_quiet(facts: Facts, sentence: Sentence, _last: Exchange) -> Command | None:
     if not sentence.find(_QUIET) or sentence.find(rf"{_WHO}|{EVERYBODY}|thông báo :"):
         return None
     hours = read_quiet_hours(sentence)
-    return Command(Verb.QUIET, hours=hours) if hours else None
+    command = Command(Verb.QUIET, hours=hours)
+    if any(hour.minute for hour in sentence.list_values(HOUR)):
+        command = command.remark(facts.turn.t("Quiet hours begin and end on the full hour."))
+    return command if hours else None
 
 
 def read_quiet_hours(sentence: Sentence) -> tuple[int, ...]:

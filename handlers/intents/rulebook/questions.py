@@ -8,6 +8,7 @@ from handlers.intents import grammar
 from handlers.intents.facts import Facts
 from handlers.intents.follow_ups import FILLERS, Exchange
 from handlers.intents.intents import ITEM, UNIT
+from handlers.intents.names import has_initials
 from handlers.intents.periods import read_period_key
 from handlers.intents.sentence import Sentence
 from handlers.intents.spelling import split_words
@@ -105,6 +106,7 @@ _NEEDS_PAPERS = (
     rf"|(?:không có|thiếu) (?:{_PAPERS}).* (?:sao|không)|(?:{_PAPERS}) gì"
 )
 _HOW_SCORED = (
+    r"mất (?:trắng|hết)|(?:0|không) điểm|điểm (?:\S+ )?tuyệt đối|"
     r"(?:tính|chấm|cho điểm|trừ|cộng|hiểu|quy định|thưởng)(?: \S+){0,4} (?:sao|thế nào|kiểu gì"
     r"|cách nào|gì)|tối đa|điểm (?:sàn|chuẩn|trần|liệt)"
     r"|(?:mấy|bao nhiêu|nhiêu) điểm|(?:trừ|cộng|thưởng|được|mất) (?:mấy|bao nhiêu|nhiêu)"
@@ -112,9 +114,15 @@ _HOW_SCORED = (
     r"|giải thích|gồm (?:những )?(?:gì|mục)|có (?:bị trừ|được (?:cộng|tính|thưởng))|thang điểm"
     r"|(?:mấy|những) mức|nói (?:về )?gì|how is|explain"
 )
+_FELL = (
+    r"(?:còn|xuống)(?: có)? [0-9]\S*.* (?:sao|do đâu|vì đâu)"
+    r"|sao.* (?:còn|xuống)(?: có)? [0-9]\S*(?! ngày)|sao (?:\S+ ){0,2}(?:thấp|ít) (?:thế|vậy"
+    r"|quá)"
+)
 _GENERIC = frozenset(
     split_words(
-        "điểm mục tiêu chí được bao nhiêu thì tối đa tính chấm của có không là gì bị trừ mỗi và các cho đơn vị cụm thế nào phải nộp cần"
+        "điểm mục tiêu chí được bao nhiêu thì tối đa tính chấm của có không là gì bị "
+        "trừ mỗi và các cho đơn vị cụm thế nào phải nộp cần"
     )
 )
 _FIGURES_AT_MOST, _SEQUEL_WORDS_AT_MOST = 24, 6
@@ -135,6 +143,8 @@ def find_rule_route(facts: Facts, sentence: Sentence, last: Exchange) -> str:
         if all(sentence.find(part) for part in patterns if part)
     )
     topic = next(topics, None) if is_question else None
+    if not topic and sentence.find(_FELL):
+        topic, is_question = Topic.CHANGED, True
     if topic in (Topic.SECRECY, Topic.VOTERS):
         return pack("ask.rule", topic)
     route = facts.criteria and _find_table_route(
@@ -156,6 +166,14 @@ def _find_table_route(
         last.question.startswith("rule") and not sentence.drop(rf"{ITEM}|{FILLERS}|mục|phần").tokens
     )
     subject = find_by_code(facts, codes[0]) if codes else _find_part(facts, sentence)
+    is_elliptic = (
+        last.question.startswith("rule")
+        and sentence.find("^(?:thế|vậy|còn)")
+        and not sentence.find(_HOW_SCORED)
+        and not sentence.find(_NEEDS_PAPERS)
+    )
+    if not subject and is_elliptic and (subject := _find_by_subject(facts, sentence)):
+        is_sequel = not _find_total(sentence)
     if subject and (is_sequel or (subject < 0 and not sentence.drop(rf"{ITEM}|{FILLERS}").tokens)):
         is_kept = last.question in (f"rule-{Topic.EVIDENCE}", f"rule-{Topic.CHANGED}")
         return pack(
@@ -188,7 +206,7 @@ def _choose_topic(
             "ask.rule", topic, max(subject, 0), "", read_period_key(sentence) or last.period
         )
     if sentence.find(_NEEDS_PAPERS) and (
-        subject or sentence.find("(?<!thiếu )minh chứng|bằng chứng")
+        subject or sentence.find("(?<!thiếu )minh chứng|bằng chứng|tính điểm|kèm theo")
     ):
         return pack("ask.rule", Topic.EVIDENCE, max(subject, 0))
     item = facts.get_item(subject)
@@ -204,14 +222,18 @@ def _choose_topic(
         has_value = reading and (item.tiers or _find_total(sentence.drop(ITEM), said))
         if reading and has_value and len(reading.figures) <= _FIGURES_AT_MOST:
             return pack("ask.rule", Topic.SUPPOSED, subject, reading.figures.replace("/", "~"))
-    is_asked = sentence.find(_HOW_SCORED) or (sentence.find(ITEM) and sentence.find("sao|thế nào"))
+    is_asked = sentence.find(_HOW_SCORED) or (
+        subject != last.item
+        and sentence.find("sao|thế nào|bao nhiêu|(?:tỷ lệ|mức|loại) nào|điểm.* không")
+        and not sentence.find("sửa|nhập|gửi|ở đâu")
+    )
     return pack("ask.rule", Topic.SCORING, subject) if subject and is_asked else ""
 
 
 def _follow_up(sentence: Sentence, last: Exchange) -> str:
     """Answer “kể cả cụm trưởng à” with the same rule, which names everybody."""
     is_about_people = sentence.find(
-        "cụm (?:trưởng|phó)|thư ký|quản trị|cấp phó|chuyên viên|lãnh đạo|phó|chắc|thật"
+        "người|cụm (?:trưởng|phó)|thư ký|quản trị|cấp phó|chuyên viên|lãnh đạo|phó|chắc|thật"
     )
     is_sequel = last.question in (f"rule-{Topic.SECRECY}", f"rule-{Topic.VOTERS}")
     is_short = len(sentence.drop(FILLERS).tokens) <= _SEQUEL_WORDS_AT_MOST and not sentence.find(
@@ -265,7 +287,8 @@ def _count_shared(sentence: Sentence, texts: Sequence[str]) -> list[float]:
             for pair in own_pairs
         )
         + sum(0.3 / sum(word in other for _, other in held) for word in own_words)
-        for own_pairs, own_words in held
+        + has_initials(asked, text)
+        for text, (own_pairs, own_words) in zip(texts, held, strict=True)
     ]
 
 

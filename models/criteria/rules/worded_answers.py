@@ -33,7 +33,7 @@ _USUAL = frozenset(
         dien ket qua thuc hien hoan thanh ke hoach giao tieu du toan tong cong tat ca tron dung het
         den nay gio nam trong tren xep loai hang thu muc nhom dung thuoc diem lan luot vu viec cai
         truong hop cuoc buoi dot nguoi pham loi sai xay ra de phat sinh nao gi khong ko chua chang
-        cha hong deu day di luon moi xin phep bao cao ban hanh van thang % , ; /
+        cha hong no mo deu day di luon moi xin phep bao cao ban hanh van thang % , ; /
         """,
     )
 )
@@ -74,7 +74,7 @@ def read_worded_answer(item: Item, text: str, *, is_supposed: bool = False) -> R
     """Return the answer that a sentence holds, if any; `is_supposed` reads it from a question."""
     if not re.search(r"[^\W\d]|[%?]", text):  # figures alone are the item's own business
         return None
-    words = split_sentence(text)
+    words = split_sentence(_replace_idioms(item, text))
     try:
         numbers = find_numbers(words)
     except Refusal:
@@ -93,6 +93,18 @@ def read_worded_answer(item: Item, text: str, *, is_supposed: bool = False) -> R
     return Reading(
         reading.figures, reading.is_sure and is_known and not is_hedged and not is_asked(text)
     )
+
+
+def _replace_idioms(item: Item, text: str) -> str:
+    """Write “một nửa”, “đủ kế hoạch” and “điểm tối đa” as the numbers that they are here."""
+    if item.unit == PERCENT and not re.search("[0-9]|tr[ăa]m", text):
+        text = re.sub(r"(?i)(m[ộo]t |ph[âa]n )?nửa|mot nua", "50%", text)
+        text = re.sub(r"(?i)(đủ|đúng|trọn) (kế hoạch|chỉ tiêu)", "100%", text)
+    if item.is_given and not is_asked(text) and not re.search("[0-9]|mấy|nhiêu", text):
+        text = re.sub(
+            r"(?i)t[ốo]i [đd]a|tuy[ệe]t [đd][ốo]i|trọn điểm|kịch khung", _write(item.max), text
+        )
+    return text
 
 
 def _split(*texts: str) -> set[str]:
@@ -232,13 +244,13 @@ def _read_level(tiers: Sequence[Tier], numbers: list[Number], line: str) -> Read
     is_sure = not _CHANGES_MEANING.search(line)
     if len(numbers) == 1 and "# diem" in line:
         found = [level for level, tier in levels if tier.points == numbers[0].value]
+    elif len(numbers) == 1 and not numbers[0].is_percent and re.search(r"\bmuc (so |thu )?#", line):
+        found = [level for level, _ in levels if level == numbers[0].value]
     elif len(numbers) == 1 and any(re.search("[0-9]", tier.vi) for tier in tiers):
         found = [level for level, tier in levels if _lies_in_band(tier, numbers[0], line)]
         is_sure = is_sure and (
             numbers[0].is_percent or bool(re.search(r"\b(thu|hang|nhom|top) #", line))
         )
-    elif len(numbers) == 1 and re.search(r"\bmuc (so |thu )?#", line):
-        found = [level for level, _ in levels if level == numbers[0].value]
     else:
         found = [] if numbers else _match_level_words(tiers, line)
     return Reading(str(found[0]), is_sure) if len(found) == 1 else None
@@ -250,8 +262,8 @@ def _lies_in_band(tier: Tier, number: Number, line: str) -> bool:
     bounds = [Decimal(figure.replace(",", ".")) for figure in re.findall(_FIGURE, name)]
     if not bounds or (number.is_percent and "%" not in name):
         return False
-    nudge = bool(re.search(r"\b(tren|hon|sau) #", line)) - bool(
-        re.search(r"\b(duoi|chua dat|chua toi|gan) #", line)
+    nudge = bool(re.search(r"\b(tren|hon|sau|ngoai|qua) (thu |hang |top |nhom )?#", line)) - bool(
+        re.search(r"\b(duoi|chua dat|chua toi|chua den|gan|truoc) (thu |hang )?#", line)
     )
     value, low, high = number.value + Decimal(nudge) / 1000, bounds[0], bounds[-1]
     is_below = re.search(rf"\b(duoi|thap hon|it hon|nho hon) (thu )?{_FIGURE}\D*$|<", name)
@@ -271,6 +283,9 @@ def _lies_in_band(tier: Tier, number: Number, line: str) -> bool:
 
 def _match_level_words(tiers: Sequence[Tier], line: str) -> list[int]:
     """Return the levels whose names hold all the words that the sentence shares with any name."""
+    initials = ["".join(word[0] for word in fold(tier.vi).split()) for tier in tiers]
+    if line in initials:  # “HTXSNV”
+        return [level for level, short in enumerate(initials, 1) if short == line]
     names = [_split(tier.vi) for tier in tiers]
     words = set(_NEGATION.sub("khong", line).split())
     names = [{"khong" if word == "chua" else word for word in name} for name in names]
