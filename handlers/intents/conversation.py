@@ -184,6 +184,12 @@ def _correct_command(turn: Turn) -> Screen | None:
 
 def _serve_beside_slot(turn: Turn, place: Place) -> Reply | None:
     """Serve a text that is not the value of the slot for which a command asks."""
+    # “đổi sang 3 giờ” is no place and no reason.
+    changes = len(turn.text) <= LONGEST and Sentence.read(turn.text).find(
+        "^(?:à|thôi|đổi|sửa|chuyển|lùi|nhầm|thêm)"
+    )
+    if changes and (corrected := _correct_command(turn)):
+        return corrected
     requests = read_message(turn, turn.text, Exchange())
     first, is_prose = requests[0], unpack(place.asks)[1] == (Slot.TEXT,)
     if first.remark in (Remark.LATER, Remark.NOTED, Remark.THANKS) and not is_prose:
@@ -281,8 +287,8 @@ def _is_meant_for_field(
     if threshold is None or request.score < threshold:
         return True
     is_addressed = request.is_question or grammar.is_question_or_command(request.text, words)
-    if field is FieldKind.VALUE and not is_addressed and request.score < BY_CUE:
-        return True
+    if field is FieldKind.VALUE and not is_addressed and not grammar.is_imperative(words):
+        return request.score < BY_CUE or not request.is_understood
     # A try at a value gets the field's own refusal, which says how to write one.
     is_value = place.takes_date or field is FieldKind.VALUE
     return is_value and not (request.is_understood or is_addressed)

@@ -40,7 +40,7 @@ _SEQUELS = (
     ("meeting", r"ai|đơn vị nào|(?:mấy|bao nhiêu) (?:người|đơn vị)", "replies"),
     ("meeting", r"nội dung|chương trình|tài liệu|gì", "attend"),
     ("deadline", r"trễ|muộn|chậm|quá|không kịp", "lateness"),
-    ("missing status", r"^(?:\S+ )?(?:nộp|gửi)(?! chưa| rồi)", "hand_in"),
+    ("missing status", r"(?:nộp|gửi)(?! chưa| rồi)", "hand_in"),
     ("deadline", r"báo cáo", "report_deadline"),
     ("deadline", r"họp|hội nghị", "next_meeting"),
     ("deadline", r"mấy giờ|(?:mấy|bao nhiêu) (?:ngày|hôm)|bao lâu|thứ mấy", "deadline"),

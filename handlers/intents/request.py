@@ -24,8 +24,6 @@ LONGEST = 400
 """The most characters in a request; a longer text is not matched."""
 SURE, LEAD, POSSIBLE = 0.42, 0.11, 0.17
 """The score and the lead over the next intent that need no asking back; the least that is shown."""
-SURE_IF_ALONE, TIMES_AHEAD = 0.33, 1.6
-"""A lower score does if it is so many times that of the next intent."""
 OFFERED = 3
 BY_TITLE = 0.6
 """The score of an item whose title holds the whole request."""
@@ -70,7 +68,7 @@ _INTENT_OF_VERB = {
 _OF_UNITS = frozenset({"points", "status", "missing", "unit"})
 """Questions that a short follow-up asks about the same units."""
 _OPENS_ITEM = rf"^{ITEM}$|(?:sửa|chữa|mở|chấm|nhập|điền|open|change)(?: lại)?(?: điểm)? {ITEM}"
-_ABOUT_UNIT_AT_MOST = 6
+_ABOUT_UNIT_AT_MOST, _SHORT, _LONG = 6, 5, 12
 _BY_SUBJECT = frozenset({"correct", "evidence"})
 
 
@@ -167,11 +165,14 @@ def _match_intent(facts: Facts, sentence: Sentence, last: Exchange) -> Request:
         is_clear = False  # a unit's name alone does not explain a long order
     _note_slots(facts, sentence, last, matches[0].intent, is_follow_up=cued == sequel != "")
     request = _offer(facts, matches, is_clear=is_clear)
+    unused = _list_unused(facts, sentence, request)
+    if unused and request.score < OVER_CUE:  # a loose likeness that leaves a slot unexplained
+        request = _offer(facts, matches, is_clear=False)
     return replace(
         request,
         is_question=is_question,
         is_explicit=request.intents == ("item",) and bool(sentence.find(_OPENS_ITEM)),
-        unused=_list_unused(facts, sentence, request),
+        unused=unused,
         strangers=_list_strangers(facts, sentence, request),
         text=text,
     )
@@ -185,9 +186,7 @@ def _overrules(best: Match, cued: str, score: float) -> bool:
 
 def _is_clear(matches: list[Match]) -> bool:
     best, *others = matches or [Match("", 0.0, ())]
-    second = others[0].score if others else 0.0
-    is_alone = best.score >= SURE_IF_ALONE and best.score >= second * TIMES_AHEAD
-    return is_alone or (best.score >= SURE and best.score - second >= LEAD)
+    return best.score >= SURE and all(best.score - other.score >= LEAD for other in others[:1])
 
 
 def _list_words(sentence: Sentence, *, with_units: bool = True) -> Words:
@@ -212,6 +211,11 @@ def _rank(facts: Facts, sentence: Sentence) -> list[Match]:
         rankings.append(matcher.rank(_list_words(sentence, with_units=False)))
     if sentence.find(PERIOD) and (timeless := _list_words(sentence.drop(PERIOD))):
         rankings.append(matcher.rank(timeless))
+    if len(sentence.tokens) > _LONG:  # courtesies and reasons drown the clause that asks
+        orders = [clause for clause in sentence.split(",|;|để") if grammar.is_order(clause)]
+        rankings += [
+            matcher.rank(_list_words(clause)) for clause in orders[:2] if clause.tokens[_SHORT:]
+        ]
     has_item = sentence.find(ITEM)
     unnamed = {"unit": not has_units, "item": not has_item}
     best = max(rankings, key=lambda ranking: ranking[0].score)
@@ -238,8 +242,11 @@ def _note_slots(
     if codes := sentence.list_values(ITEM):
         facts.named_item = facts.find_item(codes[0])
     elif intent in _BY_SUBJECT:
+        is_short = intent == "evidence" and not sentence.tokens[_SHORT:]
         points_at_item = sentence.find("(?:mục|tiêu chí|vào) (?:này|đó|đấy|ấy)")
-        facts.named_item = facts.find_subject(sentence) or (last.item if points_at_item else 0)
+        facts.named_item = facts.find_subject(sentence) or (
+            last.item if points_at_item or is_short else 0
+        )
     key = read_period_key(sentence) if sentence.find(PERIOD) else last.period if leans else ""
     facts.focus(tuple(dict.fromkeys(units)), key)
 

@@ -27,8 +27,9 @@ _VARIANTS = """
     hong=không hôg=không chửa=chưa rùi=rồi ròi=rồi rui=rồi gởi=gửi goi=gửi mần=làm răng=sao
     rứa=vậy rua=vậy dậy=vậy dzậy=vậy zậy=vậy ni=này nớ=đó nì=này chừ=giờ bữa=hôm bua=hôm
     giùm=giúp dùm=giúp gium=giúp nghen=nhé hen=nhé nghe=nhé nha=nhé nhá=nhé hỉ=nhỉ hè=nhỉ
-    vầng=vâng í=đó vc=việc s=sao sl=số_liệu đk=đăng_ký mí=mấy ri=vậy dìa=về chớ=chứ hén=nhỉ nhể=nhỉ ngó=xem vô=vào biểu=bảo nạp=nộp nhứt=nhất mô=nào chi=gì
-    kì=kỳ lí=lý kí=ký đ/c=đồng_chí d/c=đồng_chí ổng=ông bả=bà bển=bên_đó trển=trên
+    vầng=vâng í=đó vc=việc s=sao sl=số_liệu đk=đăng_ký mí=mấy ri=vậy nt=nhắn_tin t=tôi hổm=hôm
+    giở=mở dìa=về chớ=chứ hén=nhỉ nhể=nhỉ ngó=xem vô=vào biểu=bảo nạp=nộp nhứt=nhất mô=nào
+    chi=gì kì=kỳ lí=lý kí=ký đ/c=đồng_chí d/c=đồng_chí ổng=ông bả=bà bển=bên_đó trển=trên
 """
 _STANDARD = {
     variant: tuple(words.split("_"))
@@ -42,6 +43,7 @@ _ONLY_WHERE = {
     "nghe": r"nghe\W*$",
     "biểu": r"(?<!đại )(?<!phát )(?<!tiêu )biểu (mấy|họ|tụi|bên|các)",
     "chớ": r"chớ(?! (nhắn|nhắc|gửi|báo))",
+    "t": r"(?<![0-9] )(?<![0-9])\bt\b",
     "nạp": r"(?<!kết )nạp",
     "goi": r"goi (bang|bai|bao|minh|file|anh)",
     "hong": r"hong(?! [a-z]+ (di|du|pho))",

@@ -36,7 +36,7 @@ _PATTERNS = {
     ),
     Remark.THANKS: (
         r"(?:cảm|cám) ơn|thanks?|tks|vất vả"
-        r"|(?:giỏi|tốt|hay|tiện|nhanh|tuyệt) (?:quá|lắm|thật|ghê|vời)"
+        r"|(?:giỏi|tốt|hay|tiện|nhanh|tuyệt) (?:quá|lắm|thật|ghê|vời|đấy)"
     ),
     Remark.NOTED: (
         r"^(?:\S+ ){1,2}(?:nhỉ|ghê|thật|quá|đấy|thế)$|^(?:ôi|ối|chà|ui|trời ơi|may quá)|yên tâm|"
@@ -45,7 +45,8 @@ _PATTERNS = {
         r"|hỏi (?:cho biết|vậy|thế|chơi|thử)|^(?:ừ|ờ|à|ừm|ồ|haha|hihi)(?: \S+)?$"
         r"|(?:gõ|nhắn|bấm) (?:nhầm|lộn)$"
     ),
-    Remark.GREETING: r"^(?:xin |kính |\S+ )?chào|^chúc|tạm biệt|hẹn gặp|khỏe không",
+    Remark.GREETING: r"^a ?lô|có ai (?:ở đó|không)|^(?:xin |kính |\S+ )?chào|^chúc|tạm biệt|hẹn gặp"
+    r"|khỏe không",
     Remark.CHAT: (
         r"trời(?! ơi)|thời tiết|ăn (?:cơm|trưa|sáng|gì)|cà phê"
         r"|(?:cốc|ấm|ly|chén|uống) (?:chè|trà|nước)|bóng đá|giá vàng"

@@ -13,7 +13,7 @@ from handlers.intents.commands.reading import (
 from handlers.intents.facts import Facts
 from handlers.intents.follow_ups import FILLERS, Exchange
 from handlers.intents.intents import ITEM, UNIT
-from handlers.intents.moments import TIMES
+from handlers.intents.moments import HOUR, TIMES
 from handlers.intents.sentence import Sentence
 from handlers.intents.slots import mark_slots
 from models.shared.text import checked_reason, many_lines
@@ -68,6 +68,17 @@ def correct_command(
     command = replace(command, remarks=())
     if Slot.TEXT in slots and sentence.find("^(?:lý do|vì|bởi vì|tại vì|do)(?! sao)"):
         return fill_slot(facts, command, Slot.TEXT, sentence.text)
+    if (
+        Slot.HOURS in slots
+        and sentence.list_typed(HOUR)
+        and not sentence.drop(f"{HOUR}|từ|sau|{FILLERS}|{_CORRECTING}").tokens
+    ):
+        said = read_quiet_hours(sentence)
+        before = command.hours or said
+        return replace(
+            command,
+            hours=tuple(new if new >= 0 else old for new, old in zip(said, before, strict=True)),
+        )
     if Slot.PLACE in slots:
         sentence, place, _ = separate_place_and_topic(sentence)
         if place and not Sentence.read(place).find("đâu|nào"):

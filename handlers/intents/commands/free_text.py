@@ -124,7 +124,7 @@ def find_message(sentence: Sentence, verb: str) -> tuple[Sentence, str] | None:
     address = (
         rf"giúp(?: (?:{_PERSON}))?|cho|tới|đến|với|gửi|bên|và|{EVERYBODY}|{UNIT}|{THEM}"
         rf"|{STRANGER}|cụm(?= :| là)"
-        r"|biết|khẩn|gấp|mới|nhé|(?:nội dung )?như sau|nội dung|,"
+        r"|thông báo|biết|khẩn|gấp|mới|nhé|(?:nội dung )?như sau|nội dung|,"
     )
     match = sentence.find(rf"^{LEAD}(?:{verb})(?: (?:{address}))*(?: là| rằng)?(?: :)?")
     if match is None:
@@ -230,7 +230,7 @@ def find_substitute(sentence: Sentence) -> tuple[str, str] | None:
     goes = r"(?:sẽ )?(?:đi|dự|họp|tham dự|tham gia)(?: (?:họp|dự|hội nghị|cuộc họp|tổng kết))*"
     sends = r"cử|ủy quyền(?: cho)?|phân công|giao(?: cho)?"
     for pattern in (
-        rf"(?:người )?{goes} thay(?: \S+)? (?:là|:) (?P<who>.+)",
+        rf"(?:người )?{goes} thay(?: \S+){{0,3}}? (?:là|:) (?P<who>.+)",
         rf"(?:{sends}) (?!{goes})(?P<who>.+?)(?: ,)? (?:{goes}|thay)",
         rf".*(?:nhờ|để|cho) (?P<who>.+?) {goes} thay",
         rf"(?:^|(?<=, )|(?<=; ))(?P<who>(?:(?!không |bận |; )\S+ )+?){goes} thay",

@@ -48,6 +48,7 @@ _RETURN = (
     rf"|(?:yêu cầu|bảo|cho|bắt|đề nghị) (?:bên )?(?:{_WHO}) (?:làm|chấm|sửa|nộp) lại"
 )
 _OBJECT = (
+    r"oan|(?:trừ|hạ|chấm).* (?:không|chưa) (?:đúng|hợp lý|công bằng)|"
     r"thắc mắc(?= (?:về )?(?:điểm|xitem))|kháng nghị|(?:xin|đề nghị) (?:cộng|trả|tính|khôi phục"
     r"|giữ)(?: lại| nguyên)? điểm|"
     r"khiếu nại|phúc khảo|phúc tra|kiến nghị|phản đối"
@@ -79,6 +80,7 @@ _ATTEND = (
     r"|(?:có|vẫn) đi họp|(?:tôi|mình|em|chị|anh) (?:đi họp|dự họp|tham dự|dự được|đi được)"
 )
 _CALL = (
+    rf"(?:gọi|lên|mở|xếp|đặt|bố trí|sắp xếp)(?: một| 1)?(?: cuộc| buổi| phiên)? họp|"
     rf"(?:mời|triệu tập|tổ chức|(?:lên|đặt|xếp|tạo) lịch|tạo|hẹn)(?: \S+){{0,6}}? (?:{MEETING})"
     rf"|^{LEAD}(?:(?:{_TIME}|sáng|chiều|cụm|cả) )*họp"
 )
@@ -87,6 +89,7 @@ _SHIFT = (
     rf"|(?:{MEETING})(?: \S+){{0,2}} (?:dời|lùi|chuyển|đổi) (?:sang|đến|qua|về)"
 )
 _QUIET = (
+    r"cấm (?:nhắn|nhắc|gửi)|"
     r"(?:đừng|không|khỏi|ngừng|thôi) (?:gửi|gọi|réo)|để (?:\S+ )?(?:yên|ngủ|nghỉ)"
     r"|tắt (?:\S+ )?(?:báo|tiếng)|"
     r"(?:đừng|không|chớ|khỏi|ngừng|tắt|miễn)(?: \S+){0,2} (?:nhắn|nhắc|báo|phiền|gửi tin"
@@ -236,7 +239,7 @@ def _read_reminder(facts: Facts, sentence: Sentence, last: Exchange) -> Command 
 
 def _read_objection(facts: Facts, sentence: Sentence, last: Exchange) -> Command | None:
     others = rf"{_VOTE}|dự thảo|(?:xem|trả lời|các|những|có) (?:kiến nghị|khiếu nại)"
-    if not sentence.find(_OBJECT) or sentence.find(others):
+    if not sentence.find(_OBJECT) or sentence.find(others) or sentence.find("(?:biết|thấy) không"):
         return None
     frame, reason = separate_reason(sentence, _OBJECT)
     codes = sentence.list_values(ITEM)
@@ -250,6 +253,7 @@ def _read_objection(facts: Facts, sentence: Sentence, last: Exchange) -> Command
 
 def _read_announcement(facts: Facts, sentence: Sentence, last: Exchange) -> Command | None:
     verb = (
+        rf"(?:chuyển|gửi)(?= (?:tới|đến|cho) (?:{EVERYBODY}) thông báo)|"
         r"loan (?:báo|tin)|(?:đăng|phát|đưa) tin|truyền đạt|thông tin(?= (?:cho|tới|đến))|"
         r"(?:(?:gửi|đăng|ra|soạn|phát|tạo|viết)(?: giúp(?: \S+)?)?(?: một| cái| 1)? )?thông báo"
         r"|(?:nhắn(?: tin)?|báo(?: tin)?|gửi(?: tin(?: nhắn)?)?|phổ biến|nói)(?=(?: giúp"
@@ -309,9 +313,16 @@ def _read_substitute(facts: Facts, sentence: Sentence, _last: Exchange) -> Comma
     )
 
 
-def _read_absence(facts: Facts, sentence: Sentence, _last: Exchange) -> Command | None:
+def _read_absence(facts: Facts, sentence: Sentence, last: Exchange) -> Command | None:
     if _asks_about_rules(sentence):
         return None
+    is_of_meeting = last.question == "meeting" or sentence.find(MEETING)
+    if (
+        is_of_meeting
+        and sentence.find("bận|kẹt|vướng")
+        and not sentence.find(rf"{_ABSENT}|{_MORE_TIME}|nộp|chấm|dời|hoãn|đang|{UNIT}")
+    ):
+        return _check_meeting_day(facts, Command(Verb.EXCUSE), sentence)
     if sentence.find(_ABSENT):
         frame, reason = separate_reason(sentence, _ABSENT)
         return _check_meeting_day(facts, Command(Verb.EXCUSE, text=reason), frame)

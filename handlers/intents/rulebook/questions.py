@@ -37,9 +37,13 @@ class Topic(StrEnum):
     AGREEMENT = "agreement"
 
 
-_VOTE = r"bỏ phiếu|biểu quyết|bầu|bình (?:chọn|bầu|xét)|phiếu(?! (?:tự )?chấm)"
+_VOTE = (
+    r"(?:bỏ|chọn) (?:không )?(?:đồng ý|tán thành)|bỏ phiếu|biểu quyết|bầu|bình (?:chọn|bầu|xét)"
+    r"|phiếu(?! (?:tự )?chấm)"
+)
 _PAPERS = (
-    r"minh chứng|(?:bằng|kiểm) chứng|chứng (?:minh|từ)|giấy(?: tờ)?|tài liệu|văn bản|hồ sơ|file"
+    r"biên bản|báo cáo|minh chứng|(?:bằng|kiểm) chứng|chứng (?:minh|từ)|giấy(?: tờ)?|tài liệu"
+    r"|văn bản|hồ sơ|file"
     r"|ảnh|quyết định"
 )
 _HONOUR = (
@@ -63,7 +67,7 @@ _TOPICS = (
             r"quyền|(?:ai|nào|có|thì|mới) (?:\S+ )?được (?:\S+ ){0,3}(?:bỏ|bầu|biểu|bình)"
             r"|(?:mấy|bao nhiêu) (?:lá )?phiếu(?! (?:rồi|tán|đồng))"
             r"|(?:tự |bầu |phiếu )cho (?:chính |đơn vị )*mình|thay (?:\S+ ){0,3}(?:được )?không"
-            r"|(?:cần|phải) (?:\S+ ){0,2}(?:bao nhiêu|mấy)|hợp lệ|quá bán"
+            r"|(?:cần|phải) (?:\S+ ){0,2}(?:bao nhiêu|mấy)|hợp lệ|quá bán|có (?:tham gia|phiếu)"
         ),
     ),
     (
@@ -106,6 +110,7 @@ _NEEDS_PAPERS = (
     rf"|(?:không có|thiếu) (?:{_PAPERS}).* (?:sao|không)|(?:{_PAPERS}) gì"
 )
 _HOW_SCORED = (
+    r"(?:dựa|căn cứ) (?:vào|trên) (?:đâu|gì|cái gì)|"
     r"mất (?:trắng|hết)|(?:0|không) điểm|điểm (?:\S+ )?tuyệt đối|"
     r"(?:tính|chấm|cho điểm|trừ|cộng|hiểu|quy định|thưởng)(?: \S+){0,4} (?:sao|thế nào|kiểu gì"
     r"|cách nào|gì)|tối đa|điểm (?:sàn|chuẩn|trần|liệt)"
@@ -174,6 +179,19 @@ def _find_table_route(
     )
     if not subject and is_elliptic and (subject := _find_by_subject(facts, sentence)):
         is_sequel = not _find_total(sentence)
+    if (
+        last.item
+        and not subject
+        and sentence.find("(?:mục|tiêu chí|cái) (?:kế|tiếp|sau|liền)")
+        and last.question
+    ):
+        subject, is_sequel = last.item + 1 if facts.get_item(last.item + 1) else 0, True
+    if (
+        last.question == "rule-evidence"
+        and sentence.find("word|pdf|excel|ảnh|scan|photo|docx")
+        and grammar.is_question_or_command(sentence.typed, split_words(sentence.line))
+    ):
+        return last.route
     if subject and (is_sequel or (subject < 0 and not sentence.drop(rf"{ITEM}|{FILLERS}").tokens)):
         is_kept = last.question in (f"rule-{Topic.EVIDENCE}", f"rule-{Topic.CHANGED}")
         return pack(

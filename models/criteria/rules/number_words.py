@@ -19,6 +19,7 @@ _JOINTS = ("mươi", "chục", "trăm", "linh", "lẻ", "rưỡi", "rưởi", "p
 _MARKED = {fold(word): word for word in (*_JOINTS, *_LAST_DIGITS, *SCALES, *_TENS, *_DIGITS)}
 _TOKEN = re.compile(r"[0-9]+(?:[.,][0-9]+)*|[^\W\d_]+|[%/,;?]")
 _NO_NUMBER = re.compile(
+    r"\b(?:đến|tới|ngày) [0-9]{1,2}/[0-9]{1,2}(?:/[0-9]{2,4})?\b|"
     r"\bn[ăa]m (?:20[0-9]{2}|nay|r[ồo]i|qua|h[ọo]c)\b|\b(?:c[ảa]|trong|cu[ốo]i|ho[ạa]ch) n[ăa]m\b"
     r"(?! (?:m[ưu][ơo]i|tr[ăa]m|ng[àah]))|\bt[ỷỉyi] l[ệe]\b"
 )
@@ -41,7 +42,8 @@ class Number(NamedTuple):
 
 def split_sentence(text: str) -> list[str]:
     """Return words, figures and signs; number words get their diacritics if the text has none."""
-    plain = _NO_NUMBER.sub(" ", _PERCENT.sub("%", normalize("NFC", text).lower()))
+    plain = normalize("NFC", text).lower().replace("nửa chục", "5").replace("nửa trăm", "50")
+    plain = _NO_NUMBER.sub(" ", _PERCENT.sub("%", plain))
     words: list[str] = _TOKEN.findall(plain)
     return [_MARKED.get(word, word) for word in words] if text.isascii() else words
 
@@ -66,7 +68,7 @@ class _Sum:
 
     def add_scale(self, scale: int) -> None:
         if scale > self.scale:
-            self.total, self.scale = (self.value or 1) * scale, scale
+            self.total, self.scale = (self.value or Decimal(1)) * scale, scale
         else:
             self.total += (self.group + (self.digits or 0)) * scale
         self.group, self.digits, self.place = Decimal(0), None, scale

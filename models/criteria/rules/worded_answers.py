@@ -87,12 +87,31 @@ def read_worded_answer(item: Item, text: str, *, is_supposed: bool = False) -> R
     reading = _read_by_kind(item, words, numbers, line)
     if reading is None:
         return None
-    own = _split(item.name_vi, item.unit, *(part.vi for part in (*item.tiers, *item.violations)))
-    is_known = set(line.split()) <= {"#", *_USUAL, *own}
+    own = _split(
+        item.name_vi,
+        item.unit,
+        *(tier.vi for tier in item.tiers),
+        *(fault.vi for fault in item.violations),
+    )
+    is_money = any(
+        number.is_absolute or fold("".join(words[number.stop : number.stop + 1])) == "dong"
+        for number in numbers
+    )
+    is_known = set(line.split()) <= {"#", *_USUAL, *own} and (
+        not is_money or _fits_money(item, numbers)
+    )
     is_hedged = THOUSANDS.search(text) or (_HEDGE.search(line) and (numbers or not item.tiers))
     return Reading(
         reading.figures, reading.is_sure and is_known and not is_hedged and not is_asked(text)
     )
+
+
+def _fits_money(item: Item, numbers: Sequence[Number]) -> bool:
+    """Say whether an amount of money is likely for the item: not “1 đồng” where billions count."""
+    is_scaled = not set(item.unit.lower().split()).isdisjoint(SCALES)
+    if is_scaled:
+        return all(number.is_absolute or number.value >= SCALES["triệu"] for number in numbers)
+    return "đồng" in item.unit.lower()
 
 
 def _replace_idioms(item: Item, text: str) -> str:
@@ -138,6 +157,12 @@ def _read_by_kind(item: Item, words: list[str], numbers: list[Number], line: str
 
 
 def _read_yes_or_no(line: str) -> Reading | None:
+    clauses = line.split(",")
+    if _NEGATION.search(line) and any(
+        _YES.search(clause) and not _NEGATION.search(clause) and clause.split() != ["vang"]
+        for clause in clauses
+    ):
+        return None
     if _NEGATION.search(line):
         # “không vi phạm” may well mean that the item is met.
         denies_the_item = re.search(
@@ -293,6 +318,8 @@ def _match_level_words(tiers: Sequence[Tier], line: str) -> list[int]:
     fitting = [level for level, name in enumerate(names, 1) if said <= name and said - {"khong"}]
     shared = set.intersection(*names)
     exact = [level for level in fitting if names[level - 1] - shared == said - shared]
+    if not said - shared:  # words that all levels have choose none
+        return []
     return exact if fitting[1:] else fitting if said - _USUAL or exact else []
 
 
