@@ -8,6 +8,15 @@ from handlers import on
 from handlers.home.overview import describe_next_calendar_step
 from handlers.home.situation import Situation
 from handlers.i18n import Translator
+from handlers.intents.cluster_answers import (
+    MAX_NAMED,
+    Answer,
+    join_first_names,
+    tell_contacts,
+    tell_meeting,
+    tell_offices,
+    tell_turnout,
+)
 from handlers.intents.commands.command import format_when, name_units
 from handlers.intents.facts import Facts
 from handlers.intents.periods import split_period_key
@@ -20,11 +29,9 @@ from handlers.reminders.duty_view import (
 )
 from handlers.route import pack
 from handlers.scoring.ranking import read_table
-from handlers.screen import Button, Screen, button, join_lines, to_plain_text
+from handlers.screen import Button, Screen, button, join_lines
 from handlers.turn import Turn
-from handlers.words import address_as_comrade, office_name, period_name, period_of, small
-from models.people.queries.members import speakers
-from models.people.tables import Office, Role
+from handlers.words import period_name, period_of, small
 from models.scoring.access import period_for
 from models.scoring.queries.board import Standing, UnitRow
 from models.scoring.queries.period import accepted_until
@@ -34,10 +41,6 @@ from models.scoring.rules.stages import Stage
 from models.scoring.tables import Period, PeriodCode, SheetState
 from models.shared.refusals import UnknownButton
 from models.year.queries.calendar import STEP_OF, year_calendar
-from models.year.queries.meeting import meeting_for
-
-Answer = tuple[Markup, Button]
-MAX_NAMED = 8
 
 
 def _tell_deadline(facts: Facts) -> Answer:
@@ -175,12 +178,12 @@ def _tell_missing(facts: Facts) -> Answer:
     sheet = my_sheet(turn.session, turn.me, status.sheet_id, turn.now)
     missing = [sheet.items[code] for code in sheet.totals.missing]
     unproven = [entry.item.code for entry in sheet.items.values() if entry.unproven]
-    codes = _join_first_names([entry.item.code for entry in missing], t)
+    codes = join_first_names([entry.item.code for entry in missing], t)
     sentence = join_lines(
         t("Not scored yet (<b>%(count)s</b>): %(codes)s.", count=len(missing), codes=codes)
         if missing
         else _describe_sheet(status, t),
-        unproven and t("Evidence is missing for %(codes)s.", codes=_join_first_names(unproven, t)),
+        unproven and t("Evidence is missing for %(codes)s.", codes=join_first_names(unproven, t)),
     )
     if not missing:
         return sentence, _make_sheet_button(status, t)
@@ -210,7 +213,7 @@ def _tell_evidence_sent(facts: Facts) -> Answer:
         t("Evidence has been sent for %(codes)s.", codes=", ".join(proven))
         if proven
         else t("No evidence has been sent yet."),
-        unproven and t("Evidence is missing for %(codes)s.", codes=_join_first_names(unproven, t)),
+        unproven and t("Evidence is missing for %(codes)s.", codes=join_first_names(unproven, t)),
     )
     return sentence, button(t("Open the sheet"), "sheet.show", status.sheet_id)
 
@@ -303,9 +306,9 @@ def _tell_late(facts: Facts) -> Answer:
             "<b>%(count)s/%(all)s</b> units have not handed in: %(names)s.",
             count=len(late),
             all=len(progress.rows),
-            names=_join_first_names(late, t),
+            names=join_first_names(late, t),
         ),
-        done and t("These have handed in: %(names)s.", names=_join_first_names(done, t)),
+        done and t("These have handed in: %(names)s.", names=join_first_names(done, t)),
     )
     link = button(t("Progress board"), "board.show", facts.period)
     return sentence if late else t("All units have handed in."), link
@@ -347,99 +350,6 @@ def _describe_progress(row: UnitRow, t: Translator) -> Markup:
     )
 
 
-def _tell_turnout(facts: Facts) -> Answer:
-    """Describe the open vote. Only who may see its board learns which units have not voted."""
-    t = facts.turn.t
-    if not facts.votes:
-        return t("No vote is open now."), button(
-            t("Scoring, ballots"), "agenda.list", facts.cluster
-        )
-    vote, sees_board = facts.votes[0], facts.look_up("see_board")
-    waiting = [voter.short_name for voter in vote.waiting] if sees_board else []
-    own = next((voter for voter in vote.roll if voter.unit_id == facts.unit), None)
-    sentence = join_lines(
-        t(
-            "“%(title)s” is open until <b>%(when)s</b>.",
-            title=to_plain_text(vote.title, 120),
-            when=t.moment(vote.closes_at),
-        ),
-        waiting and t("Not voted yet: %(names)s.", names=_join_first_names(waiting, t)),
-        own
-        and not (sees_board or own.excluded)
-        and (t("Your unit has voted.") if own.voted else t("Your unit has not voted yet.")),
-    )
-    if sees_board:
-        return sentence, button(t("Follow the vote"), "voting.show", vote.motion_id)
-    return sentence, button(t("Open the ballot"), "ballot.list", vote.session_id)
-
-
-def _tell_meeting(facts: Facts) -> Answer:
-    turn, t = facts.turn, facts.turn.t
-    if not facts.meeting:
-        sentence = join_lines(
-            t("No meeting has been called."), describe_next_calendar_step(Situation(turn))
-        )
-        return sentence, button(t("Calendar"), "calendar.show", facts.cluster)
-    meeting = meeting_for(turn.session, turn.me, facts.meeting)
-    sentence = join_lines(
-        t(
-            "%(title)s: <b>%(time)s %(day)s</b>.",
-            title=meeting.title,
-            time=t.time(meeting.starts_at),
-            day=t.day(meeting.starts_at, turn.now),
-        ),
-        meeting.place and t("It is held at %(place)s.", place=meeting.place),
-    )
-    return sentence, button(t("Open the invitation"), "meeting.show", facts.meeting)
-
-
-def _tell_offices(facts: Facts) -> Answer:
-    turn, t = facts.turn, facts.turn.t
-    people = speakers(turn.session, facts.cluster, turn.today)
-    leaders = {
-        person.unit_id: address_as_comrade(person.name, t)
-        for person in people
-        if person.role is Role.LEADER and person.joined
-    }
-    holders = (
-        Markup("{}: <b>{}</b>").format(office_name(office, turn.seat.cluster_kind, t), unit.name)
-        + (Markup(", {}").format(leaders[unit.unit_id]) if unit.unit_id in leaders else "")
-        for office in Office
-        for unit in facts.units
-        if office in unit.offices
-    )
-    names = ", ".join(member.short_name for member in facts.units)
-    members = t(
-        "Units (%(count)s): %(names)s.", count=len(facts.units), names=to_plain_text(names, 900)
-    )
-    return join_lines(*holders, members), button(t("The cluster"), "menu.cluster", facts.cluster)
-
-
-def _tell_contacts(facts: Facts) -> Answer:
-    t = facts.turn.t
-    offices, link = _tell_offices(facts)
-    holders = offices.splitlines()[:-1]
-    if facts.named_units:
-        people = speakers(facts.session, facts.cluster, facts.turn.today)
-        holders = [
-            Markup("{}: {}").format(
-                name_units(facts, (person.unit_id,)), address_as_comrade(person.name, t)
-            )
-            for person in people
-            if person.unit_id and person.unit_id in facts.named_units and person.role is Role.LEADER
-        ]
-    if not facts.look_up("run"):
-        head = office_name(Office.HEAD, facts.turn.seat.cluster_kind, t)
-        link = button(t("Ask the %(head)s", head=head), "ask.head", facts.cluster)
-    return join_lines(*holders, t("I keep no phone numbers, but I can pass a question on.")), link
-
-
-def _join_first_names(names: Sequence[str], t: Translator) -> str:
-    more = len(names) - MAX_NAMED
-    rest = t("… and %(more)s more", more=more).unescape() if more > 0 else ""
-    return ", ".join(names[:MAX_NAMED]) + rest
-
-
 _QUESTIONS: dict[str, Callable[[Facts], Answer]] = {
     "deadline": _tell_deadline,
     "objecting": _tell_objection_deadline,
@@ -453,10 +363,10 @@ _QUESTIONS: dict[str, Callable[[Facts], Answer]] = {
     "points": _tell_points,
     "late": _tell_late,
     "unit": _tell_unit,
-    "turnout": _tell_turnout,
-    "meeting": _tell_meeting,
-    "offices": _tell_offices,
-    "contacts": _tell_contacts,
+    "turnout": tell_turnout,
+    "meeting": tell_meeting,
+    "offices": tell_offices,
+    "contacts": tell_contacts,
 }
 
 

@@ -114,10 +114,10 @@ def match_text_to_intent(facts: Facts, text: str) -> Request:
     """Match a text as one request. What it names is noted in `facts`."""
     if len(text) > LONGEST:
         return Request()
-    return read_request(facts, mark_slots(facts, text), Exchange())
+    return read_as_request(facts, mark_slots(facts, text), Exchange())
 
 
-def read_request(facts: Facts, sentence: Sentence, last: Exchange) -> Request:
+def read_as_request(facts: Facts, sentence: Sentence, last: Exchange) -> Request:
     """Read a sentence with marked slots as one request. What it names is noted in `facts`."""
     text = sentence.typed
     if command := read_command(facts, sentence, last):

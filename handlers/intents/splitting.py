@@ -7,7 +7,7 @@ from handlers.intents.commands.command import Verb
 from handlers.intents.facts import Facts
 from handlers.intents.follow_ups import Exchange, recall_exchange
 from handlers.intents.intents import UNIT
-from handlers.intents.request import BY_CUE, LONGEST, Request, read_request
+from handlers.intents.request import BY_CUE, LONGEST, Request, read_as_request
 from handlers.intents.sentence import Sentence, compile_pattern
 from handlers.intents.slots import mark_slots
 from handlers.turn import Turn
@@ -34,7 +34,7 @@ def read_message(turn: Turn, text: str, last: Exchange) -> list[Request]:
     if len(text) > LONGEST:
         return [_read_dictation(facts, text, last)]
     sentence = mark_slots(facts, text)
-    whole = read_request(facts, sentence, last)
+    whole = read_as_request(facts, sentence, last)
     if whole.score == 1 or whole.is_refusal:
         return [whole]
     is_dictated = whole.command is not None and whole.command.verb in _DICTATED
@@ -88,7 +88,7 @@ def _read_rest(
         or not rest.tokens[_WORDS_AT_LEAST:]
     ):
         return None
-    request = read_request(facts.renew(), rest, Exchange())
+    request = read_as_request(facts.renew(), rest, Exchange())
     return request if request.offers and not request.is_sure else None
 
 
@@ -98,7 +98,7 @@ def _read_dictation(facts: Facts, text: str, last: Exchange) -> Request:
         return Request()
     beginning = mark_slots(facts, text[: LONGEST // 2])
     sentence = Sentence(beginning.text + text[LONGEST // 2 :], beginning.tokens)
-    request = read_request(facts, sentence, last)
+    request = read_as_request(facts, sentence, last)
     return request if request.command and request.command.verb is Verb.ANNOUNCE else Request()
 
 
@@ -108,7 +108,7 @@ def _read_parts(facts: Facts, first: Sentence, second: Sentence, last: Exchange)
     for part in (first, second):
         if len(part.drop(r",|;|\?|ạ|nhé|không|chưa").tokens) < _WORDS_AT_LEAST:
             return []
-        request = read_request(facts.renew(), part, last)
+        request = read_as_request(facts.renew(), part, last)
         is_plain = request.score >= BY_CUE and not grammar.is_report(part)
         is_asked = request.command or request.is_question or is_plain or grammar.is_order(part)
         if request.is_understood and is_asked and request.intents != ("home",):

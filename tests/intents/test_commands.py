@@ -228,7 +228,7 @@ async def test_an_invitation_is_answered_in_a_sentence(stage):
             "cử anh Lê Văn An, phó cục trưởng đi họp thay",
             (Reply.SUBSTITUTE, "Lê Văn An", "Phó cục trưởng", ""),
         ),
-        ("chị đi công tác nên không dự họp được", (Reply.EXCUSED, "", "", "đi công tác")),
+        ("chị đi công tác nên không dự họp được", (Reply.EXCUSED, "", "", "chị đi công tác")),
         ("tôi sẽ dự họp", (Reply.COMES, "", "", "")),
     ]:
         await phone.send(typed)

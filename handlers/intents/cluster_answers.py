@@ -1,0 +1,116 @@
+"""Answer questions about the cluster: its vote, its meeting and its people."""
+
+from collections.abc import Sequence
+
+from markupsafe import Markup
+
+from handlers.home.overview import describe_next_calendar_step
+from handlers.home.situation import Situation
+from handlers.i18n import Translator
+from handlers.intents.commands.command import name_units
+from handlers.intents.facts import Facts
+from handlers.screen import Button, button, join_lines, to_plain_text
+from handlers.words import address_as_comrade, office_name
+from models.people.queries.members import speakers
+from models.people.tables import Office, Role
+from models.year.queries.meeting import meeting_for
+
+Answer = tuple[Markup, Button]
+MAX_NAMED = 8
+
+
+def tell_turnout(facts: Facts) -> Answer:
+    """Describe the open vote. Only who may see its board learns which units have not voted."""
+    t = facts.turn.t
+    if not facts.votes:
+        return t("No vote is open now."), button(
+            t("Scoring, ballots"), "agenda.list", facts.cluster
+        )
+    vote, sees_board = facts.votes[0], facts.look_up("see_board")
+    waiting = [voter.short_name for voter in vote.waiting] if sees_board else []
+    own = next((voter for voter in vote.roll if voter.unit_id == facts.unit), None)
+    sentence = join_lines(
+        t(
+            "“%(title)s” is open until <b>%(when)s</b>.",
+            title=to_plain_text(vote.title, 120),
+            when=t.moment(vote.closes_at),
+        ),
+        waiting and t("Not voted yet: %(names)s.", names=join_first_names(waiting, t)),
+        own
+        and not (sees_board or own.excluded)
+        and (t("Your unit has voted.") if own.voted else t("Your unit has not voted yet.")),
+    )
+    if sees_board:
+        return sentence, button(t("Follow the vote"), "voting.show", vote.motion_id)
+    return sentence, button(t("Open the ballot"), "ballot.list", vote.session_id)
+
+
+def tell_meeting(facts: Facts) -> Answer:
+    """Say when and where the coming meeting is held."""
+    turn, t = facts.turn, facts.turn.t
+    if not facts.meeting:
+        sentence = join_lines(
+            t("No meeting has been called."), describe_next_calendar_step(Situation(turn))
+        )
+        return sentence, button(t("Calendar"), "calendar.show", facts.cluster)
+    meeting = meeting_for(turn.session, turn.me, facts.meeting)
+    sentence = join_lines(
+        t(
+            "%(title)s: <b>%(time)s %(day)s</b>.",
+            title=meeting.title,
+            time=t.time(meeting.starts_at),
+            day=t.day(meeting.starts_at, turn.now),
+        ),
+        meeting.place and t("It is held at %(place)s.", place=meeting.place),
+    )
+    return sentence, button(t("Open the invitation"), "meeting.show", facts.meeting)
+
+
+def tell_offices(facts: Facts) -> Answer:
+    """Name the units that hold an office, and all members."""
+    turn, t = facts.turn, facts.turn.t
+    people = speakers(turn.session, facts.cluster, turn.today)
+    leaders = {
+        person.unit_id: address_as_comrade(person.name, t)
+        for person in people
+        if person.role is Role.LEADER and person.joined
+    }
+    holders = (
+        Markup("{}: <b>{}</b>").format(office_name(office, turn.seat.cluster_kind, t), unit.name)
+        + (Markup(", {}").format(leaders[unit.unit_id]) if unit.unit_id in leaders else "")
+        for office in Office
+        for unit in facts.units
+        if office in unit.offices
+    )
+    names = ", ".join(member.short_name for member in facts.units)
+    members = t(
+        "Units (%(count)s): %(names)s.", count=len(facts.units), names=to_plain_text(names, 900)
+    )
+    return join_lines(*holders, members), button(t("The cluster"), "menu.cluster", facts.cluster)
+
+
+def tell_contacts(facts: Facts) -> Answer:
+    """Name whom to turn to: the leaders of the named units, or the office holders."""
+    t = facts.turn.t
+    offices, link = tell_offices(facts)
+    holders = offices.splitlines()[:-1]
+    if facts.named_units:
+        people = speakers(facts.session, facts.cluster, facts.turn.today)
+        holders = [
+            Markup("{}: {}").format(
+                name_units(facts, (person.unit_id,)), address_as_comrade(person.name, t)
+            )
+            for person in people
+            if person.unit_id and person.unit_id in facts.named_units and person.role is Role.LEADER
+        ]
+    if not facts.look_up("run"):
+        head = office_name(Office.HEAD, facts.turn.seat.cluster_kind, t)
+        link = button(t("Ask the %(head)s", head=head), "ask.head", facts.cluster)
+    return join_lines(*holders, t("I keep no phone numbers, but I can pass a question on.")), link
+
+
+def join_first_names(names: Sequence[str], t: Translator) -> str:
+    """List the first few names, and count the rest."""
+    more = len(names) - MAX_NAMED
+    rest = t("… and %(more)s more", more=more).unescape() if more > 0 else ""
+    return ", ".join(names[:MAX_NAMED]) + rest
