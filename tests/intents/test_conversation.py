@@ -230,7 +230,6 @@ async def test_text_on_a_secret_ballot_is_neither_read_nor_kept(stage):
     assert "Kho bạc" not in str(vars(card_of(stage, phone)))
 
     await phone.send("bỏ phiếu")
-    await phone.tap("Huế")
     await phone.send("tôi chọn Kho bạc")
 
     card = card_of(stage, phone)
