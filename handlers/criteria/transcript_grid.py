@@ -22,12 +22,11 @@ from models.criteria.rules.transcript.corrections import (
     ALL_TABLES,
     CHOSEN_KINDS,
     GROUP_KINDS,
-    IN,
-    OUT,
     Role,
 )
 from models.criteria.rules.transcript.doubts import Draft
 from models.criteria.rules.transcript.model import STANDARD, Kind
+from models.criteria.rules.transcript.outline import IN, OUT
 from models.criteria.rules.transcript.review import Review, RowReview
 
 ROLES: Mapping[Role, str] = {

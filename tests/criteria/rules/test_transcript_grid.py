@@ -12,13 +12,12 @@ from models.criteria.rules.check import check_table
 from models.criteria.rules.transcript.corrections import (
     CHOSEN_KINDS,
     GROUP_KINDS,
-    IN,
-    OUT,
     Role,
     check_correction,
 )
 from models.criteria.rules.transcript.document import document
 from models.criteria.rules.transcript.doubts import Say
+from models.criteria.rules.transcript.outline import IN, OUT
 from models.criteria.rules.transcript.review import review_file
 from models.shared.refusals import NotANumber, OutOfRange, UnknownButton
 from tests.criteria.drawn_tables import draw_table

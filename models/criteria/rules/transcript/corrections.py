@@ -10,7 +10,6 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from decimal import Decimal
 from enum import StrEnum
-from itertools import accumulate, takewhile
 
 from models.criteria.refusals import NoTableFound
 from models.criteria.rules.source import Unused, UnusedKind
@@ -31,17 +30,16 @@ from models.criteria.rules.transcript.lines import (
     transcribe,
 )
 from models.criteria.rules.transcript.model import ASIDE, STANDARD, Kind, Line, Row, Transcript
-from models.criteria.rules.transcript.places import Number, find_parents
+from models.criteria.rules.transcript.outline import IN, OUT, Outline
+from models.criteria.rules.transcript.places import Number
 from models.criteria.rules.transcript.totals import Body, read_body
 from models.criteria.rules.transcript.tree import describe
-from models.criteria.rules.transcript.wording import MOST_POINTS, cell_points, is_beside
+from models.criteria.rules.transcript.wording import MOST_POINTS, cell_points
 from models.shared.points import ZERO, parse_points
 from models.shared.refusals import OutOfRange, UnknownButton
 
 Corrections = Sequence[tuple[str, str]]
 
-OUT, IN = "out", "in"
-"""Values of `kind.<row>` that move a row out of its heading, or into the row above."""
 ALL_TABLES = "all"
 ACCEPT, DECLINE = "yes", "no"
 CHOSEN_KINDS = (*STANDARD, Kind.NOTE, *ASIDE, Kind.TOTAL, Kind.SKIP)
@@ -318,74 +316,9 @@ def _read_marked(block: Block, rows: Sequence[Row], corrections: Corrections) ->
         lines[0] = replace(lines[0], points=Decimal(start))
     places = {f"kind.{line.row}": at for at, line in enumerate(lines) if line.cell >= 0}
     places |= {_name_cell(line): at for at, line in enumerate(lines)}
-    outline = _Outline(lines)
+    outline = Outline(lines)
     for key, value in corrections:
         if key in places and value in (OUT, IN, lines[places[key]].marked):
             outline.apply(places[key], value)
     nested = [replace(line, level=level) for line, level in zip(lines, outline.levels, strict=True)]
     return replace(body, reading=replace(body.reading, lines=nested))
-
-
-class _Outline:
-    """The levels of a table's lines, changed as in a word processor's outline view."""
-
-    def __init__(self, lines: Sequence[Line]) -> None:
-        self.lines, self.levels = lines, [line.level for line in lines]
-
-    def apply(self, at: int, mark: str) -> None:
-        has_items = any(self.lines[inner].is_scored for inner in self._list_inside(at))
-        if mark == OUT:
-            self._move_out(at)
-        elif mark == IN:
-            self._shift([at, *self._list_inside(at)], 1)
-        elif mark == Kind.ITEM:
-            self._shift(self._list_inside(at) if has_items else (), -1)
-            while self._is_aside(find_parents(self.levels)[at]):
-                self._move_out(at)
-        elif mark in (Kind.PART, Kind.CEILING) and self.levels[at]:
-            self.levels[at] = 0
-        elif mark in STANDARD and not has_items:
-            self._take_following(at)
-        elif mark == Kind.GROUP and not self.levels[at]:
-            self._shift([at, *self._list_inside(at)], 1)
-        for place, parent in enumerate(find_parents(self.levels)):
-            self.levels[place] = 0 if parent < 0 else self.levels[parent] + 1
-
-    def _is_aside(self, at: int) -> bool:
-        line = self.lines[at]
-        return at >= 0 and (line.marked in ASIDE or (is_beside(line.name) and not line.counted))
-
-    def _list_inside(self, at: int) -> range:
-        following = range(at + 1, len(self.levels))
-        ends = (end for end in following if self.levels[end] <= self.levels[at])
-        return range(at + 1, next(ends, len(self.levels)))
-
-    def _shift(self, places: Sequence[int], step: int) -> None:
-        for at in places:
-            self.levels[at] += step
-
-    def _move_out(self, at: int) -> None:
-        """Put a line, and those after it under the same heading, beside that heading."""
-        if (parent := find_parents(self.levels)[at]) >= 0:
-            self._shift(range(at, self._list_inside(parent).stop), -1)
-
-    def _take_following(self, at: int) -> None:
-        """Put inside a line those that add up to its points, or else all up to the next heading."""
-        beside, following = [], self._list_inside(at).stop
-        while following < len(self.levels) and self.levels[following] == self.levels[at]:
-            if self.lines[following].marked in (Kind.PART, Kind.CEILING, *ASIDE) or self._is_aside(
-                following
-            ):
-                break
-            beside.append(following)
-            following = self._list_inside(following).stop
-        sums = list(accumulate(max(self.lines[x].points or ZERO, ZERO) for x in beside))
-        if (points := self.lines[at].points) in sums:
-            beside = beside[: sums.index(points) + 1]
-        else:
-            beside = list(takewhile(self._is_plain, beside))
-        self._shift([x for own in beside for x in (own, *self._list_inside(own))], 1)
-
-    def _is_plain(self, at: int) -> bool:
-        has_items = any(self.lines[inner].is_scored for inner in self._list_inside(at))
-        return not has_items and self.lines[at].marked in ("", Kind.ITEM)
