@@ -64,6 +64,7 @@ def render_step(
     is_counted = bool(state.asked and state.by_units) and not state.done
     done, units = len(state.done_by), len(calendar.units)
     is_over = calendar.passed(state, now) and not state.done
+    move = (t("Move the date"), pack("calendar.move", *_get_step_key(calendar, state)))
     layout = Layout(
         name_calendar_step(state.step, t),
         context=t("%(cluster)s · %(year)s", cluster=calendar.cluster_name, year=calendar.year),
@@ -79,7 +80,10 @@ def render_step(
             ),
             state.at != state.usual_at
             and Entry(t("Usual date"), format_step_date(state.usual_at, t)),
-            bool(day_off) and Entry(t("Not a working day: %(why)s.", why=day_off), warns=True),
+            *list_warnings(
+                [day_off and t("Not a working day: %(why)s.", why=day_off)],
+                *(move if reader.may_run and state.movable else ()),
+            ),
             is_counted and fact(t("Still to do it"), t.joined(shorten_names(missing))),
         ),
         footnote=t("This date is over; nobody is reminded of it.")
@@ -242,7 +246,7 @@ def confirm_step_rescheduling(
             Entry(t("Date until now"), format_step_date(state.at, t)),
             Entry(t("New date"), format_step_date(new, t)),
             *list_warnings(day_off, *repair),
-            *list_warnings(warnings),
+            *list_warnings(warnings, t("Another date"), pack("calendar.move", *key)),
             *_list_dependent_moves(along, t),
         ),
         question=t("This step alone cannot be moved there: the steps would be out of order.")

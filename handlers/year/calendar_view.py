@@ -8,6 +8,7 @@ from markupsafe import Markup
 
 from handlers.i18n import Translator
 from handlers.layout import Entry, Layout, Status, warn
+from handlers.paging import MENU_LIMIT
 from handlers.route import pack
 from handlers.screen import (
     Button,
@@ -84,6 +85,7 @@ def render_calendar(calendar: YearCalendar, reader: Reader, now: datetime, t: Tr
     is_visible = reader.may_run or calendar.planned_at is not None
     steps = calendar.steps if is_visible else ()
     entries = tuple(_make_entry(calendar, state, reader, now, t) for state in steps)
+    at_hand = _find_steps_at_hand(calendar, now)
     if is_visible:
         body = t("Today: %(day)s", day=t.day(now, get_reference_day(calendar)))
     elif reader.heads_from:
@@ -97,7 +99,10 @@ def render_calendar(calendar: YearCalendar, reader: Reader, now: datetime, t: Tr
     layout = replace(
         _lay_out_heading(calendar, t),
         body=join_lines(body, _describe_draft(calendar, reader, t)),
-        entries=entries,
+        entries=tuple(
+            entry if state in at_hand else replace(entry, to="")
+            for state, entry in zip(steps, entries, strict=True)
+        ),
         footnote=t("In force since %(day)s.", day=t.date(calendar.planned_at))
         if calendar.planned_at
         else "",
@@ -115,6 +120,31 @@ def render_calendar(calendar: YearCalendar, reader: Reader, now: datetime, t: Tr
         topic=make_topic(calendar),
         table=_build_table(calendar, entries, t) if entries else None,
     )
+
+
+def _find_steps_at_hand(calendar: YearCalendar, now: datetime) -> Sequence[StepState]:
+    """Return as many steps as a menu holds, from the first one that is still open."""
+    steps = calendar.steps
+    open_places = (
+        place
+        for place, state in enumerate(steps)
+        if not (state.done or state.is_skipped or calendar.passed(state, now))
+    )
+    return steps[: next(open_places, len(steps)) + MENU_LIMIT][-MENU_LIMIT:]
+
+
+def render_other_steps(
+    calendar: YearCalendar, reader: Reader, now: datetime, t: Translator
+) -> Screen:
+    """List the steps that the calendar shows without a link."""
+    at_hand = _find_steps_at_hand(calendar, now)
+    others = [state for state in calendar.steps if state not in at_hand]
+    layout = replace(
+        _lay_out_heading(calendar, t),
+        entries=tuple(_make_entry(calendar, state, reader, now, t) for state in others),
+    )
+    route = pack("calendar.others", *get_calendar_key(calendar))
+    return compose(layout, (make_back_row(calendar, t),), route=route, topic=make_topic(calendar))
 
 
 def _lay_out_heading(calendar: YearCalendar, t: Translator) -> Layout:
@@ -227,6 +257,7 @@ def _list_action_rows(calendar: YearCalendar, reader: Reader, t: Translator) -> 
     key, is_drafting = get_calendar_key(calendar), reader.may_run and calendar.planned_at is None
     route = "year.start" if reader.carries_over else "calendar.making"
     links = collect(
+        button(t("Open another step"), "calendar.others", *key, role="link"),
         bool(calendar.scheduled)
         and button(
             t("Conference and deadlines"), "schedule.show", calendar.cluster_id, role="link"

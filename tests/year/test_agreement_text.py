@@ -75,6 +75,22 @@ async def test_nine_contents_are_edited_and_signed_on_one_page(stage):
     assert "Ký giao ước" in " ".join(head.buttons)
 
 
+@pytest.mark.by_page_too
+async def test_a_content_of_a_long_draft_is_picked_from_a_short_menu(stage):
+    head = await stage.head()
+    await head.tap_data("agreement.new:1:2026")
+    await head.send(NINE)
+    assert not any("thứ 9" in label for label in head.buttons)
+
+    await head.tap("Sửa một nội dung")
+    await head.tap("▶️")
+    await head.tap("thứ 9")
+    await head.send("Nhân rộng điển hình")
+
+    assert "9. Nhân rộng điển hình" in head.card
+    assert all(line in head.card for line in NINE.splitlines()[:8])
+
+
 async def test_signing_is_offered_on_the_last_page_only(stage):
     head = await put_up(stage, "\n".join(line + " và việc khác" * 25 for line in NINE.splitlines()))
     assert "✍️ Ký" not in " ".join(head.buttons)

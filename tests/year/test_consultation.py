@@ -350,7 +350,7 @@ async def test_accepted_words_are_pointed_out_until_the_draft_has_them(stage):
         await head.tap_data(route)
         assert "chưa sửa vào dự thảo: Điều 2" in head.card
 
-    await head.tap_data("consult.comment:1")
+    await head.tap("Mở ý kiến")
     await head.tap("✏️")
     await head.tap("📥")
     assert "chưa sửa" not in head.card

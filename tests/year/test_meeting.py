@@ -1,6 +1,6 @@
 """A meeting by its head: prepared, called, changed, cancelled; and what is refused by name."""
 
-from datetime import timedelta
+from datetime import UTC, datetime, timedelta
 
 import pytest
 
@@ -469,6 +469,33 @@ async def test_only_the_head_picks_a_paper_to_remove(stage):
 
     assert "1. 1.pdf" in head.card
     assert "0.pdf" not in head.card
+
+
+async def test_the_last_of_ten_papers_is_removed_from_the_second_page(stage):
+    head, meeting = await stage.head(), Gathering(stage, called=False)
+    for number in range(PAPERS_AT_MOST):
+        meeting.by(act.add_paper, meeting.id, paper(number))
+    await head.tap_data(f"meeting.removing:{meeting.id}")
+    assert len(head.buttons) <= 8
+
+    await head.tap("▶️")
+    await head.tap("10. 9.pdf")
+
+    assert "9. 8.pdf" in head.card
+    assert "9.pdf" not in head.card
+
+
+async def test_the_warning_of_a_day_off_asks_for_another_time(stage):
+    head, meeting = await stage.head(), Gathering(stage, called=False)
+    meeting.change({Part.STARTS: datetime(2026, 12, 13, 1, tzinfo=UTC)})
+    await head.tap_data(f"meeting.show:{meeting.id}")
+    assert "cuối tuần" in head.card
+
+    await head.tap("⚠️ Đổi ngày")
+    await head.send("14/12/2026 08:00")
+
+    assert "14/12" in head.card
+    assert "cuối tuần" not in head.card
 
 
 async def test_papers_that_come_after_the_call_are_told_once_a_day(stage):

@@ -236,6 +236,19 @@ async def test_an_earlier_meeting_is_warned_of_and_home_offers_new_deadlines(sta
     assert max(read_schedule(stage).deadlines.values()) < at("05/01 14:00")
 
 
+async def test_the_warning_of_an_earlier_meeting_leads_to_new_deadlines(stage):
+    head = await adopt(stage)
+    meeting = Gathering(stage, starts_at=CONFERENCE)
+    await stage.later(seconds=1)
+    await head.tap_data(f"meeting.part:{meeting.id}:starts_at")
+    await head.send("05/01 14:00")
+    await head.tap("⚠️ Tính lại các thời hạn")
+    await head.tap(ADOPT)
+
+    assert meeting.row.starts_at == at("05/01 14:00")
+    assert max(read_schedule(stage).deadlines.values()) < at("05/01 14:00")
+
+
 async def test_another_day_moves_the_called_conference(stage):
     meeting = Gathering(stage, starts_at=CONFERENCE)
     await adopt(stage, "12/01")

@@ -17,12 +17,12 @@ from handlers.year.consultation.words import (
     is_comment_accepted,
     is_in_table,
     lay_out_part,
+    list_unapplied_warnings,
     make_topic,
     name_commented_article,
     name_document,
-    warn_of_unapplied_comments,
 )
-from handlers.year.layout_parts import list_warnings, make_rows
+from handlers.year.layout_parts import make_rows
 from models.voting.queries.consulted import Outcome
 from models.year.queries.consultation import CommentState, ConsultationState
 from models.year.rules.consultation import WHOLE, Verdict
@@ -159,7 +159,7 @@ def confirm_ending_consultation(
         t("End the consultation"),
         context=name_document(found.kind, found.year, t),
         body=t("What has been written since is sent as the final text.") if is_changed else "",
-        entries=(*list_verdicts(found, t), *list_warnings([warn_of_unapplied_comments(found, t)])),
+        entries=(*list_verdicts(found, t), *list_unapplied_warnings(found, t)),
         footnote=join_lines(*_name_silent_units(found, joined_units, t)),
         question="" if found.unanswered or found.ended_at else question,
     )

@@ -9,8 +9,10 @@ from markupsafe import Markup
 
 from handlers.i18n import Translator
 from handlers.layout import Entry, Layout, Status
+from handlers.route import pack
 from handlers.screen import to_plain_text
 from handlers.words import bold
+from handlers.year.layout_parts import list_warnings
 from models.voting.queries.consulted import Outcome
 from models.year.queries.consultation import CommentState, ConsultationState
 from models.year.rules.consultation import WHOLE, Article, DraftKind, Piece, Verdict
@@ -170,3 +172,11 @@ def warn_of_unapplied_comments(found: ConsultationState, t: Translator) -> Marku
     if not names:
         return Markup()
     return t("⚠️ Accepted, but the text is not changed yet: %(articles)s.", articles=t.joined(names))
+
+
+def list_unapplied_warnings(state: ConsultationState, t: Translator) -> tuple[Entry, ...]:
+    """Return a warning that opens the first accepted comment whose article is still unchanged."""
+    if not state.unapplied:
+        return ()
+    to = pack("consult.comment", state.unapplied[0].comment_id)
+    return list_warnings([warn_of_unapplied_comments(state, t)], t("Open the comment"), to)

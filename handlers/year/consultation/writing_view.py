@@ -15,12 +15,12 @@ from handlers.words import format_deadline
 from handlers.year.consultation.commenting_view import ARTICLES_PER_PAGE, EXCERPT_LENGTH
 from handlers.year.consultation.words import (
     lay_out_heading,
+    list_unapplied_warnings,
     make_article_entry,
     make_topic,
     name_article,
     name_document,
     split_into_pages,
-    warn_of_unapplied_comments,
 )
 from handlers.year.layout_parts import back_button, collect, list_warnings, make_rows
 from models.year.queries.consultation import (
@@ -78,7 +78,7 @@ def _lay_out_text(
     state: ConsultationState, draft: DraftState, articles: Sequence[Entry], t: Translator
 ) -> Layout:
     entries = collect(
-        *list_warnings([warn_of_unapplied_comments(state, t)]),
+        *list_unapplied_warnings(state, t),
         *articles,
         bool(draft.file_name) and Entry(t("The whole as a file: %(name)s", name=draft.file_name)),
     )

@@ -9,9 +9,10 @@ from markupsafe import Markup
 from handlers.forms_view import fact
 from handlers.i18n import Translator
 from handlers.layout import Details, Entry, Layout, Status
+from handlers.route import pack
 from handlers.screen import Button, File, Screen, button, compose, join_paragraphs, split_into_rows
 from handlers.words import address_as_comrade, office_name, quote
-from handlers.year.layout_parts import collect, make_rows
+from handlers.year.layout_parts import collect, list_warnings, make_rows
 from handlers.year.meetings.meeting_form import MEETING
 from models.people.tables import Office
 from models.reminders.owed.meetings import invitation
@@ -103,6 +104,12 @@ def warn_of_day_off(starts_at: datetime, t: Translator) -> Markup:
     if name:
         return t("⚠️ %(day)s is a public holiday: %(name)s.", day=t.date(day), name=name)
     return t("⚠️ %(day)s is at the weekend.", day=t.date(day))
+
+
+def list_day_off_warnings(meeting_id: int, starts_at: datetime, t: Translator) -> tuple[Entry, ...]:
+    """Return the warning of a meeting on a day off, as a row that asks for another time."""
+    to = pack("meeting.part", meeting_id, Part.STARTS)
+    return list_warnings([warn_of_day_off(starts_at, t)], t("Move the date"), to)
 
 
 def is_long_programme(programme: str) -> bool:

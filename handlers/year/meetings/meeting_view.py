@@ -20,6 +20,7 @@ from handlers.year.meetings.meeting_letters_view import (
     format_meeting_kind,
     format_time_span,
     lay_out_invitation,
+    list_day_off_warnings,
     list_time_and_place,
     make_deadline_entry,
     make_topic,
@@ -214,7 +215,7 @@ def render_draft(state: MeetingState, invited: Sequence[Invited], t: Translator)
         context=format_meeting_kind(state.kind, t),
         status=Status(t("Being prepared, nobody has been told"), "waiting"),
         entries=(
-            *list_warnings([warn_of_day_off(state.starts_at, t)]),
+            *list_day_off_warnings(meeting_id, state.starts_at, t),
             *list_field_entries(MEETING, answers, t, "meeting.part", meeting_id),
             *_list_editable_entries(state, len(invited), t),
         ),
@@ -283,7 +284,10 @@ def render_called_meeting(
         figure=count_units(count, len(invited), counted),
         progress=Progress(count, len(invited)),
         entries=collect(
-            *list_warnings([warn_of_day_off(state.starts_at, t)] if is_ahead else []),
+            *(list_day_off_warnings(meeting_id, state.starts_at, t) if may_change else ()),
+            *list_warnings(
+                [warn_of_day_off(state.starts_at, t)] if is_ahead and not may_change else []
+            ),
             *list_time_and_place(state, t),
             is_waiting and fact(t("No answer yet"), t.joined(shorten_names(waiting))),
             is_waiting and make_deadline_entry(state, t),
@@ -371,11 +375,7 @@ def render_preview(
             note=t("If there is a vote, bring paper ballots or have these units join before."),
             warns=True,
         ),
-        *list_warnings(
-            [warn_of_day_off(state.starts_at, t)],
-            t("Move the date"),
-            pack("meeting.part", meeting_id, Part.STARTS),
-        ),
+        *list_day_off_warnings(meeting_id, state.starts_at, t),
         *warnings,
     )
     call = button(t("📨 Call the meeting and invite"), "meeting.call", meeting_id, style="primary")

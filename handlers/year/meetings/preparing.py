@@ -202,7 +202,12 @@ def _preview_changes(turn: Turn, meeting_id: int, changes: Changes) -> Screen:
         raise UnknownButton
     unit_count = len(list_invitees(turn, meeting))
     all_changes, start = _add_implied(turn, state, changes), changes.get(Part.STARTS)
-    warnings = list_overrun_warnings(turn, meeting, start) if isinstance(start, datetime) else ()
+    # New deadlines move the meeting too, but would drop the other unconfirmed changes.
+    warnings = (
+        list_overrun_warnings(turn, meeting, start, may_replan=len(changes) == 1)
+        if isinstance(start, datetime)
+        else ()
+    )
     return view.confirm_changes(state, changes, all_changes, unit_count, turn.t, warnings)
 
 
@@ -250,10 +255,10 @@ def add_paper(turn: Turn, meeting_id: int) -> Screen:
 
 
 @on.show("meeting.removing")
-def ask_paper_to_remove(turn: Turn, meeting_id: int) -> Screen:
+def ask_paper_to_remove(turn: Turn, meeting_id: int, page: PageNumber = 0) -> Screen:
     """Ask which paper to remove."""
     _, state = load_editable_meeting(turn, meeting_id)
-    return view.ask_paper_to_remove(state, turn.t)
+    return view.ask_paper_to_remove(state, turn.t, page)
 
 
 @on.act("meeting.remove")

@@ -11,17 +11,17 @@ from handlers.forms import Field
 from handlers.forms_view import list_field_buttons, list_page_fields, list_suggested_answers
 from handlers.i18n import Translator
 from handlers.layout import Entry, Layout, Status
-from handlers.paging import select_page
+from handlers.paging import page_menu, select_page
 from handlers.route import pack
 from handlers.screen import Button, Rows, Screen, button, compose, join_lines
 from handlers.words import home_button
-from handlers.year.layout_parts import back_button, count_units, list_warnings, make_rows
+from handlers.year.layout_parts import back_button, count_units, make_rows
 from handlers.year.meetings.meeting_form import MEETING
 from handlers.year.meetings.meeting_letters_view import (
+    list_day_off_warnings,
     list_time_and_place,
     make_topic,
     shorten_programme,
-    warn_of_day_off,
 )
 from models.people.queries.members import MemberUnit
 from models.year.queries.meeting import MeetingState
@@ -187,11 +187,13 @@ def confirm_changes(
 ) -> Screen:
     """Show old and new values and their effect on the units, and ask before changing them."""
     meeting_id, starts_at = state.meeting_id, changes.get(Part.STARTS)
-    day_off = [warn_of_day_off(starts_at, t)] if isinstance(starts_at, datetime) else []
+    day_off = (
+        list_day_off_warnings(meeting_id, starts_at, t) if isinstance(starts_at, datetime) else ()
+    )
     layout = Layout(
         t("Check the changes"),
         context=state.title,
-        entries=(*_list_changes(state, along, t), *list_warnings(day_off), *warnings),
+        entries=(*_list_changes(state, along, t), *day_off, *warnings),
         question=join_lines(
             t.n(
                 "%(count)s invited unit will be told what has changed.",
@@ -273,20 +275,19 @@ def render_papers(state: MeetingState, t: Translator) -> Screen:
     )
 
 
-def ask_paper_to_remove(state: MeetingState, t: Translator) -> Screen:
+def ask_paper_to_remove(state: MeetingState, t: Translator, page: int = 0) -> Screen:
     """List the papers; pressing one removes it."""
     meeting_id = state.meeting_id
+    pager = page_menu(state.papers, page, "meeting.removing", meeting_id)
     entries = tuple(
         Entry(
             f"{number}. {paper.name}", to=pack("meeting.remove", paper.paper_id), action=t("Remove")
         )
-        for number, paper in enumerate(state.papers, 1)
+        for number, paper in enumerate(pager.rows, pager.first)
     )
     layout = Layout(t("Which paper is to be removed?"), context=state.title, entries=entries)
-    rows = make_rows(back_button(t, "meeting.papers", meeting_id))
-    return compose(
-        layout, rows, route=pack("meeting.removing", meeting_id), topic=make_topic(meeting_id)
-    )
+    rows = make_rows(*pager.turning, back_button(t, "meeting.papers", meeting_id))
+    return compose(layout, rows, route=pager.route, topic=make_topic(meeting_id))
 
 
 def render_unit_picker(

@@ -7,7 +7,7 @@ from typing import Any
 
 from handlers.i18n import Translator
 from handlers.layout import Entry, Layout
-from handlers.paging import select_page
+from handlers.paging import MENU_LIMIT, page_menu, select_page
 from handlers.route import pack
 from handlers.screen import (
     Button,
@@ -68,14 +68,17 @@ def render_draft(
     t: Translator,
     room: int | None = ROOM,
 ) -> Screen:
-    """List the draft's contents, each leading to its editing, and ask for more."""
+    """List the draft's contents and ask for more. In a short list, each leads to its editing."""
     args, per_page = (each.cluster_id, each.year), count_clauses_per_page(each.contents, room)
     pager = select_page(each.contents, page, per_page, "agreement.new", *args)
+    is_long = len(pager.rows) > MENU_LIMIT
     layout = replace(
         lay_out_heading(each.year, name, t),
         due=format_deadline(each.sign_by, now, t) if each.sign_by else "",
         entries=tuple(
-            make_clause_entry(number, content, pack("agreement.content", *args, number), t)
+            Entry(format_agreement_clause(number, content))
+            if is_long
+            else make_clause_entry(number, content, pack("agreement.content", *args, number), t)
             for number, content in enumerate(pager.rows, pager.first)
         ),
         footnote=t(
@@ -92,6 +95,7 @@ def render_draft(
         *pager.turning,
         bool(each.contents)
         and button(t("▶️ Continue"), "agreement.sending", *args, style="primary"),
+        is_long and button(t("Edit a content"), "agreement.pick", *args, role="link"),
         bool(each.contents) and button(t("Sign by"), "agreement.date", *args, role="link"),
         home_button(t),
     )
@@ -103,6 +107,22 @@ def render_draft(
         takes=pack("agreement.word", *args),
         kept=each.kept(),
     )
+
+
+def ask_clause_to_edit(draft: AgreementDraft, page: int, t: Translator) -> Screen:
+    """List the beginnings of a long draft's contents, each leading to its editing."""
+    args = (draft.cluster_id, draft.year)
+    pager = page_menu(draft.contents, page, "agreement.pick", *args)
+    entries = tuple(
+        Entry(
+            to_plain_text(format_agreement_clause(number, content)),
+            to=pack("agreement.content", *args, number),
+        )
+        for number, content in enumerate(pager.rows, pager.first)
+    )
+    layout = Layout(t("Which content is to be edited?"), entries=entries)
+    rows = make_rows(*pager.turning, back_button(t, "agreement.new", *args))
+    return compose(layout, rows, route=pager.route, kept=draft.kept())
 
 
 def make_clause_entry(number: int, content: Content, to: str, t: Translator) -> Entry:

@@ -26,7 +26,7 @@ from models.year.queries.agreement import AgreementState, UnitWord
 from models.year.rules.agreement import Content
 
 MAX_CONTENTS_PER_PAGE = 20
-"""The most contents in one chat message; the editor has a button for each."""
+"""The most contents in one chat message."""
 ROOM, ZALO_ROOM = 2800, 1200
 """Characters of contents that leave room for the rest of a message."""
 UNITS_PER_PAGE = 12
