@@ -7,7 +7,7 @@ import { flush } from "./outbox.js";
 import { removeNote, showNote } from "./notes.js";
 import { announce, isPrivate, parse, questionOf, refresh, show, talk } from "./screen.js";
 import { person } from "./storage.js";
-import { isSecondTap, isUnseen, noteAnswer, noteArrival, noteTap } from "./taps.js";
+import { isSecondTap, isUnseen, moveConfirmOffFinger, noteAnswer, noteArrival, noteTap } from "./taps.js";
 
 let latest = null;
 /** The button whose press is on its way, then those that wait. */
@@ -48,6 +48,7 @@ function showPressed(fresh, button) {
   const isMark = button.matches(".option") && fresh.querySelector("#card .option") && !fresh.querySelector('[role="alert"]');
   if (isMark && (isPrivate() || questionOf(fresh) === questionOf())) refresh(fresh);
   else show(fresh);
+  moveConfirmOffFinger();
 }
 
 /** Resolve to whether the server's answer is on screen. */

@@ -28,6 +28,24 @@ export function isSecondTap(event, button) {
   return !isNeighbour && (event.detail > 1 || isUnread(answeredAt, event));
 }
 
+/** Move the button that casts a vote away from where the finger has just chosen: below it, or else above. */
+export function moveConfirmOffFinger() {
+  const button = talk().querySelector('.main-action [value^="ballot.cast:"]');
+  if (!button) return;
+  const [above, below] = [lastTap.y - SAME_SPOT_PX, lastTap.y + SAME_SPOT_PX];
+  const { top, bottom, height } = button.getBoundingClientRect();
+  if (!(top < below && bottom > above)) return;
+  const [log, { style }] = [document.getElementById("log"), button.closest(".main-action")];
+  if (below + height + SAME_SPOT_PX <= log.getBoundingClientRect().bottom) {
+    style.paddingTop = `${below - top}px`;
+    return;
+  }
+  style.position = "static";
+  const distance = button.getBoundingClientRect().bottom - above;
+  log.firstElementChild.style.minHeight = `${log.scrollTop + log.clientHeight + distance}px`; // room to scroll that far
+  log.scrollTop += distance;
+}
+
 /** Whether a main button came up by itself just as the finger came down on something else. */
 export const isUnseen = (event, button) =>
   button.matches(".primary") && !arrival.offered.includes(button.value) && isUnread(arrival.at, event);

@@ -1,0 +1,65 @@
+"""The pinned main action hides nothing for good, and never casts a vote on a second tap."""
+
+from dataclasses import replace
+
+import pytest
+from playwright.async_api import expect
+
+from models.voting.rules.motion import MotionKind
+from tests.page.look_helpers import MEASURE, lengthen_names
+from tests.page.tour import PHONE, PRIMARY, UNIT, open_tour
+from tests.stage import EVERYBODY
+from tests.voting.sessions import USUAL, Sitting
+
+FINGER = 20
+"""Pixels by which a second tap may miss the first."""
+OFFER_AT = """(option, y) => {
+  document.querySelector(".thread").style.padding = "100vh 10px";
+  const { top, height } = option.getBoundingClientRect();
+  document.getElementById("log").scrollTop += top + height / 2 - y;
+}"""
+
+
+@pytest.fixture
+def by_page():
+    return EVERYBODY
+
+
+async def open_election(stage, candidates, **settings):
+    await stage.joins(UNIT)
+    sitting = Sitting(stage)
+    names = [name for _, name in sitting.units()][:candidates]
+    motion = sitting.add(MotionKind.HEAD, options=sitting.unit_options(*names), **settings)
+    sitting.open()
+    return sitting, motion
+
+
+@pytest.mark.parametrize("candidates", [2, 8])
+async def test_confirm_comes_up_in_view_and_clear_of_the_finger(stage, candidates):
+    sitting, motion = await open_election(stage, candidates)
+    async with open_tour(stage) as tour:
+        page, confirm = tour.page, tour.page.locator(PRIMARY)
+        await tour.open(f"ballot.show:{motion}")
+        for finger in range(PHONE["height"] - 30, 150, -60):
+            await page.goto(f"/s/ballot.vote:{motion}:{sitting.unit(UNIT)}")
+            await page.locator(".option").nth(1).evaluate(OFFER_AT, finger)
+            await page.touchscreen.tap(PHONE["width"] / 2, finger)
+
+            await expect(confirm).to_be_in_viewport(ratio=0.99)
+            box = await confirm.bounding_box()
+            assert not box["y"] - FINGER < finger < box["y"] + box["height"] + FINGER
+
+        assert not sitting.envelopes(motion)
+        await tour.press(PRIMARY)
+        assert len(sitting.envelopes(motion)) == 1
+
+
+async def test_every_option_of_a_long_ballot_can_be_reached_under_the_pinned_button(stage):
+    stage.do(lengthen_names)
+    _, motion = await open_election(stage, 8, terms=replace(USUAL, seats=3))
+    async with open_tour(stage) as tour:
+        await tour.open(f"ballot.show:{motion}")
+        await tour.press(".option")
+
+        await expect(tour.page.locator(".option").last).not_to_be_in_viewport()
+        assert await tour.page.evaluate(MEASURE, [PRIMARY]) == []
