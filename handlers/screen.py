@@ -195,11 +195,14 @@ def compose(layout: Layout, rows: Rows = (), **fields: Any) -> Screen:
     """Return a structured screen; `fields` are the other fields of `Screen`.
 
     Each entry with a route gets its button here, below the main action if that comes first. No
-    other button but the main action leads to the same place.
+    other button but the main action and the way back leads to the same place.
     """
     if links := [entry for entry in layout.entries if entry.to]:
         routes = {entry.to for entry in links}
-        kept = (tuple(b for b in row if b.to not in routes or b.style == "primary") for row in rows)
+        kept = (
+            tuple(b for b in row if b.to not in routes or b.style == "primary" or b.role == "back")
+            for row in rows
+        )
         rows = tuple(filter(None, kept))
         start = int(any(button.style == "primary" for row in rows[:1] for button in row))
         listed = _make_entry_buttons(links, says_all=layout.lists_by_buttons)

@@ -92,7 +92,7 @@ def _list_unit(state: Overview, row: UnitAppraisal, t: Translator) -> Entry:
     tone: Tone = "good" if row.told else "waiting" if row.submitted and not row.own else "neutral"
     return Entry(
         row.short_name,
-        status=Status(progress.removeprefix("⚠️ "), "bad" if row.own and row.nobody else tone),
+        status=Status(progress, "bad" if row.own and row.nobody else tone),
         note=Markup(", ").join(remarks),
         to=pack("appraisal.sheet", row.sheet_id) if opens else "",
     )
@@ -101,7 +101,7 @@ def _list_unit(state: Overview, row: UnitAppraisal, t: Translator) -> Entry:
 def _list_remarks(row: UnitAppraisal, t: Translator) -> list[Markup]:
     if row.own and not row.told:
         # A unit is not even told how far others have come with it.
-        remark = t("⚠️ nobody can appraise it") if row.nobody else t("appraised by another unit")
+        remark = t("nobody can appraise it") if row.nobody else t("appraised by another unit")
         return [remark]
     remarks = [_describe_progress(row, t)]
     if row.accepted:
@@ -115,7 +115,7 @@ def _list_remarks(row: UnitAppraisal, t: Translator) -> list[Markup]:
             t.n("%(count)s question to the unit", "%(count)s questions to the unit", row.questions)
         )
     if row.nobody:
-        remarks.append(t("⚠️ nobody can appraise it"))
+        remarks.append(t("nobody can appraise it"))
     if row.awaited and row.submitted and not row.told:
         remarks.append(t("waits for %(bodies)s", bodies=t.joined(row.awaited)))
     return remarks
@@ -139,16 +139,16 @@ def _describe_appraisers(state: Overview, t: Translator) -> Markup:
         state.deputies
         and t("The head's sheet is appraised by: %(units)s.", units=t.joined(state.deputies)),
         state.appointed and t("Appointed to appraise: %(units)s.", units=t.joined(state.appointed)),
-        nobody and t("⚠️ Nobody can appraise the head's own sheet. Please appoint a unit."),
+        nobody and t("Nobody can appraise the head's own sheet. Please appoint a unit."),
         *(_format_body(body, state.submitted, t) for body in state.bodies),
     )
 
 
 def _format_body(body: BodyProgress, sheets: int, t: Translator) -> Markup:
     if not body.joined:
-        return t("🏛 %(body)s: ⚠️ nobody has joined yet", body=body.short_name)
+        return t("%(body)s: nobody has joined yet", body=body.short_name)
     return t(
-        "🏛 %(body)s: %(done)s/%(all)s sheets scored",
+        "%(body)s: %(done)s/%(all)s sheets scored",
         body=body.short_name,
         done=body.done,
         all=sheets,

@@ -15,7 +15,7 @@ from handlers.scoring.sheets.proxy_words import (
     describe_entry_on_behalf,
     offer_files,
 )
-from handlers.scoring.sheets.submission_view import warn_late
+from handlers.scoring.sheets.submission_view import describe_lateness
 from handlers.screen import (
     Button,
     Rows,
@@ -49,12 +49,13 @@ def render_sheet(view: AppraisalView, *, may_run: bool, t: Translator) -> Screen
     """Show a sheet's overview: its progress, the changed items and the next step."""
     status = view.sheet.status
     body = (
-        not view.from_outside and warn_late(status, t),
+        not view.from_outside and describe_lateness(status, t),
         _describe_delivery(view, t),
         _describe_awaited(view, t),
     )
     layout = replace(
         lay_out_appraisal(view, t, *body),
+        status=_name_pending_step(view, t),
         entries=_list_changed_items(view, t),
         figure=Figure(str(view.count(view.marked(Mark.WAITING))), t("left to appraise")),
         progress=Progress(*view.progress),
@@ -73,6 +74,13 @@ def render_sheet(view: AppraisalView, *, may_run: bool, t: Translator) -> Screen
         topic=sheet_topic(status.sheet_id),
         asks=_route_typing(view) if can_appraise(view) else "",
     )
+
+
+def _name_pending_step(view: AppraisalView, t: Translator) -> Status | None:
+    if not view.submitted:
+        return Status(t("Returned to be corrected"), "waiting")
+    is_outdated = view.told_at is not None and view.changed_since_told
+    return Status(t("To be sent again"), "bad") if is_outdated else None
 
 
 def _route_typing(view: AppraisalView) -> str:
@@ -165,7 +173,7 @@ def describe_acceptance(view: AppraisalView, t: Translator) -> Markup:
 
 def warn_unreachable(t: Translator) -> Markup:
     """Say that no message brings the result to the unit."""
-    return t("⚠️ Nobody of this unit receives messages here. Please tell it the result yourself.")
+    return t("Nobody of this unit receives messages here. Please tell it the result yourself.")
 
 
 def _list_part_codes(view: AppraisalView) -> list[str]:
@@ -174,7 +182,7 @@ def _list_part_codes(view: AppraisalView) -> list[str]:
 
 def _describe_delivery(view: AppraisalView, t: Translator) -> Markup:
     if not view.submitted:
-        return t("⚠️ The sheet is with its unit for correction; it can be appraised afterwards.")
+        return t("The sheet is with its unit for correction; it can be appraised afterwards.")
     if view.told_at is None or view.explain_until is None:
         return Markup("")
     times = {"when": t.moment(view.told_at), "until": t.moment(view.explain_until)}
@@ -184,7 +192,7 @@ def _describe_delivery(view: AppraisalView, t: Translator) -> Markup:
         else t("📨 Sent to the unit at %(when)s; explanations until %(until)s.", **times),
         view.unreachable and warn_unreachable(t),
         view.accepted and t("The unit agrees."),
-        view.changed_since_told and t("⚠️ Changed since; please send the result again."),
+        view.changed_since_told and t("Changed since; please send the result again."),
     )
 
 
@@ -396,8 +404,8 @@ def confirm_accept_remaining_items(view: AppraisalView, part: int, t: Translator
             t("What has been changed stays as it is."),
             for_outsiders
             and t.n(
-                "⚠️ %(count)s of them is for %(bodies)s to score.",
-                "⚠️ %(count)s of them are for %(bodies)s to score.",
+                "%(count)s of them is for %(bodies)s to score.",
+                "%(count)s of them are for %(bodies)s to score.",
                 len(for_outsiders),
                 bodies=t.joined(list(dict.fromkeys(item.scored_by for item in for_outsiders))),
             ),

@@ -7,7 +7,7 @@ from decimal import Decimal
 from markupsafe import Markup
 
 from handlers.i18n import Translator
-from handlers.layout import Details, Entry, Layout
+from handlers.layout import Details, Entry, Layout, Status
 from handlers.paging import find_page_number, list_neighbour_buttons
 from handlers.route import pack
 from handlers.scoring.appraisal_view import (
@@ -89,7 +89,9 @@ def render_item(
     )
     layout = replace(
         lay_out_item(view.sheet, found.state, t, *body),
-        status=make_mark_status(found, t),
+        status=Status(t("To be appraised again"), "bad")
+        if found.stale
+        else make_mark_status(found, t),
         details=Details(t("Rules"), rules) if rules else None,
         footnote=_explain_changing(found, t) if can_appraise(view) else "",
         placeholder=t("Correction and reason") if can_appraise(view) else "",
@@ -125,7 +127,7 @@ def _describe_judgement(item: AppraisedItem, computed: Decimal | None, t: Transl
             who=address_as_comrade(judgement.by, t),
             when=t.moment(judgement.at),
         ),
-        item.stale and t("⚠️ The unit has changed its answer since; please appraise it again."),
+        item.stale and t("The unit has changed its answer since; please appraise it again."),
     )
 
 

@@ -22,7 +22,11 @@ from handlers.scoring.sheets.proxy_words import (
     format_who_entered_sheet,
     offer_files,
 )
-from handlers.scoring.sheets.submission_view import describe_receipt, make_total_figure, warn_late
+from handlers.scoring.sheets.submission_view import (
+    describe_lateness,
+    describe_receipt,
+    make_total_figure,
+)
 from handlers.screen import (
     Button,
     Row,
@@ -147,7 +151,7 @@ def _describe_standing(row: UnitRow, t: Translator) -> list[Markup]:
         phrases = [t("not submitted"), t("time is over")]
     elif row.standing in (Standing.RETURNED, Standing.UNDER_WAY):
         state = t("sent back") if row.standing == Standing.RETURNED else t("not submitted")
-        phrases = [state, t("%(percent)s scored", percent=t.percent(row.answered, row.countable))]
+        phrases = [state, t("%(done)s/%(all)s items", done=row.answered, all=row.countable)]
     elif row.standing == Standing.NEVER_JOINED:
         phrases = [t("not submitted"), t("nobody has joined")]
     else:
@@ -315,7 +319,7 @@ def render_sheet(view: SheetView, page: int, t: Translator, *, proven: bool = Fa
         figure=make_total_figure(view, t),
         body=describe_receipt(view, t)
         if status.state == SheetState.SUBMITTED
-        else join_lines(t("Not submitted."), warn_late(status, t)),
+        else join_lines(t("Not submitted."), describe_lateness(status, t)),
         entries=tuple(_list_item(view, state, t, proven=proven) for state in listed.rows),
         section=t("Progress of the units"),
     )

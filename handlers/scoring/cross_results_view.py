@@ -129,7 +129,7 @@ def summarize_scores(item: ItemResult, t: Translator) -> Markup:
 def _format_outlier(score: PeerScore, t: Translator) -> Markup:
     comment = to_plain_text(score.comment, SAID)
     return t(
-        "⚠️ %(rater)s: %(points)s%(comment)s",
+        "Far from the others: %(rater)s, %(points)s points%(comment)s",
         rater=score.rater,
         points=t.points(score.points),
         comment=f" – {comment}" if comment else "",

@@ -154,6 +154,8 @@ def confirm_closing(state: Progress, now: datetime, *, own: bool, t: Translator)
             "⚠️ Your own unit has not submitted: it would not see the cross-scores until the "
             "score table is opened."
         ),
+        action=t("Go to cross-scoring"),
+        to=pack("cross.mine", period_id),
     )
     close = button(t("🔒 Close cross-scoring"), "cross.closed", period_id, style="primary")
     end = button(t("⏹ End now"), "cross.closed", period_id, 1, style="danger")
@@ -227,7 +229,14 @@ def render_cross_scoring_setup(
             t("Each unit is scored by: <b>%(count)s</b> units", count=draft.per_unit),
         ),
         entries=(
-            *list_warnings(absent, _warn_of_fewer_raters(state, draft, t)),
+            *list_warnings(absent),
+            *list_warnings(
+                _warn_of_fewer_raters(state, draft, t),
+                action=t(
+                    "⚖️ Conflicts of interest (%(count)s)", count=len(state.conflicts)
+                ).removeprefix("⚖️ "),
+                to=pack("cross.conflicts", draft.period_id),
+            ),
             *_list_assignments(state, draft, t),
         ),
         footnote=t("Press a number, a date, or type another deadline: 15/11 17:00"),
@@ -263,7 +272,7 @@ def _warn_of_fewer_raters(state: SetUp, draft: RoundDraft, t: Translator) -> Mar
     names = [state.names[unit][1] for unit in draft.short()]
     if not names:
         return Markup("")
-    return t("⚠️ With fewer raters, because of conflicts: %(units)s.", units=t.joined(names))
+    return t("With fewer raters, because of conflicts: %(units)s.", units=t.joined(names))
 
 
 def _list_setup_buttons(

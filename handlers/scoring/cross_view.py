@@ -76,7 +76,10 @@ def render_cross_scoring_task(task: TaskView, t: Translator) -> Screen:
         figure=Figure(str(task.done), t("/%(all)s items cross-scored", all=len(task.items))),
         progress=Progress(task.done, len(task.items)),
         body=_describe_state(task, t),
-        entries=tuple(_list_part(task, part, t) for part in _list_parts(task)),
+        entries=(
+            *_warn_of_changed_items(task, t),
+            *(_list_part(task, part, t) for part in _list_parts(task)),
+        ),
         details=_offer_quick_entry(task, t),
     )
     others = make_secondary_button(t("🔎 All assigned"), "cross.mine", task.period.period_id)
@@ -103,19 +106,28 @@ def _list_part(task: TaskView, part: Group, t: Translator) -> Entry:
     )
 
 
+def _warn_of_changed_items(task: TaskView, t: Translator) -> tuple[Entry, ...]:
+    """Return the row that leads to the first item which the unit changed after it was scored."""
+    stale = [item for item in task.items.values() if item.stale]
+    if not stale:
+        return ()
+    label = t.n(
+        "The unit has changed %(count)s item since it was scored.",
+        "The unit has changed %(count)s items since they were scored.",
+        len(stale),
+    )
+    if not task.editable:
+        return (Entry(label),)
+    to = pack("cross.item", task.task_id, stale[0].state.number)
+    return list_warnings(label, action=t("Score again"), to=to)
+
+
 def _describe_state(task: TaskView, t: Translator) -> Markup:
-    """Give the receipt, and any reason why items cannot be scored or need scoring again."""
-    stale = sum(item.stale for item in task.items.values())
+    """Give the receipt, and any reason why items cannot be scored."""
     return join_lines(
         format_receipt(task, t),
         not task.readable
-        and t("⚠️ The sheet is with its unit for correction. Please score it when it is back."),
-        stale
-        and t.n(
-            "⚠️ The unit has changed %(count)s item since it was scored.",
-            "⚠️ The unit has changed %(count)s items since they were scored.",
-            stale,
-        ),
+        and t("The sheet is with its unit for correction. Please score it when it is back."),
         not task.is_open and t("Cross-scoring is over."),
     )
 
@@ -329,7 +341,7 @@ def _list_score(item: CrossItem, t: Translator) -> tuple[Entry, ...]:
         given.comment and t("Comment: %(comment)s", comment=given.comment),
         t("%(who)s, %(when)s", who=address_as_comrade(given.by, t), when=t.moment(given.at)),
     )
-    stale = item.stale and t("⚠️ The unit has changed its answer since; please score it again.")
+    stale = item.stale and t("The unit has changed its answer since; please score it again.")
     points = t("%(points)s points", points=t.points(given.points))
     return (Entry(t("Cross-score"), points, note=note), *list_warnings(stale))
 

@@ -242,7 +242,7 @@ def render_preview(plan: Plan, now: datetime, t: Translator, warning: Markup = N
         t("Please check before opening"),
         context=name,
         entries=(
-            *list_warnings(warning),
+            *list_warnings(warning, action=t("Another date"), to=pack("period.due", *args[:3])),
             Entry(
                 format_deadline(plan.due_at, now, t),
                 to=pack("period.due", *args[:3]),
@@ -258,7 +258,9 @@ def render_preview(plan: Plan, now: datetime, t: Translator, warning: Markup = N
             Entry(
                 t("Criteria table"), note=plan.criteria_title, to=pack("criteria.show", *args[:2])
             ),
-            *list_warnings(unjoined),
+            *list_warnings(
+                unjoined, action=t("Invite them"), to=pack("people.show", plan.cluster_id)
+            ),
         ),
         details=Details(t("The announcement"), join_lines(recipients, announcement)),
     )

@@ -165,6 +165,17 @@ class TooLateToWithdraw(Refusal):
 
 
 @dataclass(eq=False)
+class AnswerIncomplete(Refusal):
+    code: str
+    words = "Item %(code)s needs more than one number. Please open it: it asks for them one by one."
+
+
+@dataclass(eq=False)
+class TargetFieldEmpty(Refusal):
+    words = "Enter the target in the cell below."
+
+
+@dataclass(eq=False)
 class UnknownItem(Refusal):
     text: str
     words = (

@@ -168,7 +168,7 @@ async def a_cluster_is_played_to_the_deadline(stage, tmp_path):
     await expect(card(officer)).to_contain_text("✓ I.1.1")
     await types(officer, "80/100")
     await expect(card(officer)).to_contain_text("✓ I.1.2")
-    await expect(card(head)).to_contain_text("Kho bạc Nhà nước · ⏳ chưa nộp · đã chấm 6%")
+    await expect(card(head)).to_contain_text("Kho bạc Nhà nước · ⏳ chưa nộp · 2/32 mục")
 
     await press(officer, "Phần I")
     await press(officer, "Toàn bảng")
@@ -216,6 +216,7 @@ async def the_bloc_answers_an_objection(stage):
     await types(head, "18 vì phiếu thu ngày 30/10 còn trong thời hạn")
     await press(head, "Gửi trả lời")
     await expect(card(head)).to_contain_text("tiếp thu")
+    await press(member, "Điểm của đơn vị")
     await press(member, "Bảng tổng hợp điểm")
     await expect(card(member)).to_contain_text("9. Sở Tư pháp: 953,67")
 

@@ -95,6 +95,9 @@ async def read_ranking(cluster, year):
                 for row in read_table(user.browser)
             }
         )
+        rank, _ = rankings[-1].get(user.mind.unit, (None, None))
+        await user.browser.open(f"/s/ranking.own:{period.id}")
+        assert rank is None or f"Hạng {rank}/" in user.browser.text
     assert all(ranking == rankings[0] for ranking in rankings)
     return rankings[0]
 

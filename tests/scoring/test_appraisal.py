@@ -60,7 +60,7 @@ async def test_a_sheet_is_appraised_and_its_unit_told(stage):
 
     await head.tap(REST)
 
-    assert "Đã đồng ý 31 nội dung" in head.card
+    assert "Đã đồng ý 31 mục" in head.card
     assert not any("90" in text for text in unit.texts), "not before the unit is told"
 
     await head.tap("Gửi kết quả")
@@ -146,7 +146,7 @@ async def test_several_items_are_typed_at_once_all_or_none(stage):
 
     await head.send("1=90 vì chưa đủ minh chứng\nI.1.3 = 60 vì hai việc quá hạn")
 
-    assert "Đã lưu 2 nội dung" in head.card
+    assert "Đã lưu 2 mục" in head.card
     assert {code: row.points for code, row in rows(stage, way).items()} == {
         "I.1.1": Decimal(90),
         "I.1.3": Decimal(60),

@@ -25,7 +25,7 @@ async def test_the_board_says_how_far_each_unit_is_and_how_many_days_are_left(ei
     assert "✅" in line(head, "Cục Hải quan")
     assert "đã nộp · 95 điểm" in line(head, "Cục Hải quan")
     assert "chưa nộp" in line(head, "Kho bạc")
-    assert "đã chấm 3%" in line(head, "Kho bạc")
+    assert "1/32 mục" in line(head, "Kho bạc")
     assert "⏳" in line(head, "Cục Thống kê")
     assert "chưa bắt đầu" in line(head, "Cục Thống kê")
     assert "chưa nộp" in line(head, "Ngân hàng")
@@ -49,7 +49,7 @@ async def test_the_open_board_follows_by_itself(stage):
     card = head.card_id
     await half.send("80/100")
 
-    assert "đã chấm 6%" in line(head, "Kho bạc")
+    assert "2/32 mục" in line(head, "Kho bạc")
 
     await to_check(half)
     await half.tap(SUBMIT)

@@ -19,7 +19,7 @@ ITEM, NUMBER, MOST = "I.2.2", 6, Decimal(40)
 """The first item that peers are asked for; eight units declare it in full."""
 NOT_ASKED = 1
 ASKED = 18
-REST = "nội dung còn lại"
+REST = "mục còn lại"
 SUBMIT = "📤 Nộp"
 
 
@@ -55,7 +55,7 @@ async def test_a_unit_is_scored_as_it_declared_in_five_taps(stage):
         await phone.tap(label)
 
     assert "Đã tiếp nhận phiếu chấm chéo của Kho bạc Nhà nước tỉnh đối với Ngân hàng" in phone.card
-    assert f"{ASKED} nội dung" in phone.card
+    assert f"{ASKED} mục" in phone.card
 
     task = crossing.task(2, 3)
 
@@ -398,7 +398,7 @@ async def test_a_sheet_with_its_unit_for_correction_is_hidden_and_scored_again(s
     stage.do(corrected)
     await at_task(stage, phone, crossing)
 
-    assert "đã thay đổi 1 nội dung sau khi được chấm" in phone.card
+    assert "đã thay đổi 1 mục sau khi được chấm" in phone.card
     assert "17/18 mục đã chấm" in phone.card
 
     await phone.tap("▶️ Tiếp tục với I.2.2")

@@ -64,7 +64,7 @@ async def test_the_head_opens_exactly_what_the_preview_shows(either_stage):
     head, around = await at_setup(either_stage)
     first = drawn(head.card)
 
-    assert "8 đơn vị tham gia; 18 nội dung được chấm chéo" in head.card
+    assert "8 đơn vị tham gia; 18 mục được chấm chéo" in head.card
     assert "● 2 đơn vị chấm" in head.buttons, "as the criteria table says"
 
     await head.tap("🎲")
@@ -412,7 +412,7 @@ async def test_the_head_and_who_appraises_read_the_results_with_every_comment(st
     await head.tap("Cục Hải quan")
 
     assert "chấm chéo 33,33 (3/3 phiếu) · mức bất đồng 9,43" in head.card
-    assert "⚠️ Kho bạc Nhà nước: 20 – thiếu ba báo cáo" in head.card
+    assert "Lệch nhiều: Kho bạc Nhà nước chấm 20 điểm – thiếu ba báo cáo" in head.card
 
     await head.tap("💬 I.2.2")
 

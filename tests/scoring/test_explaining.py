@@ -31,7 +31,7 @@ async def to_explanation(head):
 async def test_a_unit_sees_what_differs_explains_with_a_file_and_is_answered(either_stage):
     head, unit, way = await told(either_stage)
 
-    assert "Kết quả thẩm định: 2 nội dung khác" in unit.buttons
+    assert "Kết quả thẩm định: 2 mục khác" in unit.buttons
 
     await unit.tap(RESULT)
 
@@ -55,7 +55,7 @@ async def test_a_unit_sees_what_differs_explains_with_a_file_and_is_answered(eit
 
     assert "Đã gửi giải trình" in unit.card
     assert either_stage.rows(Evidence)[0].later
-    assert any("giải trình 1 nội dung" in text for text in head.texts)
+    assert any("giải trình 1 mục" in text for text in head.texts)
 
     await to_explanation(head)
 
@@ -390,7 +390,7 @@ async def test_the_result_without_differences_is_told_shortly(stage):
 
     assert any("được công nhận theo điểm đơn vị tự chấm" in text for text in unit.texts)
 
-    await unit.seeks("0 nội dung khác")
+    await unit.seeks("0 mục khác")
 
     assert "Không giải trình" not in " ".join(unit.buttons)
     assert stage.rows(Sheet, id=way.sheet_of(UNIT))[0].explain_until is not None

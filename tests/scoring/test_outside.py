@@ -44,7 +44,7 @@ async def test_the_head_names_a_body_whose_person_scores_its_part_of_all_sheets(
     await head.send("Sở Tài chính")
     await head.tap("Phần II")
 
-    assert "8 nội dung của mỗi đơn vị" in head.card
+    assert "8 mục của mỗi đơn vị" in head.card
 
     await head.tap("Tạo mã")
     code = re.search(r"\b[A-Z0-9]{5}-[A-Z0-9]{5}\b", "\n".join(head.texts[-3:]))[0]
@@ -169,7 +169,7 @@ async def test_a_unit_explains_to_the_body_that_has_scored_the_item(stage):
     await unit.tap("Gửi giải trình")
     await stage.later(seconds=5)
 
-    assert any("giải trình 1 nội dung" in text for text in guest.texts)
+    assert any("giải trình 1 mục" in text for text in guest.texts)
 
     await guest.send("/start")
     await guest.tap("💬 Trả lời 1 giải trình")

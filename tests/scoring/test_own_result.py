@@ -34,6 +34,22 @@ async def test_the_letter_leads_to_the_changed_item_and_on_to_an_objection(stage
     assert member.card.count(UNIT) == 1
 
 
+async def test_home_leads_a_unit_to_its_own_result_and_on_to_the_ranking(stage):
+    member = await stage.joins(UNIT)
+    await under_review(stage, changes=LOWERED)
+    await member.send("/start")
+
+    assert member.buttons[0] == "Điểm của đơn vị"
+
+    await member.tap("Điểm của đơn vị")
+
+    assert "Hạng 8/8" in member.card
+
+    await member.tap("Bảng tổng hợp điểm")
+
+    assert f"👉 8. {UNIT}" in member.buttons
+
+
 async def test_the_unchanged_items_are_behind_one_row(stage):
     member = await stage.joins(UNIT)
     way = await under_review(stage, changes=LOWERED)

@@ -333,7 +333,8 @@ async def test_the_year_can_come_of_its_quarters(stage):
 
     await head.tap("Mở bảng điểm cho các đơn vị")
     await head.tap("16/11")
-    await member.seeks("Bảng tổng hợp điểm")
+    await member.seeks("Điểm của đơn vị")
+    await member.tap("Bảng tổng hợp điểm")
 
     assert "1. Ngân hàng Nhà nước: 118,4" in member.card
 

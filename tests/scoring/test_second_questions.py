@@ -167,3 +167,13 @@ def test_an_answer_that_is_put_together_reads_back_as_its_parts():
         assert parse_answer(counted, text) == Answer(amount, counts=counts)
         assert Decimal(read_lone_amount(measured, f"{amount:.2f}", None)) == amount
         assert read_lone_amount(measured, f"{amount:.2f}/7", None) is None
+
+
+async def test_a_line_that_lacks_its_target_is_sent_to_the_questions(stage):
+    phone = await at_item(stage, 1)
+    await phone.tap_data(f"sheet.show:{sheet_of(phone)}")
+    await phone.send("1=95\n4=56")
+
+    assert "Mục I.1.4 cần thêm số liệu" in phone.card
+    assert "120/100" not in phone.card
+    assert list(entries(stage, phone)) == ["I.1.1"]

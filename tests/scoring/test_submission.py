@@ -173,7 +173,7 @@ async def test_a_full_sheet_that_is_not_handed_in_is_not_finished(stage):
     await head.send("/start")
     await head.seeks("Bảng theo dõi tiến độ")
 
-    assert "chưa nộp · đã chấm 100%" in head.card
+    assert "chưa nộp · 32/32 mục" in head.card
 
 
 async def test_a_sheet_can_be_withdrawn_until_the_deadline_and_not_after(stage):
@@ -240,6 +240,7 @@ async def test_a_late_sheet_is_marked_with_days_and_points(either_stage):
     await to_check(phone)
 
     assert "Chậm 3 ngày so với hạn nộp, bị trừ 4,5 điểm" in phone.card
+    assert phone.data("⚠️ Xin gia hạn") == f"extension.ask:{sheet_of(phone)}"
 
     await phone.tap(SUBMIT)
     row = submissions(either_stage, phone)[0]

@@ -105,7 +105,7 @@ def confirm_deadline_extension(
         entries=(
             Entry(t("New time to submit by"), t.moment(due_at)),
             *([Entry(t("Reason"), note=why)] if why else []),
-            *list_warnings(warning),
+            *list_warnings(warning, action=t("Another date"), to=pack("extension.date", sheet_id)),
         ),
         question="" if why else t("Type the reason for giving more time."),
         footnote=t("To give another reason, type it.") if why else "",

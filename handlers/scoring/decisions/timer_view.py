@@ -125,8 +125,9 @@ def confirm_new_time_limit(
     save = button(
         t("✅ Set this time and tell the units"), "timer.set", *args, until, style="primary"
     )
+    misfit = list_warnings(warning, action=t("Another date"), to=pack("timer.show", *args))
     return compose(
-        replace(layout, entries=(new, *list_warnings(warning), *layout.entries)),
+        replace(layout, entries=(new, *misfit, *layout.entries)),
         ((save,), go_back(t, "timer.show", *args)),
         route=pack("timer.confirm", *args, until),
         asks=pack("timer.show", *args),

@@ -17,7 +17,7 @@ from handlers.scoring.sheets.item_view import (
     name_required_evidence,
 )
 from handlers.scoring.sheets.question_view import explain_how_answer_was_read
-from handlers.scoring.sheets.submission_view import describe_approval, warn_late
+from handlers.scoring.sheets.submission_view import describe_approval, describe_lateness
 from handlers.screen import button, join_lines, to_plain_text
 from handlers.turn import Upload
 from handlers.words import period_of, quote
@@ -110,14 +110,14 @@ class OwnGrid(SheetGrid):
     def _write_warning(self) -> str:
         t, status = self.t, self.view.status
         return join_lines(
-            warn_late(status, t),
+            describe_lateness(status, t),
             status.replaces
             and t(
                 "✍️ The sheet entered by %(name)s counts until you submit this one.",
                 name=status.replaces.by,
             ),
             status.returned_why
-            and t("⚠️ The head of the cluster has returned the sheet. Reason:")
+            and t("The head of the cluster has returned the sheet. Reason:")
             + quote(status.returned_why),
             describe_approval(status, t),
             not status.editable and t("The time for submitting is over."),

@@ -10,13 +10,13 @@ from handlers.route import pack
 from handlers.scoring.buttons import make_back_row, make_secondary_button
 from handlers.scoring.sheets.sheet_view import render_collapsed_part_points
 from handlers.scoring.sheets.submission_view import (
+    describe_lateness,
     explain_total,
     lay_out_sheet,
+    list_answer_warnings,
+    list_evidence_warnings,
     make_total_figure,
     name_sheet,
-    warn_late,
-    warn_missing,
-    warn_unproven_items,
 )
 from handlers.screen import Screen, button, compose, join_lines
 from handlers.words import format_deadline, quote, sheet_topic
@@ -30,12 +30,8 @@ def render_approval_request(view: SheetView, now: datetime, t: Translator) -> Sc
         t("A sheet waits for your approval"),
         context=name_sheet(status, t),
         figure=make_total_figure(view, t),
-        body=join_lines(
-            explain_total(view, t),
-            warn_missing(view, t),
-            warn_unproven_items(view, t),
-            warn_late(status, t),
-        ),
+        body=join_lines(explain_total(view, t), describe_lateness(status, t)),
+        entries=(*list_answer_warnings(view, t), *list_evidence_warnings(view, t)),
         details=render_collapsed_part_points(view, t),
         footnote=format_deadline(status.due_at, now, t),
     )

@@ -15,7 +15,7 @@ from handlers.scoring.sheets.filled_table import describe_mismatched_totals
 from handlers.scoring.sheets.item_view import format_answer
 from handlers.scoring.sheets.proxy_draft import Draft
 from handlers.scoring.sheets.sheet_view import make_part_entry
-from handlers.scoring.sheets.submission_view import describe_receipt, name_sheet, warn_late
+from handlers.scoring.sheets.submission_view import describe_lateness, describe_receipt, name_sheet
 from handlers.screen import (
     Button,
     Field,
@@ -115,7 +115,7 @@ def render_draft(
             status=Status(t("Not saved yet"), "waiting"),
             due=t("Received on %(day)s", day=t.date(draft.received_on)),
             figure=Figure(t.points(view.points), t("self-scored points")),
-            body=join_lines(warn_late(status, t), _warn_of_saving(status, draft, t)),
+            body=join_lines(describe_lateness(status, t), _warn_of_saving(status, draft, t)),
             footnote=join_lines(
                 pages > 1
                 and t("Page %(page)s of %(pages)s", page=current_page.number + 1, pages=pages),

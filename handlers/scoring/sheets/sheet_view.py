@@ -28,15 +28,16 @@ from handlers.scoring.sheets.proxy_words import (
 )
 from handlers.scoring.sheets.question_view import explain_how_answer_was_read
 from handlers.scoring.sheets.submission_view import (
+    can_ask_for_time,
     describe_approval,
     describe_receipt,
     explain_total,
     lay_out_sheet,
     list_attachment_warnings,
     list_evidence_warnings,
+    list_lateness,
     make_total_figure,
     offer_signed_copy,
-    warn_late,
 )
 from handlers.screen import (
     NAMES_SHOWN,
@@ -118,7 +119,11 @@ def _lay_out_overview(
         lay_out_sheet(status, t),
         due=t("Total: %(points)s points", points=t.points(view.points)),
         body=_describe_draft(view, t),
-        entries=(*list_evidence_warnings(view, t), *_list_part_entries(view, t)),
+        entries=(
+            *list_lateness(view, t),
+            *list_evidence_warnings(view, t),
+            *_list_part_entries(view, t),
+        ),
         footnote=join_lines(
             t("%(done)s/%(all)s items", done=status.answered, all=status.countable)
             + ("" if status.replaces else " · " + format_deadline(status.due_at, now, t)),
@@ -214,10 +219,9 @@ def _describe_draft(view: SheetView, t: Translator) -> Markup:
             "✍️ The sheet entered by %(name)s counts until you submit this one.",
             name=status.replaces.by,
         ),
-        warn_late(status, t),
         status.returned_why
         and join_lines(
-            t("⚠️ The head of the cluster has returned the sheet. Reason:"),
+            t("The head of the cluster has returned the sheet. Reason:"),
             quote(status.returned_why),
         ),
         describe_approval(status, t),
@@ -303,14 +307,8 @@ def _offer_attaching(view: SheetView, t: Translator) -> Rows:
 
 def _offer_extension(view: SheetView, now: datetime, t: Translator) -> Rows:
     """Offer to ask for more time, from a week before the deadline on."""
-    status, period = view.status, view.status.period
-    is_pending = status.state != SheetState.SUBMITTED and period.stage.is_running
-    if (
-        not is_pending
-        or view.is_heads_own
-        or period.of_periods
-        or status.due_at - now > timedelta(weeks=1)
-    ):
+    status = view.status
+    if not can_ask_for_time(view) or status.due_at - now > timedelta(weeks=1):
         return ()
     return ((button(t("⏳ Ask for more time"), "extension.ask", status.sheet_id),),)
 

@@ -11,6 +11,7 @@ from handlers.layout import Details, Entry, Figure, Layout, Status, warn
 from handlers.route import pack
 from handlers.scoring.buttons import make_back_row, set_button_role
 from handlers.scoring.decisions.timer_view import format_deadline_day
+from handlers.scoring.layouts import list_warnings
 from handlers.scoring.sheets.item_view import format_answer
 from handlers.scoring.sheets.next_step import find_part_index, list_blank_extra_parts
 from handlers.scoring.sheets.proxy_words import (
@@ -74,6 +75,8 @@ def _name_state(status: SheetStatus, t: Translator) -> Status:
         return Status(t("Submitted on time"), "good")
     if status.handed_up_at:
         return Status(t("Awaiting approval"), "waiting")
+    if status.state == SheetState.RETURNED or status.handed_back_why:
+        return Status(t("Returned to be corrected"), "bad")
     return Status(t("Not submitted"), "bad" if status.late_days else "waiting")
 
 
@@ -104,18 +107,35 @@ def explain_total(view: SheetView, t: Translator) -> Markup:
     )
 
 
-def warn_late(status: SheetStatus, t: Translator) -> Markup:
+def describe_lateness(status: SheetStatus, t: Translator) -> Markup:
     """Say how late the sheet is and what that costs; empty if it is on time."""
     if not status.late_days:
         return Markup("")
     if not status.late_points:
-        return t.n("⚠️ Late by %(count)s day.", "⚠️ Late by %(count)s days.", status.late_days)
+        return t.n("Late by %(count)s day.", "Late by %(count)s days.", status.late_days)
     return t.n(
-        "⚠️ Late by %(count)s day: %(points)s points are deducted.",
-        "⚠️ Late by %(count)s days: %(points)s points are deducted.",
+        "Late by %(count)s day: %(points)s points are deducted.",
+        "Late by %(count)s days: %(points)s points are deducted.",
         status.late_days,
         points=t.points(status.late_points),
     )
+
+
+def can_ask_for_time(view: SheetView) -> bool:
+    """Return whether the unit still has to submit, and may ask the head for more time."""
+    status, period = view.status, view.status.period
+    is_pending = status.state != SheetState.SUBMITTED and period.stage.is_running
+    return is_pending and not view.is_heads_own and not period.of_periods
+
+
+def list_lateness(view: SheetView, t: Translator) -> tuple[Entry, ...]:
+    """Return a late draft's row. It leads to asking for more time where that is possible."""
+    if not (lateness := describe_lateness(view.status, t)):
+        return ()
+    if not can_ask_for_time(view):
+        return (Entry(lateness),)
+    action = t("⏳ Ask for more time").removeprefix("⏳ ")
+    return list_warnings(lateness, action=action, to=pack("extension.ask", view.status.sheet_id))
 
 
 def describe_receipt(view: SheetView, t: Translator) -> Markup:
@@ -131,16 +151,14 @@ def describe_receipt(view: SheetView, t: Translator) -> Markup:
             who=address_as_comrade(receipt.by, t),
         ),
         t("Receipt: <code>%(receipt)s</code>", receipt=receipt.receipt),
-        warn_late(view.status, t),
+        describe_lateness(view.status, t),
     )
 
 
 def warn_unproven_items(view: SheetView, t: Translator) -> Markup:
     """Name the items that bring no points because their evidence is missing."""
-    return "⚠️ " + _name_unproven_items(view, t) if view.unproven() else NO_WORDS
-
-
-def _name_unproven_items(view: SheetView, t: Translator) -> Markup:
+    if not view.unproven():
+        return NO_WORDS
     return t.n(
         "%(count)s item has no evidence yet and brings no points: %(codes)s",
         "%(count)s items have no evidence yet and bring no points: %(codes)s",
@@ -185,7 +203,7 @@ def list_evidence_warnings(
 
     warnings = []
     if unproven := view.unproven():
-        warnings.append(lead_to_first(unproven, _name_unproven_items(view, t), t("Send")))
+        warnings.append(lead_to_first(unproven, warn_unproven_items(view, t), t("Send")))
     if view.status.editable and (unnamed := view.unnamed()):
         label = t("%(codes)s: the decision's number is missing", codes=_join_codes(unnamed, t))
         warnings.append(lead_to_first(unnamed, label, t("Write it")))
@@ -206,7 +224,7 @@ def describe_approval(status: SheetStatus, t: Translator) -> Markup:
         return t("⏳ With the unit's leader for approval since %(when)s.", when=when)
     reason = status.handed_back_why
     return (
-        join_lines(t("⚠️ The unit's leader has given it back:"), quote(reason))
+        join_lines(t("The unit's leader has given it back:"), quote(reason))
         if reason
         else Markup("")
     )
@@ -226,7 +244,7 @@ def render_checklist(
     """
     status = view.status
     entries = [
-        *_list_answer_warnings(view, t),
+        *list_answer_warnings(view, t),
         *list_evidence_warnings(view, t, uses),
         *_list_additions(view, t),
     ]
@@ -246,8 +264,8 @@ def render_checklist(
         title=t("Check before submitting"),
         due=t("%(done)s/%(all)s items", done=status.answered, all=status.countable),
         figure=make_total_figure(view, t),
-        body=join_lines(warn_late(status, t), describe_approval(status, t)),
-        entries=tuple(entries),
+        body=describe_approval(status, t),
+        entries=(*list_lateness(view, t), *entries),
         footnote=join_lines(
             explain_total(view, t), not status.replaces and format_deadline(status.due_at, now, t)
         ),
@@ -261,7 +279,8 @@ def render_checklist(
     )
 
 
-def _list_answer_warnings(view: SheetView, t: Translator) -> Iterator[Entry]:
+def list_answer_warnings(view: SheetView, t: Translator) -> Iterator[Entry]:
+    """Warn of items without an answer, and of answers that look like slips."""
     sheet_id = view.status.sheet_id
     if missing := view.missing():
         part = pack("sheet.part", sheet_id, find_part_index(view, missing[0].item.code))
@@ -334,11 +353,6 @@ def list_attachment_warnings(view: SheetView, t: Translator) -> tuple[Entry, ...
         return ()
     to = pack("sheetfiles.show", view.status.sheet_id)
     return (Entry(t("Attach the signed sheet"), note=papers, to=to),)
-
-
-def warn_missing(view: SheetView, t: Translator) -> Markup:
-    """Say how many items have no answer; empty if all have one."""
-    return "⚠️ " + _count_missing(view, t) if view.totals.missing else NO_WORDS
 
 
 def _count_missing(view: SheetView, t: Translator) -> Markup:

@@ -19,7 +19,7 @@ from handlers.scoring.sheets.proxy_words import (
     offer_files,
 )
 from handlers.scoring.sheets.sheet_view import render_collapsed_part_points
-from handlers.scoring.sheets.submission_view import make_total_figure, warn_late
+from handlers.scoring.sheets.submission_view import describe_lateness, make_total_figure
 from handlers.screen import Button, Screen, button, compose, to_plain_text
 from handlers.words import format_standard_points, format_with_code, sheet_topic
 from models.criteria.rules.kinds import ADDED
@@ -53,7 +53,7 @@ def render_whole_sheet(
             "📎 Evidence: %(count)s",
             count=sum(state.proof.pieces for state in sheet.items.values()),
         ),
-        not outside and warn_late(status, t),
+        not outside and describe_lateness(status, t),
         list_changes(view, t),
     )
     entries = [_list_item(item, status.sheet_id, t) for item in below[:ITEMS_SHOWN]]
