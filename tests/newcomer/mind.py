@@ -83,7 +83,7 @@ class Mind:
             ("nhập kết quả thực hiện|^Kết quả$", lambda _: "Đơn vị hoàn thành 12/12 nhiệm vụ."),
             ("Chỉ tiêu được giao là bao nhiêu", lambda _: "100"),
             ("Kết quả là bao nhiêu", lambda _: str(100 - 5 * self._count_lost(self.unit))),
-            ("Gõ các số, cách nhau bằng dấu cách: (.* → Phiếu không hợp lệ)$", self._count_slips),
+            ("Gõ các số, cách nhau bằng dấu cách: (.*, Phiếu không hợp lệ)$", self._count_slips),
             ("^Địa danh", lambda _: "Thanh Hóa"),
             ("^Số (tờ trình|biên bản|báo cáo)", lambda _: "05"),
             ("nhập các nội dung giao ước", lambda _: "\n".join(plan.agreement)),
@@ -100,7 +100,7 @@ class Mind:
 
     def _count_slips(self, match):
         """Everybody has chosen the first of the tied units."""
-        return str(len(self.plan.units)) + " 0" * match[1].count("→")
+        return str(len(self.plan.units)) + " 0" * match[1].count(", ")
 
     def _read_paper_sheet(self, match):
         unit = next(each for each in self.plan.units if each in match[1])
