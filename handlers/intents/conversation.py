@@ -287,6 +287,13 @@ def _is_meant_for_field(
     if threshold is None or request.score < threshold:
         return True
     is_addressed = request.is_question or grammar.is_question_or_command(request.text, words)
+    if (
+        field is FieldKind.VALUE
+        and not request.is_understood
+        and "?" not in request.text
+        and not place.takes_date
+    ):
+        return True
     if field is FieldKind.VALUE and not is_addressed and not grammar.is_imperative(words):
         return request.score < BY_CUE or not request.is_understood
     # A try at a value gets the field's own refusal, which says how to write one.

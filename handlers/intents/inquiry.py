@@ -19,7 +19,6 @@ from handlers.screen import (
     button,
     compose,
     join_lines,
-    join_paragraphs,
     to_plain_text,
 )
 from handlers.turn import Turn
@@ -184,8 +183,8 @@ def write_question_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | Non
     t, inquiry = turn.t, load_inquiry(turn.session, turn.me, params["inquiry"], turn.today)
     if inquiry.reply:
         return None
-    text = join_lines(t("💬 %(who)s asks:", who=_name_asker(inquiry, t)), quote(inquiry.text))
-    return Screen(text, ((button(t("Write a reply"), "ask.inquiry", inquiry.inquiry_id),),))
+    layout = Layout(t("💬 %(who)s asks:", who=_name_asker(inquiry, t)), body=quote(inquiry.text))
+    return compose(layout, ((button(t("Write a reply"), "ask.inquiry", inquiry.inquiry_id),),))
 
 
 @on.letter("inquiry-reply")
@@ -193,4 +192,4 @@ def write_reply_letter(turn: Turn, params: Mapping[str, Any]) -> Screen:
     """Bring the reply to the person who asked."""
     t, inquiry = turn.t, load_inquiry(turn.session, turn.me, params["inquiry"], turn.today)
     title = t("💬 The %(head)s has replied.", head=_name_head(turn, inquiry.cluster_id))
-    return Screen(join_paragraphs(title, _quote_exchange(inquiry, t)))
+    return compose(Layout(title, body=_quote_exchange(inquiry, t)))

@@ -37,7 +37,7 @@ _DAYS = (
 _HOURS = (
     r"(?:(?P<clock>[0-9]{1,2})[hg:](?P<past>[0-9]{2})?"
     rf"|(?P<hour>{_NUMBER})(?: giờ(?: (?P<minute>[0-5][05])(?: phút)?(?! tháng))?"
-    r"|(?= rưỡi(?! [tp]))))"
+    r"|(?= rưỡi(?! tỷ| triệu| ph| tiếng))))"
     r"(?P<half> rưỡi)?"
     r"(?: (?P<part>sáng|trưa|chiều|đêm|tối(?! (?:không|sẽ|muốn|bận))))?"
 )

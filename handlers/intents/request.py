@@ -29,7 +29,7 @@ BY_TITLE = 0.6
 """The score of an item whose title holds the whole request."""
 BY_CUE = 0.7
 """The score of a request that is recognised by its cue, or as a command."""
-OVER_CUE, AS_EXAMPLE = 0.55, 0.8
+OVER_CUE, AS_EXAMPLE = 0.66, 0.8
 """The scores from which likeness overrules a cue for another intent, and for a kindred one."""
 _KINDRED = (
     {

@@ -77,6 +77,13 @@ def _has_content(words: Sentence) -> bool:
     return len(words.drop(_FRAME_WORDS).tokens) >= _CONTENT_AT_LEAST
 
 
+def _is_plain_statement(clause: Sentence) -> bool:
+    """Say whether a clause without slots tells something, though mostly in a command's words."""
+    has_slot = any(token.value is not None for token in clause.tokens)
+    is_long = len(clause.tokens) > 2 * _CONTENT_AT_LEAST
+    return is_long and not has_slot and bool(clause.drop(_FRAME_WORDS).tokens)
+
+
 def separate_reason(sentence: Sentence, trigger: str) -> tuple[Sentence, str]:
     """Split a sentence into the command, whose verb matches `trigger`, and the reason for it."""
     frame: list[Token] = []
@@ -92,7 +99,7 @@ def separate_reason(sentence: Sentence, trigger: str) -> tuple[Sentence, str]:
             command, loose = _separate_loose_words(before, trigger)
             frame += command.tokens
             reasons += loose
-        elif _has_content(before):
+        elif _has_content(before) or _is_plain_statement(before):
             reasons.append(before)
         else:
             frame += before.tokens

@@ -319,7 +319,7 @@ def _read_absence(facts: Facts, sentence: Sentence, last: Exchange) -> Command |
     is_of_meeting = last.question == "meeting" or sentence.find(MEETING)
     if (
         is_of_meeting
-        and sentence.find("bận|kẹt|vướng")
+        and sentence.find("(?<!biên )(?<!văn )(?<!giao )(?<!ủy )bận|kẹt|vướng")
         and not sentence.find(rf"{_ABSENT}|{_MORE_TIME}|nộp|chấm|dời|hoãn|đang|{UNIT}")
     ):
         return _check_meeting_day(facts, Command(Verb.EXCUSE), sentence)

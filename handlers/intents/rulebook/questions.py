@@ -55,7 +55,8 @@ _TOPICS = (
         Topic.SECRECY,
         _VOTE,
         (
-            r"(?:ai|trưởng|khác|ký|đạo|trị|người ta|xthem)(?: \S+){0,3} (?:biết|xem|thấy|đọc|coi)"
+            r"(?:ai|bạn|trưởng|khác|ký|đạo|trị|người ta|xthem)(?: \S+){0,3} (?:biết|xem|thấy"
+            r"|đọc|coi)"
             r"|lộ|bí mật|ẩn danh|nặc danh|giấu tên|kín (?:không|thật|hay|là|nghĩa)|có kín"
             r"|(?:hiện|ghi) tên|công khai (?:không|hay|tên)"
         ),

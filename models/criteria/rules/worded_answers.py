@@ -318,7 +318,7 @@ def _match_level_words(tiers: Sequence[Tier], line: str) -> list[int]:
     fitting = [level for level, name in enumerate(names, 1) if said <= name and said - {"khong"}]
     shared = set.intersection(*names)
     exact = [level for level in fitting if names[level - 1] - shared == said - shared]
-    if not said - shared:  # words that all levels have choose none
+    if not said - shared and said not in names:  # words that all levels have choose none
         return []
     return exact if fitting[1:] else fitting if said - _USUAL or exact else []
 
