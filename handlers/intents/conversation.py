@@ -99,8 +99,8 @@ def interpret_text(turn: Turn, place: Place) -> Reply | None:
     control = grammar.match_control_phrase(words)
     if not control and place.route.startswith("sheet.item") and grammar.asks_to_skip(turn.text):
         control = Control.SKIP
-    if control and (reply := _obey_control(turn, place, control)):
-        return reply
+    if control and (obeyed := _obey_control(turn, place, control)):
+        return obeyed
     if not place.asks:
         return _serve_request(turn, place, words, is_control=control is not None)
     if place.asks.startswith("ask.slot:"):

@@ -124,7 +124,9 @@ class Facts:
     def board(self) -> Board | None:
         """The period's progress as this person may see it."""
         turn = self.turn
-        return self.latest and board(self.session, self.latest, turn.me, turn.now, turn.today)
+        if self.latest is None:
+            return None
+        return board(self.session, self.latest, turn.me, turn.now, turn.today)
 
     @property
     def rows(self) -> tuple[UnitRow, ...]:

@@ -220,12 +220,12 @@ def _read_reminder(facts: Facts, sentence: Sentence, last: Exchange) -> Command 
         return fill_units(facts, Command(Verb.REMIND_INVITED), named, last)
     if sentence.find("báo cáo(?! tự)|giao ước|đăng ký|góp ý"):
         return None
-    is_of_sheets = (
+    is_plain = (
         is_of_sheets
         or sentence.find("chưa|chậm|trễ|late|handed|behind")
         or not sentence.find(rf"{_WHO}|{EVERYBODY}")
     )
-    if words and not is_of_sheets and (told := free_text.find_message(sentence, _REMIND)):
+    if words and not is_plain and (told := free_text.find_message(sentence, _REMIND)):
         return fill_units(facts, Command(Verb.ANNOUNCE, text=told[1]), told[0], last)
     command = fill_units(facts, Command(Verb.REMIND), named, last)
     if not command.units and not sentence.find(STRANGER):
