@@ -49,8 +49,8 @@ _RETURN = (
 )
 _OBJECT = (
     r"oan|(?:trừ|hạ|chấm).* (?:không|chưa) (?:đúng|hợp lý|công bằng)|"
-    r"thắc mắc(?= (?:về )?(?:điểm|xitem))|kháng nghị|(?:xin|đề nghị) (?:cộng|trả|tính|khôi phục"
-    r"|giữ)(?: lại| nguyên)? điểm|"
+    r"thắc mắc(?= (?:về )?(?:điểm|xitem))|kháng nghị|(?:xin|đề nghị) (?:cộng|trả|tính|khôi phục)"
+    r"(?: lại)? điểm|"
     r"khiếu nại|phúc khảo|phúc tra|kiến nghị|phản đối"
     r"|(?:không|chưa) (?:đồng ý|nhất trí|đồng tình|chịu|phục)"
     rf"|(?:đề nghị|xin|nhờ|yêu cầu)(?: \S+){{0,2}} (?:xem(?: xét)?|chấm) lại"
