@@ -238,7 +238,9 @@ def make_alert(
     turn: Turn, letters: Sequence[tuple[str, Mapping[str, Any]]], told: Collection[str] = ()
 ) -> Alert:
     """Sum up letters by the one thing that matters most; `told` are the keys of their duties."""
-    what, duty, link = _choose_subject(turn, [kind for kind, _ in letters], told)
+    # A letter that only edited a message gives its checkpoint, but must not hide a new one.
+    news = [letter for letter in letters if "alerted_at" not in letter[1]] or letters
+    what, duty, link = _choose_subject(turn, [kind for kind, _ in news], told)
     cluster = (
         _name_cluster(turn.person, duty, [params for _, params in letters]) if turn.person else ""
     )

@@ -3,11 +3,12 @@
 import pytest
 
 from models.voting.actions import agenda as act
-from models.voting.actions import motion
+from models.voting.actions import motion, running
 from models.voting.refusals import MotionChanged, NotADraft
 from models.voting.rules.motion import MotionKind
 from models.voting.rules.motion_edits import Part
 from models.voting.tables import Motion, MotionState, ReviewSession
+from tests.record.record_votes_helpers import HALF
 from tests.scoring.one_moment_helpers import together
 from tests.voting.sessions import Sitting
 
@@ -63,3 +64,23 @@ def test_a_motion_that_is_being_opened_is_not_changed_under_way(stage):
 
     assert isinstance(together(stage, opens, change), NotADraft)
     assert stage.rows(Motion)[0].title == "Nội dung 1"
+
+
+async def test_a_run_off_and_an_item_added_at_once_take_different_places(stage):
+    sitting = Sitting(stage)
+    options = sitting.unit_options("Cục Hải quan", "Kho bạc", "Cục Thống kê")
+    first = sitting.add(MotionKind.HEAD, options=options, terms=HALF)
+    sitting.open()
+    one, two, three = (option.key for option in options)
+    sitting.cast_all(first, *[one] * 3, *[two] * 3, *[three] * 2)
+    await sitting.run_out(first)
+    add = by_head(stage, sitting, motion.add, sitting.id, MotionKind.DOCUMENT, 1, "", lambda _: "A")
+
+    def draft_run_off(session):
+        return running.further_round(session, sitting.actor(session, "Cục Thuế"), first)
+
+    run_off = together(stage, add, draft_run_off)
+
+    places = {row.id: row.place for row in stage.rows(Motion)}
+    assert sorted(places.values()) == [1, 2, 3]
+    assert places[run_off] == 3

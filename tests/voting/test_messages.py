@@ -3,12 +3,13 @@
 from models.people.tables import BellKind
 from models.shared.post import PageLetter
 from models.voting.actions.hands import enter_hand, enter_remaining_hands
+from models.voting.queries.record import find_chain_head
 from models.voting.rules.motion import Form
 from models.voting.tables import Motion
 from tests.scoring.way import Way
 from tests.voting.chairing import Hall
 from tests.voting.room import Room
-from tests.voting.witnesses import witness_hands
+from tests.voting.witnesses import confirm_waiting_hands, witness_hands
 from tests.zalo.zalo_chat_helpers import start
 
 CONFIRM = "Đúng như vậy"
@@ -22,6 +23,10 @@ def list_buttons(phone):
         for row in markup.get("inline_keyboard", ())
         for key in row
     ]
+
+
+def read_checkpoint(stage, sitting):
+    return stage.do(lambda session: find_chain_head(session, sitting.cluster_id)).mark
 
 
 async def decide_by_hands(hall, *labels):
@@ -63,8 +68,13 @@ async def test_a_conference_costs_one_message_for_each_vote_on_every_channel(sta
     added = [after - earlier for after, earlier in zip(count_messages(), before, strict=True)]
     votes = len(stage.rows(Motion))
     assert votes == 4
-    # The others announce that the table is locked, the date that follows, and its publication.
-    assert max(added) <= votes + 3
+    # Zalo cannot edit or delete. It calls to the quick vote, which may be held on phones, and
+    # ends with the last checkpoint.
+    assert added == [votes, votes, votes + 2]
+    alerts = zalo.received[before[2] :]
+    assert sum("kiểm tra" in text for text in alerts[:-1]) == votes
+    assert read_checkpoint(stage, hall.votes) in alerts[-1]
+    assert sum("Trân trọng thông báo kết quả" in text for text in telegram.texts) == 1
     assert sum("Nhiệm kỳ: từ ngày 01/01/2027" in text for text in telegram.texts) == 2
     assert sum("được tính theo giơ tay" in text for text in telegram.texts) == votes
     assert CONFIRM not in list_buttons(telegram)
@@ -96,6 +106,71 @@ async def test_a_withdrawn_request_for_a_witness_leaves_the_chat(either_stage):
 
     assert CONFIRM not in list_buttons(member)
     assert len(member.posts) == messages
+
+
+async def test_each_entry_alerts_its_unit_once_and_replaces_the_message(either_stage):
+    member, room, motion = await open_named_vote(either_stage)
+    messages, called = len(member.posts), member.card_id
+    await ask_for_witness(room, motion)
+    warned = member.card_id
+    assert warned > called
+    assert not member.posts[-1].data.get("disable_notification")
+
+    await either_stage.later(seconds=40)
+    assert member.card_id == warned
+
+    room.by(enter_hand, motion, room.unit("Hải quan"), ["no"])
+    await either_stage.later(seconds=40)
+    assert member.card_id > warned
+    assert "Không đồng ý" in " ".join([member.card, *member.buttons])
+    assert len(member.posts) == messages
+
+
+async def test_a_hand_that_is_counted_before_any_warning_alerts_with_the_result(either_stage):
+    member, room, motion = await open_named_vote(either_stage)
+    called = member.card_id
+    await either_stage.joins("Kho bạc")
+    room.by(enter_remaining_hands, motion, ["yes"])
+    room.count_or_ask(motion)
+    assert confirm_waiting_hands(either_stage) == [motion]
+    await either_stage.later(seconds=2)
+
+    assert member.card_id > called
+    assert "được tính theo giơ tay" in member.card
+    assert read_checkpoint(either_stage, room) in member.card
+
+
+async def test_a_warning_leaves_the_call_to_a_secret_ballot_alone(stage):
+    await stage.head()
+    member, room = await stage.joins("Hải quan"), Room(stage)
+    named = room.add(form=Form.OPEN)
+    room.add(form=Form.SECRET)
+    room.open(minutes=30)
+    await stage.later(seconds=2)
+    called = member.card_id
+    await ask_for_witness(room, named)
+
+    assert CONFIRM in member.buttons
+    assert called in member.chat.posts
+    assert member.card_id > called
+
+
+async def test_zalo_is_warned_at_once_and_gets_the_checkpoint_without_further_news(stage):
+    zalo = await (await start(stage, BellKind.ZALO_BOT)).join("Kho bạc")
+    _, room, motion = await open_named_vote(stage)
+    await stage.later(seconds=25)
+    await stage.later(seconds=25)
+    before = len(zalo.received)
+    await ask_for_witness(room, motion)
+    await stage.later(seconds=25)
+    assert len(zalo.received) == before + 1
+    assert "kiểm tra" in zalo.received[-1]
+
+    assert await witness_hands(stage)
+    await stage.later(minutes=31)
+
+    assert len(zalo.received) == before + 2
+    assert read_checkpoint(stage, room) in zalo.received[-1]
 
 
 async def test_a_late_warning_of_an_entered_hand_is_a_new_message(stage):

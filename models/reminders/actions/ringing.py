@@ -1,6 +1,6 @@
 """Queue and finish the notifications that tell people of letters waiting on their page."""
 
-from collections.abc import Collection, Iterable, Mapping
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from datetime import datetime, timedelta
 
 from sqlmodel import Session, col, select
@@ -13,7 +13,7 @@ from models.people.tables import Bell
 from models.reminders.queries import books
 from models.reminders.rules.plan import Book, Recipient
 from models.shared.days import local_date
-from models.shared.post import Ring
+from models.shared.post import Letter, Ring
 from models.shared.tables import insert_new
 
 GATHERED = timedelta(seconds=20)
@@ -29,24 +29,45 @@ def owe_rings(session: Session, letters: Mapping[int, Collection[int]], now: dat
     if not letters:
         return
     owe_pushes(session, letters, now, now + GATHERED)
+    for person_id in _find_people_with_address(session, letters):
+        _add_to_ring(session, person_id, letters[person_id], now)
+
+
+def defer_rings(session: Session, letters: Sequence[Letter], now: datetime) -> None:
+    """Have the readers' next notifications tell of these letters, by their `notify_within`."""
+    if not letters:
+        return
+    readers = {letter.person_id or 0 for letter in letters}
+    for person_id in _find_people_with_address(session, readers):
+        own = [letter for letter in letters if letter.person_id == person_id]
+        delay = timedelta(seconds=min(letter.params["notify_within"] for letter in own))
+        _add_to_ring(session, person_id, [letter.id for letter in own], now, delay)
+
+
+def _find_people_with_address(session: Session, people: Collection[int]) -> list[int]:
     works = select(Bell.person_id).where(
-        col(Bell.person_id).in_(letters), col(Bell.address) != "", col(Bell.trouble).is_(None)
+        col(Bell.person_id).in_(people), col(Bell.address) != "", col(Bell.trouble).is_(None)
     )
-    for person_id in sorted(set(session.exec(works).all())):
-        insert_new(
-            session,
-            Ring,
-            person_id=person_id,
-            letters=[],
-            number=0,
-            since=now,
-            attempts=0,
-            passed=[],
-        )
-        ring = session.get_one(Ring, person_id, with_for_update=True, populate_existing=True)
-        if ring.due_at is None:
-            ring.since, ring.due_at, ring.attempts, ring.passed = now, now + GATHERED, 0, []
-        ring.letters = [*ring.letters, *sorted(set(letters[person_id]) - set(ring.letters))]
+    return sorted(set(session.exec(works).all()))
+
+
+def _add_to_ring(
+    session: Session,
+    person_id: int,
+    letter_ids: Collection[int],
+    now: datetime,
+    delay: timedelta = timedelta(),
+) -> None:
+    """Add letters to a person's notification, which comes forward if it was deferred further."""
+    insert_new(
+        session, Ring, person_id=person_id, letters=[], number=0, since=now, attempts=0, passed=[]
+    )
+    ring = session.get_one(Ring, person_id, with_for_update=True, populate_existing=True)
+    since = now + delay
+    if ring.due_at is None or ring.since > since:
+        ring.since, ring.due_at, ring.attempts, ring.passed = since, since + GATHERED, 0, []
+    ring.letters = [*ring.letters, *sorted(set(letter_ids) - set(ring.letters))]
+    session.flush()  # further letters of this transaction read the row afresh
 
 
 def rung(ring: Ring, letters: Iterable[int], now: datetime) -> None:

@@ -21,7 +21,7 @@ from models.people.tables import Unit
 from models.record.actions import append
 from models.shared.audit import note_all
 from models.shared.days import local_date
-from models.voting.actions.vote_messages import WARNING_EDITS_WITHIN, make_thread_params
+from models.voting.actions.vote_messages import make_hands_params
 from models.voting.actions.witnessing import withdraw_request
 from models.voting.queries.motion import check_open, motion_for, roll_of, there_now, voted
 from models.voting.queries.witnessing import NOTICE, find_unconfirmed_choices
@@ -246,7 +246,7 @@ def _tell_of_removal(
     session: Session, me: Actor, motion: Motion, unit_id: int, now: datetime
 ) -> None:
     key = f"{motion.id}:{unit_id}:{now:%Y%m%dT%H%M%S%f}"
-    thread = make_thread_params(session, motion, WARNING_EDITS_WITHIN)
+    thread = make_hands_params(session, motion, warns=True)
     params = {"motion": motion.id, "unit": unit_id, "marks": None, **thread}
     units, today = frozenset({unit_id}), local_date(now)
     for person_id in people_of(session, motion.cluster_id, units, today, but=me.person_id):
@@ -274,7 +274,7 @@ def _announce(
     key = f"{session_id}:{now:%Y%m%dT%H%M%S%f}"
     readers, due = sorted({*people} - {me.person_id}), now + TELL_AFTER
     params = {"agenda": session_id, "at": now.isoformat()}
-    thread = make_thread_params(session, motions[-1], WARNING_EDITS_WITHIN)
+    thread = make_hands_params(session, motions[-1], warns=True)
     enqueue_letters(session, due, "hands-entered", key, readers, **params, **thread)
     invalidate_screens(
         session,

@@ -14,7 +14,7 @@ from models.people.outbox import enqueue_letters
 from models.people.tables import Account
 from models.shared.post import Letter, LetterState
 from models.shared.tables import columns, write
-from models.voting.actions.vote_messages import make_thread_params
+from models.voting.actions.vote_messages import make_opening_params
 from models.voting.queries.following import list_followed_sessions
 from models.voting.tables import Motion, ReviewSession
 
@@ -28,18 +28,22 @@ def enqueue_opening_letters(
     opened: Sequence[Motion],
     voters: Collection[int],
     now: datetime,
+    raising_hands: Collection[int] = (),
 ) -> None:
-    """Queue one letter for each voter about the votes that were opened together."""
+    """Queue one letter for each voter about the votes that were opened together.
+
+    Those who are `raising_hands` hear the chair's call, and get theirs without a sound.
+    """
     waiting = set[int]()
     says_more = any(motion.voter_notes for motion in opened)  # a ballot names no changed voters
     if not says_more and agenda.id in list_followed_sessions(session, [agenda.cluster_id], now):
         waiting = _find_page_readers(session, voters)
-    key, params = (
-        f"{agenda.id}:{agenda.openings}",
-        {"agenda": agenda.id, "opening": agenda.openings, **make_thread_params(session, opened[0])},
-    )
-    for due, people in ((now, {*voters} - waiting), (now + REPORTED_WITHIN, waiting)):
-        enqueue_letters(session, due, "ballot-open", key, sorted(people), **params)
+    key, quiet = f"{agenda.id}:{agenda.openings}", {*raising_hands}
+    for is_quiet, readers in ((False, {*voters} - quiet), (True, {*voters} & quiet)):
+        thread = make_opening_params(session, opened, is_quiet=is_quiet)
+        params = {"agenda": agenda.id, "opening": agenda.openings, **thread}
+        for due, people in ((now, readers - waiting), (now + REPORTED_WITHIN, readers & waiting)):
+            enqueue_letters(session, due, "ballot-open", key, sorted(people), **params)
 
 
 def _find_page_readers(session: Session, people: Collection[int]) -> set[int]:

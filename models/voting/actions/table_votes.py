@@ -15,6 +15,7 @@ from models.scoring.refusals import ApprovalOutdated, PointsMissing
 from models.scoring.rules.stages import Stage, TableApproval
 from models.scoring.tables import Period
 from models.shared.days import local_date
+from models.voting.actions.vote_messages import make_table_params
 from models.voting.queries.agenda import is_running
 from models.voting.queries.table_votes import find_approval, find_voted_period
 from models.voting.tables import Motion, ReviewSession
@@ -30,23 +31,29 @@ def refuse_outdated(session: Session, period: Period | None) -> None:
         raise ApprovalOutdated
 
 
-def publish_table(session: Session, me: Actor, period_id: int, now: datetime) -> None:
+def publish_table(
+    session: Session, me: Actor, period_id: int, now: datetime, *, at_meeting: bool = False
+) -> None:
     """Publish the result, unless the units voted on other points.
 
     Who: the head. When: the table is locked. Does: as `stage.publish`. Refuses: ApprovalOutdated,
     and what that refuses.
     """
     refuse_outdated(session, access.period_to_finish(session, me, period_id, lock=True))
-    stage.publish(session, me, period_id, now)
+    delivery = make_table_params(is_closing=True) if at_meeting else None
+    stage.publish(session, me, period_id, now, delivery)
 
 
-def lock_table(session: Session, me: Actor, period_id: int, now: datetime) -> None:
-    """End the time for objections and lock the table.
+def lock_table(
+    session: Session, me: Actor, period_id: int, now: datetime, *, after_vote: bool = False
+) -> None:
+    """End the time for objections and lock the table; `after_vote`, its result is the alert.
 
     Who: the head. Refuses: what `end_timer` and `stage.agree` refuse.
     """
     end_timer(session, me, period_id, Timer.OBJECTIONS, now)
-    stage.agree(session, me, period_id, now)
+    delivery = make_table_params(is_closing=False) if after_vote else None
+    stage.agree(session, me, period_id, now, delivery)
 
 
 def find_table_to_lock(session: Session, motion: Motion, now: datetime) -> Period | None:
@@ -72,4 +79,4 @@ def lock_approved_table(session: Session, me: Actor, period: Period, now: dateti
     is_disputed = any(each.waits for each in objections_in(session, period.id, local_date(now)))
     if not is_disputed and find_approval(session, period) is TableApproval.APPROVED:
         with suppress(PointsMissing):
-            lock_table(session, me, period.id, now)
+            lock_table(session, me, period.id, now, after_vote=True)

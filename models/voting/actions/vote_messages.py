@@ -1,5 +1,6 @@
 """At a meeting, a member has one message about votes opened together; later letters edit it."""
 
+from collections.abc import Sequence
 from datetime import datetime, timedelta
 from typing import Any
 
@@ -9,40 +10,81 @@ from sqlmodel import Session, col, select
 from models.people.tables import Mandate
 from models.shared.post import Letter
 from models.voting.queries.motion import motions_of
-from models.voting.tables import Motion, ReviewSession
+from models.voting.rules.motion import Form
+from models.voting.tables import Motion, MotionState, ReviewSession
 
-WARNING_EDITS_WITHIN = timedelta(minutes=10)
-"""An edit makes no sound, so a later warning of an entered vote comes as a new message."""
-RESULT_EDITS_WITHIN = timedelta(hours=4)
+_WARNING_EDITS_WITHIN = timedelta(minutes=10)
+"""An edit makes no sound, so a later request for a witness comes as a new message."""
+_RESULT_EDITS_WITHIN = timedelta(hours=4)
 """As long as a meeting lasts; the result of a vote that ran for days is a new message."""
+_RESULT_NOTIFIED_WITHIN = timedelta(minutes=30)
+"""Mail and Zalo cannot edit. A result's checkpoint waits this long for the next notification."""
+_HANDS_NOTIFIED_WITHIN = timedelta(minutes=2)
+"""A unit in the room is called to a show of hands only if none is entered for it by then."""
 
 
-def make_thread_params(
-    session: Session, motion: Motion, edits_within: timedelta = timedelta()
-) -> dict[str, Any]:
-    """Return the parameters with which a letter takes over the message about a motion's opening.
-
-    There are none outside a meeting, where no chair calls attention to a silent edit.
-    """
+def _name_thread(session: Session, motion: Motion, **delays: timedelta) -> dict[str, Any]:
+    """Return nothing outside a meeting, where no chair calls attention to a silent edit."""
     if session.get_one(ReviewSession, motion.session_id).meeting_id is None:
         return {}
-    return {
-        "thread": f"vote:{motion.session_id}:{motion.opening}",
-        "edits_within": int(edits_within.total_seconds()),
-    }
+    return {"thread": f"vote:{motion.session_id}:{motion.opening}", **_count_seconds(**delays)}
+
+
+def _count_seconds(**delays: timedelta) -> dict[str, int]:
+    return {name: int(delay.total_seconds()) for name, delay in delays.items()}
+
+
+def _list_opened_together(session: Session, motion: Motion) -> list[Motion]:
+    motions = motions_of(session, motion.session_id)
+    return [other for other in motions if other.opening == motion.opening]
+
+
+def make_opening_params(
+    session: Session, opened: Sequence[Motion], *, is_quiet: bool
+) -> dict[str, Any]:
+    """Return the parameters of the letter that begins a thread; `is_quiet`: it alerts nobody yet.
+
+    A letter that names changed voters is in no thread, so that nothing overwrites it.
+    """
+    if any(motion.voter_notes for motion in opened):
+        return {}
+    delay = {"notify_within": _HANDS_NOTIFIED_WITHIN} if is_quiet else {}
+    return _name_thread(session, opened[0], **delay)
+
+
+def make_hands_params(session: Session, motion: Motion, *, warns: bool) -> dict[str, Any]:
+    """Return the parameters of a letter about entered hands; `warns`: the reader's own changed.
+
+    It leaves the thread's message alone while that leads to a ballot which no hand can answer.
+    """
+    leads_to_ballot = any(
+        other.state is MotionState.OPEN and other.form is Form.SECRET
+        for other in _list_opened_together(session, motion)
+    )
+    edits_within = timedelta() if leads_to_ballot else _WARNING_EDITS_WITHIN
+    thread = _name_thread(session, motion, edits_within=edits_within)
+    return thread and {**thread, "warns": warns}
+
+
+def make_result_params(session: Session, motion: Motion) -> dict[str, Any]:
+    """Return the parameters with which a result takes over the message about its opening."""
+    return _name_thread(
+        session, motion, edits_within=_RESULT_EDITS_WITHIN, notify_within=_RESULT_NOTIFIED_WITHIN
+    )
+
+
+def make_table_params(*, is_closing: bool) -> dict[str, int]:
+    """Return the parameters with which a meeting's news of the score table edits the last one."""
+    notify_within = timedelta() if is_closing else _RESULT_NOTIFIED_WITHIN
+    return _count_seconds(edits_within=_RESULT_EDITS_WITHIN, notify_within=notify_within)
 
 
 def make_term_params(session: Session, election: Motion, now: datetime) -> dict[str, Any]:
     """Return the parameters with which a recorded term is added to the message of its result."""
-    thread = make_thread_params(session, election, RESULT_EDITS_WITHIN)
-    if not thread or now - (election.closed_at or now) > RESULT_EDITS_WITHIN:
+    thread = make_result_params(session, election)
+    if not thread or now - (election.closed_at or now) > _RESULT_EDITS_WITHIN:
         return {}
-    together = [
-        motion
-        for motion in motions_of(session, election.session_id)
-        if motion.opening == election.opening
-    ]
-    if len(together) > 1:  # that message is about other votes, too
+    if len(_list_opened_together(session, election)) > 1:  # that message is about other votes, too
         return {}
     return {"agenda": election.session_id, "opening": election.opening, **thread}
 

@@ -15,11 +15,7 @@ from models.shared.audit import note
 from models.shared.days import local_date
 from models.voting.actions.counting import close_early
 from models.voting.actions.running import mark_motions
-from models.voting.actions.vote_messages import (
-    WARNING_EDITS_WITHIN,
-    make_thread_params,
-    outdate_witness_requests,
-)
+from models.voting.actions.vote_messages import make_hands_params, outdate_witness_requests
 from models.voting.keys import Keys
 from models.voting.queries.following import opening_topic
 from models.voting.queries.hands import list_other_answers
@@ -85,7 +81,7 @@ def _ask_for_witness(session: Session, me: Actor, motions: Sequence[Motion], now
     readers.update(people_of(session, cluster_id, units, local_date(now)))
     key = f"{session_id}:{stamp_lists(lists)}:{now:%Y%m%dT%H%M%S}"
     readers.discard(me.person_id)
-    thread = make_thread_params(session, motions[-1], WARNING_EDITS_WITHIN)
+    thread = make_hands_params(session, motions[-1], warns=False)
     enqueue_letters(
         session, now, "witness-asked", key, sorted(readers), agenda=session_id, **thread
     )
