@@ -30,6 +30,7 @@ from handlers.voting.words import (
     name_voting_form,
 )
 from handlers.words import address_as_comrade, home_button, role_name
+from handlers.year.layout_parts import list_warnings
 from handlers.year.meetings.meeting_view import make_session_button
 from models.people.tables import Role
 from models.voting.queries.agenda import Agenda, Candidate, ListedSession, MotionItem, Warnings
@@ -155,11 +156,12 @@ def render_office_agenda(
         body=""
         if found.motions
         else t("Nothing is on the agenda yet. Please take the usual items, or add one."),
-        entries=(*motions, *_warn_of_missing_voters(found, warned, t)),
-        footnote=join_lines(
-            found.drafts and format_warnings(replace(warned, silent=()), t),
-            not runs and t("The cluster's head opens the votes."),
+        entries=(
+            *motions,
+            *_warn_of_missing_voters(found, warned, t),
+            *_warn_of_rules(found, warned, t),
         ),
+        footnote="" if runs else t("The cluster's head opens the votes."),
     )
     rows = (
         *_list_main_rows(found, t, runs=runs, votes=votes),
@@ -180,6 +182,27 @@ def _warn_of_missing_voters(agenda: Agenda, warned: Warnings, t: Translator) -> 
     label = t("Nobody can vote here for: %(units)s.", units=t.joined(warned.silent))
     warning = warn(label, t("View"), pack("agenda.voters", agenda.session_id, 0))
     return [replace(warning, short=t("Who votes"))]
+
+
+def _warn_of_rules(agenda: Agenda, warned: Warnings, t: Translator) -> list[Entry]:
+    """Return the other warnings; one about a motion's rule leads to that rule."""
+    if not agenda.drafts:
+        return []
+    motion_ids = {motion.place: motion.motion_id for motion in agenda.motions}
+    repairs = [(Warnings(out_of_force=(rule,)), rule[0], "share") for rule in warned.out_of_force]
+    if warned.no_roll:
+        repairs.append((Warnings(no_roll=warned.no_roll), warned.no_roll[0], "quorum"))
+    rows = [
+        replace(row, short=t("Correct item %(place)s", place=place))
+        for warning, place, part in repairs
+        for row in list_warnings(
+            [format_warnings(warning, t)],
+            t("Correct"),
+            pack("agenda.part", motion_ids[place], part),
+        )
+    ]
+    general = (Warnings(few=warned.few), Warnings(both_offices=warned.both_offices))
+    return [*rows, *list_warnings(format_warnings(warning, t) for warning in general)]
 
 
 def _describe_agenda(agenda: Agenda, t: Translator) -> Layout:

@@ -26,6 +26,7 @@ from handlers.voting import dossier_steps as steps
 from handlers.voting.dossier_details_view import name_detail
 from handlers.voting.dossier_progress import DossierProgress, PaperCheck
 from handlers.words import home_button
+from handlers.year.layout_parts import list_warnings
 from models.scoring.tables import PeriodCode
 from models.shared.papers import Edition
 from models.voting.queries.dossier import DossierState, PaperState
@@ -243,7 +244,11 @@ def render_paper(progress: DossierProgress, kind: PaperKind, today: date, t: Tra
 
 
 def _list_unfinished(progress: DossierProgress, t: Translator) -> tuple[Entry, ...]:
-    return tuple(describe_paper(progress, check, t) for check in progress.unfinished)
+    heading = t("These papers are not finished")
+    return tuple(
+        replace(describe_paper(progress, check, t), heading="" if position else heading)
+        for position, check in enumerate(progress.unfinished)
+    )
 
 
 def confirm_sending(
@@ -260,20 +265,19 @@ def confirm_sending(
             t("The dossier was sent on %(day)s.", day=t.date(day)),
             t("To change the day, type it again. The units are told."),
         )
+    unreported = t.n(
+        "%(count)s unit has not reported, and no longer can afterwards.",
+        "%(count)s units have not reported, and no longer can afterwards.",
+        late,
+    )
     layout = Layout(
         t("When was the dossier sent?"),
         context=name_dossier(dossier.year, t),
-        body=join_lines(
-            warning and Markup("⚠️ {}").format(warning),
-            late
-            and t.n(
-                "%(count)s unit has not reported, and no longer can afterwards.",
-                "%(count)s units have not reported, and no longer can afterwards.",
-                late,
-            ),
-            progress.unfinished and t("⚠️ These papers are not finished:"),
+        entries=(
+            *list_warnings([warning], t("View"), pack("honours.show", *key)),
+            *list_warnings([unreported] if late else []),
+            *_list_unfinished(progress, t),
         ),
-        entries=_list_unfinished(progress, t),
         question=question,
         footnote=t("Once sent, the dossier is kept as it is; a change needs a correction."),
     )
@@ -408,7 +412,7 @@ def confirm_correction(progress: DossierProgress, t: Translator) -> Screen:
     layout = Layout(
         t("Record edition %(number)s as sent today?", number=number),
         context=name_dossier(dossier.year, t),
-        body=join_lines(warning, progress.unfinished and t("⚠️ These papers are not finished:")),
+        body=warning,
         entries=_list_unfinished(progress, t),
     )
     yes = button(

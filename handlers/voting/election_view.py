@@ -18,6 +18,7 @@ from handlers.screen import (
 )
 from handlers.voting.words import as_links, list_ways_back
 from handlers.words import bold, office_name
+from handlers.year.layout_parts import list_warnings
 from models.people.tables import Office
 from models.voting.queries.election import Election, TermState, eve
 
@@ -62,11 +63,17 @@ def _add_term(layout: Layout, election: Election, t: Translator) -> Layout:
         return replace(layout, body=t("The head of the cluster has not recorded the term yet."))
     body = join_lines(
         bold(days),
-        *(_warn_of_shortened_term(other, election, t) for other in election.shortened),
         election.secretary and t("Secretary unit: %(unit)s", unit=election.secretary),
         _describe_handover(election, t),
     )
-    return replace(layout, body=body, footnote=t("All units are told once the term is recorded."))
+    entries = list_warnings(
+        (_warn_of_shortened_term(other, election, t) for other in election.shortened),
+        t("🗓 Type other days"),
+        pack("election.other", election.motion_id),
+    )
+    footnote = t("All units are told once the term is recorded.")
+    rows = tuple(replace(entry, action=t("Correct")) if entry.to else entry for entry in entries)
+    return replace(layout, body=body, entries=rows, footnote=footnote)
 
 
 def _make_route(election: Election) -> str:

@@ -6,6 +6,7 @@ from functools import partial
 from typing import Any
 
 from handlers import on
+from handlers.arguments import PageNumber
 from handlers.people.invitation_view import format_invitation, list_invitation_links
 from handlers.people.people_view import add_invitation, make_placeholder_name
 from handlers.screen import Button, Screen, button
@@ -36,7 +37,7 @@ from models.year.queries.calendar import in_force, load_coming_term
 
 
 @on.show("handover.show")
-def show_handover(turn: Turn, cluster_id: int, year: int) -> Screen:
+def show_handover(turn: Turn, cluster_id: int, year: int, page: PageNumber = 0) -> Screen:
     """Show a year's handover list, or whatever has to come before it."""
     access.seat_in(turn.me, cluster_id)
     if row := handover_of(turn.session, cluster_id, year):
@@ -57,7 +58,9 @@ def show_handover(turn: Turn, cluster_id: int, year: int) -> Screen:
         elections = list_election_states(turn.session, cluster_id, year)
         if MotionState.OPEN in elections:
             return view.draw_open_election(cluster_id, year, t)
-        return view.ask_successor(cluster_id, year, outlook, t, after_vote=bool(elections))
+        return view.ask_successor(
+            cluster_id, year, outlook, t, after_vote=bool(elections), page=page
+        )
     return view.draw_no_handover(cluster_id, year, t, term)
 
 

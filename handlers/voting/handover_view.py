@@ -8,6 +8,7 @@ from markupsafe import Markup
 
 from handlers.i18n import Translator
 from handlers.layout import Entry, Layout, Status
+from handlers.paging import page_menu
 from handlers.route import pack
 from handlers.screen import (
     Button,
@@ -286,9 +287,16 @@ def draw_open_election(cluster_id: int, year: int, t: Translator) -> Screen:
 
 
 def ask_successor(
-    cluster_id: int, year: int, outlook: Outlook, t: Translator, *, after_vote: bool = False
+    cluster_id: int,
+    year: int,
+    outlook: Outlook,
+    t: Translator,
+    *,
+    after_vote: bool = False,
+    page: int = 0,
 ) -> Screen:
     """Ask which unit heads the next year, as no election has been recorded."""
+    current_page = page_menu([*outlook.units.items()], page, "handover.show", cluster_id, year)
     layout = Layout(
         _name_handover(year, t),
         body=t("The election chose nobody. Hold it again, or choose the unit that was assigned.")
@@ -297,12 +305,11 @@ def ask_successor(
         context=t("Which unit is the head in %(year)s?", year=year + 1),
         entries=tuple(
             Entry(name, to=pack("handover.successor", cluster_id, year, unit_id))
-            for unit_id, name in outlook.units.items()
+            for unit_id, name in current_page.rows
         ),
     )
-    rows = ((replace(home_button(t), role="back"),),)
-    route, topic = pack("handover.show", cluster_id, year), f"cluster:{cluster_id}"
-    return compose(layout, rows, route=route, topic=topic)
+    rows = (*current_page.turning, (replace(home_button(t), role="back"),))
+    return compose(layout, rows, route=current_page.route, topic=f"cluster:{cluster_id}")
 
 
 def confirm_successor(

@@ -17,7 +17,6 @@ from handlers.screen import (
     Table,
     button,
     compose,
-    join_lines,
     to_plain_text,
 )
 from handlers.voting.honour_words import (
@@ -26,6 +25,7 @@ from handlers.voting.honour_words import (
     format_honour_name,
     make_topic,
 )
+from handlers.year.layout_parts import list_warnings
 from models.criteria.rules.settings import Honour
 from models.record.rules import digest
 from models.voting.queries.honour_plan import HonourPlan, PlanRow, Stand, UnitHonour
@@ -118,28 +118,29 @@ def _describe_row(row: PlanRow, t: Translator) -> Status | None:
 
 
 def explain_suggested_honours(plan: HonourPlan, t: Translator) -> Markup:
-    """Say where the suggestion comes from, and warn of each quota that is exceeded."""
+    """Say where the suggestion comes from, while it is not settled."""
     source = {
         Source.TABLE: t("Suggested by the criteria table; tap a unit to change it."),
         Source.LAST_YEAR: t("Suggested as last year; tap a unit to change it."),
         Source.USUAL: t("Suggested as is usual; tap a unit to change it."),
     }[plan.ground.source]
-    return join_lines(not plan.is_settled and source, warn_of_quotas(plan, t))
+    return Markup() if plan.is_settled else source
 
 
-def warn_of_quotas(plan: HonourPlan, t: Translator) -> Markup:
-    """Name each honour that has more units than its quota."""
-    return join_lines(
-        *(
-            t(
-                "⚠️ %(honour)s: %(count)s units, the quota is %(quota)s.",
-                honour=format_honour_name(honour, t),
-                count=count,
-                quota=quota,
-            )
-            for honour, count, quota in plan.list_excesses()
+def warn_of_quotas(plan: HonourPlan, t: Translator, *, may_edit: bool) -> tuple[Entry, ...]:
+    """Warn of each honour that has more units than its quota."""
+    warnings = (
+        t(
+            "⚠️ %(honour)s: %(count)s units, the quota is %(quota)s.",
+            honour=format_honour_name(honour, t),
+            count=count,
+            quota=quota,
         )
+        for honour, count, quota in plan.list_excesses()
     )
+    if not may_edit:
+        return list_warnings(warnings)
+    return list_warnings(warnings, t("Quotas"), pack("honours.quotas", plan.cluster_id, plan.year))
 
 
 def list_plan_links(plan: HonourPlan, meeting_id: int, t: Translator) -> list[Button]:

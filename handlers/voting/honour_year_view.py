@@ -23,6 +23,7 @@ from handlers.voting.honour_plan_view import (
     explain_suggested_honours,
     lay_out_ranking,
     list_plan_links,
+    warn_of_quotas,
 )
 from handlers.voting.honour_words import (
     describe_state,
@@ -32,6 +33,7 @@ from handlers.voting.honour_words import (
     name_proposed_honour,
 )
 from handlers.words import home_button
+from handlers.year.layout_parts import list_warnings
 from models.voting.queries.honour_plan import HonourPlan, PlanRow, Stand
 from models.voting.queries.honours import LeftOut, Proposal, Vote, YearHonours
 from models.voting.rules.honour_plan import UNNAMED
@@ -51,12 +53,14 @@ def render_proposals(honours: YearHonours, page: int, t: Translator) -> Screen:
         button(proposal.unit_name, "honours.proposal", proposal.proposal_id)
         for proposal in current_page.rows
     ]
+    listed = (
+        Entry(proposal.unit_name, note=_describe_proposal(proposal, t), to=link.to)
+        for proposal, link in zip(current_page.rows, buttons, strict=True)
+    )
+    layout = _lay_out_honours(honours, t)
     layout = replace(
-        _lay_out_honours(honours, t),
-        entries=tuple(
-            Entry(proposal.unit_name, note=_describe_proposal(proposal, t), to=link.to)
-            for proposal, link in zip(current_page.rows, buttons, strict=True)
-        ),
+        layout,
+        entries=(*layout.entries, *listed),
         footnote=join_lines(
             not proposals and t("No unit has been proposed for this year yet."),
             not honours.agreed
@@ -87,7 +91,7 @@ def render_planned_honours(
     layout = replace(
         layout,
         body=join_paragraphs(explain_suggested_honours(plan, t), layout.body),
-        entries=ranking.entries,
+        entries=(*layout.entries, *warn_of_quotas(plan, t, may_edit=True), *ranking.entries),
     )
     main, *others = _list_steps(plan, t, may_open=may_open)
     links = [*others, *list_plan_links(plan, 0, t), button(t("Quotas"), "honours.quotas", *key)]
@@ -100,13 +104,16 @@ def _lay_out_honours(honours: YearHonours, t: Translator) -> Layout:
     changed = [pair for card in honours.honours for pair in card.changed if honours.may_see]
     return Layout(
         t("Proposals for honours in %(year)s", year=honours.year),
-        body=join_paragraphs(
-            _count_against_quotas(honours, t),
-            _warn_of_old_ranks(honours, t),
-            changed
-            and join_lines(
-                t("⚠️ Changed since it was proposed:"),
-                *(_describe_change(was, now, t) for was, now in changed),
+        body=_count_against_quotas(honours, t),
+        entries=(
+            *list_warnings([_warn_of_old_ranks(honours, t)]),
+            *(
+                Entry(
+                    t("Changed since it was proposed"),
+                    note=_describe_change(was, now, t),
+                    warns=True,
+                )
+                for was, now in changed
             ),
         ),
     )
@@ -176,12 +183,15 @@ def _format_rank_and_vote(rank: int | None, vote: Vote | None, t: Translator) ->
     return Markup(" ({})").format(joined) if joined else Markup()
 
 
-def _warn_of_old_ranks(honours: YearHonours, t: Translator) -> Markup | bool:
+def _warn_of_old_ranks(honours: YearHonours, t: Translator) -> Markup:
     """Tell every reader when the ranks beside the proposals may not be the table's."""
     if honours.agreed:
         moved = any(was.rank != now.rank for card in honours.honours for was, now in card.changed)
-        return moved and t("⚠️ The ranking has changed. Each proposal shows the rank of its day.")
-    return any(proposal.rank for card in honours.honours for proposal in card.proposals) and t(
+        warning = t("⚠️ The ranking has changed. Each proposal shows the rank of its day.")
+        return warning if moved else Markup()
+    if not any(proposal.rank for card in honours.honours for proposal in card.proposals):
+        return Markup()
+    return t(
         "⚠️ The score table has been reopened. Ranks and votes below are those of the day of the "
         "proposal; the present ranks may differ."
     )
@@ -191,6 +201,6 @@ def _describe_change(was: Proposal, now: LeftOut, t: Translator) -> Markup:
     change = t("rank %(rank)s when it was proposed", rank=was.rank or "–")
     if now.why in BARRING | {Why.NOT_PASSED} or was.rank == now.rank:
         change = explain_omission(now, t)
-    return Markup("• {}{}: {}").format(
+    return Markup("{}{}: {}").format(
         now.unit_name, _format_rank_and_vote(now.rank, now.vote, t), change
     )

@@ -18,7 +18,6 @@ from handlers.screen import (
     button,
     compose,
     join_lines,
-    join_paragraphs,
     to_plain_text,
 )
 from handlers.voting.agenda_view import compose_agenda_screen, make_topic
@@ -38,6 +37,7 @@ from handlers.voting.words import (
     name_own_unit_rule,
     name_voting_form,
 )
+from handlers.year.layout_parts import list_warnings
 from models.criteria.rules.settings import Honour
 from models.people.queries.members import MemberUnit
 from models.people.tables import ClusterKind
@@ -89,7 +89,11 @@ def render_motion(
     """Show all that is fixed about a motion at opening; a draft's rows lead to changing it."""
     kind, entries = (
         describe_motion_kind(item.kind, cluster, t),
-        (*_list_contents(item, t), *_list_rules(item, units, t)),
+        (
+            *list_warnings([describe_draft_gaps(item, t)]),
+            *_list_contents(item, t),
+            *_list_rules(item, units, t),
+        ),
     )
     rows: Rows = (_offer_vote_or_result(item, t),)
     if item.is_draft:
@@ -103,7 +107,7 @@ def render_motion(
         context=kind,
         status=Status(name_motion_state(item, t), "bad" if item.missing else "neutral"),
         due=t("Round %(number)s", number=item.round) if item.round > 1 else "",
-        body=join_paragraphs(describe_draft_gaps(item, t), _describe_document(item, t)),
+        body=_describe_document(item, t),
         entries=entries if item.is_draft else tuple(replace(entry, to="") for entry in entries),
     )
     takes = pack("agenda.take", item.motion_id) if _takes_document(item) else ""

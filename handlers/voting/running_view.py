@@ -40,6 +40,7 @@ from handlers.voting.words import (
     name_voting_form,
 )
 from handlers.words import bold, bot_button, small
+from handlers.year.layout_parts import list_warnings
 from models.voting.queries.running import Board, OnRoll, Progress
 from models.voting.queries.witnessing import HandList
 from models.voting.rules.motion import Absent, Form, Method
@@ -82,6 +83,7 @@ def render_turnout_board(state: Board, now: datetime, t: Translator) -> Screen:
     layout = replace(
         _lay_out_turnout(state, t),
         body=join_lines(_describe_deadline(progress, now, t), is_short and listed),
+        entries=list_vote_warnings(state, now, t),
         footnote=join_lines(explain_wait(state, now, t), not is_short and listed),
         details=Details(t("Voting rules"), rules),
     )
@@ -102,17 +104,8 @@ def explain_wait(state: Board, now: datetime, t: Translator) -> Markup:
     if hand_list and vote.takes_votes(now):
         if state.awaits_witness:
             return _explain_notice(hand_list, now, t)
-        objectors = [unit for unit in vote.roll if unit.unit_id in hand_list.objectors]
-        if objectors and hand_list.written:
-            return t(
-                "⚠️ %(units)s: a vote was entered wrongly. Correct it, or ask for the count again.",
-                units=join_unit_names(objectors, t),
-            )
-        if objectors:
-            return t(
-                "⚠️ %(units)s: the hands are not right. Correct them, or ask for the count again.",
-                units=join_unit_names(objectors, t),
-            )
+        if hand_list.objectors:
+            return NO_WORDS
     if marking := [unit for unit in vote.roll if unit.unit_id in state.marking]:
         return t("Voting themselves just now: %(units)s.", units=join_unit_names(marking, t))
     return (
@@ -120,6 +113,29 @@ def explain_wait(state: Board, now: datetime, t: Translator) -> Markup:
         if vote.form is not Form.PAPER and vote.takes_votes(now)
         else NO_WORDS
     )
+
+
+def list_vote_warnings(state: Board, now: datetime, t: Translator) -> tuple[Entry, ...]:
+    """Warn of a late count or of an objection; the screen's main button repairs either."""
+    vote, hand_list = state.progress, state.hand_list
+    if is_count_overdue(vote, now):
+        return list_warnings([_explain_late_count(t)])
+    if not hand_list or state.awaits_witness or not vote.takes_votes(now):
+        return ()
+    objectors = [unit for unit in vote.roll if unit.unit_id in hand_list.objectors]
+    units = join_unit_names(objectors, t)
+    warning = (
+        t(
+            "⚠️ %(units)s: a vote was entered wrongly. Correct it, or ask for the count again.",
+            units=units,
+        )
+        if hand_list.written
+        else t(
+            "⚠️ %(units)s: the hands are not right. Correct them, or ask for the count again.",
+            units=units,
+        )
+    )
+    return list_warnings([warning] if objectors else [])
 
 
 def is_short_of_votes(state: Board) -> bool:
@@ -216,10 +232,9 @@ def _describe_deadline(progress: Progress, now: datetime, t: Translator) -> Mark
         )
     if progress.takes_votes(now):
         return t("⏰ Open %(until)s", until=format_deadline(progress.closes_at, now, t))
-    expired = t(
+    return t(
         "⏰ Its time was over at %(when)s; it is being counted.", when=t.moment(progress.closes_at)
     )
-    return join_lines(expired, is_count_overdue(progress, now) and _explain_late_count(t))
 
 
 def is_count_overdue(progress: Progress, now: datetime) -> bool:
@@ -477,18 +492,21 @@ def confirm_ending_vote(state: Board, t: Translator) -> Screen:
     """Ask before a vote is ended and counted; warn of missing hands or a missing quorum."""
     progress = state.progress
     left_out = join_unit_names(state.hands_missing, t)
-    body = join_lines(
-        left_out and t("⚠️ Present, but no hand entered: %(units)s.", units=left_out),
-        t("All ballots are opened at once; after that nobody can vote or change a vote.")
-        if state.has_quorum
-        else t("⚠️ Too few units have taken part. Ended now, the vote has no result."),
-    )
+    by_hand = pack("hands.show", progress.motion_id)
+    missing = [t("⚠️ Present, but no hand entered: %(units)s.", units=left_out)] if left_out else []
+    entries, body = list_warnings(missing, t("Enter hands"), by_hand), NO_WORDS
+    if state.has_quorum:
+        body = t("All ballots are opened at once; after that nobody can vote or change a vote.")
+    else:
+        entries += list_warnings(
+            [t("⚠️ Too few units have taken part. Ended now, the vote has no result.")]
+        )
     question = t("End the vote now and count?") if state.has_quorum else ""
     label = t("⏹ End and count") if state.has_quorum else t("End without a result")
     args = (progress.motion_id, int(not state.can_end))
     end = button(label, "voting.end", *args, style="primary" if state.can_end else "danger")
     return compose(
-        replace(_lay_out_turnout(state, t), body=body, question=question),
+        replace(_lay_out_turnout(state, t), body=body, entries=entries, question=question),
         ((end,), _list_back_links(progress, t)),
         route=pack("voting.ending", progress.motion_id),
         topic=make_topic(progress.motion_id),

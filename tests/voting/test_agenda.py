@@ -522,6 +522,8 @@ async def test_few_units_in_a_secret_ballot_and_rules_out_of_force_are_warned_ab
 
     assert "Nội dung 1: quy định về tỷ lệ thông qua" in head.card
     assert "không có điểm danh" in head.card
+    assert head.data("Sửa nội dung 1") == "agenda.part:1:share"
+    assert head.data("Sửa nội dung 2") == "agenda.part:2:quorum"
 
     gathering = Gathering(stage)
     for name in ("Cục Hải quan", "Bảo hiểm"):

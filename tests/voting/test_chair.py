@@ -56,6 +56,11 @@ async def test_tied_honours_are_chosen_one_after_the_other(stage, scored):
     assert "\n\n4. Bầu" in scored.text
 
 
+async def test_the_first_ranks_always_show_the_own_unit(scored):
+    (own,) = [line for line in scored.text.splitlines() if "👉" in line]
+    assert "1. Cục Thuế" in own
+
+
 async def test_a_rejected_table_is_not_locked_and_can_be_put_again(stage, scored):
     await scored.follow("Biểu quyết thông qua")
     await scored.vote(*["no"] * 8)

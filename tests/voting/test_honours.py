@@ -600,7 +600,7 @@ async def test_a_proposal_that_the_table_bears_out_no_longer_is_pointed_at(stage
     await presses(head, f"honours.show:{honours.cluster_id}:2026")
     await presses(member, f"honours.show:{honours.cluster_id}:2026")
 
-    told = head.card.split("Có thay đổi sau khi đề nghị")[1].split("\n\n")[0]
+    told = "\n".join(line for line in head.card.splitlines() if "Có thay đổi sau khi" in line)
     assert "Cục Thuế Thanh Hóa (hạng 2, 8/8 phiếu): hạng khi đề nghị là 1" in told
     assert "Kho bạc Nhà nước tỉnh (hạng 1, 8/8 phiếu): không đủ điều kiện" in told
     assert "Ngân hàng" not in told, "a decision was made"

@@ -56,11 +56,11 @@ def draw_honours(context: StepContext) -> Panel:
     layout = Layout(
         context.title,
         body=join_lines(
-            explain_suggested_honours(plan, t) if may_edit else warn_of_quotas(plan, t),
+            may_edit and explain_suggested_honours(plan, t),
             # A prepared motion for which no honour was chosen has no place in the rows.
             *(draft.title for draft in votes.drafts if not draft.subject.get("honour")),
         ),
-        entries=ranking.entries,
+        entries=(*warn_of_quotas(plan, t, may_edit=may_edit), *ranking.entries),
         footnote=t("Only the units present vote.") if is_short else "",
     )
     links = list_plan_links(plan, meeting_id, t) if may_edit else []

@@ -18,11 +18,11 @@ from handlers.screen import (
     button,
     compose,
     join_lines,
-    join_paragraphs,
     split_into_rows,
     to_plain_text,
 )
 from handlers.words import home_button
+from handlers.year.layout_parts import list_warnings
 from models.people.queries.members import Speaker
 from models.shared.days import local_date
 from models.year.queries.rollcall import Roll, RollUnit, Stay
@@ -575,13 +575,11 @@ def confirm_departure(
 ) -> Screen:
     """Ask before noting a departure, and say what becomes of the unit's hand in an open vote."""
     is_own_unit = row.unit_id in state.mine
-    body = join_paragraphs(
-        t(
-            "The time is noted in the list and in the minutes, and the unit does not count for the "
-            "quorum any more until it comes back."
-        ),
-        has_hand and t("⚠️ The hand entered for it in an open vote still counts."),
+    body = t(
+        "The time is noted in the list and in the minutes, and the unit does not count for the "
+        "quorum any more until it comes back."
     )
+    warning = t("⚠️ The hand entered for it in an open vote still counts.")
     meeting_id, unit_id = state.meeting_id, row.unit_id
     stay = (
         button(t("◀️ Stay"), "rollcall.show", state.meeting_id, style="primary")
@@ -602,7 +600,10 @@ def confirm_departure(
         remove = button(label, "rollcall.leave", meeting_id, unit_id, here.presence_id, 1)
         rows = [(remove,), (leave,), (stay,)]  # both answers stay in sight on a phone
     layout = Layout(
-        t("%(unit)s leaves before the end", unit=row.name), body=body, section=state.title
+        t("%(unit)s leaves before the end", unit=row.name),
+        body=body,
+        entries=list_warnings([warning] if has_hand else []),
+        section=state.title,
     )
     return compose(layout, tuple(rows), route=pack("rollcall.leaving", meeting_id, unit_id))
 
