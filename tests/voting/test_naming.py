@@ -4,9 +4,12 @@ from datetime import date
 
 import pytest
 
+from handlers.i18n import translator
+from handlers.voting.handover_view import ask_successor
 from models.people.tables import Office, OfficeTerm
 from models.voting.actions.running import void
 from models.voting.actions.succession import name_successor, withdraw_naming
+from models.voting.queries.handover import Outlook
 from models.voting.refusals import ElectionOpen, NamingStands
 from models.voting.rules.motion import Form, MotionKind
 from models.voting.tables import Handover
@@ -85,3 +88,12 @@ def test_a_term_that_has_begun_is_not_withdrawn(flat):
     jump_to(flat, 2027, 1, 8)
     with pytest.raises(NamingStands):
         Elections(flat).by(withdraw_naming, 1, 2026)
+
+
+def test_thirty_units_to_choose_from_are_paged():
+    units = {number: f"Sở {number}" for number in range(1, 31)}
+    outlook, t = Outlook(None, is_over=True, units=units), translator("vi")
+    pages = [ask_successor(1, 2026, outlook, t, page=page) for page in range(5)]
+
+    assert [entry.label for page in pages for entry in page.layout.entries] == [*units.values()]
+    assert pages[0].rows[-2][0].to == pages[1].route == "handover.show:1:2026:1"
