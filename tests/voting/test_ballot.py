@@ -600,7 +600,8 @@ async def test_ended_motions_are_folded_while_others_are_open(stage):
     sitting.by(run.void, first, "Nhầm danh sách")
     await phone.tap_data(f"ballot.list:{sitting.id}")
 
-    text = stage.rows(Card, chat_id=phone.user_id)[0].screen["text"]
-    shown, folded = text.split("<blockquote expandable>")
-    assert "2. Nội dung 2 · ⏳ chưa bỏ phiếu" in phone.buttons
+    screen = stage.rows(Card, chat_id=phone.user_id)[0].screen
+    shown, folded = screen["text"].split("<blockquote expandable>")
+    labels = [button["label"] for row in screen["rows"] for button in row]
+    assert "2. Nội dung 2 · ⏳ chưa bỏ phiếu" in labels
     assert ("Nội dung 1" in shown, "1. Nội dung 1 · đã kết thúc" in folded) == (False, True)
