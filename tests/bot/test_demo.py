@@ -252,7 +252,7 @@ async def the_provinces_end_a_vote(stage):
     await press(head, "Hội nghị, bình xét")
     await press(head, "Biểu quyết, kết quả")
     await press(head, "Họp trù bị")
-    await press(head, "📊 4.1")
+    await press(head, "4.1. Bầu")
     await expect(card(head)).to_contain_text("6/9 đơn vị đã bỏ phiếu")
 
     await press(member, "Bỏ phiếu")
