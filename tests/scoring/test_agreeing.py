@@ -29,8 +29,6 @@ REASON = "theo biên bản kiểm tra của khối"
 
 async def to_table(phone):
     await phone.send("/start")
-    if "Điểm của đơn vị" in phone.buttons:
-        await phone.tap("Điểm của đơn vị")
     await phone.tap("Bảng tổng hợp điểm")
 
 

@@ -69,7 +69,7 @@ async def test_the_main_button_leads_both_heads_into_the_next_year(either_stage)
     assert calendar.state(YearStep.PLAN).done
     assert sum("thông báo lịch công tác thi đua năm 2027" in text for text in member.texts) == 1
     for phone in (old, new, member):
-        assert "ranking.show" not in str(draw(stage, phone, "home.show").rows)
+        assert "ranking." not in str(draw(stage, phone, "home.show").rows)
     assert find_main(stage, new, "period.new:1") == "period.due:1:2027:SK6"
     assert "2026" not in str(draw(stage, new, "period.new:1").rows)
 

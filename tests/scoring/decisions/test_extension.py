@@ -129,4 +129,4 @@ async def test_the_head_is_never_offered_to_ask_herself(stage):
     for route in ("home.show", f"extension.ask:{own}"):
         await head.tap_data(route)
         assert "Xin gia hạn" not in " ".join((head.card, *head.buttons))
-    assert "Gia hạn nộp" in head.card
+    assert "Gia hạn đến khi nào?" in head.card
