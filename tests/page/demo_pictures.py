@@ -38,8 +38,8 @@ async def photograph_demo():
         for label in ("Tự chấm điểm", "Kiểm tra và nộp", "Vẫn nộp"):
             await press(done, label)
         await expect(done).to_contain_text("Mã tiếp nhận")
-        for label in ("Trang chính", "Chấm điểm", "Bảng theo dõi tiến độ"):
-            await press(head, label)
+        await press(head, "Bảng theo dõi tiến độ")
+        await expect(card(head)).to_contain_text("Hải quan")
         await expect(card(head)).to_contain_text("4/8 đơn vị đã nộp")
         await card(head).evaluate("(each) => each.scrollIntoView()")
         shots["reminders"] = await take_screenshot(page)

@@ -143,8 +143,11 @@ async def test_an_implausible_value_is_read_back_and_saved_only_when_confirmed(o
 async def test_a_text_that_is_no_level_is_refused_with_what_works_in_a_list(office):
     grid = await office.open()
 
-    assert "chọn trong danh sách" in (await grid.save("I.3.2", result="92%"))["why"]
-    assert await grid.save("I.3.2", result="2") is None
+    assert "chọn trong danh sách" in (await grid.save("I.3.2", result="hài lòng"))["why"]
+    assert await grid.save("I.3.2", result="3") is None
+    grid = await office.open()
+    assert await grid.save("I.3.2", result="92%") is None  # it lies in the second level's band
+    assert office.read_entries()["I.3.2"].answer == {"tier": 2}
 
 
 async def test_a_colleagues_value_is_not_overwritten_unseen(either_stage):
