@@ -209,7 +209,8 @@ async def test_a_form_is_saved_together_and_each_wrong_line_is_named(stage, visi
     await head.fill_in(ends="2027-06-30")
 
     assert goal in head.card
-    assert "kiểm tra" in head.card
+    assert "Chưa gửi" in head.card
+    assert "đến hết ngày 30/06/2027" in head.card
 
     await head.tap("Ngày báo cáo")
     shown = {each.name: each.value for each in head.asked()}
@@ -355,7 +356,7 @@ async def test_a_name_stays_text(stage, url, visitor):
     await head.tap("Mời đại diện")
     await head.tap("Tất cả đơn vị")
     await head.tap("Kho bạc")
-    await head.tap("➕ ")
+    await head.tap("Thêm Cán bộ")
     await head.say(evil)
 
     assert "<img src=x" not in head.answer.text
@@ -389,7 +390,7 @@ async def test_the_head_passes_on_a_link_to_the_page(stage):
         await head.tap("Tất cả đơn vị")
         await head.tap("Kho bạc")
         await head.tap("Phạm Anh Toàn")
-        await head.tap("🎟")
+        await head.tap("Tạo mã tham gia")
         (code,) = re.findall(r"thidua\.example\.vn/vao#([A-Z0-9]{5}-[A-Z0-9]{5})", head.secret)
         await head.look()
         assert code in head.secret  # until something else is done
