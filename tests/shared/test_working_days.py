@@ -98,3 +98,7 @@ def test_27_july_is_a_holiday_from_2027_and_a_swapped_saturday_is_a_working_day(
     days = (date(2026, 7, 27), date(2027, 7, 27), date(2030, 7, 29), date(2026, 8, 22))
 
     assert [is_working(day) for day in days] == [True, False, False, True]
+
+
+def test_the_bridge_day_after_new_year_2026_is_off():
+    assert [is_working(date(2026, 1, day)) for day in (2, 5)] == [False, True]
