@@ -3,8 +3,6 @@
 Revision: 0063, after 0062
 """
 
-# ruff: noqa: INP001, D103 - Alembic loads this file by its path
-
 import sqlalchemy as sa
 from alembic import op
 from sqlmodel.sql.sqltypes import UTCDateTime

@@ -1,7 +1,7 @@
 """A unit that disputes its hand can say how it voted.
 
 Revision: 0065, after 0064
-"""  # noqa: INP001 - Alembic loads it by its path
+"""
 
 import sqlalchemy as sa
 from alembic import op

@@ -3,8 +3,6 @@
 Revision: 0066, after 0065
 """
 
-# ruff: noqa: INP001, D103 - Alembic loads this file by its path
-
 import sqlalchemy as sa
 from alembic import op
 from sqlmodel.sql.sqltypes import UTCDateTime
