@@ -15,13 +15,14 @@ from tests.browser import open_browser
 from tests.page.look_helpers import MEASURE
 from tests.page.tour import PHONE
 
-RULES = Path(__file__).with_name("rules.js").read_text("utf-8")
+RULES = Path(__file__).with_name("rules.js")
 ORIGIN = "http://127.0.0.1"
 SHOW = """async (html) => {
   const { parse, show } = await import("/look/screen.js");
   show(parse(html), { replace: true });
   return document.querySelector("#card .primary") ? ["#card .primary"] : [];
 }"""
+LIST_BROKEN_RULES = "import('/rules.js').then((rules) => rules.listBrokenRules())"
 COLUMNS, ROWS, CAPTION = 5, 2, 24
 
 
@@ -44,10 +45,11 @@ async def open_page(first, size=PHONE):
 
     async def answer(route):
         name = route.request.url.rpartition("/")[2]
+        path = RULES if name == RULES.name else STATIC / name
         if route.request.is_navigation_request():
             await route.fulfill(body=render(first, fragment=False), content_type="text/html")
-        elif name != "page.js" and (STATIC / name).is_file():
-            await route.fulfill(path=STATIC / name, content_type=mimetypes.guess_type(name)[0])
+        elif name != "page.js" and path.is_file():
+            await route.fulfill(path=path, content_type=mimetypes.guess_type(name)[0])
         else:
             await route.abort()
 
@@ -56,14 +58,13 @@ async def open_page(first, size=PHONE):
         await context.route("**/*", answer)
         page = await context.new_page()
         await page.goto(f"{ORIGIN}/#chat")
-        await page.evaluate("import('/look/screen.js').then(() => {})")
         yield page
 
 
 async def find_faults(page, sighting):
     """Show a screen, and return what is wrong with it."""
     main_action = await page.evaluate(SHOW, render(sighting))
-    return await page.evaluate(MEASURE, main_action) + await page.evaluate(RULES)
+    return await page.evaluate(MEASURE, main_action) + await page.evaluate(LIST_BROKEN_RULES)
 
 
 def save_contact_sheets(shots, folder):

@@ -1,29 +1,47 @@
-// Returns the rules of the design that the screen breaks.
-() => {
-  const MENU_LIMIT = 8;
-  const faults = [];
-  const card = document.getElementById("card");
-  const shown = (selector) => [...card.querySelectorAll(selector)].filter((element) => element.checkVisibility());
-  const wordsOf = (element) => element.innerText.replace(/\s+/g, " ").trim();
+// The rules of the design that can be measured on a screen.
 
-  const isPaging = (button) => /^‹ | ›$/.test(wordsOf(button));
-  const isAnswer = (button) => button.matches(".choice, .option, .offer, li > .item, .notice *");
-  const choices = shown(".button, button.item, a.item").filter((button) => !isAnswer(button) && !isPaging(button));
-  const plainRows = shown("li > button.item:not(.ticks)").filter((row) => row.children.length === 1);
-  const count = Math.max(choices.length, plainRows.length);
-  if (count > MENU_LIMIT) faults.push(`a menu of ${count} choices`);
+const MENU_LIMIT = 8;
 
-  const numbers = choices.map(wordsOf).filter((label) => /^\P{L}*\d\P{L}*$/u.test(label));
-  if (numbers.length > 2) faults.push(`bare numbers: ${numbers.join(" ")}`);
+/** @param {string} selector */
+const findShown = (selector) =>
+  [...document.querySelectorAll(`#card :is(${selector})`)].filter((element) => element.checkVisibility());
 
-  const drawn = card.innerText.match(/[─-◿☐-☒⬜⬛≠]/u);
-  if (drawn || shown("pre, .words progress").length) faults.push(`drawn with characters: ${drawn ?? "a bar or table"}`);
+/** @param {Element} element */
+// biome-ignore lint/performance/useDomNodeTextContent: only what is rendered counts
+const readLines = (element) => /** @type {HTMLElement} */ (element).innerText.split("\n");
 
-  // An entry is printed twice if lines of a list come again as buttons.
-  const lines = shown(".current .words, li.item").flatMap((element) => element.innerText.split("\n"));
-  const rows = shown("li > button.item > :first-child").map(wordsOf);
-  const isListed = (label) => label.length > 5 && [...lines, ...rows].some((line) => line.replace(/^\P{L}+/u, "").startsWith(label));
-  const repeated = choices.map((button) => wordsOf(button).replace(/^\P{L}+|…$/gu, "")).filter(isListed);
-  if (repeated.length > 1) faults.push(`printed twice: ${repeated.join("; ")}`);
-  return faults;
+/** @param {Element} element */
+const readWords = (element) => readLines(element).join(" ").trim();
+
+/** The buttons apart from answers, a list's rows and the arrows that turn its pages. */
+const listChoices = () =>
+  findShown(".button, button.item, a.item").filter(
+    (button) => !button.matches(".choice, .option, .offer, li > .item, .notice *") && !/^‹ | ›$/.test(readWords(button)),
+  );
+
+function findLongMenu() {
+  const plainRows = findShown("li > button.item:not(.ticks)").filter((row) => row.children.length === 1);
+  const count = Math.max(listChoices().length, plainRows.length);
+  return count > MENU_LIMIT && `a menu of ${count} choices`;
 }
+
+function findBareNumbers() {
+  const numbers = listChoices().map(readWords).filter((label) => /^\P{L}*\d\P{L}*$/u.test(label));
+  return numbers.length > 2 && `bare numbers: ${numbers.join(" ")}`;
+}
+
+function findDrawing() {
+  const sign = findShown("#card > *").map(readWords).join("").match(/[─-◿☐-☒⬜⬛≠]/u);
+  return (sign !== null || findShown("pre, .words progress").length > 0) && `drawn with characters: ${sign ?? "a bar"}`;
+}
+
+/** Entries are printed twice if lines of a list come again as buttons. */
+function findRepeatedEntries() {
+  const lines = findShown(".current .words, li.item, li > button.item").flatMap(readLines);
+  const repeated = listChoices()
+    .map((button) => readWords(button).replace(/^\P{L}+|…$/gu, ""))
+    .filter((label) => label.length > 5 && lines.some((line) => line.replace(/^\P{L}+/u, "").startsWith(label)));
+  return repeated.length > 1 && `printed twice: ${repeated.join("; ")}`;
+}
+
+export const listBrokenRules = () => [findLongMenu(), findBareNumbers(), findDrawing(), findRepeatedEntries()].filter(Boolean);

@@ -39,6 +39,8 @@ PATIENCE = 3
 """So many rows of one list may lead to nothing new before its other rows are passed over."""
 DEEPEST = 30
 """Changes in a row: enough to lead a conference to its end."""
+STAGES = ("timer.end:", "agreeing.closed:")
+"""These change so much that the walk begins anew from home."""
 LANGUAGE = "settings.language"
 
 
@@ -63,14 +65,22 @@ def name_step(payload):
     return ":".join(part for part in payload.split(":") if not re.search(r"\d", part))
 
 
+def list_buttons(stored):
+    """Return the buttons that lead on; where the others lead, the walk has been."""
+    buttons = (button for row in stored["rows"] for button in row if "to" in button)
+    return [
+        button
+        for button in buttons
+        if button.get("style") == "primary"
+        or not (button.get("role") == "back" or button["to"] == "home.show")
+    ]
+
+
 def find_shape(route, stored):
-    """Return what tells one screen from another: its route, its buttons and its parts."""
-    buttons = {
-        (get_route_name(button.get("to", "")), button.get("style", ""))
-        for row in stored["rows"]
-        for button in row
-    }
-    return name_step(route), frozenset(buttons), frozenset(stored.get("layout", ()))
+    """Return what tells one screen from another: its route, and where its buttons lead."""
+    targets = {(get_route_name(b["to"]), b.get("style")) for b in list_buttons(stored)}
+    # Nearly every screen of a chair gets this way back to her conference.
+    return name_step(route), frozenset(targets - {("chair.show", None)})
 
 
 class Walk:
@@ -123,8 +133,15 @@ class Walk:
         return cards
 
     def change(self, card, kind, inputs, depth):
-        """Make a change once for each shape of screen, explore what follows, and undo it."""
-        attempt = (find_shape(card.route, card.screen), kind, name_step(inputs[0]))
+        """Make a change, explore what follows, and undo it.
+
+        A main action is tried once for each shape of screen, any other once for each route.
+        """
+        is_main = inputs[0] == find_main_action(card)
+        begins_stage = inputs[0].startswith(STAGES)
+        step = inputs[0] if begins_stage else name_step(inputs[0])
+        source = find_shape(card.route, card.screen) if is_main else name_step(card.route)
+        attempt = (source, card.asks.partition(":")[0], step)
         if attempt in self.changes_tried:
             return
         self.changes_tried.add(attempt)
@@ -133,11 +150,15 @@ class Walk:
             results = (self.respond(card, kind, text) for text in inputs)
             if shown := next(filter(None, results), None):
                 self.follow_letters(depth)
-                if len(self.sightings) > known or inputs[0] == find_main_action(card):
+                if begins_stage:
+                    self.visit(self.user_id, self.now)
+                elif len(self.sightings) > known or is_main:
                     self.explore(shown, depth + 1)
+        self.session.expunge_all()  # the ids of undone rows will be given again
 
     def respond(self, card, kind, text):
         """Return the card after an input; None if the input is refused."""
+        self.session.info.clear()  # what one request has cached
         person = access.actor(self.session, self.user_id, local_date(self.now))
         turn = Turn(
             self.session,
@@ -188,6 +209,7 @@ class Walk:
         }
         if not fresh:
             return
+        self.session.info.clear()
         kinds = {number: kind for kind, number in fresh.items()}
         others = [letter.id for letter in waiting if letter.id not in kinds]
         self.letter_kinds.update(fresh)
@@ -203,15 +225,12 @@ class Walk:
 
 def list_payloads(card):
     """Return where a card's buttons lead, the main action first."""
-    payloads = [button["to"] for row in card.screen["rows"] for button in row if "to" in button]
+    payloads = [button["to"] for button in list_buttons(card.screen)]
     return sorted(payloads, key=find_main_action(card).__ne__)
 
 
 def find_main_action(card):
-    buttons = (button for row in card.screen["rows"] for button in row)
-    return next(
-        (button.get("to", "") for button in buttons if button.get("style") == "primary"), ""
-    )
+    return next((b["to"] for b in list_buttons(card.screen) if b.get("style") == "primary"), "")
 
 
 def walk_demo(folder):
@@ -224,7 +243,6 @@ def walk_demo(folder):
 
     def visit_all(session):
         walk = Walk(session, keys)
-        walk.follow_letters(0)
         for persona in cast.personas:
             walk.visit(persona.user_id, BEGINS)
         for persona in cast.leading():
