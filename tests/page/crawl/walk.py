@@ -57,7 +57,8 @@ class Sighting:
 
     @property
     def is_structured(self):
-        return "layout" in self.stored
+        """A reply that is one sentence is a chat bubble, and needs no layout."""
+        return "layout" in self.stored or self.stored["text"] == self.stored.get("notice")
 
 
 def name_step(payload):
