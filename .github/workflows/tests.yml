@@ -30,6 +30,7 @@ jobs:
       - uses: actions/setup-node@v5
         with:
           node-version: 22
+      - uses: mamba-org/setup-micromamba@v2
       # Not a service container: the tests expect the server at 127.0.0.1, without a password.
       - name: Start PostgreSQL
         run: |
