@@ -312,14 +312,14 @@ def render_sheet(view: SheetView, page: int, t: Translator, *, proven: bool = Fa
     `proven`: the reader may also open the evidence.
     """
     status, items = view.status, list(view.items.values())
+    is_submitted = status.state == SheetState.SUBMITTED
     listed = select_page(items, page, SHEET_PAGE, "board.sheet", status.sheet_id)
     layout = Layout(
         status.unit_name,
         context=period_of(status.period, t),
         figure=make_total_figure(view, t),
-        body=describe_receipt(view, t)
-        if status.state == SheetState.SUBMITTED
-        else join_lines(t("Not submitted."), describe_lateness(status, t)),
+        status=None if is_submitted else Status(t("Not submitted"), "waiting"),
+        body=describe_receipt(view, t) if is_submitted else describe_lateness(status, t),
         entries=tuple(_list_item(view, state, t, proven=proven) for state in listed.rows),
         section=t("Progress of the units"),
     )

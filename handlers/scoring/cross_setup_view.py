@@ -108,14 +108,13 @@ def ask_new_deadline(
     """Ask for another deadline or, once one is `chosen`, for its confirmation."""
     period_id = state.period.period_id
     layout = lay_out_period(
-        t("Cross-scoring"),
+        t("Another deadline for cross-scoring"),
         state.period,
         t,
         due=format_deadline(state.due_at, now, t),
         entries=(Entry(t("New time to submit by"), t.moment(chosen)),) if chosen else (),
-        question=t(
-            "Press a date, or type it: 15/11 17:00. The units that cross-score will be told."
-        ),
+        question="" if chosen else t("Until when? Choose a day, or type it."),
+        footnote=t("The units that cross-score will be told."),
         placeholder="15/11 17:00",
     )
     if chosen is not None:
@@ -140,7 +139,7 @@ def confirm_closing(state: Progress, now: datetime, *, own: bool, t: Translator)
     body = join_lines(
         waits
         and t(
-            "These units still have until %(when)s.",
+            "Units that have not submitted still have until %(when)s.",
             when=t.moment(state.due_at),
         ),
         t(
@@ -229,7 +228,6 @@ def render_cross_scoring_setup(
             t("Each unit is scored by: <b>%(count)s</b> units", count=draft.per_unit),
         ),
         entries=(
-            *list_warnings(absent),
             *list_warnings(
                 _warn_of_fewer_raters(state, draft, t),
                 action=t(
@@ -238,6 +236,7 @@ def render_cross_scoring_setup(
                 to=pack("cross.conflicts", draft.period_id),
             ),
             *_list_assignments(state, draft, t),
+            *([Entry(absent)] if absent else []),
         ),
         footnote=t("Press a number, a date, or type another deadline: 15/11 17:00"),
     )

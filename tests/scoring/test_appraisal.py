@@ -354,7 +354,7 @@ async def test_agreeing_with_the_rest_twice_or_late_changes_nothing_unseen(stage
     await head.send("1=90 vì chưa đủ minh chứng")
     await head.tap_data(everything)
 
-    assert "Số nội dung đã thay đổi" in head.card
+    assert "Số mục đã thay đổi" in head.card
     assert "Công nhận 31 mục" in head.card
     assert len(rows(stage, way)) == 1
 

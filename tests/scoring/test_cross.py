@@ -86,7 +86,7 @@ async def test_an_item_shows_what_was_declared_and_the_home_card_how_far_it_is(s
     phone, _ = await at_item(stage, answers={3: {ITEM: Answer(Decimal(95), Decimal(100))}})
 
     assert "I.2.2. " in phone.card
-    assert "nội dung 1/18" in phone.card
+    assert "mục 1/18" in phone.card
     assert "38 điểm" in phone.card
     assert "✅ Như đơn vị tự chấm: 38" in phone.buttons
 

@@ -333,6 +333,7 @@ def write_receipt(view: SheetView, t: Translator, *, own: bool) -> Screen:
 
 def compose_sheet_notice(text: Markup, status: SheetStatus, t: Translator, *, own: bool) -> Screen:
     """Put a text below the sheet's heading, with a button that opens the sheet."""
-    link = button(t("📋 Open the sheet"), "sheet.show" if own else "board.unit", status.sheet_id)
+    route = "sheet.show" if own else "board.unit"
+    link = button(t("📋 Open the sheet"), route, status.sheet_id, style="primary")
     layout = Layout(t("Self-score sheet"), context=name_sheet(status, t), body=text)
     return compose(layout, ((link,),))
