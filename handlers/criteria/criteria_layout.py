@@ -139,6 +139,15 @@ VIOLATIONS = Listing(
         Column("Trừ mỗi lần", "points", NUMBER, 10, needed=True),
         Column("Trừ nhiều nhất", "cap", NUMBER, 10),
         Column("Tự đếm theo", "auto_from", make_choice_kind({"submission_log": "Nhật ký nộp"}), 14),
+        Column(
+            "Cứ mỗi",
+            "every",
+            NUMBER,
+            10,
+            hint="Cứ 3 lượt trừ 1 điểm: ghi 3",
+            printed=False,
+            later=True,
+        ),
     ),
 )
 EVIDENCE = Listing(

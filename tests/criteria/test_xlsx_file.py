@@ -20,6 +20,7 @@ from handlers.criteria.criteria_layout import (
     INFORMATION,
     ITEMS,
     PERIODS,
+    VIOLATIONS,
 )
 from handlers.criteria.criteria_workbook import (
     SHEETS,
@@ -454,13 +455,13 @@ def test_a_column_that_was_renamed_or_repeated_is_one_fault():
 
 def test_a_workbook_without_the_columns_that_came_later_is_read():
     book, later = load_workbook(io.BytesIO(WRITTEN)), 0
-    for sheet in (ITEMS, BANDS, PERIODS):
+    for sheet in (ITEMS, VIOLATIONS, BANDS, PERIODS):
         for column in [each.heading for each in sheet.columns if each.later]:
             titles = [each.value for each in book[sheet.title][HEADINGS + 1]]
             book[sheet.title].delete_cols(titles.index(column) + 1)
             later += 1
 
-    assert later == 9
+    assert later == 10
     assert found(bytes_of(book)) == []
 
 

@@ -21,6 +21,7 @@ from tests.criteria.rules.criteria_tables import (
     sample_document,
     small_document,
 )
+from tests.criteria.rules.own_rows import CEILINGS, HEADINGS, read
 from tests.office import convert, need_soffice, recalculated
 from tests.scoring.workbooks import NOW, Desk, any_answers, view_of
 
@@ -67,6 +68,7 @@ def views():
     yield "beyond the standard", view_of(BEYOND, BEYOND_ANSWERS)
     above = {"DT.1": Answer(count=300), "DT.2": Answer(tier=2), "DT.3": Answer(Decimal(7))}
     yield "open bonus", view_of(imported(bonus=OPEN_BONUS), above)
+    yield "ceiling", view_of(CEILING, CEILING_ANSWERS)
     yield from _small_views()
     yield from _edges()
 
@@ -89,6 +91,14 @@ BEYOND_ANSWERS = {
     "more": Answer(count=40),
     "volume": Answer(count=1250),
     "steps": Answer(tier=1),
+}
+CEILING = read(HEADINGS, CEILINGS.replace("đúng hạn", "đúng hạn¶Cứ 3 hồ sơ trễ trừ 1 điểm"))
+CEILING_ANSWERS = {
+    "I.1": Answer(Decimal(40)),
+    "I.2": Answer(counts={"v1": 8}),
+    "I.3": Answer(Decimal(10)),
+    "II.1": Answer(Decimal(20)),
+    "II.3": Answer(count=2),
 }
 
 
@@ -205,6 +215,12 @@ def test_words_and_blanks_come_out_as_they_were_written(worked_out, name):
         assert {row for row, value in came.items() if isinstance(value, int | float)} == {
             row for row, value in said.items() if isinstance(value, int | float)
         }
+
+
+def test_libreoffice_caps_only_the_part_that_is_above_its_ceiling(worked_out):
+    page, parts = worked_out["ceiling"].worksheets[0], lay_out_sheet(VIEWS["ceiling"]).parts
+
+    assert [page[f"I{part.row}"].value for part in parts.values()] == [60, 26]
 
 
 @pytest.mark.parametrize("t", [VI, EN], ids=["vi", "en"])

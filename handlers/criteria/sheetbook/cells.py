@@ -41,7 +41,9 @@ def build_deduction_formula(block: Block) -> str:
 
 
 def _build_violation_formula(violation: Violation, row: int) -> str:
-    points = f"N({RESULT}{row})*{format_formula_number(violation.points)}"
+    times = f"N({RESULT}{row})"
+    times = times if violation.every == 1 else f"INT({times}/{violation.every})"
+    points = f"{times}*{format_formula_number(violation.points)}"
     return (
         points if violation.cap is None else f"MIN({points},{format_formula_number(violation.cap)})"
     )

@@ -140,6 +140,8 @@ def describe_violation(item: Item, index: int, t: Translator) -> Markup:
         what=t.pick(violation.vi, violation.en),
         points=t.points(violation.points),
     )
+    if violation.every > 1:
+        line += t(" for each full %(every)s times", every=violation.every)
     if violation.cap is not None:
         line += t(" (at most −%(cap)s)", cap=t.points(violation.cap))
     if violation.auto_from:

@@ -327,4 +327,5 @@ def _violation(data: Data) -> Violation:
         points=as_number(data["points"]) or ZERO,
         cap=number(data, "cap"),
         auto_from=data.get("auto_from"),
+        every=data.get("every", 1),
     )

@@ -23,7 +23,8 @@ class Tier:
 class Violation:
     """One kind of event that costs `points` each time, `cap` at most (None: no cap of its own).
 
-    `auto_from` names the log that counts it; None means the unit counts it.
+    `auto_from` names the log that counts it; None means the unit counts it. With `every`, the
+    price is for each full so many events.
     """
 
     code: str
@@ -32,6 +33,7 @@ class Violation:
     points: Decimal
     cap: Decimal | None
     auto_from: str | None
+    every: int = 1
 
 
 @dataclass(frozen=True)

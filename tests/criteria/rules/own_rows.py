@@ -18,6 +18,17 @@ II | Phong trào | 40
 """
 TOTAL = " | Tổng cộng | 100"
 SHAPE = [[40, 20], [25, 15]]
+CEILINGS = """
+I | Chuyên môn (tối đa 60 điểm) |
+1 | Hoàn thành kế hoạch năm | +40
+2 | Trả hồ sơ đúng hạn | +20
+3 | Có sáng kiến được công nhận | +10
+II | Phong trào (tối đa 40 điểm) |
+1 | Phát động thi đua | +25
+2 | Ký giao ước thi đua | +15
+3 | Tham gia hoạt động chung của Cụm | +3đ/lần
+ | Tổng điểm | 100
+"""
 
 
 def make_rows(*texts):

@@ -17,7 +17,7 @@ from models.criteria.rules.transcript.proposals import (
     find_contradictions,
     list_proposals,
 )
-from tests.criteria.rules.own_rows import HEADINGS, PARTS, TOTAL, find, read, shape
+from tests.criteria.rules.own_rows import CEILINGS, HEADINGS, PARTS, TOTAL, find, read, shape
 
 
 def read_rule(words):
@@ -40,7 +40,7 @@ def list_examples(data):
         ("Mỗi năm (05) bài được tính 1 điểm", [(0, 0), (5, 1), (10, 2)]),
         ("1 điểm/5 bài", [(0, 0), (5, 1), (10, 2)]),
         ("Mỗi năm có một bài được 2 điểm", [(0, 0), (1, 2), (2, 4)]),
-        ("Cứ 3 lượt đi muộn trừ 1 điểm", []),
+        ("Cứ 3 lượt đi muộn trừ 1 điểm", [(0, 10), (6, 8)]),
         ("Cứ giảm 5% trừ 1 điểm", []),
         ("Mỗi bài dài trên 500 chữ được 2 điểm", []),
         ("Mỗi lần vi phạm 2 điểm", []),
@@ -102,24 +102,27 @@ def test_a_rule_in_brackets_belongs_to_the_deduction_above_it():
     assert [(item["per_unit"], item["max"]) for item in items] == [(2, 6), (4, 4)]
 
 
+def test_a_penalty_for_every_three_counts_full_threes_and_survives_the_workbook():
+    data = read_rule("Cứ 3 lượt đi muộn trừ 1 điểm")
+    copy = read_criteria_workbook(write_criteria_workbook(data)).data
+    item = read_table(copy).item("I.1")
+
+    assert check_table(copy) == []
+    assert [work_out(item, parse_answer(item, times)).points for times in "2356"] == [10, 9, 9, 8]
+
+    [violation] = find(data, "I.1")["violations"]
+    violation["auto_from"] = "submission_log"
+    assert [fault.path[-1] for fault in check_table(data)] == ["every"]
+
+    del violation["every"], violation["auto_from"]
+    assert [found.item.code for found in find_contradictions(read_table(data))] == ["I.1"]
+
+
 def test_a_stored_price_for_each_of_five_is_a_contradiction():
     data = read_rule("Cứ 5 bài được đăng được 1 điểm")
     del find(data, "I.1")["params"]["every"]
 
     assert [found.item.code for found in find_contradictions(read_table(data))] == ["I.1"]
-
-
-CEILINGS = """
-I | Chuyên môn (tối đa 60 điểm) |
-1 | Hoàn thành kế hoạch năm | +40
-2 | Trả hồ sơ đúng hạn | +20
-3 | Có sáng kiến được công nhận | +10
-II | Phong trào (tối đa 40 điểm) |
-1 | Phát động thi đua | +25
-2 | Ký giao ước thi đua | +15
-3 | Tham gia hoạt động chung của Cụm | +3đ/lần
- | Tổng điểm | 100
-"""
 
 
 def test_a_part_counts_its_rows_up_to_its_ceiling():

@@ -21,11 +21,12 @@ from models.shared.documents import (
     record,
     repeated,
     text,
+    whole,
 )
 
 VIOLATION = record(
     {"code": code(40), "vi": text(300), "points": MOST},
-    {"en": text(300), "cap": MOST, "auto_from": choice(AUTO_SOURCES)},
+    {"en": text(300), "cap": MOST, "auto_from": choice(AUTO_SOURCES), "every": whole(1, 1000)},
 )
 _BETWEEN_COUNTS = re.compile(r"\s*;\s*|\s*,\s+|\s+")
 
@@ -49,6 +50,8 @@ def prices_fit(path: Path, node: Mapping[Any, Any]) -> Iterator[Fault]:
             if points is not None and most is not None and points > most:
                 where = (*path, *place, "points")
                 yield fault(where, "violation_above_max", points=points, max=most)
+            if "every" in violation and "auto_from" in violation:  # lateness is priced by the day
+                yield fault((*path, *place, "every"), "unknown_key", key="every")
 
 
 def read_counts(item: Terms, line: str) -> dict[str, int]:
@@ -88,5 +91,5 @@ def _one_taken(
         times = answer.counts.get(violation.code, 0)
     else:
         times = automatic.get(violation.auto_from, 0)
-    points = violation.points * times
+    points = violation.points * (times // violation.every)
     return violation, times, points if violation.cap is None else min(points, violation.cap)

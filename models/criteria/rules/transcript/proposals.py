@@ -56,8 +56,8 @@ def _work_examples(item: Item) -> Iterator[Example]:
         none = {violation.code: 0 for violation in item.violations}
         yield Example("", 0, score(Answer(counts=none)))
         for violation in item.violations:
-            points = score(Answer(counts=none | {violation.code: _TIMES}))
-            yield Example(violation.vi, _TIMES, points)
+            times = _TIMES * violation.every
+            yield Example(violation.vi, times, score(Answer(counts=none | {violation.code: times})))
     elif item.per_unit:
         for times in (0, item.every, _TIMES * item.every):
             yield Example("", times, score(Answer(count=times)))
@@ -109,7 +109,7 @@ def find_contradictions(table: CriteriaTable) -> list[Proposal]:
 
 def _contradicts(item: Item) -> bool:
     if item.kind is RuleKind.SUBTRACT:
-        return any(count_per_price(violation.vi) > 1 for violation in item.violations)
+        return any(loss.every == 1 < count_per_price(loss.vi) for loss in item.violations)
     priced = [rule for rule in clauses(item.name_vi) if item.per_unit in find_points(rule)]
     earns = item.kind is RuleKind.COUNT and any(map(taken_off, priced))
     return earns or (item.every == 1 and any(count_per_price(rule) > 1 for rule in priced))

@@ -123,7 +123,7 @@ def _read_losses(rules: Sequence[str], most: Decimal, given: Sequence[Priced]) -
             rest.append(rule)
     if not losses or len(caps) > 1 or any(each.points > most for each in losses):
         return None
-    if any(has_other_numbers(loss.words) or count_per_price(loss.words) > 1 for loss in losses):
+    if any(has_other_numbers(loss.words) for loss in losses):
         return None
     values = {**_violations(losses), **({"params": {"taken_max": plain(caps[0])}} if caps else {})}
     return Scoring(RuleKind.SUBTRACT, values, kept=tuple(rest))
@@ -167,7 +167,7 @@ def _violations(losses: Sequence[Priced]) -> Mapping[str, Any]:
         entry = {"code": f"v{at}", "vi": shorten(each.words), "points": plain(each.points)}
         if each.cap is not None and each.cap >= each.points:
             entry["cap"] = plain(each.cap)
-        entries.append(entry)
+        entries.append(entry | write_every(each.words))
     return {"violations": entries}
 
 
