@@ -2,21 +2,16 @@
 
 from collections import Counter
 from collections.abc import Mapping
+from dataclasses import replace
 
 from markupsafe import Markup
 
 from handlers.i18n import N_, Translator
+from handlers.layout import Entry, Layout
 from handlers.paging import select_page
-from handlers.screen import (
-    Button,
-    Screen,
-    button,
-    join_lines,
-    join_paragraphs,
-    split_into_rows,
-    to_plain_text,
-)
-from handlers.words import bold, small
+from handlers.route import pack
+from handlers.screen import Button, Screen, button, compose, join_lines, to_plain_text
+from handlers.words import bold
 from models.criteria.queries import Editable
 from models.criteria.rules.editing.lines import Line
 from models.criteria.rules.editing.rows import Cursor
@@ -58,15 +53,25 @@ def describe_sums(table: Editable, t: Translator) -> Markup:
             *(describe_sum_mismatch(difference, t) for difference in differing[:SUMS_SHOWN]),
             rest and t("⚠️ Further sums that differ: %(count)s.", count=rest),
         )
-    unused = (table.lines[index] for index in table.unused)
-    if lost := sum(line.unused is UnusedKind.ROW and bool(line.points) for line in unused):
-        words = t.n("%(count)s scored row is not used", "%(count)s scored rows are not used", lost)
-        return Markup("⚠️ {}.").format(words)
-    if not sums:
-        return t("⚠️ No total was found in the file to check against. Please check the points.")
+    lost = _describe_lost_points(table, t)
+    if lost or not sums:
+        return join_lines(
+            lost and Markup("⚠️ {}.").format(lost),
+            not sums
+            and t("⚠️ No total was found in the file to check against. Please check the points."),
+        )
     if sums[0].code:
         return t("The file's subtotals agree. No grand total was found in it to check against.")
     return t("✅ The sums agree with the file: %(points)s points.", points=t.points(sums[0].stated))
+
+
+def _describe_lost_points(table: Editable, t: Translator) -> Markup:
+    kinds = [table.lines[index].unused for index in table.unused if table.lines[index].points]
+    if rows := kinds.count(UnusedKind.ROW):
+        return t.n("%(count)s scored row is not used", "%(count)s scored rows are not used", rows)
+    if columns := kinds.count(UnusedKind.COLUMN):
+        return t.n("%(count)s column is not used", "%(count)s columns are not used", columns)
+    return Markup()
 
 
 def describe_sum_mismatch(found: StatedSum, t: Translator) -> Markup:
@@ -103,23 +108,26 @@ def describe_entry(line: Line, limit: int, t: Translator) -> Markup:
 def render_unused_entries(table: Editable, page: int, t: Translator) -> Screen:
     """Render a page of the unused entries, each with a button to use it."""
     paging = select_page(table.unused, page, PER_PAGE, "outline.unused", table.set_id)
-    entries, buttons = [], []
+    entries = []
     for position, index in enumerate(paging.rows, paging.first):
         line, above = table.lines[index], Cursor(table.lines, index).find_above()
-        where = small(t("(at %(code)s)", code=above.code)) if above else ""
-        entries.append(
-            Markup("<b>{}.</b> {} {}").format(position, describe_entry(line, LISTED, t), where)
-        )
         target = table.lines.index(above) if above and line.unused is UnusedKind.NUMBER else index
-        buttons.append(button(str(position), "outline.row", *table.key, target))
+        entry = Entry(
+            describe_entry(line, LISTED, t),
+            note=t("(at %(code)s)", code=above.code) if above else "",
+            to=pack("outline.row", *table.key, target),
+            short=f"{position}. {to_plain_text(line.name, BRIEF // 2)}",
+        )
+        entries.append(entry)
     more = as_mapping(table.data.get("source")).get("more")
-    text = join_paragraphs(
-        bold(t("🔎 Not used (%(count)s)", count=len(table.unused))),
-        *entries,
-        more and t("⚠️ The file has %(count)s more, too many to be listed.", count=more),
-        paging.last
-        and small(t("Page %(page)s of %(pages)s", page=paging.number + 1, pages=paging.last + 1)),
-        entries and t("If one of these should count, press its number."),
+    pages = t("Page %(page)s of %(pages)s", page=paging.number + 1, pages=paging.last + 1)
+    layout = Layout(
+        t("Not used for scoring (%(count)s)", count=len(table.unused)),
+        body=t("⚠️ The file has %(count)s more, too many to be listed.", count=more) if more else "",
+        entries=tuple(entries),
+        question=t("If one of these should count, choose it.") if entries else "",
+        footnote=pages if paging.last else "",
+        section=t("Criteria table"),
     )
-    rows = (*split_into_rows(buttons, 4), *paging.turning, (back_to_table(table, t),))
-    return Screen(text, rows, route=paging.route)
+    back = replace(back_to_table(table, t), role="back")
+    return compose(layout, (*paging.turning, (back,)), route=paging.route)

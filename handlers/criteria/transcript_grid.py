@@ -4,6 +4,8 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from itertools import groupby
 
+from markupsafe import Markup
+
 from handlers.file_grid import (
     GLIMPSE,
     Cell,
@@ -88,21 +90,30 @@ def build_grid(review: Review, t: Translator) -> FileGrid:
 
 
 def describe_status(review: Review, t: Translator) -> Status:
-    """Say what the file's own sums confirm. There is no tick while a scored row is unused."""
+    """Say what the file's own sums confirm. There is no tick while a row or column is unused."""
     draft = review.draft
-    if lost := len(review.lost):
-        words = t.n("%(count)s scored row is not used", "%(count)s scored rows are not used", lost)
-        return Status(words.unescape(), "bad")
-    if draft.stated not in (None, draft.total):
-        sums = {"found": t.points(draft.total), "given": t.points(draft.stated or draft.total)}
-        return Status(t("Adds up to %(found)s; the file says %(given)s", **sums).unescape(), "bad")
-    if count := len(review.differences):
-        words = t.n("%(count)s subtotal differs", "%(count)s subtotals differ", count)
-        return Status(words.unescape(), "bad")
+    if fault := next(_list_faults(review, t), None):
+        return Status(fault.unescape(), "bad")
+    if count := len(review.open_columns):
+        words = t.n("%(count)s column is not used", "%(count)s columns are not used", count)
+        return Status(words.unescape(), "waiting")
     if draft.stated is None or any(line.assumed for line in review.table.transcript.lines):
         return Status(t("The file has no total to check against").unescape())
     words = t("The total of %(points)s agrees with the file", points=t.points(draft.total))
     return Status(words.unescape(), "good")
+
+
+def _list_faults(review: Review, t: Translator) -> Iterator[Markup]:
+    draft = review.draft
+    if count := len(review.lost):
+        yield t.n("%(count)s scored row is not used", "%(count)s scored rows are not used", count)
+    if draft.stated not in (None, draft.total):
+        sums = {"found": t.points(draft.total), "given": t.points(draft.stated or draft.total)}
+        yield t("Adds up to %(found)s; the file says %(given)s", **sums)
+    if count := len(review.differences):
+        yield t.n("%(count)s subtotal differs", "%(count)s subtotals differ", count)
+    if count := review.nameless:
+        yield t.n("%(count)s item has no name", "%(count)s items have no name", count)
 
 
 def describe_numbers(review: Review, t: Translator) -> str:
@@ -143,9 +154,14 @@ def summarize_draft(draft: Draft, t: Translator) -> str:
 
 
 def list_warnings(review: Review, t: Translator) -> Iterator[str]:
-    """Name the first rows that are unused, and the first subtotals that differ."""
+    """Name the first rows and columns that are unused, and the first subtotals that differ."""
     for row in review.lost[:_SUMS_NAMED]:
         yield t("Not used: “%(row)s”", row=shorten_cell(row.row.text)).unescape()
+    for name in list(review.open_columns.values())[:_SUMS_NAMED]:
+        yield t(
+            "The column “%(name)s” has numbers or rules, but is not used. Please say what it is.",
+            name=shorten_cell(name, GLIMPSE),
+        ).unescape()
     for name, given, found in review.differences[:_SUMS_NAMED]:
         sums = {"given": t.points(given), "found": t.points(found)}
         words = t(
@@ -177,10 +193,11 @@ def _build_section(
     names = name_columns([row.cells for x in own for row in table.rows[x.start : x.end]])
     known = dict(enumerate(table.roles[grid.start]))
     roles = {at: known.get(at, Role.IGNORE) for at in names}
-    columns = (
-        offer_choice(f"role.{grid.start}.{at}", name, labels[roles[at]], labels)
-        for at, name in names.items()
-    )
+    columns = []
+    for at, name in names.items():
+        key = f"role.{grid.start}.{at}"
+        present = t(KINDS[Kind.UNUSED]) if key in review.open_columns else labels[roles[at]]
+        columns.append(offer_choice(key, name, present, labels))
     shown = tuple(_build_row(row, roles, t) for row in rows)
     return Section(tuple(columns) if is_first else (), shown)
 

@@ -17,11 +17,11 @@ from handlers.layout import Entry, Layout
 from handlers.route import pack, url_of
 from handlers.screen import (
     Button,
+    Rows,
     Screen,
     button,
     compose,
     join_lines,
-    join_paragraphs,
     to_plain_text,
 )
 from handlers.turn import Turn
@@ -54,11 +54,7 @@ def render_reading(
         if has_start:
             question = t("If units do not start from these points, please type the right number.")
             layout = replace(layout, question=question)
-    if review and turn.page and not turn.by_page:
-        link = turn.page.rstrip("/") + url_of(route)
-        rows.append((Button(to_plain_text(t("🔎 Check and correct on the web page")), url=link),))
-        if needs_code:
-            rows.append((button(t("🔑 Get a code for the web page"), "ways.code"),))
+    rows += offer_grid_link(turn, route, needs_code=needs_code) if review else ()
     links = []
     if found.answers or found.corrections:
         links.append(button(t("↩️ Undo the last change"), "transcript.back", *args, role="link"))
@@ -74,6 +70,16 @@ def render_reading(
         fills=pack("transcript.correct", found.id) if grid else "",
         file_grid=grid,
     )
+
+
+def offer_grid_link(turn: Turn, route: str, *, needs_code: bool) -> Rows:
+    """Return a chat's link to a grid, and the way into the page for somebody who has none."""
+    if turn.by_page or not turn.page:
+        return ()
+    t, url = turn.t, turn.page.rstrip("/") + url_of(route)
+    link = (Button(to_plain_text(t("🔎 Check and correct on the web page")), url=url),)
+    code = (button(t("🔑 Get a code for the web page"), "ways.code"),)
+    return (link, code) if needs_code else (link,)
 
 
 def _add_summary(layout: Layout, draft: Draft, review: Review | None, t: Translator) -> Layout:
@@ -98,10 +104,10 @@ def render_question(found: OpenTranscript, t: Translator) -> Screen:
     if doubt is None:
         raise ValueError("there is nothing to ask")
     labels = enumerate(label_answer(found, doubt, answer, t) for answer in doubt.offers)
-    rows = [(button(label, "transcript.say", found.id, found.version, at),) for at, label in labels]
-    title = bold(t("📄 Table read from “%(name)s”", name=found.file_name))
-    return Screen(
-        join_paragraphs(title, format_question(found, doubt, t)),
+    args = found.id, found.version
+    rows = [(button(label, "transcript.say", *args, at, role="choice"),) for at, label in labels]
+    return compose(
+        Layout(format_question(found, doubt, t), found.file_name, section=t("Criteria table")),
         (*rows, _offer_back(found, t)),
         route=pack("transcript.show", found.id),
         takes=pack("criteria.take", *_name_table(found)),

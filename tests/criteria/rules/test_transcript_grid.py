@@ -4,6 +4,7 @@ from random import Random
 
 import pytest
 
+from bot.files.own_tables import report_import
 from handlers.criteria.transcript_grid import build_grid
 from handlers.documents.formats.rows import read_rows
 from handlers.i18n import translator
@@ -109,6 +110,40 @@ def test_a_total_that_agrees_gives_no_tick_until_the_unused_row_is_left_out():
     status, data = review(rows, "kind.7=skip")
     assert (status.tone, shape(data)) == ("good", SHAPE)
     assert "row" not in [entry["kind"] for entry in data["source"]["unused"]]
+
+
+@pytest.mark.parametrize(
+    ("heading", "cell", "tone"),
+    [
+        ("Khác", "2", "waiting"),
+        ("Hội đồng chấm", "Mỗi lần trễ trừ 1 điểm", "waiting"),
+        ("Kết quả", "Trễ hạn thì không được điểm", "waiting"),
+        ("Tài liệu", "Thiếu mỗi báo cáo trừ 2", "waiting"),
+        ("Khác", "Trễ: -1/lần", "waiting"),
+        ("Tự chấm", "18 điểm", "good"),
+        ("Thời hạn", "Trước 15/11", "good"),
+        ("Tài liệu", "Báo cáo số 12-BC/UBND", "good"),
+    ],
+)
+def test_an_unread_column_with_numbers_or_rules_withholds_the_tick(heading, cell, tone):
+    rows = make_rows(f"{HEADINGS} | {heading}", PARTS.replace("| 20", f"| 20 | {cell}"), TOTAL)
+    grid = build_grid(review_file(rows, (), 2026), T)
+    [section] = grid.sections
+
+    assert grid.status.tone == tone
+    assert (section.rows[3].cells[3].remark == "chưa dùng") == (tone == "waiting")
+    assert tone == "good" or "ignore" in dict(section.columns[3].options)
+    assert review(rows, "role.0.3=ignore")[0].tone == "good"
+
+
+def test_an_unread_column_gives_its_rules_once_it_is_named():
+    text = PARTS.replace("| 20", "| 20 | Mỗi lần trễ trừ 1 điểm")
+    rows = make_rows(f"{HEADINGS} | Kết quả", text, TOTAL)
+    status, data = review(rows, "role.0.3=rule")
+
+    assert report_import(review(rows)[1], T)[0] == "⚠️ Còn 1 cột chưa dùng."
+    assert report_import(review(rows, "role.0.3=ignore")[1], T)[0].startswith("✅")
+    assert (status.tone, data["sections"][0]["children"][1]["kind"]) == ("good", "subtract")
 
 
 def test_rows_whose_heading_is_missing_stand_beside_the_row_before():
@@ -245,13 +280,16 @@ def list_items(entries):
 
 def test_a_random_table_in_a_random_layout_is_read_right_or_not_ticked():
     ticked = 0
-    for seed in range(200):
+    for seed in (*range(200), 700):  # in the last, the rows' numbers are taken for names
         chance = Random(seed)  # noqa: S311 - the same tables on every run
         parts = invent_table(chance)
         try:
-            status, data = review(read_rows(lay_out(parts, chance), "docx"))
+            rows = read_rows(lay_out(parts, chance), "docx")
+            unnamed = review_file(rows, (), 2026).open_columns
         except NoTableFound:
             continue
+        # Self-scores without a heading are asked about; waving them through must be safe too.
+        status, data = review(rows, *(f"{key}=self" for key in unnamed))
         if status.tone == "good":
             ticked += 1
             items = [(item["name_vi"], item["max"]) for item in list_items(data["sections"])]

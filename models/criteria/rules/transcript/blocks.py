@@ -201,12 +201,20 @@ def _report_columns(columns: Columns, rows: Sequence[Row]) -> list[Unused]:
     }
     if not any(is_outside_body(get_cell(row.cells, columns.scorer)) for row in rows):
         used -= {columns.scorer}
-    names = []
+    found = []
     for at in range(max(len(columns.labels), 0, *(len(row.cells) for row in rows))):
         if at not in used:
-            cells = filter(has_words, (get_cell(row.cells, at) for row in rows))
-            names.append(get_cell(columns.labels, at) or "; ".join(cells))
-    return [Unused(UnusedKind.COLUMN, name) for name in names if name]
+            cells = [cell for row in rows if has_words(cell := get_cell(row.cells, at))]
+            label = get_cell(columns.labels, at)
+            price = None if at in columns.ignored else _find_price(cells)
+            found.append(Unused(UnusedKind.COLUMN, label or "; ".join(cells), points=price))
+    return [column for column in found if column.text]
+
+
+def _find_price(cells: Sequence[str]) -> Decimal | None:
+    """Return the first points that an unread column names in a rule; they withhold the tick."""
+    rules = (cell for cell in cells if not cell_points(cell))
+    return next((points for rule in rules for points in mentions(rule) if points), None)
 
 
 def _read_paragraph(row: Row) -> Entry | None:

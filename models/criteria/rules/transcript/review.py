@@ -1,7 +1,7 @@
 """Say what became of each row of a file: its kind, its sum, and its numbers that are not used."""
 
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from decimal import Decimal
 
@@ -19,7 +19,14 @@ from models.criteria.rules.transcript.tree import ZERO, Node
 from models.criteria.rules.transcript.wording import cell_points, mentions
 
 _IGNORED = (Role.SELF, Role.IGNORE)
+_UNREAD = (*_IGNORED, Role.PROOF, Role.SCORER)
 _PRICED = (Role.POINTS, Role.PLUS, Role.MINUS)
+_UNSCORED = (Kind.SKIP, Kind.TOTAL)
+_RULE = re.compile(
+    r"[0-9] ?(?:điểm|đ)(?!\w)|\b(?:trừ|cộng|thưởng|phạt)\W*(?:[0-9]|(?:hết |nửa |một )?điểm)"
+    r"|\bkhông (?:được |có |cho |tính |chấm )+điểm|(?:^|\s)[-+−–][0-9]",
+    re.IGNORECASE,
+)
 
 
 @dataclass(slots=True)
@@ -51,11 +58,21 @@ class Review:
     rows: Sequence[RowReview]
     ignored: int
     """How many numbers stand in columns that are not read."""
+    open_columns: Mapping[str, str]
+    """Unread columns with numbers or rules, until they get a role: their names by their keys."""
 
     @property
     def lost(self) -> list[RowReview]:
         """The rows with points that count nowhere, and that nobody has chosen to leave out."""
         return [row for row in self.rows if row.kind is Kind.UNUSED]
+
+    @property
+    def nameless(self) -> int:
+        """How many items are named by a mere number, as when the wrong column is read."""
+        items = (node for part in self.draft.base for node in part.walk() if not node.line.marked)
+        return sum(
+            node.line.name.isdecimal() for node in items if node.stated and not node.children
+        )
 
     @property
     def differences(self) -> list[tuple[str, Decimal, Decimal]]:
@@ -80,6 +97,7 @@ def review_file(
     reviews = [RowReview(row, is_typed=f"points.{row.at}" in table.marks) for row in table.rows]
     _read_kinds(reviews, table, draft)
     shown, ignored = [], 0
+    open_columns: dict[str, str] = {}
     grids = {at: grid for grid in table.grids for at in range(grid.start, grid.end)}
     for review in reviews:
         at, grid = review.row.at, grids.get(review.row.at)
@@ -88,11 +106,32 @@ def review_file(
         elif at not in table.transcript.grade_rows:
             roles = table.roles[grid.start] if grid and not review.row.loose else ()
             _sort_numbers(review, roles, table)
-            pairs = zip(review.row.cells, roles if at in table.inside else (), strict=False)
-            ignored += sum(bool(cell_points(cell)) for cell, role in pairs if role in _IGNORED)
+            if grid and review.kind not in _UNSCORED:
+                for column, key in _find_open_cells(review.row, roles, table, grid.start):
+                    review.unused += [] if column in review.unused else [column]
+                    name = get_cell(grid.columns.labels, column) or review.row.cells[column]
+                    open_columns.setdefault(key, name)
+            ignored += _count_ignored(review, roles if at in table.inside else ())
         if at in table.inside or (review.unused and not any(at in x for x in table.elsewhere)):
             shown.append(review)
-    return Review(table, draft, shown, ignored)
+    return Review(table, draft, shown, ignored, open_columns)
+
+
+def _count_ignored(review: RowReview, roles: Sequence[Role]) -> int:
+    places = (at for at, role in enumerate(roles) if role in _IGNORED and at not in review.unused)
+    return sum(bool(cell_points(get_cell(review.row.cells, at))) for at in places)
+
+
+def _find_open_cells(
+    row: Row, roles: Sequence[Role], table: FileTable, grid: int
+) -> Iterator[tuple[int, str]]:
+    """Yield the columns, with their keys, in which a row may have a price that nothing reads."""
+    for at, (cell, role) in enumerate(zip(row.cells, roles, strict=False)):
+        key, found = f"role.{table.leaders[grid]}.{at}", cell_points(cell)
+        is_number = role is Role.IGNORE and bool(found and found.points)
+        is_rule = role in _UNREAD and _RULE.search(cell) and (not found or found.each)
+        if (is_number or is_rule) and key not in table.marks:
+            yield at, key
 
 
 def _read_kinds(reviews: Sequence[RowReview], table: FileTable, draft: Draft) -> None:
