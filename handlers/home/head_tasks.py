@@ -8,12 +8,15 @@ from handlers.home.setup_tasks import list_year_setup_tasks, make_setup_task
 from handlers.home.situation import Situation
 from handlers.home.task import Task, make_duty_task, make_task_from_button
 from handlers.home.unit_tasks import make_board_task
+from handlers.layout import Entry, warn
+from handlers.route import pack
 from handlers.screen import button, join_lines
 from handlers.year.schedule_view import (
     describe_conference_start,
     make_replan_button,
     warn_of_overrun,
 )
+from models.criteria.queries import list_contradicted
 from models.reminders.owed.leading import Begin
 from models.scoring.rules.periods import is_time_to_remind
 from models.scoring.rules.stages import Stage
@@ -52,6 +55,23 @@ def list_head_tasks(here: Situation) -> Iterator[Task]:
     else:
         yield from _list_reminding(here)
         yield from (_make_head_task(here, duty) for duty in ready)
+
+
+def warn_of_contradicted_rules(here: Situation) -> tuple[Entry, ...]:
+    """Warn of the first table still in use that scores an item against its own words."""
+    year = here.calendar.year
+    rows = (row for row in here.survey.records.criteria if row.cluster_id == here.cluster_id)
+    newest = {row.year: row for row in sorted(rows, key=lambda row: (row.year, row.version))}
+    for row in (row for row in newest.values() if row.year >= year):
+        if codes := list_contradicted(here.turn.session, row.id, row.content_hash):
+            label = here.t.n(
+                "%(count)s item is not scored as its words say",
+                "%(count)s items are not scored as their words say",
+                len(codes),
+            )
+            route = pack("criteria.show", row.cluster_id, row.year)
+            return (warn(label, here.t("Look at it"), route),)
+    return ()
 
 
 def _list_review_tasks(

@@ -9,7 +9,11 @@ from markupsafe import Markup
 from handlers.home.dossier_tasks import list_review_wrap_up_tasks
 from handlers.home.hall_tasks import list_hall_tasks
 from handlers.home.handover_tasks import list_handover_tasks
-from handlers.home.head_tasks import find_upcoming_review, list_head_tasks
+from handlers.home.head_tasks import (
+    find_upcoming_review,
+    list_head_tasks,
+    warn_of_contradicted_rules,
+)
 from handlers.home.main_menu import SCORING, SECTIONS, list_section_buttons
 from handlers.home.menu_view import restyle_button
 from handlers.home.overview import describe_next_calendar_step, write_overview
@@ -63,11 +67,12 @@ def draw_home(here: Situation, seats: Mapping[int, str]) -> Screen:
         sections[position] = replace(sections[position], badge=Status(t("Handed in"), "good"))
     place = ("" if here.turn.by_page else cluster, here.unit_name)
     unreached = warn_of_unreached_units(here.turn, here.cluster_id) if here.is_head else ()
+    contradicted = warn_of_contradicted_rules(here) if here.is_head else ()
     layout = replace(
         first.layout,
         section=cluster,
         context=first.layout.context or " · ".join(filter(None, place)),
-        entries=(*first.layout.entries, *unreached),
+        entries=(*first.layout.entries, *unreached, *contradicted),
     )
     above = (
         (replace(restyle_button(first.action, ""), style="primary"),),

@@ -71,7 +71,11 @@ async def test_the_head_is_told_of_an_adopted_rule_that_contradicts_its_words(st
     words = {"name_vi": "Dự họp (mỗi lần vắng bị giảm 2 điểm)", "kind": "count"}
     data["sections"][1]["children"][0] |= {**words, "params": {"per_unit": 2}}
     row = stage.do(lambda s: import_criteria(s, CLUSTER, data, SEEDED_AT, adopted=True).content)
-    await head.tap_data("criteria.show:1:2026")
+    member = await stage.joins("Kho bạc")
+    assert "chưa đúng lời" not in " ".join((member.card, *member.buttons))
+
+    await head.send("/start")
+    await head.tap("1 mục tính chưa đúng lời")
 
     assert "không đúng như lời" in head.card
     assert "0 lần → 0 điểm; 1 lần → 2 điểm" in head.card
