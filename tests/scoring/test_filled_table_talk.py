@@ -6,6 +6,7 @@ import pytest
 from openpyxl import Workbook
 
 from bot.files.imports import import_criteria
+from models.people.tables import Account
 from models.schema import known_files
 from models.scoring.tables import Entry, ProxySheet, Sheet, SheetFile, Submission
 from tests import sample_files
@@ -13,6 +14,7 @@ from tests.criteria.long_tables_helpers import long_table
 from tests.criteria.own_tables import HEADINGS, word_file
 from tests.databases import CLUSTER, SEEDED_AT
 from tests.file_grid_helpers import correct, read_grid
+from tests.page.phone import PagePhone
 from tests.scoring.filled_tables import fill, own_document
 from tests.scoring.way import Way
 from tests.stage import EVERYBODY
@@ -115,6 +117,35 @@ async def test_a_filled_table_is_put_right_on_its_grid(stage, route, save):
     assert "Tổng 86 khớp với tệp" in read_grid(phone)
 
     await phone.tap(save)
+
+    assert stage.rows(Sheet, id=sheet_id)[0].points == 86
+
+
+@pytest.mark.parametrize(("route", "save"), [("workbook", "8 thay đổi"), ("proxy", "Lưu 86")])
+async def test_a_table_sent_in_a_chat_is_put_right_behind_its_link(stage, route, save):
+    stage.address = "https://thidua.example"
+    await stage.restart()
+    sheet_id = open_with(stage, own_document())
+    phone = await (stage.head() if route == "proxy" else stage.joins(UNIT))
+    await phone.tap_data(f"{route}.show:{sheet_id}")
+    await phone.send_file("tu-cham.docx", word_file(fill({10: "19"})))
+    link = f"/s/{route}.grid:{sheet_id}"
+
+    assert phone._button("Xem và sửa trên trang web")[1]["url"] == stage.address + link
+
+    stage.by_page = "Kho bạc"
+    browser, other = PagePhone(stage), await stage.joins("Kho bạc")
+    [account] = stage.rows(Account, user_id=phone.user_id)
+    number = browser.sign_in()
+    stage.do(lambda s: s.add(Account(person_id=account.person_id, channel="page", user_id=number)))
+    await other.tap_data(f"{route}.grid:{sheet_id}")
+    await browser.tap_data(f"{route}.grid:{sheet_id}")
+
+    assert read_grid(other) == ""
+    assert "Còn 1 dòng có điểm chưa dùng" in read_grid(browser)
+
+    await correct(browser, "Công đoàn", points="9")
+    await browser.tap(save)
 
     assert stage.rows(Sheet, id=sheet_id)[0].points == 86
 

@@ -9,6 +9,7 @@ from itertools import groupby
 from typing import Any
 
 from handlers.criteria.transcript_grid import describe_use
+from handlers.criteria.transcript_view import offer_grid_link
 from handlers.file_grid import (
     GLIMPSE,
     Cell,
@@ -30,6 +31,7 @@ from models.criteria.rules.table import CriteriaTable
 from models.criteria.rules.transcript.columns import get_cell
 from models.criteria.rules.transcript.model import restore_rows
 from models.criteria.rules.transcript.wording import cell_points
+from models.people.queries.ways import list_unconfirmed_input, ways_of
 from models.scoring.rules.filled_table import FilledRow, FilledTable, read_self_scores
 from models.scoring.rules.score_column import NAME, SCORE, SKIP, find_table_starts
 from models.scoring.rules.totals import WHOLE
@@ -55,6 +57,24 @@ def read_kept_file(
         return None
     corrections = list(map(tuple, file["corrections"]))
     return read_self_scores(restore_rows(file["rows"]), table, corrections)
+
+
+def find_sent_file(turn: Turn, sheet_id: int, kind: str) -> Mapping[str, Any]:
+    """Return what is kept with the file that the reader has open in any chat; `kind` is a key."""
+    for kept in list_unconfirmed_input(turn.session, turn.me.person_id):
+        file = kept.get("file")
+        if kind in kept and isinstance(file, dict) and file.get("sheet") == sheet_id:
+            return kept
+    return {}
+
+
+def add_link(screen: Screen, route: str, turn: Turn) -> Screen:
+    """Return a chat's screen with a link to its file's grid, above the last row of buttons."""
+    if turn.by_page or not turn.page or "file" not in screen.kept:
+        return screen
+    needs_code = "page" not in ways_of(turn.session, turn.me.person_id)
+    link = offer_grid_link(turn, route, needs_code=needs_code)
+    return replace(screen, rows=(*screen.rows[:-1], *link, *screen.rows[-1:]))
 
 
 def correct_file(

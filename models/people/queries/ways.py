@@ -2,6 +2,7 @@
 
 from dataclasses import dataclass, field
 from datetime import date, datetime
+from typing import Any
 
 from sqlalchemy import bindparam, func
 from sqlalchemy.orm import aliased
@@ -26,6 +27,7 @@ from models.people.tables import (
     Role,
     channel_of,
 )
+from models.shared.post import Card
 from models.shared.tables import columns, fetch
 
 
@@ -211,3 +213,9 @@ def is_unproved(session: Session, me: Actor, since: datetime) -> bool:
     """
     in_telegram = me.chat and channel_of(me.chat) == "telegram"
     return bool(in_telegram and fetch(session, _CAME_AFTER, chat=me.chat, moment=since))
+
+
+def list_unconfirmed_input(session: Session, person_id: int) -> list[dict[str, Any]]:
+    """List what the screens of a person's chats keep, from the chat that was used last."""
+    cards = columns(Card.kept).where(col(Card.person_id) == person_id)
+    return list(session.scalars(cards.order_by(col(Card.used_at).desc().nulls_last())))
