@@ -258,7 +258,7 @@ def _list_secondary_buttons(agenda: Agenda, t: Translator, *, runs: bool) -> lis
         draft.kind in (MotionKind.HEAD, MotionKind.DEPUTY) and draft.round == 1
         for draft in agenda.drafts
     )
-    row = [button(t("✏️ Name of the session"), "agenda.name", session_id)]
+    row = [] if agenda.is_open else [button(t("✏️ Name of the session"), "agenda.name", session_id)]
     if has_elections:
         row.insert(0, button(t("🧭 Who stands"), "agenda.ways", session_id))
     if agenda.openings:

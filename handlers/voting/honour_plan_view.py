@@ -70,7 +70,7 @@ def lay_out_ranking(
         honour = Markup("; ").join(honours) or t("Not proposed")
         status, route = _describe_row(row, t), route_of(row)
         points = "" if row.points is None else t.points(row.points)
-        label = f"{row.rank or '–'}. {row.short_name}"
+        label = f"{row.rank}. {row.short_name}" if row.rank else row.short_name
         entries.append(Entry(label, points, status, honour, to=route))
         state = status.to_text().unescape() if status else ""
         cells.append(

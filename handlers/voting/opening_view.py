@@ -394,14 +394,14 @@ def _list_remedies(
 
 def _describe_closing(plan: Plan, now: datetime, t: Translator) -> Markup:
     closes_at = t.moment(plan.closes_at(now))
-    if plan.until is None:
+    if plan.until is None and plan.minutes <= max(MINUTES):
         return t.n(
             "⏰ Open for <b>%(count)s minute</b> (until about %(when)s)",
             "⏰ Open for <b>%(count)s minutes</b> (until about %(when)s)",
             plan.minutes,
             when=closes_at,
         )
-    if plan.until <= now:
+    if plan.until is not None and plan.until <= now:
         return t("⚠️ %(when)s has passed. Please choose another closing time.", when=closes_at)
     return t("⏰ Open until <b>%(when)s</b>", when=closes_at)
 

@@ -99,7 +99,7 @@ async def test_missing_sheets_come_before_the_table(stage, hall):
     await hall.follow("Có mặt đủ 8")
     assert "6/8 đơn vị có điểm" in hall.text
     await hall.follow("Nhập thay")
-    await hall.tap("⬜", BACK, "Bỏ qua bước")
+    await hall.tap("Bảo hiểm xã hội · ⏳ Chưa nộp", BACK, "Bỏ qua bước")
     assert "Cần khóa bảng điểm trước" in hall.text
 
 

@@ -1,14 +1,15 @@
 """The chair's screen: one step's panel between the steps before and after it."""
 
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Iterator
 from dataclasses import replace
 
 from markupsafe import Markup
 
 from handlers import on
-from handlers.layout import Layout, Status
+from handlers.i18n import Translator
+from handlers.layout import Entry, Layout, Status
 from handlers.route import pack
-from handlers.screen import Role, Rows, Screen, button, compose, split_into_rows
+from handlers.screen import Role, Rows, Screen, button, compose, split_into_rows, to_plain_text
 from handlers.turn import Turn
 from handlers.voting.conference import step_panels
 from handlers.voting.conference.criteria_panel import draw_criteria_step_panel
@@ -44,6 +45,7 @@ _PANELS: dict[StepKind, Callable[[StepContext], Panel]] = {
 }
 _STEPS_AHEAD = 2
 _VOTES_LISTED = 8
+_TITLE_SHOWN = 80
 
 
 def load_meeting_step(turn: Turn, meeting_id: int, kind: str = "") -> StepContext:
@@ -107,13 +109,13 @@ def show_steps(turn: Turn, meeting_id: int) -> Screen:
         ),
     )
     back = button(t("Back to the conference"), "chair.show", meeting_id, role="back")
-    programme = (
-        row
+    programme = tuple(
+        entry
         for step in conference.steps
-        for row in (*_list_steps(context, [step], "menu"), *_list_votes(step))
+        for entry in (_describe_step(context, step), *_list_votes(step, t))
     )
-    rows = (*programme, *panel.list_rows(), (back,))
-    return _compose(context, panel.layout, rows, pack("chair.steps", meeting_id))
+    layout, rows = replace(panel.layout, entries=programme), (*panel.list_rows(), (back,))
+    return _compose(context, layout, rows, pack("chair.steps", meeting_id))
 
 
 def draw_step(context: StepContext) -> Screen:
@@ -192,20 +194,21 @@ def _list_steps(context: StepContext, steps: Iterable[Step], role: Role) -> Rows
     return tuple(rows)
 
 
-def _list_votes(step: Step) -> Rows:
+def _describe_step(context: StepContext, step: Step) -> Entry:
+    to = pack("chair.show", context.conference.meeting_id, step.kind)
+    return Entry(replace(context, step=step).title, status=_describe_state(context, step), to=to)
+
+
+def _list_votes(step: Step, t: Translator) -> Iterator[Entry]:
     """List the first of a step's opened votes under their numbers."""
     opened = sorted((x for x in step.motions if x.opening), key=lambda x: (x.opening, x.place))
-    rows = []
     for motion in opened[:_VOTES_LISTED]:
-        route = "voting.show" if motion in step.open_motions else "results.show"
-        rows.append(
-            (
-                button(
-                    f"{format_vote_number(motion)}. {motion.title}", route, motion.id, role="menu"
-                ),
-            )
-        )
-    return tuple(rows)
+        label = to_plain_text(f"{format_vote_number(motion)}. {motion.title}", _TITLE_SHOWN)
+        if motion in step.open_motions:
+            status, route = Status(t("Voting is open"), "waiting"), "voting.show"
+        else:
+            status, route = Status(t("Vote ended")), "results.show"
+        yield Entry(label, status=status, to=pack(route, motion.id))
 
 
 def _describe_state(context: StepContext, step: Step) -> Status | None:
