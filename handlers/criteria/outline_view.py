@@ -145,6 +145,7 @@ def render_matches(table: Editable, found: Sequence[int], t: Translator) -> Scre
     layout = Layout(
         t("Rows with these words: %(count)s.", count=len(found)),
         body=t("These are the first. Type more words to narrow them down.") if is_cut else "",
+        question="" if found else t("Please try other words, or the row's number."),
         entries=tuple(_make_row_entry(table, index, t) for index in found[:PER_PAGE]),
         placeholder=t("Find a row"),
     )

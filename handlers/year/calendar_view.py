@@ -123,14 +123,14 @@ def render_calendar(calendar: YearCalendar, reader: Reader, now: datetime, t: Tr
 
 
 def _find_steps_at_hand(calendar: YearCalendar, now: datetime) -> Sequence[StepState]:
-    """Return as many steps as a menu holds, from the first one that is still open."""
-    steps = calendar.steps
-    open_places = (
-        place
-        for place, state in enumerate(steps)
-        if not (state.done or state.is_skipped or calendar.passed(state, now))
-    )
-    return steps[: next(open_places, len(steps)) + MENU_LIMIT][-MENU_LIMIT:]
+    """Return as many steps as a menu holds: the open ones first, then those that ended last."""
+    ended = [
+        state
+        for state in calendar.steps
+        if state.done or state.is_skipped or calendar.passed(state, now)
+    ]
+    still_open = [state for state in calendar.steps if state not in ended]
+    return [*still_open, *reversed(ended)][:MENU_LIMIT]
 
 
 def render_other_steps(

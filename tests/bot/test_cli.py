@@ -536,7 +536,8 @@ async def test_a_token_that_telegram_does_not_know_is_said_and_never_printed(pla
         monkeypatch.setenv("TELEGRAM_API_URL", url)
         found = await examine()
 
-    assert "Telegram does not know this token" in found[-1].said
+    (token,) = (finding for finding in found if finding.what == "token")
+    assert "Telegram does not know this token" in token.said
     assert DEFAULT_TOKEN not in str(found)
 
 

@@ -253,6 +253,7 @@ def render_papers(state: MeetingState, t: Translator) -> Screen:
             Entry(f"{number}. {paper.name}") for number, paper in enumerate(state.papers, 1)
         ),
         question=t("Please send the files here: PDF, Word, Excel or pictures."),
+        file_buttons="file",
         footnote=t(
             "At most %(most)s papers. Units get them with the invitation.", most=PAPERS_AT_MOST
         ),

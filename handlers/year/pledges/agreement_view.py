@@ -281,7 +281,8 @@ def ask_signed_page(found: AgreementState, unit_id: int, t: Translator) -> Scree
     layout = replace(
         lay_out_heading(found.year, found.cluster_name, t),
         entries=tuple(Entry(name) for name in shorten_names([unit.name for unit in units])),
-        question=t("Please send a photo or scan of the page that the unit's leader has signed.")
+        file_buttons="photo",
+        body=t("Please send a photo or scan of the page that the unit's leader has signed.")
         if unit_id
         else t("Please send a photo or scan of the page that all these units have signed."),
     )

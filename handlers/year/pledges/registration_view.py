@@ -251,7 +251,7 @@ def ask_signed_page(found: RegistrationState, unit: UnitRegistration, t: Transla
     args = (found.cluster_id, found.year, unit.unit_id)
     question = t("Please send a photo or scan of the page that the unit's leader has signed.")
     return compose(
-        replace(lay_out_heading(found.year, unit.name, t), question=question),
+        replace(lay_out_heading(found.year, unit.name, t), question=question, file_buttons="photo"),
         make_rows(back_button(t, "registration.missing", *args[:2])),
         route=pack("registration.on", *args),
         takes=pack("registration.take", *args),
