@@ -368,7 +368,7 @@ def test_faults_speak_the_words_of_the_workbook():
         ("Đổi điểm phải nêu lý do", "Giá trị", INFORMATION.title, "luôn phải nêu lý do"),
         ("Có bước giải trình", "Giá trị", INFORMATION.title, "luôn được giải trình"),
         ("Không tự chấm chéo đơn vị mình", "Giá trị", INFORMATION.title, "chấm chéo chính mình"),
-        ("SK6", "Chấm điểm", "Kỳ chấm", "đề nghị xóa cả kỳ"),
+        ("SK6", "Chấm điểm", "Kỳ chấm", "hãy xóa cả kỳ"),
     ],
 )
 def test_what_can_never_be_off_is_refused_in_its_cell(row, heading, sheet, words):
