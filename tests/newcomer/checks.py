@@ -97,7 +97,7 @@ async def read_ranking(cluster, year):
         )
         rank, _ = rankings[-1].get(user.mind.unit, (None, None))
         await user.browser.open(f"/s/ranking.own:{period.id}")
-        assert rank is None or f"Hạng {rank}/" in user.browser.text
+        assert rank is None or re.search(rf"(Hạng|Đồng hạng) {rank}/", user.browser.text)
     assert all(ranking == rankings[0] for ranking in rankings)
     return rankings[0]
 
