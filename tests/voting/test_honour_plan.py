@@ -130,7 +130,7 @@ async def test_a_failed_vote_is_put_again_only_if_the_head_chooses_it_again(stag
     assert "Bầu" in hall.text
     await press(hall, f"chair.show:{hall.meeting.id}:honours")
     await tap_rank(hall, 1)
-    await hall.tap(PROVINCIAL)
+    await hall.tap(PROVINCIAL, "Về điều hành")
     await hall.follow("Mở bình xét 1 đề nghị")
     await hall.vote(*["yes"] * 8)
 
@@ -147,7 +147,11 @@ async def test_last_years_honours_are_suggested_with_their_numbers(stage):
     await hall.show()
 
     assert "Gợi ý như năm trước" in hall.text
-    assert (hall.text.count("Giấy khen"), hall.action) == (2, "Mở bình xét 2 đề nghị")
+    labels = [button["label"] for row in hall.card.screen["rows"] for button in row]
+    assert (sum("Giấy khen" in label for label in labels), hall.action) == (
+        2,
+        "Mở bình xét 2 đề nghị",
+    )
 
 
 async def test_honours_that_the_table_gives_without_a_vote_are_proposed_by_one_press(stage):
