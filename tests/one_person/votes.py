@@ -244,9 +244,10 @@ class VoteRules(SeatRules):
         self.press(browser, board)
         self.press_offered(browser, "tellers.written")
         for _ in UNITS:
-            if not self.press_offered(browser, ("tellers.fill", "tellers.opinion"), "⬜"):
+            if units := list(self.read_screen(browser, "tellers.opinion").values()):
+                self.press(browser, units[-1])  # units without an opinion are listed last
+            if not self.press_offered(browser, "tellers.mark"):
                 break
-            self.press_offered(browser, "tellers.mark")
             self.run(browser.send_file("y-kien.pdf", pdf()))
             self.press_offered(browser, "tellers.heard")
 
