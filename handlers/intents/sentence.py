@@ -107,7 +107,15 @@ class Sentence:
     @property
     def typed(self) -> str:
         """These words as they were typed."""
-        return self.text[self.tokens[0].start : self.tokens[-1].end] if self.tokens else ""
+        if not self.tokens:
+            return ""
+        words, rest = (
+            self.text[self.tokens[0].start : self.tokens[-1].end],
+            self.text[self.tokens[-1].end :],
+        )
+        # These signs are no tokens, but "96" is not what was said with "96%".
+        signs = r"(?: ?%)?\)?" if "(" in words else "(?: ?%)?"
+        return words + "".join(re.findall(f"^{signs}", rest))
 
     def find(self, pattern: str) -> re.Match[str] | None:
         """Find a pattern in the line."""

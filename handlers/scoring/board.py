@@ -1,6 +1,7 @@
 """The progress board: the head follows the units, reminds them, reads and returns sheets."""
 
 from collections.abc import Mapping
+from dataclasses import replace
 from datetime import datetime, timedelta
 from typing import Any
 
@@ -9,7 +10,7 @@ from handlers.arguments import PageNumber
 from handlers.scoring import board_view as view
 from handlers.scoring.decisions.common import cap_deadlines_to_schedule, read_own_status, show_board
 from handlers.scoring.sheets import submission_view
-from handlers.screen import Screen
+from handlers.screen import Screen, button, join_lines
 from handlers.turn import Turn
 from models.people.queries.members import speakers
 from models.scoring import access
@@ -67,10 +68,20 @@ def show_sheet(turn: Turn, sheet_id: int, page: PageNumber) -> Screen:
 def remind_units(turn: Turn, period_id: int, sheet_id: int) -> Screen:
     """Remind the unit of one sheet or, with 0, all units that have not submitted."""
     count = act.remind(turn.session, turn.me, period_id, sheet_id or None, turn.now)
-    notice = turn.t.n(
+    t, state, screen = turn.t, _load_board(turn, period_id), show_board(turn, period_id)
+    notice = t.n(
         "🔔 %(count)s unit has been reminded.", "🔔 %(count)s units have been reminded.", count
     )
-    return show_board(turn, period_id).with_notice(notice)
+    unreached = [row for row in state.owing if row.is_unreached and sheet_id in (0, row.sheet_id)]
+    if unreached:
+        caution = t.n(
+            "%(count)s unit will see it only when it opens the page.",
+            "%(count)s units will see it only when they open the page.",
+            len(unreached),
+        )
+        share = button(t("Remind in Zalo"), "zalo.text", state.period.cluster_id, role="notice")
+        notice, screen = join_lines(notice, caution), replace(screen, rows=((share,), *screen.rows))
+    return screen.with_notice(notice)
 
 
 def _load_sheet_to_return(turn: Turn, sheet_id: int) -> SheetView:

@@ -153,6 +153,7 @@ def render_result(view: AppraisalView, now: datetime, t: Translator, page: int =
         *_offer_questions(view, t)[:1],
         *listed.turning,
         *_offer_agreement(view, t),
+        *_lead_to_score_table(view, t, "ranking.unit", sheet_id, 0),
         (make_secondary_button(t("📋 Sheet"), "sheet.show", sheet_id),),
         go_home(t),
     )
@@ -167,6 +168,12 @@ def _lay_out_result(view: AppraisalView, now: datetime, t: Translator) -> Layout
     if not view.differing:
         return replace(layout, body=t("✅ Every item is recognised as the unit declared it."))
     count, until = len(view.differing), t.moment(view.explain_until)
+    if is_explanation_period_open(view, now):
+        body = t("Does the unit explain? Until %(when)s, each item once.", when=until)
+    elif now > view.explain_until:
+        body = t("Explanations were received until %(when)s.", when=until)
+    else:  # the head has opened the table before that time
+        body = t("Explanations are no longer received.")
     return replace(
         layout,
         status=Status(t("The unit has agreed"), "good") if view.accepted else None,
@@ -174,9 +181,7 @@ def _lay_out_result(view: AppraisalView, now: datetime, t: Translator) -> Layout
             str(count),
             t.n("item differs from the self-score", "items differ from the self-score", count),
         ),
-        body=t("Does the unit explain? Until %(when)s, each item once.", when=until)
-        if is_explanation_period_open(view, now)
-        else t("Explanations were received until %(when)s.", when=until),
+        body=body,
     )
 
 
@@ -221,6 +226,13 @@ def _offer_agreement(view: AppraisalView, t: Translator) -> Rows:
     return ((button(label, "explaining.accept", view.sheet.status.sheet_id),),)
 
 
+def _lead_to_score_table(view: AppraisalView, t: Translator, route: str, *args: int) -> Rows:
+    """Lead to where the unit can object, once objections have replaced explanations."""
+    if view.sheet.status.period.stage is not Stage.REVIEW:
+        return ()
+    return ((button(t("See the points, or object"), route, *args, style="primary"),),)
+
+
 def render_item(view: AppraisalView, found: AppraisedItem, now: datetime, t: Translator) -> Screen:
     """Show an item's appraisal; a typed text or a file begins the unit's explanation."""
     args = _locate_item(view, found)
@@ -242,7 +254,11 @@ def render_item(view: AppraisalView, found: AppraisedItem, now: datetime, t: Tra
         layout = replace(layout, footnote=hint)
     return compose(
         layout,
-        (*_list_item_buttons(view, found, t), _lead_back_to_result(view, t)),
+        (
+            *_lead_to_score_table(view, t, "ranking.item", *args),
+            *_list_item_buttons(view, found, t),
+            _lead_back_to_result(view, t),
+        ),
         route=pack("explaining.item", *args),
         topic=sheet_topic(args[0]),
         asks=pack("explaining.typed", *args) if is_explainable else "",

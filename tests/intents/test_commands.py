@@ -167,7 +167,10 @@ async def test_a_sheet_is_returned_with_its_reason_if_it_was_handed_in(stage):
 
 async def test_an_objection_is_sent_with_its_item_while_the_table_is_open(stage):
     _, way = await running(stage)
-    phone, command = await stage.joins("Cục Hải quan"), "khiếu nại mục I.1.2, đã có báo cáo số 15"
+    phone, command = (
+        await stage.joins("Cục Hải quan"),
+        "khiếu nại mục I.1.2, đã có báo cáo (đạt 96%)",
+    )
     await phone.send(command)
 
     assert "không phải thời gian nêu ý kiến" in phone.card
@@ -179,7 +182,7 @@ async def test_an_objection_is_sent_with_its_item_while_the_table_is_open(stage)
     await confirm(stage, phone)
 
     assert [(row.code, row.said) for row in stage.rows(Exchange)] == [
-        ("I.1.2", "đã có báo cáo số 15")
+        ("I.1.2", "đã có báo cáo (đạt 96%)")
     ]
 
 

@@ -2,6 +2,7 @@
 
 from datetime import timedelta
 
+import pytest
 from sqlmodel import select
 
 from models.people import access
@@ -10,6 +11,7 @@ from models.scoring.actions import period as period_act
 from models.scoring.tables import Sheet
 from models.shared.post import Letter, LetterState
 from tests.databases import OTHER_CLUSTER
+from tests.page.phone import PagePhone
 from tests.scoring.board_helpers import POINTS, begun, everybody_submits, line, to_board
 from tests.scoring.returning_helpers import to_unit
 from tests.scoring.sheet_helpers import sheet_of
@@ -214,3 +216,17 @@ async def test_the_unit_screen_tells_whom_the_bot_reaches(stage):
 
     assert "Phạm Anh Toàn · ✅ đã tham gia" in head.card
     assert "Đặng Xuân Phong · ⏳ chưa tham gia" in head.card
+
+
+@pytest.mark.by_page_too
+async def test_a_reminder_that_only_a_page_shows_is_not_called_delivered(stage):
+    head, unit = await stage.head(), await stage.joins("Cục Hải quan")
+    period_id = stage.open_period()
+    await head.send("/start")
+    await head.tap_data(f"board.show:{period_id}")
+    await head.tap("Nhắc")
+
+    is_unreached = isinstance(unit, PagePhone)
+    board = next(post for post in head.from_bot if "Đã nhắc 2 đơn vị" in post.data["text"])
+    assert ("chỉ thấy khi mở trang" in board.data["text"]) == is_unreached
+    assert ("zalo.text" in str(board.data["reply_markup"])) == is_unreached

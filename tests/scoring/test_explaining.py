@@ -206,6 +206,32 @@ async def test_after_the_third_working_day_no_explanation_is_taken(stage):
     assert not stage.rows(Evidence)
 
 
+async def test_a_table_opened_early_ends_explanations_and_leads_to_objecting(stage):
+    _, unit, way = await told(stage)
+    await unit.tap(RESULT)
+    way.appraise_all()
+    way.open()
+    await unit.tap_data(f"explaining.show:{way.sheet_of(UNIT)}")
+
+    assert "Thời gian giải trình đã kết thúc." in unit.card
+    assert "kết thúc lúc" not in unit.card
+
+    await unit.tap("I.1.1")
+    await unit.tap("Xem điểm, nêu ý kiến")
+
+    assert unit.data("Nêu ý kiến").startswith("objections.object:")
+
+
+async def test_the_score_table_leads_only_an_appraiser_to_the_appraisal(stage):
+    head, unit, way = await told(stage)
+    item = f"ranking.item:{way.sheet_of(UNIT)}:1"
+    await head.tap_data(item)
+    await unit.tap_data(item)
+
+    assert head.data("Thẩm định mục này") == item.replace("ranking", "appraisal")
+    assert "Thẩm định mục này" not in unit.buttons
+
+
 async def test_another_unit_neither_explains_nor_reads(stage):
     _, unit, way = await told(stage)
     other = await stage.joins("Bảo hiểm")
