@@ -28,13 +28,14 @@ def play_period(stage):
     yield "agreed"
 
 
-async def test_home_takes_at_most_fifteen_statements(either_stage):
+async def test_home_takes_few_statements(either_stage):
     stage = either_stage
-    phones = await stage.head(), await stage.joins("Cục Hải quan")
+    # The head's home also reads the duties of the units that no reminder reaches.
+    limits = {await stage.head(): 27, await stage.joins("Cục Hải quan"): 15}
     Year(stage, 2026).in_force()
     for name in play_period(stage):
-        for phone in phones:
-            assert 0 < len(await list_home_statements(stage, phone)) <= 15, name
+        for phone, limit in limits.items():
+            assert 0 < len(await list_home_statements(stage, phone)) <= limit, name
 
 
 async def test_no_menu_has_more_than_eight_choices(stage):

@@ -13,10 +13,10 @@ const readLines = (element) => /** @type {HTMLElement} */ (element).innerText.sp
 /** @param {Element} element */
 const readWords = (element) => readLines(element).join(" ").trim();
 
-/** The buttons apart from answers, a list's rows and the arrows that turn its pages. */
+/** The buttons apart from answers, the rows of a list or of a conference's programme, and paging. */
 const listChoices = () =>
   findShown(".button, button.item, a.item").filter(
-    (button) => !button.matches(".choice, .option, .offer, li > .item, .notice *") && !/^‹ | ›$/.test(readWords(button)),
+    (button) => !button.matches(".choice, .option, .offer, li > .item, .notice *, .list > [value^='chair.']") && !/^‹ | ›$/.test(readWords(button)),
   );
 
 function findLongMenu() {
