@@ -284,7 +284,7 @@ def list_answer_warnings(view: SheetView, t: Translator) -> Iterator[Entry]:
     sheet_id = view.status.sheet_id
     if missing := view.missing():
         part = pack("sheet.part", sheet_id, find_part_index(view, missing[0].item.code))
-        row = warn(_count_missing(view, t), t("Look at it"), part, _join_codes(missing, t))
+        row = warn(warn_missing(view, t), t("Look at it"), part, _join_codes(missing, t))
         yield replace(row, short=t("Items without an answer"))
     if implausible := _describe_implausible(view, t):
         code, answers = next(iter(implausible)), [*implausible.values()]
@@ -355,7 +355,10 @@ def list_attachment_warnings(view: SheetView, t: Translator) -> tuple[Entry, ...
     return (Entry(t("Attach the signed sheet"), note=papers, to=to),)
 
 
-def _count_missing(view: SheetView, t: Translator) -> Markup:
+def warn_missing(view: SheetView, t: Translator) -> Markup:
+    """Say how many items have no answer; empty if all have one."""
+    if not view.totals.missing:
+        return Markup()
     return t.n(
         "%(count)s item has no answer: 0 points.",
         "%(count)s items have no answer: 0 points.",

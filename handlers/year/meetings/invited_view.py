@@ -52,11 +52,8 @@ def render_meeting(
     meeting_id, can_answer = state.meeting_id, state.stands(now) and not there
     rows = make_rows(
         *(make_answer_rows(state, own, t) if own and can_answer else ()),
-        *(
-            ()
-            if state.is_cancelled
-            else (*make_paper_rows(state, t), _make_roll_button(state, now, t))
-        ),
+        *(() if state.is_cancelled else make_paper_rows(state, t)),
+        not state.is_cancelled and _make_roll_button(state, now, t),
         (
             button(t("◀️ Back to the meeting"), "meeting.show", meeting_id, role="back")
             if office
