@@ -12,7 +12,7 @@ ZALO = "Mozilla/5.0 (Linux; Android 13) Chrome/109.0 Mobile Safari/537.36 Zalo a
 IN_VIEW = {
     "score": {
         "reminder": ["#unread", "#unread + .letter .row > :first-child"],
-        "sheet": ["h1", "#card .figure", PRIMARY, "#text"],
+        "sheet": ["h1", "#card .state", PRIMARY, "#text"],
         "item": ["h1", ".ask", "#card .row > *", ".rules > summary", "#text"],
         "answered": ["h1", ".notice", ".ask", "#text"],
         "home": ["h1", "#card .state", "#card .figure", PRIMARY, "#text"],
