@@ -110,8 +110,14 @@ def render_question(found: OpenTranscript, t: Translator) -> Screen:
     labels = enumerate(label_answer(found, doubt, answer, t) for answer in doubt.offers)
     args = found.id, found.version
     rows = [(button(label, "transcript.say", *args, at, role="choice"),) for at, label in labels]
+    layout = Layout(
+        format_question(found, doubt, t),
+        found.file_name,
+        body=summarize_draft(found.draft, t) if found.draft else "",
+        section=t("Criteria table"),
+    )
     return compose(
-        Layout(format_question(found, doubt, t), found.file_name, section=t("Criteria table")),
+        layout,
         (*rows, _offer_back(found, t)),
         route=pack("transcript.show", found.id),
         takes=pack("criteria.take", *_name_table(found)),

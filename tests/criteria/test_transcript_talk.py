@@ -203,6 +203,11 @@ async def test_the_year_is_asked_where_neither_file_nor_screen_gives_one(stage, 
     await sends(head, excel_file("2020"))
 
     assert "áp dụng cho năm nào" in head.card
+    assert " mục · " in head.card
+
+    await head.tap_data(head.data("Năm 2027").replace("say", "file").rsplit(":", 2)[0])
+
+    assert head.files[-1][0].endswith(".xlsx")
 
     await head.tap("Năm 2027")
     await confirm_all(head)

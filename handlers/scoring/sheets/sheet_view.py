@@ -151,6 +151,7 @@ def _lay_out_receipt(view: SheetView, t: Translator) -> Layout:
             may_object and t("If points are wrong, object in the score table or tell the head."),
         ),
         entries=(*entries, *list_attachment_warnings(view, t)),
+        details=render_collapsed_part_points(view, t),
         footnote=join_lines(
             is_waiting and t("You will get a message once the sheet is appraised."),
             explain_total(view, t),
@@ -187,14 +188,15 @@ def _list_part_entries(view: SheetView, t: Translator) -> tuple[Entry, ...]:
 
 
 def make_part_entry(view: SheetView, part: Group, t: Translator) -> Entry:
-    """Return a part as a row with its points, and its progress while answers are missing."""
+    """Return a part as a row with its points, and how many of its items are answered."""
     table, points, note = view.loaded.table, t.points(view.totals.by_part[part.code]), NO_WORDS
     if part in (table.bonus, table.deductions):
         sign = "+" if part is table.bonus else "−"
         value = sign + points if view.totals.by_part[part.code] else points
     else:
         value, items = f"{points}/{format_standard_points(part, t)}", view.in_part(part.code)
-        if missing := sum(state.item.code in view.totals.missing for state in items):
+        if part.code not in view.items:
+            missing = sum(state.item.code in view.totals.missing for state in items)
             note = t("%(done)s/%(all)s items", done=len(items) - missing, all=len(items))
     short = t("Part %(code)s", code=part.code)
     name = part_name(part, table, t)
