@@ -690,7 +690,8 @@ async def test_seven_sheets_that_are_accepted_as_declared_take_eight_taps(either
 
     assert "7/8 đơn vị đã có kết quả" in head.card
     assert len(set(seen)) == 7, "each was on screen"
-    assert any("I.1.1: 95%" in text for text in seen), "with what an appraiser looks at"
+    (listed,) = (row for text in seen for row in text.splitlines() if row.startswith("I.1.1"))
+    assert "95/100 · 95%" in listed, "with what an appraiser looks at"
     assert len(rows(either_stage, way)) == 42
     assert any("Đã thẩm định bảng" in text for text in unit.texts)
 

@@ -10,8 +10,7 @@ async def test_doc_and_xls_are_kept_unchanged_unless_they_hold_macros(stage):
     phone = await proven(stage, content=doc, name="quyet-dinh.doc")
     await phone.send_file("so-lieu.xls", xls)
 
-    assert "quyet-dinh.doc" in phone.card
-    assert "so-lieu.xls" in phone.card
+    assert phone.buttons[:2] == ["1. quyet-dinh.doc", "2. so-lieu.xls"]
 
     await phone.send_file("khac.xls", rename_stream(xls, "_VBA_PROJECT_CUR"))
 
