@@ -184,9 +184,9 @@ async def test_one_command_and_a_browser_lead_to_the_first_sheet(installed, tmp_
             links = re.findall(r"http\S+#\S+", await admin.page.inner_text("main"))
 
             await head.join(links[0])
-            await head.tap("Mở đợt")
+            await head.tap("Mở đợt tự chấm điểm")
             await expect(head.page.locator('[value^="period.open"]')).to_be_visible()
-            await head.tap("Mở đợt")
+            await head.tap("Mở đợt tự chấm điểm")
             await member.join(links[2])
             await member.tap("Bắt đầu tự chấm")
             await member.attach(word_file(fill(), year=str(today.year)))
