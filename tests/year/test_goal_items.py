@@ -132,6 +132,7 @@ async def test_the_share_of_the_agreement_that_is_carried_out_is_offered(stage):
     await head.tap("Phần I")
     await head.tap("▶️")
     await head.tap("▶️")
+    await head.tap("▶️")
     await head.tap("III.3.3")
     await head.tap("🎯 Lấy từ chỉ tiêu: 66,67%")
 
