@@ -1,7 +1,13 @@
 """Talks about sheets that the unit's leader approves before they are handed in."""
 
+import pytest
+
+from models.people import access
 from models.people.tables import Cluster, Role
+from models.scoring.actions.approval import hand_back
+from models.scoring.refusals import NotAwaitingApproval
 from models.scoring.tables import Sheet, SheetState
+from models.shared.days import local_date
 from tests.scoring.sheet_helpers import at_item, sheet_of
 
 UNIT = "Cục Hải quan"
@@ -98,6 +104,24 @@ async def test_only_the_leader_gives_a_sheet_back_and_only_while_it_waits(stage)
     await leader.send("Số liệu chưa đúng")
 
     assert state(stage, officer).handed_back_why == ""
+
+
+async def test_a_reason_for_a_sheet_that_does_not_wait_is_refused(stage):
+    leader, officer = await wanted(stage)
+    sheet_id, now = sheet_of(officer), stage.clock()
+
+    def give_back(session):
+        me = access.actor(session, leader.user_id, local_date(now))
+        hand_back(session, me, sheet_id, "Số liệu chưa đúng", now)
+
+    with pytest.raises(NotAwaitingApproval):
+        stage.do(give_back)
+
+    await to_check(officer)
+    await officer.tap("📨 Trình")
+    stage.do(give_back)
+
+    assert state(stage, officer).handed_back_why == "Số liệu chưa đúng"
 
 
 async def test_what_has_changed_since_is_not_approved_unseen(stage):
