@@ -213,8 +213,10 @@ async def test_a_table_opened_early_ends_explanations_and_leads_to_objecting(sta
     way.open()
     await unit.tap_data(f"explaining.show:{way.sheet_of(UNIT)}")
 
-    assert "Thời gian giải trình đã kết thúc." in unit.card
-    assert "kết thúc lúc" not in unit.card
+    # The newest message is the letter about the opened table, which says the same sentence.
+    result = [text for text in unit.texts if text.startswith("Kết quả thẩm định")][-1]
+    assert "Thời gian giải trình đã kết thúc." in result
+    assert "kết thúc lúc" not in result
 
     await unit.tap("I.1.1")
     await unit.tap("Xem điểm, nêu ý kiến")
