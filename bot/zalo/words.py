@@ -70,5 +70,10 @@ def find_confirmation(buttons: Sequence[Button], binding: Sequence[Button]) -> B
         return None
     if binding:
         return binding[0] if len(binding) == 1 and binding[0].style == "primary" else None
-    confirming = [button for button in buttons if get_route_name(button.to) in _READ_BACK]
+    confirming = [button for button in buttons if _confirms_read_back(button)]
     return confirming[0] if len(confirming) == 1 else None
+
+
+def _confirms_read_back(button: Button) -> bool:
+    route = get_route_name(button.to)
+    return route in _READ_BACK or (route == "sheet.set" and button.role == "notice")

@@ -7,10 +7,14 @@ import pytest
 
 from bot.files.imports import SAMPLES, read_criteria
 from handlers.i18n import translator
+from models.criteria.rules.items import parse_answer
 from models.criteria.rules.number_words import find_numbers, split_sentence
+from models.criteria.rules.partial_answers import is_answer, write_answer
 from models.criteria.rules.table import read_table
 from models.criteria.rules.worded_answers import read_worded_answer
+from models.scoring.tables import Entry
 from tests.scoring.sheet_helpers import at_item, entries
+from tests.zalo.zalo_chat_helpers import at_first_item
 
 ONES = ("không", "một", "hai", "ba", "bốn", "năm", "sáu", "bảy", "tám", "chín")
 
@@ -112,7 +116,7 @@ def test_any_sentence_is_read_or_left_alone(table):
 
 
 @pytest.mark.by_page_too
-async def test_a_question_about_a_number_is_proposed_and_a_statement_saved(stage):
+async def test_a_question_about_a_number_is_only_proposed(stage):
     phone = await at_item(stage, 1)
     await phone.send("70 à")
 
@@ -122,7 +126,51 @@ async def test_a_question_about_a_number_is_proposed_and_a_statement_saved(stage
 
     assert Decimal(entries(stage, phone)["I.1.1"].answer["actual"]) == 70
 
-    phone = await at_item(stage, 1)
-    await phone.send("đạt tám mươi lăm phần trăm")
 
-    assert Decimal(entries(stage, phone)["I.1.1"].answer["actual"]) == 85
+@pytest.mark.by_page_too
+async def test_a_saved_answer_is_replaced_unasked_only_after_a_press_on_change(stage):
+    phone = await at_item(stage, 1)
+
+    def read_saved():
+        return Decimal(entries(stage, phone)["I.1.1"].answer["actual"])
+
+    await phone.send("đạt tám mươi lăm phần trăm")
+    await phone.tap("Sửa")
+    await phone.send("90")
+
+    assert read_saved() == 90
+
+    await phone.send("70")
+
+    assert read_saved() == 90
+    assert "Đổi 90% đã lưu thành 70%?" in phone.card
+
+    await phone.tap("Đúng, lưu")
+
+    assert read_saved() == 70
+
+
+async def test_a_replacement_is_confirmed_by_a_word_in_zalo(stage):
+    chat = await at_first_item(stage)
+    for typed in ("95", "mở mục 1", "70"):
+        await chat.send(typed)
+
+    assert [Decimal(row.answer["actual"]) for row in stage.rows(Entry)] == [95]
+
+    await chat.send("đồng ý")
+
+    assert [Decimal(row.answer["actual"]) for row in stage.rows(Entry)] == [70]
+
+
+def test_a_written_answer_is_read_as_the_same_answer(table):
+    pairs = [
+        (item, parse_answer(item, text))
+        for item in table.items
+        for text in ("0", "1", "2", "92,5", "12/15", "2 0", "95; 3", "không giao", "không đạt")
+        if is_answer(item, text)
+    ]
+
+    assert len({item.kind for item, _ in pairs}) > 4
+    assert [parse_answer(item, write_answer(item, answer)) for item, answer in pairs] == [
+        answer for _, answer in pairs
+    ]

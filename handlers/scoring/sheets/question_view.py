@@ -39,12 +39,17 @@ from handlers.screen import (
 from handlers.words import address_as_comrade, format_standard_points, sheet_topic
 from models.criteria.rules.answers import Answer
 from models.criteria.rules.kinds import RuleKind
+from models.criteria.rules.partial_answers import write_answer
 from models.criteria.rules.plausibility import Doubt
 from models.criteria.rules.table import Item
 from models.criteria.rules.terms import UNCAPPED
 from models.scoring.queries.sheet import ItemState, SheetView, working_of
 from models.year.queries.goal_items import GoalOffer
 
+TO_EDIT = (0, 1)
+"""The last arguments of a `sheet.item` button with which somebody chooses to change the answer."""
+LONGEST_PROPOSAL = 32
+"""The most characters of an answer that fit into a button."""
 PRACTICES_LIMIT = 200
 """Characters of the good practices that an item names."""
 
@@ -57,11 +62,13 @@ def ask_item(
     goal: GoalOffer | None,
     *,
     by_page: bool,
+    is_edit: bool = False,
 ) -> Screen:
     """Show an item's question and choices, with its rules folded.
 
     `goal` is the target or the good practices from which an answer can be taken over. `answered`
-    is the number of the item answered just before: a photo sent now proves that one.
+    is the number of the item answered just before: a photo sent now proves that one. Unless
+    `is_edit`, a text that would replace the saved answer is read back first.
     """
     state, status = view.items[code], view.status
     kind, item_args = get_kind_view(state.item), (status.sheet_id, state.number)
@@ -104,6 +111,8 @@ def ask_item(
             else "",
         )
     file_target = (status.sheet_id, answered) if previous else item_args
+    origin = (answered, 1) if is_edit else (answered,) if previous else ()
+    guard = (0, "", 1) if state.complete and state.answer and not is_edit else ()
     return compose(
         layout,
         (
@@ -111,9 +120,9 @@ def ask_item(
             *_offer_links(view, state, t),
             _offer_back(view, state, t),
         ),
-        route=pack("sheet.item", *item_args, *([answered] if previous else [])),
+        route=pack("sheet.item", *item_args, *origin),
         topic=sheet_topic(status.sheet_id),
-        asks=pack("sheet.typed", *item_args, state.version) if status.editable else "",
+        asks=pack("sheet.typed", *item_args, state.version, *guard) if status.editable else "",
         takes=pack("evidence.take", *file_target, state.number, state.version)
         if view.takes_evidence(code)
         else "",
@@ -291,9 +300,31 @@ def offer_follow_ups(view: SheetView, code: str, t: Translator, *, by_page: bool
         (view.status.sheet_id, view.items[code].number),
         "" if by_page else f" {code}",
     )
-    change = button(t("Change answer") + suffix, "sheet.item", *item_args)
+    change = button(t("Change answer") + suffix, "sheet.item", *item_args, *TO_EDIT)
     prove = button(t("Add evidence") + suffix, "evidence.show", *item_args)
     return set_button_role("notice", [(change, prove)])
+
+
+def propose_answer(
+    screen: Screen, view: SheetView, state: ItemState, answer: Answer, t: Translator
+) -> Screen:
+    """Add to an item's screen the button that saves an answer, naming the one that it replaces."""
+    item, new = state.item, format_answer(state.item, answer, t)
+    written = write_answer(item, answer)
+    if len(written) > LONGEST_PROPOSAL:
+        sentence = t("Did you mean <b>%(answer)s</b>? If so, type it once more.", answer=new)
+        asks = pack("sheet.typed", view.status.sheet_id, state.number, state.version)
+        return replace(screen, asks=asks).with_notice(sentence)
+    payload = (view.status.sheet_id, state.number, written, state.version)
+    save = button(t("Yes, save: %(answer)s", answer=new), "sheet.set", *payload, role="notice")
+    question = t("Did you mean <b>%(answer)s</b>? It is not saved yet.", answer=new)
+    if state.answer and state.complete:
+        question = t(
+            "Replace the saved %(old)s by <b>%(new)s</b>? Nothing has changed yet.",
+            old=format_answer(item, state.answer, t),
+            new=new,
+        )
+    return replace(screen, rows=((save,), *screen.rows)).with_notice(question)
 
 
 def confirm_doubtful_answer(
@@ -326,7 +357,7 @@ def confirm_doubtful_answer(
         layout,
         (
             *set_button_role("choice", [choices]),
-            (make_secondary_button(t("Answer again"), "sheet.item", *item_args),),
+            (make_secondary_button(t("Answer again"), "sheet.item", *item_args, *TO_EDIT),),
         ),
         route=pack("sheet.doubt", *item_args, seen),
         topic=sheet_topic(view.status.sheet_id),

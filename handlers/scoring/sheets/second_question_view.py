@@ -9,6 +9,7 @@ from handlers.layout import Layout, Progress
 from handlers.route import pack
 from handlers.scoring.buttons import make_back_row, make_secondary_button, set_button_role
 from handlers.scoring.sheets.item_view import describe_violation, lay_out_item, name_file_target
+from handlers.scoring.sheets.question_view import TO_EDIT
 from handlers.screen import Button, Screen, button, compose
 from handlers.words import sheet_topic
 from models.criteria.rules.answers import PERCENT, Answer
@@ -78,7 +79,7 @@ def ask_count(view: SheetView, state: ItemState, position: int, t: Translator) -
         replace(layout, placeholder=t("Or type another number")),
         (
             *set_button_role("choice", ([offer(t("✅ Nothing happened"), 0)], counts)),
-            (make_secondary_button(t("Change the result"), "sheet.item", *args),),
+            (make_secondary_button(t("Change the result"), "sheet.item", *args, *TO_EDIT),),
             make_back_row(t("📋 Sheet"), "sheet.show", view.status.sheet_id),
         ),
         route=pack("sheet.faults", *args, position),

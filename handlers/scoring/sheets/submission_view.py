@@ -17,6 +17,7 @@ from handlers.scoring.sheets.next_step import find_part_index, list_blank_extra_
 from handlers.scoring.sheets.proxy_words import (
     describe_entry_on_behalf,
 )
+from handlers.scoring.sheets.question_view import TO_EDIT
 from handlers.screen import (
     NO_WORDS,
     Button,
@@ -291,7 +292,11 @@ def list_answer_warnings(view: SheetView, t: Translator) -> Iterator[Entry]:
         label = t(
             "Unusual, please check: %(answers)s", answers=_join_first(answers, MAX_ITEM_BUTTONS)
         )
-        row = warn(label, t("Change answer"), pack("sheet.item", sheet_id, view.items[code].number))
+        row = warn(
+            label,
+            t("Change answer"),
+            pack("sheet.item", sheet_id, view.items[code].number, *TO_EDIT),
+        )
         yield replace(row, short=t("Check %(code)s", code=code))
 
 

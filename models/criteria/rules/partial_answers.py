@@ -67,6 +67,16 @@ def write_amount(amount: Decimal) -> str:
     return f"{amount.normalize():f}"
 
 
+def write_answer(item: Item, answer: Answer) -> str:
+    """Write a typed answer in its shortest form, as `parse_answer` reads it."""
+    if answer.not_assigned:
+        return "na"
+    if answer.counts:
+        return write_with_counts(item, answer, {})
+    amounts = [write_amount(value) for value in (answer.actual, answer.target) if value is not None]
+    return "/".join(amounts) or str(answer.tier or answer.count or int(bool(answer.met)))
+
+
 def write_with_counts(item: Item, answer: Answer, counts: Mapping[str, int]) -> str:
     """Write an answer with these counts changed, as `parse_answer` reads it."""
     merged = {**answer.counts, **counts}
