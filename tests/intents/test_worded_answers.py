@@ -24,6 +24,12 @@ def table():
     return read_table(read_criteria(SAMPLES / "criteria" / "cum-cac-tinh.yaml", translator("vi")))
 
 
+@pytest.fixture(scope="module")
+def bloc_table():
+    path = SAMPLES / "criteria" / "co-quan-trung-uong.yaml"
+    return read_table(read_criteria(path, translator("vi")))
+
+
 def spell(number):
     hundreds, tens, ones = number // 100, number // 10 % 10, number % 10
     words = [ONES[hundreds], "trăm"] if hundreds else []
@@ -73,13 +79,14 @@ def test_spoken_forms_of_numbers(text, value):
         ("I.1", "khoảng 95", ("95", False)),
         ("I.1", "70 à", ("70", False)),
         ("I.1", "chưa đạt 95%", None),
-        ("I.1", "vượt 5%", None),
+        ("I.1", "vượt 5%", ("105%", False)),
         ("I.2", "kế hoạch 100 tỷ, thực hiện 120 tỷ", ("120/100", True)),
         ("I.2", "500 triệu", ("0,5", True)),
         ("I.4", "đứng thứ 31", ("3", True)),
         ("I.4", "ngoài hạng 30", ("3", False)),
         ("I.4", "mức ba", ("3", True)),
         ("II.1", "năm nay xếp loại tốt", ("2", True)),
+        ("II.1", "dc HTXSNV e ạ", ("1", True)),
         ("II.1", "chưa được xuất sắc", None),
         ("III.1", "mua hai cân cam", ("2", False)),
         ("III.3", "vắng một cuộc họp", ("1 0", False)),
@@ -88,6 +95,97 @@ def test_spoken_forms_of_numbers(text, value):
 )
 def test_a_reading_is_sure_only_if_nothing_else_is_said(table, code, text, expected):
     assert read_worded_answer(table.item(code), text) == expected
+
+
+@pytest.mark.parametrize(
+    ("code", "text", "figures"),
+    [
+        pytest.param("I.1", "vừa đúng bằng kế hoạch giao", "100%", id="at the plan"),
+        pytest.param("III.2", "vừa đúng chỉ tiêu", "60%", id="at a plan below 100"),
+        pytest.param("I.3", "giải ngân hết sạch vốn", "100%", id="all of it"),
+        pytest.param("I.1", "vượt kế hoạch năm phần trăm", "105%", id="above the plan"),
+        pytest.param("I.1", "thấp hơn mục tiêu 6 %", "94%", id="below the plan"),
+        pytest.param("I.1", "gấp rưỡi", "150%", id="multiple"),
+        pytest.param("I.1", "ba phần tư kế hoạch", "75%", id="fraction"),
+        pytest.param("I.5", "kế hoạch 10 xã, đã công nhận 8 xã", "80%", id="plan and part"),
+        pytest.param(
+            "III.2", "khen 40 người thì 26 người là lao động trực tiếp", "65%", id="whole and part"
+        ),
+        pytest.param("I.5", "8/10 xã", "80%", id="part over whole"),
+        pytest.param("I.5", "6 xã đạt, 2 xã chưa đạt", "75%", id="part and rest"),
+        pytest.param("I.2", "giao 100 tỷ, thu vượt 20 tỷ", "120/100", id="plan and excess"),
+        pytest.param("I.2", "kế hoạch 200 tỷ, đạt 110%", "220/200", id="plan and share"),
+        pytest.param("III.1", "hai của Trung ương, một của tỉnh", "3", id="sum"),
+        pytest.param("III.1", "5 phong trào, trong đó 2 của tỉnh", "5", id="total and parts"),
+        pytest.param("I.4", "thấp nhất", "3", id="position"),
+        pytest.param("II.1", "chỉ ở mức hoàn thành, chưa được tốt", "3", id="denied level"),
+        pytest.param(
+            "I.1", "theo báo cáo số 215/BC-UBND ngày 12/11 đạt 98%", "98%", id="document and date"
+        ),
+        pytest.param("I.1", "năm 2025 đạt 91, năm 2026 đạt 96", "96", id="past result"),
+        pytest.param("I.1", "90, à nhầm 92", "92", id="correction"),
+        pytest.param("III.3", "vang 2 bc tre 3", "2 3", id="violations in a row"),
+        pytest.param("III.3", "họp 4 buổi vắng 1", "1 0", id="occasions"),
+    ],
+)
+def test_what_is_inferred_is_only_proposed(table, code, text, figures):
+    assert read_worded_answer(table.item(code), text) == (figures, False)
+
+
+@pytest.mark.parametrize(
+    ("code", "text", "figures"),
+    [
+        pytest.param(
+            "I.3.2", "khảo sát 200 người thì 170 người hài lòng", "3", id="share in a band"
+        ),
+        pytest.param("I.1.3", "có 3 việc trễ hạn, tỷ lệ 94%", "94%; 3", id="deduction first"),
+        pytest.param("T.2", "dự đủ 2 cuộc", "0", id="duty done"),
+        pytest.param("B.1", "được Huân chương Lao động hạng ba", "1", id="grade of an award"),
+        pytest.param("I.4.2", "kê khai rồi nhưng chưa luân chuyển", "0", id="half of a condition"),
+    ],
+)
+def test_other_kinds_of_item_are_proposed_too(bloc_table, code, text, figures):
+    assert read_worded_answer(bloc_table.item(code), text) == (figures, False)
+
+
+@pytest.mark.parametrize(
+    ("code", "text"),
+    [
+        pytest.param("I.5", "đạt 8 xã", id="part alone"),
+        pytest.param("I.3", "từ 80 đến 85%", id="range"),
+        pytest.param("III.1", "hai ba phong trào", id="spoken range"),
+        pytest.param("I.1", "tăng 5% so với cùng kỳ", id="change"),
+        pytest.param("I.3", "80% đâu mà", id="denied figure"),
+        pytest.param("II.2", "không nhớ rõ", id="not known"),
+        pytest.param("III.3", "họp 3 cuộc, báo cáo 2 lần", id="duties"),
+        pytest.param("II.1", "trên mức hoàn thành", id="beside a level"),
+    ],
+)
+def test_a_number_or_level_that_is_not_the_result_is_left_alone(table, code, text):
+    assert read_worded_answer(table.item(code), text) is None
+
+
+@pytest.mark.parametrize(
+    ("code", "text", "figures"),
+    [
+        pytest.param("I.3", "giả sử giải ngân 85 % thì được mấy điểm", "85%", id="result"),
+        pytest.param(
+            "III.3",
+            "vắng họp hai buổi, báo cáo chậm một lần thì trừ bao nhiêu",
+            "2 1",
+            id="violations",
+        ),
+        pytest.param("I.4", "đứng thứ 20 thì sao", "2", id="rank"),
+    ],
+)
+def test_a_question_gives_the_figures_that_it_supposes(table, code, text, figures):
+    assert read_worded_answer(table.item(code), text, is_supposed=True).figures == figures
+
+
+def test_a_number_of_the_items_name_is_no_answer(bloc_table):
+    question = "bảng tự chấm lệch quá 5% 1 lần thì trừ bao nhiêu"
+
+    assert read_worded_answer(bloc_table.item("T.5"), question, is_supposed=True).figures == "1"
 
 
 def test_any_sentence_is_read_or_left_alone(table):

@@ -20,9 +20,14 @@ _MARKED = {fold(word): word for word in (*_JOINTS, *_LAST_DIGITS, *SCALES, *_TEN
 _TOKEN = re.compile(r"[0-9]+(?:[.,][0-9]+)*|[^\W\d_]+|[%/,;?]")
 _NO_NUMBER = re.compile(
     r"\b(?:đến|tới|ngày) [0-9]{1,2}/[0-9]{1,2}(?:/[0-9]{2,4})?\b|"
-    r"\bn[ăa]m (?:20[0-9]{2}|nay|r[ồo]i|qua|h[ọo]c)\b|\b(?:c[ảa]|trong|cu[ốo]i|ho[ạa]ch) n[ăa]m\b"
-    r"(?! (?:m[ưu][ơo]i|tr[ăa]m|ng[àah]))|\bt[ỷỉyi] l[ệe]\b"
+    r"\bn[ăa]m (?:20[0-9]{2}|nay|ni|r[ồo]i|qua|h[ọo]c)\b|\bt[ỷỉyi] l[ệe]\b|"
+    r"(?:\b(?:c[ảa]|trong|cu[ốo]i|[đd][ầa]u|gi[ữu]a|h[ằàa]ng) |(?<=ho[ạa]ch )|(?<=to[áa]n ))"
+    r"n[ăa]m\b(?! ?%| (?:m[ưu][ơo]i|tr[ăa]m|ch[ụu]c|ph[ẩa]y|ng[àah]))"
 )
+_LOOKALIKES = re.compile(
+    r"hai long|ba con|bay gio|sau (thu|hang|khi|do|top)|tam (khoang|tinh|thoi|[0-9].*)|trong tam"
+)
+"""Without diacritics, these pairs of words seem to hold a digit."""
 _PERCENT = re.compile(r"ph[ầa]n tr[ăa]m|per ?cent|％")
 THOUSANDS = re.compile(r"[1-9][0-9]{0,2}\.[0-9]{3}")
 """Read as thousands, though it might be a decimal."""
@@ -40,12 +45,25 @@ class Number(NamedTuple):
     """It was said in millions or billions, whatever the unit of the question."""
 
 
-def split_sentence(text: str) -> list[str]:
-    """Return words, figures and signs; number words get their diacritics if the text has none."""
+def split_sentence(text: str, *, is_unmarked: bool | None = None) -> list[str]:
+    """Return words, figures and signs; number words get their diacritics if the text has none.
+
+    `is_unmarked` says whether it was typed without diacritics, if it has been reworded since.
+    """
     plain = normalize("NFC", text).lower().replace("nửa chục", "5").replace("nửa trăm", "50")
     plain = _NO_NUMBER.sub(" ", _PERCENT.sub("%", plain))
     words: list[str] = _TOKEN.findall(plain)
-    return [_MARKED.get(word, word) for word in words] if text.isascii() else words
+    if not (text.isascii() if is_unmarked is None else is_unmarked):
+        return words
+    return [
+        word if _is_lookalike(words, place) else _MARKED.get(word, word)
+        for place, word in enumerate(words)
+    ]
+
+
+def _is_lookalike(words: list[str], place: int) -> bool:
+    pairs = (words[max(place - 1, 0) : place + 1], words[place : place + 2])
+    return any(_LOOKALIKES.fullmatch(" ".join(pair)) for pair in pairs)
 
 
 @dataclass(slots=True)
