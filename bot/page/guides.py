@@ -1,4 +1,4 @@
-"""Serves the Markdown guides of `manual` and their pictures, to anybody, without a sign-in."""
+"""Serves the Markdown guides and their pictures, to anybody, without a sign-in."""
 
 import re
 from dataclasses import dataclass
@@ -14,12 +14,11 @@ from starlette.responses import FileResponse, Response
 
 from bot.page.templating import render
 from bot.page.visits import html
+from handlers.home.guides import MANUAL
 from handlers.i18n import translator
 
 if TYPE_CHECKING:
     from markdown_it.token import Token
-
-MANUAL = Path(__file__).with_name("manual")
 
 
 @dataclass(frozen=True, slots=True)
