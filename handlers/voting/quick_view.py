@@ -17,9 +17,11 @@ from handlers.voting.words import (
 )
 from models.voting.rules.motion_edits import Content
 
-AT_MEETING = (5, 10, 30)
+AT_MEETING: tuple[int, ...] = (5, 10, 30)
 REMOTE = (60, 24 * 60, 3 * 24 * 60)
 """The minutes on offer; the middle one is preselected."""
+DURATIONS = range(5, 7 * 24 * 60 + 1)
+"""The minutes that can be typed with the question."""
 
 
 class Question(NamedTuple):
@@ -52,7 +54,8 @@ def draw_preview(
 ) -> Screen:
     """Read the question back; one press opens it, by name or in secret."""
     spans, cluster_id, terms = AT_MEETING if meeting else REMOTE, question.cluster_id, content.terms
-    minutes = minutes if minutes in spans else spans[1]
+    minutes = minutes if minutes in DURATIONS else spans[1]
+    spans = tuple(sorted({*spans, minutes}))
     labels = shorten_names([option.label for option in content.options])
     rules = join_lines(
         t("Passes with %(majority)s", majority=describe_threshold(terms.thresholds[0], t)),
