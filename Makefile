@@ -35,7 +35,7 @@ PYTEST = $(BIN)/python -m pytest -n 3 --dist loadfile --no-loadscope-reorder $(S
 TALKS := $(addprefix tests/,home people criteria scoring year voting reminders record)
 
 .DEFAULT_GOAL := help
-.PHONY: help demo run install test test-all test-slow test-install test-windows pages bench screenshots lint lock words migration clean
+.PHONY: help demo run install test test-all test-slow test-install test-windows pages bench screenshots lint lock words intents migration clean
 
 help: ## this list
 	@grep -E '^[a-z-]+:.*## ' $(MAKEFILE_LIST) | sed 's/:.*## /\t/' | expand -t 14
@@ -79,15 +79,20 @@ lint: $(VENV)/.dev ## style, types and contracts alone
 words: $(VENV)/.dev ## collect the messages of the code into the catalogues
 	$(BIN)/python -m tests.words
 
+intents: $(VENV)/.dev ## train the models that read typed requests (three minutes)
+	$(INSTALL) -r tests/intents/training/requirements.lock $(FETCHED)
+	$(BIN)/python -m tests.intents.training
+
 migration: $(VENV)/.dev ## draft the next migration from the tables (NAME="Add a caption")
 	$(BIN)/python -m tests.new_migration "$(NAME)"
 
 LOCK := uv pip compile -q --universal --python-version 3.11 --generate-hashes \
-  --no-emit-index-url --no-header --no-annotate pyproject.toml
+  --no-emit-index-url --no-header --no-annotate
 
 lock: ## resolve the dependencies anew (needs uv); what tests add bounds what runs
-	$(LOCK) --group dev -o tests/requirements.lock
-	$(LOCK) -c tests/requirements.lock -o requirements.lock
+	$(LOCK) pyproject.toml --group dev -o tests/requirements.lock
+	$(LOCK) pyproject.toml -c tests/requirements.lock -o requirements.lock
+	$(LOCK) --group training -o tests/intents/training/requirements.lock
 
 clean: ## remove what the targets made
 	rm -rf $(VENV) .mypy_cache .ruff_cache .pytest_cache .import_linter_cache .hypothesis .guards .wine

@@ -11,8 +11,9 @@ from bot.turns.drafts import Drafts
 from bot.turns.events import Event, FileRef
 from bot.turns.outcome import DownloadNeeded
 from handlers.home import group, home
-from handlers.intents.conversation import CONVERSATION_KEYS, Place, interpret_text
+from handlers.intents.conversation import CONVERSATION_KEYS, interpret_text
 from handlers.intents.guesses import keep_guess, mark_as_guessed
+from handlers.intents.place import Place
 from handlers.intents.replies import Opening, point_to_screen
 from handlers.intents.reply_view import render_reply
 from handlers.route import get_route_name, unpack

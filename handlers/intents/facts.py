@@ -6,8 +6,7 @@ from functools import cached_property
 from handlers.intents import names
 from handlers.intents.intents import Target
 from handlers.intents.periods import choose_period, split_period_key
-from handlers.intents.sentence import Sentence
-from handlers.intents.spelling import Words, split_words
+from handlers.intents.spelling import Words
 from handlers.screen import Button, button
 from handlers.turn import Turn
 from models.criteria.queries import Loaded
@@ -63,7 +62,9 @@ class Facts:
     def renew(self) -> "Facts":
         """Return the facts for another request of the same turn."""
         fresh = Facts(self.turn)
-        shared = ("units", "_features", "_periods", "_meetings", "votes")
+        shared = ["units", "_features", "_periods", "_meetings", "votes"]
+        if not self.named_period and self.criteria:  # read once here, and not for each guess
+            shared += ["latest", "criteria"]
         vars(fresh).update({name: vars(self)[name] for name in shared if name in vars(self)})
         return fresh
 
@@ -171,12 +172,6 @@ class Facts:
         titles = [f"{item.name_vi} {item.name_en}" for item in self._items]
         index, share = names.find_item_by_title(words, titles)
         return (self.find_item(self._items[index].code), share) if share else (0, 0.0)
-
-    def find_subject(self, sentence: Sentence) -> int:
-        """Return the number of the item whose subject a sentence mentions, or 0."""
-        titles = [item.name_vi for item in self._items]
-        index = names.find_item_by_subject(split_words(sentence.line), titles)
-        return 0 if index is None else self.find_item(self._items[index].code)
 
     @property
     def period(self) -> int | None:

@@ -1,4 +1,4 @@
-"""How sure the matcher must be before a text in an open field is taken for a request.
+"""How sure the classifier must be before a text in an open field is taken for a request.
 
 Stopping a real answer costs one tap; storing a request costs a wrong name or report. So the bar is
 low, except where the product's own terms are usual answers. A reason is made of
@@ -8,8 +8,8 @@ those terms, so it is always taken as typed unless it ends with a question mark.
 from enum import Enum, auto
 
 from handlers.intents import grammar
-from handlers.intents.names import find_item_code
-from handlers.intents.spelling import Words, split_words
+from handlers.intents.intents import load_matcher
+from handlers.intents.spelling import Words
 from handlers.route import unpack
 
 
@@ -46,8 +46,9 @@ _ROUTES = {
 }
 """Beginnings of the routes that take the answers; the first that fits counts."""
 _REASON_ENDINGS = (".why", ".because", ".reason", ".excused", ".withdrawn", ".not_awarded")
-_SURNAMES = ("nguyen", "tran", "le", "pham", "hoang", "huynh", "vu", "vo", "bui", "ngo", "duong")
-LOW, MIDDLE, HIGH = 0.2, 0.38, 0.72
+LOW, MIDDLE, HIGH, CERTAIN = 0.15, 0.5, 0.8, 0.95
+"""Probabilities that a text is a request, from which it is kept out of a field."""
+_LONGEST_NAME = 6
 LONGEST_BARE = 10
 """The most words in a request that has the form neither of a question nor of a command."""
 
@@ -63,25 +64,28 @@ def classify_field(asks: str, *, takes_date: bool) -> FieldKind:
 def find_intent_score_threshold(field: FieldKind, text: str, words: Words) -> float | None:
     """Return the score from which this text is a request; None if it never is."""
     is_addressed = grammar.is_question_or_command(text, words)
-    has_figure = any(map(str.isdigit, text)) and not find_item_code(text)
-    is_prose = has_figure or text.endswith(".") or "“" in text or len(words) > LONGEST_BARE
     is_reason = field is FieldKind.REASON and not text.endswith("?")
     if is_reason or field in (FieldKind.VERBATIM, FieldKind.MESSAGE):
-        return HIGH if is_addressed and field is FieldKind.MESSAGE else None
+        return CERTAIN if is_addressed and field is FieldKind.MESSAGE else None
     if field is FieldKind.NAME:
         return _find_name_threshold(text, words, is_addressed=is_addressed)
     if is_addressed:
-        return 0.0 if field is FieldKind.TEXT and not is_prose else LOW
-    if grammar.is_imperative(words) and "nham" not in words:  # “gửi nhầm” is a reason
-        return LOW if field is FieldKind.TEXT and not is_prose else MIDDLE
-    if field is FieldKind.TITLE or is_prose or grammar.is_statement(split_words(text)):
-        return None
+        return LOW
+    is_prose = text.endswith(".") or "“" in text or len(words) > LONGEST_BARE
+    if field is FieldKind.TITLE or (is_prose and field is FieldKind.TEXT):
+        return HIGH if grammar.is_imperative(words) else CERTAIN
     return MIDDLE
 
 
-def _find_name_threshold(text: str, words: Words, *, is_addressed: bool) -> float:
+def _find_name_threshold(text: str, words: Words, *, is_addressed: bool) -> float | None:
     if len(words) > 1 and text.istitle():
-        return 1.0  # only an example, word for word
-    if is_addressed:
+        return 0.0 if load_matcher().find_exact(words) else None
+    if is_addressed or (len(words) > _LONGEST_NAME and text.islower()):
         return 0.0
-    return HIGH if words[0] in _SURNAMES else LOW
+    return LOW if words[1:] else CERTAIN
+
+
+def may_be_title(field: FieldKind, text: str, words: Words) -> bool:
+    """Say whether a text may be a title, which often is a screen's name, too: “Phiên bình xét”."""
+    is_addressed = grammar.is_question_or_command(text, words) or grammar.is_imperative(words)
+    return field is FieldKind.TITLE and not is_addressed

@@ -5,8 +5,9 @@ The card's route says it all, so it needs no state and is right in every browser
 
 from dataclasses import dataclass
 
+from handlers.intents import grammar
 from handlers.intents.facts import Facts
-from handlers.intents.intents import UNIT, load_intents
+from handlers.intents.intents import ITEM, UNIT, load_intents
 from handlers.intents.periods import PERIOD
 from handlers.intents.sentence import Sentence
 
@@ -30,31 +31,12 @@ _INTENT_OF_QUESTION = {
     "objecting": "objection_deadline",
     "reporting": "report_deadline",
     "proven": "evidence_sent",
+    "rule-item": "rule_item",
+    "rule-if": "what_if",
+    "rule-evidence": "rule_evidence",
+    "rule-changed": "why_changed",
 }
-_SEQUELS = (
-    (
-        "meeting",
-        r"ở (?:đâu|nào)|(?:chỗ|phòng|hôm|ngày|lúc|khi) nào|địa điểm|mấy giờ|thứ mấy",
-        "next_meeting",
-    ),
-    ("meeting", r"ai|đơn vị nào|(?:mấy|bao nhiêu) (?:người|đơn vị)", "replies"),
-    ("meeting", r"nội dung|chương trình|tài liệu|gì", "attend"),
-    ("deadline", r"trễ|muộn|chậm|quá|không kịp", "lateness"),
-    ("missing status", r"(?:nộp|gửi)(?! chưa| rồi)", "hand_in"),
-    ("deadline", r"báo cáo", "report_deadline"),
-    ("deadline", r"họp|hội nghị", "next_meeting"),
-    ("deadline", r"mấy giờ|(?:mấy|bao nhiêu) (?:ngày|hôm)|bao lâu|thứ mấy", "deadline"),
-    ("points", r"(?:tại|vì) sao|sao (?:lại|thấp|ít)", "explain"),
-    ("points leaders", r"nhất|đầu|cuối|chót|nhì|thứ (?:hai|2)|xday", "leaders"),
-    ("points leaders", r"file|tệp|excel|pdf|tải|in|xuất", "download_table"),
-    ("late", r"ai|những|nào|tên|mấy|bao nhiêu", "late"),
-    ("turnout", r"ai|những|nào|khi nào|mấy giờ", "turnout"),
-    ("replies", r"ai|những|nào", "replies"),
-    ("missing", r"(?:mục|cái) (?:nào|gì)|những", "missing"),
-    ("missing status", r"^(?:\S+ ){0,2}(?:làm|điền|chấm|mở|khai)(?! xong)", "score"),
-)
-"""After these questions, a short sentence with these words has that intent."""
-_SEQUEL_WORDS_AT_MOST = 4
+_ELLIPTIC_WORDS = 3
 
 
 @dataclass(frozen=True, slots=True)
@@ -66,6 +48,12 @@ class Exchange:
     period: str = ""
     item: int = 0
     route: str = ""
+
+    @property
+    def intent(self) -> str:
+        """The intent that asks the same question again; empty if there is none."""
+        intent = _INTENT_OF_QUESTION.get(self.question, self.question)
+        return intent if intent in load_intents() and intent != "item" else ""
 
     def list_units(self, facts: Facts) -> list[int]:
         """Return the units that “they” are."""
@@ -94,28 +82,32 @@ def recall_exchange(route: str) -> Exchange:
 
 
 def find_follow_up(sentence: Sentence, last: Exchange) -> str:
-    """Return the intent of a sentence that makes sense only after the last one; else nothing."""
-    rest = sentence.drop(rf"{_OWN}|{UNIT}|{PERIOD}|{FILLERS}")
-    if not last.question or len(rest.tokens) > _SEQUEL_WORDS_AT_MOST:
+    """Return the last question's intent if a sentence names only another unit, period or item."""
+    is_of_rules = last.question.startswith("rule")
+    names = rf"{ITEM}|{PERIOD}" if is_of_rules else rf"{_OWN}|{UNIT}|{PERIOD}"
+    if not last.question or not sentence.find(names) or sentence.drop(rf"{names}|{FILLERS}").tokens:
         return ""
-    if not rest.tokens and sentence.find(rf"{_OWN}|{UNIT}|{PERIOD}"):
-        names_somebody = sentence.find(rf"{_OWN}|{UNIT}")
-        if last.question in ("late", "leaders", "unit") and names_somebody:
-            return "points" if last.question == "leaders" else "status"
-        intent = _INTENT_OF_QUESTION.get(last.question, last.question)
-        return intent if intent in load_intents() else ""
-    sequels = (
-        intent
-        for questions, words, intent in _SEQUELS
-        if last.question in questions.split() and sentence.find(words)
+    if last.question in ("late", "leaders", "unit") and sentence.find(rf"{_OWN}|{UNIT}"):
+        return "points" if last.question == "leaders" else "status"
+    return last.intent
+
+
+def continues_last(sentence: Sentence, last: Exchange) -> bool:
+    """Say whether a sentence is like “còn giải ngân?”, which names a subject and asks nothing."""
+    rest = sentence.drop(rf"{FILLERS}|mục|tiêu chí|phần")
+    asks_for_subject = last.question == "rule-item" and not last.item
+    return bool(
+        last.question.startswith("rule")
+        and (asks_for_subject or sentence.find("^(?:thế|vậy|còn|với|rồi)"))
+        and len(rest.tokens) <= 2 * _ELLIPTIC_WORDS
+        and not grammar.asks_for_facts(rest)
     )
-    return next(sequels, "")
 
 
 def leans_on_last(sentence: Sentence) -> bool:
     """Say whether a question is so short that it keeps the last one's period."""
     is_linked = sentence.find("^(?:thế|vậy|còn|rồi)|(?:kỳ|đợt|năm|lúc|hồi) (?:đó|đấy|ấy)")
-    return bool(is_linked) or len(sentence.drop(FILLERS).tokens) <= _SEQUEL_WORDS_AT_MOST - 1
+    return bool(is_linked) or len(sentence.drop(FILLERS).tokens) <= _ELLIPTIC_WORDS
 
 
 def speaks_of_self(sentence: Sentence) -> bool:

@@ -53,7 +53,6 @@ _STATEMENT = re.compile(
     r"^(don vi )?(da|chua|khong|chi de|thieu|theo|do|vi|sai|de nghi|hoan thanh|dat"
     r"|can cu|trung|thay bang|cung)\b"
 )
-_LONGEST_SKIP = 100
 _SUBJECT = r"^(?:(?:thoi|don vi|toi|minh|em|anh|chi|xin|i|we) )*"
 _REFUSAL = re.compile(
     _SUBJECT + r"((dung|khoi) (co|can|voi|nhac|nop|gui|mo|xoa|nhan|bao|khoa|chot|huy|tao|cong|moi)"
@@ -117,40 +116,11 @@ def is_yes_no_question(sentence: Sentence) -> bool:
     )
 
 
-def forbids(sentence: Sentence) -> bool:
-    """Say whether a sentence asks that a command not be given: “đừng nhắc”, “khỏi gia hạn”."""
+def asks_how(sentence: Sentence) -> bool:
+    """Say whether a sentence asks how or where something is done."""
     return bool(
         sentence.find(
-            r"(?:đừng|chớ|khỏi|khoan|không|chưa)(?: (?:cần|có|phải|muốn|vội|nên|cho))*"
-            r" (?:nhắc|giục|gia hạn|trả|mời|lùi|dời|cử|khiếu nại|đôn đốc|thêm)|don't|dont|do not"
-        )
-    )
-
-
-def is_report(sentence: Sentence) -> bool:
-    """Say whether a clause tells how things are, as the run-up to a request does."""
-    tells = r"đã|đang|vừa|xong|rồi|vì|do|bị|chưa|không|sau khi|thưa|kính|nếu|để|quá|sắp|lỡ|nhầm"
-    return bool(sentence.find(tells)) and not is_order(sentence)
-
-
-def is_order(sentence: Sentence) -> bool:
-    """Say whether a clause asks for something in so many words."""
-    return bool(
-        sentence.find(
-            r"muốn|xin(?! cảm| trân| chào)|nhờ|phiền|đề nghị|giúp|hộ|liệt kê"
-            r"|cho (?:\S+ )?(?:xem|hỏi|biết|xin)"
-            r"|^(?:xem|mở|tải|in|xuất|nộp|gửi|sửa|nhắc|cho|kiểm tra|rút|đưa|báo|lấy|vào|chấm"
-            r"|thu hồi)"
-        )
-    )
-
-
-def asks_to_skip(text: str) -> bool:
-    """Say whether a sentence asks to leave the item on screen for later."""
-    return len(text) <= _LONGEST_SKIP and bool(
-        Sentence.read(text).find(
-            r"bỏ qua|(?:qua|sang|chuyển|làm)(?: sang| qua)? (?:cái|mục|câu|tiêu chí"
-            r"|phần) (?:khác|sau|kế|tiếp)"
-            r"|(?:mục|cái|câu|chỗ) này(?: \S+){0,3} (?:sau|khoan|để (?:đó|đấy|trống|lại|mai))"
+            r"làm (?:sao|cách nào)|thế nào|ra sao|kiểu gì|^cách|(?:bằng|chỉ|xem|biết) cách"
+            r"|hướng dẫn|(?:ở|vào) (?:đâu|chỗ nào)|nút nào|^how|^where"
         )
     )

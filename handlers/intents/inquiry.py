@@ -9,7 +9,8 @@ from markupsafe import Markup
 from handlers import on
 from handlers.arguments import PageNumber
 from handlers.i18n import Translator
-from handlers.intents.conversation import TYPED, hash_typed_text
+from handlers.intents.open_field import hash_typed_text
+from handlers.intents.replies import TYPED
 from handlers.layout import Layout, Status
 from handlers.paging import page_menu
 from handlers.route import pack

@@ -29,13 +29,19 @@ class Intent:
 
     targets: tuple[Target, ...]
     phrases: tuple[str, ...]
+    guide: str = ""
+    """Some words of the passage in the guides that says how it is done."""
 
 
 @cache
 def load_intents() -> dict[str, Intent]:
     """Return all intents by name."""
     return {
-        name: Intent(tuple(map(_read_target, entry["opens"])), _read_phrases(entry["phrases"]))
+        name: Intent(
+            tuple(map(_read_target, entry["opens"])),
+            _read_phrases(entry["phrases"]),
+            entry.get("guide", ""),
+        )
         for path in sorted(Path(__file__).parent.parent.glob("*/requests.toml"))
         for name, entry in tomllib.loads(path.read_text("utf-8")).items()
     }
@@ -44,11 +50,16 @@ def load_intents() -> dict[str, Intent]:
 @cache
 def load_matcher() -> Matcher:
     """Return the index of all example phrases; it is built at the first request."""
-    concepts = tomllib.loads(Path(__file__).with_name("concepts.toml").read_text("utf-8"))
     return Matcher(
-        {name: intent.phrases for name, intent in load_intents().items()},
-        {name: terms.split(", ") for name, terms in concepts.items()},
+        {name: intent.phrases for name, intent in load_intents().items()}, load_concepts()
     )
+
+
+@cache
+def load_concepts() -> dict[str, list[str]]:
+    """Return the terms that mean the same, by the name of what they mean."""
+    concepts = tomllib.loads(Path(__file__).with_name("concepts.toml").read_text("utf-8"))
+    return {name: terms.split(", ") for name, terms in concepts.items()}
 
 
 def _read_target(entry: dict[str, Any]) -> Target:

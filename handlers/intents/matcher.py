@@ -1,4 +1,4 @@
-"""Rank intents by how much a sentence resembles their example phrases.
+"""Index short phrases: to correct typing slips by them, and to find the most similar ones.
 
 Words, concepts and pairs of each are weighed by rarity (TF-IDF). An intent's score is the
 mean of two cosines: to its nearest example, and to the centre of all its examples.
@@ -82,9 +82,9 @@ class Matcher:
         """Return the words of a text, however it was typed."""
         return split_words(text, self._counts)
 
-    def knows_pair(self, pair: tuple[str, str]) -> bool:
-        """Say whether two words stand side by side in an example."""
-        return pair in self._pairs
+    def find_exact(self, words: Words) -> str:
+        """Return the intent that has these very words as an example; empty if none has."""
+        return self._intents[self._exact[words]] if words in self._exact else ""
 
     def correct(self, words: Words) -> Words:
         """Replace an unknown word by a known one that is one slip away and fits its neighbours."""
@@ -118,7 +118,7 @@ class Matcher:
 
     def _count_features(self, words: Words) -> Vector:
         words = tuple("0" if word.isdecimal() else word for word in words)
-        concepts = sorted(set(self._list_concepts(words)))
+        concepts = sorted(set(self.list_concepts(words)))
         return {
             **{" ".join(x): PAIR_WEIGHT for x in pairwise(words) if not _FILLERS.issuperset(x)},
             **{word: FILLER_WEIGHT if word in _FILLERS else 1.0 for word in words},
@@ -126,7 +126,8 @@ class Matcher:
             **{f"@{a} @{b}": CONCEPT_PAIR_WEIGHT for a, b in combinations(concepts, 2)},
         }
 
-    def _list_concepts(self, words: Words) -> Iterator[str]:
+    def list_concepts(self, words: Words) -> Iterator[str]:
+        """Yield the concepts of the terms among the words; the longest term wins."""
         start = 0
         while start < len(words):
             terms = (words[start : start + n] for n in range(LONGEST_TERM, 0, -1))

@@ -28,8 +28,10 @@ _DAYS = (
     rf"|(?:ngày )?(?:mùng |mồng )?(?P<day>{_NUMBER}) tháng (?P<month>{_NUMBER}|tư|này|sau|tới)"
     r"(?! đầu| cuối)(?: năm (?P<year>20[0-9]{2}))?"
     rf"|(?:(?P<week>{_WEEK}) )?(?P<weekday>{_WEEKDAY})(?: (?P<which>{_WEEK}|này|tới))?"
-    rf"|(?:ngày|mùng|mồng) (?P<bare>{_NUMBER})(?: tây)?(?! ngày| xhour)"
-    r"|(?:(?<=đến )|(?<=sang )|(?<=hết ))(?P<number>[0-9]{1,2})(?=$| (?:cơ|nhé|đi|thôi|chứ|,|;))"
+    rf"|(?:(?:ngày|mùng|mồng|hôm) |(?=(?:{_NUMBER}) tây))(?P<bare>{_NUMBER})(?: tây)?"
+    r"(?! ngày| xhour)"
+    r"|(?:(?<=đến )|(?<=sang )|(?<=hết )|(?<=tới )|(?<=thành ))(?P<number>[0-9]{1,2})"
+    r"(?=$| (?:cơ|nhé|đi|thôi|chứ|được|có|ạ|vì|,|;))"
     r"|(?P<edge>(?:cuối|hết|đầu) tuần)(?: (?P<edge_week>này|sau|tới))?"
     r"|(?P<plain>hôm nay|(?:ngày )?mai|ngày (?:kia|mốt)|(?:(?<=sáng )|(?<=chiều ))(?:nay|mốt)"
     r"|(?:cuối|hết) tháng(?: (?:này|sau|[0-9]{1,2}))?|tomorrow|(?:mon|tues|wednes|thurs|fri)day)"
@@ -77,7 +79,8 @@ def mark_times(sentence: Sentence, today: date) -> Sentence:
     named = timed.mark(_DAYS, DAY, lambda match: _read_day(timed, match, today))
     return (
         named.mark(
-            rf"(?P<count>{_NUMBER}|nửa) (?P<unit>ngày|hôm|tuần|days?|weeks?|nguoi$)",
+            rf"(?P<count>{_NUMBER}|nửa) (?P<unit>ngày|hôm|tuần|days?|weeks?"
+            r"|nguoi(?=$| nua| nhé| vì| đi| ,))",
             SPAN,
             _count_days,
         )
@@ -154,6 +157,12 @@ def read_moment(
         return None
     if not days and sentence.list_values(VAGUE):
         raise NotADate(", ".join(sentence.list_typed(*TIMES)))
+    # In “dời từ 8h sang 14h” the last hour counts, and in “từ 8h đến 11h” the first.
+    said = (
+        said[-1:]
+        if sentence.find(rf"{HOUR}(?: \S+){{0,2}} (?:sang|thành|xuống|qua)(?: \S+)? {HOUR}")
+        else said
+    )
     hour = said[0].to_time(part) if said else hours.get(part, hours.get(""))
     wording = days[-1] if days else f"{day or local_date(now):%d/%m/%Y}"
     moment = parse_moment(f"{hour:%H:%M} {wording}" if hour else wording, now)

@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 from functools import lru_cache
 from itertools import pairwise
 
-from handlers.intents.intents import UNIT, load_matcher
+from handlers.intents.intents import UNIT
 from handlers.intents.sentence import Sentence
 from handlers.intents.spelling import Words, is_syllable, split_words
 from models.people.queries.members import MemberUnit
@@ -159,17 +159,14 @@ def find_item_by_title(words: Words, titles: Sequence[str]) -> tuple[int, float]
 
 def has_initials(words: Words, title: str) -> bool:
     """Say whether one of the words abbreviates a part of a title: “cchc”, “ntm”."""
-    initials = "".join(word[0] for word in split_words(title))
+    initials = _list_initials(title)
     short = (word for word in words if len(word) >= SHORTEST_INITIALS and not is_syllable(word))
     return any(word in initials for word in short)
 
 
-def find_item_by_subject(words: Words, titles: Sequence[str]) -> int | None:
-    """Return the index of the one title that shares most pairs of words with a longer sentence."""
-    pairs = {pair for pair in pairwise(words) if not load_matcher().knows_pair(pair)}
-    shared = [len(_list_pairs(title) & pairs) + has_initials(words, title) for title in titles]
-    most = max(shared, default=0)
-    return shared.index(most) if most and shared.count(most) == 1 else None
+@lru_cache(maxsize=4096)
+def _list_initials(title: str) -> str:
+    return "".join(word[0] for word in split_words(title))
 
 
 @lru_cache(maxsize=4096)

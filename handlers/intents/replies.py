@@ -10,10 +10,10 @@ from handlers.intents.commands import card
 from handlers.intents.commands.command import Command
 from handlers.intents.facts import FEATURES, RIGHTS, Facts
 from handlers.intents.intents import load_intents
+from handlers.intents.meaning import Request
 from handlers.intents.reply_view import add_reply, list_examples, render_reply
-from handlers.intents.request import Request
-from handlers.intents.small_talk import reply_to_remark
-from handlers.route import get_route_name, unpack
+from handlers.intents.small_talk import Remark, reply_to_remark
+from handlers.route import unpack
 from handlers.screen import NO_WORDS, Button, Screen, button, join_lines, join_paragraphs
 from handlers.turn import Turn
 from handlers.words import office_name
@@ -22,8 +22,6 @@ from models.shared.text import WORDS_AT_MOST
 
 TYPED = "typed-request"
 """The key under which a screen stores a typed text until its writer says what it is."""
-ANSWERING = ("ask.answer", "ask.rule")
-"""The routes whose screens are a sentence with a button."""
 
 
 class Opening(NamedTuple):
@@ -35,11 +33,6 @@ class Opening(NamedTuple):
     is_explicit: bool = False
 
 
-def is_answer(request: Request) -> bool:
-    """Say whether a request is served by a sentence."""
-    return request.is_sure and get_route_name(request.offers[0].to) in ANSWERING
-
-
 def _draw(turn: Turn, route: str) -> Screen:
     name, args = unpack(route)
     return on.ROUTES[name](replace(turn, args=args, kept={}))
@@ -48,17 +41,28 @@ def _draw(turn: Turn, route: str) -> Screen:
 def serve_requests(turn: Turn, requests: list[Request]) -> Screen | Opening:
     """Serve the one or two requests of a message."""
     first, *rest = requests
-    if not rest:
-        return _serve_one(turn, first)
-    second = rest[0]
+    return keep_text(turn, _serve_two(turn, first, rest[0])) if rest else _serve_one(turn, first)
+
+
+def keep_text(turn: Turn, screen: Screen) -> Screen:
+    """Store the typed text with a screen on which a button makes a command of it."""
+    is_needed = any(link.to.startswith("ask.take") for row in screen.rows for link in row)
+    return replace(screen, kept={**screen.kept, TYPED: ["", turn.text]}) if is_needed else screen
+
+
+def _serve_two(turn: Turn, first: Request, second: Request) -> Screen:
     if first.command and second.command and not _find_lack(turn, first.command):
-        return _serve_one(turn, replace(first, command=replace(first.command, then=second.text)))
+        screen = card.render_command(Facts(turn), replace(first.command, then=second.text))
+        if not screen.route.startswith("ask.offer"):
+            return screen
+        # There is nothing to confirm, so the second command comes at once.
+        return serve_without_opening(turn, [second]).with_notice(screen.text)
     for request, other in ((first, second), (second, first)):
         if request.command and not _find_lack(turn, request.command):
             confirmation = card.render_command(Facts(turn), request.command)
             return add_reply(confirmation, *compose_reply(turn, other))
     (said, links), (also, more) = compose_reply(turn, first), compose_reply(turn, second)
-    answers = [request.offers[0].to for request in requests if is_answer(request)]
+    answers = [request.offers[0].to for request in (first, second) if request.is_answered]
     if not answers and first.is_sure and second.is_sure:
         said, also = turn.t("Two things, then. Which one first?"), NO_WORDS
     buttons = list({link.to: link for link in (*links, *more)}.values())
@@ -72,7 +76,9 @@ def _find_lack(turn: Turn, command: Command) -> str:
 
 def _serve_one(turn: Turn, request: Request) -> Screen | Opening:
     if request.command and not _find_lack(turn, request.command):
-        return card.render_command(Facts(turn), request.command)
+        confirmation = card.render_command(Facts(turn), request.command)
+        if not (request.is_question and confirmation.asks):
+            return confirmation
     if request.is_sure and not request.strangers:
         notice = _mention_unused(turn, request)
         return Opening(request.offers[0], request.is_question, notice, request.is_explicit)
@@ -100,7 +106,7 @@ def compose_reply(turn: Turn, request: Request) -> tuple[Markup, list[Button]]:
         return t("The cluster has no unit “%(name)s”.", name=request.strangers[0]), [link]
     if not request.is_sure:
         return _explain_doubt(turn, request)
-    if not is_answer(request):
+    if not request.is_answered:
         return join_lines(point_to_screen(turn, offers[0]), _mention_unused(turn, request)), offers[
             :1
         ]
@@ -127,7 +133,7 @@ def _offer_command(turn: Turn, request: Request, command: Command) -> tuple[Mark
     facts = Facts(turn)
     name, lack = card.KINDS[command.verb].name(facts).striptags(), card.find_lack(facts, command)
     if not lack:
-        return turn.t("That is on another screen."), [button(name, "ask.take")]
+        return point_to_screen(turn, request.offers[0]), list(request.offers)
     targets = load_intents()[request.intents[0]].targets
     instead = [facts.make_button(target) for target in targets if not facts.find_lack(target)]
     return _explain_lack(turn, name, lack), instead[:1]
@@ -151,13 +157,26 @@ def _explain_lack(turn: Turn, what: str, lack: str) -> Markup:
     }.get(lack, t("“%(what)s” is not available just now.", what=what))
 
 
+def _offer_screens(facts: Facts, request: Request) -> Request:
+    """Offer each intent's own screen, where the text cannot be kept to fill in a command."""
+    usable = (
+        [target for target in load_intents()[intent].targets if not facts.find_lack(target)]
+        for intent in request.intents
+    )
+    offers = tuple(facts.make_button(targets[0]) for targets in usable if targets)
+    return replace(request, command=None, offers=offers)
+
+
 def render_offers(turn: Turn, request: Request) -> Screen:
     """Reply to a text that leads nowhere by itself; a member may pass it on to the head."""
     facts = Facts(turn)
     sentence, buttons = compose_reply(turn, request)
     # While a vote is open, a stray sentence may well be somebody's choice.
     stored = {} if facts.votes or len(turn.text) > WORDS_AT_MOST else {TYPED: ["", turn.text]}
-    if facts.seat and not (facts.look_up("run") or request.is_refusal or request.remark):
+    if facts.votes and any(offer.to.startswith("ask.take") for offer in buttons):
+        sentence, buttons = compose_reply(turn, _offer_screens(facts, request))
+    is_closed = request.is_refusal or request.remark not in (None, Remark.CHAT)
+    if facts.seat and not (facts.look_up("run") or is_closed):
         head = office_name(Office.HEAD, facts.seat.cluster_kind, turn.t)
         label = turn.t("Ask the %(head)s", head=head)
         if not any(offer.to.startswith("ask.head:") for offer in buttons):
@@ -172,5 +191,5 @@ def serve_without_opening(turn: Turn, requests: list[Request]) -> Screen:
     served = serve_requests(turn, requests)
     if isinstance(served, Screen):
         return served
-    route = served.link.to if is_answer(requests[0]) else "ask.offer"
+    route = served.link.to if requests[0].is_answered else "ask.offer"
     return render_reply(*compose_reply(turn, requests[0]), turn.t, route=route)

@@ -117,6 +117,15 @@ class Sentence:
         signs = r"(?: ?%)?\)?" if "(" in words else "(?: ?%)?"
         return words + "".join(re.findall(f"^{signs}", rest))
 
+    @property
+    def typed_with_rest(self) -> str:
+        """These words and all that was typed after them, less a closing quotation mark."""
+        before, rest = (
+            self.text[: self.tokens[0].start],
+            self.text[self.tokens[0].start :].strip(" ,;\n"),
+        )
+        return rest.rstrip('”"') if before.rstrip().endswith(("“", '"')) else rest
+
     def find(self, pattern: str) -> re.Match[str] | None:
         """Find a pattern in the line."""
         return compile_pattern(pattern).search(self.line)

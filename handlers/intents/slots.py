@@ -1,11 +1,15 @@
 """Mark all that a sentence names: units, an item, a period, and times."""
 
+from collections.abc import Sequence
+from datetime import date
+
 from handlers.intents import names
 from handlers.intents.facts import Facts
 from handlers.intents.intents import ITEM
 from handlers.intents.moments import mark_times
 from handlers.intents.periods import mark_periods
 from handlers.intents.sentence import Sentence
+from models.people.queries.members import MemberUnit
 
 THEM = "xthem"
 """The word that stands for units which were spoken of before: “họ”, “hai bên đó”."""
@@ -20,6 +24,11 @@ _THEM = (
 
 def mark_slots(facts: Facts, text: str) -> Sentence:
     """Read a text, with a slot in place of everything that it names."""
+    return mark_names_and_times(text, facts.units, facts.turn.today)
+
+
+def mark_names_and_times(text: str, units: Sequence[MemberUnit], today: date) -> Sentence:
+    """Do what `mark_slots` does, for any units and on any day."""
     sentence = Sentence.read(text)
     if code := names.find_item_code(sentence.text):
         inside = [
@@ -28,6 +37,6 @@ def mark_slots(facts: Facts, text: str) -> Sentence:
             if code.start() <= token.start < code.end()
         ]
         sentence = sentence.merge(inside[0], inside[-1] + 1, ITEM, code[code.lastindex or 0])
-    sentence = names.mark_units(sentence, facts.units)
-    sentence = mark_periods(mark_times(sentence, facts.turn.today), facts.turn.today)
+    sentence = names.mark_units(sentence, units)
+    sentence = mark_periods(mark_times(sentence, today), today)
     return sentence.mark(_THEM, THEM, str)

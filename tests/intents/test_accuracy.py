@@ -1,16 +1,22 @@
 """How many held-out requests are understood. With `-s` it prints the figures and the misses."""
 
+from dataclasses import replace
 from statistics import median
 from time import thread_time
 
 import pytest
+from markupsafe import Markup
 
+from handlers.intents.conversation import interpret_text
 from handlers.intents.facts import Facts
-from handlers.intents.fields import FieldKind, classify_field, find_intent_score_threshold
-from handlers.intents.intents import load_intents, load_matcher
-from handlers.intents.request import extract_meaningful_words, match_text_to_intent
+from handlers.intents.fields import FieldKind, classify_field
+from handlers.intents.intents import load_matcher
+from handlers.intents.place import Place
+from handlers.intents.request import match_text_to_intent
+from handlers.screen import Screen
 from models.shared.text import fold
 from tests.intents.spellings import list_by_spelling, load_held_out
+from tests.intents.training.examples import load_examples
 from tests.intents.turns import with_turn
 
 AT_LEAST = 0.85
@@ -53,14 +59,23 @@ async def test_held_out_requests_are_served_or_among_three_buttons(stage, name):
 
 
 def test_no_held_out_request_is_an_example():
-    examples = {fold(text) for each in load_intents().values() for text in each.phrases}
+    examples = {fold(example.text) for example in load_examples()}
 
     assert not examples & {fold(text) for name in SETS for _, _, text in load_held_out(name)}
 
 
 def is_stopped(turn, field, text):
-    threshold = find_intent_score_threshold(field, text, extract_meaningful_words(text))
-    return threshold is not None and match_text_to_intent(Facts(turn), text).score >= threshold
+    asks = {
+        FieldKind.NAME: "settings.named",
+        FieldKind.VALUE: "sheet.typed:1:1:0",
+        FieldKind.TEXT: "sheet.noted",
+        FieldKind.REASON: "agreeing.reason",
+        FieldKind.TITLE: "meeting.typed",
+        FieldKind.MESSAGE: "announce.typed",
+    }[field]
+    assert classify_field(asks, takes_date=False) is field
+    place = Place("", asks, (), (), False, False, lambda: Screen(Markup("?"), ((),)))
+    return interpret_text(replace(turn, text=text), place) is not None
 
 
 async def test_requests_are_stopped_in_fields_that_store_at_once(stage):

@@ -4,12 +4,16 @@ from datetime import date, timedelta
 
 import pytest
 
+from handlers.intents import request
+from handlers.intents.classifier.network import Guess
 from models.people.tables import Person
 from models.scoring.tables import Exchange, Period, Sheet, SheetState
 from models.shared.days import end_of_day, local
 from models.shared.post import Card
+from models.voting.rules.motion import Form
 from models.year.tables import Announcement, AnnouncementUnit, Invitee, Meeting, Reply
 from tests.scoring.way import Way
+from tests.voting.sessions import Sitting
 from tests.year.meetings import Gathering
 from tests.zalo.zalo_chat_helpers import at_first_item
 
@@ -143,7 +147,7 @@ async def test_a_member_asks_for_time_but_gives_none(stage):
     await confirm(stage, phone)
 
     reason = stage.rows(Sheet, unit_id=CUSTOMS)[0].time_asked_why
-    assert reason == "Bên em đang quyết toán (xin đến 23:59 thứ Tư 25/11)"
+    assert reason == "đang quyết toán (xin đến 23:59 thứ Tư 25/11)"
     assert not list_extended(stage)
 
 
@@ -199,7 +203,9 @@ async def test_a_dictated_announcement_is_sent_once_as_typed(stage):
 
 async def test_a_meeting_is_called_and_moved(stage):
     head = await stage.head()
-    await head.send("mời họp tổng kết 2 giờ chiều thứ sáu tuần sau tại hội trường Cục Thuế")
+    await head.send(
+        "mời họp tổng kết thứ sáu tuần sau từ 2 giờ chiều đến 16h30 tại hội trường Cục Thuế"
+    )
 
     assert not stage.rows(Meeting)
 
@@ -207,6 +213,7 @@ async def test_a_meeting_is_called_and_moved(stage):
     (called,) = stage.rows(Meeting)
 
     assert f"{local(called.starts_at):%H:%M %d/%m}" == "14:00 20/11"
+    assert called.ends_at - called.starts_at == timedelta(hours=2.5)
     assert (called.place, called.kind, bool(called.called_at)) == (
         "Hội trường Cục Thuế",
         "year_end",
@@ -231,7 +238,7 @@ async def test_an_invitation_is_answered_in_a_sentence(stage):
             "cử anh Lê Văn An, phó cục trưởng đi họp thay",
             (Reply.SUBSTITUTE, "Lê Văn An", "Phó cục trưởng", ""),
         ),
-        ("chị đi công tác nên không dự họp được", (Reply.EXCUSED, "", "", "chị đi công tác")),
+        ("chị đi công tác nên không dự họp được", (Reply.EXCUSED, "", "", "đi công tác")),
         ("tôi sẽ dự họp", (Reply.COMES, "", "", "")),
     ]:
         await phone.send(typed)
@@ -247,6 +254,25 @@ async def test_a_quick_vote_keeps_its_question_options_and_time(stage):
 
     assert route_of(stage, head) == "quick.new:1:60"
     assert "2. Bỉm Sơn" in head.card
+
+
+@pytest.mark.parametrize(
+    ("said", "minutes", "remark"),
+    [
+        ("trong 2 ngày", 2 * 24 * 60, ""),
+        ("trong 20 ngày", 24 * 60, "20 ngày"),
+        ("đến 17h chiều mai", 24 * 60, "Không hẹn được giờ đóng"),
+    ],
+)
+async def test_a_quick_vote_uses_the_time_that_was_said_or_says_why_not(
+    stage, said, minutes, remark
+):
+    head = await stage.head()
+    await head.send(f"mở biểu quyết {said}: có tổ chức giao lưu thể thao không?")
+
+    assert route_of(stage, head) == f"quick.new:1:{minutes}"
+    assert "Có tổ chức giao lưu thể thao không" in head.card
+    assert remark in head.card
 
 
 async def test_quiet_hours_are_set_for_a_night_only(stage):
@@ -267,3 +293,80 @@ async def test_a_command_is_confirmed_by_a_letter_in_zalo(stage):
     await chat.choose("Gửi đề nghị")
 
     assert any("dang thanh tra" in sheet.time_asked_why for sheet in stage.rows(Sheet))
+
+
+async def test_a_question_about_a_command_asks_for_none_of_its_slots(stage):
+    await running(stage)
+    phone = await stage.joins("Cục Hải quan")
+    await phone.send("có được xin gia hạn không?")
+
+    assert not stage.rows(Card, chat_id=phone.user_id)[0].asks
+
+    await phone.tap("Xin gia hạn")
+
+    assert route_of(stage, phone) == "ask.command:asktime:text"
+
+
+async def test_a_day_typed_in_place_of_the_reason_corrects_the_day(stage):
+    await running(stage)
+    phone = await stage.joins("Cục Hải quan")
+    for typed in ("xin gia hạn đến 25/11", "hay cho tới 27 đi", "sếp đi công tác 3 ngày"):
+        await phone.send(typed)
+    await confirm(stage, phone)
+
+    reason = stage.rows(Sheet, unit_id=CUSTOMS)[0].time_asked_why
+    assert reason == "sếp đi công tác 3 ngày (xin đến 23:59 thứ Sáu 27/11)"
+
+
+async def test_the_second_command_comes_at_once_if_the_first_has_nothing_to_do(stage):
+    head, way = await running(stage)
+    way.submit_all()
+    await stage.settle()
+    await head.send("nhắc Kho bạc nộp bài, rồi trả lại bảng của Hải quan vì thiếu minh chứng")
+
+    assert "Kho bạc Nhà nước đã nộp" in head.card
+    assert route_of(stage, head) == "ask.command:return"
+
+
+async def test_those_who_have_not_voted_are_reminded_in_a_sentence(stage):
+    head, phone = await stage.head(), await stage.joins("Cục Hải quan")
+    await head.send("nhắc các đơn vị chưa bỏ phiếu")
+
+    assert "không có lượt bỏ phiếu nào" in head.card
+
+    sitting = Sitting(stage)
+    sitting.open(sitting.add(form=Form.OPEN, title="Thông qua quy chế"))
+    await stage.later(minutes=10)
+    told = len(phone.posts)
+    await head.send("ai chưa bỏ phiếu")
+    await head.send("nhắc họ đi")
+
+    assert len(phone.posts) == told
+
+    await confirm(stage, head)
+    await stage.settle()
+
+    assert "chờ phiếu của đơn vị mình" in phone.texts[-1]
+    assert len(phone.posts) > told
+
+
+async def test_an_unsure_command_is_offered_and_keeps_its_slots(stage, monkeypatch):
+    head, _ = await running(stage)
+    guesses = [Guess("points", 0.45), Guess("more_time", 0.45), Guess("answer", 0.1)]
+    monkeypatch.setattr(request, "classify", lambda *_: guesses)
+    await head.send("Hải quan thì cứ 25/11")
+
+    assert route_of(stage, head) == "ask.offer"
+
+    await head.tap("Gia hạn")
+    await confirm(stage, head)
+
+    assert list_extended(stage) == {CUSTOMS: end_of_day(date(2026, 11, 25))}
+
+
+@pytest.mark.parametrize("typed", ["đừng tạo bình chọn", "không cần nhắc xác nhận giấy mời"])
+async def test_a_negated_command_is_not_filled_in(stage, typed):
+    head, _ = await running(stage)
+    await head.send(typed)
+
+    assert "chưa làm gì" in head.card

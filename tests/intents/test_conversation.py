@@ -15,6 +15,7 @@ from models.shared.post import Card, Letter
 from tests.intents.turns import with_turn
 from tests.scoring.sheet_helpers import at_item, entries
 from tests.scoring.way import Way
+from tests.voting.sessions import Sitting
 from tests.year.meetings import TITLE, Gathering
 from tests.zalo.zalo_chat_helpers import answered, at_first_item
 
@@ -57,7 +58,7 @@ async def test_everyday_wordings_are_understood_at_once(stage):
         "nop muon 2 ngay co bi tru diem khong": ("lateness",),
         "toi con phai nop giay to gi nua khong": ("tasks",),
         "ai còn nợ bảng điểm": ("late",),
-        "tôi sẽ có mặt": ("attend",),
+        "tôi sẽ có mặt": ("will_attend",),
         "ai trúng cụm trưởng": ("vote_results",),
         "chả hiểu gì cả": ("help",),
         "xin nộp muộn": ("more_time",),
@@ -313,3 +314,22 @@ async def test_personal_questions_are_deleted_with_the_person(stage):
     stage.do(leave)
 
     assert not stage.rows(Inquiry)
+
+
+async def test_a_choice_typed_during_a_vote_is_kept_nowhere(stage):
+    await stage.head()
+    phone, sitting = await stage.joins("Cục Hải quan"), Sitting(stage)
+    sitting.open(sitting.add())
+    await stage.settle()
+    for typed in (
+        "bên tôi ủng hộ Kho bạc nhé",
+        "tôi không đồng ý vì Kho bạc làm chưa tốt",
+        "ghi cho chị là chị chọn Kho bạc",
+        "tôi phản đối, Kho bạc không xứng đáng",
+    ):
+        await phone.send("/start")
+        await phone.send(typed)
+        card = card_of(stage, phone)
+
+        assert not card.kept.keys() & {"typed-request", "typed-command"}, typed
+        assert not card.route.startswith(("ask.answer:unit", "ask.answer:points")), typed

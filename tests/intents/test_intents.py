@@ -76,7 +76,7 @@ def test_no_example_belongs_to_two_intents():
         (phrase, name)
         for name, intent in load_intents().items()
         for phrase in intent.phrases
-        if load_matcher().rank(extract_meaningful_words(phrase))[0].intent != name
+        if load_matcher().find_exact(extract_meaningful_words(phrase)) != name
     ]
 
     assert not wrong

@@ -1,10 +1,14 @@
 """Questions about the rules are answered from the cluster's own table, and store nothing."""
 
 import pytest
+from sqlalchemy import update
 
+from models.people.tables import Cluster
 from models.scoring.tables import Entry
 from models.shared.post import Card
+from models.year.tables import Consultation
 from tests.scoring.way import Way
+from tests.year import agreement_helpers, consultation_helpers
 
 
 @pytest.mark.by_page_too
@@ -43,3 +47,47 @@ async def test_the_reason_for_a_change_is_told_to_its_own_unit_only(stage):
 
     assert "Số liệu lệch quyết toán" in phone.card
     assert "quyết toán" not in other.card
+
+
+async def test_the_agreement_and_the_latest_regulation_are_quoted(stage):
+    phone, question = await stage.joins("Cục Hải quan"), "quy chế nói gì về nguyên tắc hoạt động"
+    await phone.send(question)
+
+    assert "chưa đưa văn bản đó" in phone.card
+
+    await agreement_helpers.put_up(stage)
+    await consultation_helpers.put_up(stage)
+    stage.do(lambda session: session.execute(update(Consultation).values(year=2025)).close())
+    for typed, expected in [
+        (question, "tự nguyện, bình đẳng"),
+        ("giao ước cam kết gì về thu ngân sách", "Thu ngân sách nhà nước"),
+        ("giao ước có nói gì về trồng cây xanh không", "chưa tìm thấy điều nào"),
+    ]:
+        await phone.send(typed)
+
+        assert expected in phone.card, typed
+
+
+@pytest.mark.parametrize(
+    ("visible", "expected"), [("published", "khi bảng điểm được mở"), ("always", "cũng xem được")]
+)
+async def test_who_sees_a_sheet_is_told_as_the_cluster_has_set_it(stage, visible, expected):
+    phone = await stage.joins("Cục Hải quan")
+    stage.do(lambda s: s.execute(update(Cluster).values(points_visible=visible)).close())
+    await phone.send("đơn vị khác có xem được điểm của bên tôi không")
+
+    assert expected in phone.card
+
+
+async def test_an_unknown_subject_is_asked_for_and_then_explained(stage):
+    await stage.head()
+    stage.open_period()
+    phone = await stage.joins("Cục Hải quan")
+    await phone.send("tiêu chí nuôi ong tính điểm thế nào")
+
+    assert "chưa tìm thấy mục đó" in phone.card
+
+    await phone.send("I.1.3")
+
+    assert "tối đa 70 điểm" in phone.card
+    assert not stage.rows(Card, chat_id=phone.user_id)[0].asks

@@ -54,8 +54,22 @@ ROUTES = {
     "why_changed": rf"explaining\.|{RULE}",
 }
 """The screens that serve each label; other labels that begin with `rule_`, and `what_if`: RULE."""
+COMMANDS = {
+    "extend": "more_time",
+    "remind": "remind",
+    "return": "return_sheet",
+    "announce": "announce",
+    "call_meeting": "call_meeting",
+    "open_vote": "quick_vote",
+    "object": "object",
+    "attend": "will_attend",
+    "excuse": "(excuse|substitute)",
+    "substitute": "substitute",
+    "quiet": "quiet",
+}
+"""The intent on the button that fills in a label's command."""
 PHRASES = {
-    "progress": "Chưa chấm|đã chấm",
+    "progress": "[Cc]hưa chấm|đã chấm",
     "deadline": "Hạn nộp",
     "score": r"\d điểm",
     "ranking": "Xếp thứ",
@@ -64,13 +78,17 @@ PHRASES = {
     "rule_late": "nộp muộn|Nộp muộn",
     "rule_item": "tối đa|Tối đa",
     "rule_evidence": "inh chứng",
+    "rule_vote": "một phiếu|phiếu kín",
+    "rule_grade": "• Từ ",
+    "what_if": "tính thử",
+    "contacts": "số điện thoại",
     "why_changed": "giữ nguyên điểm|→",
     "evidence_list": "minh chứng nào|Đã có minh chứng",
 }
 """What shows an answer that stands above another screen, or beside a second answer."""
 REMARKS = ("smalltalk", "aside", "pause")
 ASKS_BACK = "cần việc nào"
-ADMITS = "chưa hiểu|⚠️|Không tìm thấy|chưa áp dụng|chưa lưu|Hiện không"
+ADMITS = "chưa hiểu|chưa tìm thấy|⚠️|Không tìm thấy|chưa áp dụng|chưa lưu|Hiện không"
 PERIOD_NAMES = {"SK6": "so ket", "TK": "tong ket"}
 DUE = date(2026, 11, 16)
 
@@ -105,9 +123,18 @@ def judge(phrase, reply, cluster):
             return "right"
         return "lost" if re.search(ADMITS, reply.text) or reply.card.asks else "wrong"
     if ASKS_BACK in reply.text:
-        is_offered = any(re.search(ROUTES.get(label, RULE), reply.routes) for label in wanted)
+        is_offered = all(has_button(label, reply) or is_answered(label, reply) for label in wanted)
         return "offered" if is_offered else "lost"
     return "lost" if re.search(ADMITS, reply.text) else "wrong"
+
+
+def has_button(label, reply):
+    command = rf"ask\.take:{COMMANDS.get(label, '(?!)')}"
+    return bool(re.search(f"{ROUTES.get(label, RULE)}|{command}", reply.routes))
+
+
+def is_answered(label, reply):
+    return bool(re.search(PHRASES.get(label, "(?!)"), reply.text))
 
 
 def is_served(label, phrase, reply):
@@ -120,11 +147,12 @@ def is_served(label, phrase, reply):
         return label != "skip" or phrase.get("item", "?") not in reply.text
     if ASKS_BACK in reply.text:
         return False
-    has_own_button = re.search("bên dưới|hai việc", reply.text) and re.search(route, reply.routes)
+    leads_on = re.search("bên dưới|hai việc|Hướng dẫn dùng trang", reply.text)
+    has_own_button = leads_on and has_button(label, reply)
     if len(phrase["want"]) == 1 and "item" not in phrase:
         return bool(has_own_button)
     is_next = label == phrase["want"][-1] and "Việc tiếp theo" in reply.text
-    return bool(has_own_button or is_next or re.search(PHRASES.get(label, "(?!)"), reply.text))
+    return bool(has_own_button or is_next or is_answered(label, reply))
 
 
 def has_slots(phrase, reply, cluster):

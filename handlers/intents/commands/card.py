@@ -120,7 +120,7 @@ def _find_missing(kind: Kind, command: Command) -> Slot | None:
 def _preview_quick_vote(turn: Turn, command: Command) -> Screen:
     args = (str(command.cluster), str(command.minutes))
     screen = on.ANSWERS["quick.typed"](replace(turn, args=args, text=command.text, kept={}))
-    t, remarks = turn.t, []
+    t, remarks = turn.t, [*command.remarks]
     if command.minutes and not screen.route.endswith(f":{command.minutes}"):
         span = describe_voting_duration(command.minutes, t)
         remarks.append(t("%(span)s is not on offer: please choose a time below.", span=span))

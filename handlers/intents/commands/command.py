@@ -1,5 +1,6 @@
 """A command with its slots, and what every kind of command must provide."""
 
+from abc import ABC, abstractmethod
 from collections.abc import Mapping
 from dataclasses import dataclass, replace
 from datetime import datetime
@@ -74,6 +75,8 @@ class Command:
     """Sentences about what was said and could not be used."""
     then: str = ""
     """A second request of the same message, which is served afterwards."""
+    intent: str = ""
+    """The intent as which the sentence was read."""
 
     @classmethod
     def from_stored(cls, stored: Mapping[str, Any]) -> Self:
@@ -89,6 +92,12 @@ class Command:
         """The moment that was named."""
         return datetime.fromisoformat(self.at)
 
+    @property
+    def is_blank(self) -> bool:
+        """Whether nothing was said but the verb."""
+        said = (self.at, self.days, self.text, self.place, self.name, self.item, self.hours)
+        return not any(said) and (not self.units or self.verb is Verb.REMIND)
+
     def remark(self, sentence: Markup) -> Self:
         """Return the command with a sentence about something that is not used."""
         return replace(self, remarks=tuple(dict.fromkeys((*self.remarks, sentence.striptags()))))
@@ -103,16 +112,16 @@ class Proposal(NamedTuple):
     """Of the button that does it."""
 
 
-class Kind:
+class Kind(ABC):
     """How one verb is completed, shown and run. `needs` are names of `Facts`."""
 
     needs: tuple[str, ...] = ()
     required: tuple[Slot, ...] = ()
     optional: tuple[Slot, ...] = ()
 
+    @abstractmethod
     def name(self, facts: Facts) -> Markup:
         """Name the command."""
-        raise NotImplementedError
 
     def complete(self, facts: Facts, command: Command) -> Command:
         """Add the usual values, and remark on what cannot be used. Raises Refusal."""
@@ -132,13 +141,13 @@ class Kind:
         """Ask for the free text."""
         return facts.turn.t("What is the reason?")
 
+    @abstractmethod
     def propose(self, facts: Facts, command: Command) -> Proposal:
         """Say what would be done; this is also shown while slots are missing."""
-        raise NotImplementedError
 
+    @abstractmethod
     def run(self, facts: Facts, command: Command) -> tuple[Markup, Button]:
         """Do it; return the receipt and a button to the screen that shows the result."""
-        raise NotImplementedError
 
 
 def name_units(facts: Facts, unit_ids: tuple[int, ...]) -> str:

@@ -2,8 +2,10 @@
 
 from dataclasses import replace
 
+from handlers.intents import grammar
+from handlers.intents.classifier.models import Part, classify
 from handlers.intents.commands.command import Command, Slot, Verb
-from handlers.intents.commands.free_text import EVERYBODY, read_person, separate_place_and_topic
+from handlers.intents.commands.free_text import EVERYBODY, Wording, capitalise, read_person
 from handlers.intents.commands.reading import (
     fill_time,
     fill_units,
@@ -12,8 +14,9 @@ from handlers.intents.commands.reading import (
 )
 from handlers.intents.facts import Facts
 from handlers.intents.follow_ups import FILLERS, Exchange
-from handlers.intents.intents import ITEM, UNIT
+from handlers.intents.intents import ITEM, UNIT, load_intents
 from handlers.intents.moments import HOUR, TIMES
+from handlers.intents.rulebook.subjects import find_item_subject
 from handlers.intents.sentence import Sentence
 from handlers.intents.slots import mark_slots
 from models.shared.text import checked_reason, many_lines
@@ -24,8 +27,9 @@ _CORRECTING = (
     r"à|không|nhầm|thôi|đổi|sửa|chuyển|lùi|thành|sang|lại|cho|đến|tới|hết|hạn|vào|lúc|là|thêm"
     r"|cả|nữa|luôn|cũng"
     r"|như|bỏ|trừ|bớt|ra|chỉ|mỗi|sáng|chiều|buổi|đi|chứ|quên|nhắc|gia|tương tự|phải|mà"
+    r"|khoảng|tầm|đủ|hay|hẳn|được|xin|tôi|mình"
 )
-_LONGEST_SLOT = 300
+_LONGEST_SLOT, _OTHER_REQUEST = 300, 0.8
 
 
 def fill_slot(facts: Facts, command: Command, slot: Slot, text: str) -> Command:
@@ -53,7 +57,7 @@ def _read_value(facts: Facts, command: Command, slot: Slot, sentence: Sentence) 
         return replace(command, hours=read_quiet_hours(sentence))
     if slot is Slot.ITEM:
         code = next(iter(sentence.list_values(ITEM)), sentence.text.strip())
-        return replace(command, item=facts.find_item(code) or facts.find_subject(sentence))
+        return replace(command, item=facts.find_item(code) or find_item_subject(facts, sentence))
     if slot is Slot.UNITS and sentence.find(EVERYBODY) and command.verb is Verb.EXTEND:
         command = replace(command, verb=Verb.MOVE_DEADLINE, units=(), text="")
     elif slot is Slot.UNITS:
@@ -80,17 +84,29 @@ def correct_command(
             hours=tuple(new if new >= 0 else old for new, old in zip(said, before, strict=True)),
         )
     if Slot.PLACE in slots:
-        sentence, place, _ = separate_place_and_topic(sentence)
-        if place and not Sentence.read(place).find("đâu|nào"):
-            return fill_time(facts, replace(command, place=place), sentence)
+        wording = Wording.read(sentence, "change_meeting")
+        place = capitalise(wording.quote(Part.PLACE))
+        if place and not sentence.find("đâu|nào"):
+            return fill_time(facts, replace(command, place=place), wording.frame)
     has_time = Slot.AT in slots and sentence.list_typed(*TIMES)
     units = tuple(sentence.list_values(UNIT)) if Slot.UNITS in slots else ()
     rest = sentence.drop("|".join((UNIT, *TIMES, FILLERS, _CORRECTING)))
-    if rest.tokens or not (has_time or units):
+    if not (has_time or units) or (rest.tokens and not _is_aside_of(command, sentence, rest)):
         return None
     if units:
         command = replace(command, units=_combine_units(command.units, units, sentence))
     return fill_time(facts, command, sentence) if has_time else command
+
+
+def _is_aside_of(command: Command, sentence: Sentence, rest: Sentence) -> bool:
+    """Say whether the other words of a correction, as in “áp dụng luôn cho …”, ask nothing new."""
+    is_likewise = sentence.find("cũng|nốt|tương tự|áp dụng")
+    # With more words, such as “sếp đi công tác 3 ngày”, it is a reason.
+    if len(rest.tokens) > (4 if is_likewise else 1) or grammar.asks_for_facts(sentence):
+        return False
+    label, probability = classify(sentence)[0]
+    is_request = label in load_intents() and label not in (command.intent, "unit")
+    return not (is_request and probability >= _OTHER_REQUEST)
 
 
 def _combine_units(
@@ -100,5 +116,5 @@ def _combine_units(
         return tuple(unit for unit in before if unit not in named)
     if sentence.find("không phải"):
         return tuple(unit for unit in named if unit not in before)
-    is_added = sentence.find("thêm|cả|nữa|cũng|và|còn|luôn") and not sentence.find("chỉ|nhầm")
+    is_added = sentence.find("thêm|cả|nữa|cũng|và|còn|luôn|nốt") and not sentence.find("chỉ|nhầm")
     return tuple(dict.fromkeys((*before, *named))) if is_added else named

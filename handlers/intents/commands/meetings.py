@@ -1,7 +1,7 @@
 """Commands about meetings: calling and moving one, and answering its invitation."""
 
 from dataclasses import replace
-from datetime import timedelta
+from datetime import datetime, timedelta
 
 from markupsafe import Markup
 
@@ -30,6 +30,11 @@ from models.year.tables import Meeting, MeetingKind, Reply
 
 def _describe_place(facts: Facts, place: str) -> Markup | str:
     return place and facts.turn.t("It is held at %(place)s.", place=place)
+
+
+def _find_end(command: Command) -> datetime | None:
+    is_said = command.at and command.minutes
+    return command.moment + timedelta(minutes=command.minutes) if is_said else None
 
 
 def _link_meeting(facts: Facts, meeting_id: int) -> Button:
@@ -65,6 +70,7 @@ class CallMeeting(Kind):
         lines = (
             self._make_title(facts, command),
             command.at and bold(format_when(facts, command.moment)),
+            (end := _find_end(command)) and t("Ends at %(time)s", time=t.time(end)),
             _describe_place(facts, command.place),
             command.text and t("About: %(text)s", text=command.text),
             t("To: %(names)s", names=name_units(facts, command.units) or t("all units")),
@@ -85,6 +91,7 @@ class CallMeeting(Kind):
         )
         changes: dict[Part, Value] = {Part.PLACE: command.place}
         changes |= {Part.PROGRAMME: command.text} if command.text else {}
+        changes |= {Part.ENDS: end} if (end := _find_end(command)) else {}
         meeting.change(session, turn.me, meeting_id, changes, 0, turn.now)
         units = [*command.units, facts.unit or 0] if command.units else self.list_units(facts)
         meeting.choose(session, turn.me, meeting_id, units, turn.now)
@@ -185,7 +192,7 @@ class Attend(_OfMeeting):
     needs, reply = ("ahead", "invited"), Reply.COMES
 
     def name(self, facts: Facts) -> Markup:
-        return facts.turn.t("Send the answer")
+        return facts.turn.t("Confirm attendance")
 
     def _ask(self, facts: Facts) -> Markup:
         return facts.turn.t("Confirm that the unit attends?")
@@ -223,6 +230,9 @@ class Excuse(Attend):
 
     required, reply = (Slot.TEXT,), Reply.EXCUSED
 
+    def name(self, facts: Facts) -> Markup:
+        return facts.turn.t("Ask to be excused")
+
     def _ask(self, facts: Facts) -> Markup:
         return facts.turn.t("Ask to be excused from the meeting?")
 
@@ -231,6 +241,9 @@ class Substitute(Attend):
     """A unit answers that somebody comes in its leader's place."""
 
     required, reply = (Slot.NAME,), Reply.SUBSTITUTE
+
+    def name(self, facts: Facts) -> Markup:
+        return facts.turn.t("Send a substitute")
 
     def _ask(self, facts: Facts) -> Markup:
         return facts.turn.t("Send a substitute to the meeting?")

@@ -11,6 +11,7 @@ from handlers.words import quote
 from models.people.actions.preferences import choose_quiet_hours
 from models.people.queries.reach import rest_of
 from models.people.rules.rest import QUIET_HOURS, is_quiet_span
+from models.shared.refusals import StaleCard
 from models.voting.actions import running
 from models.year.actions import announcement
 
@@ -51,6 +52,14 @@ class QuickVote(Kind):
 
     def name(self, facts: Facts) -> Markup:
         return facts.turn.t("Quick vote")
+
+    def propose(self, facts: Facts, command: Command) -> Proposal:
+        return Proposal(self.name(facts), (quote(command.text),), self.name(facts))
+
+    def run(self, facts: Facts, command: Command) -> tuple[Markup, Button]:
+        """Refuse: only the preview's own buttons say whether the vote is secret."""
+        del facts, command
+        raise StaleCard
 
 
 class RemindVoters(Kind):

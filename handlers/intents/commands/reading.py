@@ -1,19 +1,20 @@
-"""Recognise a command by its verb, and read its slots from the rest of the sentence."""
+"""Read the slots of a command from its sentence."""
 
 import re
 from collections.abc import Callable
 from dataclasses import replace
 from datetime import date, time
 
-from handlers.intents import grammar
+from handlers.intents.classifier.models import Part
 from handlers.intents.commands import free_text
 from handlers.intents.commands.command import Command, Verb
-from handlers.intents.commands.free_text import EVERYBODY, LEAD, MEETING, separate_reason
+from handlers.intents.commands.free_text import EVERYBODY, Wording, capitalise
 from handlers.intents.facts import Facts
 from handlers.intents.follow_ups import Exchange
 from handlers.intents.intents import ITEM, UNIT
 from handlers.intents.moments import DAY, HOUR, MINUTES, SPAN, TIMES, VAGUE, Hour, read_moment
 from handlers.intents.names import STRANGER
+from handlers.intents.rulebook.subjects import find_item_subject
 from handlers.intents.sentence import Sentence
 from handlers.intents.slots import THEM
 from models.shared.days import local, local_date
@@ -21,96 +22,18 @@ from models.shared.refusals import Refusal
 
 _DEADLINE_HOURS = {"sang": time(11, 30), "trua": time(12), "chieu": time(17)}
 _MEETING_HOURS = {"": time(8), "chieu": time(14), "toi": time(19)}
-_TIME = "|".join(TIMES)
 _WHO = rf"{UNIT}|{THEM}|{STRANGER}"
-_VOTE = "bỏ phiếu|biểu quyết|bầu|bình chọn|phiếu|vote"
-_MORE_TIME = (
-    r"nới|du di|châm chước|linh động|nộp (?:chậm nhất|muộn nhất)"
-    r"|(?:được|cho|để) nộp (?:đến|tới|sang|vào)|"
-    rf"hạn (?:mới|của {UNIT}) (?:là|sang|thành)|cộng (?:thêm )?{SPAN}|"
-    r"gia hạn|(?:lùi|dời|nới|kéo dài|kéo|giãn|đổi|chuyển|hoãn|đẩy|lui|thêm"
-    r"|đặt lại)(?: \S+){0,2} hạn|khất"
-    rf"|thêm (?:thời gian|{SPAN}|{VAGUE}|mấy (?:ngày|hôm))"
-    rf"|(?:xin|cho)(?: \S+){{0,5}} nộp (?:muộn|trễ|chậm|sau|bù)"
-    rf"|(?:cho|để) (?:bên )?(?:{_WHO})(?: \S+){{0,5}} (?:đến|tới|sang|qua)(?: hết| sáng"
-    rf"| chiều)? (?:{_TIME})"
-    rf"|xin(?: \S+){{0,3}} (?:đến|tới|sang|vào)(?: hết)? (?:{DAY}|{VAGUE})|xin (?:lùi|hoãn|dời)"
-    r"|extend"
-)
-_REMIND = (
-    r"nhắc(?: nhở)?|đôn đốc|đốc thúc|thúc giục|giục|hối(?: thúc)?(?= x| mấy| các| bên| giúp)"
-    r"|thúc(?<!kết thúc)(?<!chính thúc)(?<!hình thúc)|remind"
-)
-_RETURN = (
-    r"(?:gửi|chuyển|hoàn) trả|bác (?:bảng|bài|hồ sơ)"
-    r"|(?:không|chưa) (?:nhận|chấp nhận|duyệt) (?:bảng|bài|hồ sơ) (?:của )?xunit|"
-    rf"(?<!kiểm )(?<!phúc )(?<!thẩm )trả(?! lời)(?: \S+){{0,2}} (?:lại|về|bài|bảng|hồ sơ|{_WHO})"
-    rf"|(?:yêu cầu|bảo|cho|bắt|đề nghị) (?:bên )?(?:{_WHO}) (?:làm|chấm|sửa|nộp) lại"
-)
-_OBJECT = (
-    r"oan|(?:trừ|hạ|chấm).* (?:không|chưa) (?:đúng|hợp lý|công bằng)|"
-    r"thắc mắc(?= (?:về )?(?:điểm|xitem))|kháng nghị|(?:xin|đề nghị) (?:cộng|trả|tính|khôi phục)"
-    r"(?: lại)? điểm|"
-    r"khiếu nại|phúc khảo|phúc tra|kiến nghị|phản đối"
-    r"|(?:không|chưa) (?:đồng ý|nhất trí|đồng tình|chịu|phục)"
-    rf"|(?:đề nghị|xin|nhờ|yêu cầu)(?: \S+){{0,2}} (?:xem(?: xét)?|chấm) lại"
-    rf"|(?:có|nêu|gửi|xin) ý kiến(?= (?:về |với |ở )?(?:điểm|{ITEM}))"
-    rf"|(?:trừ|chấm)(?: \S+){{0,3}} (?:oan|sai|không đúng|chưa đúng|chưa thỏa đáng)"
-    rf"|ý kiến (?:về )?{ITEM}"
-)
-_ABSENT = (
-    r"(?:xin|cho \S+) (?:cáo|kiếu|khất họp|miễn)|cáo (?:bận|vắng|ốm)|nghỉ (?:buổi )?họp"
-    r"|đành vắng|xin lỗi.* vắng|"
-    r"(?:vắng|nghỉ) (?:buổi|cuộc|hội nghị)|(?:không|chẳng) (?:sang|qua|ra|lên|vào|góp mặt"
-    r"|thu xếp)(?: \S+){0,3} (?:họp|hội nghị)|"
-    r"(?:xin|báo)(?: phép)?(?: được| cho \S+)? (?:vắng|nghỉ)(?! hưu)(?: mặt)?|vắng (?:mặt|họp)"
-    r"|(?:tôi|mình|em|chị|anh|sẽ) vắng|cáo lỗi"
-    r"|không (?:thể )?(?:đi|dự|tham dự|đến|tới|về|có mặt)(?: dự)?(?: họp| hội nghị| cuộc họp)?"
-    r"(?: \S+){0,3} được"
-    r"|không (?:thể )?(?:đi |đến |tham )?(?:dự|họp)|không tham gia (?:được )?(?:họp|hội nghị"
-    r"|cuộc họp)"
-)
-_ATTEND = (
-    r"(?:tôi|mình|em|chị|anh|chú|bác|cô)(?: sẽ| có)? (?:sang|qua|lên|về|đến|tới|ra) (?:dự|họp)"
-    r"|nhận lời|"
-    r"(?:đăng ký|ghi tên)(?: \S+){0,3} (?:dự|đi họp)"
-    r"|sẽ (?:đến|tới|đi|tham gia)(?: \S+)? (?:đúng giờ|đầy đủ|họp|hội nghị)|"
-    r"xác nhận(?: \S+){0,3} (?:dự|tham dự|đi họp|có mặt)|(?:sẽ|có|vẫn) (?:đi |đến |tham )?dự"
-    r"|sẽ(?: \S+){0,2} (?:có mặt|đi họp|về họp|đến họp)|(?:đi|về|dự) họp (?:chứ|chớ)"
-    r"|(?:có|vẫn) đi họp|(?:tôi|mình|em|chị|anh) (?:đi họp|dự họp|tham dự|dự được|đi được)"
-)
-_CALL = (
-    rf"(?:gọi|lên|mở|xếp|đặt|bố trí|sắp xếp)(?: một| 1)?(?: cuộc| buổi| phiên)? họp|"
-    rf"(?:mời|triệu tập|tổ chức|(?:lên|đặt|xếp|tạo) lịch|tạo|hẹn)(?: \S+){{0,6}}? (?:{MEETING})"
-    rf"|^{LEAD}(?:(?:{_TIME}|sáng|chiều|cụm|cả) )*họp"
-)
-_SHIFT = (
-    rf"(?:dời|lùi|hoãn|đổi|chuyển)(?: \S+){{0,3}} (?:{MEETING})"
-    rf"|(?:{MEETING})(?: \S+){{0,2}} (?:dời|lùi|chuyển|đổi) (?:sang|đến|qua|về)"
-)
-_QUIET = (
-    r"cấm (?:nhắn|nhắc|gửi)|"
-    r"(?:đừng|không|khỏi|ngừng|thôi) (?:gửi|gọi|réo)|để (?:\S+ )?(?:yên|ngủ|nghỉ)"
-    r"|tắt (?:\S+ )?(?:báo|tiếng)|"
-    r"(?:đừng|không|chớ|khỏi|ngừng|tắt|miễn)(?: \S+){0,2} (?:nhắn|nhắc|báo|phiền|gửi tin"
-    r"|nhận tin|chuông)"
-    r"|yên lặng|im lặng|yên tĩnh|giờ nghỉ|chỉ (?:nhắn|nhắc|gửi|báo)"
-)
-_NOON = 12
+_NOON, _DAY_MINUTES = 12, 24 * 60
 
-Reader = Callable[[Facts, Sentence, Exchange], Command | None]
+Reader = Callable[[Facts, Wording, Exchange], Command | None]
 
 
-def read_command(facts: Facts, sentence: Sentence, last: Exchange) -> Command | None:
-    """Return the command that a sentence gives; None if it gives none, or only opens a screen."""
-    if not facts.cluster:
+def read_command(facts: Facts, sentence: Sentence, last: Exchange, intent: str) -> Command | None:
+    """Return the command that a sentence of this intent gives; None if it only opens a screen."""
+    if not facts.cluster or intent not in _READERS:
         return None
-    readers: tuple[Reader, ...] = (_read_quiet, _read_quick_vote, _read_announcement)
-    if not grammar.asks_for_facts(sentence) and not grammar.forbids(sentence):
-        readers += (_read_substitute, _read_return, _read_objection, _read_reminder)
-        readers += (_read_absence, _read_meeting, _read_more_time)
-    found = next(filter(None, (read(facts, sentence, last) for read in readers)), None)
-    return found and replace(found, cluster=facts.cluster, stamp=facts.turn.draft_id)
+    found = _READERS[intent](facts, Wording.read(sentence, intent), last)
+    return found and replace(found, cluster=facts.cluster, stamp=facts.turn.draft_id, intent=intent)
 
 
 def fill_units(facts: Facts, command: Command, sentence: Sentence, last: Exchange) -> Command:
@@ -159,181 +82,140 @@ def _find_present_day(facts: Facts, command: Command) -> date | None:
     return local_date(facts.coming.starts_at) if is_moved and facts.coming else None
 
 
-def _read_with_reason(
-    facts: Facts, verb: Verb, sentence: Sentence, trigger: str, last: Exchange
-) -> Command:
-    frame, reason = separate_reason(sentence, trigger)
+def _read_with_reason(facts: Facts, verb: Verb, wording: Wording, last: Exchange) -> Command:
+    frame = wording.frame
     # “Hải quan đang bận, cho họ thêm 3 ngày” names the unit in the reason.
-    named = frame if frame.find(rf"{UNIT}|{STRANGER}") or not sentence.find(UNIT) else sentence
-    return fill_time(facts, fill_units(facts, Command(verb, text=reason), named, last), frame)
+    is_named = frame.find(rf"{UNIT}|{STRANGER}|{EVERYBODY}") or not wording.sentence.find(UNIT)
+    command = Command(verb, text=wording.quote(Part.TEXT))
+    command = fill_units(facts, command, frame if is_named else wording.sentence, last)
+    return fill_time(facts, command, frame)
 
 
-def _read_more_time(facts: Facts, sentence: Sentence, last: Exchange) -> Command | None:
-    # A unit with a day or a span, in no question, can only be given time.
-    is_implied = (
-        sentence.find(UNIT)
-        and sentence.find(rf"{SPAN}|(?:đến|tới|sang|hạn)(?: \S+){{0,2}} {DAY}")
-        and not grammar.is_yes_no_question(sentence)
-        and not sentence.find(rf"{MEETING}|đã nộp|(?:muộn|trễ|chậm) {SPAN} rồi")
-    )
-    if not (is_implied or sentence.find(_MORE_TIME)) or sentence.find(
-        rf"{_VOTE}|giải trình|hạn (?:góp ý|báo cáo)"
-    ):
-        return None
-    trigger = _MORE_TIME if sentence.find(_MORE_TIME) else rf"{SPAN}|{DAY}"
-    command = _read_with_reason(facts, Verb.EXTEND, sentence, trigger, last)
+def _read_more_time(facts: Facts, wording: Wording, last: Exchange) -> Command:
+    command, frame = _read_with_reason(facts, Verb.EXTEND, wording, last), wording.frame
     if not facts.look_up("run"):
-        if set(command.units) - {facts.unit} or sentence.find(EVERYBODY):
-            return command
-        return replace(command, verb=Verb.ASK_TIME, units=())
-    if command.units or sentence.find(_WHO):
+        is_for_others = set(frame.list_values(UNIT)) - {facts.unit} or frame.find(
+            f"cho (?:{EVERYBODY})"
+        )
+        return command if is_for_others else replace(command, verb=Verb.ASK_TIME, units=())
+    if command.units or frame.find(_WHO):
         return command
-    if sentence.find(EVERYBODY) or not sentence.find("gia hạn|thêm|xin"):
+    if frame.find(EVERYBODY) or not (last.units or frame.find("gia hạn|thêm|xin")):
         return replace(command, verb=Verb.MOVE_DEADLINE)
     return replace(command, units=last.units)
 
 
-def _read_return(facts: Facts, sentence: Sentence, last: Exchange) -> Command | None:
-    if not sentence.find(_RETURN) or sentence.find("bị trả"):
-        return None
-    command = _read_with_reason(facts, Verb.RETURN, sentence, _RETURN, last)
-    return command if sentence.find(_WHO) else replace(command, units=last.units)
+def _read_return(facts: Facts, wording: Wording, last: Exchange) -> Command:
+    command = _read_with_reason(facts, Verb.RETURN, wording, last)
+    return command if wording.sentence.find(_WHO) else replace(command, units=last.units)
 
 
-def _read_reminder(facts: Facts, sentence: Sentence, last: Exchange) -> Command | None:
-    urge = (
-        rf"{_REMIND}|^{LEAD}(?:nhắn|bảo|kêu|báo|gọi)(?= (?:cho )?(?:bên )?(?:{_WHO}|{EVERYBODY}"
-        rf"|mấy)(?: \S+){{0,3}} nộp)"
-    )
-    other = (
-        r"(?:lịch|mốc|tự|bị|được|lần|tin|tần suất|dừng|đặt|bớt|nhận) nhắc"
-        r"|nhắc (?:tôi|mình|em|chị|anh|việc|trước|nhiều|tự động|hoài|mãi)"
-    )
-    if not sentence.find(urge) or sentence.find(other):
-        return None
-    frame, words = separate_reason(sentence, urge)
-    named = frame if frame.find(_WHO) else sentence
-    is_of_sheets = sentence.find("nộp|chấm|bảng|bài|hạn|submitted")
-    if sentence.find(_VOTE) or (last.question == "turnout" and not is_of_sheets):
-        return fill_units(facts, Command(Verb.REMIND_VOTERS), named, last)
-    if sentence.find("xác nhận|giấy mời") or (last.question == "replies" and not is_of_sheets):
-        return fill_units(facts, Command(Verb.REMIND_INVITED), named, last)
-    if sentence.find("báo cáo(?! tự)|giao ước|đăng ký|góp ý"):
-        return None
-    is_plain = (
-        is_of_sheets
-        or sentence.find("chưa|chậm|trễ|late|handed|behind")
-        or not sentence.find(rf"{_WHO}|{EVERYBODY}")
-    )
-    if words and not is_plain and (told := free_text.find_message(sentence, _REMIND)):
-        return fill_units(facts, Command(Verb.ANNOUNCE, text=told[1]), told[0], last)
-    command = fill_units(facts, Command(Verb.REMIND), named, last)
+def _read_reminder(facts: Facts, wording: Wording, last: Exchange) -> Command:
+    sentence, frame = wording.sentence, wording.frame
+    command = fill_units(facts, Command(Verb.REMIND), frame if frame.find(_WHO) else sentence, last)
     if not command.units and not sentence.find(STRANGER):
         is_for_all = sentence.find(rf"{EVERYBODY}|hết|ai|mấy|những")
         command = replace(command, units=(not is_for_all and last.units) or tuple(facts.owing))
-    for unused in filter(None, [words, *frame.list_typed(*TIMES)]):
+    for unused in filter(None, [wording.quote(Part.TEXT), *frame.list_typed(*TIMES)]):
         remark = facts.turn.t("The reminder has a fixed text, without “%(words)s”.", words=unused)
         command = command.remark(remark)
     return command
 
 
-def _read_objection(facts: Facts, sentence: Sentence, last: Exchange) -> Command | None:
-    others = rf"{_VOTE}|dự thảo|(?:xem|trả lời|các|những|có) (?:kiến nghị|khiếu nại)"
-    if not sentence.find(_OBJECT) or sentence.find(others) or sentence.find("(?:biết|thấy) không"):
-        return None
-    frame, reason = separate_reason(sentence, _OBJECT)
-    codes = sentence.list_values(ITEM)
-    item = facts.find_item(codes[0]) if codes else facts.find_subject(sentence) or last.item
+def _read_voters_reminder(facts: Facts, wording: Wording, last: Exchange) -> Command:
+    return fill_units(facts, Command(Verb.REMIND_VOTERS), wording.sentence, last)
+
+
+def _read_invited_reminder(facts: Facts, wording: Wording, last: Exchange) -> Command:
+    return fill_units(facts, Command(Verb.REMIND_INVITED), wording.sentence, last)
+
+
+def _read_objection(facts: Facts, wording: Wording, last: Exchange) -> Command | None:
+    frame, reason = wording.frame, wording.quote(Part.TEXT)
+    codes = frame.list_values(ITEM) or wording.sentence.list_values(ITEM)
+    item = (
+        facts.find_item(codes[0])
+        if codes
+        else find_item_subject(facts, frame)
+        or last.item
+        or find_item_subject(facts, wording.sentence)
+    )
     command = fill_units(facts, Command(Verb.OBJECT, text=reason, item=item), frame, last)
     if codes and not item:
         return command.remark(facts.turn.t("I did not find that item in the criteria table."))
+    is_for_answers = facts.look_up("run") and not frame.find("tôi|mình")
+    is_wanted = reason or (facts.look_up("review") and not is_for_answers)
     # While a vote is open, “tôi không đồng ý …” may be somebody's choice.
-    return command if item or (not facts.votes and (reason or facts.look_up("review"))) else None
+    return command if item or (is_wanted and not facts.votes) else None
 
 
-def _read_announcement(facts: Facts, sentence: Sentence, last: Exchange) -> Command | None:
-    verb = (
-        rf"(?:chuyển|gửi)(?= (?:tới|đến|cho) (?:{EVERYBODY}) thông báo)|"
-        r"loan (?:báo|tin)|(?:đăng|phát|đưa) tin|truyền đạt|thông tin(?= (?:cho|tới|đến))|"
-        r"(?:(?:gửi|đăng|ra|soạn|phát|tạo|viết)(?: giúp(?: \S+)?)?(?: một| cái| 1)? )?thông báo"
-        r"|(?:nhắn(?: tin)?|báo(?: tin)?|gửi(?: tin(?: nhắn)?)?|phổ biến|nói)(?=(?: giúp"
-        rf"(?: \S+)?)?(?: cho| tới| đến| với)? (?:{EVERYBODY}|{_WHO}))"
-        r"|announce"
+def _read_announcement(facts: Facts, wording: Wording, last: Exchange) -> Command | None:
+    command = Command(Verb.ANNOUNCE, text=wording.quote_message())
+    command = fill_units(facts, command, wording.frame, last)
+    return None if command.is_blank else command
+
+
+def _read_quick_vote(facts: Facts, wording: Wording, _last: Exchange) -> Command | None:
+    frame, question = wording.frame, wording.get_words(Part.TEXT)
+    if not question.tokens:
+        return None
+    minutes = [*frame.list_values(MINUTES), *(n * _DAY_MINUTES for n in frame.list_values(SPAN))]
+    if frame.find(f"trong(?: vòng)? {HOUR}"):  # “2 giờ” is a duration here
+        minutes.append(frame.list_values(HOUR)[0].hour * 60)
+    command = Command(
+        Verb.QUICK_VOTE,
+        text=free_text.write_motion(question),
+        minutes=next(iter(minutes), 0),
+        title="secret" if frame.find("kín|ẩn danh") else "",
     )
-    told = free_text.find_message(sentence, verb)
-    if told is None:
-        return None
-    address, text = told
-    is_dictated = address.find(r":|rằng|là|nội dung")
-    if not is_dictated and (grammar.asks_for_facts(sentence) or not facts.look_up("run")):
-        return None
-    if not is_dictated and address.find("nhắn|báo(?<!thông báo)") and sentence.find("nộp(?! .*x)"):
-        return None  # a reminder
-    return fill_units(facts, Command(Verb.ANNOUNCE, text=text), address, last)
+    if not minutes and (closing := " ".join(frame.list_typed(*TIMES))):
+        remark = facts.turn.t(
+            "A vote cannot close at “%(words)s”: please choose how long it lasts.", words=closing
+        )
+        return command.remark(remark)
+    return command
 
 
-def _read_quick_vote(facts: Facts, sentence: Sentence, _last: Exchange) -> Command | None:
-    found = free_text.find_motion(sentence)
-    if found is None or (grammar.asks_for_facts(found[0]) and not sentence.find(":")):
-        return None
-    frame, question = found
-    if not frame.find(":|việc|về|xem") and (
-        grammar.asks_for_facts(sentence) or not facts.look_up("run")
-    ):
-        return None
-    minutes = [
-        *frame.list_values(MINUTES),
-        *(days * 24 * 60 for days in frame.list_values(SPAN)),
-        *(hour.hour * 60 for hour in frame.list_values(HOUR)),
-    ]
-    form = "secret" if frame.find("kín") else ""
-    return Command(Verb.QUICK_VOTE, text=question, minutes=next(iter(minutes), 0), title=form)
-
-
-def _read_meeting(facts: Facts, sentence: Sentence, last: Exchange) -> Command | None:
-    is_moved = sentence.find(_SHIFT) or (
-        last.question == "meeting" and sentence.find("(?:dời|lùi|hoãn|đổi|chuyển)(?! hạn)")
+def _read_meeting(facts: Facts, wording: Wording, last: Exchange, verb: Verb) -> Command | None:
+    frame, text = wording.frame, wording.quote(Part.TEXT)
+    command = Command(
+        verb,
+        place=capitalise(wording.quote(Part.PLACE)),
+        text=capitalise(text) if verb is Verb.CALL_MEETING else text,
+        title=free_text.find_meeting_kind(wording.sentence if frame.find("họp$") else frame),
     )
-    if not is_moved and (not sentence.find(_CALL) or grammar.is_yes_no_question(sentence)):
-        return None
-    frame, place, topic = free_text.separate_place_and_topic(sentence)
-    if not place and not frame.find(rf"{_TIME}|buổi (?:sáng|chiều)"):
-        return None
-    verb = Verb.MOVE_MEETING if is_moved else Verb.CALL_MEETING
-    command = Command(verb, place=place, text=topic, title=free_text.find_meeting_kind(sentence))
-    return fill_time(facts, fill_units(facts, command, frame, last), frame)
+    command = fill_time(facts, fill_units(facts, command, frame, last), frame)
+    if command.at and (hours := frame.list_values(HOUR))[1:] and verb is Verb.CALL_MEETING:
+        start, end = local(command.moment), hours[1].to_time()
+        minutes = (end.hour - start.hour) * 60 + end.minute - start.minute
+        command = replace(command, minutes=minutes % (_DAY_MINUTES // 2))  # “từ 7h tối đến 9h”
+    return None if command.is_blank and not command.remarks else command
 
 
-def _read_substitute(facts: Facts, sentence: Sentence, _last: Exchange) -> Command | None:
-    found = free_text.find_substitute(sentence)
-    if found is None or _asks_about_rules(sentence) or sentence.find("^(?:thế |vậy )?còn"):
-        return None
+def _read_call(facts: Facts, wording: Wording, last: Exchange) -> Command | None:
+    return _read_meeting(facts, wording, last, Verb.CALL_MEETING)
+
+
+def _read_meeting_change(facts: Facts, wording: Wording, last: Exchange) -> Command | None:
+    is_cancelled = wording.frame.find("hủy|không họp|bỏ")
+    return None if is_cancelled else _read_meeting(facts, wording, last, Verb.MOVE_MEETING)
+
+
+def _read_substitute(facts: Facts, wording: Wording, _last: Exchange) -> Command:
+    name, title = free_text.read_person(wording.get_words(Part.NAME))
+    title = capitalise(wording.quote(Part.TITLE)) or title
     return _check_meeting_day(
-        facts, Command(Verb.SUBSTITUTE, name=found[0], title=found[1]), sentence
+        facts, Command(Verb.SUBSTITUTE, name=name, title=title), wording.frame
     )
 
 
-def _read_absence(facts: Facts, sentence: Sentence, last: Exchange) -> Command | None:
-    if _asks_about_rules(sentence):
-        return None
-    is_of_meeting = last.question == "meeting" or sentence.find(MEETING)
-    if (
-        is_of_meeting
-        and sentence.find("(?<!biên )(?<!văn )(?<!giao )(?<!ủy )bận|kẹt|vướng")
-        and not sentence.find(rf"{_ABSENT}|{_MORE_TIME}|nộp|chấm|dời|hoãn|đang|{UNIT}")
-    ):
-        return _check_meeting_day(facts, Command(Verb.EXCUSE), sentence)
-    if sentence.find(_ABSENT):
-        frame, reason = separate_reason(sentence, _ABSENT)
-        return _check_meeting_day(facts, Command(Verb.EXCUSE, text=reason), frame)
-    is_coming = sentence.find(_ATTEND) and not sentence.find(
-        rf"chưa|không|nhắc|(?:mấy|bao nhiêu|những) (?:đơn vị|người)|{UNIT}"
-    )
-    return _check_meeting_day(facts, Command(Verb.ATTEND), sentence) if is_coming else None
+def _read_excuse(facts: Facts, wording: Wording, _last: Exchange) -> Command:
+    command = Command(Verb.EXCUSE, text=wording.quote(Part.TEXT))
+    return _check_meeting_day(facts, command, wording.frame)
 
 
-def _asks_about_rules(sentence: Sentence) -> bool:
-    return bool(sentence.find(rf"{_VOTE}|trừ|điểm")) and grammar.is_yes_no_question(sentence)
+def _read_attendance(facts: Facts, wording: Wording, _last: Exchange) -> Command:
+    return _check_meeting_day(facts, Command(Verb.ATTEND), wording.frame)
 
 
 def _check_meeting_day(facts: Facts, command: Command, sentence: Sentence) -> Command:
@@ -347,14 +229,30 @@ def _check_meeting_day(facts: Facts, command: Command, sentence: Sentence) -> Co
     return command.remark(facts.turn.t("“%(day)s” is not the day of this meeting.", day=days[-1]))
 
 
-def _read_quiet(facts: Facts, sentence: Sentence, _last: Exchange) -> Command | None:
-    if not sentence.find(_QUIET) or sentence.find(rf"{_WHO}|{EVERYBODY}|thông báo :"):
-        return None
-    hours = read_quiet_hours(sentence)
+def _read_quiet(facts: Facts, wording: Wording, _last: Exchange) -> Command | None:
+    hours = read_quiet_hours(wording.sentence)
     command = Command(Verb.QUIET, hours=hours)
-    if any(hour.minute for hour in sentence.list_values(HOUR)):
+    if any(hour.minute for hour in wording.sentence.list_values(HOUR)):
         command = command.remark(facts.turn.t("Quiet hours begin and end on the full hour."))
     return command if hours else None
+
+
+_READERS: dict[str, Reader] = {
+    "more_time": _read_more_time,
+    "return_sheet": _read_return,
+    "remind": _read_reminder,
+    "remind_voters": _read_voters_reminder,
+    "remind_invited": _read_invited_reminder,
+    "object": _read_objection,
+    "announce": _read_announcement,
+    "quick_vote": _read_quick_vote,
+    "call_meeting": _read_call,
+    "change_meeting": _read_meeting_change,
+    "will_attend": _read_attendance,
+    "substitute": _read_substitute,
+    "excuse": _read_excuse,
+    "quiet": _read_quiet,
+}
 
 
 def read_quiet_hours(sentence: Sentence) -> tuple[int, ...]:

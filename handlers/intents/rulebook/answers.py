@@ -9,7 +9,8 @@ from handlers.criteria.table_rules_view import describe_band
 from handlers.intents.commands.command import name_units
 from handlers.intents.facts import Facts
 from handlers.intents.reply_view import render_reply
-from handlers.intents.rulebook.questions import Topic, list_articles, list_headings
+from handlers.intents.rulebook.questions import NO_ARTICLE, Topic, load_articles
+from handlers.intents.rulebook.subjects import list_headings
 from handlers.route import pack
 from handlers.scoring.ranking import read_table
 from handlers.scoring.sheets.item_view import explain_scoring, format_answer, format_calculation
@@ -21,6 +22,7 @@ from models.criteria.rules.partial_answers import lacks_target
 from models.criteria.rules.settings import Layer
 from models.criteria.rules.table import CriteriaTable, Group, Item
 from models.criteria.rules.terms import UNCAPPED
+from models.people.tables import Cluster, PointsVisible
 from models.scoring.access import period_for
 from models.scoring.queries.sheet import ItemState, my_sheet
 from models.scoring.rules.evidence import asked_types
@@ -244,6 +246,10 @@ def _explain_voting(facts: Facts, topic: Topic) -> Answer:
             "has voted, not its choice. Whoever runs the server during the vote could find it "
             "out, so use paper for a delicate matter. In a named vote everybody sees each choice."
         ), link
+    if topic is Topic.REVOTE:
+        if facts.voting:
+            link = button(t("Open the ballot"), "ballot.list", facts.voting)
+        return t("Until the votes are counted you may vote again; the last ballot counts."), link
     ballot = facts.criteria.table.ballot if facts.criteria else None
     sentence = join_lines(
         t("Each unit has one vote. Its leader casts it, or a registered proxy."),
@@ -254,15 +260,42 @@ def _explain_voting(facts: Facts, topic: Topic) -> Answer:
     return sentence, link
 
 
+def _explain_sheet(facts: Facts, topic: Topic) -> Answer:
+    t = facts.turn.t
+    link = (
+        button(t("Open the sheet"), "sheet.show", facts.sheet)
+        if facts.sheet
+        else _link_table(facts)
+    )
+    if topic is Topic.SAVING:
+        return t(
+            "Each answer is saved at once. You can stop at any time and go on later, on any device."
+        ), link
+    is_public = facts.session.get_one(Cluster, facts.cluster).points_visible is PointsVisible.ALWAYS
+    return join_lines(
+        t(
+            "Your unit, the units that run the cluster and its observers see the sheet and its "
+            "evidence at any time; whoever is asked to score it, once it is handed in."
+        ),
+        t("In this cluster the other units, too, see the self-scores at any time.")
+        if is_public
+        else t("The other units see the points only once the score table is opened."),
+    ), link
+
+
 def _quote_article(facts: Facts, topic: Topic, index: int) -> Answer:
-    t, articles = facts.turn.t, list_articles(facts, topic)
-    if index not in range(len(articles)):
+    t, (year, articles) = facts.turn.t, load_articles(facts, topic)
+    if index not in range(NO_ARTICLE, len(articles)):
         raise UnknownButton
-    source = t("The regulation of %(year)s, as last put to the units, says:", year=facts.year)
+    source = t("The regulation of %(year)s, as last put to the units, says:", year=year)
     link = button(t("Read the whole text"), "consult.list", facts.cluster)
     if topic is Topic.AGREEMENT:
-        source = t("The agreement of %(year)s says:", year=facts.year)
+        source = t("The agreement of %(year)s says:", year=year)
         link = button(t("Read the whole text"), "agreement.year", facts.cluster)
+    if not articles:
+        return t("The cluster has not put that text here."), _link_table(facts)
+    if index == NO_ARTICLE:
+        return t("I did not find an article about that."), link
     return join_lines(source, quote(to_plain_text(articles[index], QUOTE_LIMIT))), link
 
 
@@ -280,6 +313,10 @@ def _quote_table(facts: Facts, topic: Topic, subject: int, figures: str) -> Answ
         sentence = _suppose(facts, table, item, subject, figures)
     elif item:
         sentence = _explain_item(facts, table, item, subject)
+    elif not subject:
+        sentence = facts.turn.t(
+            "I did not find that item. Type its code, or some words of its name."
+        )
     elif -subject - 1 in range(len(headings)):
         sentence = _explain_heading(facts, headings[-subject - 1])
     else:
@@ -302,8 +339,10 @@ def answer_rule_question(
     if not facts.cluster:
         raise UnknownButton
     facts.focus((), period_key)
-    if topic in (Topic.SECRECY, Topic.VOTERS):
+    if topic in (Topic.SECRECY, Topic.VOTERS, Topic.REVOTE):
         sentence, link = _explain_voting(facts, topic)
+    elif topic in (Topic.SAVING, Topic.VISIBILITY):
+        sentence, link = _explain_sheet(facts, topic)
     elif topic in (Topic.REGULATION, Topic.AGREEMENT):
         sentence, link = _quote_article(facts, topic, subject)
     elif topic is Topic.CHANGED:

@@ -47,7 +47,7 @@ _COMMON = frozenset({"tung", "khong", "lan", "bi", "co", "duoc", "la", "phai", "
 def read_points(item: Item, line: str) -> Reading | None:
     """Read the points that a unit gives itself."""
     amounts = list_amounts(line)
-    if not amounts:
+    if not amounts or re.search(r"\b1 nua (so )?diem", line):
         return _read_points_idiom(item, line)
     if found := re.search(rf"({FIGURE}) (?:diem )?(?:tren|/) ({FIGURE})", line):
         if Decimal(found[2]) == item.max:

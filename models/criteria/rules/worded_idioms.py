@@ -27,6 +27,7 @@ _WITH_DIACRITICS = compile_rewrites(
         (r"(chục|mươi|trăm) củ", r"\1 triệu"),
         ("tỏi", "tỷ"),
         ("[đd]i[ểe]m (ph[ầa]n tr[ăa]m|%)", r"\1"),
+        ("[đd]i[ểe]m r[ưu][ỡo]i", "phẩy năm điểm"),
         ("nửa chục", "5"),
         ("nửa trăm", "50"),
         ("nửa t[ỷỉ]", "500 triệu"),

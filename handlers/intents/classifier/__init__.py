@@ -1,0 +1,1 @@
+"""Small models that read a sentence; `make intents` trains them on `tests/intents/training`."""

@@ -1,0 +1,107 @@
+"""Load the trained models, and ask them for a sentence's intent, free text and second request."""
+
+import lzma
+import math
+from collections.abc import Sequence
+from enum import StrEnum
+from functools import cache
+from itertools import groupby
+from operator import add
+from pathlib import Path
+from threading import Lock
+
+from handlers.intents.classifier.features import describe_halves, describe_sentence, describe_words
+from handlers.intents.classifier.network import Guess, Network
+from handlers.intents.sentence import Sentence
+
+SECOND = "B-second"
+"""The tag of the first word of a second request."""
+PAIR = "two"
+"""The label of a message with two requests."""
+_UNLIKELY, _DOUBTFUL = 0.02, 0.25
+
+
+class Part(StrEnum):
+    """A kind of free text in a command."""
+
+    TEXT = "text"
+    PLACE = "place"
+    NAME = "name"
+    TITLE = "title"
+
+
+class Tagger:
+    """A conditional random field that tags the words of a sentence."""
+
+    def __init__(self, path: Path) -> None:
+        import pycrfsuite  # late, to keep start-up short
+
+        # The library reads from these bytes without copying them.
+        self._weights = lzma.decompress(path.read_bytes())
+        self._tagger, self._lock = pycrfsuite.Tagger(), Lock()
+        self._tagger.open_inmemory(self._weights)
+
+    def tag(self, words: Sequence[Sequence[str]]) -> list[str]:
+        """Return the likeliest tags of a sentence's words."""
+        with self._lock:
+            return list(self._tagger.tag(words))
+
+    def weigh_tag(self, words: Sequence[Sequence[str]], tag: str) -> list[float]:
+        """Return for each word the probability that it has this tag."""
+        with self._lock:
+            self._tagger.set(words)
+            return [self._tagger.marginal(tag, index) for index in range(len(words))]
+
+
+def locate_model(name: str) -> Path:
+    """Return the file of one of the models."""
+    return Path(__file__).with_name(f"{name}.xz")
+
+
+@cache
+def _load_network(name: str) -> Network:
+    return Network.from_bytes(lzma.decompress(locate_model(name).read_bytes()))
+
+
+@cache
+def _load_tagger(name: str) -> Tagger:
+    return Tagger(locate_model(name))
+
+
+def classify(sentence: Sentence, context: str = "") -> list[Guess]:
+    """Rank the labels of a sentence. `context` is the last question, or the kind of open field."""
+    return _load_network("intents").rank(describe_sentence(sentence, context))
+
+
+def find_parts(sentence: Sentence, intent: str) -> dict[Part, list[range]]:
+    """Return the runs of tokens of each kind of free text in a command."""
+    tagger, words = _load_tagger("parts"), describe_words(sentence, intent)
+    tags = tagger.tag(words)
+    if not any(tag.endswith(Part.TEXT) for tag in tags):
+        # A doubtful reason is shown on the confirmation, while a dropped one goes unnoticed.
+        weights = map(add, *(tagger.weigh_tag(words, f"{x}-{Part.TEXT}") for x in "BI"))
+        tags = [
+            f"I-{Part.TEXT}" if x > _DOUBTFUL else tag for tag, x in zip(tags, weights, strict=True)
+        ]
+    parts: dict[Part, list[range]] = {}
+    start = 0
+    for name, run in groupby(tag.partition("-")[2] for tag in tags):
+        stop = start + len(list(run))
+        if name:
+            parts.setdefault(Part(name), []).append(range(start, stop))
+        start = stop
+    return parts
+
+
+def find_joint(sentence: Sentence) -> tuple[int, float]:
+    """Return the token with which a second request would begin, and the probability that one does.
+
+    The tagger finds the place well; whether both halves ask for something takes all their words.
+    """
+    weights = _load_tagger("joints").weigh_tag(describe_words(sentence), SECOND)
+    joint, tagged = max(range(1, len(weights)), key=weights.__getitem__), min(sum(weights), 0.99)
+    if tagged < _UNLIKELY:
+        return joint, 0
+    judged = dict(_load_network("pairs").rank(describe_halves(sentence, joint)))[PAIR]
+    odds = math.sqrt(tagged / (1 - tagged) * judged / (1.001 - judged))
+    return joint, odds / (1 + odds)

@@ -1,0 +1,186 @@
+"""Work out what a sentence comes to if it has a given intent: a command, an answer or a screen."""
+
+from dataclasses import dataclass, replace
+
+from handlers.intents import grammar, names
+from handlers.intents.commands import card
+from handlers.intents.commands.command import Command
+from handlers.intents.commands.reading import read_command
+from handlers.intents.facts import Facts
+from handlers.intents.follow_ups import Exchange, leans_on_last, speaks_of_self
+from handlers.intents.guides import link_guide
+from handlers.intents.intents import ITEM, UNIT, Target, load_intents
+from handlers.intents.moments import TIMES
+from handlers.intents.periods import PERIOD, read_period_key
+from handlers.intents.rulebook.questions import NO_ARTICLE, Topic, link_rules
+from handlers.intents.rulebook.subjects import find_item_subject
+from handlers.intents.sentence import Sentence
+from handlers.intents.slots import THEM
+from handlers.intents.small_talk import Remark
+from handlers.route import get_route_name
+from handlers.screen import Button, button
+
+_OF_UNITS = frozenset({"points", "status", "missing", "unit"})
+"""Questions that a short follow-up asks about the same units."""
+_OF_ITEM = frozenset({"item", "correct", "evidence", "evidence_sent"})
+_OPENS_ITEM = rf"^{ITEM}$|(?:sửa|chữa|mở|chấm|nhập|điền|open|change)(?: lại)?(?: điểm)? {ITEM}"
+_SOFTENING = (" mô", " hỉ", " hè", " hen", " hén")
+"""Regional endings of an order, which elsewhere end a question."""
+_ANSWERING = ("ask.answer", "ask.rule", "ask.guide")
+"""The routes whose screens are a sentence with a button."""
+_SHORT = 5
+
+
+@dataclass(frozen=True, slots=True)
+class Request:
+    """What a text may mean for this person."""
+
+    score: float = 0.0
+    """The probability that the text is not an answer to an open field."""
+    offers: tuple[Button, ...] = ()
+    """Screens that they may open now, the likeliest first."""
+    is_sure: bool = False
+    """The first offer is what was meant."""
+    is_refusal: bool = False
+    """The text asks that something not be done."""
+    barred: tuple[Target, str] | None = None
+    """What was clearly meant but cannot be opened, and the fact that is lacking."""
+    intents: tuple[str, ...] = ()
+    """The one intent that was clearly meant, or the three likeliest, whoever may use them."""
+    command: Command | None = None
+    remark: Remark | None = None
+    is_question: bool = False
+    is_explicit: bool = False
+    """It orders an item to be opened by its code, which is as good as a press."""
+    unused: tuple[str, ...] = ()
+    """Slots, as they were typed, of which the first offer knows nothing."""
+    strangers: tuple[str, ...] = ()
+    """Named bodies that are not in the cluster."""
+    text: str = ""
+    certainty: float = 0.0
+    """The probability of this reading."""
+    is_skip: bool = False
+    """The text asks to leave the item on screen for later."""
+
+    @property
+    def is_understood(self) -> bool:
+        """Whether it is clear what is wanted, even if it cannot be had."""
+        return bool(self.is_sure or self.command or self.barred)
+
+    @property
+    def is_settled(self) -> bool:
+        """Whether there is a reply that needs no asking back."""
+        return bool(self.is_understood or self.remark or self.is_refusal or self.is_skip)
+
+    @property
+    def is_doubtful(self) -> bool:
+        """Whether it cannot be had, or leaves a slot unexplained: both hint at a wrong guess."""
+        lacks_article = any(
+            offer.to.endswith(f"{Topic.REGULATION}:{NO_ARTICLE}") for offer in self.offers
+        )
+        return bool(
+            self.barred or self.unused or lacks_article or (self.command and not self.offers)
+        )
+
+    @property
+    def is_answered(self) -> bool:
+        """Whether it is served by a sentence."""
+        return self.is_sure and get_route_name(self.offers[0].to) in _ANSWERING
+
+    @property
+    def outcome(self) -> object:
+        """What two readings have in common if they get the same reply."""
+        if self.command:
+            return self.command.verb
+        return self.offers[0].to if self.offers else (bool(self.remark), self.is_skip, self.intents)
+
+
+def read_as_intent(facts: Facts, sentence: Sentence, last: Exchange, intent: str) -> Request:
+    """Read a sentence as if its intent were known. What it names is noted in `facts`."""
+    plain = Request(text=sentence.typed)
+    if intent not in load_intents():
+        remark = Remark(intent) if intent in list(Remark) else None
+        return replace(
+            plain, remark=remark, is_refusal=intent == "refusal", is_skip=intent == "skip"
+        )
+    is_question = grammar.asks_for_facts(sentence) or grammar.is_yes_no_question(sentence)
+    plain = replace(plain, intents=(intent,), is_question=is_question)
+    command = read_command(facts, sentence, last, intent)
+    guide = link_guide(facts, intent) if grammar.asks_how(sentence) else None
+    if command and not (guide and command.is_blank):
+        offers = _offer_command(facts, command, intent)
+        is_asked = is_question and command.is_blank and not sentence.typed.endswith(_SOFTENING)
+        return replace(plain, command=command, offers=offers, is_question=is_asked)
+    _note_slots(facts, sentence, last, intent)
+    if links := link_rules(facts, sentence, last, intent):
+        return replace(plain, offers=links, is_sure=not links[1:], is_question=True)
+    targets = load_intents()[intent].targets
+    target = next((option for option in targets if not facts.find_lack(option)), None)
+    if target is None:
+        return replace(plain, barred=(targets[-1], facts.find_lack(targets[-1])))
+    return replace(
+        plain,
+        offers=(guide if guide and not facts.named_item else facts.make_button(target),),
+        is_sure=True,
+        is_explicit=intent == "item" and bool(sentence.find(_OPENS_ITEM)),
+        unused=_list_unused(facts, sentence, intent, target),
+        strangers=_list_strangers(facts, sentence, intent),
+    )
+
+
+def _offer_command(facts: Facts, command: Command, intent: str) -> tuple[Button, ...]:
+    """Return the button that reads the text again as this command; none if it is not allowed."""
+    if card.find_lack(facts, command):
+        return ()
+    return (button(card.KINDS[command.verb].name(facts).striptags(), "ask.take", intent),)
+
+
+def _note_slots(facts: Facts, sentence: Sentence, last: Exchange, intent: str) -> None:
+    """Note what the sentence names; a follow-up keeps the rest from the last exchange."""
+    units, is_own = sentence.list_values(UNIT), speaks_of_self(sentence)
+    leans = leans_on_last(sentence)
+    if units and is_own and facts.unit and sentence.find("và|với|hơn|so"):
+        units.insert(0, facts.unit)
+    elif not units and sentence.find(THEM):
+        units = last.list_units(facts)
+    elif not units and leans and not is_own and intent in _OF_UNITS:
+        units = list(last.units)
+    key = read_period_key(sentence) if sentence.find(PERIOD) else last.period if leans else ""
+    facts.focus(tuple(dict.fromkeys(units)), key)
+    if codes := sentence.list_values(ITEM):
+        facts.named_item = facts.find_item(codes[0])
+    elif intent in _OF_ITEM and not facts.named_item:
+        is_short = intent == "item" and not sentence.tokens[_SHORT:]
+        points_back = sentence.find("(?:mục|tiêu chí|vào|cái|chỗ) (?:này|đó|đấy|ấy)")
+        is_at_item = intent == "evidence" and last.question.startswith(("item", "rule"))
+        facts.named_item = find_item_subject(facts, sentence) or (
+            last.item if points_back or is_short or is_at_item else 0
+        )
+
+
+def _list_strangers(facts: Facts, sentence: Sentence, intent: str) -> tuple[str, ...]:
+    """List the bodies outside the cluster, if the request can only be about members."""
+    strangers = sentence.list_values(names.STRANGER)
+    return tuple(strangers) if strangers and intent in _OF_UNITS and not facts.votes else ()
+
+
+def _list_unused(facts: Facts, sentence: Sentence, intent: str, target: Target) -> tuple[str, ...]:
+    """List the slots that were said and that the screen to be opened does not take."""
+    names_something = any(token.value is not None for token in sentence.tokens)
+    # While a vote is open, a name may be somebody's choice, which is never repeated.
+    if not names_something or target.to.startswith("ask.rule") or facts.votes:
+        return ()
+    if target.to.startswith("ask.answer"):  # an answer names what it is about
+        return tuple(
+            sentence.list_typed(UNIT)[len(facts.named_units) :][:3] if facts.named_units else ()
+        )
+    takes = {
+        UNIT: {"named_unit", "named_sheet"},
+        ITEM: {"named_item"},
+        PERIOD: {"period", "table", "sheet", "half", "year"},
+    }
+    if facts.named_units == (facts.unit,):
+        del takes[UNIT]
+    unused = [slot for slot, facts_of in takes.items() if facts_of.isdisjoint(target.needs)]
+    is_about_today = intent in ("tasks", "score", "calendar", "help", "home")
+    return tuple(sentence.list_typed(*unused, *(() if is_about_today else TIMES)))

@@ -1,0 +1,126 @@
+"""Keep requests and small talk out of the field that a screen has open."""
+
+import zlib
+from dataclasses import replace
+
+from markupsafe import Markup
+
+from handlers.intents import grammar
+from handlers.intents.facts import Facts
+from handlers.intents.fields import (
+    CERTAIN,
+    FieldKind,
+    classify_field,
+    find_intent_score_threshold,
+    may_be_title,
+)
+from handlers.intents.grammar import Control
+from handlers.intents.guesses import GUESSED
+from handlers.intents.meaning import Request
+from handlers.intents.names import find_item_code
+from handlers.intents.place import Place, Reply, find_labelled_route, obey_control, reply_aside
+from handlers.intents.replies import (
+    TYPED,
+    compose_reply,
+    serve_requests,
+)
+from handlers.intents.reply_view import (
+    add_reply,
+)
+from handlers.intents.request import extract_meaningful_words
+from handlers.intents.small_talk import Remark
+from handlers.intents.spelling import Words
+from handlers.intents.splitting import read_message
+from handlers.screen import Button, Screen, button, join_lines, to_plain_text
+from handlers.turn import Turn
+from models.criteria.rules.worded_answers import read_worded_answer
+
+_READ_BACK_ANYWAY = (FieldKind.MESSAGE, FieldKind.VERBATIM, FieldKind.REASON)
+
+
+def read_back_first_text(turn: Turn, place: Place) -> Screen | None:
+    """Ask before a text goes to a question that a guess has opened."""
+    field = classify_field(place.asks, takes_date=place.takes_date)
+    names_its_item = field is FieldKind.VALUE and "=" in turn.text
+    if turn.kept.get(GUESSED) != place.asks or field in _READ_BACK_ANYWAY or names_its_item:
+        return None
+    sentence = turn.t(
+        "Is “%(text)s” your answer here? It is not saved yet.", text=to_plain_text(turn.text, 200)
+    )
+    return _offer_as_answer(turn, place, sentence, [])
+
+
+def catch_request(turn: Turn, place: Place, words: Words) -> Reply | None:
+    """Keep a request out of the open field; None if the text is its answer."""
+    text, line = turn.text.strip(), f" {' '.join(words)} "
+    if not words or any(sign in text for sign in ("=", "\n", "@", "://")):
+        return None
+    if route := find_labelled_route(
+        [candidate for candidate in place.buttons if candidate.role == "link"], words
+    ):
+        return route
+    labels = (
+        *place.choices,
+        *(candidate.label for candidate in place.buttons if candidate.role == "choice"),
+    )
+    if any(line in f" {' '.join(extract_meaningful_words(label))} " for label in labels):
+        return None
+    field = classify_field(place.asks, takes_date=place.takes_date)
+    threshold = find_intent_score_threshold(field, text, words)
+    return None if threshold is None else _serve_in_field(turn, place, field, threshold)
+
+
+def _serve_in_field(turn: Turn, place: Place, field: FieldKind, threshold: float) -> Reply | None:
+    requests = read_message(turn, turn.text.strip(), place.exchange)
+    first = requests[0]
+    if first.score < threshold or _is_try_at_value(turn, place, first, field):
+        return None
+    if not first.remark and may_be_title(field, turn.text, extract_meaningful_words(turn.text)):
+        return None
+    if first.is_skip:
+        return obey_control(turn, place, Control.SKIP)
+    return _reply_in_field(turn, place, requests, field)
+
+
+def _is_try_at_value(turn: Turn, place: Place, request: Request, field: FieldKind) -> bool:
+    """Say whether a text is for the field's own parser, whose refusal says how to write a value."""
+    if field is not FieldKind.VALUE:
+        return False
+    item = Facts(turn).get_item(place.exchange.item) if place.is_at_item else None
+    reading = item and not find_item_code(turn.text) and read_worded_answer(item, turn.text)
+    if reading and (request.remark is Remark.NOTED or not request.is_settled):
+        return True  # “70 à” is proposed, and so is a number among unknown words
+    is_asked = grammar.is_question_or_command(turn.text, extract_meaningful_words(turn.text))
+    is_aside = is_asked or request.remark is Remark.LATER or request.is_skip
+    if reading and (reading.is_sure or not is_aside) and request.certainty < CERTAIN:
+        return True  # an item's own words, such as “phong trào”, also name screens
+    return not (request.is_settled or is_asked)
+
+
+def _reply_in_field(turn: Turn, place: Place, requests: list[Request], field: FieldKind) -> Reply:
+    """Reply above the open question; leave it for a clear command if nothing is lost by that."""
+    first = requests[0]
+    # In Zalo an offer costs a further message each way, and a sentence is never a value.
+    is_unwanted = turn.kept.get(GUESSED) == place.asks and field is FieldKind.VALUE
+    may_leave = (turn.by_zalo or is_unwanted) and field is FieldKind.VALUE and not place.holds_input
+    if may_leave and (first.command or (first.is_sure and not first.is_answered)):
+        return serve_requests(turn, requests)
+    if field is FieldKind.VALUE:
+        return reply_aside(turn, place, requests)
+    sentence, buttons = compose_reply(turn, first)
+    unsaved = turn.t("“%(text)s” was not saved.", text=to_plain_text(turn.text.strip()))
+    return _offer_as_answer(turn, place, join_lines(sentence, unsaved), buttons)
+
+
+def _offer_as_answer(turn: Turn, place: Place, sentence: Markup, buttons: list[Button]) -> Screen:
+    keep = button(
+        turn.t("Use it as my answer"), "ask.keep", hash_typed_text(place.asks + turn.text)
+    )
+    screen = place.redraw()
+    screen = replace(screen, kept={**screen.kept, TYPED: [place.asks, turn.text]})
+    return add_reply(screen, sentence, [*buttons, keep])
+
+
+def hash_typed_text(text: str) -> str:
+    """Return a short name that ties a confirming button to the text that was read back."""
+    return f"{zlib.crc32(text.encode()):08x}"

@@ -1,0 +1,111 @@
+"""The screen on which a text was typed, and the replies that keep to it."""
+
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass, replace
+
+from handlers.intents import grammar
+from handlers.intents.follow_ups import Exchange, recall_exchange
+from handlers.intents.grammar import Control
+from handlers.intents.meaning import Request
+from handlers.intents.replies import (
+    Opening,
+    compose_reply,
+    keep_text,
+)
+from handlers.intents.reply_view import (
+    add_reply,
+    explain_control_words,
+)
+from handlers.intents.request import extract_meaningful_words
+from handlers.intents.spelling import Words
+from handlers.route import unpack
+from handlers.screen import Button, Screen
+from handlers.turn import Turn
+
+HOME = "home.show"
+
+Reply = str | Opening | Screen
+"""The route of a button whose label was typed, a guessed screen, or the reply itself."""
+
+
+@dataclass(frozen=True, slots=True)
+class Place:
+    """The screen on which a text was typed."""
+
+    route: str
+    asks: str
+    buttons: Sequence[Button]
+    """The buttons that only show something."""
+    choices: Sequence[str]
+    """The labels of all other buttons."""
+    takes_date: bool
+    holds_input: bool
+    """Whether leaving the screen would lose unconfirmed input."""
+    redraw: Callable[[], Screen]
+
+    @property
+    def is_ballot(self) -> bool:
+        """Whether a text typed here may tell of a vote."""
+        return self.route.startswith("ballot.")
+
+    @property
+    def is_at_item(self) -> bool:
+        """Whether an item of the own sheet waits for its answer."""
+        return self.asks.startswith("sheet.typed") and len(unpack(self.asks)[1]) > 1
+
+    @property
+    def exchange(self) -> Exchange:
+        """What the screen is about; its open field counts as the last question."""
+        last = recall_exchange(self.route)
+        if self.is_at_item:
+            number = unpack(self.asks)[1][1]
+            return replace(last, question="item", item=int(number) if number.isdecimal() else 0)
+        is_listing = self.asks.startswith("sheet.typed")
+        return replace(last, question="field") if self.asks and not is_listing else last
+
+
+def obey_control(turn: Turn, place: Place, control: Control) -> str | Screen | None:
+    """Return the route or the reply for a control word; None if it is an answer here."""
+    t, is_busy = turn.t, bool(place.asks or place.holds_input)
+    match control:
+        case Control.HOME:
+            return HOME
+        case Control.BACK | Control.CANCEL:
+            back = [
+                candidate.to
+                for candidate in place.buttons
+                if candidate.role == "back" or candidate.label.startswith("◀")
+            ]
+            return back[-1] if back else HOME
+        case Control.SKIP:
+            skips = (
+                candidate
+                for candidate in place.buttons
+                if grammar.match_control_phrase(extract_meaningful_words(candidate.label))
+                is control
+            )
+            sentence = t("Nothing was saved. Choose a button, or type “back”.")
+            return next((skip.to for skip in skips), "") or place.redraw().with_notice(sentence)
+        case Control.HELP:
+            return place.redraw().with_notice(explain_control_words(t)) if is_busy else "help.show"
+        case Control.THANKS if not place.asks:
+            return place.redraw().with_notice(t("You are welcome."))
+    return None
+
+
+def find_labelled_route(buttons: Sequence[Button], words: Words) -> str:
+    """Return the route of the one button whose label is these words; else an empty one."""
+    routes = {
+        candidate.to
+        for candidate in buttons
+        if words and extract_meaningful_words(candidate.label) == words
+    }
+    return routes.pop() if len(routes) == 1 and not "".join(words).isdecimal() else ""
+
+
+def reply_aside(turn: Turn, place: Place, requests: list[Request]) -> Screen:
+    """Reply above a screen that stays as it is."""
+    screen = place.redraw()
+    for request in reversed(requests):
+        screen = add_reply(screen, *compose_reply(turn, request))
+    return keep_text(turn, screen)

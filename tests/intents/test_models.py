@@ -1,0 +1,74 @@
+"""The trained models fit today's intents, features and examples; if not, run `make intents`."""
+
+from array import array
+from random import Random
+
+import pytest
+
+from handlers.intents.classifier.models import classify, find_joint, find_parts
+from handlers.intents.classifier.network import Network
+from handlers.intents.intents import load_intents
+from handlers.intents.sentence import Sentence
+from handlers.intents.small_talk import Remark
+from tests.intents.training.examples import load_examples, spell_out
+
+NO_INTENT = {*Remark, "refusal", "other", "answer", "skip"}
+
+
+def test_the_classifier_and_the_examples_know_exactly_todays_intents():
+    known = {guess.label for guess in classify(Sentence.read("hạn nộp"))}
+
+    assert known == {*load_intents(), *NO_INTENT}
+    assert known == {label for example in load_examples() for label in example.labels}
+
+
+def test_the_classifier_still_reads_the_examples_that_it_was_trained_on():
+    chance = Random(2)  # noqa: S311 - the same sample each time
+    sample = chance.sample([each for each in load_examples() if not each.labels[1:]], 400)
+    right = [
+        classify(spell_out(example, chance)[0], example.context)[0].label == example.labels[0]
+        for example in sample
+    ]
+
+    assert sum(right) >= 0.95 * len(sample)
+
+
+def test_a_stored_network_gives_the_probabilities_of_its_weights():
+    network = Network(
+        {"a": 0, "b": 1}, array("b", [10, -2, 0, 10]), 0.1, {"x": [1, 0], "y": [0, 1]}
+    )
+    stored = Network.from_bytes(network.to_bytes())
+
+    assert dict(stored.rank(["a", "unknown"])) == pytest.approx({"x": 0.731, "y": 0.269}, abs=0.001)
+    assert dict(stored.rank(["unknown"])) == {"x": 0.5, "y": 0.5}
+
+
+def test_any_words_get_probabilities_and_places_within_the_sentence():
+    chance = Random(1)  # noqa: S311 - the same texts each time
+    pieces = [
+        "hạn",
+        "nop",
+        " ",
+        " ",
+        ", ",
+        "vì ",
+        "w",
+        "9",
+        "\u0301",
+        "\0",
+        "😀",
+        "'",
+        "İ",
+        "\n",
+        "ǆ",
+    ]
+    for _ in range(200):
+        sentence = Sentence.read("a b " + "".join(chance.choices(pieces, k=chance.randrange(90))))
+        places = range(len(sentence.tokens))
+        joint, likelihood = find_joint(sentence)
+        runs = [run for runs in find_parts(sentence, "more_time").values() for run in runs]
+
+        assert sum(guess.probability for guess in classify(sentence)) == pytest.approx(1)
+        assert joint in places
+        assert 0 <= likelihood <= 1
+        assert all(index in places for run in runs for index in run)

@@ -1,0 +1,135 @@
+"""Train the models in `handlers/intents/classifier`: `make intents`."""
+
+import lzma
+import re
+import sys
+import tempfile
+from collections import Counter
+from pathlib import Path
+from random import Random
+
+import pycrfsuite
+
+from handlers.intents.classifier.features import (
+    FIELDS,
+    describe_halves,
+    describe_sentence,
+    describe_words,
+    list_words,
+)
+from handlers.intents.classifier.models import PAIR, Part, locate_model
+from handlers.intents.sentence import BREAKS
+from tests.intents.training.examples import Example, load_examples, spell_out
+from tests.intents.training.network import train_network
+
+NO_REQUEST = {"greeting", "thanks", "noted", "later", "chat", "answer", "skip"}
+JOINING = {"va", "roi", "voi", "ma", "con", "xong", "tien", "cho", "nho", "xin", "thi"}
+JOINERS = (", ", " và ", ", rồi ", " với lại ", "? ", ". ", " ", ", tiện thể ", " à mà ", ", với ")
+SEEN_AT_LEAST = 3
+"""A feature of a single phrase, which is spelt out twice, teaches nothing."""
+
+
+def list_singles(examples):
+    return [part for example in examples for part in example.split()]
+
+
+def describe_intents(examples, chance):
+    """Yield each phrase with and without diacritics; one that stands alone gets any context."""
+    singles = list_singles(examples)
+    dictated = (re.search(r"\[text:([^\]]+)", example.text) for example in singles[::2])
+    singles += [Example(("answer",), found[1], "field") for found in dictated if found]
+    contexts = sorted({example.context for example in singles} - {""})
+    for example in singles:
+        for is_bare in (False, True):
+            sentence, _ = spell_out(example, chance, is_bare=is_bare)
+            anywhere = chance.choice(["", "", chance.choice(contexts), chance.choice(FIELDS)])
+            yield describe_sentence(sentence, example.context or anywhere), example.labels[0]
+
+
+def describe_parts(examples, chance):
+    singles = list_singles(examples)
+    commands = {example.labels for example in singles if "[" in example.text}
+    for example in (example for example in singles if example.labels in commands):
+        for is_bare in (False, True):
+            sentence, parts = spell_out(example, chance, is_bare=is_bare)
+            yield describe_words(sentence, example.labels[0]), tag_runs(parts, list(Part))
+
+
+def tag_runs(parts, wanted):
+    """Tag the first word of each part B and the rest I; the others O, or A after the first part."""
+    tags, before = [], None
+    for held in parts:
+        part = next((part for part in held if part in wanted), None)
+        outside = "A" if any(tag != "O" for tag in tags) else "O"
+        tags.append(f"{'I' if part == before else 'B'}-{part}" if part else outside)
+        before = part
+    return tags
+
+
+def spell_out_messages(examples, chance):
+    """Yield sentences with the index of their second request, or 0.
+
+    They are the pairs, as many pairs made of short requests, and longer single requests.
+    """
+    pairs = [example for example in examples if example.labels[1:]]
+    singles = [each for each in examples if not each.labels[1:] and not each.context]
+    requests = [each for each in singles if each.labels[0] not in NO_REQUEST]
+    short = [each for each in requests if 3 < len(each.text.split()) < 13]
+    made = [
+        Example((), f"{first.text} ||{chance.choice(JOINERS)}{second.text}")
+        for first, second in (chance.sample(short, 2) for _ in pairs)
+    ]
+    long = [each for each in singles if len(each.text.split()) > 7]
+    for example in (*pairs, *pairs, *made, *long):
+        sentence, parts = spell_out(example, chance, is_bare=chance.randrange(3) == 0)
+        words = (n for n, token in enumerate(sentence.tokens) if token.word not in BREAKS)
+        yield sentence, next((n for n in words if "second" in parts[n]), 0)
+
+
+def describe_joints(examples, chance):
+    for sentence, joint in spell_out_messages(examples, chance):
+        parts = [["second"] * (0 < joint <= n) for n in range(len(sentence.tokens))]
+        yield describe_words(sentence), tag_runs(parts, ["second"])
+
+
+def describe_pairs(examples, chance):
+    """Yield the true joints, and the places at which a single request might be cut."""
+    for sentence, joint in spell_out_messages(examples, chance):
+        if joint:
+            yield describe_halves(sentence, joint), PAIR
+            continue
+        words = list_words(sentence)
+        gaps = range(2, len(words) - 2)
+        likely = [n for n in gaps if words[n - 1] in BREAKS or words[n] in JOINING] or gaps
+        for gap in chance.sample(likely, min(len(likely), 2)):
+            yield describe_halves(sentence, gap), "one"
+
+
+def train_tagger(data, **parameters):
+    data = list(data)
+    counts = Counter(feature for words, _ in data for word in words for feature in word)
+    trainer = pycrfsuite.Trainer(params={"max_iterations": 100, **parameters}, verbose=False)
+    for words, tags in data:
+        trainer.append([[x for x in word if counts[x] >= SEEN_AT_LEAST] for word in words], tags)
+    with tempfile.TemporaryDirectory() as folder:
+        trainer.train(f"{folder}/model")
+        return Path(folder, "model").read_bytes()
+
+
+def train_model(name, examples):
+    chance = Random(1)  # noqa: S311 - the same model each time
+    if name == "intents":
+        return train_network(
+            list(describe_intents(examples, chance)), width=112, epochs=12
+        ).to_bytes()
+    if name == "pairs":
+        return train_network(list(describe_pairs(examples, chance)), width=16, epochs=4).to_bytes()
+    if name == "parts":
+        return train_tagger(describe_parts(examples, chance), c1=0.05, c2=0.5)
+    return train_tagger(describe_joints(examples, chance), c1=0.2, c2=1.0)
+
+
+if __name__ == "__main__":
+    for name in sys.argv[1:] or ("intents", "parts", "joints", "pairs"):
+        size = locate_model(name).write_bytes(lzma.compress(train_model(name, load_examples())))
+        print(f"{name}: {size / 1e6:.1f} MB")

@@ -1,0 +1,96 @@
+"""Read the labelled phrases, and spell them out as somebody might type them.
+
+`docs/typed-requests.md` describes the format of the files in `examples/`.
+"""
+
+import re
+from datetime import date
+from functools import cache
+from pathlib import Path
+from typing import NamedTuple
+from unicodedata import normalize
+
+import yaml
+
+from bot.files.imports import SAMPLES
+from handlers.intents.classifier.models import PAIR
+from handlers.intents.intents import ITEM, UNIT, load_intents
+from handlers.intents.slots import mark_names_and_times
+from models.people.queries.members import MemberUnit
+from models.shared.text import fold
+
+FOLDER = Path(__file__).with_name("examples")
+TODAY = date(2026, 11, 10)
+_LINE = re.compile(r"(?:(?P<context>[a-z_-]+) > )?(?:(?P<labels>\w+ \w+) = )?(?P<text>.+)")
+_MARK = re.compile(r"\[(text|place|name|title):([^\]]*)\]|(\|\|)")
+
+
+class Example(NamedTuple):
+    labels: tuple
+    text: str
+    context: str = ""
+
+    def split(self):
+        """Return the requests of a pair as examples of their own."""
+        parts = self.text.split("||")
+        return [
+            Example((label,), part.strip(" ,.;"), self.context)
+            for label, part in zip(self.labels, parts, strict=True)
+        ]
+
+
+def parse_examples(text):
+    label = ""
+    for line in filter(None, normalize("NFC", text).splitlines()):
+        if line.startswith("# "):
+            label = line[2:]
+            continue
+        found = _LINE.fullmatch(line)
+        labels = found["labels"].split() if label == PAIR else [label]
+        yield Example(tuple(labels), found["text"], found["context"] or "")
+
+
+def load_examples():
+    """Return the phrases of `examples/`, and the short ones of every `requests.toml`."""
+    short = [
+        Example((name,), phrase.replace(UNIT, "{unit}").replace(ITEM, "{item}"))
+        for name, intent in load_intents().items()
+        for phrase in intent.phrases
+    ]
+    files = sorted(FOLDER.glob("*.txt"))
+    return short + [each for file in files for each in parse_examples(file.read_text("utf-8"))]
+
+
+@cache
+def load_clusters():
+    files = sorted((SAMPLES / "clusters").glob("*.yaml"))
+    return [
+        [
+            MemberUnit(number, unit["name"], unit["short_name"], frozenset())
+            for number, unit in enumerate(yaml.safe_load(file.read_text("utf-8"))["units"], 1)
+        ]
+        for file in files
+    ]
+
+
+def spell_out(example, chance, *, is_bare=False):
+    """Return the sentence with names filled in, and each token's part, if it has one.
+
+    `is_bare` leaves out diacritics and punctuation.
+    """
+    units = chance.choice(load_clusters())
+    text = re.sub("{unit}", lambda _: chance.choice(units).short_name, example.text)
+    text = text.replace("{item}", "II.1.3")
+    if is_bare:
+        text = re.sub(r"[,.?!;](?= |$)", "", fold(text))
+    plain, spans, position = "", [], 0
+    for mark in _MARK.finditer(text):
+        plain += text[position : mark.start()]
+        inside = mark[2] or ""
+        spans.append((mark[1] or "second", len(plain), len(plain) + (len(inside) or len(text))))
+        plain, position = plain + inside, mark.end()
+    sentence = mark_names_and_times(plain + text[position:], units, TODAY)
+    return sentence, [
+        [part for part, start, end in spans if start <= token.start < end]
+        for token in sentence.tokens
+    ]
