@@ -14,7 +14,7 @@ from markupsafe import Markup
 from bot.channel import BoldRuns
 from bot.sending.styled import count_utf16_units, measure_markup, split_bold
 from bot.zalo.scope import BINDING, HOME, OFFERED
-from bot.zalo.words import find_confirmation, find_word
+from bot.zalo.words import find_confirmation, find_word, is_proposal
 from handlers.home import zalo_view as view
 from handlers.home.zalo_view import Word
 from handlers.i18n import Translator
@@ -228,10 +228,13 @@ def _write_hint(prompt: Prompt, menu: Keyed, t: Translator, *, is_brief: bool) -
 
 
 def _list_buttons(screen: Screen) -> list[Button]:
-    """Return the buttons that may get a key, the main action first. Home is the word MENU."""
+    """Return the buttons that may get a key, the main action first. Home is the word MENU.
+
+    A proposed answer gets none, so that the item's own choices keep their letters.
+    """
     found: dict[str, Button] = {}
     for each in (each for row in screen.rows for each in row):
-        if each.to and (each.to != HOME or each.style == "primary"):
+        if each.to and (each.to != HOME or each.style == "primary") and not is_proposal(each):
             found.setdefault(each.to, each)
     listed = _list_entry_routes(screen)
     ranks = {"notice": 2, "link": 3, "back": 4}
@@ -267,7 +270,8 @@ def _assign_keys(
             keyed[key] = each
     options = {key: [each.to, _format_label(each)] for key, each in keyed.items()}
     binding = [each for key, each in keyed.items() if is_code(key)]
-    if confirming := find_confirmation([*keyed.values()], binding):
+    proposals = [each for row in screen.rows for each in row if is_proposal(each)]
+    if confirming := find_confirmation(proposals or [*keyed.values()], binding):
         options[Word.AGREE.value] = [confirming.to, ""]
     return replace(before, options=options, codes=codes), [*keyed.items()]
 

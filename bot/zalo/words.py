@@ -75,5 +75,9 @@ def find_confirmation(buttons: Sequence[Button], binding: Sequence[Button]) -> B
 
 
 def _confirms_read_back(button: Button) -> bool:
-    route = get_route_name(button.to)
-    return route in _READ_BACK or (route == "sheet.set" and button.role == "notice")
+    return get_route_name(button.to) in _READ_BACK or is_proposal(button)
+
+
+def is_proposal(button: Button) -> bool:
+    """Say whether a button saves the answer that the notice above an item proposes."""
+    return get_route_name(button.to) == "sheet.set" and button.role == "notice"

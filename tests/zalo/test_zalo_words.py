@@ -9,7 +9,7 @@ from bot.zalo.words import read_word
 from handlers.home.zalo_view import Word
 from handlers.i18n import translator
 from handlers.layout import Entry, Layout
-from handlers.screen import compose
+from handlers.screen import Button, compose
 from models.people.tables import BellKind
 from models.scoring.tables import SheetFile, Submission
 from models.voting.rules.motion import Form
@@ -200,3 +200,18 @@ def test_each_entry_is_printed_once_and_has_a_letter_if_it_opens_in_zalo():
 )
 def test_only_a_whole_message_is_a_word(text, word):
     assert read_word(text) is word
+
+
+def test_a_proposed_answer_takes_the_word_and_moves_no_letter():
+    met = Button("Đạt", "sheet.set:1:2:1:0", role="choice")
+    not_met = Button("Không đạt", "sheet.set:1:2:0:0", role="choice")
+    proposal = Button("Đúng, lưu: đạt", met.to, role="notice")
+
+    def render(*buttons):
+        screen = compose(Layout("Kê khai", kind="question"), tuple((each,) for each in buttons))
+        return compose_prompt(screen, Prompt(), PAGE, translator("vi"), "")
+
+    plain, proposing = render(met, not_met), render(proposal, met, not_met)
+
+    assert proposing.options == {**plain.options, Word.AGREE: [proposal.to, ""]}
+    assert proposing.text.count("đồng ý") == 1
