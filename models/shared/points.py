@@ -132,5 +132,12 @@ def _within_limits(text: str, whole: str, places: str) -> Decimal:
 
 
 def shown(text: str) -> str:
-    """Return the start of a refused text without hidden characters, to quote on a screen."""
-    return "".join(character for character in text if character.isprintable())[:SHOWN_LIMIT]
+    """Return a refused text without hidden characters, to quote on a screen.
+
+    A long one is cut, between words if possible, and ends with an ellipsis.
+    """
+    visible = "".join(character for character in text if character.isprintable())
+    if len(visible) <= SHOWN_LIMIT:
+        return visible
+    words = visible[:SHOWN_LIMIT].rpartition(" ")[0].rstrip()
+    return (words if len(words) >= SHOWN_LIMIT // 2 else visible[: SHOWN_LIMIT - 1]) + "…"

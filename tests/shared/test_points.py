@@ -141,7 +141,9 @@ def test_a_number_larger_than_any_budget_is_refused():
 
 
 def test_a_refused_text_is_repeated_short_and_without_hidden_characters():
-    assert refusal("x\u202e" * 2500).text == "x" * 30
+    assert refusal("x\u202e" * 2500).text == "x" * 29 + "…"
+    assert shown("năm nay bên chị có 4 phong trào lớn") == "năm nay bên chị có 4 phong…"
+    assert shown("x" * 30) == "x" * 30
     assert shown("a\u200bb\nc") == "abc"
 
 
