@@ -494,7 +494,7 @@ async def test_of_a_computed_item_the_result_is_recognised_and_points_follow(sta
 
     await to_item(head, "I.1.2")
 
-    assert "Thẩm định: 105% / 100%" in head.card
+    assert "Thẩm định: đạt 105% chỉ tiêu" in head.card
     assert "khi so với toàn cụm" in head.card
 
 

@@ -9,8 +9,8 @@ from handlers.criteria.kinds.view import (
     KindView,
     Offer,
     Offers,
+    format_count,
     format_unit_of_measure,
-    format_unit_suffix,
 )
 from handlers.criteria.sheetbook.cells import (
     Check,
@@ -60,7 +60,7 @@ class CountView(KindView):
         item = state.item
         points, highest = t.points(item.per_unit or Decimal(0)), format_highest_points(item, t)
         if item.every > 1:
-            every = f"{t.points(Decimal(item.every))}{format_unit_suffix(item)}"
+            every = format_count(item, item.every, t)
             if item.highest == UNCAPPED:
                 return t("%(points)s points for each full %(every)s.", points=points, every=every)
             return t(
@@ -69,9 +69,15 @@ class CountView(KindView):
                 every=every,
                 max=highest,
             )
+        unit = item.unit or t("occurrence")
         if item.highest == UNCAPPED:
-            return t("%(points)s points each time, without a limit.", points=points)
-        return t("%(points)s points each time, at most %(max)s.", points=points, max=highest)
+            return t("%(points)s points each %(unit)s, without a limit.", points=points, unit=unit)
+        return t(
+            "%(points)s points each %(unit)s, at most %(max)s.",
+            points=points,
+            unit=unit,
+            max=highest,
+        )
 
     def question(self, state: ItemState, t: Translator) -> Markup:
         if state.item.every > 1 or state.item.unit:
@@ -114,6 +120,19 @@ class DeductionView(CountView):
     """Events off the total."""
 
     name = "Điểm trừ"
+
+    def basis(self, state: ItemState, t: Translator) -> Markup:
+        item = state.item
+        points = t.points(item.per_unit or Decimal(0))
+        if item.every > 1:
+            every = format_count(item, item.every, t)
+            price = t("%(points)s points off for each full %(every)s", points=points, every=every)
+        else:
+            unit = item.unit or t("occurrence")
+            price = t("%(points)s points off each %(unit)s", points=points, unit=unit)
+        if item.highest == UNCAPPED:
+            return t("%(price)s, without a limit.", price=price)
+        return t("%(price)s, at most %(max)s off.", price=price, max=format_highest_points(item, t))
 
 
 def _list_quick_counts(item: Item) -> list[int]:

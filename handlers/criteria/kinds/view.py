@@ -110,6 +110,13 @@ def format_unit_suffix(item: Item) -> str:
     return item.unit if item.unit == "%" else f" {item.unit}" if item.unit else ""
 
 
+def format_count(item: Item, count: int, t: Translator) -> Markup:
+    """Format a number of events in the item's unit, or else as times."""
+    if not item.unit:
+        return t.n("%(count)s time", "%(count)s times", count)
+    return Markup("{}{}").format(t.points(Decimal(count)), format_unit_suffix(item))
+
+
 def get_target(state: ItemState) -> Decimal | None:
     """Return the head's target, or else the table's; None if the unit must state it."""
     return state.target or state.item.target

@@ -5,7 +5,7 @@ from decimal import Decimal
 from markupsafe import Markup
 
 from handlers.criteria.kinds import get_kind_view
-from handlers.criteria.kinds.view import format_unit_suffix
+from handlers.criteria.kinds.view import format_count, format_unit_suffix
 from handlers.i18n import Translator
 from handlers.layout import Layout
 from handlers.scoring.sheets.proxy_words import (
@@ -30,6 +30,10 @@ from models.shared.points import ZERO, rounded
 # -- answer ---------------------------------------------------------------------------------------
 
 
+WHOLE_TARGET = 100
+"""Against this target, a result in percent is itself the share that was reached."""
+
+
 def format_answer(item: Item, answer: Answer, t: Translator) -> Markup:
     """Format an answer for reading back: a level, yes or no, a count, a result or points."""
     if answer.not_assigned:
@@ -40,7 +44,7 @@ def format_answer(item: Item, answer: Answer, t: Translator) -> Markup:
     if answer.met is not None:
         return t("met") if answer.met else t("not met")
     if answer.count is not None:
-        return t.n("%(count)s time", "%(count)s times", answer.count)
+        return format_count(item, answer.count, t)
     if answer.actual is not None or answer.points is not None:
         return _format_result(item, answer, t)
     return _format_counts(item, answer, t)
@@ -53,8 +57,11 @@ def _format_result(item: Item, answer: Answer, t: Translator) -> Markup:
         return t("%(points)s points", points=actual)
     if answer.target is None:
         result = Markup("{}{}").format(actual, suffix)
-    elif suffix == "%":  # two shares: "120/100%" reads as one
-        result = Markup("{}% / {}%").format(actual, t.points(answer.target))
+    elif suffix == "%" and answer.target == WHOLE_TARGET:
+        result = t("%(rate)s%% of the target", rate=actual)
+    elif suffix == "%":  # the two may be shares, or what was counted
+        target = t.points(answer.target)
+        result = t("%(result)s against a target of %(target)s", result=actual, target=target)
     else:
         result = Markup("{}/{}{}").format(actual, t.points(answer.target), suffix)
     if answer.counts and any(answer.counts.values()):

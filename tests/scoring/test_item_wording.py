@@ -1,0 +1,49 @@
+"""An item's answer and rule are worded in the item's own terms."""
+
+from dataclasses import replace
+from decimal import Decimal
+from types import SimpleNamespace
+
+import pytest
+
+from bot.files.imports import SAMPLES, read_criteria
+from handlers.i18n import translator
+from handlers.scoring.sheets.item_view import explain_scoring, format_answer
+from models.criteria.rules.answers import Answer
+from models.criteria.rules.table import read_table
+
+
+@pytest.fixture(scope="module")
+def table():
+    path = SAMPLES / "criteria" / "co-quan-trung-uong.yaml"
+    return read_table(read_criteria(path, translator("vi")))
+
+
+@pytest.mark.parametrize(
+    ("code", "answer", "text"),
+    [
+        ("III.1.2", Answer(count=4), "4 phong trào"),
+        ("III.1.3", Answer(count=2), "2 đợt"),
+        ("B.4", Answer(count=2), "2 lần"),
+        ("I.1.2", Answer(Decimal(105), Decimal(100)), "đạt 105% chỉ tiêu"),
+        ("I.1.2", Answer(Decimal(12), Decimal(15)), "12 so với chỉ tiêu 15"),
+    ],
+)
+def test_an_answer_is_read_back_as_it_was_asked(table, code, answer, text):
+    assert format_answer(table.item(code), answer, translator("vi")) == text
+
+
+@pytest.mark.parametrize(
+    ("code", "every", "text"),
+    [
+        ("III.1.3", 1, "Mỗi đợt 2 điểm, tối đa"),
+        ("B.4", 1, "Mỗi lần 2 điểm, tối đa"),
+        ("T.1", 1, "Mỗi lần trừ 2 điểm, trừ tối đa"),
+        ("T.1", 3, "Cứ đủ 3 lần trừ 2 điểm, trừ tối đa"),
+    ],
+)
+def test_a_rule_names_what_is_counted_and_whether_it_is_taken_off(table, code, every, text):
+    item = table.item(code)
+    item = replace(item, parameters={**item.parameters, "per_unit": Decimal(2), "every": every})
+
+    assert explain_scoring(SimpleNamespace(item=item), translator("vi")).startswith(text)
