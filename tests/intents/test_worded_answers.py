@@ -1,5 +1,6 @@
 """Answers in words are read with the item in hand: saved if sure, and otherwise proposed."""
 
+from dataclasses import replace
 from decimal import Decimal
 from random import Random
 
@@ -13,7 +14,7 @@ from models.criteria.rules.partial_answers import is_answer, write_answer
 from models.criteria.rules.table import read_table
 from models.criteria.rules.worded_answers import read_worded_answer
 from models.scoring.tables import Entry
-from tests.scoring.sheet_helpers import at_item, entries
+from tests.scoring.sheet_helpers import at_item, entries, go_to
 from tests.zalo.zalo_chat_helpers import at_first_item
 
 ONES = ("không", "một", "hai", "ba", "bốn", "năm", "sáu", "bảy", "tám", "chín")
@@ -126,6 +127,16 @@ def test_a_reading_is_sure_only_if_nothing_else_is_said(table, code, text, expec
         pytest.param("I.1", "90, à nhầm 92", "92", id="correction"),
         pytest.param("III.3", "vang 2 bc tre 3", "2 3", id="violations in a row"),
         pytest.param("III.3", "họp 4 buổi vắng 1", "1 0", id="occasions"),
+        pytest.param("I.1", "nhầm, 93 mới đúng", "93", id="the right number"),
+        pytest.param("I.1", "98 chứ không phải 95", "98", id="this and not that"),
+        pytest.param("I.1", "sửa thành 93 nhé", "93", id="change to"),
+        pytest.param("III.1", "tỉnh phát động năm cái, bên tôi theo được ba", "3", id="taken up"),
+        pytest.param("III.1", "tự phát động 3, hưởng ứng 2 của tỉnh", "5", id="own and joined"),
+        pytest.param("III.1", "3 phong trào, 2 giờ chiều gửi minh chứng", "3", id="beside a time"),
+        pytest.param("I.5", "mới xong nửa số xã được giao", "50%", id="half"),
+        pytest.param("I.4", "nhì toàn quốc", "1", id="second place"),
+        pytest.param("III.3", "mỗi lỗi dính một lần", "1 1", id="each violation"),
+        pytest.param("III.3", "có vắng buổi nào đâu", "0", id="retort"),
     ],
 )
 def test_what_is_inferred_is_only_proposed(table, code, text, figures):
@@ -139,6 +150,9 @@ def test_what_is_inferred_is_only_proposed(table, code, text, figures):
             "I.3.2", "khảo sát 200 người thì 170 người hài lòng", "3", id="share in a band"
         ),
         pytest.param("I.1.3", "có 3 việc trễ hạn, tỷ lệ 94%", "94%; 3", id="deduction first"),
+        pytest.param("II.1.2", "bên chị có ai bị nhắc nhở đâu", "0", id="nobody"),
+        pytest.param("T.4", "ai bị kỷ luật đâu mà", "0", id="nobody at all"),
+        pytest.param("I.4.2", "mới xong nửa số người", "0", id="half done"),
         pytest.param("T.2", "dự đủ 2 cuộc", "0", id="duty done"),
         pytest.param("B.1", "được Huân chương Lao động hạng ba", "1", id="grade of an award"),
         pytest.param("I.4.2", "kê khai rồi nhưng chưa luân chuyển", "0", id="half of a condition"),
@@ -156,6 +170,7 @@ def test_other_kinds_of_item_are_proposed_too(bloc_table, code, text, figures):
         pytest.param("III.1", "hai ba phong trào", id="spoken range"),
         pytest.param("I.1", "tăng 5% so với cùng kỳ", id="change"),
         pytest.param("I.3", "80% đâu mà", id="denied figure"),
+        pytest.param("II.2", "có xảy ra 2 vụ đâu", id="denied count"),
         pytest.param("II.2", "không nhớ rõ", id="not known"),
         pytest.param("III.3", "họp 3 cuộc, báo cáo 2 lần", id="duties"),
         pytest.param("II.1", "trên mức hoàn thành", id="beside a level"),
@@ -180,6 +195,71 @@ def test_a_number_or_level_that_is_not_the_result_is_left_alone(table, code, tex
 )
 def test_a_question_gives_the_figures_that_it_supposes(table, code, text, figures):
     assert read_worded_answer(table.item(code), text, is_supposed=True).figures == figures
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "2 giờ chiều chị họp rồi",
+        "14h30 chị họp",
+        "14:30 chị họp rồi",
+        "hai giờ rưỡi nhé",
+        "chờ chị 5 phút",
+        "đợi một lát",
+        "họp mất ba tiếng",
+        "2 ngày nữa nhé",
+        "2 năm",
+        "sáng thứ hai nhé",
+    ],
+)
+def test_a_time_or_duration_answers_no_item(table, bloc_table, text):
+    items = (*table.items, *bloc_table.items)
+
+    assert [item.code for item in items if read_worded_answer(item, text)] == []
+
+
+@pytest.mark.parametrize("text", ["đúng rồi", "đúng", "vâng đúng rồi ạ", "phải rồi"])
+@pytest.mark.parametrize("best", ["Đúng hạn", "Đủ nội dung", "Đứng đầu"])
+def test_mere_agreement_names_no_level(table, best, text):
+    first, *others = table.item("II.1").tiers
+    item = replace(table.item("II.1"), tiers=(replace(first, vi=best), *others))
+
+    assert read_worded_answer(item, text) is None
+    assert not is_answer(item, text)
+
+
+@pytest.mark.parametrize("text", ["mục này bên tôi không được giao", "năm nay tỉnh không giao"])
+def test_not_assigned_is_proposed_only_where_it_is_a_choice(table, text):
+    item = table.item("I.5")
+
+    assert read_worded_answer(replace(item, na_allowed=True), text) == ("na", False)
+    assert read_worded_answer(replace(item, na_allowed=False), text) is None
+
+
+@pytest.mark.parametrize(
+    ("text", "proposed"),
+    [
+        ("nhầm, 93 mới đúng", "93%"),
+        ("98 chứ không phải 95", "98%"),
+        ("sửa thành 93 nhé", "93%"),
+    ],
+)
+async def test_a_correction_of_a_saved_answer_is_proposed(stage, text, proposed):
+    phone = await at_item(stage, 1)
+    await phone.send("95")
+    await go_to(phone, 1)
+    await phone.send(text)
+
+    assert f"Đổi 95% đã lưu thành {proposed}?" in phone.card
+
+
+async def test_not_assigned_in_a_sentence_is_saved_once_confirmed(stage, bloc_table):
+    number, item = next(each for each in enumerate(bloc_table.items, 1) if each[1].na_allowed)
+    phone = await at_item(stage, number)
+    await phone.send("mục này bên tôi không được giao")
+    await phone.tap("Đúng, lưu")
+
+    assert entries(stage, phone)[item.code].answer == {"not_assigned": True}
 
 
 def test_a_number_of_the_items_name_is_no_answer(bloc_table):

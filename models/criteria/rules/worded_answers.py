@@ -15,7 +15,7 @@ from models.criteria.rules.table import Item
 from models.criteria.rules.worded_counts import read_count, read_points, read_violations
 from models.criteria.rules.worded_idioms import standardize_name
 from models.criteria.rules.worded_levels import read_level
-from models.criteria.rules.worded_results import read_result
+from models.criteria.rules.worded_results import HALF, read_result
 from models.criteria.rules.worded_sentences import (
     NEGATION,
     Reading,
@@ -63,6 +63,14 @@ _NO_FAULT = re.compile(
 _DENIED_FIGURE = re.compile(r"[0-9%] đâu\b\D*$")
 _LONGEST = 2 * LINE_LIMIT  # characters; a question may repeat the name of its item
 _RETORT = re.compile(r"\b(dau co|co dau|lam gi co)\b")
+_NOT_ASSIGNED = re.compile(
+    r"\b(khong|chua) (co |duoc |thay |ai |tinh |nganh |cap tren )*giao\b"
+    r"(?! (dich|uoc|thong|ban|luu|nop|dung|du|kip|cham)\b)"
+    r"|\bkhong (co chi tieu(?! nao)|ap dung|thuoc dien)\b"
+)
+_ASSENT = frozenset(
+    re.findall(r"\S+", "da ok vang u dung roi vay the phai chuan a nhe em chau do ,")
+)
 _FULL = re.compile(r"\b100%|\b([0-9]+) (?:/|tren) \1\b")
 _LACKING = re.compile(r"\b(thieu|sap|hoan(?! thanh| tat)|ky toi|dang (lam|chuan bi)|bo do)\b")
 
@@ -99,8 +107,10 @@ def read_worded_answer(item: Item, text: str, *, is_supposed: bool = False) -> R
 
 
 def _read_by_kind(item: Item, line: str) -> Reading | None:
+    if item.na_allowed and _NOT_ASSIGNED.search(line) and not list_amounts(line):
+        return Reading("na", False)
     if item.tiers:
-        return read_level(item, line)
+        return None if set(line.split()) <= _ASSENT else read_level(item, line)
     if item.kind is RuleKind.BINARY:
         return _read_yes_or_no(line)
     if item.kind is RuleKind.SUBTRACT:
@@ -136,7 +146,7 @@ def _read_yes_or_no(line: str) -> Reading | None:
         return Reading("1", False) if is_met else None
     if NEGATION.search(line):
         return _read_denial(line)
-    if _LACKING.search(line) or re.search(r"\bdau$", line):
+    if _LACKING.search(line) or HALF.search(line) or re.search(r"\bdau$", line):
         return Reading("0", False)
     return Reading("1", True) if _YES.search(line) else None
 

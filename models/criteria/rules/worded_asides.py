@@ -10,8 +10,12 @@ _DOCUMENT = (
     r"|th[ôo]ng b[áa]o|k[ếe]t lu[ậa]n|t[ờo] tr[ìi]nh"
 )
 _MONTH = "[0-9]{1,2}|giêng|hai|ba|tư|năm|sáu|bảy|tám|chín|mười(?: một| hai)?|chạp"
+_FEW = "[0-9]+|một|hai|ba|bốn|tư|năm|sáu|bảy|tám|chín|mười"
 _REFERENCES = compile_rewrites(
     (
+        (rf"(?:sáng|trưa|chiều|tối|hôm) thứ (?:{_FEW})|thứ (?:{_FEW}) (?:tuần|này|tới)", " "),
+        (rf"(?:{_FEW}) (?:ngày|tuần|tháng) (?:thêm|trước)", " "),
+        (rf"(?:{_FEW}) năm(?= (?:thêm|rồi|qua))|[0-9]+ năm(?=$|[,.])", " "),
         (r"(?:s[ốo] )?[0-9]+(?:/[0-9]{4})?[/-][a-zđ]{2,}[0-9]*(?:[-/][a-zđ]+)*", " "),
         (rf"(?:theo )?(?:{_DOCUMENT}) s[ốo] [0-9]+(?:/[0-9]+)*(?: v[àa] [0-9]+(?! ?\w))?", " "),
         (r"\w+ n[ăa]m (?:li[ềe]n|li[êe]n ti[ếe]p|g[ầa]n [đd][âa]y)", " "),
@@ -68,6 +72,7 @@ _DENIED = compile_rewrites(
         (r"chu (?:khong|chua)(?: phai)? [^,]*", " "),
         (r"khong phai [^,]*?(?: ,)? ma(?: la)?", " "),
         (r"khong phai (?:la )?[0-9.]+%?(?: dau)? ,", " "),
+        (r"([0-9.]+[%$]?) moi (?:la )?(?:dung|phai|chuan|chinh xac)(?! h[ae]n)", r"\1"),
     )
 )
 _QUESTION = compile_rewrites(
@@ -85,11 +90,31 @@ _QUESTION = compile_rewrites(
 )
 _SLIP = re.compile(r"[,(] ?(?:số )?[0-9][0-9.,]*%? (?:\w+ ){0,2}là (?:\w+ ){0,2}(?:nhầm|lộn|sai)\b")
 _NUMBER = r"[0-9][0-9.]*[%$]?"
+_CLOCK = re.compile(r"(?<![0-9:])([01]?[0-9]|2[0-3])[:hg][0-5][0-9](?![0-9:%])")
+_RETORT = re.compile(
+    r"(?:^|(?<=[,;.] ))(?P<subject>[^,;.]*?)\b(?:c[óo] |(?=ai |bị |\w+ \w+ nào ))"
+    r"(?P<denied>[^,;.]+?) (?:đâu|(?<!dan )(?<!dung )(?<!top )(?<!\bo )dau)"
+    r"(?=(?: (?:mà|ma|ạ|a|em|cháu|nhé))*(?:[,;.!]|$))"
+)
+_NO_RETORT = re.compile(r"\b(không|khong|ko|k|chưa|chua)\b|\b(ở|tại|từ|vào|đến|tới|đi|về) đâu")
 
 
 def remove_references(text: str) -> str:
     """Remove dates, numbers of documents and numbers called a slip from a text in lower case."""
-    return apply_rewrites(_REFERENCES, _SLIP.sub("", text))
+    return apply_rewrites(_REFERENCES, _CLOCK.sub(r"\1 giờ", _SLIP.sub("", text)))
+
+
+def reword_retorts(text: str) -> str:
+    """Write “có ai bị nhắc đâu” as “không có ai bị nhắc”; remove it if it denies a number."""
+
+    def reword(found: re.Match[str]) -> str:
+        if _NO_RETORT.search(found[0]):
+            return found[0]
+        if re.search(rf"\b(?!năm|tư|20[0-9][0-9])(?:{_FEW})\b", found[0]):
+            return ""
+        return f"{found['subject']}không có {found['denied']}"
+
+    return _RETORT.sub(reword, text)
 
 
 def mark_asides(text: str) -> str:

@@ -33,6 +33,8 @@ _EXCUSED = re.compile(
 )
 _PENDING = re.compile(r"\b(dang (cho|xet|trinh|de nghi|xac minh)|chua|khong (duoc|dung|dat))\b")
 _APPLIED = re.compile(r"\b(dang ky|de nghi|de xuat|nop|gui|trinh|nhan)\b")
+_OFFERED = re.compile(r"\b((?<!tu )phat dong|giao|ke hoach|de ra|chi tieu)\b")
+_TAKEN_UP = re.compile(r"\b(theo|tham gia|huong ung|lam|thuc hien|trien khai|xong|dat)\b")
 _GRADE = re.compile(r"\b(hang|loai|thu|cap|so|lan thu) [0-9]+\b(?! (lan|cai|vu|nguoi))")
 _DUTY = re.compile(r"\b((?<!truong )hop|gui|nop|trinh|bao cao|tra loi|ho so)\b")
 _DUTY_DONE = re.compile(r"\b(du|dung han|tham gia|da (gui|nop|hop))\b")
@@ -41,6 +43,10 @@ _OCCASIONS = re.compile(
 )
 _INQUIRY = re.compile(r"\b(gi|nao|sao|tinh|can|xem|minh chung|diem)\b(?! ?$)|\b(gi|nao|sao)$")
 _PARTICIPANTS = re.compile(r"^(\w+ ){1,3}(tham gia|huong ung)$|^(luot xem|ho dan)")
+_EACH = re.compile(
+    r"(?:\w+ )*(?:tung|moi) (?:loai|thu|cai|loi|muc|khoan)"
+    r"(?: (?:deu|cung|dinh|bi|mac|vi|pham|co|xay|ra|dung))* ([0-9]+)\D*"
+)
 _COMMON = frozenset({"tung", "khong", "lan", "bi", "co", "duoc", "la", "phai", "qua", "anh"})
 
 
@@ -145,6 +151,8 @@ def _add_up(line: str) -> Reading | None:
 
 def _find_total(amounts: Sequence[Amount], line: str) -> Decimal:
     first, *rest = amounts
+    if len(rest) == 1 and _is_part_of(rest[0], first):
+        return rest[0].value
     totals = [
         each for each in amounts if re.search(r"\b(tong|tat ca|vi chi|cong lai)\b", each.before)
     ]
@@ -158,13 +166,23 @@ def _find_total(amounts: Sequence[Amount], line: str) -> Decimal:
     return first.value if rest[1:] and first.value == others else first.value + others
 
 
+def _is_part_of(part: Amount, whole: Amount) -> bool:
+    """Say whether two counts are like those of “tỉnh phát động 5, bên tôi theo được 3”."""
+    is_offered = _OFFERED.search(f"{whole.before} {whole.after}") and not _TAKEN_UP.search(
+        whole.before.removeprefix("theo ")
+    )
+    is_added = re.search(r"\bthem\b", f"{part.before} {part.after}")
+    is_taken = _TAKEN_UP.search(part.before) and not is_added
+    return bool(is_offered and is_taken) and part.value <= whole.value
+
+
 def read_violations(item: Item, line: str) -> Reading | None:
     """Read how often each of the item's violations occurred."""
     names = [standardize_name(each.vi) for each in item.counted]
     line = re.sub(rf"{FIGURE}\$", "", line)  # the sum that a violation was about
     if "%" in line or re.search("[0-9] diem", line) or _EXCUSED.search(line):
         return None
-    if each := re.fullmatch(r"(?:\w+ )*(?:tung|moi) (?:loai|thu|cai|loi) ([0-9]+)\D*", line):
+    if each := _EACH.fullmatch(line):
         return Reading(" ".join([each[1]] * len(names)), False)
     if _VAGUE.search(line) or _NO_COUNT.search(line):
         return None

@@ -36,6 +36,7 @@ _TOP = re.compile(
 _BOTTOM = re.compile(
     r"\b((thap|kem|te) nhat|cuoi cung|(muc|nhom|dung|xep|hang) cuoi|doi so|chot|bet)\b"
 )
+_SECOND = re.compile(r"\b(nhi(?= (toan|ca nuoc|nuoc|khoi|cum|tinh|nganh)\b)|a quan\b)")
 _MIDDLE = re.compile(r"\b(muc|nhom|o|loai) giua\b")
 _DENIAL = re.compile(r"\b(?:khong|chua|gan|suyt|truot|hut|phan dau|dang ky)\b")
 _CLEAR_LEAD = 2
@@ -46,6 +47,8 @@ def read_level(item: Item, line: str) -> Reading | None:
     """Read the number of the level that a line states."""
     has_bands = any(re.search("[0-9]", tier.vi) for tier in item.tiers)
     worded = write_shares(line) if has_bands else line
+    if has_bands and not any("%" in tier.vi for tier in item.tiers):
+        worded = _SECOND.sub("thu 2", worded)
     if amounts := list_amounts(worded):
         reading = _read_numbers(item, amounts, worded, has_bands=has_bands)
         if reading or has_bands:

@@ -51,6 +51,10 @@ _NOT_QUITE = re.compile(
 )
 _NOTHING_LATE = re.compile(r"\bkhong (\w+ ){0,6}cham\b")
 _NOTHING_DONE = re.compile(r"\b(chua|khong) (\w+ ){1,5}(nao|dong gi)\b")
+HALF = re.compile(
+    r"(?:\b(1|phan|duoc|dat|moi|hon|gan|co|chiem|xong|thanh|ngan|hien) |^)nua\b"
+    r"(?! (?:nam|thang|ngay|buoi|gio|tieng)\b)"
+)
 _PLAIN_ENDING = re.compile(
     rf"$|(a|nhe|nha|nghen|roi|thoi|em|anh|chi|chau|tron|so voi|gi do|do|luon|thi|{_PLAN})\b"
 )
@@ -107,7 +111,7 @@ def write_shares(line: str) -> str:
     line = re.sub(
         rf"({FIGURE}) lan(?= (so voi )?{_PLAN})", lambda by: f"{Decimal(by[1]) * 100:f}%", line
     )
-    return re.sub(r"\b(1|phan|duoc|dat|moi|hon|gan|co|chiem) nua\b|^nua\b", _write_half, line)
+    return HALF.sub(_write_half, line)
 
 
 def _write_half(found: re.Match[str]) -> str:

@@ -18,6 +18,7 @@ from models.criteria.rules.worded_asides import (
     remove_asides,
     remove_question,
     remove_references,
+    reword_retorts,
 )
 from models.criteria.rules.worded_idioms import (
     standardize_name,
@@ -33,6 +34,10 @@ _MONEY = "$"
 _AMOUNT = re.compile(rf"({FIGURE})([%$]?)")
 _CLAUSE_END = re.compile(r",|\b(?:va|nhung|chu|ma)\b")
 _RANGE = re.compile(r"\b(một hai|hai ba|ba bốn|bốn năm|năm sáu|năm bảy|dăm ba)\b")
+_TIME = re.compile(
+    rf"{FIGURE} (gio|h|phut|tieng|hom(?! nay| qua)|lat|luc(?! luong))\b"
+    r"(?: (?:kem )?[0-9]+(?: phut\b|(?= (?:sang|trua|chieu|toi)\b| ,|$)))?"
+)
 _NEGATIVE = re.compile(r"[-–−]\s*[0-9]")
 
 
@@ -66,7 +71,7 @@ def standardize_sentence(item: Item, text: str, *, is_supposed: bool) -> Sentenc
     Raises what `find_numbers` raises.
     """
     spelled = standardize_spelling(text)
-    bare = remove_references(spelled)
+    bare = reword_retorts(remove_references(spelled))
     if _NEGATIVE.search(bare):
         return None
     if not item.tiers and not isinstance(item.rule, Measured):
@@ -79,7 +84,7 @@ def standardize_sentence(item: Item, text: str, *, is_supposed: bool) -> Sentenc
         words[number.start : number.stop] = [_write_number(number, words, item.unit)]
     said = standardize_words(" ".join(word for word in words if word != "?"))
     line = remove_asides(remove_question(said) if is_supposed else said)
-    line = _remove_name_numbers(item, _remove_durations(item, line))
+    line = _remove_name_numbers(item, _remove_durations(item, _remove_times(item, line)))
     is_whole = bare == spelled and _list_words(line) == _list_words(said.replace("nowadays", ""))
     return Sentence(line, is_whole)
 
@@ -102,6 +107,21 @@ def _write_number(number: Number, words: list[str], unit: str) -> str:
     )
     value = number.value / scale if is_money or is_in_scale else number.value
     return f"{value.normalize():f}" + (PERCENT if number.is_percent else _MONEY * is_money)
+
+
+def _remove_times(item: Item, line: str) -> str:
+    """Remove “2 giờ” and “5 phút”, with their clause unless it has another number.
+
+    They stay if the item counts in them.
+    """
+    counted = standardize_name(" ".join(list_names(item)[1:])).split()
+    own = {*counted, "hom"} if "ngay" in counted else set(counted)
+    kept = []
+    for clause in line.split(" , "):
+        rest = _TIME.sub(lambda time: time[0] if time[1] in own else "", clause)
+        if rest == clause or list_amounts(rest):
+            kept.append(" ".join(rest.split()))
+    return " , ".join(kept)
 
 
 def _remove_durations(item: Item, line: str) -> str:

@@ -105,7 +105,8 @@ def _by_words(tiers: tuple[Tier, ...], line: str) -> int:
     numbered = _NUMBERED.fullmatch(words)
     if numbered and not exact and not any("muc " in name for _, said in names for name in said):
         exact = [n for n, _ in names if n == int(numbered[1])]
-    if exact or len(words) < _LEAST_WORD:
+    # “Đúng” only agrees, though it looks like a part of “đúng hạn” or “nội dung”.
+    if exact or len(words) < _LEAST_WORD or words in ("dung", "phai", "vang"):
         return _only(exact, tiers, line)
     pieces = (n for n, said in names if any(f" {words} " in f" {name} " for name in said))
     return _only(pieces, tiers, line)
