@@ -12,6 +12,8 @@ from handlers.scoring.layouts import join_with_dots
 from handlers.scoring.ranking_view import label_score_layer
 from handlers.screen import Screen
 from handlers.turn import Turn
+from models.criteria.rules.items import given_points
+from models.criteria.rules.kinds.rule import Compared
 from models.criteria.rules.settings import Layer
 from models.criteria.rules.table import Item
 from models.people.access import Right, has
@@ -23,8 +25,9 @@ from models.scoring.queries.ranking import Objection, objection_of, objections_i
 from models.scoring.queries.scores import TableRow
 from models.scoring.queries.sheet import load_sheet_table
 from models.scoring.reader import reader_of
-from models.scoring.rules.stages import read_verdict
-from models.shared.refusals import ReasonNeeded, UnknownButton
+from models.scoring.refusals import PointsNeeded
+from models.scoring.rules.replies import Reply, Stance, is_confirmation, read_reply
+from models.shared.refusals import UnknownButton
 from models.shared.text import checked_reason
 
 
@@ -117,20 +120,52 @@ def _load_disputed_item(turn: Turn, exchange_id: int) -> tuple[Objection, Item]:
     return objection, state.table_for(row).item(objection.code)
 
 
-def _split_points_and_reason(text: str) -> tuple[str, str]:
-    """Split a text into points (or a result) and their reason; without points it is all reason."""
-    verdict = read_verdict(text)
-    if not verdict.is_figure:
-        return "", checked_reason(text)
-    return verdict.value, checked_reason(verdict.reason)
+def _read_reply(turn: Turn, item: Item) -> Reply:
+    """Read the typed text; points that the item cannot have are refused before any preview."""
+    computed = isinstance(item.rule, Compared)
+    reply = read_reply(turn.text, computed=computed)
+    if reply.value and not computed:
+        given_points(item, reply.value)
+    return reply
+
+
+def _point_to_button(turn: Turn, preview: Screen) -> Screen:
+    return preview.with_notice(turn.t("Nothing is saved yet. If this is right, press the button."))
 
 
 @on.text("objections.answer")
 def read_back_objection_answer(turn: Turn, exchange_id: int) -> Screen:
-    """Read the typed answer back: points with a reason accept, a reason alone declines."""
-    objection, item = _load_disputed_item(turn, exchange_id)
-    points, reason = _split_points_and_reason(turn.text)
+    """Read the typed answer back, and ask for the points or the reason that an acceptance lacks.
+
+    Points accept and a reason alone declines. Once the draft accepts, a text corrects its points
+    or its reason; only one that says so turns it into a refusal.
+    """
+    objection, opened = _load_objection(turn, exchange_id)
+    state, row = load_unit_scores(turn, opened)
+    item = state.table_for(row).item(objection.code)
+    points, reason = turn.kept_text("typed"), turn.kept_text("why")
+    if reason and not _lacks_points(turn) and is_confirmation(turn.text):
+        return _point_to_button(turn, confirm_answer(turn, exchange_id))
+    reply, was_accepting = _read_reply(turn, item), bool(points) or _lacks_points(turn)
+    is_only_reason = reply.stance is Stance.NONE and not reply.value and not was_accepting
+    if is_only_reason or reply.keeps(row.items[item.code].final):
+        return view.confirm_answer(objection, item, "", checked_reason(turn.text), turn.t)
+    if reply.value or reply.stance is Stance.UNCLEAR:
+        points = reply.value
+    if reply.reason and (reply.value or reply.stance is not Stance.UNCLEAR):
+        reason = checked_reason(reply.reason)
+    elif not was_accepting:
+        reason = ""
+    if not reason and reply.stance is Stance.ACCEPTS:
+        reason = turn.t("Accept the objection").unescape()
+    if not points:
+        return view.ask_accepted_points(objection, item, reason, turn.t)
     return view.confirm_answer(objection, item, points, reason, turn.t)
+
+
+def _lacks_points(turn: Turn) -> bool:
+    """Say whether the draft accepts the objection, but has no points yet."""
+    return bool(turn.kept.get("lacks_points"))
 
 
 @on.show("objections.answered")
@@ -138,6 +173,8 @@ def confirm_answer(turn: Turn, exchange_id: int) -> Screen:
     """Show the unsent answer again."""
     objection, item = _load_disputed_item(turn, exchange_id)
     points, reason = turn.kept_text("typed"), turn.kept_text("why")
+    if _lacks_points(turn):
+        return view.ask_accepted_points(objection, item, reason, turn.t)
     return view.confirm_answer(objection, item, points, reason, turn.t)
 
 
@@ -145,6 +182,8 @@ def confirm_answer(turn: Turn, exchange_id: int) -> Screen:
 def decide_objection(turn: Turn, exchange_id: int) -> Screen:
     """Accept or decline the objection with the answer on screen."""
     points, reason = turn.kept_text("typed"), turn.kept_text("why")
+    if _lacks_points(turn):
+        raise PointsNeeded
     if points:
         act.accept(turn.session, turn.me, exchange_id, points, reason, turn.now)
     else:
@@ -171,9 +210,13 @@ def ask_agreed_points(turn: Turn, sheet_id: int, number: int) -> Screen:
 def read_agreed_points(turn: Turn, sheet_id: int, number: int) -> Screen:
     """Read the typed points and their reason back; the next button records them."""
     row, item = _load_item_to_change(turn, sheet_id, number)
-    points, reason = _split_points_and_reason(turn.text)
-    if not points:
-        raise ReasonNeeded
+    points, reason = turn.kept_text("typed"), turn.kept_text("why")
+    if points and is_confirmation(turn.text):
+        return _point_to_button(turn, confirm_agreed_points(turn, sheet_id, number))
+    reply = _read_reply(turn, item)
+    if not reply.value and (not points or reply.stance in (Stance.UNCLEAR, Stance.DECLINES)):
+        raise PointsNeeded
+    points, reason = reply.value or points, checked_reason(reply.reason or reason)
     return view.confirm_agreed_points(row, item, number, points, reason, turn.t)
 
 

@@ -137,7 +137,7 @@ def render_objection(
         entries=tuple(entries),
     )
     if asks:
-        question = _explain_answering(item, computed=isinstance(item.rule, Compared), t=t)
+        question = _explain_answering(item, t)
         layout = replace(layout, question=question, placeholder=t("Correction and reason"))
     elif found.waits:
         layout = replace(
@@ -160,8 +160,8 @@ def pick_example_points(item: Item, t: Translator) -> str:
     return t.points(rounded(item.max * 9 / 10) or min(item.highest, Decimal(1)))
 
 
-def _explain_answering(item: Item, *, computed: bool, t: Translator) -> Markup:
-    if computed:
+def _explain_answering(item: Item, t: Translator) -> Markup:
+    if isinstance(item.rule, Compared):
         return t(
             "To accept, type the recognised result and the reason (108,5 because …). To keep the "
             "points, type only the reason."
@@ -174,19 +174,58 @@ def _explain_answering(item: Item, *, computed: bool, t: Translator) -> Markup:
 
 
 def confirm_answer(found: Objection, item: Item, typed: str, why: str, t: Translator) -> Screen:
-    """Read the answer to an objection back before it is sent."""
+    """Read the answer to an objection back before it is sent; ask for a missing reason."""
     verdict = t("Accept the objection") if typed else t("The points stay as they are.")
     layout = replace(
         _lay_out_dispute(found, item, t),
         body=quote(found.said),
         entries=(Entry(verdict, typed, note=why),),
+        question="" if why else t("Please type the reason, which the unit will read."),
+        footnote=_explain_correcting(t) if typed else _explain_answering(item, t),
+        placeholder=t("Correction and reason"),
     )
     send = button(t("📨 Send the answer"), "objections.send", found.exchange_id, style="primary")
+    back = go_back(t, "objections.objection", found.exchange_id)
     return compose(
         layout,
-        ((send,), go_back(t, "objections.objection", found.exchange_id)),
+        ((send,), back) if why else (back,),
         route=pack("objections.answered", found.exchange_id),
+        asks=pack("objections.answer", found.exchange_id),
         kept={"typed": typed, "why": why},
+    )
+
+
+def _explain_correcting(t: Translator) -> Markup:
+    return t(
+        "To correct it, type other points or another reason. To keep the points, type “giữ nguyên "
+        "vì …”."
+    )
+
+
+def ask_accepted_points(found: Objection, item: Item, why: str, t: Translator) -> Screen:
+    """Ask for the points of an answer that accepts the objection without naming them."""
+    question = (
+        t("Which result is recognised? Its points are computed from it.")
+        if isinstance(item.rule, Compared)
+        else t(
+            "How many points does the item get in all (0 to %(max)s)?",
+            max=format_highest_points(item, t),
+        )
+    )
+    layout = replace(
+        _lay_out_dispute(found, item, t),
+        body=quote(found.said),
+        entries=(Entry(t("Reason"), note=why),) if why else (),
+        question=question,
+        footnote=t("To keep the points, type “giữ nguyên vì …”."),
+        placeholder=t("Correction and reason"),
+    )
+    return compose(
+        layout,
+        (go_back(t, "objections.objection", found.exchange_id),),
+        route=pack("objections.answered", found.exchange_id),
+        asks=pack("objections.answer", found.exchange_id),
+        kept={"lacks_points": True, "why": why},
     )
 
 
@@ -225,6 +264,7 @@ def confirm_agreed_points(
         replace(layout, figure=Figure(typed), body=quote(why)),
         ((save,), go_back(t, "ranking.item", row.sheet_id, number)),
         route=pack("objections.rechanged", row.sheet_id, number),
+        asks=pack("objections.changed", row.sheet_id, number),
         kept={"typed": typed, "why": why},
     )
 

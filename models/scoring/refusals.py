@@ -599,3 +599,7 @@ class ApprovalOutdated(Refusal):
         "approve the new version first: the present head or secretary opens the table and presses "
         "“Vote again”."
     )
+
+
+class PointsNeeded(Refusal):
+    words = "Nothing is saved yet. Please type the item's new points (or result) and the reason."

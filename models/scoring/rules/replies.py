@@ -1,0 +1,218 @@
+"""Read an appraiser's reply in a sentence: “chấp nhận, cho 18 điểm vì phiếu thu còn hạn”."""
+
+import re
+from collections.abc import Iterator
+from dataclasses import dataclass
+from decimal import Decimal
+from enum import Enum, auto
+from unicodedata import normalize
+
+from models.criteria.rules.number_words import find_numbers, split_sentence
+from models.scoring.rules.stages import Verdict, read_verdict
+from models.shared.points import parse_points
+from models.shared.refusals import Refusal
+from models.shared.text import WORDS_AT_MOST, fold
+
+
+class Stance(Enum):
+    """What a reply says about the request that it answers."""
+
+    NONE = auto()
+    ACCEPTS = auto()
+    DECLINES = auto()
+    UNCLEAR = auto()
+    """It speaks of other points, but not of which exactly: “cộng thêm 2 điểm”."""
+
+
+@dataclass(frozen=True, slots=True)
+class Reply:
+    """A reply's new points (or result) and its reason, both still text; either may be empty."""
+
+    value: str
+    reason: str
+    stance: Stance = Stance.NONE
+
+    def gives(self, points: Decimal | None) -> bool:
+        """Say whether the reply names exactly these points."""
+        try:
+            return parse_points(self.value) == points
+        except Refusal:
+            return False
+
+    def keeps(self, present: Decimal | None) -> bool:
+        """Say whether the reply declines, and names no other points than the present ones."""
+        return self.stance is Stance.DECLINES and (not self.value or self.gives(present))
+
+
+def _any_of(words: str) -> str:
+    """Return a pattern for these whole words, typed with their diacritics or with none."""
+    return rf"(?<!\w)(?:{'|'.join(dict.fromkeys(f'{words}|{fold(words)}'.split('|')))})(?!\w)"
+
+
+def _compile(pattern: str) -> re.Pattern[str]:
+    return re.compile(pattern, re.IGNORECASE)
+
+
+_ACCEPT = _any_of(
+    "chấp nhận|chấp thuận|tiếp thu|đồng ý|nhất trí|tán thành|công nhận|thống nhất với"
+    "|accept|accepted|agree|agreed"
+)
+_NOT = _any_of("không|chưa|chẳng|ko|k|not|cannot")
+_KEEP = _any_of("giữ nguyên|giữ điểm|vẫn giữ|bảo lưu|bác bỏ|từ chối|keep|decline|reject")
+_CHANGE = _any_of("nâng|tăng|cộng|sửa|điều chỉnh|thay đổi|giảm|hạ|trả lại|cho thêm|cho đủ|cho lại")
+_CUE = _any_of(
+    "cho|chấm|tính|được|đạt|lên|thành|còn|xuống|về|chốt|lấy|thống nhất|điểm mới|give|to|make it"
+)
+_COURTESY = _any_of("thôi|nhé|nha|ạ|vậy|nhỉ|đi|mới đúng|chứ|rồi|luôn")
+_FILLER = _any_of(
+    "à không|à|ờ|ừ|dạ|vâng|ok|nhầm|đúng|thì|là|tôi|mình|xin|chỉ|lại|sẽ|nên|và|điểm|ý kiến"
+    "|giải trình|đơn vị|của|này|mục|một phần|i"
+)
+_BECAUSE = "(?<!don )(?<!thay )" + _any_of("bởi vì|vì|do|bởi|lý do|because|since")
+_WORD = _any_of(
+    "một|mốt|hai|ba|bốn|tư|năm|lăm|nhăm|sáu|bảy|bẩy|tám|chín|mười|mươi|hăm|chục|trăm|linh|lẻ"
+    "|rưỡi|phẩy"
+)
+_UNIT = r"(?:điểm|diem|đ|points?|pts?)(?!\w)"
+_AMOUNT = _compile(
+    rf"(?<![\w/.-])(?<![0-9][,:])(?P<number>(?>-?[0-9]+(?:[.,][0-9]+)*"
+    rf"(?: {_any_of('phẩy')} [0-9]+| {_any_of('rưỡi')})?"
+    rf"|{_any_of('không')}(?= {_UNIT}| ph[ẩa]y)(?: {_WORD})*|{_WORD}(?: {_WORD})*))"
+    rf"(?:(?:/[0-9]+)? ?(?P<unit>{_UNIT})(?P<half> {_any_of('rưỡi')})?|(?P<percent> ?%))?(?!\w)"
+)
+_SIGN = r"[,;.!:](?![0-9])|\n|\s[-–]\s"
+_CLAUSE_BREAK = _compile(rf"{_SIGN}|{_any_of('nên|nhưng|but|so')}|(?P<because>{_BECAUSE})")
+_CLAUSE_END = _compile(rf"(?:\s*{_COURTESY})*\s*(?:$|{_SIGN}|{_BECAUSE})")
+_ENDS_IN_CUE = _compile(rf"(?:{_CUE}|{_ACCEPT})(?:\s+(?:{_FILLER}|{_any_of('đủ|mức')}))*\s*$")
+_PADDING = _compile(
+    rf"{_any_of('từ|from')} [0-9][0-9.,]*|{_ACCEPT}|{_CHANGE}|{_CUE}|{_COURTESY}|{_FILLER}|\W"
+)
+_REPORTED = _compile(
+    _any_of(
+        "tự chấm|đề nghị|yêu cầu|muốn|đòi|đã|đang|nếu|quy định|quy chế|tiêu chí chỉ|tối đa|mỗi"
+        "|thêm|trừ"
+    )
+)
+"""Before points, these make them somebody else's, a rule's, or a difference."""
+_OTHER_POINTS = _compile(
+    rf"\s*(?:/|{_any_of('mỗi|một|thưởng|cộng|trừ|nữa|yếu|chưa|cần|là không|là sai|là chưa')})"
+)
+"""After “điểm”, these make it something else than the item's points."""
+_ASKS_CHANGE = _compile(
+    rf"(?:\s|{_FILLER})*(?:{_CHANGE}|{_any_of('cho|thêm|trừ')})"
+    rf"(?:.{{0,30}}{_UNIT}|\s+{_any_of('lên|thành|xuống|thêm')})"
+)
+_CONFIRMATION = _compile(
+    rf"(?:\W|{_COURTESY}|{_any_of('ok|oke|yes|dạ|vâng|ừ|đúng|được|gửi|lưu|xác nhận|chuẩn')})+"
+)
+_EDGE = " \n,;.:!-–"
+
+
+def read_reply(text: str, *, computed: bool = False) -> Reply:
+    """Find the new points anywhere in a reply, in digits or words, and what it says beside them.
+
+    Numbers that belong to the reason stay there. A `computed` item takes a result, so that points
+    in a sentence are not taken for one.
+    """
+    said = normalize("NFC", text).strip()
+    verdict = read_verdict(said)
+    if verdict.is_figure and any(map(str.isdigit, verdict.value)):
+        return Reply(verdict.value, verdict.reason)
+    if len(said) > WORDS_AT_MOST:  # refused as a reason
+        return Reply("", said)
+    stance = _read_stance(said)
+    amounts = [(found, _weigh(said, found, stance)) for found in _AMOUNT.finditer(said)]
+    firm = [found for found, is_firm in amounts if is_firm and not (computed and found["unit"])]
+    values = {_format_amount(found) for found in firm}
+    if len(values) == 1 and (value := values.pop()):
+        return Reply(value, _cut_points(said, firm[0]), stance)
+    if stance is Stance.NONE and any(is_firm is not None for _, is_firm in amounts):
+        stance = Stance.UNCLEAR
+    return Reply("", said if _has_substance(said) or stance is Stance.DECLINES else "", stance)
+
+
+def read_spoken_verdict(text: str, *, computed: bool = False) -> Verdict:
+    """Split a text like `read_verdict`, but find points anywhere in its sentence."""
+    reply = read_reply(text, computed=computed)
+    return Verdict(reply.value, reply.reason) if reply.value else read_verdict(text)
+
+
+def is_confirmation(text: str) -> bool:
+    """Say whether a text only says yes to what is on screen: “ok”, “đúng rồi, gửi đi”."""
+    return _CONFIRMATION.fullmatch(normalize("NFC", text)) is not None
+
+
+def _split_clauses(said: str) -> Iterator[tuple[str, bool]]:
+    """Yield each clause, and whether a word such as “vì” begins it."""
+    start, is_reason = 0, False
+    for found in _CLAUSE_BREAK.finditer(said):
+        yield said[start : found.start()], is_reason
+        start, is_reason = found.end(), bool(found["because"])
+    yield said[start:], is_reason
+
+
+def _read_stance(said: str) -> Stance:
+    """Return the first stance outside the reasons; “giữ nguyên” outweighs a polite “tiếp thu”."""
+    stances = []
+    for clause in (clause for clause, is_reason in _split_clauses(said) if not is_reason):
+        if found := _compile(_KEEP).search(clause):
+            if not _is_denied(clause[: found.start()]):
+                return Stance.DECLINES
+        elif found := _compile(rf"{_ACCEPT}|(?:{_CHANGE}|{_CUE})(?=.*{_UNIT})").search(clause):
+            if _is_denied(clause[: found.start()]):
+                stances.append(Stance.DECLINES)
+            elif _compile(_ACCEPT).search(clause):
+                stances.append(Stance.ACCEPTS)
+        if _ASKS_CHANGE.match(clause):
+            stances.append(Stance.UNCLEAR)
+    return next(iter(stances), Stance.NONE)
+
+
+def _is_denied(before: str) -> bool:
+    return _compile(_NOT).search(before) is not None
+
+
+def _weigh(said: str, found: re.Match[str], stance: Stance) -> bool | None:
+    """Say whether a number is the new points: True, False if it may be, None if it is not."""
+    before, after = said[: found.start()], said[found.end() :]
+    *_, (lead, is_reason) = _split_clauses(before)
+    is_cued, is_last = _ENDS_IN_CUE.search(lead), _CLAUSE_END.match(after)
+    if not found["unit"]:
+        is_plain = not _has_substance(lead if is_cued else before) and not is_reason
+        return True if is_last and is_plain else None
+    if _is_denied(lead) or _compile(_KEEP).search(lead):
+        return None
+    if not is_cued:
+        is_alone = not is_reason and not _has_substance(lead) and not _OTHER_POINTS.match(after)
+        return bool(is_last) and not _compile(_CHANGE).search(lead) if is_alone else None
+    is_doubtful = _REPORTED.search(lead) or _OTHER_POINTS.match(after)
+    return not is_doubtful and (not is_reason or (stance is Stance.ACCEPTS and bool(is_last)))
+
+
+def _has_substance(text: str) -> bool:
+    return bool(_PADDING.sub("", text))
+
+
+def _format_amount(found: re.Match[str]) -> str:
+    """Return the number in digits; empty if its words are no single number."""
+    typed, has_half = found["number"], bool(found["half"])
+    if not has_half and not any(map(str.isalpha, typed)):
+        return typed + "%" * bool(found["percent"])
+    words = split_sentence(typed)
+    try:
+        numbers = find_numbers(words)
+    except Refusal:
+        return ""
+    if words != ["không"] and (len(numbers) != 1 or typed.startswith("-")):
+        return ""
+    value = (numbers[0].value if numbers else Decimal(0)) + Decimal("0.5") * has_half
+    return f"{value.normalize():f}".replace(".", ",") + "%" * bool(found["percent"])
+
+
+def _cut_points(said: str, found: re.Match[str]) -> str:
+    """Return the reason: the sentence without its points, which may yet be corrected."""
+    cues = rf"{_any_of('từ')} [0-9][0-9.,]*|{_CHANGE}|{_CUE}|{_FILLER}"
+    before = _compile(rf"(?:(?:{cues})\s*)+$").sub("", said[: found.start()])
+    after = _compile(rf"^(?:\s*{_COURTESY})*").sub("", said[found.end() :]).strip(_EDGE)
+    parts = [part.strip(_EDGE) for part in (before, after) if _has_substance(part)]
+    return _compile(rf"^{_BECAUSE}[\s:]*").sub("", ", ".join(parts))
