@@ -51,6 +51,7 @@ def parse_moment(text: str, now: datetime, end_of_day_default: bool = True) -> d
     Read are a day (`15/11`, `15-11-2026`, `ngày 15 tháng 11`, `2026-11-15`, `thứ Sáu`,
     `thứ 6 tới`, `hôm nay`, `ngày mai`, `+7`, `7 ngày nữa`, `cuối tháng`), an hour (`17:00`,
     `17h30`, `17 giờ 30`, `5h chiều`), or both in either order, with or without diacritics.
+    Courtesies and lead-ins (`dạ`, `hạn chót là`, `nhé`) are ignored.
 
     Without a year it is the next such day, today included; without a day, today. A weekday beside
     a date must be right. "24h" is the end of its day. Without an hour it is the end of the
@@ -60,9 +61,11 @@ def parse_moment(text: str, now: datetime, end_of_day_default: bool = True) -> d
         NotADate, NoSuchDay, DateInPast, DateTooFar (more than two years ahead).
     """
     shown = normalize("NFC", " ".join(text.split()))
-    if len(shown) > LONGEST:
-        raise NotADate(shown[:LONGEST] + "…")
-    hour, rest = _take_hour(fold(shown), shown)
+    said = _reword(shown) if len(shown) <= 2 * LONGEST else shown
+    shown = shown[:LONGEST] + "…" * (len(shown) > LONGEST)
+    if len(said) > LONGEST:
+        raise NotADate(shown)
+    hour, rest = _take_hour(said, shown)
     if hour is None and not rest:
         raise NotADate(shown)
     day = _read_day(rest, local_date(now), shown)
@@ -89,6 +92,43 @@ def _within_reach(moment: datetime, now: datetime) -> datetime:
     if moment > end_of_day(date(today.year + YEARS_AHEAD, today.month, last_day)):
         raise DateTooFar(moment)
     return moment
+
+
+# -- spoken wordings --------------------------------------------------------------------------
+
+_LEAD_IN = re.compile(
+    r"^(?:(?:da|vang|thi|la|vay|thoi|khoang|tam(?= [0-9])|(?:cham|muon) nhat|han (?:chot|cuoi|nop)"
+    r"|(?:thoi )?han|(?:doi|chuyen|lui) (?:sang|thanh|lai|den|toi)|toi(?= het| ngay| [0-9]+/))"
+    r"[ ,:]+)+"
+)
+_COURTESY = re.compile(
+    r"(?:[ ,]+(?:nhe|nha|nhen|a|di|thoi|vay|dong chi|(?:xin )?cam on|please))*[ .!]*$"
+)
+_COUNTED = "mot|hai|ba|bon|nam|sau|bay|tam|chin|muoi|muoi mot|muoi hai"
+_COUNT = {word: count for count, word in enumerate(_COUNTED.split("|"), 1)} | {"gieng": 1, "tu": 4}
+_IN_WORDS = re.compile(
+    rf"(?<!thu )\b(?:{_COUNTED})(?= gio\b| ruoi\b)"
+    # “8 tháng sau” is next month's, not June's.
+    rf"|(?<=[0-9] thang )(?!sau)(?:muoi mot|muoi hai|gieng|tu|{_COUNTED})\b"
+)
+_REWORDINGS = (
+    (re.compile(r"(?<=[0-9]) ?(?:(?:gio|h|g) ?)?ruoi\b"), ":30"),
+    (re.compile(r"\b(?:mung|mong) (?=[0-9])|\bbuoi "), ""),
+    (re.compile(r"\b(sang|trua|chieu|toi|dem) nay\b"), r"\1 hom nay"),
+    (
+        re.compile(r"^toi (hom nay|mai),? (?:luc )?([0-9]+ ?(?:gio|h|:)(?: ?[0-9]+)?)$"),
+        r"\2 toi \1",
+    ),
+)
+
+
+def _reword(shown: str) -> str:
+    """Fold a typed moment, drop its courtesies, and write “năm giờ rưỡi” as 5:30."""
+    said = _COURTESY.sub("", fold(shown.replace("tháng sáu", "tháng 6")), count=1)
+    said = _IN_WORDS.sub(lambda found: str(_COUNT[found[0]]), _LEAD_IN.sub("", said))
+    for pattern, plain in _REWORDINGS:
+        said = pattern.sub(plain, said)
+    return said
 
 
 # -- the hour ---------------------------------------------------------------------------------

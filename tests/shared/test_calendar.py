@@ -159,7 +159,7 @@ def test_beginnings_are_read_as_the_start_of_the_day_and_today_as_now():
     [
         *("", "  ", "ngày", "lúc", "abc", "thứ", "15", "ngày 15", "15/11 - 20/11", "tháng 11"),
         *("25h 15/11", "17:60", "17h60 15/11", "+99999", "-3", "15/11/0001", "15/11/9999", "٣/٤"),
-        *("thứ 8", "15//11", "17h 18h 15/11", "15/11 nhé", "1" * 500, "15/11/202"),
+        *("thứ 8", "15//11", "17h 18h 15/11", "15/11 hoặc 16/11", "1" * 500, "15/11/202"),
     ],
 )
 def test_nonsense_is_refused(text):
@@ -318,3 +318,32 @@ def test_whatever_is_typed_is_a_moment_within_reach_or_refused(text, now, end_of
 def test_a_moment_without_its_zone_is_a_mistake():
     with pytest.raises(ValueError, match="zone"):
         local_date(FRIDAY_MORNING.replace(tzinfo=None))
+
+
+@pytest.mark.parametrize(
+    ("text", "expected"),
+    [
+        ("5 giờ chiều ngày 8 tháng 1 nhé", at(8, 1, 2027, 17, 0, 0)),
+        (
+            "Dạ, vào lúc 5 giờ rưỡi chiều thứ Sáu ngày 8 tháng 1 năm 2027 ạ.",
+            at(8, 1, 2027, 17, 30, 0),
+        ),
+        ("năm rưỡi chiều mùng 8 tháng giêng", at(8, 1, 2027, 17, 30, 0)),
+        ("đến hết ngày 15/11 ạ", at(15, 11)),
+        ("hạn chót là 15/11 nhé đồng chí", at(15, 11)),
+        ("đổi sang 3h chiều nay đi", at(6, 11, 2026, 15, 0, 0)),
+        ("tối mai 7h nha", at(7, 11, 2026, 19, 0, 0)),
+        ("tám giờ sáng thứ hai", at(9, 11, 2026, 8, 0, 0)),
+        ("8 tháng sáu", at(8, 6, 2027)),
+    ],
+)
+def test_a_moment_may_be_said_as_to_a_colleague(text, expected):
+    assert read(text) == expected
+
+
+@pytest.mark.parametrize(
+    "text", ["dạ", "nhé ạ", "rưỡi", "không phải 15/11 nhé", "8 tháng sau", "chiều nay", "15/11 à?"]
+)
+def test_courtesies_make_no_moment(text):
+    with pytest.raises(NotADate):
+        read(text)
