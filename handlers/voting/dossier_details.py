@@ -11,6 +11,7 @@ from handlers.voting.dossier import load_dossier, show_editable_papers
 from handlers.voting.dossier_view import YEAR_END
 from handlers.voting.report_draft import load_half_year_review, show_report
 from models.scoring.tables import PeriodCode
+from models.shared.names import strip_name_courtesies
 from models.shared.refusals import Refusal, UnknownButton
 from models.voting.queries.dossier import read_details
 from models.year.actions.paper_details import set_detail
@@ -103,7 +104,9 @@ def save_typed_dossier_detail(
 ) -> Screen:
     """Save a typed detail and ask for the next."""
     details = _load_details(turn, cluster_id, year, code)
-    return _save_and_go_on(turn, details, _read_name(details, name), turn.text)
+    detail = _read_name(details, name)
+    text = strip_name_courtesies(turn.text) if detail is Detail.SECRETARY else turn.text
+    return _save_and_go_on(turn, details, detail, text)
 
 
 @on.act("dossier.answer")

@@ -9,12 +9,13 @@ from models.people.outbox import invalidate_screens
 from models.people.refusals import NotForYou
 from models.people.tables import NAME_AT_MOST, Mandate, Person
 from models.shared.audit import note
+from models.shared.names import strip_name_courtesies
 from models.shared.text import one_line
 
 
 def read_name(typed: str) -> str:
-    """Clean a typed name into one line. Raises what `one_line` raises."""
-    return one_line(" ".join(typed.split()), NAME_AT_MOST)
+    """Clean a typed name into one line, without courtesies. Raises what `one_line` raises."""
+    return one_line(strip_name_courtesies(" ".join(typed.split())), NAME_AT_MOST)
 
 
 def call_me(session: Session, me: Actor, typed: str, now: datetime) -> None:

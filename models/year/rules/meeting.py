@@ -18,6 +18,7 @@ from models.shared.days import (
     working_day_by,
     working_day_from,
 )
+from models.shared.names import strip_name_courtesies
 from models.shared.refusals import DateInPast, UnknownButton, WhyNeeded
 from models.shared.text import checked_reason, many_lines, one_line
 from models.year.refusals import AnswerByTooLate, DelegateNeeded, MeetingEndsFirst, NotAMapLink
@@ -141,7 +142,7 @@ def person_name(text: str) -> str:
     """Return a substitute's cleaned name; raise DelegateNeeded if the text is no name."""
     if not text.strip():
         raise DelegateNeeded
-    name = one_line(text, NAME_LIMIT)
+    name = one_line(strip_name_courtesies(text), NAME_LIMIT)
     if sum(letter.isalpha() for letter in name) < LETTERS_OF_A_NAME:
         raise DelegateNeeded
     return name

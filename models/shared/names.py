@@ -1,0 +1,49 @@
+"""Take a person's name out of a polite answer: “Dạ tôi tên là Trần Thị Lan ạ”.
+
+Dạ, Em, Anh, Là, Nha and A are also parts of names, so a word is dropped only where its neighbours
+or its small letter show that it is none.
+"""
+
+import re
+from unicodedata import normalize
+
+from models.shared.text import fold
+
+
+def _any_of(words: str) -> str:
+    return f"(?:{words}|{fold(words)})"
+
+
+_YES = _any_of("dạ|vâng|thưa|xin chào|chào bạn|chào")
+_SELF = _any_of("tôi|em|mình|tui|cháu|anh|chị|tớ")
+_OTHER = _any_of("đồng chí ấy|đồng chí đó|anh ấy|chị ấy|người đó|người thay|người dự thay|đó")
+_NAME = _any_of("họ và tên|họ tên|tên") + f"(?: {_any_of('đầy đủ|đúng')}(?= l[àa] |:))?"
+_WHO, _IS = f"(?:{_OTHER}|{_SELF})", "(?:là|(?-i:la))"
+_LEAD_IN = re.compile(
+    rf"(?:{_YES}(?: ạ)?[ ,.!]+)*(?:"
+    rf"(?:{_WHO} {_NAME}|{_NAME} (?:{_any_of('của')} )?{_WHO}(?= {_IS} |:)|{_NAME} tôi)(?: {_IS})?"
+    rf"|(?:{_WHO}|{_NAME}) {_IS}|{_NAME}(?=:)|{_any_of('họ và tên|họ tên|sửa thành|đổi thành')}"
+    rf"|[đd][ồo]ng (?-i:ch[íi])|đ/c|my name is|i am)[ :]+"
+    rf"|(?:{_YES} )*{_YES}(?: ạ)?[,.!] ?"
+    r"|(?:dạ|vâng) (?:(?:vâng|là) )?(?=(?:\S+ ){2}\S)|(?-i:dạ |là )(?=\S+ \S)",
+    re.IGNORECASE,
+)
+_COURTESY = re.compile(r"(?:[ ,]+(?:ạ|nhé|nhá|(?:xin )?c[ảá]m ơn))+[.! ]*$")
+_MAYBE_COURTESY = re.compile(r"[ ,]+(?:a|nha|nhe|nghen|đây)[.! ]*$")
+_WORDS_OF_A_FULL_NAME = 3
+_LONGEST = 300
+"""Characters beyond which a text is no name, and is left to be refused."""
+
+
+def strip_name_courtesies(typed: str) -> str:
+    """Return a typed name without the lead-in and the courtesies around it."""
+    said = normalize("NFC", typed).strip()
+    if len(said) > _LONGEST:
+        return said
+    name = _COURTESY.sub("", said)
+    while (found := _LEAD_IN.match(name)) and name[found.end() :]:
+        name = name[found.end() :]
+    shorter = _MAYBE_COURTESY.sub("", name)
+    if shorter.istitle() and len(shorter.split()) >= _WORDS_OF_A_FULL_NAME:
+        name = shorter
+    return name if name == said else name.rstrip(".! ")
