@@ -175,3 +175,32 @@ async def test_greetings_are_no_wrong_tries(stage):
     await phone.send(stage.code_for("Cục Hải quan"))
 
     assert "Cục Hải quan" in phone.card
+
+
+@pytest.mark.telegram  # the page has a way in of its own
+async def test_a_typed_yes_keeps_the_confirmation_and_does_not_join(stage):
+    phone = stage.stranger()
+    await phone.send(stage.code_for("Cục Hải quan"))
+    for text in ("dạ đúng rồi ạ", "da dung roi a"):
+        await phone.send(text)
+
+        assert "Thông tin trên có đúng không?" in phone.card
+        assert f"bấm “{phone.buttons[0]}”" in phone.card
+
+    assert not stage.rows(Account)
+    assert not stage.rows(WrongCode)
+
+    await phone.tap("Đúng")
+
+    assert len(stage.rows(Account)) == 1
+
+
+@pytest.mark.telegram  # the page has a way in of its own
+async def test_a_typed_yes_does_not_bring_back_an_expired_invitation(stage):
+    phone = stage.stranger()
+    await phone.send(stage.code_for("Cục Hải quan"))
+    await stage.later(days=VALID_FOR.days + 1)
+    await phone.send("dạ đúng rồi ạ")
+
+    assert "Cục Hải quan" not in phone.card
+    assert not stage.rows(WrongCode)

@@ -40,6 +40,16 @@ def offered(session: Session, user_id: int, code: str, now: datetime, today: dat
     return _offer(session, user_id, hash_of(code), now, today)
 
 
+def recall_offer(
+    session: Session, user_id: int, code_hash: str, now: datetime, today: date
+) -> Offer | None:
+    """Return the offer of a code that this account has presented; None once it has run out."""
+    try:
+        return _offer(session, user_id, code_hash, now, today)
+    except WrongInvitation:
+        return None
+
+
 def _offer(session: Session, user_id: int, code_hash: str, now: datetime, today: date) -> Offer:
     offer = offer_of(session, code_hash, now)
     if offer is None:

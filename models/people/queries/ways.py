@@ -4,7 +4,7 @@ from dataclasses import dataclass, field
 from datetime import date, datetime
 from typing import Any
 
-from sqlalchemy import bindparam, func
+from sqlalchemy import ColumnElement, bindparam, func
 from sqlalchemy.orm import aliased
 from sqlmodel import Session, col
 from sqlmodel.sql.sqltypes import UTCDateTime
@@ -46,6 +46,20 @@ def invitation_state(
     session: Session, code_hash: str, now: datetime, today: date
 ) -> tuple[InvitationState, bool] | None:
     """Return a code's invitation and whether it is still valid; None for an unknown code."""
+    return _load_invitation(session, col(Invitation.code_hash) == code_hash, now, today)
+
+
+def find_valid_invitation(
+    session: Session, invitation_id: int, now: datetime, today: date
+) -> InvitationState | None:
+    """Return an invitation whose code was presented before; None if it is no longer valid."""
+    found = _load_invitation(session, col(Invitation.id) == invitation_id, now, today)
+    return found[0] if found and found[1] else None
+
+
+def _load_invitation(
+    session: Session, which: ColumnElement[bool], now: datetime, today: date
+) -> tuple[InvitationState, bool] | None:
     row = session.execute(
         columns(
             Invitation.id,
@@ -60,7 +74,7 @@ def invitation_state(
         .join(Mandate, col(Mandate.id) == Invitation.mandate_id)
         .join(Person, col(Person.id) == Mandate.person_id)
         .join(Cluster, col(Cluster.id) == Mandate.cluster_id)
-        .where(col(Invitation.code_hash) == code_hash)
+        .where(which)
     ).first()
     if row is None:
         return None
