@@ -108,6 +108,7 @@ def render_quiet_hours(rest: Rest, t: Translator) -> Screen:
         ),
         section=t("Settings"),
     )
+    is_preset = any(_are_same_hours(hours, rest.hours) for hours in QUIET_HOURS)
     choices = [
         make_choice(
             _format_hours(hours, t),
@@ -115,7 +116,7 @@ def render_quiet_hours(rest: Rest, t: Translator) -> Screen:
             *hours,
             selected=_are_same_hours(hours, rest.hours),
         )
-        for hours in QUIET_HOURS
+        for hours in (QUIET_HOURS if is_preset else (rest.hours, *QUIET_HOURS))
     ]
     return compose(
         layout, (*split_into_rows(choices, 1), _make_back_row(t)), route="settings.quiet"

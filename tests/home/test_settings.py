@@ -171,3 +171,26 @@ async def test_the_help_names_what_a_head_may_only_to_a_head(stage):
         await phone.seeks("Hướng dẫn")
 
         assert ("Cụm trưởng" in phone.card) == shown
+
+
+async def test_own_quiet_hours_are_shown_beside_the_presets_while_they_hold(stage):
+    phone = await stage.joins("Cục Hải quan")
+    await presses(phone, "settings.rest:21:6")
+    [own] = [label for label in phone.buttons if label.startswith("●")]
+
+    assert "21:00" in own
+    assert "6:00" in own
+
+    await phone.tap("22:00")
+
+    assert not any(own.removeprefix("● ") in label for label in phone.buttons)
+
+
+async def test_a_name_is_saved_without_the_courtesies_around_it(stage):
+    phone = await stage.joins("Cục Hải quan")
+    await phone.tap_data("settings.name")
+    await phone.send("Dạ tôi tên là Trần Thị Lan ạ")
+    if "Dùng làm câu trả lời" in phone.buttons:  # a sentence may be taken for a request first
+        await phone.tap("Dùng làm câu trả lời")
+
+    assert "Trần Thị Lan" in [person.name for person in stage.rows(Person)]
