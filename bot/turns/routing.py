@@ -11,9 +11,10 @@ from bot.turns.drafts import Drafts
 from bot.turns.events import Event, FileRef
 from bot.turns.outcome import DownloadNeeded
 from handlers.home import group, home
+from handlers.intents.confirming import Press
 from handlers.intents.conversation import CONVERSATION_KEYS, interpret_text
 from handlers.intents.guesses import keep_guess, mark_as_guessed
-from handlers.intents.place import Place
+from handlers.intents.place import Place, Reply
 from handlers.intents.replies import Opening, point_to_screen
 from handlers.intents.reply_view import render_reply
 from handlers.route import get_route_name, unpack
@@ -148,8 +149,13 @@ def _handle_typed_request(turn: Turn, event: Event, card: Card) -> Result | None
     if not card.asks and home.looks_like_invitation_code(event.text):
         return None
     found = interpret_text(replace(turn, text=event.text), _describe_place(turn, card))
-    if found is None:
-        return None
+    return None if found is None else _serve_reply(turn, event, card, found)
+
+
+def _serve_reply(turn: Turn, event: Event, card: Card, found: Reply | Press) -> Result:
+    if isinstance(found, Press):
+        press = replace(event, kind="tap", text=found.route, message_id=card.message_id or 0)
+        return replace(handle_event(turn, press, card), below=True)
     if isinstance(found, Screen):
         return Result(keep_way_back(turn, found), below=True)
     return _open_screen(turn, event, card, found)
@@ -174,7 +180,12 @@ def _open_screen(turn: Turn, event: Event, card: Card, found: str | Opening) -> 
 
 def _describe_place(turn: Turn, card: Card) -> Place:
     buttons = [
-        Button(each["label"], each.get("to", ""), role=each.get("role", ""))
+        Button(
+            each["label"],
+            each.get("to", ""),
+            role=each.get("role", ""),
+            style=each.get("style", ""),
+        )
         for row in card.screen.get("rows", ())
         for each in row
     ]
@@ -187,6 +198,7 @@ def _describe_place(turn: Turn, card: Card) -> Place:
         takes_date=card.screen.get("expects") in ("date", "moment"),
         holds_input=bool(hide_way_back(turn).kept.keys() - CONVERSATION_KEYS - {"cast"}),
         redraw=partial(render_card_route, turn, card),
+        actions=[each for each in buttons if each not in showing],
     )
 
 

@@ -75,6 +75,28 @@ def _tell_own_deadlines(facts: Facts, period: Period) -> Answer:
     return join_lines(*lines), button(t("Progress board"), "board.show", period.id)
 
 
+def _tell_extensions(facts: Facts) -> Answer:
+    """Name the units that have a later deadline, or wait for one."""
+    t = facts.turn.t
+    if facts.board is None:
+        return _say_no_scoring(facts)
+    rows = [row for row in facts.rows if row.unit_id in (facts.named_units or (row.unit_id,))]
+    lines = [
+        t("%(unit)s has asked for more time, and waits for the answer.", unit=row.short_name)
+        if row.asks_time
+        else t(
+            "%(unit)s: due at <b>%(when)s</b>.",
+            unit=row.short_name,
+            when=format_when(facts, due_at),
+        )
+        for row in rows
+        if (due_at := row.own_due_at or facts.board.period.due_at)
+        and (row.asks_time or row.own_due_at or facts.named_units)
+    ]
+    link = button(t("Progress board"), "board.show", facts.period)
+    return join_lines(*lines) or t("No unit has a later deadline, or has asked for one."), link
+
+
 def _tell_objection_deadline(facts: Facts) -> Answer:
     t, period = facts.turn.t, facts.latest
     if period is None or not period.stage.is_open or period.review_due_at is None:
@@ -147,7 +169,10 @@ def _describe_sheet(status: SheetStatus, t: Translator) -> Markup:
         return t("The unit has handed in its sheet.")
     counts = {"done": status.answered, "all": status.countable}
     if status.state == SheetState.RETURNED:
-        return t("The sheet was returned to be corrected, and is not handed in again yet.")
+        return join_lines(
+            t("The sheet was returned to be corrected, and is not handed in again yet."),
+            status.returned_why and t("Reason: %(why)s", why=status.returned_why),
+        )
     return t("The unit has scored %(done)s/%(all)s items and has not handed in.", **counts)
 
 
@@ -352,6 +377,7 @@ def _describe_progress(row: UnitRow, t: Translator) -> Markup:
 
 _QUESTIONS: dict[str, Callable[[Facts], Answer]] = {
     "deadline": _tell_deadline,
+    "extensions": _tell_extensions,
     "objecting": _tell_objection_deadline,
     "reporting": _tell_report_deadline,
     "proven": _tell_evidence_sent,

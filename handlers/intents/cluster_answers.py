@@ -35,6 +35,8 @@ def tell_turnout(facts: Facts) -> Answer:
             title=to_plain_text(vote.title, 120),
             when=t.moment(vote.closes_at),
         ),
+        sees_board
+        and t("%(count)s/%(all)s units have voted.", count=vote.voted, all=len(vote.roll)),
         waiting and t("Not voted yet: %(names)s.", names=join_first_names(waiting, t)),
         own
         and not (sees_board or own.excluded)

@@ -13,15 +13,25 @@ from handlers.intents import grammar
 from handlers.intents.commands import card
 from handlers.intents.commands.command import COMMAND, Command, Slot
 from handlers.intents.commands.corrections import correct_command
+from handlers.intents.commands.reading import read_duration
+from handlers.intents.confirming import Press, serve_yes_or_no
 from handlers.intents.facts import Facts
 from handlers.intents.fields import (
     HIGH,
 )
-from handlers.intents.follow_ups import Exchange
-from handlers.intents.guesses import GUESSED
+from handlers.intents.follow_ups import FILLERS, Exchange
+from handlers.intents.guesses import GUESSED, READ_BACK
 from handlers.intents.intents import UNIT
-from handlers.intents.open_field import catch_request, hash_typed_text, read_back_first_text
-from handlers.intents.place import Place, Reply, find_labelled_route, obey_control, reply_aside
+from handlers.intents.moments import MINUTES, SPAN
+from handlers.intents.open_field import catch_request, hash_typed_text, read_back_text
+from handlers.intents.place import (
+    ASIDE,
+    Place,
+    Reply,
+    find_labelled_route,
+    obey_control,
+    reply_aside,
+)
 from handlers.intents.replies import (
     TYPED,
     compose_reply,
@@ -38,24 +48,26 @@ from handlers.intents.slots import mark_slots
 from handlers.intents.small_talk import Remark
 from handlers.intents.spelling import Words
 from handlers.intents.splitting import read_message
-from handlers.route import unpack
+from handlers.route import pack, unpack
 from handlers.screen import Screen
 from handlers.turn import Turn
 from models.shared.refusals import NotUnderstood, StaleCard
 
 DONE = "done-command"
 """The key under which a receipt stores its command, which “Kho bạc cũng vậy” repeats."""
-CONVERSATION_KEYS = frozenset({TYPED, GUESSED, COMMAND, DONE})
+CONVERSATION_KEYS = frozenset({TYPED, GUESSED, READ_BACK, ASIDE, COMMAND, DONE})
 """What a card keeps of the conversation. Only the `ask.` routes see it."""
 _LONGEST_VALUE = 6
 """The most words in a text that fills one slot, though it resembles the whole command."""
 
 
-def interpret_text(turn: Turn, place: Place) -> Reply | None:
+def interpret_text(turn: Turn, place: Place) -> Reply | Press | None:
     """Return the screen to open, or the reply; None if the text answers the open question.
 
     Raises NotUnderstood for what can only be meant for the screen, which asks for nothing.
     """
+    if confirmed := serve_yes_or_no(turn, place) or _choose_duration(turn, place):
+        return confirmed
     words = extract_meaningful_words(turn.text)
     control = grammar.match_control_phrase(words)
     if control and (obeyed := obey_control(turn, place, control)):
@@ -67,7 +79,18 @@ def interpret_text(turn: Turn, place: Place) -> Reply | None:
     is_figure = turn.text.lstrip()[:1].isdigit() and not place.is_at_item
     is_plain_answer = control or is_figure or not any(map(str.isalpha, turn.text))
     reply = None if is_plain_answer else catch_request(turn, place, words)
-    return reply or read_back_first_text(turn, place)
+    may_be_for_aside = control is grammar.Control.YES_OR_NO and ASIDE in turn.kept
+    return reply or read_back_text(turn, place, is_doubtful=may_be_for_aside)
+
+
+def _choose_duration(turn: Turn, place: Place) -> str:
+    """Take “1 ngày” on a quick vote's preview for its duration, and not for a new question."""
+    if not (place.asks.startswith("quick.typed") and place.holds_input) or len(turn.text) > LONGEST:
+        return ""
+    sentence = mark_slots(Facts(turn), turn.text)
+    minutes = read_duration(sentence)
+    is_alone = not sentence.drop(f"{SPAN}|{MINUTES}|trong|vòng|để|cho|thôi|đi|{FILLERS}").tokens
+    return pack("quick.new", unpack(place.asks)[1][0], minutes) if minutes and is_alone else ""
 
 
 def _serve_request(turn: Turn, place: Place, words: Words, *, is_control: bool) -> Reply:
@@ -90,7 +113,8 @@ def _serve_request(turn: Turn, place: Place, words: Words, *, is_control: bool) 
     may_be_for_head = first.remark is Remark.CHAT and turn.text.rstrip().endswith("?")
     if first.remark and not may_be_for_head and not place.route.startswith("ask.offer"):
         return place.redraw().with_notice(compose_reply(turn, first)[0])
-    if place.holds_input:
+    goes_elsewhere = first.command or (first.is_sure and not first.is_question)
+    if place.holds_input or (COMMAND in turn.kept and not goes_elsewhere):
         return reply_aside(turn, place, requests)
     return serve_requests(turn, requests)
 
@@ -121,20 +145,24 @@ def _serve_beside_slot(turn: Turn, place: Place) -> Reply | None:
         return corrected
     requests = read_message(turn, turn.text, place.exchange)
     first, is_prose = requests[0], unpack(place.asks)[1] == (Slot.TEXT,)
-    if first.certainty < (HIGH if is_prose else SURE) or first.intents == ("unit",):
+    may_be_reason = is_prose and first.remark is Remark.CHAT
+    if (
+        first.certainty < (HIGH if is_prose else SURE)
+        or first.intents == ("unit",)
+        or may_be_reason
+    ):
         return None
-    if first.remark:
-        return place.redraw().with_notice(compose_reply(turn, first)[0])
-    if first.is_answered and first.is_question:
+    if first.remark or first.is_refusal or (first.is_answered and first.is_question):
         return reply_aside(turn, place, requests)
     present = card.find_command(turn)
     is_same = first.command and present and first.command.verb is present.verb
+    if is_same and first.command and is_prose:  # the whole command once more, or just its reason
+        is_whole = first.command.text and (first.command.at or first.command.days)
+        return serve_requests(turn, requests) if is_whole else None
     is_instead = first.command and first.command.name  # of a reason for staying away
     is_other = first.is_understood and not first.is_answered and (is_instead or not is_prose)
-    is_new = is_other and not (
-        is_same and len(extract_meaningful_words(turn.text)) <= _LONGEST_VALUE
-    )
-    return serve_requests(turn, requests) if is_new else None
+    is_value = is_same and len(extract_meaningful_words(turn.text)) <= _LONGEST_VALUE
+    return serve_requests(turn, requests) if is_other and not is_value else None
 
 
 @on.act("ask.keep")
@@ -142,7 +170,9 @@ def use_text_as_answer(
     turn: Turn, digest: str, *, answers: Mapping[str, on.Handler] = on.ANSWERS
 ) -> Screen:
     """Give the text that was read back to the question on which it was typed."""
-    stored = {key: value for key, value in turn.kept.items() if key != GUESSED}
+    stored = {
+        key: value for key, value in turn.kept.items() if key not in (GUESSED, READ_BACK, ASIDE)
+    }
     asks, text = stored.pop(TYPED, ("", ""))
     if not asks or hash_typed_text(asks + text) != digest:
         raise StaleCard

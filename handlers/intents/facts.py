@@ -99,7 +99,11 @@ class Facts:
             first, *others = self.named_units or (0,)
             scope = (first, self.named_period, *others) if others or self.named_period else (first,)
             route = ":".join((*route.split(":")[:2], *map(str, scope)))
-        return button(self.turn.t.pick(target.vi, target.en), *route.split(":"))
+        label, item = (
+            self.turn.t.pick(target.vi, target.en),
+            self.named_item and self.get_item(self.named_item),
+        )
+        return button(label.replace("{item}", item.code if item else ""), *route.split(":"))
 
     @cached_property
     def _features(self) -> frozenset[Feature]:
@@ -182,6 +186,11 @@ class Facts:
     def running(self) -> bool:
         """Whether the latest period's sheets may still change."""
         return self.latest is not None and self.latest.stage.is_running
+
+    @property
+    def opened(self) -> bool:
+        """Whether the latest period's score table is open to all units."""
+        return self.latest is not None and self.latest.stage.is_open
 
     @property
     def fixed(self) -> bool:

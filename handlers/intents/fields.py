@@ -9,8 +9,9 @@ from enum import Enum, auto
 
 from handlers.intents import grammar
 from handlers.intents.intents import load_matcher
-from handlers.intents.spelling import Words
+from handlers.intents.spelling import Words, is_syllable
 from handlers.route import unpack
+from models.shared.names import strip_name_courtesies
 
 
 class FieldKind(Enum):
@@ -48,7 +49,9 @@ _ROUTES = {
 _REASON_ENDINGS = (".why", ".because", ".reason", ".excused", ".withdrawn", ".not_awarded")
 LOW, MIDDLE, HIGH, CERTAIN = 0.15, 0.5, 0.8, 0.95
 """Probabilities that a text is a request, from which it is kept out of a field."""
-_LONGEST_NAME = 6
+_FAINT = 0.01
+"""For a name: the classifier takes many a request for a title, which no name resembles."""
+_SURNAMES = ("nguyen", "tran", "le", "pham", "hoang", "huynh", "vu", "vo", "bui", "ngo", "duong")
 LONGEST_BARE = 10
 """The most words in a request that has the form neither of a question nor of a command."""
 
@@ -78,11 +81,13 @@ def find_intent_score_threshold(field: FieldKind, text: str, words: Words) -> fl
 
 
 def _find_name_threshold(text: str, words: Words, *, is_addressed: bool) -> float | None:
-    if len(words) > 1 and text.istitle():
+    name = strip_name_courtesies(text)
+    if " " in name and name.istitle():
         return 0.0 if load_matcher().find_exact(words) else None
-    if is_addressed or (len(words) > _LONGEST_NAME and text.islower()):
+    is_foreign = words[2:] and not all(map(is_syllable, words))
+    if is_addressed or is_foreign or grammar.is_imperative(words):
         return 0.0
-    return LOW if words[1:] else CERTAIN
+    return CERTAIN if words[0] in _SURNAMES or not words[1:] else _FAINT
 
 
 def may_be_title(field: FieldKind, text: str, words: Words) -> bool:

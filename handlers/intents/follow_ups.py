@@ -26,6 +26,7 @@ _QUESTION_OF_SCREEN = {
     "meeting.show": "meeting",
     "invited.show": "meeting",
 }
+_ITEM_SCREENS = ("sheet.item", "sheet.doubt", "evidence.show", "explaining.item")
 _INTENT_OF_QUESTION = {
     "meeting": "next_meeting",
     "objecting": "objection_deadline",
@@ -47,7 +48,13 @@ class Exchange:
     units: tuple[int, ...] = ()
     period: str = ""
     item: int = 0
-    route: str = ""
+    answered: int = 0
+    """The number of the item that was answered just before."""
+
+    @property
+    def corrected(self) -> int:
+        """The number of the item that “nhầm rồi” is about."""
+        return self.answered or self.item
 
     @property
     def intent(self) -> str:
@@ -66,18 +73,16 @@ def recall_exchange(route: str) -> Exchange:
     if name == "ask.answer" and args:
         question, unit, period, *others = (*args, "", "")
         units = tuple(int(word) for word in (unit, *others) if word.isdecimal() and int(word))
-        return Exchange(question, units, period, route=route)
+        return Exchange(question, units, period)
     if name == "ask.rule" and args:
         subject = "".join(args[1:2])
         is_of_item = subject.isdecimal() and args[0] not in ("regulation", "agreement")
-        return Exchange(f"rule-{args[0]}", item=int(subject) if is_of_item else 0, route=route)
-    is_item = (
-        name in ("sheet.item", "sheet.doubt", "evidence.show", "explaining.item")
-        and args[1:]
-        and args[1].isdecimal()
-    )
+        return Exchange(f"rule-{args[0]}", item=int(subject) if is_of_item else 0)
+    numbers = [int(word) if word.isdecimal() else 0 for word in (*args, "", "", "")]
     return Exchange(
-        _QUESTION_OF_SCREEN.get(name, ""), item=int(args[1]) if is_item else 0, route=route
+        _QUESTION_OF_SCREEN.get(name, ""),
+        item=numbers[1] if name in _ITEM_SCREENS else 0,
+        answered=numbers[2] if name == "sheet.item" else 0,
     )
 
 

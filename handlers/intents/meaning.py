@@ -10,6 +10,7 @@ from handlers.intents.facts import Facts
 from handlers.intents.follow_ups import Exchange, leans_on_last, speaks_of_self
 from handlers.intents.guides import link_guide
 from handlers.intents.intents import ITEM, UNIT, Target, load_intents
+from handlers.intents.item_answers import link_proposal
 from handlers.intents.moments import TIMES
 from handlers.intents.periods import PERIOD, read_period_key
 from handlers.intents.rulebook.questions import NO_ARTICLE, Topic, link_rules
@@ -18,12 +19,14 @@ from handlers.intents.sentence import Sentence
 from handlers.intents.slots import THEM
 from handlers.intents.small_talk import Remark
 from handlers.route import get_route_name
+from handlers.scoring.sheets.question_view import TO_EDIT
 from handlers.screen import Button, button
 
 _OF_UNITS = frozenset({"points", "status", "missing", "unit"})
 """Questions that a short follow-up asks about the same units."""
 _OF_ITEM = frozenset({"item", "correct", "evidence", "evidence_sent"})
 _OPENS_ITEM = rf"^{ITEM}$|(?:sửa|chữa|mở|chấm|nhập|điền|open|change)(?: lại)?(?: điểm)? {ITEM}"
+_EDITS_ITEM = rf"(?:sửa|chữa|change)(?: lại)?(?: điểm)? {ITEM}"
 _SOFTENING = (" mô", " hỉ", " hè", " hen", " hén")
 """Regional endings of an order, which elsewhere end a question."""
 _ANSWERING = ("ask.answer", "ask.rule", "ask.guide")
@@ -98,18 +101,20 @@ class Request:
 def read_as_intent(facts: Facts, sentence: Sentence, last: Exchange, intent: str) -> Request:
     """Read a sentence as if its intent were known. What it names is noted in `facts`."""
     plain = Request(text=sentence.typed)
+    is_question = grammar.asks_for_facts(sentence) or grammar.is_yes_no_question(sentence)
+    if not is_question and (proposal := link_proposal(facts, sentence, last, intent)):
+        return replace(plain, offers=(proposal,), is_sure=True, intents=("correct",))
     if intent not in load_intents():
         remark = Remark(intent) if intent in list(Remark) else None
         return replace(
             plain, remark=remark, is_refusal=intent == "refusal", is_skip=intent == "skip"
         )
-    is_question = grammar.asks_for_facts(sentence) or grammar.is_yes_no_question(sentence)
     plain = replace(plain, intents=(intent,), is_question=is_question)
     command = read_command(facts, sentence, last, intent)
     guide = link_guide(facts, intent) if grammar.asks_how(sentence) else None
     if command and not (guide and command.is_blank):
         offers = _offer_command(facts, command, intent)
-        is_asked = is_question and command.is_blank and not sentence.typed.endswith(_SOFTENING)
+        is_asked = is_question and not command.text and not sentence.typed.endswith(_SOFTENING)
         return replace(plain, command=command, offers=offers, is_question=is_asked)
     _note_slots(facts, sentence, last, intent)
     if links := link_rules(facts, sentence, last, intent):
@@ -118,11 +123,14 @@ def read_as_intent(facts: Facts, sentence: Sentence, last: Exchange, intent: str
     target = next((option for option in targets if not facts.find_lack(option)), None)
     if target is None:
         return replace(plain, barred=(targets[-1], facts.find_lack(targets[-1])))
+    link = guide if guide and not facts.named_item else facts.make_button(target)
+    if link.to.startswith("sheet.item") and sentence.find(_EDITS_ITEM):
+        link = button(link.label, *link.to.split(":"), *TO_EDIT)
     return replace(
         plain,
-        offers=(guide if guide and not facts.named_item else facts.make_button(target),),
+        offers=(link,),
         is_sure=True,
-        is_explicit=intent == "item" and bool(sentence.find(_OPENS_ITEM)),
+        is_explicit=intent in ("item", "correct") and bool(sentence.find(_OPENS_ITEM)),
         unused=_list_unused(facts, sentence, intent, target),
         strangers=_list_strangers(facts, sentence, intent),
     )
@@ -139,7 +147,9 @@ def _note_slots(facts: Facts, sentence: Sentence, last: Exchange, intent: str) -
     """Note what the sentence names; a follow-up keeps the rest from the last exchange."""
     units, is_own = sentence.list_values(UNIT), speaks_of_self(sentence)
     leans = leans_on_last(sentence)
-    if units and is_own and facts.unit and sentence.find("và|với|hơn|so"):
+    if intent == "late" and sentence.find(f"(?:ngoài|trừ)(?: bên)? {UNIT}"):
+        units = []
+    elif units and is_own and facts.unit and sentence.find("và|với|hơn|so"):
         units.insert(0, facts.unit)
     elif not units and sentence.find(THEM):
         units = last.list_units(facts)
@@ -156,6 +166,7 @@ def _note_slots(facts: Facts, sentence: Sentence, last: Exchange, intent: str) -
         facts.named_item = find_item_subject(facts, sentence) or (
             last.item if points_back or is_short or is_at_item else 0
         )
+        facts.named_item = facts.named_item or (last.corrected if intent == "correct" else 0)
 
 
 def _list_strangers(facts: Facts, sentence: Sentence, intent: str) -> tuple[str, ...]:
@@ -167,19 +178,21 @@ def _list_strangers(facts: Facts, sentence: Sentence, intent: str) -> tuple[str,
 def _list_unused(facts: Facts, sentence: Sentence, intent: str, target: Target) -> tuple[str, ...]:
     """List the slots that were said and that the screen to be opened does not take."""
     names_something = any(token.value is not None for token in sentence.tokens)
-    # While a vote is open, a name may be somebody's choice, which is never repeated.
-    if not names_something or target.to.startswith("ask.rule") or facts.votes:
+    if not names_something or target.to.startswith("ask.rule"):
         return ()
     if target.to.startswith("ask.answer"):  # an answer names what it is about
         return tuple(
-            sentence.list_typed(UNIT)[len(facts.named_units) :][:3] if facts.named_units else ()
+            sentence.list_typed(UNIT)[len(facts.named_units) :][:3]
+            if facts.named_units and not facts.votes
+            else ()
         )
     takes = {
         UNIT: {"named_unit", "named_sheet"},
         ITEM: {"named_item"},
         PERIOD: {"period", "table", "sheet", "half", "year"},
     }
-    if facts.named_units == (facts.unit,):
+    # While a vote is open, a name may be somebody's choice, which is never repeated.
+    if facts.named_units == (facts.unit,) or facts.votes:
         del takes[UNIT]
     unused = [slot for slot, facts_of in takes.items() if facts_of.isdisjoint(target.needs)]
     is_about_today = intent in ("tasks", "score", "calendar", "help", "home")

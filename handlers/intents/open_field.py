@@ -1,5 +1,6 @@
 """Keep requests and small talk out of the field that a screen has open."""
 
+import re
 import zlib
 from dataclasses import replace
 
@@ -9,18 +10,21 @@ from handlers.intents import grammar
 from handlers.intents.facts import Facts
 from handlers.intents.fields import (
     CERTAIN,
+    HIGH,
     FieldKind,
     classify_field,
     find_intent_score_threshold,
     may_be_title,
 )
 from handlers.intents.grammar import Control
-from handlers.intents.guesses import GUESSED
+from handlers.intents.guesses import GUESSED, READ_BACK
+from handlers.intents.item_answers import PROPOSING
 from handlers.intents.meaning import Request
 from handlers.intents.names import find_item_code
 from handlers.intents.place import Place, Reply, find_labelled_route, obey_control, reply_aside
 from handlers.intents.replies import (
     TYPED,
+    Opening,
     compose_reply,
     serve_requests,
 )
@@ -38,16 +42,20 @@ from models.criteria.rules.worded_answers import read_worded_answer
 _READ_BACK_ANYWAY = (FieldKind.MESSAGE, FieldKind.VERBATIM, FieldKind.REASON)
 
 
-def read_back_first_text(turn: Turn, place: Place) -> Screen | None:
-    """Ask before a text goes to a question that a guess has opened."""
+def read_back_text(turn: Turn, place: Place, *, is_doubtful: bool) -> Screen | None:
+    """Ask before a doubtful text, or the first one, goes to a question that a guess has opened."""
     field = classify_field(place.asks, takes_date=place.takes_date)
-    names_its_item = field is FieldKind.VALUE and "=" in turn.text
-    if turn.kept.get(GUESSED) != place.asks or field in _READ_BACK_ANYWAY or names_its_item:
+    # The sheet itself asks before it replaces an answer, and takes only lines that name an item.
+    is_safe = place.is_at_sheet and (not place.is_at_item or place.asks.endswith("::1"))
+    is_safe = (
+        is_safe or field in _READ_BACK_ANYWAY or (field is FieldKind.VALUE and "=" in turn.text)
+    )
+    if is_safe or not (is_doubtful or turn.kept.get(GUESSED) == place.asks):
         return None
     sentence = turn.t(
         "Is “%(text)s” your answer here? It is not saved yet.", text=to_plain_text(turn.text, 200)
     )
-    return _offer_as_answer(turn, place, sentence, [])
+    return _offer_as_answer(turn, place, sentence, [], is_question=True)
 
 
 def catch_request(turn: Turn, place: Place, words: Words) -> Reply | None:
@@ -67,12 +75,27 @@ def catch_request(turn: Turn, place: Place, words: Words) -> Reply | None:
         return None
     field = classify_field(place.asks, takes_date=place.takes_date)
     threshold = find_intent_score_threshold(field, text, words)
+    if threshold is None and (field is FieldKind.MESSAGE or place.asks.startswith("quick.")):
+        return _guard_message(turn, place)
     return None if threshold is None else _serve_in_field(turn, place, field, threshold)
+
+
+def _guard_message(turn: Turn, place: Place) -> Reply | None:
+    """Keep “thôi để sau” from becoming a message, and any clear request from replacing a draft."""
+    requests = read_message(turn, turn.text.strip(), place.exchange)
+    first = requests[0]
+    is_stop = first.is_refusal or first.remark is Remark.LATER
+    # “Họp lúc 8 giờ” reads like a command, and is what people announce.
+    is_request = first.is_understood and not first.command
+    is_caught = (is_stop or (is_request and place.holds_input)) and first.certainty >= HIGH
+    return _reply_in_field(turn, place, requests, FieldKind.MESSAGE) if is_caught else None
 
 
 def _serve_in_field(turn: Turn, place: Place, field: FieldKind, threshold: float) -> Reply | None:
     requests = read_message(turn, turn.text.strip(), place.exchange)
     first = requests[0]
+    if first.is_sure and first.offers[0].to.startswith(PROPOSING) and place.is_at_sheet:
+        return Opening(first.offers[0])
     if first.score < threshold or _is_try_at_value(turn, place, first, field):
         return None
     if not first.remark and may_be_title(field, turn.text, extract_meaningful_words(turn.text)):
@@ -88,6 +111,10 @@ def _is_try_at_value(turn: Turn, place: Place, request: Request, field: FieldKin
         return False
     item = Facts(turn).get_item(place.exchange.item) if place.is_at_item else None
     reading = item and not find_item_code(turn.text) and read_worded_answer(item, turn.text)
+    if request.intents == ("correct",) and place.exchange.answered:
+        return False
+    if request.remark is Remark.THANKS:  # “nhiều lắm” and “tốt lắm” may well be meant as results
+        return not re.search("ơn|thank|tks|cam on", turn.text.lower())
     if reading and (request.remark is Remark.NOTED or not request.is_settled):
         return True  # “70 à” is proposed, and so is a number among unknown words
     is_asked = grammar.is_question_or_command(turn.text, extract_meaningful_words(turn.text))
@@ -103,6 +130,7 @@ def _reply_in_field(turn: Turn, place: Place, requests: list[Request], field: Fi
     # In Zalo an offer costs a further message each way, and a sentence is never a value.
     is_unwanted = turn.kept.get(GUESSED) == place.asks and field is FieldKind.VALUE
     may_leave = (turn.by_zalo or is_unwanted) and field is FieldKind.VALUE and not place.holds_input
+    may_leave = may_leave or (first.intents == ("correct",) and place.is_at_sheet)
     if may_leave and (first.command or (first.is_sure and not first.is_answered)):
         return serve_requests(turn, requests)
     if field is FieldKind.VALUE:
@@ -112,12 +140,15 @@ def _reply_in_field(turn: Turn, place: Place, requests: list[Request], field: Fi
     return _offer_as_answer(turn, place, join_lines(sentence, unsaved), buttons)
 
 
-def _offer_as_answer(turn: Turn, place: Place, sentence: Markup, buttons: list[Button]) -> Screen:
+def _offer_as_answer(
+    turn: Turn, place: Place, sentence: Markup, buttons: list[Button], *, is_question: bool = False
+) -> Screen:
     keep = button(
         turn.t("Use it as my answer"), "ask.keep", hash_typed_text(place.asks + turn.text)
     )
     screen = place.redraw()
-    screen = replace(screen, kept={**screen.kept, TYPED: [place.asks, turn.text]})
+    asked = {READ_BACK: True} if is_question else {}
+    screen = replace(screen, kept={**screen.kept, TYPED: [place.asks, turn.text], **asked})
     return add_reply(screen, sentence, [*buttons, keep])
 
 

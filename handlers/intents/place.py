@@ -23,6 +23,8 @@ from handlers.screen import Button, Screen
 from handlers.turn import Turn
 
 HOME = "home.show"
+ASIDE = "side-question"
+"""The key under which a screen notes that a side question was answered above it."""
 
 Reply = str | Opening | Screen
 """The route of a button whose label was typed, a guessed screen, or the reply itself."""
@@ -42,6 +44,8 @@ class Place:
     holds_input: bool
     """Whether leaving the screen would lose unconfirmed input."""
     redraw: Callable[[], Screen]
+    actions: Sequence[Button] = ()
+    """The buttons whose labels are the `choices`."""
 
     @property
     def is_ballot(self) -> bool:
@@ -49,9 +53,14 @@ class Place:
         return self.route.startswith("ballot.")
 
     @property
+    def is_at_sheet(self) -> bool:
+        """Whether the own sheet, or one of its items, takes answers."""
+        return self.asks.startswith("sheet.typed")
+
+    @property
     def is_at_item(self) -> bool:
         """Whether an item of the own sheet waits for its answer."""
-        return self.asks.startswith("sheet.typed") and len(unpack(self.asks)[1]) > 1
+        return self.is_at_sheet and len(unpack(self.asks)[1]) > 1
 
     @property
     def exchange(self) -> Exchange:
@@ -60,8 +69,9 @@ class Place:
         if self.is_at_item:
             number = unpack(self.asks)[1][1]
             return replace(last, question="item", item=int(number) if number.isdecimal() else 0)
-        is_listing = self.asks.startswith("sheet.typed")
-        return replace(last, question="field") if self.asks and not is_listing else last
+        if self.is_at_sheet:
+            return replace(last, question="item")
+        return replace(last, question="field") if self.asks else last
 
 
 def obey_control(turn: Turn, place: Place, control: Control) -> str | Screen | None:
@@ -108,4 +118,8 @@ def reply_aside(turn: Turn, place: Place, requests: list[Request]) -> Screen:
     screen = place.redraw()
     for request in reversed(requests):
         screen = add_reply(screen, *compose_reply(turn, request))
-    return keep_text(turn, screen)
+    # “có” or “không” may now be meant for the reply, and not for the open question.
+    is_asked = place.asks and any(request.is_question for request in requests)
+    return keep_text(
+        turn, replace(screen, kept={**screen.kept, ASIDE: True}) if is_asked else screen
+    )

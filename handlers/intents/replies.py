@@ -22,6 +22,8 @@ from models.shared.text import WORDS_AT_MOST
 
 TYPED = "typed-request"
 """The key under which a screen stores a typed text until its writer says what it is."""
+_BARE_WISH = 8
+"""With more words, a wish to ask the head holds the question, which is kept for forwarding."""
 
 
 class Opening(NamedTuple):
@@ -65,6 +67,7 @@ def _serve_two(turn: Turn, first: Request, second: Request) -> Screen:
     answers = [request.offers[0].to for request in (first, second) if request.is_answered]
     if not answers and first.is_sure and second.is_sure:
         said, also = turn.t("Two things, then. Which one first?"), NO_WORDS
+    also = join_lines(*(line for line in also.splitlines() if line not in said.splitlines()))
     buttons = list({link.to: link for link in (*links, *more)}.values())
     route = answers[-1] if answers else "ask.offer"
     return render_reply(join_paragraphs(said, also), buttons, turn.t, route=route)
@@ -79,7 +82,8 @@ def _serve_one(turn: Turn, request: Request) -> Screen | Opening:
         confirmation = card.render_command(Facts(turn), request.command)
         if not (request.is_question and confirmation.asks):
             return confirmation
-    if request.is_sure and not request.strangers:
+    has_question = request.intents == ("ask_head",) and len(request.text.split()) > _BARE_WISH
+    if request.is_sure and not request.strangers and not has_question:
         notice = _mention_unused(turn, request)
         return Opening(request.offers[0], request.is_question, notice, request.is_explicit)
     return render_offers(turn, request)
@@ -122,7 +126,9 @@ def _explain_doubt(turn: Turn, request: Request) -> tuple[Markup, list[Button]]:
         return t("All right, nothing has been done."), []
     if request.barred:
         target, lack = request.barred
-        return _explain_lack(turn, t.pick(target.vi, target.en), lack), offers[:2]
+        return _explain_lack(
+            turn, t.pick(target.vi, target.en).replace(" {item}", ""), lack
+        ), offers[:2]
     if not offers:
         return join_lines(t("I did not understand that."), list_examples(t)), []
     return t("Did you mean one of these?"), offers

@@ -4,7 +4,7 @@ from dataclasses import replace
 
 from handlers.intents import grammar
 from handlers.intents.classifier.features import FIELDS
-from handlers.intents.classifier.models import classify
+from handlers.intents.classifier.models import ANSWER, classify
 from handlers.intents.classifier.network import Guess
 from handlers.intents.facts import Facts
 from handlers.intents.follow_ups import Exchange, continues_last, find_follow_up
@@ -27,10 +27,11 @@ DOUBTFUL_WEIGHT, SEQUEL_WEIGHT = 0.3, 5
 """Factors for the odds of a doubtful reading, and of the last question after “còn …”."""
 DECISIVE_WEIGHT = 100
 """The factor where a word or two settle it, as “đừng” turns round a command of any length."""
-ANSWER = "answer"
-"""The label of a text that is meant for the open field."""
 _NEGATIONS = "đừng|khỏi|khoan|không|chưa|dont|not|no|never"
-_CHOICE = rf"(?:bầu|chọn|phiếu|ủng hộ)(?: cho)? {UNIT}|tán thành|đồng ý|nhất trí|phản đối"
+_CHOICE = (
+    rf"(?:bầu|chọn|phiếu|ủng hộ)(?: cho)? {UNIT}|tán thành|đồng ý|nhất trí|phản đối"
+    r"|(?:tôi|mình|em|anh|chị) (?:chọn|bầu)"
+)
 _GUESSES_READ = 5
 _IDLE_RATIO = 4
 """No button is offered for a reading that is so many times less likely than none at all."""

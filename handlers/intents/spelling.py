@@ -31,7 +31,7 @@ _SHORT_FORMS = """
     gh=gia_han sk=so_ket db=dai_bieu nx=nua lun=luon sdt=so_dien_thoai hnao=hom_nao trc=truoc
     bik=biet bit=biet mn=moi_nguoi mng=moi_nguoi lh=lien_he gt=giay_to hnghi=hoi_nghi ctac=cong_tac
     dg=danh_gia tdg=tu_danh_gia thx=thanks xn=xac_nhan uq=uy_quyen nv=nhiem_vu
-    coi=xem mail=email gmail=email xls=excel xlsx=excel exel=excel docx=word u=you
+    coi=xem mail=email gmail=email xls=excel xlsx=excel exel=excel docx=word
 """
 _SPELT_OUT = {
     short: tuple(long.split("_")) for short, long in (x.split("=") for x in _SHORT_FORMS.split())

@@ -95,7 +95,13 @@ async def test_requests_are_stopped_in_fields_that_store_at_once(stage):
 
 async def test_usual_answers_are_not_stopped(stage):
     answers = {
-        FieldKind.NAME: ["Trần Thị Hạnh", "nguyễn văn an", "Lê Minh Chung", "Hồ Văn Bản"],
+        FieldKind.NAME: [
+            "Trần Thị Hạnh",
+            "nguyễn văn an",
+            "Lê Minh Chung",
+            "Hồ Văn Bản",
+            "Dạ tôi tên là Trần Thị Lan ạ",
+        ],
         FieldKind.VALUE: ["đạt", "không vi phạm", "có 2 sáng kiến", "hoàn thành tốt", "không giao"],
         FieldKind.TEXT: ["Theo báo cáo số 15", "Đã bổ sung minh chứng", "Thu đạt 105% dự toán."],
         FieldKind.REASON: ["Chưa đủ minh chứng", "trùng lịch họp của tỉnh", "Gửi nhầm cụm"],

@@ -149,7 +149,8 @@ def is_served(label, phrase, reply):
         return False
     leads_on = re.search("bên dưới|hai việc|Hướng dẫn dùng trang", reply.text)
     has_own_button = leads_on and has_button(label, reply)
-    if len(phrase["want"]) == 1 and "item" not in phrase:
+    is_aside = "item" in phrase or ("before" in phrase and card.route.startswith("ask.command"))
+    if len(phrase["want"]) == 1 and not is_aside:
         return bool(has_own_button)
     is_next = label == phrase["want"][-1] and "Việc tiếp theo" in reply.text
     return bool(has_own_button or is_next or is_answered(label, reply))

@@ -436,6 +436,7 @@ async def test_a_returned_sheet_is_not_appraised_and_what_changed_waits_again(st
 
     await go_to(unit, 1)
     await unit.send("80")
+    await unit.tap("Đúng, lưu")
     await unit.send("/start")
     await unit.tap("tự chấm điểm")
     await unit.tap("Kiểm tra và nộp")

@@ -75,6 +75,7 @@ async def test_a_new_result_keeps_the_deductions_that_were_stated(stage):
 
     await go_to(phone, 3)
     await phone.send("90; 0")
+    await phone.tap("Đúng, lưu")
 
     assert list(entries(stage, phone)["I.1.3"].answer["counts"].values()) == [0]
 
@@ -191,6 +192,7 @@ async def test_a_level_is_chosen_by_button_number_or_words(stage):
 
     await phone.tap_data(f"sheet.item:{sheet}:5")
     await phone.send("2")
+    await phone.tap("Đúng, lưu")
 
     assert "● 2." in " ".join(phone.buttons)
 
@@ -214,6 +216,7 @@ async def test_the_history_names_who_changed_what(stage):
     colleague = await stage.joins("Cục Hải quan", Role.OFFICER)
     await go_to(colleague, 1)
     await colleague.send("97")
+    await colleague.tap("Đúng, lưu")
     await go_to(phone, 1)
     await phone.tap("Lịch sử")
 
@@ -262,7 +265,7 @@ BAD = {
     "too long": "9" * 5000,
     "right-to-left marks": "\u202e92",
     "zero width": "9\u200b2",
-    "words": "không biết",
+    "words": "đạt khá cao",
     "two numbers": "1.000",
 }
 

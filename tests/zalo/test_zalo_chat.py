@@ -103,7 +103,6 @@ async def test_an_item_is_corrected_by_naming_it_and_sending_the_value(stage):
 async def test_yes_and_no_are_understood_with_their_particles(stage):
     chat = await at_first_item(stage)
     await chat.send("12=không")
-    await chat.send("mục 12")
     for text, met in (
         ("đạt rồi cháu", True),
         ("chưa đạt đâu", False),
@@ -111,6 +110,8 @@ async def test_yes_and_no_are_understood_with_their_particles(stage):
         ("dạ chưa em", False),
         ("đã đạt đâu", False),  # refused, so the earlier answer stands
     ):
+        await chat.send("menu")
+        await chat.send("sửa mục 12")
         await chat.send(text)
         (answer,) = answered(stage).values()
         assert answer["met"] is met, text

@@ -10,12 +10,19 @@ from operator import add
 from pathlib import Path
 from threading import Lock
 
-from handlers.intents.classifier.features import describe_halves, describe_sentence, describe_words
+from handlers.intents.classifier.features import (
+    describe_halves,
+    describe_sentence,
+    describe_words,
+    list_words,
+)
 from handlers.intents.classifier.network import Guess, Network
-from handlers.intents.sentence import Sentence
+from handlers.intents.sentence import BREAKS, Sentence
 
 SECOND = "B-second"
 """The tag of the first word of a second request."""
+ANSWER = "answer"
+"""The label of a text that is meant for the open field, or else for nobody."""
 PAIR = "two"
 """The label of a message with two requests."""
 _UNLIKELY, _DOUBTFUL = 0.02, 0.25
@@ -70,7 +77,11 @@ def _load_tagger(name: str) -> Tagger:
 
 def classify(sentence: Sentence, context: str = "") -> list[Guess]:
     """Rank the labels of a sentence. `context` is the last question, or the kind of open field."""
-    return _load_network("intents").rank(describe_sentence(sentence, context))
+    network = _load_network("intents")
+    words = [word for word in list_words(sentence) if word not in BREAKS]
+    if 2 * sum(word in network.rows for word in words) < len(words):  # it would only guess
+        return [Guess(ANSWER, 1.0)]
+    return network.rank(describe_sentence(sentence, context))
 
 
 def find_parts(sentence: Sentence, intent: str) -> dict[Part, list[range]]:

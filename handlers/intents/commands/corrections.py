@@ -26,7 +26,7 @@ from models.year.rules.meeting import PLACE_LIMIT, person_name
 _CORRECTING = (
     r"à|không|nhầm|thôi|đổi|sửa|chuyển|lùi|thành|sang|lại|cho|đến|tới|hết|hạn|vào|lúc|là|thêm"
     r"|cả|nữa|luôn|cũng"
-    r"|như|bỏ|trừ|bớt|ra|chỉ|mỗi|sáng|chiều|buổi|đi|chứ|quên|nhắc|gia|tương tự|phải|mà"
+    r"|như|bỏ|trừ|bớt|ra|chỉ|mỗi|sáng|chiều|buổi|đi|chứ|quên|khỏi|tương tự|phải|mà"
     r"|khoảng|tầm|đủ|hay|hẳn|được|xin|tôi|mình"
 )
 _LONGEST_SLOT, _OTHER_REQUEST = 300, 0.8
@@ -69,7 +69,12 @@ def correct_command(
     facts: Facts, command: Command, sentence: Sentence, slots: tuple[Slot, ...]
 ) -> Command | None:
     """Apply “đến thứ hai thôi”, “thêm Kho bạc” or “vì …”; None if the text corrects nothing."""
-    command = replace(command, remarks=())
+    command, sentence = replace(command, remarks=()), sentence.drop("(?:, )?chứ không phải .+")
+    if Slot.NAME in slots and sentence.find("^(?:à|nhầm|đổi|thôi|sửa|không)"):
+        wording = Wording.read(sentence, "substitute")
+        name, title = read_person(wording.get_words(Part.NAME))
+        title = capitalise(wording.quote(Part.TITLE)) or title
+        return replace(command, name=name, title=title or command.title) if name else None
     if Slot.TEXT in slots and sentence.find("^(?:lý do|vì|bởi vì|tại vì|do)(?! sao)"):
         return fill_slot(facts, command, Slot.TEXT, sentence.text)
     if (
@@ -102,7 +107,8 @@ def _is_aside_of(command: Command, sentence: Sentence, rest: Sentence) -> bool:
     """Say whether the other words of a correction, as in “áp dụng luôn cho …”, ask nothing new."""
     is_likewise = sentence.find("cũng|nốt|tương tự|áp dụng")
     # With more words, such as “sếp đi công tác 3 ngày”, it is a reason.
-    if len(rest.tokens) > (4 if is_likewise else 1) or grammar.asks_for_facts(sentence):
+    is_asked = grammar.asks_for_facts(sentence) or grammar.is_yes_no_question(sentence)
+    if len(rest.tokens) > (4 if is_likewise else 1) or is_asked:
         return False
     label, probability = classify(sentence)[0]
     is_request = label in load_intents() and label not in (command.intent, "unit")
@@ -112,7 +118,7 @@ def _is_aside_of(command: Command, sentence: Sentence, rest: Sentence) -> bool:
 def _combine_units(
     before: tuple[int, ...], named: tuple[int, ...], sentence: Sentence
 ) -> tuple[int, ...]:
-    if sentence.find("bỏ|trừ|bớt"):
+    if sentence.find("bỏ|trừ|bớt|khỏi"):
         return tuple(unit for unit in before if unit not in named)
     if sentence.find("không phải"):
         return tuple(unit for unit in named if unit not in before)

@@ -106,7 +106,14 @@ def _read_more_time(facts: Facts, wording: Wording, last: Exchange) -> Command:
 
 
 def _read_return(facts: Facts, wording: Wording, last: Exchange) -> Command:
-    command = _read_with_reason(facts, Verb.RETURN, wording, last)
+    command, reason = (
+        _read_with_reason(facts, Verb.RETURN, wording, last),
+        wording.get_words(Part.TEXT),
+    )
+    if not (command.at or command.days) and (
+        due := reason.find(f"(?:trước|nhất|hạn)(?: \\S+){{0,2}} {DAY}")
+    ):
+        command = fill_time(facts, command, reason.extract(due))
     return command if wording.sentence.find(_WHO) else replace(command, units=last.units)
 
 
@@ -119,6 +126,8 @@ def _read_reminder(facts: Facts, wording: Wording, last: Exchange) -> Command:
     for unused in filter(None, [wording.quote(Part.TEXT), *frame.list_typed(*TIMES)]):
         remark = facts.turn.t("The reminder has a fixed text, without “%(words)s”.", words=unused)
         command = command.remark(remark)
+    if frame.find("báo cáo(?! tự)|giao ước|đăng ký|góp ý"):
+        return command.remark(facts.turn.t("This reminder is about the self-assessment only."))
     return command
 
 
@@ -132,6 +141,11 @@ def _read_invited_reminder(facts: Facts, wording: Wording, last: Exchange) -> Co
 
 def _read_objection(facts: Facts, wording: Wording, last: Exchange) -> Command | None:
     frame, reason = wording.frame, wording.quote(Part.TEXT)
+    claim = next(
+        (clause for clause in frame.split(",|;|vì") if clause.find(r"[0-9]\S* điểm")), None
+    )
+    if claim and reason:  # “đề nghị giữ 30 điểm” is the heart of it
+        reason = f"{claim.typed}: {reason}"
     codes = frame.list_values(ITEM) or wording.sentence.list_values(ITEM)
     item = (
         facts.find_item(codes[0])
@@ -155,17 +169,27 @@ def _read_announcement(facts: Facts, wording: Wording, last: Exchange) -> Comman
     return None if command.is_blank else command
 
 
+def read_duration(sentence: Sentence) -> int:
+    """Return the minutes of the duration that a sentence names, or 0."""
+    days = sentence.list_values(SPAN)
+    hours = sentence.list_values(HOUR) if sentence.find(f"trong(?: vòng)? {HOUR}") else []
+    minutes = [
+        *sentence.list_values(MINUTES),
+        *(n * _DAY_MINUTES for n in days),
+        *(x.hour * 60 for x in hours),
+    ]
+    return next(iter(minutes), 0)
+
+
 def _read_quick_vote(facts: Facts, wording: Wording, _last: Exchange) -> Command | None:
     frame, question = wording.frame, wording.get_words(Part.TEXT)
     if not question.tokens:
         return None
-    minutes = [*frame.list_values(MINUTES), *(n * _DAY_MINUTES for n in frame.list_values(SPAN))]
-    if frame.find(f"trong(?: vòng)? {HOUR}"):  # “2 giờ” is a duration here
-        minutes.append(frame.list_values(HOUR)[0].hour * 60)
+    minutes = read_duration(frame)
     command = Command(
         Verb.QUICK_VOTE,
         text=free_text.write_motion(question),
-        minutes=next(iter(minutes), 0),
+        minutes=minutes,
         title="secret" if frame.find("kín|ẩn danh") else "",
     )
     if not minutes and (closing := " ".join(frame.list_typed(*TIMES))):

@@ -135,6 +135,14 @@ class Extend(_OfPeriod):
             _describe_deadline(facts, command),
             command.days and t("Days to add: %(count)s", count=command.days),
             describe_reason(facts, command),
+            *(
+                t(
+                    "%(unit)s has asked for more time, and waits for the answer.",
+                    unit=row.short_name,
+                )
+                for row in _list_rows(facts, command)
+                if row.asks_time
+            ),
             _name_period(facts, command),
             command.at and warn_of_date(facts.turn, latest, Milestone.LATE, command.moment),
         )
@@ -264,15 +272,20 @@ class Return(_OfPeriod):
         turn, latest = facts.turn, _get_period(facts, command)
         command = _keep_units(facts, super().complete(facts, command), self.list_units(facts))
         command = _count_days(command, turn.now)
-        if command.at and command.moment >= latest.due_at:
+        sheets = (
+            access.load_sheet_for_head(turn.session, turn.me, row.sheet_id, turn.today).sheet
+            for row in _list_rows(facts, command)
+        )
+        due_at = max([latest.due_at, *(sheet.due_at for sheet in sheets if sheet.due_at)])
+        if command.at and command.moment >= due_at:
             return command
         if command.at:
             when = format_when(facts, command.moment)
-            remark = turn.t("%(when)s is before the period's own deadline, which stays.", when=when)
-            return replace(command, at=latest.due_at.isoformat()).remark(remark)
+            remark = turn.t("%(when)s is before the present deadline, which stays.", when=when)
+            return replace(command, at=due_at.isoformat()).remark(remark)
         usual = end_of_day(turn.today + timedelta(days=DAYS_TO_CORRECT))
         (fitting,) = cap_deadlines_to_schedule(turn, latest, Milestone.APPRAISAL, [usual])
-        return replace(command, at=max(fitting, latest.due_at).isoformat())
+        return replace(command, at=max(fitting, due_at).isoformat())
 
     def propose(self, facts: Facts, command: Command) -> Proposal:
         t = facts.turn.t

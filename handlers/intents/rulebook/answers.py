@@ -67,8 +67,14 @@ def _explain_item(facts: Facts, table: CriteriaTable, item: Item, number: int) -
         )
         for tier in item.tiers[:LINES_AT_MOST]
     )
-    basis = explain_scoring(_load_state(facts, item, number), t)
-    return join_lines(_name(facts, item), basis, *levels, _list_evidence(facts, table, item))
+    state = _load_state(facts, item, number)
+    return join_lines(
+        _name(facts, item),
+        explain_scoring(state, t),
+        *levels,
+        _list_evidence(facts, table, item),
+        state.answer and t("Saved: <b>%(answer)s</b>", answer=format_answer(item, state.answer, t)),
+    )
 
 
 def _list_evidence(facts: Facts, table: CriteriaTable, item: Item) -> Markup:

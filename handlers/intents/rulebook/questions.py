@@ -5,6 +5,7 @@ from enum import StrEnum
 from handlers.intents.facts import Facts
 from handlers.intents.follow_ups import Exchange, continues_last
 from handlers.intents.intents import ITEM
+from handlers.intents.item_answers import remove_item_codes
 from handlers.intents.periods import PERIOD
 from handlers.intents.rulebook.subjects import (
     HINTED,
@@ -100,6 +101,8 @@ def _list_subjects(facts: Facts, sentence: Sentence, last: Exchange, topic: Topi
     found = list_subjects(facts, sentence, least, items_only=topic is not Topic.SCORING)
     if last.item in found:
         return [last.item]
+    if sentence.find("mục nào|những mục|các mục"):
+        return found
     return found or _list_extra_part(facts, sentence) or ([last.item] if last.item else [])
 
 
@@ -120,10 +123,7 @@ def _link_subject(facts: Facts, sentence: Sentence, topic: Topic, subject: int) 
     label = to_plain_text(f"{node.code} {t.pick(node.name_vi, node.name_en)}", _LABEL_LIMIT)
     if topic is not Topic.SUPPOSED:
         return Button(label, pack("ask.rule", topic, subject))
-    said = sentence.typed
-    for code in sentence.list_typed(ITEM):
-        said = said.replace(code, " ")
-    reading = item and read_worded_answer(item, said, is_supposed=True)
+    reading = item and read_worded_answer(item, remove_item_codes(sentence), is_supposed=True)
     if not reading or len(reading.figures) > _FIGURES_AT_MOST:
         return Button(label, pack("ask.rule", Topic.SCORING, subject))
     return Button(label, pack("ask.rule", topic, subject, reading.figures.replace("/", "~")))

@@ -16,7 +16,7 @@ from handlers.intents.classifier.network import Network
 BATCH = 128
 FEATURES_KEPT, UNITS_KEPT = 0.4, 0.8
 EMBEDDING_RATE, OUTPUT_RATE = 0.035, 0.05
-SEEN_AT_LEAST = 5
+SEEN_AT_LEAST = 7
 STEPS_PER_DEVIATION = 1.5
 """How coarsely the embeddings are rounded, so that their file compresses well."""
 

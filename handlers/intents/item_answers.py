@@ -1,0 +1,46 @@
+"""Read a sentence that answers an item which is not on screen: “sửa mục I.1.1 thành 98%”."""
+
+from handlers.intents.facts import Facts
+from handlers.intents.follow_ups import Exchange
+from handlers.intents.intents import ITEM
+from handlers.intents.rulebook.subjects import find_item_subject
+from handlers.intents.sentence import Sentence
+from handlers.screen import Button, button
+from models.criteria.rules.worded_answers import read_worded_answer
+
+PROPOSING = "sheet.propose"
+_FIGURES_AT_MOST = 24
+_STATES_VALUE = r"[0-9]\S*|thành|là|đạt|được|sang|xếp loại"
+
+
+def link_proposal(facts: Facts, sentence: Sentence, last: Exchange, intent: str) -> Button | None:
+    """Return the button that proposes the sentence's answer for its item, if it has both."""
+    if intent not in ("item", "correct", "answer", "what_if", "rule_item") or sentence.find(
+        "nếu|giả sử|ví dụ"
+    ):
+        return None
+    number = _find_item(facts, sentence, last, intent)
+    item = facts.get_item(number) if number else None
+    if item is None or not sentence.find(_STATES_VALUE) or not facts.unsent:
+        return None
+    reading = read_worded_answer(item, remove_item_codes(sentence))
+    if reading is None or len(reading.figures) > _FIGURES_AT_MOST:
+        return None
+    label = facts.turn.t("Enter it for %(code)s", code=item.code)
+    return button(label, PROPOSING, facts.sheet, number, reading.figures)
+
+
+def _find_item(facts: Facts, sentence: Sentence, last: Exchange, intent: str) -> int:
+    if codes := sentence.list_values(ITEM):
+        return facts.find_item(codes[0])
+    if intent in ("what_if", "rule_item") or (intent == "answer" and last.item):
+        return 0
+    return find_item_subject(facts, sentence) or (last.corrected if intent == "correct" else 0)
+
+
+def remove_item_codes(sentence: Sentence) -> str:
+    """Return a sentence as it was typed, without the codes whose digits are no result."""
+    said = sentence.typed
+    for code in sentence.list_typed(ITEM):
+        said = said.replace(code, " ")
+    return said
