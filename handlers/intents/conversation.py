@@ -11,7 +11,7 @@ from handlers import on
 from handlers.arguments import with_args
 from handlers.intents import grammar
 from handlers.intents.commands import card
-from handlers.intents.commands.command import COMMAND, Command, Slot
+from handlers.intents.commands.command import COMMAND, Command, Slot, Verb
 from handlers.intents.commands.corrections import correct_command
 from handlers.intents.commands.reading import read_duration
 from handlers.intents.confirming import Press, serve_yes_or_no
@@ -138,11 +138,21 @@ def _correct_command(turn: Turn, asked: str = "") -> Screen | None:
     return card.render_command(facts, corrected)
 
 
+def _send_substitute(turn: Turn) -> Screen | None:
+    """Turn an excuse into a substitute if “để chị Hạnh đi thay vậy” is typed for its reason."""
+    present = card.find_command(turn)
+    if present is None or present.verb is not Verb.EXCUSE:
+        return None
+    command = read_message(turn, turn.text, Exchange("meeting"))[0].command
+    return card.render_command(Facts(turn), command) if command and command.name else None
+
+
 def _serve_beside_slot(turn: Turn, place: Place) -> Reply | None:
     """Serve a text that is not the value of the slot for which a command asks."""
     # “đổi sang 3 giờ” is no place and no reason.
-    if corrected := _correct_command(turn, unpack(place.asks)[1][0]):
+    if corrected := _correct_command(turn, unpack(place.asks)[1][0]) or _send_substitute(turn):
         return corrected
+    present = card.find_command(turn)
     requests = read_message(turn, turn.text, place.exchange)
     first, is_prose = requests[0], unpack(place.asks)[1] == (Slot.TEXT,)
     may_be_reason = is_prose and first.remark is Remark.CHAT
@@ -154,13 +164,11 @@ def _serve_beside_slot(turn: Turn, place: Place) -> Reply | None:
         return None
     if first.remark or first.is_refusal or (first.is_answered and first.is_question):
         return reply_aside(turn, place, requests)
-    present = card.find_command(turn)
     is_same = first.command and present and first.command.verb is present.verb
     if is_same and first.command and is_prose:  # the whole command once more, or just its reason
         is_whole = first.command.text and (first.command.at or first.command.days)
         return serve_requests(turn, requests) if is_whole else None
-    is_instead = first.command and first.command.name  # of a reason for staying away
-    is_other = first.is_understood and not first.is_answered and (is_instead or not is_prose)
+    is_other = first.is_understood and not first.is_answered and not is_prose
     is_value = is_same and len(extract_meaningful_words(turn.text)) <= _LONGEST_VALUE
     return serve_requests(turn, requests) if is_other and not is_value else None
 

@@ -101,10 +101,14 @@ def continues_last(sentence: Sentence, last: Exchange) -> bool:
     """Say whether a sentence is like “còn giải ngân?”, which names a subject and asks nothing."""
     rest = sentence.drop(rf"{FILLERS}|mục|tiêu chí|phần")
     asks_for_subject = last.question == "rule-item" and not last.item
+    is_linked = sentence.find("^(?:thế|vậy|còn|với|rồi)|nữa(?= ,|$)")
+    names_another = last.question.startswith("rule") or (
+        last.question in ("status", "points", "deadline") and sentence.find(UNIT)
+    )
     return bool(
-        last.question.startswith("rule")
-        and (asks_for_subject or sentence.find("^(?:thế|vậy|còn|với|rồi)"))
-        and len(rest.tokens) <= 2 * _ELLIPTIC_WORDS
+        names_another
+        and (asks_for_subject or is_linked)
+        and len(rest.tokens) <= 2 * _ELLIPTIC_WORDS + 1
         and not grammar.asks_for_facts(rest)
     )
 

@@ -57,7 +57,7 @@ def _index_passages() -> Matcher:
 
 def search_guides(facts: Facts, sentence: Sentence) -> Button | None:
     """Return the button to the passage that a question resembles, if one does."""
-    if not (grammar.asks_for_facts(sentence) or grammar.is_yes_no_question(sentence)):
+    if not grammar.is_question(sentence):
         return None
     matches = _index_passages().rank(drop_courtesies(split_words(sentence.typed)))
     alike = (int(match.intent) for match in matches if match.score >= ALIKE)

@@ -15,9 +15,7 @@ _STATES_VALUE = r"[0-9]\S*|thành|là|đạt|được|sang|xếp loại"
 
 def link_proposal(facts: Facts, sentence: Sentence, last: Exchange, intent: str) -> Button | None:
     """Return the button that proposes the sentence's answer for its item, if it has both."""
-    if intent not in ("item", "correct", "answer", "what_if", "rule_item") or sentence.find(
-        "nếu|giả sử|ví dụ"
-    ):
+    if intent not in ("item", "correct", "answer", "what_if") or sentence.find("nếu|giả sử|ví dụ"):
         return None
     number = _find_item(facts, sentence, last, intent)
     item = facts.get_item(number) if number else None
@@ -33,7 +31,7 @@ def link_proposal(facts: Facts, sentence: Sentence, last: Exchange, intent: str)
 def _find_item(facts: Facts, sentence: Sentence, last: Exchange, intent: str) -> int:
     if codes := sentence.list_values(ITEM):
         return facts.find_item(codes[0])
-    if intent in ("what_if", "rule_item") or (intent == "answer" and last.item):
+    if intent == "what_if" or (intent == "answer" and last.item):
         return 0
     return find_item_subject(facts, sentence) or (last.corrected if intent == "correct" else 0)
 

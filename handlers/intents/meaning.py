@@ -101,7 +101,7 @@ class Request:
 def read_as_intent(facts: Facts, sentence: Sentence, last: Exchange, intent: str) -> Request:
     """Read a sentence as if its intent were known. What it names is noted in `facts`."""
     plain = Request(text=sentence.typed)
-    is_question = grammar.asks_for_facts(sentence) or grammar.is_yes_no_question(sentence)
+    is_question = grammar.is_question(sentence)
     if not is_question and (proposal := link_proposal(facts, sentence, last, intent)):
         return replace(plain, offers=(proposal,), is_sure=True, intents=("correct",))
     if intent not in load_intents():
@@ -114,7 +114,10 @@ def read_as_intent(facts: Facts, sentence: Sentence, last: Exchange, intent: str
     guide = link_guide(facts, intent) if grammar.asks_how(sentence) else None
     if command and not (guide and command.is_blank):
         offers = _offer_command(facts, command, intent)
-        is_asked = is_question and not command.text and not sentence.typed.endswith(_SOFTENING)
+        *_, ending = sentence.split(",|;")
+        is_asked = grammar.is_question(ending) and not (
+            command.text or ending.typed.endswith(_SOFTENING)
+        )
         return replace(plain, command=command, offers=offers, is_question=is_asked)
     _note_slots(facts, sentence, last, intent)
     if links := link_rules(facts, sentence, last, intent):
@@ -162,9 +165,8 @@ def _note_slots(facts: Facts, sentence: Sentence, last: Exchange, intent: str) -
     elif intent in _OF_ITEM and not facts.named_item:
         is_short = intent == "item" and not sentence.tokens[_SHORT:]
         points_back = sentence.find("(?:mục|tiêu chí|vào|cái|chỗ) (?:này|đó|đấy|ấy)")
-        is_at_item = intent == "evidence" and last.question.startswith(("item", "rule"))
         facts.named_item = find_item_subject(facts, sentence) or (
-            last.item if points_back or is_short or is_at_item else 0
+            last.item if points_back or is_short or intent == "evidence" else 0
         )
         facts.named_item = facts.named_item or (last.corrected if intent == "correct" else 0)
 

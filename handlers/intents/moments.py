@@ -89,6 +89,18 @@ def mark_times(sentence: Sentence, today: date) -> Sentence:
     )
 
 
+def mark_bare_day(sentence: Sentence, today: date) -> Sentence:
+    """Take the number in “19 cơ” or “20 được không” for a day, where nothing else can be meant."""
+    if sentence.list_typed(*TIMES):
+        return sentence
+    bare = r"(?:[12]?[0-9]|3[01])(?=$| (?:cơ|nhé|đi|thôi|chứ|được|ạ|vậy|,|;))"
+    return sentence.mark(bare, DAY, lambda match: _word_day(int(match[0]), today))
+
+
+def _word_day(day: int, today: date) -> str:
+    return f"{day}/{today.month % 12 + 1 if day < today.day else today.month}"
+
+
 def _read_hour(match: re.Match[str]) -> Hour | None:
     hour = read_number(match["clock"] or match["hour"])
     minute = 30 if match["half"] else int(match["past"] or match["minute"] or 0)

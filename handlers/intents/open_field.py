@@ -119,7 +119,10 @@ def _is_try_at_value(turn: Turn, place: Place, request: Request, field: FieldKin
         return True  # “70 à” is proposed, and so is a number among unknown words
     is_asked = grammar.is_question_or_command(turn.text, extract_meaningful_words(turn.text))
     is_aside = is_asked or request.remark is Remark.LATER or request.is_skip
-    if reading and (reading.is_sure or not is_aside) and request.certainty < CERTAIN:
+    is_statement = not is_aside and (request.is_answered or request.is_refusal)
+    if reading and (
+        is_statement or ((reading.is_sure or not is_aside) and request.certainty < CERTAIN)
+    ):
         return True  # an item's own words, such as “phong trào”, also name screens
     return not (request.is_settled or is_asked)
 

@@ -25,6 +25,7 @@ from bot.database import Database
 from bot.files.imports import SAMPLES, import_cluster, import_criteria, read_cluster, read_criteria
 from bot.turns import routing
 from handlers.i18n import translator
+from handlers.intents import conversation, open_field
 from models.scoring.queries.board import table_for
 from models.scoring.tables import Entry, PeriodCode
 from models.shared.post import Card
@@ -136,17 +137,20 @@ class Cluster:
         return Reply(card, buttons, stored, {entry.code: entry.answer for entry in entries})
 
 
-def time_the_reading(seconds):
-    interpret = routing.interpret_text
+def time_calls(modules, name):
+    """Return the list to which the processor time of each call of a function is added."""
+    seconds, function = [], getattr(modules[0], name)
 
     def timed(*args):
         began = thread_time()
         try:
-            return interpret(*args)
+            return function(*args)
         finally:
             seconds.append(thread_time() - began)
 
-    routing.interpret_text = timed
+    for module in modules:
+        setattr(module, name, timed)
+    return seconds
 
 
 def find_scene(phrase):
@@ -154,10 +158,13 @@ def find_scene(phrase):
 
 
 async def measure(phrases, *, show_all):
-    cluster, counts, seconds = Cluster(), defaultdict(Counter), []
+    cluster, counts = Cluster(), defaultdict(Counter)
     with tempfile.TemporaryDirectory() as folder:
         await cluster.set_up(folder)
-        time_the_reading(seconds)
+        timings = {
+            "reading": time_calls([conversation, open_field], "read_message"),
+            "with the reply": time_calls([routing], "interpret_text"),
+        }
         for scene in range(max(map(find_scene, phrases)) + 1):
             cluster.move_on(scene)
             await cluster.stage.later(seconds=1)
@@ -172,10 +179,9 @@ async def measure(phrases, *, show_all):
     print(f"\n{'':14}", *(f"{verdict:>8}" for verdict in VERDICTS))
     for kind, count in [*counts.items(), ("all", sum(counts.values(), Counter()))]:
         print(f"{kind:14}", *(f"{count[verdict]:8}" for verdict in VERDICTS))
-    slow = sorted(seconds)[len(seconds) * 95 // 100]
-    print(
-        f"processor time: median {median(seconds) * 1000:.1f} ms, 95 % within {slow * 1000:.1f} ms"
-    )
+    for name, seconds in timings.items():
+        usual, slow = median(seconds) * 1000, sorted(seconds)[len(seconds) * 95 // 100] * 1000
+        print(f"{name}: median {usual:.1f} ms of processor time, 95 % within {slow:.1f} ms")
 
 
 if __name__ == "__main__":

@@ -117,6 +117,14 @@ async def test_the_deadline_moves_for_all_only_when_that_is_said(stage):
     assert not list_extended(stage)
 
 
+async def test_a_day_after_instead_of_is_not_the_new_one(stage):
+    head, _ = await running(stage)
+    await head.send("cho Hải quan nộp đến 26/11 thay vì thứ Hai")
+    await confirm(stage, head)
+
+    assert list_extended(stage) == {CUSTOMS: end_of_day(date(2026, 11, 26))}
+
+
 async def test_two_commands_are_confirmed_one_after_the_other(stage):
     head, _ = await running(stage)
     await stage.joins("Cục Hải quan")

@@ -11,7 +11,7 @@ from models.scoring.tables import Entry, Sheet, SheetState
 from models.shared.days import end_of_day
 from models.voting.tables import Motion
 from models.year.tables import Announcement, Invitee
-from tests.intents.test_commands import CUSTOMS, confirm, list_extended, route_of, running
+from tests.intents.test_commands import CUSTOMS, TREASURY, confirm, list_extended, route_of, running
 from tests.scoring.sheet_helpers import at_item, go_to
 from tests.year.meetings import Gathering
 
@@ -140,6 +140,37 @@ async def test_a_substitutes_name_is_corrected_on_the_card(stage):
     (row,) = stage.rows(Invitee, unit_id=CUSTOMS)
 
     assert (row.delegate, row.delegate_title) == ("Lê Văn Dũng", "Phó cục trưởng")
+
+
+@pytest.mark.parametrize(
+    ("typed", "units", "day"),
+    [
+        ("ấy gõ nhầm, 27 cơ", [CUSTOMS], 27),
+        ("à Kho bạc nữa, không họ lại tị", [TREASURY, CUSTOMS], 25),
+        ("Kho bạc nộp chưa nhỉ", [CUSTOMS], 25),
+    ],
+)
+async def test_a_correction_may_have_loose_words_but_a_question_corrects_nothing(
+    stage, typed, units, day
+):
+    head, _ = await running(stage)
+    await head.send("gia hạn cho Hải quan đến 25/11")
+    await head.send(typed)
+    await confirm(stage, head)
+
+    assert list_extended(stage) == dict.fromkeys(units, end_of_day(date(2026, 11, day)))
+
+
+async def test_a_substitute_named_in_place_of_the_reason_replaces_the_excuse(stage):
+    await stage.head()
+    phone = await stage.joins("Cục Hải quan")
+    Gathering(stage)
+    await stage.settle()
+    for typed in ("tôi xin vắng họp", "à để chị Lê Thị Nga đi thay vậy"):
+        await phone.send(typed)
+    await confirm(stage, phone)
+
+    assert stage.rows(Invitee, unit_id=CUSTOMS)[0].delegate == "Lê Thị Nga"
 
 
 async def test_another_command_on_a_card_is_no_correction(stage):

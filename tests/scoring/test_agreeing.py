@@ -177,6 +177,7 @@ async def test_a_returned_sheet_comes_back_and_all_are_compared_again(stage):
     await phone.send("/start")
     await phone.tap_data(f"sheet.item:{sheet}:2")
     await phone.send("160/100")
+    await phone.tap("Đúng, lưu")
     await phone.tap_data(f"sheet.check:{sheet}")
     await phone.tap("📤")
     rows = {row.id: row for row in stage.rows(Sheet)}

@@ -25,7 +25,7 @@ ANSWER = "answer"
 """The label of a text that is meant for the open field, or else for nobody."""
 PAIR = "two"
 """The label of a message with two requests."""
-_UNLIKELY, _DOUBTFUL = 0.02, 0.25
+_UNLIKELY, _DOUBTFUL = 0.02, 0.2
 
 
 class Part(StrEnum):

@@ -15,7 +15,7 @@ from handlers.intents.commands.reading import (
 from handlers.intents.facts import Facts
 from handlers.intents.follow_ups import FILLERS, Exchange
 from handlers.intents.intents import ITEM, UNIT, load_intents
-from handlers.intents.moments import HOUR, TIMES
+from handlers.intents.moments import HOUR, TIMES, mark_bare_day
 from handlers.intents.rulebook.subjects import find_item_subject
 from handlers.intents.sentence import Sentence
 from handlers.intents.slots import mark_slots
@@ -29,7 +29,9 @@ _CORRECTING = (
     r"|như|bỏ|trừ|bớt|ra|chỉ|mỗi|sáng|chiều|buổi|đi|chứ|quên|khỏi|tương tự|phải|mà"
     r"|khoảng|tầm|đủ|hay|hẳn|được|xin|tôi|mình"
 )
-_LONGEST_SLOT, _OTHER_REQUEST = 300, 0.8
+_OF_A_UNIT = ("unit", "status", "late", "correct")
+"""What a few words around a name are taken for when no command is open."""
+_LONGEST_SLOT, _LOOSE_WORDS, _OTHER_REQUEST = 300, 7, 0.8
 
 
 def fill_slot(facts: Facts, command: Command, slot: Slot, text: str) -> Command:
@@ -93,26 +95,34 @@ def correct_command(
         place = capitalise(wording.quote(Part.PLACE))
         if place and not sentence.find("đâu|nào"):
             return fill_time(facts, replace(command, place=place), wording.frame)
+    if Slot.AT in slots and command.verb not in (Verb.CALL_MEETING, Verb.MOVE_MEETING):
+        sentence = mark_bare_day(sentence, facts.turn.today)
     has_time = Slot.AT in slots and sentence.list_typed(*TIMES)
     units = tuple(sentence.list_values(UNIT)) if Slot.UNITS in slots else ()
     rest = sentence.drop("|".join((UNIT, *TIMES, FILLERS, _CORRECTING)))
-    if not (has_time or units) or (rest.tokens and not _is_aside_of(command, sentence, rest)):
+    if not (has_time or units) or (
+        rest.tokens and not _asks_nothing_new(command, sentence, rest, slots)
+    ):
         return None
     if units:
         command = replace(command, units=_combine_units(command.units, units, sentence))
     return fill_time(facts, command, sentence) if has_time else command
 
 
-def _is_aside_of(command: Command, sentence: Sentence, rest: Sentence) -> bool:
-    """Say whether the other words of a correction, as in “áp dụng luôn cho …”, ask nothing new."""
-    is_likewise = sentence.find("cũng|nốt|tương tự|áp dụng")
-    # With more words, such as “sếp đi công tác 3 ngày”, it is a reason.
-    is_asked = grammar.asks_for_facts(sentence) or grammar.is_yes_no_question(sentence)
-    if len(rest.tokens) > (4 if is_likewise else 1) or is_asked:
+def _asks_nothing_new(
+    command: Command, sentence: Sentence, rest: Sentence, slots: tuple[Slot, ...]
+) -> bool:
+    """Say whether a correction's other words, as in “áp dụng luôn cho …”, may be passed over."""
+    # Where the reason is asked for, “sếp đi công tác 3 ngày” is that reason.
+    awaits_reason = Slot.TEXT not in slots and not command.text and command.verb is not Verb.REMIND
+    is_asked = grammar.is_question(sentence)
+    if len(rest.tokens) > (1 if awaits_reason else _LOOSE_WORDS) or is_asked:
         return False
+    is_loose = len(rest.tokens) <= 1 or sentence.find("cũng|nốt|nữa|tương tự|áp dụng|nhầm|sót|quên")
     label, probability = classify(sentence)[0]
-    is_request = label in load_intents() and label not in (command.intent, "unit")
-    return not (is_request and probability >= _OTHER_REQUEST)
+    is_order = label in load_intents() and label not in (command.intent, *_OF_A_UNIT)
+    is_negated = sentence.find("đừng|không cần|khoan")
+    return bool(is_loose) and not is_negated and not (is_order and probability >= _OTHER_REQUEST)
 
 
 def _combine_units(
@@ -122,5 +132,7 @@ def _combine_units(
         return tuple(unit for unit in before if unit not in named)
     if sentence.find("không phải"):
         return tuple(unit for unit in named if unit not in before)
-    is_added = sentence.find("thêm|cả|nữa|cũng|và|còn|luôn|nốt") and not sentence.find("chỉ|nhầm")
+    is_added = sentence.find("thêm|cả|nữa|cũng|và|còn|luôn|nốt|sót") and not sentence.find(
+        "chỉ|nhầm"
+    )
     return tuple(dict.fromkeys((*before, *named))) if is_added else named

@@ -12,7 +12,17 @@ from handlers.intents.commands.free_text import EVERYBODY, Wording, capitalise
 from handlers.intents.facts import Facts
 from handlers.intents.follow_ups import Exchange
 from handlers.intents.intents import ITEM, UNIT
-from handlers.intents.moments import DAY, HOUR, MINUTES, SPAN, TIMES, VAGUE, Hour, read_moment
+from handlers.intents.moments import (
+    DAY,
+    HOUR,
+    MINUTES,
+    SPAN,
+    TIMES,
+    VAGUE,
+    Hour,
+    mark_bare_day,
+    read_moment,
+)
 from handlers.intents.names import STRANGER
 from handlers.intents.rulebook.subjects import find_item_subject
 from handlers.intents.sentence import Sentence
@@ -55,6 +65,7 @@ def fill_units(facts: Facts, command: Command, sentence: Sentence, last: Exchang
 def fill_time(facts: Facts, command: Command, sentence: Sentence) -> Command:
     """Add the moment or the number of days that a sentence names, or say why that is not used."""
     t, hours, day = facts.turn.t, _DEADLINE_HOURS, _find_present_day(facts, command)
+    sentence = sentence.drop(rf"(?:thay (?:vì|cho)|chứ không phải)(?: \S+)?(?: (?:{DAY}|{HOUR}))+")
     if command.verb in (Verb.CALL_MEETING, Verb.MOVE_MEETING):
         hours = dict(_MEETING_HOURS)
         if command.at:
@@ -93,6 +104,8 @@ def _read_with_reason(facts: Facts, verb: Verb, wording: Wording, last: Exchange
 
 def _read_more_time(facts: Facts, wording: Wording, last: Exchange) -> Command:
     command, frame = _read_with_reason(facts, Verb.EXTEND, wording, last), wording.frame
+    if not (command.at or command.days):
+        command = fill_time(facts, command, mark_bare_day(frame.drop(VAGUE), facts.turn.today))
     if not facts.look_up("run"):
         is_for_others = set(frame.list_values(UNIT)) - {facts.unit} or frame.find(
             f"cho (?:{EVERYBODY})"
@@ -150,7 +163,7 @@ def _read_objection(facts: Facts, wording: Wording, last: Exchange) -> Command |
     item = (
         facts.find_item(codes[0])
         if codes
-        else find_item_subject(facts, frame)
+        else find_item_subject(facts, frame.drop("khiếu nại(?= điểm| mục| về)"))
         or last.item
         or find_item_subject(facts, wording.sentence)
     )
