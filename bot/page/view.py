@@ -105,5 +105,5 @@ class View:
         if self.private:
             return ""
         # Without the question's numbers: a colleague's change raises the version among them.
-        words = [each for each in self.asks.split(":") if not each.isdecimal()]
+        words = [each for each in self.asks.split(":") if each and not each.isdecimal()]
         return " ".join([self.route, *words])

@@ -17,7 +17,7 @@ from handlers.intents.cluster_answers import (
     tell_offices,
     tell_turnout,
 )
-from handlers.intents.commands.command import format_when, name_units
+from handlers.intents.commands.command import Verb, format_when, name_units
 from handlers.intents.facts import Facts
 from handlers.intents.periods import split_period_key
 from handlers.intents.reply_view import render_reply
@@ -94,7 +94,11 @@ def _tell_extensions(facts: Facts) -> Answer:
         and (row.asks_time or row.own_due_at or facts.named_units)
     ]
     link = button(t("Progress board"), "board.show", facts.period)
-    return join_lines(*lines) or t("No unit has a later deadline, or has asked for one."), link
+    sentence = join_lines(*lines) or t("No unit has a later deadline, or has asked for one.")
+    if facts.subordinate and facts.running and facts.unsent and facts.may_ask_time:
+        link = button(t("Request more time"), "ask.command", Verb.ASK_TIME)
+        return join_lines(sentence, t("Your unit may ask for more time.")), link
+    return sentence, link
 
 
 def _tell_objection_deadline(facts: Facts) -> Answer:

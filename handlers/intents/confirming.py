@@ -31,7 +31,8 @@ def serve_yes_or_no(turn: Turn, place: Place) -> Press | Screen | None:
     """
     proposal = _find_proposal(turn, place)
     primary = (action for action in place.actions if action.style == "primary")
-    main = proposal or (None if place.is_at_item or place.is_ballot else next(primary, None))
+    may_be_answer = place.is_ballot or place.is_at_item or (place.asks and not place.holds_input)
+    main = proposal or (None if may_be_answer else next(primary, None))
     if main is None or len(turn.text) > _LONGEST or "?" in turn.text:
         return None
     t, said = turn.t, Sentence.read(turn.text)

@@ -76,7 +76,7 @@ def interpret_text(turn: Turn, place: Place) -> Reply | Press | None:
         return _serve_request(turn, place, words, is_control=control is not None)
     if place.asks.startswith("ask.slot:"):
         return _serve_beside_slot(turn, place)
-    is_figure = turn.text.lstrip()[:1].isdigit() and not place.is_at_item
+    is_figure = turn.text.lstrip()[:1].isdigit() and not (place.is_at_item and " " in turn.text)
     is_plain_answer = control or is_figure or not any(map(str.isalpha, turn.text))
     reply = None if is_plain_answer else catch_request(turn, place, words)
     may_be_for_aside = control is grammar.Control.YES_OR_NO and ASIDE in turn.kept

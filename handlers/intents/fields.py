@@ -88,9 +88,3 @@ def _find_name_threshold(text: str, words: Words, *, is_addressed: bool) -> floa
     if is_addressed or is_foreign or grammar.is_imperative(words):
         return 0.0
     return CERTAIN if words[0] in _SURNAMES or not words[1:] else _FAINT
-
-
-def may_be_title(field: FieldKind, text: str, words: Words) -> bool:
-    """Say whether a text may be a title, which often is a screen's name, too: “Phiên bình xét”."""
-    is_addressed = grammar.is_question_or_command(text, words) or grammar.is_imperative(words)
-    return field is FieldKind.TITLE and not is_addressed

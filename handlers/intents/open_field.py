@@ -14,7 +14,6 @@ from handlers.intents.fields import (
     FieldKind,
     classify_field,
     find_intent_score_threshold,
-    may_be_title,
 )
 from handlers.intents.grammar import Control
 from handlers.intents.guesses import GUESSED, READ_BACK
@@ -86,7 +85,7 @@ def _guard_message(turn: Turn, place: Place) -> Reply | None:
     first = requests[0]
     is_stop = first.is_refusal or first.remark is Remark.LATER
     # “Họp lúc 8 giờ” reads like a command, and is what people announce.
-    is_request = first.is_understood and not first.command
+    is_request = first.is_understood and not first.command and _is_addressed(turn)
     is_caught = (is_stop or (is_request and place.holds_input)) and first.certainty >= HIGH
     return _reply_in_field(turn, place, requests, FieldKind.MESSAGE) if is_caught else None
 
@@ -96,35 +95,56 @@ def _serve_in_field(turn: Turn, place: Place, field: FieldKind, threshold: float
     first = requests[0]
     if first.is_sure and first.offers[0].to.startswith(PROPOSING) and place.is_at_sheet:
         return Opening(first.offers[0])
-    if first.score < threshold or _is_try_at_value(turn, place, first, field):
-        return None
-    if not first.remark and may_be_title(field, turn.text, extract_meaningful_words(turn.text)):
+    is_for_field = (
+        _is_try_at_value(turn, place, first)
+        if field is FieldKind.VALUE
+        else _may_be_content(turn, first, field)
+    )
+    if first.score < threshold or is_for_field:
         return None
     if first.is_skip:
         return obey_control(turn, place, Control.SKIP)
     return _reply_in_field(turn, place, requests, field)
 
 
-def _is_try_at_value(turn: Turn, place: Place, request: Request, field: FieldKind) -> bool:
-    """Say whether a text is for the field's own parser, whose refusal says how to write a value."""
-    if field is not FieldKind.VALUE:
+def _is_addressed(turn: Turn) -> bool:
+    return grammar.is_question_or_command(turn.text, extract_meaningful_words(turn.text))
+
+
+def _may_be_content(turn: Turn, request: Request, field: FieldKind) -> bool:
+    """Say whether a statement may be a note or a title, which often name a screen, too."""
+    words = extract_meaningful_words(turn.text)
+    is_order = grammar.is_imperative(words)
+    if field in (FieldKind.NAME, FieldKind.MESSAGE) or is_order or _is_addressed(turn):
         return False
-    item = Facts(turn).get_item(place.exchange.item) if place.is_at_item else None
-    reading = item and not find_item_code(turn.text) and read_worded_answer(item, turn.text)
+    if not words[1:]:
+        is_request = request.is_understood and field is not FieldKind.TITLE
+        return not (is_request or request.remark in (Remark.LATER, Remark.NOTED))
+    return field is FieldKind.TITLE and not (request.remark or request.is_refusal)
+
+
+def _is_try_at_value(turn: Turn, place: Place, request: Request) -> bool:
+    """Say whether a text is for the field's own parser, whose refusal says how to write a value."""
     if request.intents == ("correct",) and place.exchange.answered:
         return False
     if request.remark is Remark.THANKS:  # “nhiều lắm” and “tốt lắm” may well be meant as results
         return not re.search("ơn|thank|tks|cam on", turn.text.lower())
-    if reading and (request.remark is Remark.NOTED or not request.is_settled):
-        return True  # “70 à” is proposed, and so is a number among unknown words
-    is_asked = grammar.is_question_or_command(turn.text, extract_meaningful_words(turn.text))
+    if request.is_refusal or (request.remark and not place.is_at_sheet):
+        return not re.match("thôi|thoi|khoan|để|đừng", turn.text.lower())
+    item = Facts(turn).get_item(place.exchange.item) if place.is_at_item else None
+    reading = item and not find_item_code(turn.text) and read_worded_answer(item, turn.text)
+    is_asked = _is_addressed(turn)
+    if not reading:
+        is_clear = request.is_settled and (place.is_at_sheet or request.certainty >= CERTAIN)
+        return not (is_clear or is_asked)
     is_aside = is_asked or request.remark is Remark.LATER or request.is_skip
-    is_statement = not is_aside and (request.is_answered or request.is_refusal)
-    if reading and (
-        is_statement or ((reading.is_sure or not is_aside) and request.certainty < CERTAIN)
-    ):
-        return True  # an item's own words, such as “phong trào”, also name screens
-    return not (request.is_settled or is_asked)
+    # “70 à” is proposed, and so is a number among an item's words, which also name screens.
+    return (
+        request.remark is Remark.NOTED
+        or not request.is_settled
+        or (request.is_answered and not is_aside)
+        or ((reading.is_sure or not is_aside) and request.certainty < CERTAIN)
+    )
 
 
 def _reply_in_field(turn: Turn, place: Place, requests: list[Request], field: FieldKind) -> Reply:

@@ -6,6 +6,7 @@ from handlers.intents import grammar
 from handlers.intents.classifier.features import FIELDS
 from handlers.intents.classifier.models import ANSWER, classify
 from handlers.intents.classifier.network import Guess
+from handlers.intents.commands.free_text import EVERYBODY
 from handlers.intents.facts import Facts
 from handlers.intents.follow_ups import Exchange, continues_last, find_follow_up
 from handlers.intents.guides import search_guides
@@ -27,7 +28,7 @@ DOUBTFUL_WEIGHT, SEQUEL_WEIGHT = 0.3, 5
 """Factors for the odds of a doubtful reading, and of the last question after “còn …”."""
 DECISIVE_WEIGHT = 100
 """The factor where a word or two settle it, as “đừng” turns round a command of any length."""
-_NEGATIONS = "đừng|khỏi|khoan|không|chưa|dont|not|no|never"
+_NEGATIONS = "đừng|khỏi|khoan|không(?! phải)|chưa|dont|not|no|never"
 _CHOICE = (
     rf"(?:bầu|chọn|phiếu|ủng hộ)(?: cho)? {UNIT}|tán thành|đồng ý|nhất trí|phản đối"
     r"|(?:tôi|mình|em|anh|chị) (?:chọn|bầu)"
@@ -73,7 +74,10 @@ def _guess_intents(facts: Facts, sentence: Sentence, last: Exchange) -> list[Gue
     guesses = classify(replace(sentence, tokens=tuple(tokens)), last.question)
     factors = {last.intent: SEQUEL_WEIGHT} if continues_last(sentence, last) else {}
     if grammar.is_refusal(extract_meaningful_words(sentence.typed)) and sentence.find(_NEGATIONS):
-        factors |= dict.fromkeys(("refusal", "quiet", "excuse", "later", "skip"), DECISIVE_WEIGHT)
+        of_self = (
+            () if sentence.find(f"{UNIT}|{EVERYBODY}") else ("quiet", "excuse", "later", "skip")
+        )
+        factors |= dict.fromkeys(("refusal", *of_self), DECISIVE_WEIGHT)
     if sentence.find(_CHOICE) and facts.votes:  # a choice must not end up in a command or a route
         factors["vote"] = DECISIVE_WEIGHT
     odds = {label: x * factors.get(label, 1) for label, x in guesses}

@@ -80,6 +80,7 @@ def test_spoken_forms_of_numbers(text, value):
         ("I.1", "khoảng 95", ("95", False)),
         ("I.1", "70 à", ("70", False)),
         ("I.1", "chưa đạt 95%", None),
+        ("I.1", "9x2", None),
         ("I.1", "vượt 5%", ("105%", False)),
         ("I.2", "kế hoạch 100 tỷ, thực hiện 120 tỷ", ("120/100", True)),
         ("I.2", "500 triệu", ("0,5", True)),

@@ -65,6 +65,7 @@ async def test_an_answer_to_a_question_answered_meanwhile_comes_back(stage, head
     assert (first.outcome, first.field, list_answers(stage)) == ("refused", "92", ["80"])
 
     await first.say("92")
+    await first.tap("Đúng, lưu")
     assert list_answers(stage) == ["80", "92"]
 
 

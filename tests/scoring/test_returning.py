@@ -86,6 +86,7 @@ async def test_each_change_is_kept_with_who_when_old_new_and_why(stage):
     await phone.tap("95%")
     await go_to(phone, 1)
     await phone.send("97")
+    await phone.tap("Đúng, lưu")
     await to_check(phone)
     await phone.tap(SUBMIT)
     await returns(head)

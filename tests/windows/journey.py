@@ -95,7 +95,7 @@ async def hold_secret_vote(members, keys):
     await head.tap("phiếu kín")
     assert list(keys.glob("*.key"))
     for member, (unit, _, choice) in zip(members, VOTERS, strict=True):
-        await member.go_home()
+        await member.wait_at_home_for("Bỏ phiếu")
         await member.press(member.main_button)
         for label in (QUESTION, choice, f"Xác nhận: {choice}"):
             await member.tap(label)

@@ -1,5 +1,7 @@
 """The newcomers' browser, over real HTTP and led by the labels on screen."""
 
+import asyncio
+
 import httpx
 
 from tests.newcomer.browser import Browser, read_text
@@ -34,3 +36,11 @@ class User(Browser):
     async def go_home(self):
         await self.open("/")
         await self.press(self.home_button)
+
+    async def wait_at_home_for(self, words):
+        """Look at the home screen until it has these words; a browser is told of the change."""
+        async with asyncio.timeout(PATIENCE):
+            await self.go_home()
+            while words not in self.text:
+                await asyncio.sleep(0.2)
+                await self.go_home()

@@ -105,6 +105,7 @@ async def test_a_unit_takes_over_its_result_and_what_it_types_later_stays(either
 
     await go_to(unit, 1)
     await unit.send("90")
+    await unit.tap("Đúng, lưu")
     await unit.tap_data(f"goal.year:{year.cluster_id}")
     await unit.tap("1. Thu ngân sách")
     await unit.send("14.000")

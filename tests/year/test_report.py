@@ -125,13 +125,13 @@ async def test_only_the_offices_read_what_other_units_report(stage):
     writer, other = await stage.joins("Kho bạc"), await stage.joins("Cục Hải quan")
     stranger = await stage.joins("Kho bạc", cluster=OTHER_CLUSTER)
     await opens(writer, stage)
-    await writer.send("Chỉ để Cụm trưởng đọc")
+    await writer.send("Nợ đọng giảm 12% so với năm trước.")
     unit = stage.rows(UnitReport)[0].unit_id
     for phone in (other, stranger):
         await phone.tap_data(f"report.show:{cluster_in(stage)}:{YEAR_END}:{unit}")
         await phone.tap_data(f"report.part:{cluster_in(stage)}:{YEAR_END}:{unit}:results")
 
-        assert "Chỉ để" not in phone.text
+        assert "Nợ đọng" not in phone.text
 
 
 async def test_on_a_page_all_parts_are_one_form_that_keeps_what_is_refused(stage):

@@ -60,7 +60,8 @@ _YES = re.compile(
 _NO_FAULT = re.compile(
     r"\b(khong|chua) (co |bi |de )*(vi pham|khieu nai|van de|sai|xay|loi|thieu|sot|\w+ \w+ nao)"
 )
-_DENIED_FIGURE = re.compile(r"[0-9%] đâu\b\D*$")
+_NO_FIGURE = re.compile(r"[0-9%] đâu\b\D*$|[0-9](?![hg])[a-zA-Z][0-9]")
+"""A figure that is denied, or has a typing slip in it."""
 _LONGEST = 2 * LINE_LIMIT  # characters; a question may repeat the name of its item
 _RETORT = re.compile(r"\b(dau co|co dau|lam gi co)\b")
 _NOT_ASSIGNED = re.compile(
@@ -86,7 +87,7 @@ def is_asked(text: str) -> bool:
 def read_worded_answer(item: Item, text: str, *, is_supposed: bool = False) -> Reading | None:
     """Return the answer that a sentence holds, if any; `is_supposed` reads it from a question."""
     has_words = re.search(r"[^\W\d]|[%?]", text)  # figures alone are the item's own business
-    if not has_words or len(text) > _LONGEST or _DENIED_FIGURE.search(text):
+    if not has_words or len(text) > _LONGEST or _NO_FIGURE.search(text):
         return None
     try:
         sentence = standardize_sentence(item, text, is_supposed=is_supposed)
