@@ -3,6 +3,7 @@
 A request only ever leads to a screen that shows or asks. It takes a press to change data.
 """
 
+import re
 from collections.abc import Mapping
 from dataclasses import replace
 from functools import partial
@@ -143,7 +144,9 @@ def _send_substitute(turn: Turn) -> Screen | None:
     present = card.find_command(turn)
     if present is None or present.verb is not Verb.EXCUSE:
         return None
-    command = read_message(turn, turn.text, Exchange("meeting"))[0].command
+    is_sending = re.search(r"(?i)\b(để|de|cử|cu|nhờ|nho)\b.* (đi|di|dự|du|thay)\b", turn.text)
+    chosen = "substitute" if is_sending else ""
+    command = read_message(turn, turn.text, Exchange("meeting"), chosen)[0].command
     return card.render_command(Facts(turn), command) if command and command.name else None
 
 
@@ -168,7 +171,9 @@ def _serve_beside_slot(turn: Turn, place: Place) -> Reply | None:
     if is_same and first.command and is_prose:  # the whole command once more, or just its reason
         is_whole = first.command.text and (first.command.at or first.command.days)
         return serve_requests(turn, requests) if is_whole else None
-    is_other = first.is_understood and not first.is_answered and not is_prose
+    # “địa điểm là hội trường A” is this meeting's place, and moves no other one.
+    is_place = unpack(place.asks)[1] == (Slot.PLACE,) and first.intents == ("change_meeting",)
+    is_other = first.is_understood and not (first.is_answered or is_prose or is_place)
     is_value = is_same and len(extract_meaningful_words(turn.text)) <= _LONGEST_VALUE
     return serve_requests(turn, requests) if is_other and not is_value else None
 

@@ -80,7 +80,7 @@ def mark_times(sentence: Sentence, today: date) -> Sentence:
     return (
         named.mark(
             rf"(?P<count>{_NUMBER}|nửa) (?P<unit>ngày|hôm|tuần|days?|weeks?"
-            r"|nguoi(?=$| nua| nhé| vì| đi| ,))",
+            r"|nguoi(?=$| nua| nhé| vì| đi| ,| duoc))",
             SPAN,
             _count_days,
         )

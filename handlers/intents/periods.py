@@ -16,7 +16,8 @@ _YEAR = r"(?P<last>năm (?:ngoái|trước|rồi|vừa rồi|qua)|last year)|(?P
 _PERIODS = (
     rf"{_YEAR}|(?:năm )?(?P<year>20[0-9]{{2}})|(?P<this>năm nay|(?:kỳ|đợt) này)"
     r"|(?P<before>(?:kỳ|đợt|lần|quý|tháng) (?:trước|vừa rồi))"
-    r"|(?P<half>(?:6|sáu) tháng(?: đầu(?: năm)?)?(?! cuối)|6 t|nửa (?:đầu năm|năm đầu)|giữa năm"
+    r"|(?P<half>(?:6|sáu) tháng(?: đầu(?: năm)?)?(?! cuối)|6 t|nửa đầu năm|giữa năm"
+    r"|nửa năm(?: đầu| vừa rồi| qua)?(?! cuối| sau| nữa)"
     r"|(?<!họp )(?<!nghị )sơ kết)"
     r"|(?P<whole>(?:(?<=kỳ )|(?<=đợt )|(?<=điểm )|(?<=còn ))(?:tổng kết|cuối năm))"
     r"|quý (?P<quarter>[1-4]|i{1,3}|iv|một|hai|ba|bốn)|tháng (?P<month>1[0-2]|[1-9])"

@@ -166,7 +166,7 @@ async def test_a_substitute_named_in_place_of_the_reason_replaces_the_excuse(sta
     phone = await stage.joins("Cục Hải quan")
     Gathering(stage)
     await stage.settle()
-    for typed in ("tôi xin vắng họp", "à để chị Lê Thị Nga đi thay vậy"):
+    for typed in ("tôi xin vắng họp", "à để chị Lê Thị Nga đi vậy"):
         await phone.send(typed)
     await confirm(stage, phone)
 
@@ -197,3 +197,19 @@ async def test_returning_a_sheet_keeps_its_extension_or_the_day_in_its_reason(st
     await confirm(stage, head)
 
     assert list_extended(stage) == {CUSTOMS: end_of_day(date(2026, 10, 31) + timedelta(days=day))}
+
+
+async def test_a_place_and_a_new_hour_go_to_the_meeting_that_is_being_called(stage):
+    head = await stage.head()
+    Gathering(stage)
+    await stage.settle()
+    for typed in (
+        "mời họp 8h ngày 25/11",
+        "địa điểm là hội trường Kho bạc nhé",
+        "8h sớm quá nhỉ, cho thành 9h",
+    ):
+        await head.send(typed)
+
+    assert route_of(stage, head) == "ask.command:call"
+    assert "09:00 thứ Tư 25/11" in head.card
+    assert "Địa điểm: hội trường Kho bạc." in head.card

@@ -44,7 +44,13 @@ def fill_slot(facts: Facts, command: Command, slot: Slot, text: str) -> Command:
         )
     sentence = mark_slots(facts, many_lines(text, _LONGEST_SLOT))
     if slot is Slot.PLACE:
-        return replace(command, place=many_lines(sentence.drop("^(?:ở|tại)").typed, PLACE_LIMIT))
+        return replace(
+            command,
+            place=many_lines(
+                sentence.drop("^(?:ở|tại|địa điểm(?: họp)?(?: là| :)?)|(?:nhé|ạ)$").typed,
+                PLACE_LIMIT,
+            ),
+        )
     if slot is Slot.NAME:
         name, title = read_person(sentence)
         return replace(command, name=person_name(name), title=title or command.title)
@@ -72,6 +78,8 @@ def correct_command(
 ) -> Command | None:
     """Apply “đến thứ hai thôi”, “thêm Kho bạc” or “vì …”; None if the text corrects nothing."""
     command, sentence = replace(command, remarks=()), sentence.drop("(?:, )?chứ không phải .+")
+    if change := sentence.find("(?:cho|đổi|sửa|chuyển) thành .+"):  # “8h sớm quá, cho thành 9h”
+        sentence = sentence.extract(change)
     if Slot.NAME in slots and sentence.find("^(?:à|nhầm|đổi|thôi|sửa|không)"):
         wording = Wording.read(sentence, "substitute")
         name, title = read_person(wording.get_words(Part.NAME))

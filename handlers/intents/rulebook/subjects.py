@@ -137,6 +137,9 @@ def list_subjects(facts: Facts, sentence: Sentence, least: float, *, items_only:
 
 
 def find_item_subject(facts: Facts, sentence: Sentence) -> int:
-    """Return the number of the one item that a sentence names in words, or 0."""
-    subjects = list_subjects(facts, sentence, MENTIONED, items_only=True)
-    return subjects[0] if len(subjects) == 1 else 0
+    """Return the number of the one item named in words, above all after “mục”; else 0."""
+    named = sentence.find(r"(?:mục|tiêu chí)(?: \S+){1,6}")
+    for words in (*([sentence.extract(named)] if named else []), sentence):
+        if len(subjects := list_subjects(facts, words, MENTIONED, items_only=True)) == 1:
+            return subjects[0]
+    return 0
