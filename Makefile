@@ -79,7 +79,7 @@ lint: $(VENV)/.dev ## style, types and contracts alone
 words: $(VENV)/.dev ## collect the messages of the code into the catalogues
 	$(BIN)/python -m tests.words
 
-intents: $(VENV)/.dev ## train the models that read typed requests (three minutes)
+intents: $(VENV)/.dev ## train the models that read typed requests (five minutes)
 	$(INSTALL) -r tests/intents/training/requirements.lock $(FETCHED)
 	$(BIN)/python -m tests.intents.training
 

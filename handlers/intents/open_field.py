@@ -44,11 +44,8 @@ _READ_BACK_ANYWAY = (FieldKind.MESSAGE, FieldKind.VERBATIM, FieldKind.REASON)
 def read_back_text(turn: Turn, place: Place, *, is_doubtful: bool) -> Screen | None:
     """Ask before a doubtful text, or the first one, goes to a question that a guess has opened."""
     field = classify_field(place.asks, takes_date=place.takes_date)
-    # The sheet itself asks before it replaces an answer, and takes only lines that name an item.
-    is_safe = place.is_at_sheet and (not place.is_at_item or place.asks.endswith("::1"))
-    is_safe = (
-        is_safe or field in _READ_BACK_ANYWAY or (field is FieldKind.VALUE and "=" in turn.text)
-    )
+    names_its_item = field is FieldKind.VALUE and "=" in turn.text
+    is_safe = place.guards_itself or field in _READ_BACK_ANYWAY or names_its_item
     if is_safe or not (is_doubtful or turn.kept.get(GUESSED) == place.asks):
         return None
     sentence = turn.t(

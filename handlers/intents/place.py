@@ -19,6 +19,7 @@ from handlers.intents.reply_view import (
 from handlers.intents.request import extract_meaningful_words
 from handlers.intents.spelling import Words
 from handlers.route import unpack
+from handlers.scoring.sheets.question_view import GUARDED
 from handlers.screen import Button, Screen
 from handlers.turn import Turn
 
@@ -61,6 +62,11 @@ class Place:
     def is_at_item(self) -> bool:
         """Whether an item of the own sheet waits for its answer."""
         return self.is_at_sheet and len(unpack(self.asks)[1]) > 1
+
+    @property
+    def guards_itself(self) -> bool:
+        """Whether this is an overview, taking only `3=8`, or an item that asks before changing."""
+        return self.is_at_sheet and (not self.is_at_item or unpack(self.asks)[1][-3:] == GUARDED)
 
     @property
     def exchange(self) -> Exchange:

@@ -48,6 +48,8 @@ from models.year.queries.goal_items import GoalOffer
 
 TO_EDIT = (0, 1)
 """The last arguments of a `sheet.item` button with which somebody chooses to change the answer."""
+GUARDED = ("0", "", "1")
+"""The last arguments of `sheet.typed` where a saved answer is not replaced unasked."""
 LONGEST_PROPOSAL = 32
 """The most characters of an answer that fit into a button."""
 PRACTICES_LIMIT = 200
@@ -112,7 +114,7 @@ def ask_item(
         )
     file_target = (status.sheet_id, answered) if previous else item_args
     origin = (answered, 1) if is_edit else (answered,) if previous else ()
-    guard = (0, "", 1) if state.complete and state.answer and not is_edit else ()
+    guard = GUARDED if state.complete and state.answer and not is_edit else ()
     return compose(
         layout,
         (

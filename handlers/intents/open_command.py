@@ -1,0 +1,103 @@
+"""Serve a text that is typed on a command's card: a correction, or the slot that it asks for."""
+
+from dataclasses import replace
+
+from handlers.intents.commands import card
+from handlers.intents.commands.command import COMMAND, Command, Slot, Verb
+from handlers.intents.commands.corrections import correct_command
+from handlers.intents.commands.reading import read_duration
+from handlers.intents.facts import Facts
+from handlers.intents.fields import (
+    HIGH,
+)
+from handlers.intents.follow_ups import FILLERS, Exchange
+from handlers.intents.moments import MINUTES, SPAN
+from handlers.intents.place import (
+    Place,
+    Reply,
+    reply_aside,
+)
+from handlers.intents.replies import (
+    serve_requests,
+)
+from handlers.intents.request import LONGEST, SURE, extract_meaningful_words
+from handlers.intents.sentence import Sentence
+from handlers.intents.slots import mark_slots
+from handlers.intents.small_talk import Remark
+from handlers.intents.splitting import read_message
+from handlers.route import pack, unpack
+from handlers.screen import Screen
+from handlers.turn import Turn
+
+DONE = "done-command"
+"""The key under which a receipt stores its command, which “Kho bạc cũng vậy” repeats."""
+_LONGEST_VALUE = 6
+"""The most words in a text that fills one slot, though it resembles the whole command."""
+
+
+def choose_duration(turn: Turn, place: Place) -> str:
+    """Take “1 ngày” on a quick vote's preview for its duration, and not for a new question."""
+    if not (place.asks.startswith("quick.typed") and place.holds_input) or len(turn.text) > LONGEST:
+        return ""
+    sentence = mark_slots(Facts(turn), turn.text)
+    minutes = read_duration(sentence)
+    is_alone = not sentence.drop(f"{SPAN}|{MINUTES}|trong|vòng|để|cho|thôi|đi|{FILLERS}").tokens
+    return pack("quick.new", unpack(place.asks)[1][0], minutes) if minutes and is_alone else ""
+
+
+def change_command(turn: Turn, asked: str = "") -> Screen | None:
+    """Change a slot other than the one `asked` for, or repeat the last command for other units."""
+    facts, command = Facts(turn), card.find_command(turn)
+    if command is None and DONE in turn.kept:
+        command = replace(Command.from_stored(turn.kept[DONE]), units=(), stamp=turn.draft_id)
+    if command is None or command.cluster != facts.cluster or len(turn.text) > LONGEST:
+        return None
+    slots = card.list_slots(command) if COMMAND in turn.kept else (Slot.UNITS, Slot.AT)
+    slots = tuple(slot for slot in slots if slot in card.list_slots(command) and slot != asked)
+    corrected = correct_command(facts, command, mark_slots(facts, turn.text), slots)
+    if (
+        corrected is None
+        or card.find_lack(facts, corrected)
+        or not (corrected.units or COMMAND in turn.kept)
+    ):
+        return None
+    return card.render_command(facts, corrected)
+
+
+def _send_substitute(turn: Turn) -> Screen | None:
+    """Turn an excuse into a substitute if “để chị Hạnh đi thay vậy” is typed for its reason."""
+    present = card.find_command(turn)
+    if present is None or present.verb is not Verb.EXCUSE:
+        return None
+    is_sending = Sentence.read(turn.text[:LONGEST]).find("(?:để|cử|nhờ) .* (?:đi|dự|thay)")
+    chosen = "substitute" if is_sending else ""
+    command = read_message(turn, turn.text, Exchange("meeting"), chosen)[0].command
+    return card.render_command(Facts(turn), command) if command and command.name else None
+
+
+def serve_beside_slot(turn: Turn, place: Place) -> Reply | None:
+    """Serve a text that is not the value of the slot for which a command asks."""
+    # “đổi sang 3 giờ” is no place and no reason.
+    if corrected := change_command(turn, unpack(place.asks)[1][0]) or _send_substitute(turn):
+        return corrected
+    present = card.find_command(turn)
+    requests = read_message(turn, turn.text, place.exchange)
+    first, is_prose = requests[0], unpack(place.asks)[1] == (Slot.TEXT,)
+    may_be_reason = is_prose and first.remark is Remark.CHAT
+    if (
+        first.certainty < (HIGH if is_prose else SURE)
+        or first.intents == ("unit",)
+        or may_be_reason
+    ):
+        return None
+    if first.remark or first.is_refusal or (first.is_answered and first.is_question):
+        return reply_aside(turn, place, requests)
+    is_same = first.command and present and first.command.verb is present.verb
+    if is_same and first.command and is_prose:  # the whole command once more, or just its reason
+        is_whole = first.command.text and (first.command.at or first.command.days)
+        return serve_requests(turn, requests) if is_whole else None
+    # “địa điểm là hội trường A” is this meeting's place, and moves no other one.
+    is_place = unpack(place.asks)[1] == (Slot.PLACE,) and first.intents == ("change_meeting",)
+    is_other = first.is_understood and not (first.is_answered or is_prose or is_place)
+    is_value = is_same and len(extract_meaningful_words(turn.text)) <= _LONGEST_VALUE
+    return serve_requests(turn, requests) if is_other and not is_value else None
