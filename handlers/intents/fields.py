@@ -40,7 +40,7 @@ _ROUTES = {
     FieldKind.NAME: "settings.named people. secretary. moving. invited.named rollcall.name",
     FieldKind.VALUE: "sheet.typed appraisal.typed cross.typed proxy.typed tellers.typed"
     " tellers.slip_typed"
-    " ranking.imagined bells. settings.zone",
+    " ranking.imagined bells. settings.zone ladders.days",
     FieldKind.REASON: "appraisal. approval. board. cross. explaining. agreeing. objections. voting."
     " invited. extension. registration. honours."
     " agreement.said rollcall.said tellers.words",
