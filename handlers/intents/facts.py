@@ -4,7 +4,7 @@ from datetime import date
 from functools import cached_property
 
 from handlers.intents import names
-from handlers.intents.intents import Target
+from handlers.intents.intents import Target, load_intents
 from handlers.intents.periods import choose_period, split_period_key
 from handlers.intents.spelling import Words
 from handlers.screen import Button, button
@@ -91,6 +91,11 @@ class Facts:
     def find_lack(self, target: Target) -> str:
         """Return the first of a target's needs that is not met; empty if all are."""
         return next((name for name in target.needs if not self.look_up(name)), "")
+
+    def find_target(self, intent: str) -> Target | None:
+        """Return the first of an intent's targets whose needs are met."""
+        targets = load_intents()[intent].targets
+        return next((target for target in targets if not self.find_lack(target)), None)
 
     def make_button(self, target: Target) -> Button:
         """Return the button to a target whose needs are met."""

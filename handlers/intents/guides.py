@@ -71,12 +71,11 @@ def quote_guide(turn: Turn, index: int, intent: str = "") -> Screen:
     facts, passages = Facts(turn), load_passages()
     if index not in range(len(passages)) or (intent and intent not in load_intents()):
         raise UnknownButton
-    targets = load_intents()[intent].targets if intent else ()
-    links = [facts.make_button(target) for target in targets if not facts.find_lack(target)]
+    target = facts.find_target(intent) if intent else None
     source = turn.t("From the guide to the page: %(heading)s", heading=passages[index].heading)
     return render_reply(
         join_lines(small(source), passages[index].format()),
-        links[:1] or [button(turn.t("Help"), "help.show")],
+        [facts.make_button(target) if target else button(turn.t("Help"), "help.show")],
         turn.t,
         route=pack("ask.guide", index, intent),
     )

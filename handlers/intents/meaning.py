@@ -122,10 +122,10 @@ def read_as_intent(facts: Facts, sentence: Sentence, last: Exchange, intent: str
     _note_slots(facts, sentence, last, intent)
     if links := link_rules(facts, sentence, last, intent):
         return replace(plain, offers=links, is_sure=not links[1:], is_question=True)
-    targets = load_intents()[intent].targets
-    target = next((option for option in targets if not facts.find_lack(option)), None)
+    target = facts.find_target(intent)
     if target is None:
-        return replace(plain, barred=(targets[-1], facts.find_lack(targets[-1])))
+        plainest = load_intents()[intent].targets[-1]
+        return replace(plain, barred=(plainest, facts.find_lack(plainest)))
     link = guide if guide and not facts.named_item else facts.make_button(target)
     if link.to.startswith("sheet.item") and sentence.find(_EDITS_ITEM):
         link = button(link.label, *link.to.split(":"), *TO_EDIT)

@@ -9,7 +9,6 @@ from handlers import on
 from handlers.intents.commands import card
 from handlers.intents.commands.command import Command
 from handlers.intents.facts import FEATURES, RIGHTS, Facts
-from handlers.intents.intents import load_intents
 from handlers.intents.meaning import Request
 from handlers.intents.reply_view import add_reply, list_examples, render_reply
 from handlers.intents.small_talk import Remark, reply_to_remark
@@ -140,9 +139,8 @@ def _offer_command(turn: Turn, request: Request, command: Command) -> tuple[Mark
     name, lack = card.KINDS[command.verb].name(facts).striptags(), card.find_lack(facts, command)
     if not lack:
         return point_to_screen(turn, request.offers[0]), list(request.offers)
-    targets = load_intents()[request.intents[0]].targets
-    instead = [facts.make_button(target) for target in targets if not facts.find_lack(target)]
-    return _explain_lack(turn, name, lack), instead[:1]
+    instead = facts.find_target(request.intents[0])
+    return _explain_lack(turn, name, lack), [facts.make_button(instead)] if instead else []
 
 
 def _explain_lack(turn: Turn, what: str, lack: str) -> Markup:
@@ -165,12 +163,8 @@ def _explain_lack(turn: Turn, what: str, lack: str) -> Markup:
 
 def _offer_screens(facts: Facts, request: Request) -> Request:
     """Offer each intent's own screen, where the text cannot be kept to fill in a command."""
-    usable = (
-        [target for target in load_intents()[intent].targets if not facts.find_lack(target)]
-        for intent in request.intents
-    )
-    offers = tuple(facts.make_button(targets[0]) for targets in usable if targets)
-    return replace(request, command=None, offers=offers)
+    targets = filter(None, map(facts.find_target, request.intents))
+    return replace(request, command=None, offers=tuple(map(facts.make_button, targets)))
 
 
 def render_offers(turn: Turn, request: Request) -> Screen:

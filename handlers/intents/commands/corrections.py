@@ -81,9 +81,7 @@ def correct_command(
     if change := sentence.find("(?:cho|đổi|sửa|chuyển) thành .+"):  # “8h sớm quá, cho thành 9h”
         sentence = sentence.extract(change)
     if Slot.NAME in slots and sentence.find("^(?:à|nhầm|đổi|thôi|sửa|không)"):
-        wording = Wording.read(sentence, "substitute")
-        name, title = read_person(wording.get_words(Part.NAME))
-        title = capitalise(wording.quote(Part.TITLE)) or title
+        name, title = Wording.read(sentence, "substitute").read_substitute()
         return replace(command, name=name, title=title or command.title) if name else None
     if Slot.TEXT in slots and sentence.find("^(?:lý do|vì|bởi vì|tại vì|do)(?! sao)"):
         return fill_slot(facts, command, Slot.TEXT, sentence.text)

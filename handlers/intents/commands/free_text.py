@@ -76,6 +76,11 @@ class Wording:
         runs = (self.sentence.cut(run.start, run.stop) for run in self.parts.get(part, ()))
         return ", ".join(filter(None, (words.drop(_SIGNS).typed for words in runs)))
 
+    def read_substitute(self) -> tuple[str, str]:
+        """Return the name and the position of who goes instead; each is empty if not said."""
+        name, title = read_person(self.get_words(Part.NAME))
+        return name, capitalise(self.quote(Part.TITLE)) or title
+
     def quote_message(self) -> str:
         """Return a dictated message: all that follows its colon or its first word, as typed."""
         sentence, colon = self.sentence, self.sentence.find(":")

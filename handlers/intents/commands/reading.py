@@ -239,8 +239,7 @@ def _read_meeting_change(facts: Facts, wording: Wording, last: Exchange) -> Comm
 
 
 def _read_substitute(facts: Facts, wording: Wording, _last: Exchange) -> Command:
-    name, title = free_text.read_person(wording.get_words(Part.NAME))
-    title = capitalise(wording.quote(Part.TITLE)) or title
+    name, title = wording.read_substitute()
     return _check_meeting_day(
         facts, Command(Verb.SUBSTITUTE, name=name, title=title), wording.frame
     )
