@@ -52,7 +52,7 @@ async def test_no_word_hands_in_a_sheet(stage):
 @pytest.mark.by_page_too
 async def test_a_proposed_answer_is_taken_by_yes_and_dropped_by_no(stage):
     phone = await at_item(stage, 1)
-    for typed in ("khoảng 80", "không phải", "vâng"):
+    for typed in ("khoảng 75", "thôi được rồi", "khoảng 80", "không phải", "vâng"):
         await phone.send(typed)
 
     assert not list_saved(stage)
