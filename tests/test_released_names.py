@@ -5,7 +5,7 @@ import sys
 from dataclasses import replace
 from importlib import import_module
 from importlib.util import find_spec
-from inspect import Parameter, getsource, signature, unwrap
+from inspect import Parameter, get_annotations, getsource, signature, unwrap
 from pathlib import Path
 from pkgutil import resolve_name
 from types import SimpleNamespace
@@ -137,7 +137,9 @@ def test_every_old_member_leads_to_one_that_exists():
         for path, (today, *_) in rows.items():
             class_name, _, old = path.rpartition(".")
             owner = resolve_name(f"{module}:{class_name}")
-            if not hasattr(owner, old) and f"self.{today}" not in getsource(owner.__init__):
+            if hasattr(owner, old) or today in get_annotations(owner):
+                continue
+            if f"self.{today}" not in getsource(owner.__init__):
                 missing.append(f"{module}:{path}")
 
     assert missing == []

@@ -67,8 +67,6 @@ class View:
     letters: Sequence[Letter] = ()
     bubbles: Sequence[Bubble] = ()
     """Oldest first. The screen's own notice follows them."""
-    folded_bubbles: Sequence[Bubble] = ()
-    """Today's exchanges, on a screen that does not continue them."""
     files: Sequence[Download] = ()
     secrets: Sequence[str] = ()
     """Messages with one-time codes, as HTML."""
@@ -88,6 +86,8 @@ class View:
     """The page came over plain HTTP."""
     double_tap_ms: int = 0
     """For so long after a press has drawn this screen, a tap on the same spot is ignored."""
+    folded_bubbles: Sequence[Bubble] = ()
+    """Today's exchanges, on a screen that does not continue them."""
 
     @property
     def url(self) -> str:

@@ -351,7 +351,7 @@ def ask_edit_value(
     present = (
         at.line.name if edit is Edit.WORDING else write_entries(_list_entries(at.line, edit), t)
     )
-    return ask_to_rewrite(layout, rows, present, route=route, asks=asks, by_page=by_page)
+    return compose_rewrite_question(layout, rows, present, route=route, asks=asks, by_page=by_page)
 
 
 def write_entries(entries: Iterable[tuple[str, Decimal]], t: Translator) -> str:
@@ -362,7 +362,7 @@ def write_entries(entries: Iterable[tuple[str, Decimal]], t: Translator) -> str:
     )
 
 
-def ask_to_rewrite(
+def compose_rewrite_question(
     layout: Layout, rows: Rows, present: str, *, route: str, asks: str, by_page: bool
 ) -> Screen:
     """Ask for a text that need not be retyped: a page has it in the field, a chat to be copied."""

@@ -9,7 +9,7 @@ from markupsafe import Markup
 
 from handlers.criteria.import_report_view import back_to_table
 from handlers.criteria.outline_view import (
-    ask_to_rewrite,
+    compose_rewrite_question,
     lay_out_version,
     offer_undo,
     write_entries,
@@ -220,7 +220,9 @@ def render_rule(table: Editable, key: str, t: Translator, *, by_page: bool) -> S
             question=t(_QUESTIONS[key]),
         )
         present = _write_rule(table, key, t)
-        return ask_to_rewrite(layout, rows, present, route=route, asks=asks, by_page=by_page)
+        return compose_rewrite_question(
+            layout, rows, present, route=route, asks=asks, by_page=by_page
+        )
     lines = shorten_names([line.unescape() for line in _list_entries(table, key, t)], ROOM)
     layout = Layout(_name_with_origin(table, key, t), entries=tuple(map(Entry, lines)))
     if key != BALLOT:

@@ -400,7 +400,7 @@ def _name_correction(dossier: DossierState, t: Translator) -> Markup:
     return t("Draft of a correction (edition %(number)s)", number=len(dossier.editions) + 1)
 
 
-def confirm_correction(progress: DossierProgress, t: Translator) -> Screen:
+def ask_to_record_correction(progress: DossierProgress, t: Translator) -> Screen:
     """Ask before an edition is stored for good."""
     dossier = progress.dossier
     key, number = (dossier.cluster_id, dossier.year), len(dossier.editions) + 1

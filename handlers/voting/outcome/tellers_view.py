@@ -6,8 +6,9 @@ from typing import Any
 
 from markupsafe import Markup
 
+from handlers import layout as parts
 from handlers.i18n import Translator
-from handlers.layout import Details, Entry, Layout, Status
+from handlers.layout import Details, Layout, Status
 from handlers.route import pack
 from handlers.screen import (
     Button,
@@ -178,14 +179,14 @@ def _label_teller(number: int) -> str:
     return chr(ord("A") + number)
 
 
-def _compare_counts(state: PaperCounts, t: Translator) -> tuple[Entry, ...]:
+def _compare_counts(state: PaperCounts, t: Translator) -> tuple[parts.Entry, ...]:
     """List each line with the numbers that the reader may see, and mark those that differ."""
     counts = [count.numbers for count in state.counts if count.numbers is not None][:TELLERS_SHOWN]
     entries = []
     for name in state.lines if counts else ():
         values = [str(numbers.get(name, 0)) for numbers in counts]
         status = Status(t("differs"), "bad") if len(set(values)) > 1 else None
-        entries.append(Entry(name_count_line(name, state, t), " | ".join(values), status))
+        entries.append(parts.Entry(name_count_line(name, state, t), " | ".join(values), status))
     return tuple(entries)
 
 
@@ -228,7 +229,7 @@ def render_count_entry(state: PaperCounts, said: Sequence[int], t: Translator) -
     layout = replace(
         _lay_out(state, t),
         entries=tuple(
-            Entry(Markup("{}. {}").format(line, name_count_line(name, state, t)), str(number))
+            parts.Entry(Markup("{}. {}").format(line, name_count_line(name, state, t)), str(number))
             for line, (name, number) in enumerate(zip(state.lines, said, strict=False), 1)
         ),
         question=_ask_confirmation(state, said, t)

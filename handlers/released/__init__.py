@@ -1,0 +1,1 @@
+"""What only the scripts of released versions call. `models/released.py` leads old names here."""

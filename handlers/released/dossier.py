@@ -1,0 +1,172 @@
+"""The dossier's screens for callers of 0.3.0, who pass a `DossierState`.
+
+Today's screens of the drafts also need each paper's gaps, which only a turn can count. These say
+what the state alone tells, and their buttons lead to today's screens.
+"""
+
+from dataclasses import replace
+from datetime import date
+
+from handlers.i18n import Translator
+from handlers.layout import Entry, Layout, Status
+from handlers.route import get_route_name, pack
+from handlers.screen import Button, Screen, button, compose, join_lines, split_into_rows
+from handlers.voting import dossier_view as view
+from handlers.voting.honour_words import name_proposed_honour
+from handlers.words import home_button
+from models.released import also_accepts
+from models.voting.queries.dossier import DossierState, PaperState
+from models.voting.queries.honours import YearHonours
+from models.year.rules.dossier import PaperKind
+
+
+def _describe_paper(paper: PaperState, t: Translator) -> Entry:
+    name = view.name_paper(paper.kind, t)
+    if paper.sha256:
+        return Entry(name, status=Status(t("Own file"), "good"), note=paper.file_name)
+    if paper.whole:
+        return Entry(name, status=Status(t("Drafted"), "good"))
+    late = paper.missing if paper.kind is PaperKind.REPORT else 0
+    note = t.n("%(count)s unit has not reported", "%(count)s units have not reported", late)
+    return Entry(name, status=Status(t("Not finished"), "waiting"), note=note if late else "")
+
+
+def _list_papers(dossier: DossierState, t: Translator, *, linked: bool) -> tuple[Entry, ...]:
+    key = (dossier.cluster_id, dossier.year)
+    return tuple(
+        replace(
+            _describe_paper(paper, t),
+            to=pack("dossier.paper", *key, paper.kind.value) if linked else "",
+        )
+        for paper in dossier.papers
+    )
+
+
+def _offer_back(dossier: DossierState, route: str, t: Translator) -> Button:
+    return button(t("◀️ Back to the dossier"), route, dossier.cluster_id, dossier.year, role="back")
+
+
+@also_accepts(view.render_dossier)
+def show_dossier(found: DossierState, t: Translator, propose: Button | None = None) -> Screen:
+    """Draw the dossier. `propose` leads to honours that are not in it yet."""
+    if found.sent_on:
+        # In 0.4.0 the third argument was the way to the handover.
+        leads_on = propose is not None and get_route_name(propose.to) == "handover.show"
+        return view.render_dossier(found, t, propose if leads_on else None)
+    key = (found.cluster_id, found.year)
+    layout = Layout(
+        view.name_dossier(found.year, t),
+        context=found.cluster_name,
+        status=Status(t("Not sent yet"), "waiting"),
+        entries=_list_papers(found, t, linked=found.may_run),
+    )
+    actions = [
+        *([propose] if propose else []),
+        button(t("📦 Download (ZIP)"), "dossier.zip", *key),
+        button(t("📨 The dossier has been sent"), "honours.sending", *key),
+    ]
+    rows = split_into_rows([*(actions if found.may_run else ()), home_button(t)], 1)
+    return compose(layout, rows, route=pack("dossier.show", *key), topic=view.make_topic(*key))
+
+
+@also_accepts(view.render_paper)
+def show_paper(found: DossierState, each: PaperState, t: Translator) -> Screen:
+    """Draw one paper: its draft, and the file that takes its place."""
+    key, entry = (found.cluster_id, found.year), _describe_paper(each, t)
+    args = (*key, each.kind.value)
+    layout = Layout(
+        entry.label,
+        context=view.name_dossier(found.year, t),
+        status=entry.status,
+        body=entry.note,
+        footnote=t("To use a paper of your own instead of the draft, send its file here."),
+    )
+    buttons = [button(t("📝 Draft as a file"), "dossier.draft", *args)] if each.drafted else []
+    if each.sha256:
+        buttons.append(button(t("📎 Open the file"), "dossier.finished", *args))
+        buttons.append(button(t("↩️ Use the draft again"), "dossier.again", *args))
+    buttons.append(_offer_back(found, "dossier.correct" if found.sent_on else "dossier.show", t))
+    return compose(
+        layout,
+        split_into_rows(buttons, 1),
+        route=pack("dossier.paper", *args),
+        takes=pack("dossier.file", *args),
+        topic=view.make_topic(*key),
+    )
+
+
+@also_accepts(view.render_correction)
+def show_correction(found: DossierState, t: Translator) -> Screen:
+    """Draw the papers that a correction would hold."""
+    key = (found.cluster_id, found.year)
+    layout = Layout(
+        t("Draft of a correction (edition %(number)s)", number=len(found.editions) + 1),
+        context=view.name_dossier(found.year, t),
+        body=view.explain_why_dossier_returned(found.returned_why, t),
+        entries=_list_papers(found, t, linked=True),
+    )
+    rows = (
+        (button(t("📦 Draft of the correction (ZIP)"), "dossier.preview", *key, style="primary"),),
+        (button(t("📨 The correction was sent today"), "dossier.correct", *key, 1),),
+        (_offer_back(found, "dossier.show", t),),
+    )
+    return compose(layout, rows, route=pack("dossier.correct", *key), topic=view.make_topic(*key))
+
+
+@also_accepts(view.ask_to_record_correction)
+def confirm_correction(found: DossierState, t: Translator) -> Screen:
+    """Ask before an edition is stored for good."""
+    key, number = (found.cluster_id, found.year), len(found.editions) + 1
+    layout = Layout(
+        t("Record edition %(number)s as sent today?", number=number),
+        body=t(
+            "It replaces edition %(old)s and cannot be deleted. If nothing has changed, no "
+            "correction is needed.",
+            old=number - 1,
+        ),
+        entries=_list_papers(found, t, linked=False),
+    )
+    label = t("✅ Record edition %(number)s", number=number)
+    rows = (
+        (button(label, "dossier.corrected", *key, number, style="danger"),),
+        (_offer_back(found, "dossier.correct", t),),
+    )
+    return compose(layout, rows, route=pack("dossier.correct", *key, 1))
+
+
+@also_accepts(view.ask_receipt)
+def ask_receipt(found: DossierState, t: Translator) -> Screen:
+    """Ask for the number and the day of the receipt."""
+    return view.ask_receipt(found, t)
+
+
+@also_accepts(view.confirm_sending)
+def confirm_sending(
+    found: YearHonours, day: date | None, papers: DossierState, t: Translator
+) -> Screen:
+    """Ask for the day of sending, or read a typed one back, below what would be sent."""
+    key = (found.cluster_id, found.year)
+    args = (*key, day.isoformat()) if day else key
+    proposals = (
+        Entry(proposal.unit_name, note=name_proposed_honour(proposal, t))
+        for proposal in found.to_forward
+    )
+    unfinished = (_describe_paper(paper, t) for paper in papers.papers if not paper.whole)
+    layout = Layout(
+        t("When was the dossier sent?"),
+        entries=(*proposals, *unfinished),
+        question=join_lines(
+            t("The dossier was sent on %(day)s.", day=t.date(day)),
+            t("To change the day, type it again. The units are told."),
+        )
+        if day
+        else t("Press “Today”, or type the day on which the dossier was sent."),
+        footnote=t("Once sent, the dossier is kept as it is; a change needs a correction."),
+    )
+    label = t("✅ Record %(day)s", day=t.date(day)) if day else t("✅ Today")
+    rows = (
+        (button(label, "honours.sent", *args, style="primary"),),
+        (_offer_back(papers, "dossier.show", t),),
+    )
+    route, asks = pack("honours.sending", *args), pack("honours.sent_on", *key)
+    return compose(layout, rows, route=route, asks=asks)
