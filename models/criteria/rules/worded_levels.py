@@ -9,7 +9,7 @@ from models.criteria.rules.table import Item
 from models.criteria.rules.terms import Tier
 from models.criteria.rules.worded_idioms import standardize_name
 from models.criteria.rules.worded_results import (
-    compute_percentage,
+    compute_exact_percentage,
     find_part_and_whole,
     write_shares,
 )
@@ -46,7 +46,7 @@ _FILLERS = frozenset({"co", "con", "viec", "ket", "qua", "danh", "gia", "dat", "
 def read_level(item: Item, line: str) -> Reading | None:
     """Read the number of the level that a line states."""
     has_bands = any(re.search("[0-9]", tier.vi) for tier in item.tiers)
-    worded = write_shares(line) if has_bands else line
+    worded = write_shares(line, is_exact=True) if has_bands else line
     if has_bands and not any("%" in tier.vi for tier in item.tiers):
         worded = _SECOND.sub("thu 2", worded)
     if amounts := list_amounts(worded):
@@ -98,7 +98,7 @@ def _list_shares(item: Item, amounts: list[Amount]) -> list[Decimal]:
     if not any(each.is_percent for each in amounts) and (
         pair := find_part_and_whole(item, amounts)
     ):
-        share = compute_percentage(*pair)
+        share = compute_exact_percentage(*pair)
         return [] if share is None else [share]
     is_range = re.search(r"\btu$", amounts[0].before)
     shares = amounts if is_range else [each for each in amounts if each.is_percent] or amounts

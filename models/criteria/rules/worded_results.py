@@ -99,11 +99,12 @@ def _read_measure(item: Item, line: str) -> Reading | None:
     return reading and Reading(reading.figures, reading.is_sure and is_literal)
 
 
-def write_shares(line: str) -> str:
-    """Write “ba phần tư”, “một nửa” and “gấp rưỡi” as percentages."""
+def write_shares(line: str, *, is_exact: bool = False) -> str:
+    """Write “ba phần tư”, “một nửa” and “gấp rưỡi” as percentages, rounded unless `is_exact`."""
+    compute = compute_exact_percentage if is_exact else compute_percentage
 
     def write_fraction(found: re.Match[str]) -> str:
-        share = compute_percentage(Decimal(found[1]), Decimal(found[2]))
+        share = compute(Decimal(found[1]), Decimal(found[2]))
         return found[0] if share is None else f"{share:f}%"
 
     line = re.sub(rf"({FIGURE}) phan ({FIGURE})(?![0-9.%$])", write_fraction, line)
@@ -118,11 +119,15 @@ def _write_half(found: re.Match[str]) -> str:
     return "50%" if found[1] in (None, "1", "phan") else f"{found[1]} 50%"
 
 
+def compute_exact_percentage(part: Decimal, whole: Decimal) -> Decimal | None:
+    """Return a part as a percentage that is not rounded; None if it is no likely part."""
+    return part * 100 / whole if whole and 0 <= part <= whole * 10 else None
+
+
 def compute_percentage(part: Decimal, whole: Decimal) -> Decimal | None:
     """Return a part as a percentage with two decimals; None if it is no likely part."""
-    if not whole or not 0 <= part <= whole * 10:
-        return None
-    return (part * 100 / whole).quantize(Decimal("0.01"), ROUND_HALF_UP)
+    share = compute_exact_percentage(part, whole)
+    return None if share is None else share.quantize(Decimal("0.01"), ROUND_HALF_UP)
 
 
 def _propose_percentage(value: Decimal | None) -> Reading | None:
