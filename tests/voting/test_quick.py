@@ -43,6 +43,43 @@ def test_a_question_that_cannot_be_voted_on_is_refused(lines, refusal):
         parse("\n".join(lines))
 
 
+def test_options_that_only_say_yes_and_no_make_a_vote_of_approval():
+    chance, question = Random(41), "Mỗi đơn vị góp 2 triệu đồng?"  # noqa: S311 - seeded
+    for _ in range(100):
+        yes = chance.choice(["Đồng ý", "nhất trí", "TÁN THÀNH", "Có", "dong y."])
+        no = chance.choice(["Không đồng ý", "không nhất trí", "Không", "khong tan thanh"])
+        answers = [yes, no, *chance.choice([[], ["Không có ý kiến"], ["Phiếu trắng"]])]
+        chance.shuffle(answers)
+        bullet = chance.choice(["", "- ", "1. ", "☐ "])
+        lines = chance.choice(["\n", " / "]).join(bullet + answer for answer in answers)
+
+        assert parse(f"{question}\n{lines}") == parse(question), lines
+
+
+@pytest.mark.parametrize(
+    "options",
+    [
+        ["Đồng ý", "Không đồng ý", "Góp 1 triệu"],
+        ["Đồng ý phương án 1", "Đồng ý phương án 2"],
+        ["Sầm Sơn?", "Bỉm Sơn?"],
+    ],
+)
+def test_other_options_stay_a_choice(options):
+    content = parse("\n".join(["Chọn phương án", *options]))
+
+    assert [option.label for option in content.options] == options
+
+
+def test_a_question_reaches_to_its_question_mark_wherever_its_lines_break():
+    chance = Random(41)  # noqa: S311 - seeded
+    question = "Có đồng ý tổ chức hội nghị tổng kết tại Sầm Sơn, mỗi đơn vị góp 2 triệu không?"
+    for _ in range(100):
+        broken = "".join(word + chance.choice("     \n") for word in question.split())
+        options = chance.choice(["", "\nTháng 12\nTháng 1"])
+
+        assert parse(broken + options) == parse(question + options), broken
+
+
 def test_any_text_is_refused_or_can_be_opened():
     chance, opened = Random(1), 0  # noqa: S311 - seeded
     pieces = ["\n", "\n", " ", "- ", "1. ", "Huế", "a", "<b>", "\u202e", "e\u0301", "?"]

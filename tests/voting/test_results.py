@@ -380,6 +380,28 @@ async def test_who_is_elected_and_who_shares_a_place(stage):
     assert "3. Cục Hải quan" in words.describe_outcome(result, VI)
 
 
+async def test_an_undecided_choice_between_things_speaks_of_no_units_or_places(stage):
+    sitting, options = Sitting(stage), (Option("o1", "Sầm Sơn"), Option("o2", "Bỉm Sơn"))
+    quarter = (Threshold(Op.AT_LEAST, 1, 4, Base.ENTITLED),)
+    for terms, said in (
+        (
+            USUAL,
+            (
+                "Không phương án nào đạt tỷ lệ quy định. Cần bỏ phiếu vòng tiếp theo giữa "
+                "Sầm Sơn và Bỉm Sơn."
+            ),
+        ),
+        (
+            replace(USUAL, thresholds=quarter, ties=(TieStep.RUN_OFF,)),
+            "Sầm Sơn và Bỉm Sơn có số phiếu bằng nhau; cần bỏ phiếu lại giữa các phương án này.",
+        ),
+    ):
+        motion = sitting.add(MotionKind.CHOICE, options=options, terms=terms)
+        result = await counted(sitting, motion, *["o1"] * 4, *["o2"] * 4)
+
+        assert words.describe_outcome(result, VI) == said
+
+
 async def test_equal_votes_and_what_follows(stage):
     sitting = Sitting(stage)
     a, b, c = keys_of(sitting)

@@ -24,7 +24,7 @@ from models.voting.rules.motion import (
     Threshold,
     TieStep,
 )
-from models.voting.rules.tally import Need, quorum_needed
+from models.voting.rules.tally import Count, Need, quorum_needed
 from models.voting.tables import RESTORED, MotionState
 
 # -- results numbers ------------------------------------------------------------------------------
@@ -279,9 +279,16 @@ def _describe_failure(result: Result, t: Translator) -> Markup:
     if result.method is Method.RANK:
         return t("There was no valid ballot, so there is no order.")
     if result.method is Method.CHOOSE:
-        tied = result.count is not None and result.count.tied
-        return Markup() if tied else t("Nobody has reached the share that was declared.")
+        if result.count is not None and result.count.tied:
+            return Markup()
+        if _is_among_units(result):
+            return t("Nobody has reached the share that was declared.")
+        return t("No option has reached the share that was declared.")
     return t("The share that was declared was not reached; it is not adopted.")
+
+
+def _is_among_units(result: Result) -> bool:
+    return any(option.unit_id for option in result.options)
 
 
 def describe_undecided(result: Result, t: Translator) -> Markup:
@@ -289,13 +296,40 @@ def describe_undecided(result: Result, t: Translator) -> Markup:
     count = result.count
     if count is None or result.method is not Method.CHOOSE:
         return Markup()
-    names, seats = t.joined(result.by_name(count.candidates or count.tied)), count.seats_left
+    names = t.joined(result.by_name(count.candidates or count.tied))
     if count.further and len(count.candidates) == 1:
         return (
             t("%(name)s alone was voted on again: see the next round.", name=names)
             if result.next_counted
             else t("Only %(name)s is left: the next round is a vote for or against.", name=names)
         )
+    if not _is_among_units(result):
+        return _describe_undecided_options(result, count, names, t)
+    return _describe_undecided_places(result, count, names, t)
+
+
+def _describe_undecided_options(result: Result, count: Count, names: str, t: Translator) -> Markup:
+    """Describe what follows an undecided choice between things that are no units."""
+    if count.further and result.next_counted:
+        return t("%(names)s were voted on again: see the next round.", names=names)
+    if count.further == "second_round":
+        return t("A second round between %(names)s follows.", names=names)
+    if not count.tied:
+        is_incomplete = count.seats_left and result.elected
+        return (
+            t("Options left to choose: %(count)s.", count=count.seats_left)
+            if is_incomplete
+            else Markup()
+        )
+    consequence = {
+        TieStep.RUN_OFF.value: t("these options are voted on again."),
+        TieStep.LOT.value: t("a lot in public decides between them."),
+    }.get(count.further, t("no way to decide between them was declared."))
+    return Markup("{} {}").format(t("%(names)s have equally many votes;", names=names), consequence)
+
+
+def _describe_undecided_places(result: Result, count: Count, names: str, t: Translator) -> Markup:
+    seats = count.seats_left
     if count.further and result.next_counted:
         return t.n(
             "%(count)s place was voted on again among %(names)s: see the next round.",

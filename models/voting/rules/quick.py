@@ -4,20 +4,30 @@ import re
 from dataclasses import replace
 
 from models.criteria.rules.settings import Ballot
+from models.shared.text import fold
 from models.voting.refusals import SingleOption
 from models.voting.rules.motion import PRESETS, Absent, Form, MotionKind, TieStep, usual_terms
 from models.voting.rules.motion_edits import Content, Part, edited, with_lines
 
 _BULLET = re.compile(r"^\s*(?:[-–+*•]|[0-9]{1,2}[.)])\s+(?=\S)")
+_YES = r"(?:dong y|nhat tri|tan thanh|thong qua|co|yes|agree)"
+_USUAL_ANSWER = re.compile(
+    rf"\W*(?:(?P<yes>{_YES})|(?P<no>khong(?: {_YES})?|phan doi|no|disagree)"
+    r"|khong (?:co )?y kien|phieu trang|no opinion|abstain)\W*"
+)
+"""What the ballot of a vote of approval says anyway, without diacritics."""
 _MAJORITY = PRESETS["more_than_half"]
 
 
 def parse_question(text: str, form: Form, ballot: Ballot, *, at_meeting: bool) -> Content:
-    """Read the first line as the question and any further lines as its options.
+    """Read a question, and the lines below it as its options.
 
-    Raises NothingTyped, TextTooLong, HiddenCharacters, SingleOption, OptionsNeeded, OptionTwice.
+    Options that only say yes, no and no opinion make an ordinary vote of approval. Raises
+    NothingTyped, TextTooLong, HiddenCharacters, SingleOption, OptionsNeeded, OptionTwice.
     """
-    question, *options = [line for line in text.splitlines() if line.strip()] or [""]
+    question, options = _split_question([line for line in text.splitlines() if line.strip()])
+    if _are_usual_answers(options):
+        options = []
     if len(options) == 1:
         raise SingleOption
     terms = replace(
@@ -29,5 +39,22 @@ def parse_question(text: str, form: Form, ballot: Ballot, *, at_meeting: bool) -
         absent=Absent.NONE if at_meeting else Absent.CAST,
     )
     content = edited(Content(MotionKind.QUICK, form, "", (), terms), Part.TITLE, question)
-    labels = "\n".join(_BULLET.sub("", line) for line in options)
-    return with_lines(content, labels) if options else content
+    return with_lines(content, "\n".join(options)) if options else content
+
+
+def _split_question(lines: list[str]) -> tuple[str, list[str]]:
+    """Return the question and the options. A question reaches to its only question mark."""
+    marked = [count for count, line in enumerate(lines, 1) if "?" in line]
+    length = marked[0] if len(marked) == 1 else 1
+    if any(_BULLET.match(line) for line in lines[1:length]):  # the mark is part of an option
+        length = 1
+    question = " ".join(line.strip() for line in lines[:length])
+    return question, [_BULLET.sub("", line) for line in lines[length:]]
+
+
+def _are_usual_answers(options: list[str]) -> bool:
+    """Say whether the options are one yes, one no, and at most an abstention."""
+    labels = (_BULLET.sub("", label) for line in options for label in line.split("/"))
+    answers = [_USUAL_ANSWER.fullmatch(fold(label)) for label in labels]
+    kinds = [answer.lastgroup for answer in answers if answer]
+    return len(kinds) == len(answers) and kinds.count("yes") == kinds.count("no") == 1
