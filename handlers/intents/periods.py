@@ -7,9 +7,9 @@ import re
 from collections.abc import Sequence
 from datetime import date
 
-from handlers.intents.moments import read_number
 from handlers.intents.sentence import Sentence
 from models.scoring.tables import Period, PeriodCode
+from models.shared.number_words import read_small_number
 
 PERIOD, BEFORE = "xperiod", "before"
 _YEAR = r"(?P<last>năm (?:ngoái|trước|rồi|vừa rồi|qua)|last year)|(?P<earlier>năm kia)"
@@ -32,7 +32,7 @@ def mark_periods(sentence: Sentence, today: date) -> Sentence:
 
 def _read_period(match: re.Match[str], today: date) -> tuple[int, str]:
     if match["quarter"]:
-        return 0, f"Q{read_number(_QUARTERS.get(match['quarter'].lower(), match['quarter']))}"
+        return 0, f"Q{read_small_number(_QUARTERS.get(match['quarter'].lower(), match['quarter']))}"
     if match["month"] or match["year"]:
         return int(match["year"] or 0), f"T{match['month']}" if match["month"] else ""
     return {

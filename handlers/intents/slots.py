@@ -38,5 +38,5 @@ def mark_names_and_times(text: str, units: Sequence[MemberUnit], today: date) ->
         ]
         sentence = sentence.merge(inside[0], inside[-1] + 1, ITEM, code[code.lastindex or 0])
     sentence = names.mark_units(sentence, units)
-    sentence = mark_periods(mark_times(sentence, today), today)
+    sentence = mark_periods(mark_times(sentence), today)
     return sentence.mark(_THEM, THEM, str)

@@ -11,6 +11,8 @@ from functools import cache
 from unicodedata import normalize
 from zoneinfo import ZoneInfo
 
+from models.shared.hours import LAST_SECOND, Hour, split_off_hour
+from models.shared.number_words import SMALL_NUMBER, read_small_number
 from models.shared.refusals import DateInPast, DateTooFar, NoSuchDay, NotADate
 from models.shared.text import fold
 
@@ -18,9 +20,6 @@ ZONE = ZoneInfo("Asia/Ho_Chi_Minh")
 YEARS_AHEAD = 2
 LONGEST = 60
 """The most characters in a typed date and time."""
-
-LAST_SECOND = time(23, 59, 59)
-_MIDNIGHT_AFTER = 24
 
 
 def end_of_day(day: date) -> datetime:
@@ -48,10 +47,11 @@ def days_between(earlier: datetime, later: datetime) -> int:
 def parse_moment(text: str, now: datetime, end_of_day_default: bool = True) -> datetime:
     """Parse a typed date and time into a UTC moment at or after `now`.
 
-    Read are a day (`15/11`, `15-11-2026`, `ngày 15 tháng 11`, `2026-11-15`, `thứ Sáu`,
-    `thứ 6 tới`, `hôm nay`, `ngày mai`, `+7`, `7 ngày nữa`, `cuối tháng`), an hour (`17:00`,
+    Read are a day (`15/11`, `15-11-2026`, `ngày 15 tháng 11`, `2026-11-15`, `ngày 15`, `thứ Sáu`,
+    `thứ 6 tới`, `cuối tuần`, `ngày mai`, `+7`, `7 ngày nữa`, `cuối tháng`), an hour (`17:00`,
     `17h30`, `17 giờ 30`, `5h chiều`), or both in either order, with or without diacritics.
-    Courtesies and lead-ins (`dạ`, `hạn chót là`, `nhé`) are ignored.
+    Courtesies and lead-ins (`dạ`, `hạn chót là`, `nhé`) are ignored. `2h` is in the afternoon;
+    `2h sáng` and `02:00` are at night.
 
     Without a year it is the next such day, today included; without a day, today. A weekday beside
     a date must be right. "24h" is the end of its day. Without an hour it is the end of the
@@ -70,6 +70,12 @@ def parse_moment(text: str, now: datetime, end_of_day_default: bool = True) -> d
         raise NotADate(shown)
     day = _read_day(rest, local_date(now), shown)
     return _within_reach(_at(day, hour, now, end_of_day_default), now)
+
+
+def read_hour(text: str) -> Hour | None:
+    """Return the time of day in a text, as `parse_moment` reads it; None if it has no valid one."""
+    hour, _ = split_off_hour(_reword(text))
+    return hour if hour and hour.to_time() else None
 
 
 def _at(day: date, hour: time | None, now: datetime, end_of_day_default: bool) -> datetime:
@@ -104,16 +110,25 @@ _LEAD_IN = re.compile(
 _COURTESY = re.compile(
     r"(?:[ ,]+(?:nhe|nha|nhen|a|di|thoi|vay|dong chi|(?:xin )?cam on|please))*[ .!]*$"
 )
-_COUNTED = "mot|hai|ba|bon|nam|sau|bay|tam|chin|muoi|muoi mot|muoi hai"
-_COUNT = {word: count for count, word in enumerate(_COUNTED.split("|"), 1)} | {"gieng": 1, "tu": 4}
+_SMALL = fold(SMALL_NUMBER)
 _IN_WORDS = re.compile(
-    rf"(?<!thu )\b(?:{_COUNTED})(?= gio\b| ruoi\b)"
-    # “8 tháng sau” is next month's, not June's.
-    rf"|(?<=[0-9] thang )(?!sau)(?:muoi mot|muoi hai|gieng|tu|{_COUNTED})\b"
+    rf"(?<!thu )\b(?:{_SMALL})(?= (?:gio|ruoi|thang|tay)\b| (?:ngay|tuan)(?: nua|$))"
+    rf"|(?:(?<=ngay )(?!mot\b)|(?<=thang )|(?<=m[uo]ng ))(?!sau\b)(?:{_SMALL})\b(?! 20[0-9][0-9])"
 )
+_ONLY_WITH_DIACRITICS = re.compile(r"(?:(?<=ngày )|(?<=tháng )|(?<=m[ùồ]ng ))(?:sáu|một)\b")
+"""Without diacritics these read as “tháng sau”, next month, and “ngày mốt”, in two days."""
 _REWORDINGS = (
     (re.compile(r"(?<=[0-9]) ?(?:(?:gio|h|g) ?)?ruoi\b"), ":30"),
-    (re.compile(r"\b(?:mung|mong) (?=[0-9])|\bbuoi "), ""),
+    (re.compile(r"\b(?:ngay )?(?:mung|mong|hom) (?=[0-9])"), "ngay "),
+    (re.compile(r"\b(?:ngay )?([0-9]+) tay\b"), r"ngay \1"),
+    (re.compile(r"\bbuoi "), ""),
+    (re.compile(r"\bthang gieng\b"), "thang 1"),
+    (re.compile(r"\bthang tu\b"), "thang 4"),
+    (re.compile(r"\b(?:cuoi|het) tuan(?= (?:nay|sau|toi)\b)"), "thu 6 tuan"),
+    (re.compile(r"\b(?:cuoi|het) tuan\b"), "thu 6"),
+    (re.compile(r"\bdau tuan\b(?! (?:nay|sau|toi)\b)"), "dau tuan sau"),
+    (re.compile(r"\bdau tuan\b"), "thu 2 tuan"),
+    (re.compile(r"\b(tuan (?:nay|sau|toi)),? (thu \w+|t[2-7]|chu nhat|cn)\b"), r"\2 \1"),
     (re.compile(r"\b(sang|trua|chieu|toi|dem) nay\b"), r"\1 hom nay"),
     (
         re.compile(r"^toi (hom nay|mai),? (?:luc )?([0-9]+ ?(?:gio|h|:)(?: ?[0-9]+)?)$"),
@@ -124,55 +139,35 @@ _REWORDINGS = (
 
 def _reword(shown: str) -> str:
     """Fold a typed moment, drop its courtesies, and write “năm giờ rưỡi” as 5:30."""
-    said = _COURTESY.sub("", fold(shown.replace("tháng sáu", "tháng 6")), count=1)
-    said = _IN_WORDS.sub(lambda found: str(_COUNT[found[0]]), _LEAD_IN.sub("", said))
+    said = fold(_ONLY_WITH_DIACRITICS.sub(_write_digits, shown.lower()))
+    said = _IN_WORDS.sub(_write_digits, _LEAD_IN.sub("", _COURTESY.sub("", said, count=1)))
     for pattern, plain in _REWORDINGS:
         said = pattern.sub(plain, said)
     return said
 
 
+def _write_digits(words: re.Match[str]) -> str:
+    return str(read_small_number(words[0]))
+
+
 # -- the hour ---------------------------------------------------------------------------------
 
-_HOUR = re.compile(
-    r"(?<![0-9])([0-9]{1,2})(?:"
-    r":([0-9]{2})(?::([0-9]{2}))?(?![0-9:])"
-    # Digits that begin a date are not minutes: "17h 15/11".
-    r"| ?(?:gio|h|g)(?![a-z])(?: ?([0-9]{2})(?![0-9]|[.-][0-9]| ?/| thang)"
-    r"(?: ?(?:phut|p|')(?![a-z]))?)?"
-    r")(?: ?(sang|trua|chieu|toi|dem|am|pm)(?![a-z]))?"
-)
 _PART_OF_DAY = re.compile(r"\b(sang|trua|chieu|dem)\b")
 """A part of the day, which may also stand before the date: “sáng thứ Sáu, 8h”."""
-_NOON, _MORNING = 12, 6
 _ISO_SEPARATOR = re.compile(r"(?<=[0-9])t(?=[0-9]{2}:)")
 
 
 def _take_hour(folded: str, shown: str) -> tuple[time | None, str]:
     """Split `folded` into its time of day, if it has one, and the remaining text."""
-    said = _ISO_SEPARATOR.sub(" ", folded)
-    found = _HOUR.search(said)
-    if not found:
-        return None, _without_fillers(said)
-    rest = _without_fillers(f"{said[: found.start()]} {said[found.end() :]}")
-    part = found[5] or ""
-    if not part and (before := _PART_OF_DAY.search(rest)):
-        part, rest = before[1], _without_fillers(_PART_OF_DAY.sub(" ", rest, count=1))
-    hour, minute, second = int(found[1]), int(found[2] or found[4] or 0), int(found[3] or 0)
-    hour = _of_24(hour, part)
-    if (hour, minute, second) == (_MIDNIGHT_AFTER, 0, 0):
-        return LAST_SECOND, rest
-    try:
-        return time(hour, minute, second), rest
-    except ValueError:
-        raise NotADate(shown) from None
-
-
-def _of_24(hour: int, part: str) -> int:
-    """Convert an hour to the 24-hour clock: 5 in the afternoon is 17, and 12 at night is 24."""
-    if hour == _NOON:
-        return _MIDNIGHT_AFTER if part in ("toi", "dem") else 0 if part == "am" else hour
-    small = {"trua": range(1, 4), "dem": range(_MORNING, _NOON)}.get(part, range(1, _NOON))
-    return hour + _NOON if part not in ("", "sang", "am") and hour in small else hour
+    hour, rest = split_off_hour(_ISO_SEPARATOR.sub(" ", folded))
+    if hour is None:
+        return None, _without_fillers(rest)
+    part = ""
+    if not hour.part and (elsewhere := _PART_OF_DAY.search(rest)):
+        part, rest = elsewhere[1], _PART_OF_DAY.sub(" ", rest, count=1)
+    if (time_of_day := hour.to_time(part)) is None:
+        raise NotADate(shown)
+    return time_of_day, _without_fillers(rest)
 
 
 _FILLERS = re.compile(
@@ -194,7 +189,10 @@ _VIETNAMESE = r"(?:thu |t)(?P<vi>hai|ba|tu|nam|sau|bay|[2-7])|(?P<sunday>chu(?= 
 _ENGLISH = r"mon(?:day)?|tue(?:sday)?|wed(?:nesday)?|thu{}|fri(?:day)?|sat(?:urday)?|sun(?:day)?"
 # "Thu" alone is the beginning of a Vietnamese weekday; before a date it may be Thursday.
 _WEEKDAY = rf"(?:{_VIETNAMESE}|(?P<en>{_ENGLISH.format('rsday')}))"
-_WEEKDAY_BEFORE = rf"(?:(?:{_VIETNAMESE}|(?P<en>{_ENGLISH.format('(?:rsday)?')})) )?(?:ngay )?"
+_WEEKDAY_BEFORE = (
+    rf"(?:(?:{_VIETNAMESE}|(?P<en>{_ENGLISH.format('(?:rsday)?')}))"
+    r"(?: tuan (?:nay|toi|sau))? )?(?:ngay )?"
+)
 _YEAR = r"(?P<year>[12][0-9]{3}|[0-9]{2})"
 _DAY = r"(?P<day>[0-9]{1,2})"
 _MONTH = r"(?P<month>[0-9]{1,2})"
@@ -223,6 +221,14 @@ def _dated(found: re.Match[str], today: date) -> date | None:
         days = (_day_or_none(each, month, day) for each in years)
         result = next((each for each in days if each and each >= today), None)
     return result if result and _weekday(found) in (None, result.weekday()) else None
+
+
+def _read_day_of_month(match: re.Match[str], today: date) -> date | None:
+    """Read a day of this month or the next; if neither is named, the next such day."""
+    day = int(match["day"])
+    is_next = match["which"] != "nay" if match["which"] else day < today.day
+    years, month = divmod(today.month - 1 + is_next, 12)
+    return _day_or_none(today.year + years, month + 1, day)
 
 
 _CENTURY = 2000
@@ -297,6 +303,10 @@ _SHAPES: tuple[tuple[re.Pattern[str], Callable[[re.Match[str], date], date | Non
     ),
     (re.compile(rf"{_WEEKDAY_BEFORE}{_DAY} thang {_MONTH}(?: ?/? ?nam {_YEAR})?"), _dated),
     (re.compile(rf"{_WEEKDAY_BEFORE}{_YEAR}-{_MONTH}-{_DAY}"), _dated),
+    (
+        re.compile(rf"(?:ngay |(?=[0-9]+ thang)){_DAY}(?: thang (?P<which>nay|sau|toi))?"),
+        _read_day_of_month,
+    ),
     (
         re.compile(rf"(?P<next>next )?{_WEEKDAY}(?: (?P<which>nay|toi|sau|tuan (?:nay|toi|sau)))?"),
         _next_weekday,

@@ -9,11 +9,11 @@ import pytest
 from bot.files.imports import SAMPLES, read_criteria
 from handlers.i18n import translator
 from models.criteria.rules.items import parse_answer
-from models.criteria.rules.number_words import find_numbers, split_sentence
 from models.criteria.rules.partial_answers import is_answer, write_answer
 from models.criteria.rules.table import read_table
 from models.criteria.rules.worded_answers import read_worded_answer
 from models.scoring.tables import Entry
+from models.shared.number_words import find_numbers, split_sentence
 from tests.scoring.sheet_helpers import at_item, entries, go_to
 from tests.zalo.zalo_chat_helpers import at_first_item
 
@@ -353,3 +353,14 @@ def test_a_written_answer_is_read_as_the_same_answer(table):
     assert [parse_answer(item, write_answer(item, answer)) for item, answer in pairs] == [
         answer for _, answer in pairs
     ]
+
+
+def test_a_level_is_chosen_by_the_exact_share(bloc_table):
+    chance, item = Random(44), bloc_table.item("I.3.2")  # noqa: S311 - seeded
+    for whole in (20000, *(20 * chance.randrange(1000, 50000) for _ in range(50))):
+        for joint in ("trên", "phần"):
+            least = whole * 95 // 100
+            below, reached = (f"{part} {joint} {whole}" for part in (least - 1, least))
+
+            assert read_worded_answer(item, below).figures == "2", below
+            assert read_worded_answer(item, reached).figures == "1", reached

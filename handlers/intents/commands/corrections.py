@@ -102,7 +102,7 @@ def correct_command(
         if place and not sentence.find("đâu|nào"):
             return fill_time(facts, replace(command, place=place), wording.frame)
     if Slot.AT in slots and command.verb not in (Verb.CALL_MEETING, Verb.MOVE_MEETING):
-        sentence = mark_bare_day(sentence, facts.turn.today)
+        sentence = mark_bare_day(sentence)
     has_time = Slot.AT in slots and sentence.list_typed(*TIMES)
     units = tuple(sentence.list_values(UNIT)) if Slot.UNITS in slots else ()
     rest = sentence.drop("|".join((UNIT, *TIMES, FILLERS, _CORRECTING)))

@@ -19,7 +19,6 @@ from handlers.intents.moments import (
     SPAN,
     TIMES,
     VAGUE,
-    Hour,
     mark_bare_day,
     read_moment,
 )
@@ -28,6 +27,7 @@ from handlers.intents.rulebook.subjects import find_item_subject
 from handlers.intents.sentence import Sentence
 from handlers.intents.slots import THEM
 from models.shared.days import local, local_date
+from models.shared.hours import Hour
 from models.shared.refusals import Refusal
 
 _DEADLINE_HOURS = {"sang": time(11, 30), "trua": time(12), "chieu": time(17)}
@@ -105,7 +105,7 @@ def _read_with_reason(facts: Facts, verb: Verb, wording: Wording, last: Exchange
 def _read_more_time(facts: Facts, wording: Wording, last: Exchange) -> Command:
     command, frame = _read_with_reason(facts, Verb.EXTEND, wording, last), wording.frame
     if not (command.at or command.days):
-        command = fill_time(facts, command, mark_bare_day(frame.drop(VAGUE), facts.turn.today))
+        command = fill_time(facts, command, mark_bare_day(frame.drop(VAGUE)))
     if not facts.look_up("run"):
         is_for_others = set(frame.list_values(UNIT)) - {facts.unit} or frame.find(
             f"cho (?:{EVERYBODY})"
@@ -295,7 +295,7 @@ def read_quiet_hours(sentence: Sentence) -> tuple[int, ...]:
     """Return the evening and the morning hour that a sentence names; -1 for one that it omits."""
     said = sentence.list_values(HOUR)
     if bare := sentence.find(rf"(?:từ )?([0-9]{{1,2}})(?:-([0-9]{{1,2}})h?| (?:đến|tới) {HOUR})"):
-        said = [*(Hour(int(hour), 0, "") for hour in bare.groups() if hour), *said]
+        said = [*(Hour(int(hour)) for hour in bare.groups() if hour), *said]
     if not said:
         return (17, 8) if sentence.find("(?:ngoài|trong) giờ (?:hành chính|làm việc)") else ()
     if sentence.find("chỉ"):  # “chỉ nhắn từ 8h đến 17h” names the other hours

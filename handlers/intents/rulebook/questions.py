@@ -19,8 +19,8 @@ from handlers.intents.rulebook.subjects import (
 from handlers.intents.sentence import Sentence
 from handlers.route import pack
 from handlers.screen import Button, to_plain_text
-from models.criteria.rules.number_words import find_numbers, split_sentence
 from models.criteria.rules.worded_answers import read_worded_answer
+from models.shared.number_words import find_numbers, split_sentence
 from models.shared.refusals import Refusal
 from models.year.queries.agreement import load_current_contents
 from models.year.queries.consultation import consulted_text

@@ -10,7 +10,6 @@ from decimal import Decimal
 from models.criteria.rules.answers import LINE_LIMIT, PERCENT
 from models.criteria.rules.kinds import RuleKind
 from models.criteria.rules.kinds.measured import Measured
-from models.criteria.rules.number_words import SCALES, THOUSANDS, split_sentence
 from models.criteria.rules.table import Item
 from models.criteria.rules.worded_counts import read_count, read_points, read_violations
 from models.criteria.rules.worded_idioms import standardize_name
@@ -25,6 +24,7 @@ from models.criteria.rules.worded_sentences import (
     standardize_sentence,
     write_figure,
 )
+from models.shared.number_words import SCALES, THOUSANDS, split_sentence
 from models.shared.refusals import Refusal
 from models.shared.text import fold
 

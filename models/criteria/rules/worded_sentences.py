@@ -11,7 +11,6 @@ from typing import NamedTuple
 
 from models.criteria.rules.answers import PERCENT
 from models.criteria.rules.kinds.measured import Measured
-from models.criteria.rules.number_words import SCALES, Number, find_numbers, split_sentence
 from models.criteria.rules.table import Item
 from models.criteria.rules.worded_asides import (
     mark_asides,
@@ -25,6 +24,7 @@ from models.criteria.rules.worded_idioms import (
     standardize_spelling,
     standardize_words,
 )
+from models.shared.number_words import SCALES, Number, find_numbers, split_sentence
 from models.shared.text import fold
 
 FIGURE = r"[0-9]+(?:\.[0-9]+)?"

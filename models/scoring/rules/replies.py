@@ -7,8 +7,8 @@ from decimal import Decimal
 from enum import Enum, auto
 from unicodedata import normalize
 
-from models.criteria.rules.number_words import find_numbers, split_sentence
 from models.scoring.rules.stages import Verdict, read_verdict
+from models.shared.number_words import NUMBER_WORDS, find_numbers, split_sentence
 from models.shared.points import parse_points
 from models.shared.refusals import Refusal
 from models.shared.text import WORDS_AT_MOST, fold
@@ -69,10 +69,7 @@ _FILLER = _any_of(
     "|giải trình|đơn vị|của|này|mục|một phần|i"
 )
 _BECAUSE = "(?<!don )(?<!thay )" + _any_of("bởi vì|vì|do|bởi|lý do|because|since")
-_WORD = _any_of(
-    "một|mốt|hai|ba|bốn|tư|năm|lăm|nhăm|sáu|bảy|bẩy|tám|chín|mười|mươi|hăm|chục|trăm|linh|lẻ"
-    "|rưỡi|phẩy"
-)
+_WORD = _any_of(NUMBER_WORDS)
 _UNIT = r"(?:điểm|diem|đ|points?|pts?)(?!\w)"
 _AMOUNT = _compile(
     rf"(?<![\w/.-])(?<![0-9][,:])(?P<number>(?>-?[0-9]+(?:[.,][0-9]+)*"

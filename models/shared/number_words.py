@@ -17,6 +17,13 @@ _TENS = {"mười": 10, "hăm": 20, "băm": 30}
 SCALES = {"nghìn": 10**3, "ngàn": 10**3, "triệu": 10**6, "tỷ": 10**9, "tỉ": 10**9}
 _JOINTS = ("mươi", "chục", "trăm", "linh", "lẻ", "rưỡi", "rưởi", "phẩy", "phảy")
 _MARKED = {fold(word): word for word in (*_JOINTS, *_LAST_DIGITS, *SCALES, *_TENS, *_DIGITS)}
+NUMBER_WORDS = "|".join(
+    word for word in (*_DIGITS, *_LAST_DIGITS, *_TENS, *_JOINTS) if word != "không"
+)
+"""A pattern for one word of a number below a thousand."""
+_ONES = "|".join(_DIGITS)
+SMALL_NUMBER = rf"(?:(?:hai|ba) mươi|mười)(?: (?:{_ONES}|mốt|tư|lăm))?|hai (?:mốt|lăm)|{_ONES}"
+"""A pattern for a number below 40 in words, such as a day, a month or an hour."""
 _TOKEN = re.compile(r"[0-9]+(?:[.,][0-9]+)*|[^\W\d_]+|[%/,;?]")
 _NO_NUMBER = re.compile(
     r"\b(?:đến|tới|ngày) [0-9]{1,2}/[0-9]{1,2}(?:/[0-9]{2,4})?\b|"
@@ -129,6 +136,11 @@ def find_numbers(words: list[str]) -> list[Number]:
             numbers.append(_read_number(words, start))
         start = max(start + 1, numbers[-1].stop if numbers else 0)
     return numbers
+
+
+def read_small_number(text: str) -> int:
+    """Return a whole number that is written in digits, or that matches `SMALL_NUMBER`."""
+    return int(find_numbers(split_sentence(fold(text)))[0].value)
 
 
 def _read_number(words: list[str], start: int) -> Number:
