@@ -45,6 +45,8 @@ def format_vote_count(vote: Vote | None, t: Translator) -> Markup:
         return Markup()
     if vote.votes is None:
         return t("vote passed") if vote.passed else t("vote not passed")
+    if vote.is_open:
+        return t("%(votes)s/%(base)s units in favour", votes=vote.votes, base=vote.base)
     return t("%(votes)s/%(base)s votes", votes=vote.votes, base=vote.base)
 
 

@@ -72,14 +72,14 @@ async def test_the_minutes_say_all_that_a_count_has_to_say(stage):
         "Thanh Hóa, ngày 09 tháng 11 năm 2026",
         "BIÊN BẢN",
         "Kiểm phiếu: Phiên bình xét năm 2026",
-        "1. Thời gian bỏ phiếu: từ 08:30 ngày 09/11/2026 đến 09:30 ngày 09/11/2026.",
-        "3. Tổ trưởng tổ kiểm phiếu: đồng chí Phạm Thanh Sơn, Cục trưởng, Cục Thuế Thanh Hóa.",
+        "1. Thời gian biểu quyết: từ 08:30 đến 09:30 ngày 09/11/2026.",
+        "3. Cụm trưởng: đồng chí Phạm Thanh Sơn, Cục trưởng, Cục Thuế Thanh Hóa.",
         "4. Thư ký: đồng chí ",
-        "hệ thống mở tất cả phiếu một lần",
-        "1. Đề nghị tặng Cờ thi đua của Chính phủ (bỏ phiếu kín)",
+        "Tất cả phiếu được mở một lần",
+        "1. Đề nghị tặng Cờ thi đua của Chính phủ\nHình thức: bỏ phiếu kín.",
         (
             "Số liệu kiểm phiếu: Đơn vị có quyền biểu quyết: 8; có mặt: 8; phiếu phát ra: 8; "
-            "phiếu thu về: 8; phiếu hợp lệ: 8."
+            "phiếu thu về: 8; phiếu hợp lệ: 8; phiếu không hợp lệ: 0."
         ),
         "Số đơn vị tham gia: 8/8, tối thiểu 6.",
         (
@@ -90,14 +90,13 @@ async def test_the_minutes_say_all_that_a_count_has_to_say(stage):
             "Kết luận: Cụm thi đua số 10 thống nhất đề nghị tặng Cờ thi đua của Chính phủ cho Kho "
             "bạc Nhà nước tỉnh."
         ),
-        "TM. TỔ KIỂM PHIẾU",
-        "TỔ TRƯỞNG",
+        "CỤM TRƯỞNG",
         "THƯ KÝ",
         "Nơi nhận:",
         "- Lưu: VT, hồ sơ cuộc họp.",
     ):
         assert part in said
-    mark = f"nhật ký năm 2026 đến mục số {entry.seq}; mã đầu chuỗi: {entry.hash[:16]}."
+    mark = f"nhật ký năm 2026 đến mục số {entry.seq}; mã đối chiếu: {entry.hash[:16]}."
     body, annex = split_annex(render_count_minutes_docx(state_of(sitting, paper), VI))
     assert mark in annex
     assert not any(sign in body for sign in ("≥", ">", entry.hash[:16]))
@@ -119,6 +118,7 @@ async def test_the_table_and_the_page_keep_the_form(stage):
         ["STT", "Nội dung lựa chọn", "Số phiếu", "Tỷ lệ"],
         ["1", "Đồng ý", "7", "87,5%"],
         ["2", "Không đồng ý", "1", "12,5%"],
+        ["3", "Không có ý kiến", "0", "0%"],
     ]
     assert document.styles["Normal"].font.name == "Times New Roman"
     assert section.left_margin.cm == pytest.approx(3, abs=0.01)
@@ -136,8 +136,7 @@ async def test_who_signs_side_by_side_signs_on_one_line(stage):
     left, right = document.tables[-1].rows[0].cells
 
     assert len(left.paragraphs) == len(right.paragraphs)
-    assert left.paragraphs[1].text == "THƯ KÝ"
-    assert [each.text for each in right.paragraphs[:2]] == ["TM. TỔ KIỂM PHIẾU", "TỔ TRƯỞNG"]
+    assert [cell.paragraphs[0].text for cell in (left, right)] == ["THƯ KÝ", "CỤM TRƯỞNG"]
 
 
 async def test_the_pdf_says_the_same_and_is_the_same_each_time(stage):
@@ -149,7 +148,7 @@ async def test_the_pdf_says_the_same_and_is_the_same_each_time(stage):
     again = state_of(sitting, state.paper.paper_id)
 
     for part in ("Số: 01/BB-CTĐ10", "Kết luận: Cụm thi đua số 10 thống nhất đề nghị tặng",
-                 "TM. TỔ KIỂM PHIẾU", state.checkpoint.hash[:16]):  # fmt: skip
+                 "CỤM TRƯỞNG", state.checkpoint.hash[:16]):  # fmt: skip
         assert part in text_of(pdf)
     assert render_count_minutes_pdf(again, VI) == pdf
 
@@ -165,10 +164,10 @@ async def test_the_rounds_of_a_question_stand_together(stage):
     second = replace(first, motion_id=9003, round=2, next_round=0, form=Form.OPEN)
     said = words(render_count_minutes_docx(replace(state, results=(first, between, second)), VI))
     order = [
-        "1. Bầu Cụm trưởng (bỏ phiếu kín)",
-        "Lần thứ 1 (bỏ phiếu kín)",
-        "Lần thứ 2 (biểu quyết công khai, có ghi tên)",
-        "2. Nội dung khác (bỏ phiếu kín)",
+        "1. Bầu Cụm trưởng",
+        "Lần thứ 1\nHình thức: bỏ phiếu kín.",
+        "Lần thứ 2\nHình thức: biểu quyết công khai.",
+        "2. Nội dung khác",
     ]
 
     assert sorted(order, key=said.index) == order
@@ -212,7 +211,7 @@ async def test_paper_ballots_name_their_tellers(stage):
     assert ". Người kiểm phiếu giấy: đồng chí " in said
     assert "phiếu phát ra: 7; phiếu thu về: 7; phiếu hợp lệ: 6; phiếu không hợp lệ: 1" in said
     assert said.count("NGƯỜI KIỂM PHIẾU") == 2
-    assert "3. Chủ trì: đồng chí Phạm Thanh Sơn" in said
+    assert "3. Cụm trưởng: đồng chí Phạm Thanh Sơn" in said
     assert "tổ trưởng" not in said.lower()
     assert "hai người của hai đơn vị khác nhau" in said
 
@@ -240,7 +239,7 @@ async def test_hostile_names_and_many_votes_are_set(stage):
     state = state_of(sitting, numbered(sitting))
     state = replace(state, results=state.results * 6)
 
-    assert "<A & B> <A & B> (bỏ phiếu kín)" in words(render_count_minutes_docx(state, VI))
+    assert "<A & B> <A & B>\n" in words(render_count_minutes_docx(state, VI))
     assert "42. " in text_of(render_count_minutes_pdf(state, VI))
 
 
@@ -406,17 +405,17 @@ def test_a_meetings_minutes_hold_what_it_resolved(flat):
     said, annex = split_annex(render_minutes_docx(state, VI))
     last = flat.rows(RecordEntry)[-1]
     for part in (
-        "III. KẾT QUẢ BIỂU QUYẾT, BỎ PHIẾU",
+        "III. KẾT QUẢ BIỂU QUYẾT\nHình thức: bỏ phiếu kín.",
         (
             "1. Cụm thi đua số 10 thống nhất đề nghị tặng Cờ thi đua của Chính phủ cho Kho bạc Nhà "
-            "nước tỉnh, với 7/8 phiếu đồng ý, đạt 87,5% (bỏ phiếu kín). Không đồng ý: 1 phiếu.\n"
+            "nước tỉnh, với 7/8 phiếu đồng ý, đạt 87,5%. Không đồng ý: 1 phiếu.\n"
         ),
     ):
         assert part in said
-    assert f"đến mục số {last.seq}; mã đầu chuỗi: {last.hash[:16]}." in annex
+    assert f"đến mục số {last.seq}; mã đối chiếu: {last.hash[:16]}." in annex
     assert last.hash[:16] not in said
     pdf = text_of(render_minutes_pdf(state, VI, flat.clock()))
-    assert "III. KẾT QUẢ BIỂU QUYẾT, BỎ PHIẾU" in pdf
+    assert "III. KẾT QUẢ BIỂU QUYẾT" in pdf
     assert pdf.count(last.hash[:16]) == 1
 
 

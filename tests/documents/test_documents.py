@@ -101,18 +101,20 @@ def test_a_deduction_is_shown_once_however_many_layers_repeat_it():
     table = score_table(1)
     layers = dict.fromkeys((Layer.STANDING, Layer.AGREED), Decimal("948.50"))
     row = replace(table.rows[0], layers={Layer.SELF: Decimal(950), **layers})
-    summary = text_of(build_score_pdf(replace(table, rows=(row,)), VI, NOW)).partition("THƯ KÝ")[0]
+    summary = text_of(build_score_pdf(replace(table, rows=(row,)), VI, NOW)).partition(
+        "CỤM TRƯỞNG"
+    )[0]
 
     assert summary.count("−1,50") == 1
     assert "chênh lệch so với điểm đơn vị tự chấm" in summary
 
 
-def test_a_final_table_cuts_no_name_and_gives_its_version_only_in_the_annex():
+def test_a_final_table_cuts_no_name_and_gives_its_state_only_in_the_annex():
     names = ("Ngân hàng Nhà nước Chi nhánh Thanh Hóa", "Ngân hàng Nhà nước Chi…")
     text = text_of(build_score_pdf(score_table(2, names=lambda _: names), VI, NOW, HEAD))
 
     assert "Chi…" not in text
-    assert text.count("phiên bản") == text.partition("ĐỂ ĐỐI CHIẾU")[2].count("phiên bản") == 1
+    assert text.count("lập lúc") == text.partition("ĐỂ ĐỐI CHIẾU")[2].count("lập lúc") == 1
 
 
 @pytest.mark.parametrize(
@@ -146,7 +148,6 @@ def test_the_paper_names_motto_units_ranks_and_who_signs():
         "Lê Văn Bình",
         "Trần Thị Hoa",
         "đồng hạng",
-        "phiên bản 2",
     ):
         assert words in text
     for row in table.rows:

@@ -120,15 +120,40 @@ def test_a_unanimous_vote_takes_one_sentence_and_the_rest_is_in_the_annex(flat):
     for title in ("Thông qua quy chế", "Chọn Sầm Sơn làm nơi họp"):
         conference.vote_by_hands(title)
 
-    for body, annex in (conference.read_count_minutes(), conference.read_minutes()):
-        assert "thống nhất thông qua quy chế, với 8/8 phiếu đồng ý, đạt 100%" in body
-        assert "thống nhất thông qua nội dung “Chọn Sầm Sơn làm nơi họp”, với 8/8" in body
-        assert not re.search("Không đồng ý|Không có ý kiến|mã đầu chuỗi|giơ tay|Số liệu", body)
+    counted, minutes = conference.read_count_minutes(), conference.read_minutes()
+
+    assert "thống nhất thông qua quy chế, với 8/8 đơn vị đồng ý, đạt 100%.\n" in minutes[0]
+    assert "thống nhất thông qua nội dung “Chọn Sầm Sơn làm nơi họp”, với 8/8" in minutes[0]
+    assert minutes[0].count("giơ tay") == 1
+    figures = "Đồng ý: 8/8 đơn vị, đạt 100%; không đồng ý: 0; không có ý kiến: 0."
+    assert counted[0].count(figures) == 2
+    for body, annex in (counted, minutes):
+        assert "Hình thức: biểu quyết bằng giơ tay." in body
         assert "…" not in body.partition("BIÊN BẢN")[2]
-        assert re.search(
-            r"Nội dung [\d.]+, [\d.]+: Biểu quyết giơ tay “Đồng ý”.* ghi: 8 đơn vị\.", annex
-        )
-        assert annex.count("mã đầu chuỗi") == 1
+        assert re.search(r"Nội dung 1, 2: Biểu quyết giơ tay “Đồng ý”.* ghi: 8 đơn vị\.", annex)
+        assert (body.count("mã đối chiếu"), annex.count("mã đối chiếu")) == (0, 1)
+
+
+def test_the_chair_signs_count_minutes_as_chair_and_the_venue_is_the_room(flat):
+    conference = Conference(flat)
+    conference.vote_by_hands("Thông qua quy chế")
+    body, _ = conference.read_count_minutes()
+    state = conference.end()
+
+    assert f"2. Địa điểm: {state.roll.place}.\n3. Chủ trì: đồng chí Phạm Thanh Sơn" in body
+    assert f"xác nhận việc ghi biểu quyết: {state.results[0].witness}." in body
+    assert not re.search("tổ kiểm phiếu|tổ trưởng|thư ký", body, re.IGNORECASE)
+
+
+def test_each_vote_names_its_form_where_the_forms_differ(flat):
+    conference = Conference(flat)
+    conference.vote_by_hands("Thông qua quy chế")
+    conference.vote_on_paper(yes=8, no=0, abstain=0, invalid=0)
+    body, _ = conference.read_minutes()
+
+    assert "8/8 đơn vị đồng ý, đạt 100% (biểu quyết bằng giơ tay)." in body
+    assert "8/8 phiếu đồng ý, đạt 100% (bỏ phiếu kín bằng phiếu giấy)." in body
+    assert "Hình thức" not in body
 
 
 def test_an_open_vote_names_who_was_against_however_it_voted(flat):
@@ -137,8 +162,8 @@ def test_an_open_vote_names_who_was_against_however_it_voted(flat):
 
     assert "“Không đồng ý”: Cục Hải quan Thanh Hóa." in conference.read_count_minutes()[0]
     assert (
-        "với 6/8 phiếu đồng ý, đạt 75% (biểu quyết công khai, có ghi tên). "
-        "Không đồng ý: 1 phiếu (Cục Hải quan Thanh Hóa); Không biểu quyết: 1 đơn vị.\n"
+        "với 6/8 đơn vị đồng ý, đạt 75%. "
+        "Không đồng ý: 1 đơn vị (Cục Hải quan Thanh Hóa); Không biểu quyết: 1 đơn vị.\n"
     ) in conference.read_minutes()[0]
 
 
@@ -176,7 +201,8 @@ def test_who_accepted_voted_or_counted_is_named_and_nobody_else(flat):
     assert conference.name_leader("Dự trữ") not in body
     assert "Vũ Thứ Hai" not in body
     assert flat.rows(Person, id=flat.rows(HandCheck)[0].witness_id)[0].name in body
-    assert body.count("\nĐại diện đơn vị\n") == 2
+    assert len(re.findall(r"^- [^:\n]+\.$", body.partition("II. ")[0], re.MULTILINE)) == 2
+    assert "Đại diện đơn vị" not in body
 
 
 def test_a_unit_that_was_only_ticked_is_represented_by_its_only_joined_leader(flat):
@@ -270,7 +296,7 @@ async def test_ballots_count_as_issued_only_to_units_that_could_cast_them(stage,
     assert ("phát cả cho đơn vị không có mặt" in body) is (absent is Absent.CAST)
 
 
-def test_steps_and_votes_stand_in_the_order_of_their_numbers(flat):
+def test_steps_and_votes_are_counted_from_one_in_the_order_of_the_programme(flat):
     conference = Conference(flat)
     for title in ("Góp quỹ", "Nơi họp"):
         conference.vote_by_hands(title)
@@ -291,9 +317,10 @@ def test_steps_and_votes_stand_in_the_order_of_their_numbers(flat):
     body, annex = split_annex(render_minutes_docx(state, VI))
     agenda, _, votes = body.partition("II. NỘI DUNG")[2].partition("KẾT QUẢ BIỂU QUYẾT")
 
-    assert re.findall(r"\n([\d.]+)\. ", agenda) == ["1", "2", "3", "3.9", "3.10"]
-    assert re.findall(r"\n([\d.]+)\. ", votes) == ["3.9", "3.10"]
-    assert "đánh số theo" in votes
+    assert re.findall(r"\n([\d.]+)\. ", agenda) == ["1", "2", "3", "4"]
+    assert re.findall(r"\n([\d.]+)\. ", votes) == ["1", "2"]
+    assert agenda.index("giao ước") < agenda.index("Nơi họp") < agenda.index("Góp quỹ")
+    assert votes.index("Nơi họp") < votes.index("Góp quỹ")
     assert annex.index("Góp quỹ") < annex.index("Nơi họp") < annex.index("giao ước")
 
 

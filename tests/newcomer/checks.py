@@ -155,7 +155,7 @@ def check_honours(plan, honours, papers):
     for unit in plan.units:
         for number in (SUBMISSION, REPORT):
             lines = re.findall(
-                rf"^- ([^:\n]+): .*{unit} \((?:\d+/\d+ phiếu|biểu quyết đạt)",
+                rf"^- ([^:\n]+): .*{unit} \((?:\d+/\d+ (?:phiếu|đơn vị đồng ý)|biểu quyết đạt)",
                 papers[number].text,
                 re.MULTILINE,
             )

@@ -193,8 +193,8 @@ async def test_the_count_minutes_say_if_a_voter_was_not_in_the_room(either_stage
     room.close_early(motion)
 
     said = said_in(room, numbered(room))
-    assert "8/8 phiếu đồng ý" in said
-    assert ("có mặt: 8" in said) is bool(absent)
+    assert "Đồng ý: 8/8 đơn vị" in said
+    assert "có mặt: 8" in said
     assert ("7 đơn vị theo điểm danh và 1 đơn vị" in said) is bool(absent)
     assert ("theo điểm danh" in said) is bool(absent)
 

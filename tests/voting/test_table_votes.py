@@ -127,8 +127,8 @@ async def test_changed_points_go_nowhere_until_they_are_approved(either_stage):
         return words(head.files[-2][1])
 
     minutes = await read_minutes()
-    assert "Phiên bản 2 chưa được thông qua" in minutes
-    assert "thống nhất thông qua bảng điểm (phiên bản 1)" in minutes
+    assert "CHƯA" in minutes
+    assert "thống nhất thông qua bảng điểm (trước khi điều chỉnh)" in minutes
     with pytest.raises(ApprovalOutdated):
         review.by(honours.propose, *year, picks)
     await press(head, f"honours.sent:{review.cluster_id}:2026")
@@ -150,4 +150,4 @@ async def test_changed_points_go_nowhere_until_they_are_approved(either_stage):
 
     assert stage.rows(Period)[0].stage is Stage.PUBLISHED
     assert review.by(honours.propose, *year, picks) == 0, "its vote has proposed it"
-    assert "phiên bản 2 đã được biểu quyết thông qua" in await read_minutes()
+    assert "điểm đã được các đơn vị biểu quyết thông qua" in await read_minutes()

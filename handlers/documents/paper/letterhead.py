@@ -170,11 +170,16 @@ def _format_date(day: date | None, t: Translator) -> str:
     return t.long_date(day) if day else t("…… / …… / ……")
 
 
+def make_secretary_signer(name: str, t: Translator) -> dict[str, str]:
+    """Return the secretary's place among the signers; it stays empty if nobody is secretary."""
+    return {"for": "", "as": unescape_text(t("SECRETARY")) if name else "", "name": name}
+
+
 def list_signers(head: Letterhead, t: Translator) -> list[Data]:
     """List the signers: the secretary at left, the head for the cluster at right."""
     signer = office_name(Office.HEAD, head.kind, t)
     return [
-        {"for": "", "as": t("SECRETARY"), "name": head.secretary},
+        make_secretary_signer(head.secretary, t),
         {
             "for": t(
                 "FOR %(issuer)s", issuer=prevent_breaks_in_phrases(head.issuer).upper()

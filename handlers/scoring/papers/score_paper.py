@@ -15,6 +15,7 @@ from handlers.documents.paper.letterhead import (
 from handlers.documents.paper.typesetting import Data, break_long_words, typeset_pdf, unescape_text
 from handlers.i18n import Translator
 from handlers.scoring.papers import standing_words
+from handlers.scoring.run_offs import sort_by_honour
 from handlers.words import explain_lower_grade
 from models.criteria.rules.settings import Layer
 from models.criteria.rules.table import Group, Item
@@ -173,7 +174,8 @@ def _list_annex_notes(table: ScoreTable, part: Group, t: Translator) -> list[str
         notes.append(unescape_text(t("Units without points for these items are not listed.")))
     if len(_list_shown(table, part)) < len(list(walk_nodes(part))):
         notes.append(unescape_text(t("Items for which no unit has points are not listed.")))
-    if Layer.SELF in table.layers:
+    items = (item for row in table.rows for code, item in row.items.items() if code in part.codes)
+    if any(standing_words.compute_final_difference(item, table) for item in items):
         notes.append(
             unescape_text(t("Below the points: the difference from the unit's self-score."))
         )
@@ -327,7 +329,7 @@ def _format_part_points(table: ScoreTable, row: TableRow, part: Group, t: Transl
 
 
 def _build_proposals(table: ScoreTable, t: Translator) -> Data:
-    rows = [row for row in table.rows if row.honour]
+    rows = sort_by_honour(table, [row for row in table.rows if row.honour])
     return {
         "title": t("Proposals by result"),
         "columns": [t("No."), t("Unit"), t("Proposal")],
@@ -362,6 +364,7 @@ def _list_notes(table: ScoreTable, t: Translator) -> list[str]:
         if not row.submitted:
             notes.append(t("%(unit)s has not submitted its sheet.", unit=row.name))
     return [
+        *standing_words.explain_run_offs(table, t),
         *map(unescape_text, notes),
         *standing_words.list_warnings(table, t),
         *_explain_differences(table, t),

@@ -8,7 +8,6 @@ from decimal import Decimal
 
 from handlers.documents.paper.typesetting import Data, unescape_text
 from handlers.i18n import Translator
-from handlers.scoring.approval_words import describe_approval
 from handlers.scoring.sheets.proxy_words import (
     describe_proxy,
 )
@@ -19,6 +18,7 @@ from models.criteria.rules.terms import UNCAPPED
 from models.scoring.queries.scores import ScoreTable, TableItem, TableRow
 from models.scoring.rules.stages import Stage, TableApproval
 from models.scoring.rules.totals import WHOLE
+from models.voting.rules.honours import bare_name
 
 NONE = "–"
 MINUS = "−"
@@ -112,12 +112,9 @@ def describe_score_table_status(stage: Stage, t: Translator) -> str:
 
 
 def describe_edition(table: ScoreTable, now: datetime, t: Translator) -> str:
-    """Identify this copy of the table: its stage, its version and when it was drawn up."""
-    parts = [describe_score_table_status(table.stage, t)]
-    if table.version:
-        parts.append(unescape_text(t("version %(number)s", number=table.version)))
-    parts.append(unescape_text(t("drawn up at %(when)s", when=t.moment(now))))
-    return " · ".join(parts)
+    """Identify this copy of the table: its stage, and when it was drawn up."""
+    drawn = unescape_text(t("drawn up at %(when)s", when=t.moment(now)))
+    return f"{describe_score_table_status(table.stage, t)}, {drawn}"
 
 
 def name_period(table: ScoreTable, t: Translator) -> str:
@@ -167,10 +164,31 @@ def describe_tiebreak(decided_by: str, t: Translator) -> str:
     return unescape_text(descriptions.get(rule, decided_by))
 
 
+def explain_run_offs(table: ScoreTable, t: Translator) -> list[str]:
+    """Say why a unit is proposed for an honour that others of its rank are not."""
+    notes = []
+    for honour in table.table.honours:
+        winners: dict[int | None, list[str]] = {}
+        for row in table.rows:
+            is_chosen = (row.unit_id, honour.code) in table.run_offs
+            if row.tied and is_chosen and honour.code in row.honours:
+                winners.setdefault(row.rank, []).append(row.name)
+        notes += [
+            t(
+                "Of the units that share rank %(rank)s, a vote chose %(units)s for %(honour)s.",
+                rank=rank,
+                units=t.joined(names),
+                honour=bare_name(t.pick(honour.vi, honour.en)),
+            )
+            for rank, names in winners.items()
+        ]
+    return [unescape_text(note) for note in notes]
+
+
 def list_remarks(
     table: ScoreTable, t: Translator, *, proxies: bool = True, approved: bool = True
 ) -> list[str]:
-    """List the remarks on the whole table; with `approved`, also which version was approved."""
+    """List the remarks on the whole table; with `approved`, also that it was approved."""
     notes = [
         unescape_text(t("Equals stand for «%(honour)s»: to be settled by ballot.", honour=honour))
         for honour in (label_proposed_honour(table, code, t) for code in table.undecided)
@@ -192,7 +210,7 @@ def list_warnings(table: ScoreTable, t: Translator) -> list[str]:
 
 
 def list_provenance(table: ScoreTable, t: Translator) -> list[str]:
-    """List the remarks for an annex: which version passed, and who entered which sheet."""
+    """List the remarks for an annex: that the table passed, and who entered which sheet."""
     approved = table.approval is TableApproval.APPROVED
     return [
         *(_list_approval(table, t) if approved else ()),
@@ -201,7 +219,12 @@ def list_provenance(table: ScoreTable, t: Translator) -> list[str]:
 
 
 def _list_approval(table: ScoreTable, t: Translator) -> list[str]:
-    approval = describe_approval(table.approval, table.version, t)
+    approval = {
+        TableApproval.APPROVED: t("The units approved the score table by vote."),
+        TableApproval.OUTDATED: t(
+            "The score table was changed after the vote and is not approved."
+        ),
+    }.get(table.approval)
     return [unescape_text(approval)] if approval else []
 
 

@@ -155,8 +155,10 @@ def write_ranking(
                 )
             )
         )
-    if grades := _describe_grades(table, t):
-        paper.say(grades)
+    for note in filter(
+        None, (*standing_words.explain_run_offs(table, t), _describe_grades(table, t))
+    ):
+        paper.say(note)
     last_year = t("the same period of %(year)s", year=year - 1)
     if table.period.code is PeriodCode.YEAR_END:
         last_year = t("the year %(year)s", year=year - 1)

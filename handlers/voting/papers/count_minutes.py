@@ -8,6 +8,7 @@ from handlers.documents.paper.letterhead import (
     build_letterhead,
     format_job_title,
     format_letterhead,
+    make_secretary_signer,
 )
 from handlers.documents.word import (
     Column,
@@ -24,22 +25,25 @@ from handlers.voting.papers.resolution import (
     NamedVotes,
     add_hand_count_caveats,
     cite_checkpoint,
-    describe_votes,
-    explain_question_numbering,
+    describe_option,
+    drop_table_versions,
     format_question_heading,
+    format_votes,
     is_unanimous,
     list_vote_notes,
     name_round,
     name_voting_form_in_sentence,
     number_questions,
-    sort_by_programme,
 )
 from handlers.voting.papers.signers import describe_member, get_real_name, list_recipients
+from handlers.voting.words import format_share
+from handlers.words import office_name
+from models.people.tables import Office
 from models.record.rules import SHORT
 from models.shared.days import local_date
 from models.voting.queries.minutes import CountMinutes
 from models.voting.queries.results import NamedVote, Result
-from models.voting.rules.motion import YES, Form, Method
+from models.voting.rules.motion import ABSTAIN, NO, YES, Form, Method, Op
 
 # -- one question ---------------------------------------------------------------------------------
 
@@ -55,7 +59,7 @@ def add_question_counts(
     paper.heading(format_question_heading(number, votes[0], t))
     for index, vote in enumerate(votes):
         if len(votes) > 1:
-            paper.point(f"{name_round(votes, index, t)} ({name_voting_form_in_sentence(vote, t)})")
+            paper.point(name_round(votes, index, t), sticky=True)
         _add_count(paper, vote, named.get(vote.motion_id, ()), t)
 
 
@@ -63,30 +67,41 @@ def _add_count(paper: Official, result: Result, named: Sequence[NamedVote], t: T
     """Add a vote's figures, rules and conclusion; what all units agreed to needs no table."""
     count, unanimous = result.count, is_unanimous(result)
     if count is not None:
-        by_all = unanimous and count.sizes.cast == count.sizes.entitled
-        notes = [*filter(None, (_explain_presence(result, t), _explain_issued(result, t)))]
-        if notes or not by_all or result.form is not Form.OPEN:
-            paper.point(to_paper_text(t("Numbers:")), _format_turnout(result, t), sticky=True)
-        for note in notes:
+        form = name_voting_form_in_sentence(result, t)
+        paper.say(to_paper_text(t("Form of voting: %(form)s.", form=form)), italic=True)
+        paper.point(to_paper_text(t("Numbers:")), _format_turnout(result, t), sticky=True)
+        for note in filter(None, (_explain_presence(result, t), _explain_issued(result, t))):
             paper.say(note)
-        if not unanimous:
+        if unanimous:
+            paper.point(to_paper_text(t("Result:")), _format_unanimous_votes(result, t))
+        else:
             _add_votes_table(paper, result, named, t)
+        by_all = unanimous and count.sizes.cast == count.sizes.entitled
         for title, value in () if by_all else _list_terms(result, t):
             paper.point(title, value)
-    outcome = add_hand_count_caveats(
-        to_paper_text(results_words.describe_outcome(result, t)), result, t
-    )
-    paper.point(
-        to_paper_text(t("Conclusion:")), describe_votes(result, (), t) if unanimous else outcome
-    )
+    outcome = to_paper_text(results_words.describe_outcome(result, t))
+    paper.point(to_paper_text(t("Conclusion:")), add_hand_count_caveats(outcome, result, t))
+
+
+def _join_figures(figures: Sequence[str]) -> str:
+    first, *rest = figures
+    return "; ".join([first, *(figure[:1].lower() + figure[1:] for figure in rest)]) + "."
 
 
 def _format_turnout(result: Result, t: Translator) -> str:
-    numbers = results_words.list_turnout(result, t)
-    first, *rest = [f"{to_paper_text(label)}: {number}" for label, number in numbers if number] or [
-        ""
-    ]
-    return "; ".join([first, *(figure[:1].lower() + figure[1:] for figure in rest)]) + "."
+    """Give the units that took part, and of a secret vote also the valid and invalid ballots."""
+    numbers = dict(results_words.list_turnout(result, t))
+    if result.form is Form.OPEN:
+        numbers.pop(t("Valid"), None)
+        numbers.pop(t("Invalid"), None)
+    if result.method is Method.APPROVE or not numbers.get(t("No opinion")):
+        numbers.pop(t("No opinion"), None)  # a vote for or against has it among its answers
+    return _join_figures([f"{to_paper_text(label)}: {number}" for label, number in numbers.items()])
+
+
+def _format_unanimous_votes(result: Result, t: Translator) -> str:
+    others = [f"{results_words.name_choice(result, key, t)}: 0" for key in (NO, ABSTAIN)]
+    return _join_figures([describe_option(result, YES, t), *others])
 
 
 def _explain_issued(result: Result, t: Translator) -> str:
@@ -99,9 +114,7 @@ def _explain_issued(result: Result, t: Translator) -> str:
             t("Ballots were also issued to units that are not counted as present.")
         )
     if surplus < 0 and result.form is Form.SECRET:
-        return to_paper_text(
-            t("Ballots were issued only to units that could vote through the system.")
-        )
+        return to_paper_text(t("Ballots were issued only to units that could vote electronically."))
     return ""
 
 
@@ -135,15 +148,14 @@ def _add_votes_table(
     if result.method is Method.COMMENT:
         return
     ranked = result.method is Method.RANK
+    counted = t("Number of units") if result.form is Form.OPEN else t("Votes")
     titles = [
         (to_paper_text(t("No.")), 1.3, True),
         (to_paper_text(t("Voted for")), 8.7, False),
-        (to_paper_text(t("Points")) if ranked else to_paper_text(t("Votes")), 3.0, True),
+        (to_paper_text(t("Points") if ranked else counted), 3.0, True),
         (to_paper_text(t("Place")) if ranked else to_paper_text(t("Share")), 3.0, True),
     ]
     keys = results_words.sort_option_keys(result)
-    if result.method is Method.APPROVE and result.count:
-        keys = [key for key in keys if key == YES or result.count.votes.get(key)]
     rows = [_format_option_row(place, result, key, t) for place, key in enumerate(keys, start=1)]
     paper.table([Column(*title) for title in titles], rows)
     for key in () if ranked else keys:
@@ -167,7 +179,7 @@ def _format_option_row(place: int, result: Result, key: str, t: Translator) -> l
 def _list_terms(result: Result, t: Translator) -> list[tuple[str, str]]:
     """List the declared terms: the quorum, the majority with its source, and the tie-break."""
     terms = [(to_paper_text(t("Quorum:")), _describe_quorum(result, t))]
-    needed = [to_paper_text(need) for need in results_words.describe_thresholds(result, t)]
+    needed = _list_majorities(result, t)
     if needed and result.method not in (Method.RANK, Method.COMMENT):
         source = result.terms.source
         by = to_paper_text(t("by %(source)s", source=source)) if source else ""
@@ -179,6 +191,27 @@ def _list_terms(result: Result, t: Translator) -> list[tuple[str, str]]:
             (to_paper_text(t("Equal votes:")), f"{tie} {_describe_lot(result, t)}".strip())
         )
     return terms
+
+
+def _list_majorities(result: Result, t: Translator) -> list[str]:
+    """Describe how many votes each threshold required."""
+    phrases, needs = [], result.count.needs if result.count else ()
+    for threshold, need in zip(result.terms.thresholds, needs, strict=False):
+        params = {
+            "votes": format_votes(result, need.votes, t),
+            "share": format_share(threshold.num, threshold.den),
+            "size": need.size,
+            "base": results_words.name_threshold_base(need.base, t),
+        }
+        if threshold.op is Op.AT_LEAST:
+            phrases.append(
+                t("at least %(votes)s: %(share)s or more of %(size)s %(base)s", **params)
+            )
+        else:
+            phrases.append(t("at least %(votes)s: over %(share)s of %(size)s %(base)s", **params))
+    if least := result.terms.min_yes:
+        phrases.append(t("and at least %(votes)s in favour", votes=format_votes(result, least, t)))
+    return [to_paper_text(phrase) for phrase in phrases]
 
 
 def _describe_quorum(result: Result, t: Translator) -> str:
@@ -217,11 +250,10 @@ def explain_counting(
     forms = {result.form for result in results}
     explanations = {
         Form.SECRET: t(
-            "Secret ballots were sealed (encrypted) as they were cast. The system opened all of "
-            "them once, after the end of the vote, and counted them; nobody could read any before, "
-            "and the key was destroyed afterwards."
+            "Electronic secret ballots were sealed as they were cast. All of them were opened "
+            "once, after the end of the vote, and counted; nobody could read any before."
         ),
-        Form.OPEN: t("Votes by name were added up by the system; the last vote of a unit counts."),
+        Form.OPEN: t("In an open vote each unit has one voice; its last answer counts."),
         Form.PAPER: t(
             "Ballots on paper were counted by two people of two different units, each by "
             "themselves; their numbers agree."
@@ -252,7 +284,7 @@ def build_count_minutes_paper(state: CountMinutes, t: Translator) -> Official:
     paper = Official(title, head.issuer)
     paper.head(format_letterhead(head, t))
     paper.title(to_paper_text(t("MINUTES")), title)
-    paper.heading(to_paper_text(t("I. TIME, PLACE AND COUNTING TEAM")))
+    paper.heading(to_paper_text(t("I. TIME, PLACE AND PARTICIPANTS")))
     paper.facts(_list_details(state, t))
     paper.heading(to_paper_text(t("II. RESULTS")))
     for earlier in state.earlier:
@@ -262,10 +294,9 @@ def build_count_minutes_paper(state: CountMinutes, t: Translator) -> Official:
                 t("These minutes supplement minutes No. %(number)s of %(day)s.", **params)
             )
         )
-    if state.supplement:
+    if state.supplement and not state.earlier:
         paper.say(to_paper_text(t("Results that earlier minutes hold are not repeated here.")))
-    explain_question_numbering(paper, state.results, t)
-    for number, votes in number_questions(sort_by_programme(state.results)):
+    for number, votes in number_questions(drop_table_versions(state.results, 0, t)):
         add_question_counts(paper, number, votes, t, state.named)
     paper.say(_format_closing(state, t), before_signing=True)
     _add_signatures(paper, state, t)
@@ -286,43 +317,48 @@ def _make_letterhead(state: CountMinutes) -> Letterhead:
 
 
 def _list_details(state: CountMinutes, t: Translator) -> list[tuple[str, str]]:
-    begun, ended = t.moment(state.begun_at), t.moment(state.ended_at)
-    when = to_paper_text(t("from %(since)s to %(until)s", since=begun, until=ended))
-    where = ", ".join(filter(None, (state.meeting_title, state.place)))
-    role = t("Chair of the meeting") if state.tellers else t("Head of the counting team")
+    """List when and where the votes were held, and who did what; nobody gets a new office."""
+    remote = to_paper_text(t("each unit voted from its own office"))
+    head = t("Chair of the meeting") if state.meeting_title else _name_head(state, t)
     tellers = "; ".join(describe_member(teller, t) for teller in state.tellers)
+    witnesses = dict.fromkeys(result.witness for result in state.results if result.witness)
     return [
-        (t("Time of the votes"), when),
-        (t("Venue"), where or to_paper_text(t("in the chats of those who vote"))),
-        (role, describe_member(state.head, t)),
+        (t("Time of the votes"), _format_duration(state, t)),
+        (t("Venue"), state.place if state.meeting_title else remote),
+        (head, describe_member(state.head, t)),
         (t("Secretary of the meeting"), describe_member(state.secretary, t)),
         (t("Tellers of the ballots on paper"), tellers),
+        (t("Units that confirmed the count"), "; ".join(witnesses)),
     ]
 
 
+def _name_head(state: CountMinutes, t: Translator) -> str:
+    return to_paper_text(office_name(Office.HEAD, state.issuing.kind, t))
+
+
+def _format_duration(state: CountMinutes, t: Translator) -> str:
+    begun, ended = t.moment(state.begun_at), t.moment(state.ended_at)
+    if begun == ended:
+        return ended
+    if local_date(state.begun_at) == local_date(state.ended_at):
+        begun = t.time(state.begun_at)
+    return to_paper_text(t("from %(since)s to %(until)s", since=begun, until=ended))
+
+
 def _format_closing(state: CountMinutes, t: Translator) -> str:
-    return to_paper_text(
-        t(
-            "These minutes were made at %(when)s, read to the counting team and approved by it./.",
-            when=t.moment(state.paper.at),
-        )
-    )
+    when = t.moment(state.paper.at)
+    return to_paper_text(t("These minutes were completed at %(when)s./.", when=when))
 
 
 def _add_signatures(paper: Official, state: CountMinutes, t: Translator) -> None:
-    head = (
-        _make_signer("", t("CHAIR OF THE MEETING"), get_real_name(state.head))
-        if state.tellers  # they are the counting team
-        else _make_signer(
-            t("FOR THE COUNTING TEAM"), t("HEAD OF THE TEAM"), get_real_name(state.head)
-        )
-    )
+    office = t("CHAIR OF THE MEETING") if state.meeting_title else _name_head(state, t).upper()
+    head = _make_signer(office, get_real_name(state.head))
     paper.signatures(
         [
-            _make_signer("", t("SECRETARY"), get_real_name(state.secretary)),
+            make_secretary_signer(get_real_name(state.secretary), t),
             head | {"post": format_job_title(state.head.title, state.head.unit)},
             *(
-                _make_signer("", t("TELLER"), get_real_name(teller))
+                _make_signer(t("TELLER"), get_real_name(teller))
                 for teller in state.tellers
                 if teller not in (state.head, state.secretary)
             ),
@@ -331,5 +367,5 @@ def _add_signatures(paper: Official, state: CountMinutes, t: Translator) -> None
     paper.recipients(to_paper_text(t("Recipients:")), list_recipients(state.issuing, t))
 
 
-def _make_signer(for_whom: str, as_what: str, name: str) -> dict[str, str]:
-    return {"for": to_paper_text(for_whom), "as": to_paper_text(as_what), "name": name}
+def _make_signer(as_what: str, name: str) -> dict[str, str]:
+    return {"for": "", "as": to_paper_text(as_what), "name": name}

@@ -99,11 +99,11 @@ def build_proposals_paper(
     paper.centred(to_paper_text(enclosed))
     columns = [
         Column(to_paper_text(t("No.")), 1.3, centred=True),
-        Column(to_paper_text(t("Unit")), 4.9),
+        Column(to_paper_text(t("Unit")), 4.5),
         Column(to_paper_text(t("Proposed for")), 4.4),
         Column(to_paper_text(t("Rank")), 1.4, centred=True),
         Column(to_paper_text(t("Final points")), 2, centred=True),
-        Column(to_paper_text(t("Votes")), 2, centred=True),
+        Column(to_paper_text(t("Result of the vote")), 2.4, centred=True),
     ]
     rows = [
         [
@@ -117,6 +117,8 @@ def build_proposals_paper(
         for number, proposal in enumerate(proposals, start=1)
     ]
     paper.table(columns, rows)
+    for note in standing_words.explain_run_offs(table, t) if table else ():
+        paper.say(note)
     if left := describe_unproposed_units(proposals, honours, t):
         paper.say(left)
     total = t.n("The list has %(count)s proposal.", "The list has %(count)s proposals.", len(rows))

@@ -2,7 +2,6 @@
 
 import re
 from collections.abc import Collection
-from dataclasses import replace
 from datetime import datetime
 from itertools import count, zip_longest
 
@@ -13,6 +12,7 @@ from handlers.documents.paper.letterhead import (
     format_job_title,
     format_letterhead,
     format_roman,
+    make_secretary_signer,
 )
 from handlers.documents.word import (
     Column,
@@ -29,10 +29,9 @@ from handlers.voting.conference.words import list_step_names
 from handlers.voting.papers.resolution import (
     add_resolutions,
     cite_checkpoint,
-    explain_question_numbering,
+    drop_table_versions,
     list_vote_notes,
     make_programme_sort_key,
-    sort_by_programme,
 )
 from handlers.voting.papers.signers import describe_member, get_real_name, list_recipients
 from handlers.words import office_name
@@ -42,7 +41,6 @@ from models.scoring.queries.scores import ScoreTable
 from models.scoring.rules.stages import TableApproval
 from models.voting.queries.minutes import REVIEWS, Minutes
 from models.voting.queries.proceedings import HeldStep
-from models.voting.queries.results import Result
 from models.voting.rules.conference import StepKind
 from models.year.queries.rollcall import Roll, RollUnit
 from models.year.rules.meeting import Span, guests, most_at_once, quorate
@@ -90,8 +88,7 @@ def build_minutes_paper(state: Minutes, t: Translator, table: ScoreTable | None 
         _note_later_honours(paper, table, state.proceedings.later_honours, t)
     if state.results:
         paper.heading(f"{next(parts)}. {to_paper_text(t('RESULTS OF VOTES AND BALLOTS'))}")
-        explain_question_numbering(paper, state.results, t)
-        results = sort_by_programme(_drop_only_version(state.results, table))
+        results = drop_table_versions(state.results, table.version if table else 0, t)
         add_resolutions(paper, results, t, state.named)
     conclusions = _list_conclusions(state, t)
     lacks_conclusion = roll.kind in REVIEWS and not state.conclusion
@@ -133,16 +130,11 @@ def _list_contents(state: Minutes, t: Translator) -> list[str]:
 
 
 def _list_agenda(state: Minutes, t: Translator) -> list[str]:
-    """List the steps that were held in the order of their numbers; the annex has their times."""
+    """Number the steps that were held, in the programme's order; the annex has their times."""
     steps = [step for step in _list_steps(state) if step.kind is not StepKind.CLOSE]
-    if not all(step.number for step in steps):
-        return [f"{n}. {_name_step(step, state, t)}." for n, step in enumerate(steps, start=1)]
-    points = [(step.number, _name_step(step, state, t)) for step in steps]
-    # A vote outside the usual steps is numbered like “6.1”, and so needs its point 6.
-    parents = {step.number.partition(".")[0]: step for step in steps if "." in step.number}
-    points += [(n, _name_step(replace(step, title=""), state, t)) for n, step in parents.items()]
-    points.sort(key=lambda point: make_programme_sort_key(point[0]))
-    return [f"{number}. {name}." for number, name in points]
+    if all(step.number for step in steps):
+        steps.sort(key=lambda step: make_programme_sort_key(step.number))
+    return [f"{n}. {_name_step(step, state, t)}." for n, step in enumerate(steps, start=1)]
 
 
 def _list_steps(state: Minutes) -> tuple[HeldStep, ...]:
@@ -176,15 +168,6 @@ def _list_timeline(state: Minutes, t: Translator) -> list[str]:
             name += f" ({to_paper_text(remark)})"
         timeline.append(f"{format_hour(step.at, state.roll, t)}: {name}.")
     return timeline
-
-
-def _drop_only_version(results: tuple[Result, ...], table: ScoreTable | None) -> list[Result]:
-    """Leave the table's version out of the votes, unless there is another to tell it from."""
-    versions = {result.table_version for result in results} | {table.version if table else 0}
-    outdated = table is not None and table.approval is TableApproval.OUTDATED
-    if outdated or len(versions - {0}) > 1:
-        return list(results)
-    return [replace(result, table_version=0) for result in results]
 
 
 def _list_conclusions(state: Minutes, t: Translator) -> list[str]:
@@ -236,7 +219,10 @@ def _add_agreed_points(paper: Official, table: ScoreTable, part: str, t: Transla
         for number, row in enumerate(table.rows, start=1)
     ]
     paper.table(columns, rows)
-    for warning in standing_words.list_warnings(table, t):
+    for warning in (
+        *standing_words.explain_run_offs(table, t),
+        *standing_words.list_warnings(table, t),
+    ):
         paper.say(warning)
 
 
@@ -281,19 +267,7 @@ def _add_attendance(paper: Official, state: Minutes, part: str, t: Translator) -
             (t("In attendance"), to_paper_text(attendance)),
         ]
     )
-    remarks = [_describe_attendance(unit, roll, t) for unit in roll.attended]
-    columns = [
-        Column(to_paper_text(t("No.")), 1.3, centred=True),
-        Column(to_paper_text(t("Unit")), 5.6 if any(remarks) else 7.7),
-        Column(to_paper_text(t("Represented by")), 5.3 if any(remarks) else 7),
-        *([Column(to_paper_text(t("Remarks")), 3.8)] if any(remarks) else []),
-    ]
-    rows = [
-        [str(number), unit.name, _name_attendees(unit, state, t), remark][: len(columns)]
-        for number, (unit, remark) in enumerate(zip(roll.attended, remarks, strict=True), start=1)
-    ]
-    if rows:
-        paper.table(columns, rows)
+    _add_attendees(paper, state, t)
     if roll.absent:
         absent = "; ".join(_describe_absence(unit, t) for unit in roll.absent)
         paper.say(to_paper_text(t("Absent: %(units)s.", units=absent)))
@@ -301,11 +275,38 @@ def _add_attendance(paper: Official, state: Minutes, part: str, t: Translator) -
     paper.say(quorum[:1].upper() + quorum[1:])
 
 
+def _add_attendees(paper: Official, state: Minutes, t: Translator) -> None:
+    """Add who came: as a table if all are known by name, else as a list without empty places."""
+    units = state.roll.attended
+    people = [_name_attendees(unit, state) for unit in units]
+    remarks = [_describe_attendance(unit, state.roll, t) for unit in units]
+    if not all(people):
+        for unit, names, remark in zip(units, people, remarks, strict=True):
+            named = "; ".join(to_paper_text(t("Mr/Ms %(name)s", name=name)) for name in names)
+            line = f"{unit.name}: {named}" if named else unit.name
+            paper.say(f"- {line} ({'; '.join(remark.splitlines())})." if remark else f"- {line}.")
+        return
+    has_titles = all(", " in name for names in people for name in names)
+    heading = t("Represented by") if has_titles else t("Who attended")
+    columns = [
+        Column(to_paper_text(t("No.")), 1.3, centred=True),
+        Column(to_paper_text(t("Unit")), 5.6 if any(remarks) else 7.7),
+        Column(to_paper_text(heading), 5.3 if any(remarks) else 7),
+        *([Column(to_paper_text(t("Remarks")), 3.8)] if any(remarks) else []),
+    ]
+    rows = [
+        [str(number), unit.name, "\n".join(names), remark][: len(columns)]
+        for number, (unit, names, remark) in enumerate(zip(units, people, remarks, strict=True), 1)
+    ]
+    if rows:
+        paper.table(columns, rows)
+
+
 def _format_moment(moment: datetime, t: Translator) -> str:
     return f"{t.time(moment)}, {t.long_date(moment)}"
 
 
-def _name_attendees(unit: RollUnit, state: Minutes, t: Translator) -> str:
+def _name_attendees(unit: RollUnit, state: Minutes) -> list[str]:
     """Name who stood for the unit, by the best evidence that there is."""
     officers = [member for member in (state.chair, state.secretary) if member.unit == unit.name]
     known = state.attendees.get(unit.unit_id, ())
@@ -318,8 +319,8 @@ def _name_attendees(unit: RollUnit, state: Minutes, t: Translator) -> str:
         [", ".join(filter(None, person)) for person in others.items()],
     ):
         if named := [person for person in people if not is_unnamed(person)]:
-            return "\n".join(named)
-    return to_paper_text(t("The unit's representative"))
+            return named
+    return []
 
 
 def _name_roll_attendees(unit: RollUnit) -> str:
@@ -412,7 +413,7 @@ def _format_closing(roll: Roll, t: Translator) -> str:
 
 def _list_signers(state: Minutes, t: Translator) -> list[dict[str, str]]:
     return [
-        {"for": "", "as": to_paper_text(t("SECRETARY")), "name": get_real_name(state.secretary)},
+        make_secretary_signer(get_real_name(state.secretary), t),
         {
             "for": "",
             "as": to_paper_text(t("CHAIR")),

@@ -2,6 +2,7 @@
 
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
 from types import MappingProxyType
 
 from handlers.documents.word import Official, to_paper_text
@@ -12,7 +13,7 @@ from handlers.voting.voters_view import describe_voter_exceptions
 from models.record.rules import SHORT
 from models.voting.queries.minutes import Checkpoint
 from models.voting.queries.results import NamedVote, Result
-from models.voting.rules.motion import ABSTAIN, NO, YES, Method, MotionKind
+from models.voting.rules.motion import ABSTAIN, NO, YES, Form, Method, MotionKind
 
 NamedVotes = Mapping[int, Sequence[NamedVote]]
 """Who voted how, by motion; a secret ballot has no entry."""
@@ -32,10 +33,9 @@ def group_by_question(results: Sequence[Result]) -> list[list[Result]]:
     return questions
 
 
-def number_questions(results: Sequence[Result]) -> list[tuple[str, list[Result]]]:
-    """Pair the votes of each question with its number, at a meeting that of the programme."""
-    numbered = enumerate(group_by_question(results), start=1)
-    return [(votes[0].programme_no or str(number), votes) for number, votes in numbered]
+def number_questions(results: Sequence[Result]) -> list[tuple[int, list[Result]]]:
+    """Number the questions from 1, in the order of the programme if there was one."""
+    return list(enumerate(group_by_question(sort_by_programme(results)), start=1))
 
 
 def make_programme_sort_key(number: str) -> tuple[int, ...]:
@@ -50,11 +50,16 @@ def sort_by_programme(results: Sequence[Result]) -> list[Result]:
     return sorted(results, key=lambda result: make_programme_sort_key(result.programme_no))
 
 
-def explain_question_numbering(paper: Official, results: Sequence[Result], t: Translator) -> None:
-    """Say where numbers such as “3.1” come from, if the votes have any."""
-    if any(result.programme_no for result in results):
-        note = t("(The votes are numbered by the steps of the chair's programme.)")
-        paper.say(to_paper_text(note), italic=True)
+def drop_table_versions(results: Sequence[Result], current: int, t: Translator) -> list[Result]:
+    """Mark a vote on a score table that was changed since in words, not by a version number."""
+    latest = max([current, *(result.table_version for result in results)])
+    plain = []
+    for result in results:
+        title = result.title
+        if 0 < result.table_version < latest:
+            title = to_paper_text(t("%(title)s (before it was changed)", title=title.rstrip(".")))
+        plain.append(replace(result, title=title, table_version=0))
+    return plain
 
 
 def name_round(votes: Sequence[Result], index: int, t: Translator) -> str:
@@ -64,13 +69,28 @@ def name_round(votes: Sequence[Result], index: int, t: Translator) -> str:
 
 def name_voting_form_in_sentence(result: Result, t: Translator) -> str:
     """Return the form of a vote as it stands inside a sentence."""
-    return to_paper_text(results_words.name_voting_form(result.form, t)).lower()
+    if result.form is not Form.OPEN:
+        return to_paper_text(results_words.name_voting_form(result.form, t)).lower()
+    is_by_hands = result.count is not None and 0 < result.count.sizes.cast == len(result.hands)
+    return to_paper_text(t("vote by show of hands") if is_by_hands else t("open vote"))
+
+
+def name_common_form(results: Sequence[Result], t: Translator) -> str:
+    """Return the form that all counted votes had; nothing if they differ."""
+    forms = {name_voting_form_in_sentence(result, t) for result in results if result.count}
+    return forms.pop() if len(forms) == 1 else ""
 
 
 def format_question_heading(number: int | str, result: Result, t: Translator) -> str:
-    """Return a question's heading: number, title and form."""
-    title = to_paper_text(results_words.format_result_title(result, t))
-    return f"{number}. {title} ({name_voting_form_in_sentence(result, t)})"
+    """Return a question's heading: its number and title."""
+    return f"{number}. {to_paper_text(results_words.format_result_title(result, t))}"
+
+
+def format_votes(result: Result, votes: int | str, t: Translator) -> str:
+    """Return a number of votes: an open vote counts units, and only a secret one has ballots."""
+    if result.form is Form.OPEN:
+        return to_paper_text(t("%(number)s of the units", number=votes))
+    return to_paper_text(t("%(number)s of the ballots", number=votes))
 
 
 # -- the body -------------------------------------------------------------------------------------
@@ -80,15 +100,19 @@ def add_resolutions(
     paper: Official, results: Sequence[Result], t: Translator, named: NamedVotes = NO_NAMES
 ) -> None:
     """Add a paragraph for each question: what was decided, and by how many votes."""
+    if form := name_common_form(results, t):
+        paper.say(to_paper_text(t("Form of voting: %(form)s.", form=form)))
     for number, votes in number_questions(results):
-        texts = [describe_votes(vote, named.get(vote.motion_id, ()), t) for vote in votes]
+        texts = [
+            describe_votes(vote, named.get(vote.motion_id, ()), t, with_form=not form)
+            for vote in votes
+        ]
         if len(votes) > 1:
             paper.point(f"{format_question_heading(number, votes[0], t)}:")
             for index, text in enumerate(texts):
                 paper.say(f"- {name_round(votes, index, t)}: {text}")
         elif _names_its_subject(votes[0]):
-            named_votes = named.get(votes[0].motion_id, ())
-            paper.point(f"{number}.", describe_votes(votes[0], named_votes, t, with_form=True))
+            paper.point(f"{number}.", texts[0])
         else:
             paper.point(f"{format_question_heading(number, votes[0], t)}:", texts[0])
 
@@ -115,12 +139,12 @@ def describe_votes(
 ) -> str:
     """Word a vote's outcome and its figures, leaving out every figure that is zero."""
     outcome = to_paper_text(results_words.describe_outcome(result, t))
-    form = f" ({name_voting_form_in_sentence(result, t)})" if with_form else ""
+    form = f" ({name_voting_form_in_sentence(result, t)})" if with_form and result.count else ""
     if result.count is None or result.few or result.method is Method.COMMENT:
         return f"{outcome.removesuffix('.')}{form}."
     if result.method is Method.APPROVE and result.passed:
         sentence = t(
-            "%(outcome)s, with %(votes)s/%(size)s votes in favour (%(share)s)",
+            "%(outcome)s, with %(votes)s in favour (%(share)s)",
             outcome=outcome.removesuffix("."),
             **_measure_votes(result, YES, t),
         )
@@ -132,7 +156,7 @@ def describe_votes(
         keys = [
             key for key in results_words.sort_option_keys(result) if result.count.votes.get(key)
         ]
-    figures = [_describe_option(result, key, t) for key in keys]
+    figures = [describe_option(result, key, t) for key in keys]
     figures += _list_other_ballots(result, named, t)
     text = f"{outcome} {'; '.join(figures)}.".strip() if figures else outcome
     return add_hand_count_caveats(text, result, t)
@@ -146,14 +170,18 @@ def add_hand_count_caveats(text: str, result: Result, t: Translator) -> str:
 def _measure_votes(result: Result, key: str, t: Translator) -> dict[str, object]:
     votes = result.count.votes.get(key, 0) if result.count else 0
     size = results_words.get_base_size(result)
-    return {"votes": votes, "size": size, "share": results_words.format_percentage(votes, size, t)}
+    share = results_words.format_percentage(votes, size, t)
+    return {"votes": format_votes(result, f"{votes}/{size}", t), "share": share}
 
 
-def _describe_option(result: Result, key: str, t: Translator) -> str:
-    name, figures = results_words.name_choice(result, key, t), _measure_votes(result, key, t)
-    if result.method is Method.RANK:
-        return to_paper_text(t("%(name)s: %(count)s points", name=name, count=figures["votes"]))
-    return to_paper_text(t("%(name)s: %(votes)s/%(size)s votes (%(share)s)", name=name, **figures))
+def describe_option(result: Result, key: str, t: Translator) -> str:
+    """Give an option's votes and their share, or its points in a ranking."""
+    name = results_words.name_choice(result, key, t)
+    if result.method is Method.RANK and result.count:
+        points = result.count.votes.get(key, 0)
+        return to_paper_text(t("%(name)s: %(count)s points", name=name, count=points))
+    figures = _measure_votes(result, key, t)
+    return to_paper_text(t("%(name)s: %(votes)s (%(share)s)", name=name, **figures))
 
 
 def _list_other_ballots(result: Result, named: Sequence[NamedVote], t: Translator) -> Iterator[str]:
@@ -170,10 +198,8 @@ def _list_other_ballots(result: Result, named: Sequence[NamedVote], t: Translato
     ):
         if number:
             units = "; ".join(vote.unit.name for vote in named if vote.marks == marks)
-            votes = t.n("%(count)s vote", "%(count)s votes", number)
-            yield f"{to_paper_text(label)}: {to_paper_text(votes)}" + (
-                f" ({units})" if units else ""
-            )
+            figure = f"{to_paper_text(label)}: {format_votes(result, number, t)}"
+            yield f"{figure} ({units})" if units else figure
     silent = results_words.get_base_size(result) - count.sizes.cast
     if silent > 0:
         yield to_paper_text(
@@ -226,8 +252,8 @@ def cite_checkpoint(each: Checkpoint, t: Translator) -> str:
     """Say where in the record these results can be checked."""
     return to_paper_text(
         t(
-            "These results stand in the record of %(year)s up to entry No. %(seq)s; head of the "
-            "chain: %(mark)s. Anyone who holds the record can check them by it.",
+            "These results stand in the record of %(year)s up to entry No. %(seq)s; code for "
+            "checking: %(mark)s. Anyone who holds the record can check them by it.",
             year=each.year,
             seq=each.seq,
             mark=each.hash[:SHORT],

@@ -6,10 +6,12 @@ from dataclasses import dataclass, field
 from sqlmodel import Session
 
 from models.criteria.rules.settings import Honour
+from models.voting.queries.honour_list import list_honour_motions
 from models.voting.queries.honour_plan import read_choices
-from models.voting.queries.honours import GONE, Proposal, proposals_of, votes_of_year
+from models.voting.queries.honours import GONE, Proposal, proposals_of, read_votes, votes_of_year
 from models.voting.rules.honour_plan import make_honour
-from models.voting.tables import HonourProposal
+from models.voting.rules.motion import MotionKind
+from models.voting.tables import HonourProposal, MotionState
 from models.year.queries.report import dossier_sent
 
 
@@ -46,3 +48,16 @@ def voted_honours(session: Session, cluster_id: int, year: int) -> Voted:
     if rows or dossier_sent(*key) or votes_of_year(*key) or read_choices(*key):
         return group_proposals(row for row in rows if row.state is not GONE)
     return Voted()
+
+
+def find_run_off_winners(
+    session: Session, cluster_id: int, year: int
+) -> frozenset[tuple[int, str]]:
+    """Return (unit id, honour code) of the units that a vote chose among several for an honour."""
+    return frozenset(
+        (unit_id, motion.subject["honour"])
+        for motion in list_honour_motions(session, cluster_id, year)
+        if motion.kind is MotionKind.CHOICE and motion.state is MotionState.CLOSED
+        for unit_id, vote in read_votes(motion).items()
+        if vote.passed
+    )
