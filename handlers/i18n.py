@@ -6,7 +6,7 @@ The catalogues are `locales/<locale>/messages.po`, read at first use.
 """
 
 import re
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 from datetime import date, datetime, time, tzinfo
 from decimal import Decimal
@@ -201,22 +201,6 @@ def compile_catalogue(file: BinaryIO) -> Translations:
     write_mo(compiled, read_po(file))
     compiled.seek(0)
     return Translations(compiled)
-
-
-def read_translations(file: BinaryIO) -> dict[str, list[str]]:
-    """Return the plural forms of each finished message of a `.po` file, by its singular id.
-
-    For scripts; the program itself uses `compile_catalogue`.
-    """
-    return {
-        _as_list(message.id)[0]: _as_list(message.string or "")
-        for message in read_po(file)
-        if message.id and not message.fuzzy and message.context is None
-    }
-
-
-def _as_list(forms: str | Sequence[str]) -> list[str]:
-    return [forms] if isinstance(forms, str) else list(forms)
 
 
 def _day_of(moment: When) -> date:

@@ -12,11 +12,8 @@ from models.criteria.rules.terms import UNCAPPED, Terms
 from models.people.tables import ClusterKind, Office, Role
 from models.reminders.rules.plan import Sent
 from models.scoring.queries.period import PeriodState
-from models.scoring.queries.sheet import SheetStatus
 from models.scoring.tables import PeriodCode
 from models.shared.days import days_between
-
-BAR = 10
 
 
 def bold(words: str | Markup) -> Markup:
@@ -76,11 +73,6 @@ def period_of(period: PeriodState, t: Translator) -> Markup:
     return period_name(period.code, period.year, t)
 
 
-def name_cluster_period(period: PeriodState, t: Translator) -> dict[str, str]:
-    """Return the message parameters that name a period and its cluster."""
-    return {"cluster": period.cluster_name, "period": period_of(period, t)}
-
-
 def format_deadline(due_at: datetime, now: datetime, t: Translator) -> Markup:
     """Format a deadline with the days that are left or overdue."""
     days = days_between(now, due_at)
@@ -100,22 +92,6 @@ def format_deadline(due_at: datetime, now: datetime, t: Translator) -> Markup:
         "Deadline %(when)s (%(count)s days left)",
         days,
         when=when,
-    )
-
-
-def draw_progress_bar(part: int, whole: int) -> str:
-    """Draw progress as ten blocks; numbers always stand beside it."""
-    filled = BAR * part // whole if whole else 0
-    return "▰" * filled + "▱" * (BAR - filled)
-
-
-def format_progress(part: int, whole: int, t: Translator) -> Markup:
-    """Format progress as blocks and numbers."""
-    return t(
-        "%(bar)s %(part)s/%(whole)s items",
-        bar=draw_progress_bar(part, whole),
-        part=part,
-        whole=whole,
     )
 
 
@@ -172,14 +148,6 @@ def address_as_comrade(name: str, t: Translator) -> Markup:
 def sheet_topic(sheet_id: int) -> str:
     """Return the topic of the screens that show a sheet."""
     return f"sheet:{sheet_id}"
-
-
-def sheet_title(status: SheetStatus, t: Translator) -> Markup:
-    """Format a sheet's heading: its period and unit."""
-    return join_lines(
-        bold(t("📋 Self-score sheet · %(period)s", period=period_of(status.period, t))),
-        Markup("{}").format(status.unit_name),
-    )
 
 
 # -- when we have failed people -------------------------------------------------------------------

@@ -6,7 +6,8 @@ from io import BytesIO
 
 import pytest
 
-from handlers.i18n import Translator, compile_catalogue, read_translations
+from handlers.i18n import Translator, compile_catalogue
+from handlers.released.words import read_translations
 from tests import words
 
 TAGS = "b|i|u|s|code|pre|blockquote|tg-spoiler|a"

@@ -108,8 +108,3 @@ class Devices:
 def devices(shown: Devices, t: Translator) -> str:
     """Render the list of devices, with buttons to sign each out and to add another."""
     return render("sign_in/devices.html", t, shown=shown, trouble=shown.trouble)
-
-
-def zalo_reads(t: Translator) -> Markup:
-    """Render the warning above a secret ballot that is shown inside Zalo's app."""
-    return render("sign_in/zalo_warning.html", t)

@@ -2,7 +2,6 @@
 
 from collections.abc import Mapping
 from dataclasses import replace
-from decimal import Decimal
 
 from markupsafe import Markup
 
@@ -31,11 +30,8 @@ from models.criteria.queries import OpenTranscript
 from models.criteria.rules.transcript.doubts import Doubt, Draft, Open, Said, Say
 from models.criteria.rules.transcript.lines import Line
 from models.criteria.rules.transcript.review import Review
-from models.criteria.rules.transcript.wording import MOST_POINTS
 from models.shared.points import ZERO
 
-MOST = Decimal(MOST_POINTS)
-"""The most points that a row can be given."""
 NAME_SHOWN = 100
 MOST_LISTED = 30
 NAMES_SHOWN, LISTED = 600, 12
@@ -131,11 +127,6 @@ def _name_table(found: OpenTranscript) -> tuple[int, ...]:
 
 def _offer_back(found: OpenTranscript, t: Translator) -> tuple[Button]:
     return (button(t("◀️ Back"), "criteria.show", *_name_table(found)),)
-
-
-def summarize_imported_lines(found: OpenTranscript, draft: Draft, t: Translator) -> Markup:
-    """Name the file and count its parts, items and points; for scripts of released versions."""
-    return join_lines(describe_import(found, t), summarize_draft(draft, t))
 
 
 def describe_import(found: OpenTranscript, t: Translator) -> Markup:

@@ -5,10 +5,8 @@ A request only ever leads to a screen that shows or asks. It takes a press to ch
 
 from collections.abc import Mapping
 from dataclasses import replace
-from functools import partial
 
 from handlers import on
-from handlers.arguments import with_args
 from handlers.intents import grammar
 from handlers.intents.commands import card
 from handlers.intents.commands.command import COMMAND
@@ -113,11 +111,6 @@ def use_text_as_answer(
         raise StaleCard
     name, args = unpack(asks)
     return answers[name](replace(turn, args=args, text=text, kept=stored))
-
-
-def keep_as_answer(answers: Mapping[str, on.Handler], turn: Turn) -> Screen:
-    """Call `use_text_as_answer` with the turn's payload and these handlers; kept for scripts."""
-    return with_args(partial(use_text_as_answer, answers=answers))(turn)
 
 
 @on.show("ask.offer")

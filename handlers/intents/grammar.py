@@ -49,17 +49,12 @@ _IMPERATIVE = re.compile(
     r"|nhap|thay(?! bang)|bo sung|bat dau"
     r"|bo phieu|bieu quyet|gia han|submit|send|remind|create|start|change|cancel|add|vote)\b"
 )
-_STATEMENT = re.compile(
-    r"^(don vi )?(da|chua|khong|chi de|thieu|theo|do|vi|sai|de nghi|hoan thanh|dat"
-    r"|can cu|trung|thay bang|cung)\b"
-)
 _SUBJECT = r"^(?:(?:thoi|don vi|toi|minh|em|anh|chi|xin|i|we) )*"
 _REFUSAL = re.compile(
     _SUBJECT + r"((dung|khoi) (co|can|voi|nhac|nop|gui|mo|xoa|nhan|bao|khoa|chot|huy|tao|cong|moi)"
     r"|khoan|(khong|chua) (can|muon|phai|voi|dinh)|dont|do not|no need|never)\b"
     r"|^(thoi |toi )*khong .* (nua|dau)$"
 )
-_NEGATION = re.compile(_SUBJECT + r"(khong|chua|dung|not|no|cannot|cant)\b")
 
 
 def match_control_phrase(words: Words) -> Control | None:
@@ -79,19 +74,9 @@ def is_imperative(words: Words) -> bool:
     return bool(_IMPERATIVE.search(" ".join(words)))
 
 
-def is_statement(words: Words) -> bool:
-    """Say whether the words begin as a reason or a report does: “đã …”, “thiếu …”, “theo …”."""
-    return bool(_STATEMENT.search(" ".join(words)))
-
-
 def is_refusal(words: Words) -> bool:
     """Say whether the words ask that something not be done: “đừng nhắc”, “chưa muốn nộp”."""
     return bool(_REFUSAL.search(" ".join(words)))
-
-
-def is_negated(words: Words) -> bool:
-    """Say whether the words begin with any negation."""
-    return is_refusal(words) or bool(_NEGATION.search(" ".join(words)))
 
 
 def asks_for_facts(sentence: Sentence) -> bool:

@@ -50,23 +50,6 @@ TITLE_SHARE = 0.6
 """The share of a request's word pairs that an item's title must hold."""
 
 
-def find_unit(words: Words, units: Sequence[MemberUnit]) -> tuple[int, Words] | None:
-    """Return the id of the one unit that is named, and the words with `UNIT` for its name."""
-    aliases = {unit.unit_id: _list_aliases(unit.name, unit.short_name) for unit in units}
-    owners = Counter(alias for unit_aliases in aliases.values() for alias in unit_aliases)
-    text = f" {' '.join(words)} "
-    hits = [
-        (len(alias), alias, unit_id)
-        for unit_id, unit_aliases in aliases.items()
-        for alias in unit_aliases
-        if owners[alias] == 1 and f" {alias} " in text
-    ]
-    if not hits:
-        return None
-    _, alias, unit_id = max(hits)
-    return unit_id, tuple(text.replace(f" {alias} ", f" {UNIT} ", 1).split())
-
-
 def mark_units(sentence: Sentence, units: Sequence[MemberUnit]) -> Sentence:
     """Put a slot with the unit's id in place of each name, and mark the names of strangers."""
     owners = _map_aliases(tuple((unit.unit_id, unit.name, unit.short_name) for unit in units))

@@ -1,4 +1,4 @@
-"""Text versions of the year's layouts. Released scripts may import them; no screen uses them."""
+"""What `handlers.year` offered to scripts, and no longer uses itself."""
 
 from collections.abc import Sequence
 from dataclasses import replace
@@ -6,12 +6,19 @@ from datetime import datetime
 
 from markupsafe import Markup
 
+from handlers.arguments import with_args
 from handlers.i18n import Translator
 from handlers.layout import Layout
 from handlers.screen import join_lines
+from handlers.turn import Turn
 from handlers.words import bold
 from handlers.year.announcement_view import lay_out_announcement
+from handlers.year.calendar import load_visible_calendar
+from handlers.year.calendar_view import _lay_out_heading
+from handlers.year.consultation.commenting import load_consultation
 from handlers.year.consultation.commenting_view import add_progress, list_verdicts
+from handlers.year.consultation.first_text import list_criteria_articles
+from handlers.year.consultation.words import lay_out_heading as lay_out_consultation_heading
 from handlers.year.consultation.words import name_article
 from handlers.year.meetings.meeting_letters_view import (
     fold_programme,
@@ -19,16 +26,30 @@ from handlers.year.meetings.meeting_letters_view import (
     list_answer_entries,
     list_time_and_place,
 )
+from handlers.year.meetings.rollcall import load_roll_as_keeper
+from handlers.year.meetings.rollcall_view import _describe_roll, _describe_unit
 from handlers.year.movement_view import lay_out_launch, lay_out_movement
-from handlers.year.pledges.registration_view import list_honours, list_targets
+from handlers.year.pledges.registration_view import lay_out_heading, list_honours, list_targets
+from handlers.year.practice_view import _lay_out_practice
+from handlers.year.report import _check_half
+from models.criteria.rules.table import CriteriaTable
 from models.year.queries.announcement import Announced, Reached
+from models.year.queries.calendar import YearCalendar
 from models.year.queries.consultation import ConsultationState
 from models.year.queries.meeting import Invited, MeetingState
 from models.year.queries.movement import MovementState
+from models.year.queries.practice import PracticeState
+from models.year.queries.report import Half
+from models.year.queries.rollcall import Roll, RollUnit
 from models.year.rules.agreement import Content
-from models.year.rules.consultation import Article
+from models.year.rules.consultation import Article, typed_out
 from models.year.rules.movement import Plan
 from models.year.tables import Reply
+
+NUMBERS, LABEL = 7, 40
+MAX_NAME_SHOWN = 24
+"""How many characters of a paper's name a button shows."""
+EXCERPT_LENGTH = 100
 
 
 def format_intended_honours(titles: tuple[str, ...], t: Translator) -> Markup:
@@ -119,3 +140,82 @@ MARKS = {
     Reached.NOT_JOINED: "⚪",
     Reached.JOINED_SINCE: "⚪",
 }
+
+
+def load_calendar_from_payload(turn: Turn) -> YearCalendar:
+    """Load the calendar that the turn's payload names."""
+    return with_args(load_visible_calendar)(turn)
+
+
+def format_calendar_heading(calendar: YearCalendar, t: Translator) -> Markup:
+    """Format the calendar's year, cluster and theme."""
+    return _lay_out_heading(calendar, t).to_text()
+
+
+def load_consultation_from_payload(turn: Turn) -> ConsultationState:
+    """Load the consultation that the turn's payload names."""
+    return with_args(load_consultation)(turn)
+
+
+def write_criteria_text(table: CriteriaTable, t: Translator) -> str:
+    """List a table's criteria, part by part, with their points and scoring rules."""
+    return typed_out(list_criteria_articles(table, t))
+
+
+def format_consultation_title(found: ConsultationState, number: int, t: Translator) -> Markup:
+    """Format a screen's heading: the document, the draft's number, and the cluster."""
+    return lay_out_consultation_heading(found, number, t).to_text()
+
+
+def load_kept_roll(turn: Turn) -> Roll:
+    """Call `load_roll_as_keeper` with the meeting of the turn's payload."""
+    return with_args(load_roll_as_keeper)(turn)
+
+
+def format_roll_heading(state: Roll, t: Translator) -> Markup:
+    """Format the roll's heading with the meeting's title, time and place."""
+    return _describe_roll(state, t).to_text()
+
+
+def format_quorum(state: Roll, t: Translator) -> Markup:
+    """Format how many units are present, and whether that is a quorum."""
+    quorum = state.quorum
+    params = {"present": quorum.present, "all": quorum.units, "share": quorum.share}
+    return (
+        t(
+            "%(present)s/%(all)s units present, quorum reached (at least %(share)s = %(needed)s)",
+            needed=quorum.needed,
+            **params,
+        )
+        if quorum.met
+        else t(
+            "%(present)s/%(all)s units present, no quorum yet (at least %(share)s = %(needed)s)",
+            needed=quorum.needed,
+            **params,
+        )
+    )
+
+
+def format_own_unit(unit: RollUnit, state: Roll, t: Translator) -> Markup:
+    """Format a unit's attendance for the people who speak for it."""
+    return _describe_unit(unit, state, t).to_text()
+
+
+def format_unit_line(unit: RollUnit, number: int, state: Roll, t: Translator) -> Markup:
+    """Format a unit's numbered line: since when and by whom it is present, or its answer."""
+    return Markup("{}. {}").format(number, format_own_unit(unit, state, t))
+
+
+def format_registration_title(year: int, name: str, t: Translator) -> Markup:
+    """Format the heading: the year, and the name of the unit or cluster."""
+    return lay_out_heading(year, name, t).to_text()
+
+
+def format_practice(found: PracticeState, t: Translator) -> Markup:
+    """Format a practice's name, unit, method and results."""
+    return _lay_out_practice(found, found.unit_name, t).to_text()
+
+
+def read_review_from_payload(turn: Turn) -> Half:
+    """Return the review that the turn's payload names."""
+    return with_args(_check_half)(turn)

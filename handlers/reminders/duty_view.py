@@ -217,11 +217,6 @@ def describe_time_left(due_at: datetime, now: datetime, t: Translator) -> Markup
     return t.n("%(count)s day to go", "%(count)s days to go", days) if days else t("today")
 
 
-def format_duty(duty: Duty, names: Names, now: datetime, t: Translator) -> Markup:
-    """Format a duty's card as text."""
-    return lay_out_duty(duty, names, now, t).to_text()
-
-
 def _warn_of_cutoff(duty: Duty, now: datetime, t: Translator) -> Markup | str:
     """From the due day on, warn when the sheet stops being accepted and what follows."""
     if duty.kind is not DutyKind.SHEET or duty.until is None or days_between(now, duty.due_at) > 0:

@@ -338,11 +338,6 @@ def make_item_route_args(view: AppraisalView, item: AppraisedItem) -> tuple[int,
     return view.sheet.status.sheet_id, item.state.number
 
 
-def format_item(item: AppraisedItem, t: Translator) -> Markup:
-    """Format an item as one line: its points, state, evidence and any open question."""
-    return _list_item(item, t).to_text()
-
-
 def make_mark_status(item: AppraisedItem, t: Translator) -> Status | None:
     """Return whether the appraiser has agreed with the item or changed it; None while it waits."""
     if item.mark is Mark.WAITING:

@@ -204,13 +204,6 @@ def ask_reason(
     )
 
 
-def format_reason_prompt(
-    view: AppraisalView, found: AppraisedItem, typed: str, t: Translator
-) -> Markup:
-    """Show the declared and the typed points as text, and ask for the reason."""
-    return _lay_out_reason_prompt(view, found, typed, t).to_text()
-
-
 def _lay_out_reason_prompt(
     view: AppraisalView, item: AppraisedItem, typed: str, t: Translator
 ) -> Layout:

@@ -12,7 +12,7 @@ from handlers.layout import Progress as Bar
 from handlers.paging import select_page
 from handlers.route import encode_moment, pack
 from handlers.scoring.buttons import go_back, go_home, lead_with_primary
-from handlers.scoring.layouts import lay_out_news, lay_out_period, list_warnings
+from handlers.scoring.layouts import lay_out_period, list_warnings
 from handlers.screen import (
     Button,
     Rows,
@@ -25,7 +25,6 @@ from handlers.screen import (
 )
 from handlers.words import format_deadline
 from models.scoring.queries.crossing import Progress, SetUp, TaskRow
-from models.scoring.queries.period import PeriodState
 
 PER_PAGE = 12
 
@@ -33,11 +32,6 @@ PER_PAGE = 12
 def round_topic(period_id: int) -> str:
     """Return the topic of the screens that show a period's round."""
     return f"cross:{period_id}"
-
-
-def format_heading(period: PeriodState, t: Translator) -> Markup:
-    """Format a round's heading as text: the period and the cluster."""
-    return lay_out_news(t("Cross-scoring"), period, t).to_text()
 
 
 def render_progress(state: Progress, page: int, now: datetime, t: Translator) -> Screen:

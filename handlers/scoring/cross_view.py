@@ -54,11 +54,6 @@ def task_topic(task_id: int) -> str:
     return f"cross-task:{task_id}"
 
 
-def format_heading(task: TaskView, t: Translator) -> Markup:
-    """Format a task's heading as text: the period, the scored unit and the rater."""
-    return _lay_out_task(task, t).to_text()
-
-
 def _lay_out_task(task: TaskView, t: Translator) -> Layout:
     context = join_with_dots(
         t("Cross-scoring · %(period)s", period=period_of(task.period, t)),
@@ -313,11 +308,6 @@ def render_item(task: TaskView, found: CrossItem, t: Translator) -> Screen:
         asks=pack("cross.typed", *args, found.version) if task.editable else "",
         kept={"task": task.task_id},  # the way back from the evidence
     )
-
-
-def format_item_title(task: TaskView, found: CrossItem, t: Translator) -> Markup:
-    """Format an item's code, name, position in the task and maximum as text."""
-    return _lay_out_item(task, found, t).to_text()
 
 
 def _lay_out_item(task: TaskView, scored: CrossItem, t: Translator) -> Layout:

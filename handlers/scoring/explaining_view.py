@@ -287,11 +287,6 @@ def _count_evidence(item: AppraisedItem, t: Translator) -> Entry:
     return Entry(t("Evidence"), str(item.state.proof.pieces))
 
 
-def format_declared_and_appraised(found: AppraisedItem, t: Translator) -> Markup:
-    """Format the declared points and, once the unit may see them, the recognised ones."""
-    return Layout("", entries=list_points(found, t)).to_text()
-
-
 def _lead_back_to_result(view: AppraisalView, t: Translator) -> tuple[Button]:
     return make_back_row(
         t("◀️ Result of the appraisal"), "explaining.show", view.sheet.status.sheet_id

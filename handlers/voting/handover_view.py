@@ -29,8 +29,6 @@ from models.voting.queries.handover import HandoverState, Outlook
 from models.voting.refusals import ElectionOpen
 from models.voting.rules.handover import Line
 
-PER_ROW = 5
-"""Unused; kept for scripts that import it."""
 TEXT_LENGTH = 80
 """Characters of a line and of a note: twenty of each fit on one screen."""
 

@@ -233,7 +233,6 @@ def make_back_button(item: MotionItem, t: Translator) -> Button:
 
 
 PER_PAGE = 8
-LABEL = 36
 
 
 def render_options(

@@ -39,7 +39,7 @@ from handlers.voting.words import (
     name_form_in_sentence,
     name_voting_form,
 )
-from handlers.words import bold, bot_button, small
+from handlers.words import bot_button
 from handlers.year.layout_parts import list_warnings
 from models.voting.queries.running import Board, OnRoll, Progress
 from models.voting.queries.witnessing import HandList
@@ -212,16 +212,6 @@ def _describe_unit_state(unit: OnRoll, awaited: set[OnRoll], t: Translator) -> M
     if not unit.voter:
         return Status(t("nobody votes for it"), "bad").to_text()
     return t("not at the meeting")
-
-
-def format_heading(state: Board, t: Translator) -> Markup:
-    """Format the motion's title, its form of voting and its session."""
-    progress = state.progress
-    form = name_form_in_sentence(progress.form, t)
-    return join_lines(
-        bold(Markup("🗳 {}").format(format_title(progress.title, progress.round, t))),
-        small(Markup("{} · {}").format(form, state.session_title)),
-    )
 
 
 def _describe_deadline(progress: Progress, now: datetime, t: Translator) -> Markup:

@@ -38,9 +38,6 @@ from models.shared.days import holiday, local_date
 from models.year.queries.calendar import LinkKind, StepState, YearCalendar
 from models.year.rules.steps import Copied, YearStep
 
-NUMBERS, LABEL = 7, 40
-"""Unused; kept for scripts that import them."""
-
 
 @dataclass(frozen=True, slots=True)
 class Reader:
@@ -170,11 +167,6 @@ def _build_table(calendar: YearCalendar, entries: Sequence[Entry], t: Translator
         for state, entry in zip(calendar.steps, entries, strict=True)
     )
     return Table((t("Step of the year"), t("Date and time"), t("Done by"), t("State")), tuple(rows))
-
-
-def format_heading(calendar: YearCalendar, t: Translator) -> Markup:
-    """Format the calendar's year, cluster and theme."""
-    return _lay_out_heading(calendar, t).to_text()
 
 
 def _describe_draft(calendar: YearCalendar, reader: Reader, t: Translator) -> Markup:

@@ -23,8 +23,6 @@ from models.year.rules.report import PART_AT_MOST
 
 PART_PAGE_LENGTH = 3000
 """Characters of a part on one screen."""
-EXCERPT_LENGTH = 100
-"""Unused; kept for scripts that import it."""
 MOVEMENTS_SHOWN = 4
 UNITS_SHOWN = 12
 

@@ -42,13 +42,6 @@ def offer_timer(period_id: int, timer: Timer, t: Translator, style: str = "") ->
     return button(_name_timer(timer, t), "timer.show", period_id, timer.value, style=style)
 
 
-def list_units_with_time_left(timer: Timer, limits: Sequence[UnitLimit], t: Translator) -> Markup:
-    """List the units that still have time as text, one line for each limit."""
-    if not limits:
-        return t("No unit has time left at present.")
-    return Layout("", entries=list_time_left(timer, limits, t)).to_text()
-
-
 def list_time_left(timer: Timer, limits: Sequence[UnitLimit], t: Translator) -> tuple[Entry, ...]:
     """Return a row for each limit, with the units that still have time until then."""
     heading = {

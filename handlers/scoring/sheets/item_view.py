@@ -17,7 +17,7 @@ from handlers.screen import (
     join_lines,
     to_plain_text,
 )
-from handlers.words import bold, format_highest_points, format_with_code
+from handlers.words import format_highest_points, format_with_code
 from models.criteria.rules.answers import Answer
 from models.criteria.rules.kinds import RuleKind
 from models.criteria.rules.kinds.rule import Compared, Working
@@ -195,15 +195,6 @@ def list_form_fields(view: SheetView, t: Translator) -> tuple[Field, ...]:
             )
         )
     return tuple(form_fields)
-
-
-def format_item_title(view: SheetView, state: ItemState, t: Translator) -> Markup:
-    """Return an item's heading for a screen of plain text."""
-    return join_lines(
-        bold(format_with_code(state.item, t)),
-        t("at most %(max)s points", max=format_highest_points(state.item, t)),
-        _qualify_item(view, state, t),
-    )
 
 
 def lay_out_item(view: SheetView, state: ItemState, t: Translator, *body: object) -> Layout:

@@ -27,7 +27,6 @@ from handlers.screen import (
     compose,
     join_lines,
     join_paragraphs,
-    split_into_rows,
     to_plain_text,
 )
 from handlers.words import (
@@ -171,23 +170,6 @@ def warn_unproven_items(view: SheetView, t: Translator) -> Markup:
 def _join_codes(states: Sequence[ItemState], t: Translator) -> str:
     codes = [state.item.code for state in states]
     return ", ".join([*codes[:ITEMS_SHOWN], "…"]) if codes[ITEMS_SHOWN:] else t.joined(codes)
-
-
-def offer_missing_evidence(view: SheetView, t: Translator) -> Rows:
-    """Offer the first items that lack evidence, or the number and date of their decision."""
-    if not view.status.editable:
-        return ()
-    incomplete = [*view.unproven(), *view.unnamed()][:MAX_ITEM_BUTTONS]
-    buttons = [
-        button(
-            t("📎 Evidence of %(code)s", code=item.item.code),
-            "evidence.show",
-            view.status.sheet_id,
-            item.number,
-        )
-        for item in incomplete
-    ]
-    return split_into_rows(buttons, 2)
 
 
 def list_evidence_warnings(

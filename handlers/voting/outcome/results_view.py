@@ -121,11 +121,6 @@ def _make_share_button(results: SessionResults, t: Translator) -> Button:
     return button(t("📋 Text for the Zalo group"), "results.share", results.session_id)
 
 
-def format_result_line(result: Result, t: Translator) -> Markup:
-    """Format a result as one line of a list."""
-    return _describe_result(result, t).to_text()
-
-
 def render_count_minutes(
     found: SessionResults,
     made: Sequence[NumberedPaper],
@@ -524,11 +519,6 @@ def render_lot_announcement(result: Result, bot: str, t: Translator) -> Screen |
         ),
     )
     return compose(layout, ((bot_button(bot, t),),))
-
-
-def describe_lot_result(result: Result, t: Translator) -> Markup:
-    """Say which number was drawn and what the lot has decided."""
-    return _announce_lot_result(result, t).to_text()
 
 
 def _announce_lot_result(result: Result, t: Translator) -> Layout:

@@ -10,14 +10,13 @@ from itertools import groupby
 
 from handlers.documents.gaps import shorten_dots
 from handlers.documents.paper.letterhead import (
-    BLANK,
     Letterhead,
     format_letterhead,
     format_roman,
     list_recipients,
     list_signers,
 )
-from handlers.documents.word import Column, Official, render_docx, to_paper_text
+from handlers.documents.word import Column, Official, to_paper_text
 from handlers.i18n import Translator
 from handlers.screen import to_plain_text
 from handlers.voting.honour_words import format_vote_count, name_proposed_honour
@@ -35,22 +34,8 @@ from models.voting.queries.cluster_report import ClusterReport, OfficeHolder
 from models.voting.queries.honours import Proposal
 from models.year.queries.movement import MovementState, UnitProgress
 
-DOTS = " ".join([BLANK] * 4)
-"""A long gap. No report has one any more; scripts may still import it."""
-
 Section = tuple[str, Callable[[Official], None]]
 """A heading, and what writes the text under it."""
-
-
-def render_cluster_report_docx(
-    found: ClusterReport,
-    head: Letterhead,
-    table: ScoreTable | None,
-    before: ScoreTable | None,
-    t: Translator,
-) -> bytes:
-    """Return the report as a Word file."""
-    return render_docx(build_cluster_report_paper(found, head, table, before, t), t)
 
 
 def build_cluster_report_paper(

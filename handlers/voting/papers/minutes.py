@@ -48,8 +48,6 @@ from models.year.tables import Reply
 
 CODE = "BB"
 """The type of the paper in its number: *biên bản*."""
-FEW = 3
-"""Unused; scripts may import it."""
 MANY = 60
 """Points of a programme that are numbered; the rest follows as it was typed."""
 _BULLET = re.compile(r"^\s*(?:[-–•*+]+|[0-9]{1,2}[.)]|[IVX]{1,4}[.)])\s+")

@@ -12,7 +12,7 @@ from handlers.year.calendar_words import (
 )
 from models.criteria.rules.table import CriteriaTable
 from models.year.queries.calendar import YearCalendar
-from models.year.rules.consultation import Article, typed_out
+from models.year.rules.consultation import Article
 from models.year.rules.consulted_table import CRITERION
 
 
@@ -30,11 +30,6 @@ def write_plan_text(calendar: YearCalendar, t: Translator) -> str:
         )
         for number, state in enumerate(calendar.steps, start=1)
     )
-
-
-def write_criteria_text(table: CriteriaTable, t: Translator) -> str:
-    """List a table's criteria, part by part, with their points and scoring rules."""
-    return typed_out(list_criteria_articles(table, t))
 
 
 def list_criteria_articles(table: CriteriaTable, t: Translator) -> list[Article]:

@@ -32,11 +32,6 @@ def name_document(kind: DraftKind, year: int, t: Translator) -> Markup:
     return t("%(document)s of %(year)s", document=kind.said(t), year=year)
 
 
-def format_title(found: ConsultationState, number: int, t: Translator) -> Markup:
-    """Format a screen's heading: the document, the draft's number, and the cluster."""
-    return lay_out_heading(found, number, t).to_text()
-
-
 def lay_out_heading(found: ConsultationState, number: int, t: Translator) -> Layout:
     """Lay out a screen's heading: the document, the draft's number, and the cluster."""
     name = name_document(found.kind, found.year, t)

@@ -28,8 +28,6 @@ from models.year.queries.meeting import MeetingState
 from models.year.rules.meeting import PAPERS_AT_MOST, TIMES, Changes, Part, Value
 
 UNITS_PER_PAGE = 10
-MAX_NAME_SHOWN = 24
-"""How many characters of a paper's name a button shows."""
 _ORDER = list(Part)
 
 

@@ -36,11 +36,6 @@ MAX_REASON_SHOWN = 80
 """How many characters of an excuse fit into a line of the list."""
 
 
-def format_heading(state: Roll, t: Translator) -> Markup:
-    """Format the roll's heading with the meeting's title, time and place."""
-    return _describe_roll(state, t).to_text()
-
-
 def _describe_roll(state: Roll, t: Translator) -> Layout:
     context = join_lines(t.moment(state.starts_at), state.place)
     return Layout(state.title, context=context, section=t("Roll call"))
@@ -79,25 +74,6 @@ def format_roll_call_status(state: Roll, now: datetime, t: Translator) -> Markup
     )
 
 
-def format_quorum(state: Roll, t: Translator) -> Markup:
-    """Format how many units are present, and whether that is a quorum."""
-    quorum = state.quorum
-    params = {"present": quorum.present, "all": quorum.units, "share": quorum.share}
-    return (
-        t(
-            "%(present)s/%(all)s units present, quorum reached (at least %(share)s = %(needed)s)",
-            needed=quorum.needed,
-            **params,
-        )
-        if quorum.met
-        else t(
-            "%(present)s/%(all)s units present, no quorum yet (at least %(share)s = %(needed)s)",
-            needed=quorum.needed,
-            **params,
-        )
-    )
-
-
 def format_hour(moment: datetime, state: Roll, t: Translator) -> str:
     """Format a time of day, with the date if it is not the meeting's first day."""
     is_same_day = local_date(moment) == get_meeting_day(state)
@@ -115,16 +91,6 @@ def format_stay_span(stay: Stay, state: Roll, t: Translator) -> Markup:
     if stay.span.until is not None:
         return t("%(since)s–%(until)s", since=since, until=format_hour(stay.span.until, state, t))
     return t("from %(since)s", since=since)
-
-
-def format_own_unit(unit: RollUnit, state: Roll, t: Translator) -> Markup:
-    """Format a unit's attendance for the people who speak for it."""
-    return _describe_unit(unit, state, t).to_text()
-
-
-def format_unit_line(unit: RollUnit, number: int, state: Roll, t: Translator) -> Markup:
-    """Format a unit's numbered line: since when and by whom it is present, or its answer."""
-    return Markup("{}. {}").format(number, format_own_unit(unit, state, t))
 
 
 def _describe_unit(unit: RollUnit, state: Roll, t: Translator) -> Entry:

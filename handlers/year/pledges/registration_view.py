@@ -42,11 +42,6 @@ def make_topic(found: RegistrationState) -> str:
     return f"registration:{found.cluster_id}:{found.year}"
 
 
-def format_title(year: int, name: str, t: Translator) -> Markup:
-    """Format the heading: the year, and the name of the unit or cluster."""
-    return lay_out_heading(year, name, t).to_text()
-
-
 def lay_out_heading(year: int, name: str, t: Translator) -> Layout:
     """Lay out the heading: the year, and the name of the unit or cluster."""
     return Layout(

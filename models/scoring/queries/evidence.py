@@ -108,13 +108,6 @@ def unproven_in(loaded: Loaded, proofs: Mapping[str, Proof]) -> frozenset[str]:
     )
 
 
-def unproven(session: Session, loaded: Loaded, sheet_id: int) -> frozenset[str]:
-    """Load the items that lack required evidence, without a query if none requires any."""
-    if not loaded.evidence_required:
-        return frozenset()
-    return unproven_in(loaded, proofs_of(session, sheet_id))
-
-
 def proven_in_period(session: Session, period_id: int) -> dict[int, frozenset[str]]:
     """Map each sheet id of a period to the items that have evidence submitted with the sheet."""
     query = (

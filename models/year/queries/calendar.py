@@ -39,7 +39,7 @@ from models.year.rules.steps import (
     usual_moment,
     usual_working_moment,
 )
-from models.year.tables import CalendarStep, MeetingKind, StepDone
+from models.year.tables import CalendarStep, MeetingKind
 
 MEETING_OF: Mapping[YearStep, MeetingKind] = MappingProxyType(
     {
@@ -236,8 +236,6 @@ class YearCalendar:
 
 _DATES = columns(CalendarStep.cluster_id, CalendarStep.year, CalendarStep.code, CalendarStep.at)
 _DATES = _DATES.where(col(CalendarStep.cluster_id).in_(CLUSTERS), col(CalendarStep.year).in_(YEARS))
-_DONE = columns(StepDone.cluster_id, StepDone.year, StepDone.code, StepDone.unit_id)
-_DONE = _DONE.where(col(StepDone.cluster_id).in_(CLUSTERS), col(StepDone.year).in_(YEARS))
 
 Key = tuple[int, int]
 """A cluster's id and a year."""
@@ -257,13 +255,6 @@ def group_dates(rows: Rows) -> dict[Key, dict[YearStep, datetime]]:
         if row.code in _STEP_CODES:
             found.setdefault((row.cluster_id, row.year), {})[YearStep(row.code)] = row.at
     return found
-
-
-def units_done(
-    session: Session, cluster_ids: Sequence[int], years: Sequence[int]
-) -> dict[Key, dict[YearStep, set[int]]]:
-    """Load the units that have marked each step as done, by cluster and year."""
-    return group_done(fetch(session, _DONE, clusters=cluster_ids, years=years))
 
 
 def group_done(rows: Rows) -> dict[Key, dict[YearStep, set[int]]]:

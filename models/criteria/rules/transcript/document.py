@@ -12,7 +12,7 @@ from typing import Any
 from models.criteria.rules.check import MOST_PARTS
 from models.criteria.rules.kinds import ADDED, RuleKind
 from models.criteria.rules.numbering import LONGEST, coded
-from models.criteria.rules.origins import DEFAULT_GRADES, GRADES, RULE_KEYS, complete_rules
+from models.criteria.rules.origins import DEFAULT_GRADES, GRADES, complete_rules
 from models.criteria.rules.settings import REVIEWS
 from models.criteria.rules.shape import DEEPEST
 from models.criteria.rules.source import Unused, UnusedKind, write_source
@@ -44,8 +44,6 @@ from models.criteria.rules.transcript.wording import (
 from models.shared.documents import as_list
 
 NAME_AT_MOST = 1000
-TAKEN_OVER = RULE_KEYS
-"""The rules that are taken from the cluster's last table if a file does not state them."""
 _CONTEXT_AT_MOST = 120
 _LINE = "line"
 """A key that ties an entry to its line until the entry has its final code."""

@@ -1,0 +1,11 @@
+"""What the page offered to scripts, and no longer uses."""
+
+from markupsafe import Markup
+
+from bot.page.templating import render
+from handlers.i18n import Translator
+
+
+def zalo_reads(t: Translator) -> Markup:
+    """Render the warning above a secret ballot that is shown inside Zalo's app."""
+    return render("sign_in/zalo_warning.html", t)

@@ -1,0 +1,120 @@
+"""What `handlers.scoring` offered to scripts, and no longer uses itself."""
+
+from collections.abc import Callable, Sequence
+from functools import partial
+
+from markupsafe import Markup
+
+from handlers.arguments import with_args
+from handlers.i18n import Translator
+from handlers.layout import Layout
+from handlers.scoring.appraisal_view import _list_item
+from handlers.scoring.appraised_item_view import _lay_out_reason_prompt
+from handlers.scoring.cross_view import _lay_out_item, _lay_out_task
+from handlers.scoring.decisions.timer_view import list_time_left
+from handlers.scoring.explaining_view import list_points
+from handlers.scoring.judging import save_typed_lines
+from handlers.scoring.layouts import lay_out_news
+from handlers.scoring.sheets.item_view import _qualify_item
+from handlers.scoring.sheets.sheet import _load_sheet, confirm_doubtful_answer
+from handlers.scoring.sheets.submission_view import MAX_ITEM_BUTTONS
+from handlers.screen import Rows, Screen, button, join_lines, split_into_rows
+from handlers.turn import Turn
+from handlers.words import bold, format_highest_points, format_with_code
+from models.scoring.queries.appraisal import AppraisalView, AppraisedItem
+from models.scoring.queries.cross import CrossItem, TaskView
+from models.scoring.queries.period import PeriodState
+from models.scoring.queries.sheet import ItemState, SheetView
+from models.scoring.queries.timers import Timer, UnitLimit
+from models.scoring.refusals import UnknownItem
+from models.scoring.rules.stages import Verdict
+
+Save = Callable[[Turn, str, Verdict, int | None], str]
+"""Takes an item's number or code, its points and reason, and the version on screen."""
+
+
+def format_item(item: AppraisedItem, t: Translator) -> Markup:
+    """Format an item as one line: its points, state, evidence and any open question."""
+    return _list_item(item, t).to_text()
+
+
+def format_reason_prompt(
+    view: AppraisalView, found: AppraisedItem, typed: str, t: Translator
+) -> Markup:
+    """Show the declared and the typed points as text, and ask for the reason."""
+    return _lay_out_reason_prompt(view, found, typed, t).to_text()
+
+
+def format_cross_setup_heading(period: PeriodState, t: Translator) -> Markup:
+    """Format a round's heading as text: the period and the cluster."""
+    return lay_out_news(t("Cross-scoring"), period, t).to_text()
+
+
+def format_cross_task_heading(task: TaskView, t: Translator) -> Markup:
+    """Format a task's heading as text: the period, the scored unit and the rater."""
+    return _lay_out_task(task, t).to_text()
+
+
+def format_cross_item_title(task: TaskView, found: CrossItem, t: Translator) -> Markup:
+    """Format an item's code, name, position in the task and maximum as text."""
+    return _lay_out_item(task, found, t).to_text()
+
+
+def list_units_with_time_left(timer: Timer, limits: Sequence[UnitLimit], t: Translator) -> Markup:
+    """List the units that still have time as text, one line for each limit."""
+    if not limits:
+        return t("No unit has time left at present.")
+    return Layout("", entries=list_time_left(timer, limits, t)).to_text()
+
+
+def format_declared_and_appraised(found: AppraisedItem, t: Translator) -> Markup:
+    """Format the declared points and, once the unit may see them, the recognised ones."""
+    return Layout("", entries=list_points(found, t)).to_text()
+
+
+def typed(
+    turn: Turn, save: Save, one: Callable[[Turn, int, int], Screen], front: Callable[[Turn], Screen]
+) -> Screen:
+    """Save typed lines and show `front`, or pass the payload's item and version to `one`."""
+    if notice := save_typed_lines(turn, partial(save, turn)):
+        return front(turn).with_notice(notice)
+    if not turn.args[2:]:  # no item is on screen
+        raise UnknownItem(turn.text)
+    return one(turn, turn.number(1), turn.number(2))
+
+
+def format_item_title(view: SheetView, state: ItemState, t: Translator) -> Markup:
+    """Return an item's heading for a screen of plain text."""
+    return join_lines(
+        bold(format_with_code(state.item, t)),
+        t("at most %(max)s points", max=format_highest_points(state.item, t)),
+        _qualify_item(view, state, t),
+    )
+
+
+def load_sheet_from_payload(turn: Turn) -> SheetView:
+    """Return the unit's own sheet that the turn's payload names."""
+    return with_args(_load_sheet)(turn)
+
+
+def ask_if_meant(turn: Turn, number: int, text: str, seen: int) -> Screen:
+    """Read an implausible answer back for the payload's sheet."""
+    sheet_id = load_sheet_from_payload(turn).status.sheet_id
+    return confirm_doubtful_answer(turn, sheet_id, number, text, seen)
+
+
+def offer_missing_evidence(view: SheetView, t: Translator) -> Rows:
+    """Offer the first items that lack evidence, or the number and date of their decision."""
+    if not view.status.editable:
+        return ()
+    incomplete = [*view.unproven(), *view.unnamed()][:MAX_ITEM_BUTTONS]
+    buttons = [
+        button(
+            t("📎 Evidence of %(code)s", code=item.item.code),
+            "evidence.show",
+            view.status.sheet_id,
+            item.number,
+        )
+        for item in incomplete
+    ]
+    return split_into_rows(buttons, 2)

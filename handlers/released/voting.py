@@ -1,0 +1,68 @@
+"""What `handlers.voting` offered to scripts, and no longer uses itself."""
+
+from markupsafe import Markup
+
+from handlers.documents.paper.letterhead import BLANK, Letterhead
+from handlers.documents.word import render_docx
+from handlers.i18n import Translator
+from handlers.screen import Button, button, join_lines
+from handlers.turn import Turn
+from handlers.voting.outcome.results_view import _announce_lot_result, _describe_result
+from handlers.voting.papers.cluster_report import build_cluster_report_paper
+from handlers.voting.words import format_title, name_form_in_sentence
+from handlers.words import bold, small
+from models.people.access import Right, in_year, may
+from models.scoring.queries.scores import ScoreTable
+from models.voting.queries.cluster_report import ClusterReport
+from models.voting.queries.honours import list_proposable, votes_of_year, year_honours
+from models.voting.queries.results import Result
+from models.voting.queries.running import Board
+
+PER_ROW = 5
+LABEL = 36
+DOTS = " ".join([BLANK] * 4)
+FEW = 3
+
+
+def format_result_line(result: Result, t: Translator) -> Markup:
+    """Format a result as one line of a list."""
+    return _describe_result(result, t).to_text()
+
+
+def describe_lot_result(result: Result, t: Translator) -> Markup:
+    """Say which number was drawn and what the lot has decided."""
+    return _announce_lot_result(result, t).to_text()
+
+
+def render_cluster_report_docx(
+    found: ClusterReport,
+    head: Letterhead,
+    table: ScoreTable | None,
+    before: ScoreTable | None,
+    t: Translator,
+) -> bytes:
+    """Return the report as a Word file."""
+    return render_docx(build_cluster_report_paper(found, head, table, before, t), t)
+
+
+def format_heading(state: Board, t: Translator) -> Markup:
+    """Format the motion's title, its form of voting and its session."""
+    progress = state.progress
+    form = name_form_in_sentence(progress.form, t)
+    return join_lines(
+        bold(Markup("🗳 {}").format(format_title(progress.title, progress.round, t))),
+        small(Markup("{} · {}").format(form, state.session_title)),
+    )
+
+
+def make_honour_proposals_button(turn: Turn, cluster_id: int, year: int) -> Button | None:
+    """Return the button to the proposals if an honour has passed its vote and is not proposed."""
+    if not may(in_year(turn.me, year), cluster_id, Right.RUN):
+        return None
+    key = (turn.session, cluster_id, year)
+    passed = {subject for subject, vote in votes_of_year(*key).items() if vote.passed}
+    if not any((unit_id, honour.code) in passed for unit_id, honour in list_proposable(*key)):
+        return None
+    honours = year_honours(turn.session, turn.me, cluster_id, year, turn.today)
+    label = turn.t("🏅 Make the proposals (%(count)s)", count=len(honours.open))
+    return button(label, "honours.making", cluster_id, year, style="primary")

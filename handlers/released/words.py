@@ -1,0 +1,57 @@
+"""Shared words and helpers that were offered to scripts, and that no screen uses any more."""
+
+from collections.abc import Sequence
+from typing import BinaryIO
+
+from babel.messages.pofile import read_po
+from markupsafe import Markup
+
+from handlers.i18n import Translator
+from handlers.screen import join_lines
+from handlers.words import bold, period_of
+from models.scoring.queries.period import PeriodState
+from models.scoring.queries.sheet import SheetStatus
+
+BAR = 10
+
+
+def read_translations(file: BinaryIO) -> dict[str, list[str]]:
+    """Return the plural forms of each finished message of a `.po` file, by its singular id."""
+    return {
+        _as_list(message.id)[0]: _as_list(message.string or "")
+        for message in read_po(file)
+        if message.id and not message.fuzzy and message.context is None
+    }
+
+
+def _as_list(forms: str | Sequence[str]) -> list[str]:
+    return [forms] if isinstance(forms, str) else list(forms)
+
+
+def name_cluster_period(period: PeriodState, t: Translator) -> dict[str, str]:
+    """Return the message parameters that name a period and its cluster."""
+    return {"cluster": period.cluster_name, "period": period_of(period, t)}
+
+
+def draw_progress_bar(part: int, whole: int) -> str:
+    """Draw progress as ten blocks; numbers always stand beside it."""
+    filled = BAR * part // whole if whole else 0
+    return "▰" * filled + "▱" * (BAR - filled)
+
+
+def format_progress(part: int, whole: int, t: Translator) -> Markup:
+    """Format progress as blocks and numbers."""
+    return t(
+        "%(bar)s %(part)s/%(whole)s items",
+        bar=draw_progress_bar(part, whole),
+        part=part,
+        whole=whole,
+    )
+
+
+def sheet_title(status: SheetStatus, t: Translator) -> Markup:
+    """Format a sheet's heading: its period and unit."""
+    return join_lines(
+        bold(t("📋 Self-score sheet · %(period)s", period=period_of(status.period, t))),
+        Markup("{}").format(status.unit_name),
+    )

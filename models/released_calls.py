@@ -1,0 +1,119 @@
+"""Functions and values of `models` that only the scripts of released versions use."""
+
+from collections.abc import Sequence
+from datetime import datetime
+
+from sqlalchemy import bindparam
+from sqlmodel import Session, col
+
+from models.criteria.queries import Loaded
+from models.criteria.rules.origins import RULE_KEYS
+from models.criteria.rules.settings import Honour
+from models.people.access import Actor
+from models.people.rules.unit_change import SHORT_NAME_LIMIT
+from models.scoring.queries.evidence import proofs_of, unproven_in
+from models.scoring.tables import Exchange, ExchangeKind
+from models.shared.tables import CLUSTERS, YEARS, columns, fetch
+from models.voting.queries.honours import _ground, proposals_of
+from models.voting.queries.minutes import NOBODY, Member
+from models.voting.queries.motion import _check_elector, _load_votable
+from models.voting.rules.honours import judge
+from models.voting.rules.motion import Terms
+from models.voting.tables import Elector, Motion
+from models.year.queries.calendar import Key, group_done
+from models.year.queries.meeting import ROLL_AFTER, ROLL_BEFORE
+from models.year.rules.steps import YearStep
+from models.year.tables import Meeting, StepDone
+
+TAKEN_OVER = RULE_KEYS
+"""The rules that are taken from the cluster's last table if a file does not state them."""
+SHORT_AT_MOST = SHORT_NAME_LIMIT
+Officer, NONE = Member, NOBODY  # as the scripts of release 0.1.0 call them
+_DONE = columns(StepDone.cluster_id, StepDone.year, StepDone.code, StepDone.unit_id)
+_DONE = _DONE.where(col(StepDone.cluster_id).in_(CLUSTERS), col(StepDone.year).in_(YEARS))
+_HELD = (
+    columns(Meeting)
+    .where(
+        col(Meeting.cluster_id) == bindparam("cluster"),
+        col(Meeting.called_at).is_not(None),
+        col(Meeting.cancelled_at).is_(None),
+        col(Meeting.closed_at).is_(None),
+        col(Meeting.starts_at) <= bindparam("soon"),
+        col(Meeting.starts_at) > bindparam("over"),
+    )
+    .order_by(col(Meeting.starts_at), col(Meeting.id))
+)
+
+
+def unproven(session: Session, loaded: Loaded, sheet_id: int) -> frozenset[str]:
+    """Load the items that lack required evidence, without a query if none requires any."""
+    if not loaded.evidence_required:
+        return frozenset()
+    return unproven_in(loaded, proofs_of(session, sheet_id))
+
+
+def waiting_in(session: Session, period_id: int) -> dict[int, int]:
+    """Count a period's unanswered objections by sheet id."""
+    query = columns(Exchange.sheet_id).where(
+        col(Exchange.period_id) == period_id,
+        col(Exchange.kind) == ExchangeKind.OBJECTION,
+        col(Exchange.answered_at).is_(None),
+    )
+    found: dict[int, int] = {}
+    for sheet_id in session.scalars(query).all():
+        found[sheet_id] = found.get(sheet_id, 0) + 1
+    return found
+
+
+def list_proposable(session: Session, cluster_id: int, year: int) -> list[tuple[int, Honour]]:
+    """List the units that the table or a vote names for an honour and that have no proposal."""
+    ground = _ground(session, cluster_id, year)
+    if ground is None:
+        return []
+    known = {(row.unit_id, row.code) for row in proposals_of(session, cluster_id, year)}
+    return [
+        (contender.unit_id, honour)
+        for honour in ground.table.honours
+        for contender in ground.contenders
+        if (contender.unit_id, honour.code) not in known
+        and judge(ground.table, honour, contender, ground.passed(honour.code)).why is None
+    ]
+
+
+def awaits_ballot(session: Session, cluster_id: int, year: int) -> bool:
+    """Return whether the ranking names a unit for an honour that has not been voted on yet."""
+    ground = _ground(session, cluster_id, year)
+    return ground is None or any(
+        honour.needs_ballot and (each.unit_id, honour.code) not in ground.votes
+        for honour in ground.table.honours
+        for each in ground.contenders
+        if each.honour == honour.code
+    )
+
+
+def votable(session: Session, me: Actor, motion_id: int, now: datetime) -> Motion:
+    """Load a motion that takes votes now, with a shared lock that holds off the count."""
+    _load_votable(session, me, motion_id, now, lock=True)
+    return session.get_one(Motion, motion_id, populate_existing=True)
+
+
+def require_elector(
+    session: Session, me: Actor, motion: Motion, terms: Terms, unit_id: int, now: datetime
+) -> Elector:
+    """Return the unit's row on the roll; refuse unless the actor may cast its vote now."""
+    _check_elector(session, me, motion, terms, unit_id, now)
+    return session.get_one(Elector, (motion.id, unit_id))
+
+
+def units_done(
+    session: Session, cluster_ids: Sequence[int], years: Sequence[int]
+) -> dict[Key, dict[YearStep, set[int]]]:
+    """Load the units that have marked each step as done, by cluster and year."""
+    return group_done(fetch(session, _DONE, clusters=cluster_ids, years=years))
+
+
+def held_now(session: Session, cluster_id: int, now: datetime) -> Meeting | None:
+    """Return the earliest meeting that is under way or about to begin, if any."""
+    about = {"cluster": cluster_id, "soon": now + ROLL_BEFORE, "over": now - ROLL_AFTER}
+    found: Meeting | None = session.scalars(_HELD, about).first()
+    return found
