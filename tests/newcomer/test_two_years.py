@@ -2,19 +2,14 @@
 
 from datetime import date
 
-import pytest
-
 from models.people.tables import OfficeTerm
 from tests.newcomer.checks import check_year
 from tests.newcomer.cluster import open_cluster
 from tests.newcomer.plan import draw_plan
 
-SEEDS = [0, *(pytest.param(seed, marks=pytest.mark.slow) for seed in range(1, 20))]
 
-
-@pytest.mark.parametrize("seed", SEEDS)
-async def test_newcomers_complete_two_years(empty_url, tmp_path, seed):
-    async with open_cluster(draw_plan(seed), empty_url, tmp_path) as cluster:
+async def test_newcomers_complete_two_years(empty_url, tmp_path, newcomer_seed):
+    async with open_cluster(draw_plan(newcomer_seed), empty_url, tmp_path) as cluster:
         await cluster.live_until(date(2028, 2, 1))
 
         await check_year(cluster, 2026)
