@@ -48,6 +48,7 @@ print("same")
 """
 
 
+@pytest.mark.slow
 def test_a_script_imports_the_released_names_before_any_other():
     result = subprocess.run(
         [sys.executable, "-c", SCRIPT], cwd=ROOT, capture_output=True, text=True, check=False
@@ -56,6 +57,7 @@ def test_a_script_imports_the_released_names_before_any_other():
     assert result.stdout == "same\n", result.stderr
 
 
+@pytest.mark.slow
 def test_renamed_modules_of_the_core_import_before_any_other():
     script = """
 from bot.together import Together
@@ -76,6 +78,7 @@ print("same")
     assert result.stdout == "same\n", result.stderr
 
 
+@pytest.mark.slow
 def test_moved_papers_import_before_any_other():
     script = """
 from handlers.documents.sheetbook import file
@@ -93,6 +96,7 @@ print("same")
     assert result.stdout == "same\n", result.stderr
 
 
+@pytest.mark.slow
 def test_the_program_starts_without_reading_the_aliases():
     script = """
 import bot.app, bot.serve, handlers.tables

@@ -1,4 +1,4 @@
-"""A pytest plugin that selects tests by tier (`--tier`) and by subject (`--subject`).
+"""A pytest plugin that selects tests by tier (`--tier`) and subject (`--subject`, `--without`).
 
 The quick tier needs nothing but Python. The slow tier is its complement, so a new file runs in CI
 without being listed here.
@@ -7,30 +7,30 @@ without being listed here.
 from fnmatch import fnmatch
 from pathlib import Path
 
+import pytest
+
 TESTS = Path(__file__).parent
 QUICK = {
     ".": "architecture arguments catalogs docs forms i18n late_starter layout released_names"
     " style tiers",
     "*/rules": "*",
     "shared": "*",
-    "bot": "cards logs migrations",
-    "criteria": "kinds transcript_talk",
+    "bot": "cards logs",
+    "criteria": "kinds",
     "documents": "count_minutes word word_text",
     "home": "home",
     "intents": "spelling",
-    "newcomer": "two_years",
     "notifications": "setting_up",
     "operations": "tool_folders",
     "page": "ballots guides",
-    "people": "joining people",
+    "people": "joining",
     "playground": "methods",
     "record": "record record_talk",
     "reminders": "reminding",
-    "scoring": "period submission",
-    "scoring/decisions": "timers",
+    "scoring": "submission",
     "secrecy": "secrecy_schema",
     "voting": "ballot counting dossier vote_talk",
-    "year": "agreement rollcall",
+    "year": "rollcall",
 }
 """Folder -> its files in the quick tier, without `test_` and `.py`."""
 PATTERNS = [
@@ -42,6 +42,9 @@ SUBJECTS = sorted({path.parent.name for path in TESTS.glob("*/test_*.py")})
 def pytest_addoption(parser):
     parser.addoption("--tier", choices=["quick", "slow"], help="run one tier instead of both")
     parser.addoption("--subject", choices=SUBJECTS, help="run one folder of tests")
+    parser.addoption(
+        "--without", choices=SUBJECTS, action="append", default=[], help="leave a folder out"
+    )
 
 
 def pytest_ignore_collect(collection_path, config):
@@ -51,6 +54,8 @@ def pytest_ignore_collect(collection_path, config):
     subject = config.getoption("subject")
     if subject and not collection_path.is_relative_to(TESTS / subject):
         return True
+    if any(collection_path.is_relative_to(TESTS / name) for name in config.getoption("without")):
+        return True
     if config.getoption("tier") == "quick" and not is_quick_file(collection_path):
         return True
     return None
@@ -59,6 +64,12 @@ def pytest_ignore_collect(collection_path, config):
 def pytest_collection_modifyitems(config, items):
     if tier := config.getoption("tier"):
         items[:] = [item for item in items if find_tier(item) == tier]
+
+
+def list_seeds(count):
+    """Return the seeds of a property test, of which the quick tier runs the first fifth."""
+    slow = (pytest.param(seed, marks=pytest.mark.slow) for seed in range(count // 5, count))
+    return [*range(count // 5), *slow]
 
 
 def is_quick_file(path):

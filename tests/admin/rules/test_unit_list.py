@@ -129,7 +129,7 @@ SHAPES = [
 ]
 
 
-@settings(derandomize=True, max_examples=300)
+@settings(derandomize=True, max_examples=3 * settings.default.max_examples)
 @given(
     st.lists(
         st.tuples(*map(st.sampled_from, (UNITS, PEOPLE, list(ROLES), SHAPES))),
@@ -168,7 +168,7 @@ def test_a_name_gives_code_kind_and_number():
     assert describe_cluster("Khối Nội chính 2026")["short_name"] == "KTĐ"
 
 
-@settings(derandomize=True, max_examples=150)
+@settings(derandomize=True, max_examples=2 * settings.default.max_examples)
 @given(st.text(st.sampled_from("\n\t|;.-( 1aĐố\0\u200b") | st.characters(), max_size=200))
 def test_any_text_gives_clean_names(text):
     for each in read_units(split_pasted(text)):

@@ -2,7 +2,7 @@ import copy
 from decimal import Decimal
 
 import pytest
-from hypothesis import HealthCheck, given, settings
+from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from models.criteria.rules.check import LARGEST_DOCUMENT, MOST_ROWS, check_table, in_force
@@ -178,7 +178,7 @@ def test_numbers_written_as_text_are_numbers():
     assert check_table(changed(document, ("scale", "base_max"), Decimal(200))) == []
 
 
-@settings(max_examples=300, deadline=None)
+@settings(max_examples=3 * settings.default.max_examples)
 @given(ANYTHING)
 def test_anything_at_all_is_checked_without_an_error(data):
     for found in check_table(data):
@@ -186,7 +186,7 @@ def test_anything_at_all_is_checked_without_an_error(data):
         assert all(isinstance(value, str) for value in found.params.values())
 
 
-@settings(max_examples=300, suppress_health_check=[HealthCheck.too_slow], deadline=None)
+@settings(max_examples=3 * settings.default.max_examples)
 @given(st.sampled_from(list(places(SMALL))[1:]), ANYTHING | st.just(GONE))
 def test_a_table_without_faults_can_be_read_whatever_was_changed(path, value):
     document = changed(small_document(), path, value)

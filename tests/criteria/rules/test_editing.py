@@ -20,6 +20,7 @@ from models.shared.refusals import OutOfRange, Refusal, TextTooLong, UnknownButt
 from models.voting.rules.motion import MotionKind, usual_terms
 from tests.criteria.imported import OPEN_BONUS, group, imported, item
 from tests.criteria.xlsx_file_helpers import TABLE
+from tests.tiers import list_seeds
 
 
 def edited(steps, data=None):
@@ -124,7 +125,7 @@ TYPED = {
 }
 
 
-@pytest.mark.parametrize("seed", range(12))
+@pytest.mark.parametrize("seed", list_seeds(12))
 def test_any_sequence_of_edits_keeps_the_table_faultless_and_loses_no_words(seed):
     chance = Random(seed)  # noqa: S311 - repeatable edits
     data = imported(bonus=OPEN_BONUS) if seed % 3 else TABLE

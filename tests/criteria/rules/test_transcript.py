@@ -10,6 +10,7 @@ from models.criteria.rules.transcript.document import document
 from models.criteria.rules.transcript.doubts import Open, Said, Say, understood
 from models.criteria.rules.transcript.lines import Row, transcripts
 from models.criteria.rules.transcript.wording import cell_points
+from tests.tiers import list_seeds
 
 YEARS = (2026, 2027)
 USUAL = """
@@ -310,7 +311,7 @@ POINTS = ("", "", "10", "20", "5", "2,5", "-2", "0", "0-5", "2 điểm/lần", "
 HOW = ("", "", "Tốt: 10 điểm; khá: 5 điểm", "Mỗi lỗi trừ 1 điểm", "Không làm trừ 30 điểm")
 
 
-@pytest.mark.parametrize("seed", range(150))
+@pytest.mark.parametrize("seed", list_seeds(150))
 def test_whatever_a_table_says_its_answers_end_in_a_document_without_faults(seed):
     chance = Random(seed)  # noqa: S311 - a table that can be made again
     made = [Row(("TT", "Nội dung", "Điểm chuẩn", "Cách chấm"))]

@@ -23,6 +23,7 @@ from models.criteria.rules.transcript.review import review_file
 from models.shared.refusals import NotANumber, OutOfRange, UnknownButton
 from tests.criteria.drawn_tables import draw_table
 from tests.criteria.rules.own_rows import HEADINGS, PARTS, SHAPE, TOTAL, make_rows, shape
+from tests.tiers import list_seeds
 
 T = translator("vi")
 
@@ -218,7 +219,7 @@ def test_a_correction_that_the_grid_does_not_offer_is_refused(correction, refusa
         check_correction(*correction.split("="))
 
 
-@pytest.mark.parametrize("seed", range(60))
+@pytest.mark.parametrize("seed", list_seeds(60))
 def test_any_corrections_leave_a_grid_and_a_valid_table(seed):
     chance = Random(seed)  # noqa: S311 - the same corrections on every run
     rows = make_rows("Bảng điểm", chance.choice([MERGED, HEADINGS + PARTS + TOTAL, PLAIN]))
@@ -278,6 +279,7 @@ def list_items(entries):
         yield from list_items(entry["children"]) if "children" in entry else [entry]
 
 
+@pytest.mark.slow
 def test_a_random_table_in_a_random_layout_is_read_right_or_not_ticked():
     ticked = 0
     for seed in (*range(200), 700):  # in the last, the rows' numbers are taken for names

@@ -22,6 +22,7 @@ from tests.criteria.rules.own_rows import (
     shape,
     write_document,
 )
+from tests.tiers import list_seeds
 
 UNNUMBERED = re.sub(r"(?m)^\w+ ", " ", PARTS)
 FIRST = "1 | Kế hoạch | 40\n2 | Hồ sơ | 20"
@@ -214,7 +215,7 @@ def read_cells(rows, total):
     return write_document(*transcripts([ends[0], *rows, ends[1]]))
 
 
-@pytest.mark.parametrize("seed", range(40))
+@pytest.mark.parametrize("seed", list_seeds(40))
 def test_the_structure_survives_lost_numbers(seed):
     chance = Random(seed)  # noqa: S311 - a table that can be made again
     tree = grow(chance)
@@ -228,7 +229,7 @@ def test_the_structure_survives_lost_numbers(seed):
         assert (shape(data), doubts) == (tree, ())
 
 
-@pytest.mark.parametrize("seed", range(40))
+@pytest.mark.parametrize("seed", list_seeds(40))
 def test_mistyped_numbers_raise_a_question_and_move_no_row(seed):
     chance = Random(seed)  # noqa: S311 - a table that can be made again
     tree = grow(chance)
@@ -259,7 +260,7 @@ COLUMNS = (
 )
 
 
-@pytest.mark.parametrize("seed", range(100))
+@pytest.mark.parametrize("seed", list_seeds(100))
 def test_every_word_and_number_is_in_the_document_or_its_report(seed):
     chance = Random(seed)  # noqa: S311 - a table that can be made again
     rows = ["TT | Nội dung | Điểm chuẩn | Thưởng | Trừ | Cách chấm | Minh chứng | Cột @"]
