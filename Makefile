@@ -31,14 +31,16 @@ $(VENV)/.dev: COMPILE = --no-compile
 
 FETCHED = || { echo "The libraries could not be fetched: check the network, then run make again."; exit 1; }
 
-PYTEST = $(BIN)/python -m pytest -n 3 --dist loadfile --no-loadscope-reorder $(SUBJECT:%=--subject=%) $(if $(GUARDS),-p tests.guards)
-TALKS := $(addprefix tests/,home people criteria scoring year voting reminders record)
+PYTEST = $(BIN)/python -m pytest -n auto --dist loadfile --no-loadscope-reorder \
+  $(SUBJECT:%=--subject=%) $(WITHOUT:%=--without=%) $(SEEDS:%=--seeds=%) \
+  $(DURATIONS:%=--durations=%) $(if $(GUARDS),-p tests.guards)
+CONVERSATIONS := $(addprefix tests/,home people criteria scoring year voting reminders record)
 
 .DEFAULT_GOAL := help
-.PHONY: help demo run install test test-all test-slow test-install test-windows pages bench screenshots lint lock words intents migration clean
+.PHONY: help demo run install test test-all test-slow test-install test-windows pages release-check bench screenshots lint lock words intents migration clean
 
 help: ## this list
-	@grep -E '^[a-z-]+:.*## ' $(MAKEFILE_LIST) | sed 's/:.*## /\t/' | expand -t 14
+	@grep -E '^[a-z-]+:.*## ' $(MAKEFILE_LIST) | sed 's/:.*## /\t/' | expand -t 15
 
 demo: $(BIN)/thidua ## three clusters in the browser, without a token (PORT=8080)
 	$(BIN)/thidua demo --port $(PORT)
@@ -48,7 +50,7 @@ run: $(BIN)/thidua ## the bot itself: the page, and Telegram if .env has a TELEG
 
 install: $(BIN)/thidua ## the command line alone: .venv/bin/thidua
 
-test: $(VENV)/.dev ## style, types, contracts, rules and the main journeys (SUBJECT=voting)
+test: $(VENV)/.dev ## style, types, contracts, rules and one whole journey (SUBJECT=voting)
 	$(PYTEST) --tier=quick
 	@echo "That was the quick tier. make test-all adds PostgreSQL, browsers, crashes and the rest; SUBJECT=voting narrows either."
 
@@ -64,8 +66,14 @@ test-install: $(VENV)/.dev ## install 0.3.0 by pip, pipx and uv, upgrade, clean 
 test-windows: $(VENV)/bin/python ## from set-up to a restored backup, under Wine (needs MinGW, micromamba)
 	tests/windows/wine.sh $(BIN)/python
 
-pages: $(VENV)/.dev ## every talk of the tests once more, with everybody on the page in a browser
-	$(BIN)/python -m pytest -n 2 --dist loadfile --no-loadscope-reorder --page everybody $(TALKS)
+pages: $(VENV)/.dev ## the conversation tests once more, with everybody on the page in a browser
+	$(PYTEST) --page everybody -k 'not postgresql' --ignore-glob='*/rules/*' $(CONVERSATIONS)
+
+release-check: ## what CI leaves out: all twenty newcomer seeds, pages, test-install, test-windows
+	$(MAKE) test-all SUBJECT=newcomer SEEDS=all
+	$(MAKE) pages
+	$(MAKE) test-install
+	$(MAKE) test-windows
 
 bench: $(VENV)/.dev ## measure, on SQLite and PostgreSQL, beside a minimal aiohttp bot
 	$(BIN)/python -m tests.bench

@@ -1,3 +1,4 @@
+# This workflow has never run; it passes actionlint. Its Linux jobs are .ci/run, cut into parts.
 name: Tests
 
 on:
@@ -15,30 +16,75 @@ concurrency:
 
 jobs:
   linux:
-    name: Both tiers, with PostgreSQL
+    name: ${{ matrix.part }}
     runs-on: ubuntu-latest
-    timeout-minutes: 90
+    timeout-minutes: 30
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - part: quick
+            target: test
+          - part: newcomers
+            target: test-slow SUBJECT=newcomer
+          - part: page
+            target: test-slow SUBJECT=page
+          - part: rest
+            target: test-slow WITHOUT="newcomer page"
     env:
       DEBIAN_FRONTEND: noninteractive
     container:
-      image: python:3.11-bookworm # .ci/run installs Debian's packages, as root
+      image: python:3.11-bookworm # .ci/install installs Debian's packages, as root
       options: --init --shm-size 2g # reaps the processes that tests kill; room for Chromium
     steps:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
-      - uses: actions/setup-node@v5
+      # Git refuses a checkout that root does not own, and the commit chooses the newcomers' seeds.
+      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - if: matrix.part == 'quick'
+        uses: actions/cache@v4
+        with:
+          path: .mypy_cache
+          key: mypy-${{ hashFiles('tests/requirements.lock') }}-${{ github.sha }}
+          restore-keys: mypy-${{ hashFiles('tests/requirements.lock') }}-
+      - if: matrix.part != 'quick'
+        uses: actions/setup-node@v5
         with:
           node-version: 22
-      - uses: mamba-org/setup-micromamba@v2
+      - if: matrix.part != 'quick'
+        uses: mamba-org/setup-micromamba@v2
       # Not a service container: the tests expect the server at 127.0.0.1, without a password.
-      - name: Start PostgreSQL
+      - if: matrix.part != 'quick'
+        name: Install PostgreSQL and the other programs of the slow tier
         run: |
           apt-get update -qq
           apt-get install -y -qq --no-install-recommends postgresql
           sed -i '/^host/s/scram-sha-256$/trust/' /etc/postgresql/*/main/pg_hba.conf
           service postgresql restart
-      - run: .ci/run
+          .ci/install
+      - run: make ${{ matrix.target }} GUARDS=1 DURATIONS=40
+      - uses: actions/upload-artifact@v4
+        with:
+          name: guards-${{ matrix.part }}
+          path: .guards
+          include-hidden-files: true
+
+  guards:
+    name: Each guard is reached by a test
+    needs: linux
+    runs-on: ubuntu-latest
+    timeout-minutes: 5
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/download-artifact@v5
+        with:
+          pattern: guards-*
+          path: .guards
+          merge-multiple: true
+      - run: python3 -m tests.guards check
 
   windows:
     name: From set-up to a restored backup on Windows
