@@ -22,6 +22,13 @@ class Phone:
         say(self.stage.world, self.person, self.chat, text)
         await self.stage.settle()
 
+    async def enter(self, text):
+        """Type a text that is only proposed, and confirm it; it replaces any draft."""
+        await self.send(text)
+        buttons = [label for label in self.buttons if self.data(label).startswith("ask.confirm")]
+        assert buttons, f"{text!r} was not proposed; there are {self.buttons}\n{self.card}"
+        await self.tap(buttons[0])
+
     async def send_file(
         self,
         name="anh.pdf",

@@ -34,11 +34,6 @@ class Action:
     sign: str = ""
     """The emoji with which the label begins in a chat."""
 
-    @property
-    def is_proposal(self) -> bool:
-        """Whether it saves the answer that the notice above an item proposes."""
-        return self.role == "notice" and self.to.startswith("sheet.set:")
-
 
 Row = list[Action]
 
@@ -87,10 +82,6 @@ def arrange_card(screen: Mapping[str, Any], t: Translator) -> Buttons:
             buttons.below.append((role, row))
         else:
             buttons.rows.append((role, row))
-    if not buttons.leading:  # only one button is filled
-        buttons.notice = [
-            replace(each, style="primary") if each.is_proposal else each for each in buttons.notice
-        ]
     return buttons
 
 

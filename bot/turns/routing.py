@@ -12,9 +12,10 @@ from bot.turns.events import Event, FileRef
 from bot.turns.outcome import DownloadNeeded
 from handlers.home import group, home
 from handlers.intents.confirming import Press
-from handlers.intents.conversation import CONVERSATION_KEYS, interpret_text
-from handlers.intents.guesses import keep_guess, mark_as_guessed
+from handlers.intents.conversation import CONVERSATION_KEYS, interpret_text, is_text_doubtful
+from handlers.intents.guesses import mark_as_guessed
 from handlers.intents.place import Place, Reply
+from handlers.intents.proposals import keep_conversation, submit_text
 from handlers.intents.replies import Opening, point_to_screen
 from handlers.intents.reply_view import render_reply
 from handlers.route import get_route_name, unpack
@@ -22,7 +23,6 @@ from handlers.scoring.sheets import filing, workbook
 from handlers.screen import Button, Screen
 from handlers.tables import (
     ACTS,
-    ANSWERS,
     COMMANDS,
     FILES,
     FORMS,
@@ -112,7 +112,7 @@ def render_card_route(turn: Turn, card: Card) -> Screen:
         name, args = unpack(card.route)
         shown = replace(turn, args=args, kept=card.kept)
         screen = ROUTES.get(name, home.show_home)(hide_way_back(shown))
-        return keep_guess(shown, keep_way_back(shown, screen))
+        return keep_way_back(shown, keep_conversation(hide_way_back(shown), screen))
     except Refusal:
         return home.show_home(turn)
 
@@ -199,14 +199,16 @@ def _describe_place(turn: Turn, card: Card) -> Place:
         holds_input=bool(hide_way_back(turn).kept.keys() - CONVERSATION_KEYS - {"cast"}),
         redraw=partial(render_card_route, turn, card),
         actions=[each for each in buttons if each not in showing],
+        is_interrupted=card.screen.get("zalo", {}).get("was_interrupted", False),
     )
 
 
 def _handle_text(turn: Turn, event: Event, card: Card) -> Result:
     if turn.person is None or not turn.person.everywhere or not card.asks:
         return Result(home.preview_invitation_code(replace(turn, text=event.text)), below=True)
-    name, args = unpack(card.asks)
-    screen = ANSWERS[name](replace(turn, args=args, text=event.text))
+    typed = replace(turn, text=event.text)
+    is_doubtful = is_text_doubtful(replace(typed, kept=card.kept), card.asks)
+    screen = submit_text(typed, card.route, card.asks, is_doubtful=is_doubtful)
     return Result(screen, below=False, taken=True)
 
 

@@ -18,7 +18,7 @@ from bot.turns.events import Event
 from bot.turns.replies import list_replies
 from bot.turns.routing import render_card_route
 from handlers.home.drafts import identify_draft
-from handlers.intents.guesses import keep_guess
+from handlers.intents.proposals import keep_conversation
 from handlers.route import get_route_name, unpack
 from handlers.screen import Screen
 from handlers.tables import ACTS, ROUTES
@@ -58,8 +58,8 @@ def draw_route(turn: Turn, card: Card, route: str) -> tuple[Screen, str]:
     carried = drafts.turn.kept if _CHOICES.isdisjoint(drafts.turn.kept) else {}
     kept = here[0] if here else carried
     shown = replace(turn, args=args, kept=kept)
-    screen = keep_way_back(shown, drafts.add_resume_buttons(ROUTES[name](hide_way_back(shown))))
-    screen = keep_guess(shown, screen)
+    screen = drafts.add_resume_buttons(ROUTES[name](hide_way_back(shown)))
+    screen = keep_way_back(shown, keep_conversation(hide_way_back(shown), screen))
     return screen, hash_unconfirmed_input(kept) if kept.keys() & screen.kept.keys() else ""
 
 

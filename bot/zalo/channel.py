@@ -151,13 +151,14 @@ class ZaloChats(TextOnlyChannel):
         card, t = lock_or_create_card(session, chat), translator(person.locale)
         is_secret = scope.invites_secret_choice(session, route)
         is_recent = card.used_at is not None and card.used_at <= now < card.used_at + AT_WORK
-        if not is_secret and is_recent and (card.asks or Prompt.from_stored(card.screen).options):
-            card.screen = Prompt.from_stored(card.screen).interrupt().store_in(card.screen)
+        before = Prompt.from_stored(card.screen)
+        is_at_work = is_recent and bool(card.asks or before.options)
+        if not is_secret and (is_at_work or (card.asks and before.awaits_confirmation)):
+            card.screen = before.interrupt().store_in(card.screen)
             return ""
         can_reply = self._quota.allows_reply(session, kind, now)
         is_offered = can_reply and not is_secret and scope.is_offered(session, route)
         options = {LETTERS[0]: [route, "OK"]} if is_offered else {}
-        before = Prompt.from_stored(card.screen)
         prompt = replace(before, options=options, after_photo=False, was_interrupted=False)
         card.screen, card.person_id = prompt.store_in({"text": "", "rows": []}), person.person_id
         card.route = route if is_offered or is_secret else scope.HOME

@@ -81,6 +81,11 @@ class Prompt:
         was_interrupted = self.was_interrupted or options != self.options
         return replace(self, options=options, was_interrupted=was_interrupted)
 
+    @property
+    def awaits_confirmation(self) -> bool:
+        """Whether it has read something back that one word confirms."""
+        return Word.AGREE in self.options or self.was_interrupted
+
     def find_label(self, text: str) -> str:
         """Return the letter whose label was typed out; empty if there is no single one."""
         normalize = fold if text.isascii() else str.casefold
@@ -230,7 +235,7 @@ def _write_hint(prompt: Prompt, menu: Keyed, t: Translator, *, is_brief: bool) -
 def _list_buttons(screen: Screen) -> list[Button]:
     """Return the buttons that may get a key, the main action first. Home is the word MENU.
 
-    A proposed answer gets none, so that the item's own choices keep their letters.
+    The button that confirms a proposal gets none: it has its one word.
     """
     found: dict[str, Button] = {}
     for each in (each for row in screen.rows for each in row):

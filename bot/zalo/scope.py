@@ -15,13 +15,14 @@ HOME = "home.show"
 _OFFERED = {
     "home": "show seat",
     "help": "show",
-    "ask": "answer offer keep head send inquiry reply list command edit fill run take rule",
+    "ask": "answer offer keep head send inquiry reply list command edit fill run take rule"
+    " confirm append drop",
     "menu": "all cluster meetings news papers scoring",
     "section": "meeting sheet",
     "reminders": "mine",
     "ways": "show code",
-    "sheet": "show part parts item target faults which again doubt note history check recall"
-    " goal set step sure meant unnote undo submit withdraw",
+    "sheet": "show part parts item target faults which again doubt propose note history check"
+    " recall goal set step sure meant unnote undo submit withdraw",
     "approval": "hand submit",
     "evidence": "show describe",
     "filing": "where put signed",

@@ -79,5 +79,5 @@ def _confirms_read_back(button: Button) -> bool:
 
 
 def is_proposal(button: Button) -> bool:
-    """Say whether a button saves the answer that the notice above an item proposes."""
-    return get_route_name(button.to) == "sheet.set" and button.role == "notice"
+    """Say whether a button saves the answer or the text that its screen proposes."""
+    return get_route_name(button.to) in ("sheet.set", "ask.confirm") and button.style == "primary"

@@ -1,21 +1,29 @@
-"""Serve a typed “yes” or “no” on a screen that asks for a press."""
+"""Serve a typed “yes”, “no” or label on a screen that asks for a press.
+
+A word presses a button only if that saves the writer's own value or changes her draft. For
+anything else it points to the button, or in Zalo to the one word that confirms.
+"""
 
 from typing import NamedTuple
 
-from handlers.intents.guesses import READ_BACK
+from handlers.field_kinds import ForOthers
+from handlers.intents.grammar import Control, match_control_phrase
 from handlers.intents.place import Place
+from handlers.intents.proposal_view import APPEND, CONFIRM, DROP
+from handlers.intents.proposals import PROPOSAL, Proposal, get_kind
+from handlers.intents.request import extract_meaningful_words
 from handlers.intents.sentence import Sentence
 from handlers.route import get_route_name
-from handlers.screen import Button, Screen
+from handlers.screen import Button, Screen, to_plain_text
 from handlers.turn import Turn
 
 _POLITE = r",|;|ạ|nhé|em|cháu|anh|chị|bot|thế|vậy|đấy|đó|cứ|đi|luôn|giúp|cho|tôi|mình"
 _MILD = r"vâng|dạ|ừ|ừm|uh|ờ|ok|oke|okay|được|rồi|yes"
-_EXPLICIT = r"đồng ý|xác nhận|nhất trí|đúng|chuẩn|chính xác|phải|confirm"
+_EXPLICIT = r"đồng ý|xác nhận|nhất trí|đúng|chuẩn|chính xác|phải|có|confirm"
 _GO_AHEAD = r"(?:gửi|lưu|ghi|mở|làm|chốt|duyệt|thực hiện)(?= đi| luôn| nhé|$)"
-_DENIAL = r"^(?:không phải|sai|không đúng|chưa đúng)$"
-_ANSWER_PROPOSALS = ("sheet.set", "ask.keep")
-_LONGEST = 40
+_DENIAL = r"^(?:không|không phải|sai|không đúng|chưa đúng|no)$"
+_OWN_ANSWERS = frozenset({"sheet.set", "sheet.step", "sheet.goal", "sheet.meant", "sheet.sure"})
+_LONGEST = 60
 
 
 class Press(NamedTuple):
@@ -25,43 +33,83 @@ class Press(NamedTuple):
 
 
 def serve_yes_or_no(turn: Turn, place: Place) -> Press | Screen | None:
-    """Press what was just read back, or point to the button; None for any other text.
-
-    A mere “ừ” may only acknowledge a command, and nothing typed hands in a sheet or opens a vote.
-    """
-    proposal = _find_proposal(turn, place)
-    primary = (action for action in place.actions if action.style == "primary")
-    may_be_answer = place.is_ballot or place.is_at_item or (place.asks and not place.holds_input)
-    main = proposal or (None if may_be_answer else next(primary, None))
-    if main is None or len(turn.text) > _LONGEST or "?" in turn.text:
+    """Confirm or drop what the screen has read back; None for any other text."""
+    if len(turn.text) > _LONGEST or "?" in turn.text or place.is_ballot:
         return None
-    t, said = turn.t, Sentence.read(turn.text)
+    main, refusal = _find_main_action(place), _find_refusal(turn, place)
+    said = Sentence.read(turn.text)
     rest = said.drop(f"{_MILD}|{_POLITE}")
-    if proposal and rest.find(_DENIAL):
-        return place.redraw().with_notice(t("All right, nothing has been done."))
-    is_label = said.line.lower() == Sentence.read(main.label).line.lower()
+    is_cancel = match_control_phrase(extract_meaningful_words(turn.text)) is Control.CANCEL
+    if refusal and (is_cancel or rest.find(_DENIAL)):
+        return Press(refusal.to)
     has_other_words = said.drop(_GO_AHEAD).drop(f"{_EXPLICIT}|{_MILD}|{_POLITE}").tokens
-    if (has_other_words and not is_label) or not (rest.tokens or said.find(_MILD)):
+    if main and rest.find(_DENIAL):
+        return place.redraw().with_notice(turn.t("All right, nothing has been done."))
+    if main is None or has_other_words or not (rest.tokens or said.find(_MILD)):
         return None
-    is_direct = get_route_name(main.to) in _ANSWER_PROPOSALS
-    if proposal and (is_direct or (rest.tokens and not turn.by_zalo)):
-        return Press(main.to)
-    # Zalo has its own word, which knows whether another message has come in between.
-    sentence = (
-        t("Nothing is done yet. To go ahead, reply as written below.")
-        if turn.by_zalo
-        else t("Nothing is done yet. To go ahead, press “%(label)s”.", label=main.label)
-    )
-    return place.redraw().with_notice(sentence)
+    if place.is_interrupted:  # the “ok” may be meant for the reminder
+        return _point_to_button(turn, place, main)
+    return _press_or_point(turn, place, main)
 
 
-def _find_proposal(turn: Turn, place: Place) -> Button | None:
-    """Return the button that confirms an answer or a command which the screen has read back."""
+def serve_action_label(turn: Turn, place: Place) -> Press | Screen | None:
+    """Serve the typed label of a button that changes something; None for any other text."""
+    if len(turn.text) > _LONGEST or "?" in turn.text or place.is_ballot:
+        return None
+    words = extract_meaningful_words(turn.text)
+    named = [
+        action
+        for action in place.actions
+        # A suggested answer is read by the field itself, like any other text.
+        if not (place.asks and action.role == "choice" and not _is_own(turn, action))
+        and extract_meaningful_words(action.label) == words
+    ]
+    if len(named) != 1 or not any(map(str.isalpha, turn.text)):
+        return None
+    is_item_answer = named[0].role == "choice" and named[0].to.startswith("sheet.set")
+    return None if is_item_answer else _press_or_point(turn, place, named[0])
+
+
+def _find_main_action(place: Place) -> Button | None:
+    """Return the button that confirms what the screen has read back."""
     proposals = [
         action
         for action in place.actions
         if (name := get_route_name(action.to)) in ("ask.run", "sheet.meant")
-        or (name == "sheet.set" and action.role == "notice")
-        or (name == "ask.keep" and READ_BACK in turn.kept)
+        or (name in (CONFIRM, APPEND, "sheet.set") and action.style == "primary")
     ]
-    return proposals[0] if len(proposals) == 1 else None
+    if proposals:
+        return proposals[0] if len(proposals) == 1 else None
+    may_be_answer = place.is_at_item or (place.asks and not place.holds_input)
+    primary = (action for action in place.actions if action.style == "primary")
+    return None if may_be_answer else next(primary, None)
+
+
+def _find_refusal(turn: Turn, place: Place) -> Button | None:
+    """Return the button that drops a proposal."""
+    if PROPOSAL not in turn.kept and not place.route.startswith("sheet.propose"):
+        return None
+    label = to_plain_text(turn.t("No"))
+    return next((link for link in (*place.actions, *place.buttons) if link.label == label), None)
+
+
+def _is_own(turn: Turn, action: Button) -> bool:
+    """Say whether a button changes nothing but the person's own answer or draft."""
+    name = get_route_name(action.to)
+    if name == CONFIRM and PROPOSAL in turn.kept:
+        proposal = Proposal(*turn.kept[PROPOSAL])
+        return proposal.meets_draft or not isinstance(get_kind(proposal.asks), ForOthers)
+    return name in (APPEND, DROP, "ask.keep", "sheet.undo", *_OWN_ANSWERS)
+
+
+def _press_or_point(turn: Turn, place: Place, action: Button) -> Press | Screen:
+    return Press(action.to) if _is_own(turn, action) else _point_to_button(turn, place, action)
+
+
+def _point_to_button(turn: Turn, place: Place, action: Button) -> Screen:
+    sentence = (
+        turn.t("Nothing is done yet. To go ahead, reply as written below.")
+        if turn.by_zalo
+        else turn.t("Nothing is done yet. To go ahead, press “%(label)s”.", label=action.label)
+    )
+    return place.redraw().with_notice(sentence)

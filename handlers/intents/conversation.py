@@ -10,13 +10,13 @@ from handlers import on
 from handlers.intents import grammar
 from handlers.intents.commands import card
 from handlers.intents.commands.command import COMMAND
-from handlers.intents.confirming import Press, serve_yes_or_no
+from handlers.intents.confirming import Press, serve_action_label, serve_yes_or_no
 from handlers.intents.facts import Facts
 from handlers.intents.follow_ups import Exchange
-from handlers.intents.guesses import GUESSED, READ_BACK
+from handlers.intents.guesses import GUESSED
 from handlers.intents.intents import UNIT
 from handlers.intents.open_command import DONE, change_command, choose_duration, serve_beside_slot
-from handlers.intents.open_field import catch_request, hash_typed_text, read_back_text
+from handlers.intents.open_field import catch_request
 from handlers.intents.place import (
     ASIDE,
     Place,
@@ -24,6 +24,13 @@ from handlers.intents.place import (
     find_labelled_route,
     obey_control,
     reply_aside,
+)
+from handlers.intents.proposals import (
+    PROPOSAL,
+    SET_ASIDE,
+    hash_typed_text,
+    load_proposal,
+    submit_chosen_text,
 )
 from handlers.intents.replies import (
     TYPED,
@@ -46,7 +53,7 @@ from handlers.screen import Screen
 from handlers.turn import Turn
 from models.shared.refusals import NotUnderstood, StaleCard
 
-CONVERSATION_KEYS = frozenset({TYPED, GUESSED, READ_BACK, ASIDE, COMMAND, DONE})
+CONVERSATION_KEYS = frozenset({TYPED, GUESSED, PROPOSAL, SET_ASIDE, ASIDE, COMMAND, DONE})
 """What a card keeps of the conversation. Only the `ask.` routes see it."""
 
 
@@ -61,20 +68,39 @@ def interpret_text(turn: Turn, place: Place) -> Reply | Press | None:
     control = grammar.match_control_phrase(words)
     if control and (obeyed := obey_control(turn, place, control)):
         return obeyed
+    if labelled := _serve_label(turn, place, words):
+        return labelled
     if not place.asks:
         return _serve_request(turn, place, words, is_control=control is not None)
     if place.asks.startswith("ask.slot:"):
         return serve_beside_slot(turn, place)
-    is_figure = turn.text.lstrip()[:1].isdigit() and not (place.is_at_item and " " in turn.text)
-    is_plain_answer = control or is_figure or not any(map(str.isalpha, turn.text))
-    reply = None if is_plain_answer else catch_request(turn, place, words)
-    may_be_for_aside = control is grammar.Control.YES_OR_NO and ASIDE in turn.kept
-    return reply or read_back_text(turn, place, is_doubtful=may_be_for_aside)
+    return None if control or not any(map(str.isalpha, turn.text)) else catch_request(turn, place)
+
+
+def is_text_doubtful(turn: Turn, asks: str) -> bool:
+    """Say whether a text may not be meant for the open field.
+
+    That is so if words have opened the field, and for a yes or no after a side question.
+    """
+    if turn.kept.get(GUESSED) == asks:
+        return "=" not in turn.text  # `3=95` names its own item
+    return ASIDE in turn.kept and (
+        grammar.match_control_phrase(extract_meaningful_words(turn.text))
+        is grammar.Control.YES_OR_NO
+    )
+
+
+def _serve_label(turn: Turn, place: Place, words: Words) -> Reply | Press | None:
+    """Serve a button's own words. In a field, a list's row or a suggestion may be the answer."""
+    links = [
+        link
+        for link in place.buttons
+        if not place.asks or link.role not in ("entry", "choice", "option")
+    ]
+    return find_labelled_route(links, words) or serve_action_label(turn, place)
 
 
 def _serve_request(turn: Turn, place: Place, words: Words, *, is_control: bool) -> Reply:
-    if route := find_labelled_route(place.buttons, words):
-        return route
     if corrected := change_command(turn):
         return corrected
     is_for_button = words and words in map(extract_meaningful_words, place.choices)
@@ -102,10 +128,11 @@ def _serve_request(turn: Turn, place: Place, words: Words, *, is_control: bool) 
 def use_text_as_answer(
     turn: Turn, digest: str, *, answers: Mapping[str, on.Handler] = on.ANSWERS
 ) -> Screen:
-    """Give the text that was read back to the question on which it was typed."""
-    stored = {
-        key: value for key, value in turn.kept.items() if key not in (GUESSED, READ_BACK, ASIDE)
-    }
+    """Give a text that was taken for a request to the question on which it was typed."""
+    if SET_ASIDE in turn.kept:
+        return submit_chosen_text(turn, load_proposal(turn, SET_ASIDE, digest))
+    # A screen of version 0.4.0 or older holds the text under another key.
+    stored = {key: value for key, value in turn.kept.items() if key not in (GUESSED, ASIDE)}
     asks, text = stored.pop(TYPED, ("", ""))
     if not asks or hash_typed_text(asks + text) != digest:
         raise StaleCard

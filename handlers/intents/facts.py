@@ -25,7 +25,7 @@ from models.scoring.queries.board import (
     sheet_of,
     table_for,
 )
-from models.scoring.queries.sheet import SheetStatus, sheet_status
+from models.scoring.queries.sheet import SheetStatus, my_sheet, sheet_status
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import REVIEWS, Period, PeriodCode, SheetState
 from models.shared.days import local_date
@@ -231,6 +231,14 @@ class Facts:
         return sheet_status(
             access.own_sheet(self.session, turn.me, self.sheet, turn.today), turn.now
         )
+
+    @property
+    def last_answered(self) -> int:
+        """The number of the item that this person has just changed; 0 if there is none."""
+        if not self.sheet:
+            return 0
+        sheet = my_sheet(self.session, self.turn.me, self.sheet, self.turn.now)
+        return sheet.items[sheet.undo.code].number if sheet.undo else 0
 
     @property
     def unsent(self) -> bool:

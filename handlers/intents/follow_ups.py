@@ -26,7 +26,7 @@ _QUESTION_OF_SCREEN = {
     "meeting.show": "meeting",
     "invited.show": "meeting",
 }
-_ITEM_SCREENS = ("sheet.item", "sheet.doubt", "evidence.show", "explaining.item")
+_ITEM_SCREENS = ("sheet.item", "sheet.doubt", "sheet.propose", "evidence.show", "explaining.item")
 _INTENT_OF_QUESTION = {
     "meeting": "next_meeting",
     "objecting": "objection_deadline",

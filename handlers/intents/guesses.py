@@ -7,8 +7,6 @@ from handlers.turn import Turn
 
 GUESSED = "guessed-question"
 """The key under which a screen stores the question that nobody has asked for by a press."""
-READ_BACK = "read-back"
-"""The key under which a screen notes that it has asked whether a text is the answer."""
 
 
 def mark_as_guessed(screen: Screen) -> Screen:

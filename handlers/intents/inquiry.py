@@ -8,8 +8,9 @@ from markupsafe import Markup
 
 from handlers import on
 from handlers.arguments import PageNumber
+from handlers.field_kinds import OwnDraft
 from handlers.i18n import Translator
-from handlers.intents.open_field import hash_typed_text
+from handlers.intents.proposals import hash_typed_text
 from handlers.intents.replies import TYPED
 from handlers.layout import Layout, Status
 from handlers.paging import page_menu
@@ -69,7 +70,11 @@ def show_question(turn: Turn, cluster_id: int) -> Screen:
     return _render_question(turn, cluster_id, _find_unsent(turn, ""))
 
 
-@on.text("ask.typed")
+def _read_typed_text(turn: Turn) -> str:
+    return str(turn.kept.get(TYPED, ("", ""))[1])
+
+
+@on.text("ask.typed", kind=OwnDraft(_read_typed_text, takes_questions=True))
 def preview_question(turn: Turn, cluster_id: int) -> Screen:
     """Show the typed question, and ask before sending it."""
     return _render_question(turn, cluster_id, many_lines(turn.text))
@@ -131,7 +136,7 @@ def show_inquiry(turn: Turn, inquiry_id: int) -> Screen:
     return _render_inquiry(turn, inquiry_id, _find_unsent(turn, pack("ask.drafted", inquiry_id)))
 
 
-@on.text("ask.drafted")
+@on.text("ask.drafted", kind=OwnDraft(_read_typed_text, takes_questions=True))
 def preview_reply(turn: Turn, inquiry_id: int) -> Screen:
     """Show the head's typed reply, and ask before sending it."""
     inquiry = load_inquiry(turn.session, turn.me, inquiry_id, turn.today)

@@ -1,5 +1,6 @@
 """Read a sentence that answers an item which is not on screen: “sửa mục I.1.1 thành 98%”."""
 
+from handlers.intents import grammar
 from handlers.intents.facts import Facts
 from handlers.intents.follow_ups import Exchange
 from handlers.intents.intents import ITEM
@@ -11,6 +12,11 @@ from models.criteria.rules.worded_answers import read_worded_answer
 PROPOSING = "sheet.propose"
 _FIGURES_AT_MOST = 24
 _STATES_VALUE = r"[0-9]\S*|thành|là|đạt|được|sang|xếp loại"
+
+
+def is_correction(sentence: Sentence) -> bool:
+    """Say whether a sentence begins by taking back what was just said: “à nhầm, 36”."""
+    return bool(sentence.find(r"^(?:\S+ ){0,3}nhầm")) and not grammar.is_question(sentence)
 
 
 def link_proposal(facts: Facts, sentence: Sentence, last: Exchange, intent: str) -> Button | None:
@@ -33,7 +39,12 @@ def _find_item(facts: Facts, sentence: Sentence, last: Exchange, intent: str) ->
         return facts.find_item(codes[0])
     if intent == "what_if" or (intent == "answer" and last.item):
         return 0
-    return find_item_subject(facts, sentence) or (last.corrected if intent == "correct" else 0)
+    if subject := find_item_subject(facts, sentence):
+        return subject
+    if intent != "correct":
+        return 0
+    # After a part's last item the screen is a list, which names none.
+    return last.corrected or (facts.last_answered if last.question == "item" else 0)
 
 
 def remove_item_codes(sentence: Sentence) -> str:

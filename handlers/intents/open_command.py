@@ -7,9 +7,6 @@ from handlers.intents.commands.command import COMMAND, Command, Slot, Verb
 from handlers.intents.commands.corrections import correct_command
 from handlers.intents.commands.reading import read_duration
 from handlers.intents.facts import Facts
-from handlers.intents.fields import (
-    HIGH,
-)
 from handlers.intents.follow_ups import FILLERS, Exchange
 from handlers.intents.moments import MINUTES, SPAN
 from handlers.intents.place import (
@@ -20,7 +17,7 @@ from handlers.intents.place import (
 from handlers.intents.replies import (
     serve_requests,
 )
-from handlers.intents.request import LONGEST, SURE, extract_meaningful_words
+from handlers.intents.request import CLEAR, LONGEST, SURE, extract_meaningful_words
 from handlers.intents.sentence import Sentence
 from handlers.intents.slots import mark_slots
 from handlers.intents.small_talk import Remark
@@ -85,7 +82,7 @@ def serve_beside_slot(turn: Turn, place: Place) -> Reply | None:
     first, is_prose = requests[0], unpack(place.asks)[1] == (Slot.TEXT,)
     may_be_reason = is_prose and first.remark is Remark.CHAT
     if (
-        first.certainty < (HIGH if is_prose else SURE)
+        first.certainty < (CLEAR if is_prose else SURE)
         or first.intents == ("unit",)
         or may_be_reason
     ):

@@ -19,7 +19,6 @@ from handlers.intents.reply_view import (
 from handlers.intents.request import extract_meaningful_words
 from handlers.intents.spelling import Words
 from handlers.route import unpack
-from handlers.scoring.sheets.question_view import GUARDED
 from handlers.screen import Button, Screen
 from handlers.turn import Turn
 
@@ -47,6 +46,8 @@ class Place:
     redraw: Callable[[], Screen]
     actions: Sequence[Button] = ()
     """The buttons whose labels are the `choices`."""
+    is_interrupted: bool = False
+    """A reminder has come below the screen, so a word of assent may be meant for that."""
 
     @property
     def is_ballot(self) -> bool:
@@ -62,11 +63,6 @@ class Place:
     def is_at_item(self) -> bool:
         """Whether an item of the own sheet waits for its answer."""
         return self.is_at_sheet and len(unpack(self.asks)[1]) > 1
-
-    @property
-    def guards_itself(self) -> bool:
-        """Whether this is an overview, taking only `3=8`, or an item that asks before changing."""
-        return self.is_at_sheet and (not self.is_at_item or unpack(self.asks)[1][-3:] == GUARDED)
 
     @property
     def exchange(self) -> Exchange:

@@ -21,6 +21,8 @@ LONGEST = 400
 """The most characters in a request; a longer text is not matched."""
 SURE, POSSIBLE = 0.6, 0.03
 """The probability that needs no asking back, and the least that is offered."""
+CLEAR = 0.8
+"""The probability from which a text in an open field is taken for a request."""
 OFFERED = 3
 BY_TITLE = 0.6
 """The probability of an item whose title holds the whole request."""

@@ -3,6 +3,7 @@
 from markupsafe import Markup
 
 from handlers import on
+from handlers.field_kinds import OwnValue, is_name
 from handlers.layout import Entry, Layout, Status
 from handlers.people.people import invite_person, show_person
 from handlers.people.people_view import make_topic
@@ -68,7 +69,7 @@ def _say_who_signs(turn: Turn, cluster_id: int, unit_id: int, *, has_officer: bo
     return turn.t("Once the secretary has joined, the minutes bear that name.")
 
 
-@on.text("secretary.named")
+@on.text("secretary.named", kind=OwnValue(is_name))
 def add_secretary(turn: Turn, cluster_id: int) -> Screen:
     """Add the officer and make the invitation. An officer of that name is shown instead."""
     unit_id, officers = _load_officers(turn, cluster_id)

@@ -7,6 +7,7 @@ from typing import Any
 
 from handlers import on
 from handlers.arguments import PageNumber
+from handlers.field_kinds import ForOthers
 from handlers.scoring import board_view as view
 from handlers.scoring.decisions.common import cap_deadlines_to_schedule, read_own_status, show_board
 from handlers.scoring.sheets import submission_view
@@ -95,7 +96,7 @@ def ask_return_reason(turn: Turn, sheet_id: int) -> Screen:
     return submission_view.ask_return_reason(_load_sheet_to_return(turn, sheet_id), turn.t)
 
 
-@on.text("board.reason")
+@on.text("board.reason", kind=ForOthers(draft="why"))
 def read_return_reason(turn: Turn, sheet_id: int) -> Screen:
     """Read the typed reason back, and offer deadlines for the correction."""
     return _preview_return(turn, sheet_id, checked_reason(turn.text))

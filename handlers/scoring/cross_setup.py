@@ -6,6 +6,7 @@ from typing import Any
 
 from handlers import on
 from handlers.arguments import PageNumber
+from handlers.field_kinds import ForOthers, OwnDraft
 from handlers.route import decode_moment, encode_moment
 from handlers.scoring import cross_setup_view as view
 from handlers.scoring.decisions.common import cap_deadlines_to_schedule, warn_of_date
@@ -122,7 +123,7 @@ def choose_deadline(turn: Turn, period_id: int, due_at: datetime) -> Screen:
     return _change_draft(turn, period_id, due=encode_moment(due_at))
 
 
-@on.text("cross.due")
+@on.text("cross.due", kind=OwnDraft())
 def read_deadline(turn: Turn, period_id: int) -> Screen:
     """Set the draft's deadline to the typed one."""
     return choose_deadline(turn, period_id, parse_moment(turn.text, turn.now))
@@ -172,7 +173,7 @@ def ask_conflict(turn: Turn, period_id: int, *unit_ids: int) -> Screen:
     return replace(screen, kept=_read_stored_draft(turn, period_id))
 
 
-@on.text("cross.conflicted")
+@on.text("cross.conflicted", kind=ForOthers())
 def declare_conflict(turn: Turn, period_id: int, unit_a: int, unit_b: int) -> Screen:
     """Declare a conflict with the typed reason; it ends the two units' tasks for each other."""
     ended = cross.declare_conflict(
@@ -231,7 +232,7 @@ def ask_new_deadline(turn: Turn, period_id: int, due_at: datetime | None = None)
     return _add_warning(turn, period, screen, due_at)
 
 
-@on.text("cross.move")
+@on.text("cross.move", kind=ForOthers())
 def read_new_deadline(turn: Turn, period_id: int) -> Screen:
     """Read the typed deadline back for confirmation."""
     due_at = parse_moment(turn.text, turn.now)

@@ -1,6 +1,7 @@
 """The head records and lifts the grounds that bar a unit from honours or from a rank."""
 
 from handlers import on
+from handlers.field_kinds import ForOthers
 from handlers.scoring import eligibility_view as view
 from handlers.scoring.agreeing import load_unit_scores
 from handlers.screen import Screen
@@ -41,7 +42,7 @@ def ask_ground_reason(turn: Turn, sheet_id: int, number: int) -> Screen:
     return view.ask_ground_reason(row, number, title, stands=ground.code in row.grounds, t=turn.t)
 
 
-@on.text("agreeing.grounded")
+@on.text("agreeing.grounded", kind=ForOthers())
 def toggle_ineligibility_ground(turn: Turn, sheet_id: int, number: int) -> Screen:
     """Record the ground with the typed reason, or lift it if it is recorded."""
     state, row = _load_unit(turn, sheet_id)

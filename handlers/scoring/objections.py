@@ -6,6 +6,7 @@ from typing import Any
 
 from handlers import on
 from handlers.arguments import PageNumber
+from handlers.field_kinds import ForOthers, OwnDraft
 from handlers.scoring import objections_view as view
 from handlers.scoring.agreeing import load_unit_scores
 from handlers.scoring.layouts import join_with_dots
@@ -47,7 +48,7 @@ def ask_objection(turn: Turn, sheet_id: int, number: int) -> Screen:
     return view.ask_objection(row, item, number, turn.t)
 
 
-@on.text("objections.said")
+@on.text("objections.said", kind=OwnDraft("said"))
 def read_back_objection(turn: Turn, sheet_id: int, number: int) -> Screen:
     """Read the typed objection back; the next button sends it."""
     row, item = _load_item(turn, sheet_id, number)
@@ -133,7 +134,7 @@ def _point_to_button(turn: Turn, preview: Screen) -> Screen:
     return preview.with_notice(turn.t("Nothing is saved yet. If this is right, press the button."))
 
 
-@on.text("objections.answer")
+@on.text("objections.answer", kind=ForOthers(draft="why"))
 def read_back_objection_answer(turn: Turn, exchange_id: int) -> Screen:
     """Read the typed answer back, and ask for the points or the reason that an acceptance lacks.
 
@@ -206,7 +207,7 @@ def ask_agreed_points(turn: Turn, sheet_id: int, number: int) -> Screen:
     return view.ask_agreed_points(row, item, number, turn.t)
 
 
-@on.text("objections.changed")
+@on.text("objections.changed", kind=ForOthers(draft="why"))
 def read_agreed_points(turn: Turn, sheet_id: int, number: int) -> Screen:
     """Read the typed points and their reason back; the next button records them."""
     row, item = _load_item_to_change(turn, sheet_id, number)

@@ -5,6 +5,7 @@ from datetime import datetime
 from typing import Any
 
 from handlers import on
+from handlers.field_kinds import ForOthers
 from handlers.scoring import reopening_view as view
 from handlers.scoring.agreeing import list_review_deadlines, load_period_state
 from handlers.scoring.layouts import add_entries, list_warnings
@@ -30,7 +31,7 @@ def ask_reason(turn: Turn, period_id: int) -> Screen:
     return _warn_of_reopening(turn, period, screen)
 
 
-@on.text("agreeing.reason")
+@on.text("agreeing.reason", kind=ForOthers(draft="why"))
 def read_back_reopening_reason(turn: Turn, period_id: int) -> Screen:
     """Read the typed reason back; the next button sends the request."""
     return _preview_request(turn, period_id, checked_reason(turn.text))

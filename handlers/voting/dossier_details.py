@@ -3,6 +3,7 @@
 from collections.abc import Sequence
 
 from handlers import on
+from handlers.field_kinds import OwnValue, is_name
 from handlers.forms_view import add_form_faults
 from handlers.screen import Screen
 from handlers.turn import Turn
@@ -98,7 +99,7 @@ def ask_detail(turn: Turn, cluster_id: int, year: int, code: str, name: str) -> 
     return _ask_for(turn, details, _read_name(details, name))
 
 
-@on.text("dossier.typed")
+@on.text("dossier.typed", kind=OwnValue(is_name))
 def save_typed_dossier_detail(
     turn: Turn, cluster_id: int, year: int, code: str, name: str
 ) -> Screen:

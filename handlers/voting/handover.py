@@ -7,6 +7,7 @@ from typing import Any
 
 from handlers import on
 from handlers.arguments import PageNumber
+from handlers.field_kinds import OwnValue
 from handlers.people.invitation_view import format_invitation, list_invitation_links
 from handlers.people.people_view import add_invitation, make_placeholder_name
 from handlers.screen import Button, Screen, button
@@ -183,7 +184,7 @@ def ask_why_not_handed_over(turn: Turn, handover_id: int) -> Screen:
     return view.ask_why_not_handed_over(_load_own_list(turn, handover_id), turn.t)
 
 
-@on.text("handover.noted")
+@on.text("handover.noted", kind=OwnValue())
 def save_notes(turn: Turn, handover_id: int) -> Screen:
     """Save lines such as "6 = no reply yet"."""
     notes = {place - 1: note for place, note in parse_notes(turn.text)}
@@ -199,7 +200,7 @@ def ask_extra_handover_item(turn: Turn, handover_id: int) -> Screen:
     return view.ask_extra_handover_item(_load_own_list(turn, handover_id), turn.t)
 
 
-@on.text("handover.added")
+@on.text("handover.added", kind=OwnValue())
 def add_handover_item(turn: Turn, handover_id: int) -> Screen:
     """Add the typed line."""
     act.add(turn.session, turn.me, handover_id, turn.text, turn.now)

@@ -3,6 +3,7 @@
 from dataclasses import replace
 
 from handlers import on
+from handlers.field_kinds import ForOthers, OwnValue
 from handlers.i18n import translator
 from handlers.screen import Screen
 from handlers.turn import Turn
@@ -117,7 +118,7 @@ def set_honour(
     return _show_result(turn, cluster_id, year, meeting_id)
 
 
-@on.text("honours.named")
+@on.text("honours.named", kind=ForOthers())
 def assign_typed_honour(
     turn: Turn, cluster_id: int, year: int, unit_id: int, meeting_id: int
 ) -> Screen:
@@ -200,7 +201,7 @@ def ask_quota(turn: Turn, cluster_id: int, year: int, code: str) -> Screen:
     return view.ask_quota(plan, _find_honour(plan, code), turn.t)
 
 
-@on.text("honours.counted")
+@on.text("honours.counted", kind=OwnValue())
 def save_quota(turn: Turn, cluster_id: int, year: int, code: str) -> Screen:
     """Save the typed quota of an honour."""
     number = turn.text.strip()
@@ -210,7 +211,7 @@ def save_quota(turn: Turn, cluster_id: int, year: int, code: str) -> Screen:
     return _confirm_quota(turn, cluster_id, year)
 
 
-@on.text("honours.sourced")
+@on.text("honours.sourced", kind=OwnValue())
 def save_quota_source(turn: Turn, cluster_id: int, year: int, code: str, count: int) -> Screen:
     """Take the answer to an earlier version's question which document gives the number."""
     set_quota(turn.session, turn.me, cluster_id, year, code, count, turn.text, turn.now)

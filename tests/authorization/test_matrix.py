@@ -4,14 +4,7 @@ import pytest
 
 from tests.authorization.cast import postpone_change_of_head
 from tests.authorization.matrix import RULES, list_guarded_routes, list_tables
-from tests.authorization.scenarios import conference, criteria, people, scoring, voting, year
-
-SCENARIOS = {
-    name.removeprefix("play_"): function
-    for module in (people, criteria, scoring, year, voting, conference)
-    for name, function in vars(module).items()
-    if name.startswith("play_")
-}
+from tests.authorization.scenarios import SCENARIOS
 
 
 def test_every_route_that_writes_or_hands_out_a_file_has_a_row():

@@ -22,7 +22,7 @@ def list_saved(stage):
 
 @pytest.mark.by_page_too
 @pytest.mark.parametrize("word", ["đồng ý", "vâng gửi đi", "dạ đúng rồi ạ"])
-async def test_a_command_is_confirmed_by_a_clear_word_but_not_by_a_mere_ok(stage, word):
+async def test_a_command_is_carried_out_by_a_press_and_by_no_word(stage, word):
     head, _ = await running(stage)
     for typed in ("gia hạn cho Hải quan đến 25/11", "ừ"):
         await head.send(typed)
@@ -33,9 +33,13 @@ async def test_a_command_is_confirmed_by_a_clear_word_but_not_by_a_mere_ok(stage
         await head.send(typed)
 
         assert route_of(stage, head) == "ask.command:extend", typed
-    assert not list_extended(stage)
 
     await head.send(word)
+
+    assert "đồng chí bấm “Gia hạn" in head.card
+    assert not list_extended(stage)
+
+    await confirm(stage, head)
 
     assert list_extended(stage) == {CUSTOMS: end_of_day(date(2026, 11, 25))}
 
@@ -115,7 +119,7 @@ async def test_a_quick_votes_question_is_not_replaced_by_a_remark_or_a_duration(
     assert route_of(stage, head) == f"quick.new:1:{3 * 24 * 60}"
     assert not stage.rows(Motion)
 
-    await head.send("Có tổ chức giải bóng bàn không?")
+    await head.enter("Có tổ chức giải bóng bàn không?")
 
     assert "Cửa Lò" not in head.card
 

@@ -201,8 +201,7 @@ async def test_a_name_is_taken_but_a_request_is_not(stage):
     phone = await at_home(stage)
     await phone.send("đổi tên")
     await phone.send("xem bảng xếp hạng")
-    await phone.send("Lê Thị Hân")
-    await phone.tap("Dùng làm câu trả lời")
+    await phone.enter("Lê Thị Hân")
 
     names = {each.name for each in stage.rows(Person)}
     assert "Lê Thị Hân" in names

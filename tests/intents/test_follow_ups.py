@@ -42,7 +42,7 @@ async def test_a_question_arms_no_field_and_small_talk_is_not_a_report(stage):
 
     assert not stage.rows(UnitReport)
 
-    await phone.tap("Dùng làm câu trả lời")
+    await phone.tap("Đúng, lưu")
     await phone.send("ừ chị biết rồi")
 
     assert [row.results for row in stage.rows(UnitReport)] == ["Thu ngân sách vượt dự toán."]
@@ -56,7 +56,7 @@ async def test_the_first_text_on_a_guessed_item_is_read_back_even_after_a_side_q
 
     assert not stage.rows(Entry)
 
-    await phone.tap("Dùng làm câu trả lời")
+    await phone.tap("Đúng, lưu")
 
     assert [entry.code for entry in stage.rows(Entry)] == ["I.1.1"]
 

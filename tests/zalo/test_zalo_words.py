@@ -202,16 +202,12 @@ def test_only_a_whole_message_is_a_word(text, word):
     assert read_word(text) is word
 
 
-def test_a_proposed_answer_takes_the_word_and_moves_no_letter():
-    met = Button("Đạt", "sheet.set:1:2:1:0", role="choice")
-    not_met = Button("Không đạt", "sheet.set:1:2:0:0", role="choice")
-    proposal = Button("Đúng, lưu: đạt", met.to, role="notice")
+def test_a_proposed_answer_takes_the_word_and_no_letter():
+    proposal = Button("Đúng, lưu: đạt", "sheet.set:1:2:1:0", style="primary")
+    refusal = Button("Không", "sheet.item:1:2")
+    screen = compose(Layout("Kê khai", kind="question"), ((proposal, refusal),))
 
-    def render(*buttons):
-        screen = compose(Layout("Kê khai", kind="question"), tuple((each,) for each in buttons))
-        return compose_prompt(screen, Prompt(), PAGE, translator("vi"), "")
+    proposing = compose_prompt(screen, Prompt(), PAGE, translator("vi"), "")
 
-    plain, proposing = render(met, not_met), render(proposal, met, not_met)
-
-    assert proposing.options == {**plain.options, Word.AGREE: [proposal.to, ""]}
+    assert proposing.options == {"A": [refusal.to, "Không"], Word.AGREE: [proposal.to, ""]}
     assert proposing.text.count("đồng ý") == 1

@@ -8,6 +8,7 @@ from datetime import datetime
 from markupsafe import Markup
 
 from handlers import on
+from handlers.field_kinds import OwnDraft
 from handlers.intents.commands import meetings, messages, scoring
 from handlers.intents.commands.command import COMMAND, Command, Kind, Slot, Verb, name_units
 from handlers.intents.commands.corrections import fill_slot
@@ -208,7 +209,7 @@ def ask_what_to_change(turn: Turn) -> Screen:
     return compose(layout, rows, route="ask.edit", kept=store_command(command))
 
 
-@on.text("ask.slot")
+@on.text("ask.slot", kind=OwnDraft())
 def read_slot(turn: Turn, slot: Slot) -> Screen:
     """Fill the slot that was asked for with the typed text."""
     facts, command = load_command(turn)

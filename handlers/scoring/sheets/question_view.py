@@ -268,7 +268,7 @@ def _offer_back(view: SheetView, state: ItemState, t: Translator) -> tuple[Butto
 
 
 def confirm_answer(view: SheetView, code: str, t: Translator) -> Markup:
-    """Confirm a stored answer with its points, and with their reason where they may surprise."""
+    """Confirm the answer as it was read, with its points and, if they may surprise, why."""
     item, answer, working = view.items[code].item, view.items[code].answer, working_of(view, code)
     if working is None or answer is None:
         result = t("Stored")
@@ -290,6 +290,8 @@ def confirm_answer(view: SheetView, code: str, t: Translator) -> Markup:
             result = t("<b>%(points)s</b> points", points=t.points(working.points))
         if working.unproven or working.below_floor or any(times for _, times, _ in working.taken):
             result += explain_points(item, working, t)
+        if not item.is_given and answer.points is None:  # there the points are the answer
+            result = format_answer(item, answer, t) + " → " + result
     return Markup("✓ {}: {}").format(code, result)
 
 
@@ -310,23 +312,43 @@ def offer_follow_ups(view: SheetView, code: str, t: Translator, *, by_page: bool
 def propose_answer(
     screen: Screen, view: SheetView, state: ItemState, answer: Answer, t: Translator
 ) -> Screen:
-    """Add to an item's screen the button that saves an answer, naming the one that it replaces."""
+    """Ask in place of an item's `screen` whether to save an answer, naming the one it replaces."""
     item, new = state.item, format_answer(state.item, answer, t)
     written = write_answer(item, answer)
     if len(written) > LONGEST_PROPOSAL:
         sentence = t("Did you mean <b>%(answer)s</b>? If so, type it once more.", answer=new)
         asks = pack("sheet.typed", view.status.sheet_id, state.number, state.version)
         return replace(screen, asks=asks).with_notice(sentence)
-    payload = (view.status.sheet_id, state.number, written, state.version)
-    save = button(t("Yes, save: %(answer)s", answer=new), "sheet.set", *payload, role="notice")
-    question = t("Did you mean <b>%(answer)s</b>? It is not saved yet.", answer=new)
+    item_args = (view.status.sheet_id, state.number)
+    label = t("Yes, save: %(answer)s", answer=new)
+    save = button(label, "sheet.set", *item_args, written, state.version, style="primary")
+    question = t(
+        "Save <b>%(answer)s</b> as the result of %(year)s?",
+        answer=new,
+        year=str(view.status.period.year),
+    )
     if state.answer and state.complete:
         question = t(
             "Replace the saved %(old)s by <b>%(new)s</b>? Nothing has changed yet.",
             old=format_answer(item, state.answer, t),
             new=new,
         )
-    return replace(screen, rows=((save,), *screen.rows)).with_notice(question)
+    layout = replace(
+        lay_out_item(view, state, t),
+        kind="question",
+        status=Status(t("Not saved yet"), "waiting"),
+        question=question,
+        placeholder=get_kind_view(item).hint(state, t),
+        file_hint=name_file_target(state, t),
+    )
+    return compose(
+        layout,
+        ((save, button(t("No"), "sheet.item", *item_args)), _offer_back(view, state, t)),
+        route=pack("sheet.propose", *item_args, written),
+        topic=screen.topic,
+        asks=screen.asks,
+        takes=screen.takes,
+    )
 
 
 def confirm_doubtful_answer(

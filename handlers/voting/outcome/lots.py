@@ -4,6 +4,7 @@ from collections.abc import Mapping
 from typing import Any
 
 from handlers import on
+from handlers.field_kinds import ForOthers
 from handlers.screen import Screen
 from handlers.turn import Turn
 from handlers.voting.outcome import lots_view, results_view
@@ -37,7 +38,7 @@ def _load_tied_result(turn: Turn, motion_id: int) -> Result:
     return result
 
 
-@on.text("lots.source")
+@on.text("lots.source", kind=ForOthers())
 def read_lot_source(turn: Turn, motion_id: int) -> Screen:
     """Read the typed source back before it is announced."""
     result = _load_tied_result(turn, motion_id)
@@ -65,7 +66,7 @@ def announce_tiebreak_draw(turn: Turn, motion_id: int) -> Screen:
     return show_tiebreak_draw(turn, motion_id).with_notice(turn.t("✅ The lot has been announced."))
 
 
-@on.text("lots.drawn")
+@on.text("lots.drawn", kind=ForOthers())
 def save_drawn_number(turn: Turn, motion_id: int) -> Screen:
     """Save the number that the source published, for a second person to confirm."""
     act.enter_drawn_number(turn.session, turn.me, motion_id, turn.text, turn.now)

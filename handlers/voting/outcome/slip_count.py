@@ -3,6 +3,7 @@
 from collections.abc import Sequence
 
 from handlers import on
+from handlers.field_kinds import OwnDraft
 from handlers.screen import Screen
 from handlers.turn import Turn
 from handlers.voting.outcome.slip_count_view import Lines, render_slip_count
@@ -58,7 +59,7 @@ def show_slip_count(turn: Turn, motion_id: int) -> Screen:
     return _render_progress(turn, motion_id, *_load_slip(turn, motion_id))
 
 
-@on.text("tellers.slip_typed")
+@on.text("tellers.slip_typed", kind=OwnDraft())
 def enter_typed_count_lines(turn: Turn, motion_id: int) -> Screen:
     """Take the next line or several; all lines at once replace what was entered."""
     counts, lines = _load_slip(turn, motion_id)

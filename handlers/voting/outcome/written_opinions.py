@@ -4,6 +4,7 @@ from dataclasses import replace
 
 from handlers import on
 from handlers.arguments import PageNumber
+from handlers.field_kinds import OwnDraft
 from handlers.screen import Screen
 from handlers.turn import Turn
 from handlers.voting.outcome import written_opinions_view as view
@@ -102,7 +103,7 @@ def _update_marks(state: Writing, entry: Entry, key: str, *, wanted: bool) -> tu
     return (*others, key)
 
 
-@on.text("tellers.words")
+@on.text("tellers.words", kind=OwnDraft("said"))
 def save_typed_opinion(turn: Turn, motion_id: int, unit_id: int) -> Screen:
     """Put the unit's answer to an open question into the draft."""
     state, unit, entry = _load_draft(turn, motion_id, unit_id)

@@ -1,6 +1,7 @@
 """The head puts accepted wording into a row of the draft criteria table."""
 
 from handlers import on
+from handlers.field_kinds import ForOthers
 from handlers.screen import Screen
 from handlers.turn import Turn
 from handlers.year.consultation import rewording_view as view
@@ -42,7 +43,7 @@ def show_rewording(turn: Turn, consultation_id: int, key: int, comment_id: int =
     return view.render_rewording(_load_rewording(turn, consultation_id, key, comment_id), turn.t)
 
 
-@on.text("consult.worded")
+@on.text("consult.worded", kind=ForOthers())
 def preview_wording(turn: Turn, consultation_id: int, key: int, comment_id: int) -> Screen:
     """Show the typed wording beside the row's."""
     typed = read_name(turn.text, LONG_NAME)

@@ -1,6 +1,7 @@
 """The short way from a meeting's day to its invitations: the place, then one confirmation."""
 
 from handlers import on
+from handlers.field_kinds import OwnDraft
 from handlers.screen import Screen
 from handlers.turn import Turn
 from handlers.year.meetings.meeting import preview_invitation
@@ -10,7 +11,7 @@ from models.year.refusals import MeetingChanged
 from models.year.rules.meeting import Part, read_part
 
 
-@on.text("meeting.place")
+@on.text("meeting.place", kind=OwnDraft(is_stored=True))
 def save_meeting_venue(turn: Turn, meeting_id: int) -> Screen:
     """Put the typed place into the draft, and show the invitation that would go out."""
     meeting = standing_meeting(turn.session, turn.me, meeting_id, turn.now)

@@ -8,6 +8,7 @@ from handlers import on
 from handlers.arguments import PageNumber
 from handlers.documents.file_names import build_file_name
 from handlers.documents.paper.letterhead import load_letterhead
+from handlers.field_kinds import OwnDraft, OwnValue, is_moment
 from handlers.forms_view import add_form_faults
 from handlers.screen import File, Screen
 from handlers.turn import Turn
@@ -92,7 +93,7 @@ def create_draft(turn: Turn, cluster_id: int, kind: MeetingKind, starts_at: date
     return _show_draft(turn, meeting_id)
 
 
-@on.text("meeting.when")
+@on.text("meeting.when", kind=OwnValue(is_moment))
 def save_typed_start(turn: Turn, cluster_id: int, kind: MeetingKind) -> Screen:
     """Create a draft that begins at the typed time."""
     return create_draft(turn, cluster_id, kind, read_start(turn.text, turn.now))
@@ -152,7 +153,7 @@ def save_form(turn: Turn, meeting_id: int) -> Screen:
     return _save_changes(turn, state, changes)
 
 
-@on.text("meeting.typed")
+@on.text("meeting.typed", kind=OwnDraft(is_stored=True))
 def save_field(turn: Turn, meeting_id: int, part: Part) -> Screen:
     """Save a typed field of a draft. For a called meeting, ask for confirmation first."""
     _, state = load_editable_meeting(turn, meeting_id)

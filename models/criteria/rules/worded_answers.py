@@ -7,9 +7,10 @@ itself. Anything else that holds a likely answer is only a proposal, which someb
 import re
 from decimal import Decimal
 
-from models.criteria.rules.answers import LINE_LIMIT, PERCENT
+from models.criteria.rules.answers import LINE_LIMIT, PERCENT, says_not_assigned
 from models.criteria.rules.kinds import RuleKind
 from models.criteria.rules.kinds.measured import Measured
+from models.criteria.rules.spoken import strip_wording
 from models.criteria.rules.table import Item
 from models.criteria.rules.worded_counts import read_count, read_points, read_violations
 from models.criteria.rules.worded_idioms import standardize_name
@@ -20,15 +21,23 @@ from models.criteria.rules.worded_sentences import (
     Reading,
     list_amounts,
     list_names,
+    names_item,
     split_clauses,
     standardize_sentence,
     write_figure,
 )
-from models.shared.number_words import SCALES, THOUSANDS, split_sentence
+from models.shared.number_words import SCALES, THOUSANDS, find_numbers, split_sentence
 from models.shared.refusals import Refusal
 from models.shared.text import fold
 
-__all__ = ["Reading", "is_asked", "read_worded_answer", "write_example"]
+__all__ = [
+    "Reading",
+    "is_asked",
+    "is_bare_answer",
+    "read_worded_answer",
+    "says_unknown",
+    "write_example",
+]
 
 _USUAL = frozenset(
     re.findall(
@@ -62,6 +71,7 @@ _NO_FAULT = re.compile(
 )
 _NO_FIGURE = re.compile(r"[0-9%] đâu\b\D*$|[0-9](?![hg])[a-zA-Z][0-9]")
 """A figure that is denied, or has a typing slip in it."""
+_YEAR = re.compile(r"\bnam 20[0-9]{2}\b")
 _LONGEST = 2 * LINE_LIMIT  # characters; a question may repeat the name of its item
 _RETORT = re.compile(r"\b(dau co|co dau|lam gi co)\b")
 _NOT_ASSIGNED = re.compile(
@@ -107,13 +117,47 @@ def read_worded_answer(item: Item, text: str, *, is_supposed: bool = False) -> R
     return Reading(reading.figures, reading.is_sure and is_stated and _is_plain(item, line))
 
 
+def is_bare_answer(item: Item, text: str) -> bool:
+    """Say whether a text holds an answer alone, with its unit and courtesies at most.
+
+    Words of the item's name do not count: “kế hoạch 10 bài” repeats them and states no result.
+    """
+    if is_asked(text) or len(text) > _LONGEST:
+        return False
+    if _YEAR.search(fold(text)):
+        return False
+    try:
+        words = split_sentence(text)
+        for number in reversed(find_numbers(words)):
+            words[number.start : number.stop] = ["0"]
+    except Refusal:
+        return False
+    rest = re.findall(r"[^\W\d]+", strip_wording(" ".join(words)))
+    names = fold(" ".join(list_names(item)[1:]))
+    if set(rest) <= {*re.findall(r"\w+", names), "diem", "lan", "na"}:
+        return True
+    if "0" in words and not item.tiers:
+        return False
+    # A level, a yes or a no has no figure that could be another year's or a target.
+    reading = read_worded_answer(item, text)
+    return reading.is_sure if reading else says_not_assigned(text)
+
+
+def says_unknown(text: str) -> bool:
+    """Say whether a text only tells that the answer is not known yet."""
+    return bool(_UNKNOWN.search(fold(text))) and not any(map(str.isdigit, text))
+
+
 def _read_by_kind(item: Item, line: str) -> Reading | None:
     if item.na_allowed and _NOT_ASSIGNED.search(line) and not list_amounts(line):
         return Reading("na", False)
     if item.tiers:
         return None if set(line.split()) <= _ASSENT else read_level(item, line)
     if item.kind is RuleKind.BINARY:
-        return _read_yes_or_no(line)
+        reading = _read_yes_or_no(line)
+        # “Không mở được file” denies something, but not this item.
+        is_unrelated = reading == Reading("0", True) and not _is_about_item(item, line)
+        return None if is_unrelated else reading
     if item.kind is RuleKind.SUBTRACT:
         return read_violations(item, line)
     if isinstance(item.rule, Measured):
@@ -129,6 +173,10 @@ def _is_plain(item: Item, line: str) -> bool:
     is_hedged = _HEDGE.search(line) and (list_amounts(line) or not item.tiers)
     is_known = words <= {*_USUAL, *initials, *" ".join(own).split()}
     return is_known and not is_hedged and _fits_money(item, line)
+
+
+def _is_about_item(item: Item, line: str) -> bool:
+    return _is_plain(item, line) or names_item(item, line) or bool(_LACKING.search(line))
 
 
 def _fits_money(item: Item, line: str) -> bool:

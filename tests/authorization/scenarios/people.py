@@ -83,7 +83,7 @@ def play_inquiry(play):
     play.leader.press("ask.send:*")
     play.head.type("ask.drafted:1")
     play.head.press("ask.reply:*")
-    play.attempt("ask.keep:0", "ask.take")
+    play.attempt("ask.keep:0", "ask.take", "ask.confirm:0", "ask.append:0", "ask.drop:0")
     open_period(play)
     play.head.press("ask.command:extend", "ask.fill:units:4")
     play.head.type("ask.slot:at", "thêm 3 ngày")

@@ -1,8 +1,6 @@
-"""How sure the classifier must be before a text in an open field is taken for a request.
+"""How versions up to 0.4.0 sorted text fields; kept for released scripts, and used by nothing else.
 
-Stopping a real answer costs one tap; storing a request costs a wrong name or report. So the bar is
-low, except where the product's own terms are usual answers. A reason is made of
-those terms, so it is always taken as typed unless it ends with a question mark.
+Today each field declares its kind (`handlers/field_kinds.py`).
 """
 
 from enum import Enum, auto

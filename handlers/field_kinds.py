@@ -1,0 +1,76 @@
+"""The kinds of text field. A field's kind decides what a text that is typed there may change.
+
+Each field names its kind in `on.text`, and `handlers/intents/proposals.py` enforces it.
+"""
+
+import re
+from collections.abc import Callable
+from dataclasses import dataclass
+
+from handlers.turn import Turn
+from models.criteria.rules.spoken import strip_wording
+from models.shared.days import parse_moment
+from models.shared.names import strip_name_courtesies
+from models.shared.refusals import Refusal
+
+DraftReader = str | Callable[..., str]
+"""The key of `Turn.kept` that holds a draft's text, or a function that returns that text.
+
+The function takes the turn and, if it needs them, the handler's first parameters.
+"""
+_VALUE_WORD = re.compile(r"\S*[0-9@/]\S*|[ivx]+[,;]?|[%=,;-]|diem|ngay|so")
+_WORDS_OF_A_NAME = range(2, 7)
+
+
+def is_plain_value(turn: Turn) -> bool:
+    """Say whether the text holds only figures, codes or an address, apart from courtesies."""
+    words = [word for line in turn.text.splitlines() for word in strip_wording(line).split()]
+    return "?" not in words and all(map(_VALUE_WORD.fullmatch, words))
+
+
+def is_name(turn: Turn) -> bool:
+    """Say whether the text is a few capitalised words, apart from courtesies."""
+    name = strip_name_courtesies(turn.text)
+    words = name.split()
+    return name.istitle() and len(words) in _WORDS_OF_A_NAME and all(map(str.isalpha, words))
+
+
+def is_moment(turn: Turn) -> bool:
+    """Say whether the text is a day or a time, apart from courtesies."""
+    try:
+        parse_moment(turn.text, turn.now)
+    except Refusal:
+        return False
+    return True
+
+
+@dataclass(frozen=True, slots=True)
+class OwnValue:
+    """The writer's own value. It is saved at once if it is bare; anything else is proposed."""
+
+    is_bare: Callable[..., bool] = is_plain_value
+    """Takes the turn and, if it needs them, the handler's first parameters."""
+
+
+@dataclass(frozen=True, slots=True)
+class OwnDraft:
+    """A text that is shown as the writer's draft, and that a later press sends."""
+
+    draft: DraftReader = ""
+    """Finds the text that a further one would replace; empty if the handler only adds."""
+    is_stored: bool = False
+    """The draft lies in the database, so the handler may write."""
+    takes_questions: bool = False
+    """A question is a usual text here, and is not meant for the bot."""
+
+
+@dataclass(frozen=True, slots=True)
+class ForOthers:
+    """A text that reaches or scores somebody else. It takes effect only by a press."""
+
+    draft: DraftReader = ""
+    """As for a `OwnDraft`, if the handler shows a preview of its own."""
+    takes_questions: bool = False
+
+
+Kind = OwnValue | OwnDraft | ForOthers

@@ -1,0 +1,190 @@
+"""Give a typed text to its field, and hold back whatever the field's kind does not allow.
+
+The handler runs in a savepoint. If it writes where it may not, or replaces a draft, it is rolled
+back and the text is proposed; a press then runs it again. A handler that only shows a preview of
+its own has nothing to hold back, so nobody confirms twice.
+"""
+
+import re
+import zlib
+from dataclasses import replace
+from typing import NamedTuple
+
+from handlers import on
+from handlers.arguments import with_args
+from handlers.field_kinds import ForOthers, Kind, OwnDraft, OwnValue
+from handlers.home.home import show_home
+from handlers.intents import proposal_view as view
+from handlers.intents.guesses import GUESSED, keep_guess
+from handlers.route import get_route_name, unpack
+from handlers.screen import Screen
+from handlers.turn import Turn
+from models.scoring.access import forget_sheets
+from models.shared.refusals import Refusal, StaleCard
+from models.shared.text import fold
+from models.shared.trial import start_trial
+
+PROPOSAL = "proposed-text"
+"""The key under which a screen stores the `Proposal` that it shows."""
+SET_ASIDE = "text-set-aside"
+"""The key of a text that was taken for a request, and that a press may still give to the field."""
+
+
+class Proposal(NamedTuple):
+    """A text for the field `asks` of the screen `route`."""
+
+    route: str
+    asks: str
+    text: str
+    meets_draft: bool = False
+    """The field holds a draft, which the text may replace or continue."""
+
+    @property
+    def digest(self) -> str:
+        """The short name by which a button refers to this very text."""
+        return hash_typed_text(self.asks + self.text)
+
+
+def hash_typed_text(text: str) -> str:
+    """Return a short name that ties a confirming button to the text that was read back."""
+    return f"{zlib.crc32(text.encode()):08x}"
+
+
+def get_kind(asks: str) -> Kind:
+    """Return a field's kind; the safest if it has declared none."""
+    return on.FIELD_KINDS.get(get_route_name(asks), ForOthers())
+
+
+def is_bare_value(turn: Turn, asks: str) -> bool:
+    """Say whether the field takes the writer's own value, and the text is nothing but that."""
+    kind = get_kind(asks)
+    return isinstance(kind, OwnValue) and with_args(kind.is_bare)(_address(turn, asks))
+
+
+def read_draft(turn: Turn, asks: str) -> str:
+    """Return the text that a further one would replace; empty if there is none."""
+    kind = get_kind(asks)
+    if isinstance(kind, OwnValue):
+        return ""
+    if isinstance(kind.draft, str):
+        return turn.kept_text(kind.draft)
+    return with_args(kind.draft)(_address(turn, asks))
+
+
+def is_readable(turn: Turn, asks: str) -> bool:
+    """Say whether the field would take the text. Nothing is changed."""
+    try:
+        with start_trial(turn.session) as trial:
+            _run_handler(turn, asks)
+            trial.undo()
+    except Refusal:
+        return False
+    finally:
+        forget_sheets(turn.session)
+    return True
+
+
+def submit_text(turn: Turn, route: str, asks: str, *, is_doubtful: bool = False) -> Screen:
+    """Give the turn's text to a field of the screen `route`; return the result or a proposal.
+
+    With `is_doubtful` the text may not be meant for this field, so not even a bare one is saved.
+    """
+    kind = get_kind(asks)
+    is_stored_draft = isinstance(kind, OwnDraft) and kind.is_stored
+    may_write = not is_doubtful and (is_stored_draft or is_bare_value(turn, asks))
+    return _run_or_propose(turn, Proposal(route, asks, turn.text), may_write=may_write)
+
+
+def submit_chosen_text(turn: Turn, proposal: Proposal) -> Screen:
+    """Give a field the text that its writer has called her answer; others' get a preview yet."""
+    may_write = not isinstance(get_kind(proposal.asks), ForOthers)
+    return _run_or_propose(_resume(turn, proposal.text), proposal, may_write=may_write)
+
+
+def _run_or_propose(turn: Turn, proposal: Proposal, *, may_write: bool) -> Screen:
+    asks = proposal.asks
+    draft = _list_words(read_draft(turn, asks))
+    if may_write and not draft:
+        return _run_handler(turn, asks)
+    with start_trial(turn.session) as trial:
+        screen = _run_handler(turn, asks)
+        # A handler that reads points or a part out of the text has corrected the draft instead.
+        replaces_draft = bool(draft) and draft != _list_words(turn.text) == _list_words(
+            read_draft(replace(turn, kept=screen.kept), asks)
+        )
+        if not replaces_draft and (may_write or not trial.has_written()):
+            return screen
+        trial.undo()
+    forget_sheets(turn.session)
+    question = _draw_question(turn, proposal.route)
+    proposal = proposal._replace(route=question.route, meets_draft=replaces_draft)
+    return _show_proposal(turn, question, proposal)
+
+
+def _list_words(text: str) -> list[str]:
+    return re.findall(r"\w+", fold(text))
+
+
+def _address(turn: Turn, route: str) -> Turn:
+    return replace(turn, args=unpack(route)[1])
+
+
+def _run_handler(turn: Turn, asks: str) -> Screen:
+    return on.ANSWERS[get_route_name(asks)](_address(turn, asks))
+
+
+def _draw_question(turn: Turn, route: str) -> Screen:
+    return on.ROUTES.get(get_route_name(route), show_home)(_address(replace(turn, text=""), route))
+
+
+def _resume(turn: Turn, text: str) -> Turn:
+    """Return the turn as the field's handler would have got it with this text."""
+    hidden = (PROPOSAL, SET_ASIDE, GUESSED)
+    kept = {key: value for key, value in turn.kept.items() if key not in hidden}
+    return replace(turn, text=text, kept=kept)
+
+
+def _show_proposal(turn: Turn, question: Screen, proposal: Proposal) -> Screen:
+    if proposal.meets_draft:
+        screen = view.offer_replace_or_append(question, proposal.text, proposal.digest, turn.t)
+    else:
+        is_own = not isinstance(get_kind(proposal.asks), ForOthers)
+        screen = view.propose_text(question, proposal.text, proposal.digest, turn.t, is_own=is_own)
+    kept = {**_resume(turn, "").kept, **question.kept, PROPOSAL: list(proposal)}
+    return replace(screen, asks=proposal.asks, kept=kept)
+
+
+def keep_conversation(turn: Turn, screen: Screen) -> Screen:
+    """Carry an open proposal, and the mark of a guess, over to a new drawing of their screen."""
+    if PROPOSAL in turn.kept and (proposal := Proposal(*turn.kept[PROPOSAL])).route == screen.route:
+        screen = _show_proposal(turn, screen, proposal)
+    return keep_guess(turn, screen)
+
+
+def load_proposal(turn: Turn, key: str, digest: str) -> Proposal:
+    """Return the text that a button is about. Raises StaleCard if the card holds another."""
+    if key not in turn.kept or (proposal := Proposal(*turn.kept[key])).digest != digest:
+        raise StaleCard
+    return proposal
+
+
+@on.act(view.CONFIRM)
+def confirm_proposal(turn: Turn, digest: str) -> Screen:
+    """Give the proposed text to its field, in place of any draft."""
+    proposal = load_proposal(turn, PROPOSAL, digest)
+    return _run_handler(_resume(turn, proposal.text), proposal.asks)
+
+
+@on.act(view.APPEND)
+def append_proposal(turn: Turn, digest: str) -> Screen:
+    """Add the proposed text below the field's draft."""
+    proposal = load_proposal(turn, PROPOSAL, digest)
+    text = f"{read_draft(turn, proposal.asks)}\n{proposal.text}"
+    return _run_handler(_resume(turn, text), proposal.asks)
+
+
+@on.act(view.DROP)
+def drop_proposal(turn: Turn, digest: str) -> Screen:
+    """Forget the proposed text, and ask the question again."""
+    question = _draw_question(_resume(turn, ""), load_proposal(turn, PROPOSAL, digest).route)
+    return question.with_notice(turn.t("All right, nothing has been done."))
