@@ -1,15 +1,17 @@
-"""The head gives, once, what the papers of a review lack: place, numbers and the conclusion."""
+"""The head gives, once, what the papers of a review lack: place, numbers and her own paragraphs."""
 
 from collections.abc import Sequence
 
 from handlers import on
 from handlers.field_kinds import OwnValue, is_name
 from handlers.forms_view import add_form_faults
+from handlers.scoring.ranking import find_agreed_table
 from handlers.screen import Screen
 from handlers.turn import Turn
 from handlers.voting import dossier_details_view as view
 from handlers.voting.dossier import load_dossier, show_editable_papers
 from handlers.voting.dossier_view import YEAR_END
+from handlers.voting.papers.cluster_report_scores import describe_weakest_criteria
 from handlers.voting.report_draft import load_half_year_review, show_report
 from models.scoring.tables import PeriodCode
 from models.shared.names import strip_name_courtesies
@@ -23,12 +25,18 @@ from models.year.rules.paper_details import Detail
 def _load_details(turn: Turn, cluster_id: int, year: int, code: str) -> PaperDetails:
     if code == YEAR_END:
         load_dossier(turn, cluster_id, year)  # a dossier that is not stored yet must not get them
-    return read_details(turn.session, load_half_year_review(turn, cluster_id, year, code), turn.now)
+    half = load_half_year_review(turn, cluster_id, year, code)
+    return read_details(turn.session, half, turn.now).drop_sent_numbers()
 
 
 def _suggest_answers(turn: Turn, details: PaperDetails) -> dict[Detail, str]:
-    conclusion = view.suggest_conclusion(details.half, turn.t)
-    return {**suggest_details(turn.session, details, turn.today), Detail.CONCLUSION: conclusion}
+    """Suggest what the data show; the causes of shortcomings only the head can know."""
+    suggestions = suggest_details(turn.session, details, turn.today)
+    suggestions[Detail.CONCLUSION] = view.suggest_conclusion(details.half, turn.t)
+    is_asked = Detail.SHORTCOMINGS in details.lacking
+    if is_asked and (table := find_agreed_table(turn, *details.half)):
+        suggestions[Detail.SHORTCOMINGS] = describe_weakest_criteria(table, turn.t)
+    return suggestions
 
 
 def _list_shown(details: PaperDetails, *, everything: bool) -> Sequence[Detail]:
@@ -76,7 +84,7 @@ def save_form(turn: Turn, cluster_id: int, year: int, code: str, everything: boo
             errors[detail] = refusal
     if not errors:
         return _return_to_papers(turn, details)
-    details = read_details(turn.session, details.half, turn.now)
+    details = read_details(turn.session, details.half, turn.now).drop_sent_numbers()
     shown = [detail for detail in details.values if detail in turn.filled]
     form = view.render_form(details, shown, {}, turn.t, everything=everything)
     return add_form_faults(form, turn.filled, errors, turn.t)
@@ -123,7 +131,7 @@ def save_choice(
 
 def _save_and_go_on(turn: Turn, details: PaperDetails, detail: Detail, text: str) -> Screen:
     set_detail(turn.session, turn.me, details, detail, text, turn.now)
-    details = read_details(turn.session, details.half, turn.now)
+    details = read_details(turn.session, details.half, turn.now).drop_sent_numbers()
     if details.unasked:
         return _ask_for(turn, details, details.unasked[0])
     return _return_to_papers(turn, details)

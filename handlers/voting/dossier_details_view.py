@@ -11,7 +11,7 @@ from handlers.screen import Button, Field, Screen, button, compose, to_plain_tex
 from models.scoring.tables import PeriodCode
 from models.year.queries.paper_details import PaperDetails
 from models.year.queries.report import Half
-from models.year.rules.paper_details import NUMBERS, Detail
+from models.year.rules.paper_details import LONG_TEXTS, NUMBERS, Detail
 
 _HINT_LIMIT = 200
 
@@ -28,16 +28,26 @@ def name_detail(detail: Detail, t: Translator) -> Markup:
         Detail.VENUE: t("Venue of the meeting"),
         Detail.CONCLUSION: t("Conclusion of the meeting"),
         Detail.SECRETARY: t("The secretary's full name"),
+        Detail.SHORTCOMINGS: t("Shortcomings"),
+        Detail.CAUSES: t("Their causes"),
+        Detail.TASKS: t("Tasks ahead"),
     }[detail]
 
 
-def _explain_detail(detail: Detail, t: Translator) -> Markup:
+def _explain_detail(details: PaperDetails, detail: Detail, t: Translator) -> Markup:
+    if sent := details.sent_numbers.get(detail):
+        return t("A correction takes a new number. The sent paper has %(number)s", number=sent)
+    if detail is Detail.TASKS and details.half.code is PeriodCode.MID_YEAR:
+        return t("For the report: the main tasks of the second half-year")
     if detail in NUMBERS:
         return t("As in the register, with or without its sign")
     return {
         Detail.PLACE: t("Stands before the date on every paper, also in later years"),
         Detail.COUNCIL: t("For example: Hội đồng Thi đua - Khen thưởng tỉnh Thanh Hóa"),
-        Detail.SECRETARY: t("Optional. Printed where the secretary signs"),
+        Detail.SECRETARY: t("Optional. Without a name, you sign the papers alone"),
+        Detail.SHORTCOMINGS: t("For the report: what was not done well"),
+        Detail.CAUSES: t("For the report: why these shortcomings arose"),
+        Detail.TASKS: t("For the report: the main tasks of %(year)s", year=details.half.year + 1),
     }.get(detail, Markup())
 
 
@@ -84,8 +94,8 @@ def render_form(
         Field(
             detail.value,
             to_plain_text(name_detail(detail, t)),
-            to_plain_text(_explain_detail(detail, t), _HINT_LIMIT),
-            kind="lines" if detail is Detail.CONCLUSION else "line",
+            to_plain_text(_explain_detail(details, detail, t), _HINT_LIMIT),
+            kind="lines" if detail in LONG_TEXTS else "line",
             value=details.values[detail] or suggested.get(detail, ""),
         )
         for detail in shown
@@ -132,7 +142,7 @@ def ask_detail(details: PaperDetails, detail: Detail, suggestion: str, t: Transl
     rows.append((button(t("Leave it empty"), "dossier.answer", *args, 0, role="link"),))
     layout = Layout(
         name_detail(detail, t),
-        context=_explain_detail(detail, t),
+        context=_explain_detail(details, detail, t),
         body=body,
         question=t("Please type it as the papers should say it."),
     )

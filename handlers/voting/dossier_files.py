@@ -22,6 +22,7 @@ from handlers.voting.dossier_progress import DossierProgress, PaperCheck
 from handlers.voting.dossier_view import name_paper
 from handlers.voting.meeting_minutes import make_minutes_files
 from handlers.voting.papers import dossier_papers
+from handlers.voting.papers.cluster_report import OwnParts
 from handlers.voting.report_draft import draft_report, list_annexes
 from handlers.year import report_paper
 from models.people.access import Right, may
@@ -44,11 +45,13 @@ from models.voting.queries.dossier import (
 from models.voting.queries.minutes import Issuing, issuing
 from models.voting.queries.proposed import group_proposals
 from models.year.actions.dossier import announce_edition, note_unfinished
+from models.year.actions.paper_details import note_sent_numbers
 from models.year.queries.basis import basis_of
 from models.year.queries.paper_details import PaperDetails
 from models.year.queries.rollcall import roll
+from models.year.rules.basis import list_without_subject
 from models.year.rules.dossier import PaperKind
-from models.year.rules.paper_details import Detail
+from models.year.rules.paper_details import Detail, complete_number
 
 FILE_STEMS = {
     PaperKind.SUBMISSION: "to-trinh",
@@ -79,6 +82,17 @@ class Snapshot:
         return build_letterhead(self.issuer, self.dated, code, number)
 
     @property
+    def replaces(self) -> date | None:
+        """The date of the sent edition that these papers correct, if they do."""
+        sent = self.dossier.sent_editions
+        return sent[-1].dated if sent else None
+
+    def find_replaced_number(self, code: str) -> str:
+        """Return the whole number of the sent paper of that type; nothing if it had none."""
+        number = self.details.sent_numbers.get(_NUMBERS[code], "")
+        return complete_number(number, self.head(code).sign)
+
+    @property
     def fingerprint(self) -> str:
         """Changes when papers that were downloaded before should not be signed any more."""
         return digest(
@@ -107,7 +121,7 @@ def load_dossier_year_data(turn: Turn, found: DossierState, dated: date) -> Snap
     key = (found.cluster_id, found.year)
     table = find_agreed_table(then, *key, PeriodCode.YEAR_END, group_proposals(report.proposals))
     issuer = issuing(turn.session, found.cluster_id, turn.today, found.year)
-    details = read_details(turn.session, report.half, turn.now)
+    details = read_details(turn.session, report.half, turn.now).drop_sent_numbers()
     return Snapshot(found, turn.now, dated, issuer, report, table, details)
 
 
@@ -125,7 +139,13 @@ def check_dossier(turn: Turn, snapshot: Snapshot) -> DossierProgress:
         is_in_office=may(turn.me, dossier.cluster_id, Right.RUN),
         is_downloaded=snapshot.details.downloaded == snapshot.fingerprint,
         open_session=find_open_session(turn.session, count.refs[: count.missing]),
+        bare_decrees=tuple(list_without_subject(_list_basis(turn, snapshot))),
     )
+
+
+def _list_basis(turn: Turn, snapshot: Snapshot) -> Sequence[str]:
+    dossier = snapshot.dossier
+    return basis_of(turn.session, dossier.cluster_id, dossier.year, snapshot.dated).lines
 
 
 def _needs_new_vote(snapshot: Snapshot) -> bool:
@@ -152,7 +172,9 @@ def issue_dossier(turn: Turn, cluster_id: int, year: int, dated: date) -> None:
     """Store the dossier as it is now as its next edition."""
     turn = in_cluster_language(turn, cluster_id)
     dossier = dossier_state(turn.session, turn.me, cluster_id, year, turn.now)
-    _store_dossier(turn, load_dossier_year_data(turn, dossier, dated), dossier.next_edition(dated))
+    snapshot = load_dossier_year_data(turn, dossier, dated)
+    _store_dossier(turn, snapshot, dossier.next_edition(dated))
+    note_sent_numbers(turn.session, snapshot.details)
     announce_edition(turn.session, cluster_id, year, turn.now)
 
 
@@ -227,7 +249,7 @@ def draft_paper(turn: Turn, snapshot: Snapshot, paper: PaperState) -> Sequence[F
     table, then = snapshot.table, replace(turn, now=snapshot.at)
     match paper.kind:
         case PaperKind.REPORT:
-            return [draft_report(turn, snapshot.report, snapshot.head(report_paper.CODE), table)]
+            return [_draft_cluster_report(turn, snapshot)]
         case PaperKind.SCORES:
             return [make_table_file(then, table, snapshot.head())] if table else []
         case PaperKind.MINUTES:
@@ -238,6 +260,16 @@ def draft_paper(turn: Turn, snapshot: Snapshot, paper: PaperState) -> Sequence[F
             return [file for edition in editions for file in load_edition(turn, edition, "docx")]
         case _:
             return [_draft_proposals(turn, snapshot, paper.kind)]
+
+
+def _draft_cluster_report(turn: Turn, snapshot: Snapshot) -> File:
+    number = snapshot.find_replaced_number(report_paper.CODE)
+    own = OwnParts(snapshot.details.values, snapshot.replaces, number)
+    head = snapshot.head(report_paper.CODE)
+    # The versions that stored no dossier did not ask the head for any part of the report.
+    return draft_report(
+        turn, snapshot.report, head, snapshot.table, None if snapshot.dossier.as_sent else own
+    )
 
 
 def _draft_proposals(turn: Turn, snapshot: Snapshot, kind: PaperKind) -> File:
@@ -252,11 +284,12 @@ def _draft_proposals(turn: Turn, snapshot: Snapshot, kind: PaperKind) -> File:
         others = [state.kind for state in dossier.papers if state.there and state.kind is not kind]
         paper = dossier_papers.build_submission_paper(
             proposals,
-            basis_of(turn.session, dossier.cluster_id, dossier.year, snapshot.dated).lines,
+            _list_basis(turn, snapshot),
             [to_plain_text(name_paper(other, t)).lower() for other in others],
             dossier.year,
             snapshot.head(dossier_papers.CODE),
             t,
-            replaces=dossier.sent_editions[-1].dated if dossier.sent_editions else None,
+            replaces=snapshot.replaces,
+            replaced_number=snapshot.find_replaced_number(dossier_papers.CODE),
         )
     return make_deferred_paper_file(snapshot.name_file(kind), paper, t, turn.now)

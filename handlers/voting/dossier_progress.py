@@ -6,11 +6,11 @@ from models.scoring.rules.stages import Stage
 from models.voting.queries.dossier import DossierState, PaperState
 from models.year.queries.paper_details import PaperDetails
 from models.year.rules.dossier import PaperKind
-from models.year.rules.paper_details import Detail
+from models.year.rules.paper_details import REPORT_TEXTS, Detail
 
 STATED = {
     PaperKind.SUBMISSION: (Detail.PLACE, Detail.COUNCIL, Detail.SUBMISSION_NO),
-    PaperKind.REPORT: (Detail.PLACE, Detail.REPORT_NO),
+    PaperKind.REPORT: (Detail.PLACE, Detail.REPORT_NO, *REPORT_TEXTS),
     PaperKind.SCORES: (Detail.PLACE,),
     PaperKind.MINUTES: (Detail.PLACE, Detail.MINUTES_NO, Detail.VENUE, Detail.CONCLUSION),
     PaperKind.COUNT: (Detail.PLACE,),
@@ -18,7 +18,7 @@ STATED = {
 }
 """The details that each paper states. They name its gaps; whether it has any, its wording says."""
 COUNTERSIGNED = (PaperKind.SCORES, PaperKind.MINUTES, PaperKind.COUNT, PaperKind.PROPOSALS)
-"""The papers that the secretary signs too. Her name may be written in by hand, and is no gap."""
+"""The papers that the secretary signs too. Without a secretary, the head signs them alone."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -54,6 +54,8 @@ class DossierProgress:
     is_downloaded: bool
     open_session: int | None
     """A session whose count minutes wait for a vote that is still open."""
+    bare_decrees: tuple[str, ...] = ()
+    """The numbers of the decrees that the submission cites without their subject."""
 
     def check(self, kind: PaperKind) -> PaperCheck:
         """Return the check of one paper."""

@@ -225,6 +225,11 @@ def render_paper(progress: DossierProgress, kind: PaperKind, today: date, t: Tra
         buttons.append(button(t("📝 Draft as a file"), "dossier.draft", *args))
     if kind in (PaperKind.SUBMISSION, PaperKind.PROPOSALS):
         buttons.append(button(t("🏅 Add or change proposals"), "honours.show", *key))
+    is_cited_bare = (
+        kind is PaperKind.SUBMISSION and progress.bare_decrees and not check.paper.sha256
+    )
+    if is_cited_bare and progress.is_in_office:
+        buttons.append(button(t("✏️ Change the legal basis"), "basis.show", *key))
     if kind is PaperKind.REPORT and progress.late_units:
         buttons.append(button(t("👥 Reports of the units"), "report.list", *key, YEAR_END))
     route = pack("dossier.paper", *args)
@@ -233,13 +238,20 @@ def render_paper(progress: DossierProgress, kind: PaperKind, today: date, t: Tra
         entry.label,
         context=_name_correction(dossier, t) if dossier.sent_on else name_dossier(dossier.year, t),
         status=entry.status,
-        body=entry.note,
+        body=join_lines(entry.note, is_cited_bare and _warn_of_bare_decrees(progress, t)),
         footnote=t("To use a paper of your own instead of the draft, send its file here."),
     )
     back = _offer_back(dossier, t, "dossier.correct" if dossier.sent_on else "dossier.show")
     rows = _arrange_buttons(next(iter(offered), None), offered, back)
     return compose(
         layout, rows, route=route, takes=pack("dossier.file", *args), topic=make_topic(*key)
+    )
+
+
+def _warn_of_bare_decrees(progress: DossierProgress, t: Translator) -> Markup:
+    return t(
+        "Decree %(numbers)s is cited without its subject. You can add it from the decree itself.",
+        numbers=t.joined(progress.bare_decrees),
     )
 
 

@@ -45,9 +45,16 @@ def format_vote_count(vote: Vote | None, t: Translator) -> Markup:
         return Markup()
     if vote.votes is None:
         return t("vote passed") if vote.passed else t("vote not passed")
-    if vote.is_open:
-        return t("%(votes)s/%(base)s units in favour", votes=vote.votes, base=vote.base)
     return t("%(votes)s/%(base)s votes", votes=vote.votes, base=vote.base)
+
+
+def cite_vote(vote: Vote | None, t: Translator) -> str:
+    """Give a vote's numbers for a paper, on which only a secret vote has ballots."""
+    if vote and vote.is_open:
+        return to_plain_text(
+            t("%(votes)s/%(base)s units in favour", votes=vote.votes, base=vote.base)
+        )
+    return to_plain_text(format_vote_count(vote, t))
 
 
 def describe_state(each: Proposal, t: Translator) -> Markup:

@@ -46,7 +46,7 @@ def render_report(
         section=report.cluster_name,
         status=status if has_points else Status(t("Points not agreed yet"), "waiting"),
         body=join_lines(
-            t("It is written from the year's data; what is not known is left out."),
+            t("It is written from the year's data. Shortcomings, causes and tasks are yours."),
             late
             and t.n("%(count)s unit has not reported", "%(count)s units have not reported", late),
         ),

@@ -596,3 +596,9 @@ class DocumentNumberUnread(Refusal):
 class MinutesNumberTaken(Refusal):
     number: str
     words = "Other minutes of this year have number %(number)s. Please take another one."
+
+
+@dataclass(eq=False)
+class NumberAlreadySent(Refusal):
+    number: str
+    words = "The paper that was sent has number %(number)s. Its correction needs a new one."

@@ -3,7 +3,7 @@
 import shutil
 import sqlite3
 from contextlib import closing
-from datetime import UTC, date, datetime
+from datetime import UTC, date, datetime, timedelta
 
 import pytest
 from alembic import command
@@ -15,8 +15,10 @@ from bot.refusals import NewerDatabase
 from handlers.i18n import translator
 from models.people.actions.outside import insert_unit
 from models.people.tables import Bell, BellKind, Mandate, Person, Role, Unit, UnitName
+from models.shared.audit import note
+from models.shared.papers import Edition, add_edition
 from models.voting.tables import Handover
-from models.year.tables import StepDone
+from models.year.tables import Dossier, DossierDraft, StepDone
 
 
 @pytest.fixture
@@ -181,3 +183,21 @@ def test_a_tick_no_longer_hides_an_unconfirmed_handover(database):
     ticks = database.do(lambda session: session.exec(select(StepDone.year, StepDone.code)).all())
 
     assert sorted(ticks) == [(2025, "guidance"), (2025, "handover"), (2026, "guidance")]
+
+
+def test_a_sent_dossier_keeps_the_numbers_that_its_correction_cites(database):
+    now = datetime(2027, 1, 8, tzinfo=UTC)
+
+    def store(session):
+        for year in (2025, 2026):
+            session.add(DossierDraft(cluster_id=1, year=year, submission_no="01", report_no="07"))
+        session.add(Dossier(cluster_id=1, year=2025, sent_on=now.date(), by=1, at=now))
+        add_edition(session, Edition("dossier:1:2025", 1, now.date()), [], now)
+        note(session, now + timedelta(days=1), "detail set", "dossier:1:2025", part="report_no")
+
+    database.do(store)
+    command.downgrade(alembic_config(database.url), "0066")
+    database.upgrade()
+    query = select(DossierDraft.sent_numbers).order_by(DossierDraft.year)
+
+    assert database.do(lambda session: session.exec(query).all()) == [{"submission_no": "01"}, {}]

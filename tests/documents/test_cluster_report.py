@@ -99,7 +99,7 @@ async def test_the_head_gets_a_report_that_invents_nothing(stage):
     assert name == "bao-cao-tong-ket_cum-thi-dua-so-10_2026.docx"
     assert "- Kho bạc Nhà nước tỉnh: Thu ngân sách đạt 105% dự toán." in lines
     assert list_headings(lines)[:2] == ["I. TÌNH HÌNH CHUNG", "II. KẾT QUẢ ĐẠT ĐƯỢC"]
-    assert not re.search("……|\t|chấm điểm|KHÓ KHĂN|KIẾN NGHỊ|Hải quan Thanh Hóa:", "".join(lines))
+    assert not re.search("……|chấm điểm|Khó khăn|KIẾN NGHỊ|Hải quan Thanh Hóa:", "".join(lines))
     assert "Chưa chốt điểm" in head.card
 
     await officer.tap_data(f"report.draft:{cluster_in(stage)}:{YEAR_END}")
@@ -142,7 +142,8 @@ async def test_a_part_is_told_from_the_units_that_have_points_for_it(stage):
     lines, _ = read(write_report(stage, head, PeriodCode.YEAR_END, replace(table, rows=rows)))
 
     mean, most = VI.points(part.max - Decimal("0.5")), VI.points(part.max)
-    assert [line for line in lines if line.startswith("- ")] == [
+    by_part = lines[next(n for n, line in enumerate(lines) if "theo từng nội dung" in line) :]
+    assert [line for line in by_part if line.startswith("- ")] == [
         (f"- {part.name_vi}: Điểm bình quân đạt {mean}/{most}; có 1/2 đơn vị đạt điểm tối đa.")
     ]
     assert " ".join(lines).count("có 2 đơn vị có điểm theo từng nội dung") == 1
@@ -181,7 +182,7 @@ async def test_with_every_feature_the_report_tells_each_of_them(stage):
         "- Kho bạc Nhà nước tỉnh; Cục Hải quan Thanh Hóa: Thiếu biên chế.",
         "xem xét, khen thưởng: - Cờ thi đua",
         "Năm 2027, Kho bạc Nhà nước tỉnh được bầu làm Cụm trưởng.",
-        "1. Chấp hành tốt pháp luật. 2. Trồng cây xanh: 500 cây.",
+        "- Chấp hành tốt pháp luật. - Trồng cây xanh: 500 cây.",
     ):
         assert words in text
     assert "……" not in text, "a unit's own ellipsis is no gap"

@@ -37,6 +37,13 @@ def is_dotted(content):
     return bool(re.search(r"……|\.{6}", read_text(content)))
 
 
+async def write_own_parts(head):
+    """Answer the report's three questions, the first of which is on the screen."""
+    await head.tap("Dùng gợi ý")
+    for text in ("Cán bộ kiêm nhiệm", "Phát động từ đầu năm"):
+        await head.send(text)
+
+
 async def list_dotted(year):
     """Return the numbers of the dotted papers, which must be the ones without a tick."""
     papers = by_number(await year.download())
@@ -55,9 +62,12 @@ async def test_a_paper_is_ticked_exactly_when_its_file_has_no_dots(either_stage)
     for detail, text, dotted in (
         ("place", "Sầm Sơn", [1, 2, 4, 6]),
         ("submission_no", "7", [2, 4]),
-        ("report_no", "125/BC-CT", [4]),
-        ("minutes_no", "2", [4]),
-        ("conclusion", CONCLUSION, []),
+        ("report_no", "125/BC-CT", [2, 4]),
+        ("minutes_no", "2", [2, 4]),
+        ("conclusion", CONCLUSION, [2]),
+        ("shortcomings", "Báo cáo còn chậm", [2]),
+        ("causes", "Cán bộ kiêm nhiệm", [2]),
+        ("tasks", "Phát động từ đầu năm", []),
     ):
         await year.act(f"dossier.detail:{year.key}:TK:{detail}")
         await head.send(text)
@@ -94,7 +104,7 @@ async def test_a_secretary_who_is_known_is_not_asked_for(stage):
     stage.do(lambda s: s.add(Account(channel="telegram", user_id=900, person_id=officer.person_id)))
     await year.act(f"dossier.show:{year.key}")
 
-    assert "Điền 5 thông tin" in year.phone.buttons[0]
+    assert "Điền 8 thông tin" in year.phone.buttons[0]
 
 
 async def test_four_presses_lead_from_the_dossier_to_the_handover(stage):
@@ -105,14 +115,14 @@ async def test_four_presses_lead_from_the_dossier_to_the_handover(stage):
         assert len(head.tree.xpath("//*[@id='card']//button[starts-with(@value, 'dossier.')]")) == 1
         await head.tap("Hồ sơ đề nghị khen thưởng năm 2026")
 
-        await head.tap("Điền 6 thông tin")
+        await head.tap("Điền 9 thông tin")
         suggested = [field.value.strip() for field in head.asked()]
         assert suggested[:4] == ["Thanh Hóa", "01", "01", "02"]
         await head.fill_in(minutes_no="1", report_no="chưa có")
         assert "đã cấp cho một biên bản khác" in head.card
         assert "nhập riêng số" in head.card
         assert stage.rows(DossierDraft)[0].submission_no == "01", "the valid answers are kept"
-        await head.fill_in(minutes_no="2", report_no="3")
+        await head.fill_in(minutes_no="2", report_no="3", causes="Kiêm nhiệm", tasks="Đôn đốc")
         assert "6/6 văn bản sẵn sàng ký" in head.card
         await head.tap("Tải hồ sơ để trình ký")
         await stage.later(seconds=5)
@@ -130,13 +140,13 @@ async def test_what_is_left_empty_is_not_asked_again_but_named_before_sending(st
     year = await close_conference(stage)
     head = year.phone
     await year.act(f"dossier.show:{year.key}")
-    for label in ("Điền 6", *["Dùng gợi ý"] * 2, "Để trống", "Dùng gợi ý", *["Để trống"] * 2):
+    for label in ("Điền 9", *["Dùng gợi ý"] * 2, "Để trống", "Dùng gợi ý", *["Để trống"] * 5):
         await head.tap(label)
     assert head.buttons[0] == "📦 Tải hồ sơ để trình ký"
     await head.tap("Tải hồ sơ để trình ký")
     await head.tap("Ghi nhận đã gửi hồ sơ")
 
-    assert "Báo cáo tổng kết · ⏳ Còn chỗ trống · Thiếu số báo cáo" in head.card
+    assert "Báo cáo tổng kết · ⏳ Còn chỗ trống · Thiếu số báo cáo, tồn tại" in head.card
     assert "Biên bản họp bình xét · ⏳ Còn chỗ trống · Thiếu kết luận" in head.card
     assert "Tờ trình" not in head.card
     await head.tap("Hôm nay")
@@ -149,6 +159,7 @@ async def test_a_change_after_the_download_asks_for_a_new_one(stage):
     for _ in range(5):
         await year.phone.tap("Dùng gợi ý")
     await year.phone.tap("Để trống")
+    await write_own_parts(year.phone)
     await year.phone.tap("Tải hồ sơ để trình ký")
     await stage.later(days=1)
     await year.act(f"dossier.show:{year.key}")
@@ -258,8 +269,10 @@ async def test_home_leads_from_the_mid_year_review_to_its_report(stage):
     home = draw(stage, head, "home.show")
     assert home.rows[0][0].label == "Báo cáo sơ kết 6 tháng đầu năm 2026"
     await head.tap_data(home.rows[0][0].to)
-    for label in ("Điền 3 thông tin", *["Dùng gợi ý"] * 3, "Tải báo cáo"):
+    for label in ("Điền 6 thông tin", *["Dùng gợi ý"] * 3):
         await head.tap(label)
+    await write_own_parts(head)
+    await head.tap("Tải báo cáo")
 
     name, content = head.files[-1]
     assert name == "bao-cao-so-ket_cum-thi-dua-so-10_2026.docx"

@@ -65,6 +65,14 @@ async def test_totals_ranks_and_honours_agree_everywhere(stage, seed):
     proposed = play_honours(year, names[:4], Random(seed))  # noqa: S311 - seeded
     if seed % 2:
         await year.send()
+    # Equal units stand in the order of their honours.
+    places = {
+        unit: place
+        for place, code in [*enumerate(CALLED)][::-1]
+        for unit, x in proposed
+        if x == code
+    }
+    units.sort(key=lambda unit: (unit["rank"], places.get(unit["name"], len(CALLED))))
 
     await check_papers(year, units, proposed)
     await check_screens(year, units, proposed)

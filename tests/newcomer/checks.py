@@ -13,6 +13,7 @@ from models.scoring.tables import Period, PeriodCode
 from models.shared.days import local_date
 from models.voting.tables import HonourProposal
 from models.year.tables import Dossier, Meeting, MeetingKind
+from tests.documents.plain_papers_helpers import find_software_words
 from tests.newcomer.browser import read_text
 from tests.papers import text_of
 
@@ -62,6 +63,7 @@ def read_dossier(cluster, year):
     papers = {int(name[:2]): Paper(name, archive.read(name)) for name in archive.namelist()}
     assert sorted(int(name[:2]) for name in archive.namelist()) == list(range(7))
     assert [paper.name for paper in papers.values() if DOTS.search(paper.text)] == []
+    assert [word for paper in papers.values() for word in find_software_words(paper.text)] == []
     return papers
 
 

@@ -23,6 +23,8 @@ async def test_the_head_fills_in_the_dossier_on_a_phone_or_a_pc(stage, tmp_path)
 
         await press(page, "dossier.details")
         await expect(page.get_by_label("Địa danh")).to_have_value("Thanh Hóa")
+        await page.get_by_label("Nguyên nhân").fill("Cán bộ đều kiêm nhiệm.")
+        await page.get_by_label("Phương hướng").fill("Phát động thi đua từ đầu năm.")
         await page.screenshot(path=tmp_path / "form.png")
         await page.get_by_role("button", name="Tiếp tục").click()
         await expect(page.locator("#card")).to_contain_text("6/6 văn bản sẵn sàng ký")

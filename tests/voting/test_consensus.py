@@ -114,7 +114,7 @@ async def test_an_order_stored_with_the_approval_as_a_step_still_holds(stage):
     assert hall.text.startswith("2. Bảng điểm")
 
 
-async def test_programme_results_and_minutes_number_a_vote_alike(stage):
+async def test_screens_number_a_vote_by_its_step_and_minutes_count_from_one(stage):
     hall = await begin(stage, scored=True)
     await hall.tap("Cả chương trình", "4. Bầu", "Làm bước này", "Kho bạc")
     await hall.follow("Mở bầu", *BY_HANDS)
@@ -129,9 +129,9 @@ async def test_programme_results_and_minutes_number_a_vote_alike(stage):
     assert all(each in hall.text for each in numbered)
     await hall.tap(BACK, "Cả chương trình", "Bế mạc", "Bế mạc và nhận")
     minutes, count = (read_word(x) for name, x in hall.phone.files if name.endswith(".docx"))
-    assert all(each in count for each in numbered)
-    assert "4. Bầu Cụm trưởng" in minutes
-    assert "4.1." in minutes
+    assert count.index("1. Thông qua bảng điểm") < count.index("2. Bầu Cụm trưởng")
+    assert "2. Hội nghị bầu" in minutes
+    assert "4.1." not in minutes + count
 
 
 async def test_the_head_alone_enters_the_paper_count_and_can_retype_it(stage):

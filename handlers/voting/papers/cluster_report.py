@@ -1,13 +1,17 @@
 """The cluster's mid-year or annual report (*báo cáo sơ kết, tổng kết*), written from its data.
 
-Every sentence states something that is recorded; a part with nothing to say is left out with its
-heading. Source of the form: Nghị định 30/2020/NĐ-CP, Phụ lục I.
+Every sentence states something that is recorded, or is the head's own. A part with nothing to say
+is left out with its heading; one that she has still to write is dotted.
+Source of the form: Nghị định 30/2020/NĐ-CP, Phụ lục I.
 """
 
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from datetime import date
 from functools import partial
 from itertools import groupby
 
+from handlers.documents.editions import cite_paper
 from handlers.documents.gaps import shorten_dots
 from handlers.documents.paper.letterhead import (
     Letterhead,
@@ -18,10 +22,10 @@ from handlers.documents.paper.letterhead import (
 )
 from handlers.documents.word import Column, Official, to_paper_text
 from handlers.i18n import Translator
-from handlers.screen import to_plain_text
-from handlers.voting.honour_words import format_vote_count, name_proposed_honour
+from handlers.voting.honour_words import cite_vote, name_proposed_honour
 from handlers.voting.papers.cluster_report_scores import (
     join_unit_names_for_report,
+    write_movement_scores,
     write_ranking,
     write_scores_by_criteria_part,
 )
@@ -33,9 +37,21 @@ from models.shared.text import fold
 from models.voting.queries.cluster_report import ClusterReport, OfficeHolder
 from models.voting.queries.honours import Proposal
 from models.year.queries.movement import MovementState, UnitProgress
+from models.year.rules.agreement import Content
+from models.year.rules.paper_details import Detail
 
 Section = tuple[str, Callable[[Official], None]]
 """A heading, and what writes the text under it."""
+_BLANK_LINES = 3
+
+
+@dataclass(frozen=True, slots=True)
+class OwnParts:
+    """What the head has written for the report, and the sent report that it replaces, if any."""
+
+    texts: Mapping[Detail, str]
+    replaces: date | None = None
+    replaced_number: str = ""
 
 
 def build_cluster_report_paper(
@@ -45,6 +61,7 @@ def build_cluster_report_paper(
     before: ScoreTable | None,
     t: Translator,
     mid_year: ScoreTable | None = None,
+    own: OwnParts | None = None,
 ) -> Official:
     """Write the report from the agreed `table`, that of the year `before`, and of `mid_year`."""
     report, subject = found, format_report_subject(found.half, t)
@@ -59,7 +76,7 @@ def build_cluster_report_paper(
 
     results: list[Section] = [
         (t("Tasks and targets"), bind(_write_tasks)),
-        (t("Emulation movements"), bind(_write_movements)),
+        (t("Emulation movements"), bind(_write_movements, table)),
         (t("New models and good examples"), bind(_write_examples)),
     ]
     if table:
@@ -75,14 +92,14 @@ def build_cluster_report_paper(
     sections: list[Section] = [
         (t("GENERAL SITUATION"), bind(_write_situation, head)),
         (t("RESULTS ACHIEVED"), lambda text: _add_sections(text, results, is_main=False)),
-        (
-            t("DIFFICULTIES AND SHORTCOMINGS"),
-            lambda text: _quote_unit_reports(text, report, "difficulties"),
-        ),
-        (t("TASKS OF THE TIME TO COME"), bind(_write_outlook, head)),
+        (t("SHORTCOMINGS AND THEIR CAUSES"), bind(_write_shortcomings, own)),
+        (t("TASKS OF THE TIME TO COME"), bind(_write_outlook, head, own)),
         (t("PROPOSALS"), lambda text: _quote_unit_reports(text, report, "proposals")),
     ]
     _add_sections(paper, sections, is_main=True)
+    if own and own.replaces:
+        replaced = cite_paper(own.replaced_number, own.replaces, t)
+        paper.say(to_paper_text(t("This report replaces the one %(cited)s.", cited=replaced)))
     closing = t("This is the report of %(cluster)s on its %(subject)s./.", **params)
     paper.say(to_paper_text(closing), before_signing=True)
     paper.closing(
@@ -121,6 +138,23 @@ def _quote_unit_reports(paper: Official, report: ClusterReport, part: str) -> No
             quotes.setdefault(fold(text), (text, []))[1].append(unit.unit_name)
     for text, names in quotes.values():
         paper.point(f"- {join_unit_names_for_report(names)}:", _end_sentence(text), bold=False)
+
+
+def _write_own_part(paper: Official, own: OwnParts | None, detail: Detail) -> None:
+    """Add the head's paragraphs, or dotted lines while she has not written them."""
+    if own is None:
+        return
+    paragraphs = [line.strip() for line in own.texts[detail].splitlines() if line.strip()]
+    for paragraph in paragraphs:
+        paper.say(paragraph if paragraph[-1] in ".!?…:;" else f"{paragraph}.")
+    if not paragraphs:
+        paper.blank(_BLANK_LINES)
+
+
+def _list_contents(paper: Official, contents: Sequence[Content]) -> None:
+    for content in contents:
+        text = f"{content.text.rstrip('.;:')}: {content.planned}" if content.plan else content.text
+        paper.say(f"- {_end_sentence(text)}")
 
 
 # -- the situation --------------------------------------------------------------------------------
@@ -235,9 +269,19 @@ def number_annexes(found: ClusterReport) -> dict[int, int]:
     return {unit_id: number for number, unit_id in enumerate(units, start=1)}
 
 
-def _write_movements(paper: Official, report: ClusterReport, t: Translator) -> None:
+def _write_movements(
+    paper: Official, report: ClusterReport, table: ScoreTable | None, t: Translator
+) -> None:
+    """Write what the units agreed to, the movements launched, and the points given for them."""
+    contents = [goal.content for goal in report.goals.common]
+    if contents and report.figures.signed and report.half.code is PeriodCode.YEAR_END:
+        lead = t("In %(year)s the units competed under this agreement:", year=report.half.year)
+        paper.say(to_paper_text(lead))
+        _list_contents(paper, contents)
     for movement, units in report.movements:
         paper.say(" ".join(_describe_movement(report, movement, units, t)))
+    if table:
+        write_movement_scores(paper, table, t)
 
 
 def _describe_movement(
@@ -305,16 +349,35 @@ def format_proposal_lines(proposals: Sequence[Proposal], t: Translator) -> Itera
     for name, group in groupby(proposals, key=lambda proposal: name_proposed_honour(proposal, t)):
         units = []
         for proposal in group:
-            votes = to_plain_text(format_vote_count(proposal.vote, t))
+            votes = cite_vote(proposal.vote, t)
             units.append(f"{proposal.unit_name} ({votes})" if votes else proposal.unit_name)
         yield f"- {name}: {'; '.join(units)}."
 
 
-# -- what comes next ------------------------------------------------------------------------------
+# -- shortcomings, and what comes next ------------------------------------------------------------
 
 
-def _write_outlook(paper: Official, report: ClusterReport, head: Letterhead, t: Translator) -> None:
-    """Write what the units have agreed on for the rest of the year, or for the next one."""
+def _write_shortcomings(
+    paper: Official, report: ClusterReport, own: OwnParts | None, t: Translator
+) -> None:
+    def write_shortcomings(text: Official) -> None:
+        _write_own_part(text, own, Detail.SHORTCOMINGS)
+        if any(unit.handed_in_at and unit.words.difficulties for unit in report.units):
+            text.say(to_paper_text(t("The units report these difficulties:")))
+            _quote_unit_reports(text, report, "difficulties")
+
+    parts: list[Section] = [
+        (t("Shortcomings"), write_shortcomings),
+        (t("Their causes"), lambda text: _write_own_part(text, own, Detail.CAUSES)),
+    ]
+    _add_sections(paper, parts, is_main=False)
+
+
+def _write_outlook(
+    paper: Official, report: ClusterReport, head: Letterhead, own: OwnParts | None, t: Translator
+) -> None:
+    """Write the head's tasks, then what is agreed for the rest of the year or for the next one."""
+    _write_own_part(paper, own, Detail.TASKS)
     year = report.half.year
     if report.half.code is PeriodCode.MID_YEAR:
         contents = [goal.content for goal in report.goals.common]
@@ -333,6 +396,4 @@ def _write_outlook(paper: Official, report: ClusterReport, head: Letterhead, t: 
             )
     if contents:
         paper.say(to_paper_text(lead))
-    for number, content in enumerate(contents, start=1):
-        text = f"{content.text.rstrip('.;:')}: {content.planned}" if content.plan else content.text
-        paper.say(f"{number}. {_end_sentence(text)}")
+    _list_contents(paper, contents)

@@ -8,7 +8,7 @@ from decimal import ROUND_HALF_UP, Decimal
 from handlers.documents.word import Column, Official, to_paper_text
 from handlers.i18n import Translator
 from handlers.scoring.papers import standing_words
-from models.criteria.rules.table import Group
+from models.criteria.rules.table import Group, Item
 from models.scoring.queries.scores import ScoreTable, TableRow
 from models.scoring.rules.stages import TableApproval
 from models.scoring.tables import PeriodCode
@@ -17,6 +17,7 @@ from models.shared.text import fold
 Results = Sequence[tuple[str, Decimal]]
 """Units' names with their points."""
 _TEXT_WIDTH = 16
+_WEAKEST_NAMED = 3
 _SYLLABLE = re.compile(
     r"(?!i+$)(?:ngh?|[cgknpt]h|tr|[bcdghklmnpqrstvx])?[aeiouy]{1,3}(?:ch|n[gh]|[cmnpt])?"
 )
@@ -82,6 +83,52 @@ def write_scores_by_criteria_part(paper: Official, table: ScoreTable, t: Transla
         )
 
 
+def _list_item_results(table: ScoreTable) -> list[tuple[Item, Results]]:
+    """Pair each standard criterion with the points of the units that were scored item by item."""
+    rows = [row for row in table.rows if row.collapsed is None]
+    pairs: list[tuple[Item, Results]] = []
+    for item in (item for part in table.table.sections for item in part.items if item.max):
+        scores = ((row.name, row.items[item.code].final) for row in rows if item.code in row.items)
+        if results := [(name, points) for name, points in scores if points is not None]:
+            pairs.append((item, results))
+    return pairs
+
+
+def _name_item(item: Item, t: Translator) -> str:
+    """Return a criterion's name without the scoring rule that follows it in brackets."""
+    name = t.pick(item.name_vi, item.name_en)
+    return to_sentence_case((name.partition(" (")[0] or name).rstrip(".:;"))
+
+
+def write_movement_scores(paper: Official, table: ScoreTable, t: Translator) -> None:
+    """Write how the units did in the criteria that speak of emulation movements."""
+    items = [pair for pair in _list_item_results(table) if "phong trao" in fold(pair[0].name_vi)]
+    if not items:
+        return
+    lead = t("The criteria on emulation movements were scored as follows:")
+    if any(row.collapsed for row in table.rows):
+        lead = t("Of the units with points by criterion, those on movements stand as follows:")
+    paper.say(to_paper_text(lead))
+    for item, results in items:
+        paper.point(f"- {_name_item(item, t)}:", _describe_part(item, results, t), bold=False)
+
+
+def describe_weakest_criteria(table: ScoreTable, t: Translator) -> str:
+    """Name the criteria in which most units lost points; nothing if none did."""
+    losses = [
+        (sum(points < item.max for _, points in results), len(results), _name_item(item, t))
+        for item, results in _list_item_results(table)
+    ]
+    weakest = sorted(losses, key=lambda loss: -loss[0])[:_WEAKEST_NAMED]
+    lines = [
+        t("- %(name)s: %(count)s/%(all)s units fell short.", name=name, count=count, all=scored)
+        for count, scored, name in weakest
+        if count
+    ]
+    lead = t("Some tasks were not fully carried out:")
+    return "\n".join(map(to_paper_text, [lead, *lines])) if lines else ""
+
+
 def to_sentence_case(name: str) -> str:
     """Rewrite the phrases of a name that are all in capitals; abbreviations such as UBND stay."""
     return re.sub(r"[^\W\d][^:.()]*", lambda phrase: _lower_phrase(phrase[0]), name)
@@ -102,7 +149,7 @@ def _lower_phrase(phrase: str) -> str:
     return lowered[:1].upper() + lowered[1:]
 
 
-def _describe_part(part: Group, results: Results, t: Translator) -> str:
+def _describe_part(part: Group | Item, results: Results, t: Translator) -> str:
     full = sum(points >= part.max for _, points in results)
     mean, (names, best) = _average(points for _, points in results), _name_best(results)
     params = {"mean": t.points(mean), "max": t.points(part.max), "all": len(results)}

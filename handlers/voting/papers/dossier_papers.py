@@ -9,7 +9,7 @@ from datetime import date
 
 from markupsafe import Markup
 
-from handlers.documents.editions import describe_correction
+from handlers.documents.editions import cite_paper, describe_correction
 from handlers.documents.paper.letterhead import (
     BLANK,
     Letterhead,
@@ -21,8 +21,7 @@ from handlers.documents.paper.letterhead import (
 from handlers.documents.word import Column, Official, to_paper_text
 from handlers.i18n import Translator
 from handlers.scoring.papers import standing_words
-from handlers.screen import to_plain_text
-from handlers.voting.honour_words import format_vote_count, name_proposed_honour
+from handlers.voting.honour_words import cite_vote, name_proposed_honour
 from handlers.voting.papers.cluster_report import format_proposal_lines
 from models.scoring.queries.scores import ScoreTable
 from models.shared.papers import Edition
@@ -41,6 +40,7 @@ def build_submission_paper(
     t: Translator,
     *,
     replaces: date | None = None,
+    replaced_number: str = "",
 ) -> Official:
     """Write the submission: its grounds, who is proposed for what, and the enclosures."""
     subject = to_paper_text(t("On proposals for honours in %(year)s", year=year))
@@ -54,9 +54,8 @@ def build_submission_paper(
     for line in format_proposal_lines(proposals, t):
         paper.say(line)
     if replaces:
-        paper.say(
-            to_paper_text(t("This submission replaces that of %(day)s.", day=t.date(replaces)))
-        )
+        replaced = cite_paper(replaced_number, replaces, t)
+        paper.say(to_paper_text(t("This submission replaces the one %(cited)s.", cited=replaced)))
     paper.say(to_paper_text(t("(Enclosed: %(papers)s.)", papers="; ".join(papers))))
     closing = t("%(cluster)s respectfully submits this for consideration./.", cluster=head.issuer)
     paper.say(to_paper_text(closing), before_signing=True)
@@ -112,7 +111,7 @@ def build_proposals_paper(
             name_proposed_honour(proposal, t),
             str(proposal.rank or standing_words.NONE),
             standing_words.format_points(points.get(proposal.unit_id), t),
-            to_plain_text(format_vote_count(proposal.vote, t)) or standing_words.NONE,
+            cite_vote(proposal.vote, t) or standing_words.NONE,
         ]
         for number, proposal in enumerate(proposals, start=1)
     ]

@@ -20,7 +20,7 @@ from models.year.queries.calendar import in_force
 from models.year.refusals import DossierAnswered, DossierNotSent, DossierReceived
 from models.year.rules.dossier import PaperKind
 from models.year.rules.steps import YearStep
-from models.year.tables import Dossier, DossierPaper
+from models.year.tables import Dossier, DossierDraft, DossierPaper
 
 
 def record_sent(
@@ -54,6 +54,8 @@ def undo_sent(session: Session, me: Actor, cluster_id: int, year: int, now: date
     if row.received_on is not None:
         raise DossierReceived
     session.delete(row)
+    if draft := session.get(DossierDraft, (cluster_id, year)):
+        draft.sent_numbers = {}  # nobody has received them, so they are free again
     if in_force(session, cluster_id, year):
         set_done(session, me, cluster_id, year, YearStep.DOSSIER, done=False, now=now)
     _noted(session, me, row, "dossier not sent", now, old=str(row.sent_on))

@@ -9,11 +9,12 @@ from models.people.outbox import invalidate_screens
 from models.people.tables import Cluster
 from models.shared.audit import note
 from models.shared.days import local_date
+from models.shared.papers import list_editions
 from models.shared.refusals import UnknownButton
 from models.year.actions.dossier import lock_dossier
 from models.year.queries.paper_details import MINUTES_CODE, PaperDetails, list_taken_serials
-from models.year.refusals import MinutesNumberTaken
-from models.year.rules.paper_details import Detail, find_serial, read_detail
+from models.year.refusals import MinutesNumberTaken, NumberAlreadySent
+from models.year.rules.paper_details import DOSSIER_NUMBERS, Detail, find_serial, read_detail
 from models.year.tables import DossierDraft, Meeting
 
 
@@ -24,7 +25,7 @@ def set_detail(
 
     Who: the head of that year. Does: papers that are drafted from now on state it; the same again
     changes nothing. Refuses, before anything is written: NotForYou, NotYourCluster, UnknownButton,
-    MinutesNumberTaken, and what `read_detail` raises.
+    MinutesNumberTaken, NumberAlreadySent, and what `read_detail` raises.
     """
     cluster_id, year, _ = details.half
     lock_dossier(session, me, cluster_id, year)
@@ -37,6 +38,9 @@ def set_detail(
         serial = find_serial(value, f"{MINUTES_CODE}-{cluster.short_name}")
         if serial in list_taken_serials(session, meeting):
             raise MinutesNumberTaken(value)
+    thing = f"dossier:{cluster_id}:{year}"
+    if _is_sent_number(session, thing, details.sent_numbers.get(detail, ""), value, now):
+        raise NumberAlreadySent(value)
     draft = _load_draft(session, cluster_id, year)
     others = {*draft.left_blank} - {details.name(detail)}
     draft.left_blank = sorted(others if value else {*others, details.name(detail)})
@@ -49,13 +53,33 @@ def set_detail(
             setattr(meeting, "place" if detail is Detail.VENUE else detail, value)
         case Detail.MID_REPORT_NO | Detail.SECRETARY:
             setattr(draft, detail, value)
-        case _:
+        case Detail.SUBMISSION_NO | Detail.REPORT_NO:
             setattr(draft, detail, value)
             draft.numbered_in = local_date(now).year
-    thing = f"dossier:{cluster_id}:{year}"
+            draft.renumbered = sorted({*draft.renumbered, detail.value})
+        case _:
+            draft.report_texts = {**draft.report_texts, details.name(detail): value}
     facts = {"part": detail.value, "old": details.values[detail], "new": value}
     note(session, now, "detail set", thing, person_id=me.person_id, cluster_id=cluster_id, **facts)
     invalidate_screens(session, thing, but=me.chat)
+
+
+def _is_sent_number(session: Session, subject: str, sent: str, number: str, now: datetime) -> bool:
+    """Say whether a number repeats the sent one; each calendar year begins a new series."""
+    editions = list_editions(session, subject) if sent and number == sent else ()
+    return bool(editions) and editions[-1].dated.year == local_date(now).year
+
+
+def note_sent_numbers(session: Session, details: PaperDetails) -> None:
+    """Remember the numbers that an edition's papers bear, so that a correction can cite them.
+
+    Called by whoever stores the edition.
+    """
+    draft = _load_draft(session, details.half.cluster_id, details.half.year)
+    numbers = {detail.value: details.values[detail] for detail in DOSSIER_NUMBERS}
+    draft.sqlmodel_update(numbers)
+    draft.sent_numbers = {name: number for name, number in numbers.items() if number}
+    draft.renumbered = []
 
 
 def note_download(

@@ -1,7 +1,7 @@
 """The details that a review's papers state: what is known of them, and what is likely."""
 
 from collections.abc import Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, field, replace
 from datetime import date
 
 from sqlmodel import Session, col, select
@@ -12,7 +12,7 @@ from models.scoring.tables import PeriodCode
 from models.shared.days import local_date
 from models.shared.tables import columns
 from models.year.queries.report import Half
-from models.year.rules.paper_details import Detail, find_serial, suggest_place
+from models.year.rules.paper_details import REPORT_TEXTS, Detail, find_serial, suggest_place
 from models.year.tables import DossierDraft, Meeting
 
 MINUTES_CODE = "BB"
@@ -30,6 +30,15 @@ class PaperDetails:
     meeting_id: int | None
     downloaded: str
     """The fingerprint of the dossier that the head last downloaded."""
+    sent_numbers: Mapping[Detail, str] = field(default_factory=dict, hash=False)
+    """The numbers that the papers of the sent dossier bear."""
+    renumbered: frozenset[str] = frozenset()
+    """Those of them that the head has given anew."""
+
+    def drop_sent_numbers(self) -> "PaperDetails":
+        """Return the details for papers that are issued now, which need numbers of their own."""
+        used = {detail: "" for detail in self.sent_numbers if detail not in self.renumbered}
+        return replace(self, values={**self.values, **used})
 
     @property
     def lacking(self) -> tuple[Detail, ...]:
@@ -43,7 +52,11 @@ class PaperDetails:
 
     def name(self, detail: Detail) -> str:
         """Return the detail's name in `left_blank`; each review asks for itself."""
-        return f"{self.half.code.value}:{detail}"
+        return _name_detail(self.half, detail)
+
+
+def _name_detail(half: Half, detail: Detail) -> str:
+    return f"{half.code.value}:{detail}"
 
 
 def load_details(
@@ -64,7 +77,17 @@ def load_details(
         values |= {Detail.VENUE: meeting.place, Detail.CONCLUSION: meeting.conclusion}
     if half.code is PeriodCode.YEAR_END and (lacks_secretary or draft.secretary):
         values[Detail.SECRETARY] = draft.secretary
-    return PaperDetails(half, values, frozenset(draft.left_blank), meeting_id, draft.downloaded)
+    for detail in REPORT_TEXTS:
+        values[detail] = draft.report_texts.get(_name_detail(half, detail), "")
+    return PaperDetails(
+        half,
+        values,
+        frozenset(draft.left_blank),
+        meeting_id,
+        draft.downloaded,
+        {Detail(name): number for name, number in draft.sent_numbers.items() if name in values},
+        frozenset(draft.renumbered),
+    )
 
 
 def find_typed_secretary(session: Session, cluster_id: int, year: int | None) -> str:

@@ -110,6 +110,12 @@ def expired(lines: Sequence[str], day: date) -> tuple[Expired, ...]:
     )
 
 
+def list_without_subject(lines: Sequence[str]) -> list[str]:
+    """Return the numbers of the decrees whose citation ends at the issuer, without a subject."""
+    bare = (line for line in lines if line.endswith("của Chính phủ"))
+    return [numbers[0] for line in bare if len(numbers := _NUMBER.findall(line)) == 1]
+
+
 def _plain(number: str) -> str:
     return re.sub(r"\s", "", number).upper()
 

@@ -1,4 +1,4 @@
-"""Parse the details that the head enters for papers: place, numbers, a meeting's conclusion."""
+"""Parse the details that the head enters for papers: place, numbers, and her own paragraphs."""
 
 import re
 from enum import StrEnum
@@ -21,11 +21,20 @@ class Detail(StrEnum):
     CONCLUSION = "conclusion"
     SECRETARY = "secretary"
     """Asked for only where none is known; papers are ready without it."""
+    SHORTCOMINGS = "shortcomings"
+    CAUSES = "causes"
+    TASKS = "tasks"
+    """*Phương hướng, nhiệm vụ*: of the next year, or in mid-year of the second half."""
 
 
 NUMBERS = frozenset(
     {Detail.SUBMISSION_NO, Detail.REPORT_NO, Detail.MID_REPORT_NO, Detail.MINUTES_NO}
 )
+DOSSIER_NUMBERS = (Detail.SUBMISSION_NO, Detail.REPORT_NO)
+"""The numbers of the papers that a correction issues anew, under its own date."""
+REPORT_TEXTS = (Detail.SHORTCOMINGS, Detail.CAUSES, Detail.TASKS)
+"""The parts of a report that no data can give."""
+LONG_TEXTS = frozenset({Detail.CONCLUSION, *REPORT_TEXTS})
 NUMBER_LIMIT = 40
 CONCLUSION_LIMIT = 3000
 LINE_LIMITS = {Detail.PLACE: 100, Detail.COUNCIL: 200, Detail.VENUE: 300, Detail.SECRETARY: 100}
@@ -44,7 +53,7 @@ def read_detail(detail: Detail, text: str) -> str:
     """
     if not text.strip():
         return ""
-    if detail is Detail.CONCLUSION:
+    if detail in LONG_TEXTS:
         return many_lines(text, CONCLUSION_LIMIT)
     if detail in NUMBERS:
         return _read_number(one_line(text, NUMBER_LIMIT - 1))  # it may gain a leading zero
