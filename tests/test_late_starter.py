@@ -61,7 +61,7 @@ async def hold_the_conference(stage, users):
     await head.phone.send("Hoàn thành tốt nhiệm vụ được giao")
     await head.tap("Tiếp tục", "Gửi các đơn vị ký", "bản ký giấy")
     await head.phone.send_photo(picture())
-    await head.tap("Bế mạc và nhận biên bản")
+    await head.tap("Bế mạc ")
 
 
 @pytest.mark.by_page_too(slow=True)

@@ -53,8 +53,6 @@ def draw_home(here: Situation, seats: Mapping[int, str]) -> Screen:
     links = [restyle_button(link, "link") for link in _list_links(here, first)]
     sections = list_section_buttons(here.cluster_id, t)
     shortcuts = [switch for row in offer_seat_switch(seats, t) for switch in row]
-    if here.is_head:
-        shortcuts.insert(0, button(t("Quick vote"), "quick.new", here.cluster_id, role="menu"))
     room = (MENU_LIMIT - 1 - len(sections) if here.is_head else UNIT_SHORTCUTS) - len(shortcuts)
     links = links[:room]
     shown = {link.to for link in links} | {entry.to for entry in first.layout.entries}

@@ -34,7 +34,17 @@ SECTIONS = (
         N_("Conferences, votes"),
         "section.meeting",
         "menu.meetings",
-        ("meeting", "invited", "rollcall", "chair", "voting", "quick", "ballot", "results"),
+        (
+            "meeting",
+            "invited",
+            "rollcall",
+            "chair",
+            "voting",
+            "quick",
+            "ballot",
+            "results",
+            "revote",
+        ),
     ),
     Section(N_("Outcomes"), "section.results", subjects=("ranking", "objections")),
     Section(

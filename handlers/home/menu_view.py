@@ -123,6 +123,7 @@ def render_meetings_menu(ways: Ways, t: Translator) -> Screen:
     """Draw the menu of meetings, votes, honours and the handover."""
     buttons = _list_meeting_buttons(ways, t)
     if has(ways.seat, Right.RUN):
+        buttons.append(button(t("Quick vote"), "quick.new", ways.cluster_id))
         buttons.append(button(t("📅 Day of the conference"), "schedule.show", ways.cluster_id))
     return _render_menu(t("Conferences, votes"), ways, "meetings", buttons, t)
 

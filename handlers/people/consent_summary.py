@@ -6,6 +6,7 @@ from markupsafe import Markup
 from sqlmodel import Session
 
 from handlers.i18n import Translator
+from handlers.people.consent_votes import describe_vote_request
 from handlers.people.units_view import describe_unit_change
 from handlers.screen import join_lines
 from handlers.words import address_as_comrade, role_name
@@ -75,6 +76,8 @@ def _unseats_voter(session: Session, request: ConsentRequest) -> bool:
 
 def _describe_effect(session: Session, request: ConsentRequest, day: date, t: Translator) -> Markup:
     details = request.details
+    if request.kind.is_about_vote:
+        return describe_vote_request(session, request, t)
     if request.kind is ConsentKind.UNITS:
         change = UnitRequest.from_json(details)
         return join_lines(

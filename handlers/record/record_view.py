@@ -36,6 +36,7 @@ def describe_milestone(each: Milestone, t: Translator) -> Markup:
         "closed": t("Votes counted: %(title)s", title=title),
         "hands-checked": t("Check of the hands noted: %(title)s", title=title),
         "hand-disputed": t("A unit disputes its hand: %(title)s", title=title),
+        "vote-corrected": t("Vote corrected: %(title)s", title=title),
         "lot-committed": t("Lot announced: %(title)s", title=title),
         "lot-drawn": t("Lot drawn: %(title)s", title=title),
         "table-agreed": t("Score table agreed, version %(n)s", n=number),

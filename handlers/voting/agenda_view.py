@@ -337,7 +337,7 @@ def ask_nomination_method(found: Agenda, t: Translator) -> Screen:
 
 def _list_candidates(election: MotionItem, t: Translator) -> Markup:
     hidden = len(election.options) - CANDIDATES_SHOWN
-    overflow = [t("… and %(count)s more", count=hidden)] if hidden > 0 else []
+    overflow = [t("… and %(count)s more units", count=hidden)] if hidden > 0 else []
     names = t.joined([*(option.label for option in election.options[:CANDIDATES_SHOWN]), *overflow])
     return t("Now: %(title)s: %(names)s", title=election.title, names=names or t("(none yet)"))
 

@@ -22,7 +22,7 @@ def issue_count_minutes(turn: Turn, paper_id: int) -> Edition:
 
     Minutes are numbered in the hall, often before the head has given the place. Once their dots
     can be filled, a completed edition with the same number follows the dotted one. So it does when
-    she names the secretary.
+    she names the secretary, and when one of their votes is corrected.
     """
     state, subject = count_minutes(turn.session, turn.me, paper_id), f"count:{paper_id}"
     stored = list_editions(turn.session, subject)
@@ -36,7 +36,7 @@ def issue_count_minutes(turn: Turn, paper_id: int) -> Edition:
     if stored_gaps and gaps >= stored_gaps and not is_renamed:
         return stored[-1]
     redrawn = stored[-1].redrawn if stored else at != turn.now
-    fingerprint = f"{_GAPS}{gaps}{_mark_secretary(state)}"
+    fingerprint = f"{_GAPS}{gaps}{_mark_secretary(state)}{_mark_corrections(state)}"
     edition = Edition(subject, len(stored) + 1, local_date(at), redrawn, fingerprint)
     store_edition(turn, edition, files)
     return edition
@@ -63,8 +63,15 @@ def _mark_secretary(state: CountMinutes) -> str:
     return f";{digest([state.typed_secretary])[:16]}" if state.typed_secretary else ""
 
 
+def _mark_corrections(state: CountMinutes) -> str:
+    """Count the corrections; an undated one is older than the editions that could mention it."""
+    count = sum(bool(x.correction.at) for result in state.results for x in result.corrections)
+    return f";corrections:{count}" if count else ""
+
+
 def _is_renamed(edition: Edition, state: CountMinutes) -> bool:
-    return edition.fingerprint != f"{_GAPS}{_read_gaps(edition)}{_mark_secretary(state)}"
+    marks = f"{_mark_secretary(state)}{_mark_corrections(state)}"
+    return edition.fingerprint != f"{_GAPS}{_read_gaps(edition)}{marks}"
 
 
 def _draft_files(turn: Turn, state: CountMinutes) -> list[File]:

@@ -33,11 +33,13 @@ def format_term(from_on: date, to_on: date, t: Translator) -> Markup:
     return t("from %(first)s to %(last)s", first=t.date(from_on), last=t.date(to_on))
 
 
-def render_election(found: Election, tomorrow: date, t: Translator) -> Screen:
+def render_election(
+    found: Election, tomorrow: date, t: Translator, revote: Button | None = None
+) -> Screen:
     """Show who was elected and, to the head, the term that is to be recorded."""
     return compose(
         _add_term(_describe_winner(found, t), found, t),
-        (*_list_term_buttons(found, tomorrow, t), *_list_exits(found, t)),
+        (*_list_term_buttons(found, tomorrow, t), *as_links(revote), *_list_exits(found, t)),
         route=_make_route(found),
         topic=f"election:{found.motion_id}",
     )

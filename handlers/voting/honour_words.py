@@ -97,6 +97,8 @@ def explain_omission(each: LeftOut, t: Translator) -> Markup:
 
 def _explain_lost_vote(vote: Vote, t: Translator) -> Markup:
     """Say why the votes were not enough: 8 of 9 can be too few, or fewer than others had."""
+    if vote.is_replaced:
+        return t("replaced by a new vote")
     if vote.waits:
         return t("equal votes; the next step of the vote decides")
     if vote.votes is None:

@@ -4,6 +4,7 @@ from dataclasses import replace
 
 from markupsafe import Markup
 
+from handlers.corrections import Correction, preview_correction
 from handlers.i18n import Translator
 from handlers.layout import Entry, Layout
 from handlers.paging import select_page
@@ -39,9 +40,11 @@ PER_PAGE = 8
 LIVE = frozenset({HonourState.PROPOSED, HonourState.FORWARDED})
 
 
-def show_proposal(each: Proposal, t: Translator, *, may_run: bool) -> Screen:
+def show_proposal(
+    each: Proposal, t: Translator, *, may_run: bool, revote: Button | None = None
+) -> Screen:
     """Show a proposal; the head also gets the buttons that record its outcome."""
-    proposal_id, links = each.proposal_id, list[Button]()
+    proposal_id, links = each.proposal_id, [revote] if revote else []
     main: Rows = ()
     if may_run and each.state in LIVE:
         label = t("🏅 Record the decision")
@@ -138,6 +141,36 @@ def ask_withdrawal_reason(each: Proposal, t: Translator) -> Screen:
     """Ask why the proposal is withdrawn."""
     question = t("Please type why the proposal is withdrawn. The unit is told.")
     return _compose_question(each, question, "honours.back", "honours.withdrawn", t)
+
+
+def preview_withdrawal(
+    proposal: Proposal, reason: str, t: Translator, *, needs_consent: bool
+) -> Screen:
+    """Show what follows from withdrawing a proposal."""
+    proposal_id, is_sent = proposal.proposal_id, proposal.state is HonourState.FORWARDED
+    correction = Correction(
+        t("Withdraw the proposal"),
+        name_proposed_honour(proposal, t),
+        reason,
+        [
+            t("The units voted for it, so a second office must confirm") if needs_consent else None,
+            t("%(unit)s is told the reason", unit=proposal.unit_name),
+            t("The minutes give the reason below the vote") if proposal.vote else None,
+            t("The dossier that was sent will need a correction") if is_sent else None,
+        ],
+        stays=t("To change the reason, type it again."),
+        context=proposal.unit_name,
+    )
+    label = t("Withdraw and ask for confirmation") if needs_consent else t("Withdraw the proposal")
+    return preview_correction(
+        correction,
+        button(label, "honours.withdraw", proposal_id),
+        pack("honours.proposal", proposal_id),
+        t,
+        route=pack("honours.back", proposal_id),
+        asks=pack("honours.withdrawn", proposal_id),
+        kept={"withdraw": proposal_id, "why": reason},
+    )
 
 
 # -- letters and history ----------------------------------------------------------------------

@@ -140,6 +140,8 @@ def _list_contents(item: MotionItem, t: Translator) -> Iterator[Entry]:
         yield Entry(t("Unit, honour"), to=pack("agenda.units", item.motion_id, 0))
     elif item.kind in WITH_OPTIONS or item.options:
         label = t("Options (%(count)s)", count=len(item.options))
+        if _are_units(item.options):
+            label = t("Units on the ballot (%(count)s)", count=len(item.options))
         to = pack("agenda.options", item.motion_id, 0) if item.kind in WITH_OPTIONS else ""
         is_yes_or_no = item.options and item.method is Method.APPROVE
         note = join_lines(is_yes_or_no and t("Yes or no to:"), _name_options(item.options, t))
@@ -152,10 +154,17 @@ def _list_contents(item: MotionItem, t: Translator) -> Iterator[Entry]:
     yield replace(form, to="") if item.kind is MotionKind.QUESTION else form
 
 
+def _are_units(options: Sequence[Option]) -> bool:
+    return bool(options) and all(option.unit_id for option in options)
+
+
 def _name_options(options: Sequence[Option], t: Translator) -> Markup:
     hidden = len(options[OPTIONS_SHOWN:])
     names = [option.label for option in options[:OPTIONS_SHOWN]]
-    return Markup("; ").join([*names, t("… and %(count)s more", count=hidden)] if hidden else names)
+    rest = t("… and %(count)s more", count=hidden)
+    if _are_units(options):
+        rest = t("… and %(count)s more units", count=hidden)
+    return Markup("; ").join([*names, rest] if hidden else names)
 
 
 def _list_rules(item: MotionItem, units: int, t: Translator) -> Iterator[Entry]:

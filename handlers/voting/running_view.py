@@ -21,7 +21,6 @@ from handlers.screen import (
     button,
     compose,
     join_lines,
-    join_paragraphs,
     split_into_rows,
     to_plain_text,
 )
@@ -319,7 +318,7 @@ def _list_other_actions(state: Board, now: datetime, t: Translator) -> Rows:
         if not (state.missing or state.can_end or is_short_of_votes(state)):
             links["voting.ending"] = t("End early")
     if state.may_run:
-        links["voting.voiding"] = t("✖️ Declare void")
+        links["voting.voiding"] = t("Cancel the vote")
     return split_into_rows(
         [button(label, to, progress.motion_id, role="link") for to, label in links.items()], 2
     )
@@ -530,41 +529,18 @@ def confirm_ending_all(
 
 
 def ask_void_reason(state: Board, t: Translator) -> Screen:
-    """Ask why a vote is to be declared void."""
+    """Ask why a vote is to be cancelled."""
     layout = replace(
         _describe_vote(state, t),
-        body=t(
-            "What was cast is not counted; sealed ballots are destroyed unopened. Everybody is "
-            "told the reason, and it is recorded."
-        ),
-        question=t("Why is this vote to be declared void? Please type the reason."),
+        question=t("Why is this vote to be cancelled?"),
+        footnote=t("For another reason, type it."),
         placeholder=t("Type the reason"),
     )
-    motion_id, rows = state.progress.motion_id, (_list_back_links(state.progress, t),)
+    motion_id = state.progress.motion_id
+    mistake = button(t("Opened by mistake"), "voting.voiding", motion_id, 1)
+    rows = ((mistake,), list_ways_back(button(t("◀️ Back"), "voting.follow", motion_id), t))
     return compose(
         layout, rows, route=pack("voting.voiding", motion_id), asks=pack("voting.why", motion_id)
-    )
-
-
-def confirm_void(state: Board, why: str, t: Translator) -> Screen:
-    """Read the reason back before the vote is declared void."""
-    layout = replace(
-        _describe_vote(state, t),
-        body=join_paragraphs(
-            t("Reason: %(why)s", why=why),
-            t("This cannot be taken back: a repetition is a new vote."),
-        ),
-        question=t("Declare this vote void?"),
-        footnote=t("To change the reason, type it again."),
-    )
-    motion_id = state.progress.motion_id
-    void = button(t("✖️ Declare void"), "voting.void", motion_id, style="danger")
-    return compose(
-        layout,
-        ((void,), _list_back_links(state.progress, t)),
-        route=pack("voting.voiding", motion_id),
-        asks=pack("voting.why", motion_id),
-        kept={"void": motion_id, "why": why},
     )
 
 

@@ -97,6 +97,17 @@ class FurtherRoundFixed(Refusal):
     )
 
 
+class RevoteFixed(Refusal):
+    words = "A vote that is held again keeps its question and the majority of the first vote."
+
+
+class NotRepeatable(Refusal):
+    words = (
+        "This vote cannot be held again: it has no final result, a later vote has replaced it, or "
+        "the award has been decided."
+    )
+
+
 class NoAgreedTable(Refusal):
     words = (
         "The score table of this year has not been agreed yet. It is needed for this motion; the "
@@ -570,6 +581,10 @@ class HonourSettled(Refusal):
 
 
 # -- offices ---------------------------------------------------------------------------------------
+
+
+class VoteReplaced(NotClosed):
+    words = "This election no longer counts: it was held again."
 
 
 class TermTaken(Refusal):

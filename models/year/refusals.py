@@ -121,6 +121,13 @@ class RollTooEarly(Refusal):
     words = "It is too early: this can be done from %(at)s, an hour before the meeting begins."
 
 
+class ReopeningTooLate(Refusal):
+    words = (
+        "A meeting can be reopened only on the day of its closing. A vote can still be held again "
+        "from its result."
+    )
+
+
 class RollNotOpened(Refusal):
     words = (
         "The roll call has not been opened yet. The head of the cluster opens it, and every unit "

@@ -90,7 +90,9 @@ async def test_the_seat_at_hand_decides_what_home_shows(either_stage):
     await phone.send(f"/start {either_stage.code_for('Liên minh', cluster=OTHER_CLUSTER)}")
     await phone.tap("Đúng")
 
-    assert "Biểu quyết nhanh" in phone.buttons, "head there"
+    assert "Biểu quyết nhanh" not in phone.buttons
+    await phone.seeks("Biểu quyết nhanh")
+    assert "Gõ câu hỏi" in phone.card, "head there"
 
     await phone.seeks("Cài đặt")
     await phone.tap("Cụm (khối) đang chọn")

@@ -121,9 +121,11 @@ class OnePerson(RuleBasedStateMachine):
         """Draw one of a mapping's values by its key, which a failure's report then shows."""
         return options[data.draw(st.sampled_from(list(options)), label=label)]
 
+    def read_card(self, phone):
+        return self.stage.rows(Card, chat_id=phone.user_id)[0]
+
     def read_screen(self, phone, subjects):
-        card = self.stage.rows(Card, chat_id=phone.user_id)[0]
-        return read_offers(phone.at(card.message_id), subjects)
+        return read_offers(phone.at(self.read_card(phone).message_id), subjects)
 
     def press(self, phone, payload):
         card = self.stage.rows(Card, chat_id=phone.user_id)[0]

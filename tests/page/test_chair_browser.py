@@ -47,7 +47,7 @@ async def test_results_and_closing_are_in_sight_with_the_next_action(stage, tmp_
 
         stage.clock.advance(timedelta(seconds=10))
         await page.goto(f"{url}/s/chair.show:{room.meeting_id}:close")
-        await page.get_by_role("button", name="Bế mạc và nhận").click()
+        await page.get_by_role("button", name="Bế mạc dù còn").click()
         await check("closed", ".file", "h1")
         await expect(page.locator("h1")).to_have_text("Đã bế mạc")
 

@@ -167,7 +167,7 @@ async def test_an_honour_passed_in_a_skipped_step_is_still_proposed(stage, score
     await scored.vote(*[0] * 8)
     await scored.tap(*["Bỏ qua bước"] * 3)
     if closes_first:
-        await scored.tap("Bế mạc và nhận")
+        await scored.tap("Bế mạc ")
     assert [each.unit_id for each in stage.rows(HonourProposal)] == [winner["unit_id"]]
 
 
@@ -250,7 +250,7 @@ async def test_a_vote_from_elsewhere_comes_first_and_holds_up_closing(stage, ele
     election.votes.open(election.votes.add(form=Form.OPEN, title="Thông qua quy chế"))
     await election.show()
     assert election.text.startswith("Thông qua quy chế")
-    await election.tap("Cả chương trình", "Bế mạc", "Bế mạc và nhận")
+    await election.tap("Cả chương trình", "Bế mạc", "Bế mạc ")
     assert election.meeting.row.closed_at is None
     await election.tap(BACK)
     await election.vote(*["yes"] * 8)
@@ -306,8 +306,8 @@ async def test_closing_hands_over_minutes_in_the_programmes_order(stage, electio
     await election.follow("Mở bầu")
     await election.vote(*[0] * 8)
     await election.tap("Bỏ qua bước", "Bỏ qua bước")
-    assert "Chưa xong: Bầu Cụm trưởng, Cụm phó; Ký giao ước năm 2027" in election.text
-    await election.tap("Bế mạc và nhận biên bản")
+    assert election.action == "Bế mạc dù còn 2 việc chưa xong"
+    await election.tap("Bế mạc ")
     minutes, count = (read_word(x) for name, x in election.phone.files if name.endswith(".docx"))
     for paper in (minutes, count):
         assert paper.index("Bầu Cụm trưởng") < paper.index("Sầm Sơn")
@@ -335,7 +335,7 @@ async def test_the_minutes_name_only_the_elections_that_were_held(election, vote
         await election.open_free_election()
         await election.vote(*[0] * 8)
     await election.tap(*["Bỏ qua bước"] * (3 - votes))
-    await election.tap("Bế mạc và nhận biên bản")
+    await election.tap("Bế mạc ")
     minutes, _ = (read_word(x) for name, x in election.phone.files if name.endswith(".docx"))
     assert line in minutes
     assert ("Hội nghị chưa bầu Cụm phó." in minutes) is (votes == 1)

@@ -94,14 +94,14 @@ async def test_the_table_takes_four_taps_and_closing_publishes_it(stage):
     hall = await begin(stage, scored=True)
     await hall.follow("Trình bảng điểm", "Biểu quyết thông qua", *BY_HANDS)
     assert stage.period().stage is Stage.LOCKED
-    await hall.tap("Cả chương trình", "Bế mạc", "Bế mạc và nhận")
+    await hall.tap("Cả chương trình", "Bế mạc", "Bế mạc ")
     assert stage.period().stage is Stage.PUBLISHED
 
 
 async def test_a_table_without_a_vote_is_not_published_by_closing(stage):
     hall = await begin(stage, scored=True)
     await hall.tap("Trình bảng điểm", "không biểu quyết", "Cả chương trình", "Bế mạc")
-    await hall.tap("Bế mạc và nhận")
+    await hall.tap("Bế mạc ")
     assert stage.period().stage is Stage.LOCKED
 
 
@@ -127,7 +127,7 @@ async def test_screens_number_a_vote_by_its_step_and_minutes_count_from_one(stag
     (agenda,) = stage.rows(ReviewSession)
     await hall.phone.tap_data(f"results.list:{agenda.id}", hall.card.message_id)
     assert all(each in hall.text for each in numbered)
-    await hall.tap(BACK, "Cả chương trình", "Bế mạc", "Bế mạc và nhận")
+    await hall.tap(BACK, "Cả chương trình", "Bế mạc", "Bế mạc ")
     minutes, count = (read_word(x) for name, x in hall.phone.files if name.endswith(".docx"))
     assert count.index("1. Thông qua bảng điểm") < count.index("2. Bầu Cụm trưởng")
     assert "2. Hội nghị bầu" in minutes

@@ -47,6 +47,7 @@ from models.voting.rules.motion import (
 )
 from models.voting.tables import HonourProposal, HonourQuota, HonourState, Motion
 from tests.databases import OTHER_CLUSTER
+from tests.people.consents import confirm_latest
 from tests.record.record_helpers import checked
 from tests.scoring.one_moment_helpers import together
 from tests.scoring.submission_helpers import presses
@@ -134,6 +135,9 @@ async def test_a_proposal_ends_with_a_reason(stage):
     await head.send("x")
     assert "lý do" in head.card
     await head.send("Đơn vị xin rút")
+    await head.tap("Rút và xin xác nhận")
+    await confirm_latest(stage)
+    await presses(head, f"honours.proposal:{honours.proposal('Kho bạc').id}")
 
     assert "đã rút đề nghị: Đơn vị xin rút" in head.card
     assert "Ghi quyết định" not in " ".join(head.buttons)

@@ -139,7 +139,7 @@ async def test_numbers_that_do_not_add_up_are_shown_with_their_line_and_correcte
     await head.tap_data(f"tellers.enter:{motion}")
     await head.send("8 8 1 6 2 0")
 
-    assert "tổng số phiếu theo phương án và phiếu không hợp lệ không khớp" in living(head)
+    assert "tổng số phiếu các dòng và phiếu không hợp lệ không khớp" in living(head)
     assert not any("Xác nhận" in label for label in buttons(head))
 
     await head.tap_data(f"tellers.put:{motion}")
@@ -254,7 +254,7 @@ async def test_choosing_two_of_many_on_paper(stage):
 
     await head.send("4=9")
 
-    assert "có phương án nhiều phiếu hơn số phiếu hợp lệ" in living(head)
+    assert "có dòng nhiều phiếu hơn số phiếu hợp lệ" in living(head)
 
     await head.send("4=8\n6=2")
 

@@ -211,7 +211,7 @@ async def test_a_reason_for_void_is_asked_for_in_words_and_told_at_once(stage):
     assert "chỉnh sửa, bổ sung" not in living(head)
 
     await head.send("Sai tên đơn vị")
-    await head.tap("✖️ Hủy lượt")
+    await head.tap("Hủy biểu quyết")
     await stage.later(seconds=5)
 
     assert "Lý do: Sai tên đơn vị" in voter.text, "seven others are still open"

@@ -659,9 +659,9 @@ async def test_the_head_declares_it_void_with_a_reason_once(stage):
     sitting = Sitting(stage)
     motion = sitting.add()
     sitting.open()
-    sitting.cast_all(motion, *(["yes"] * 4))
+    sitting.cast_all(motion, "yes")
     await head.tap_data(f"voting.show:{motion}")
-    await head.tap("✖️ Hủy lượt bỏ phiếu")
+    await head.tap("Hủy biểu quyết")
     await head.send("sai")
 
     assert "Vì sao" in living(head)
@@ -674,8 +674,8 @@ async def test_the_head_declares_it_void_with_a_reason_once(stage):
 
     assert "Lý do: Danh sách <đề cử> thiếu một đơn vị" in living(head)
 
-    await head.tap("✖️ Hủy lượt bỏ phiếu", settle=False)
-    await head.tap("✖️ Hủy lượt bỏ phiếu", settle=False)
+    await head.tap("Hủy biểu quyết", settle=False)
+    await head.tap("Hủy biểu quyết", settle=False)
     await stage.settle()
 
     assert "đã bị hủy" in living(head)

@@ -90,6 +90,7 @@ async def join(member, code, name):
 async def hold_secret_vote(members, keys):
     head = members[0]
     await head.go_home()
+    await head.tap("Hội nghị, bình xét")
     await head.tap("Biểu quyết nhanh")
     await head.say(f"{QUESTION}\nSầm Sơn\nBỉm Sơn")
     await head.tap("phiếu kín")

@@ -22,6 +22,7 @@ from handlers.screen import (
     join_paragraphs,
     to_plain_text,
 )
+from handlers.voting.correction_words import describe_corrections
 from handlers.voting.outcome import results_words
 from handlers.voting.outcome.hands_words import (
     describe_entered_vote_count,
@@ -53,6 +54,7 @@ class Reader:
     prepares: bool = False
     prints: tuple[tuple[str, str], ...] = ()
     has_hand: bool = False
+    revote: Button | None = None
 
 
 def render_results(found: SessionResults, page: int, reader: Reader, t: Translator) -> Screen:
@@ -160,6 +162,7 @@ NAME = 60
 MANY = 15
 """With more options than this, names are shortened to fit on one screen."""
 OUTCOME = 1000
+_CORRECTIONS_SHOWN = 2
 ROOM = 3000
 """The characters of named votes on one page. An opinion is never cut."""
 PRINT = 10
@@ -197,7 +200,10 @@ def summarize_result(result: Result, t: Translator) -> Layout:
         status=name_verdict(result, t),
         due=results_words.name_voting_form(result.form, t),
         body=join_paragraphs(
-            _shorten_outcome(results_words.describe_outcome(result, t)), withheld, entered
+            _shorten_outcome(results_words.describe_outcome(result, t)),
+            *map(_shorten_outcome, describe_corrections(result, t)[-_CORRECTIONS_SHOWN:]),
+            withheld,
+            entered,
         ),
         entries=list_votes(result, NAME if len(result.options) <= MANY else NAME // 2, t),
         section=t("Result of the vote"),
@@ -208,6 +214,8 @@ def name_verdict(result: Result, t: Translator) -> Status:
     """Return the outcome in a word or two."""
     if result.count is None:
         return Status(t("Without a result"), "bad")
+    if result.standing_correction:
+        return Status(t("No longer stands"), "bad")
     if result.count.further:
         return Status(t("Not decided in this round"), "waiting")
     if result.method is Method.APPROVE:
@@ -285,6 +293,10 @@ def _list_buttons(result: Result, reader: Reader, t: Translator) -> Rows:
         rows.append((step,))
     if lot:
         rows.append((lot,))
+    correction = result.standing_correction
+    if correction and correction.new_motion_id:
+        rows += as_links(button(t("See the new result"), "results.show", correction.new_motion_id))
+    rows += as_links(reader.revote)
     if result.count and result.form is Form.OPEN:
         comment = result.method is Method.COMMENT
         label = t("💬 Opinions by unit") if comment else t("👥 Who voted how")
@@ -331,7 +343,8 @@ def _make_next_step_button(result: Result, t: Translator) -> Button | None:
     if further in ("run_off", "second_round"):
         label = t("🔁 Prepare the next round")
         return button(label, "results.round", result.motion_id, style="primary")
-    return _make_follow_up_button(result, t) if result.passed and not further else None
+    stands = result.passed and not further and not result.standing_correction
+    return _make_follow_up_button(result, t) if stands else None
 
 
 def _make_repeat_button(result: Result, t: Translator) -> Button:

@@ -6,6 +6,7 @@ from decimal import Decimal
 from markupsafe import Markup
 
 from handlers.i18n import Translator
+from handlers.voting.correction_words import name_standing_correction
 from handlers.voting.words import format_share
 from handlers.words import office_name
 from models.criteria.rules.settings import Honour
@@ -365,6 +366,8 @@ def abbreviate_outcome(result: Result, t: Translator) -> Markup:
         return t("void")
     if result.state is not MotionState.CLOSED or result.count is None:
         return t("still open")
+    if set_aside := name_standing_correction(result, t):
+        return set_aside
     if result.method is Method.COMMENT:
         return t.n("%(count)s opinion", "%(count)s opinions", result.count.sizes.cast)
     if result.method is Method.APPROVE:
@@ -410,7 +413,7 @@ def choose_result_icon(result: Result) -> str:
     """Return the icon that marks a result in lists."""
     if result.state is MotionState.OPEN:
         return "⏳"
-    if result.state is MotionState.VOID:
+    if result.state is MotionState.VOID or result.standing_correction:
         return "⊘"
     if result.count is not None and result.count.further:
         return "◐"

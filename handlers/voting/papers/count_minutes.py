@@ -20,6 +20,7 @@ from handlers.documents.word import (
 )
 from handlers.i18n import Translator
 from handlers.voting.outcome import results_words
+from handlers.voting.papers.corrections import add_corrections
 from handlers.voting.papers.resolution import (
     NO_NAMES,
     NamedVotes,
@@ -61,6 +62,7 @@ def add_question_counts(
         if len(votes) > 1:
             paper.point(name_round(votes, index, t), sticky=True)
         _add_count(paper, vote, named.get(vote.motion_id, ()), t)
+        add_corrections(paper, t, vote)
 
 
 def _add_count(paper: Official, result: Result, named: Sequence[NamedVote], t: Translator) -> None:

@@ -23,6 +23,7 @@ from handlers.i18n import Translator
 from handlers.scoring.papers import standing_words
 from handlers.voting.honour_words import cite_vote, name_proposed_honour
 from handlers.voting.papers.cluster_report import format_proposal_lines
+from handlers.voting.papers.corrections import explain_withdrawal
 from models.scoring.queries.scores import ScoreTable
 from models.shared.papers import Edition
 from models.voting.queries.honours import HonourCard, LeftOut, Proposal
@@ -134,7 +135,7 @@ def describe_unproposed_units(
     for card in honours:
         units: tuple[Proposal | LeftOut, ...] = (*card.proposals, *card.open, *card.left_out)
         names += (
-            f"{unit.unit_name} ({t.pick(card.vi, card.en)})"
+            f"{unit.unit_name} ({t.pick(card.vi, card.en)}){explain_withdrawal(unit.vote, t)}"
             for unit in units
             if unit.vote and unit.vote.passed and (unit.unit_id, card.code) not in proposed
         )

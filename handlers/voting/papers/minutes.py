@@ -26,6 +26,7 @@ from handlers.i18n import Translator
 from handlers.people.invitation_view import is_unnamed
 from handlers.scoring.papers import standing_words
 from handlers.voting.conference.words import list_step_names
+from handlers.voting.papers.corrections import add_reopenings
 from handlers.voting.papers.resolution import (
     add_resolutions,
     cite_checkpoint,
@@ -96,6 +97,7 @@ def build_minutes_paper(state: Minutes, t: Translator, table: ScoreTable | None 
         paper.say(line)
     if lacks_conclusion:
         paper.blank(3)
+    add_reopenings(paper, state, t)
     paper.say(_format_closing(roll, t), before_signing=True)
     paper.signatures(_list_signers(state, t))
     paper.recipients(to_paper_text(t("Recipients:")), list_recipients(state.issuing, t))

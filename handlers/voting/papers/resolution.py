@@ -9,6 +9,7 @@ from handlers.documents.word import Official, to_paper_text
 from handlers.i18n import Translator
 from handlers.voting.outcome import results_words
 from handlers.voting.outcome.hands_words import describe_who_witnessed, list_reservations
+from handlers.voting.papers.corrections import add_corrections
 from handlers.voting.voters_view import describe_voter_exceptions
 from models.record.rules import SHORT
 from models.voting.queries.minutes import Checkpoint
@@ -115,6 +116,7 @@ def add_resolutions(
             paper.point(f"{number}.", texts[0])
         else:
             paper.point(f"{format_question_heading(number, votes[0], t)}:", texts[0])
+        add_corrections(paper, t, *votes)
 
 
 def _names_its_subject(result: Result) -> bool:

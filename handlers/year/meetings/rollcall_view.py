@@ -26,7 +26,7 @@ from handlers.year.layout_parts import list_warnings
 from models.people.queries.members import Speaker
 from models.shared.days import local_date
 from models.year.queries.rollcall import Roll, RollUnit, Stay
-from models.year.rules.meeting import guests, roll_from
+from models.year.rules.meeting import can_reopen, guests, roll_from
 from models.year.tables import Reply
 
 # -- roll words -----------------------------------------------------------------------------------
@@ -211,6 +211,8 @@ def make_present_button(state: Roll, unit: RollUnit, t: Translator, name: str = 
 
 def _make_keeper_rows(state: Roll, now: datetime, t: Translator) -> Rows:
     """Make the buttons with which the head and the secretary keep the roll."""
+    if state.may_run and can_reopen(state.closed_at, now):
+        return ((button(t("Reopen the meeting"), "chair.reopening", state.meeting_id),),)
     if not state.called_at or state.cancelled_at or state.closed_at:
         return ()
     rows: list[tuple[Button, ...]] = []

@@ -141,6 +141,16 @@ def drop_requests(session: Session, mandate: Mandate, user_id: int, now: datetim
             request.user_id = None
 
 
+def drop_requests_to_cancel(
+    session: Session, cluster_id: int, motion_id: int, now: datetime
+) -> None:
+    """End the requests to cancel a vote that has ended meanwhile."""
+    for request in list_waiting(session, cluster_id, now):
+        if request.kind is ConsentKind.CANCEL and motion_id in request.details["motions"]:
+            request.state = ConsentState.WITHDRAWN
+            _redraw(session, request)
+
+
 def _lock_waiting(
     session: Session, me: Actor | None, request_id: int, now: datetime
 ) -> ConsentRequest:

@@ -1,6 +1,7 @@
 """Whose consent a change of seats needs, who can give it, and which requests wait for it."""
 
 from collections import defaultdict
+from collections.abc import Collection, Mapping
 from datetime import date, datetime
 
 from sqlmodel import Session, col, select
@@ -88,6 +89,8 @@ def find_approvers(session: Session, request: ConsentRequest, today: date) -> di
     askers = seats.pop(request.asked_by, set())
     seats.pop(request.person_id or 0, None)
     awaited, found = set(request.awaited), {}
+    if request.kind.is_about_vote:
+        return dict.fromkeys(_choose_second_office(seats, askers | awaited, offices), awaited)
     for person_id, units in seats.items():
         if units & heads:
             found[person_id] = awaited & heads
@@ -111,6 +114,28 @@ def find_approvers(session: Session, request: ConsentRequest, today: date) -> di
         elif not units & endorsers and (units & heads or (is_established and has_say)):
             seconders[person_id] = awaited
     return seconders
+
+
+def _choose_second_office(
+    seats: Mapping[int, set[int]], own: set[int], offices: set[int]
+) -> list[int]:
+    """Choose the people of other units with an office; if none has joined, of all other units."""
+    others = {person_id: units for person_id, units in seats.items() if not units & own}
+    return [person_id for person_id, units in others.items() if units & offices] or [*others]
+
+
+def has_other_people(
+    session: Session, cluster_id: int, person_id: int, own: Collection[int]
+) -> bool:
+    """Tell whether anybody else has ever joined for a unit that is not one of `own`."""
+    holders = list_past_holders(session, cluster_id)
+    return any(unit_id not in own and holder != person_id for unit_id, _, holder in holders)
+
+
+def find_seconding_unit(session: Session, request: ConsentRequest, today: date) -> int:
+    """Return the unit of the person who answered a request; 0 for the operator."""
+    seats = _map_seats(session, request.cluster_id, today)
+    return min(seats[request.decided_by or 0], default=0)
 
 
 def is_administrator(session: Session, inviter_id: int | None) -> bool:

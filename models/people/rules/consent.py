@@ -19,6 +19,15 @@ class ConsentKind(StrEnum):
     MOVE = "move"
     PROXY = "proxy"
     UNITS = "units"
+    CANCEL = "cancel"
+    """Cancel votes whose outcome can be foreseen."""
+    WITHDRAW = "withdraw"
+    """Withdraw an honour that a vote has passed."""
+
+    @property
+    def is_about_vote(self) -> bool:
+        """Whether it takes back what units have voted for; `units` is then the asker's own."""
+        return self in (ConsentKind.CANCEL, ConsentKind.WITHDRAW)
 
 
 class ConsentState(StrEnum):

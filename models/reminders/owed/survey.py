@@ -99,6 +99,7 @@ _PROBES = {
     ).join(ConsultedDraft, col(ConsultedDraft.consultation_id) == Consultation.id),
     "open_vote": _select(Motion, col(Motion.state) == MotionState.OPEN),
     "closed_vote": _select(Motion, col(Motion.state) == MotionState.CLOSED),
+    "revote": _select(Motion, col(Motion.replaces_id).is_not(None)),
     "announcement": _select(Announcement),
     "seat_request": _select(ConsentRequest, col(ConsentRequest.state) == ConsentState.WAITING),
 }

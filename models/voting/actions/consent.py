@@ -1,4 +1,4 @@
-"""Carry out a change of seats once it has the consent that it needs."""
+"""Carry out a change of seats or the correction of a vote once it has the consent that it needs."""
 
 from datetime import datetime
 
@@ -19,6 +19,7 @@ from models.voting.actions.agenda import appoint
 from models.voting.actions.late_voters import admit_late_voter
 from models.voting.actions.membership import change_units
 from models.voting.actions.past_votes import tell_of_past_votes
+from models.voting.actions.taking_back import cancel_votes, withdraw_honour
 
 
 def give_consent(session: Session, me: Actor | None, request_id: int, now: datetime) -> None:
@@ -56,3 +57,7 @@ def _carry_out(session: Session, request: ConsentRequest, now: datetime) -> None
         case ConsentKind.UNITS:
             change = UnitRequest.from_json(details)
             change_units(session, asker, request.cluster_id, change, now, request)
+        case ConsentKind.CANCEL:
+            cancel_votes(session, asker, details["motions"], details["why"], now, request)
+        case ConsentKind.WITHDRAW:
+            withdraw_honour(session, asker, details["proposal"], details["why"], now, request)

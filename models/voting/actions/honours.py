@@ -5,6 +5,7 @@ A unit is never said to have received an honour before the decision's number is 
 
 import json
 from collections.abc import Sequence
+from dataclasses import replace
 from datetime import date, datetime
 from decimal import Decimal
 from typing import Any
@@ -25,10 +26,12 @@ from models.shared.audit import note
 from models.shared.days import local_date
 from models.shared.refusals import DateInFuture, OutOfRange, UnknownButton, WhyNeeded
 from models.shared.text import checked_reason, one_line
+from models.voting.actions.correction_notes import note_correction
 from models.voting.actions.table_votes import refuse_outdated
 from models.voting.queries.honour_list import identify_honour, is_about_honour, list_honours
 from models.voting.queries.honours import Ground, ground_of, proposal_for, proposals_of, read_votes
 from models.voting.refusals import BallotNeeded, DecisionNeeded, HonourSettled, UnitIneligible
+from models.voting.rules.corrections import CorrectionKind, VoteCorrection
 from models.voting.rules.honours import BARRING, QUOTA_AT_MOST, bare_name, judge
 from models.voting.tables import (
     HonourChoice,
@@ -37,6 +40,7 @@ from models.voting.tables import (
     HonourState,
     Motion,
     ReviewSession,
+    is_set_aside,
 )
 from models.year.actions import dossier
 
@@ -119,6 +123,8 @@ def record_vote(session: Session, motion: Motion, now: datetime, me: Actor | Non
         elif vote.passed and row.state is HonourState.PROPOSED:
             row.motion_id = motion.id
         elif row.state is HonourState.PROPOSED and not vote.waits:
+            outvoted = VoteCorrection(CorrectionKind.REPLACED, now, new_motion_id=motion.id)
+            _note_under_vote(session, me, row, outvoted, now)
             _decided(session, me, row, HonourState.WITHDRAWN, now)
     _announce(session, me, made, now)
     invalidate_screens(session, f"honours:{key[0]}:{key[1]}")
@@ -157,6 +163,9 @@ def _propose(
         if vote or ground.demands_vote(honour):
             raise BallotNeeded
     _spend_choice(session, row)
+    if vote and vote.correction:
+        restored = VoteCorrection(CorrectionKind.RESTORED, now, unit_id=unit_id)
+        note_correction(session, me, session.get_one(Motion, vote.motion_id), restored, now)
     return _fill(session, row, honour, vote.motion_id if vote else None, me.person_id, now)
 
 
@@ -306,25 +315,59 @@ def not_awarded(session: Session, me: Actor, proposal_id: int, why: str, now: da
     _end(session, me, proposal_id, why, HonourState.NOT_AWARDED, now)
 
 
-def withdraw(session: Session, me: Actor, proposal_id: int, why: str, now: datetime) -> None:
+def withdraw(
+    session: Session,
+    me: Actor,
+    proposal_id: int,
+    why: str,
+    now: datetime,
+    correction: VoteCorrection | None = None,
+) -> None:
     """Withdraw a proposal, which frees its place in the quota.
+
+    Screens call `taking_back.withdraw_honour`, whose `correction` says who has consented.
 
     Who: the cluster's head. When: it is proposed or sent, and nothing was decided. Does: keeps the
     reason, tells the unit. A second time changes nothing. Refuses: NotForYou, NotYourCluster,
     HonourSettled, ReasonNeeded, TextTooLong.
     """
-    _end(session, me, proposal_id, why, HonourState.WITHDRAWN, now)
+    if row := _end(session, me, proposal_id, why, HonourState.WITHDRAWN, now):
+        correction = correction or VoteCorrection(CorrectionKind.WITHDRAWN, now)
+        _note_under_vote(session, me, row, replace(correction, why=row.why), now)
+
+
+def end_replaced_proposal(
+    session: Session, me: Actor | None, row: HonourProposal, why: str, now: datetime
+) -> None:
+    """Withdraw a proposal, sent or not, because a later vote has replaced its vote."""
+    row.why, row.decided_on = why, None
+    _decided(session, me, row, HonourState.WITHDRAWN, now)
+
+
+def _note_under_vote(
+    session: Session,
+    me: Actor | None,
+    row: HonourProposal,
+    correction: VoteCorrection,
+    now: datetime,
+) -> None:
+    """Note the end of a proposal under its vote, if it had one that still stands."""
+    motion = session.get(Motion, row.motion_id) if row.motion_id else None
+    if motion is not None and not is_set_aside(motion):
+        note_correction(session, me, motion, replace(correction, unit_id=row.unit_id), now)
 
 
 def _end(
     session: Session, me: Actor, proposal_id: int, why: str, state: HonourState, now: datetime
-) -> None:
+) -> HonourProposal | None:
+    """End a proposal and return it; None if it had ended in this way already."""
     row = proposal_for(session, me, proposal_id, Right.RUN, lock=True)
     if row.state is state:
-        return
+        return None
     _require_live(row)
     row.why, row.decided_on = checked_reason(why, missing=WhyNeeded), None
     _decided(session, me, row, state, now)
+    return row
 
 
 def _require_live(row: HonourProposal) -> None:

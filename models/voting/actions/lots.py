@@ -17,6 +17,7 @@ from models.shared.days import local_date
 from models.shared.refusals import NothingTyped, StaleCard
 from models.shared.text import many_lines
 from models.voting.actions.honours import record_vote
+from models.voting.actions.replacing import replace_earlier_vote
 from models.voting.actions.running import mark_motions
 from models.voting.queries.motion import motion_for, result_readers
 from models.voting.refusals import LotCommitted, LotNotCommitted, LotSourceNeeded, NoLot, StillOpen
@@ -133,6 +134,7 @@ def confirm(session: Session, me: Actor, motion_id: int, mark: str, now: datetim
     motion.result = decided(count, order).stored()
     facts = {"ballot": motion.seal, "drawn": lot.drawn, "order": list(order)}
     append(session, motion.cluster_id, _year(session, motion), "lot-drawn", facts, now, me)
+    replace_earlier_vote(session, motion, now, me)
     record_vote(session, motion, now, me)
     note(
         session,

@@ -136,6 +136,8 @@ def _plan_honours(session: Session, conference: Conference, step: Step, source: 
 def _plan_election(session: Session, conference: Conference, step: Step, source: str) -> NextVotes:
     """Plan the next election: the head's first, so that the winner is off the deputy's ballot."""
     won = find_won_elections(session, conference.meeting)
+    for revote in step.waiting_revotes:
+        won.pop(revote.kind, None)
     kind = next((each for each in OFFICE_OF if each not in won), None)
     if kind is None:
         return NextVotes()

@@ -185,6 +185,7 @@ def _read_stands(
         pair: Stand.LEFT_OUT if vote.passed else Stand.VOTING if vote.waits else Stand.FAILED
         for pair, vote in ground.votes.items()
     }
+    stands |= {pair: Stand.WITHDRAWN for pair, vote in ground.votes.items() if vote.is_replaced}
     for row in proposals:
         if row.state is GONE and stands.get((row.unit_id, row.code)) is not Stand.FAILED:
             stands[row.unit_id, row.code] = Stand.WITHDRAWN

@@ -4,14 +4,16 @@ from collections.abc import Iterator
 from dataclasses import dataclass, replace
 from datetime import datetime
 
-from sqlmodel import Session, select
+from sqlmodel import Session, col, select
 
 from models.people.tables import Office
 from models.scoring.tables import TableVersion
+from models.shared.audit import Audit
 from models.voting.queries.conference import Conference, find_won_elections, load_conference
 from models.voting.queries.election import OFFICE_OF
 from models.voting.queries.honours import GONE, proposals_of
 from models.voting.rules.conference import StepKind
+from models.year.rules.meeting import REOPENED
 from models.year.tables import Meeting
 
 
@@ -42,6 +44,8 @@ class Proceedings:
     """The others, unless an earlier meeting of the year had filled them."""
     later_honours: tuple[tuple[int, str], ...] = ()
     """(unit id, honour code) of what was proposed without a vote after the closing."""
+    reopenings: tuple[tuple[datetime, datetime], ...] = ()
+    """Each earlier closing, with the time at which the meeting went on."""
 
 
 def read_proceedings(session: Session, meeting_id: int, until: datetime) -> Proceedings:
@@ -63,7 +67,16 @@ def read_proceedings(session: Session, meeting_id: int, until: datetime) -> Proc
         len(units),
         *_divide_offices(session, conference, until),
         later_honours=_list_later_honours(session, meeting),
+        reopenings=_list_reopenings(session, meeting_id, until),
     )
+
+
+def _list_reopenings(
+    session: Session, meeting_id: int, until: datetime
+) -> tuple[tuple[datetime, datetime], ...]:
+    query = select(Audit).filter_by(thing=f"meeting:{meeting_id}", verb=REOPENED)
+    entries = session.exec(query.where(Audit.at <= until).order_by(col(Audit.id)))
+    return tuple((datetime.fromisoformat(entry.old), entry.at) for entry in entries)
 
 
 def _list_later_honours(session: Session, meeting: Meeting) -> tuple[tuple[int, str], ...]:

@@ -352,6 +352,15 @@ def is_roll_time(starts_at: datetime, ends_at: datetime | None, now: datetime) -
     return roll_from(starts_at) <= now < roll_to(starts_at, ends_at)
 
 
+REOPENED = "meeting-reopened"
+"""The audit log's verb, from which the minutes learn of a reopening."""
+
+
+def can_reopen(closed_at: datetime | None, now: datetime) -> bool:
+    """Tell whether a meeting that was closed at this time can go on: only on the same day."""
+    return closed_at is not None and local_date(closed_at) == local_date(now)
+
+
 def roll_to(starts_at: datetime, ends_at: datetime | None) -> datetime:
     """Return the latest moment for units to check in: the end of the meeting's last day."""
     return end_of_day(local_date(max(starts_at, ends_at or starts_at)))

@@ -240,7 +240,8 @@ def play_honours(play):
     head.press(f"honours.pick:1:2026:{make_honour('Giấy khen').code}:3", keep=False)
     head.press("honours.making:1:2026")
     head.press("honours.made:*", keep=False)
-    head.type("honours.withdrawn:1", keep=False)
+    head.type("honours.withdrawn:1")
+    head.press("honours.withdraw:1", keep=False)
 
     paper = "1:2026:submission"
     head.upload(f"dossier.file:{paper}", docx(), "docx")
@@ -277,6 +278,21 @@ def play_revote(play):
     head.press("voting.end:1")
     head.type("objections.changed:2:2", scoring.CHANGE)
     head.press("objections.record:2:2", "agreeing.revote:1")
+
+
+def play_corrections(play):
+    head = play.head
+    with play.preparing():
+        head.press("agenda.make:1:0:0:1")
+        add_motion(play, "head")
+        open_votes(play)
+        cast_votes(play, 1)
+        head.type("voting.why:1")
+    head.press("voting.void:1", case="foreseeable")
+    play.attempt("consent.give:1", case="cancelling")
+    head.press("voting.end:1", "revote.ask:1", "revote.choose:1:unit", "revote.preview:1")
+    head.type("revote.why:1")
+    head.press("revote.open:*")
 
 
 def play_election(play):

@@ -1,0 +1,56 @@
+"""Reopen a meeting that was closed too early."""
+
+from handlers import on
+from handlers.corrections import Correction, preview_correction
+from handlers.route import pack
+from handlers.screen import Screen, button
+from handlers.turn import Turn
+from handlers.voting.conference.screen import load_meeting_step, show_chair_screen
+from handlers.voting.conference.words import name_step
+from models.people.access import Right, require
+from models.voting.rules.conference import StepState
+from models.year.actions.rollcall import reopen
+from models.year.queries.report import dossier_sent
+from models.year.refusals import ReopeningTooLate
+from models.year.rules.meeting import can_reopen
+
+
+@on.show("chair.reopening")
+def preview_reopening(turn: Turn, meeting_id: int) -> Screen:
+    """Show what reopening a closed meeting would do."""
+    conference, t = load_meeting_step(turn, meeting_id).conference, turn.t
+    meeting = conference.meeting
+    require(turn.me, meeting.cluster_id, Right.RUN)
+    if meeting.closed_at is None:
+        return show_chair_screen(turn, meeting_id)
+    if not can_reopen(meeting.closed_at, turn.now):
+        raise ReopeningTooLate
+    unfinished = (step for step in conference.steps if step.state is not StepState.DONE)
+    is_sent = dossier_sent(turn.session, meeting.cluster_id, meeting.year)
+    correction = Correction(
+        t("Reopen the meeting"),
+        meeting.title,
+        consequences=[
+            t("The meeting goes on with the units that were present"),
+            *(
+                t("Still to do: %(step)s", step=name_step(conference, x.kind, t))
+                for x in unfinished
+            ),
+            t(
+                "The minutes note the closing at %(time)s and the reopening",
+                time=t.time(meeting.closed_at),
+            ),
+            t("The dossier that was sent will need a correction") if is_sent else None,
+        ],
+        stays=t("Results, the published score table and recorded terms stay as they are."),
+    )
+    confirm = button(t("Reopen the meeting"), "chair.reopen", meeting_id)
+    back_to, route = pack("chair.show", meeting_id), pack("chair.reopening", meeting_id)
+    return preview_correction(correction, confirm, back_to, t, route=route)
+
+
+@on.act("chair.reopen")
+def reopen_meeting(turn: Turn, meeting_id: int) -> Screen:
+    """Let a closed meeting go on."""
+    reopen(turn.session, turn.me, meeting_id, turn.now)
+    return show_chair_screen(turn, meeting_id).with_notice(turn.t("The meeting is open again."))

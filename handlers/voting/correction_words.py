@@ -1,0 +1,75 @@
+"""What was done to a vote afterwards, in the same sentences on screens and papers."""
+
+from collections.abc import Iterator
+
+from markupsafe import Markup
+
+from handlers.i18n import Translator
+from handlers.voting.honour_words import format_honour_name
+from models.voting.queries.results import NamedCorrection, Result
+from models.voting.rules.corrections import CorrectionKind
+from models.voting.rules.motion import MotionKind
+
+_ELECTIONS = (MotionKind.HEAD, MotionKind.DEPUTY)
+
+
+def describe_corrections(result: Result, t: Translator) -> list[Markup]:
+    """Say why a vote was held again, if it was, and what became of it; a paragraph for each."""
+    paragraphs = [
+        Markup(" ").join(_list_sentences(result, named, t)) for named in result.corrections
+    ]
+    if result.replaces_why:
+        again = t("This question was put to the vote again.")
+        paragraphs.insert(0, Markup(" ").join((again, state_reason(result.replaces_why, t))))
+    return [paragraph for paragraph in paragraphs if paragraph]
+
+
+def name_standing_correction(result: Result, t: Translator) -> Markup:
+    """Say in a few words that a counted vote no longer stands; empty while it does."""
+    correction = result.standing_correction
+    if correction is None or correction.kind is CorrectionKind.CANCELLED:
+        return Markup()
+    if correction.kind is CorrectionKind.REPLACED:
+        return t("replaced by a new vote")
+    return t("the proposal was withdrawn")
+
+
+def state_reason(why: str, t: Translator) -> Markup:
+    """Return a reason as a sentence of one line."""
+    reason = " ".join(why.split())
+    return t("Reason: %(why)s", why=reason if reason.endswith((".", "!", "?")) else f"{reason}.")
+
+
+def _list_sentences(result: Result, named: NamedCorrection, t: Translator) -> Iterator[Markup]:
+    correction = named.correction
+    params = {"unit": named.unit, "day": t.date(correction.at) if correction.at else ""}
+    match correction.kind:
+        case CorrectionKind.REPLACED if named.unit:
+            yield t("%(unit)s is no longer proposed: a new vote on %(day)s did not pass.", **params)
+        case CorrectionKind.REPLACED:
+            yield t("This result no longer stands: the vote was held again on %(day)s.", **params)
+            yield from _state_new_result(result, named, t)
+        case CorrectionKind.WITHDRAWN if correction.at:
+            yield t("On %(day)s the proposal for %(unit)s was withdrawn.", **params)
+        case CorrectionKind.WITHDRAWN:
+            yield t("The proposal for %(unit)s was later withdrawn.", **params)
+        case CorrectionKind.RESTORED:
+            yield t("On %(day)s %(unit)s was proposed again, as this vote had decided.", **params)
+    # The outcome of a cancelled vote gives its reason already.
+    if correction.why and correction.kind is not CorrectionKind.CANCELLED:
+        yield state_reason(correction.why, t)
+    if named.confirmed_by:
+        yield t("%(unit)s has confirmed this.", unit=named.confirmed_by)
+    elif correction.by_operator:
+        yield t("The administrator has confirmed this.")
+
+
+def _state_new_result(result: Result, named: NamedCorrection, t: Translator) -> Iterator[Markup]:
+    if not named.new_winners:
+        return
+    units = t.joined(named.new_winners)
+    if result.kind in _ELECTIONS:
+        yield t("That vote elected %(units)s.", units=units)
+    elif named.new_honour:
+        honour = format_honour_name(named.new_honour, t)
+        yield t("That vote proposes %(honour)s for %(units)s.", honour=honour, units=units)

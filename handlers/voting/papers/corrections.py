@@ -1,0 +1,35 @@
+"""The paragraphs by which papers mention a corrected vote or a reopened meeting."""
+
+from handlers.documents.word import Official, to_paper_text
+from handlers.i18n import Translator
+from handlers.voting.correction_words import describe_corrections, state_reason
+from handlers.year.meetings.rollcall_view import format_hour
+from models.voting.queries.honours import Vote
+from models.voting.queries.minutes import Minutes
+from models.voting.queries.results import Result
+
+
+def add_corrections(paper: Official, t: Translator, *votes: Result) -> None:
+    """Add below a question what was done to its votes afterwards, and why."""
+    for vote in votes:
+        for paragraph in describe_corrections(vote, t):
+            paper.point(to_paper_text(t("Note on this vote:")), to_paper_text(paragraph))
+
+
+def add_reopenings(paper: Official, minutes: Minutes, t: Translator) -> None:
+    """Add that a meeting was closed and then went on."""
+    for closed_at, reopened_at in minutes.proceedings.reopenings:
+        sentence = t(
+            "The meeting was closed at %(closed)s, and the chair reopened it at %(reopened)s.",
+            closed=format_hour(closed_at, minutes.roll, t),
+            reopened=format_hour(reopened_at, minutes.roll, t),
+        )
+        paper.say(to_paper_text(sentence))
+
+
+def explain_withdrawal(vote: Vote, t: Translator) -> str:
+    """Return what follows the name of a unit whose passed honour was withdrawn; else nothing."""
+    if vote.correction is None or not vote.correction.why:
+        return ""
+    reason = to_paper_text(state_reason(vote.correction.why, t)).removesuffix(".")
+    return f", {to_paper_text(t('the proposal was withdrawn'))}. {reason}"

@@ -1,0 +1,37 @@
+"""The buttons that lead to holding a vote again and to reopening a meeting."""
+
+from markupsafe import Markup
+
+from handlers.i18n import Translator
+from handlers.screen import Button, button
+from handlers.turn import Turn
+from models.people.access import Right, may
+from models.voting.queries.corrections import can_vote_again
+from models.voting.queries.election import OFFICE_OF
+from models.voting.rules.motion import MotionKind
+from models.voting.tables import Motion
+from models.year.rules.meeting import can_reopen
+from models.year.tables import Meeting
+
+
+def name_revote(kind: MotionKind, t: Translator) -> Markup:
+    """Return what holding a vote of this kind again is called."""
+    return t("Elect again") if kind in OFFICE_OF else t("Hold the vote again")
+
+
+def offer_revote(turn: Turn, motion: Motion | None) -> Button | None:
+    """Return the button if the reader may have this vote held again."""
+    if motion is None or not may(turn.me, motion.cluster_id, Right.RUN):
+        return None
+    if not can_vote_again(turn.session, motion):
+        return None
+    return button(name_revote(motion.kind, turn.t), "revote.ask", motion.id, role="link")
+
+
+def offer_reopening(turn: Turn, meeting: Meeting) -> Button | None:
+    """Return the button if the reader may let this closed meeting go on."""
+    if not (
+        can_reopen(meeting.closed_at, turn.now) and may(turn.me, meeting.cluster_id, Right.RUN)
+    ):
+        return None
+    return button(turn.t("Reopen the meeting"), "chair.reopening", meeting.id, role="link")

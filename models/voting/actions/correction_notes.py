@@ -1,0 +1,42 @@
+"""Write a correction under its vote, into the record and into the audit log."""
+
+from datetime import datetime
+
+from sqlmodel import Session
+
+from models.people.access import Actor
+from models.people.outbox import invalidate_screens
+from models.people.queries.members import codes_of
+from models.record.actions import append
+from models.shared.audit import note
+from models.voting.rules.corrections import CorrectionKind, VoteCorrection
+from models.voting.tables import Motion, ReviewSession
+
+
+def note_correction(
+    session: Session, me: Actor | None, motion: Motion, correction: VoteCorrection, now: datetime
+) -> None:
+    """Note a correction of a vote. The caller has checked the right and any consent."""
+    session.flush()
+    session.refresh(motion, with_for_update=True)  # two corrections at once must both be kept
+    motion.corrections = [*motion.corrections, correction.to_json()]
+    codes = codes_of(session, [correction.unit_id, correction.confirmed_by])
+    new_id = correction.new_motion_id
+    facts = {
+        "ballot": motion.seal,
+        "how": correction.kind.value,
+        "why": correction.why,
+        "unit": codes.get(correction.unit_id, ""),
+        "new_ballot": session.get_one(Motion, new_id).seal if new_id else "",
+        "confirmed_by": codes.get(correction.confirmed_by, ""),
+        "by_operator": correction.by_operator,
+    }
+    cluster_id, year = motion.cluster_id, session.get_one(ReviewSession, motion.session_id).year
+    # The entry `void` says everything about a cancellation that needed no consent.
+    is_confirmed = correction.confirmed_by or correction.by_operator
+    if correction.kind is not CorrectionKind.CANCELLED or is_confirmed:
+        append(session, cluster_id, year, "vote-corrected", facts, now, me)
+    who = {"person_id": me.person_id if me else None, "cluster_id": cluster_id}
+    note(session, now, "vote-corrected", f"motion:{motion.id}", new=facts, **who)
+    topics = (f"ballot:{motion.id}", f"election:{motion.id}", f"session:{motion.session_id}")
+    invalidate_screens(session, *topics, f"honours:{cluster_id}:{year}", f"cluster:{cluster_id}")

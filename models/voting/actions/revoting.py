@@ -1,0 +1,105 @@
+"""Draft a vote that is to replace an earlier one. The earlier one stands until it is counted."""
+
+from dataclasses import dataclass, replace
+from datetime import datetime
+
+from sqlmodel import Session
+
+from models.people.access import Actor, Right
+from models.shared.text import checked_reason
+from models.voting.actions import agenda
+from models.voting.actions.motion import delete, note_motion
+from models.voting.actions.running import WHY_AT_MOST
+from models.voting.queries.agenda import find_free_title, find_running_meeting
+from models.voting.queries.corrections import can_vote_again, find_year, list_revotes
+from models.voting.queries.motion import last_place, motion_for
+from models.voting.refusals import NotRepeatable, StillOpen
+from models.voting.rules.motion import Absent, Form, Option, QuorumOn, read_terms
+from models.voting.rules.motion_edits import TITLE_LIMIT
+from models.voting.tables import Motion, MotionState, ReviewSession, draft_like
+from models.year.tables import Meeting
+
+
+@dataclass(frozen=True, slots=True)
+class NewQuestion:
+    """What the new vote asks. Its kind and its majority are always those of the earlier one."""
+
+    title: str
+    subject: dict[str, object]
+    options: tuple[Option, ...]
+
+
+def find_revote_meeting(session: Session, earlier: Motion, now: datetime) -> Meeting | None:
+    """Find the meeting in which a new vote would be held now: a running one of the same year."""
+    meeting = find_running_meeting(session, earlier.cluster_id, now)
+    return meeting if meeting and meeting.year == find_year(session, earlier) else None
+
+
+def draft_revote(
+    session: Session,
+    me: Actor,
+    motion_id: int,
+    question: NewQuestion,
+    why: str,
+    session_title: str,
+    now: datetime,
+) -> Motion:
+    """Draft the vote that replaces this one, in place of any such draft.
+
+    Who: the head. When: `can_vote_again`. Does: adds it to the running meeting, or else to a
+    session called `session_title`. Refuses: NotForYou, NotYourCluster, ReasonNeeded, TextTooLong,
+    NotRepeatable, and StillOpen while a new vote runs.
+    """
+    earlier = motion_for(session, me, motion_id, Right.RUN, lock=True)
+    reason = checked_reason(" ".join(why.split()), WHY_AT_MOST)
+    if not can_vote_again(session, earlier):
+        raise NotRepeatable
+    attempts = list_revotes(session, earlier)
+    if any(attempt.state is MotionState.OPEN for attempt in attempts):
+        raise StillOpen
+    for draft in (attempt for attempt in attempts if attempt.state is MotionState.DRAFT):
+        delete(session, me, draft.session_id, draft.id, draft.version, now)
+    # Measured by presence, a vote in which nobody took part would overturn the earlier one.
+    form, terms = earlier.form, replace(read_terms(earlier.terms), quorum_on=QuorumOn.CAST)
+    if meeting := find_revote_meeting(session, earlier, now):
+        session_id = agenda.ensure_session(session, me, meeting, meeting.title, now)
+    else:
+        session_id = _ensure_remote_session(session, me, earlier, attempts, session_title, now)
+        form, terms = (
+            Form.SECRET if form is Form.PAPER else form,
+            replace(terms, absent=Absent.CAST),
+        )
+    agenda.lock_session(session, me, session_id, Right.RUN)
+    revote = draft_like(
+        earlier,
+        session_id=session_id,
+        place=last_place(session, session_id) + 1,
+        made_by=me.person_id,
+        title=question.title[:TITLE_LIMIT],
+        subject=question.subject,
+        options=[option.stored() for option in question.options],
+        form=form,
+        terms=terms.stored(),
+        round=1,
+        replaces_id=earlier.id,
+        replaces_why=reason,
+    )
+    session.add(revote)
+    session.flush()  # the audit log needs its id
+    note_motion(session, me, revote, "motion-added", now, new=revote.kind.value)
+    return revote
+
+
+def _ensure_remote_session(
+    session: Session, me: Actor, earlier: Motion, attempts: list[Motion], title: str, now: datetime
+) -> int:
+    """Return the session of an earlier attempt outside a meeting, or make one."""
+    for attempt in attempts:
+        review = session.get_one(ReviewSession, attempt.session_id)
+        if review.meeting_id is None and review.dropped_at is None:
+            return review.id
+    title = find_free_title(session, earlier.cluster_id, title)
+    stamp = f"revote:{earlier.id}:{now:%y%m%d%H%M%S}"
+    session_id = agenda.new(session, me, earlier.cluster_id, None, title, stamp, now)
+    session.get_one(ReviewSession, session_id).year = find_year(session, earlier)
+    return session_id

@@ -1,0 +1,112 @@
+"""Which votes can be held again or cancelled, and which new votes still wait for the head."""
+
+from datetime import datetime, timedelta
+
+from sqlmodel import Session, col, select
+
+from models.voting.queries.election import OFFICE_OF, term_given
+from models.voting.queries.honour_list import is_about_honour
+from models.voting.queries.honours import GONE, proposals_of, read_votes, votes_of_year
+from models.voting.queries.motion import roll_of, voted
+from models.voting.rules.conference import StepKind, classify_motion
+from models.voting.rules.corrections import can_be_foreseen
+from models.voting.rules.motion import Form, MotionKind, read_terms
+from models.voting.rules.tally import read_count
+from models.voting.tables import (
+    RESTORED,
+    HonourProposal,
+    HonourState,
+    Motion,
+    MotionState,
+    PaperCount,
+    ReviewSession,
+    is_set_aside,
+)
+
+_REMINDED_FOR = timedelta(days=14)
+"""How long a new vote that came to nothing stays the head's task."""
+
+
+def is_repeatable(motion: Motion) -> bool:
+    """Tell from a vote alone whether it has a final result that a new vote could replace.
+
+    The score table and the criteria have their own ways of being put to the vote again.
+    """
+    step = classify_motion(motion.kind, motion.subject)
+    return (
+        motion.state is MotionState.CLOSED
+        and step not in (StepKind.TABLE, StepKind.CRITERIA)
+        and motion.kind is not MotionKind.QUESTION
+        and not read_count(motion.result).further
+        and not is_set_aside(motion)
+    )
+
+
+def can_vote_again(session: Session, motion: Motion) -> bool:
+    """Tell whether a vote is the last word on its question, and no award has followed it."""
+    if not is_repeatable(motion):
+        return False
+    if motion.kind in OFFICE_OF:
+        return read_count(motion.result).passed
+    if not is_about_honour(motion):
+        return True
+    votes = votes_of_year(session, motion.cluster_id, find_year(session, motion))
+    settled = (HonourState.AWARDED, HonourState.NOT_AWARDED)
+    return any(vote.motion_id == motion.id for vote in votes.values()) and not any(
+        proposal.state in settled for proposal in list_proposals_by(session, motion)
+    )
+
+
+def find_year(session: Session, motion: Motion) -> int:
+    """Return the emulation year that a vote belongs to."""
+    return session.get_one(ReviewSession, motion.session_id).year
+
+
+def list_proposals_by(session: Session, motion: Motion) -> list[HonourProposal]:
+    """List the standing proposals that rest on this vote."""
+    proposals = proposals_of(session, motion.cluster_id, find_year(session, motion))
+    return [row for row in proposals if row.motion_id == motion.id and row.state is not GONE]
+
+
+def list_winners(motion: Motion) -> list[int]:
+    """List the units that a counted vote has elected or proposed."""
+    return [unit_id for unit_id, vote in read_votes(motion).items() if vote.passed]
+
+
+def list_revotes(session: Session, motion: Motion) -> list[Motion]:
+    """List the drafts and votes that were made to replace this one, the oldest first."""
+    query = select(Motion).filter_by(cluster_id=motion.cluster_id, replaces_id=motion.id)
+    return list(session.exec(query.order_by(col(Motion.id))))
+
+
+def find_waiting_revote(session: Session, cluster_id: int, now: datetime) -> Motion | None:
+    """Find a new vote that is not opened, came to no decision, or whose term is not recorded."""
+    query = (
+        select(Motion)
+        .join(ReviewSession, col(ReviewSession.id) == Motion.session_id)
+        .where(Motion.cluster_id == cluster_id, col(Motion.replaces_id).is_not(None))
+        .where(col(ReviewSession.dropped_at).is_(None))
+    )
+    latest = {row.replaces_id: row for row in session.exec(query.order_by(col(Motion.id)))}
+    return next((row for row in latest.values() if _is_waiting(session, row, now)), None)
+
+
+def _is_waiting(session: Session, revote: Motion, now: datetime) -> bool:
+    if revote.closed_at is None:
+        return revote.state is MotionState.DRAFT
+    if is_set_aside(revote) or now > revote.closed_at + _REMINDED_FOR:
+        return False
+    if revote.state is MotionState.VOID or read_count(revote.result).further:
+        return True
+    has_elected = revote.kind in OFFICE_OF and read_count(revote.result).passed
+    return has_elected and term_given(session, revote.id) is None
+
+
+def is_outcome_foreseeable(session: Session, motion: Motion) -> bool:
+    """Tell whether the head could know by now how an open vote will end."""
+    if motion.void_why == RESTORED:  # it can never be counted
+        return False
+    if motion.form is Form.PAPER:
+        return session.exec(select(PaperCount).filter_by(motion_id=motion.id)).first() is not None
+    cast = len(voted(session, [motion.id])[motion.id])
+    return can_be_foreseen(read_terms(motion.terms), len(roll_of(session, motion.id)), cast)

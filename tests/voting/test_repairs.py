@@ -1,0 +1,284 @@
+"""The head mends the hall's mistakes from the screen that shows them, and the papers stay true."""
+
+from datetime import date, timedelta
+
+from models.people.tables import ConsentRequest, OfficeTerm
+from models.shared.days import local_date
+from models.voting.tables import Handover, HonourProposal, Motion, MotionState
+from models.year.tables import Meeting
+from tests.late_starter_helpers import read_word
+from tests.people.consents import sees
+from tests.record.record_helpers import checked
+from tests.voting.chairing import Hall
+from tests.voting.honour_years import reach_honours
+from tests.voting.repair_helpers import (
+    DISTINCT,
+    NO,
+    YES,
+    begin_election,
+    close,
+    confirm_from_home,
+    elect,
+    join_deputy,
+    list_elected_heads,
+    list_proposed_ranks,
+    pass_honours,
+    read_papers,
+    repair,
+)
+
+
+async def test_a_conference_is_postponed_after_its_invitations_by_a_sentence_and_a_tap(stage):
+    member = await stage.joins("Hải quan")
+    hall = Hall(stage, await stage.head())
+    await hall.phone.send("/start")
+
+    await hall.phone.send("hoãn hội nghị sang 8 giờ ngày 28/12")
+    assert await repair(hall, hall.action) == 1
+
+    assert local_date(stage.rows(Meeting)[0].starts_at) == date(2026, 12, 28)
+    await stage.later(days=1)
+    assert sees(member, "28/12")
+
+
+async def test_a_vote_opened_by_mistake_is_cancelled_and_the_step_asks_afresh(stage):
+    hall = await begin_election(stage)
+    await hall.tap("Kho bạc")
+    await hall.follow("Mở bầu")
+
+    assert await repair(hall, "Hủy biểu quyết", "Mở nhầm", "Hủy biểu quyết") == 3
+
+    assert [motion.state for motion in stage.rows(Motion)] == [MotionState.VOID]
+    assert "giới thiệu đơn vị nào" in hall.text
+    await elect(hall, "Hải quan")
+    for paper in await close(hall):
+        assert "Lý do: Mở nhầm biểu quyết" in paper
+
+
+async def test_votes_that_were_opened_together_by_mistake_are_cancelled_together(stage):
+    hall = await reach_honours(stage, percents=DISTINCT)
+    await hall.follow("Mở bình xét")
+
+    assert await repair(hall, "Hủy biểu quyết", "Mở nhầm", "Hủy cả 3") == 3
+
+    assert not hall.open_motions
+    assert "Mở bình xét 3" in hall.action
+
+
+async def test_a_vote_that_may_be_decided_is_cancelled_only_with_the_deputy(stage):
+    deputy = await join_deputy(stage)
+    hall = await begin_election(stage)
+    await hall.tap("Kho bạc")
+    await hall.follow("Mở bầu")
+    hall.votes.cast_all(hall.open_motions[0].id, *NO[:4])
+    await stage.later(seconds=2)
+
+    assert await repair(hall, "Hủy biểu quyết", "Mở nhầm", "Hủy và xin xác nhận") == 3
+    assert len(hall.open_motions) == 1
+    await confirm_from_home(deputy)
+
+    assert not hall.open_motions
+    for paper in await close(hall):
+        assert "Cục Quản lý thị trường Thanh Hóa đã xác nhận." in paper
+    assert "đã bị hủy trước khi kiểm phiếu, có xác nhận của" in str(checked(stage))
+
+
+async def test_a_request_to_cancel_lapses_with_the_count(stage):
+    hall = await begin_election(stage)
+    await hall.tap("Kho bạc")
+    await hall.follow("Mở bầu")
+    hall.votes.cast_all(hall.open_motions[0].id, *YES)
+    await hall.tap("Hủy biểu quyết", "Mở nhầm", "Hủy và xin xác nhận", "Về điều hành")
+
+    await hall.follow("Kiểm phiếu")
+
+    assert [request.state for request in stage.rows(ConsentRequest)] == ["withdrawn"]
+
+
+async def test_an_honour_for_the_wrong_unit_is_replaced_by_a_new_vote(stage):
+    loser = await stage.joins("Kho bạc")
+    hall = await pass_honours(stage)
+
+    taps = ("Biểu quyết lại", "Kho bạc", "Nhầm đơn vị", "Ngân hàng", "Mở biểu quyết lại")
+    assert await repair(hall, *taps) == 5
+    assert "(thay cho Kho bạc Nhà nước tỉnh)" in hall.open_motions[0].title
+    assert list_proposed_ranks(stage) == [1, 2, 3]
+    await hall.vote(*YES)
+
+    assert list_proposed_ranks(stage) == [1, 2, 4]
+    assert "4. Bầu" in hall.text
+    for paper in await close(hall):
+        _, _, below = paper.partition("cho Kho bạc Nhà nước tỉnh")
+        assert "Kết quả này không còn hiệu lực" in below
+        assert "Lý do: Đưa nhầm đơn vị ra biểu quyết." in below
+    assert sees(loser, "Đưa nhầm đơn vị ra biểu quyết")
+    assert "đã được thay bằng kết quả biểu quyết lại" in str(checked(stage))
+
+
+async def test_a_replacement_that_fails_leaves_the_honour_standing(stage):
+    hall = await pass_honours(stage)
+    await hall.tap("Biểu quyết lại", "Kho bạc", "Nhầm đơn vị", "Ngân hàng", "Mở biểu quyết lại")
+
+    await hall.vote(*NO)
+
+    assert list_proposed_ranks(stage) == [1, 2, 3]
+    assert not any(motion.corrections for motion in stage.rows(Motion))
+
+
+async def test_the_wrong_honour_for_the_right_unit_is_replaced_from_its_proposal(stage):
+    hall = await pass_honours(stage)
+    first, _, third = sorted(stage.rows(HonourProposal), key=lambda row: row.rank)
+    await hall.phone.tap_data(f"honours.proposal:{third.id}")
+
+    taps = ("Biểu quyết lại", "Nhầm hình thức", first.vi[-9:], "Mở biểu quyết lại")
+    assert await repair(hall, *taps) == 4
+    await hall.vote(*YES)
+
+    states = {row.vi: row.state for row in stage.rows(HonourProposal, unit_id=third.unit_id)}
+    assert states == {third.vi: "withdrawn", first.vi: "proposed"}
+
+
+async def test_after_the_meeting_the_units_vote_again_on_their_phones(stage):
+    hall = await pass_honours(stage)
+    third = next(row for row in stage.rows(HonourProposal) if row.rank == 3)
+    await close(hall)
+    await stage.later(days=1)
+    await hall.phone.tap_data(f"results.show:{third.motion_id}")
+
+    await hall.tap("Biểu quyết lại")
+    await hall.phone.send("Hai đơn vị bấm nhầm <b>phiếu</b>")
+    await hall.tap("Mở biểu quyết lại")
+    (revote,) = hall.open_motions
+    hall.votes.cast_all(revote.id, *NO)
+    await stage.later(days=3, minutes=5)
+
+    assert list_proposed_ranks(stage) == [1, 2]
+    for paper in await read_papers(hall):
+        assert "Lý do: Hai đơn vị bấm nhầm <b>phiếu</b>." in paper
+    await hall.phone.tap_data(f"results.show:{third.motion_id}")
+    assert "Không còn hiệu lực" in hall.text
+    assert "Biểu quyết lại" not in hall.phone.buttons
+
+
+async def test_a_passed_honour_is_withdrawn_only_with_the_deputy_and_every_paper_says_why(stage):
+    deputy = await join_deputy(stage)
+    hall = await pass_honours(stage)
+    third = next(row for row in stage.rows(HonourProposal) if row.rank == 3)
+    await close(hall)
+    await hall.phone.tap_data(f"honours.proposal:{third.id}")
+
+    await hall.tap("Rút đề nghị")
+    await hall.phone.send("Đơn vị có cán bộ bị kỷ luật")
+    await hall.tap("Rút và xin xác nhận")
+    assert list_proposed_ranks(stage) == [1, 2, 3]
+    await confirm_from_home(deputy)
+
+    assert list_proposed_ranks(stage) == [1, 2]
+    for paper in await read_papers(hall):
+        assert (
+            "đã rút đề nghị đối với Kho bạc Nhà nước tỉnh. Lý do: Đơn vị có cán bộ bị kỷ luật. "
+            "Cục Quản lý thị trường Thanh Hóa đã xác nhận."
+        ) in paper
+    await hall.phone.tap_data("dossier.draft:1:2026:proposals")
+    listed = [read_word(data) for name, data in hall.phone.files if name.endswith(".docx")][-1]
+    assert "đã rút đề nghị. Lý do: Đơn vị có cán bộ bị kỷ luật." in listed
+
+
+async def test_the_wrong_unit_is_elected_again_on_the_step(stage):
+    loser = await stage.joins("Kho bạc")
+    hall = await begin_election(stage)
+    await elect(hall, "Kho bạc")
+
+    assert await repair(hall, "Bầu lại", "Nhầm đơn vị", "Hải quan", "Mở bầu lại") == 4
+    await hall.vote(*YES)
+
+    papers = await close(hall)
+    assert list_elected_heads(stage) == [hall.votes.unit("Hải quan")]
+    for paper in papers:
+        assert "Đơn vị trúng cử là Cục Hải quan Thanh Hóa." in paper
+    assert sees(loser, "Kết quả này không còn hiệu lực")
+
+
+async def test_a_tie_in_a_new_election_is_run_off_before_the_first_result_is_replaced(stage):
+    hall = await begin_election(stage)
+    await elect(hall, "Kho bạc")
+    await elect(hall, "Thống kê")
+
+    assert await repair(hall, "Bầu lại", "Cụm trưởng", "Nhầm đơn vị", "tự do", "Mở bầu lại") == 5
+    assert hall.votes.unit("Thống kê") not in [x["unit_id"] for x in hall.open_motions[0].options]
+    await hall.vote(*[1, 2] * 4)
+    assert not stage.rows(Motion)[0].corrections
+    await hall.follow("Mở vòng tiếp theo")
+    winner = hall.open_motions[0].options[0]["unit_id"]
+    await hall.vote(*[0] * 8)
+
+    await close(hall)
+    assert list_elected_heads(stage) == [winner]
+
+
+async def test_a_new_election_after_the_meeting_moves_the_term_and_the_handover(stage):
+    hall = await begin_election(stage)
+    await elect(hall, "Kho bạc")
+    await close(hall)
+    await hall.phone.tap_data("election.show:1")
+
+    assert await repair(hall, "Bầu lại", "Nhầm đơn vị", "Hải quan", "Mở bầu lại") == 4
+    hall.votes.cast_all(hall.open_motions[0].id, *YES)
+    await stage.later(days=3, minutes=5)
+
+    winner = hall.votes.unit("Hải quan")
+    assert list_elected_heads(stage) == [winner]
+    assert [row.incoming_id for row in stage.rows(Handover)] == [winner]
+    assert "ĐẠT" in str(checked(stage))
+
+
+async def test_a_head_in_office_by_mistake_hands_over_on_the_day_after_the_new_election(stage):
+    successor = await stage.joins("Kho bạc")
+    hall = await begin_election(stage)
+    await elect(hall, "Kho bạc")
+    await close(hall)
+    await stage.later(days=(date(2027, 1, 4) - local_date(stage.clock())).days)
+    hall.phone = successor
+    await successor.tap_data("results.show:1")
+
+    await hall.tap("Bầu lại", "Nhầm đơn vị", "Hải quan", "Mở bầu lại")
+    hall.votes.cast_all(hall.open_motions[0].id, *YES)
+    await stage.later(days=3, minutes=5)
+
+    first, second = (term for term in stage.rows(OfficeTerm, office="head") if term.motion_id)
+    assert (first.to_on, second.from_on) == (date(2027, 1, 7), date(2027, 1, 8))
+    assert second.unit_id == hall.votes.unit("Hải quan")
+
+
+async def test_a_new_vote_in_which_too_few_take_part_changes_nothing_and_is_homes_task(stage):
+    hall = await begin_election(stage)
+    await elect(hall, "Kho bạc")
+    await close(hall)
+    await hall.phone.tap_data("results.show:1")
+    await hall.tap("Bầu lại", "ghi nhầm phiếu", "Mở bầu lại")
+    hall.votes.cast_all(hall.open_motions[0].id, "no")
+    await stage.later(days=3, minutes=5)
+
+    assert list_elected_heads(stage) == [hall.votes.unit("Kho bạc")]
+    await hall.phone.send("/start")
+    await hall.follow("Hoàn tất việc biểu quyết lại", "bỏ phiếu lại")
+    await hall.phone.send("/start")
+    assert hall.action == "Mở biểu quyết lại"
+
+
+async def test_a_conference_is_reopened_on_its_day_and_the_minutes_say_so(stage):
+    hall = await begin_election(stage)
+    await hall.tap("Cả chương trình", "Bế mạc")
+    assert any("Chưa xong: Bầu Cụm trưởng" in label for label in hall.phone.buttons)
+    assert hall.action == "Họp tiếp"
+    await hall.tap("Bế mạc dù còn 2 việc chưa xong")
+
+    assert await repair(hall, "Mở lại hội nghị", "Mở lại hội nghị") == 2
+
+    await elect(hall, "Kho bạc")
+    minutes, _ = await close(hall)
+    assert "chủ trì mở lại hội nghị để họp tiếp" in minutes
+    assert list_elected_heads(stage) == [hall.votes.unit("Kho bạc")]
+    stage.clock.advance(timedelta(days=1))
+    await hall.show()
+    assert "Mở lại hội nghị" not in hall.phone.buttons
