@@ -29,6 +29,7 @@ from bot.page.visits import Visits, html
 from bot.turns.replies import find_reply, is_complete, is_served, list_replies
 from handlers.route import url_of
 from handlers.turn import Turn
+from models.shared.days import local_date
 from models.voting.queries.following import is_opening_topic
 
 SERVED_WITHIN = 8.0
@@ -143,6 +144,8 @@ class Talk:
         shown: Shown | str | None
         if seen is None:
             shown = await self._read(request, lambda screens: screens.resume(""))
+        elif seen.day != local_date(self._clock()).toordinal():
+            shown = await self._read(request, partial(Screens.refresh, seen=seen))
         else:
             shown = await self._wait_for_change(request, seen, lambda: until - now())
         if shown is None:

@@ -86,6 +86,12 @@ def _serialize_layout(part: Any) -> Any:
     return part
 
 
+def restore_notice(screen: Screen, stored: Mapping[str, Any]) -> Screen:
+    """Put a stored screen's notice on the screen that is drawn in its place."""
+    notice = stored.get("notice")
+    return screen.with_notice(Markup(notice)) if notice else screen  # noqa: S704 - stored as HTML
+
+
 def checksum_screen(stored: Mapping[str, Any]) -> int:
     """Return a checksum of what a screen says, apart from its notice and any secret choice."""
     text = stored.get("text", "").removeprefix(stored.get("notice", "")).strip()

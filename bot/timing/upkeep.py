@@ -1,12 +1,13 @@
 """Maintenance jobs: redraw stale cards, recover after crashes, notice new days and outages."""
 
 import asyncio
-from collections.abc import Callable
+from collections.abc import Callable, Coroutine
 from datetime import date, datetime, timedelta
 from functools import partial
 
 from sqlalchemy import or_
 from sqlmodel import Session, col, select
+from sqlmodel.sql.expression import SelectOfScalar
 
 from bot.clock import Clock
 from bot.database import TRANSIENT, Database
@@ -64,11 +65,13 @@ class Upkeep:
         self._holder, self._dispatcher = holder, dispatcher
         self._card_sender, self._lanes = card_sender, lanes
         self._liveness = ProcessLiveness(database.engine, holder)
-        self._has_heartbeat = False
         self._heard_at: datetime | None = None
         self._day: date | None = None
+        self._is_forced = False
         self._aligned_on: date | None = None
         self._redraws: set[asyncio.Task[None]] = set()
+        self._round = asyncio.Lock()
+        """Rounds run in order: one for the day would make every card look recent to the other."""
 
     async def recover_at_start(self) -> None:
         """Resume unfinished work, report an outage, and redraw cards for today."""
@@ -88,18 +91,15 @@ class Upkeep:
         if found is None:
             return 0
         for chat_id in found.chats:
-            await self._redraw_card(chat_id, now)
+            await self._draw_and_deliver(
+                partial(self._dispatcher.redraw_card, chat_id=chat_id, now=now)
+            )
         return await self._database.run(
             partial(_finish_invalidations, found=found, now=self._clock())
         )
 
-    async def _redraw_card(self, chat_id: int, now: datetime, notice: Notice | None = None) -> bool:
-        """Redraw a card, and say whether it changed."""
-        return await self._draw_and_deliver(
-            partial(self._dispatcher.redraw_card, chat_id=chat_id, now=now, notice=notice)
-        )
-
     async def _draw_and_deliver(self, work: Callable[[Session], CardDelivery | None]) -> bool:
+        """Deliver the card that `work` draws, and say whether there was one."""
         try:
             delivery = await self._database.run(work)
         except TRANSIENT:
@@ -135,7 +135,21 @@ class Upkeep:
     def _claim_undelivered_cards(self, session: Session) -> list[CardDelivery]:
         # Read the clock only now. To an earlier time, the claims of turns that ran meanwhile would
         # look like those from before a clock step, and their cards would be delivered twice.
-        return cards.claim_undelivered_cards(session, self._clock(), self._holder)
+        now = self._clock()
+        claimed = cards.claim_undelivered_cards(session, now, self._holder)
+        return [renewed for each in claimed if (renewed := self._renew(session, each, now))]
+
+    def _renew(self, session: Session, claim: CardDelivery, now: datetime) -> CardDelivery | None:
+        if cards.is_drawn_today(session.get_one(Card, claim.chat_id), now):
+            return claim
+        try:
+            with session.begin_nested():
+                return self._dispatcher.renew_delivery(session, claim, now)
+        except TRANSIENT:
+            raise
+        except Exception as error:  # noqa: BLE001 - one bad card must not hold up the others
+            log_trouble("redraw", error)
+            return None
 
     # -- redrawing all active cards -----------------------------------------------------------
 
@@ -147,7 +161,8 @@ class Upkeep:
             return
         self._day = local_date(now)
         await self._record_bot_account()
-        self._start_redrawing_all(None, EACH_DAY)
+        is_forced, self._is_forced = self._is_forced, False
+        self._start_redrawing(self._redraw_for_new_day(skips_todays=not is_forced))
 
     async def _align_sheets(self, now: datetime) -> None:
         """Once a day, match sheets to memberships, which begin and end on dates set earlier."""
@@ -171,45 +186,57 @@ class Upkeep:
 
     def force_daily_redraw(self) -> None:
         """Have the cards redrawn as on a new day, as after the demo's clock was moved."""
-        self._day = None
+        self._day, self._is_forced = None, True
 
-    def _start_redrawing_all(self, notice: Notice | None, drawn_within: timedelta) -> None:
-        task = asyncio.create_task(self._redraw_all(notice, drawn_within))
+    def _start_redrawing(self, work: Coroutine[None, None, None]) -> None:
+        task = asyncio.create_task(work)
         self._redraws.add(task)
         task.add_done_callback(self._redraws.discard)
 
-    async def _redraw_all(self, notice: Notice | None, drawn_within: timedelta) -> None:
-        """Redraw active cards, slowly enough to leave room for people's requests.
-
-        With a notice, every Telegram card is redrawn; without, those that may differ today.
-        """
-        now = self._clock()
-        work = partial(
-            _list_active_chats, since=now - drawn_within, day=None if notice else local_date(now)
+    async def _redraw_for_new_day(self, *, skips_todays: bool) -> None:
+        """Redraw the cards that may differ today; after a restart, those still left."""
+        await self._redraw_all(
+            partial(_list_aging_chats, now=self._clock()),
+            partial(self._redraw_for_today, skips_todays=skips_todays),
         )
+
+    async def _redraw_after_outage(self, notice: Notice) -> None:
+        """Put a notice on Telegram's recent cards, whose presses were lost."""
+
+        def redraw(session: Session, chat_id: int) -> CardDelivery | None:
+            return self._dispatcher.redraw_card(session, chat_id, self._clock(), notice)
+
+        await self._redraw_all(partial(_list_recent_telegram_chats, now=self._clock()), redraw)
+
+    async def _redraw_all(
+        self, list_chats: Callable[[Session], list[int]], redraw: Callable[..., CardDelivery | None]
+    ) -> None:
+        """Redraw cards, slowly enough to leave room for people's requests."""
         try:
-            for number, chat_id in enumerate(await self._database.run(work)):
-                if notice:
-                    changed = await self._redraw_card(chat_id, self._clock(), notice)
-                else:
-                    changed = await self._draw_and_deliver(
-                        partial(self._redraw_for_today, chat_id=chat_id)
-                    )
-                if changed or number >= AT_ONCE:
-                    await asyncio.sleep(ROUND_PAUSE)
+            async with self._round:
+                for number, chat_id in enumerate(await self._database.run(list_chats)):
+                    changed = await self._draw_and_deliver(partial(redraw, chat_id=chat_id))
+                    if changed or number >= AT_ONCE:
+                        await asyncio.sleep(ROUND_PAUSE)
         except TRANSIENT as error:
+            self._day = None  # the day's round is begun again
             log_trouble("round", error)
 
-    def _redraw_for_today(self, session: Session, chat_id: int) -> CardDelivery | None:
+    def _redraw_for_today(
+        self, session: Session, chat_id: int, *, skips_todays: bool
+    ) -> CardDelivery | None:
         """Redraw a card; if it is unchanged, work out whether the next days can be skipped."""
         now = self._clock()
+        card = session.get(Card, chat_id, with_for_update=True)
+        if card is None or (skips_todays and cards.is_drawn_today(card, now)):
+            return None  # a redraw would only take its notice away
         delivery = self._dispatcher.redraw_card(session, chat_id, now)
         if delivery is None:
             trial = session.begin_nested()
             days = (now + MEANWHILE, now + AHEAD)
             changes = any(self._dispatcher.redraw_card(session, chat_id, day) for day in days)
             trial.rollback()
-            if not changes and (card := session.get(Card, chat_id)):
+            if not changes:
                 card.holds_until = local_date(now + AHEAD)
         return delivery
 
@@ -244,14 +271,9 @@ class Upkeep:
         if self.is_telegram_silent():
             return
         since = await self._database.run(partial(_write_heartbeat, holder=self._holder, now=now))
-        first, self._has_heartbeat = not self._has_heartbeat, True
         if since is not None and now - since > OUTAGE:
-            self._day = local_date(self._clock())  # this redraw covers the new day too
-            self._start_redrawing_all(
-                partial(words.describe_outage, since=since, until=now), AFTER_OUTAGE
-            )
-        elif first and since is not None and local_date(since) == local_date(now):
-            self._day = local_date(self._clock())  # the previous process redrew today
+            notice = partial(words.describe_outage, since=since, until=now)
+            self._start_redrawing(self._redraw_after_outage(notice))
 
 
 def _find_stale_with_lease(session: Session, holder: str, now: datetime) -> cards.StaleCards | None:
@@ -278,19 +300,22 @@ def _write_heartbeat(session: Session, holder: str, now: datetime) -> datetime |
     return before
 
 
-def _list_active_chats(session: Session, since: datetime, day: date | None) -> list[int]:
-    """List chats whose card was drawn after `since`, and may look different on `day`.
-
-    Without a day, list all such Telegram chats: their presses were lost in an outage.
-    """
-    living = select(Card.chat_id).where(
+def _select_active_chats(since: datetime) -> SelectOfScalar[int]:
+    return select(Card.chat_id).where(
         col(Card.dead).is_(False),
         col(Card.drawn_at) > since,
         col(Card.message_id).is_not(None),
     )
-    if day is None:
-        return list(session.exec(living.where(col(Card.chat_id) < PAGE_NUMBERS)).all())
-    holds = col(Card.holds_until)
+
+
+def _list_recent_telegram_chats(session: Session, now: datetime) -> list[int]:
+    recent = _select_active_chats(now - AFTER_OUTAGE)
+    return list(session.exec(recent.where(col(Card.chat_id) < PAGE_NUMBERS)).all())
+
+
+def _list_aging_chats(session: Session, now: datetime) -> list[int]:
+    """List the chats whose card may look different today."""
+    day, holds = local_date(now), col(Card.holds_until)
     # A date beyond what is ever looked ahead was set before the clock stepped back.
     due = or_(holds.is_(None), holds <= day, holds > day + AHEAD)
-    return list(session.exec(living.where(due)).all())
+    return list(session.exec(_select_active_chats(now - EACH_DAY).where(due)).all())

@@ -9,7 +9,7 @@ import re
 from dataclasses import replace
 from datetime import datetime, timedelta
 
-from bot.sending.cards import draw_card
+from bot.sending.cards import CardDelivery, draw_card
 from bot.turns.events import Event
 from bot.turns.outcome import Effects
 from bot.turns.routing import handle_event, render_card_route
@@ -207,3 +207,15 @@ def store_reply(
         delivery=delivery and replace(delivery, stored=card.screen),
         chat_id=card.chat_id,
     )
+
+
+def replace_unsent_reply(
+    turn: Turn, card: Card, screen: Screen, holder: str
+) -> CardDelivery | None:
+    """Put a screen in the place of a reply that has not left yet."""
+    used_at = card.used_at
+    effects = store_reply(
+        turn, Event("tap", card.chat_id, private=True), card, screen, turn.now, holder
+    )
+    card.used_at = used_at
+    return effects.delivery

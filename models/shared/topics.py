@@ -22,6 +22,14 @@ _COUNTS = union_all(
     .where(col(Mark.topic).in_(bindparam("marked", expanding=True)))
     .group_by(col(Mark.topic)),
 )
+_WAITING = (
+    columns(Mark.id)
+    .where(
+        col(Mark.topic).in_(bindparam("names", expanding=True)),
+        col(Mark.by).is_distinct_from(bindparam("chat")),
+    )
+    .limit(1)
+)
 _ADD = {
     dialect: statement.on_conflict_do_update(
         index_elements=[col(Topic.name)],
@@ -45,6 +53,11 @@ def count_by_topic(session: Session, topics: Collection[str]) -> Counter[str]:
 def count_changes(session: Session, topics: Collection[str]) -> int:
     """Return a number that grows whenever one of these topics changes."""
     return count_by_topic(session, topics).total()
+
+
+def awaits_redraw(session: Session, chat_id: int, topics: Collection[str]) -> bool:
+    """Say whether one of these topics has a change for which the chat's card is not redrawn yet."""
+    return bool(fetch(session, _WAITING, names=list(topics), chat=chat_id))
 
 
 def add_changes(session: Session, topics: Iterable[str]) -> None:
