@@ -73,8 +73,12 @@ def period_of(period: PeriodState, t: Translator) -> Markup:
     return period_name(period.code, period.year, t)
 
 
-def format_deadline(due_at: datetime, now: datetime, t: Translator) -> Markup:
-    """Format a deadline with the days that are left or overdue."""
+def format_deadline(
+    due_at: datetime, now: datetime, t: Translator, *, is_suggested: bool = False
+) -> Markup:
+    """Format a deadline with the days that are left or overdue; a suggested date is only named."""
+    if is_suggested:
+        return t("Suggested day: %(day)s", day=t.day(due_at, now))
     days = days_between(now, due_at)
     when = t.moment(due_at)
     if now > due_at:

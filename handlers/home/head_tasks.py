@@ -10,9 +10,10 @@ from handlers.home.task import Task, make_duty_task, make_task_from_button
 from handlers.home.unit_tasks import make_board_task
 from handlers.layout import Entry, warn
 from handlers.route import pack
-from handlers.screen import button, join_lines
+from handlers.screen import button
 from handlers.year.schedule_view import (
-    describe_conference_start,
+    make_conference_entry,
+    make_edit_button,
     make_replan_button,
     warn_of_overrun,
 )
@@ -88,9 +89,11 @@ def _list_review_tasks(
     due_at = schedule.get_planned(Milestone.SCORING, now)
     missed = period is None and due_at is None
     if (overrun or missed) and propose_deadlines(at, now):
-        body = join_lines(describe_conference_start(at, t), warn_of_overrun(schedule, at, t))
+        edit = make_edit_button(situation.cluster_id, situation.calendar.year, code, t)
         yield make_task_from_button(
-            make_replan_button(situation.cluster_id, code, at, t), body=body
+            make_replan_button(situation.cluster_id, code, at, t),
+            body=warn_of_overrun(schedule, at, t),
+            entries=(make_conference_entry(code, at, t, edit),),
         )
     elif period is None and due_at and due_at - now > _OPENED_WITHIN:
         yield from list_year_setup_tasks(situation)

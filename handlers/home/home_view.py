@@ -1,6 +1,6 @@
 """The home screen: the most pressing task as a card, then a short menu."""
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import replace
 from math import ceil
 
@@ -32,6 +32,7 @@ from handlers.i18n import Translator
 from handlers.layout import Details, Layout, Status
 from handlers.paging import MENU_LIMIT
 from handlers.screen import Button, Rows, Screen, button, compose, join_lines, split_into_rows
+from handlers.year.schedule_view import make_edit_button
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import SheetState
 
@@ -58,6 +59,8 @@ def draw_home(here: Situation, seats: Mapping[int, str]) -> Screen:
     shown = {link.to for link in links} | {entry.to for entry in first.layout.entries}
     unlisted = [task for task in others if task.action.to not in shown]
     listed = _list_other_tasks(here, unlisted, room - len(links))
+    if here.is_head and len(links) + len(listed) < room:
+        listed += _offer_other_conference_day(here, shown)
     if _is_submitted(here) and not any(
         way.to.startswith("sheet.") for way in (first.action, *listed)
     ):
@@ -93,6 +96,15 @@ def _list_other_tasks(situation: Situation, tasks: Sequence[Task], room: int) ->
         label = situation.t("To do (%(count)s)", count=len(situation.owed))
         lines[-1] = button(label, "reminders.mine", role="menu")
     return lines
+
+
+def _offer_other_conference_day(situation: Situation, shown: Collection[str]) -> list[Button]:
+    """Return the line that changes the conference's day, if the overview names one."""
+    review = find_upcoming_review(situation)
+    if review is None or review[1] <= situation.now:
+        return []
+    edit = make_edit_button(situation.cluster_id, situation.calendar.year, review[0], situation.t)
+    return [] if edit.to in shown else [restyle_button(edit)]
 
 
 def _add_overview(situation: Situation, layout: Layout, overview: Markup) -> Layout:

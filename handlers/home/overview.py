@@ -83,9 +83,9 @@ def _describe_period(situation: Situation, card: Layout) -> str:
 
 def _describe_year(situation: Situation) -> str:
     if review := find_upcoming_review(situation):
-        _, at, schedule = review
+        code, at, schedule = review
         return join_lines(
-            describe_conference_start(at, situation.t),
+            describe_conference_start(at, situation.t, code),
             at > situation.now and warn_of_overrun(schedule, at, situation.t),
         )
     return (
@@ -108,7 +108,8 @@ def _describe_calendar(calendar: YearCalendar, now: datetime, t: Translator) -> 
                 step=name_calendar_step(present.step, t),
             ),
             format_units_done(present, units, t) if present.asked and present.by_units else "",
-            describe_begun_meeting(present, now, t) or format_deadline(present.at, now, t),
+            describe_begun_meeting(present, now, t)
+            or format_deadline(present.at, now, t, is_suggested=present.is_suggested),
         ),
         *(
             t(

@@ -185,13 +185,16 @@ def lay_out_duty(duty: Duty, names: Names, now: datetime, t: Translator) -> Layo
     when = t("Due: %(when)s", when=t.moment(duty.due_at))
     if duty.kind is DutyKind.MEETING:
         status, when = Status(t("Meeting ahead")), format_duty_deadline(duty, now, t)
-    elif now > duty.due_at:
+    elif duty.is_suggested:
+        when = format_duty_deadline(duty, now, t)
+    elif duty.is_overdue(now):
         status = Status(t("Not done yet"), "bad")
+    is_past_suggestion = duty.is_suggested and now > duty.due_at
     layout = Layout(
         name_duty(duty, names, t),
         context=names.clusters.get(duty.cluster_id, ""),
         status=status,
-        due=describe_time_left(duty.due_at, now, t),
+        due="" if is_past_suggestion else describe_time_left(duty.due_at, now, t),
         body=join_lines(when, _warn_of_cutoff(duty, now, t)),
     )
     if "done" not in duty.about:
@@ -235,7 +238,7 @@ def format_duty_deadline(duty: Duty, now: datetime, t: Translator) -> Markup:
         return say_expected_day(duty, now, t)
     if duty.kind is DutyKind.MEETING:
         return t("Begins at %(when)s", when=t.moment(duty.due_at))
-    return format_deadline(duty.due_at, now, t)
+    return format_deadline(duty.due_at, now, t, is_suggested=duty.is_suggested)
 
 
 def make_duty_button(duty: Duty, names: Names, t: Translator, *, first: bool) -> Button:

@@ -11,6 +11,7 @@ from handlers.layout import Entry, Layout
 from handlers.paging import select_page
 from handlers.reminders.duty_view import (
     Names,
+    format_duty_deadline,
     lay_out_duty,
     make_duty_button,
     name_duty,
@@ -24,7 +25,7 @@ from handlers.screen import (
     compose,
     join_lines,
 )
-from handlers.words import format_deadline, home_button, make_home_row
+from handlers.words import home_button, make_home_row
 from models.reminders.rules.group import is_public
 from models.reminders.rules.ladder import Tone
 from models.reminders.rules.plan import Item, loudest
@@ -149,14 +150,21 @@ def render_pass_on_letter(state: Silent, now: datetime, t: Translator) -> Screen
 
 
 def render_follow_up(
-    state: Reminder, done: Sequence[str], missed: Sequence[str], now: datetime, t: Translator
+    state: Reminder,
+    done: Sequence[str],
+    missed: Sequence[str],
+    now: datetime,
+    t: Translator,
+    lapsed: Sequence[str] = (),
 ) -> Screen:
     """Render a sent reminder again: finished duties are marked, the others remain.
 
-    `missed` are sheets that were never handed in, which is not “done” and has consequences.
+    `missed` are sheets that were never handed in, which has consequences. `lapsed` are the other
+    duties that ended without being done.
     """
     outcomes = join_lines(
-        *(t("✅ Done, or no longer asked: %(what)s", what=label) for label in done),
+        *(t("✅ Done: %(what)s", what=label) for label in done),
+        *(t("No longer reminded: %(what)s", what=label) for label in lapsed),
         *(t("❌ <b>NOT SUBMITTED</b>: %(what)s", what=label) for label in missed),
         missed
         and t(
@@ -193,7 +201,7 @@ def _list_behind_entries(state: Reminder, now: datetime, t: Translator) -> Itera
         cluster = state.names.clusters.get(duties[0].cluster_id)
         yield Entry(
             name_shared_duty(duties[0], t),
-            note=_join(cluster, format_deadline(duties[0].due_at, now, t), unit_list),
+            note=_join(cluster, format_duty_deadline(duties[0], now, t), unit_list),
         )
 
 

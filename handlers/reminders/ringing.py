@@ -366,7 +366,9 @@ def _format_due_date(duty: Duty, now: datetime, t: Translator) -> Markup:
     when = t.moment(duty.due_at)
     if duty.kind is DutyKind.MEETING:
         return t("at %(when)s", when=when)
-    if now > duty.due_at:
+    if duty.is_suggested:
+        return t("suggested for %(day)s", day=t.date(duty.due_at))
+    if duty.is_overdue(now):
         return t("overdue since %(when)s", when=when)
     return t("until %(when)s", when=when)
 

@@ -74,7 +74,7 @@ def render_step(
         body=describe_step_task(state.step, t),
         entries=collect(
             Entry(
-                t("Planned for") if state.done else t("Due on"),
+                t("Planned for") if state.done or state.is_suggested else t("Due on"),
                 format_step_date(state.at, t),
                 note=_describe_link(state, t),
             ),
@@ -111,6 +111,8 @@ def _find_status(calendar: YearCalendar, state: StepState, now: datetime, t: Tra
         return Status(t("Past"))
     if state.is_held(now):
         return Status(t("Under way"), "waiting")
+    if state.is_suggested and now > state.at:
+        return Status(t("Not done"))
     days_left = format_days_left(state.at, now, t).removeprefix("⚠️ ")
     return Status(days_left, "bad" if now > state.at else "waiting")
 

@@ -205,7 +205,8 @@ def _find_status(
     if state.is_held(now):
         return Status(t("Under way"), "waiting")
     if state.at <= now:
-        return Status(t("Past")) if calendar.passed(state, now) else Status(t("Overdue"), "bad")
+        late = Status(t("Not done")) if state.is_suggested else Status(t("Overdue"), "bad")
+        return Status(t("Past")) if calendar.passed(state, now) else late
     return (
         Status(t("Up next"), "waiting") if state is find_next_step(calendar, reader, now) else None
     )
@@ -236,7 +237,9 @@ def _describe_date(calendar: YearCalendar, state: StepState, t: Translator) -> s
     day = format_short_date(state.at, t, get_reference_day(calendar))
     if not state.done or (state.link and state.link.kind is LinkKind.MEETING):
         return " · ".join(filter(None, (day, holiday(local_date(state.at), t.locale))))
-    was_due = state.link or (calendar.planned_at and calendar.planned_at < state.at)
+    was_due = state.link or (
+        calendar.planned_at and calendar.planned_at < state.at and not state.is_suggested
+    )
     return t("was due %(day)s", day=day) if was_due and not state.is_skipped else ""
 
 

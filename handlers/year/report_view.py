@@ -83,6 +83,7 @@ def render_report(
     last: str = "",
     untold: int = 0,
     told: bool = False,
+    is_suggested: bool = False,
 ) -> Screen:
     """Show a report's recorded facts and written parts and, to its unit, the next step.
 
@@ -97,7 +98,7 @@ def render_report(
     layout = replace(
         _lay_out_heading(each, t),
         status=_find_status(found, each, t),
-        due=format_deadline(due_at, now, t) if is_due else "",
+        due=format_deadline(due_at, now, t, is_suggested=is_suggested) if is_due else "",
         entries=(*_list_parts(each, t, is_editable=is_editable), *_offer_targets(each, untold, t)),
         question=t(missing.question) if missing else "",
         placeholder=t(missing.label) if missing else "",
@@ -261,6 +262,7 @@ def render_report_list(
     *,
     runs: bool,
     late: int,
+    is_suggested: bool = False,
 ) -> Screen:
     """List who has handed in, with the head's actions.
 
@@ -281,7 +283,7 @@ def render_report_list(
     layout = Layout(
         name_report(found.half.code, found.half.year, t),
         context=found.cluster_name,
-        due="" if found.sent_on else format_deadline(due_at, now, t),
+        due="" if found.sent_on else format_deadline(due_at, now, t, is_suggested=is_suggested),
         figure=count_units(found.handed_in, len(entries), t("units have handed it in")),
         progress=Progress(found.handed_in, len(entries)),
         entries=tuple(pager.rows),

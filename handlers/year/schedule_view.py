@@ -44,16 +44,13 @@ def draw_conference_deadlines(
     cluster_id: int, year: int, code: PeriodCode, schedule: Schedule, t: Translator, *, runs: bool
 ) -> Screen:
     """Show the deadlines as they stand; the head can have them counted again."""
-    layout, home = _lay_out_deadlines(year, code, schedule, t), (home_button(t),)
+    edit = make_edit_button(cluster_id, year, code, t) if runs else None
+    layout, home = _lay_out_deadlines(year, code, schedule, t, edit), (home_button(t),)
     route, topic = pack("schedule.show", cluster_id), f"cluster:{cluster_id}"
     if not runs or schedule.conference_at is None:
         return compose(layout, (home,), route=route, topic=topic)
     overruns = list_warnings([warn_of_overrun(schedule, schedule.conference_at, t)])
-    layout = replace(
-        layout,
-        entries=(*layout.entries, *overruns),
-        footnote=t("To change the day of the conference, type the new one."),
-    )
+    layout = replace(layout, entries=(*layout.entries, *overruns))
     replan = make_replan_button(cluster_id, code, schedule.conference_at, t)
     replan = replan if schedule.adopted_at and not overruns else replace(replan, style="primary")
     return _ask_for_day(layout, ((replan,), home), cluster_id, route=route, topic=topic)
@@ -118,7 +115,9 @@ def draw_adopted_deadlines_letter(
     return compose(layout, ((home_button(t),),))
 
 
-def _lay_out_deadlines(year: int, code: PeriodCode, schedule: Schedule, t: Translator) -> Layout:
+def _lay_out_deadlines(
+    year: int, code: PeriodCode, schedule: Schedule, t: Translator, edit: Button | None = None
+) -> Layout:
     due_at = schedule.deadlines.get(Milestone.SCORING)
     entries = []
     for milestone in Milestone:
@@ -129,14 +128,31 @@ def _lay_out_deadlines(year: int, code: PeriodCode, schedule: Schedule, t: Trans
         elif at:
             entries.append(Entry(name, f"{t.time(at)} {t.day(at)}"))
     if schedule.conference_at:
-        entries.append(Entry(t("The conference"), format_step_date(schedule.conference_at, t)))
+        entries.append(make_conference_entry(code, schedule.conference_at, t, edit))
     title = t("Deadlines: %(period)s", period=period_name(code, year, t))
     return Layout(title, entries=tuple(entries))
 
 
-def describe_conference_start(at: datetime, t: Translator) -> Markup:
-    """Say when the conference begins."""
-    return t("🤝 Conference: <b>%(when)s</b>", when=format_step_date(at, t))
+def describe_conference_start(
+    at: datetime, t: Translator, code: PeriodCode = PeriodCode.YEAR_END
+) -> Markup:
+    """Name a review's conference, and say when it begins."""
+    name = REVIEW_OF[code].conference.said(t)
+    return Markup("🤝 {}: <b>{}</b>").format(name, format_step_date(at, t))
+
+
+def make_conference_entry(
+    code: PeriodCode, at: datetime, t: Translator, edit: Button | None = None
+) -> Entry:
+    """Make the row with a conference's day; with `edit` it leads to changing the day."""
+    entry = Entry(REVIEW_OF[code].conference.said(t), format_step_date(at, t))
+    return replace(entry, to=edit.to, action=t("Edit"), short=edit.label) if edit else entry
+
+
+def make_edit_button(cluster_id: int, year: int, code: PeriodCode, t: Translator) -> Button:
+    """Make the button that asks for another day of a review's conference."""
+    label, step = t("Change the day of the conference"), REVIEW_OF[code].conference
+    return button(label, "calendar.move", cluster_id, year, step.value)
 
 
 def warn_of_overrun(schedule: Schedule, conference_at: datetime, t: Translator) -> Markup:

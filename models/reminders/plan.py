@@ -163,7 +163,7 @@ def week_state(session: Session, me: Actor, cluster_id: int, now: datetime) -> W
             names,
         ),
         _steps(session, book, now, until),
-        _owed([duty for duty in book.duties if duty.due_at < now], names),
+        _owed([duty for duty in book.duties if duty.is_overdue(now)], names),
         tuple(each for each in plan(book, now) if each.at < until),
         period.id if period and period.stage in (Stage.SCORING, Stage.APPRAISAL) else None,
     )

@@ -53,6 +53,12 @@ class Duty:
     """From then on it is only listed, and nobody is reminded of it."""
     person_id: int | None = None
     """The only person who can do it; None if any representative of the unit can."""
+    is_suggested: bool = False
+    """Whether `due_at` comes from a default date that nobody chose."""
+
+    def is_overdue(self, now: datetime) -> bool:
+        """Say whether its deadline has passed. A suggested date is no deadline."""
+        return now > self.due_at and not self.is_suggested
 
     @property
     def is_expected(self) -> bool:

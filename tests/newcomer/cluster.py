@@ -71,6 +71,7 @@ class Cluster:
             database, stage.page, stage.app.accept, stage.keys, clock,
             store=stage.store, more_routes=list_admin_routes(services),
         ).app()  # fmt: skip
+        self.admin = self._make_user("")
 
     @property
     def today(self):
@@ -84,7 +85,7 @@ class Cluster:
 
     async def set_up(self):
         """Follow the administrator's main button from the set-up link to the invitations."""
-        admin = self._make_user("")
+        admin = self.admin
         browser = admin.browser
         await browser.open(ROOT + SIGN_IN)
         await browser.press(browser.main_button, {"line.link": new_secret(self.stage)})

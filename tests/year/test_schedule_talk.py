@@ -172,7 +172,7 @@ async def test_only_the_head_adopts_and_twice_is_once(stage):
     await head.tap_data(press)
 
     assert len(stage.rows(Audit, verb="scheduled")) == len(stage.rows(Letter, kind="schedule")) == 1
-    assert any("Hội nghị: 08:00 thứ Năm 07/01/2027" in each for each in member.texts)
+    assert any("Hội nghị tổng kết: 08:00 thứ Năm 07/01/2027" in each for each in member.texts)
 
 
 async def test_a_proposal_that_time_has_overtaken_is_not_adopted(stage):

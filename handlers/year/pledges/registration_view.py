@@ -69,7 +69,7 @@ def render_registration(
     layout = replace(
         lay_out_heading(found.year, unit.name, t),
         status=_find_status(unit, t),
-        due=format_deadline(unit.due_at, now, t) if is_due else "",
+        due=format_deadline(unit.due_at, now, t, is_suggested=unit.is_suggested) if is_due else "",
         body=join_lines(
             _describe_author(unit, t),
             last and last.why and t("Changed after the day. Reason: %(why)s", why=last.why),
@@ -203,7 +203,9 @@ def render_unit_registrations(
     pager = select_page(found.units, page, UNITS_PER_PAGE, "registration.units", *args)
     layout = replace(
         lay_out_heading(found.year, found.cluster_name, t),
-        due=format_deadline(found.due_at, now, t) if found.missing and found.planned else "",
+        due=format_deadline(found.due_at, now, t, is_suggested=found.is_suggested)
+        if found.missing and found.planned
+        else "",
         figure=count_units(found.done, len(found.units), t("units have registered")),
         progress=Progress(found.done, len(found.units)),
         entries=tuple(_make_unit_entry(found, unit, t) for unit in pager.rows),

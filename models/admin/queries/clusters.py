@@ -17,8 +17,9 @@ from models.people.tables import Cluster, EmulationYear, Mandate, Office, has_ac
 from models.shared.days import local_date
 from models.shared.text import fold
 from models.year.queries.calendar import year_at_hand
-from models.year.queries.schedule import choose_conference, load_schedules
+from models.year.queries.schedule import REVIEW_OF, choose_conference, choose_review, load_schedules
 from models.year.rules.meeting import review_year
+from models.year.rules.steps import YearStep
 
 _SET_UP_IN = frozenset(
     [
@@ -62,6 +63,8 @@ class Setup:
     head_joined: bool
     removable: bool
     head_invites: bool = False
+    conference: YearStep = YearStep.YEAR_REVIEW
+    """The conference that is held at `conference_at`."""
 
 
 def require_cluster(session: Session, code: str, *, archived_too: bool = False) -> Cluster:
@@ -106,6 +109,7 @@ def load_setup(session: Session, cluster_id: int, now: datetime) -> Setup:
         has_head_joined(session, cluster_id, today),
         removable=not has_history(session, cluster_id),
         head_invites=does_head_invite(session, cluster_id, today),
+        conference=REVIEW_OF[choose_review(schedules, cluster_id, year, now)].conference,
     )
 
 

@@ -18,6 +18,7 @@ from models.shared.tables import CLUSTERS, TODAY, YEARS, columns, fetch
 from models.voting.tables import Handover
 from models.year.queries.calendar import group_dates, group_done
 from models.year.queries.progress import list_done_steps
+from models.year.queries.suggested import list_suggested_steps
 from models.year.rules.steps import USUAL, Who, YearStep, due_for, usual_moment
 
 ASKED_AFTER = timedelta(days=30)
@@ -53,6 +54,7 @@ class _Owing:
     done: frozenset[int]
     planned_at: datetime
     year_ends: datetime
+    is_suggested: bool
 
 
 def owed(
@@ -114,7 +116,7 @@ def _owing(survey: Survey) -> Iterator[_Owing]:
         key = (row.cluster_id, row.year)
         dates = {step: usual_moment(step, row.year) for step in _ASKED} | chosen.get(key, {})
         ends, year = dates[YearStep.HANDOVER], clusters[row.cluster_id].narrow(*key)
-        met = list_done_steps(year, row.year)
+        met, suggested = list_done_steps(year, row.year), list_suggested_steps(year, *key)
         if year.agreements:  # the head's part is done, and the units owe their signatures
             met |= {YearStep.SIGNING}
         for step in _ASKED:
@@ -123,7 +125,7 @@ def _owing(survey: Survey) -> Iterator[_Owing]:
             at, by_units = dates[step], USUAL[step].who is Who.UNITS
             said = frozenset(done.get(key, {}).get(step, ()) if by_units else ())
             if step not in met and row.planned_at < at and now <= max(at, ends) + ASKED_AFTER:
-                yield _Owing(*key, step, at, said, row.planned_at, ends)
+                yield _Owing(*key, step, at, said, row.planned_at, ends, step in suggested)
 
 
 def _units(survey: Survey) -> dict[int, dict[int, date]]:
@@ -165,4 +167,5 @@ def _duty(owing: _Owing, unit_id: int, due_at: datetime) -> Duty:
         quiet_after=due_at + ASKED_AFTER,
         about={"year": owing.year, "code": code, **whose},
         since=owing.planned_at,
+        is_suggested=owing.is_suggested,
     )

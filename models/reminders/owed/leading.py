@@ -41,6 +41,7 @@ from models.year.queries.calendar import (
     group_dates,
 )
 from models.year.queries.schedule import Schedules, build_schedules
+from models.year.queries.suggested import list_suggested_steps
 from models.year.rules.schedule import Milestone
 from models.year.rules.steps import YearStep, appraisal_due, find_unordered, usual_plan
 from models.year.tables import MeetingKind
@@ -115,6 +116,7 @@ class _Known:
     """Years whose closing conference has begun: nothing is to be prepared for it any more."""
     heads: Mapping[int, Heads]
     schedules: Schedules
+    suggested: Mapping[Key, frozenset[YearStep]]
 
 
 def owed(
@@ -130,8 +132,10 @@ def owed(
         return []
     records = survey.records
     planned, called = [row for row in records.planned if row.year <= this], records.meetings
+    years = frozenset((row.cluster_id, row.year) for row in planned)
+    clusters = records.split_by_cluster()
     known = _Known(
-        frozenset((row.cluster_id, row.year) for row in planned),
+        years,
         group_dates(records.dates),
         periods,
         _scored(session, records.criteria) if planned else {},
@@ -143,6 +147,7 @@ def owed(
         ),
         survey.find_holders(Office.HEAD),
         build_schedules(records.dates, called),
+        {key: list_suggested_steps(clusters[key[0]], *key) for key in years},
     )
     begun = [duty for row in planned for duty in _of_year(row, known)]
     return [*begun, *(duty for row in periods for duty in _of_period(row, known, now))]
@@ -261,6 +266,8 @@ def _begin(
     at: datetime,
 ) -> Iterator[Duty]:
     """Yield each head's duty to begin something by `due_at`, for an event at `at`."""
+    suggested = known.suggested[row.cluster_id, row.year]
+    is_suggested = code in suggested if isinstance(code, YearStep) else row.is_tentative
     for unit_id in owners(known.heads.get(row.cluster_id, []), due_at):
         yield Duty(
             kind=DutyKind.DOCUMENT,
@@ -272,6 +279,7 @@ def _begin(
             until=at + ASKED_AFTER,
             about={"year": row.year, "code": code.value, "begin": what.value},
             since=row.planned_at,
+            is_suggested=is_suggested,
         )
 
 

@@ -14,6 +14,7 @@ from models.shared.days import end_of_day, local_date
 from models.shared.duties import Duty, DutyKind
 from models.shared.tables import fetch
 from models.year.queries.calendar import PERIOD_OF, group_dates
+from models.year.queries.suggested import list_suggested_steps
 from models.year.rules.steps import YearStep, usual_moment
 
 COMES_NEAR = timedelta(days=30)
@@ -31,6 +32,7 @@ class _Asked:
     step: YearStep
     due_at: datetime
     planned_at: datetime
+    is_suggested: bool
 
     @property
     def code(self) -> PeriodCode:
@@ -92,11 +94,13 @@ def _asked(survey: Survey) -> Iterator[_Asked]:
         if row.cluster_id not in reporting or row.year > local_date(survey.now).year:
             continue
         key = (row.cluster_id, row.year)
+        suggested = list_suggested_steps(records, *key)
         for step, code in PERIOD_OF.items():
             usual = chosen.get(key, {}).get(step) or usual_moment(step, row.year)
             due_at = opened.get((*key, code), usual)
             if row.planned_at < due_at:
-                yield _Asked(*key, step, due_at, row.planned_at)
+                is_suggested = step in suggested and (*key, code) not in opened
+                yield _Asked(*key, step, due_at, row.planned_at, is_suggested)
 
 
 def _duty(each: _Asked, unit_id: int) -> Duty:
@@ -110,4 +114,5 @@ def _duty(each: _Asked, unit_id: int) -> Duty:
         until=each.due_at + STILL_ASKED,
         about={"report": each.code.value, "code": each.step.value, "year": each.year},
         since=max(each.planned_at, each.near),
+        is_suggested=each.is_suggested,
     )

@@ -9,6 +9,7 @@ from models.criteria.refusals import NoCriteria
 from models.people import access
 from models.people.access import Actor, Right
 from models.people.outbox import recheck_reminders
+from models.people.tables import EmulationYear
 from models.shared.refusals import StaleCard
 from models.year.actions.calendar import lock_year, put_in_force, set_date
 from models.year.queries.next_year import TableSource, plan_carry_over
@@ -25,7 +26,7 @@ def carry_over(
     NotForYou, NotYourCluster, NoCriteria, StaleCard.
     """
     access.require(me, cluster_id, Right.RUN)
-    lock_year(session, cluster_id, year)
+    row = lock_year(session, cluster_id, year)
     plan = plan_carry_over(session, cluster_id, year, now)
     if plan is None:
         raise NoCriteria(year)
@@ -42,5 +43,8 @@ def carry_over(
         is_floating = step is YearStep.DOSSIER and plan.issues_calendar
         if is_floating or at != plan.calendar.state(step).at:
             set_date(session, me, (cluster_id, year), step, at, now)
+    if plan.issues_calendar:  # usual dates bind only if they did so last year
+        last = session.get(EmulationYear, (cluster_id, year - 1))
+        row.is_tentative = last is None or last.planned_at is None or last.is_tentative
     put_in_force(session, me, cluster_id, year, now)
     recheck_reminders(session, cluster_id, now)

@@ -20,6 +20,7 @@ from models.shared.tables import CLUSTERS, YEARS, columns, fetch
 from models.year.queries.progress import find_coming_term, list_done_steps
 from models.year.queries.records import Rows, YearRecords, load_records
 from models.year.queries.schedule import REVIEW_OF, build_schedules
+from models.year.queries.suggested import list_suggested_steps
 from models.year.rules.meeting import review_year
 from models.year.rules.schedule import Milestone
 from models.year.rules.steps import (
@@ -93,6 +94,8 @@ class StepState:
     link: Link | None = None
     is_skipped: bool = False
     """Whether it counts as done only because the year has gone on without it."""
+    is_suggested: bool = False
+    """Whether its date is a default that nobody chose, and so is never overdue."""
 
     @property
     def usual(self) -> Usual:
@@ -196,7 +199,7 @@ class YearCalendar:
         return next((each for each in waiting if each.link or each.at >= now), None)
 
     def overdue(self, now: datetime) -> tuple[StepState, ...]:
-        """Return the steps whose date has passed and which nobody has done or begun.
+        """Return the steps whose chosen date has passed and which nobody has done or begun.
 
         Cross-scoring is the head's choice: where no round was opened, nothing is missing.
         """
@@ -205,7 +208,7 @@ class YearCalendar:
             for each in self.steps
             if each.at < now
             and each.step is not YearStep.CROSS
-            and not (each.done or each.link or self.passed(each, now))
+            and not (each.done or each.link or each.is_suggested or self.passed(each, now))
         )
 
     def place(self, state: StepState) -> int:
@@ -312,7 +315,7 @@ def _steps(records: YearRecords, cluster_id: int, year: int, now: datetime) -> l
     meetings = {row.kind: row for row in records.meetings}
     for row in records.reports:
         told.setdefault(STEP_OF[row.period], set()).add(row.unit_id)
-    finished = list_done_steps(records, year)
+    finished, suggested = list_done_steps(records, year), list_suggested_steps(records, *key)
     found = []
     for step in YearStep:
         link, at, over = _linked(step, periods, meetings, now)
@@ -323,13 +326,15 @@ def _steps(records: YearRecords, cluster_id: int, year: int, now: datetime) -> l
         usual_at = usual_working_moment(step, year)
         # A calendar that an earlier version put in force keeps its days off.
         at = at or chosen.get(step) or (usual_moment(step, year) if planned else usual_at)
-        last = periods.get(PeriodCode.YEAR_END)
+        last, is_suggested = periods.get(PeriodCode.YEAR_END), link is None and step in suggested
         if step is YearStep.APPRAISAL and last and last.scored_at:
             at = appraisal_due(last.scored_at, chosen.get(step), year if planned else None)
             schedule = build_schedules(records.dates, records.meetings)[*key, PeriodCode.YEAR_END]
             at = schedule.fit_deadline(Milestone.APPRAISAL, at, last.scored_at)
+            is_suggested = False
         is_skipped = done and step in _SKIPPABLE and link is None and step not in told
-        found.append(StepState(step, at, usual_at, done, frozenset(said) & units, link, is_skipped))
+        done_by = frozenset(said) & units
+        found.append(StepState(step, at, usual_at, done, done_by, link, is_skipped, is_suggested))
     return _date_dossier(found, chosen, year, planned=planned)
 
 

@@ -130,7 +130,9 @@ _PARTS = {
     "offices": columns(
         OfficeTerm.cluster_id, OfficeTerm.unit_id, OfficeTerm.office, OfficeTerm.from_on
     ).where(col(OfficeTerm.cluster_id).in_(CLUSTERS), holds(TODAY)),
-    "years": _select_yearly(EmulationYear, EmulationYear.theme, EmulationYear.planned_at),
+    "years": _select_yearly(
+        EmulationYear, EmulationYear.theme, EmulationYear.planned_at, EmulationYear.is_tentative
+    ),
     "dates": _select_yearly(CalendarStep, CalendarStep.code, CalendarStep.at, CalendarStep.set_at),
     "done": _select_yearly(StepDone, StepDone.code, StepDone.unit_id),
     "periods": _select_yearly(

@@ -13,7 +13,7 @@ from models.scoring.tables import Period, PeriodCode
 from models.shared.tables import CLUSTERS, YEARS, columns, fetch
 from models.year.queries.records import Rows
 from models.year.rules.schedule import Milestone, Schedule
-from models.year.rules.steps import YearStep
+from models.year.rules.steps import YearStep, is_usual
 from models.year.tables import CalendarStep, Meeting, MeetingKind
 
 
@@ -97,13 +97,28 @@ def build_schedules(steps: Rows, meetings: Rows) -> Schedules:
     return found
 
 
+def choose_review(schedules: Schedules, cluster_id: int, year: int, now: datetime) -> PeriodCode:
+    """Return the mid-year review while a day entered for it lies ahead, else the year-end one."""
+    mid_year = _find_entered_day(schedules, cluster_id, year, PeriodCode.MID_YEAR)
+    return PeriodCode.MID_YEAR if mid_year and mid_year > now else PeriodCode.YEAR_END
+
+
 def choose_conference(
     schedules: Schedules, cluster_id: int, year: int, now: datetime
 ) -> datetime | None:
-    """Return the mid-year conference while it lies ahead, else the year-end one, if known."""
-    mid_year = schedules[cluster_id, year, PeriodCode.MID_YEAR].conference_at
-    year_end = schedules[cluster_id, year, PeriodCode.YEAR_END].conference_at
-    return mid_year if mid_year and mid_year > now else year_end
+    """Return the day that was entered for the conference of `choose_review`, if any."""
+    code = choose_review(schedules, cluster_id, year, now)
+    return _find_entered_day(schedules, cluster_id, year, code)
+
+
+def _find_entered_day(
+    schedules: Schedules, cluster_id: int, year: int, code: PeriodCode
+) -> datetime | None:
+    """Ignore a usual day: a calendar stores those too, when it moves them to a working day."""
+    schedule = schedules[cluster_id, year, code]
+    at = schedule.conference_at
+    is_default = at and not schedule.adopted_at and is_usual(REVIEW_OF[code].conference, year, at)
+    return None if is_default else at
 
 
 def load_schedule(session: Session, cluster_id: int, year: int, code: PeriodCode) -> Schedule:
