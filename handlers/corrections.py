@@ -24,6 +24,8 @@ class Correction:
     """What it leaves as it is: `Bản đã gửi và nhật ký giữ nguyên.`"""
     context: str = ""
     """A light line beside the title, such as the wording of the item."""
+    question: str = ""
+    """A choice that the correction leaves to the person; no answer to it is the main button."""
 
 
 def preview_correction(
@@ -45,11 +47,12 @@ def preview_correction(
         context=correction.context,
         body=join_lines(correction.reason and t("Reason: %(why)s", why=correction.reason)),
         entries=_list_consequences(correction.consequences, t),
+        question=correction.question,
         footnote=correction.stays,
         section=correction.section,
     )
     rows = (
-        (replace(confirm, style="primary"),),
+        (replace(confirm, style="" if correction.question else "primary"),),
         *other_rows,
         (Button(t("◀️ Leave it as it is").striptags(), back_to, role="back"),),
     )

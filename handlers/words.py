@@ -1,6 +1,6 @@
 """Format names, deadlines and progress the same way on every screen."""
 
-from datetime import datetime
+from datetime import date, datetime
 
 from markupsafe import Markup
 
@@ -219,3 +219,8 @@ def describe_reminded(sent: Sent, t: Translator) -> Markup:
             sent.later,
         ),
     )
+
+
+def describe_departure(left_on: date | None, t: Translator) -> Markup:
+    """Mark a unit that has left the cluster, beside its name; empty for a member."""
+    return t("no longer a member from %(day)s", day=t.date(left_on)) if left_on else Markup()

@@ -205,6 +205,7 @@ def _list_cluster_buttons(menu: Ways, t: Translator) -> list[Button]:
     buttons.append(button(t("📖 Record"), "record.show", menu.cluster_id, menu.year))
     if has(menu.seat, Right.RUN):
         buttons.append(button(t("Optional features"), "features.list", menu.cluster_id))
+        buttons.append(button(t("Start again after a trial"), "trial.ask", menu.cluster_id))
     return buttons
 
 

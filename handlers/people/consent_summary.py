@@ -1,6 +1,8 @@
 """Describe a request for consent: what would change, and who can agree to it."""
 
+from collections.abc import Mapping
 from datetime import date
+from typing import Any
 
 from markupsafe import Markup
 from sqlmodel import Session
@@ -67,6 +69,23 @@ def describe_change(session: Session, request: ConsentRequest, t: Translator) ->
     )
 
 
+def describe_restart(t: Translator) -> Markup:
+    """Say what starting again after a trial means for the units."""
+    return t(
+        "All sheets, votes, meetings and dossiers so far are archived as a trial, and no longer "
+        "count. Units, people, criteria table and dates are kept."
+    )
+
+
+def describe_cause(session: Session, params: Mapping[str, Any], t: Translator) -> Markup:
+    """Say who arranged a letter's change (`by`), and who confirmed its `request`, if any."""
+    who = name_actor(name_person(session, params["by"]), t)
+    if not params["request"]:
+        return t("Arranged by %(who)s.", who=who)
+    other = name_person(session, session.get_one(ConsentRequest, params["request"]).decided_by)
+    return t("Arranged by %(who)s, confirmed by %(other)s.", who=who, other=name_actor(other, t))
+
+
 def _unseats_voter(session: Session, request: ConsentRequest) -> bool:
     if request.mandate_id is None or request.state is not ConsentState.WAITING:
         return False
@@ -78,6 +97,8 @@ def _describe_effect(session: Session, request: ConsentRequest, day: date, t: Tr
     details = request.details
     if request.kind.is_about_vote:
         return describe_vote_request(session, request, t)
+    if request.kind is ConsentKind.RESTART:
+        return join_lines(t("Start again after a trial"), describe_restart(t))
     if request.kind is ConsentKind.UNITS:
         change = UnitRequest.from_json(details)
         return join_lines(
@@ -87,6 +108,13 @@ def _describe_effect(session: Session, request: ConsentRequest, day: date, t: Tr
             t("The people of a unit that ends lose their seats."),
             request.person_id and t("The person who asks becomes an officer of the merged unit."),
         )
+    return _describe_seat_effect(session, request, day, t)
+
+
+def _describe_seat_effect(
+    session: Session, request: ConsentRequest, day: date, t: Translator
+) -> Markup:
+    details = request.details
     person_id = request.person_id or details.get("returns") or details["holder"]
     who = address_as_comrade(name_person(session, person_id), t)
     if request.kind is ConsentKind.PROXY:

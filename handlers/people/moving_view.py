@@ -2,6 +2,7 @@
 
 from collections.abc import Sequence
 
+from handlers.corrections import Correction, preview_correction
 from handlers.i18n import Translator
 from handlers.layout import Entry, Layout
 from handlers.paging import page_menu
@@ -21,27 +22,29 @@ from handlers.words import (
 from models.people.queries.members import MemberUnit, Speaker
 
 
-def ask_if_same_person(each: Speaker, name: str, t: Translator) -> Screen:
+def ask_if_same_person(each: Speaker, name: str, t: Translator, dossier_note: str = "") -> Screen:
     """Ask whether a typed name corrects this person's or names a successor."""
-    layout = Layout(
-        t("Is this the same person?"),
-        entries=_compare(each.name, name, t),
-        footnote=t(
-            "A corrected name shows in all lists and papers. If somebody else takes over, "
-            "%(who)s sees and does nothing for the unit any more.",
+    correction = Correction(
+        t("Correct the name"),
+        f"{each.name} → {name}",
+        consequences=(t("A corrected name shows in all lists and new papers."), dossier_note),
+        stays=t(
+            "If somebody else takes over, %(who)s sees and does nothing for the unit any more.",
             who=address_as_comrade(each.name, t),
         ),
+        question=t("Is this the same person?"),
     )
-    rows = (
-        (button(t("Yes, correct the name"), "moving.name", each.mandate_id, style="primary"),),
-        (button(t("No, somebody else takes over"), "moving.replace", each.mandate_id),),
-        make_person_row(each, t),
+    return preview_correction(
+        correction,
+        button(t("Yes, correct the name"), "moving.name", each.mandate_id),
+        pack("people.person", each.mandate_id),
+        t,
+        other_rows=(
+            (button(t("No, somebody else takes over"), "moving.replace", each.mandate_id),),
+        ),
+        route=pack("moving.typed", each.mandate_id),
+        kept={"name": name},
     )
-    return compose(layout, rows, route=pack("moving.typed", each.mandate_id), kept={"name": name})
-
-
-def _compare(before: str, after: str, t: Translator) -> tuple[Entry, Entry]:
-    return Entry(t("Until now"), note=before), Entry(t("From now on"), note=after)
 
 
 def ask_successor(each: Speaker, t: Translator) -> Screen:

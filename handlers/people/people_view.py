@@ -3,7 +3,7 @@
 from collections import defaultdict
 from collections.abc import Collection, Sequence
 from dataclasses import replace
-from datetime import datetime
+from datetime import date, datetime
 
 from markupsafe import Markup
 
@@ -24,6 +24,7 @@ from handlers.screen import (
 )
 from handlers.words import (
     address_as_comrade,
+    describe_departure,
     make_home_row,
     office_name,
     role_name,
@@ -31,6 +32,7 @@ from handlers.words import (
 from models.people.queries.members import MemberUnit, Speaker
 from models.people.queries.ways import Unrepresented
 from models.people.rules.invitation import last_day
+from models.people.rules.unit_change import ChangeKind
 from models.people.tables import NAME_AT_MOST, ClusterKind, Role
 
 PER_PAGE = 12
@@ -51,11 +53,12 @@ def render_units(
     *,
     alone: Sequence[Unrepresented],
     approve: bool,
+    has_changes: bool = False,
 ) -> Screen:
     """List the units, each with the number of its people who have joined.
 
     `alone`: the units of which nobody has joined. `approve`: the units' leaders approve the sheets
-    before these are handed in.
+    before these are handed in. `has_changes`: units have been added, renamed, merged or ended.
     """
     current = select_page(found, page, PER_PAGE, "people.show", cluster_id)
     uninvited = sum(not entry.invited for entry in alone)
@@ -73,11 +76,14 @@ def render_units(
             )
             for unit in current.rows
         ),
+        footnote=t("Tap a unit to correct its name or people, to merge it or to let it leave."),
     )
+    changes = button(t("Changes of the units"), "units.show", cluster_id, role="menu")
     rows = (
         *((_make_invite_all_row(cluster_id, uninvited, t),) if uninvited else ()),
         *current.turning,
-        (button(t("Add, rename, merge units"), "units.show", cluster_id, role="menu"),),
+        (button(t("Add a unit"), "units.ask", cluster_id, ChangeKind.ADD.value, role="menu"),),
+        *(((changes,),) if has_changes else ()),
         (_make_approval_button(cluster_id, t, on=approve),),
         (button(t("Bodies from outside"), "outside.show", cluster_id, role="menu"),),
         make_home_row(t),
@@ -170,6 +176,16 @@ def make_units_row(cluster_id: int, t: Translator) -> tuple[Button]:
     return (button(t("◀️ All units"), "people.show", cluster_id, role="back"),)
 
 
+def offer_unit_correction(cluster_id: int, unit_id: int, t: Translator) -> Button:
+    """Return the head's way from a unit's name to its repairs."""
+    return button(t("Correct the unit"), "people.unit", cluster_id, unit_id, role="link")
+
+
+def offer_name_correction(cluster_id: int, t: Translator) -> Button:
+    """Return the head's way from a paper to the names of units and people in it."""
+    return button(t("Correct names of units, people"), "people.show", cluster_id, role="link")
+
+
 def add_invitations(screen: Screen, messages: Sequence[Markup], t: Translator) -> Screen:
     """Add each unit's invitation to the screen, as messages that are shown only once."""
     with_notice = screen.with_notice(
@@ -192,7 +208,7 @@ def render_unit(
     t: Translator,
     declined: Collection[int] = (),
 ) -> Screen:
-    """List a unit's people, and offer to add one. `declined`: seats whose joining was refused."""
+    """List a unit's people, and offer to change it. `declined`: seats whose joining was refused."""
     entries = tuple(
         Entry(
             speaker.name,
@@ -222,12 +238,38 @@ def render_unit(
         )
         for role in MAY_BE_NAMED
     ]
+    changes = [
+        button(label, "units.ask", cluster_id, change.value, here.unit_id, role="menu")
+        for change, label in (
+            (ChangeKind.RENAME, t("Correct the unit's name")),
+            (ChangeKind.MERGE, t("Merge units")),
+            (ChangeKind.END, t("Dissolved, or leaves")),
+        )
+    ]
     return compose(
         layout,
-        (*split_into_rows(additions, 1), make_units_row(cluster_id, t)),
+        (
+            *split_into_rows([changes[0], *additions, *changes[1:]], 1),
+            make_units_row(cluster_id, t),
+        ),
         route=pack("people.unit", cluster_id, here.unit_id),
         topic=make_topic(cluster_id),
     )
+
+
+def render_former_unit(cluster_id: int, unit: MemberUnit, left_on: date, t: Translator) -> Screen:
+    """Show a unit that has left; its name is still on papers, and can be corrected."""
+    layout = Layout(
+        unit.name, status=Status(describe_departure(left_on, t)), section=t("Units and people")
+    )
+    renaming = ("units.ask", cluster_id, ChangeKind.RENAME.value, unit.unit_id)
+    rows = (
+        (button(t("Correct the unit's name"), *renaming, role="menu"),),
+        (button(t("Changes of the units"), "units.show", cluster_id, role="menu"),),
+        make_units_row(cluster_id, t),
+    )
+    route = pack("people.unit", cluster_id, unit.unit_id)
+    return compose(layout, rows, route=route, topic=make_topic(cluster_id))
 
 
 def _describe_reach(speaker: Speaker, t: Translator) -> Status:

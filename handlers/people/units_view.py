@@ -1,9 +1,11 @@
 """Screens for adding, renaming, merging and ending units."""
 
 from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
 
 from markupsafe import Markup
 
+from handlers.corrections import Correction, preview_correction
 from handlers.i18n import Translator
 from handlers.layout import Entry, Layout
 from handlers.paging import page_menu
@@ -16,7 +18,7 @@ from handlers.screen import (
     compose,
     join_lines,
     join_paragraphs,
-    split_into_rows,
+    to_plain_text,
 )
 from handlers.words import office_name
 from models.people.queries.members import MemberUnit
@@ -31,18 +33,33 @@ CHANGES_SHOWN = 3
 def _name_kind(kind: ChangeKind, t: Translator) -> Markup:
     return {
         ChangeKind.ADD: t("Add a unit"),
-        ChangeKind.RENAME: t("Rename a unit"),
+        ChangeKind.RENAME: t("Correct the unit's name"),
         ChangeKind.MERGE: t("Merge units"),
         ChangeKind.END: t("Dissolved, or leaves"),
     }[kind]
 
 
-def _make_back_row(cluster_id: int, t: Translator) -> tuple[Button]:
-    return (button(t("◀️ Back"), "units.show", cluster_id, role="back"),)
+def _pack_origin(cluster_id: int, request: UnitRequest) -> str:
+    """Return the route of the screen on which a change was begun."""
+    if request.unit_id:
+        return pack("people.unit", cluster_id, request.unit_id)
+    return pack("people.show", cluster_id)
+
+
+def _make_back_row(route: str, t: Translator) -> tuple[Button]:
+    return (Button(to_plain_text(t("◀️ Back")), route, role="back"),)
 
 
 def describe_unit_change(request: UnitRequest, names: Sequence[str], t: Translator) -> Markup:
-    """Say in one sentence what changes; `names` are those of the request's units."""
+    """Say what changes; `names` are those of the request's units."""
+    change = _state_change(request, names, t)
+    if not request.unranked:
+        return change
+    units = t.joined(names[: len(request.leaving)])
+    return change + " " + t("Not ranked: %(units)s.", units=units)
+
+
+def _state_change(request: UnitRequest, names: Sequence[str], t: Translator) -> Markup:
     day, name = t.date(request.day), request.name
     if request.kind is ChangeKind.ADD:
         return t("From %(day)s, %(name)s is a member.", day=day, name=name)
@@ -64,10 +81,10 @@ def _describe_change(change: UnitChange, t: Translator) -> Markup:
 def render_unit_change_menu(
     cluster_id: int, changes: Sequence[UnitChange], t: Translator, new_unit: int | None = None
 ) -> Screen:
-    """List the latest changes and offer further ones; `new_unit` still needs a representative."""
+    """List the latest changes, the last with its undo; `new_unit` still needs a representative."""
     layout = Layout(
-        t("Add, rename, merge units"),
-        body="" if changes else t("Each change is shown before it is made."),
+        t("Changes of the units"),
+        body="" if changes else t("Nothing is here yet."),
         entries=tuple(Entry(_describe_change(change, t)) for change in changes[:CHANGES_SHOWN]),
     )
     rows: list[tuple[Button, ...]] = []
@@ -78,13 +95,9 @@ def render_unit_change_menu(
         rows.append(
             (button(t("Undo the latest change"), "units.undo", changes[0].id, role="link"),)
         )
-    kinds = [
-        button(_name_kind(kind, t), "units.ask", cluster_id, kind.value, role="menu")
-        for kind in ChangeKind
-    ]
     return compose(
         layout,
-        (*rows, *split_into_rows(kinds, 2), make_units_row(cluster_id, t)),
+        (*rows, make_units_row(cluster_id, t)),
         route=pack("units.show", cluster_id),
         topic=make_topic(cluster_id),
     )
@@ -97,21 +110,22 @@ def ask_unit(
     page: int,
     t: Translator,
 ) -> Screen:
-    """Ask which unit changes; in a merger, then with which one it merges."""
+    """Ask which unit changes; in a merger, then which one it becomes part of."""
     first, route = members.get(request.unit_id), ("units.ask", cluster_id, request.kind.value)
     offered = [unit for unit in members.values() if unit is not first]
     current = page_menu(offered, page, *route, request.unit_id, 0)
-    chosen = [first.unit_id] if first else []
+    onward = ("units.takeover", cluster_id, first.unit_id) if first else route
     layout = Layout(
         _name_kind(request.kind, t),
-        body=t("With which unit does %(unit)s merge?", unit=first.name)
+        body=t("Into which unit does %(unit)s merge?", unit=first.name)
         if first
         else t("Choose the unit."),
         entries=tuple(
-            Entry(unit.short_name, to=pack(*route, *chosen, unit.unit_id)) for unit in current.rows
+            Entry(unit.short_name, to=pack(*onward, unit.unit_id)) for unit in current.rows
         ),
     )
-    return compose(layout, (*current.turning, _make_back_row(cluster_id, t)), route=current.route)
+    back = _make_back_row(_pack_origin(cluster_id, request), t)
+    return compose(layout, (*current.turning, back), route=current.route)
 
 
 def ask_name(
@@ -144,7 +158,7 @@ def ask_name(
     args = (cluster_id, request.kind.value, request.unit_id, request.other_id)
     return compose(
         layout,
-        (*rows, _make_back_row(cluster_id, t)),
+        (*rows, _make_back_row(_pack_origin(cluster_id, request), t)),
         route=pack("units.ask", *args),
         asks=pack("units.name", *args),
     )
@@ -154,19 +168,32 @@ def render_preview(
     cluster_id: int, kind: ClusterKind, request: UnitRequest, effects: Effects, t: Translator
 ) -> Screen:
     """Say what the change does, and take another effective day."""
-    notes = [*_list_notes(request, effects, t), *_list_office_notes(kind, request, effects, t)]
-    layout = Layout(
+    correction = Correction(
+        _name_kind(request.kind, t),
         describe_unit_change(request, effects.names, t),
-        entries=tuple(map(Entry, notes)),
-        footnote=t("The units will be told. If it takes effect on another day, type that: 01/07."),
-        section=_name_kind(request.kind, t),
+        consequences=(
+            *_list_notes(request, effects, t),
+            *_list_office_notes(kind, request, effects, t),
+        ),
+        stays=t("The units will be told. If it takes effect on another day, type that: 01/07."),
     )
-    confirm = button(
-        t("✅ Make this change"), "units.change", cluster_id, request.fingerprint, style="primary"
-    )
-    return compose(
-        layout,
-        ((confirm,), _make_back_row(cluster_id, t)),
+    args = ("units.change", cluster_id, request.fingerprint)
+    confirm, others = button(t("✅ Make this change"), *args), []
+    if effects.can_unrank:
+        units = t.joined(effects.names[: len(request.leaving)])
+        question = t("Is %(units)s still ranked, and considered for honours?", units=units)
+        correction = replace(correction, question=question)
+        confirm = button(t("Record, still ranked"), *args)
+        others.append(button(t("Record, not ranked"), *args, 1))
+    if request.kind is ChangeKind.MERGE and not request.founds_unit:
+        merger = ("units.ask", cluster_id, request.kind.value, *request.unit_ids)
+        others.append(button(t("The two form a new unit"), *merger, role="link"))
+    return preview_correction(
+        correction,
+        confirm,
+        _pack_origin(cluster_id, request),
+        t,
+        other_rows=tuple((other,) for other in others),
         route=pack("units.preview", cluster_id),
         asks=pack("units.day", cluster_id),
         expects="date",
@@ -181,9 +208,11 @@ def _list_notes(request: UnitRequest, effects: Effects, t: Translator) -> Iterat
         yield t("Earlier minutes and signatures keep the old name.")
     if request.leaving:
         units = t.joined(effects.names[: len(request.leaving)])
-        yield t(
-            "Nothing more is awaited from %(units)s. What was handed in still counts.", units=units
-        )
+        yield t("Nothing more is awaited from %(units)s.", units=units)
+    if effects.stages:
+        yield t("The ranking, its papers and the suggested honours say that the unit has left.")
+    if any(stage.is_fixed for stage in effects.stages):
+        yield t("A locked score table keeps its ranks.")
     if effects.people:
         yield t("Representatives who lose their seats: %(count)s.", count=effects.people)
     if request.founds_unit:
@@ -217,7 +246,7 @@ def ask_undo(change: UnitChange, t: Translator) -> Screen:
         t("Units, offices and representatives will be as before. The units will be told."),
     )
     undo = button(t("↩️ Undo this change"), "units.undone", change.id, style="danger")
-    rows = ((undo,), _make_back_row(change.cluster_id, t))
+    rows = ((undo,), _make_back_row(pack("units.show", change.cluster_id), t))
     layout = Layout(t("Undo the latest change"), body=body)
     return compose(layout, rows, route=pack("units.undo", change.id))
 

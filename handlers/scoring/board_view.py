@@ -8,6 +8,7 @@ from markupsafe import Markup
 from handlers.i18n import Translator
 from handlers.layout import Entry, Figure, Layout, Progress, Status, Tone
 from handlers.paging import select_page
+from handlers.people.people_view import offer_unit_correction
 from handlers.route import pack
 from handlers.scoring.buttons import (
     go_home,
@@ -292,6 +293,8 @@ def _list_unit_actions(state: Board, row: UnitRow, t: Translator, *, undoable: b
         rows.append((button(label, "proxy.show", row.sheet_id),))
     if state.may_run and state.period.stage.is_running and not state.period.of_periods:
         rows += split_into_rows(_list_decisions(row, t, undoable=undoable), 1)
+    if state.may_invite:
+        rows.append((offer_unit_correction(state.period.cluster_id, row.unit_id, t),))
     return tuple(rows)
 
 

@@ -34,6 +34,7 @@ from handlers.screen import (
 )
 from handlers.words import (
     bold,
+    describe_departure,
     explain_lower_grade,
     period_of,
 )
@@ -131,6 +132,7 @@ def explain_grade(row: TableRow, state: ScoreTable, t: Translator) -> Markup:
         *(Markup("{}: {}").format(band.code, t.pick(band.vi, band.en)) for band in bands),
         row.held_back and explain_lower_grade(row.held_back, t),
         _qualify_grade(row, state, t),
+        describe_departure(row.left_on, t),
         *(t("⛔ %(grounds)s", grounds=t.pick(ground.vi, ground.en)) for ground in grounds),
     )
 
@@ -168,6 +170,7 @@ def _list_cells(row: TableRow, state: ScoreTable, t: Translator) -> tuple[str, .
         return (row.listed_name, *[""] * (len(state.layers) + 4), to_plain_text(t("no sheet")))
     held_back = row.held_back and state.ranked and explain_lower_grade(row.held_back, t)
     notes = (
+        describe_departure(row.left_on, t),
         row.tied and t("tied"),
         held_back,
         format_who_entered_sheet(row.proxy, t),
@@ -215,6 +218,7 @@ def _list_unit(row: TableRow, state: ScoreTable, t: Translator) -> Entry:
         value="" if row.final is None else t.points(row.final),
         note=join_lines(
             Markup(" · ").join(remark for remark in remarks if remark),
+            describe_departure(row.left_on, t),
             row.honour and _describe_proposal(row, state, t),
             row.grounds and t("⛔ %(grounds)s", grounds=", ".join(row.grounds)),
             format_who_entered_sheet(row.proxy, t),

@@ -9,6 +9,7 @@ from markupsafe import Markup
 
 from handlers.i18n import Translator
 from handlers.layout import Entry, Layout, Status
+from handlers.people.people_view import offer_name_correction
 from handlers.route import pack
 from handlers.screen import (
     Button,
@@ -106,6 +107,7 @@ def render_draft(progress: DossierProgress, today: date, t: Translator) -> Scree
     links = (
         button(t("📦 Download (ZIP)"), "dossier.download", *key),
         _offer_editing(progress, main, t),
+        _offer_names(progress, t),
         button(t("🏅 Proposals for honours"), "honours.show", *key),
         button(t("📨 The dossier has been sent"), "honours.sending", *key),
     )
@@ -126,6 +128,10 @@ def _offer_editing(progress: DossierProgress, main: Button, t: Translator) -> Bu
         return None
     key = (progress.dossier.cluster_id, progress.dossier.year)
     return button(t("✏️ Place, numbers, conclusion"), "dossier.details", *key, YEAR_END, 1)
+
+
+def _offer_names(progress: DossierProgress, t: Translator) -> Button | None:
+    return offer_name_correction(progress.dossier.cluster_id, t) if progress.is_in_office else None
 
 
 def _count_ready(progress: DossierProgress, t: Translator) -> Markup:
@@ -305,7 +311,9 @@ def confirm_sending(
 # -- for every reader, and once it is sent --------------------------------------------------------
 
 
-def render_dossier(dossier: DossierState, t: Translator, handover: Button | None = None) -> Screen:
+def render_dossier(
+    dossier: DossierState, t: Translator, handover: Button | None = None, *, is_head: bool = False
+) -> Screen:
     """Draw what was sent and what came of it; `handover` is offered while that is still to do."""
     key = (dossier.cluster_id, dossier.year)
     layout = Layout(name_dossier(dossier.year, t), section=dossier.cluster_name)
@@ -331,7 +339,8 @@ def render_dossier(dossier: DossierState, t: Translator, handover: Button | None
         if dossier.may_run
         else [button(t("🏅 Proposals for honours"), "honours.show", *key)]
     )
-    rows = _arrange_buttons(main, links, home_button(t))
+    names = offer_name_correction(dossier.cluster_id, t) if is_head else None
+    rows = _arrange_buttons(main, (*links, names), home_button(t))
     return compose(layout, rows, route=pack("dossier.show", *key), topic=make_topic(*key))
 
 
@@ -403,7 +412,7 @@ def render_correction(progress: DossierProgress, t: Translator, today: date) -> 
     send = button(t("📨 The correction was sent today"), "dossier.correct", *key, 1)
     main = steps.offer_next_dossier_task(progress, today, t)
     main = main or (send if progress.is_downloaded else download)
-    links = (download, _offer_editing(progress, main, t), send)
+    links = (download, _offer_editing(progress, main, t), _offer_names(progress, t), send)
     rows = _arrange_buttons(main, links, _offer_back(dossier, t))
     return _compose_papers(progress, layout, rows, t, route=pack("dossier.correct", *key))
 

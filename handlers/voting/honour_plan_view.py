@@ -17,6 +17,7 @@ from handlers.screen import (
     Table,
     button,
     compose,
+    join_lines,
     to_plain_text,
 )
 from handlers.voting.honour_words import (
@@ -25,6 +26,7 @@ from handlers.voting.honour_words import (
     format_honour_name,
     make_topic,
 )
+from handlers.words import describe_departure
 from handlers.year.layout_parts import list_warnings
 from models.criteria.rules.settings import Honour
 from models.record.rules import digest
@@ -68,6 +70,8 @@ def lay_out_ranking(
     for row in rows:
         honours = [_describe_honour(unit_honour, proposals or {}, t) for unit_honour in row.honours]
         honour = Markup("; ").join(honours) or t("Not proposed")
+        if row.left_on:
+            honour = Markup("{} · ⚠️ {}").format(honour, describe_departure(row.left_on, t))
         status, route = _describe_row(row, t), route_of(row)
         points = "" if row.points is None else t.points(row.points)
         label = f"{row.rank}. {row.short_name}" if row.rank else row.short_name
@@ -205,6 +209,7 @@ def ask_honour(plan: HonourPlan, row: PlanRow, meeting_id: int, t: Translator) -
     layout = Layout(
         row.name,
         context=t("rank %(rank)s", rank=row.rank) if row.rank else t("not ranked"),
+        status=Status(describe_departure(row.left_on, t), "bad") if row.left_on else None,
         entries=tuple(
             Entry(link.label, status=Status(t("is proposed"), "good"), to=link.to)
             for link in opened
@@ -229,11 +234,17 @@ def ask_honour(plan: HonourPlan, row: PlanRow, meeting_id: int, t: Translator) -
 
 def confirm_proposing_without_vote(plan: HonourPlan, t: Translator) -> Screen:
     """Read back the honours that become proposals without a vote in the bot."""
-    key, names = (plan.cluster_id, plan.year), {row.unit_id: row.name for row in plan.rows}
+    key, rows = (plan.cluster_id, plan.year), {row.unit_id: row for row in plan.rows}
     layout = Layout(
         t("Has the cluster agreed on these honours?"),
         entries=tuple(
-            Entry(names[pick.unit_id], note=format_honour_name(pick.honour, t))
+            Entry(
+                rows[pick.unit_id].name,
+                note=join_lines(
+                    format_honour_name(pick.honour, t),
+                    describe_departure(rows[pick.unit_id].left_on, t),
+                ),
+            )
             for pick in plan.recordable
         ),
         footnote=t("They go into the dossier without a further vote here; each unit is told."),

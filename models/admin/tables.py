@@ -3,6 +3,7 @@
 from datetime import datetime
 from enum import StrEnum
 
+from sqlalchemy import text
 from sqlmodel import Field
 
 from models.shared.tables import Table, short
@@ -24,6 +25,8 @@ class AdminKey(Table, table=True):
     browser: str = Field(default="", max_length=40)
     made_at: datetime
     expires_at: datetime
+    is_spare: bool = Field(default=False, sa_column_kwargs={"server_default": text("false")})
+    """The link lasts for years, and is kept for the day when no administrator can get in."""
 
 
 class Administration(Table, table=True):

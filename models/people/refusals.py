@@ -227,6 +227,14 @@ class UnitNameTaken(Refusal):
     words = "%(name)s has this name or short name already. Type another one."
 
 
+@dataclass(eq=False)
+class NotASpelling(Refusal):
+    """Otherwise a unit could be given another's scores and votes by trading their names."""
+
+    lookalike: str
+    words = "This reads more like “%(lookalike)s”, another unit's name. Please type it again."
+
+
 class UnitIsShared(Refusal):
     words = (
         "This unit also belongs to another cluster, where its name would change too. Ask the "

@@ -671,3 +671,14 @@ class HandoverOpen(Refusal):
         "Some lines of the list are neither handed over nor explained. Please complete them before "
         "confirming."
     )
+
+
+class TrialIsVoting(Refusal):
+    words = "A vote is still open. Please count or void it first."
+
+
+class NoLongerATrial(Refusal):
+    words = (
+        "This cluster has worked for more than a year, and starting again would archive all of it. "
+        "Please correct what is wrong, or ask the administrator."
+    )

@@ -345,7 +345,7 @@ async def test_the_head_corrects_a_name(stage):
     await head.tap("Sửa họ tên")
     await head.send("Phạm Anh Toán")
 
-    assert "Đang ghi là · Phạm Anh Toàn\nVừa nhập là · Phạm Anh Toán" in head.card
+    assert "Phạm Anh Toàn → Phạm Anh Toán" in head.card
     assert "Phạm Anh Toán" not in {row.name for row in stage.rows(Person)}
 
     await head.tap("Đúng, sửa họ tên")

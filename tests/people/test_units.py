@@ -46,7 +46,7 @@ async def begin_change(stage, *labels):
     head = await stage.head()
     await stage.later(seconds=1)
     await head.seeks("👥 Đơn vị")
-    for label in ("Thêm, đổi tên", *labels):
+    for label in labels:
         await head.tap(label)
     return head
 
@@ -56,7 +56,7 @@ async def test_two_units_form_a_new_one_and_the_mistake_is_taken_back(either_sta
     stage, units = either_stage, Units(either_stage)
     member, before = await stage.joins("Hải quan"), units.export()
     stage.open_period()
-    head = await begin_change(stage, "Sáp nhập", "Hải quan", "Dự trữ")
+    head = await begin_change(stage, "Hải quan", "Sáp nhập", "Dự trữ", "đơn vị mới")
     await head.send(f"{NEW} <b>; Khu vực X")
     await head.send("01/11")
 
@@ -91,9 +91,9 @@ async def test_two_units_form_a_new_one_and_the_mistake_is_taken_back(either_sta
     ("labels", "typed", "members"),
     [
         (["Thêm đơn vị"], NEW, 9),
-        (["Đổi tên", "Hải quan"], NEW, 8),
-        (["Giải thể", "Hải quan"], "hôm nay", 7),
-        (["Sáp nhập", "Cục Thuế", "Hải quan", "Vào Cục Hải quan"], "1/7/2026", 7),
+        (["Hải quan", "Sửa tên đơn vị"], NEW, 8),
+        (["Hải quan", "Giải thể"], "hôm nay", 7),
+        (["Cục Thuế", "Sáp nhập", "Hải quan"], "1/7/2026", 7),
     ],
 )
 async def test_each_change_survives_export_and_import_and_is_undone(stage, labels, typed, members):
@@ -101,6 +101,8 @@ async def test_each_change_survives_export_and_import_and_is_undone(stage, label
     before = units.list_members()
     head = await begin_change(stage, *labels)
     await head.send(typed)
+    if "Đơn vị đổi tên mới" in head.buttons:
+        await head.tap("Đơn vị đổi tên mới")
     await head.tap(CONFIRM)
     after, exported = units.list_members(), units.export()
     units.take(exported)

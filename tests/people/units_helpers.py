@@ -36,9 +36,9 @@ class Units(Year):
     def find_holder(self, office):
         return next((each.name for each in self.list_members() if office in each.offices), None)
 
-    def change(self, kind, *units, name="", days=0, by=None):
+    def change(self, kind, *units, name="", days=0, by=None, unranked=False):
         day, ids = self.today + timedelta(days=days), map(self.find, units)
-        request = UnitRequest(kind, day, *ids, name=name, short_name=name)
+        request = UnitRequest(kind, day, *ids, name=name, short_name=name, unranked=unranked)
         who, now = by or self.head, self.stage.clock()
         do_with_consent(
             self.stage, lambda s: change_units(s, who(s), self.cluster_id, request, now)

@@ -193,6 +193,7 @@ def list_remarks(
         unescape_text(t("Equals stand for «%(honour)s»: to be settled by ballot.", honour=honour))
         for honour in (label_proposed_honour(table, code, t) for code in table.undecided)
     ]
+    notes += list_departures(table, t)
     if approved or table.approval is not TableApproval.APPROVED:
         notes += _list_approval(table, t)
     if table.sensitive:
@@ -202,6 +203,20 @@ def list_remarks(
             )
         )
     return notes + list_sheets_entered_on_behalf(table, t) if proxies else notes
+
+
+def list_departures(table: ScoreTable, t: Translator) -> list[str]:
+    """Say of each unit that has left the cluster since when, and if it gets no rank for that."""
+    notes = []
+    for row in table.rows:
+        if row.left_on:
+            params = {"unit": row.name, "day": t.date(row.left_on)}
+            notes.append(
+                t("From %(day)s, %(unit)s is no longer a member, and is not ranked.", **params)
+                if row.unranked
+                else t("From %(day)s, %(unit)s is no longer a member.", **params)
+            )
+    return list(map(unescape_text, notes))
 
 
 def list_warnings(table: ScoreTable, t: Translator) -> list[str]:

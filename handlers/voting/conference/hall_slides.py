@@ -15,6 +15,7 @@ from handlers.voting.outcome import results_words
 from handlers.voting.outcome.hands_words import describe_entered_vote_count
 from handlers.voting.outcome.results_view import list_votes, name_verdict
 from handlers.voting.words import format_deadline, format_title
+from handlers.words import describe_departure
 from models.voting.queries.conference import Conference, Step
 from models.voting.queries.election import OFFICE_OF
 from models.voting.queries.hall import choose_open_vote, list_last_ended, read_open_table
@@ -106,7 +107,11 @@ def _draw_ranking(
     if table is None:
         return None
     entries = tuple(
-        Entry(f"{x.rank}. {x.short_name}" if x.rank else x.short_name, format_points(x.final, t))
+        Entry(
+            f"{x.rank}. {x.short_name}" if x.rank else x.short_name,
+            format_points(x.final, t),
+            note=describe_departure(x.left_on, t),
+        )
         for x in table.rows
     )
     status = Status(t("Scores may still change"), "waiting")

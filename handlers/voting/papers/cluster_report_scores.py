@@ -190,8 +190,10 @@ def write_ranking(
         return
     year = table.period.year
     paper.say(_describe_points(table, scored, t))
-    if leaders := _describe_leaders(table, t):
-        paper.say(leaders)
+    for remark in filter(
+        None, [_describe_leaders(table, t), *standing_words.list_departures(table, t)]
+    ):
+        paper.say(remark)
     paper.table(*_tabulate(table, before, mid_year, t))
     if unscored := [row.name for row in table.rows if row.final is None]:
         paper.say(

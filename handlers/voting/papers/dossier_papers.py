@@ -119,6 +119,8 @@ def build_proposals_paper(
     paper.table(columns, rows)
     for note in standing_words.explain_run_offs(table, t) if table else ():
         paper.say(note)
+    for departure in standing_words.list_departures(table, t) if table else ():
+        paper.say(departure)
     if left := describe_unproposed_units(proposals, honours, t):
         paper.say(left)
     total = t.n("The list has %(count)s proposal.", "The list has %(count)s proposals.", len(rows))

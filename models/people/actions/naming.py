@@ -7,7 +7,7 @@ from sqlmodel import Session, col, select
 from models.people.access import Actor, Right, require
 from models.people.outbox import invalidate_screens
 from models.people.refusals import NotForYou
-from models.people.tables import NAME_AT_MOST, Mandate, Person
+from models.people.tables import NAME_AT_MOST, Cluster, Mandate, Person
 from models.shared.audit import note
 from models.shared.names import strip_name_courtesies
 from models.shared.text import one_line
@@ -34,7 +34,10 @@ def correct_name(session: Session, me: Actor, person_id: int, typed: str, now: d
     NotForYou, NotYourCluster, and what `call_me` refuses.
     """
     theirs = session.exec(
-        select(Mandate.cluster_id).where(col(Mandate.person_id) == person_id).distinct()
+        select(Mandate.cluster_id)
+        .join(Cluster, col(Cluster.id) == Mandate.cluster_id)
+        .where(col(Mandate.person_id) == person_id, col(Cluster.archived_at).is_(None))
+        .distinct()
     ).all()
     if not theirs:
         raise NotForYou

@@ -26,9 +26,10 @@ def list_guarded_units(session: Session, change: SeatChange, today: date) -> lis
     """List the units of a change that have a say in it.
 
     A unit has one once anybody but the asker has joined for it, and keeps it when they leave. The
-    head's unit speaks through the asker. A second vote for one person always needs consent.
+    head's unit speaks through the asker. A second vote for one person always needs consent, and
+    starting again has chosen its units already.
     """
-    if change.kind is ConsentKind.PROXY:
+    if change.kind in (ConsentKind.PROXY, ConsentKind.RESTART):
         return change.units
     members = member_units(session, change.cluster_id, today)
     heads = {each.unit_id for each in members if Office.HEAD in each.offices}

@@ -1,11 +1,12 @@
 """Look up memberships, and the changes that the head has made to the units."""
 
-from datetime import date
+from datetime import date, timedelta
 
 from sqlalchemy import or_
 from sqlmodel import Session, col, select
 
-from models.people.tables import Membership, OfficeTerm, UnitChange, holds
+from models.people.queries.members import MemberUnit, unit_names
+from models.people.tables import Cluster, Membership, OfficeTerm, UnitChange, holds
 
 
 def list_changes(session: Session, cluster_id: int) -> list[UnitChange]:
@@ -23,8 +24,10 @@ def load_memberships(session: Session, cluster_id: int) -> dict[int, Membership]
 
 
 def list_other_clusters(session: Session, cluster_id: int, unit_id: int, since: date) -> list[int]:
-    """List the other clusters to which the unit belongs on that day or later."""
+    """List the other clusters in use to which the unit belongs on that day or later."""
+    in_use = select(Cluster.id).where(col(Cluster.archived_at).is_(None))
     query = select(Membership.cluster_id).where(
+        col(Membership.cluster_id).in_(in_use),
         Membership.unit_id == unit_id,
         Membership.cluster_id != cluster_id,
         or_(col(Membership.to_on).is_(None), col(Membership.to_on) >= since),
@@ -38,3 +41,14 @@ def list_terms(session: Session, cluster_id: int, since: date) -> list[OfficeTer
         OfficeTerm.cluster_id == cluster_id, or_(holds(since), col(OfficeTerm.from_on) > since)
     )
     return list(session.exec(query.order_by(col(OfficeTerm.id))))
+
+
+def find_former_unit(
+    session: Session, cluster_id: int, unit_id: int, today: date
+) -> tuple[MemberUnit, date] | None:
+    """Return a unit that has left the cluster, and its first day outside; None for any other."""
+    member = load_memberships(session, cluster_id).get(unit_id)
+    if member is None or member.to_on is None or member.to_on >= today:
+        return None
+    names = unit_names(session, [unit_id], today)[unit_id]
+    return MemberUnit(unit_id, *names, frozenset()), member.to_on + timedelta(days=1)

@@ -23,6 +23,8 @@ class ConsentKind(StrEnum):
     """Cancel votes whose outcome can be foreseen."""
     WITHDRAW = "withdraw"
     """Withdraw an honour that a vote has passed."""
+    RESTART = "restart"
+    """Archive all work so far as a trial."""
 
     @property
     def is_about_vote(self) -> bool:

@@ -49,6 +49,8 @@ class UnitRequest:
     other_id: int = 0
     name: str = ""
     short_name: str = ""
+    unranked: bool = False
+    """The leaving units get no rank in the score tables that are not locked yet."""
 
     @property
     def unit_ids(self) -> tuple[int, ...]:
@@ -76,7 +78,10 @@ class UnitRequest:
 
     def to_json(self) -> dict[str, Any]:
         """Write the request as plain values."""
-        return asdict(self) | {"kind": self.kind.value, "day": self.day.isoformat()}
+        values = asdict(self) | {"kind": self.kind.value, "day": self.day.isoformat()}
+        if not self.unranked:  # buttons that people hold carry the fingerprint without it
+            del values["unranked"]
+        return values
 
     @classmethod
     def from_json(cls, values: dict[str, Any]) -> "UnitRequest":

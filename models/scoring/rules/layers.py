@@ -166,6 +166,8 @@ class UnitScores:
     blank_parts: frozenset[str] = NO_CODES
     collapsed: CriteriaTable | None = None
     """The table that scores this unit, if only totals are known of it: see `totals.py`."""
+    unranked: bool = False
+    """The unit has left the cluster, and the head has decided that it gets no rank."""
 
 
 def final_points(

@@ -19,10 +19,10 @@ class Standing:
     `points` are the final points by item, `missing` the items that still lack a score, and `sums`
     the totals so far. `final` is sums.final less the points for lateness, not below final_min; it
     is None, and `grade` empty, while the sheet is not submitted or a score is missing. `rank` is
-    shared by equals (`tied`), and None without a final score or if a ground of ineligibility
-    removes it. `honour` is the proposed honour, `decided_by` the tie-breaker that decided it
-    ("section:I"). `blocked` holds (honour code, reason): a ground of ineligibility, or "grade" if
-    the unit was in line for the honour but its grade was too low.
+    shared by equals (`tied`), and None without a final score or if leaving or a ground of
+    ineligibility removes it. `honour` is the proposed honour, `decided_by` the tie-breaker that
+    decided it ("section:I"). `blocked` holds (honour code, reason): a ground of ineligibility, or
+    "grade" if the unit was in line for the honour but its grade was too low.
     """
 
     unit_id: int
@@ -74,7 +74,9 @@ def rank_cluster(table: CriteriaTable, units: Sequence[UnitScores]) -> Ranking:
         (
             Candidate(each.scores, each.sums, each.final, each.grade)
             for each in scored
-            if each.final is not None and outside.isdisjoint(each.scores.grounds)
+            if each.final is not None
+            and not each.scores.unranked
+            and outside.isdisjoint(each.scores.grounds)
         ),
         key=lambda candidate: candidate.final,
         reverse=True,

@@ -20,6 +20,7 @@ from models.voting.actions.late_voters import admit_late_voter
 from models.voting.actions.membership import change_units
 from models.voting.actions.past_votes import tell_of_past_votes
 from models.voting.actions.taking_back import cancel_votes, withdraw_honour
+from models.voting.actions.trial import restart_cluster
 
 
 def give_consent(session: Session, me: Actor | None, request_id: int, now: datetime) -> None:
@@ -61,3 +62,5 @@ def _carry_out(session: Session, request: ConsentRequest, now: datetime) -> None
             cancel_votes(session, asker, details["motions"], details["why"], now, request)
         case ConsentKind.WITHDRAW:
             withdraw_honour(session, asker, details["proposal"], details["why"], now, request)
+        case ConsentKind.RESTART:
+            restart_cluster(session, asker, request.cluster_id, now, request)

@@ -21,6 +21,7 @@ from models.people.rules.consent import ConsentKind, SeatChange
 from models.people.rules.unit_change import UnitRequest
 from models.people.tables import ConsentRequest, Mandate, Membership, UnitChange
 from models.scoring.actions.membership import align_sheets
+from models.scoring.actions.unranking import set_unranked
 from models.shared.audit import note
 from models.shared.days import local_date
 from models.voting.queries.membership import check_change, is_built_on
@@ -46,7 +47,7 @@ def change_units(
     ConsentNeeded.
     """
     access.require(me, cluster_id, Right.RUN)
-    latest = _lock_changes(session, cluster_id)
+    latest = lock_unit_changes(session, cluster_id)
     if latest and latest.request == request.to_json():
         return latest
     effects = check_change(session, me, cluster_id, request, now)
@@ -68,6 +69,8 @@ def change_units(
         announce_start(session, mandate, Cause(now, me.person_id, consent))
     if request.founds_unit:
         _invite(session, meetings, [unit_id])
+    if request.unranked:
+        set_unranked(session, me, cluster_id, request.leaving, now, unranked=True)
     change = UnitChange(
         cluster_id=cluster_id,
         unit_id=unit_id,
@@ -93,7 +96,7 @@ def undo_change(session: Session, me: Actor, change_id: int, now: datetime) -> U
     if change.undone_at is not None:
         return change
     cluster_id, today = change.cluster_id, local_date(now)
-    if _lock_changes(session, cluster_id) is not change or is_built_on(session, change):
+    if lock_unit_changes(session, cluster_id) is not change or is_built_on(session, change):
         raise ChangeBuiltOn
     request = UnitRequest.from_json(change.request)
     joined = {
@@ -105,12 +108,14 @@ def undo_change(session: Session, me: Actor, change_id: int, now: datetime) -> U
     meetings = _list_general_meetings(session, cluster_id, now)
     revert_edits(session, cluster_id, [change.unit_id, *request.unit_ids], change.edits, today)
     _invite(session, meetings, request.leaving)
+    if request.unranked:
+        set_unranked(session, me, cluster_id, request.leaving, now, unranked=False)
     change.undone_at = now
     _announce(session, me, change, [*told, *others(session, me, cluster_id, today)], now)
     return change
 
 
-def _lock_changes(session: Session, cluster_id: int) -> UnitChange | None:
+def lock_unit_changes(session: Session, cluster_id: int) -> UnitChange | None:
     """Wait for any other change of the cluster's units to finish; return the latest one."""
     # Not the cluster's row: periods are locked after this, and they lock that row last.
     members = select(Membership).where(Membership.cluster_id == cluster_id)

@@ -3,7 +3,7 @@
 import json
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
-from datetime import datetime
+from datetime import date, datetime
 from decimal import Decimal
 from enum import StrEnum
 from itertools import groupby
@@ -12,6 +12,7 @@ from sqlmodel import Session, col, select
 
 from models.criteria.rules.settings import Honour
 from models.people.queries.members import unit_names
+from models.scoring.queries.departures import map_departures
 from models.scoring.queries.period import agreed_version
 from models.scoring.tables import TableVersion
 from models.shared.days import local_date
@@ -65,6 +66,8 @@ class PlanRow:
     points: Decimal | None
     shares_rank: bool
     honours: tuple[UnitHonour, ...]
+    left_on: date | None = None
+    """The unit's first day outside the cluster, if it has left or is to leave."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -150,7 +153,11 @@ def load_plan(
     if suggests:
         suggestion = _suggest(session, (cluster_id, year), ground, version, stands, choices)
         stands, ties = _add_suggestion(ground, suggestion, stands, choices)
-    rows = _list_rows(session, ground, version, stands, proposals)
+    departures = map_departures(session, agreed[0])
+    rows = (
+        replace(row, left_on=departures.get(row.unit_id))
+        for row in _list_rows(session, ground, version, stands, proposals)
+    )
     return HonourPlan(cluster_id, year, ground, tuple(rows), ties)
 
 

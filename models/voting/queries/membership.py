@@ -27,6 +27,8 @@ from models.people.refusals import (
 )
 from models.people.rules.unit_change import ChangeKind, UnitRequest
 from models.people.tables import Cluster, Office, UnitChange, UnitName
+from models.scoring.queries.departures import is_agreed_unranked, list_ranking_stages
+from models.scoring.rules.stages import Stage
 from models.scoring.tables import Sheet, SheetState
 from models.shared.days import end_of_day, local_date
 from models.shared.refusals import UnknownButton
@@ -53,6 +55,13 @@ class Effects:
     """A leaving unit also belongs to another cluster."""
     voting: bool
     """A vote is open in the cluster."""
+    stages: frozenset[Stage] = frozenset()
+    """The stages of the recent score tables in which a leaving unit has a place."""
+
+    @property
+    def can_unrank(self) -> bool:
+        """Whether a leaving unit has a place in a table that is not locked yet."""
+        return any(not stage.is_fixed for stage in self.stages)
 
 
 def check_change(
@@ -90,6 +99,7 @@ def check_change(
         people=sum(each.unit_id in leaving for each in speakers(session, cluster_id, today)),
         shared=any(list_other_clusters(session, cluster_id, each, day) for each in leaving),
         voting=session.exec(votes).first() is not None,
+        stages=frozenset(list_ranking_stages(session, cluster_id, leaving, day, today)),
     )
 
 
@@ -148,8 +158,10 @@ def _list_active_days(
 
 
 def is_built_on(session: Session, change: UnitChange) -> bool:
-    """Return whether the cluster has voted or met since the change, or its new unit has acted."""
+    """Return whether the cluster has voted, met or ranked since, or the new unit has acted."""
     request, unit_id = UnitRequest.from_json(change.request), change.unit_id
+    if request.unranked and is_agreed_unranked(session, change.cluster_id, request.leaving):
+        return True
     since = max(change.at, end_of_day(request.day - _DAY))
     traces = [
         select(Motion.id)

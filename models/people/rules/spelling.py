@@ -1,0 +1,48 @@
+"""Tell a corrected spelling of a unit's name from another unit's name, and carry it into texts."""
+
+import re
+from collections.abc import Collection, Iterable
+from difflib import SequenceMatcher
+from unicodedata import normalize
+
+from models.people.rules.unit_change import shorten_name
+
+
+def find_lookalike(name: str, own_names: Iterable[str], other_names: Iterable[str]) -> str | None:
+    """Return another unit's name that `name` resembles at least as much as any of its own."""
+    own_likeness = max(_measure_likeness(name, own) for own in own_names)
+    closest = max(other_names, key=lambda other: _measure_likeness(name, other), default=None)
+    if closest is None or _measure_likeness(name, closest) < own_likeness:
+        return None
+    return closest
+
+
+def _measure_likeness(first: str, second: str) -> float:
+    # With the marks split off, a wrong accent counts less than a wrong letter.
+    letters = (normalize("NFD", name.casefold()) for name in (first, second))
+    return SequenceMatcher(None, *letters, autojunk=False).ratio()
+
+
+def respell_short_name(short_name: str, old_name: str, new_name: str) -> str:
+    """Make in a short name the corrections of words that turn `old_name` into `new_name`."""
+    if short_name in (old_name, shorten_name(old_name)):
+        return shorten_name(new_name)
+    old_words, new_words = old_name.split(), new_name.split()
+    changes = SequenceMatcher(None, old_words, new_words, autojunk=False).get_opcodes()
+    for kind, old_start, old_end, new_start, new_end in changes:
+        if kind != "replace":
+            continue
+        wrong, right = old_words[old_start:old_end], new_words[new_start:new_end]
+        # A short name may hold only some of several corrected words.
+        pairs = zip(wrong, right, strict=True) if len(wrong) == len(right) else ()
+        for old, new in (*pairs,) or ((" ".join(wrong), " ".join(right)),):
+            short_name = replace_name(short_name, [old], new)
+    return short_name
+
+
+def replace_name(text: str, wrong_names: Collection[str], name: str) -> str:
+    """Put `name` wherever a text has one of its wrong spellings as whole words."""
+    # The right name is among the alternatives, as a wrong one may be a part of it.
+    longest_first = sorted({*wrong_names, name}, key=len, reverse=True)
+    pattern = "|".join(map(re.escape, longest_first))
+    return re.sub(rf"(?<!\w)(?:{pattern})(?!\w)", lambda _: name, text)
