@@ -11,6 +11,7 @@ from bot.backups.schedule import find_newest_backup
 from handlers.documents.file_names import build_file_name
 from handlers.voting.papers.all_results import build_results_workbook
 from handlers.words import office_name, period_name
+from models.admin.actions.keys import list_keys
 from models.admin.queries.desk import list_years, load_desk
 from models.admin.queries.results import list_results
 from models.shared.days import local_date
@@ -28,7 +29,7 @@ async def show_desk(visit: Visit) -> Response:
     rows = await visit.run(partial(load_desk, year=year, now=visit.now))
     if not rows:
         return redirect("/tao-cum")
-    config = visit.services.config
+    config, keys = visit.services.config, await visit.run(partial(list_keys, now=visit.now))
     return visit.page(
         "desk",
         rows=[each for each in rows if not each.archived],
@@ -38,6 +39,7 @@ async def show_desk(visit: Visit) -> Response:
         office_name=office_name,
         period_name=period_name,
         backup=find_newest_backup(config, visit.now),
+        has_spare_key=any(key.is_spare for key in keys),
         makes_backups=bool(config.backup_keep),
     )
 

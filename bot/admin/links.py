@@ -6,7 +6,7 @@ from sqlmodel import Session, select
 
 from bot.admin.visit import ROOT, SIGN_IN
 from bot.config import Config
-from models.admin.actions.keys import list_keys, make_link
+from models.admin.actions.keys import list_keys, make_link, make_spare_link
 from models.admin.tables import AdminRole
 from models.people.tables import Cluster
 
@@ -22,6 +22,11 @@ def find_address(config: Config) -> str:
 def create_link(session: Session, config: Config, role: AdminRole, now: datetime) -> str:
     """Return a new link. Its secret follows `#`, so that it reaches no proxy's log."""
     return f"{find_address(config)}{ROOT}{SIGN_IN}#{make_link(session, role, now)}"
+
+
+def create_spare_link(session: Session, config: Config, now: datetime) -> str:
+    """Return a new spare link, in place of the earlier one."""
+    return f"{find_address(config)}{ROOT}{SIGN_IN}#{make_spare_link(session, now)}"
 
 
 def offer_first_link(session: Session, config: Config, now: datetime, *, watched: bool) -> str:

@@ -4,17 +4,18 @@ from functools import partial
 
 from starlette.responses import Response
 
-from bot.admin.links import create_link
-from bot.admin.visit import SIGN_IN, Visit, redirect
+from bot.admin.links import create_link, create_spare_link
+from bot.admin.visit import SIGN_IN, Visit, attach, redirect
 from bot.page.visits import kind_of
-from models.admin.actions.keys import end_key, list_keys, use_link
+from models.admin.actions.keys import end_key, list_keys, use_link, withdraw_key
 from models.admin.tables import AdminRole
 from models.people.actions.devices import hash_of_token
 
 
 async def show_entry(visit: Visit) -> Response:
     """Ask for the link. Opening it uses nothing up, so a messenger's preview does no harm."""
-    return visit.page("entry")
+    had_sign_in = visit.role is None and bool(visit.services.visits.token(visit.request))
+    return visit.page("entry", was_signed_out=had_sign_in)
 
 
 async def enter(visit: Visit) -> Response:
@@ -53,11 +54,26 @@ async def show_keys(visit: Visit, link: str = "") -> Response:
 
 
 async def change_keys(visit: Visit) -> Response:
-    """Create a sign-in link, or revoke a browser's sign-in or an unused link."""
+    """Create a sign-in link or the spare key, or revoke a browser's sign-in or an unused link."""
     if visit.get("role") in set(AdminRole):
         role, config = AdminRole(visit.get("role")), visit.load_config()
         link = await visit.run(lambda session: create_link(session, config, role, visit.now))
         return await show_keys(visit, link)
+    if visit.get("spare"):
+        return await _download_spare_key(visit)
     if visit.get("end").isalnum():
-        await visit.run(partial(end_key, token_hash=visit.get("end")))
+        await visit.run(partial(withdraw_key, token_hash=visit.get("end")))
     return redirect("/truy-cap")
+
+
+async def _download_spare_key(visit: Visit) -> Response:
+    config = visit.load_config()
+    link = await visit.run(lambda session: create_spare_link(session, config, visit.now))
+    advice = visit.t(
+        "The administrator's spare key. If no browser is signed in any more, open this link. It "
+        "works once, within five years. Whoever has it can administer, so keep it locked away."
+    )
+    # The mark lets Windows' Notepad recognise the encoding.
+    return attach(
+        "khoa-du-phong.txt", f"{advice.striptags()}\r\n\r\n{link}\r\n".encode("utf-8-sig")
+    )

@@ -94,14 +94,16 @@ class Door:
         return await self._show_entry(request)
 
     async def _show_entry(self, request: Request, typed: str = "", status: int = 200) -> Response:
+        signed_in = await self._visits.who(request) is not None
         page = drawing.entry(
             self._visits.words(request),
             Arrival.read(request),
             mails=self._mails,
-            signed_in=await self._visits.who(request) is not None,
+            signed_in=signed_in,
             wrong=status != HTTPStatus.OK,
             typed=typed,
             in_zalo=in_zalo(request),
+            was_signed_out=not signed_in and bool(self._visits.token(request)),
         )
         return html(page, status)
 

@@ -22,10 +22,12 @@ def entry(
     wrong: bool = False,
     typed: str = "",
     in_zalo: bool = False,
+    was_signed_out: bool = False,
 ) -> str:
     """Render the form that asks for a code. It reveals nothing about clusters or people.
 
     `mails` says whether codes can be sent by e-mail, and `in_zalo` that Zalo's app shows the page.
+    `was_signed_out`: the browser has a cookie that opens nothing any more.
     """
     trouble = wrong and t(
         "This code does not open anything. Please compare it letter by letter, or ask whoever "
@@ -40,6 +42,7 @@ def entry(
         trouble=trouble,
         typed=typed,
         in_zalo=in_zalo,
+        was_signed_out=was_signed_out,
     )
 
 

@@ -98,7 +98,7 @@ async def test_access_is_given_withdrawn_left_and_lapses(admin):
     await desk.open()
     assert desk.path == "/vao"
 
-    for days, path in ((60, ""), (60, ""), (91, "/vao")):
+    for days, path in ((300, ""), (300, ""), (398, "/vao")):
         admin.stage.clock.advance(timedelta(days=days))
         await admin.open()
         assert admin.path == path

@@ -9,12 +9,12 @@ from sqlmodel import Session, col, select
 
 from models.admin.refusals import LinkOver
 from models.admin.tables import AdminKey, AdminRole
-from models.people.actions.devices import hash_of_token
+from models.people.actions.devices import LASTS, hash_of_token
 from models.shared.audit import note
 
 LINK_LASTS = {AdminRole.ADMIN: timedelta(minutes=30), AdminRole.DESK: timedelta(days=7)}
-SIGN_IN_LASTS = timedelta(days=90)
-"""A browser that is unused for this long is signed out."""
+SIGN_IN_LASTS = LASTS
+SPARE_LASTS = timedelta(days=5 * 365)
 
 
 def make_link(session: Session, role: AdminRole, now: datetime) -> str:
@@ -27,6 +27,23 @@ def make_link(session: Session, role: AdminRole, now: datetime) -> str:
     hashed, until = hash_of_token(secret), now + LINK_LASTS[role]
     session.add(AdminKey(token_hash=hashed, role=role, is_link=True, made_at=now, expires_at=until))
     return secret
+
+
+def make_spare_link(session: Session, now: datetime) -> str:
+    """Create the one-time link that administrators keep for the loss of all their browsers.
+
+    Returns its secret. It replaces the earlier one, so there is at most one to keep safe.
+    """
+    _end_spare_link(session)
+    secret = make_link(session, AdminRole.ADMIN, now)
+    session.flush()  # the row is changed below
+    key = session.get_one(AdminKey, hash_of_token(secret))
+    key.is_spare, key.expires_at = True, now + SPARE_LASTS
+    return secret
+
+
+def _end_spare_link(session: Session) -> None:
+    session.execute(delete(AdminKey).where(col(AdminKey.is_spare)))
 
 
 def use_link(session: Session, secret: str, form_id: str, browser: str, now: datetime) -> str:
@@ -70,3 +87,14 @@ def list_keys(session: Session, now: datetime) -> list[AdminKey]:
 def end_key(session: Session, token_hash: str) -> None:
     """Sign a browser out or revoke a link, on request of an administrator or that browser."""
     session.execute(delete(AdminKey).filter_by(token_hash=token_hash))
+
+
+def withdraw_key(session: Session, token_hash: str) -> None:
+    """End somebody else's sign-in or link.
+
+    The spare link ends with an administrator's browser, whose owner may have kept it.
+    """
+    key = session.get(AdminKey, token_hash)
+    if key is not None and key.role is AdminRole.ADMIN and not key.is_link:
+        _end_spare_link(session)
+    end_key(session, token_hash)

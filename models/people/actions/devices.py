@@ -15,8 +15,11 @@ from models.people.tables import PAGE_NUMBERS, Device
 from models.shared.tables import columns, fetch, write
 from models.shared.topics import chat_topic
 
-LASTS = timedelta(days=180)
-"""A browser that is unused for this long is signed out."""
+LASTS = timedelta(days=397)
+"""A browser that is unused for 13 months is signed out: some people come only once a year.
+
+Browsers keep no cookie for more than 400 days.
+"""
 NOTED_EVERY = timedelta(hours=1)
 CODE_LASTS = timedelta(minutes=5)
 CODE_LENGTH = 8
@@ -36,7 +39,7 @@ def sign_in(session: Session, user_id: int, token: str, now: datetime, kind: str
     """Sign the browser with this token in to somebody's page; the caller has checked a code.
 
     This stores the token's hash and the `kind` of browser, and deletes all browsers that have been
-    unused for half a year.
+    unused for too long.
     """
     session.execute(delete(Device).where(col(Device.seen_at) < now - LASTS))
     hashed = hash_of_token(token)
