@@ -2,8 +2,10 @@
 
 PORT ?= 8080
 NEW_ENOUGH := import sys; sys.exit(sys.version_info < (3, 11))
-PYTHON ?= $(or $(shell for each in python3 python3.14 python3.13 python3.12 python3.11; do \
-  $$each -c '$(NEW_ENOUGH)' 2>/dev/null && echo $$each && break; done),python3)
+# Every locked library has wheels for these versions. A newer Python is used only if it is named.
+HAS_WHEELS := import sys; sys.exit(not (3, 11) <= sys.version_info < (3, 15))
+PYTHON ?= $(shell for each in python3 python3.14 python3.13 python3.12 python3.11; do \
+  $$each -c '$(HAS_WHEELS)' 2>/dev/null && echo $$each && break; done)
 VENV := .venv
 BIN := $(VENV)/bin
 UV := $(shell command -v uv 2>/dev/null)
@@ -107,8 +109,9 @@ clean: ## remove what the targets made
 	find bot handlers models tests -name __pycache__ -prune -exec rm -r {} +
 
 $(VENV)/bin/python:
-	@$(PYTHON) -c '$(NEW_ENOUGH)' || { \
-	  echo "Python 3.11 or newer is needed. Install one, and name it: make run PYTHON=python3.12"; \
+	@$(or $(PYTHON),false) -c '$(NEW_ENOUGH)' || { \
+	  echo "Python 3.11 to 3.14 is needed. Install one of these, then run make again."; \
+	  echo "A newer one needs C++ and Rust compilers. To use it, name it: make run PYTHON=python3"; \
 	  exit 1; }
 ifeq ($(UV),)
 	$(PYTHON) -m venv $(VENV) || { rm -rf $(VENV); exit 1; }

@@ -7,7 +7,7 @@ OLDEST = (3, 11)
 if sys.version_info < OLDEST:
     sys.exit(
         f"Thi Dua Bot needs Python {'.'.join(map(str, OLDEST))} or newer, and this is "
-        f"{sys.version.split()[0]}. Install a newer one, and name it: make run PYTHON=python3.12"
+        f"{sys.version.split()[0]}. Install 3.13, and name it: make run PYTHON=python3.13"
     )
 
 import gc  # noqa: E402 - see above

@@ -1,6 +1,7 @@
 """What the pages say of the tree is so: files, links, commands, tables, the order of the rooms."""
 
 import re
+import shutil
 import subprocess
 import sys
 import tomllib
@@ -120,6 +121,39 @@ def test_make_puts_the_command_beside_its_python(tmp_path):
     )
 
     assert said.stdout == f"thidua {__version__}\n"
+
+
+@pytest.mark.parametrize(
+    ("installed", "named", "chosen"),
+    [
+        ({"python3": 12, "python3.14": 14}, [], "python3"),
+        ({"python3": 15, "python3.13": 13}, [], "python3.13"),
+        ({"python3": 15}, [], None),
+        ({"python3": 15}, ["PYTHON=python3"], "python3"),
+        ({"python3": 10}, ["PYTHON=python3"], None),
+    ],
+)
+def test_make_chooses_a_python_that_needs_no_compiler(tmp_path, installed, named, chosen):
+    for name, minor in installed.items():
+        pretend = f"import sys; sys.version_info = (3, {minor}, 0)"
+        script = f'[ "$1" != -c ] || exec "{sys.executable}" -S -c "{pretend}; $2"'
+        (tmp_path / name).write_text(f"#!/bin/sh\n{script}\n")
+        (tmp_path / name).chmod(0o755)
+    venv = tmp_path / "venv"
+
+    made = subprocess.run(
+        [shutil.which("make"), f"VENV={venv}", *named, f"{venv}/bin/python"],
+        cwd=ROOT,
+        env={"PATH": str(tmp_path)},
+        capture_output=True,
+        text=True,
+        check=False,
+    )
+
+    assert (made.returncode == 0) is bool(chosen)
+    assert made.stdout.startswith(
+        f"{chosen} -m venv" if chosen else "Python 3.11 to 3.14 is needed"
+    )
 
 
 def test_modules_that_are_to_be_run_exist():
