@@ -1,4 +1,4 @@
-"""`make test-install`: pip, pipx and uv install 0.3.0, upgrade it, and clean their caches.
+"""`make test-install`: pip, pipx and uv install released versions, upgrade, and clean their caches.
 
 It needs a package index and this repository's history, and takes minutes. So it is in no tier;
 test_tool_folders.py and test_relocate.py test the same layouts without the tools.
@@ -11,6 +11,7 @@ import site
 import subprocess
 import sys
 from contextlib import contextmanager
+from functools import cache
 from pathlib import Path
 from zipfile import ZipFile
 
@@ -23,7 +24,8 @@ from bot.sealing import KeyStore
 from tests.bench.programs import ROOT, free_port
 from tests.databases import CLUSTER
 
-RELEASED = "4870f88c"
+BEFORE_RELOCATION = "4870f88c"  # 0.3.0, the last to keep its data in the tools' folders
+LAST_RELEASE = "de40ff31"  # 0.4.0
 ROSTER = SAMPLES / "clusters" / f"{CLUSTER}.yaml"
 SEAL = "5" * 32
 WAYS = {  # how to install a wheel, run it, and then remove all that the tool may remove
@@ -80,15 +82,28 @@ def lend_libraries(wheel):
 
 
 @pytest.fixture(scope="module")
-def wheels(tools, tmp_path_factory):
-    """The released wheel and today's."""
-    folder = tmp_path_factory.mktemp("wheels")
-    call("git", "archive", "--output", folder / "released.tar", "--prefix=old/", RELEASED, cwd=ROOT)
-    call("tar", "xf", "released.tar", cwd=folder)
-    for name, source in (("0", folder / "old"), ("1", ROOT)):
-        build = [tools / "uv", "build", "--no-cache", "--python", sys.executable, "--wheel"]
-        call(*build, "--out-dir", folder / name, source)
-    return [lend_libraries(each) for each in sorted(folder.glob("?/*.whl"))]
+def build_wheel(tools, tmp_path_factory):
+    """Return a function that builds the wheel of a commit, or of today's files, once."""
+
+    @cache
+    def build(commit=""):
+        folder, source = tmp_path_factory.mktemp("wheel"), ROOT
+        if commit:
+            call("git", "archive", "-o", folder / "old.tar", "--prefix=old/", commit, cwd=ROOT)
+            call("tar", "xf", "old.tar", cwd=folder)
+            source = folder / "old"
+        command = [tools / "uv", "build", "--no-cache", "--python", sys.executable, "--wheel"]
+        call(*command, "--out-dir", folder, source)
+        (wheel,) = folder.glob("*.whl")
+        return lend_libraries(wheel)
+
+    return build
+
+
+@pytest.fixture
+def wheels(build_wheel):
+    """The wheel of 0.3.0 and today's."""
+    return build_wheel(BEFORE_RELOCATION), build_wheel()
 
 
 class Operator:
@@ -196,3 +211,20 @@ def test_a_backup_under_the_running_release_is_restored_by_both_versions(operato
         folder = operator.user / Path(wheel).stem
         operator.thidua("--home", folder, "restore", "both.tar")
         assert CLUSTER in operator.thidua("--home", folder, "status")
+
+
+def test_the_last_release_is_upgraded_in_place_and_its_backup_is_restored(operator, build_wheel):
+    operator.install("uv tool", build_wheel(LAST_RELEASE))
+    operator.thidua("cluster", "import", ROSTER)
+    operator.thidua("backup", "released.tar")
+    folder = operator.find_data()
+    operator.clean()
+
+    operator.install("uv tool", build_wheel())
+    assert __version__ in operator.thidua("--version")
+    with operator.serve():
+        assert CLUSTER in operator.thidua("status")
+    assert operator.find_data() == folder
+
+    operator.thidua("--home", operator.user / "restored", "restore", "released.tar")
+    assert CLUSTER in operator.thidua("--home", operator.user / "restored", "status")
