@@ -14,6 +14,8 @@ TAGS = "b|i|u|s|code|pre|blockquote|tg-spoiler|a"
 TAG = re.compile(rf"<(/?)({TAGS})((?: [a-z-]+=\"[^\"<>]*\")*)>")
 PLACEHOLDER = re.compile(r"%\((\w+)\)[sd]")
 COUNT = {"count"}
+FILE_ENDING = re.compile(r"(?<![^\s(“])\.[a-z]{3,4}\b")
+BROKEN_SPACING = re.compile(r"[(“] | [)”]|\bnhé[.!]\w")
 
 
 @pytest.fixture(scope="module")
@@ -194,6 +196,20 @@ def test_translations_keep_the_line_breaks_at_their_ends(messages):
     ]
 
     assert wrong == []
+
+
+def test_no_word_has_slipped_into_a_file_ending_or_behind_a_bracket(messages):
+    wrong = [
+        text
+        for message in messages
+        for text in texts_of(message)
+        if BROKEN_SPACING.search(text)
+        or not set(FILE_ENDING.findall(ids_of(message)[0])) <= set(FILE_ENDING.findall(text))
+    ]
+
+    assert wrong == []
+    assert BROKEN_SPACING.search("Word ( nhé.docx)")
+    assert FILE_ENDING.findall("Word ( nhé.docx), Excel (.xlsx)") == [".xlsx"]
 
 
 def test_texts_are_in_one_form_of_unicode(messages):
