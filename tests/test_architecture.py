@@ -120,6 +120,19 @@ def test_nobody_commits_below_bot():
     assert not calls
 
 
+def test_no_assertion_passes_by_either_of_two_conditions():
+    """Assert the one right value, or put an implication's condition into an `if`."""
+    loose = [
+        f"{path.relative_to(ROOT)}:{node.lineno}"
+        for path in (ROOT / "tests").rglob("*.py")
+        if " or " in (source := path.read_text("utf-8"))
+        for node in ast.walk(ast.parse(source))
+        if isinstance(node, ast.Assert) and isinstance(getattr(node.test, "op", None), ast.Or)
+    ]
+
+    assert loose == []
+
+
 def test_every_form_is_read_within_limits():
     readers = {
         path.name

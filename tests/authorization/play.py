@@ -140,14 +140,16 @@ class Play:
         # Everybody gets the player's draft too, as if their right had ended with the card open.
         request = {**sent, "args": args, "kept": player.card.kept}
         has_row = row in RULES and table in list_tables(row)
-        assert has_row or not case, f"{row} has no row"
+        if case:
+            assert has_row, f"{row} has no row"
         if self._checking and has_row:
             self.tried.add((table, row))
             self._try_roles(row, handler, request)
         if keep:
             own = self._send(player.role, handler, request, commit=True)
             assert own.screen, f"{payload} by {player.role}: {own}"
-            assert has_row or not own.effects, f"{row} has no row, but got {own}"
+            if not has_row:
+                assert not own.effects, f"{row} has no row, but got {own}"
             player.card = own.screen
 
     def _try_roles(self, row, handler, request):

@@ -99,7 +99,7 @@ async def test_done_updates_keep_no_message(stage):
     phone = await at_item(stage, 1)
     await phone.send("92,5")
 
-    assert all(row.body == "" for row in stage.rows(Inbox) if row.done_at)
+    assert {row.body for row in stage.rows(Inbox) if row.done_at} == {""}
 
 
 async def test_done_updates_are_forgotten_after_telegram_has(stage):
@@ -222,7 +222,7 @@ async def test_of_a_new_bot_that_nobody_has_opened_yet_the_head_gets_one_list(ei
     assert "t.me/thidua_moi_bot" in told
     assert "Hải quan" not in told
     assert not any("Không gửi được tin" in text for text in head.texts)
-    assert "I.1.1 · tối đa" in phone.card or "Chưa nộp" in phone.card
+    assert "Chưa nộp" in phone.card
 
 
 async def test_a_letter_owed_twice_is_sent_once(either_stage):

@@ -68,7 +68,7 @@ async def test_a_chat_that_must_wait_long_holds_up_nobody(stage):
     await stage.settle()
 
     assert loop.time() - began < LONGEST_BATCH
-    assert "Hạn nộp mới" in quick.text or "đổi hạn nộp" in quick.text
+    assert "Hạn nộp mới" in quick.text
     assert {row.state for row in stage.rows(Letter, kind="moved")} == {
         LetterState.SENT,
         LetterState.WAITING,

@@ -588,7 +588,8 @@ def test_no_bytes_whatever_make_the_reader_fail():
             raw[chance.randrange(len(raw))] = chance.randrange(256)
         document = read_criteria_workbook(bytes(raw))
 
-        assert document.data is not None or document.faults
+        if document.data is None:
+            assert document.faults
 
 
 # -- words ----------------------------------------------------------------------------------------

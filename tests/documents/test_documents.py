@@ -210,10 +210,12 @@ def test_every_item_and_every_units_final_points_are_in_the_annexes():
     table = score_table(12)
     text = text_of(build_score_pdf(table, VI, NOW))
 
+    assert len(table.rows) == 12
     for item in table.table.items:
         assert item.name_vi in text
     for row in table.rows:
         scored = [item for item in row.items.values() if item.final is not None]
+        assert scored
         assert all(VI.points2(item.final) in text for item in scored)
 
 
@@ -255,7 +257,7 @@ def test_fonts_are_the_ones_shipped_and_are_embedded():
     assert len(fonts) >= 3
     for name, descriptor in fonts.items():
         assert "LiberationSerif" in name
-        assert "/FontFile2" in descriptor or "/FontFile3" in descriptor
+        assert "/FontFile2" in descriptor
 
 
 @pytest.mark.parametrize("t", [VI, EN], ids=lambda t: t.locale)

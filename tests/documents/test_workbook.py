@@ -603,7 +603,7 @@ def test_a_sheet_that_was_handed_in_leaves_as_a_copy_with_nothing_to_fill_in():
     view = view_of(state=SheetState.SUBMITTED)
     page = load_workbook(BytesIO(build_sheet_workbook(view, VI, NOW))).worksheets[0]
 
-    assert all(cell.protection.locked for row in page for cell in row)
+    assert {cell.protection.locked for row in page for cell in row} == {True}
 
 
 def test_the_page_is_set_up_for_a4_and_repeats_its_headings():

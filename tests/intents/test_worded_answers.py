@@ -291,7 +291,8 @@ def test_any_sentence_is_read_or_left_alone(table):
         text = " ".join(chance.choices(pieces, k=chance.randrange(9)))
         reading = read_worded_answer(chance.choice(table.items), text)
 
-        assert reading is None or reading.figures[0].isdigit(), text
+        if reading is not None:
+            assert reading.figures[0].isdigit(), text
 
 
 @pytest.mark.by_page_too

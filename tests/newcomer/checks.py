@@ -99,7 +99,8 @@ async def read_ranking(cluster, year):
         )
         rank, _ = rankings[-1].get(user.mind.unit, (None, None))
         await user.browser.open(f"/s/ranking.own:{period.id}")
-        assert rank is None or re.search(rf"(Hạng|Đồng hạng) {rank}/", user.browser.text)
+        if rank is not None:
+            assert re.search(rf"(Hạng|Đồng hạng) {rank}/", user.browser.text)
     assert all(ranking == rankings[0] for ranking in rankings)
     return rankings[0]
 
@@ -139,7 +140,8 @@ def check_ranking(plan, ranking, papers):
         }
         assert printed, papers[number].name
         assert printed.items() <= ranking.items()
-        assert number == PROPOSALS or printed == ranking
+        if number != PROPOSALS:
+            assert printed == ranking
     for unit, (rank, points) in ranking.items():
         row = re.search(
             rf"{rank} (?:đồng hạng )?{unit}((?: [\d.,–−+]+,\d\d| –)+)", papers[SCORES].text
@@ -182,5 +184,6 @@ def check_reminders(cluster, year):
         day = local_date(meetings[0].starts_at)
         for user in cluster.users:
             earlier = [text for text, read_on in user.messages.items() if read_on < day]
-            assert is_missed or any(name.format(year) in text for text in earlier), str(user)
+            if not is_missed:
+                assert any(name.format(year) in text for text in earlier), str(user)
             assert any(meetings[0].title in text for text in earlier), (str(user), name, year)

@@ -82,7 +82,8 @@ class CountRules(VoteRules):
                 self._judge_entry(motion, unit, phone, counted)
 
     def _judge_entry(self, motion, unit, phone, counted):
-        assert counted.get("hand") or counted["written"], f"{unit} seems to have voted itself"
+        if not counted["written"]:
+            assert counted.get("hand"), f"{unit} seems to have voted itself"
         (entry,) = self.stage.rows(OpenVote, motion_id=motion.id, unit_id=self.unit_ids[unit])
         person_id = self.find_actor(phone).person_id
         is_chair = phone is self.find_chair()  # she chooses the moment of the count
@@ -94,7 +95,8 @@ class CountRules(VoteRules):
         is_witnessed = motion.id in self.witnessed
         how = "written opinion" if counted["written"] else "hand"
         self._reach(how, "witnessed" if is_witnessed else "not witnessed")
-        assert is_witnessed or was_warned, f"{unit} was counted by a {how} without notice"
+        if not is_witnessed:
+            assert was_warned, f"{unit} was counted by a {how} without notice"
         assert self._was_told(phone, motion, "hands-counted"), f"{unit} was not told"
 
     def _judge_secret(self, motion, facts):
@@ -104,8 +106,9 @@ class CountRules(VoteRules):
         for unit in self.list_real_voters(motion):
             has_voted, elector = (motion.id, unit) in self.own_votes, roll[self.unit_ids[unit]]
             assert (self._find_code(unit) in facts["turnout"]) == has_voted, unit
-            if motion.closed_at < motion.closes_at and (is_remote or elector.present):
-                assert has_voted or elector.excluded, f"the vote ended early without {unit}"
+            is_awaited = (is_remote or elector.present) and not elector.excluded
+            if motion.closed_at < motion.closes_at and is_awaited:
+                assert has_voted, f"the vote ended early without {unit}"
         own = Counter(key for (vote, _), key in self.own_votes.items() if vote == motion.id)
         if own:
             self._reach("own secret vote")
@@ -116,7 +119,8 @@ class CountRules(VoteRules):
         """The result is what each real teller counted, and everybody reads who the tellers were."""
         own = [key for (vote, _), key in self.own_counts.items() if vote == motion.id]
         self._reach("real teller" if own else "no real teller")
-        assert own or self.holds_two_units(), "one teller was enough"
+        if not own:
+            assert self.holds_two_units(), "one teller was enough"
         for key in own:
             assert facts["counts"][f"option:{key}"] == PAPER_BALLOTS, f"a teller counted {key}"
         tellers = {count.unit_id for count in self.stage.rows(PaperCount, motion_id=motion.id)}

@@ -172,7 +172,8 @@ class VoteRules(SeatRules):
             is_seated = leader and unit_id in {seat.unit_id for seat in leader.seats}
             if is_seated and voters[unit_id] != leader.person_id:
                 self.reached.add("proxy")
-                assert unit in self.list_real_voters(motion) or self.is_known_to_be_possible()
+                if unit not in self.list_real_voters(motion):
+                    assert self.is_known_to_be_possible()
                 letters = self.list_letters(leader.person_id, "voter-registered")
                 assert motion.session_id in {x.params["about"] for x in letters}, unit
 

@@ -138,8 +138,9 @@ def test_killed_at_any_line_it_loses_nothing_and_is_repeated(old, tmp_path, name
 
     for state in states:
         go_back(state, old, new)
-        if not named:  # a start in between finds all of the data, or refuses
-            assert is_relocating(home()) or before.items() <= read_parts(home()).items()
+        # A start in between finds all of the data, or refuses.
+        if not named and not is_relocating(home()):
+            assert before.items() <= read_parts(home()).items()
 
         assert run("relocate", *[new] * named).exit_code == 0
         assert (read_parts(new), read_parts(old), is_relocating(new)) == (before, {}, False)

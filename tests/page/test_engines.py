@@ -103,7 +103,7 @@ async def test_she_hands_in_with_a_photo_and_votes_secretly(stage, open_engine, 
             await asyncio.to_thread(her.go_on_until, "#card .option")
             cast = await asyncio.to_thread(her.vote)
 
-    assert "Mã tiếp nhận" in receipt or "TK26-" in receipt
+    assert "Mã tiếp nhận" in receipt
     assert len(stage.rows(Evidence)) == 1
     assert "Đã bỏ phiếu" in cast
     assert len(stage.rows(Envelope)) == 1

@@ -51,7 +51,8 @@ async def test_a_stranger_reads_a_guide_and_all_that_it_links_to(stage, name):
             target = await reader.wire.get(f"/huong-dan/{path or name}")
             assert target.status_code == 200, link
             ids = html.fromstring(target.text).xpath("//@id")
-            assert not anchor or unquote(anchor) in ids, link
+            if anchor:
+                assert unquote(anchor) in ids, link
         pictures = tree.xpath("//main//img")
         assert pictures
         for picture in pictures:

@@ -110,6 +110,7 @@ async def test_a_code_rests_only_as_its_hash(stage):
     code = stage.code_for("Cục Hải quan")
     rows = stage.rows(Invitation)
 
+    assert rows
     assert all(code.replace("-", "") not in str(vars(row)) for row in rows)
 
 

@@ -65,7 +65,7 @@ async def test_the_leader_approves_and_hands_in_with_one_press(either_stage):
 
     assert state(either_stage, officer).state == SheetState.SUBMITTED
     assert state(either_stage, officer).handed_up_at is None
-    assert any("Tiếp nhận" in text or "tiếp nhận" in text for text in officer.texts)
+    assert any("Mã tiếp nhận" in text for text in officer.texts)
 
 
 async def test_the_leader_gives_it_back_with_a_reason(stage):

@@ -400,7 +400,8 @@ async def test_a_second_tap_within_a_second_does_not_answer_the_next_question(st
 
     assert "I.2.2 · " in phone.card
     assert "vừa hiện ra" in phone.toast
-    assert stage.by_page or not phone.person.toasts[-1].show_alert
+    if not stage.by_page:
+        assert not phone.person.toasts[-1].show_alert
     assert set(entries(stage, phone)) == {"I.2.1"}
 
     stage.clock.advance(timedelta(milliseconds=500))

@@ -190,7 +190,7 @@ async def test_two_quick_presses_do_everything_once(either_stage):
     await phone.tap("Xác nhận", settle=False)
     await phone.tap("Xác nhận")
 
-    assert phone.toast == "" or "ghi nhận" in phone.toast
+    assert phone.toast == "✅ Đã ghi nhận phiếu."
     assert "Đã ghi nhận phiếu" in phone.card
     assert "⚠️" not in phone.card
     assert len(sitting.envelopes(motion)) == 1
@@ -215,7 +215,7 @@ async def test_a_second_tap_does_not_confirm_the_choice_just_made(stage, form):
     stage.clock.advance(timedelta(milliseconds=200))
     await phone.tap("Xác nhận")
 
-    assert sitting.envelopes(motion) or sitting.open_votes(motion)
+    assert len(sitting.envelopes(motion)) + len(sitting.open_votes(motion)) == 1
 
 
 async def test_the_bot_dies_between_choosing_and_confirming(stage):

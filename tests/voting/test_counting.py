@@ -74,7 +74,7 @@ def test_who_is_missing_holds_an_early_count_up(town):
     motion_id = voted(town, UNITS - 2)
     with pytest.raises(VotesMissing) as caught:
         town.close_early(motion_id)
-    assert caught.value.args == (2,) or caught.value.__dict__
+    assert caught.value.missing == 2
     for number in range(UNITS - 2, UNITS):
         town.cast(motion_id, number, "o1")
     town.close_early(motion_id)

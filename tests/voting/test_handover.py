@@ -89,7 +89,7 @@ async def test_members_read_and_cannot_press(stage):
     for data in ("tick:{}:0:1", "all:{}", "give:{}:1", "take:{}:1", "note:{}", "more:{}"):
         await presses(member, "handover." + data.format(handing.id))
 
-        assert "Cụm trưởng" in member.card or "không" in member.card, data
+        assert "Việc này do Cụm trưởng (Trưởng khối) thực hiện" in member.card, data
     assert not any(line.given for line in handing.lines())
 
 

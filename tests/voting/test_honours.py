@@ -302,8 +302,7 @@ def test_without_a_vote_that_passed_nobody_is_proposed(flat):
     honours.voted("Ngân hàng", MERIT, 5)  # 70 % of eight is six
     with pytest.raises(BallotNeeded):
         honours.proposes("Ngân hàng")
-    assert honours.why(MERIT) == {"Ngân hàng Nhà nước - Chi nhánh tỉnh": Why.NOT_PASSED} or (
-        set(honours.why(MERIT).values()) == {Why.NOT_PASSED})  # fmt: skip
+    assert honours.why(MERIT) == {"Ngân hàng Nhà nước Chi nhánh Thanh Hóa": Why.NOT_PASSED}
     honours.voted("Cục Thuế", FLAG)
     with pytest.raises(BallotNeeded):  # the vote was on another honour
         honours.proposes("Cục Thuế", code=PROVINCE)

@@ -42,7 +42,7 @@ async def test_a_late_leader_votes_in_a_named_vote_and_everybody_can_see_that(ei
     leader = await use(stage.stranger(), stage.code_for(LATE))
     await leader.send("/start")
 
-    assert any("quyết" in label or "Bỏ phiếu" in label for label in leader.buttons)
+    assert any("Bỏ phiếu" in label for label in leader.buttons)
     assert sees(head, "vừa tham gia và được dự cuộc biểu quyết đang mở")
     with pytest.raises(OtherVotes):
         sitting.cast(secret, LATE, "no")

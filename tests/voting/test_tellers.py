@@ -102,7 +102,7 @@ async def test_two_tellers_count_and_the_head_ends_it_by_one_press(either_stage)
     await other.tap("✅ Xác nhận")
     await stage.later(seconds=2)
 
-    assert "Đồng ý: 6 | 5 · ⚠️ lệch" in living(head) or "Đồng ý: 5 | 6 · ⚠️ lệch" in living(head)
+    assert "Đồng ý: 6 | 5 · ⚠️ lệch" in living(head)
     assert "kiểm lại các dòng bị lệch" in living(head)
     assert not any("Chốt" in label for label in buttons(head))
 

@@ -316,7 +316,7 @@ async def test_nobody_but_the_head_changes_anything_and_forged_buttons_gain_noth
     ):
         await head.tap_data(forged)
 
-        assert "không còn hiệu lực" in head.toast + head.card or "chưa được ban hành" in head.card
+        assert "không còn hiệu lực" in head.toast + head.card, forged
 
 
 async def test_the_actions_refuse_for_themselves(stage):
@@ -494,9 +494,9 @@ async def test_the_theme_of_the_year_is_typed_by_the_head_and_seen_by_all(stage)
     year, head = Year(stage, 2026), await stage.head()
     member = await stage.joins("Cục Hải quan")
     await opens(head, year, "theme")
-    await head.send("  Đoàn kết,\nsáng tạo <b>  ")
+    await head.enter("  Đoàn kết,\nsáng tạo <b>  ")
 
-    assert "Chủ đề năm: “Đoàn kết, sáng tạo" in head.card or "Đoàn kết, sáng tạo" in head.card
+    assert "Chủ đề thi đua: “Đoàn kết, sáng tạo <b>”" in head.card
 
     await opens(member, year)
 

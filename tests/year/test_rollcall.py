@@ -170,7 +170,7 @@ async def test_the_head_ticks_names_corrects_and_ends(stage):
     await head.tap("🚪 Ra về lúc này")
     await head.tap("🚪 Ghi nhận ra về")
 
-    assert "đã ra về" in head.toast or "ra về lúc 08:05" in card(head)
+    assert "ra về lúc 08:05" in card(head)
 
     await head.tap("🏁 Kết thúc họp")
 

@@ -76,7 +76,8 @@ def test_a_mistake_is_named_where_it_stands(mistake):
     where = elsewhere[0] if elsewhere else path
 
     assert code in [each.code for each in found]
-    assert where is None or (where, code) in [(each.path, each.code) for each in found]
+    if where is not None:
+        assert (where, code) in [(each.path, each.code) for each in found]
 
 
 def test_every_known_fault_can_be_found():

@@ -50,7 +50,7 @@ def test_the_names_of_the_sample_fit_a_phone_and_have_english_beside_them():
 
 
 def test_every_item_of_the_sample_can_be_proved():
-    assert all(item.evidence for item in sample_table().items)
+    assert {bool(item.evidence) for item in sample_table().items} == {True}
 
 
 def test_every_declared_evidence_of_the_sample_is_asked_for():

@@ -314,12 +314,16 @@ HOW = ("", "", "Tốt: 10 điểm; khá: 5 điểm", "Mỗi lỗi trừ 1 điể
 @pytest.mark.parametrize("seed", list_seeds(150))
 def test_whatever_a_table_says_its_answers_end_in_a_document_without_faults(seed):
     chance = Random(seed)  # noqa: S311 - a table that can be made again
-    made = [Row(("TT", "Nội dung", "Điểm chuẩn", "Cách chấm"))]
-    made += [
-        Row(tuple(map(chance.choice, (NUMBERS, NAMES, POINTS, HOW))))
-        for _ in range(chance.randint(2, 25))
-    ]
-    for found in transcripts(made):
+    for _ in range(20):  # not all random rows are taken for a table
+        made = [Row(("TT", "Nội dung", "Điểm chuẩn", "Cách chấm"))]
+        made += [
+            Row(tuple(map(chance.choice, (NUMBERS, NAMES, POINTS, HOW))))
+            for _ in range(chance.randint(2, 25))
+        ]
+        if tables := transcripts(made):
+            break
+    assert tables
+    for found in tables:
         answers = []
         while (draft := understood(found, answers, YEARS)).doubts:
             answers.append(chance.choice(draft.doubts[0].offers))

@@ -133,7 +133,8 @@ def test_an_unread_column_with_numbers_or_rules_withholds_the_tick(heading, cell
 
     assert grid.status.tone == tone
     assert (section.rows[3].cells[3].remark == "chưa dùng") == (tone == "waiting")
-    assert tone == "good" or "ignore" in dict(section.columns[3].options)
+    if tone != "good":
+        assert "ignore" in dict(section.columns[3].options)
     assert review(rows, "role.0.3=ignore")[0].tone == "good"
 
 
@@ -232,7 +233,8 @@ def test_any_corrections_leave_a_grid_and_a_valid_table(seed):
     )
     _, data = review(rows, *(chance.choice(choices)() for _ in range(chance.randint(1, 8))))
 
-    assert data is None or check_table(data) == []
+    if data is not None:
+        assert check_table(data) == []
 
 
 WORK = ("Ban hành", "Thực hiện", "Kiểm tra", "Báo cáo", "Sơ kết", "Tuyên truyền", "Rà soát")

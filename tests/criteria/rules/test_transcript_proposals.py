@@ -67,12 +67,14 @@ SENTENCES = (
 @pytest.mark.parametrize("sentence", SENTENCES)
 def test_more_violations_never_give_more_points(sentence):
     verbs = ("trừ", "bị trừ", "bị giảm", "phạt", "mất", "tính", "")
+    checked = 0
     for fault, verb, price in product(FAULTS, verbs, ("1 điểm", "0,5đ", "-2 điểm")):
         words = sentence.format(fault=fault, verb=verb, price=price)
         for proposal in list_proposals(read_rule(words)):
-            item = proposal.item
+            item, checked = proposal.item, checked + 1
             points = [work_out(item, parse_answer(item, str(n))).points for n in range(6)]
             assert all(fewer >= more for fewer, more in pairwise(points)), words
+    assert bool(checked) is not sentence.startswith("{price}"), "a leading price is not read"
 
 
 def test_declined_rules_leave_a_valid_table_with_their_words():

@@ -263,14 +263,20 @@ COLUMNS = (
 @pytest.mark.parametrize("seed", list_seeds(100))
 def test_every_word_and_number_is_in_the_document_or_its_report(seed):
     chance = Random(seed)  # noqa: S311 - a table that can be made again
-    rows = ["TT | Nội dung | Điểm chuẩn | Thưởng | Trừ | Cách chấm | Minh chứng | Cột @"]
-    for _ in range(chance.randint(4, 20)):
-        row = " | ".join(map(chance.choice, COLUMNS))
-        rows.append(chance.choice((*[row] * 12, f"!{row}", f"~{row}")))
-    marks = iter(chance.sample(range(100, 1000), 900))
-    text = "\n".join(["Lời dẫn @", "Tên bảng @", *rows, "Lời kết @"])
-    text = re.sub("[@#]", lambda sign: f"{'mã' * (sign[0] == '@')}{next(marks)}", text)
-    for table in transcripts(make_rows(text)):
+    for _ in range(20):  # not all random rows are taken for a table
+        rows = ["TT | Nội dung | Điểm chuẩn | Thưởng | Trừ | Cách chấm | Minh chứng | Cột @"]
+        for _ in range(chance.randint(4, 20)):
+            row = " | ".join(map(chance.choice, COLUMNS))
+            rows.append(chance.choice((*[row] * 12, f"!{row}", f"~{row}")))
+        marks = iter(chance.sample(range(100, 1000), 900))
+        text = "\n".join(["Lời dẫn @", "Tên bảng @", *rows, "Lời kết @"])
+        text = re.sub(
+            "[@#]", lambda sign, marks=marks: f"{'mã' * (sign[0] == '@')}{next(marks)}", text
+        )
+        if tables := transcripts(make_rows(text)):
+            break
+    assert tables
+    for table in tables:
         assert from_data(json.loads(json.dumps(as_data(table), default=str))) == table
         answers = []
         while True:

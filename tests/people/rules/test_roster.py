@@ -338,4 +338,5 @@ def test_a_roster_without_faults_can_be_read_and_others_name_places(path, value)
     found = check_roster(roster)
 
     assert all(each.path[0] in ROSTER for each in found)
-    assert found or read_roster(roster)
+    if not found:
+        assert read_roster(roster)

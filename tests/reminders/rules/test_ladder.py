@@ -116,8 +116,10 @@ def test_the_last_step_and_the_next_leave_none_between_them(ladder, due, zone, n
     found = slots(ladder, due, zone)
     last, following = rung_at(found, now), next_after(found, now)
 
-    assert last is None or last.at <= now
-    assert following is None or following > now
+    if last is not None:
+        assert last.at <= now
+    if following is not None:
+        assert following > now
     assert len(found) == sum(
         [
             sum(slot.at <= now for slot in found),
@@ -137,9 +139,11 @@ def test_nobody_is_disturbed_in_their_quiet_hours_and_nothing_waits_a_day(at, zo
     hour = later.astimezone(ZoneInfo(zone)).hour
     hours = {(start + step) % 24 for step in range((end - start) % 24)}
 
-    assert hour not in hours or later.astimezone(ZoneInfo(zone)).time() == time(end)
+    if hour in hours:
+        assert later.astimezone(ZoneInfo(zone)).time() == time(end)
     assert timedelta(0) <= later - at <= timedelta(hours=25)
-    assert later == at or at.astimezone(ZoneInfo(zone)).hour in hours
+    if later != at:
+        assert at.astimezone(ZoneInfo(zone)).hour in hours
 
 
 @given(st.dates(date(2020, 1, 1), date(2035, 1, 1)))

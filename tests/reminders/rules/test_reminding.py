@@ -157,7 +157,8 @@ def test_however_often_one_looks_each_step_rings_once_and_none_is_missed(due_day
         steps = [s.at for s in book(duty).steps(duty, ZONE.key) if start < s.at <= since]
         mine = [slot for who_, slot in found if who_ == 100 + number]
         assert set(mine) <= set(steps)
-        assert not steps or steps[-1] in mine or duty.due_at < since
+        if steps and duty.due_at >= since:
+            assert steps[-1] in mine
 
 
 @given(st.integers(0, 60 * 24 * 60))

@@ -126,7 +126,8 @@ def test_where_nobody_has_two_conflicts_the_loads_differ_by_at_most_one(count, d
     found = assign(range(count), per_unit, conflicts, chance)
 
     assert max(loads(found)) - min(loads(found)) <= 1
-    assert not found.short or count == 2 * per_unit + 1
+    if found.short:
+        assert count == 2 * per_unit + 1
 
 
 @given(SEEDS)

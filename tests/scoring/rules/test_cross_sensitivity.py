@@ -156,7 +156,7 @@ def test_with_honest_raters_the_way_of_aggregating_hardly_matters():
 def test_one_rater_who_targets_the_best_unit_defeats_the_mean_but_not_the_rest():
     attacked = shares(targeting=1)
 
-    assert all(attacked[each] > attacked["mean"] + 25 for each in attacked if each != "mean")
+    assert min(attacked[each] for each in attacked if each != "mean") > attacked["mean"] + 25
 
 
 def test_against_two_who_collude_a_quarter_must_go_or_the_median():

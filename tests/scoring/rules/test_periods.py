@@ -20,4 +20,5 @@ from models.shared.days import local_date
 )
 def test_a_period_has_its_days_and_a_usual_deadline(code, first, last, due):
     assert span(code, 2026) == (date(2026, *first), date(2026, *last))
-    assert due is None or local_date(usual_due(code, 2026)) == due
+    if due is not None:
+        assert local_date(usual_due(code, 2026)) == due

@@ -20,7 +20,8 @@ def test_value_and_reason_come_apart_however_they_are_joined(number, between, re
     found = read_verdict(number + between + reason)
 
     assert found.value == number
-    assert found.reason == reason.removeprefix("vì ") or found.reason == reason
+    has_conjunction = between.split()[-1] in ("vì", "do", "because")
+    assert found.reason == (reason if has_conjunction else reason.removeprefix("vì "))
 
 
 @pytest.mark.parametrize("typed", ["90", " 90 ", "90 điểm", "90đ", "90.", "90 points"])

@@ -105,7 +105,8 @@ def test_places_never_depend_on_the_order_of_units(ranks, quota):
     assert len(open_) <= quota
     for number in open_:  # nobody is left out who stands equal or higher
         for other, why in first.items():
-            assert why is None or ranks[other - 1] > ranks[number - 1]
+            if why is not None:
+                assert ranks[other - 1] > ranks[number - 1]
 
 
 def test_whom_the_head_names_needs_a_vote_and_a_place():

@@ -231,7 +231,7 @@ def test_no_honour_is_given_more_often_than_it_has_places_nor_to_whom_it_is_barr
     assert given_.count("BK") <= count
     assert all(each.honour not in dict(each.blocked) for each in ranking.standings)
     assert all(each.rank is not None for each in ranking.standings if each.honour)
-    assert "BK" in ranking.undecided or sum(map(bool, given_)) <= len(fit)
+    assert sum(map(bool, given_)) <= len(fit)
 
 
 @given(st.lists(st.integers(30, 33), min_size=1, max_size=8), st.integers(1, 4))
@@ -241,5 +241,7 @@ def test_nobody_is_passed_over_for_a_lower_score(finals, count):
     chosen = [each.final for each in ranking.standings if each.honour]
     others = [each.final for each in ranking.standings if not each.honour]
 
-    assert not chosen or not others or min(chosen) >= max(others)
-    assert len(chosen) == min(count, len(finals)) or ranking.undecided == ("BK",)
+    if chosen and others:
+        assert min(chosen) >= max(others)
+    if len(chosen) != min(count, len(finals)):
+        assert ranking.undecided == ("BK",)

@@ -551,9 +551,11 @@ def test_every_seat_is_filled_or_left_and_nobody_is_passed_over(asked):
 
     if count.decided_by != "share":
         assert len(count.elected) + count.seats_left == asked["seats"]
-    assert len(count.tied) > count.seats_left or not count.tied
+    if count.tied:
+        assert len(count.tied) > count.seats_left
     assert len({count.votes[key] for key in count.tied}) <= 1
-    assert fewest is None or all(count.votes[key] <= fewest for key in {*out, *count.tied})
+    if fewest is not None:
+        assert all(count.votes[key] <= fewest for key in {*out, *count.tied})
     assert [count.votes[key] for key in count.elected] == sorted(
         (count.votes[key] for key in count.elected), reverse=True
     )

@@ -146,7 +146,8 @@ def test_with_all_followers_moved_along_no_follower_is_passed(step, days):
     plan = moved_plan(PLAN, moving(PLAN, step, later(step, days)))
     wrong = disorder(plan, [step])
 
-    assert wrong is None or wrong[1] not in FOLLOWERS.get(wrong[0], ())
+    if wrong is not None:
+        assert wrong[1] not in FOLLOWERS.get(wrong[0], ())
 
 
 # -- the year after --------------------------------------------------------------------------------
