@@ -151,8 +151,8 @@ def test_the_usual_table_is_read_with_what_stands_beside_its_base():
     explained = data["sections"][1]["children"][0]["name_vi"]
     assert explained == "Phát động phong trào (Có kế hoạch cụ thể; Có sơ kết, tổng kết)"
     assert [(each.get("per_unit"), each["max"]) for each in data["bonus"]["items"]] == [
-        (10, 10),
-        (5, 5),
+        (None, 10),
+        (None, 5),
         (None, 3),
     ]
     assert data["bonus"]["max"] == 10

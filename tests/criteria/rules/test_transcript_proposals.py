@@ -152,3 +152,38 @@ def test_a_ceiling_survives_the_editor_and_the_workbook_and_only_it_excuses_a_su
         assert ([part["max"] for part in copy["sections"]], check_table(copy)) == ([60, 40], [])
     del data["sections"][0]["ceiling"]
     assert [fault.code for fault in check_table(data)] == ["sum_differs"]
+
+
+BESIDE = """
+I | CHUYÊN MÔN | 60
+1 | Hoàn thành kế hoạch | 40
+2 | Trả hồ sơ đúng hạn | 20
+II | PHONG TRÀO | 35
+1 | Phát động thi đua | 20
+2 | Nhân rộng điển hình | 15
+III | ĐIỂM THƯỞNG | 5
+1 | Mỗi sáng kiến được công nhận cộng 1 điểm | 3
+2 | Có mô hình mới được nhân rộng | 2
+IV | ĐIỂM TRỪ |
+1 | {deduction}
+ | TỔNG CỘNG | {total}
+"""
+
+
+@pytest.mark.parametrize("stated", [95, 100])
+@pytest.mark.parametrize("deduction", ["Mỗi cán bộ bị kỷ luật trừ 2 điểm |", "Bị phê bình | 2"])
+def test_a_total_below_a_blank_part_of_deductions_is_the_tables_total(deduction, stated):
+    data = read(HEADINGS, BESIDE.format(deduction=deduction, total=stated))
+
+    assert shape(data) == [[40, 20], [20, 15]]
+    assert (data["scale"]["base_max"], data["scale"]["bonus_max"]) == (95, 5)
+    assert data["source"]["total"] == 95
+    assert "max" not in data["deductions"]
+
+
+def test_a_bonus_without_a_rule_is_given_freely_up_to_its_points():
+    data = read(HEADINGS, BESIDE.format(deduction="Bị phê bình | 2", total=100))
+    item = next(item for item in read_table(data).items if item.code == "III.2")
+
+    assert [proposal.item.code for proposal in list_proposals(data)] == ["III.1", "IV.1"]
+    assert (work_out(item, parse_answer(item, "1")).points, item.highest) == (1, 2)

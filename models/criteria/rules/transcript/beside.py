@@ -225,6 +225,14 @@ def price(node: Node) -> Decimal:
     return ZERO if node.line.up_to else _get_cell_points(node)
 
 
+def has_rule(node: Node) -> bool:
+    """Tell whether the file says how a line is scored, and does not just give it some points."""
+    rules = _list_rules(node)
+    is_priced = any(is_each(rule) or find_points(rule) for rule in rules)
+    is_detailed = any(_get_cell_points(each) for each in node.details)
+    return node.line.each or is_priced or is_detailed
+
+
 def own_cap(node: Node) -> Decimal | None:
     """Return the most that all occasions of a line come to, where that is said."""
     cell, once = _get_cell_points(node), price(node)

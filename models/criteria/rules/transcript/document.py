@@ -16,7 +16,7 @@ from models.criteria.rules.origins import DEFAULT_GRADES, GRADES, complete_rules
 from models.criteria.rules.settings import REVIEWS
 from models.criteria.rules.shape import DEEPEST
 from models.criteria.rules.source import Unused, UnusedKind, write_source
-from models.criteria.rules.transcript.beside import leaves, own_cap, price
+from models.criteria.rules.transcript.beside import has_rule, leaves, own_cap, price
 from models.criteria.rules.transcript.doubts import Draft
 from models.criteria.rules.transcript.model import Grade, Line, Transcript
 from models.criteria.rules.transcript.scoring import (
@@ -237,7 +237,8 @@ class _Writer:
             values |= levels_of(steps(node))
         elif node.levels:
             node = replace(node, children=[], details=node.children)
-        elif once := price(node):
+        elif (once := price(node)) and (kind is RuleKind.DEDUCTION or has_rule(node)):
+            # A deduction's bare number is the price of a fault; a bonus's is only its maximum.
             rules = [x for inner in node.walk() for x in split_rules(inner.line.text) if is_each(x)]
             if not any(map(has_other_numbers, rules)):
                 values |= {

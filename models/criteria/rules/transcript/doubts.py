@@ -21,7 +21,7 @@ from models.criteria.rules.transcript.beside import (
 from models.criteria.rules.transcript.model import ASIDE, STANDARD, Kind, Line, Transcript
 from models.criteria.rules.transcript.scoring import are_ordered
 from models.criteria.rules.transcript.tree import ZERO, Node, steps
-from models.criteria.rules.transcript.wording import is_bonus, is_degree
+from models.criteria.rules.transcript.wording import is_bonus, is_degree, is_minus
 
 __all__ = [
     "Doubt",
@@ -228,11 +228,12 @@ def _is_marked_group(node: Node) -> bool:
 def _uncount_bonus(root: Node, total: Decimal | None) -> Decimal | None:
     """Keep a bonus that the total includes as a bonus, if its points only cap its items.
 
-    Returns the total without it.
+    So it is if open-ended deductions stand beside it. Returns the total without it.
     """
+    has_deductions = any(is_minus(x.line.name) and x.line.points is None for x in root.children)
     for node in root.children:
-        line = node.line
-        is_cap = line.counted and is_bonus(line.name) and node.children and node.added != node.worth
+        line, is_beside_base = node.line, has_deductions or node.added != node.worth
+        is_cap = line.counted and is_bonus(line.name) and node.children and is_beside_base
         if is_cap and not line.marked and total and line.points and line.points < total:
             node.line, total = replace(line, counted=False), total - line.points
     return total

@@ -25,6 +25,7 @@ from models.criteria.rules.transcript.weights import scale_weights
 from models.criteria.rules.transcript.wording import (
     find_reference,
     is_beside,
+    is_bonus,
     level,
     limits_losses,
     mentions,
@@ -166,6 +167,14 @@ def _assign_sums(
     total, end = None, len(items)
     first = next((at for at, each in enumerate(items) if each.line.is_scored), 0)
     largest = max((points for _, points, _ in sums), default=ZERO)
+    bonus = sum(
+        (
+            each.line.points or added[at]
+            for at, each in enumerate(items)
+            if parents[at] == ROOT and is_bonus(each.line.name)
+        ),
+        ZERO,
+    )
     for place, points, entry in sums:
         closed = _list_closed(parents, place)
         fitting = [at for at in closed if points in (items[at].line.points, added[at])]
@@ -176,6 +185,9 @@ def _assign_sums(
         fitting = named or fitting
         is_last = not below[place] and not any(is_beside(items[at].line.name) for at in blank)
         ends_here = points == added[ROOT] - below[place]
+        # A total may count the bonus; it is never the sum of the deductions above it.
+        has_bonus = bool(bonus) and points == added[ROOT] + bonus and not below[place]
+        is_last |= has_bonus
         is_total = points == largest and not fitting and (is_last or ends_here or not blank)
         above = items[max(place - 1, 0)]
         taken.append((entry.row.at, points))
