@@ -7,6 +7,7 @@ from itertools import groupby
 from typing import Any
 
 from bot.page.richtext import sanitize, split_sign
+from handlers.home.main_menu import SECTIONS
 from handlers.i18n import Translator
 from handlers.layout import Status
 from handlers.route import GUIDES_PATH
@@ -61,6 +62,15 @@ class Buttons:
                 is_setting = role == "choice" and any(action.selected for action in above)
                 return self.rows[position - is_setting : position + 1]
         return []
+
+    @property
+    def in_sidebar(self) -> list[str]:
+        """The main menu's routes, if the menu repeats it; a PC has it beside the card."""
+        sections = {section.menu or section.route for section in SECTIONS}
+        lines = [action for action in self.menu if action.to.partition(":")[0] in sections]
+        is_repeated = len(lines) == len(sections)
+        # The sidebar has no badges, such as “handed in”.
+        return [action.to for action in lines if is_repeated and not action.badge]
 
     @property
     def options(self) -> Row:

@@ -149,6 +149,20 @@ async def test_it_can_be_installed_and_says_so_where_there_is_no_connection(stag
         await expect(page.locator("#card")).to_contain_text("Kho bạc")
 
 
+async def test_home_lists_the_main_menu_only_where_there_is_no_sidebar(stage, tmp_path):
+    async with served(stage) as url, phone(url) as page:
+        await page.goto(f"/vao#{stage.code_for('Cục Thuế')}")
+        await page.get_by_role("button").click()
+        await page.get_by_role("button", name="Đúng, xác nhận").click()
+        more = page.locator('#card [value^="menu.all"]')
+        await expect(more).to_be_visible()
+
+        await page.set_viewport_size({"width": 1366, "height": 768})
+        await expect(more).to_be_hidden()
+        await expect(page.locator(".sidebar").get_by_role("link", name="Thêm")).to_be_visible()
+        await page.screenshot(path=tmp_path / "home.png")
+
+
 async def test_by_keys_alone_with_back_and_a_second_tab(stage):
     async with served(stage) as url, phone(url) as page:
         await page.goto(f"/vao#{stage.code_for('Kho bạc')}")
