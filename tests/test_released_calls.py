@@ -14,7 +14,7 @@ from handlers.layout import Layout
 from handlers.screen import Screen, button
 from handlers.tables import ACTS, ANSWERS, ROUTES
 from handlers.turn import Turn
-from handlers.voting import dossier, dossier_files, dossier_view, honours_view, slips
+from handlers.voting import dossier, dossier_files, dossier_view, honours_view, running_view, slips
 from handlers.voting.conference.screen import load_meeting_step
 from handlers.voting.outcome import tellers_view
 from handlers.year.pledges import agreement
@@ -25,10 +25,11 @@ from models.shared.days import local_date
 from models.shared.refusals import UnknownButton
 from models.voting.queries.dossier import dossier_state
 from models.voting.queries.honour_plan import load_plan
+from models.voting.queries.running import board_of
 from models.voting.queries.tellers import writing_of
 from models.voting.rules.conference import StepKind
 from models.voting.rules.motion import Absent, Form, MotionKind
-from models.voting.tables import HonourProposal, HonourQuota
+from models.voting.tables import HonourProposal, HonourQuota, Motion, MotionState
 from models.year.rules.dossier import PaperKind
 from tests.home.walking import list_buttons
 from tests.voting.honours_helpers import FLAG, PROVINCE, TWO, Honours
@@ -210,6 +211,17 @@ async def test_the_number_after_the_session_is_the_unit_to_invite(stage, as_head
     assert [[file.name for file in screen.files] for screen in screens] == [["ma-qr.png"]] * 3
     assert ["Kho bạc" in screen.files[0].caption for screen in screens] == [True] * 3
     assert as_head(lambda turn: slips.invite(turn, room.id)).files[0].name == "phieu-moi.pdf"
+
+
+async def test_a_vote_is_cancelled_by_the_old_confirmation(stage, as_head):
+    motion_id = Honours(stage, TWO).votes("Kho bạc", PROVINCE, yes=0, cast=0)
+    board = as_head(lambda turn: board_of(turn.session, turn.me, motion_id, turn.now))
+
+    screen = running_view.confirm_void(board, "Mở nhầm nội dung", T)
+    press(as_head, screen, "voting.void")
+
+    assert "Lý do: Mở nhầm nội dung" in screen.text
+    assert [motion.state for motion in stage.rows(Motion)] == [MotionState.VOID]
 
 
 async def test_the_votes_of_the_table_are_opened_in_its_own_step(stage, as_head):

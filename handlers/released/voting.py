@@ -5,7 +5,9 @@ from markupsafe import Markup
 from handlers.documents.paper.letterhead import BLANK, Letterhead
 from handlers.documents.word import render_docx
 from handlers.i18n import Translator
-from handlers.screen import Button, button, join_lines
+from handlers.layout import Layout
+from handlers.route import pack
+from handlers.screen import Button, Screen, button, compose, join_lines
 from handlers.turn import Turn
 from handlers.voting.outcome.results_view import _announce_lot_result, _describe_result
 from handlers.voting.papers.cluster_report import build_cluster_report_paper
@@ -67,3 +69,19 @@ def make_honour_proposals_button(turn: Turn, cluster_id: int, year: int) -> Butt
     honours = year_honours(turn.session, turn.me, cluster_id, year, turn.today)
     label = turn.t("🏅 Make the proposals (%(count)s)", count=len(honours.open))
     return button(label, "honours.making", cluster_id, year, style="primary")
+
+
+def confirm_void(state: Board, why: str, t: Translator) -> Screen:
+    """Read the reason back before the vote is cancelled."""
+    motion_id = state.progress.motion_id
+    layout = Layout(
+        format_title(state.progress.title, state.progress.round, t),
+        body=t("Reason: %(why)s", why=why),
+        footnote=t("This cannot be taken back: a repetition is a new vote."),
+    )
+    rows = (
+        (button(t("Cancel the vote"), "voting.void", motion_id, style="danger"),),
+        (button(t("◀️ Back"), "voting.follow", motion_id, role="back"),),
+    )
+    route, asks = pack("voting.voiding", motion_id), pack("voting.why", motion_id)
+    return compose(layout, rows, route=route, asks=asks, kept={"void": motion_id, "why": why})
