@@ -6,6 +6,7 @@ from math import ceil
 
 from markupsafe import Markup
 
+from handlers.home.correction_tasks import list_correction_tasks
 from handlers.home.dossier_tasks import list_review_wrap_up_tasks
 from handlers.home.hall_tasks import list_hall_tasks
 from handlers.home.handover_tasks import list_handover_tasks
@@ -118,11 +119,16 @@ def _add_overview(situation: Situation, layout: Layout, overview: Markup) -> Lay
 
 def _list_tasks(situation: Situation, news: Task | None) -> Iterator[Task]:
     """List everything by urgency. Work that is under way comes before beginning a new year."""
+    corrections = list_correction_tasks(situation)
+    if not situation.survey.has.open_vote:  # else everybody waits for a ballot
+        yield from corrections.own
     yield from list_hall_tasks(situation)
+    yield from corrections.own
     yield from list_consent_requests(situation)
     if situation.is_head:
         yield from list_head_tasks(situation)
     yield from list_unit_tasks(situation)
+    yield from corrections.awaited
     yield from list_review_wrap_up_tasks(situation)
     yield from list_handover_tasks(situation)
     glance = situation.glance

@@ -35,7 +35,7 @@ def list_next_steps(state: ScoreTable, me: Actor, t: Translator, *, is_early: bo
     needs_vote = state.stage.is_fixed and state.approval is TableApproval.OUTDATED
     if needs_vote and may(me, cluster_id, Right.PREPARE):
         rows.append((button(t("🗳 Vote again"), "agreeing.revote", period_id, style="primary"),))
-    elif finishes and state.stage is not Stage.PUBLISHED:
+    elif finishes and not needs_vote and state.stage is not Stage.PUBLISHED:
         label = {
             Stage.APPRAISAL: t("➡️ Open the table to the units"),
             Stage.REVIEW: t("➡️ Agree and lock"),

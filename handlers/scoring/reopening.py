@@ -8,14 +8,17 @@ from handlers import on
 from handlers.field_kinds import ForOthers
 from handlers.scoring import reopening_view as view
 from handlers.scoring.agreeing import list_review_deadlines, load_period_state
+from handlers.scoring.correcting import show_request, weigh_request
+from handlers.scoring.correcting_view import render_correction_request
 from handlers.scoring.layouts import add_entries, list_warnings
 from handlers.scoring.ranking import show_table
 from handlers.screen import Screen
 from handlers.turn import Turn
-from models.people.access import Right, has
+from models.people.access import Right, in_year
 from models.people.tables import Person
 from models.scoring import access
 from models.scoring.actions import stage
+from models.scoring.queries.reopening import may_confirm, waiting_reopening
 from models.scoring.rules.stages import TableApproval
 from models.scoring.tables import Period, PeriodCode
 from models.shared.text import checked_reason
@@ -76,10 +79,15 @@ def send_request(turn: Turn, period_id: int) -> Screen:
 @on.show("agreeing.second")
 def ask_second_office(turn: Turn, period_id: int) -> Screen:
     """Show the waiting request for a decision; the score table if none waits."""
-    period = access.period_for(turn.session, turn.me, period_id, Right.SEE_BOARD)
-    request = stage.waiting_reopening(turn.session, period.id)
+    year = access.period_for(turn.session, turn.me, period_id).year
+    period = access.period_for(turn.session, in_year(turn.me, year), period_id, Right.SEE_BOARD)
+    request = waiting_reopening(turn.session, period.id)
     if request is None:
         return show_table(turn, period_id)
+    if request.sheet_id:
+        return show_request(turn, period, request)
+    if not may_confirm(turn.session, turn.me, period, request, turn.today):
+        return view.render_waiting(load_period_state(turn, period), request.why, turn.t)
     state, offers = load_period_state(turn, period), list_review_deadlines(turn, period)
     screen = view.ask_second_office(state, request.why, offers, turn.t)
     return _warn_of_reopening(turn, period, screen)
@@ -104,11 +112,12 @@ def decline_reopening_request(turn: Turn, period_id: int) -> Screen:
 def write_request_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None:
     """Announce a request while it waits, and ask the other offices to decide it."""
     period = access.period_for(turn.session, turn.me, int(params["period"]))
-    request = stage.waiting_reopening(turn.session, period.id)
+    request = waiting_reopening(turn.session, period.id)
     if request is None:
         return None
-    seats = [seat for seat in turn.me.seats if seat.cluster_id == period.cluster_id]
-    decides = any(seat.offices and not has(seat, Right.RUN) for seat in seats)
+    decides = may_confirm(turn.session, turn.me, period, request, turn.today)
+    if request.sheet_id:
+        return render_correction_request(weigh_request(turn, request), turn.t, decides=decides)
     state = load_period_state(turn, period)
     return view.render_request_letter(state, request.why, turn.t, decides=decides)
 

@@ -5,6 +5,7 @@ from datetime import datetime
 from markupsafe import Markup
 
 from handlers.i18n import Translator
+from handlers.layout import Status
 from handlers.route import pack
 from handlers.scoring.agreeing_view import lead_to_table, offer_back_to_score_table
 from handlers.scoring.decisions.timer_view import format_deadline_day
@@ -77,6 +78,15 @@ def ask_second_office(
     decline = button(t("✖️ Leave it as agreed"), "agreeing.dropped", period_id)
     rows = (*confirmations, (decline,), offer_back_to_score_table(period_id, t))
     return compose(layout, rows, route=pack("agreeing.second", period_id))
+
+
+def render_waiting(period: PeriodState, why: str, t: Translator) -> Screen:
+    """Show a request to somebody who cannot confirm it."""
+    status = Status(t("Waiting for confirmation"), "waiting")
+    layout = lay_out_period(_name_request(t), period, t, status=status, body=quote(why))
+    drop = button(t("✖️ Leave it as agreed"), "agreeing.dropped", period.period_id, role="link")
+    rows = ((drop,), offer_back_to_score_table(period.period_id, t))
+    return compose(layout, rows, route=pack("agreeing.second", period.period_id))
 
 
 def _name_request(t: Translator) -> Markup:

@@ -1,5 +1,6 @@
 """The files of a dossier: all drafted from one snapshot, and stored when it is sent."""
 
+import json
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from datetime import date, datetime
@@ -32,6 +33,7 @@ from models.scoring.queries.scores import ScoreTable
 from models.scoring.rules.stages import TableApproval
 from models.scoring.tables import PeriodCode
 from models.shared.papers import Edition
+from models.voting.actions.dossier_facts import remember_facts
 from models.voting.queries.cluster_report import ClusterReport
 from models.voting.queries.dossier import (
     DossierState,
@@ -42,6 +44,7 @@ from models.voting.queries.dossier import (
     read_report,
     read_sent_state,
 )
+from models.voting.queries.dossier_facts import Difference, list_differences
 from models.voting.queries.minutes import Issuing, issuing
 from models.voting.queries.proposed import group_proposals
 from models.year.actions.dossier import announce_edition, note_unfinished
@@ -75,6 +78,8 @@ class Snapshot:
     report: ClusterReport
     table: ScoreTable | None
     details: PaperDetails
+    differences: Sequence[Difference] = ()
+    """Where the edition that was sent last is no longer true."""
 
     def head(self, code: str = "") -> Letterhead:
         """Return the letterhead for a paper of that type, with the number that the head gave."""
@@ -105,6 +110,7 @@ class Snapshot:
                 list(self.details.values.values()),
                 [[proposal.unit_id, proposal.code] for proposal in self.report.proposals],
                 self.table and [self.table.version, self.table.approval.name],
+                *([[each.sent, each.now] for each in self.differences]),
             ]
         )
 
@@ -122,7 +128,8 @@ def load_dossier_year_data(turn: Turn, found: DossierState, dated: date) -> Snap
     table = find_agreed_table(then, *key, PeriodCode.YEAR_END, group_proposals(report.proposals))
     issuer = issuing(turn.session, found.cluster_id, turn.today, found.year)
     details = read_details(turn.session, report.half, turn.now).drop_sent_numbers()
-    return Snapshot(found, turn.now, dated, issuer, report, table, details)
+    differences = list_differences(turn.session, *key) if found.sent_on else ()
+    return Snapshot(found, turn.now, dated, issuer, report, table, details, differences)
 
 
 def check_dossier(turn: Turn, snapshot: Snapshot) -> DossierProgress:
@@ -140,6 +147,7 @@ def check_dossier(turn: Turn, snapshot: Snapshot) -> DossierProgress:
         is_downloaded=snapshot.details.downloaded == snapshot.fingerprint,
         open_session=find_open_session(turn.session, count.refs[: count.missing]),
         bare_decrees=tuple(list_without_subject(_list_basis(turn, snapshot))),
+        differences=snapshot.differences,
     )
 
 
@@ -192,7 +200,11 @@ def store_missing_sent_edition(turn: Turn, cluster_id: int, year: int) -> None:
 
 def _store_dossier(turn: Turn, snapshot: Snapshot, edition: Edition) -> None:
     dossier = snapshot.dossier
-    store_edition(turn, edition, draft_all_dossier_papers(turn, snapshot))
+    papers = draft_all_dossier_papers(turn, snapshot)
+    store_edition(turn, edition, papers)
+    if not edition.redrawn:
+        wording = json.dumps([paper.wording for paper in papers], ensure_ascii=False)
+        remember_facts(turn.session, dossier.cluster_id, dossier.year, wording)
     checks = (_check_paper(turn, snapshot, paper) for paper in dossier.papers if paper.there)
     missing = {check.paper.kind.value: check.gaps or 1 for check in checks if not check.is_ready}
     note_unfinished(turn.session, dossier.cluster_id, edition, missing, turn.now)

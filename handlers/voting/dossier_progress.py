@@ -1,9 +1,11 @@
 """How far a dossier has got: which papers can be signed, and what has to be done first."""
 
+from collections.abc import Sequence
 from dataclasses import dataclass
 
 from models.scoring.rules.stages import Stage
 from models.voting.queries.dossier import DossierState, PaperState
+from models.voting.queries.dossier_facts import Difference
 from models.year.queries.paper_details import PaperDetails
 from models.year.rules.dossier import PaperKind
 from models.year.rules.paper_details import REPORT_TEXTS, Detail
@@ -56,6 +58,8 @@ class DossierProgress:
     """A session whose count minutes wait for a vote that is still open."""
     bare_decrees: tuple[str, ...] = ()
     """The numbers of the decrees that the submission cites without their subject."""
+    differences: Sequence[Difference] = ()
+    """Where the edition that was sent last is no longer true."""
 
     def check(self, kind: PaperKind) -> PaperCheck:
         """Return the check of one paper."""

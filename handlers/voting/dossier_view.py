@@ -25,12 +25,14 @@ from handlers.screen import (
 )
 from handlers.voting import dossier_steps as steps
 from handlers.voting.dossier_details_view import name_detail
+from handlers.voting.dossier_differences import warn_of_differences
 from handlers.voting.dossier_progress import DossierProgress, PaperCheck
 from handlers.words import home_button
 from handlers.year.layout_parts import list_warnings
 from models.scoring.tables import PeriodCode
 from models.shared.papers import Edition
 from models.voting.queries.dossier import DossierState, PaperState
+from models.voting.queries.dossier_facts import Difference
 from models.year.rules.dossier import PaperKind
 
 YEAR_END = PeriodCode.YEAR_END.value
@@ -312,7 +314,12 @@ def confirm_sending(
 
 
 def render_dossier(
-    dossier: DossierState, t: Translator, handover: Button | None = None, *, is_head: bool = False
+    dossier: DossierState,
+    t: Translator,
+    handover: Button | None = None,
+    *,
+    is_head: bool = False,
+    differences: Sequence[Difference] = (),
 ) -> Screen:
     """Draw what was sent and what came of it; `handover` is offered while that is still to do."""
     key = (dossier.cluster_id, dossier.year)
@@ -326,7 +333,7 @@ def render_dossier(
                 explain_why_dossier_returned(dossier.returned_why, t),
                 describe_sending(dossier.sent_on, dossier.receipt_no, dossier.received_on, t),
             ),
-            entries=_list_sent(dossier, t),
+            entries=(*warn_of_differences(differences, t), *_list_sent(dossier, t)),
             footnote=join_lines(
                 *(
                     _describe_edition(dossier, edition, t)
@@ -335,7 +342,7 @@ def render_dossier(
             ),
         )
     main, *links = (
-        _list_buttons_after_sending(dossier, handover, t)
+        _list_buttons_after_sending(dossier, handover, t, is_outdated=bool(differences))
         if dossier.may_run
         else [button(t("🏅 Proposals for honours"), "honours.show", *key)]
     )
@@ -375,7 +382,7 @@ def _describe_edition(dossier: DossierState, edition: Edition, t: Translator) ->
 
 
 def _list_buttons_after_sending(
-    dossier: DossierState, handover: Button | None, t: Translator
+    dossier: DossierState, handover: Button | None, t: Translator, *, is_outdated: bool
 ) -> Sequence[Button]:
     """List the head's buttons, the next step first."""
     key = (dossier.cluster_id, dossier.year)
@@ -392,7 +399,8 @@ def _list_buttons_after_sending(
     ]
     if dossier.received_on:
         answers.reverse()
-    return [*([handover] if handover else []), *answers, correct, *files]
+    onward = [*([handover] if handover else []), *answers]
+    return [correct, *onward, *files] if is_outdated else [*onward, correct, *files]
 
 
 def render_correction(progress: DossierProgress, t: Translator, today: date) -> Screen:
@@ -403,7 +411,10 @@ def render_correction(progress: DossierProgress, t: Translator, today: date) -> 
         _name_correction(dossier, t),
         context=name_dossier(dossier.year, t),
         due=_count_ready(progress, t),
-        body=explain_why_dossier_returned(dossier.returned_why, t),
+        body=join_lines(
+            explain_why_dossier_returned(dossier.returned_why, t),
+            *(warning.label for warning in warn_of_differences(progress.differences, t)),
+        ),
         footnote=t(
             "The sent dossier stays as it is. The correction names the edition that it replaces."
         ),
@@ -412,7 +423,9 @@ def render_correction(progress: DossierProgress, t: Translator, today: date) -> 
     send = button(t("📨 The correction was sent today"), "dossier.correct", *key, 1)
     main = steps.offer_next_dossier_task(progress, today, t)
     main = main or (send if progress.is_downloaded else download)
-    links = (download, _offer_editing(progress, main, t), _offer_names(progress, t), send)
+    is_spelling = progress.differences and all(each.kind.is_name for each in progress.differences)
+    leave = button(t("No correction is needed"), "dossier.spelt", *key) if is_spelling else None
+    links = (download, _offer_editing(progress, main, t), _offer_names(progress, t), send, leave)
     rows = _arrange_buttons(main, links, _offer_back(dossier, t))
     return _compose_papers(progress, layout, rows, t, route=pack("dossier.correct", *key))
 

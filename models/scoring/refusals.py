@@ -443,6 +443,10 @@ class ReopeningWaits(Refusal):
     words = "A request to reopen is already waiting for the second confirmation."
 
 
+class PointsUnchanged(Refusal):
+    words = "The item has these points already. Please type the right ones."
+
+
 class NoSuchGround(Refusal):
     """The criteria table has no such ground of ineligibility, or the unit does not have it."""
 

@@ -25,6 +25,7 @@ from handlers.documents.word import (
 from handlers.i18n import Translator
 from handlers.people.invitation_view import is_unnamed
 from handlers.scoring.papers import standing_words
+from handlers.scoring.papers.correction_words import describe_corrections
 from handlers.voting.conference.words import list_step_names
 from handlers.voting.papers.corrections import add_reopenings
 from handlers.voting.papers.resolution import (
@@ -85,6 +86,8 @@ def build_minutes_paper(state: Minutes, t: Translator, table: ScoreTable | None 
     if table is not None:
         _add_agreed_points(paper, table, next(parts), t)
         _note_later_honours(paper, table, state.proceedings.later_honours, t)
+        for sentence in describe_corrections(table, t):
+            paper.say(sentence)
     if state.results:
         paper.heading(f"{next(parts)}. {to_paper_text(t('RESULTS OF VOTES AND BALLOTS'))}")
         results = drop_table_versions(state.results, table.version if table else 0, t)

@@ -6,7 +6,7 @@ from datetime import date, datetime
 from functools import cached_property
 from typing import Any
 
-from sqlalchemy import Row, Select, bindparam
+from sqlalchemy import Boolean, Row, Select, bindparam
 from sqlmodel import Session, col
 
 from models.people.access import Actor
@@ -21,6 +21,7 @@ from models.people.tables import (
     Office,
     valid_on,
 )
+from models.scoring.queries.reopening import IS_IN_CORRECTION
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import (
     Appointment,
@@ -32,6 +33,7 @@ from models.scoring.tables import (
 )
 from models.shared.days import local_date
 from models.shared.tables import CLUSTERS, TODAY, YEARS, columns, fetch
+from models.voting.queries.dossier_facts import DIFFERENCES
 from models.voting.tables import Handover, Motion, MotionState
 from models.year.queries.records import YearRecords, load_records
 from models.year.rules.movement import STILL_TAKEN
@@ -102,6 +104,8 @@ _PROBES = {
     "revote": _select(Motion, col(Motion.replaces_id).is_not(None)),
     "announcement": _select(Announcement),
     "seat_request": _select(ConsentRequest, col(ConsentRequest.state) == ConsentState.WAITING),
+    "correction": _select(Period, col(Period.year).in_(YEARS), IS_IN_CORRECTION),
+    "outdated_dossier": columns(DIFFERENCES.c.year).where(bindparam("is_head", type_=Boolean)),
 }
 _PROBE = columns(*(query.exists().label(name) for name, query in _PROBES.items()))
 
@@ -126,9 +130,14 @@ class Survey:
     def has(self) -> Row[Any]:
         """For each name in `_PROBES`, whether any of the clusters has such a thing."""
         today = local_date(self.now)
-        since = {"now": self.now, "ended_since": today - STILL_TAKEN}
+        seats = self.reader.seats if self.reader else ()
+        more = {
+            "now": self.now,
+            "ended_since": today - STILL_TAKEN,
+            "is_head": any(Office.HEAD in seat.offices or seat.finishes for seat in seats),
+        }
         return fetch(
-            self.session, _PROBE, clusters=self.cluster_ids, years=self.years, today=today, **since
+            self.session, _PROBE, clusters=self.cluster_ids, years=self.years, today=today, **more
         )[0]
 
     @cached_property

@@ -33,6 +33,21 @@ class PaperKind(StrEnum):
     PROPOSALS = "proposals"
 
 
+class FactKind(StrEnum):
+    """What a dossier states that can change after it was sent."""
+
+    TABLE = "table"
+    HONOUR = "honour"
+    OFFICE = "office"
+    UNIT = "unit"
+    PERSON = "person"
+
+    @property
+    def is_name(self) -> bool:
+        """Whether it is the spelling of a name, and no decision."""
+        return self in (FactKind.UNIT, FactKind.PERSON)
+
+
 def parse_receipt(text: str, today: date) -> tuple[str, date]:
     """Parse a receipt's number and date: “125/BN-SNV, 22/12/2026” or “số 125 ngày 22/12”.
 

@@ -252,6 +252,11 @@ def play_table(play):
     play.wait(days=5)
     head.press("agreeing.agreed:1", "agreeing.published:1", "record.take:1:2026")
     head.press("period.taken:1:2026", keep=False)
+    for sheet, case in ((2, ""), (1, "heads-sheet")):
+        head.type(f"agreeing.corrected:{sheet}:2", f"20 vì {WORDS}")
+        head.press(f"agreeing.request:{sheet}:2")
+        deputy.press("agreeing.second:1")
+        deputy.press("agreeing.confirm:*", case=case)
     head.type("agreeing.reason:1")
     head.press("agreeing.ask:1")
     play.attempt("agreeing.second:1")

@@ -258,7 +258,7 @@ def play_honours(play):
     head.press("dossier.unsent:1:2026", keep=False)
     head.press("dossier.show:1:2026", f"dossier.paper:{paper}", "dossier.receipt:1:2026")
     head.press("dossier.correct:1:2026", "dossier.preview:1:2026", "dossier.correct:1:2026:1")
-    head.press("dossier.corrected:*", keep=False)
+    head.press("dossier.corrected:*", "dossier.spelt:1:2026", keep=False)
     head.type("dossier.received:1:2026", "125 ngày 21/11/2026")
     head.press("dossier.unsent:1:2026", case="received", keep=False)
     play.attempt("honours.decision:1", "honours.refused:1", "honours.back:1")

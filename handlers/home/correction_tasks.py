@@ -1,0 +1,125 @@
+"""What a correction leaves to do: confirm, lock, vote again, publish, and correct the dossier."""
+
+from dataclasses import dataclass, field, replace
+
+from handlers.home.situation import Situation
+from handlers.home.task import Task, make_task_from_button
+from handlers.layout import Layout, Status
+from handlers.screen import Button, button
+from handlers.voting.dossier_differences import warn_of_differences
+from handlers.words import period_name
+from models.scoring.queries.reopening import (
+    list_periods_in_correction,
+    may_confirm,
+    waiting_reopening,
+    was_published,
+)
+from models.scoring.rules.stages import Stage, TableApproval
+from models.scoring.tables import Period, PeriodCode, Reopening
+from models.voting.queries.dossier_facts import list_differences
+from models.voting.queries.table_votes import find_approval, list_table_motions
+from models.voting.tables import MotionState
+
+DIFFERENCES_SHOWN = 2
+
+
+@dataclass(slots=True)
+class CorrectionTasks:
+    """The steps that the reader can take now, and those that wait for somebody else."""
+
+    own: list[Task] = field(default_factory=list)
+    awaited: list[Task] = field(default_factory=list)
+
+
+def list_correction_tasks(here: Situation) -> CorrectionTasks:
+    """Find the next step of each correction; without one under way, nothing is read."""
+    tasks, years = CorrectionTasks(), here.survey.years
+    if not (here.seat.offices or here.seat.finishes):
+        return tasks
+    if here.survey.has.correction:
+        for period in list_periods_in_correction(here.turn.session, here.cluster_id, years):
+            is_final = _add_table_task(here, period, tasks)
+            if not is_final and period.code is PeriodCode.YEAR_END:
+                # A corrected dossier cannot be sent before its points are final.
+                years = [year for year in years if year != period.year]
+    if here.survey.has.outdated_dossier:
+        dossiers = (_find_dossier_task(here, year) for year in years if _leads(here, year))
+        tasks.own.extend(filter(None, dossiers))
+    return tasks
+
+
+def _leads(here: Situation, year: int) -> bool:
+    return here.is_head or here.seat.finishes == year
+
+
+def _add_table_task(here: Situation, period: Period, tasks: CorrectionTasks) -> bool:
+    """Add the reader's step for a table, and return whether its points are final again."""
+    session, t = here.turn.session, here.t
+    if request := waiting_reopening(session, period.id):
+        _add_request_task(here, period, request, tasks)
+        return False
+    if not _leads(here, period.year):
+        return False
+    if period.stage is Stage.REVIEW:
+        lock = button(t("🔒 Lock the score table again"), "agreeing.next", period.id)
+        tasks.own.append(_make_task(here, period, lock, t("The score table has been reopened.")))
+        return False
+    if find_approval(session, period) is TableApproval.OUTDATED:
+        _add_vote_task(here, period, tasks)
+        return False
+    if was_published(session, period.id):
+        publish = button(t("📣 Publish the result again"), "agreeing.next", period.id)
+        body = t("The published result has been corrected.")
+        tasks.own.append(_make_task(here, period, publish, body))
+    return True
+
+
+def _add_request_task(
+    here: Situation, period: Period, request: Reopening, tasks: CorrectionTasks
+) -> None:
+    turn, t = here.turn, here.t
+    if may_confirm(turn.session, turn.me, period, request, turn.today):
+        label = t("Decide on the correction") if request.sheet_id else t("🔓 Decide on reopening")
+        decide = button(label, "agreeing.second", period.id)
+        tasks.own.append(make_task_from_button(decide, status=Status(t("New"), "waiting")))
+    elif _leads(here, period.year):
+        look = button(t("See the request"), "agreeing.second", period.id)
+        task = _make_task(here, period, look, t("The request waits for the second confirmation."))
+        title = t("Waiting for confirmation")
+        tasks.awaited.append(replace(task, layout=replace(task.layout, title=title)))
+
+
+def _add_vote_task(here: Situation, period: Period, tasks: CorrectionTasks) -> None:
+    """Lead the head in office to the new vote; a vote that is open has its own task."""
+    t, last = here.t, list_table_motions(here.turn.session, period)[-1]
+    if last.state is MotionState.OPEN and period.voted_version == period.version:
+        return
+    if here.is_head:
+        vote = button(t("🗳 Vote on the table again"), "agreeing.revote", period.id)
+        body = t("The points were changed after the vote.")
+        tasks.own.append(_make_task(here, period, vote, body))
+    else:
+        look = button(t("🏆 Score table"), "ranking.show", period.id, 0)
+        body = t("The points were changed after the vote. The present head opens the new vote.")
+        tasks.awaited.append(_make_task(here, period, look, body))
+
+
+def _make_task(here: Situation, period: Period, action: Button, body: str) -> Task:
+    return make_task_from_button(
+        action,
+        context=period_name(period.code, period.year, here.t),
+        status=Status(here.t("Correction under way"), "waiting"),
+        body=body,
+    )
+
+
+def _find_dossier_task(here: Situation, year: int) -> Task | None:
+    t, differences = here.t, list_differences(here.turn.session, here.cluster_id, year)
+    if not differences:
+        return None
+    layout = Layout(
+        t("The dossier of %(year)s needs a correction", year=year),
+        entries=warn_of_differences(differences, t)[:DIFFERENCES_SHOWN],
+    )
+    correct = button(t("✏️ Correct the dossier"), "dossier.correct", here.cluster_id, year)
+    return Task(layout, correct)

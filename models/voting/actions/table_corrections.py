@@ -1,0 +1,26 @@
+"""Confirm a correction of the score table, which replaces no vote."""
+
+from datetime import datetime
+
+from sqlmodel import Session
+
+from models.people.access import Actor, Right
+from models.scoring import access
+from models.scoring.actions.correcting import apply_correction
+from models.scoring.actions.stage import mark_published
+from models.scoring.rules.stages import Stage, TableApproval
+from models.voting.queries.table_votes import find_approval
+
+
+def confirm_correction(
+    session: Session, me: Actor, period_id: int, request_id: int, now: datetime
+) -> None:
+    """Apply a requested correction; a published result that needs no vote stays published.
+
+    Who, when and refusals: as `apply_correction`.
+    """
+    period = access.period_locked(session, me, period_id, Right.SEE_BOARD)
+    was_published = period.stage is Stage.PUBLISHED
+    apply_correction(session, me, period_id, request_id, now)
+    if was_published and find_approval(session, period) is TableApproval.NONE:
+        mark_published(session, me, period, now)

@@ -1,0 +1,58 @@
+"""Years in which a mistake is found, and a phone that counts its taps."""
+
+from datetime import timedelta
+
+from models.scoring.tables import Period
+from models.voting.actions.table_votes import publish_table
+from models.year.tables import Meeting
+from tests.voting.honours_helpers import FLAG
+from tests.voting.table_votes_helpers import Review
+
+DEPUTY = "Quản lý thị trường"
+REASON = "cộng nhầm khi thẩm định"
+
+
+class Counted:
+    """Presses only what the current screen offers, and counts the presses."""
+
+    def __init__(self, phone):
+        self.phone, self.taps = phone, 0
+
+    async def tap(self, *labels):
+        for label in labels:
+            await self.phone.tap(label, message_id=self.phone.card_id)
+            self.taps += 1
+
+
+async def go_home(phone):
+    """Let the letters arrive, then show home; return its main button."""
+    await phone.stage.settle()
+    await phone.send("/start")
+    return phone.buttons[0]
+
+
+async def show(phone, route):
+    await go_home(phone)
+    await phone.tap_data(route)
+
+
+async def send_dossier(stage):
+    """Vote on the table and an honour, close the conference, publish, and send the dossier."""
+    head = await stage.head()
+    review = Review(stage)
+    review.lock()
+    review.decide(review.open_vote())
+    review.voted("Hải quan", FLAG)
+    review.by(publish_table, review.period_id)
+
+    def close(session):
+        session.get_one(Meeting, review.meeting.id).closed_at = stage.clock()
+
+    stage.do(close)
+    await show(head, f"honours.sent:{review.cluster_id}:2026")
+    stage.clock.advance(timedelta(days=1))
+    return review
+
+
+def read_period(stage):
+    return stage.rows(Period)[-1]

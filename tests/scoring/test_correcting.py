@@ -1,0 +1,255 @@
+"""A wrong score in an agreed table is corrected where it is seen, and home leads on from there."""
+
+import json
+from datetime import UTC, datetime
+from decimal import Decimal
+
+import pytest
+from sqlalchemy import update
+
+from bot.verify import verify
+from models.criteria.rules.kinds.rule import Compared
+from models.people.tables import Cluster, Office, OfficeTerm, Person, Role, UnitName
+from models.record.tables import RecordEntry
+from models.scoring.actions import stage as steps
+from models.scoring.actions.correcting import ask_correction
+from models.scoring.queries.board import table_for
+from models.scoring.refusals import (
+    NoReopening,
+    OtherOfficeNeeded,
+    PointsUnchanged,
+    ReopeningWaits,
+    WrongStage,
+)
+from models.scoring.rules.stages import Stage
+from models.scoring.tables import Agreed, Reopening, TableVersion
+from models.voting.actions.table_corrections import confirm_correction
+from models.voting.queries.record import export
+from models.voting.tables import HonourProposal, HonourState, Motion
+from tests.documents.minutes_helpers import words
+from tests.scoring.agreeing_helpers import under_review
+from tests.scoring.correcting_helpers import (
+    DEPUTY,
+    REASON,
+    Counted,
+    go_home,
+    read_period,
+    send_dossier,
+    show,
+)
+from tests.voting.table_votes_helpers import Review
+
+
+async def ask_from_table(head, period_id, unit="Kho bạc", points="90"):
+    """Go from the score table to the sent request; return the taps and the preview."""
+    await show(head, f"ranking.show:{period_id}:0")
+    hand = Counted(head)
+    await hand.tap(unit, "Sửa phần I", "Sửa I.1.1")
+    await head.send(f"{points} vì {REASON}")
+    preview = head.card
+    await hand.tap("Sửa và xin xác nhận")
+    return hand.taps, preview
+
+
+async def confirm(phone):
+    assert await go_home(phone) == "Xem đề nghị sửa điểm"
+    await Counted(phone).tap("Xem đề nghị sửa điểm", "Xác nhận sửa điểm")
+
+
+@pytest.mark.by_page_too
+async def test_a_locked_score_is_corrected_in_four_taps(stage):
+    head, deputy = await stage.head(), await stage.joins(DEPUTY)
+    unit = await stage.joins("Kho bạc")
+    way = await under_review(stage)
+    await stage.later(days=5)
+    way.agree()
+    way.publish()
+
+    taps, preview = await ask_from_table(head, way.period_id, points="80")
+
+    assert taps == 4
+    for line in ("I.1.1: 100 → 80 điểm", REASON, "Hạng của Kho bạc", "1 → 8", "xác nhận"):
+        assert line in preview
+    assert "thông qua lại" not in preview
+    assert stage.rows(Agreed) == []
+    assert await go_home(head) == "Xem đề nghị"
+
+    await confirm(deputy)
+    await stage.later(minutes=1)
+
+    assert [(row.code, row.points) for row in stage.rows(Agreed)] == [("I.1.1", Decimal(80))]
+    assert read_period(stage).stage is Stage.PUBLISHED
+    assert [row.version for row in stage.rows(TableVersion)] == [1, 2]
+    (told,) = (text for text in unit.texts if "Điểm của đơn vị mình đã được sửa" in text)
+    assert "100 → 80" in told
+    assert REASON in told
+    await go_home(head)
+    assert "Đang sửa" not in head.card
+
+
+async def test_a_sent_score_is_corrected_voted_on_again_and_sent_again(stage):
+    head, deputy = await stage.head(), await stage.joins(DEPUTY)
+    review = await send_dossier(stage)
+    assert "Đính chính" not in await go_home(head)
+
+    taps, preview = await ask_from_table(head, review.period_id)
+    await confirm(deputy)
+
+    assert taps == 4
+    assert "Các đơn vị thông qua lại bảng điểm\nHồ sơ đã gửi cần đính chính" in preview
+    assert read_period(stage).stage is Stage.LOCKED
+    await show(head, f"dossier.show:{review.cluster_id}:2026")
+    assert "Bảng điểm đã thay đổi sau khi gửi hồ sơ" in head.card
+
+    hand = Counted(head)
+    await hand.tap(await go_home(head), "Mở bỏ phiếu")
+    review.decide(stage.rows(Motion)[-1].id)
+    assert await go_home(head) == "Công bố lại kết quả"
+    await hand.tap("Công bố lại", "Công bố")
+    assert hand.taps == 4
+    assert await go_home(head) == "Đính chính hồ sơ"
+
+    await head.tap_data(f"rollcall.minutes:{review.meeting.id}")
+    assert f"được điều chỉnh từ 99 thành 90. Lý do: {REASON}." in words(head.files[-2][1])
+    (entry,) = stage.rows(RecordEntry, kind="table-reopened")
+    facts = json.loads(entry.body)["facts"]
+    assert (facts["why"], Decimal(facts["change"]["to"])) == (REASON, 90)
+    record = stage.do(
+        lambda s: export(s, s.get_one(Cluster, review.cluster_id), 2026, stage.clock())
+    )
+    assert len(verify(json.dumps(record).encode()).entries) == len(record["entries"])
+
+    await show(head, f"dossier.corrected:{review.cluster_id}:2026:2")
+    assert "đã thay đổi" not in head.card
+    assert await go_home(head) != "Đính chính hồ sơ"
+
+
+def hand_over(stage, review):
+    """Make Hải quan the head from 1 January, and go to the 5th."""
+    term = OfficeTerm(
+        cluster_id=review.cluster_id,
+        unit_id=review.unit("Hải quan"),
+        office=Office.HEAD,
+        from_on=datetime(2027, 1, 1, tzinfo=UTC).date(),
+        to_on=datetime(2027, 12, 31, tzinfo=UTC).date(),
+    )
+    stage.do(lambda session: session.add(term))
+    stage.clock.set(datetime(2027, 1, 5, 2, tzinfo=UTC))
+
+
+async def test_after_the_handover_each_head_gets_the_steps_that_she_can_take(stage):
+    former, successor = await stage.head(), await stage.joins("Hải quan")
+    review = await send_dossier(stage)
+    hand_over(stage, review)
+
+    await ask_from_table(former, review.period_id)
+    await confirm(successor)
+
+    assert await go_home(successor) == "Biểu quyết lại bảng điểm"
+    await Counted(former).tap(await go_home(former))
+    assert not [label for label in former.buttons if "Công bố" in label]
+    await Counted(successor).tap("Biểu quyết lại", "Mở bỏ phiếu")
+    review.decide(stage.rows(Motion)[-1].id)
+    assert await go_home(former) == await go_home(successor) == "Công bố lại kết quả"
+    await Counted(former).tap("Công bố lại", "Công bố")
+    assert await go_home(former) == await go_home(successor) == "Đính chính hồ sơ"
+
+
+async def test_a_reopened_table_is_to_be_locked_from_home(stage):
+    head = await stage.head()
+    Review(stage).reopen()
+
+    assert await go_home(head) == "Khóa lại bảng điểm"
+
+
+async def test_any_difference_from_the_sent_dossier_is_pointed_out(either_stage):
+    stage = either_stage
+    head = await stage.head()
+    review = await send_dossier(stage)
+    page, signer = f"dossier.show:{review.cluster_id}:2026", review.voter("Cục Thuế")
+
+    def respell(session):
+        names = update(UnitName).filter_by(unit_id=unit_id)
+        session.execute(names.values(name="Kho bạc Nhà nước khu vực"))
+        session.get_one(Person, signer.id).name = "Tên Viết Đúng"
+
+    unit_id = review.unit("Kho bạc")
+    stage.do(respell)
+    await show(head, page)
+    assert "nay là “Kho bạc Nhà nước khu vực”" in head.card
+    assert "nay là “Tên Viết Đúng”" in head.card
+    await Counted(head).tap(await go_home(head), "Không cần đính chính")
+    assert "nay là" not in head.card
+    assert await go_home(head) != "Đính chính hồ sơ"
+
+    (proposal,) = stage.rows(HonourProposal)
+    stage.do(
+        lambda s: setattr(s.get_one(HonourProposal, proposal.id), "state", HonourState.AWARDED)
+    )
+    assert await go_home(head) != "Đính chính hồ sơ"
+
+    def decide_otherwise(session):
+        session.get_one(HonourProposal, proposal.id).state = HonourState.WITHDRAWN
+        session.get_one(OfficeTerm, 1).motion_id = proposal.motion_id
+
+    stage.do(decide_otherwise)
+    await Counted(head).tap(await go_home(head))
+    assert "Đề nghị khen thưởng đã thay đổi" in head.card
+    assert "Kết quả bầu đã thay đổi" in head.card
+    assert "Không cần đính chính" not in head.buttons
+
+
+async def test_points_and_reason_may_come_one_after_the_other(stage):
+    head, review = await stage.head(), Review(stage)
+    review.lock()
+    await show(head, f"agreeing.correct:{review.sheet_id}:1")
+
+    await head.send("99")
+    assert "đang có đúng số điểm đó" in head.text
+    await head.send("90")
+    assert "Vì sao sửa thành 90?" in head.card
+    await head.send(REASON)
+    assert "99 → 90" in head.card
+    assert stage.rows(Reopening) == []
+
+
+async def test_a_corrected_result_shows_the_points_that_it_will_give(stage):
+    head, deputy, review = await stage.head(), await stage.joins(DEPUTY), Review(stage)
+    review.lock()
+    items = enumerate(review.read(table_for).table.items, 1)
+    number = next(number for number, item in items if isinstance(item.rule, Compared))
+    await show(head, f"agreeing.correct:{review.sheet_id}:{number}")
+    await head.send(f"50 vì {REASON}")
+    change = head.card.splitlines()[0]
+    await head.tap("Sửa và xin xác nhận")
+    await confirm(deputy)
+    await stage.settle()
+
+    assert "→" in change
+    assert change in head.texts[-1]
+
+
+def test_a_correction_needs_a_locked_table_other_points_and_a_second_office(stage):
+    review = Review(stage)
+    own_sheet, period_id = review.way.sheet_of("Cục Thuế"), review.period_id
+    with pytest.raises(WrongStage):
+        review.by(ask_correction, own_sheet, "I.1.1", "100", REASON)
+    review.lock()
+    with pytest.raises(PointsUnchanged):
+        review.by(ask_correction, own_sheet, "I.1.1", "99", REASON)
+    review.by(ask_correction, own_sheet, "I.1.1", "100", REASON)
+    (request,) = stage.rows(Reopening)
+    with pytest.raises(ReopeningWaits):
+        review.by(ask_correction, own_sheet, "I.1.1", "98", REASON)
+    for role in (Role.LEADER, Role.OFFICER):
+        with pytest.raises(OtherOfficeNeeded):
+            review.by(confirm_correction, period_id, request.id, role=role)
+    with pytest.raises(NoReopening):
+        review.by(confirm_correction, period_id, request.id + 1, who=DEPUTY)
+    with pytest.raises(NoReopening):
+        review.by(steps.confirm_reopening, period_id, datetime(2027, 1, 1, tzinfo=UTC), who=DEPUTY)
+
+    review.by(confirm_correction, period_id, request.id, who=DEPUTY)
+    with pytest.raises(NoReopening):
+        review.by(confirm_correction, period_id, request.id, who=DEPUTY)
+    assert read_period(stage).version == 2
