@@ -330,7 +330,15 @@ def describe_adoption(version: int, year: int, t: Translator) -> Markup:
     )
 
 
-def render_draft(state: SentTable, table: Editable, t: Translator) -> Screen:
+def offer_for_period(set_id: int, code: PeriodCode, year: int, t: Translator) -> Button:
+    """Return the button that leads to adopting a draft for a running period."""
+    label = t("Use it for %(period)s", period=period_name(code, year, t))
+    return button(label, "swap.draft", set_id, style="primary")
+
+
+def render_draft(
+    state: SentTable, table: Editable, t: Translator, for_period: Button | None = None
+) -> Screen:
     """Render a draft: what it holds, what it changes, and the button that adopts it."""
     outline, set_id = state.outline, state.outline.version.set_id
     layout = Layout(
@@ -347,6 +355,7 @@ def render_draft(state: SentTable, table: Editable, t: Translator) -> Screen:
         details=Details(t("What was not used"), describe_unused_entries(table, t)),
         footnote=join_lines(
             state.opened
+            and not for_period
             and t(
                 "Opened already: %(periods)s. They keep the version that they were opened with; "
                 "after adoption, a running one can be switched to this.",
@@ -366,9 +375,10 @@ def render_draft(state: SentTable, table: Editable, t: Translator) -> Screen:
     entries = (*layout.entries, *list_rule_entries(table, t), *_list_change_entries(state, t))
     edit_rows, edit_rules = _edit_buttons(set_id, t)
     adopt = button(t("✅ Adopt this version"), "criteria.adopting", set_id)
-    main, other = (edit_rows, adopt) if table.differences else (adopt, edit_rows)
+    steps = [*filter(None, (for_period, adopt))]
+    main, *others = [edit_rows, *steps] if table.differences else [*steps, edit_rows]
     menu = (
-        replace(other, role="menu"),
+        *(replace(other, role="menu", style="") for other in others),
         edit_rules,
         _make_read_button(set_id, t),
         button(t("To print and sign"), "criteria.paper", set_id, role="menu"),

@@ -219,7 +219,7 @@ def _find_difference(line: Line) -> StatedSum | None:
 # -- one row --------------------------------------------------------------------------------------
 
 
-def render_row(table: Editable, index: int, t: Translator) -> Screen:
+def render_row(table: Editable, index: int, t: Translator, onward: Button | None = None) -> Screen:
     """Render a row as it is understood, with the edits that it allows."""
     at, key = Cursor(table.lines, index), (*table.key, index)
     possible, difference = list_edits(at), _find_difference(at.line)
@@ -255,7 +255,7 @@ def render_row(table: Editable, index: int, t: Translator) -> Screen:
         *offer_undo(table, "outline.undo", t, page),
         replace(back_to_table(table, t), role="back"),
     )
-    rows = (*split_into_rows(changes, 2), navigation, last)
+    rows = (*([(onward,)] if onward else []), *split_into_rows(changes, 2), navigation, last)
     return compose(layout, rows, route=pack("outline.row", *key))
 
 

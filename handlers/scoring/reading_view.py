@@ -1,12 +1,14 @@
 """A criteria table part by part: each item, its maximum and how it is scored."""
 
 from collections.abc import Sequence
+from dataclasses import replace
 
 from markupsafe import Markup
 
 from handlers.i18n import Translator
 from handlers.layout import Entry, Layout, Status
 from handlers.paging import select_page
+from handlers.route import pack
 from handlers.scoring.buttons import go_back, go_home, make_secondary_button
 from handlers.scoring.layouts import join_with_dots
 from handlers.scoring.sheets.item_view import explain_scoring
@@ -29,7 +31,18 @@ def render_part(
 ) -> Screen:
     """Show one page of a part's items, with buttons to the other parts."""
     set_id, part = state.version.set_id, table.parts[place]
-    pages = _split_into_pages([_list_item(item, part.code, t) for item in part.items])
+    entries = [_list_item(item, part.code, t) for item in part.items]
+    if runs:
+        entries = [
+            replace(
+                entry,
+                to=pack("outline.item", set_id, table.codes.index(item.code) + 1),
+                action=t("Correct"),
+                short=t("Correct %(code)s", code=item.code),
+            )
+            for entry, item in zip(entries, part.items, strict=True)
+        ]
+    pages = _split_into_pages(entries)
     listed = select_page(pages, page, 1, "criteria.read", set_id, place)
     is_draft = state.version.state == SetState.DRAFT
     layout = Layout(

@@ -1,25 +1,76 @@
 """The preview of a swap of criteria tables, and the letter about it."""
 
+import re
 from collections import Counter
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
 from datetime import datetime
 
 from markupsafe import Markup
 
+from handlers.corrections import Correction, preview_correction
 from handlers.i18n import Translator
-from handlers.layout import Entry, Status
+from handlers.layout import Entry, Layout, Status
 from handlers.paging import select_page
 from handlers.route import pack
 from handlers.scoring.buttons import make_back_row
 from handlers.scoring.layouts import lay_out_news, lay_out_period, list_warnings, name_item
-from handlers.screen import Screen, button, compose, join_lines, to_plain_text
-from handlers.words import bold, format_deadline
+from handlers.screen import Button, Rows, Screen, button, compose, join_lines, to_plain_text
+from handlers.words import bold, format_deadline, period_of
 from models.scoring.queries.period import PeriodState
 from models.scoring.queries.sheet import SheetStatus
 from models.scoring.queries.swap import SwapPlan
 from models.scoring.tables import SheetState
+from models.shared.refusals import UnknownButton
 
-PER_PAGE = 12
+PER_PAGE, REWORDINGS_PER_PAGE = 12, 4
+NAME_SHOWN = 300
+UNASKED = "-"
+"""In place of the answers about reworded items, before the head has given any."""
+
+
+@dataclass(frozen=True, slots=True)
+class ShownSwap:
+    """A planned swap with the arguments of its screens."""
+
+    period: PeriodState
+    plan: SwapPlan
+    draft_id: int
+    """The draft that is adopted with it; 0 for the table in force."""
+    same: str
+
+    @property
+    def key(self) -> tuple[int, int]:
+        """The first arguments of its routes."""
+        return self.period.period_id, self.draft_id
+
+    @property
+    def back_to(self) -> str:
+        """The route that leaves the period as it is."""
+        if self.draft_id:
+            return pack("criteria.preview", self.draft_id)
+        return pack("board.show", self.period.period_id)
+
+    @property
+    def loses_by_rewording(self) -> bool:
+        """Whether anything was entered for an item that may only have been reworded."""
+        lost = {code for sheet in self.plan.sheets.values() for code in sheet.lost}
+        return any(old in lost for old, _ in self.plan.rewordings)
+
+
+def write_positions(positions: Iterable[int]) -> str:
+    """Pack positions in a list into a button's argument: a bit for each, in hexadecimal."""
+    return f"{sum(1 << position for position in positions):x}"
+
+
+def read_positions(packed: str) -> set[int]:
+    """Unpack what `write_positions` wrote. Raises UnknownButton."""
+    if packed == UNASKED:
+        return set()
+    if not re.fullmatch("[0-9a-f]{1,15}", packed):
+        raise UnknownButton
+    bits = int(packed, 16)
+    return {position for position in range(bits.bit_length()) if bits >> position & 1}
 
 
 def ask_for_table(period: PeriodState, t: Translator) -> Screen:
@@ -34,6 +85,63 @@ def ask_for_table(period: PeriodState, t: Translator) -> Screen:
     return compose(layout, rows, route=pack("swap.show", period.period_id))
 
 
+def _compare_wording(swap: ShownSwap, position: int, t: Translator) -> tuple[Entry, Entry]:
+    old_code, new_code = swap.plan.rewordings[position]
+    old, new = swap.plan.swap.old.items[old_code], swap.plan.swap.new.items[new_code]
+    before, after = (to_plain_text(t.pick(x.name_vi, x.name_en), NAME_SHOWN) for x in (old, new))
+    return (
+        Entry(t("Before: %(name)s", name=before), heading=t("Item %(code)s", code=new_code)),
+        Entry(t("Now: %(name)s", name=after)),
+    )
+
+
+def _ask_if_same(
+    swap: ShownSwap, positions: Iterable[int], answers: tuple[str, str], t: Translator
+) -> tuple[Layout, Rows]:
+    """Return the question about these items, and its buttons to the routes of yes and no."""
+    layout = Layout(
+        t("Is it still the same criterion?"),
+        entries=tuple(row for position in positions for row in _compare_wording(swap, position, t)),
+        footnote=t("If only the words changed, the units keep their answers and submitted sheets."),
+        section=t("Swap the criteria table"),
+    )
+    labels = (t("The same, in other words"), t("A new one: score it again"))
+    choices = zip(labels, answers, strict=True)
+    return layout, tuple(
+        (Button(to_plain_text(label), to, role="choice"),) for label, to in choices
+    )
+
+
+def ask_about_rewordings(swap: ShownSwap, page: int, t: Translator) -> Screen:
+    """Ask whether the items with other words are the same criteria; one answer may do for all."""
+    positions = range(len(swap.plan.rewordings))
+    listed = select_page(positions, page, REWORDINGS_PER_PAGE, "swap.plan", *swap.key, UNASKED)
+    yes, no = (pack("swap.plan", *swap.key, write_positions(each)) for each in (positions, ()))
+    layout, rows = _ask_if_same(swap, listed.rows, (yes, no), t)
+    if len(positions) > 1:
+        context = t("Items with other words: %(count)s", count=len(positions))
+        layout = replace(layout, context=context)
+        each = button(t("Choose for each item"), "swap.one", *swap.key, 0, 0, role="link")
+        rows = (*listed.turning, *rows, (each,))
+    back = Button(to_plain_text(t("◀️ Not yet")), swap.back_to, role="back")
+    return compose(layout, (*rows, (back,)), route=listed.route)
+
+
+def ask_about_rewording(swap: ShownSwap, position: int, t: Translator) -> Screen:
+    """Ask about one item; either answer leads to the next."""
+    earlier = read_positions(swap.same) - {position}
+    yes, no = (
+        pack("swap.one", *swap.key, write_positions(same), position + 1)
+        for same in ({*earlier, position}, earlier)
+    )
+    layout, rows = _ask_if_same(swap, [position], (yes, no), t)
+    return compose(
+        replace(layout, context=f"{position + 1}/{len(swap.plan.rewordings)}"),
+        (*rows, make_back_row(t("◀️ Back"), "swap.plan", *swap.key, UNASKED)),
+        route=pack("swap.one", *swap.key, swap.same, position),
+    )
+
+
 def preview_criteria_table_swap(
     period: PeriodState,
     plan: SwapPlan,
@@ -41,30 +149,66 @@ def preview_criteria_table_swap(
     due_at: datetime,
     page: int,
     t: Translator,
+    *,
+    draft_id: int = 0,
+    same: str = UNASKED,
+    doubts: Sequence[tuple[str, str]] = (),
 ) -> Screen:
-    """Show the new table, what each unit keeps, and every item whose answers are lost."""
-    period_id, swap = period.period_id, plan.swap
+    """Show what each unit keeps, and every item whose answers are lost.
+
+    `doubts` are warnings about a draft, each with the route at which it is settled.
+    """
+    swap = ShownSwap(period, plan, draft_id, same)
+    old, new = plan.swap.old.table, plan.swap.new.table
     details = [*_list_units(plan, names, t), *_list_losses(plan, t)]
-    listed = select_page(details, page, PER_PAGE, "swap.show", period_id)
-    body = join_lines(
+    listed = select_page(details, page, PER_PAGE, "swap.plan", *swap.key, swap.same)
+    warnings = (
+        row for doubt, to in doubts for row in list_warnings(doubt, action=t("Look at it"), to=to)
+    )
+    correction = Correction(
+        t("Swap the criteria table"),
         t("New table: %(title)s", title=plan.criteria.title),
-        t(
-            "It has %(new)s items; %(same)s of them match the %(old)s used so far.",
-            new=len(swap.new.table.standard_codes),
-            same=len(swap.old.table.standard_codes.intersection(swap.matches)),
-            old=len(swap.old.table.standard_codes),
+        consequences=[
+            *warnings,
+            *_warn_of_losses(plan, due_at, t),
+            *_list_new_maxima(plan, t),
+            t("This version is adopted, and the units are told") if swap.draft_id else None,
+            *(listed.rows or [t("No unit has scored anything yet.")]),
+        ],
+        stays=t("Please adopt it only when the members have agreed to it.")
+        if swap.draft_id
+        else "",
+        context=join_lines(
+            period_of(swap.period, t),
+            t(
+                "It has %(new)s items; %(same)s of them match the %(old)s used so far.",
+                new=len(new.standard_codes),
+                same=len(old.standard_codes.intersection(plan.swap.matches)),
+                old=len(old.standard_codes),
+            ),
         ),
-        not details and t("No unit has scored anything yet."),
     )
-    entries = (*_warn_of_losses(plan, due_at, t), *listed.rows)
-    args = (period_id, plan.fingerprint, due_at)
-    rows = (
-        *listed.turning,
-        (button(t("✅ Swap to the new table"), "swap.apply", *args, style="primary"),),
-        make_back_row(t("◀️ Not yet"), "board.show", period_id),
+    label, checked = t("✅ Swap to the new table"), plan.fingerprint
+    confirm = (
+        button(label, "swap.adopt", *swap.key, plan.criteria.stamp, checked, swap.same)
+        if swap.draft_id
+        else button(label, "swap.apply", swap.period.period_id, checked, due_at, swap.same)
     )
-    layout = lay_out_period(t("Swap the criteria table"), period, t, body=body, entries=entries)
-    return compose(layout, rows, route=listed.route)
+    return preview_correction(
+        correction, confirm, swap.back_to, t, other_rows=listed.turning, route=listed.route
+    )
+
+
+def _list_new_maxima(plan: SwapPlan, t: Translator) -> list[Entry]:
+    pairs = (
+        (plan.swap.old.items[old], plan.swap.new.items[new])
+        for old, new in plan.swap.matches.items()
+    )
+    return [
+        Entry(t("Maximum of %(code)s", code=new.code), f"{t.points(old.max)} → {t.points(new.max)}")
+        for old, new in pairs
+        if old.max != new.max
+    ][:REWORDINGS_PER_PAGE]
 
 
 def _warn_of_losses(plan: SwapPlan, due_at: datetime, t: Translator) -> tuple[Entry, ...]:

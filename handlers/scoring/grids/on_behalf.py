@@ -9,7 +9,7 @@ from handlers.layout import Figure, Status
 from handlers.scoring.grids.base import SheetGrid, make_key
 from handlers.scoring.grids.cells import format_answer_for_cell
 from handlers.scoring.sheets.item_view import format_answer
-from handlers.scoring.sheets.proxy import open_draft, preview_draft
+from handlers.scoring.sheets.proxy import is_saved, open_draft, preview_draft
 from handlers.scoring.sheets.proxy_draft import parse_points_or_result
 from handlers.screen import button
 from handlers.turn import Turn
@@ -66,7 +66,9 @@ class ProxyGrid(SheetGrid):
         t, view = self.t, preview_draft(self.turn, self.found, self.draft)
         return Summary(
             t("Entering for %(unit)s", unit=self.found.unit_name),
-            Status(t("Unsent draft"), "waiting"),
+            Status(t("Entered"), "good")
+            if is_saved(self.turn, self.found, self.draft)
+            else Status(t("Unsent draft"), "waiting"),
             t("Fill in the total, or the parts, or the items."),
             Figure(t.points(view.points), f"/{t.points(self.table.scale.base_max)}"),
             (button(t("Check and save"), "proxy.show", self.subject_id, style="primary"),),

@@ -66,6 +66,7 @@ def list_units(state: Board, page: int, t: Translator, own_unit_id: int | None =
                 if row.proxy
                 else Status(t("Not submitted"), "waiting"),
                 to=pack("proxy.show", row.sheet_id),
+                action=t("Correct") if row.proxy else "",
             )
             for row in current_page.rows
         ),
@@ -97,7 +98,14 @@ def _lay_out_entry(status: SheetStatus, t: Translator) -> Layout:
 
 
 def render_draft(
-    view: SheetView, table: CriteriaTable, draft: Draft, page: int, t: Translator, *, by_page: bool
+    view: SheetView,
+    table: CriteriaTable,
+    draft: Draft,
+    page: int,
+    t: Translator,
+    *,
+    by_page: bool,
+    is_saved: bool = False,
 ) -> Screen:
     """Show what saving the draft would submit: warnings first, then parts, then items."""
     status, has_points = view.status, bool(draft.answers or draft.totals)
@@ -112,16 +120,20 @@ def render_draft(
         pages = current_page.last + 1
         layout = replace(
             layout,
-            status=Status(t("Not saved yet"), "waiting"),
+            status=Status(t("Entered"), "good")
+            if is_saved
+            else Status(t("Not saved yet"), "waiting"),
             due=t("Received on %(day)s", day=t.date(draft.received_on)),
             figure=Figure(t.points(view.points), t("self-scored points")),
-            body=join_lines(describe_lateness(status, t), _warn_of_saving(status, draft, t)),
+            body=join_lines(
+                describe_lateness(status, t), not is_saved and _warn_of_saving(status, draft, t)
+            ),
             footnote=join_lines(
                 pages > 1
                 and t("Page %(page)s of %(pages)s", page=current_page.number + 1, pages=pages),
                 original or t("📎 No original yet: send its file or a photo here."),
                 t(
-                    "To correct points before saving, type for example %(example)s",
+                    "To correct points, type for example %(example)s",
                     example=_format_example(
                         table if draft.answers else collapse(table, draft.totals)
                     ),
@@ -152,7 +164,7 @@ def render_draft(
     return compose(
         layout,
         (
-            *(((save,),) if has_points else ()),
+            *(((save,),) if has_points and not is_saved else ()),
             *current_page.turning,
             *set_button_role(
                 "menu", split_into_rows([*form, *_offer_changes(status, draft, t)], 2)
@@ -162,7 +174,7 @@ def render_draft(
         route=current_page.route,
         asks=pack("proxy.typed", status.sheet_id),
         takes=pack("proxy.take", status.sheet_id),
-        kept=draft.kept,
+        kept={} if is_saved else draft.kept,
     )
 
 
@@ -246,6 +258,7 @@ def _offer_changes(status: SheetStatus, draft: Draft, t: Translator) -> Iterator
     if draft.files:
         yield button(t("Detach the original"), "proxy.clear", sheet_id, 1)
     if draft.seen:
+        yield button(t("Wrong unit: move it"), "proxy.whose", sheet_id)
         yield button(t("🗑 Remove the entry"), "proxy.drop", sheet_id)
 
 

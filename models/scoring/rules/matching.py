@@ -1,12 +1,12 @@
 """Match the items of two criteria tables, and carry answers from one table to the other.
 
 A code says only where an item stands, so items are matched by their words. Similar words are not
-enough: "cấp tỉnh" and "cấp xã" differ by one. In doubt nothing matches, and the unit answers again.
+enough: "cấp tỉnh" and "cấp xã" differ by one. In doubt nothing matches, and the head is asked.
 """
 
 import re
 from collections import Counter
-from collections.abc import Callable, Hashable, Iterable, Iterator
+from collections.abc import Callable, Hashable, Iterable, Iterator, Mapping
 from dataclasses import dataclass, replace
 from decimal import Decimal
 from typing import TypeVar
@@ -22,6 +22,10 @@ Words = tuple[str, ...]
 _WORD = re.compile(r"\w+|[<>≤≥=%]")
 SELF_EXPLAINING = 6
 """A name of fewer words ("Đúng thời hạn") means something only under its heading."""
+ALIKE = 0.6
+"""The share of the shorter name's words that a rewording keeps."""
+FEW_CHANGES = 3
+"""With no more unmatched items than this, one that kept its code may be reworded wholly."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -51,6 +55,35 @@ def match_items(old: CriteriaTable, new: CriteriaTable) -> dict[str, str]:
         )
         matches = found | matches
     return matches
+
+
+def find_rewordings(
+    old: CriteriaTable, new: CriteriaTable, matches: Mapping[str, str]
+) -> list[tuple[str, str]]:
+    """Pair the unmatched items that may be one criterion in other words: (old code, new code)."""
+    taken = set(matches.values())
+    before = [leaf for leaf in _list_leaves(old) if leaf.code not in matches]
+    after = [leaf for leaf in _list_leaves(new) if leaf.code not in taken]
+    candidates = [
+        (likeness, first.code == second.code, first.code, second.code)
+        for first in before
+        for second in after
+        if first.area == second.area
+        and (
+            (likeness := _compare_names(first.name, second.name)) >= ALIKE
+            or (first.code == second.code and len(before) <= FEW_CHANGES)
+        )
+    ]
+    pairs: dict[str, str] = {}
+    for *_, old_code, new_code in sorted(candidates, key=lambda each: each[:2], reverse=True):
+        if old_code not in pairs and new_code not in pairs.values():
+            pairs[old_code] = new_code
+    return [(leaf.code, pairs[leaf.code]) for leaf in before if leaf.code in pairs]
+
+
+def _compare_names(first: Words, second: Words) -> float:
+    """Return the share of the shorter name's words that the other one has too."""
+    return len({*first} & {*second}) / max(min(len({*first}), len({*second})), 1)
 
 
 def carry_answer(old: Item, new: Item, answer: Answer, target: Decimal | None) -> Answer | None:

@@ -84,6 +84,9 @@ def play_period(play):
     head.press("timer.set:*", "timer.end:1:sheets", keep=False)
     adopt(play, make_criteria(title_vi="Bảng tiêu chí sửa đổi"))
     head.press("swap.show:1", "swap.apply:*")
+    draft = make_criteria(title_vi="Bảng tiêu chí sửa lần nữa")
+    play.database.do(lambda s: import_criteria(s, CLUSTER, draft, play.now, adopted=False))
+    head.press("swap.draft:3", "swap.adopt:*")
 
 
 def play_sheet(play):
@@ -150,7 +153,7 @@ def play_proxy(play):
     head.type("proxy.typed:2", ANSWERS)
     head.upload("proxy.take:2")
     head.press("proxy.save:*")
-    head.press("proxy.remove:2:1", "proxy.confirm:2:1", keep=False)
+    head.press("proxy.move:2:1:6:0", "proxy.remove:2:1", "proxy.confirm:2:1", keep=False)
     play.leader.press("proxy.replace:2", "proxy.keep:2")
     head.press("approval.choose:1:1")
     play.leader.press("proxy.confirm:2:1", case="leaders-approve")
