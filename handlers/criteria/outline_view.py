@@ -259,6 +259,19 @@ def render_row(table: Editable, index: int, t: Translator, onward: Button | None
     return compose(layout, rows, route=pack("outline.row", *key))
 
 
+def ask_for_correction(
+    row: Screen, table: Editable, index: int, number: int, t: Translator
+) -> Screen:
+    """Let the screen of item `number`, which is the row at `index`, take new points or words."""
+    question = t("Type the right maximum or the right wording, or choose what to change.")
+    return compose(
+        replace(row.layout or Layout(""), question=question),
+        row.rows,
+        route=pack("outline.item", table.set_id, number),
+        asks=pack("outline.corrected", *table.key, index),
+    )
+
+
 def describe_row_kind(at: Cursor, t: Translator) -> Markup:
     """Say what kind of row it is, with its points."""
     line = at.line

@@ -3,12 +3,15 @@
 import json
 from datetime import UTC, datetime
 from decimal import Decimal
+from pathlib import Path
+from runpy import run_path
 
 import pytest
-from sqlalchemy import update
+from sqlalchemy import text, update
 
 from bot.verify import verify
 from models.criteria.rules.kinds.rule import Compared
+from models.migrations import versions
 from models.people.tables import Cluster, Office, OfficeTerm, Person, Role, UnitName
 from models.record.tables import RecordEntry
 from models.scoring.actions import stage as steps
@@ -26,6 +29,7 @@ from models.scoring.tables import Agreed, Reopening, TableVersion
 from models.voting.actions.table_corrections import confirm_correction
 from models.voting.queries.record import export
 from models.voting.tables import HonourProposal, HonourState, Motion
+from models.year.tables import DossierFact
 from tests.documents.minutes_helpers import words
 from tests.scoring.agreeing_helpers import under_review
 from tests.scoring.correcting_helpers import (
@@ -80,7 +84,7 @@ async def test_a_locked_score_is_corrected_in_four_taps(stage):
     assert [(row.code, row.points) for row in stage.rows(Agreed)] == [("I.1.1", Decimal(80))]
     assert read_period(stage).stage is Stage.PUBLISHED
     assert [row.version for row in stage.rows(TableVersion)] == [1, 2]
-    (told,) = (text for text in unit.texts if "Điểm của đơn vị mình đã được sửa" in text)
+    (told,) = (each for each in unit.texts if "Điểm của đơn vị mình đã được sửa" in each)
     assert "100 → 80" in told
     assert REASON in told
     await go_home(head)
@@ -162,16 +166,25 @@ async def test_a_reopened_table_is_to_be_locked_from_home(stage):
     assert await go_home(head) == "Khóa lại bảng điểm"
 
 
+def list_facts_after_upgrade(session):
+    """List the facts that the migration finds for a dossier sent before it, and change nothing."""
+    (module,) = Path(versions.__path__[0]).glob("*_score_corrections.py")
+    query = run_path(str(module))["_REMEMBER_FACTS"].partition("value)")[2]
+    return {tuple(row[2:]) for row in session.execute(text(query))}
+
+
 async def test_any_difference_from_the_sent_dossier_is_pointed_out(either_stage):
     stage = either_stage
     head = await stage.head()
     review = await send_dossier(stage)
     page, signer = f"dossier.show:{review.cluster_id}:2026", review.voter("Cục Thuế")
+    facts = {(x.kind, x.ref, x.value) for x in stage.rows(DossierFact) if x.kind != "person"}
+    assert stage.do(list_facts_after_upgrade) == facts
 
     def respell(session):
         names = update(UnitName).filter_by(unit_id=unit_id)
         session.execute(names.values(name="Kho bạc Nhà nước khu vực"))
-        session.get_one(Person, signer.id).name = "Tên Viết Đúng"
+        session.get_one(Person, signer[0].id).name = "Tên Viết Đúng"
 
     unit_id = review.unit("Kho bạc")
     stage.do(respell)

@@ -37,9 +37,9 @@ async def test_a_criterion_is_reworded_in_five_taps(stage, answer, answers, stat
     head = await begin_scoring(stage)
     hand, before = Counted(head), stage.period().criteria_set_id
 
-    await hand.tap("Sửa I.1.1", "Sửa nội dung")
+    await hand.tap("Sửa I.1.1")
     await head.send(WORDING)
-    await hand.tap("Dùng cho")
+    await hand.tap("Đúng, lưu lại", "Dùng cho")
     assert f"Nay: {WORDING}" in head.card
     await hand.tap(answer)
     assert ("phải nộp lại" in head.card) == (state is SheetState.RETURNED)
@@ -52,27 +52,26 @@ async def test_a_criterion_is_reworded_in_five_taps(stage, answer, answers, stat
     assert list_states(stage) == {state}
 
 
-async def test_a_maximum_is_corrected_in_four_taps(stage):
+async def test_a_maximum_is_corrected_in_three_taps(stage):
     head = await begin_scoring(stage)
     hand = Counted(head)
 
-    await hand.tap("Sửa I.1.1", "Sửa điểm")
+    await hand.tap("Sửa I.1.1")
     await head.send("90")
     await hand.tap("Dùng cho")
     assert "Điểm tối đa I.1.1: 100 → 90" in head.card
     await hand.tap("Đổi sang bảng mới")
 
-    assert hand.taps == 4
+    assert hand.taps == 3
     assert len(stage.rows(Entry, code="I.1.1")) == 8
 
 
 async def test_each_of_several_rewordings_can_get_its_own_answer(stage):
     head = await begin_scoring(stage)
     await head.tap("Sửa I.1.1")
-    for label in ("Sửa nội dung", "▶️", "Sửa nội dung"):
-        await Counted(head).tap(label)
-        if label != "▶️":
-            await head.send(f"{WORDING} {len(head.texts)}")
+    await head.enter(WORDING)
+    await Counted(head).tap("▶️", "Sửa nội dung")
+    await head.enter("Chỉ tiêu thứ hai, viết lại")
 
     await Counted(head).tap(
         "Dùng cho", "Chọn từng mục", "Tiêu chí mới", "Vẫn tiêu chí cũ", "Đổi sang"

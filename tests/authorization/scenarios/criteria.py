@@ -33,6 +33,7 @@ def play_criteria(play):
     head.type("outline.find:2", "I.2")
     row = head.card.route.partition(":")[2]
     head.type(f"outline.typed:{row}:wording", keep=False)
+    head.type(f"outline.corrected:{row}", "25", keep=False)
     head.fill(f"outline.typed:{row}:wording", {"text": "Chuyển đổi số"}, keep=False)
     head.press(f"outline.edit:{row}:binary", "outline.undo:*", "rules.one:2:ballot_defaults")
     head.type("rules.typed:*", "80%", keep=False)

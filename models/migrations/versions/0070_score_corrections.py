@@ -1,13 +1,13 @@
 """A request can correct one score, and a sent dossier remembers the facts that it states.
 
-Revision: 0067, after 0066
+Revision: 0070, after 0069
 """
 
 import sqlalchemy as sa
 from alembic import op
 
-revision = "0067"
-down_revision = "0066"
+revision = "0070"
+down_revision = "0069"
 branch_labels = None
 depends_on = None
 
