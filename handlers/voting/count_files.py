@@ -1,5 +1,7 @@
 """The stored files of numbered count minutes."""
 
+from dataclasses import replace
+
 from handlers.documents.editions import in_cluster_language, store_edition
 from handlers.documents.file_names import build_file_name
 from handlers.documents.gaps import count_dotted_blanks
@@ -14,7 +16,7 @@ from models.voting.queries.minutes import CountMinutes, count_minutes
 
 _GAPS = "gaps:"
 """An edition's fingerprint says how many dotted places it has, and marks the name of a secretary
-whom the head has typed; up to 0.3.0 it was empty."""
+whom the head has typed and the number of corrections; up to 0.3.0 it was empty."""
 
 
 def issue_count_minutes(turn: Turn, paper_id: int) -> Edition:
@@ -25,15 +27,16 @@ def issue_count_minutes(turn: Turn, paper_id: int) -> Edition:
     she names the secretary, and when one of their votes is corrected.
     """
     state, subject = count_minutes(turn.session, turn.me, paper_id), f"count:{paper_id}"
-    stored = list_editions(turn.session, subject)
+    results = tuple(result.drop_corrections_after(turn.now) for result in state.results)
+    state, stored = replace(state, results=results), list_editions(turn.session, subject)
     stored_gaps = _read_gaps(stored[-1]) if stored else None
-    is_renamed = stored_gaps is not None and _is_renamed(stored[-1], state)
-    if stored and not stored_gaps and not is_renamed:
+    is_outdated = stored_gaps is not None and _is_outdated(stored[-1], state)
+    if stored and not stored_gaps and not is_outdated:
         return stored[-1]
     turn = in_cluster_language(turn, state.results[0].cluster_id)
     files, at = _draft_files(turn, state), state.paper.at
     gaps = count_dotted_blanks(files[0])
-    if stored_gaps and gaps >= stored_gaps and not is_renamed:
+    if stored_gaps and gaps >= stored_gaps and not is_outdated:
         return stored[-1]
     redrawn = stored[-1].redrawn if stored else at != turn.now
     fingerprint = f"{_GAPS}{gaps}{_mark_secretary(state)}{_mark_corrections(state)}"
@@ -69,7 +72,7 @@ def _mark_corrections(state: CountMinutes) -> str:
     return f";corrections:{count}" if count else ""
 
 
-def _is_renamed(edition: Edition, state: CountMinutes) -> bool:
+def _is_outdated(edition: Edition, state: CountMinutes) -> bool:
     marks = f"{_mark_secretary(state)}{_mark_corrections(state)}"
     return edition.fingerprint != f"{_GAPS}{_read_gaps(edition)}{marks}"
 
