@@ -145,7 +145,7 @@ async def test_a_proposal_ends_with_a_reason(stage):
     assert any("đã được rút" in text for text in other.texts)
     await presses(head, f"honours.proposal:{honours.proposal('Ngân hàng').id}")
     await head.tap("✖️ Không được xét tặng")
-    await head.send("Không đủ tiêu chuẩn")
+    await head.enter("Không đủ tiêu chuẩn")
 
     assert "cấp có thẩm quyền không xét tặng: Không đủ tiêu chuẩn" in head.card
     await head.tap("📖 Khen thưởng của đơn vị")

@@ -1,5 +1,6 @@
 """Who may correct a vote or reopen a meeting, when, and what is refused."""
 
+from dataclasses import replace
 from datetime import timedelta
 
 import pytest
@@ -13,9 +14,9 @@ from models.voting.actions.consent import give_consent
 from models.voting.actions.revoting import NewQuestion, draft_revote
 from models.voting.actions.taking_back import withdraw_honour
 from models.voting.queries.results import result_told
-from models.voting.refusals import NotRepeatable, RevoteFixed, StillOpen
+from models.voting.refusals import NotRepeatable, RevoteFixed, StillOpen, VoteReplaced
 from models.voting.rules.corrections import can_be_foreseen
-from models.voting.rules.motion import Base, Op, Terms, Threshold
+from models.voting.rules.motion import Base, Form, MotionKind, Op, Terms, Threshold
 from models.voting.rules.motion_edits import Part
 from models.voting.tables import HonourProposal, HonourState, Motion
 from models.year.actions import rollcall
@@ -23,10 +24,11 @@ from models.year.refusals import ReopeningTooLate
 from models.year.tables import Meeting
 from tests.record.record_helpers import checked
 from tests.record.verify_helpers import fault, voted
+from tests.voting.election_helpers import Elections
 from tests.voting.honours_helpers import TWO, Honours
 from tests.voting.refusing import refused
 from tests.voting.room import Room
-from tests.voting.sessions import Sitting
+from tests.voting.sessions import USUAL, Sitting
 
 WHY = "Đơn vị xin rút"
 
@@ -82,6 +84,37 @@ def test_only_a_second_office_confirms_a_withdrawal_and_the_head_can_restore_it(
     result = stage.do(lambda session: result_told(session, proposal.motion_id))
     assert [named.correction.kind for named in result.corrections] == ["withdrawn", "restored"]
     assert result.standing_correction is None
+
+
+async def test_a_later_vote_in_which_few_take_part_withdraws_no_honour(stage):
+    year = Honours(stage, TWO).all_voted()
+    proposal = year.proposal("Kho bạc")
+    about = {"unit": proposal.unit_id, "honour": proposal.code}
+    terms = replace(USUAL, quorum=(1, 8))
+    later = year.add(MotionKind.HONOUR, Form.OPEN, title="Lần nữa", terms=terms, subject=about)
+    year.open(later)
+    year.cast_all(later, "no")
+
+    await year.run_out(later)
+
+    assert year.motion(later).result["elected"] == []
+    assert year.proposal("Kho bạc").state is HonourState.PROPOSED
+
+
+def test_an_election_drafted_by_hand_replaces_the_one_before_it(stage):
+    sitting, motions = Elections(stage), []
+    for unit in ("Kho bạc", "Ngân hàng"):
+        options = sitting.unit_options(unit)
+        motions.append(
+            sitting.add(MotionKind.HEAD, Form.OPEN, options=options, subject={"year": 2027})
+        )
+        sitting.open(motions[-1])
+        sitting.cast_all(motions[-1], *["yes"] * 8)
+        sitting.close_early(motions[-1])
+
+    with refused(stage, VoteReplaced):
+        sitting.records(motions[0])
+    assert sitting.records(motions[1])
 
 
 def test_an_honour_withdrawn_by_an_earlier_version_is_noted_under_its_vote(either_stage):

@@ -33,6 +33,7 @@ from models.voting.queries.honours import Ground, ground_of, proposal_for, propo
 from models.voting.refusals import BallotNeeded, DecisionNeeded, HonourSettled, UnitIneligible
 from models.voting.rules.corrections import CorrectionKind, VoteCorrection
 from models.voting.rules.honours import BARRING, QUOTA_AT_MOST, bare_name, judge
+from models.voting.rules.tally import read_count
 from models.voting.tables import (
     HonourChoice,
     HonourProposal,
@@ -105,8 +106,8 @@ def _held(
 def record_vote(session: Session, motion: Motion, now: datetime, me: Actor | None) -> None:
     """Propose every unit that a counted vote on an honour has passed, whatever the quota.
 
-    A proposal that is voted on again and fails is withdrawn, unless it has been sent. Call it in
-    the transaction that decides the vote, after its entry in the record.
+    A proposal that is voted on again and fails is withdrawn, unless it has been sent or few
+    units voted. Call it in the transaction that decides the vote, after its entry in the record.
     """
     if not is_about_honour(motion):
         return
@@ -122,12 +123,18 @@ def record_vote(session: Session, motion: Motion, now: datetime, me: Actor | Non
             )
         elif vote.passed and row.state is HonourState.PROPOSED:
             row.motion_id = motion.id
-        elif row.state is HonourState.PROPOSED and not vote.waits:
+        elif row.state is HonourState.PROPOSED and not vote.waits and _can_overturn(motion):
             outvoted = VoteCorrection(CorrectionKind.REPLACED, now, new_motion_id=motion.id)
             _note_under_vote(session, me, row, outvoted, now)
             _decided(session, me, row, HonourState.WITHDRAWN, now)
     _announce(session, me, made, now)
     invalidate_screens(session, f"honours:{key[0]}:{key[1]}")
+
+
+def _can_overturn(motion: Motion) -> bool:
+    """Tell whether most units voted. Presence alone would let the head fail a vote by herself."""
+    sizes = read_count(motion.result).sizes
+    return motion.replaces_id is not None or 2 * sizes.cast > sizes.entitled
 
 
 def propose(

@@ -66,10 +66,10 @@ def _get_honour(motion: Motion) -> str:
 
 
 def _find_earlier_vote(session: Session, motion: Motion, today: date) -> Motion | None:
-    """Return the vote that it names; for any other election, one whose term has not begun."""
+    """Return the vote that it names; else an election for the same year whose term is to come."""
     if motion.replaces_id is not None:
         return session.get_one(Motion, motion.replaces_id)
-    if motion.kind not in OFFICE_OF:
+    if motion.kind not in OFFICE_OF or "year" not in motion.subject:
         return None
     for other in list_motions(
         session, cluster_id=motion.cluster_id, year=find_year(session, motion)
