@@ -143,7 +143,10 @@ class ZaloChats(TextOnlyChannel):
         await self._write(kind, notification.address, text, notification.bold)
 
     def _begin_task(self, session: Session, kind: BellKind, chat: int, route: str) -> str:
-        """Close the chat's question, so that “ok” to a reminder answers nothing; offer the task."""
+        """Close the chat's question, so that “ok” to a reminder answers nothing; offer the task.
+
+        Recent work and a typed proposal stay open, but are shown again before a word confirms them.
+        """
         now = self._clock()
         person = access.actor(session, chat, local_date(now))
         if person is None:
@@ -153,7 +156,8 @@ class ZaloChats(TextOnlyChannel):
         is_recent = card.used_at is not None and card.used_at <= now < card.used_at + AT_WORK
         before = Prompt.from_stored(card.screen)
         is_at_work = is_recent and bool(card.asks or before.options)
-        if not is_secret and (is_at_work or (card.asks and before.awaits_confirmation)):
+        was_typed = bool(card.asks) or card.route.startswith("ask.command")
+        if not is_secret and (is_at_work or (was_typed and before.awaits_confirmation)):
             card.screen = before.interrupt().store_in(card.screen)
             return ""
         can_reply = self._quota.allows_reply(session, kind, now)

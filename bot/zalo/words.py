@@ -28,7 +28,7 @@ _BY_ROUTE = {
     "evidence.show": Word.EVIDENCE,
     "ask.edit": Word.CHANGE,
 }
-_READ_BACK = ("ask.run", "sheet.meant", "sheet.sure")
+_READ_BACK = ("ask.run", "ask.append", "sheet.meant", "sheet.sure")
 """Besides the binding actions, these confirm what their screen has read back."""
 _SECOND_QUESTIONS = ("sheet.doubt", "sheet.faults")
 

@@ -77,9 +77,8 @@ def _is_for_bot(turn: Turn, place: Place, request: Request, *, is_asked: bool) -
         return True
     if isinstance(kind, OwnValue):
         return request.is_understood and (is_clear or is_asked)
-    is_worded_as_request = is_asked or grammar.is_question_or_command(
-        turn.text, extract_meaningful_words(turn.text)
-    )
+    words = extract_meaningful_words(turn.text)
+    is_worded_as_request = is_asked or grammar.is_question_or_command(turn.text, words)
     # “Họp lúc 8 giờ” reads like a command, and is what people announce or put to a vote.
     is_request = is_clear and request.is_understood and not request.command
     if kind.takes_questions:
@@ -87,7 +86,9 @@ def _is_for_bot(turn: Turn, place: Place, request: Request, *, is_asked: bool) -
     if is_asked or (is_request and is_worded_as_request):
         return True
     is_stored = isinstance(kind, OwnDraft) and kind.is_stored
-    return is_stored and is_clear and request.is_settled and request.remark is not Remark.CHAT
+    is_order = request.is_understood and grammar.is_imperative(words)
+    is_small_talk = request.remark not in (None, Remark.CHAT)
+    return is_stored and is_clear and (is_order or is_small_talk)
 
 
 def _reply_instead(turn: Turn, place: Place, requests: list[Request]) -> Reply | None:

@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 
 from handlers import on
-from handlers.field_kinds import OwnValue, is_name
+from handlers.field_kinds import OwnValue, is_name, is_plain_value
 from handlers.forms_view import add_form_faults
 from handlers.scoring.ranking import find_agreed_table
 from handlers.screen import Screen
@@ -107,7 +107,11 @@ def ask_detail(turn: Turn, cluster_id: int, year: int, code: str, name: str) -> 
     return _ask_for(turn, details, _read_name(details, name))
 
 
-@on.text("dossier.typed", kind=OwnValue(is_name))
+def _is_number_or_name(turn: Turn) -> bool:
+    return is_plain_value(turn) or is_name(turn)
+
+
+@on.text("dossier.typed", kind=OwnValue(_is_number_or_name))
 def save_typed_dossier_detail(
     turn: Turn, cluster_id: int, year: int, code: str, name: str
 ) -> Screen:

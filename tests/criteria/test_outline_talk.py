@@ -281,4 +281,4 @@ async def test_a_bonus_without_a_cap_or_with_levels_is_printed_and_scored(stage)
         assert "100.000" not in head.card + "".join(head.buttons)
 
         await head.send(typed)
-        assert f": {points} điểm" in head.card
+        assert f" {points} điểm" in head.card

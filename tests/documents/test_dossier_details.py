@@ -70,7 +70,7 @@ async def test_a_paper_is_ticked_exactly_when_its_file_has_no_dots(either_stage)
         ("tasks", "Phát động từ đầu năm", []),
     ):
         await year.act(f"dossier.detail:{year.key}:TK:{detail}")
-        await head.send(text)
+        await (head.enter if detail == "conclusion" else head.send)(text)
         assert await list_dotted(year) == dotted, detail
 
     papers = {n: read_text(content) for n, content in by_number(head.files[-1][1]).items()}

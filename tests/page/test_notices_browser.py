@@ -35,6 +35,6 @@ async def test_a_proposed_answer_is_the_filled_button_and_clear_of_the_text(stag
         save = tour.page.locator(PRIMARY)
 
         await expect(save).to_contain_text("Đúng, lưu: Hoàn thành tốt")
-        text = await tour.page.locator("#card .notice .words").bounding_box()
+        text = await tour.page.locator("#card .ask").bounding_box()
         assert (await save.bounding_box())["y"] >= text["y"] + text["height"] + 6
         assert await tour.page.evaluate(MEASURE, [PRIMARY]) == []

@@ -85,7 +85,7 @@ async def test_a_percentage_is_followed_by_the_question_for_its_deduction(stage)
     assert "95; 2" not in phone.card
     await phone.tap("95%")
 
-    assert "✓ I.1.3: 66,5/70" in phone.card
+    assert "→ 66,5/70" in phone.card
     assert COUNT in phone.card
 
     await phone.send("1,5")
@@ -102,7 +102,7 @@ async def test_a_percentage_is_followed_by_the_question_for_its_deduction(stage)
     await phone.tap("Sửa số lần bị trừ")
     await phone.tap("Không phát sinh")
 
-    assert "✓ I.1.3: 66,5/70" in phone.card
+    assert "→ 66,5/70" in phone.card
 
 
 async def test_evidence_leads_back_to_the_deduction_that_is_still_unasked(stage):

@@ -22,7 +22,7 @@ async def test_a_button_gives_the_same_answer_as_typing(stage):
     phone = await at_item(stage, 1)
     await phone.tap("95%")
 
-    assert "✓ I.1.1: 95/100 điểm" in phone.card
+    assert "✓ I.1.1: 95% → 95/100 điểm" in phone.card
 
 
 async def test_the_typed_reply_is_taken_away_and_the_card_stays_one_message(stage):

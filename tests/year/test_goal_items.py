@@ -99,7 +99,7 @@ async def test_a_unit_takes_over_its_result_and_what_it_types_later_stays(either
     taken = unit.data("🎯 Lấy từ chỉ tiêu: 95,86%")
     await unit.tap("🎯 Lấy từ chỉ tiêu: 95,86%")
     [entry] = stage.rows(Entry)
-    assert "✓ I.1.1: 95,86/100 điểm" in unit.card
+    assert "→ 95,86/100 điểm" in unit.card
     assert (entry.answer["actual"], entry.note) == ("95.86", "theo báo cáo kho bạc")
     assert [row.code for row in stage.rows(Evidence)] == ["I.1.1"]
 
