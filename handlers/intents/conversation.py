@@ -7,6 +7,7 @@ from collections.abc import Mapping
 from dataclasses import replace
 
 from handlers import on
+from handlers.field_kinds import OwnDraft
 from handlers.intents import grammar
 from handlers.intents.commands import card
 from handlers.intents.commands.command import COMMAND
@@ -28,6 +29,7 @@ from handlers.intents.place import (
 from handlers.intents.proposals import (
     PROPOSAL,
     SET_ASIDE,
+    get_kind,
     hash_typed_text,
     load_proposal,
     submit_chosen_text,
@@ -80,14 +82,15 @@ def interpret_text(turn: Turn, place: Place) -> Reply | Press | None:
 def is_text_doubtful(turn: Turn, asks: str) -> bool:
     """Say whether a text may not be meant for the open field.
 
-    That is so if words have opened the field, and for a yes or no after a side question.
+    That is so if words have opened the field, and for a yes or no after a side question or in a
+    draft.
     """
     if turn.kept.get(GUESSED) == asks:
         return "=" not in turn.text  # `3=95` names its own item
-    return ASIDE in turn.kept and (
-        grammar.match_control_phrase(extract_meaningful_words(turn.text))
-        is grammar.Control.YES_OR_NO
-    )
+    if ASIDE not in turn.kept and not isinstance(get_kind(asks), OwnDraft):
+        return False
+    control = grammar.match_control_phrase(extract_meaningful_words(turn.text))
+    return control is grammar.Control.YES_OR_NO
 
 
 def _serve_label(turn: Turn, place: Place, words: Words) -> Reply | Press | None:

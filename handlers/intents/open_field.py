@@ -52,10 +52,15 @@ def catch_request(turn: Turn, place: Place) -> Reply | None:
         if is_for_bot and not place.is_at_sheet:
             return _set_text_aside(turn, place, first)
     else:
-        # With a figure it is rather a try at the value, whose refusal says how to write one.
-        has_figure = any(map(str.isdigit, text))
-        is_for_bot = not has_figure or first.is_understood or first.remark is Remark.LATER
+        is_for_bot = not _is_try_at_value(text, first)
     return _reply_instead(turn, place, requests) if is_for_bot else None
+
+
+def _is_try_at_value(text: str, request: Request) -> bool:
+    """Say whether an unreadable text gets the field's refusal, which says how to write a value."""
+    if request.is_understood or request.remark is Remark.LATER:
+        return False
+    return request.remark not in (None, Remark.NOTED) or any(map(str.isdigit, text))
 
 
 def _serve_at_sheet(turn: Turn, place: Place, requests: list[Request]) -> Reply | None:
@@ -75,20 +80,19 @@ def _is_for_bot(turn: Turn, place: Place, request: Request, *, is_asked: bool) -
     kind, is_clear = get_kind(place.asks), request.certainty >= CLEAR
     if is_clear and (request.is_refusal or request.is_skip or request.remark is Remark.LATER):
         return True
-    if isinstance(kind, OwnValue):
-        return request.is_understood and (is_clear or is_asked)
     words = extract_meaningful_words(turn.text)
-    is_worded_as_request = is_asked or grammar.is_question_or_command(turn.text, words)
+    is_addressed = is_asked or grammar.is_question_or_command(turn.text, words)
+    is_order = is_clear and request.is_understood and grammar.is_imperative(words)
+    if isinstance(kind, OwnValue):
+        may_be_title = not (is_addressed or is_order or place.is_at_sheet)
+        return request.is_understood and (is_clear or is_asked) and not may_be_title
     # “Họp lúc 8 giờ” reads like a command, and is what people announce or put to a vote.
-    is_request = is_clear and request.is_understood and not request.command
+    is_request = is_clear and request.is_understood and is_addressed and not request.command
     if kind.takes_questions:
-        return is_request and is_worded_as_request and bool(read_draft(turn, place.asks))
-    if is_asked or (is_request and is_worded_as_request):
-        return True
+        return is_request and bool(read_draft(turn, place.asks))
     is_stored = isinstance(kind, OwnDraft) and kind.is_stored
-    is_order = request.is_understood and grammar.is_imperative(words)
-    is_small_talk = request.remark not in (None, Remark.CHAT)
-    return is_stored and is_clear and (is_order or is_small_talk)
+    is_small_talk = is_clear and request.remark not in (None, Remark.CHAT)
+    return is_asked or is_request or (is_stored and (is_order or is_small_talk))
 
 
 def _reply_instead(turn: Turn, place: Place, requests: list[Request]) -> Reply | None:

@@ -100,7 +100,7 @@ def obey_control(turn: Turn, place: Place, control: Control) -> str | Screen | N
             return next((skip.to for skip in skips), "") or place.redraw().with_notice(sentence)
         case Control.HELP:
             return place.redraw().with_notice(explain_control_words(t)) if is_busy else "help.show"
-        case Control.THANKS if not place.asks:
+        case Control.THANKS:
             return place.redraw().with_notice(t("You are welcome."))
     return None
 

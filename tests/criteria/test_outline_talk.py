@@ -56,7 +56,7 @@ async def test_a_row_that_was_left_out_is_found_scored_and_adopted(either_stage)
     assert "90 → 100" in head.card
 
     await head.tap("Sửa nội dung")
-    await head.send("Điển hình tiên tiến")
+    await head.enter("Điển hình tiên tiến")
     await head.tap("dự thảo")
     assert "✅ Tổng điểm khớp với tệp: 100 điểm" in head.card
 
@@ -198,6 +198,8 @@ async def test_rules_show_their_origin_and_are_corrected_or_removed(stage):
 
     await taps(head, "Xếp loại, khen thưởng", "Xếp loại")
     await head.send("Tốt = 70\nĐạt = 0")
+    if "Đúng, lưu lại" in head.buttons:  # the page has a form, whose button has confirmed it
+        await head.tap("Đúng, lưu lại")
     assert "Xếp loại (do trưởng cụm, khối nhập) · Từ 70 điểm: Tốt" in head.card
 
     await taps(head, "Khen thưởng", "Bỏ quy định", "Tỷ lệ", "Bỏ, dùng mặc định")

@@ -449,7 +449,7 @@ async def test_a_ground_keeps_the_points_and_bars_the_honour_with_its_reason(sta
 
     await head.tap_data(f"agreeing.grounds:{way.sheet_of('Cục Thuế')}")
     await head.tap("Ghi nhận K.2")
-    await head.send("Văn bản số 12/QĐ của cấp trên")
+    await head.enter("Văn bản số 12/QĐ của cấp trên")
 
     assert "đang áp dụng" in line(head, "K.2")
     assert stage.rows(Ineligible)[0].why == "Văn bản số 12/QĐ của cấp trên"

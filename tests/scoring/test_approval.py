@@ -73,7 +73,7 @@ async def test_the_leader_gives_it_back_with_a_reason(stage):
     await to_check(officer)
     await officer.tap("📨 Trình")
     await leader.tap("Trả lại cán bộ")
-    await leader.send("Số liệu tháng 10 chưa đúng")
+    await leader.enter("Số liệu tháng 10 chưa đúng")
 
     assert any("Số liệu tháng 10 chưa đúng" in text for text in officer.texts)
 

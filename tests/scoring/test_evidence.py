@@ -198,7 +198,7 @@ async def test_the_colleague_who_looks_at_the_item_sees_the_new_evidence(stage):
 
 async def test_the_history_of_the_item_names_the_file_that_came_and_went(stage):
     phone = await proven(stage)
-    await phone.send(DECISION)
+    await phone.enter(DECISION)
     await phone.tap("1. qd.pdf")
     await phone.tap("Xóa")
     await phone.tap("🗑")
@@ -273,7 +273,7 @@ async def test_the_check_list_names_what_the_evidence_leaves_open(stage):
     assert "B.1 · tối đa" in phone.card
 
     await phone.send_file("qd.pdf", sample.pdf())
-    await phone.send(DECISION)
+    await phone.enter(DECISION)
     await to_check(phone)
 
     assert "dùng nhiều lần (B.1 và B.4)" in phone.card
@@ -285,7 +285,7 @@ async def test_what_is_handed_in_is_what_was_shown_and_the_receipt_covers_the_ev
     await go_to(phone, B4)
     await phone.send("2")
     await proven(stage)
-    await phone.send(DECISION)
+    await phone.enter(DECISION)
     await at_evidence(stage, PLAIN + 1)
     await phone.send("https://bao.vn/tin")
     await to_check(phone)
@@ -325,7 +325,7 @@ async def test_a_decision_is_asked_for_and_named_in_one_message(either_stage):
 
     assert "Tài liệu 1: số, ngày và cơ quan ban hành là gì?" in phone.card
 
-    await phone.send(DECISION)
+    await phone.enter(DECISION)
     row = rows(either_stage)[0]
 
     assert "Đã lưu: Số 123/QĐ-UBND ngày 12/03/2026, UBND tỉnh" in phone.card
@@ -372,7 +372,7 @@ async def test_a_decision_half_named_is_refused_with_what_is_missing(stage, type
     assert answer in phone.card
     assert rows(stage)[0].doc_number == ""
 
-    await phone.send(DECISION)
+    await phone.enter(DECISION)
 
     assert rows(stage)[0].doc_number == "123/QĐ-UBND"
 
@@ -386,10 +386,10 @@ async def test_a_decision_without_a_document_is_not_kept(stage):
 
 async def test_a_piece_can_be_named_anew(stage):
     phone = await proven(stage)
-    await phone.send(DECISION)
+    await phone.enter(DECISION)
     await phone.tap("1. qd.pdf")
     await phone.tap("Số, ngày, cơ quan ban hành")
-    await phone.send("45/QĐ-BTC; 01/02/2026; Bộ Tài chính")
+    await phone.enter("45/QĐ-BTC; 01/02/2026; Bộ Tài chính")
 
     assert "Đã lưu: Số 45/QĐ-BTC ngày 01/02/2026, Bộ Tài chính" in phone.card
     assert rows(stage)[0].doc_key == "45/qd-btc@2026"
@@ -415,9 +415,9 @@ async def test_a_file_used_for_another_item_is_told_to_the_unit(stage):
 )
 async def test_a_number_is_the_same_whatever_its_case_and_spaces(stage, again):
     phone = await proven(stage, B1)
-    await phone.send(DECISION)
+    await phone.enter(DECISION)
     await proven(stage, B4, content=sample.pdf(2))
-    await phone.send(again)
+    await phone.enter(again)
 
     assert "đã dùng ở B.1; một thành tích chỉ tính một lần" in phone.card
 
@@ -444,9 +444,9 @@ def _latest(stage, phone):
 
 async def test_the_same_number_of_another_year_is_another_decision(stage):
     phone = await proven(stage, B1)
-    await phone.send(DECISION)
+    await phone.enter(DECISION)
     await proven(stage, B4, content=sample.pdf(2))
-    await phone.send("Số 123/QĐ-UBND ngày 12/03/2025 của UBND tỉnh")
+    await phone.enter("Số 123/QĐ-UBND ngày 12/03/2025 của UBND tỉnh")
 
     assert "một thành tích chỉ tính một lần" not in phone.card
 
@@ -669,7 +669,7 @@ async def test_where_the_table_says_so_evidence_may_follow_until_the_unit_is_tol
 
     await phone.tap("Minh chứng")
     await phone.send_file("xep-loai.pdf", sample.pdf())
-    await phone.send(DECISION)
+    await phone.enter(DECISION)
     (piece,) = rows(stage)
 
     assert (piece.later, piece.doc_number) == (True, "123/QĐ-UBND")

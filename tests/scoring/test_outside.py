@@ -41,7 +41,7 @@ async def test_the_head_names_a_body_whose_person_scores_its_part_of_all_sheets(
     way.submit_all({PLACE: {"I.1.1": Answer(Decimal(95))}})
     await head.seeks("Đơn vị, đại diện")
     await head.tap("Cơ quan chuyên môn")
-    await head.send("Sở Tài chính")
+    await head.enter("Sở Tài chính")
     await head.tap("Phần II")
 
     assert "8 mục của mỗi đơn vị" in head.card
@@ -68,7 +68,7 @@ async def test_the_head_names_a_body_whose_person_scores_its_part_of_all_sheets(
 
     for _ in range(PLACE):
         await guest.tap("✅ Công nhận")
-    await guest.send(f"II.1.1=20 vì {WHY}")
+    await guest.enter(f"II.1.1=20 vì {WHY}")
 
     assert WHY in guest.card
 
@@ -157,7 +157,7 @@ async def test_a_unit_explains_to_the_body_that_has_scored_the_item(stage):
     way.close()
     sheet_id = way.sheet_of(UNIT)
     await guest.tap_data(f"appraisal.sheet:{sheet_id}")
-    await guest.send(f"II.1.1=20 vì {WHY}")
+    await guest.enter(f"II.1.1=20 vì {WHY}")
     for sheet in stage.rows(Sheet):
         await guest.tap_data(f"appraisal.sure:{sheet.id}:0")
         await guest.tap("✅ Đồng ý")
@@ -174,7 +174,7 @@ async def test_a_unit_explains_to_the_body_that_has_scored_the_item(stage):
     await guest.send("/start")
     await guest.tap("💬 Trả lời 1 giải trình")
     await guest.tap("II.1.1")
-    await guest.send("30 vì đã có biên nhận")
+    await guest.enter("30 vì đã có biên nhận")
     await stage.later(seconds=5)
 
     assert "đã có biên nhận" in "\n".join(unit.texts)

@@ -54,10 +54,10 @@ async def test_both_heads_confirm_the_list_after_new_year(either_stage):
     await going.tap("⬜ 1. Quy chế")
     assert "☑️ 1. Quy chế" in going.card
     await going.tap("✏️ Ghi lý do")
-    await going.send("6 = chưa có văn bản trả lời\n8 - không có")
+    await going.enter("6 = chưa có văn bản trả lời\n8 - không có")
     assert line(going, "⬜ 6. Báo cáo").endswith(" · chưa có văn bản trả lời")
     await going.tap("➕ Thêm nội dung")
-    await going.send("Con dấu <cụm>")
+    await going.enter("Con dấu <cụm>")
     assert "⬜ 11. Con dấu <cụm>" in going.card
     await going.tap("☑️ Đã giao tất cả")
     assert "☑️ 11. Con dấu" in going.card
@@ -130,7 +130,7 @@ async def test_a_typed_line_that_is_none_is_refused(stage):
         assert "Đồng chí nhập số thứ tự từ 1 đến 10" in going.card, typed
     await going.send("6 = " + "dài " * 100)
     assert "300" in going.card
-    await going.send("6 = chưa có")
+    await going.enter("6 = chưa có")
 
     assert "✅ Đã ghi nhận" in going.card
 

@@ -49,7 +49,7 @@ async def test_a_table_without_honours_gets_the_usual_ones_into_every_paper(stag
     await tap_rank(hall, 1)
     await hall.tap(GOVERNMENT)
     await tap_rank(hall, 2)
-    await hall.phone.send("đề nghị tặng cờ thi đua của Bộ <Tài chính>")
+    await hall.phone.enter("đề nghị tặng cờ thi đua của Bộ <Tài chính>")
     await hall.follow("Mở bình xét 4 đề nghị")
     await hall.vote(*["yes"] * 8)
 
@@ -113,7 +113,7 @@ async def test_without_any_honour_the_main_button_asks_for_one(stage):
     for typed in ("...", "x" * 121):
         await hall.phone.send(typed)
         assert "Đề nghị tặng hình thức nào" in hall.text
-    await hall.phone.send("bang khen cua chu tich UBND tinh")
+    await hall.phone.enter("bang khen cua chu tich UBND tinh")
     await hall.follow("Mở bình xét 1 đề nghị")
     unit_id = hall.open_motions[0].subject["unit"]
     with pytest.raises(StillOpen):
@@ -177,7 +177,7 @@ async def test_after_the_meeting_agreed_honours_are_put_in_the_dossier(stage):
     assert len(list_proposed(stage)) == 4
     assert "có thay đổi" not in hall.text.lower()
     await tap_rank(hall, 5)
-    await hall.phone.send("Giấy khen")
+    await hall.phone.enter("Giấy khen")
     await hall.tap("Đã thống nhất", "Đúng, ghi")
 
     assert list_proposed(stage)[-1] == (5, "Giấy khen")

@@ -84,7 +84,7 @@ async def test_a_lot_is_announced_drawn_confirmed_and_told(either_stage):
     assert entries(sitting, "lot-committed") == [{**facts, "keys": sorted([b, c]),
                                                   "commitment": mark}]  # fmt: skip
 
-    await head.send("12 345")
+    await head.enter("12 345")
     assert "Số rút được: 12 345" in living(head)
     with pytest.raises(LookupError):
         head.data("Xác nhận đúng")

@@ -135,7 +135,7 @@ async def test_a_button_opens_only_the_question_that_it_was_shown_with(stage):
     head, _ = await stage.head(), Sitting(stage)
     await head.send("/bieuquyet Họp sáng?")
     earlier = head.data("công khai")
-    await head.send("Họp chiều?")
+    await head.enter("Họp chiều?")
     await head.tap_data(earlier)
     assert not stage.rows(Motion)
 

@@ -90,7 +90,7 @@ async def test_the_head_types_the_basis_and_papers_begin_with_it(stage):
     assert NEW in head.card
     assert OLD not in head.card
 
-    await head.send(f"Căn cứ Nghị định {OLD};\nQuy chế hoạt động của Cụm.")
+    await head.enter(f"Căn cứ Nghị định {OLD};\nQuy chế hoạt động của Cụm.")
 
     assert f"⚠️ {OLD} đã hết hiệu lực từ ngày 01/10/2026" in head.card
 

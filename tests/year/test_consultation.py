@@ -57,7 +57,7 @@ async def test_nine_provinces_complete_their_regulation_and_criteria(either_stag
     await head.tap("◀️ Dự thảo 1")
     await head.tap("Trả lời ý kiến (1)")
     await head.tap("Một phần")
-    await head.send("Họp trù bị thống nhất giới thiệu, hội nghị tổng kết bầu")
+    await head.enter("Họp trù bị thống nhất giới thiệu, hội nghị tổng kết bầu")
     stage.clock.advance(timedelta(days=14))
     await head.tap_data("consult.ending:1")
     await head.tap("Kết thúc, thông báo các đơn vị")
@@ -86,7 +86,7 @@ async def test_what_was_typed_for_an_older_draft_is_kept_and_told(stage):
         await phone.send(f"Ý kiến về {article}")
     await head.tap_data("consult.next:1")
     await head.tap("Điều 2")
-    await head.send("Các tỉnh nộp trước ngày 20/11.")
+    await head.enter("Các tỉnh nộp trước ngày 20/11.")
     await head.tap("Điều 3")
     await head.tap("Bỏ nội dung này")
     await head.tap("Tiếp tục")
@@ -202,7 +202,7 @@ async def test_what_stays_open_goes_to_the_vote_with_one_press(stage):
     await head.tap("Không tiếp thu")
     await head.send("ok")
     assert "lý do" in head.card
-    await head.send("Đã thống nhất tại hội nghị")
+    await head.enter("Đã thống nhất tại hội nghị")
     await head.tap_data("consult.ending:1")
     vote = head.data("Đưa các ý kiến còn lại ra biểu quyết")
     await head.tap_data(vote)
@@ -223,7 +223,7 @@ async def test_the_comments_and_the_text_come_on_paper(stage):
     await other.tap("Nhất trí toàn bộ")
     await head.tap_data("consult.comment:1")
     await head.tap("Không tiếp thu")
-    await head.send("Hạn của Trung ương là 20/11")
+    await head.enter("Hạn của Trung ương là 20/11")
     await other.tap_data("consult.papers:1")
     await other.tap("Giải trình, PDF")
     await other.tap("Giải trình, Word")
@@ -290,7 +290,7 @@ async def test_a_comment_may_be_typed_right_under_the_draft(stage):
     await unit.send("Điều 2: nộp trước 25/11")
     await unit.tap("💬 Gửi ý kiến")
     await other.tap("Đọc và góp ý")
-    await other.send("Nhất trí.")
+    await other.enter("Nhất trí.")
 
     assert [each.article for each in stage.rows(Comment)] == [2]
     assert "Cục Hải quan nhất trí toàn bộ" in other.card

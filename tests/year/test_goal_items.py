@@ -90,7 +90,7 @@ async def test_a_unit_takes_over_its_result_and_what_it_types_later_stays(either
 
     await go_to(unit, 1)
     await unit.tap("🎯 Báo kết quả chỉ tiêu trước")
-    await unit.send("13.900 tỷ, theo báo cáo kho bạc")
+    await unit.enter("13.900 tỷ, theo báo cáo kho bạc")
     await unit.send_photo(picture("PNG"))
     assert not stage.rows(Entry), "nothing is written without a press"
 

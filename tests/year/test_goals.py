@@ -74,14 +74,14 @@ async def test_a_unit_tells_its_targets_and_the_head_sees_who_has_not(either_sta
 
     await leader.tap("▶️ Báo: Thực hiện tốt")
     await leader.tap("✅ Đã hoàn thành")
-    await leader.send("3 hội nghị quán triệt")
+    await leader.enter("3 hội nghị quán triệt")
     assert "Đến nay · ✅ đã hoàn thành" in leader.card, "what is said of it takes nothing back"
     assert "3 hội nghị quán triệt" in leader.card
 
     await leader.tap("▶️ Báo: Hưởng ứng")
-    await leader.send("Đã phát động 2 phong trào")
+    await leader.enter("Đã phát động 2 phong trào")
     await leader.tap("▶️ Báo: Vận động")
-    await leader.send("0,96 tỷ, nộp quỹ ngày 30/10")
+    await leader.enter("0,96 tỷ, nộp quỹ ngày 30/10")
 
     assert "Đến nay: 0,96 tỷ · 80%" in leader.card
     assert "nộp quỹ ngày 30/10" in leader.card

@@ -30,7 +30,7 @@ async def test_a_good_practice_is_told_followed_and_commended(either_stage):
     assert "biểu dương và phổ biến một cách làm hay" in other.text
     await other.tap("Học tập")
     await other.tap("Kết quả áp dụng")
-    await other.send("Áp dụng tại 3 chi cục, giảm 2 ngày chờ")
+    await other.enter("Áp dụng tại 3 chi cục, giảm 2 ngày chờ")
     await unit.tap_data("practice.show:1")
 
     assert "1 đơn vị học tập\nCục Hải quan" in unit.card

@@ -90,7 +90,7 @@ async def test_the_report_can_be_changed_until_the_dossier_has_been_sent(stage):
     await officer.send("Thu ngân sách đạt 105% dự toán.")
     await officer.tap("Nộp báo cáo")
     await officer.tap("Kết quả")
-    await officer.send("Thu ngân sách đạt 107% dự toán.")
+    await officer.enter("Thu ngân sách đạt 107% dự toán.")
     await officer.tap("Khó khăn")
     stage.clock.advance(timedelta(days=30))
     assert does(stage, head, honours.forward, local_date(stage.clock())) == 0

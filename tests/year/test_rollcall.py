@@ -147,7 +147,7 @@ async def test_the_head_ticks_names_corrects_and_ends(stage):
 
     assert "chưa ghi họ tên (được điểm danh hộ)" in card(head)
 
-    await head.send("  Lê  Văn <Khách> ")
+    await head.enter("  Lê  Văn <Khách> ")
 
     assert "Lê  Văn <Khách>" in card(head)
 

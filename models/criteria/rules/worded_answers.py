@@ -140,7 +140,7 @@ def is_bare_answer(item: Item, text: str) -> bool:
         return False
     # A level, a yes or a no has no figure that could be another year's or a target.
     reading = read_worded_answer(item, text)
-    return reading.is_sure if reading else says_not_assigned(text)
+    return says_not_assigned(text.strip()) or bool(reading and reading.is_sure)
 
 
 def says_unknown(text: str) -> bool:
