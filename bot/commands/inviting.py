@@ -60,7 +60,8 @@ def create_invitations(
 
 
 def _codes(session: Session, wanted: Sequence[str]) -> list[str]:
-    """Return the codes of the wanted clusters, or of all. Raises LookupError if one is unknown."""
+    """Return the codes of the wanted clusters, or of all in use. Raises LookupError."""
     if wanted:
         return [cluster_by_code(session, code).code for code in dict.fromkeys(wanted)]
-    return sorted(session.exec(select(Cluster.code)).all(), key=sort_key)
+    in_use = select(Cluster.code).filter_by(archived_at=None)
+    return sorted(session.exec(in_use).all(), key=sort_key)

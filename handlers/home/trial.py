@@ -16,7 +16,7 @@ from handlers.turn import Turn
 from handlers.words import make_home_row
 from models.people import access
 from models.people.refusals import ConsentNeeded
-from models.voting.actions.trial import RESTARTED, restart_cluster
+from models.voting.actions.trial import restart_cluster
 from models.voting.queries.trial import load_trial
 
 
@@ -28,8 +28,8 @@ def preview_restart(turn: Turn, cluster_id: int) -> Screen:
         t("A vote is still open."), t("View"), pack("agenda.show", trial.open_session_id)
     )
     correction = Correction(
+        access.seat_in(turn.me, cluster_id).cluster_name,
         t("Start again after a trial"),
-        t("Archive the trial and start again?"),
         consequences=(
             open_vote or None,
             t(
@@ -46,6 +46,7 @@ def preview_restart(turn: Turn, cluster_id: int) -> Screen:
             t("The units are told, and the record notes it."),
         ),
         stays=t("Units, people, criteria table and dates are kept. Nobody needs a new invitation."),
+        question=t("Archive the trial and start again?"),
     )
     label = t("Ask to start again") if trial.consenting_units else t("Archive and start again")
     return preview_correction(
@@ -69,7 +70,7 @@ def restart_after_trial(turn: Turn, cluster_id: int) -> Screen:
     return show_home(turn).with_notice(turn.t("✅ The trial is archived. You can start again."))
 
 
-@on.letter(RESTARTED)
+@on.letter("restarted")
 def write_restart_letter(turn: Turn, params: Mapping[str, Any]) -> Screen:
     """Tell the cluster's people that their work so far counts as a trial."""
     layout = Layout(

@@ -11,7 +11,7 @@ from handlers.route import pack
 from handlers.screen import Screen, button, compose
 from handlers.turn import Turn
 from models.people import access
-from models.people.queries.spelling import RESPELLED, check_respelling
+from models.people.queries.spelling import check_respelling
 from models.shared.refusals import UnknownButton
 from models.voting.actions.spelling import respell_unit
 
@@ -67,7 +67,7 @@ def correct_spelling(turn: Turn, cluster_id: int, unit_id: int) -> Screen:
     return show_unit(turn, cluster_id, unit_id).with_notice(turn.t("✅ The name has been saved."))
 
 
-@on.letter(RESPELLED, daytime=True)
+@on.letter("unit-respelled", daytime=True)
 def write_respelling_letter(turn: Turn, params: Mapping[str, Any]) -> Screen:
     """Tell the cluster's people how a unit's name was written, and how it is written now."""
     t, old, new = turn.t, params["old"], params["new"]

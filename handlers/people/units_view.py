@@ -206,7 +206,7 @@ def _list_notes(request: UnitRequest, effects: Effects, t: Translator) -> Iterat
         yield t("On buttons: %(name)s", name=request.short_name)
     if request.kind is ChangeKind.RENAME:
         yield t("Earlier minutes and signatures keep the old name.")
-    if request.leaving:
+    if request.leaving and not effects.stages:
         units = t.joined(effects.names[: len(request.leaving)])
         yield t("Nothing more is awaited from %(units)s.", units=units)
     if effects.stages:

@@ -25,10 +25,7 @@ class WrongInvitation(Refusal):
 
 
 class InvitationOver(Refusal):
-    words = (
-        "This invitation has been used or has expired. Please ask the head of the cluster for a "
-        "new code."
-    )
+    words = "This invitation has been used or has expired. Please ask its sender for a new code."
 
 
 @dataclass(eq=False)
@@ -232,7 +229,7 @@ class NotASpelling(Refusal):
     """Otherwise a unit could be given another's scores and votes by trading their names."""
 
     lookalike: str
-    words = "This reads more like “%(lookalike)s”, another unit's name. Please type it again."
+    words = "This is nearer to another unit's name, “%(lookalike)s”, so it is no mere spelling."
 
 
 class UnitIsShared(Refusal):

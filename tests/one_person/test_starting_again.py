@@ -5,7 +5,8 @@ from hypothesis import HealthCheck, seed, settings
 from hypothesis import strategies as st
 from hypothesis.stateful import initialize, invariant, rule, run_state_machine_as_test
 
-from models.people.tables import Cluster
+from models.people.rules.consent import ConsentKind
+from models.people.tables import Cluster, ConsentRequest
 from models.record.tables import RecordEntry
 from tests.admin.clerk import CODE
 from tests.one_person.machine import (
@@ -26,16 +27,18 @@ SUBJECTS = ("trial.", "consent.")
 class RestartRules(OnePerson):
     """All leaders have joined, and may have voted. The head may have a second browser."""
 
-    @initialize(has_voted=st.booleans())
-    def set_up(self, has_voted):
+    has_voted = False
+
+    @initialize(data=st.data())
+    def set_up(self, data):
         self.seat_leaders(UNITS)
-        self.has_voted = has_voted
-        if has_voted:
+        if self.has_voted:
             sitting = Sitting(self.stage, cluster=CODE, head=HEAD)
             motion_id = sitting.add()
             sitting.open()
             sitting.cast_all(motion_id, *["no"] * len(UNITS))
             sitting.close_early(motion_id)
+        self.work_in_the_menus(data)
 
     @rule(data=st.data())
     def work_in_the_menus(self, data):
@@ -58,7 +61,7 @@ class RestartRules(OnePerson):
 
     @invariant()
     def no_vote_is_archived_alone_and_no_trial_unnoticed(self):
-        if any("Cần đồng chí xác nhận" in text for text in self.real[MEMBER].texts):
+        if self.stage.rows(ConsentRequest, kind=ConsentKind.RESTART):
             self.reached.add("asked")
         if not self.stage.rows(Cluster, id=self.cluster_id)[0].archived_at:
             return
@@ -71,20 +74,25 @@ class RestartRules(OnePerson):
 
 
 @pytest.mark.parametrize(
-    ("role", "runs", "expected"), [("head", 8, {"asked", "archived"}), ("secretary", 2, set())]
+    ("role", "has_voted", "runs", "expected"),
+    [
+        ("head", True, 3, {"asked"}),
+        ("head", False, 1, {"archived"}),
+        ("secretary", False, 1, set()),
+    ],
 )
-def test_one_person_archives_no_vote(sqlite_template, tmp_path, role, runs, expected):
+def test_one_person_archives_no_vote(sqlite_template, tmp_path, role, has_voted, runs, expected):
     reached = set()
 
     @seed(1)
     class Machine(RestartRules):
         def __init__(self):
             super().__init__(role, sqlite_template, tmp_path)
-            self.reached = reached
+            self.reached, self.has_voted = reached, has_voted
 
     limits = settings(
         max_examples=runs,
-        stateful_step_count=5,
+        stateful_step_count=4,
         derandomize=True,
         suppress_health_check=list(HealthCheck),
     )

@@ -7,7 +7,7 @@ import pytest
 
 from models.people.queries.members import unit_names
 from models.people.refusals import NotASpelling, NotForYou, NotYourCluster, UnitIsShared
-from models.people.rules.spelling import replace_name, respell_short_name
+from models.people.rules.spelling import find_lookalike, replace_name, respell_short_name
 from models.people.tables import Membership, UnitChange
 from models.record.tables import RecordEntry
 from models.voting.actions.spelling import respell_unit
@@ -114,3 +114,20 @@ async def test_a_unit_that_has_left_can_still_be_corrected(stage):
 
     assert "Cục Hải Quan tỉnh" in head.card
     assert "rời cụm từ 09/11/2026" in head.card
+
+
+def test_a_wrong_number_is_a_spelling_unless_another_unit_has_the_right_one():
+    own, others = ["Phường 1"], ["Phường 2", "Phường 3"]
+
+    assert find_lookalike("Phường 7", own, others) is None
+    assert find_lookalike("phường 2", own, others) == "Phường 2"
+
+
+async def test_a_name_near_another_units_is_offered_only_as_a_renaming(stage):
+    units, head = Units(stage), await stage.head()
+    await head.tap_data(f"people.unit:{units.cluster_id}:{units.find('Hải quan')}")
+    await count_taps(head, "Sửa tên đơn vị", Typed("Cục Thống kê số 2"))
+
+    assert "gần với tên của đơn vị khác" in head.card
+    assert "Từ ngày 09/11/2026" in head.card
+    assert "Sửa lỗi viết sai" not in head.buttons

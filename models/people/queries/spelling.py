@@ -18,7 +18,7 @@ from models.people.tables import UnitName
 from models.shared.audit import Audit
 
 RESPELLED = "unit-respelled"
-"""The verb in the audit log, the kind of the record's entry, and the kind of the letter."""
+"""The verb in the audit log, and the kind of the record's entry."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -43,7 +43,7 @@ def check_respelling(
     members = list(load_memberships(session, cluster_id))
     if unit_id not in members:
         raise NotYourCluster
-    elsewhere = list_other_clusters(session, cluster_id, unit_id, date.min)
+    elsewhere = list_other_clusters(session, cluster_id, unit_id, today)
     if not all(access.may(me, other, Right.RUN) for other in elsewhere):
         raise UnitIsShared
     old_name, old_short_name = unit_names(session, [unit_id], today)[unit_id]

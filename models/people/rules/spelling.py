@@ -9,12 +9,15 @@ from models.people.rules.unit_change import shorten_name
 
 
 def find_lookalike(name: str, own_names: Iterable[str], other_names: Iterable[str]) -> str | None:
-    """Return another unit's name that `name` resembles at least as much as any of its own."""
+    """Return another unit's name that `name` equals, or resembles more than any of its own.
+
+    A tie is no resemblance: “Phường 7” is as near to “Phường 1” as to “Phường 2”.
+    """
     own_likeness = max(_measure_likeness(name, own) for own in own_names)
-    closest = max(other_names, key=lambda other: _measure_likeness(name, other), default=None)
-    if closest is None or _measure_likeness(name, closest) < own_likeness:
-        return None
-    return closest
+    likeness, closest = max(
+        ((_measure_likeness(name, other), other) for other in other_names), default=(0.0, "")
+    )
+    return closest if likeness > own_likeness or likeness == 1 else None
 
 
 def _measure_likeness(first: str, second: str) -> float:

@@ -13,11 +13,13 @@ from models.shared.days import local_date
 IS_UNFIXED = col(Period.stage).in_((Stage.SCORING, Stage.APPRAISAL, Stage.REVIEW))
 
 
-def map_departures(session: Session, period: Period) -> dict[int, date]:
+def map_departures(
+    session: Session, period: Period, unranked: Collection[int] = ()
+) -> dict[int, date]:
     """Map the units that have left, or are to leave, to their first day outside the cluster.
 
-    A unit that left after the period was over is not among them. A year's honours are decided after
-    its table is locked, at the latest in the next year's first quarter.
+    A unit that left after the period was over is among them only if it is `unranked`. A year's
+    honours are decided after its table is locked, at the latest in the next year's first quarter.
     """
     over_on = date(period.year + 1, 3, 31)
     if period.code is not PeriodCode.YEAR_END and period.stage.is_fixed and period.locked_at:
@@ -25,7 +27,7 @@ def map_departures(session: Session, period: Period) -> dict[int, date]:
     return {
         unit_id: member.to_on + timedelta(days=1)
         for unit_id, member in load_memberships(session, period.cluster_id).items()
-        if member.to_on and member.to_on < over_on
+        if member.to_on and (member.to_on < over_on or unit_id in unranked)
     }
 
 

@@ -122,7 +122,7 @@ def _announce(
     entry = append(session, cluster_id, year, RESPELLED, facts, now, me)
     people, key = others(session, me, cluster_id, today), f"{cluster_id}:{year}:{entry.seq}"
     enqueue_daytime_letters(
-        session, now, RESPELLED, key, people, cluster=cluster_id, old=old, new=new
+        session, now, "unit-respelled", key, people, cluster=cluster_id, old=old, new=new
     )
     topics = (f"{topic}:{cluster_id}" for topic in ("people", "cluster", "group"))
     invalidate_screens(session, *topics, f"dossier:{cluster_id}:{year}", but=me.chat)

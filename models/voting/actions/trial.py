@@ -30,7 +30,7 @@ from models.voting.refusals import TrialIsVoting
 from models.year.queries.calendar import year_at_hand
 
 RESTARTED = "restarted"
-"""The verb in the audit log, the kind of the record's entries, and the kind of the letter."""
+"""The verb in the audit log, and the kind of the record's entries."""
 COPIED = (
     "calendarstep",
     "charge",
@@ -94,7 +94,7 @@ def restart_cluster(
         place = {"cluster_id": each_id, "person_id": me.person_id}
         note(session, now, RESTARTED, f"cluster:{each_id}", new=facts, **place)
     cause = {"by": me.person_id, "request": request_id}
-    enqueue_letters(session, now, RESTARTED, str(cluster_id), told, cluster=successor.id, **cause)
+    enqueue_letters(session, now, "restarted", str(cluster_id), told, cluster=successor.id, **cause)
     invalidate_screens(session, f"cluster:{cluster_id}", but=me.chat)
     recheck_reminders(session, cluster_id, now)
     recheck_reminders(session, successor.id, now)
