@@ -72,7 +72,7 @@ def play_seats(play):
     play.attempt("people.inviting:1", "units.show:1", "units.undo:1")
     play.attempt("seats.show:1:2")
     head.press("people.all:1:1", "units.undone:1", keep=False)
-    head.type("units.name:1:rename:7:0", "Sở Nội Vụ")
+    head.type("units.name:1:rename:6:0", "Sở Nội Vụ")
     head.press("units.respell:*", keep=False)
     play.attempt("trial.ask:1")
     head.press("trial.restart:1", keep=False)
