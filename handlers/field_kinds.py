@@ -71,6 +71,8 @@ class ForOthers:
     draft: DraftReader = ""
     """As for a `OwnDraft`, if the handler shows a preview of its own."""
     takes_questions: bool = False
+    claims: Callable[[str], bool] | None = None
+    """Recognises statements that the handler reads itself, even if they sound like a request."""
 
 
 Kind = OwnValue | OwnDraft | ForOthers

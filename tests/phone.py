@@ -6,6 +6,8 @@ from bot.playground.acts import press, say, send_file
 from bot.playground.params import Upload
 from handlers.home.task import strip_leading_emoji
 
+CONFIRMING = ("ask.confirm", "appraisal.save", "appraisal.reply", "cross.save")
+
 
 class Phone:
     """A person at a phone: types, presses by label, reads."""
@@ -25,7 +27,7 @@ class Phone:
     async def enter(self, text):
         """Type a text that is only proposed, and confirm it; it replaces any draft."""
         await self.send(text)
-        buttons = [label for label in self.buttons if self.data(label).startswith("ask.confirm")]
+        buttons = [label for label in self.buttons if self.data(label).startswith(CONFIRMING)]
         assert buttons, f"{text!r} was not proposed; there are {self.buttons}\n{self.card}"
         await self.tap(buttons[0])
 

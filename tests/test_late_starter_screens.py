@@ -68,14 +68,14 @@ async def test_only_a_unit_that_has_joined_is_said_to_be_told(head):
     assert TELL_IT not in head.phone.card
 
     await head.tap("◀️", "Đông y")
-    await head.phone.send("94 vì thiếu minh chứng")
+    await head.phone.enter("94 vì thiếu minh chứng")
     assert "95 → 94" in head.phone.card
     assert TELL_IT in head.phone.card
     assert "Đã gửi" not in head.phone.card
 
     sheet_id = head.phone.stage.rows(Sheet)[5].id
     await head.phone.tap_data(f"appraisal.question:{sheet_id}:1")
-    await head.phone.send("Số liệu lấy từ báo cáo nào?")
+    await head.phone.enter("Số liệu lấy từ báo cáo nào?")
     assert "hỏi trực tiếp" in head.phone.card
 
 

@@ -6,7 +6,7 @@ from taking effect (`proposals.py`).
 
 from dataclasses import replace
 
-from handlers.field_kinds import OwnDraft, OwnValue
+from handlers.field_kinds import ForOthers, OwnDraft, OwnValue
 from handlers.intents import grammar
 from handlers.intents.grammar import Control
 from handlers.intents.guesses import GUESSED
@@ -39,12 +39,15 @@ def catch_request(turn: Turn, place: Place) -> Reply | None:
     if is_structured or place.is_ballot or is_bare_value(turn, place.asks):
         return None
     sentence = Sentence.read(text[:LONGEST])
+    is_asked = len(text) <= LONGEST and grammar.is_question(sentence)
+    kind = get_kind(place.asks)
+    if not is_asked and isinstance(kind, ForOthers) and kind.claims and kind.claims(text):
+        return None
     corrects = place.is_at_sheet and is_correction(sentence)
     requests = read_message(turn, text, place.exchange, "correct" if corrects else "")
     first = requests[0]
     if place.is_at_sheet and (reply := _serve_at_sheet(turn, place, requests)):
         return reply
-    is_asked = len(text) <= LONGEST and grammar.is_question(sentence)
     if not (is_asked or first.is_settled):
         return None
     if is_readable(turn, place.asks):

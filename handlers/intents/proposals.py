@@ -112,6 +112,7 @@ def _run_or_propose(turn: Turn, proposal: Proposal, *, may_write: bool) -> Scree
         replaces_draft = bool(draft) and draft != _list_words(turn.text) == _list_words(
             read_draft(replace(turn, kept=screen.kept), asks)
         )
+        replaces_draft = replaces_draft and not _changes_verdict(turn, asks, screen)
         if not replaces_draft and (may_write or not trial.has_written()):
             return screen
         trial.undo()
@@ -119,6 +120,15 @@ def _run_or_propose(turn: Turn, proposal: Proposal, *, may_write: bool) -> Scree
     question = _draw_question(turn, proposal.route)
     proposal = proposal._replace(route=question.route, meets_draft=replaces_draft)
     return _show_proposal(turn, question, proposal)
+
+
+def _changes_verdict(turn: Turn, asks: str, screen: Screen) -> bool:
+    """Say whether a text has also changed the points for which the draft was the reason."""
+    kind = get_kind(asks)
+    if not (isinstance(kind, ForOthers) and kind.claims):
+        return False
+    keys = (turn.kept.keys() | screen.kept.keys()) - {kind.draft}
+    return any(turn.kept.get(key) != screen.kept.get(key) for key in keys)
 
 
 def _list_words(text: str) -> list[str]:

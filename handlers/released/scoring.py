@@ -8,8 +8,9 @@ from markupsafe import Markup
 from handlers.arguments import with_args
 from handlers.i18n import Translator
 from handlers.layout import Layout
+from handlers.scoring import cross_view
 from handlers.scoring.appraisal_view import _list_item
-from handlers.scoring.appraised_item_view import _lay_out_reason_prompt
+from handlers.scoring.appraised_item_view import confirm_answer, propose_points
 from handlers.scoring.cross_view import _lay_out_item, _lay_out_task
 from handlers.scoring.decisions.timer_view import list_time_left
 from handlers.scoring.explaining_view import list_points
@@ -21,12 +22,13 @@ from handlers.scoring.sheets.submission_view import MAX_ITEM_BUTTONS
 from handlers.screen import Rows, Screen, button, join_lines, split_into_rows
 from handlers.turn import Turn
 from handlers.words import bold, format_highest_points, format_with_code
-from models.scoring.queries.appraisal import AppraisalView, AppraisedItem
+from models.scoring.queries.appraisal import AppraisalView, AppraisedItem, Said
 from models.scoring.queries.cross import CrossItem, TaskView
 from models.scoring.queries.period import PeriodState
 from models.scoring.queries.sheet import ItemState, SheetView
 from models.scoring.queries.timers import Timer, UnitLimit
 from models.scoring.refusals import UnknownItem
+from models.scoring.rules.rulings import Ruling
 from models.scoring.rules.stages import Verdict
 
 Save = Callable[[Turn, str, Verdict, int | None], str]
@@ -42,7 +44,28 @@ def format_reason_prompt(
     view: AppraisalView, found: AppraisedItem, typed: str, t: Translator
 ) -> Markup:
     """Show the declared and the typed points as text, and ask for the reason."""
-    return _lay_out_reason_prompt(view, found, typed, t).to_text()
+    return ask_reason(view, found, typed, found.version, t).text
+
+
+def ask_reason(
+    view: AppraisalView, found: AppraisedItem, typed: str, version: int, t: Translator
+) -> Screen:
+    """Ask for the reason of points that were typed without one."""
+    return propose_points(view, found, Ruling(typed), version, t, needs_reason=True)
+
+
+def ask_reason_to_concede(
+    view: AppraisalView, found: AppraisedItem, said: Said, typed: str, t: Translator
+) -> Screen:
+    """Ask for the reason of points that were conceded without one."""
+    return confirm_answer(view, found, said, Ruling(typed), t)
+
+
+def ask_comment(
+    task: TaskView, found: CrossItem, typed: str, version: int, t: Translator
+) -> Screen:
+    """Ask for the comment that the typed cross-score needs."""
+    return cross_view.propose_points(task, found, Ruling(typed), version, t, needs_comment=True)
 
 
 def format_cross_setup_heading(period: PeriodState, t: Translator) -> Markup:

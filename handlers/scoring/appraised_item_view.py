@@ -26,6 +26,7 @@ from handlers.scoring.explaining_view import (
     list_points,
 )
 from handlers.scoring.layouts import join_with_dots, name_item
+from handlers.scoring.ruling_view import ask_for_points, lay_out_proposal, store_ruling
 from handlers.scoring.sheets.evidence_view import list_reuse_warnings
 from handlers.scoring.sheets.item_view import (
     describe_declaration,
@@ -56,6 +57,7 @@ from models.criteria.rules.settings import Layer
 from models.scoring.queries.appraisal import AppraisalView, AppraisedItem, Mark, Said
 from models.scoring.queries.evidence import Piece, Uses
 from models.scoring.queries.sheet import Change
+from models.scoring.rules.rulings import Ruling
 from models.scoring.tables import ExchangeKind
 
 
@@ -189,29 +191,33 @@ def _offer_neighbours(
     )
 
 
-def ask_reason(
-    view: AppraisalView, found: AppraisedItem, typed: str, version: int, t: Translator
+def propose_points(
+    view: AppraisalView,
+    item: AppraisedItem,
+    ruling: Ruling,
+    version: int,
+    t: Translator,
+    *,
+    needs_reason: bool,
 ) -> Screen:
-    """Ask for the reason of points that were typed without one."""
-    args = (*make_item_route_args(view, found), version)
+    """Show typed points and their reason above the button that saves them, or ask for it."""
+    args = (*make_item_route_args(view, item), version)
+    is_complete = bool(ruling.reason) or not needs_reason
+    question = "" if is_complete else t("Please type the reason, which the unit will read.")
+    entries = (
+        *list_points(item, t),
+        Entry(t("To be recognised"), ruling.value, note=ruling.reason),
+    )
+    label = t("✅ Save %(code)s: %(value)s", code=item.code, value=ruling.value)
+    save = button(label, "appraisal.save", *args, ruling.stamp, style="primary")
+    back = go_back(t, "appraisal.item", *args[:2])
     return compose(
-        _lay_out_reason_prompt(view, found, typed, t),
-        (go_back(t, "appraisal.item", *args[:2]),),
+        lay_out_proposal(lay_out_appraised_item(view, item, t), entries, question, t),
+        ((save,), back) if is_complete else (back,),
         route=pack("appraisal.why", *args),
         topic=sheet_topic(args[0]),
         asks=pack("appraisal.because", *args),
-        kept={"typed": typed},
-    )
-
-
-def _lay_out_reason_prompt(
-    view: AppraisalView, item: AppraisedItem, typed: str, t: Translator
-) -> Layout:
-    return replace(
-        lay_out_appraised_item(view, item, t),
-        entries=(list_points(item, t)[0], Entry(t("Appraisal"), typed)),
-        question=t("Please type the reason, which the unit will read."),
-        placeholder=t("Reason"),
+        kept=store_ruling(ruling),
     )
 
 
@@ -336,15 +342,31 @@ def ask_reason_to_keep(
     )
 
 
-def ask_reason_to_concede(
-    view: AppraisalView, found: AppraisedItem, said: Said, typed: str, t: Translator
+def confirm_answer(
+    view: AppraisalView, item: AppraisedItem, explanation: Said, ruling: Ruling, t: Translator
 ) -> Screen:
-    """Ask for the reason of points that were conceded without one."""
+    """Read the answer to an explanation back before it is sent; ask for what it lacks."""
+    question = "" if ruling.reason else t("Please type the reason, which the unit will read.")
+    if ruling.lacks_points:
+        question = ask_for_points(item.state.item, t)
+    verdict = t("Accept the explanation") if ruling.accepts else t("The points stay as they are.")
+    reason = "" if ruling.reason == verdict else ruling.reason
+    entries = (*list_points(item, t), Entry(verdict, ruling.value, note=reason))
+    layout = replace(
+        lay_out_proposal(lay_out_appraised_item(view, item, t), entries, question, t),
+        status=Status(t("Not sent yet"), "waiting"),
+        body=format_exchange(explanation, t),
+    )
+    exchange_id = explanation.exchange_id
+    send = button(
+        t("📨 Send the answer"), "appraisal.reply", exchange_id, ruling.stamp, style="primary"
+    )
+    back = go_back(t, "appraisal.exchange", exchange_id)
     return compose(
-        _lay_out_reason_prompt(view, found, typed, t),
-        (go_back(t, "appraisal.exchange", said.exchange_id),),
-        route=pack("appraisal.granting", said.exchange_id),
+        layout,
+        (back,) if question else ((send,), back),
+        route=pack("appraisal.granting", exchange_id),
         topic=sheet_topic(view.sheet.status.sheet_id),
-        asks=pack("appraisal.granted", said.exchange_id),
-        kept={"typed": typed},
+        asks=pack("appraisal.granted", exchange_id),
+        kept=store_ruling(ruling),
     )

@@ -16,6 +16,7 @@ from handlers.scoring.buttons import (
     set_button_role,
 )
 from handlers.scoring.layouts import join_with_dots, list_warnings, name_item
+from handlers.scoring.ruling_view import lay_out_proposal, store_ruling
 from handlers.scoring.sheets.item_view import (
     describe_declaration,
 )
@@ -42,6 +43,7 @@ from handlers.words import (
 )
 from models.criteria.rules.table import Group
 from models.scoring.queries.cross import Crossing, CrossItem, TaskView
+from models.scoring.rules.rulings import Ruling
 
 NAMED = 12
 """At most this many unscored items are named in the confirmation."""
@@ -362,27 +364,33 @@ def _offer_neighbour_items(task: TaskView, item: CrossItem, t: Translator) -> tu
     )
 
 
-def ask_comment(
-    task: TaskView, found: CrossItem, typed: str, version: int, t: Translator
+def propose_points(
+    task: TaskView,
+    item: CrossItem,
+    ruling: Ruling,
+    version: int,
+    t: Translator,
+    *,
+    needs_comment: bool,
 ) -> Screen:
-    """Ask for the comment that the typed points need."""
-    args = (task.task_id, found.state.number)
-    layout = replace(
-        _lay_out_item(task, found, t),
-        entries=(
-            Entry(t("Scored by the unit"), t.points(found.declared)),
-            Entry(t("Cross-score"), typed),
-        ),
-        question=t("Please type a comment: why do the points differ?"),
-        placeholder=t("Reason"),
+    """Show typed points and their comment above the button that saves them, or ask for it."""
+    args = (task.task_id, item.state.number, version)
+    is_complete = bool(ruling.reason) or not needs_comment
+    question = "" if is_complete else t("Please type a comment: why do the points differ?")
+    entries = (
+        Entry(t("Scored by the unit"), t.points(item.declared)),
+        Entry(t("Cross-score"), ruling.value, note=ruling.reason),
     )
+    label = t("✅ Save %(code)s: %(value)s", code=item.code, value=ruling.value)
+    save = button(label, "cross.save", *args, ruling.stamp, style="primary")
+    back = go_back(t, "cross.item", *args[:2])
     return compose(
-        layout,
-        (go_back(t, "cross.item", *args),),
-        route=pack("cross.why", *args, version),
+        lay_out_proposal(_lay_out_item(task, item, t), entries, question, t),
+        ((save,), back) if is_complete else (back,),
+        route=pack("cross.why", *args),
         topic=task_topic(task.task_id),
-        asks=pack("cross.because", *args, version),
-        kept={"typed": typed},
+        asks=pack("cross.because", *args),
+        kept=store_ruling(ruling),
     )
 
 

@@ -6,15 +6,16 @@ from typing import Any
 
 from handlers import on
 from handlers.arguments import PageNumber
-from handlers.field_kinds import ForOthers, OwnDraft
+from handlers.field_kinds import OwnDraft
 from handlers.scoring import objections_view as view
 from handlers.scoring.agreeing import load_unit_scores
+from handlers.scoring.judging import ANSWER_FIELD, load_ruling, read_answer, read_own_part
 from handlers.scoring.layouts import join_with_dots
 from handlers.scoring.ranking_view import label_score_layer
+from handlers.scoring.ruling_view import say_unchanged
 from handlers.screen import Screen
 from handlers.turn import Turn
 from models.criteria.rules.items import given_points
-from models.criteria.rules.kinds.rule import Compared
 from models.criteria.rules.settings import Layer
 from models.criteria.rules.table import Item
 from models.people.access import Right, has
@@ -27,7 +28,8 @@ from models.scoring.queries.scores import TableRow
 from models.scoring.queries.sheet import load_sheet_table
 from models.scoring.reader import reader_of
 from models.scoring.refusals import PointsNeeded
-from models.scoring.rules.replies import Reply, Stance, is_confirmation, read_reply
+from models.scoring.rules.replies import names_points
+from models.scoring.rules.rulings import JudgedItem, Ruling, amend_points
 from models.shared.refusals import UnknownButton
 from models.shared.text import checked_reason
 
@@ -115,80 +117,55 @@ def show_objection(turn: Turn, exchange_id: int) -> Screen:
     return view.render_objection(objection, item, points, t, answers=may_answer, runs=is_head)
 
 
-def _load_disputed_item(turn: Turn, exchange_id: int) -> tuple[Objection, Item]:
+def _load_disputed_item(turn: Turn, exchange_id: int) -> tuple[Objection, JudgedItem]:
     objection, opened = _load_objection(turn, exchange_id)
+    return objection, _load_judged_item(turn, opened, objection.code)
+
+
+def _load_judged_item(turn: Turn, opened: OpenSheet, code: str) -> JudgedItem:
     state, row = load_unit_scores(turn, opened)
-    return objection, state.table_for(row).item(objection.code)
+    table = state.table_for(row)
+    return JudgedItem(table, table.item(code), row.items[code].final)
 
 
-def _read_reply(turn: Turn, item: Item) -> Reply:
-    """Read the typed text; points that the item cannot have are refused before any preview."""
-    computed = isinstance(item.rule, Compared)
-    reply = read_reply(turn.text, computed=computed)
-    if reply.value and not computed:
-        given_points(item, reply.value)
-    return reply
+def _check_points(judged: JudgedItem, ruling: Ruling) -> None:
+    """Refuse points that the item cannot have, before any preview."""
+    if ruling.value and not judged.is_computed:
+        given_points(judged.item, ruling.value)
 
 
-def _point_to_button(turn: Turn, preview: Screen) -> Screen:
-    return preview.with_notice(turn.t("Nothing is saved yet. If this is right, press the button."))
-
-
-@on.text("objections.answer", kind=ForOthers(draft="why"))
+@on.text("objections.answer", kind=ANSWER_FIELD)
 def read_back_objection_answer(turn: Turn, exchange_id: int) -> Screen:
-    """Read the typed answer back, and ask for the points or the reason that an acceptance lacks.
-
-    Points accept and a reason alone declines. Once the draft accepts, a text corrects its points
-    or its reason; only one that says so turns it into a refusal.
-    """
-    objection, opened = _load_objection(turn, exchange_id)
-    state, row = load_unit_scores(turn, opened)
-    item = state.table_for(row).item(objection.code)
-    points, reason = turn.kept_text("typed"), turn.kept_text("why")
-    if reason and not _lacks_points(turn) and is_confirmation(turn.text):
-        return _point_to_button(turn, confirm_answer(turn, exchange_id))
-    reply, was_accepting = _read_reply(turn, item), bool(points) or _lacks_points(turn)
-    is_only_reason = reply.stance is Stance.NONE and not reply.value and not was_accepting
-    if is_only_reason or reply.keeps(row.items[item.code].final):
-        return view.confirm_answer(objection, item, "", checked_reason(turn.text), turn.t)
-    if reply.value or reply.stance is Stance.UNCLEAR:
-        points = reply.value
-    if reply.reason and (reply.value or reply.stance is not Stance.UNCLEAR):
-        reason = checked_reason(reply.reason)
-    elif not was_accepting:
-        reason = ""
-    if not reason and reply.stance is Stance.ACCEPTS:
-        reason = turn.t("Accept the objection").unescape()
-    if not points:
-        return view.ask_accepted_points(objection, item, reason, turn.t)
-    return view.confirm_answer(objection, item, points, reason, turn.t)
-
-
-def _lacks_points(turn: Turn) -> bool:
-    """Say whether the draft accepts the objection, but has no points yet."""
-    return bool(turn.kept.get("lacks_points"))
+    """Read the typed answer back, and ask for the points or the reason that it lacks."""
+    objection, judged = _load_disputed_item(turn, exchange_id)
+    ruling = read_answer(turn, judged, turn.t("Accept the objection").unescape())
+    _check_points(judged, ruling)
+    return _render_answer(turn, objection, judged.item, ruling)
 
 
 @on.show("objections.answered")
 def confirm_answer(turn: Turn, exchange_id: int) -> Screen:
     """Show the unsent answer again."""
-    objection, item = _load_disputed_item(turn, exchange_id)
-    points, reason = turn.kept_text("typed"), turn.kept_text("why")
-    if _lacks_points(turn):
-        return view.ask_accepted_points(objection, item, reason, turn.t)
-    return view.confirm_answer(objection, item, points, reason, turn.t)
+    objection, judged = _load_disputed_item(turn, exchange_id)
+    return _render_answer(turn, objection, judged.item, load_ruling(turn))
+
+
+def _render_answer(turn: Turn, objection: Objection, item: Item, ruling: Ruling) -> Screen:
+    if ruling.lacks_points:
+        return view.ask_accepted_points(objection, item, ruling.reason, turn.t)
+    return view.confirm_answer(objection, item, ruling.value, ruling.reason, turn.t)
 
 
 @on.act("objections.send")
 def decide_objection(turn: Turn, exchange_id: int) -> Screen:
     """Accept or decline the objection with the answer on screen."""
-    points, reason = turn.kept_text("typed"), turn.kept_text("why")
-    if _lacks_points(turn):
+    ruling = load_ruling(turn)
+    if ruling.lacks_points:
         raise PointsNeeded
-    if points:
-        act.accept(turn.session, turn.me, exchange_id, points, reason, turn.now)
+    if ruling.value:
+        act.accept(turn.session, turn.me, exchange_id, ruling.value, ruling.reason, turn.now)
     else:
-        act.keep(turn.session, turn.me, exchange_id, reason, turn.now)
+        act.keep(turn.session, turn.me, exchange_id, ruling.reason, turn.now)
     objection, _ = _load_objection(turn, exchange_id)
     notice = turn.t("📨 The answer has been recorded; the unit is being told.")
     return _render_list(turn, objection.period_id).with_notice(notice)
@@ -207,18 +184,21 @@ def ask_agreed_points(turn: Turn, sheet_id: int, number: int) -> Screen:
     return view.ask_agreed_points(row, item, number, turn.t)
 
 
-@on.text("objections.changed", kind=ForOthers(draft="why"))
+@on.text("objections.changed", kind=ANSWER_FIELD)
 def read_agreed_points(turn: Turn, sheet_id: int, number: int) -> Screen:
     """Read the typed points and their reason back; the next button records them."""
     row, item = _load_item_to_change(turn, sheet_id, number)
-    points, reason = turn.kept_text("typed"), turn.kept_text("why")
-    if points and is_confirmation(turn.text):
-        return _point_to_button(turn, confirm_agreed_points(turn, sheet_id, number))
-    reply = _read_reply(turn, item)
-    if not reply.value and (not points or reply.stance in (Stance.UNCLEAR, Stance.DECLINES)):
+    opened = access.appraised_sheet(turn.session, turn.me, sheet_id, turn.today)
+    judged, earlier = _load_judged_item(turn, opened, item.code), load_ruling(turn)
+    text = read_own_part(turn, judged)
+    if not earlier.value and not names_points(text):
         raise PointsNeeded
-    points, reason = reply.value or points, checked_reason(reply.reason or reason)
-    return view.confirm_agreed_points(row, item, number, points, reason, turn.t)
+    ruling = amend_points(earlier, text, judged)
+    if ruling is None:
+        return view.ask_agreed_points(row, item, number, turn.t).with_notice(say_unchanged(turn.t))
+    _check_points(judged, ruling)
+    reason = checked_reason(ruling.reason)
+    return view.confirm_agreed_points(row, item, number, ruling.value, reason, turn.t)
 
 
 @on.show("objections.rechanged")

@@ -12,6 +12,7 @@ from handlers.route import pack
 from handlers.scoring.buttons import go_back, make_back_row, make_secondary_button
 from handlers.scoring.layouts import join_with_dots, name_item
 from handlers.scoring.result_view import list_layers
+from handlers.scoring.ruling_view import ask_for_points, store_ruling
 from handlers.screen import (
     NO_WORDS,
     Screen,
@@ -25,6 +26,7 @@ from models.criteria.rules.kinds.rule import Compared
 from models.criteria.rules.table import Item
 from models.scoring.queries.ranking import Objection
 from models.scoring.queries.scores import TableRow
+from models.scoring.rules.rulings import Ruling
 from models.shared.points import rounded
 
 LISTED = 12
@@ -191,7 +193,7 @@ def confirm_answer(found: Objection, item: Item, typed: str, why: str, t: Transl
         ((send,), back) if why else (back,),
         route=pack("objections.answered", found.exchange_id),
         asks=pack("objections.answer", found.exchange_id),
-        kept={"typed": typed, "why": why},
+        kept=store_ruling(Ruling(typed, why)),
     )
 
 
@@ -204,19 +206,11 @@ def _explain_correcting(t: Translator) -> Markup:
 
 def ask_accepted_points(found: Objection, item: Item, why: str, t: Translator) -> Screen:
     """Ask for the points of an answer that accepts the objection without naming them."""
-    question = (
-        t("Which result is recognised? Its points are computed from it.")
-        if isinstance(item.rule, Compared)
-        else t(
-            "How many points does the item get in all (0 to %(max)s)?",
-            max=format_highest_points(item, t),
-        )
-    )
     layout = replace(
         _lay_out_dispute(found, item, t),
         body=quote(found.said),
         entries=(Entry(t("Reason"), note=why),) if why else (),
-        question=question,
+        question=ask_for_points(item, t),
         footnote=t("To keep the points, type “giữ nguyên vì …”."),
         placeholder=t("Correction and reason"),
     )
@@ -225,7 +219,7 @@ def ask_accepted_points(found: Objection, item: Item, why: str, t: Translator) -
         (go_back(t, "objections.objection", found.exchange_id),),
         route=pack("objections.answered", found.exchange_id),
         asks=pack("objections.answer", found.exchange_id),
-        kept={"lacks_points": True, "why": why},
+        kept=store_ruling(Ruling("", why, lacks_points=True)),
     )
 
 
@@ -265,7 +259,7 @@ def confirm_agreed_points(
         ((save,), go_back(t, "ranking.item", row.sheet_id, number)),
         route=pack("objections.rechanged", row.sheet_id, number),
         asks=pack("objections.changed", row.sheet_id, number),
-        kept={"typed": typed, "why": why},
+        kept=store_ruling(Ruling(typed, why)),
     )
 
 

@@ -44,7 +44,7 @@ async def test_a_sheet_is_appraised_and_its_unit_told(stage):
     assert "Đơn vị tự chấm: 95%" in head.card
     assert "Chưa thẩm định" in head.card
 
-    await head.send("90 vì chưa đủ minh chứng")
+    await head.enter("90 vì chưa đủ minh chứng")
 
     assert "Đã lưu I.1.1: 95 → 90" in head.card
     assert "I.1.2 · tối đa" in head.card
@@ -82,7 +82,7 @@ async def test_points_without_a_reason_are_asked_for_it_also_after_a_restart(sta
     await head.send("90")
 
     assert "Đồng chí nhập lý do" in head.card
-    assert "Thẩm định: 90" in head.card
+    assert "Sẽ công nhận: 90" in head.card
     assert not rows(stage, way)
 
     await head.send("sai")
@@ -91,7 +91,7 @@ async def test_points_without_a_reason_are_asked_for_it_also_after_a_restart(sta
     assert not rows(stage, way)
 
     await stage.restart()
-    await head.send("Chưa đủ minh chứng")
+    await head.enter("Chưa đủ minh chứng")
 
     assert rows(stage, way)["I.1.1"].reason == "Chưa đủ minh chứng"
 
@@ -99,13 +99,13 @@ async def test_points_without_a_reason_are_asked_for_it_also_after_a_restart(sta
 async def test_points_as_declared_need_no_reason(stage):
     head, way = await closed(stage)
     await to_item(head)
-    await head.send("95")
+    await head.enter("95")
     row = rows(stage, way)["I.1.1"]
 
     assert (row.points, row.reason) == (Decimal(95), "")
 
     await to_item(head)
-    await head.send("80 vì số liệu chưa khớp")
+    await head.enter("80 vì số liệu chưa khớp")
     await to_item(head)
     await head.tap("Đồng ý 95")
 
@@ -144,7 +144,7 @@ async def test_several_items_are_typed_at_once_all_or_none(stage):
     assert "nội dung I.1.3 khác điểm tự chấm" in head.card
     assert not rows(stage, way)
 
-    await head.send("1=90 vì chưa đủ minh chứng\nI.1.3 = 60 vì hai việc quá hạn")
+    await head.enter("1=90 vì chưa đủ minh chứng\nI.1.3 = 60 vì hai việc quá hạn")
 
     assert "Đã lưu 2 mục" in head.card
     assert {code: row.points for code, row in rows(stage, way).items()} == {
@@ -156,9 +156,9 @@ async def test_several_items_are_typed_at_once_all_or_none(stage):
 async def test_every_change_is_kept_with_old_new_who_and_why(stage):
     head, way = await closed(stage)
     await to_item(head)
-    await head.send("90 vì chưa đủ minh chứng")
+    await head.enter("90 vì chưa đủ minh chứng")
     await to_item(head)
-    await head.send("92 vì đã xem lại số liệu")
+    await head.enter("92 vì đã xem lại số liệu")
     kept = [row for row in stage.rows(Audit, verb="appraised") if row.part == "I.1.1"]
 
     assert [(row.old or {}).get("points") for row in kept] == [None, "90.00"]
@@ -282,7 +282,7 @@ async def test_members_observers_and_strangers_neither_see_nor_appraise(stage):
     stranger = stage.stranger()
     head, way = await closed(stage)
     await to_item(head)
-    await head.send("81,13 vì bằng chứng mờ")
+    await head.enter("81,13 vì bằng chứng mờ")
     sheet, version = way.sheet_of(UNIT), 1
     for phone in (member, observer, other, stranger):
         for forged in (
@@ -311,14 +311,14 @@ async def test_the_second_of_two_appraisers_learns_what_the_first_has_done(eithe
     for phone in (head, colleague):
         await to_item(phone)
     stale = colleague.data("Đồng ý 95")
-    await head.send("90 vì chưa đủ minh chứng")
+    await head.enter("90 vì chưa đủ minh chứng")
     await colleague.tap_data(stale)
 
     assert "Phạm Thanh Sơn vừa sửa nội dung I.1.1" in colleague.card
     assert rows(either_stage, way)["I.1.1"].points == Decimal(90)
     assert "chưa đủ minh chứng" in colleague.card
 
-    await colleague.send("91 vì đã đối chiếu lại")
+    await colleague.enter("91 vì đã đối chiếu lại")
 
     assert rows(either_stage, way)["I.1.1"].points == Decimal(91)
 
@@ -351,7 +351,7 @@ async def test_agreeing_with_the_rest_twice_or_late_changes_nothing_unseen(stage
     await head.tap("mục còn lại")
     everything = head.data(REST)
     await to_sheet(head)
-    await head.send("1=90 vì chưa đủ minh chứng")
+    await head.enter("1=90 vì chưa đủ minh chứng")
     await head.tap_data(everything)
 
     assert "Số mục đã thay đổi" in head.card
@@ -409,7 +409,7 @@ async def test_nothing_is_sent_while_an_item_waits_and_once_when_nothing_changed
 
     await stage.later(days=1)
     await to_item(head)
-    await head.send("90 vì rà soát lại")
+    await head.enter("90 vì rà soát lại")
     until = stage.rows(Sheet, id=sheet)[0].explain_until
     await to_sheet(head)
 
@@ -487,7 +487,7 @@ async def test_of_a_computed_item_the_result_is_recognised_and_points_follow(sta
 
     assert "tính lại cho toàn cụm" in head.card
 
-    await head.send("105 vì báo cáo của ngành ghi 105")
+    await head.enter("105 vì báo cáo của ngành ghi 105")
     row = rows(stage, way)["I.1.2"]
 
     assert row.points is None
@@ -607,16 +607,16 @@ async def test_eight_units_with_two_changes_each_take_few_acts(stage):
     async def by_buttons(phone, unit):
         for label in (unit, "Phần I", "I.1.1"):
             await phone.tap(label)
-        await phone.send("94 vì chưa đủ minh chứng")
+        await phone.enter("94 vì chưa đủ minh chứng")
         for label in ("📋", "Phần III", "III.1.1"):
             await phone.tap(label)
-        await phone.send("1 vì thiếu biên bản")
+        await phone.enter("1 vì thiếu biên bản")
         for label in ("📋", "mục còn lại", REST, "Gửi kết quả"):
             await phone.tap(label)
 
     async def by_typing(phone, unit):
         await phone.tap(unit)
-        await phone.send("1=94 vì chưa đủ minh chứng\nIII.1.1=1 vì thiếu biên bản")
+        await phone.enter("1=94 vì chưa đủ minh chứng\nIII.1.1=1 vì thiếu biên bản")
         for label in ("mục còn lại", REST, "Gửi kết quả"):
             await phone.tap(label)
 
@@ -634,7 +634,7 @@ async def test_eight_units_with_two_changes_each_take_few_acts(stage):
     assert "8/8 đơn vị đã có kết quả" in deputy.card
     assert len(stage.rows(Appraisal)) == 8 * 42
     assert sum(bool(row.reason) for row in stage.rows(Appraisal)) == 16
-    assert acts == 5 * 13 + 3 * 6, "twelve by buttons, five by typing, and one back to the list"
+    assert acts == 5 * 15 + 3 * 7, "fourteen by buttons, six by typing, and one back to the list"
 
 
 async def test_a_second_tap_agrees_with_nothing_that_has_only_just_come_up(stage):
@@ -712,7 +712,7 @@ async def test_the_check_of_a_changed_sheet_begins_with_the_appraised_total(stag
     head, way = await closed(stage)
     sheet_id = way.sheet_of(UNIT)
     await head.tap_data(f"appraisal.sheet:{sheet_id}")
-    await head.send("I.1.1=90 vì thiếu minh chứng")
+    await head.enter("I.1.1=90 vì thiếu minh chứng")
     await head.tap_data(f"appraisal.whole:{sheet_id}")
 
     assert "990 điểm sau thẩm định (tự chấm 995)" in head.card.partition("Minh chứng")[0]

@@ -105,12 +105,12 @@ async def test_points_far_from_the_declared_ones_need_a_comment(stage):
     assert "Vì sao điểm chênh lệch?" in phone.card
     assert scores(stage, crossing) == {}
 
-    await phone.send("chưa đủ minh chứng")
+    await phone.enter("chưa đủ minh chứng")
     row = scores(stage, crossing)[ITEM]
 
     assert (row.points, row.comment) == (Decimal("30.00"), "chưa đủ minh chứng")
 
-    await phone.send(f"{NUMBER}=31,5 vì còn chậm")
+    await phone.enter(f"{NUMBER}=31,5 vì còn chậm")
     row = scores(stage, crossing)[ITEM]
 
     assert (row.points, row.comment, row.version) == (Decimal("31.50"), "còn chậm", 2)
@@ -122,7 +122,7 @@ async def test_points_far_from_the_declared_ones_need_a_comment(stage):
 
 async def test_a_tenth_of_the_maximum_is_an_honest_difference(stage):
     phone, crossing = await at_item(stage)
-    await phone.send("36")
+    await phone.enter("36")
 
     assert scores(stage, crossing)[ITEM].points == Decimal("36.00")
     assert "I.2.3. " in phone.card
@@ -155,7 +155,7 @@ async def test_several_lines_are_taken_together_or_not_at_all(stage):
     assert "⚠️" in phone.card
     assert scores(stage, crossing) == {}
 
-    await phone.send("6=40\n7=10 vì thiếu báo cáo")
+    await phone.enter("6=40\n7=10 vì thiếu báo cáo")
 
     assert {code: row.points for code, row in scores(stage, crossing).items()} == {
         "I.2.2": Decimal(40), "I.2.3": Decimal(10),
@@ -165,7 +165,7 @@ async def test_several_lines_are_taken_together_or_not_at_all(stage):
 async def test_a_missing_score_is_named_and_never_a_zero(stage):
     phone, crossing = await given(stage)
     task = crossing.task(2, 3)
-    await phone.send("6=40")
+    await phone.enter("6=40")
     await phone.tap_data(f"cross.submit:{task.id}:1")
 
     assert "⚠️ Chưa chấm: I.2.3" in phone.card
@@ -209,7 +209,7 @@ async def test_a_submitted_task_is_withdrawn_before_it_is_changed(stage):
 
     assert crossing.task(2, 3).submitted_at is None
 
-    await phone.send(f"{NUMBER}=38")
+    await phone.enter(f"{NUMBER}=38")
     await phone.tap(SUBMIT)
 
     assert scores(stage, crossing)[ITEM].points == Decimal("38.00")
@@ -270,7 +270,7 @@ async def test_a_restart_between_points_and_comment_loses_neither(stage):
     phone, crossing = await at_item(stage)
     await phone.send("12,5")
     await stage.restart()
-    await phone.send("thiếu hồ sơ")
+    await phone.enter("thiếu hồ sơ")
     row = scores(stage, crossing)[ITEM]
 
     assert (row.points, row.comment) == (Decimal("12.50"), "thiếu hồ sơ")
@@ -282,7 +282,7 @@ async def test_the_second_of_two_officers_learns_what_the_first_has_given(either
     task = crossing.task(2, 3).id
     await officer.send("/start")
     await officer.tap_data(f"cross.item:{task}:{NUMBER}")
-    await phone.send("39")
+    await phone.enter("39")
     await officer.tap_data(f"cross.agree:{task}:{NUMBER}:0")
 
     assert "vừa sửa nội dung I.2.2" in officer.card

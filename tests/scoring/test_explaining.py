@@ -63,7 +63,7 @@ async def test_a_unit_sees_what_differs_explains_with_a_file_and_is_answered(eit
     assert "Thẩm định: 90" in head.card
     assert any("Minh chứng (1)" in label for label in head.buttons)
 
-    await head.send("93,5 vì đã bổ sung quyết định")
+    await head.enter("93,5 vì đã bổ sung quyết định")
 
     row = rows(either_stage, way)["I.1.1"]
     assert (row.points, row.reason, row.version) == (
@@ -115,7 +115,7 @@ async def test_the_appraiser_keeps_the_points_with_a_reason(stage):
     assert "⚠️" in head.card
     assert stage.rows(Exchange)[0].answered_at is None
 
-    await head.send("Quyết định ban hành sau kỳ chấm điểm")
+    await head.enter("Quyết định ban hành sau kỳ chấm điểm")
 
     assert any("Giữ nguyên điểm thẩm định" in text for text in unit.texts)
     assert any("ban hành sau kỳ" in text for text in unit.texts)
@@ -140,7 +140,7 @@ async def test_other_points_without_a_reason_are_asked_for_it(stage):
     assert "Đồng chí nhập lý do" in head.card
 
     await stage.restart()
-    await head.send("Đã bổ sung đủ minh chứng")
+    await head.enter("Đã bổ sung đủ minh chứng")
 
     assert rows(stage, way)["I.1.1"].points == 95
     assert stage.rows(Exchange)[0].answer == "Đã bổ sung đủ minh chứng"
@@ -153,7 +153,7 @@ async def test_an_explanation_is_answered_once_whoever_comes_second(stage):
     await to_explanation(head)
     await to_explanation(colleague)
     await colleague.tap("Giữ nguyên 90")
-    await head.send("95 vì đã bổ sung quyết định")
+    await head.enter("95 vì đã bổ sung quyết định")
     await colleague.send("Không có tài liệu nào mới")
 
     assert "đã được trả lời" in colleague.card
@@ -260,7 +260,7 @@ async def test_before_it_is_told_a_unit_knows_nothing_and_cannot_explain(stage):
     unit = await stage.joins(UNIT)
     head, way = await closed(stage)
     await to_item(head)
-    await head.send("81,13 vì bằng chứng mờ")
+    await head.enter("81,13 vì bằng chứng mờ")
     sheet = way.sheet_of(UNIT)
     for forged in (
         f"explaining.show:{sheet}",
@@ -283,10 +283,10 @@ async def test_a_question_is_answered_before_the_result_and_gives_nothing_away(s
     unit = await stage.joins(UNIT)
     head, way = await closed(stage)
     await to_item(head)
-    await head.send("81,13 vì bằng chứng mờ")
+    await head.enter("81,13 vì bằng chứng mờ")
     await to_item(head)
     await head.tap("Hỏi đơn vị")
-    await head.send("Số liệu này theo báo cáo nào?")
+    await head.enter("Số liệu này theo báo cáo nào?")
 
     assert "đang gửi câu hỏi" in head.card
 
@@ -296,7 +296,7 @@ async def test_a_question_is_answered_before_the_result_and_gives_nothing_away(s
     await unit.send("/start")
     await unit.tap("Trả lời 1 câu hỏi thẩm định")
     await unit.tap("Trả lời câu hỏi về I.1.1")
-    await unit.send("Theo báo cáo số 15 ngày 02/11")
+    await unit.enter("Theo báo cáo số 15 ngày 02/11")
 
     assert "81,13" not in unit.card
     assert any("báo cáo số 15" in text for text in head.texts)
@@ -390,14 +390,14 @@ async def test_long_words_on_both_sides_still_fit_a_card(stage):
     long = "Đơn vị đã rà soát & đối chiếu <số liệu> với các cơ quan có liên quan. " * 14
     await presses(head, f"appraisal.question:{way.sheet_of(UNIT)}:1")
     for _ in range(3):
-        await head.send(long)
+        await head.enter(long)
     for exchange in stage.rows(Exchange):
         await presses(unit, f"explaining.question:{exchange.id}")
-        await unit.send(long)
+        await unit.enter(long)
     await explains(unit, long)
     await to_explanation(head)
     await head.tap("Giữ nguyên 90")
-    await head.send(long)
+    await head.enter(long)
     await to_item(head)
 
     assert "&" in head.card

@@ -1,5 +1,6 @@
 """Talks in which points are given in a sentence: objections, explanations and the appraisal."""
 
+from models.scoring.rules.rulings import Ruling
 from models.scoring.tables import Agreed, Exchange
 from tests.scoring.agreeing_helpers import under_review
 from tests.scoring.appraisal_helpers import closed, rows, to_item
@@ -85,15 +86,20 @@ async def test_a_refusal_replaces_an_accepting_draft(stage):
 async def test_an_explanation_is_accepted_only_with_points(stage):
     head, way = await at_explanation(stage)
     await head.tap("Giữ nguyên 90")
-    await head.send("chấp nhận, cho 95 điểm vì đã bổ sung")
     await head.send("chấp nhận vì đã bổ sung")
+
+    assert "bao nhiêu điểm" in head.card
+
+    stamp = Ruling("", "chấp nhận vì đã bổ sung").stamp
+    await head.tap_data(f"appraisal.reply:{stage.rows(Exchange)[0].id}:{stamp}")
 
     assert "nhập điểm mới" in head.card
     assert stage.rows(Exchange)[0].answered_at is None
 
     await head.send("tiếp thu, nâng lên chín mươi lăm điểm")
     await head.send("à 94 thôi")
-    await head.send("đã bổ sung 2 quyết định")
+    await head.enter("đã bổ sung 2 quyết định")
+    await head.tap("Gửi trả lời")
 
     assert rows(stage, way)["I.1.1"].points == 94
     assert stage.rows(Exchange)[0].answer == "đã bổ sung 2 quyết định"
@@ -101,7 +107,7 @@ async def test_an_explanation_is_accepted_only_with_points(stage):
 
 async def test_an_explanation_is_declined_in_words(stage):
     head, way = await at_explanation(stage)
-    await head.send("không chấp nhận vì nộp sau 30 ngày")
+    await head.enter("không chấp nhận vì nộp sau 30 ngày")
 
     assert stage.rows(Exchange)[0].accepted is False
     assert rows(stage, way)["I.1.1"].points == 90
@@ -115,6 +121,6 @@ async def test_the_appraisal_takes_points_from_a_sentence_but_not_from_a_reason(
     assert "I.1.1" not in rows(stage, way)
 
     await to_item(head)
-    await head.send("cho tám điểm vì thiếu minh chứng")
+    await head.enter("cho tám điểm vì thiếu minh chứng")
 
     assert rows(stage, way)["I.1.1"].points == 8

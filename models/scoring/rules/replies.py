@@ -5,8 +5,10 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from decimal import Decimal
 from enum import Enum, auto
+from typing import NamedTuple
 from unicodedata import normalize
 
+from models.criteria.rules.item_codes import find_item_code
 from models.scoring.rules.stages import Verdict, read_verdict
 from models.shared.number_words import NUMBER_WORDS, find_numbers, split_sentence
 from models.shared.points import parse_points
@@ -44,6 +46,30 @@ class Reply:
         return self.stance is Stance.DECLINES and (not self.value or self.gives(present))
 
 
+class Difference(NamedTuple):
+    """Points to add, or with a minus to take away."""
+
+    points: Decimal
+    is_further: bool
+    """It goes on from the points that are proposed: “trừ thêm 1 điểm”."""
+
+
+class Address(NamedTuple):
+    """Which item a sentence is about, and the rest of the sentence."""
+
+    code: str
+    corrects_last: bool
+    """It takes back what was just said or saved: “à nhầm, …”."""
+    rest: str
+
+
+class Order(Enum):
+    """What a sentence asks for the whole sheet."""
+
+    AGREE_WITH_REST = auto()
+    SEND = auto()
+
+
 def _any_of(words: str) -> str:
     """Return a pattern for these whole words, typed with their diacritics or with none."""
     return rf"(?<!\w)(?:{'|'.join(dict.fromkeys(f'{words}|{fold(words)}'.split('|')))})(?!\w)"
@@ -70,7 +96,7 @@ _FILLER = _any_of(
 )
 _BECAUSE = "(?<!don )(?<!thay )" + _any_of("bởi vì|vì|do|bởi|lý do|because|since")
 _WORD = _any_of(NUMBER_WORDS)
-_UNIT = r"(?:điểm|diem|đ|points?|pts?)(?!\w)"
+_UNIT = r"(?:điểm|diem|đ|d|points?|pts?)(?!\w)"
 _AMOUNT = _compile(
     rf"(?<![\w/.-])(?<![0-9][,:])(?P<number>(?>-?[0-9]+(?:[.,][0-9]+)*"
     rf"(?: {_any_of('phẩy')} [0-9]+| {_any_of('rưỡi')})?"
@@ -103,6 +129,23 @@ _CONFIRMATION = _compile(
     rf"(?:\W|{_COURTESY}|{_any_of('ok|oke|yes|dạ|vâng|ừ|đúng|được|gửi|lưu|xác nhận|chuẩn')})+"
 )
 _EDGE = " \n,;.:!-–"
+_DIFFERENCE = _compile(
+    rf"(?:(?P<less>{_any_of('trừ|bớt|giảm|hạ')})|{_any_of('cộng|tăng|nâng|thêm')})"
+    rf"(?:\s+{_any_of('đi|bớt')}|\s+(?P<further>{_any_of('thêm|tiếp')}))?\s+"
+    rf"(?:(?P<just_half>{_any_of('nửa')} {_UNIT})|{_AMOUNT.pattern})"
+    rf"(?P<more>\s+{_any_of('nữa')})?"
+)
+_SECOND_THOUGHT = _compile(
+    rf"^(?:\W|{_any_of('à|ơ|ấy|thôi|chết|tôi|mình|gõ|ghi|bị')})*"
+    rf"(?:{_any_of('nhầm|lộn|khoan')}(?: {_any_of('rồi')})?(?=\s*(?:$|[,.;!:0-9]|{_CUE}|{_CHANGE}))"
+    rf"|{_any_of('không phải|không')}(?=\s*[,;]\s*\S)|{_any_of('à')}(?=,? [0-9]))"
+)
+_LAST_ITEM = _compile(rf"{_any_of('mục|cái|câu')} {_any_of('vừa rồi|vừa nãy|vừa lưu|trước')}")
+_BEFORE_CODE = _compile(_any_of("mở|xem|sang|qua|đến|ở|tại|với|thẩm định"))
+_AS_BEFORE = _compile(rf"{_KEEP}|{_any_of('như cũ|như trước|như vậy|cứ|để')}")
+_ALL_THE_REST = _compile(_any_of("còn lại|hết|tất cả|toàn bộ"))
+_SENDING = _compile(rf"{_any_of('gửi|nộp')}(?: {_any_of('luôn|lại')})?(?: {_any_of('kết quả')})?")
+_AROUND_ORDER = _compile(_any_of("các|những|cả|theo|như|tự chấm|chấm chéo|họ|bảng|giúp"))
 
 
 def read_reply(text: str, *, computed: bool = False) -> Reply:
@@ -137,6 +180,85 @@ def read_spoken_verdict(text: str, *, computed: bool = False) -> Verdict:
 def is_confirmation(text: str) -> bool:
     """Say whether a text only says yes to what is on screen: “ok”, “đúng rồi, gửi đi”."""
     return _CONFIRMATION.fullmatch(normalize("NFC", text)) is not None
+
+
+def split_off_address(text: str) -> Address:
+    """Take the item that a sentence is about out of it; a code in its reason stays there."""
+    said = normalize("NFC", text).strip()
+    if len(said) > WORDS_AT_MOST:  # refused as a reason
+        return Address("", corrects_last=False, rest=said)
+    rest, corrections = _SECOND_THOUGHT.subn("", said, count=1)
+    named = find_item_code(rest) or _LAST_ITEM.search(rest)
+    before = rest[: named.start()] if named else ""
+    lead = _BEFORE_CODE.sub("", before)
+    if named is None or _has_substance(_AMOUNT.sub("", _DIFFERENCE.sub("", lead))):
+        corrects_last = bool(corrections) or said.lower().rstrip(_EDGE).endswith("mới đúng")
+        return Address("", corrects_last, rest.lstrip(_EDGE) if corrections else rest)
+    rest = f"{lead.strip()} {rest[named.end() :].strip()}".lstrip(" \n,;.:!–").removeprefix("- ")
+    code = named[named.lastindex] if named.lastindex else ""
+    return Address(
+        code,
+        not code,
+        rest.strip() if _has_substance(rest) or _read_stance(rest) is not Stance.NONE else "",
+    )
+
+
+def split_off_difference(text: str) -> tuple[Difference | None, str]:
+    """Take “trừ 2 điểm” out of a sentence, unless it is denied, quoted or a part of the reason."""
+    said = normalize("NFC", text).strip()
+    matches = _DIFFERENCE.finditer(said) if len(said) <= WORDS_AT_MOST else ()
+    ordered = [match for match in matches if _is_ordered(said, match)]
+    if len(ordered) != 1:
+        return None, said
+    match = ordered[0]
+    try:
+        points = Decimal("0.5") if match["just_half"] else parse_points(_format_amount(match))
+    except Refusal:
+        return None, said
+    is_further = bool(match["further"] or match["more"])
+    return Difference(-points if match["less"] else points, is_further), _cut_points(said, match)
+
+
+def _is_ordered(said: str, difference: re.Match[str]) -> bool:
+    *_, (lead, is_reason) = _split_clauses(said[: difference.start()])
+    after = said[difference.end() :]
+    is_quoted = _REPORTED.search(lead) or _compile(_any_of("bị")).search(lead)
+    if is_reason or is_quoted or _is_denied(lead) or _OTHER_POINTS.match(after):
+        return False
+    return bool(difference["unit"] or difference["just_half"] or _CLAUSE_END.match(after))
+
+
+def names_points(text: str) -> bool:
+    """Say whether a text gives points, or a difference."""
+    return bool(split_off_difference(text)[0] or read_reply(text).value)
+
+
+def only_agrees(text: str) -> bool:
+    """Say whether a text only agrees, or says yes: “đồng ý nhé”, “ok”."""
+    return is_confirmation(text) or read_reply(text) == Reply("", "", Stance.ACCEPTS)
+
+
+def only_keeps(text: str, *, allows_reason: bool = True) -> bool:
+    """Say whether a text only says to leave the points alone: “thôi, giữ nguyên như cũ”."""
+    clauses = _split_clauses(normalize("NFC", text)[:WORDS_AT_MOST])
+    said = " ".join(clause for clause, is_reason in clauses if not (is_reason and allows_reason))
+    return bool(_AS_BEFORE.search(said)) and not _has_substance(_AS_BEFORE.sub("", said))
+
+
+def read_order(text: str) -> Order | None:
+    """Read “các mục còn lại đồng ý hết” or “gửi kết quả cho đơn vị đi”; None for other text."""
+    said = _AROUND_ORDER.sub("", normalize("NFC", text)[:WORDS_AT_MOST])
+    if _ALL_THE_REST.search(said) and _compile(rf"{_ACCEPT}|{_KEEP}|\bok\b").search(said):
+        rest = _AS_BEFORE.sub("", _ALL_THE_REST.sub("", said))
+        return None if _has_substance(rest) else Order.AGREE_WITH_REST
+    return (
+        Order.SEND if _SENDING.search(said) and not _has_substance(_SENDING.sub("", said)) else None
+    )
+
+
+def strip_because(reason: str) -> str:
+    """Return a reason without the “vì” that begins it."""
+    return _compile(rf"^{_BECAUSE}[\s:]*").sub("", reason)
 
 
 def _split_clauses(said: str) -> Iterator[tuple[str, bool]]:
@@ -212,4 +334,4 @@ def _cut_points(said: str, found: re.Match[str]) -> str:
     before = _compile(rf"(?:(?:{cues})\s*)+$").sub("", said[: found.start()])
     after = _compile(rf"^(?:\s*{_COURTESY})*").sub("", said[found.end() :]).strip(_EDGE)
     parts = [part.strip(_EDGE) for part in (before, after) if _has_substance(part)]
-    return _compile(rf"^{_BECAUSE}[\s:]*").sub("", ", ".join(parts))
+    return strip_because(", ".join(parts))

@@ -185,6 +185,7 @@ def play_appraisal(play):
     with play.preparing():
         head.type("appraisal.typed:2:2:0", "20")
     head.type("appraisal.because:*")
+    head.press("appraisal.save:*")
     head.press("appraisal.tell:2")
 
     leader.press("explaining.accept:2", keep=False)
@@ -196,6 +197,7 @@ def play_appraisal(play):
     with play.preparing():
         head.type("appraisal.conceded:2", "25")
     head.type("appraisal.granted:2")
+    head.press("appraisal.reply:*")
 
 
 def share_unit(session):
@@ -223,6 +225,7 @@ def play_cross(play):
     with play.preparing():
         leader.type(f"cross.typed:{task}:2:0", "20")
     leader.type("cross.because:*")
+    leader.press("cross.save:*")
     leader.press(f"cross.sure:{task}", "cross.rest:*", "cross.submit:*", f"cross.withdraw:{task}")
     play.attempt("cross.sheets:1", "cross.results:2", case="blind")
     head.press("cross.closed:1:1")

@@ -1,0 +1,143 @@
+"""A sentence names an item, points or a difference, and a reason; a further one corrects them."""
+
+from datetime import UTC, datetime, timedelta
+from decimal import Decimal
+from random import Random
+
+import pytest
+
+from bot.files.imports import SAMPLES, read_criteria
+from handlers.i18n import translator
+from models.criteria.rules.table import read_table
+from models.scoring.refusals import PointsNeeded
+from models.scoring.rules.replies import Order, read_order, split_off_address
+from models.scoring.rules.rulings import (
+    JudgedItem,
+    Ruling,
+    amend_answer,
+    amend_points,
+    find_just_saved,
+)
+from models.shared.text import fold
+
+PROPOSED = Ruling("19", "thiếu một biên bản")
+USUAL = "Chấp nhận giải trình"
+
+
+@pytest.fixture(scope="module")
+def judged():
+    path = SAMPLES / "criteria" / "cum-cac-tinh.yaml"
+    table = read_table(read_criteria(path, translator("vi")))
+    return JudgedItem(table, table.items[0], Decimal(25))
+
+
+def read(text, judged, before=None):
+    address = split_off_address(text)
+    return address.code, amend_points(before or Ruling(), address.rest, judged)
+
+
+@pytest.mark.parametrize(
+    ("text", "code", "value", "reason"),
+    [
+        ("I.1.3 trừ 2 điểm vì báo cáo chậm", "I.1.3", "23", "báo cáo chậm"),
+        ("I.2.1 cho 25 điểm, thiếu minh chứng", "I.2.1", "25", "thiếu minh chứng"),
+        ("trừ 5 điểm vì nộp chậm 2 ngày", "", "20", "nộp chậm 2 ngày"),
+        ("trừ 2 điểm ở mục I.1.3 vì báo cáo chậm", "I.1.3", "23", "báo cáo chậm"),
+        ("báo cáo chậm nên trừ nửa điểm", "", "24,5", "báo cáo chậm"),
+        ("cộng thêm hai điểm rưỡi", "", "27,5", ""),
+        ("trừ 2 điểm, còn 23 điểm", "", "23", ""),
+        ("giảm xuống 20 điểm", "", "20", ""),
+        ("mục 3: 20 vì trùng với mục I.2.1", "3", "20", "trùng với mục I.2.1"),
+        ("20 vì mỗi lần chậm trừ 5 điểm", "", "20", "mỗi lần chậm trừ 5 điểm"),
+        ("20 vì tính nhầm", "", "20", "tính nhầm"),
+    ],
+)
+def test_one_sentence_gives_the_item_the_points_and_the_reason(judged, text, code, value, reason):
+    assert read(text, judged) == (code, Ruling(value, reason))
+
+
+def test_any_wording_of_points_or_a_difference_gives_the_same_ruling(judged):
+    chance = Random(51)  # noqa: S311 - seeded
+    reasons = ("báo cáo chậm 3 ngày", "thiếu 2 biên bản", "trùng với mục II.1", "chưa có số liệu")
+    for _ in range(300):
+        cut = Decimal(chance.randrange(1, 50)) / 2
+        less, left = (f"{points.normalize():f}".replace(".", ",") for points in (cut, 25 - cut))
+        absolute = (left, f"{left} điểm", f"cho {left} điểm", f"sửa thành {left}", f"còn {left}đ")
+        relative = (f"trừ {less}", f"trừ {less} điểm", f"bớt {less}đ", f"giảm đi {less} điểm")
+        named = chance.choice(("", "I.1.3 ", "mục I.1.3: ", "tiêu chí I.1.3, "))
+        joint, reason = chance.choice((" vì ", ", vì ", " do ", ", ")), chance.choice(reasons)
+        spell = chance.choice((str, fold))
+        text = spell(f"{named}{chance.choice((*absolute, *relative))}{joint}{reason}")
+
+        code, ruling = read(text, judged)
+
+        assert (code.upper(), ruling) == ("I.1.3" * bool(named), Ruling(left, spell(reason))), text
+
+
+@pytest.mark.parametrize(
+    ("text", "expected"),
+    [
+        ("không, 18 thôi, vì thiếu hai biên bản", Ruling("18", "thiếu hai biên bản")),
+        ("à nhầm, 17", Ruling("17", PROPOSED.reason)),
+        ("trừ thêm 1 điểm", Ruling("18", PROPOSED.reason)),
+        ("thôi trừ 1 điểm thôi", Ruling("24", PROPOSED.reason)),
+        ("không công nhận văn bản số 5", Ruling("19", "không công nhận văn bản số 5")),
+        ("quy chế trừ 2 điểm mỗi lần chậm", Ruling("19", "quy chế trừ 2 điểm mỗi lần chậm")),
+        ("30/11, sau hạn mới nộp", Ruling("19", "30/11, sau hạn mới nộp")),
+        ("nhầm số liệu năm trước", Ruling("19", "nhầm số liệu năm trước")),
+        ("ok", PROPOSED),
+        ("thôi, giữ nguyên như cũ", None),
+        ("cứ để như cũ đi", None),
+        ("giữ nguyên vì đơn vị đã bổ sung", None),
+    ],
+)
+def test_a_further_sentence_corrects_or_withdraws_the_ruling(judged, text, expected):
+    assert read(text, judged, PROPOSED) == ("", expected)
+
+
+@pytest.mark.parametrize(
+    ("before", "text", "expected"),
+    [
+        (Ruling(), "cộng 2 điểm vì đã bổ sung", Ruling("27", "đã bổ sung")),
+        (Ruling(), "chấp nhận, cộng 2 điểm", Ruling("27", USUAL)),
+        (Ruling(), "chấp nhận", Ruling("", USUAL, lacks_points=True)),
+        (Ruling(), "văn bản ký sau hạn", Ruling("", "văn bản ký sau hạn")),
+        (PROPOSED, "giữ nguyên vì ký sau hạn", Ruling("", "giữ nguyên vì ký sau hạn")),
+        (PROPOSED, "thôi, giữ nguyên như cũ", Ruling()),
+    ],
+)
+def test_points_accept_a_request_and_a_reason_alone_declines_it(judged, before, text, expected):
+    assert amend_answer(before, text, judged, USUAL) == expected
+
+
+def test_a_difference_is_not_guessed_for_a_deduction(judged):
+    deduction = JudgedItem(judged.table, judged.table.deductions.items[0], Decimal(5))
+
+    with pytest.raises(PointsNeeded):
+        amend_points(Ruling(), "trừ 2 điểm vì nộp chậm", deduction)
+    assert amend_points(Ruling(), "2 vì nộp chậm", deduction) == Ruling("2", "nộp chậm")
+
+
+@pytest.mark.parametrize(
+    ("text", "order"),
+    [
+        ("các mục còn lại đồng ý hết", Order.AGREE_WITH_REST),
+        ("con lai giu nguyen nhu tu cham", Order.AGREE_WITH_REST),
+        ("gửi kết quả cho đơn vị đi", Order.SEND),
+        ("không đồng ý các mục còn lại", None),
+        ("đừng gửi kết quả", None),
+        ("20 vì gửi kết quả chậm", None),
+    ],
+)
+def test_an_order_for_the_whole_sheet_says_nothing_else(text, order):
+    assert read_order(text) is order
+
+
+def test_only_one_item_saved_a_moment_ago_can_be_corrected_without_its_code():
+    now = datetime(2026, 11, 9, tzinfo=UTC)
+    earlier = now - timedelta(minutes=1)
+
+    assert find_just_saved({1: now, 2: earlier}, 3, now) == 1
+    assert find_just_saved({1: now, 2: now}, 3, now) == 2
+    assert find_just_saved({1: now, 2: now}, None, now) is None
+    assert find_just_saved({1: now}, 2, now + timedelta(hours=1)) is None
