@@ -168,7 +168,7 @@ def _open_screen(turn: Turn, event: Event, card: Card, found: str | Opening) -> 
         raise UnknownButton
     screen = handle_event(turn, replace(event, kind="tap", text=route), card).screen
     if isinstance(found, Opening):
-        if found.is_question and screen.asks:
+        if found.is_only_offered(screen):
             sentence = point_to_screen(turn, found.link)
             screen = keep_way_back(
                 turn, render_reply(sentence, [found.link], turn.t, route="ask.offer")

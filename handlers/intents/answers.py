@@ -8,6 +8,12 @@ from handlers import on
 from handlers.home.overview import describe_next_calendar_step
 from handlers.home.situation import Situation
 from handlers.i18n import Translator
+from handlers.intents.appraisal_answers import (
+    tell_appraised_points,
+    tell_explanation_deadline,
+    tell_left_to_appraise,
+    tell_own_objections,
+)
 from handlers.intents.cluster_answers import (
     MAX_NAMED,
     Answer,
@@ -103,6 +109,8 @@ def _tell_extensions(facts: Facts) -> Answer:
 
 def _tell_objection_deadline(facts: Facts) -> Answer:
     t, period = facts.turn.t, facts.latest
+    if facts.told and facts.sheet:
+        return tell_explanation_deadline(facts, facts.sheet)
     if period is None or not period.stage.is_open or period.review_due_at is None:
         sentence = t(
             "The time for objections is set when the score table is opened; it is not yet."
@@ -256,6 +264,8 @@ def _tell_points(facts: Facts) -> Answer:
         return ranked
     if status is None:
         return _tell_late(facts)
+    if facts.told:
+        return tell_appraised_points(facts, status.sheet_id)
     sentence = t(
         "The unit has given itself <b>%(points)s</b> points (%(done)s/%(all)s items).",
         points=t.points(status.points),
@@ -346,9 +356,17 @@ def _tell_late(facts: Facts) -> Answer:
 def _tell_unit(facts: Facts) -> Answer:
     ranked = _describe_rank(facts, facts.named_units)
     if ranked and facts.table == facts.period:
-        return ranked
+        return join_lines(ranked[0], _describe_self_score(facts)), ranked[1]
     sentence, link = _tell_progress_of_units(facts)
     return join_lines(sentence, ranked and ranked[0]), link
+
+
+def _describe_self_score(facts: Facts) -> Markup | None:
+    """Say what the one named unit has given itself, if the reader may see that."""
+    t, rows = facts.turn.t, [row for row in facts.rows if (row.unit_id,) == facts.named_units]
+    if not rows or rows[0].points is None:
+        return None
+    return t("Self-scored: %(points)s points.", points=t.points(rows[0].points))
 
 
 def _tell_progress_of_units(facts: Facts) -> Answer:
@@ -393,6 +411,8 @@ _QUESTIONS: dict[str, Callable[[Facts], Answer]] = {
     "points": _tell_points,
     "late": _tell_late,
     "unit": _tell_unit,
+    "appraising": tell_left_to_appraise,
+    "objected": tell_own_objections,
     "turnout": tell_turnout,
     "meeting": tell_meeting,
     "offices": tell_offices,

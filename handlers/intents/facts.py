@@ -7,6 +7,7 @@ from handlers.intents import names
 from handlers.intents.intents import Target, load_intents
 from handlers.intents.periods import choose_period, split_period_key
 from handlers.intents.spelling import Words
+from handlers.intents.waiting import Waiting
 from handlers.screen import Button, button
 from handlers.turn import Turn
 from models.criteria.queries import Loaded
@@ -41,6 +42,7 @@ UNITS_IN_ANSWER = 6
 """So many ids fit into a button."""
 YEAR_END_REPORTS_FROM = 9
 """The month from which units report on the whole year."""
+_OF_PERIOD = ("latest", "table", "sheet", "named_sheet", "status", "board", "criteria", "waiting")
 
 
 class Facts:
@@ -58,13 +60,15 @@ class Facts:
         self.named_units: tuple[int, ...] = ()
         self.named_period = ""
         """The key of the period that the request names; see `periods.py`."""
+        self.is_about_own_unit = self.withdraws_objection = False
+        """What the request's words say beyond its intent."""
 
     def renew(self) -> "Facts":
         """Return the facts for another request of the same turn."""
         fresh = Facts(self.turn)
         shared = ["units", "_features", "_periods", "_meetings", "votes"]
         if not self.named_period and self.criteria:  # read once here, and not for each guess
-            shared += ["latest", "criteria"]
+            shared += ["latest", "criteria", "waiting"]
         vars(fresh).update({name: vars(self)[name] for name in shared if name in vars(self)})
         return fresh
 
@@ -73,7 +77,7 @@ class Facts:
         self.named_units = unit_ids[:UNITS_IN_ANSWER]
         self.named_unit = unit_ids[0] if unit_ids else 0
         if period_key != self.named_period:
-            for name in ("latest", "table", "sheet", "named_sheet", "status", "board", "criteria"):
+            for name in _OF_PERIOD:
                 vars(self).pop(name, None)
             self.named_period = period_key
             self.year = split_period_key(period_key)[0] or self.year
@@ -254,6 +258,61 @@ class Facts:
     def sent(self) -> bool:
         """Whether the own sheet has been handed in."""
         return self.status is not None and not self.unsent
+
+    @property
+    def told(self) -> bool:
+        """Whether the own unit has been sent its appraisal, and the score table is not open yet."""
+        if not (self.sheet and self.look_up("appraisal")):
+            return False
+        opened = access.own_sheet(self.session, self.turn.me, self.sheet, self.turn.today)
+        return opened.sheet.appraised_at is not None
+
+    @cached_property
+    def waiting(self) -> Waiting:
+        """The period's sheets, explanations and objections that wait."""
+        return Waiting(self.turn, self.latest)
+
+    @property
+    def appraises(self) -> bool:
+        """Whether the person appraises sheets now, and does not speak of her own unit."""
+        return not self.is_about_own_unit and bool(self.waiting.sheets)
+
+    @property
+    def answers_explanations(self) -> bool:
+        """Whether “giải trình” means other units' explanations: for the head, or if one waits."""
+        is_of_own_item = self.named_item and not self.named_unit
+        is_expected = self.look_up("run") or self.waiting.explanations
+        return bool(is_expected) and self.appraises and not is_of_own_item
+
+    @property
+    def appraised_sheet(self) -> int | None:
+        """The id of the named unit's sheet, if the person appraises it now."""
+        sheet = self.waiting.find_sheet(self.named_unit) if self.named_unit else None
+        return sheet.sheet_id if sheet else None
+
+    @property
+    def named_explanation(self) -> int | None:
+        """The id of the named unit's explanation, if just one waits for this person."""
+        sheet = self.waiting.find_sheet(self.named_unit) if self.named_unit else None
+        ids = [
+            explanation.exchange_id
+            for explanation in (self.waiting.explanations if sheet else ())
+            if sheet and explanation.short_name == sheet.short_name
+            if self._may_be_named(explanation.code)
+        ]
+        return ids[0] if len(ids) == 1 else None
+
+    @property
+    def named_objection(self) -> int | None:
+        """The id of the named unit's objection, if just one waits."""
+        objections = self.waiting.list_objections_by(self.named_unit) if self.named_unit else []
+        ids = [
+            objection.exchange_id for objection in objections if self._may_be_named(objection.code)
+        ]
+        return ids[0] if len(ids) == 1 else None
+
+    def _may_be_named(self, code: str) -> bool:
+        return not self.named_item or self.find_item(code) == self.named_item
 
     @cached_property
     def _meetings(self) -> list[Listed]:

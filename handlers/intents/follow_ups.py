@@ -26,8 +26,24 @@ _QUESTION_OF_SCREEN = {
     "meeting.show": "meeting",
     "invited.show": "meeting",
 }
-_ITEM_SCREENS = ("sheet.item", "sheet.doubt", "sheet.propose", "evidence.show", "explaining.item")
+_ITEM_SCREENS = (
+    "sheet.item",
+    "sheet.doubt",
+    "sheet.propose",
+    "evidence.show",
+    "explaining.item",
+    "appraisal.item",
+    "appraisal.why",
+)
+_APPRAISAL_SCREENS = tuple(
+    f"appraisal.{name}" for name in ("sheet", "whole", "sure", "item", "why")
+)
+_DISPUTE_SCREENS = (
+    *("appraisal.exchange", "appraisal.keep", "appraisal.granting"),
+    *("objections.objection", "objections.answered"),
+)
 _INTENT_OF_QUESTION = {
+    "appraising": "missing",
     "meeting": "next_meeting",
     "objecting": "objection_deadline",
     "reporting": "report_deadline",
@@ -50,6 +66,10 @@ class Exchange:
     item: int = 0
     answered: int = 0
     """The number of the item that was answered just before."""
+    appraised_sheet: int = 0
+    """The id of another unit's sheet that is being appraised on the screen."""
+    dispute: int = 0
+    """The id of the explanation or the objection on the screen."""
 
     @property
     def corrected(self) -> int:
@@ -64,7 +84,23 @@ class Exchange:
 
     def list_units(self, facts: Facts) -> list[int]:
         """Return the units that “they” are."""
-        return list(self.units) or (facts.owing if self.question == "late" else [])
+        return (
+            list(self.units)
+            or self.list_judged_units(facts)
+            or (facts.owing if self.question == "late" else [])
+        )
+
+    def list_judged_units(self, facts: Facts) -> list[int]:
+        """Return the unit whose points are being decided on the screen, if any."""
+        if not (self.appraised_sheet or self.dispute):
+            return []
+        waiting = facts.waiting
+        names = [x.short_name for x in waiting.explanations if x.exchange_id == self.dispute]
+        return [
+            row.unit_id
+            for row in waiting.sheets
+            if row.sheet_id == self.appraised_sheet or row.short_name in names
+        ] or [x.by_unit_id for x in waiting.objections if x.exchange_id == self.dispute]
 
 
 def recall_exchange(route: str) -> Exchange:
@@ -83,6 +119,8 @@ def recall_exchange(route: str) -> Exchange:
         _QUESTION_OF_SCREEN.get(name, ""),
         item=numbers[1] if name in _ITEM_SCREENS else 0,
         answered=numbers[2] if name == "sheet.item" else 0,
+        appraised_sheet=numbers[0] if name in _APPRAISAL_SCREENS else 0,
+        dispute=numbers[0] if name in _DISPUTE_SCREENS else 0,
     )
 
 

@@ -12,6 +12,7 @@ from handlers.intents.guides import link_guide
 from handlers.intents.intents import ITEM, UNIT, Target, load_intents
 from handlers.intents.item_answers import link_proposal
 from handlers.intents.moments import TIMES
+from handlers.intents.neighbours import takes_objection_back
 from handlers.intents.periods import PERIOD, read_period_key
 from handlers.intents.rulebook.questions import NO_ARTICLE, Topic, link_rules
 from handlers.intents.rulebook.subjects import find_item_subject
@@ -24,6 +25,8 @@ from handlers.screen import Button, button
 
 _OF_UNITS = frozenset({"points", "status", "missing", "unit"})
 """Questions that a short follow-up asks about the same units."""
+_OF_JUDGED_UNIT = frozenset({"missing", "item", "correct", "appraise"})
+"""Requests that are about the unit whose points are being decided on the screen."""
 _OF_ITEM = frozenset({"item", "correct", "evidence", "evidence_sent"})
 _OPENS_ITEM = rf"^{ITEM}$|(?:sửa|chữa|mở|chấm|nhập|điền|open|change)(?: lại)?(?: điểm)? {ITEM}"
 _EDITS_ITEM = rf"(?:sửa|chữa|change)(?: lại)?(?: điểm)? {ITEM}"
@@ -31,7 +34,13 @@ _SOFTENING = (" mô", " hỉ", " hè", " hen", " hén")
 """Regional endings of an order, which elsewhere end a question."""
 _ANSWERING = ("ask.answer", "ask.rule", "ask.guide")
 """The routes whose screens are a sentence with a button."""
+_NAMED_DISPUTES = ("named_explanation", "named_objection")
+_NAMED_ROWS = frozenset({"appraised_sheet", *_NAMED_DISPUTES})
+_DICTATED_TO = ("explaining.item", "appraisal.item")
+"""The screens whose fields show a sentence's rest as a draft, and never save it."""
 _SHORT = 5
+OPENS_FORM = 0.8
+"""The probability from which a request may open a screen that asks for text."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -54,7 +63,7 @@ class Request:
     remark: Remark | None = None
     is_question: bool = False
     is_explicit: bool = False
-    """It orders an item to be opened by its code, which is as good as a press."""
+    """It opens an item by its code or a row by its unit's name, which is as good as a press."""
     unused: tuple[str, ...] = ()
     """Slots, as they were typed, of which the first offer knows nothing."""
     strangers: tuple[str, ...] = ()
@@ -64,6 +73,8 @@ class Request:
     """The probability of this reading."""
     is_skip: bool = False
     """The text asks to leave the item on screen for later."""
+    dictated: str = ""
+    """The part of the text that is meant for the field which the first offer opens."""
 
     @property
     def is_understood(self) -> bool:
@@ -84,6 +95,11 @@ class Request:
         return bool(
             self.barred or self.unused or lacks_article or (self.command and not self.offers)
         )
+
+    @property
+    def is_guess(self) -> bool:
+        """Whether it was taken as meant, though it is too unlikely to open a form."""
+        return 0 < self.certainty < OPENS_FORM
 
     @property
     def is_answered(self) -> bool:
@@ -129,14 +145,27 @@ def read_as_intent(facts: Facts, sentence: Sentence, last: Exchange, intent: str
     link = guide if guide and not facts.named_item else facts.make_button(target)
     if link.to.startswith("sheet.item") and sentence.find(_EDITS_ITEM):
         link = button(link.label, *link.to.split(":"), *TO_EDIT)
+    dictated = _quote_after_item(sentence) if link.to.startswith(_DICTATED_TO) else ""
     return replace(
         plain,
         offers=(link,),
         is_sure=True,
-        is_explicit=intent in ("item", "correct") and bool(sentence.find(_OPENS_ITEM)),
-        unused=_list_unused(facts, sentence, intent, target),
+        dictated=dictated,
+        is_explicit=not _NAMED_ROWS.isdisjoint(target.needs)
+        or (intent in ("item", "correct") and bool(sentence.find(_OPENS_ITEM))),
+        unused=() if dictated else _list_unused(facts, sentence, intent, target),
         strangers=_list_strangers(facts, sentence, intent),
     )
+
+
+def _quote_after_item(sentence: Sentence) -> str:
+    """Return what follows the item and its unit in “giải trình mục I.2.2: …”; empty if little."""
+    address = sentence.find(
+        rf"{ITEM}(?: (?:của|cho|bên))?(?: {UNIT})?(?: (?P<sign>(?:, )?vì|[,;:]|là))?"
+    )
+    rest = sentence.cut(sentence.locate(address)[1]) if address else sentence.cut(0, 0)
+    is_statement = address and (address["sign"] or rest.tokens[2:]) and rest.tokens
+    return rest.typed_with_rest if is_statement and not grammar.is_question(rest) else ""
 
 
 def _offer_command(facts: Facts, command: Command, intent: str) -> tuple[Button, ...]:
@@ -156,8 +185,12 @@ def _note_slots(facts: Facts, sentence: Sentence, last: Exchange, intent: str) -
         units.insert(0, facts.unit)
     elif not units and sentence.find(THEM):
         units = last.list_units(facts)
-    elif not units and leans and not is_own and intent in _OF_UNITS:
+    elif not units and not is_own and intent in _OF_JUDGED_UNIT:
+        units = last.list_judged_units(facts)
+    if not units and leans and not is_own and intent in _OF_UNITS:
         units = list(last.units)
+    facts.is_about_own_unit = is_own or bool(sentence.find("(?:muốn|xin|cần) giải trình"))
+    facts.withdraws_objection = intent == "objections" and takes_objection_back(sentence)
     key = read_period_key(sentence) if sentence.find(PERIOD) else last.period if leans else ""
     facts.focus(tuple(dict.fromkeys(units)), key)
     if codes := sentence.list_values(ITEM):
@@ -189,8 +222,8 @@ def _list_unused(facts: Facts, sentence: Sentence, intent: str, target: Target) 
             else ()
         )
     takes = {
-        UNIT: {"named_unit", "named_sheet"},
-        ITEM: {"named_item"},
+        UNIT: {"named_unit", "named_sheet", *_NAMED_ROWS},
+        ITEM: {"named_item", *_NAMED_DISPUTES},
         PERIOD: {"period", "table", "sheet", "half", "year"},
     }
     # While a vote is open, a name may be somebody's choice, which is never repeated.

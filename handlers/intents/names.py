@@ -19,12 +19,6 @@ _KIND_OF_BODY = re.compile(
     r"^(?:(?:chi cuc|tong cuc|cuc|so|ban|phong|hoi|tinh|thanh pho|ubnd|uy ban nhan dan|uy ban"
     r"|xa|phuong|truong|trung tam|vu) )+"
 )
-_ITEM_CODE = re.compile(
-    r"(?<![\w./])(?:(?:m[uụ]c[j5]?|mu[j5]c|ti[eê]+u ch[ií]s?|tc|c[aâ]+u|item|criterion)"
-    r" ?(?:s[oố] )?((?:[a-z]{1,4}\.)?[0-9]{1,3}(?:\.\w{1,3}){0,4})"
-    r"|([a-z]{1,4}(?:\.[0-9]{1,3}){1,4}))(?![\w/])",
-    re.IGNORECASE,
-)
 _AROUND_ITEM = frozenset(
     split_words(
         "muc tieu chi xem mo cham diem sua nhap tim ve cho toi cua den phan duoc bao nhieu may "
@@ -120,11 +114,6 @@ def _shorten(name: str) -> Iterator[str]:
                 yield " ".join(words[:length])
             if length >= SHORTEST_INITIALS:
                 yield "".join(word[0] for word in words[:length])
-
-
-def find_item_code(text: str) -> re.Match[str] | None:
-    """Find “mục 3”, “tiêu chí 2.1” or “I.3.2”; the match's last group is the code."""
-    return _ITEM_CODE.search(text)
 
 
 def find_item_by_title(words: Words, titles: Sequence[str]) -> tuple[int, float]:

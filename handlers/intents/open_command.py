@@ -2,9 +2,10 @@
 
 from dataclasses import replace
 
+from handlers.intents import grammar
 from handlers.intents.commands import card
 from handlers.intents.commands.command import COMMAND, Command, Slot, Verb
-from handlers.intents.commands.corrections import correct_command
+from handlers.intents.commands.corrections import correct_command, fill_slot
 from handlers.intents.commands.reading import read_duration
 from handlers.intents.facts import Facts
 from handlers.intents.follow_ups import FILLERS, Exchange
@@ -28,6 +29,8 @@ from handlers.turn import Turn
 
 DONE = "done-command"
 """The key under which a receipt stores its command, which “Kho bạc cũng vậy” repeats."""
+_LONGEST_NAMED = 300
+"""The most characters in a text that names an item, units or a time."""
 _LONGEST_VALUE = 6
 """The most words in a text that fills one slot, though it resembles the whole command."""
 
@@ -72,6 +75,16 @@ def _send_substitute(turn: Turn) -> Screen | None:
     return card.render_command(Facts(turn), command) if command and command.name else None
 
 
+def _fills_slot(turn: Turn, command: Command, asked: str) -> bool:
+    """Say whether a text states the item, the units or the time that the bot has asked for."""
+    if asked not in (Slot.ITEM, Slot.UNITS, Slot.AT, Slot.HOURS) or len(turn.text) > _LONGEST_NAMED:
+        return False
+    if grammar.is_question(Sentence.read(turn.text)):
+        return False
+    filled = fill_slot(Facts(turn), command, Slot(asked), turn.text)
+    return bool(getattr(filled, asked) != getattr(command, asked) or filled.days != command.days)
+
+
 def serve_beside_slot(turn: Turn, place: Place) -> Reply | None:
     """Serve a text that is not the value of the slot for which a command asks."""
     # “đổi sang 3 giờ” is no place and no reason.
@@ -80,6 +93,8 @@ def serve_beside_slot(turn: Turn, place: Place) -> Reply | None:
     present = card.find_command(turn)
     requests = read_message(turn, turn.text, place.exchange)
     first, is_prose = requests[0], unpack(place.asks)[1] == (Slot.TEXT,)
+    if present and not first.command and _fills_slot(turn, present, unpack(place.asks)[1][0]):
+        return None
     may_be_reason = is_prose and first.remark is Remark.CHAT
     if (
         first.certainty < (CLEAR if is_prose else SURE)

@@ -10,10 +10,19 @@ from handlers.intents.commands import card
 from handlers.intents.commands.command import Command
 from handlers.intents.facts import FEATURES, RIGHTS, Facts
 from handlers.intents.meaning import Request
+from handlers.intents.proposals import is_readable, submit_text
 from handlers.intents.reply_view import add_reply, list_examples, render_reply
 from handlers.intents.small_talk import Remark, reply_to_remark
 from handlers.route import unpack
-from handlers.screen import NO_WORDS, Button, Screen, button, join_lines, join_paragraphs
+from handlers.screen import (
+    NO_WORDS,
+    Button,
+    Screen,
+    button,
+    join_lines,
+    join_paragraphs,
+    to_plain_text,
+)
 from handlers.turn import Turn
 from handlers.words import office_name
 from models.people.tables import Office
@@ -32,6 +41,14 @@ class Opening(NamedTuple):
     is_question: bool = False
     notice: Markup = NO_WORDS
     is_explicit: bool = False
+    is_guess: bool = False
+
+    def is_only_offered(self, screen: Screen) -> bool:
+        """Say whether a button stands in for the screen: no question or guess opens a form."""
+        layout = screen.layout
+        is_prompt = layout is None or layout.question or layout.kind == "question"
+        is_form = screen.fills or (screen.asks and is_prompt)
+        return bool((self.is_question and screen.asks) or (self.is_guess and is_form))
 
 
 def _draw(turn: Turn, route: str) -> Screen:
@@ -79,19 +96,33 @@ def _find_lack(turn: Turn, command: Command) -> str:
 def _serve_one(turn: Turn, request: Request) -> Screen | Opening:
     if request.command and not _find_lack(turn, request.command):
         confirmation = card.render_command(Facts(turn), request.command)
-        if not (request.is_question and confirmation.asks):
+        if not ((request.is_question or request.is_guess) and confirmation.asks):
             return confirmation
     has_question = request.intents == ("ask_head",) and len(request.text.split()) > _BARE_WISH
     if request.is_sure and not request.strangers and not has_question:
         notice = _mention_unused(turn, request)
-        return Opening(request.offers[0], request.is_question, notice, request.is_explicit)
+        link, is_guess = request.offers[0], request.is_guess and not request.is_explicit
+        opening = Opening(link, request.is_question, notice, request.is_explicit, is_guess)
+        return _pass_on_dictated(turn, request) or opening
     return render_offers(turn, request)
 
 
+def _pass_on_dictated(turn: Turn, request: Request) -> Screen | None:
+    """Give “giải trình mục I.2.2: …” to that item's field, which shows it as a draft."""
+    if not request.dictated:
+        return None
+    screen = _draw(turn, request.offers[0].to)
+    dictation = replace(turn, text=request.dictated, kept={})
+    if not (screen.asks and is_readable(dictation, screen.asks)):
+        return None
+    return submit_text(dictation, screen.route, screen.asks, is_doubtful=True)
+
+
 def _mention_unused(turn: Turn, request: Request) -> Markup:
-    if not request.unused:
+    unused = (to_plain_text(request.dictated),) if request.dictated else request.unused
+    if not unused:
         return NO_WORDS
-    return turn.t("I could not use “%(words)s” here.", words="”, “".join(request.unused))
+    return turn.t("I could not use “%(words)s” here.", words="”, “".join(unused))
 
 
 def point_to_screen(turn: Turn, link: Button) -> Markup:

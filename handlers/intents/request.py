@@ -11,7 +11,8 @@ from handlers.intents.facts import Facts
 from handlers.intents.follow_ups import Exchange, continues_last, find_follow_up
 from handlers.intents.guides import search_guides
 from handlers.intents.intents import UNIT, load_matcher
-from handlers.intents.meaning import Request, read_as_intent
+from handlers.intents.meaning import OPENS_FORM, Request, read_as_intent
+from handlers.intents.neighbours import choose_neighbour
 from handlers.intents.sentence import BREAKS, Sentence
 from handlers.intents.slots import mark_slots
 from handlers.intents.spelling import Words, drop_courtesies
@@ -59,6 +60,7 @@ def read_as_request(facts: Facts, sentence: Sentence, last: Exchange) -> Request
         return Request(text=sentence.typed)
     intent = find_follow_up(sentence, last) or load_matcher().find_exact(words)
     if intent and last.question not in FIELDS:
+        intent = choose_neighbour(facts, sentence, intent)
         return replace(read_as_intent(facts, sentence, last, intent), score=1.0, certainty=1.0)
     guesses = _guess_intents(facts, sentence, last)
     score = 1 - next(guess.probability for guess in guesses if guess.label == ANSWER)
@@ -98,14 +100,17 @@ def _weigh_guesses(
     for label, probability in guesses[:_GUESSES_READ]:
         if probability < POSSIBLE:
             break
-        request = read_as_intent(facts.renew(), sentence, last, label)
+        fresh = facts.renew()
+        request = read_as_intent(fresh, sentence, last, choose_neighbour(fresh, sentence, label))
         weight = probability * (DOUBTFUL_WEIGHT if request.is_doubtful else 1)
         total -= probability - weight
         same = readings.setdefault(request.outcome, request)
         best = readings[request.outcome] = replace(same, certainty=same.certainty + weight)
-        if best.is_settled and best.certainty >= SURE * total:
-            return replace(best, certainty=best.certainty / total)
+        if best.is_settled and best.certainty >= OPENS_FORM * total:
+            break
     ranked = sorted(readings.values(), key=lambda request: -request.certainty)
+    if ranked and ranked[0].is_settled and ranked[0].certainty >= SURE * total:
+        return replace(ranked[0], certainty=ranked[0].certainty / total)
     if ranked and not ranked[0].intents and last.question in FIELDS:
         return Request(text=sentence.typed)  # most likely the field's answer
     return _offer(facts, sentence, [replace(x, certainty=x.certainty / total) for x in ranked])

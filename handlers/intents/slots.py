@@ -9,6 +9,7 @@ from handlers.intents.intents import ITEM
 from handlers.intents.moments import mark_times
 from handlers.intents.periods import mark_periods
 from handlers.intents.sentence import Sentence
+from models.criteria.rules.item_codes import find_item_code
 from models.people.queries.members import MemberUnit
 
 THEM = "xthem"
@@ -30,7 +31,7 @@ def mark_slots(facts: Facts, text: str) -> Sentence:
 def mark_names_and_times(text: str, units: Sequence[MemberUnit], today: date) -> Sentence:
     """Do what `mark_slots` does, for any units and on any day."""
     sentence = Sentence.read(text)
-    if code := names.find_item_code(sentence.text):
+    if code := find_item_code(sentence.text):
         inside = [
             index
             for index, token in enumerate(sentence.tokens)

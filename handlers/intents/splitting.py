@@ -2,6 +2,7 @@
 
 from dataclasses import replace
 
+from handlers.intents import grammar
 from handlers.intents.classifier.models import find_joint
 from handlers.intents.commands.command import Verb
 from handlers.intents.facts import Facts
@@ -20,6 +21,8 @@ LIKELY, POSSIBLE = 0.5, 0.12
 CLEAR = 0.85
 _SHORTEST_PAIR = 5
 _JOINING = r"^(?:(?:,|;|và|rồi|với lại|với|xong|à|mà|tiện thể|đồng thời|sau đó|nhân tiện) )+"
+_BETWEEN_QUESTIONS = r"[,;?]|và|với lại"
+_SHORTEST_QUESTION = 3
 _SAME_MATTER = (
     {"excuse", "substitute"},
     {"points", "unit"},
@@ -35,7 +38,7 @@ def read_message(turn: Turn, text: str, last: Exchange, intent: str = "") -> lis
     sentence = mark_slots(facts, text)
     pair = _read_pair(facts, sentence, last)
     if not intent:
-        return pair or [read_as_request(facts, sentence, last)]
+        return pair or _read_questions(facts, sentence, last)
     chosen = next((mark_slots(facts, x.text) for x in pair if intent in x.intents), sentence)
     return [read_as_intent(facts, chosen, last, intent)]
 
@@ -75,6 +78,29 @@ def _read_pair(facts: Facts, sentence: Sentence, last: Exchange) -> list[Request
     else:
         are_requests = all(x.is_understood and x.certainty >= CLEAR for x in both)
     return list(both) if are_requests and _differ(first, second) else []
+
+
+def _read_questions(facts: Facts, sentence: Sentence, last: Exchange) -> list[Request]:
+    """Read a sentence as one request, unless that would leave the second of two questions out."""
+    whole = read_as_request(facts, sentence, last)
+    questions = [
+        part
+        for part in sentence.split(_BETWEEN_QUESTIONS)
+        if len(part.tokens) >= _SHORTEST_QUESTION and grammar.is_question(part)
+    ]
+    if not questions[1:] or whole.command:
+        return [whole]
+    joint = sentence.tokens.index(questions[-1].tokens[0])
+    first = read_as_request(facts.renew(), sentence.cut(0, joint), last)
+    second = read_as_request(facts.renew(), sentence.cut(joint), recall_request(first, last))
+    if first.is_sure and second.is_sure:
+        return [first, second] if _differ(first, second) else [whole]
+    unanswered = tuple(
+        half.text.strip(" ,;?")
+        for half in (first, second)
+        if whole.is_sure and whole.intents[0] not in half.intents
+    )
+    return [replace(whole, unused=(*whole.unused, *unanswered)) if len(unanswered) == 1 else whole]
 
 
 def recall_request(request: Request, before: Exchange) -> Exchange:

@@ -49,7 +49,9 @@ async def test_what_is_offered_opens_and_writes_nothing(stage):
 
     def look(moment):
         for phone in phones:
-            found, wrong = with_turn(stage, phone, partial(open_all, names=moment != "scoring"))
+            found, wrong = with_turn(
+                stage, phone, partial(open_all, names=moment not in ("scoring", "close"))
+            )
             opened.update(found)
             faults.extend((moment, phones.index(phone), each) for each in wrong)
 
@@ -68,7 +70,12 @@ async def test_what_is_offered_opens_and_writes_nothing(stage):
     look("voting")
 
     assert not faults
-    assert {each.to for each in TARGETS} - opened == {"bells.show", "meeting.show:{held}"}
+    assert {each.to for each in TARGETS} - opened == {
+        *("bells.show", "meeting.show:{held}"),
+        # These need a dispute or a unit alone; tests/scoring/test_typed_rulings.py opens them.
+        *("ask.answer:objected", "appraisal.exchange:{named_explanation}"),
+        *("objections.objection:{named_objection}", "appraisal.sheet:{appraised_sheet}"),
+    }
 
 
 def test_no_example_belongs_to_two_intents():

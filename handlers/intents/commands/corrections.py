@@ -65,6 +65,9 @@ def _read_value(facts: Facts, command: Command, slot: Slot, sentence: Sentence) 
         return replace(command, hours=read_quiet_hours(sentence))
     if slot is Slot.ITEM:
         code = next(iter(sentence.list_values(ITEM)), sentence.text.strip())
+        # “I.1.1 vì …” answers the next question, too.
+        if reason := sentence.find(rf"{ITEM} (?:[,:] )?(?:vì|bởi vì|do|[,:]) (?P<words>.+)"):
+            command = replace(command, text=sentence.extract(reason, "words").typed_with_rest)
         return replace(command, item=facts.find_item(code) or find_item_subject(facts, sentence))
     if slot is Slot.UNITS and sentence.find(EVERYBODY) and command.verb is Verb.EXTEND:
         command = replace(command, verb=Verb.MOVE_DEADLINE, units=(), text="")

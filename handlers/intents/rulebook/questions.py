@@ -74,7 +74,9 @@ def link_rules(facts: Facts, sentence: Sentence, last: Exchange, intent: str) ->
         return (Button(facts.turn.t("The grades").unescape(), route),)
     subjects = _list_subjects(facts, sentence, last, topic)
     if topic is Topic.CHANGED:
-        subject = subjects[0] if len(subjects) == 1 else 0
+        # The general answer lists every changed item, so a mere likeness of words narrows nothing.
+        is_named = sentence.find(rf"{ITEM}|(?:mục|tiêu chí|phần|cái|chỗ|câu)(?! nào| gì)")
+        subject = subjects[0] if len(subjects) == 1 and is_named else 0
         route = pack("ask.rule", topic, max(subject, 0), "", facts.named_period)
         return (Button(facts.turn.t("Why points were changed").unescape(), route),)
     if not subjects and topic is not Topic.EVIDENCE:

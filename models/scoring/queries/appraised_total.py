@@ -1,7 +1,7 @@
 """The total of a sheet while it is being appraised."""
 
 from collections.abc import Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from decimal import Decimal
 
 from sqlmodel import Session
@@ -43,3 +43,12 @@ def sum_appraised(session: Session, view: AppraisalView) -> AppraisedSums:
     )
     late_points = sheet.totals.final - sheet.points
     return AppraisedSums(sums.by_part, max(sums.final - late_points, ZERO))
+
+
+def sum_appraised_for_unit(session: Session, view: AppraisalView) -> Decimal:
+    """Return the appraised total without computed points, which tell of other units' results."""
+    items = {
+        code: replace(item, judgement=None) if item.computed else item
+        for code, item in view.items.items()
+    }
+    return sum_appraised(session, replace(view, items=items)).total

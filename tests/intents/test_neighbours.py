@@ -1,0 +1,75 @@
+"""The writer's situation decides between readings, and no half of a message is dropped."""
+
+from dataclasses import replace
+
+from handlers.intents.follow_ups import Exchange
+from handlers.intents.replies import Opening, serve_requests
+from handlers.intents.splitting import read_message
+from tests.intents.turns import with_turn
+from tests.scoring.way import Way
+from tests.voting.sessions import Sitting
+
+
+def read(stage, phone, text):
+    return with_turn(stage, phone, lambda turn: read_message(turn, text, Exchange()))
+
+
+def list_routes(stage, phone, text):
+    return [request.offers[0].to.split(":")[0] for request in read(stage, phone, text)]
+
+
+async def test_closing_self_scoring_is_the_heads_step_and_a_members_own_sheet(stage):
+    head, member = await stage.head(), await stage.joins("Cục Hải quan")
+    stage.open_period()
+
+    assert list_routes(stage, head, "chốt tự chấm điểm luôn đi") == ["agreeing.close"]
+    assert list_routes(stage, member, "chốt tự chấm điểm luôn đi") == ["sheet.show"]
+    assert list_routes(stage, head, "tự chấm điểm luôn đi") == ["sheet.show"]
+
+
+async def test_closing_and_announcing_are_about_the_open_vote(stage):
+    head, way = await stage.head(), Way(stage)
+    for step in (way.submit_all, way.close, way.appraise_all, way.open):
+        step()
+    assert list_routes(stage, head, "công bố kết quả") == ["agreeing.next"]
+    sitting = Sitting(stage)
+    sitting.open(sitting.add())
+
+    for order in ("chốt phiếu, công bố kết quả đi", "đóng bỏ phiếu và công bố kết quả"):
+        assert list_routes(stage, head, order) == ["voting.show"], order
+    assert list_routes(stage, head, "công bố bảng xếp hạng") == ["agreeing.next"]
+
+
+async def test_both_halves_of_a_double_question_are_answered_or_named(stage):
+    member = await stage.joins("Cục Hải quan")
+    stage.open_period()
+    await stage.later(seconds=5)
+
+    for text, intents in {
+        "mục I.1.1 tối đa mấy điểm và cần minh chứng gì": ["rule_item", "rule_evidence"],
+        "hạn nộp là hôm nào? nộp muộn có sao không?": ["deadline", "lateness"],
+        "ai chưa nộp và khi nào hết hạn": ["late", "deadline"],
+        "bên tôi được mấy điểm, xếp thứ mấy": ["points"],
+    }.items():
+        assert [request.intents[0] for request in read(stage, member, text)] == intents, text
+    await member.send("bao giờ có kết quả và ai là người thẩm định")
+    assert "“ai là người thẩm định”" in member.card
+
+
+async def test_a_doubtful_reading_opens_no_form(stage):
+    member = await stage.joins("Cục Hải quan")
+    stage.open_period()
+
+    def serve(turn, certainty):
+        [request] = read_message(turn, "xin thêm đi", Exchange())
+        return serve_requests(turn, [replace(request, certainty=certainty)])
+
+    clear = with_turn(stage, member, lambda turn: serve(turn, 0.9))
+    doubtful = with_turn(stage, member, lambda turn: serve(turn, 0.7))
+
+    assert clear.asks == "ask.slot:text"
+    assert not doubtful.asks
+    assert doubtful.rows[0][0].to == "ask.take:more_time"
+    guess = Opening(doubtful.rows[0][0], is_guess=True)
+    assert guess.is_only_offered(clear)
+    assert not guess.is_only_offered(doubtful)
