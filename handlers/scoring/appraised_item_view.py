@@ -351,11 +351,14 @@ def confirm_answer(
         question = ask_for_points(item.state.item, t)
     verdict = t("Accept the explanation") if ruling.accepts else t("The points stay as they are.")
     reason = "" if ruling.reason == verdict else ruling.reason
-    entries = (*list_points(item, t), Entry(verdict, ruling.value, note=reason))
+    # The answer comes first: on a small phone the button covers what stands lower.
+    entries = (Entry(verdict, ruling.value, note=reason), *list_points(item, t))
     layout = replace(
         lay_out_proposal(lay_out_appraised_item(view, item, t), entries, question, t),
         status=Status(t("Not sent yet"), "waiting"),
-        body=format_exchange(explanation, t),
+        details=Details(
+            t("Explanation of the unit"), to_plain_text(explanation.said, SAID_AT_MOST)
+        ),
     )
     exchange_id = explanation.exchange_id
     send = button(

@@ -136,17 +136,17 @@ async def test_a_peer_scores_in_the_same_sentences(stage):
     await peer.send("/start")
     await peer.tap("Chấm Kho bạc")
 
-    await peer.send("I.1.1 trừ 20 điểm")
+    await peer.send("I.2.2 trừ 20 điểm")
     await peer.send("chờ chút")
     await peer.send("thiếu số liệu quý IV")
     assert not stage.rows(CrossScore)
     await peer.tap(SAVE)
-    await peer.send("à nhầm, 85")
+    await peer.send("à nhầm, 25")
     await peer.tap(SAVE)
     await peer.send("các mục còn lại đồng ý hết")
 
     saved = [(row.code, row.points, row.comment) for row in stage.rows(CrossScore)]
-    assert saved == [("I.1.1", 85, "thiếu số liệu quý IV")]
+    assert saved == [("I.2.2", 25, "thiếu số liệu quý IV")]
     assert peer.data(peer.buttons[0]).startswith("cross.rest")
 
 
