@@ -38,6 +38,7 @@ class RestartRules(OnePerson):
             sitting.open()
             sitting.cast_all(motion_id, *["no"] * len(UNITS))
             sitting.close_early(motion_id)
+            self.wait(minutes=1)  # the results would cover the menus
         self.work_in_the_menus(data)
 
     @rule(data=st.data())
