@@ -3,6 +3,7 @@
 from random import SystemRandom
 
 from models.people.actions import bells, devices, mandates, pins, ways
+from models.people.queries.members import unit_names
 from models.people.tables import Bell, BellKind, Invitation, PushSubscription
 from models.shared.post import ZaloGroup
 from tests.authorization.cast import ROLES
@@ -72,7 +73,8 @@ def play_seats(play):
     play.attempt("people.inviting:1", "units.show:1", "units.undo:1")
     play.attempt("seats.show:1:2")
     head.press("people.all:1:1", "units.undone:1", keep=False)
-    head.type("units.name:1:rename:6:0", "Sở Nội Vụ")
+    name, _ = play.database.do(lambda s: unit_names(s, [2], play.now.date()))[2]
+    head.type("units.name:1:rename:2:0", name.upper())
     head.press("units.respell:*", keep=False)
     play.attempt("trial.ask:1")
     head.press("trial.restart:1", keep=False)
