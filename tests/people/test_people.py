@@ -20,7 +20,7 @@ async def names(head, name, unit="Kho bạc"):
     """The head names a new substitute."""
     await to_unit(head, unit)
     await head.tap("Thêm Người thay thế")
-    await head.send(name)
+    await head.enter(name)
 
 
 async def test_the_list_says_how_many_of_each_unit_have_joined(stage):
@@ -369,7 +369,7 @@ async def test_the_name_of_somebody_in_another_cluster_too_is_theirs_alone(stage
     name = stage.rows(Person, id=stage.rows(Account, user_id=phone.person.id)[0].person_id)[0].name
     await head.tap(name)
     await head.tap("Sửa họ tên")
-    await head.send("Ai Đó")
+    await head.send("Lê Văn Khác")
     await head.tap("Đúng, sửa họ tên")
 
-    assert "Ai Đó" not in {row.name for row in stage.rows(Person)}
+    assert "Lê Văn Khác" not in {row.name for row in stage.rows(Person)}

@@ -22,8 +22,8 @@ def find_lookalike(name: str, own_names: Iterable[str], other_names: Iterable[st
 
 def _measure_likeness(first: str, second: str) -> float:
     # With the marks split off, a wrong accent counts less than a wrong letter.
-    letters = (normalize("NFD", name.casefold()) for name in (first, second))
-    return SequenceMatcher(None, *letters, autojunk=False).ratio()
+    first, second = (normalize("NFD", name.casefold()) for name in (first, second))
+    return SequenceMatcher(None, first, second, autojunk=False).ratio()
 
 
 def respell_short_name(short_name: str, old_name: str, new_name: str) -> str:

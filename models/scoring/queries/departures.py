@@ -48,7 +48,7 @@ def list_ranking_stages(
     )
     if day <= today:  # otherwise there is still time to hand a sheet in
         query = query.where(Sheet.state != SheetState.DRAFT)
-    return set(session.exec(query))
+    return {Stage(stage) for stage in session.exec(query)}
 
 
 def is_agreed_unranked(session: Session, cluster_id: int, unit_ids: Collection[int]) -> bool:
