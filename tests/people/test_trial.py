@@ -30,10 +30,10 @@ from tests.voting.election_helpers import Elections
 from tests.voting.sessions import Sitting
 
 NEXT = f"{CLUSTER}-2"
-ARCHIVED = """agreement alarm announcement audit consultation dossier dossierdraft dossierpaper
-goalitem goalreport grouppost handover honourchoice honourproposal inquiry issuedpaper letter
-meeting motion movement period practice recordentry registration reminderhold reviewsession stepdone
-transcription unitreport"""
+ARCHIVED = """agreement alarm announcement audit consultation dossier dossierdraft dossierfact
+dossierpaper goalitem goalreport grouppost handover honourchoice honourproposal inquiry issuedpaper
+letter meeting motion movement period practice recordentry registration reminderhold reviewsession
+stepdone transcription unitreport"""
 
 
 def restart(units, by=None):
