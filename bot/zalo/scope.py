@@ -20,6 +20,7 @@ _OFFERED = {
     "menu": "all cluster meetings news papers scoring",
     "section": "meeting sheet",
     "reminders": "mine",
+    "repairs": "list",
     "ways": "show code",
     "sheet": "show part parts item target faults which again doubt propose note history check"
     " recall goal set step sure meant unnote undo submit withdraw",

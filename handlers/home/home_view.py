@@ -18,6 +18,7 @@ from handlers.home.head_tasks import (
 from handlers.home.main_menu import SCORING, SECTIONS, list_section_buttons
 from handlers.home.menu_view import restyle_button
 from handlers.home.overview import describe_next_calendar_step, write_overview
+from handlers.home.repairs import offer_repairs
 from handlers.home.setup_tasks import list_start_tasks
 from handlers.home.situation import Situation
 from handlers.home.task import Task, make_duty_task
@@ -62,6 +63,8 @@ def draw_home(here: Situation, seats: Mapping[int, str]) -> Screen:
     listed = _list_other_tasks(here, unlisted, room - len(links))
     if here.is_head and len(links) + len(listed) < room:
         listed += _offer_other_conference_day(here, shown)
+    if here.is_head and here.period and len(links) + len(listed) < room:
+        listed.append(offer_repairs(here.cluster_id, t))
     if _is_submitted(here) and not any(
         way.to.startswith("sheet.") for way in (first.action, *listed)
     ):

@@ -6,6 +6,7 @@ from datetime import date
 
 from markupsafe import Markup
 
+from handlers.home.repairs import offer_repairs
 from handlers.home.task import strip_leading_emoji
 from handlers.i18n import Translator
 from handlers.layout import Layout
@@ -205,7 +206,7 @@ def _list_cluster_buttons(menu: Ways, t: Translator) -> list[Button]:
     buttons.append(button(t("📖 Record"), "record.show", menu.cluster_id, menu.year))
     if has(menu.seat, Right.RUN):
         buttons.append(button(t("Optional features"), "features.list", menu.cluster_id))
-        buttons.append(button(t("Start again after a trial"), "trial.ask", menu.cluster_id))
+        buttons.append(offer_repairs(menu.cluster_id, t))
     return buttons
 
 

@@ -52,7 +52,7 @@ def preview_restart(turn: Turn, cluster_id: int) -> Screen:
     return preview_correction(
         correction,
         button(label, "trial.restart", cluster_id),
-        pack("menu.cluster", cluster_id),
+        pack("repairs.list", cluster_id),
         t,
         route=pack("trial.ask", cluster_id),
         topic=f"cluster:{cluster_id}",

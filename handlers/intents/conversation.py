@@ -16,6 +16,7 @@ from handlers.intents.facts import Facts
 from handlers.intents.follow_ups import Exchange
 from handlers.intents.guesses import GUESSED
 from handlers.intents.intents import UNIT
+from handlers.intents.mistakes import find_repair
 from handlers.intents.open_command import DONE, change_command, choose_duration, serve_beside_slot
 from handlers.intents.open_field import catch_request
 from handlers.intents.place import (
@@ -113,6 +114,9 @@ def _serve_request(turn: Turn, place: Place, words: Words, *, is_control: bool) 
         raise NotUnderstood
     requests = read_message(turn, turn.text, place.exchange)
     first = requests[0]
+    is_busy = place.is_ballot or place.holds_input or COMMAND in turn.kept
+    if not is_busy and (repair := find_repair(turn, first)):
+        return repair
     is_value = turn.text.lstrip()[0].isdigit() and not (
         first.offers or first.command or first.remark
     )

@@ -167,7 +167,7 @@ async def test_a_trial_is_archived_from_home(stage, is_archived_alone):
     last = "Lưu trữ và làm lại" if is_archived_alone else "Xin xác nhận"
     trial_id = seat(head).cluster_id
 
-    assert await count_taps(head, "Thêm", "Cụm", "Làm lại sau khi dùng thử", last) == 4
+    assert await count_taps(head, "Sửa khi lỡ nhầm", "Làm lại sau khi dùng thử", last) == 3
 
     if deputy:
         assert seat(head).cluster_id == trial_id

@@ -76,7 +76,7 @@ def play_seats(play):
     name, _ = play.database.do(lambda s: unit_names(s, [2], play.now.date()))[2]
     head.type("units.name:1:rename:2:0", name.upper())
     head.press("units.respell:*", keep=False)
-    play.attempt("trial.ask:1")
+    play.attempt("repairs.list:1", "trial.ask:1")
     head.press("trial.restart:1", keep=False)
 
     head.type("outside.named:1:2026", "Sở Tư pháp")

@@ -1,0 +1,182 @@
+"""The head's recent decisions, each leading to its repair."""
+
+from collections.abc import Collection, Iterator
+from datetime import datetime
+from typing import NamedTuple
+
+from handlers import on
+from handlers.arguments import PageNumber
+from handlers.i18n import Translator
+from handlers.layout import Entry, Layout
+from handlers.paging import select_page
+from handlers.people.people_view import offer_name_correction
+from handlers.people.units_view import describe_unit_change
+from handlers.route import pack
+from handlers.screen import Button, Screen, button, compose, to_plain_text
+from handlers.turn import Turn
+from handlers.voting.outcome.results_words import abbreviate_outcome
+from handlers.voting.revote_buttons import name_revote
+from handlers.voting.words import format_title
+from handlers.words import make_home_row, period_name
+from models.people import access
+from models.people.access import Right
+from models.people.queries.members import member_units
+from models.people.rules.unit_change import UnitRequest
+from models.scoring.rules.stages import Stage
+from models.scoring.tables import Period, SheetState
+from models.voting.queries.corrections import list_winners
+from models.voting.queries.decisions import Decisions, load_decisions
+from models.voting.queries.results import results_of
+from models.voting.tables import MotionState
+from models.year.rules.meeting import review_year
+
+PER_PAGE = 6
+TITLE_SHOWN = 120
+
+
+class Repair(NamedTuple):
+    """A decision's row, with when it was made and the units that it is about."""
+
+    at: datetime
+    entry: Entry
+    unit_ids: Collection[int | None] = ()
+
+
+def offer_repairs(cluster_id: int, t: Translator, unit_id: int = 0) -> Button:
+    """Return the button to the list; with `unit_id`, what concerns that unit comes first."""
+    return button(t("Mend a mistake"), "repairs.list", cluster_id, unit_id, role="menu")
+
+
+@on.show("repairs.list")
+def list_repairs(turn: Turn, cluster_id: int, unit_id: int = 0, page: PageNumber = 0) -> Screen:
+    """List what the head can mend, the newest first; before all, what concerns `unit_id`."""
+    seat, t = access.require(turn.me, cluster_id, Right.RUN), turn.t
+    decisions = load_decisions(turn.session, cluster_id, review_year(turn.today), turn.now)
+    units = member_units(turn.session, cluster_id, turn.today)
+    names = {unit.unit_id: unit.short_name for unit in units}
+    repairs = [
+        *_list_votes(turn, decisions),
+        *_list_meetings(decisions, t),
+        *_list_other_decisions(decisions, t),
+    ]
+    if period := decisions.period:
+        repairs += _list_period(period, t)
+        repairs += _list_sheets(decisions, period, names, (unit_id, seat.unit_id), t)
+    repairs.sort(key=lambda repair: (unit_id in repair.unit_ids, repair.at), reverse=True)
+    listed = select_page(repairs, page, PER_PAGE, "repairs.list", cluster_id, unit_id)
+    layout = Layout(
+        t("What needs mending?"),
+        entries=tuple(repair.entry for repair in listed.rows),
+        section=t("Mend a mistake"),
+    )
+    to_names = offer_name_correction(cluster_id, t)
+    if unit_id in names:
+        label = t("Name, people of %(unit)s", unit=names[unit_id])
+        to_names = button(label, "people.unit", cluster_id, unit_id, role="link")
+    rows = (
+        *listed.turning,
+        (to_names,),
+        (button(t("Change the day of the conference"), "schedule.show", cluster_id, role="link"),),
+        (button(t("Start again after a trial"), "trial.ask", cluster_id, role="link"),),
+        make_home_row(t),
+    )
+    return compose(layout, rows, route=listed.route, topic=f"cluster:{cluster_id}")
+
+
+def _make_entry(label: str, note: str, action: str, to: str, subject: str = "") -> Entry:
+    """Make a row. A chat's button says the action, and the `subject` or else the label."""
+    label, action = to_plain_text(label, TITLE_SHOWN), to_plain_text(action)
+    short = f"{action}: {to_plain_text(subject) or label}"
+    return Entry(label, note=to_plain_text(note, TITLE_SHOWN), to=to, action=action, short=short)
+
+
+def _list_votes(turn: Turn, decisions: Decisions) -> Iterator[Repair]:
+    t, results = turn.t, results_of(turn.session, decisions.votes)
+    for motion, result in zip(decisions.votes, results, strict=True):
+        unit_ids = [motion.subject.get("unit")]
+        if motion.state is MotionState.OPEN:
+            action, to = t("Cancel the vote"), pack("voting.voiding", motion.id, 1)
+        else:
+            action, to = name_revote(motion.kind, t), pack("revote.ask", motion.id)
+            unit_ids += list_winners(motion)
+        title = format_title(motion.title, motion.round, t)
+        subject = result.unit.short_name if result.unit else ""
+        entry = _make_entry(title, abbreviate_outcome(result, t), action, to, subject)
+        yield Repair(motion.closed_at or motion.opened_at or turn.now, entry, unit_ids)
+
+
+def _list_meetings(decisions: Decisions, t: Translator) -> Iterator[Repair]:
+    for meeting in decisions.meetings:
+        if meeting.closed_at:
+            note = t("Closed at %(time)s", time=t.time(meeting.closed_at))
+            action, to = t("Reopen"), pack("chair.reopening", meeting.id)
+        else:
+            note = t("Called for %(when)s", when=t.moment(meeting.starts_at))
+            action, to = t("Edit"), pack("meeting.show", meeting.id)
+        at = meeting.closed_at or meeting.called_at or meeting.made_at
+        yield Repair(at, _make_entry(meeting.title, note, action, to))
+
+
+def _list_other_decisions(decisions: Decisions, t: Translator) -> Iterator[Repair]:
+    if dossier := decisions.dossier:
+        label = t("Dossier %(year)s", year=dossier.year)
+        note = t("Sent on %(day)s", day=t.date(dossier.sent_on))
+        to = pack("dossier.correct", dossier.cluster_id, dossier.year)
+        yield Repair(dossier.at, _make_entry(label, note, t("Send a correction"), to))
+    if change := decisions.unit_change:
+        request = UnitRequest.from_json(change.request)
+        label, to = describe_unit_change(request, change.names, t), pack("units.undo", change.id)
+        yield Repair(change.at, _make_entry(label, "", t("Take back"), to), [change.unit_id])
+    if sent := decisions.announcement:
+        label, to = (
+            t("Announcement of %(day)s", day=t.date(sent.at)),
+            pack("announce.show", sent.id),
+        )
+        yield Repair(sent.at, _make_entry(label, sent.said, t("Edit"), to))
+
+
+def _list_period(period: Period, t: Translator) -> Iterator[Repair]:
+    name = period_name(period.code, period.year, t)
+    if period.stage is not Stage.SCORING:
+        route = "appraisal.show" if period.stage is Stage.APPRAISAL else "ranking.show"
+        label = t("Points, %(period)s", period=name)
+        entry = _make_entry(label, period.stage.said(t), t("Edit"), pack(route, period.id))
+        yield Repair(period.locked_at or period.closed_at or period.opened_at, entry)
+    if period.stage.is_running:
+        label, to = t("Period: %(period)s", period=name), pack("period.manage", period.id)
+        note = t("Its deadline, or the whole period")
+        yield Repair(period.opened_at, _make_entry(label, note, t("Edit"), to))
+        note, to = t("A wording or a maximum"), pack("criteria.table", period.cluster_id)
+        yield Repair(period.opened_at, _make_entry(t("Criteria table"), note, t("Edit"), to))
+
+
+def _list_sheets(
+    decisions: Decisions,
+    period: Period,
+    names: dict[int, str],
+    units: tuple[int, int | None],
+    t: Translator,
+) -> Iterator[Repair]:
+    """List the entered sheets, and those of `units`: the one that was named, and the head's."""
+    entered, (named_id, own_id) = {row.sheet_id: row for row in decisions.entered}, units
+    for sheet in decisions.sheets:
+        unit_id, name = sheet.unit_id, names.get(sheet.unit_id)
+        if name is None:
+            continue
+        if row := entered.get(sheet.id):
+            label = t("Sheet entered for %(unit)s", unit=name)
+            note = t("%(points)s points", points=t.points(sheet.points))
+            entry = _make_entry(label, note, t("Edit"), pack("proxy.show", sheet.id))
+            yield Repair(row.at, entry, [unit_id])
+        if unit_id == own_id and period.stage is Stage.SCORING:
+            entry = _make_entry(t("Our own sheet"), "", t("Edit"), pack("sheet.show", sheet.id))
+            yield Repair(period.opened_at, entry, [unit_id])
+        elif unit_id == named_id and (period.stage.is_open or sheet.state is SheetState.SUBMITTED):
+            to = {
+                Stage.SCORING: pack("board.unit", sheet.id),
+                Stage.APPRAISAL: pack(
+                    "board.unit" if unit_id == own_id else "appraisal.sheet", sheet.id
+                ),
+            }.get(period.stage, pack("ranking.unit", sheet.id, 0))
+            entry = _make_entry(t("Points of %(unit)s", unit=name), "", t("Edit"), to)
+            yield Repair(period.locked_at or period.opened_at, entry, [unit_id])

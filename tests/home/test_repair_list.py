@@ -1,0 +1,175 @@
+"""A head who speaks of a mistake gets her recent decisions, each with its repair."""
+
+from datetime import date
+
+import pytest
+
+from handlers.intents.mistakes import admits_mistake
+from handlers.intents.sentence import Sentence
+from models.scoring.tables import PeriodCode, ProxySheet
+from models.shared.days import local_date
+from models.shared.post import Card
+from models.voting.tables import Motion, MotionState
+from models.year.queries.schedule import load_schedule
+from models.year.tables import Meeting
+from tests.people.repairs_helpers import Typed, count_taps
+from tests.scoring.correcting_helpers import go_home, send_dossier
+from tests.scoring.proxy_helpers import Absent
+from tests.scoring.way import Way
+from tests.voting.chairing import Hall
+from tests.voting.repair_helpers import begin_election, close, elect
+from tests.zalo.zalo_chat_helpers import start
+
+TITLE = "Đồng chí cần sửa việc nào?"
+
+
+def read_route(phone):
+    return phone.stage.rows(Card, chat_id=phone.user_id)[0].route
+
+
+async def say(phone, text):
+    """Type a text at home, and return the name of the screen that it leads to."""
+    await go_home(phone)
+    await phone.send(text)
+    return read_route(phone).partition(":")[0]
+
+
+@pytest.mark.parametrize(
+    "text",
+    ["nhầm", "Sai rồi", "lỡ bế mạc", "nham roi", "bau nham don vi", "toi lo khoa bang diem roi"],
+)
+def test_a_mistake_is_heard_with_and_without_diacritics(text):
+    assert admits_mistake(Sentence.read(text))
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "họp nhằm đánh giá phong trào",
+        "hop nham danh gia phong trao",
+        "gui nham muc dich nhac viec",
+        "tôi lo gửi muộn mất",
+        "toi lo khong kip nop",
+        "hop o Sai Gon",
+        "không có gì sai",
+        "đơn vị có sai phạm",
+        "Hải quan lỡ hạn nộp",
+    ],
+)
+def test_words_that_only_look_alike_are_no_mistake(text):
+    assert not admits_mistake(Sentence.read(text))
+
+
+@pytest.mark.by_page_too
+async def test_a_vote_opened_by_mistake_is_cancelled_from_a_sentence(stage):
+    hall = await begin_election(stage)
+    await hall.tap("Kho bạc")
+    await hall.follow("Mở bầu")
+
+    await hall.phone.send("mở nhầm biểu quyết, hủy đi")
+    assert [motion.state for motion in stage.rows(Motion)] == [MotionState.OPEN]
+    await hall.tap(hall.phone.buttons[0], "Hủy biểu quyết")
+
+    assert [motion.state for motion in stage.rows(Motion)] == [MotionState.VOID]
+
+
+async def test_a_named_units_points_come_first_and_every_row_opens(either_stage):
+    head = await either_stage.head()
+    await send_dossier(either_stage)
+
+    assert await say(head, "điểm của Kho bạc bị sai, cần sửa lại") == "repairs.list"
+    routes = [head.data(label) for label in head.buttons]
+    await count_taps(head, head.buttons[0], "Sửa phần I", "Sửa I.1.1", Typed("90 vì cộng nhầm"))
+    assert "I.1.1: 99 → 90" in head.card
+
+    names = [route.partition(":")[0] for route in routes]
+    assert {"ranking.unit", "ranking.show", "revote.ask", "dossier.correct"} <= set(names)
+    for route, name in zip(routes, names, strict=True):
+        await head.tap_data(route)
+        assert read_route(head).partition(".")[0] == name.partition(".")[0]
+
+
+async def test_the_newest_decision_comes_first_and_one_without_a_repair_is_left_out(stage):
+    hall = await begin_election(stage)
+    await elect(hall, "Kho bạc")
+    await close(hall)
+
+    await say(hall.phone, "lỡ bế mạc rồi")
+    assert [label.partition(":")[0] for label in hall.phone.buttons[:2]] == ["Mở lại", "Bầu lại"]
+
+    await stage.later(days=1)
+    await say(hall.phone, "bầu nhầm đơn vị")
+    assert "Đã bế mạc" not in hall.phone.card
+    await hall.tap("Bầu lại", "Nhầm đơn vị", "Hải quan", "Mở bầu lại")
+    await say(hall.phone, "nhầm")
+    assert [x for x in hall.phone.buttons if x.startswith("Bầu lại")] == []
+
+
+async def test_a_paper_sheet_is_moved_from_the_list_without_typing(stage):
+    head, way = await stage.head(), Absent(stage)
+    way.enter()
+
+    await head.seeks("Sửa khi lỡ nhầm")
+    await count_taps(head, "Bảng nhập thay", "Nhầm đơn vị", "Kho bạc", "Chuyển bảng điểm")
+
+    assert [row.sheet_id for row in stage.rows(ProxySheet)] == [way.sheet_of("Kho bạc")]
+
+
+async def test_a_text_that_says_what_to_do_keeps_its_own_reply(stage):
+    head, member = await stage.head(), await stage.joins("Hải quan")
+    Way(stage).submit_all()
+    expected = {
+        "nhầm": "repairs.list",
+        "sai bảng tiêu chí rồi": "repairs.list",
+        "gửi nhầm thông báo": "repairs.list",
+        "tên Kho bạc viết sai": "repairs.list",
+        "bảng của hải quan sai, trả về cho họ": "ask.command",
+        "thông báo các đơn vị: biểu mẫu hôm qua bị sai, xin dùng bản mới": "ask.command",
+        "mở nhầm đợt": "period.manage",
+        "à nhầm, 36": "ask.offer",
+    }
+
+    assert {text: await say(head, text) for text in expected} == expected
+    await say(member, "nhầm rồi")
+    assert TITLE not in member.card
+
+
+async def test_an_open_field_and_an_unconfirmed_command_keep_their_text(stage):
+    head = await stage.head()
+    stage.open_period()
+    await head.tap_data("announce.new:1")
+    await head.send("Biểu mẫu hôm qua bị sai")
+    assert "Biểu mẫu hôm qua bị sai" in head.card
+
+    await say(head, "gia hạn cho Hải quan đến 25/11")
+    await head.send("nhầm rồi")
+    assert read_route(head) == "ask.command:extend"
+
+
+async def test_zalo_lists_the_decisions_and_links_to_their_repairs_on_the_page(stage):
+    chat = await (await start(stage)).join("Cục Thuế")
+    Absent(stage).enter()
+
+    await chat.send("nhap nham roi")
+
+    assert "Bảng nhập thay cho Bảo hiểm xã hội · 950 điểm" in chat.last
+    assert "/s/repairs.list:1" in chat.last
+
+
+async def test_a_conference_is_postponed_before_its_invitations(stage):
+    head = await stage.head()
+
+    assert await say(head, "hoãn hội nghị sang ngày 28/12") == "schedule.propose"
+    await head.tap("Dùng các thời hạn này")
+
+    schedule = stage.do(lambda session: load_schedule(session, 1, 2026, PeriodCode.YEAR_END))
+    assert local_date(schedule.conference_at) == date(2026, 12, 28)
+
+
+async def test_a_called_conference_is_listed_with_its_time(stage):
+    hall = Hall(stage, await stage.head())
+
+    await say(hall.phone, "ghi sai ngày họp")
+    await hall.tap(hall.phone.buttons[0])
+
+    assert read_route(hall.phone) == f"meeting.show:{stage.rows(Meeting)[0].id}"
