@@ -108,7 +108,7 @@ def test_nothing_below_bot_waits():
 
 def test_nobody_commits_below_bot():
     calls = [
-        f"{path}:{node.lineno}"
+        (path.name, node.func.attr)
         for path, tree in sources("handlers", "models")
         for node in ast.walk(tree)
         if isinstance(node, ast.Call)
@@ -117,7 +117,8 @@ def test_nobody_commits_below_bot():
         and "migrations" not in path.parts
     ]
 
-    assert not calls
+    # A savepoint lies inside the turn's transaction, and ends nothing of it.
+    assert sorted(calls) == [("savepoint.py", "begin_nested"), ("savepoint.py", "rollback")]
 
 
 def test_no_assertion_passes_by_either_of_two_conditions():

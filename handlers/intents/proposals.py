@@ -21,8 +21,8 @@ from handlers.screen import Screen
 from handlers.turn import Turn
 from models.scoring.access import forget_sheets
 from models.shared.refusals import Refusal, StaleCard
+from models.shared.savepoint import open_savepoint
 from models.shared.text import fold
-from models.shared.trial import start_trial
 
 PROPOSAL = "proposed-text"
 """The key under which a screen stores the `Proposal` that it shows."""
@@ -74,9 +74,9 @@ def read_draft(turn: Turn, asks: str) -> str:
 def is_readable(turn: Turn, asks: str) -> bool:
     """Say whether the field would take the text. Nothing is changed."""
     try:
-        with start_trial(turn.session) as trial:
+        with open_savepoint(turn.session) as savepoint:
             _run_handler(turn, asks)
-            trial.undo()
+            savepoint.undo()
     except Refusal:
         return False
     finally:
@@ -106,16 +106,16 @@ def _run_or_propose(turn: Turn, proposal: Proposal, *, may_write: bool) -> Scree
     draft = _list_words(read_draft(turn, asks))
     if may_write and not draft:
         return _run_handler(turn, asks)
-    with start_trial(turn.session) as trial:
+    with open_savepoint(turn.session) as savepoint:
         screen = _run_handler(turn, asks)
         # A handler that reads points or a part out of the text has corrected the draft instead.
         replaces_draft = bool(draft) and draft != _list_words(turn.text) == _list_words(
             read_draft(replace(turn, kept=screen.kept), asks)
         )
         replaces_draft = replaces_draft and not _changes_verdict(turn, asks, screen)
-        if not replaces_draft and (may_write or not trial.has_written()):
+        if not replaces_draft and (may_write or not savepoint.has_written()):
             return screen
-        trial.undo()
+        savepoint.undo()
     forget_sheets(turn.session)
     question = _draw_question(turn, proposal.route)
     proposal = proposal._replace(route=question.route, meets_draft=replaces_draft)

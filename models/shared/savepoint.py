@@ -11,11 +11,11 @@ from sqlmodel import Session
 _WRITE = re.compile(r"\b(?:INSERT INTO|DELETE FROM|UPDATE \S+ SET)\b")
 
 
-class Trial:
+class Savepoint:
     """The writes of a block. They are kept unless it raises or calls `undo`."""
 
-    def __init__(self, session: Session, savepoint: SessionTransaction) -> None:
-        self._session, self._savepoint, self._has_written = session, savepoint, False
+    def __init__(self, session: Session, nested: SessionTransaction) -> None:
+        self._session, self._nested, self._has_written = session, nested, False
 
     def has_written(self) -> bool:
         """Say whether the block has inserted, updated or deleted so far."""
@@ -24,7 +24,7 @@ class Trial:
 
     def undo(self) -> None:
         """Roll the block's writes back, and forget the rows that it has loaded."""
-        self._savepoint.rollback()
+        self._nested.rollback()
         self._session.expire_all()
 
     def note_statement(self, _connection: object, _cursor: object, sql: str, *_: object) -> None:
@@ -33,12 +33,12 @@ class Trial:
 
 
 @contextmanager
-def start_trial(session: Session) -> Iterator[Trial]:
+def open_savepoint(session: Session) -> Iterator[Savepoint]:
     """Watch a block's statements inside a savepoint."""
-    with session.begin_nested() as savepoint:
-        trial, connection = Trial(session, savepoint), session.connection()
-        event.listen(connection, "before_cursor_execute", trial.note_statement)
+    with session.begin_nested() as nested:
+        savepoint, connection = Savepoint(session, nested), session.connection()
+        event.listen(connection, "before_cursor_execute", savepoint.note_statement)
         try:
-            yield trial
+            yield savepoint
         finally:
-            event.remove(connection, "before_cursor_execute", trial.note_statement)
+            event.remove(connection, "before_cursor_execute", savepoint.note_statement)
