@@ -177,7 +177,8 @@ def _list_parts(state: ScoreTable, row: TableRow, t: Translator) -> Iterator[Ent
             short=t("Correct part %(code)s", code=part.code),
         )
         if len(part.codes) == 1:
-            number = table.codes.index(part.codes[0]) + 1
+            (code,) = part.codes
+            number = table.codes.index(code) + 1
             entry = replace(entry, to=pack("agreeing.correct", row.sheet_id, number))
         yield entry
 

@@ -9,6 +9,7 @@ from runpy import run_path
 import pytest
 from sqlalchemy import text, update
 
+from bot.files.imports import import_criteria
 from bot.verify import verify
 from models.criteria.rules.kinds.rule import Compared
 from models.migrations import versions
@@ -30,6 +31,8 @@ from models.voting.actions.table_corrections import confirm_correction
 from models.voting.queries.record import export
 from models.voting.tables import HonourProposal, HonourState, Motion
 from models.year.tables import DossierFact
+from tests.criteria.rules.criteria_tables import sample_document
+from tests.databases import CLUSTER
 from tests.documents.minutes_helpers import words
 from tests.scoring.agreeing_helpers import under_review
 from tests.scoring.correcting_helpers import (
@@ -41,6 +44,7 @@ from tests.scoring.correcting_helpers import (
     send_dossier,
     show,
 )
+from tests.stage import MONDAY
 from tests.voting.table_votes_helpers import Review
 
 
@@ -89,6 +93,22 @@ async def test_a_locked_score_is_corrected_in_four_taps(stage):
     assert REASON in told
     await go_home(head)
     assert "Đang sửa" not in head.card
+
+
+async def test_a_part_of_one_item_leads_straight_to_its_correction(stage):
+    document = sample_document()
+    del document["deductions"]["items"][1:]
+    stage.do(lambda session: import_criteria(session, CLUSTER, document, MONDAY, adopted=True))
+    head = await stage.head()
+    way = await under_review(stage)
+    await stage.later(days=5)
+    way.agree()
+
+    await show(head, f"ranking.show:{way.period_id}:0")
+    await Counted(head).tap("Kho bạc", "Sửa phần T")
+
+    assert "Không gửi báo cáo sơ kết hoặc tổng kết" in head.card
+    assert "Điểm đúng là bao nhiêu (0 đến 40)" in head.card
 
 
 async def test_a_sent_score_is_corrected_voted_on_again_and_sent_again(stage):

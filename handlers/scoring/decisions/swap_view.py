@@ -173,7 +173,7 @@ def preview_criteria_table_swap(
             *_warn_of_losses(plan, due_at, t),
             *_list_new_maxima(plan, t),
             t("This version is adopted, and the units are told") if swap.draft_id else None,
-            *(listed.rows or [t("No unit has scored anything yet.")]),
+            *(listed.rows or [Entry(t("No unit has scored anything yet."))]),
         ],
         stays=t("Please adopt it only when the members have agreed to it.")
         if swap.draft_id
