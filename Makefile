@@ -68,7 +68,7 @@ test-install: $(VENV)/.dev ## install 0.3.0 by pip, pipx and uv, upgrade, clean 
 test-windows: $(VENV)/bin/python ## from set-up to a restored backup, under Wine (needs MinGW, micromamba)
 	tests/windows/wine.sh $(BIN)/python
 
-pages: $(VENV)/.dev ## the conversation tests once more, with everybody on the page in a browser
+pages: $(VENV)/.dev ## the conversation tests once more, with everybody on the page
 	$(PYTEST) --page everybody -k 'not postgresql' --ignore-glob='*/rules/*' $(CONVERSATIONS)
 
 release-check: ## what CI leaves out: all twenty newcomer seeds, pages, test-install, test-windows

@@ -17,7 +17,7 @@ def record_views():
     views, talk = {}, drawing.talk
 
     def record(view, *args, **options):
-        views[view.hidden["form"]] = view
+        views.setdefault(view.hidden["form"], view)  # a ballot is rendered again for its padding
         return talk(view, *args, **options)
 
     drawing.talk = record
@@ -55,7 +55,8 @@ def assert_shows(element, screen, form):
     """Assert that every word of a screen is in the element, and that every button can be used."""
     header = element.xpath("string(//header/b)")
     shown = set(_WORD.findall(f"{header} {element.text_content()}"))
-    assert set(_WORD.findall(chat_text(screen))) <= shown
+    missing = set(_WORD.findall(chat_text(screen))) - shown
+    assert not missing, f"the page lacks {missing} of: {chat_text(screen)}"
 
     controls = element.xpath("//button[@form=$form] | .//a | //nav/a", form=form)
     replaced = {each.get("to") for each in screen.get("layout", {}).get("entries", ())}
