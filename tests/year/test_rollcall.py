@@ -180,7 +180,8 @@ async def test_the_head_ticks_names_corrects_and_ends(stage):
     await head.tap("🏁 Kết thúc cuộc họp")
 
     assert "danh sách đã chốt" in card(head)
-    assert not any("Điểm danh hộ" in label or "Mở" in label for label in buttons(head))
+    assert not any("Điểm danh hộ" in label for label in buttons(head))
+    assert [label for label in buttons(head) if "Mở" in label] == ["Mở lại hội nghị"]
 
     await member.tap("✅ Có mặt")
 

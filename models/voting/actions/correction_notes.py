@@ -17,7 +17,7 @@ def note_correction(
     session: Session, me: Actor | None, motion: Motion, correction: VoteCorrection, now: datetime
 ) -> None:
     """Note a correction of a vote. The caller has checked the right and any consent."""
-    session.flush()
+    session.flush()  # the refresh would drop the caller's changes to the motion
     session.refresh(motion, with_for_update=True)  # two corrections at once must both be kept
     motion.corrections = [*motion.corrections, correction.to_json()]
     codes = codes_of(session, [correction.unit_id, correction.confirmed_by])
