@@ -1,5 +1,6 @@
 """The stored files of numbered count minutes."""
 
+import json
 from dataclasses import replace
 
 from handlers.documents.editions import in_cluster_language, store_edition
@@ -9,6 +10,7 @@ from handlers.documents.word import SUFFIXES, make_deferred_paper_file
 from handlers.screen import File
 from handlers.turn import Turn
 from handlers.voting.papers.count_minutes import build_count_minutes_paper
+from models.people.queries.spelling import find_corrected_names
 from models.record.rules import digest
 from models.shared.days import local_date
 from models.shared.papers import Edition, list_editions
@@ -17,6 +19,8 @@ from models.voting.queries.minutes import CountMinutes, count_minutes
 _GAPS = "gaps:"
 """An edition's fingerprint says how many dotted places it has, and marks the name of a secretary
 whom the head has typed and the number of corrections; up to 0.3.0 it was empty."""
+_NAME = ";name:"
+"""After this mark stands the audit entry of the last corrected name that the edition has."""
 
 
 def issue_count_minutes(turn: Turn, paper_id: int) -> Edition:
@@ -24,13 +28,14 @@ def issue_count_minutes(turn: Turn, paper_id: int) -> Edition:
 
     Minutes are numbered in the hall, often before the head has given the place. Once their dots
     can be filled, a completed edition with the same number follows the dotted one. So it does when
-    she names the secretary, and when one of their votes is corrected.
+    she names the secretary, and when one of their votes or a name in them is corrected.
     """
     state, subject = count_minutes(turn.session, turn.me, paper_id), f"count:{paper_id}"
     results = tuple(result.drop_corrections_after(turn.now) for result in state.results)
     state, stored = replace(state, results=results), list_editions(turn.session, subject)
     stored_gaps = _read_gaps(stored[-1]) if stored else None
-    is_outdated = stored_gaps is not None and _is_outdated(stored[-1], state)
+    correction = _find_last_corrected_name(turn, state)
+    is_outdated = stored_gaps is not None and _is_outdated(stored[-1], state, correction)
     if stored and not stored_gaps and not is_outdated:
         return stored[-1]
     turn = in_cluster_language(turn, state.results[0].cluster_id)
@@ -40,6 +45,7 @@ def issue_count_minutes(turn: Turn, paper_id: int) -> Edition:
         return stored[-1]
     redrawn = stored[-1].redrawn if stored else at != turn.now
     fingerprint = f"{_GAPS}{gaps}{_mark_secretary(state)}{_mark_corrections(state)}"
+    fingerprint += f"{_NAME}{correction}" if correction else ""
     edition = Edition(subject, len(stored) + 1, local_date(at), redrawn, fingerprint)
     store_edition(turn, edition, files)
     return edition
@@ -72,9 +78,21 @@ def _mark_corrections(state: CountMinutes) -> str:
     return f";corrections:{count}" if count else ""
 
 
-def _is_outdated(edition: Edition, state: CountMinutes) -> bool:
+def _find_last_corrected_name(turn: Turn, state: CountMinutes) -> int:
+    """Return the audit entry that last corrected a name in the numbered minutes, or else 0."""
+    names = find_corrected_names(turn.session, state.results[0].cluster_id, state.paper.at)
+    if not names:
+        return 0
+    words = json.dumps(_draft_files(turn, state)[0].wording, ensure_ascii=False)
+    return max((entry_id for entry_id, name in names.items() if name in words), default=0)
+
+
+def _is_outdated(edition: Edition, state: CountMinutes, name_correction: int) -> bool:
+    fingerprint, _, known_correction = edition.fingerprint.partition(_NAME)
+    if name_correction > int(known_correction or 0):
+        return True
     marks = f"{_mark_secretary(state)}{_mark_corrections(state)}"
-    return edition.fingerprint != f"{_GAPS}{_read_gaps(edition)}{marks}"
+    return fingerprint != f"{_GAPS}{_read_gaps(edition)}{marks}"
 
 
 def _draft_files(turn: Turn, state: CountMinutes) -> list[File]:

@@ -27,11 +27,13 @@ from handlers.voting.papers.cluster_report import OwnParts
 from handlers.voting.report_draft import draft_report, list_annexes
 from handlers.year import report_paper
 from models.people.access import Right, may
+from models.people.queries.spelling import find_corrected_names
 from models.record.rules import digest
 from models.scoring.queries.period import find_period
 from models.scoring.queries.scores import ScoreTable
 from models.scoring.rules.stages import TableApproval
 from models.scoring.tables import PeriodCode
+from models.shared.days import end_of_day
 from models.shared.papers import Edition
 from models.voting.actions.dossier_facts import remember_facts
 from models.voting.queries.cluster_report import ClusterReport
@@ -80,6 +82,8 @@ class Snapshot:
     details: PaperDetails
     differences: Sequence[Difference] = ()
     """Where the edition that was sent last is no longer true."""
+    corrected_names: int = 0
+    """How often a name was corrected since the year began."""
 
     def head(self, code: str = "") -> Letterhead:
         """Return the letterhead for a paper of that type, with the number that the head gave."""
@@ -111,6 +115,7 @@ class Snapshot:
                 [[proposal.unit_id, proposal.code] for proposal in self.report.proposals],
                 self.table and [self.table.version, self.table.approval.name],
                 *([[each.sent, each.now] for each in self.differences]),
+                *([self.corrected_names] if self.corrected_names else []),
             ]
         )
 
@@ -129,7 +134,9 @@ def load_dossier_year_data(turn: Turn, found: DossierState, dated: date) -> Snap
     issuer = issuing(turn.session, found.cluster_id, turn.today, found.year)
     details = read_details(turn.session, report.half, turn.now).drop_sent_numbers()
     differences = list_differences(turn.session, *key) if found.sent_on else ()
-    return Snapshot(found, turn.now, dated, issuer, report, table, details, differences)
+    year_began = end_of_day(date(found.year - 1, 12, 31))
+    names = len(find_corrected_names(turn.session, found.cluster_id, year_began))
+    return Snapshot(found, turn.now, dated, issuer, report, table, details, differences, names)
 
 
 def check_dossier(turn: Turn, snapshot: Snapshot) -> DossierProgress:

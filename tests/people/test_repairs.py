@@ -7,7 +7,9 @@ from sqlalchemy import update
 
 from models.people.tables import Office, UnitName
 from models.scoring.tables import Sheet
+from models.shared.papers import list_editions
 from models.voting.tables import Motion
+from models.year.tables import DossierDraft
 from tests.people.consents import actor, seat, sees, use
 from tests.people.repairs_helpers import Typed, confirm_as, count_taps, read_papers
 from tests.people.units_helpers import Units
@@ -40,8 +42,8 @@ async def open_ranking(stage):
     return head, way
 
 
-async def send_dossier(stage):
-    """Vote on the customs office under a misspelt name, and return the head at the sent dossier."""
+async def vote_on_misspelt_unit(stage):
+    """Vote on the customs office under a misspelt name, and return the head at the dossier."""
     unit_id = Units(stage).find("Hải quan")
 
     misspelling = update(UnitName).filter_by(unit_id=unit_id)
@@ -52,8 +54,13 @@ async def send_dossier(stage):
     sitting.close_early(Honours.votes(sitting, WRONG, "CTD_CP"))
     head = await stage.head()
     await head.tap_data(f"dossier.show:{sitting.cluster_id}:2026")
-    await count_taps(head, "Đã gửi hồ sơ", "Hôm nay")
     return head, sitting.cluster_id
+
+
+async def send_dossier(stage):
+    head, cluster_id = await vote_on_misspelt_unit(stage)
+    await count_taps(head, "Đã gửi hồ sơ", "Hôm nay")
+    return head, cluster_id
 
 
 async def test_a_missing_unit_is_added_from_the_list(stage):
@@ -134,6 +141,31 @@ async def test_a_misspelt_person_is_corrected_from_the_sent_dossier(stage):
     await head.tap("ZIP")
 
     assert "Lê Thị Đúng" in read_papers(head.files[-1][1])["to-trinh"]
+
+
+async def fetch_numbered_count_minutes(head, cluster_id):
+    """Return the words of the count minutes in a fresh draft of the dossier."""
+    await head.tap_data(f"dossier.number:{cluster_id}:2026")
+    await head.tap_data(f"dossier.download:{cluster_id}:2026")
+    return read_papers(head.files[-1][1])["bien-ban-kiem-phieu"]
+
+
+@pytest.mark.parametrize("of_unit", [True, False])
+async def test_a_corrected_name_reaches_count_minutes_and_outdates_a_download(stage, of_unit):
+    head, cluster_id = await vote_on_misspelt_unit(stage)
+    wrong, right = (WRONG, RIGHT) if of_unit else (actor(head).name, "Lê Thị Đúng")
+    assert wrong in await fetch_numbered_count_minutes(head, cluster_id)
+    (downloaded,) = (draft.downloaded for draft in stage.rows(DossierDraft))
+    unit_steps = ("Hãi quan", "Sửa tên đơn vị", Typed(right), "Sửa lỗi viết sai")
+    person_steps = ("Cục Thuế", wrong, "Sửa họ tên", Typed(right), "Đúng, sửa họ tên")
+
+    await count_taps(head, "Sửa tên đơn vị, tên người", *(unit_steps if of_unit else person_steps))
+
+    for _ in range(2):
+        words = await fetch_numbered_count_minutes(head, cluster_id)
+        assert (wrong in words, right in words) == (False, True)
+    assert [edition.number for edition in stage.do(lambda s: list_editions(s, "count:1"))] == [1, 2]
+    assert stage.rows(DossierDraft)[0].downloaded != downloaded
 
 
 async def test_a_transferred_head_passes_her_seat_on_from_her_units_people(stage):

@@ -3,7 +3,7 @@
 from collections import defaultdict
 from collections.abc import Sequence
 from dataclasses import dataclass
-from datetime import date
+from datetime import date, datetime
 
 from sqlmodel import Session, col, select
 
@@ -14,8 +14,9 @@ from models.people.queries.unit_changes import list_other_clusters, load_members
 from models.people.refusals import NotASpelling, NotYourCluster, UnitIsShared
 from models.people.rules.spelling import find_lookalike, respell_short_name
 from models.people.rules.unit_change import read_unit_names
-from models.people.tables import UnitName
+from models.people.tables import Mandate, UnitName
 from models.shared.audit import Audit
+from models.shared.text import is_placeholder_name
 
 RESPELLED = "unit-respelled"
 """The verb in the audit log, and the kind of the record's entry."""
@@ -57,6 +58,25 @@ def check_respelling(
         if lookalike := find_lookalike(changed, own, others):
             raise NotASpelling(lookalike)
     return Respelling(unit_id, old_name, old_short_name, name, short_name)
+
+
+def find_corrected_names(session: Session, cluster_id: int, since: datetime) -> dict[int, str]:
+    """Map the audit entries that corrected a unit's or a person's name since then to that name."""
+    holders = select(Mandate.person_id, Mandate.unit_id).where(Mandate.cluster_id == cluster_id)
+    things = {
+        thing
+        for person_id, unit_id in session.exec(holders)
+        for thing in (f"person:{person_id}", f"unit:{unit_id}")
+    }
+    query = select(Audit).where(
+        col(Audit.thing).in_(things), col(Audit.verb).in_((RESPELLED, "renamed")), Audit.at >= since
+    )
+    return {
+        entry.id: entry.new["name"]
+        for entry in session.exec(query)
+        # An erased person's entries have no names left, and a first name corrects nothing.
+        if entry.old and not is_placeholder_name(entry.old["name"])
+    }
 
 
 def _load_spellings(session: Session, unit_ids: Sequence[int]) -> dict[int, set[str]]:
