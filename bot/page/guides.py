@@ -49,7 +49,7 @@ def serve_guide(request: Request) -> Response:
 def _render_guide(path: Path) -> Markup:
     from markdown_it import MarkdownIt  # late, to keep start-up short
 
-    parser = MarkdownIt("commonmark", {"html": False})
+    parser = MarkdownIt("commonmark", {"html": False}).enable("table")
     tokens = parser.parse(path.read_text("utf-8"))
     for block, inline in pairwise(tokens):
         for child in inline.children or ():

@@ -24,6 +24,12 @@ class Passage(NamedTuple):
         return Markup(text)  # noqa: S704 - escaped above
 
 
+def _turn_rows_into_bullets(text: str) -> str:
+    """Rewrite each row of a table as a bullet of its first two cells; a chat shows no tables."""
+    rows = re.sub(r"^\|.*\n\| ---.*\n", "", text, flags=re.MULTILINE)
+    return re.sub(r"^\| (.+?) \| (.+?) \|.*$", r"- \1: \2", rows, flags=re.MULTILINE)
+
+
 @cache
 def load_passages() -> list[Passage]:
     """Return the passages of all guides in their order, without introductions and pictures."""
@@ -33,6 +39,6 @@ def load_passages() -> list[Passage]:
         for heading, body in re.findall(
             r"^## (.+)\n((?:(?!## ).*\n)*)", path.read_text("utf-8"), re.MULTILINE
         )
-        for text in re.split(r"\n\n|^- ", body, flags=re.MULTILINE)
+        for text in re.split(r"\n\n|^- ", _turn_rows_into_bullets(body), flags=re.MULTILINE)
         if text.strip() and not text.strip().startswith("![") and not text.strip().endswith(":")
     ]

@@ -10,6 +10,7 @@ from lxml import html
 from bot.page.guard import POLICY
 from bot.page.guides import MANUAL
 from bot.page.richtext import split_sign
+from handlers.home.guides import load_passages
 from tests.notifications.mail_helpers import PAGE
 from tests.page.guides_helpers import GUIDES
 from tests.page.visitor import Visitor, served
@@ -33,6 +34,18 @@ def test_every_label_that_a_guide_quotes_is_in_the_catalogue():
 
     assert "Kiểm tra và nộp" in quoted
     assert quoted - list_labels() == set()
+
+
+async def test_a_table_is_drawn_on_the_page_and_quoted_row_by_row_in_a_chat(stage):
+    async with served(stage) as url:
+        reader = Visitor(stage, url)
+        await reader.look(HEAD)
+    mistakes = reader.tree.xpath("//tbody/tr/td[1]/text()")
+    passages = [passage.text for passage in load_passages()]
+
+    assert "Bầu nhầm đơn vị" in mistakes
+    assert set(mistakes) <= {text.partition(":")[0] for text in passages}
+    assert [text for text in passages if "|" in text] == []
 
 
 @pytest.mark.parametrize("name", GUIDES)
