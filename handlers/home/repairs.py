@@ -1,6 +1,7 @@
 """The head's recent decisions, each leading to its repair."""
 
 from collections.abc import Collection, Iterator
+from dataclasses import replace
 from datetime import datetime
 from typing import NamedTuple
 
@@ -102,6 +103,9 @@ def _list_votes(turn: Turn, decisions: Decisions) -> Iterator[Repair]:
         title = format_title(motion.title, motion.round, t)
         subject = result.unit.short_name if result.unit else ""
         entry = _make_entry(title, abbreviate_outcome(result, t), action, to, subject)
+        # On a phone, the action's full name would squeeze the vote's long title.
+        verb = t("Cancel") if motion.state is MotionState.OPEN else t("Edit")
+        entry = replace(entry, action=verb)
         yield Repair(motion.closed_at or motion.opened_at or turn.now, entry, unit_ids)
 
 
@@ -122,7 +126,7 @@ def _list_other_decisions(decisions: Decisions, t: Translator) -> Iterator[Repai
         label = t("Dossier %(year)s", year=dossier.year)
         note = t("Sent on %(day)s", day=t.date(dossier.sent_on))
         to = pack("dossier.correct", dossier.cluster_id, dossier.year)
-        yield Repair(dossier.at, _make_entry(label, note, t("Send a correction"), to))
+        yield Repair(dossier.at, _make_entry(label, note, t("Edit"), to))
     if change := decisions.unit_change:
         request = UnitRequest.from_json(change.request)
         label, to = describe_unit_change(request, change.names, t), pack("units.undo", change.id)

@@ -249,7 +249,7 @@ def render_unit(
     return compose(
         layout,
         (
-            *split_into_rows([changes[0], *additions, *changes[1:]], 1),
+            *split_into_rows([*changes, *additions] if people else [*additions, *changes], 1),
             make_units_row(cluster_id, t),
         ),
         route=pack("people.unit", cluster_id, here.unit_id),

@@ -64,7 +64,8 @@ def ask_if_misspelt(turn: Turn, cluster_id: int, unit_id: int, typed: str) -> Sc
 def correct_spelling(turn: Turn, cluster_id: int, unit_id: int) -> Screen:
     """Correct the unit's name to the one on screen."""
     respell_unit(turn.session, turn.me, cluster_id, unit_id, read_kept_unit_name(turn), turn.now)
-    return show_unit(turn, cluster_id, unit_id).with_notice(turn.t("✅ The name has been saved."))
+    notice = turn.t("✅ The unit's name has been corrected.")
+    return show_unit(turn, cluster_id, unit_id).with_notice(notice)
 
 
 @on.letter("unit-respelled", daytime=True)

@@ -12,7 +12,7 @@ from handlers.route import pack
 from handlers.scoring.buttons import go_back, go_home, make_secondary_button
 from handlers.scoring.layouts import join_with_dots
 from handlers.scoring.sheets.item_view import explain_scoring
-from handlers.screen import Screen, button, compose, split_into_rows
+from handlers.screen import Screen, button, compose, join_lines, split_into_rows
 from handlers.words import format_highest_points, format_with_code
 from models.criteria.queries import Outline
 from models.criteria.rules.kinds import RuleKind
@@ -36,6 +36,8 @@ def render_part(
         entries = [
             replace(
                 entry,
+                value="",  # beside the verb, it would squeeze the wording on a phone
+                note=join_lines(entry.value, entry.note),
                 to=pack("outline.item", set_id, table.codes.index(item.code) + 1),
                 action=t("Correct"),
                 short=t("Correct %(code)s", code=item.code),
@@ -55,6 +57,8 @@ def render_part(
         ),
         status=Status(t("A draft: it is not in force"), "waiting") if is_draft else None,
         entries=tuple(listed.rows[0]),
+        footnote=t("If the whole table is wrong, send the right file here.") if runs else "",
+        file_buttons="file" if runs else "",
         section=t("Criteria table"),
     )
     others = [
@@ -70,7 +74,10 @@ def render_part(
         (make_secondary_button(t("📄 To print and sign"), "criteria.paper", set_id),),
         go_back(t, "criteria.preview", set_id) if runs else go_home(t),
     )
-    return compose(layout, rows, route=listed.route, topic=f"cluster:{state.cluster_id}")
+    takes = pack("criteria.take", state.cluster_id, state.year) if runs else ""
+    return compose(
+        layout, rows, route=listed.route, topic=f"cluster:{state.cluster_id}", takes=takes
+    )
 
 
 def _split_into_pages(items: Sequence[Entry]) -> list[list[Entry]]:

@@ -8,7 +8,7 @@ from markupsafe import Markup
 from handlers import on
 from handlers.i18n import Translator
 from handlers.layout import Entry, Layout, Status
-from handlers.route import pack
+from handlers.route import get_route_name, pack
 from handlers.screen import Role, Rows, Screen, button, compose, split_into_rows, to_plain_text
 from handlers.turn import Turn
 from handlers.voting.conference import step_panels
@@ -144,6 +144,8 @@ def draw_step(context: StepContext) -> Screen:
         *_list_tools(context, panel),
         (replace(home_button(t), role="back"),),
     )
+    if ended and context.turn.by_page:
+        rows = _move_revote_to_notice(rows)
     route = "chair.nominees" if context.lists_all_units else "chair.show"
     screen = _compose(context, panel.layout, rows, pack(route, conference.meeting_id))
     screen = replace(screen, table=panel.table)
@@ -151,6 +153,13 @@ def draw_step(context: StepContext) -> Screen:
     return (
         replace(screen.with_notice(announce_results(context, ended)), toast="") if ended else screen
     )
+
+
+def _move_revote_to_notice(rows: Rows) -> Rows:
+    """Put “vote again” below the announced result; the next step's choices would hide it."""
+    revotes = [x for row in rows for x in row if get_route_name(x.to) == "revote.list"]
+    others = (tuple(x for x in row if x not in revotes) for row in rows)
+    return (*((replace(x, role="notice"),) for x in revotes[:1]), *filter(None, others))
 
 
 def _draw_aside(context: StepContext, panel: Panel) -> Screen:

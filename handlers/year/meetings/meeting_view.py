@@ -247,6 +247,15 @@ def _format_answer(answer: datetime | str | None, t: Translator) -> str:
     return t.moment(answer) if isinstance(answer, datetime) else answer or ""
 
 
+def _offer_time_and_place(state: MeetingState, t: Translator) -> tuple[Entry, ...]:
+    """Return the rows with the time and the place, each leading to its change."""
+    rows = zip(list_time_and_place(state, t), (Part.STARTS, Part.PLACE), strict=False)
+    return tuple(
+        replace(entry, to=pack("meeting.part", state.meeting_id, part), action=t("Edit"))
+        for entry, part in rows
+    )
+
+
 def _list_editable_entries(state: MeetingState, units: int, t: Translator) -> tuple[Entry, ...]:
     return (
         Entry(
@@ -288,7 +297,7 @@ def render_called_meeting(
             *list_warnings(
                 [warn_of_day_off(state.starts_at, t)] if is_ahead and not may_change else []
             ),
-            *list_time_and_place(state, t),
+            *(_offer_time_and_place(state, t) if may_change else list_time_and_place(state, t)),
             is_waiting and fact(t("No answer yet"), t.joined(shorten_names(waiting))),
             is_waiting and make_deadline_entry(state, t),
             is_ahead
