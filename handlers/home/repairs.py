@@ -24,7 +24,7 @@ from models.people.access import Right
 from models.people.queries.members import member_units
 from models.people.rules.unit_change import UnitRequest
 from models.scoring.rules.stages import Stage
-from models.scoring.tables import Period, SheetState
+from models.scoring.tables import Period, Sheet, SheetState
 from models.voting.queries.corrections import list_winners
 from models.voting.queries.decisions import Decisions, load_decisions
 from models.voting.queries.results import results_of
@@ -175,12 +175,16 @@ def _list_sheets(
         if unit_id == own_id and period.stage is Stage.SCORING:
             entry = _make_entry(t("Our own sheet"), "", t("Edit"), pack("sheet.show", sheet.id))
             yield Repair(period.opened_at, entry, [unit_id])
-        elif unit_id == named_id and (period.stage.is_open or sheet.state is SheetState.SUBMITTED):
-            to = {
-                Stage.SCORING: pack("board.unit", sheet.id),
-                Stage.APPRAISAL: pack(
-                    "board.unit" if unit_id == own_id else "appraisal.sheet", sheet.id
-                ),
-            }.get(period.stage, pack("ranking.unit", sheet.id, 0))
-            entry = _make_entry(t("Points of %(unit)s", unit=name), "", t("Edit"), to)
+        elif unit_id == named_id:
+            label = t("Points of %(unit)s", unit=name)
+            to = _find_points_screen(period, sheet, is_own=unit_id == own_id)
+            entry = _make_entry(label, "", t("Edit"), to)
             yield Repair(period.locked_at or period.opened_at, entry, [unit_id])
+
+
+def _find_points_screen(period: Period, sheet: Sheet, *, is_own: bool) -> str:
+    """Return the route at which the head changes a unit's sheet at the period's stage."""
+    if period.stage.is_open:
+        return pack("ranking.unit", sheet.id, 0)
+    is_appraised = period.stage is Stage.APPRAISAL and sheet.state is SheetState.SUBMITTED
+    return pack("appraisal.sheet" if is_appraised and not is_own else "board.unit", sheet.id)

@@ -5,7 +5,7 @@ from handlers.intents import grammar
 from handlers.intents.commands import card
 from handlers.intents.commands.command import Command, Verb
 from handlers.intents.facts import Facts
-from handlers.intents.follow_ups import FILLERS
+from handlers.intents.follow_ups import FILLERS, speaks_of_self
 from handlers.intents.intents import ITEM, UNIT
 from handlers.intents.meaning import Request
 from handlers.intents.periods import PERIOD
@@ -32,8 +32,8 @@ _NO_MISTAKE = (
 )
 _SHORTEST_MESSAGE = 4
 """A command's text of fewer words is the complaint itself: “thông báo sai rồi”."""
-_OWN_MATTERS = frozenset({"my_name", "evidence"})
-"""Intents about the writer herself, which the list of the cluster's decisions does not hold."""
+_COMMAND_REGRETTED = r"(?:trả|trả lại|gia hạn|nhắc|giục) nhầm|^(?:\S+ )?lỡ"
+"""These report a command that was given, and must not prepare it once more."""
 
 
 def find_repair(turn: Turn, request: Request) -> Opening | None:
@@ -71,7 +71,10 @@ def _has_better_reading(facts: Facts, sentence: Sentence, request: Request) -> b
     if command := request.command:
         is_message = len(command.text.split()) >= _SHORTEST_MESSAGE
         is_complete = command.units or command.at or command.item or is_message
-        return bool(is_complete) and not card.find_lack(facts, command)
+        is_wanted = is_complete and not sentence.find(_COMMAND_REGRETTED)
+        return bool(is_wanted) and not card.find_lack(facts, command)
+    if sentence.find("(?:mấy|bao nhiêu) điểm"):  # what a unit's fault costs
+        return True
     if not request.is_sure:
         return False
     is_known_phrase = request.score == request.certainty == 1
@@ -79,7 +82,7 @@ def _has_better_reading(facts: Facts, sentence: Sentence, request: Request) -> b
         is_known_phrase
         or sentence.find(ITEM)
         or (request.is_answered and grammar.is_question(sentence))
-        or (_OWN_MATTERS.issuperset(request.intents) and not sentence.find(UNIT))
+        or (request.intents == ("my_name",) and speaks_of_self(sentence))
     )
 
 

@@ -89,6 +89,20 @@ async def test_a_named_units_points_come_first_and_every_row_opens(either_stage)
         assert read_route(head).partition(".")[0] == name.partition(".")[0]
 
 
+@pytest.mark.parametrize("unit", ["Kho bạc", "Cục Thuế"])
+async def test_a_named_units_row_opens_at_every_stage(stage, unit):
+    head, way = await stage.head(), Way(stage)
+    reached = []
+    for step in (way.submit_all, way.close, lambda: (way.appraise_all(), way.open())):
+        step()
+        await say(head, f"điểm của {unit} bị nhầm")
+        await count_taps(head, head.buttons[0])
+        reached.append(read_route(head).partition(":")[0])
+
+    of_other, of_own = ["board.unit", "appraisal.sheet"], ["sheet.show", "board.unit"]
+    assert reached == [*(of_other if unit == "Kho bạc" else of_own), "ranking.unit"]
+
+
 async def test_the_newest_decision_comes_first_and_one_without_a_repair_is_left_out(stage):
     hall = await begin_election(stage)
     await elect(hall, "Kho bạc")
@@ -123,6 +137,9 @@ async def test_a_text_that_says_what_to_do_keeps_its_own_reply(stage):
         "sai bảng tiêu chí rồi": "repairs.list",
         "gửi nhầm thông báo": "repairs.list",
         "tên Kho bạc viết sai": "repairs.list",
+        "tên đồng chí Lan bị viết sai": "repairs.list",
+        "trả lại nhầm bảng của Kho bạc": "repairs.list",
+        "họ tên tôi ghi sai rồi": "settings.name",
         "bảng của hải quan sai, trả về cho họ": "ask.command",
         "thông báo các đơn vị: biểu mẫu hôm qua bị sai, xin dùng bản mới": "ask.command",
         "mở nhầm đợt": "period.manage",
