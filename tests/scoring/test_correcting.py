@@ -148,6 +148,18 @@ async def test_a_sent_score_is_corrected_voted_on_again_and_sent_again(stage):
     assert await go_home(head) != "Đính chính hồ sơ"
 
 
+async def test_the_list_of_proposals_has_the_rank_that_a_correction_gives(stage):
+    head, deputy = await stage.head(), await stage.joins(DEPUTY)
+    review = await send_dossier(stage)
+    await ask_from_table(head, review.period_id, unit="Hải quan")
+    await confirm(deputy)
+
+    await show(head, f"dossier.draft:{review.cluster_id}:2026:proposals")
+
+    assert [row.rank for row in stage.rows(HonourProposal)] == [1]
+    assert " 7 990,00 " in " ".join(words(head.files[-1][1]).split())
+
+
 def hand_over(stage, review):
     """Make Hải quan the head from 1 January, and go to the 5th."""
     term = OfficeTerm(

@@ -3,6 +3,7 @@
 Source of the form: Nghị định 30/2020/NĐ-CP, Phụ lục I and III (tờ trình).
 """
 
+import math
 from collections.abc import Sequence
 from dataclasses import replace
 from datetime import date
@@ -93,6 +94,10 @@ def build_proposals_paper(
     """Write the list of proposed units, with their honours, ranks, points and votes."""
     subject = to_paper_text(t("Units proposed for honours in %(year)s", year=year))
     points = {row.unit_id: row.final for row in table.rows} if table else {}
+    # A proposal keeps the rank of its day, which a corrected score may have moved.
+    ranks = {proposal.unit_id: proposal.rank for proposal in proposals}
+    ranks |= {row.unit_id: row.rank for row in table.rows} if table else {}
+    by_rank = sorted(proposals, key=lambda proposal: ranks[proposal.unit_id] or math.inf)
     paper = Official(subject, head.issuer)
     paper.title(to_paper_text(t("LIST")), subject)
     enclosed = t("(Enclosed with Submission No. %(number)s)", number=format_paper_number(head))
@@ -110,11 +115,11 @@ def build_proposals_paper(
             str(number),
             proposal.unit_name,
             name_proposed_honour(proposal, t),
-            str(proposal.rank or standing_words.NONE),
+            str(ranks[proposal.unit_id] or standing_words.NONE),
             standing_words.format_points(points.get(proposal.unit_id), t),
             cite_vote(proposal.vote, t) or standing_words.NONE,
         ]
-        for number, proposal in enumerate(proposals, start=1)
+        for number, proposal in enumerate(by_rank, start=1)
     ]
     paper.table(columns, rows)
     for note in standing_words.explain_run_offs(table, t) if table else ():
