@@ -3,11 +3,13 @@
 from datetime import date, timedelta
 
 from models.people.tables import ConsentRequest, OfficeTerm
+from models.scoring.actions.correcting import ask_correction
 from models.shared.days import local_date
 from models.voting.tables import Handover, HonourProposal, Motion, MotionState
 from models.year.tables import Meeting
 from tests.late_starter_helpers import read_word
-from tests.people.consents import sees
+from tests.people.consents import actor, sees
+from tests.people.repairs_helpers import Typed, count_taps
 from tests.record.record_helpers import checked
 from tests.voting.chairing import Hall
 from tests.voting.honour_years import reach_honours
@@ -264,6 +266,34 @@ async def test_a_new_vote_in_which_too_few_take_part_changes_nothing_and_is_home
     await hall.follow("Hoàn tất việc biểu quyết lại", "bỏ phiếu lại")
     await hall.phone.send("/start")
     assert hall.action == "Mở biểu quyết lại"
+
+
+async def test_the_hall_is_not_led_to_the_honours_while_a_score_is_being_corrected(stage):
+    hall = await reach_honours(stage, percents=DISTINCT)
+    head = actor(hall.phone)
+    stage.do(lambda s: ask_correction(s, head, 3, "I.1.1", "50", "cộng nhầm", stage.clock()))
+    await hall.show()
+
+    assert "Đề nghị sửa bảng điểm đang chờ xác nhận" in hall.text
+    assert "Mở bình xét" in str(hall.card.screen["rows"])
+    await hall.follow("Xem đề nghị")
+    await hall.tap("Rút yêu cầu")
+    await hall.show()
+    assert "Mở bình xét" in hall.action
+
+
+async def test_a_corrected_name_is_also_corrected_among_those_who_attended(stage):
+    hall = await begin_election(stage)
+    await elect(hall, "Kho bạc")
+    wrong = actor(hall.phone).name
+    await close(hall)
+    await hall.phone.tap_data("people.show:1")
+
+    steps = ("Cục Thuế", wrong, "Sửa họ tên", Typed("Lê Thị Đúng"), "Đúng, sửa họ tên")
+    await count_taps(hall.phone, *steps)
+
+    for paper in await read_papers(hall):
+        assert (wrong in paper, "Lê Thị Đúng" in paper) == (False, True)
 
 
 async def test_a_conference_is_reopened_on_its_day_and_the_minutes_say_so(stage):

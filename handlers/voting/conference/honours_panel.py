@@ -15,6 +15,7 @@ from handlers.voting.honour_plan_view import (
     warn_of_quotas,
 )
 from models.people.access import Right
+from models.scoring.queries.reopening import waiting_reopening
 from models.voting.queries.honour_plan import HonourPlan, PlanRow, load_plan
 from models.voting.rules.conference import StepKind, StepState
 
@@ -64,6 +65,12 @@ def draw_honours(context: StepContext) -> Panel:
         footnote=t("Only the units present vote.") if is_short else "",
     )
     links = list_plan_links(plan, meeting_id, t) if may_edit else []
+    period = context.conference.period
+    if votes.can_open and period and waiting_reopening(context.turn.session, period.id):
+        # The suggested honours rest on ranks that are about to change.
+        layout = replace(layout, body=t("The request waits for the second confirmation."))
+        look = button(t("See the request"), "agreeing.second", period.id)
+        panel = replace(panel, action=look, links=(panel.action, *panel.links))
     return replace(
         panel,
         layout=layout,
