@@ -9,19 +9,24 @@ from zipfile import ZipFile
 from docx import Document
 
 from models.people.queries.members import unit_names
+from models.people.tables import Cluster, Office, OfficeTerm
 from models.scoring.tables import Period, PeriodCode
 from models.shared.days import local_date
-from models.voting.tables import HonourProposal
+from models.voting.queries.dossier_facts import list_differences
+from models.voting.tables import HonourProposal, HonourState
 from models.year.tables import Dossier, Meeting, MeetingKind
 from tests.documents.plain_papers_helpers import find_software_words
 from tests.newcomer.browser import read_text
+from tests.newcomer.mind import read_as_meant
 from tests.papers import text_of
+from tests.record.record_helpers import checked
 
 SUBMISSION, REPORT, SCORES, MINUTES, COUNT_MINUTES, PROPOSALS = range(1, 7)
 REVIEWS = {
     MeetingKind.MID_YEAR: "Sơ kết 6 tháng đầu năm {}",
     MeetingKind.YEAR_END: "Tổng kết năm {}",
 }
+OFFICES = {Office.HEAD: "Cụm trưởng", Office.DEPUTY: "Cụm phó"}
 DOTS = re.compile(r"…{2,}|\.{6,}")
 
 
@@ -42,9 +47,10 @@ class Paper:
 
 
 async def check_year(cluster, year):
-    """Check the results wherever they stand, and the reminders."""
-    await check_results(cluster, year)
+    """Check the results wherever they stand, and the reminders; return the dossier's papers."""
+    papers = await check_results(cluster, year)
     check_reminders(cluster, year)
+    return papers
 
 
 async def check_results(cluster, year):
@@ -52,18 +58,35 @@ async def check_results(cluster, year):
     papers = read_dossier(cluster, year)
     check_ranking(cluster.plan, await read_ranking(cluster, year), papers)
     check_honours(cluster.plan, await read_honours(cluster, year), papers)
+    for mistake in cluster.mistakes:
+        if mistake.mishap.year == year:
+            assert mistake.is_mended, mistake.mishap
+            mistake.check(papers)
     assert not [row.skipped_steps for row in cluster.stage.rows(Meeting) if row.skipped_steps]
+    return papers
 
 
 def read_dossier(cluster, year):
-    """Return the papers of the ZIP that the year's head fetched and sent, by their numbers."""
+    """Return the papers of the ZIP that a head fetched and sent last, by their numbers."""
     assert cluster.stage.rows(Dossier, year=year), f"the dossier of {year} was not sent"
-    archives = {name: content for user in cluster.users for name, content in user.archives.items()}
-    (archive,) = (ZipFile(BytesIO(archives[name])) for name in archives if str(year) in name)
-    papers = {int(name[:2]): Paper(name, archive.read(name)) for name in archive.namelist()}
-    assert sorted(int(name[:2]) for name in archive.namelist()) == list(range(7))
+    (sent,) = cluster.stage.rows(Dossier, year=year)
+    assert cluster.stage.do(lambda session: list_differences(session, sent.cluster_id, year)) == []
+    papers = read_archive(cluster.archives[year])
+    assert sorted(papers) == list(range(7))
     assert [paper.name for paper in papers.values() if DOTS.search(paper.text)] == []
     assert [word for paper in papers.values() for word in find_software_words(paper.text)] == []
+    return papers
+
+
+def read_archive(content):
+    """Return a dossier's papers by their numbers. Several count minutes are read as one."""
+    archive, papers = ZipFile(BytesIO(content)), {}
+    for name in archive.namelist():
+        number, paper = int(name[:2]), Paper(name, archive.read(name))
+        if number in papers:
+            assert number == COUNT_MINUTES, archive.namelist()
+            paper.text = f"{papers[number].text}\n{paper.text}"
+        papers[number] = paper
     return papers
 
 
@@ -107,7 +130,8 @@ async def read_ranking(cluster, year):
 
 async def read_honours(cluster, year):
     """Return unit -> honour as it was voted, which the screens of all people must show."""
-    proposals = cluster.stage.rows(HonourProposal, year=year)
+    rows = cluster.stage.rows(HonourProposal, year=year)
+    proposals = [row for row in rows if row.state is not HonourState.WITHDRAWN]
     assert proposals
     assert all(row.motion_id for row in proposals)
     full = cluster.stage.do(
@@ -117,6 +141,8 @@ async def read_honours(cluster, year):
     for user in cluster.users:
         await user.browser.open(f"/s/honours.show:{proposals[0].cluster_id}:{year}")
         lines = [read_text(line) for line in user.browser.card.xpath(".//li")]
+        for row in rows:
+            lines = [line.replace(f"{row.vi} (đã rút)", "") for line in lines]
         shown = [line for line in lines if any(name in line for name in honours.values())]
         assert len(shown) == len(proposals), lines
         for row in proposals:
@@ -168,6 +194,38 @@ def check_honours(plan, honours, papers):
         assert f"{honour} cho {unit}" in papers[MINUTES].text
         assert f"{honour} cho {unit}" in papers[COUNT_MINUTES].text
         assert f"{unit} Đề nghị tặng {honour}" in papers[SCORES].text
+
+
+async def check_offices(cluster, year, papers):
+    """The units that the hall wanted for the next year are named as elected, and no others."""
+    wanted = dict(zip(OFFICES, cluster.users[0].mind.list_candidates(), strict=False))
+    for office, title in OFFICES.items():
+        unit = wanted[office]
+        (term,) = cluster.stage.rows(OfficeTerm, office=office, to_on=date(year + 1, 12, 31))
+        assert f"{unit} được bầu làm {title}" in papers[REPORT].text
+        for number in (MINUTES, COUNT_MINUTES):
+            elected = re.findall(f"bầu (.+?) làm {title} năm {year + 1}", papers[number].text)
+            assert elected[-1] == unit, papers[number].text
+        for user in cluster.users:
+            await user.browser.open(f"/s/results.show:{term.motion_id}")
+            assert f"bầu {unit} làm {title}" in user.browser.text
+
+
+async def check_homes(cluster):
+    """Everybody's home has their name, their unit and its office."""
+    for user in cluster.users:
+        await user.go_home()
+        mind = user.mind
+        titles = dict(zip(mind.list_candidates()[:2], OFFICES.values(), strict=True))
+        shown = re.search(r"đ/c (.+?) · Thủ trưởng đơn vị(?: · (Cụm \w+))?", user.browser.text)
+        assert shown.groups() == (mind.name, titles.get(mind.unit))
+        assert read_as_meant(user.browser.text) == user.browser.text
+
+
+def check_record(cluster, year):
+    """The year's record passes the verifier."""
+    (row,) = cluster.stage.rows(Cluster)
+    assert checked(cluster.stage, year=year, code=row.code).startswith("ĐẠT")
 
 
 def check_reminders(cluster, year):

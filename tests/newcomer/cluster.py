@@ -19,7 +19,8 @@ from models.year.tables import Meeting
 from tests.admin.clerk import new_secret
 from tests.databases import switch_everything_on
 from tests.newcomer.browser import Browser
-from tests.newcomer.mind import Mind
+from tests.newcomer.mind import Mind, read_as_meant
+from tests.newcomer.mistakes import MISTAKES
 from tests.newcomer.user import Newcomer, log
 from tests.stage import Stage
 
@@ -63,15 +64,27 @@ class Cluster:
 
     def __init__(self, plan, stage, folder):
         self.plan, self.stage, self.users = plan, stage, []
-        self._codes, self._read = {}, Counter()
+        self.mistakes = [MISTAKES[mishap.kind](mishap, self) for mishap in plan.mishaps]
+        self.archives = {}
+        """Each year's dossier as it was fetched last."""
+        self.homes_changed_overnight = 0
+        self._codes, self._read, self._nights = {}, Counter(), 0
+        self._config = Config(_env_file=None).placed(folder)
+        self._site = self._make_site()
+        self.admin = self._make_user("")
+
+    def _make_site(self):
+        stage, config = self.stage, self._config
         database, clock = stage.database, stage.clock
-        config = Config(_env_file=None).placed(folder)
         services = Services(config, database, stage.store, clock, AdminVisits(database, clock))
-        self.site = Site(
+        return Site(
             database, stage.page, stage.app.accept, stage.keys, clock,
             store=stage.store, more_routes=list_admin_routes(services),
         ).app()  # fmt: skip
-        self.admin = self._make_user("")
+
+    async def site(self, *call):
+        """Serve the page of the program that runs just now."""
+        await self._site(*call)
 
     @property
     def today(self):
@@ -82,6 +95,13 @@ class Cluster:
 
     def _make_user(self, unit):
         return Newcomer(Browser(self.site), Mind(self.plan, unit), self)
+
+    async def interrupt(self, user):
+        """Let the user make or mend a mistake on her present screen; say whether she did."""
+        for mistake in self.mistakes:
+            if await mistake.interrupt(user):
+                return True
+        return False
 
     async def set_up(self):
         """Follow the administrator's main button from the set-up link to the invitations."""
@@ -107,7 +127,29 @@ class Cluster:
         while self.today < day:
             await self._work_for_a_day()
             morning = datetime.combine(min(self._find_next_day(), day), MORNING, ZONE)
+            if self._nights in self.plan.nights_off:
+                await self._switch_off_until(morning)
+            self._nights += 1
             await self.stage.later(seconds=(morning - self.stage.clock()).total_seconds())
+
+    async def _switch_off_until(self, morning):
+        """Leave every page at home and stop the program. Once it runs, they open on the new day."""
+        log.debug("== %s, switched off until %s", self.today, morning.date())
+        for user in self.users:
+            await user.send(
+                "/start"
+            )  # unlike a link, this stores home as the screen to come back to
+        await self.stage.app.stop()
+        self.stage.clock.set(morning)
+        await self.stage.restart()
+        self._site = self._make_site()
+        for browser in (user.browser for user in self.users):
+            left = browser.text
+            await browser.open("/")
+            opened = browser.text
+            await browser.press(browser.home_button)
+            assert opened == browser.text, self.today
+            self.homes_changed_overnight += opened != left
 
     def _find_next_day(self):
         """Leave out the days on which the product has nothing scheduled."""
@@ -158,6 +200,7 @@ class Cluster:
         return self.stage.do(lambda session: session.exec(_RUNNING).first()) is not None
 
     def _list_notified(self):
-        sent = Counter(dict(self.stage.do(lambda session: session.exec(_MESSAGES).all())))
+        counts = self.stage.do(lambda session: session.exec(_MESSAGES).all())
+        sent = Counter({read_as_meant(name): count for name, count in counts})
         unread, self._read = sent - self._read, sent
         return [user for user in self.users if user.mind.name in unread]

@@ -25,6 +25,29 @@ TABLE = (
     ("1", "Tổ chức phong trào thi đua", "15"),
     ("", "Tổng cộng", "100"),
 )
+SLIPS = {
+    "Cục Thuế": "Cục Thuể",
+    "Cục Thống kê": "Cục Thồng kê",
+    "Kho bạc": "Kho bặc",
+    "Ngân hàng": "Ngân hãng",
+    "Cục Hải quan": "Cục Hãi quan",
+    "Nguyễn Văn": "Nguyển Văn",
+    "Thị Bình": "Thị Bỉnh",
+    "Quang Chính": "Quang Chĩnh",
+}
+"""How names are mistyped. No paper has the wrong word for another reason."""
+
+
+def misspell(name):
+    (right,) = (words for words in SLIPS if words in name)
+    return name.replace(right, SLIPS[right])
+
+
+def read_as_meant(text):
+    """Read over misspelt names, as people do until they notice one."""
+    for right, wrong in SLIPS.items():
+        text = text.replace(wrong, right)
+    return text
 
 
 class Mind:
@@ -54,20 +77,22 @@ class Mind:
         """Return one of the choices that a question offers."""
         choices = browser.options or browser.choices
         if re.search("bầu", browser.title, re.IGNORECASE):
-            for unit in self._list_candidates():
+            is_for_deputy = "đơn vị nào làm Cụm phó" in browser.text
+            for unit in self.list_candidates()[is_for_deputy:]:
                 for choice in choices:
-                    if read_text(choice) in unit or unit in read_text(choice):
+                    label = read_as_meant(read_text(choice))
+                    if label in unit or unit in label:
                         return choice
         return choices[0]
 
-    def _list_candidates(self):
-        """Prefer a successor who has joined, as somebody has to run the next year."""
+    def list_candidates(self):
+        """List the wanted head, deputy and the rest. Somebody who has joined must run next year."""
         units, joined = self.plan.units, self.plan.joined
         return (*self.plan.successors, *units[1:joined], units[0], *units[joined:])
 
     def answer(self, question):
         """Return a text, a file as (name, content), or None if nothing comes to mind."""
-        plan = self.plan
+        plan, question = self.plan, read_as_meant(question)
         known = (
             ("^Tên cụm", lambda _: plan.name),
             ("mỗi dòng một đơn vị", lambda _: "\n".join(plan.units)),
@@ -84,6 +109,7 @@ class Mind:
             ("Chỉ tiêu được giao là bao nhiêu", lambda _: "100"),
             ("Kết quả là bao nhiêu", lambda _: str(100 - 5 * self._count_lost(self.unit))),
             ("Gõ các số, cách nhau bằng dấu cách: (.*, Phiếu không hợp lệ)$", self._count_slips),
+            ("– Đồng ý: bao nhiêu", lambda _: f"{len(plan.units)} 0 0"),
             ("^Địa danh", lambda _: "Thanh Hóa"),
             ("^Số (tờ trình|biên bản|báo cáo)", lambda _: "05"),
             ("^Tồn tại, hạn chế", lambda _: "Một số đơn vị gửi báo cáo còn chậm."),

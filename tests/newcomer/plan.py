@@ -1,10 +1,11 @@
 """What differs between clusters: their units, when they start, how they score and vote."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date
 from random import Random
 
 from models.shared.days import working_day_from
+from tests.newcomer.mishaps import Mishap, draw_mishaps
 
 UNITS = (
     "Cục Thuế",
@@ -14,6 +15,9 @@ UNITS = (
     "Cục Hải quan",
 )
 HANDS, PHONES, PAPER = MANNERS = ("Giơ tay", "Điện thoại", "Phiếu giấy")
+OFF_EVERY = 9
+MISHAP_SEEDS = 5200
+"""From this number on, twenty seeds make every mistake at each of its moments."""
 
 
 @dataclass(frozen=True)
@@ -35,6 +39,9 @@ class Plan:
     honours: tuple[tuple[str, str], ...] = ()
     """Units for which the conference wants a certain honour, whatever is suggested."""
     agreement: tuple[str, ...] = ("Hoàn thành tốt nhiệm vụ được giao", "Nhân rộng điển hình")
+    mishaps: tuple[Mishap, ...] = ()
+    nights_off: range = range(0)
+    """The nights, counted from the start, through which the server is switched off."""
 
 
 def draw_plan(seed):
@@ -46,7 +53,7 @@ def draw_plan(seed):
     if seed % 2:
         tied = rng.randrange(len(units) - 1)
         lost_points = [tied if lost == tied + 1 else lost for lost in lost_points]
-    return Plan(
+    plan = Plan(
         units,
         joined=(2, len(units), 2, 1)[seed % 4] if has_own_table else 1 + seed % 2,
         start=working_day_from(date(2026, (seed + 10) % 12 + 1, rng.randint(1, 18))),
@@ -56,3 +63,6 @@ def draw_plan(seed):
         has_all_features=rng.random() < 1 / 3,
         conference=rng.choice(("29/12/2026", "07/01/2027")),
     )
+    nights_off = range(rng.randrange(OFF_EVERY), 1000, OFF_EVERY)
+    mishaps = draw_mishaps(plan, Random(MISHAP_SEEDS + seed))  # noqa: S311 - repeatable
+    return replace(plan, mishaps=mishaps, nights_off=nights_off)

@@ -4,15 +4,28 @@ import logging
 import re
 
 from tests.newcomer.browser import read_text
+from tests.newcomer.mind import read_as_meant
 
 LONGEST_ERRAND = 400
+LONGEST_REPAIR = 5
+"""Taps from the screen that shows a mistake; typing and other people's consent do not count."""
 SKIPS = re.compile(r"bỏ qua|để sau|hủy|xóa", re.IGNORECASE)
 """What a main button must never say."""
 log = logging.getLogger(__name__)
 
 
+class Typed(str):
+    """A step of a repair that is typed, not tapped."""
+
+    __slots__ = ()
+
+
 def is_file(answer):
     return isinstance(answer, tuple)
+
+
+def _read_label(control):
+    return read_as_meant(read_text(control))
 
 
 class Newcomer:
@@ -21,7 +34,6 @@ class Newcomer:
     def __init__(self, browser, mind, cluster):
         self.browser, self.mind, self.cluster = browser, mind, cluster
         self.taps = 0
-        self.archives = {}
         self._looked_at = set()
         self.messages = {}
         """Each message that was read, with the day on which it first stood on the page."""
@@ -70,6 +82,8 @@ class Newcomer:
         main = browser.main_button
         if (wanted := mind.prefer(browser)) is not None:
             await self.press(wanted)
+        elif await self.cluster.interrupt(self):
+            pass
         elif main is not None:
             assert not SKIPS.search(read_text(main)), f"the main button skips: {browser.text}"
             await self.press(main, *self.fill_in(main))
@@ -85,12 +99,12 @@ class Newcomer:
         """Return what is typed into the empty fields of the button's form, and a file."""
         typed, file = {}, None
         for label, field in self.browser.list_fields(button):
-            if field.value:
+            if (field.value or "").strip():
                 continue
             answer = self.mind.answer(label)
             if field.tag == "select":
                 options = field.xpath("./option[@value != '']")
-                named = [each for each in options if answer and answer in read_text(each)]
+                named = [each for each in options if answer and answer in _read_label(each)]
                 answer = named[0].get("value") if named else None
             if answer is None:
                 assert field.get("required") is None, f"cannot answer: {label}"
@@ -100,13 +114,32 @@ class Newcomer:
                 typed[field.name] = answer
         return typed, file
 
-    async def tap(self, *labels):
+    def read_screen(self):
+        return read_as_meant(self.browser.text)
+
+    def find_controls(self, label, *, in_menu=False):
+        """List the buttons and links that have these words, or match this pattern."""
+        on_card = "//*[@id='card']//*[self::a or self::button] | //header/button"
+        pattern = label if isinstance(label, re.Pattern) else re.escape(read_as_meant(label))
+        controls = self.browser.tree.xpath("//nav/a" if in_menu else on_card)
+        return [x for x in controls if re.search(pattern, f"{_read_label(x)} {x.get('title')}")]
+
+    async def repair(self, *steps, prefer=None):
+        """Take these steps, and confirm by the main button unless one says `prefer`."""
+        start = self.taps
+        for step in steps:
+            await (self.send(step) if isinstance(step, Typed) else self.tap(step))
+            log.debug("%s sees %s", self.mind.unit, self.browser.text[:700])
+        confirm, *_ = *(self.find_controls(prefer) if prefer else ()), self.browser.main_button
+        assert confirm is not None, f"{self} cannot confirm: {self.browser.text}"
+        await self.press(confirm)
+        assert not self.browser.refusal, f"{self} is refused: {self.browser.text}"
+        assert self.taps - start <= LONGEST_REPAIR, steps
+
+    async def tap(self, *labels, in_menu=False):
         """Press buttons by their words, for the errands that no main button leads to."""
         for label in labels:
-            controls = self.browser.tree.xpath(
-                "//*[@id='card']//*[self::a or self::button] | //header/button"
-            )
-            named = [x for x in controls if label in f"{read_text(x)} {x.get('title')}"]
+            named = self.find_controls(label, in_menu=in_menu)
             assert named, f"no {label!r} on: {self.browser.text}"
             await self.press(named[0], *self.fill_in(named[0]))
             assert not self.browser.refusal, self.browser.text
@@ -116,7 +149,8 @@ class Newcomer:
         for link in self.browser.files:
             if (name := link.get("href").rpartition("/")[2]).endswith(".zip"):
                 self.taps += 1
-                self.archives[name] = await self.browser.download(link)
+                year = int(re.search(r"_(\d{4})", name)[1])
+                self.cluster.archives[year] = await self.browser.download(link)
 
     async def go_home(self):
         await self.press(self.browser.home_button)
