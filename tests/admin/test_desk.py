@@ -208,7 +208,7 @@ async def test_a_date_is_only_offered_to_a_running_cluster(admin):
     await head.tap("Dùng các thời hạn")
     await admin.open()
 
-    assert read_row(admin)[3] == "08/01/2027"
+    assert read_row(admin)[3] == "Hội nghị tổng kết: 08/01/2027 Sửa"
 
 
 async def test_a_notice_reaches_everybody_once_and_names_who_was_not_reached(admin):

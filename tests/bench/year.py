@@ -33,7 +33,7 @@ from tests.bench.year_world import Country
 POINTS = ("in ring", "after ring", "after claim", "while sending", "after sending", "in record")
 POINTS += ("after stale", "after edit")
 LATE_WORDS, DONE_WORDS = "Nhắc muộn", "✅"
-OVERTAKEN_WORDS = "Xem tin nhắc sau"
+OVERTAKEN_WORDS, LAPSED_WORDS = "Xem tin nhắc sau", "Không nhắc nữa"
 """What an older reminder says, as the last one says how things stand."""
 
 
@@ -201,7 +201,8 @@ class Run:
 
     def _edit(self, letter, now):
         self.edits[letter.letter_id].append((now, tuple(key for key, _ in letter.tells)))
-        if not any(words in letter.stored["text"] for words in (DONE_WORDS, OVERTAKEN_WORDS)):
+        outcomes = (DONE_WORDS, OVERTAKEN_WORDS, LAPSED_WORDS)
+        if not any(words in letter.stored["text"] for words in outcomes):
             self.found.problems.append(("an edit says nothing", letter.letter_id, now.isoformat()))
 
     def _die(self, point):

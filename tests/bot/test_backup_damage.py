@@ -2,8 +2,10 @@
 
 import io
 import shutil
+import sqlite3
 import tarfile
 from collections import Counter
+from contextlib import closing
 from random import Random
 from types import SimpleNamespace
 
@@ -53,6 +55,16 @@ def rewrite(path, change):
 def drop_manifest(path):
     """Turn a backup into what earlier versions wrote."""
     rewrite(path, lambda name, content: None if name == "manifest.json" else content)
+
+
+def drop_free_pages(path):
+    """Take the unused pages out of a backup's database; damage to them does no harm."""
+    copy = path.with_name("vacuumed.db")
+    with tarfile.open(path) as archive:
+        copy.write_bytes(archive.extractfile("thidua.db").read())
+    with closing(sqlite3.connect(copy)) as connection:
+        connection.execute("VACUUM")
+    rewrite(path, lambda name, content: copy.read_bytes() if name == "thidua.db" else content)
 
 
 def damage(content, borders, chance):
@@ -111,13 +123,17 @@ def test_an_earlier_versions_backup_restores_and_is_known_to_have_no_checksum(fl
     assert rows_of(made.there.database_url) == rows_of(flat.url)
 
 
-def test_an_earlier_versions_backup_is_refused_with_any_page_destroyed(made):
+def test_an_earlier_versions_backup_is_refused_with_a_page_of_its_structure_destroyed(made):
     drop_manifest(made.path)
+    drop_free_pages(made.path)
+    assert not verify_backup(made.path, unheard).has_checksums
     content = made.path.read_bytes()
     with tarfile.open(made.path) as archive:
         database = archive.getmember("thidua.db")
-    for page in [0, *Random(1).sample(range(database.size // PAGE), 15)]:  # noqa: S311
-        at = database.offset_data + page * PAGE
+    starts = range(database.offset_data, database.offset_data + database.size, PAGE)
+    # The last page of a long value points to no other, so only a checksum would notice its loss.
+    linked = [at for at in starts if any(content[at : at + 4])]
+    for at in [linked[0], *Random(1).sample(linked, 15)]:  # noqa: S311
         made.path.write_bytes(content[:at] + bytes(PAGE) + content[at + PAGE :])
         with pytest.raises(DamagedBackup):
             verify_backup(made.path, unheard)

@@ -1,5 +1,6 @@
 """Nothing lost, nothing doubled: duplicates, restarts, floods, blocked people, outages."""
 
+import re
 from datetime import timedelta
 from itertools import pairwise
 
@@ -360,7 +361,7 @@ async def test_a_bug_is_logged_without_what_was_typed(stage, caplog, monkeypatch
     assert "route=sheet.set" in caplog.text
     assert "error=ZeroDivisionError" in caplog.text
     assert "bí mật" not in caplog.text
-    assert ":95" not in caplog.text
+    assert ":95" not in re.sub(r"\.py:\d+", "", caplog.text)  # a line may have that number too
     assert stage.bot.token not in caplog.text
 
 

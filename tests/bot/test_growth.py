@@ -14,6 +14,8 @@ LARGEST = {"audit", "entry", "appraisal", "submission", "crossscore", "letter"}
 WAITS = "ix_inbox_waiting|ix_letter_waiting|ix_letter_stale|ix_card_behind|ix_card_held"
 """Indexes that hold only what waits: those may be read from end to end."""
 SCAN = re.compile(rf"SCAN (\w+)\b(?! USING (?:COVERING )?INDEX (?:{WAITS}))")
+SUBQUERY = re.compile(r"(?:MATERIALIZE|CO-ROUTINE) (\w+)")
+"""Reading a subquery's result is free; how it reads its tables stands in steps of its own."""
 
 
 @contextmanager
@@ -31,8 +33,10 @@ def plans(engine):
         for words, values in dict(said).items():
             if words.startswith(("SELECT", "UPDATE", "DELETE", "WITH")):
                 one = values[0] if isinstance(values, list) else values
-                for *_, step in raw.execute(f"EXPLAIN QUERY PLAN {words}", one):
-                    if read := SCAN.match(step):
+                steps = [step for *_, step in raw.execute(f"EXPLAIN QUERY PLAN {words}", one)]
+                subqueries = {made[1] for step in steps if (made := SUBQUERY.match(step))}
+                for step in steps:
+                    if (read := SCAN.match(step)) and read[1] not in subqueries:
                         found.add((read[1].lower(), words))
 
 

@@ -166,7 +166,7 @@ async def test_an_open_period_keeps_its_version(stage, head):
     stage.open_period()
     await sends(head, LOWERED)
 
-    assert any("vẫn chấm theo bản khi mở" in text for text in head.texts)
+    assert head.buttons[0] == "Dùng cho Tổng kết năm 2026"
 
     await adopts(head)
 

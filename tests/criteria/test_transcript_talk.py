@@ -260,7 +260,7 @@ async def test_only_the_head_confirms_the_reading(stage, head):
 
 
 async def test_a_text_without_a_table_is_told_so(stage, head):
-    await head.send("Xin chào")
+    await head.send("Cộng hòa xã hội chủ nghĩa Việt Nam\nĐộc lập - Tự do - Hạnh phúc")
 
     assert "Không thấy bảng tiêu chí trong nội dung" in head.card
     assert not stage.rows(Transcription)

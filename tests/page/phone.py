@@ -83,6 +83,11 @@ class PagePhone(Phone):
     async def send(self, text):
         await self._do(lambda: self._write(text))
 
+    async def enter(self, text):
+        """Type a text and confirm it; a form's own button is its confirmation."""
+        is_form = self.tree is not None and self.tree.xpath("//form[@class='asked']")
+        await (self.send(text) if is_form else super().enter(text))
+
     async def send_file(
         self,
         name="anh.pdf",

@@ -115,6 +115,8 @@ def play_vote(play):
     for motion in (2, 3, 4):
         head.type(f"voting.why:{motion}")
         head.press(f"voting.void:{motion}")
+    with play.preparing():  # the one vote that is in could decide the choice
+        play.deputy.press("consent.give:1")
     cast_votes(play, 1)
     head.press("voting.ending_all:1")
     head.press("voting.end_all:1", keep=False)
