@@ -4,9 +4,10 @@ import json
 from decimal import Decimal
 
 import pytest
+from sqlalchemy import delete
 
 from models.criteria.rules.answers import Answer
-from models.people.tables import Role
+from models.people.tables import OfficeTerm, Role
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import (
     Agreed,
@@ -513,3 +514,23 @@ async def test_a_step_pressed_twice_happens_once(stage):
 
     assert "đang ở bước “Thẩm định”" in head.card
     assert sum(row.verb == "closed" for row in stage.rows(Audit)) == 1
+
+
+async def test_without_a_deputy_the_appointed_unit_answers_about_the_heads_points(either_stage):
+    stage = either_stage
+    treasury, customs = await stage.joins("Kho bạc"), await stage.joins("Cục Hải quan")
+    head, way = await stage.head(), await under_review(stage)
+    stage.do(
+        lambda session: session.execute(delete(OfficeTerm).where(OfficeTerm.office == "deputy"))
+    )
+    await head.send("/start")
+    await head.tap_data(f"appraisal.appoint:{way.period_id}:3")
+    await customs.send("khiếu nại mục I.1.1 của Cục Thuế vì khảo sát chỉ đạt 87%")
+    await customs.tap("Gửi ý kiến")
+    await stage.later(seconds=5)
+
+    assert any("khảo sát chỉ đạt 87%" in text for text in treasury.texts)
+
+    await treasury.send("/start")
+
+    assert "Trả lời ý kiến về điểm của Cục Thuế" in treasury.card

@@ -80,7 +80,9 @@ _UNTOLD = (
 _NAMED = (
     columns(Appointment.period_id, Appointment.unit_id)
     .join(Period, col(Period.id) == Appointment.period_id)
-    .where(col(Period.cluster_id).in_(CLUSTERS), col(Period.stage) == Stage.APPRAISAL)
+    .where(
+        col(Period.cluster_id).in_(CLUSTERS), col(Period.stage).in_((Stage.APPRAISAL, Stage.REVIEW))
+    )
 )
 _CHARGES = (
     columns(
@@ -155,7 +157,7 @@ def owed(
     schedules = build_schedules(survey.records.dates, survey.records.meetings)
     return [
         *_to_appraise(survey, untold, offices, bodies, schedules),
-        *_to_answer(waiting, offices, bodies, schedules),
+        *_to_answer(survey, waiting, offices, bodies, schedules),
     ]
 
 
@@ -245,13 +247,17 @@ def _appraisal(row: Row[Any], unit_id: int, count: int, schedules: Schedules) ->
 
 
 def _to_answer(
-    rows: Sequence[Row[Any]], offices: _Offices, bodies: _Bodies, schedules: Schedules
+    survey: Survey,
+    rows: Sequence[Row[Any]],
+    offices: _Offices,
+    bodies: _Bodies,
+    schedules: Schedules,
 ) -> Iterator[Duty]:
     """Yield one duty per sheet, kind and answering unit; the oldest exchange sets the deadline."""
     first: dict[tuple[int, ExchangeKind, int], Row[Any]] = {}
     counts: dict[tuple[int, ExchangeKind, int], int] = defaultdict(int)
     for row in rows:
-        for unit_id in _answerers(row, offices, bodies):
+        for unit_id in _answerers(survey, row, offices, bodies):
             key = row.sheet_id, row.kind, unit_id
             first.setdefault(key, row)
             counts[key] += 1
@@ -259,7 +265,7 @@ def _to_answer(
         yield _answer(row, key[2], counts[key], schedules)
 
 
-def _answerers(row: Row[Any], offices: _Offices, bodies: _Bodies) -> Sequence[int]:
+def _answerers(survey: Survey, row: Row[Any], offices: _Offices, bodies: _Bodies) -> Sequence[int]:
     """Return the units that must answer an exchange; none if it belongs to another stage."""
     if (row.kind == ExchangeKind.OBJECTION) != (row.stage is Stage.REVIEW):
         return ()
@@ -268,7 +274,12 @@ def _answerers(row: Row[Any], offices: _Offices, bodies: _Bodies) -> Sequence[in
     there = row.judges or (row.period_id, row.judge) in bodies.known
     if row.kind == ExchangeKind.EXPLANATION and there:
         return (row.judge,)
-    return offices.judges(row.cluster_id, row.unit_id)
+    # Without a deputy, the head's own points are left to the units that she has appointed.
+    return offices.judges(row.cluster_id, row.unit_id) or [
+        named.unit_id
+        for named in fetch(survey.session, _NAMED, clusters=[row.cluster_id])
+        if named.period_id == row.period_id and named.unit_id != row.unit_id
+    ]
 
 
 def _answer(row: Row[Any], unit_id: int, count: int, schedules: Schedules) -> Duty:
