@@ -117,7 +117,7 @@ def _read_rows(screen: Mapping[str, Any], t: Translator, *, may_fill: bool) -> l
         [
             _read_button(each, meaningful, t, filled=each is primary)
             for each in row
-            if each is primary or each.get("to", "") not in replaced
+            if each is primary or each.get("role") == "notice" or each.get("to", "") not in replaced
         ]
         for row in screen["rows"]
     ]

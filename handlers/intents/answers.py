@@ -27,6 +27,7 @@ from handlers.intents.commands.command import Verb, format_when, name_units
 from handlers.intents.facts import Facts
 from handlers.intents.periods import split_period_key
 from handlers.intents.reply_view import render_reply
+from handlers.intents.stage_answers import tell_when_appraisal_begins, tell_when_sheet_can_change
 from handlers.reminders.duty_view import (
     describe_time_left,
     format_duty_deadline,
@@ -412,6 +413,8 @@ _QUESTIONS: dict[str, Callable[[Facts], Answer]] = {
     "late": _tell_late,
     "unit": _tell_unit,
     "appraising": tell_left_to_appraise,
+    "unclosed": tell_when_appraisal_begins,
+    "changeable": tell_when_sheet_can_change,
     "objected": tell_own_objections,
     "turnout": tell_turnout,
     "meeting": tell_meeting,

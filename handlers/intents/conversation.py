@@ -16,8 +16,17 @@ from handlers.intents.facts import Facts
 from handlers.intents.follow_ups import Exchange
 from handlers.intents.guesses import GUESSED
 from handlers.intents.intents import UNIT
+from handlers.intents.meaning import Request
 from handlers.intents.mistakes import find_repair
-from handlers.intents.open_command import DONE, change_command, choose_duration, serve_beside_slot
+from handlers.intents.open_command import (
+    DONE,
+    call_off,
+    change_command,
+    choose_duration,
+    leaves_screen,
+    serve_beside_slot,
+    serve_on_card,
+)
 from handlers.intents.open_field import catch_request
 from handlers.intents.place import (
     ASIDE,
@@ -125,10 +134,18 @@ def _serve_request(turn: Turn, place: Place, words: Words, *, is_control: bool) 
     may_be_for_head = first.remark is Remark.CHAT and turn.text.rstrip().endswith("?")
     if first.remark and not may_be_for_head and not place.route.startswith("ask.offer"):
         return place.redraw().with_notice(compose_reply(turn, first)[0])
-    goes_elsewhere = first.command or (first.is_sure and not first.is_question)
-    if place.holds_input or (COMMAND in turn.kept and not goes_elsewhere):
+    if place.holds_input or _keeps_confirmation(Facts(turn), place, first):
         return reply_aside(turn, place, requests)
+    if COMMAND in turn.kept:
+        return call_off(turn, first) or serve_on_card(turn, place, requests)
     return serve_requests(turn, requests)
+
+
+def _keeps_confirmation(facts: Facts, place: Place, request: Request) -> bool:
+    """Say whether a screen that waits for its main button stays below the reply."""
+    if not place.is_confirmation or leaves_screen(facts, request):
+        return False
+    return request.is_answered or not facts.votes  # any other text may be somebody's choice
 
 
 @on.act("ask.keep")

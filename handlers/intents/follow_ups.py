@@ -18,6 +18,8 @@ FILLERS = (
 )
 """Words that carry nothing in an elliptical sentence."""
 _OWN = r"(?:đơn vị|cơ quan|bên|của|chúng|nhà) (?:tôi|mình|em|ta)|tôi|mình"
+OWN_UNIT = r"(?:đơn vị|cơ quan|trường|viện|bên|của|chúng) (?:tôi|mình|em|ta|anh|chị|cô|chú)"
+"""The writer's unit, as distinct from the writer."""
 _QUESTION_OF_SCREEN = {
     "board.show": "late",
     "ranking.show": "leaders",

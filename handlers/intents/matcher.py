@@ -86,6 +86,10 @@ class Matcher:
         """Return the intent that has these very words as an example; empty if none has."""
         return self._intents[self._exact[words]] if words in self._exact else ""
 
+    def has_phrase(self, words: Words) -> bool:
+        """Say whether each word follows the one before it in some example or term."""
+        return all(pair in self._pairs for pair in pairwise(words))
+
     def correct(self, words: Words) -> Words:
         """Replace an unknown word by a known one that is one slip away and fits its neighbours."""
         corrected = list(words)

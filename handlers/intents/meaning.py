@@ -207,7 +207,8 @@ def _note_slots(facts: Facts, sentence: Sentence, last: Exchange, intent: str) -
 def _list_strangers(facts: Facts, sentence: Sentence, intent: str) -> tuple[str, ...]:
     """List the bodies outside the cluster, if the request can only be about members."""
     strangers = sentence.list_values(names.STRANGER)
-    return tuple(strangers) if strangers and intent in _OF_UNITS and not facts.votes else ()
+    is_of_members = intent in (*_OF_UNITS, "deadline", "extensions", "appraise")
+    return tuple(strangers) if is_of_members and not facts.votes else ()
 
 
 def _list_unused(facts: Facts, sentence: Sentence, intent: str, target: Target) -> tuple[str, ...]:

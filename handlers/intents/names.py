@@ -7,13 +7,14 @@ from functools import lru_cache
 from itertools import pairwise
 
 from handlers.intents.intents import UNIT
+from handlers.intents.name_parts import NamePart, Names, map_name_parts
 from handlers.intents.sentence import Sentence
 from handlers.intents.spelling import Words, is_syllable, split_words
 from models.people.queries.members import MemberUnit
 from models.shared.text import fold
 
 STRANGER = "xstranger"
-"""The word that stands for the name of a body that is not in the cluster."""
+"""The word that stands for the name of a body that is not in the cluster, or fits several."""
 
 _KIND_OF_BODY = re.compile(
     r"^(?:(?:chi cuc|tong cuc|cuc|so|ban|phong|hoi|tinh|thanh pho|ubnd|uy ban nhan dan|uy ban"
@@ -46,19 +47,52 @@ TITLE_SHARE = 0.6
 
 def mark_units(sentence: Sentence, units: Sequence[MemberUnit]) -> Sentence:
     """Put a slot with the unit's id in place of each name, and mark the names of strangers."""
-    owners = _map_aliases(tuple((unit.unit_id, unit.name, unit.short_name) for unit in units))
+    names = _list_names(units)
+    owners, parts = _map_aliases(names), map_name_parts(names)
     ordinary = sentence.find(_ORDINARY)
     skipped = sentence.locate(ordinary)[0] if ordinary and ordinary[0] != "thue" else -1
     words, spans, start = fold(sentence.line).split(), [], 0
     while start < len(words):
         stop, unit_id = _match_name(sentence, words, start, owners)
-        if unit_id and start != skipped:
-            spans.append((start, stop, unit_id))
+        unit_ids: tuple[int, ...] = (unit_id,) if unit_id else ()
+        end, named_by_part = _match_part(sentence, start, parts)
+        if named_by_part and (end > stop or not unit_id):
+            stop, unit_ids = end, named_by_part
+        if unit_ids and start != skipped:
+            spans.append((start, stop, unit_ids))
         start = stop
-    for start, stop, unit_id in reversed(spans):
-        sentence = sentence.merge(start, stop, UNIT, unit_id)
+    for start, stop, unit_ids in reversed(spans):
+        if unit_ids[1:]:
+            sentence = sentence.merge(start, stop, STRANGER, sentence.cut(start, stop).typed)
+        else:
+            sentence = sentence.merge(start, stop, UNIT, unit_ids[0])
     named = sentence.drop(rf"(?:chi cục|cục|sở)(?= {UNIT})")
     return named.mark(_OTHER_BODY, STRANGER, lambda match: _read_stranger(named.extract(match)))
+
+
+def list_namesakes(name: str, units: Sequence[MemberUnit]) -> tuple[int, ...]:
+    """Return the ids of the units that a part of a name fits."""
+    part = map_name_parts(_list_names(units)).get(" ".join(fold(name).split()))
+    return part.unit_ids if part else ()
+
+
+def _list_names(units: Sequence[MemberUnit]) -> Names:
+    return tuple((unit.unit_id, unit.name, unit.short_name) for unit in units)
+
+
+def _match_part(
+    sentence: Sentence, start: int, parts: dict[str, NamePart]
+) -> tuple[int, tuple[int, ...]]:
+    """Return the end of the longest part of a name that begins at a word, and its units."""
+    # As typed, because “Chi” and “Lí” in a name are no regional words.
+    tokens = sentence.tokens[start : start + LONGEST_NAME]
+    typed = [sentence.text[token.start : token.end] for token in tokens]
+    folded = fold(" ".join(typed)).split()
+    for length in range(len(tokens), 0, -1):
+        part = parts.get(" ".join(folded[:length]))
+        if part and part.is_meant_by(" ".join(typed[:length]), begins_text=not start):
+            return start + length, part.unit_ids
+    return start, ()
 
 
 def _read_stranger(name: Sentence) -> str | None:
@@ -83,10 +117,11 @@ def _match_name(
 
 
 @lru_cache(maxsize=64)
-def _map_aliases(units: tuple[tuple[int, str, str], ...]) -> dict[str, int]:
+def _map_aliases(units: Names) -> dict[str, int]:
     """Map each alias that only one unit has to that unit; two initials end with a full stop."""
+    shared = {key for key, part in map_name_parts(units).items() if part.unit_ids[1:]}
     aliases = {
-        unit_id: _list_aliases(name, short_name) | _list_nicknames(short_name)
+        unit_id: _list_aliases(name, short_name) | (_list_nicknames(short_name) - shared)
         for unit_id, name, short_name in units
     }
     owners = Counter(alias for unit_aliases in aliases.values() for alias in unit_aliases)

@@ -10,7 +10,7 @@ from handlers.intents.intents import UNIT, load_matcher
 from handlers.intents.sentence import Sentence
 from models.people.queries.inquiries import list_inquiries
 
-_OF_SCORES = frozenset({"points", "sheet", "table", "rank", "self_score", "period"})
+_OF_SCORES = frozenset({"points", "sheet", "table", "rank", "self_score", "period", "appraise"})
 _TAKING_BACK = frozenset({"undo", "remove"})
 
 

@@ -5,10 +5,12 @@ from dataclasses import replace
 from handlers.intents import grammar
 from handlers.intents.commands import card
 from handlers.intents.commands.command import COMMAND, Command, Slot, Verb
-from handlers.intents.commands.corrections import correct_command, fill_slot
+from handlers.intents.commands.corrections import WRITTEN, correct_command, fill_slot
 from handlers.intents.commands.reading import read_duration
 from handlers.intents.facts import Facts
 from handlers.intents.follow_ups import FILLERS, Exchange
+from handlers.intents.intents import UNIT
+from handlers.intents.meaning import Request
 from handlers.intents.moments import MINUTES, SPAN
 from handlers.intents.place import (
     Place,
@@ -18,6 +20,7 @@ from handlers.intents.place import (
 from handlers.intents.replies import (
     serve_requests,
 )
+from handlers.intents.reply_view import render_reply
 from handlers.intents.request import CLEAR, LONGEST, SURE, extract_meaningful_words
 from handlers.intents.sentence import Sentence
 from handlers.intents.slots import mark_slots
@@ -29,6 +32,7 @@ from handlers.turn import Turn
 
 DONE = "done-command"
 """The key under which a receipt stores its command, which “Kho bạc cũng vậy” repeats."""
+_FOR_GOOD = r"^(?:\S+ ){0,2}thôi(?: ,)? (?:không|khỏi|đừng|hủy)|(?:không|khỏi|đừng) .+ nữa"
 _LONGEST_NAMED = 300
 """The most characters in a text that names an item, units or a time."""
 _LONGEST_VALUE = 6
@@ -64,6 +68,69 @@ def change_command(turn: Turn, asked: str = "") -> Screen | None:
     return card.render_command(facts, corrected)
 
 
+def serve_on_card(turn: Turn, place: Place, requests: list[Request]) -> Reply:
+    """Serve a text that corrects no slot. Only a clear order for something else leaves the card."""
+    facts, first, present = Facts(turn), requests[0], card.find_command(turn)
+    if present is None or present.cluster != facts.cluster or card.find_lack(facts, present):
+        return serve_requests(turn, requests)
+    is_written = present.verb in WRITTEN and bool(present.text)
+    if is_written and place.route == "ask.edit" and not _is_for_bot(turn, first):
+        return card.render_command(facts, fill_slot(facts, present, Slot.TEXT, turn.text))
+    said = first.command
+    if said and not (first.is_question or requests[1:]) and _continues(present, said):
+        return _add_to_command(facts, place, present, said)
+    # A message for others often reads like an order: “Đề nghị các đơn vị nộp bảng”.
+    may_be_wording = is_written and said and said.verb is not present.verb
+    if leaves_screen(facts, first) and not may_be_wording:
+        return serve_requests(turn, requests)
+    return reply_aside(turn, place, requests)
+
+
+def _is_for_bot(turn: Turn, request: Request) -> bool:
+    is_asked = grammar.is_question(Sentence.read(turn.text[:LONGEST]))
+    return bool(request.remark or request.is_refusal or is_asked)
+
+
+def _add_to_command(facts: Facts, place: Place, present: Command, said: Command) -> Screen:
+    """Change the slots that a further sentence names, and keep the others."""
+    changes = {
+        slot.value: getattr(said, slot) for slot in card.list_slots(present) if getattr(said, slot)
+    }
+    if said.at or said.days:
+        changes |= {"at": said.at, "days": said.days}
+    if not (changes or said.remarks):
+        unchanged = facts.turn.t("Nothing was changed. To change it, press “Change”.")
+        return place.redraw().with_notice(unchanged)
+    return card.render_command(facts, replace(present, remarks=said.remarks, **changes))
+
+
+def leaves_screen(facts: Facts, request: Request) -> bool:
+    """Say whether a request is so clear an order that it may replace an open confirmation."""
+    if request.is_question or request.is_guess:
+        return False
+    if request.command:
+        return not card.find_lack(facts, request.command)
+    return request.is_sure and not request.is_answered
+
+
+def _continues(present: Command, said: Command) -> bool:
+    """Say whether a command only adds to the one on the card."""
+    if said.verb is Verb.MOVE_MEETING:
+        return present.verb in (Verb.CALL_MEETING, Verb.MOVE_MEETING)
+    return said.verb is present.verb and said.units in ((), present.units)
+
+
+def call_off(turn: Turn, request: Request) -> Screen | None:
+    """Close the card for “thôi không gửi nữa”; “khoan đã” and “đừng nhắc Kho bạc” leave it."""
+    if COMMAND not in turn.kept or not request.is_refusal:
+        return None
+    sentence = mark_slots(Facts(turn), turn.text[:LONGEST])
+    if not sentence.find(_FOR_GOOD) or sentence.find(UNIT):
+        return None
+    dropped = turn.t("All right, the draft is dropped. Nothing was sent.")
+    return render_reply(dropped, [], turn.t, route="ask.offer")
+
+
 def _send_substitute(turn: Turn) -> Screen | None:
     """Turn an excuse into a substitute if “để chị Hạnh đi thay vậy” is typed for its reason."""
     present = card.find_command(turn)
@@ -95,15 +162,18 @@ def serve_beside_slot(turn: Turn, place: Place) -> Reply | None:
     first, is_prose = requests[0], unpack(place.asks)[1] == (Slot.TEXT,)
     if present and not first.command and _fills_slot(turn, present, unpack(place.asks)[1][0]):
         return None
+    is_call = present and present.verb is Verb.CALL_MEETING
+    is_title = is_call and unpack(place.asks)[1] == (Slot.NAME,)
     may_be_reason = is_prose and first.remark is Remark.CHAT
     if (
         first.certainty < (CLEAR if is_prose else SURE)
         or first.intents == ("unit",)
         or may_be_reason
+        or (is_title and not _is_for_bot(turn, first))
     ):
         return None
     if first.remark or first.is_refusal or (first.is_answered and first.is_question):
-        return reply_aside(turn, place, requests)
+        return call_off(turn, first) or reply_aside(turn, place, requests)
     is_same = first.command and present and first.command.verb is present.verb
     if is_same and first.command and is_prose:  # the whole command once more, or just its reason
         is_whole = first.command.text and (first.command.at or first.command.days)
@@ -112,4 +182,4 @@ def serve_beside_slot(turn: Turn, place: Place) -> Reply | None:
     is_place = unpack(place.asks)[1] == (Slot.PLACE,) and first.intents == ("change_meeting",)
     is_other = first.is_understood and not (first.is_answered or is_prose or is_place)
     is_value = is_same and len(extract_meaningful_words(turn.text)) <= _LONGEST_VALUE
-    return serve_requests(turn, requests) if is_other and not is_value else None
+    return serve_on_card(turn, place, requests) if is_other and not is_value else None

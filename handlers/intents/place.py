@@ -55,6 +55,12 @@ class Place:
         return self.route.startswith("ballot.")
 
     @property
+    def is_confirmation(self) -> bool:
+        """Whether the main button carries out what the screen shows; a command's card is none."""
+        is_other = self.route.startswith((HOME, "ask.", "ballot."))
+        return not is_other and any(action.style == "primary" for action in self.actions)
+
+    @property
     def is_at_sheet(self) -> bool:
         """Whether the own sheet, or one of its items, takes answers."""
         return self.asks.startswith("sheet.typed")

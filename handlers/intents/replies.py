@@ -7,12 +7,13 @@ from markupsafe import Markup
 
 from handlers import on
 from handlers.intents.commands import card
-from handlers.intents.commands.command import Command
-from handlers.intents.facts import FEATURES, RIGHTS, Facts
+from handlers.intents.commands.command import Command, explain_unknown_name
+from handlers.intents.facts import FEATURES, RIGHTS, STAGES, Facts
 from handlers.intents.meaning import Request
 from handlers.intents.proposals import is_readable, submit_text
 from handlers.intents.reply_view import add_reply, list_examples, render_reply
 from handlers.intents.small_talk import Remark, reply_to_remark
+from handlers.intents.stage_answers import describe_stage
 from handlers.route import unpack
 from handlers.screen import (
     NO_WORDS,
@@ -30,6 +31,8 @@ from models.shared.text import WORDS_AT_MOST
 
 TYPED = "typed-request"
 """The key under which a screen stores a typed text until its writer says what it is."""
+_OF_PERIOD = frozenset({*STAGES, "running", "opened", "fixed", "sheet", "sent", "unsent", "table"})
+"""The facts that depend on how far the scoring period has come."""
 _BARE_WISH = 8
 """With more words, a wish to ask the head holds the question, which is kept for forwarding."""
 
@@ -137,7 +140,7 @@ def compose_reply(turn: Turn, request: Request) -> tuple[Markup, list[Button]]:
         return _offer_command(turn, request, request.command)
     if request.strangers and request.is_understood:
         link = button(t("The cluster"), "ask.answer", "offices")
-        return t("The cluster has no unit “%(name)s”.", name=request.strangers[0]), [link]
+        return explain_unknown_name(Facts(turn), request.strangers[0]), [link]
     if not request.is_sure:
         return _explain_doubt(turn, request)
     if not request.is_answered:
@@ -189,7 +192,10 @@ def _explain_lack(turn: Turn, what: str, lack: str) -> Markup:
         ),
         "may_ask_time": t("The unit's request for more time is waiting for an answer."),
         "period": t("There is no such scoring period."),
-    }.get(lack, t("“%(what)s” is not available just now.", what=what))
+    }.get(lack) or join_lines(
+        t("“%(what)s” is not available just now.", what=what),
+        lack in _OF_PERIOD and describe_stage(Facts(turn)),
+    )
 
 
 def _offer_screens(facts: Facts, request: Request) -> Request:

@@ -7,6 +7,7 @@ from typing import Any
 from markupsafe import Markup
 
 from handlers.i18n import Translator
+from handlers.intents.spelling import split_words
 from handlers.screen import Button, Screen, join_lines
 from handlers.words import home_button
 
@@ -22,9 +23,12 @@ def render_reply(sentence: Markup, ways: Sequence[Button], t: Translator, **fiel
 
 def add_reply(screen: Screen, sentence: Markup, ways: Sequence[Button]) -> Screen:
     """Add a sentence and its buttons to a screen that otherwise stays unchanged."""
-    existing = {shown.to for row in screen.rows for shown in row}
+    # The sentence may name a button, so one that leads there under another label is not enough.
+    existing = {(shown.to, split_words(shown.label)) for row in screen.rows for shown in row}
     added = tuple(
-        (replace(link, role="notice", style=""),) for link in ways if link.to not in existing
+        (replace(link, role="notice", style=""),)
+        for link in ways
+        if (link.to, split_words(link.label)) not in existing
     )
     rows = (*screen.rows[:-1], *added, *screen.rows[-1:])
     return replace(screen, rows=rows).with_notice(sentence)

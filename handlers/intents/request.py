@@ -8,7 +8,7 @@ from handlers.intents.classifier.models import ANSWER, classify
 from handlers.intents.classifier.network import Guess
 from handlers.intents.commands.free_text import EVERYBODY
 from handlers.intents.facts import Facts
-from handlers.intents.follow_ups import Exchange, continues_last, find_follow_up
+from handlers.intents.follow_ups import FILLERS, Exchange, continues_last, find_follow_up
 from handlers.intents.guides import search_guides
 from handlers.intents.intents import UNIT, load_matcher
 from handlers.intents.meaning import OPENS_FORM, Request, read_as_intent
@@ -16,6 +16,8 @@ from handlers.intents.neighbours import choose_neighbour
 from handlers.intents.sentence import BREAKS, Sentence
 from handlers.intents.slots import mark_slots
 from handlers.intents.spelling import Words, drop_courtesies
+from handlers.screen import Button, button
+from models.scoring.rules.replies import Order, read_order
 from models.shared.text import fold
 
 LONGEST = 400
@@ -58,6 +60,8 @@ def read_as_request(facts: Facts, sentence: Sentence, last: Exchange) -> Request
     words = drop_courtesies(fold(x.word) for x in sentence.tokens if x.word not in BREAKS)
     if not words:
         return Request(text=sentence.typed)
+    if agreeing := _read_agreement(facts, sentence, last):
+        return agreeing
     intent = find_follow_up(sentence, last) or load_matcher().find_exact(words)
     if intent and last.question not in FIELDS:
         intent = choose_neighbour(facts, sentence, intent)
@@ -67,6 +71,28 @@ def read_as_request(facts: Facts, sentence: Sentence, last: Exchange) -> Request
     if intent and words[1:]:
         guesses = [Guess(intent, 1.0)]
     return replace(_weigh_guesses(facts, sentence, last, guesses), score=score)
+
+
+def _read_agreement(facts: Facts, sentence: Sentence, last: Exchange) -> Request | None:
+    """Read “Sản Nhi thì tôi nhất trí hết” as agreeing with the rest of a sheet being appraised."""
+    units = sentence.list_values(UNIT)
+    if len(units) != 1 or last.question in FIELDS or facts.votes or sentence.find(r"\?"):
+        return None
+    clause, *others = sentence.split(",|;")
+    said = " ".join(token.word for token in clause.drop(f"{UNIT}|{FILLERS}").tokens)
+    has_reservation = any(not other.find("^(?:không|khỏi)") for other in others)
+    if (
+        has_reservation
+        or grammar.is_question(clause)
+        or read_order(said) is not Order.AGREE_WITH_REST
+    ):
+        return None
+    if (sheet := facts.waiting.find_sheet(units[0])) is None:
+        return None
+    link = button(facts.turn.t("Agree with the rest"), "appraisal.sure", sheet.sheet_id, 0)
+    return Request(
+        1.0, (link,), is_sure=True, intents=("appraise",), text=sentence.typed, certainty=1.0
+    )
 
 
 def _guess_intents(facts: Facts, sentence: Sentence, last: Exchange) -> list[Guess]:
@@ -126,7 +152,10 @@ def _offer(facts: Facts, sentence: Sentence, ranked: list[Request]) -> Request:
     idle = sum(request.certainty for request in ranked if not request.intents)
     ranked = [request for request in ranked if request.certainty >= idle / _IDLE_RATIO]
     choices = [choice for request in ranked for choice in request.offers]
-    offers = list({choice.to: choice for choice in choices}.values())[:OFFERED]
+    by_label: dict[str, Button] = {}
+    for choice in {choice.to: choice for choice in choices}.values():
+        by_label.setdefault(choice.label, choice)
+    offers = list(by_label.values())[:OFFERED]
     if passage := search_guides(facts, sentence):
         offers = [*offers[: OFFERED - 1], passage]
     intents = [intent for request in ranked for intent in request.intents][:OFFERED]

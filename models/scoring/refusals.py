@@ -246,6 +246,13 @@ class DecisionIncomplete(Refusal):
         return {"missing": t.joined([parts[each] for each in self.missing])}
 
 
+class NoDocumentDetails(Refusal):
+    words = (
+        "This message was not saved: it is no link and no document's number. You can add "
+        "evidence now or later, as long as the sheet is not handed in."
+    )
+
+
 class NothingToDescribe(Refusal):
     words = (
         "No document of this item waits for a number. Please send the file first, or choose a "

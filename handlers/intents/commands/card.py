@@ -139,7 +139,7 @@ def _ask_for_slot(facts: Facts, command: Command, slot: Slot) -> Markup:
         Slot.AT: t("For when? Choose a day, or type one, such as “Friday” or “14:00 20/11”."),
         Slot.TEXT: KINDS[command.verb].ask_text(facts),
         Slot.PLACE: t("Where is the meeting held?"),
-        Slot.NAME: t("Who goes instead? Type the name and the position."),
+        Slot.NAME: KINDS[command.verb].ask_name(facts),
         Slot.ITEM: t("Which item? Type its code or its subject."),
         Slot.HOURS: t("From when to when? For example “21h to 7h”."),
     }[slot]
@@ -153,7 +153,7 @@ def _offer_values(facts: Facts, command: Command, slot: Slot) -> Rows:
             button(name_units(facts, (unit_id,)), "ask.fill", slot, unit_id, role="choice")
             for unit_id in kind.list_units(facts)[:UNITS_OFFERED]
         ]
-        if command.verb is not Verb.RETURN:
+        if command.verb not in (Verb.RETURN, Verb.OBJECT):
             choices.append(button(t("All units"), "ask.fill", slot, EVERY_UNIT, role="choice"))
     elif slot is Slot.AT:
         choices = [
@@ -197,6 +197,8 @@ def ask_what_to_change(turn: Turn) -> Screen:
         Slot.ITEM: t("Change the item"),
         Slot.HOURS: t("Change the day or hour"),
     }
+    if command.verb is Verb.CALL_MEETING:
+        labels[Slot.NAME] = t("Change the meeting's name")
     rows = (
         *(
             (button(labels[slot], "ask.command", command.verb, slot),)

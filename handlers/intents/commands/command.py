@@ -10,6 +10,7 @@ from typing import Any, NamedTuple, Self
 from markupsafe import Markup
 
 from handlers.intents.facts import Facts
+from handlers.intents.names import list_namesakes
 from handlers.screen import Button
 
 COMMAND = "typed-command"
@@ -63,6 +64,7 @@ class Command:
     text: str = ""
     place: str = ""
     name: str = ""
+    """A substitute's name, or what a meeting is called."""
     title: str = ""
     """A substitute's position, or the kind of a meeting."""
     item: int = 0
@@ -141,6 +143,10 @@ class Kind(ABC):
         """Ask for the free text."""
         return facts.turn.t("What is the reason?")
 
+    def ask_name(self, facts: Facts) -> Markup:
+        """Ask for the name."""
+        return facts.turn.t("Who goes instead? Type the name and the position.")
+
     @abstractmethod
     def propose(self, facts: Facts, command: Command) -> Proposal:
         """Say what would be done; this is also shown while slots are missing."""
@@ -154,6 +160,14 @@ def name_units(facts: Facts, unit_ids: tuple[int, ...]) -> str:
     """List the short names of units."""
     names = {unit.unit_id: unit.short_name for unit in facts.units}
     return ", ".join(names[unit_id] for unit_id in unit_ids if unit_id in names)
+
+
+def explain_unknown_name(facts: Facts, name: str) -> Markup:
+    """Say that a name fits no unit, or ask which of several is meant."""
+    t = facts.turn.t
+    if namesakes := name_units(facts, list_namesakes(name, facts.units)):
+        return t("“%(name)s” fits several units: %(names)s. Which one?", name=name, names=namesakes)
+    return t("The cluster has no unit “%(name)s”.", name=name)
 
 
 def format_when(facts: Facts, moment: datetime) -> str:

@@ -1,11 +1,19 @@
 """Change a command that is on the card by a further text."""
 
+import re
 from dataclasses import replace
 
 from handlers.intents import grammar
 from handlers.intents.classifier.models import Part, classify
 from handlers.intents.commands.command import Command, Slot, Verb
-from handlers.intents.commands.free_text import EVERYBODY, Wording, capitalise, read_person
+from handlers.intents.commands.free_text import (
+    EVERYBODY,
+    Wording,
+    capitalise,
+    find_meeting_kind,
+    find_meeting_name,
+    read_person,
+)
 from handlers.intents.commands.reading import (
     fill_time,
     fill_units,
@@ -13,7 +21,7 @@ from handlers.intents.commands.reading import (
     read_quiet_hours,
 )
 from handlers.intents.facts import Facts
-from handlers.intents.follow_ups import FILLERS, Exchange
+from handlers.intents.follow_ups import FILLERS, OWN_UNIT, Exchange
 from handlers.intents.intents import ITEM, UNIT, load_intents
 from handlers.intents.moments import HOUR, TIMES, mark_bare_day
 from handlers.intents.rulebook.subjects import find_item_subject
@@ -22,6 +30,7 @@ from handlers.intents.slots import mark_slots
 from models.shared.text import checked_reason, many_lines
 from models.year.actions.announcement import checked_said
 from models.year.rules.meeting import PLACE_LIMIT, person_name
+from models.year.tables import MeetingKind
 
 _CORRECTING = (
     r"à|không|nhầm|thôi|đổi|sửa|chuyển|lùi|thành|sang|lại|cho|đến|tới|hết|hạn|vào|lúc|là|thêm"
@@ -29,8 +38,15 @@ _CORRECTING = (
     r"|như|bỏ|trừ|bớt|ra|chỉ|mỗi|sáng|chiều|buổi|đi|chứ|quên|khỏi|tương tự|phải|mà"
     r"|khoảng|tầm|đủ|hay|hẳn|được|xin|tôi|mình"
 )
+_DENIED = r"(?:, )?chứ không phải .+|không phải (?:(?!mà |, |; )\S+ )+(?:,|;|mà)(?= (?!nhé|ạ)\S)"
+"""The wrong half of “A chứ không phải B” and of “không phải B, mà là A”."""
 _OF_A_UNIT = ("unit", "status", "late", "correct")
 """What a few words around a name are taken for when no command is open."""
+_MEETS_AT = r"họp (?:ở|tại) (?P<place>.+?)(?= (?:,|;|nhé|ạ|đi|thôi|vì)(?!\S)|$)"
+WRITTEN = (Verb.ANNOUNCE, Verb.OBJECT)
+"""The commands whose point is a text that their writer has composed."""
+_CONTRAST_WORDS = 3
+"""The most other words beside the right value in “không phải …, là điểm của Tân Phú”."""
 _LONGEST_SLOT, _LOOSE_WORDS, _OTHER_REQUEST = 300, 7, 0.8
 
 
@@ -51,6 +67,8 @@ def fill_slot(facts: Facts, command: Command, slot: Slot, text: str) -> Command:
                 PLACE_LIMIT,
             ),
         )
+    if slot is Slot.NAME and command.verb is Verb.CALL_MEETING:
+        return replace(command, name=capitalise(sentence.drop("(?:nhé|ạ)$").typed))
     if slot is Slot.NAME:
         name, title = read_person(sentence)
         return replace(command, name=person_name(name), title=title or command.title)
@@ -80,35 +98,65 @@ def correct_command(
     facts: Facts, command: Command, sentence: Sentence, slots: tuple[Slot, ...]
 ) -> Command | None:
     """Apply “đến thứ hai thôi”, “thêm Kho bạc” or “vì …”; None if the text corrects nothing."""
-    command, sentence = replace(command, remarks=()), sentence.drop("(?:, )?chứ không phải .+")
+    command = replace(command, remarks=())
+    if command.verb in WRITTEN and (text := _replace_figure(command.text, sentence)):
+        return replace(command, text=text)
+    is_contrast, sentence = bool(sentence.find(_DENIED)), sentence.drop(_DENIED)
+    if command.verb is Verb.OBJECT and Slot.UNITS in slots and not sentence.find(UNIT):
+        sentence = sentence.mark(OWN_UNIT, UNIT, lambda _: facts.unit)
     if change := sentence.find("(?:cho|đổi|sửa|chuyển) thành .+"):  # “8h sớm quá, cho thành 9h”
         sentence = sentence.extract(change)
-    if Slot.NAME in slots and sentence.find("^(?:à|nhầm|đổi|thôi|sửa|không)"):
+    is_call = command.verb is Verb.CALL_MEETING
+    if Slot.NAME in slots and not is_call and sentence.find("^(?:à|nhầm|đổi|thôi|sửa|không)"):
         name, title = Wording.read(sentence, "substitute").read_substitute()
         return replace(command, name=name, title=title or command.title) if name else None
     if Slot.TEXT in slots and sentence.find("^(?:lý do|vì|bởi vì|tại vì|do)(?! sao)"):
         return fill_slot(facts, command, Slot.TEXT, sentence.text)
-    if (
-        Slot.HOURS in slots
-        and sentence.list_typed(HOUR)
-        and not sentence.drop(f"{HOUR}|từ|sau|{FILLERS}|{_CORRECTING}").tokens
-    ):
-        said = read_quiet_hours(sentence)
-        before = command.hours or said
-        return replace(
-            command,
-            hours=tuple(new if new >= 0 else old for new, old in zip(said, before, strict=True)),
-        )
-    if Slot.PLACE in slots:
-        wording = Wording.read(sentence, "change_meeting")
-        place = capitalise(wording.quote(Part.PLACE))
-        if place and not sentence.find("đâu|nào"):
-            return fill_time(facts, replace(command, place=place), wording.frame)
+    return (
+        (_change_hours(command, sentence) if Slot.HOURS in slots else None)
+        or (_change_place(facts, command, sentence) if Slot.PLACE in slots else None)
+        or (_rename_meeting(command, sentence) if is_call and Slot.NAME in slots else None)
+        or _change_units_or_time(facts, command, sentence, slots, is_contrast=is_contrast)
+    )
+
+
+def _change_hours(command: Command, sentence: Sentence) -> Command | None:
+    rest = sentence.drop(f"{HOUR}|từ|sau|{FILLERS}|{_CORRECTING}")
+    if rest.tokens or not sentence.list_typed(HOUR):
+        return None
+    said = read_quiet_hours(sentence)
+    pairs = zip(said, command.hours or said, strict=True)
+    return replace(command, hours=tuple(new if new >= 0 else old for new, old in pairs))
+
+
+def _change_place(facts: Facts, command: Command, sentence: Sentence) -> Command | None:
+    wording = Wording.read(sentence, "change_meeting")
+    place, frame = wording.quote(Part.PLACE), wording.frame
+    if (said := sentence.find(_MEETS_AT)) and not grammar.is_question(sentence):
+        named = sentence.extract(said, "place")
+        # In “họp ở thư viện, phòng hội đồng đang sửa” the tagger may take either for the place.
+        if not place.startswith(named.typed) and not named.list_typed(*TIMES):
+            place, frame = named.typed, sentence.cut(0, sentence.locate(said)[0])
+    if not place or sentence.find("đâu|nào"):
+        return None
+    return fill_time(facts, replace(command, place=capitalise(place)), frame)
+
+
+def _change_units_or_time(
+    facts: Facts,
+    command: Command,
+    sentence: Sentence,
+    slots: tuple[Slot, ...],
+    *,
+    is_contrast: bool,
+) -> Command | None:
     if Slot.AT in slots and command.verb not in (Verb.CALL_MEETING, Verb.MOVE_MEETING):
         sentence = mark_bare_day(sentence)
     has_time = Slot.AT in slots and sentence.list_typed(*TIMES)
     units = tuple(sentence.list_values(UNIT)) if Slot.UNITS in slots else ()
     rest = sentence.drop("|".join((UNIT, *TIMES, FILLERS, _CORRECTING)))
+    if is_contrast and not (rest.tokens[_CONTRAST_WORDS:] or grammar.is_question(sentence)):
+        rest = rest.cut(0, 0)
     if not (has_time or units) or (
         rest.tokens and not _asks_nothing_new(command, sentence, rest, slots)
     ):
@@ -116,6 +164,27 @@ def correct_command(
     if units:
         command = replace(command, units=_combine_units(command.units, units, sentence))
     return fill_time(facts, command, sentence) if has_time else command
+
+
+def _replace_figure(text: str, sentence: Sentence) -> str:
+    """Apply “4/1 chứ không phải 5/1” to a text that has the wrong figure once; else return none."""
+    figure = r"[0-9]+(?:[/:.,][0-9]+)*"
+    halves = [half.typed for half in sentence.split("chứ không phải")]
+    match [re.findall(figure, half) for half in halves]:
+        case [[right], [wrong]] if re.findall(figure, text).count(wrong) == 1:
+            return re.sub(figure, lambda found: right if found[0] == wrong else found[0], text)
+    return ""
+
+
+def _rename_meeting(command: Command, sentence: Sentence) -> Command | None:
+    """Apply a text that only says what the meeting is: “họp giao ban”, “là họp sơ kết”."""
+    rest = sentence.drop(f"^(?:(?:{FILLERS}|{_CORRECTING}|tên|đây|ghi|cuộc) )+")
+    is_only_name = rest.find("^(?:họp|hội nghị)") and not rest.find("|".join(("ở|tại", *TIMES)))
+    if not is_only_name or grammar.is_question(sentence):
+        return None
+    kind, name = find_meeting_kind(rest), find_meeting_name(rest)
+    is_said = name or kind != MeetingKind.THEMATIC
+    return replace(command, title=kind, name=name) if is_said else None
 
 
 def _asks_nothing_new(

@@ -4,6 +4,7 @@ from dataclasses import dataclass, replace
 from typing import Self
 
 from handlers.intents.classifier.models import Part, find_parts
+from handlers.intents.follow_ups import FILLERS
 from handlers.intents.intents import UNIT
 from handlers.intents.moments import DAY, TIMES
 from handlers.intents.sentence import Sentence
@@ -36,6 +37,11 @@ _NOBODY = (
 _SIGNS = "^(?:(?:,|;|:) ?)+|(?:(?:,|;|:)(?: |$))+$"
 _THANKS = rf"(?:(?:nhé|giúp (?:{_PERSON}))(?: (?:{_PERSON}))?(?: ;)?(?: |$))+$"
 """Words for the bot at the end of a message for others."""
+_AFTER_MEETING = (
+    r"ở|tại|vào|lúc|từ|trong|để|về|bàn|vì|sáng|chiều|tối|ngày|tuần|đầu|cuối|một|lại|là|không|được"
+    r"|có|đi|luôn|thôi|chứ|giúp|này|đó|tôi|mình|:"
+)
+"""Words at which a meeting's name ends."""
 _KINDS = {
     MeetingKind.PREPARATORY: "trù bị",
     MeetingKind.MID_YEAR: "sơ kết",
@@ -57,6 +63,11 @@ class Wording:
         parts = find_parts(sentence, intent)
         if not parts and (because := sentence.find(_BECAUSE)):
             parts = {Part.TEXT: [range(*sentence.locate(because, "reason"))]}
+        if runs := parts.get(Part.PLACE):
+            # The unit in “tại hội trường Lê Lợi” is where they meet, not who is invited.
+            host = sentence.cut(runs[-1].stop).find(f"^(?:của )?{UNIT}")
+            stop = runs[-1].stop + (len(host[0].split()) if host else 0)
+            parts = {**parts, Part.PLACE: [*runs[:-1], range(runs[-1].start, stop)]}
         return cls(sentence, parts)
 
     @property
@@ -122,6 +133,17 @@ def find_meeting_kind(sentence: Sentence) -> str:
     """Return the kind of meeting that a sentence names; a thematic one if it names none."""
     kinds = (kind for kind, words in _KINDS.items() if sentence.find(words))
     return next(kinds, MeetingKind.THEMATIC).value
+
+
+def find_meeting_name(sentence: Sentence) -> str:
+    """Return “Họp giao ban” and the like; empty for a kind that has its usual title."""
+    end = rf"{FILLERS}|{EVERYBODY}|{_AFTER_MEETING}|x[a-z]{{3,}}(?<!xuat)(?<!xuan)|[0-9]\S*"
+    match = sentence.find(rf"(?:họp|hội nghị)(?: (?!(?:{end})(?!\S))\S+){{2,6}}")
+    if match is None or find_meeting_kind(sentence) != MeetingKind.THEMATIC:
+        return ""
+    words = sentence.extract(match)
+    is_unbroken = len(words.typed.split()) <= len(words.tokens)
+    return capitalise(words.typed) if is_unbroken else ""
 
 
 def read_person(words: Sentence) -> tuple[str, str]:

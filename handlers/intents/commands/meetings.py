@@ -45,13 +45,16 @@ class CallMeeting(Kind):
     """The head calls a meeting."""
 
     needs, required = ("run",), (Slot.AT, Slot.PLACE)
-    optional = (Slot.TEXT, Slot.UNITS)
+    optional = (Slot.NAME, Slot.TEXT, Slot.UNITS)
 
     def name(self, facts: Facts) -> Markup:
         return facts.turn.t("Send the invitations")
 
     def ask_text(self, facts: Facts) -> Markup:
         return facts.turn.t("What is the meeting about?")
+
+    def ask_name(self, facts: Facts) -> Markup:
+        return facts.turn.t("What is the meeting called?")
 
     def complete(self, facts: Facts, command: Command) -> Command:
         if command.days:
@@ -61,6 +64,8 @@ class CallMeeting(Kind):
         return replace(command, place=place, title=command.title or MeetingKind.THEMATIC.value)
 
     def _make_title(self, facts: Facts, command: Command) -> str:
+        if command.name:
+            return checked_text(Part.TITLE, command.name)
         kind, t = MeetingKind(command.title), in_cluster_language(facts.turn, facts.cluster).t
         start = command.moment if command.at else facts.turn.now
         return propose_title(kind, meeting.year_of(kind, start), t)

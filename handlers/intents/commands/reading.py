@@ -4,13 +4,14 @@ import re
 from collections.abc import Callable
 from dataclasses import replace
 from datetime import date, time
+from itertools import pairwise
 
 from handlers.intents.classifier.models import Part
 from handlers.intents.commands import free_text
-from handlers.intents.commands.command import Command, Verb
+from handlers.intents.commands.command import Command, Verb, explain_unknown_name, name_units
 from handlers.intents.commands.free_text import EVERYBODY, Wording, capitalise
 from handlers.intents.facts import Facts
-from handlers.intents.follow_ups import Exchange
+from handlers.intents.follow_ups import OWN_UNIT, Exchange
 from handlers.intents.intents import ITEM, UNIT
 from handlers.intents.moments import (
     DAY,
@@ -33,6 +34,10 @@ from models.shared.refusals import Refusal
 _DEADLINE_HOURS = {"sang": time(11, 30), "trua": time(12), "chieu": time(17)}
 _MEETING_HOURS = {"": time(8), "chieu": time(14), "toi": time(19)}
 _WHO = rf"{UNIT}|{THEM}|{STRANGER}"
+_BETWEEN_CLAUSES = (
+    rf"(?<!{UNIT} )[,;]|[,;](?! (?:bên )?{UNIT})|[,;](?= {UNIT} [^,;]*rồi)"
+    """A comma that does not merely continue a list of units."""
+)
 _NOON, _DAY_MINUTES = 12, 24 * 60
 
 Reader = Callable[[Facts, Wording, Exchange], Command | None]
@@ -49,17 +54,25 @@ def read_command(facts: Facts, sentence: Sentence, last: Exchange, intent: str) 
 def fill_units(facts: Facts, command: Command, sentence: Sentence, last: Exchange) -> Command:
     """Add the units that a sentence names or refers to, less those after “trừ”."""
     wanted, *excepted = [*sentence.split(rf"(?:ngoại )?trừ(?= (?:bên )?{UNIT})")] or [sentence]
-    units = wanted.list_values(UNIT)
+    units = _list_wanted_units(wanted)
     if not units and wanted.list_values(THEM):
         units = last.list_units(facts)
     if not units and (excepted or wanted.find("(?:chưa|chậm|trễ) nộp|còn (?:nợ|thiếu)")):
         units = facts.owing if command.verb in (Verb.REMIND, Verb.EXTEND) else []
     spared = {unit for part in excepted for unit in part.list_values(UNIT)}
     for name in sentence.list_values(STRANGER):
-        command = command.remark(facts.turn.t("The cluster has no unit “%(name)s”.", name=name))
+        command = command.remark(explain_unknown_name(facts, name))
     return replace(
         command, units=tuple(unit for unit in dict.fromkeys(units) if unit not in spared)
     )
+
+
+def _list_wanted_units(sentence: Sentence) -> list[int]:
+    """List the named units, less those that “…, Quang Trung chị gọi rồi” only tells of."""
+    clauses = [clause for clause in sentence.split(_BETWEEN_CLAUSES) if clause.find(UNIT)]
+    only = [x for x in clauses if x.find(f"(?:chỉ|mỗi) .*{UNIT}|{UNIT} thôi")]
+    orders = [x for x in clauses if not x.find(f"{UNIT} .*(?:rồi|đã)|khỏi|không cần|đừng")]
+    return [unit for clause in only or orders or clauses for unit in clause.list_values(UNIT)]
 
 
 def fill_time(facts: Facts, command: Command, sentence: Sentence) -> Command:
@@ -133,8 +146,11 @@ def _read_return(facts: Facts, wording: Wording, last: Exchange) -> Command:
 def _read_reminder(facts: Facts, wording: Wording, last: Exchange) -> Command:
     sentence, frame = wording.sentence, wording.frame
     command = fill_units(facts, Command(Verb.REMIND), frame if frame.find(_WHO) else sentence, last)
-    if not command.units and not sentence.find(STRANGER):
-        is_for_all = sentence.find(rf"{EVERYBODY}|hết|ai|mấy|những")
+    is_for_all = sentence.find(rf"{EVERYBODY}|hết|ai|mấy|những")
+    # A name that was not recognised must not turn into everybody.
+    typed = (frame.text[token.start : token.end] for token in frame.tokens[1:])
+    is_for_some = not is_for_all and any(x.istitle() and y.istitle() for x, y in pairwise(typed))
+    if not command.units and not (is_for_some or sentence.find(STRANGER)):
         command = replace(command, units=(not is_for_all and last.units) or tuple(facts.owing))
     for unused in filter(None, [wording.quote(Part.TEXT), *frame.list_typed(*TIMES)]):
         remark = facts.turn.t("The reminder has a fixed text, without “%(words)s”.", words=unused)
@@ -152,13 +168,33 @@ def _read_invited_reminder(facts: Facts, wording: Wording, last: Exchange) -> Co
     return fill_units(facts, Command(Verb.REMIND_INVITED), wording.sentence, last)
 
 
-def _read_objection(facts: Facts, wording: Wording, last: Exchange) -> Command | None:
-    frame, reason = wording.frame, wording.quote(Part.TEXT)
-    claim = next(
-        (clause for clause in frame.split(",|;|vì") if clause.find(r"[0-9]\S* điểm")), None
+def _quote_objection(wording: Wording) -> str:
+    """Return an objection's reason with the points that it claims, which are the heart of it."""
+    reason, clauses = wording.quote(Part.TEXT), wording.frame.split(",|;|:|vì")
+    claim = next((clause.typed for clause in clauses if clause.find(r"[0-9]\S* điểm")), "")
+    if not (claim and reason):
+        return reason
+    if wording.sentence.find(":"):
+        return wording.quote_message()
+    return claim if reason in claim else f"{claim}: {reason}"
+
+
+def _fill_unit_from_reason(facts: Facts, command: Command, sentence: Sentence) -> Command:
+    """Take an objection to be about the unit that it speaks of first, and mention a second one."""
+    named = [unit for unit in sentence.list_values(UNIT) if unit != facts.unit]
+    if not (named and (first := sentence.find(f"{UNIT}|{OWN_UNIT}"))):
+        return command
+    if sentence.extract(first).list_values(UNIT) == named[:1]:
+        return replace(command, units=(named[0],))
+    remark = facts.turn.t(
+        "If it is about the points of %(unit)s, type that unit's name.",
+        unit=name_units(facts, (named[0],)),
     )
-    if claim and reason:  # “đề nghị giữ 30 điểm” is the heart of it
-        reason = f"{claim.typed}: {reason}"
+    return command.remark(remark)
+
+
+def _read_objection(facts: Facts, wording: Wording, last: Exchange) -> Command | None:
+    frame, reason = wording.frame, _quote_objection(wording)
     codes = frame.list_values(ITEM) or wording.sentence.list_values(ITEM)
     item = (
         facts.find_item(codes[0])
@@ -168,6 +204,8 @@ def _read_objection(facts: Facts, wording: Wording, last: Exchange) -> Command |
         or find_item_subject(facts, wording.sentence)
     )
     command = fill_units(facts, Command(Verb.OBJECT, text=reason, item=item), frame, last)
+    if not command.units:
+        command = _fill_unit_from_reason(facts, command, wording.sentence)
     if codes and not item:
         return command.remark(facts.turn.t("I did not find that item in the criteria table."))
     is_for_answers = facts.look_up("run") and not frame.find("tôi|mình")
@@ -221,6 +259,8 @@ def _read_meeting(facts: Facts, wording: Wording, last: Exchange, verb: Verb) ->
         text=capitalise(text) if verb is Verb.CALL_MEETING else text,
         title=free_text.find_meeting_kind(wording.sentence if frame.find("họp$") else frame),
     )
+    if verb is Verb.CALL_MEETING:
+        command = replace(command, name=free_text.find_meeting_name(frame))
     command = fill_time(facts, fill_units(facts, command, frame, last), frame)
     if command.at and (hours := frame.list_values(HOUR))[1:] and verb is Verb.CALL_MEETING:
         start, end = local(command.moment), hours[1].to_time()

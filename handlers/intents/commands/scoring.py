@@ -310,7 +310,7 @@ class Return(_OfPeriod):
 class Object(_OfPeriod):
     """A unit objects to an item's points, its own or another unit's."""
 
-    needs, required = ("review", "unit"), (Slot.ITEM, Slot.TEXT)
+    needs, required, optional = ("review", "unit"), (Slot.ITEM, Slot.TEXT), (Slot.UNITS,)
 
     def name(self, facts: Facts) -> Markup:
         return facts.turn.t("Send the objection")
@@ -326,13 +326,14 @@ class Object(_OfPeriod):
         return replace(super().complete(facts, command), units=units)
 
     def propose(self, facts: Facts, command: Command) -> Proposal:
-        item = facts.get_item(command.item)
+        t, item, unit = facts.turn.t, facts.get_item(command.item), name_units(facts, command.units)
         lines = (
+            t("About the points of your own unit, <b>%(unit)s</b>", unit=unit)
+            if command.units == (facts.unit,)
+            else t("About the points of <b>%(unit)s</b>", unit=unit),
             item and bold(f"{item.code} {facts.turn.t.pick(item.name_vi, item.name_en)}"),
-            Markup("{} · {}").format(
-                name_units(facts, command.units), _name_period(facts, command)
-            ),
             command.text and quote(command.text),
+            _name_period(facts, command),
         )
         return Proposal(facts.turn.t("Object to these points?"), lines, self.name(facts))
 

@@ -145,7 +145,9 @@ _BEFORE_CODE = _compile(_any_of("mở|xem|sang|qua|đến|ở|tại|với|thẩm
 _AS_BEFORE = _compile(rf"{_KEEP}|{_any_of('như cũ|như trước|như vậy|cứ|để')}")
 _ALL_THE_REST = _compile(_any_of("còn lại|hết|tất cả|toàn bộ"))
 _SENDING = _compile(rf"{_any_of('gửi|nộp')}(?: {_any_of('luôn|lại')})?(?: {_any_of('kết quả')})?")
-_AROUND_ORDER = _compile(_any_of("các|những|cả|theo|như|tự chấm|chấm chéo|họ|bảng|giúp"))
+_AROUND_ORDER = _compile(
+    _any_of("các|những|cả|theo|như|tự chấm|chấm chéo|họ|bảng|giúp|anh|chị|em|cô|chú|cháu")
+)
 
 
 def read_reply(text: str, *, computed: bool = False) -> Reply:

@@ -1,0 +1,97 @@
+"""Derive from a cluster's names the parts by which people call a unit: “Tân Phú”, “Sản Nhi”."""
+
+import re
+from collections import Counter, defaultdict
+from collections.abc import Iterator
+from functools import lru_cache
+from typing import NamedTuple
+from unicodedata import normalize
+
+from handlers.intents.intents import load_matcher
+from handlers.intents.spelling import Words, split_words
+from models.shared.text import fold
+
+Names = tuple[tuple[int, str, str], ...]
+"""Each unit's id, name and short name."""
+_MOST_NAMESAKES = 3
+"""A part that more units have, such as their province, names none of them."""
+_MARKS = re.compile("[\u0300-\u036f]")
+
+
+class NamePart(NamedTuple):
+    """Some words of a name as they are written there, and the units whose names have them."""
+
+    words: Words
+    unit_ids: tuple[int, ...]
+
+    def is_meant_by(self, typed: str, *, begins_text: bool) -> bool:
+        """Say whether words that are the same without diacritics are this name.
+
+        Diacritics must agree where they were typed. A single word, or an everyday phrase such as
+        “Thống Nhất”, is a name only with its capitals.
+        """
+        said = _split_name(typed)
+        if len(said) != len(self.words):
+            return False
+        pairs = list(zip(said, self.words, strict=True))
+        if any(not x.isascii() and _list_marks(x) != _list_marks(y) for x, y in pairs):
+            return False
+        if self.words[1:] and not load_matcher().has_phrase(split_words(typed)):
+            return True
+        capitals = [x[0].isupper() for x, y in pairs[begins_text:] if y[0].isupper()]
+        return bool(capitals) and all(capitals)
+
+
+@lru_cache(maxsize=64)
+def map_name_parts(units: Names) -> dict[str, NamePart]:
+    """Map each distinctive part of a name, without diacritics, to its spelling and its units."""
+    names = {(unit_id, _split_name(name)) for unit_id, *both in units for name in both}
+    beginnings = Counter(
+        beginning
+        for _, beginning in {
+            (unit_id, _fold(words[:length]))
+            for unit_id, words in names
+            for length in range(1, len(words) + 1)
+        }
+    )
+    owners: dict[str, set[int]] = defaultdict(set)
+    spellings: dict[str, Words] = {}
+    for unit_id, words in sorted(names):
+        for part in _list_parts(words, beginnings):
+            owners[_fold(part)].add(unit_id)
+            spellings.setdefault(_fold(part), part)
+    most = min(_MOST_NAMESAKES, len(units) - 1)
+    return {
+        key: NamePart(spellings[key], tuple(sorted(unit_ids)))
+        for key, unit_ids in owners.items()
+        if len(unit_ids) <= most and not key.isdecimal()
+    }
+
+
+def _list_parts(words: Words, beginnings: Counter[str]) -> Iterator[Words]:
+    """Yield what follows a beginning that other units share, and a proper name at the end."""
+    for start in range(1, len(words)):
+        rest = words[start:]
+        is_proper = rest[1:] and not any(word[0].islower() for word in rest)
+        # A small letter continues a word: “Bảo hiểm” and “Bảo tàng” share no beginning.
+        follows_shared = beginnings[_fold(words[:start])] > 1 and not rest[0][0].islower()
+        if not (is_proper or follows_shared):
+            continue
+        # “trường Tân Phú” leaves out the middle of “Trường THCS Tân Phú”.
+        yield from ((*words[:length], *rest) for length in range(start))
+        if rest[2:] and (follows_shared or rest[-1].isdecimal()):
+            shorter = (rest[:length] for length in range(2, len(rest)))
+            yield from (part for part in shorter if not part[0].isupper() or len(part[0]) == 1)
+
+
+def _split_name(name: str) -> Words:
+    return tuple(re.findall(r"[^\W_]+", normalize("NFC", name)))
+
+
+def _fold(words: Words) -> str:
+    return fold(" ".join(words))
+
+
+def _list_marks(word: str) -> list[str]:
+    """List a word's diacritics in an order that is the same for “hoà” and “hòa”."""
+    return sorted(_MARKS.findall(normalize("NFD", word)))

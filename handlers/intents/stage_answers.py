@@ -1,0 +1,61 @@
+"""Say how far the scoring period has come, where that is why something cannot be done."""
+
+from markupsafe import Markup
+
+from handlers.intents.cluster_answers import Answer, join_first_names
+from handlers.intents.facts import Facts
+from handlers.screen import button, join_lines
+from models.scoring.rules.stages import Stage
+
+
+def describe_stage(facts: Facts) -> Markup:
+    """Say in a sentence what the latest period is at."""
+    t, period = facts.turn.t, facts.latest
+    if period is None:
+        return t("No self-scoring is open now.")
+    if period.stage is Stage.SCORING:
+        return join_lines(
+            t("The units are still scoring themselves."),
+            facts.sent and t("The unit has handed in its sheet."),
+            facts.unsent and t("Your unit has not handed in yet."),
+        )
+    if period.stage is Stage.APPRAISAL:
+        return t("Self-scoring is closed, and the sheets are being appraised.")
+    if period.stage is Stage.REVIEW:
+        return t("The score table is open for the units' objections.")
+    return t("The score table has been agreed.")
+
+
+def tell_when_appraisal_begins(facts: Facts) -> Answer:
+    """Tell the head that self-scoring must be closed first, and who has yet to hand in."""
+    t = facts.turn.t
+    if not (facts.board and facts.look_up("run") and facts.look_up("scoring")):
+        return describe_stage(facts), button(t("🏠 Home"), "home.show")
+    late = [row.short_name for row in facts.board.owing]
+    sentence = join_lines(
+        t("The appraisal begins once you have closed self-scoring."),
+        t(
+            "<b>%(count)s/%(all)s</b> units have not handed in: %(names)s.",
+            count=len(late),
+            all=len(facts.rows),
+            names=join_first_names(late, t),
+        )
+        if late
+        else t("All units have handed in."),
+    )
+    return sentence, button(t("Close self-scoring"), "agreeing.close", facts.period)
+
+
+def tell_when_sheet_can_change(facts: Facts) -> Answer:
+    """Tell a unit that has not handed in how long it could still change its sheet afterwards."""
+    t = facts.turn.t
+    if not (facts.unsent and facts.look_up("scoring")):
+        return describe_stage(facts), button(t("🏠 Home"), "home.show")
+    sentence = join_lines(
+        t(
+            "A submitted sheet can be withdrawn and changed until the deadline, unless "
+            "self-scoring has been closed."
+        ),
+        t("Your unit has not handed in yet."),
+    )
+    return sentence, button(t("Open the sheet"), "sheet.show", facts.sheet)
