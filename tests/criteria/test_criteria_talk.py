@@ -166,7 +166,7 @@ async def test_an_open_period_keeps_its_version(stage, head):
     stage.open_period()
     await sends(head, LOWERED)
 
-    assert head.buttons[0] == "Dùng cho Tổng kết năm 2026"
+    assert head.data("Dùng cho Tổng kết năm 2026") == f"swap.draft:{stage.rows(CriteriaSet)[-1].id}"
 
     await adopts(head)
 

@@ -41,7 +41,7 @@ async def write_own_parts(head):
     """Answer the report's three questions, the first of which is on the screen."""
     await head.tap("Dùng gợi ý")
     for text in ("Cán bộ kiêm nhiệm", "Phát động từ đầu năm"):
-        await head.send(text)
+        await head.enter(text)
 
 
 async def list_dotted(year):
@@ -70,7 +70,7 @@ async def test_a_paper_is_ticked_exactly_when_its_file_has_no_dots(either_stage)
         ("tasks", "Phát động từ đầu năm", []),
     ):
         await year.act(f"dossier.detail:{year.key}:TK:{detail}")
-        await (head.enter if detail == "conclusion" else head.send)(text)
+        await (head.send if detail == "place" or detail.endswith("_no") else head.enter)(text)
         assert await list_dotted(year) == dotted, detail
 
     papers = {n: read_text(content) for n, content in by_number(head.files[-1][1]).items()}

@@ -23,7 +23,7 @@ OWN_PARTS = {
 async def enter_details(year, **texts):
     for name, text in texts.items():
         await year.act(f"dossier.detail:{year.key}:TK:{name}")
-        await year.phone.send(text)
+        await (year.phone.enter if name in OWN_PARTS else year.phone.send)(text)
 
 
 async def read_papers(year, payload=""):
@@ -91,7 +91,7 @@ async def test_the_submissions_screen_says_which_decree_lacks_its_subject(stage)
     assert "chưa ghi trích yếu của Nghị định 368/2026/NĐ-CP" in year.phone.card
 
     await year.phone.tap("Sửa căn cứ")
-    await year.phone.send("Quy chế hoạt động của Cụm")
+    await year.phone.enter("Quy chế hoạt động của Cụm")
     await year.act(f"dossier.paper:{year.key}:submission")
     assert "trích yếu" not in year.phone.card
 

@@ -112,10 +112,12 @@ def play_vote(play):
     leader.press("ballot.vote:3:2", "ballot.rank:*")
     leader.type("ballot.said:4:2")
     leader.press("ballot.cast:*", case="question")
-    for motion in (2, 3, 4):
+    for motion in (2, 3):
         head.type(f"voting.why:{motion}")
         head.press(f"voting.void:{motion}")
-    with play.preparing():  # the one vote that is in could decide the choice
+    with play.preparing():  # the one vote that is in could decide the question
+        head.type("voting.why:4")
+        head.press("voting.void:4")
         play.deputy.press("consent.give:1")
     cast_votes(play, 1)
     head.press("voting.ending_all:1")
