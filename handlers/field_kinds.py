@@ -54,14 +54,16 @@ class OwnValue:
 
 @dataclass(frozen=True, slots=True)
 class OwnDraft:
-    """A text that is shown as the writer's draft, and that a later press sends."""
+    """The writer's own text. It is shown as her draft, or proposed if it would be stored."""
 
     draft: DraftReader = ""
     """Finds the text that a further one would replace; empty if the handler only adds."""
     is_stored: bool = False
-    """The draft lies in the database, so the handler may write."""
+    """The handler may write at once: it overwrites nothing, and previews something unsent."""
     takes_questions: bool = False
     """A question is a usual text here, and is not meant for the bot."""
+    is_bare: Callable[..., bool] | None = None
+    """As for an `OwnValue`, if the field also takes times or figures."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -138,6 +138,8 @@ class Layout:
     """The page shows a button that sends a file; with `photo`, also one for the camera."""
     to_share: str = ""
     """A text for another messenger. The page offers to copy and to share it."""
+    leads_with_question: bool = False
+    """The page puts the question above the body, which could push it off a small screen."""
 
     @property
     def lists_by_buttons(self) -> bool:

@@ -16,8 +16,9 @@ from handlers.intents.sentence import Sentence
 from handlers.route import get_route_name
 from handlers.screen import Button, Screen, to_plain_text
 from handlers.turn import Turn
+from models.scoring.rules.replies import ends_by_keeping
 
-_POLITE = r",|;|ạ|nhé|em|cháu|anh|chị|bot|thế|vậy|đấy|đó|cứ|đi|luôn|giúp|cho|tôi|mình"
+POLITE = r",|;|ạ|nhé|em|cháu|anh|chị|bot|thế|vậy|đấy|đó|cứ|đi|luôn|giúp|cho|tôi|mình"
 _MILD = r"vâng|dạ|ừ|ừm|uh|ờ|ok|oke|okay|được|rồi|yes"
 _EXPLICIT = r"đồng ý|xác nhận|nhất trí|đúng|chuẩn|chính xác|phải|có|confirm"
 _GO_AHEAD = r"(?:gửi|lưu|ghi|mở|làm|chốt|duyệt|thực hiện)(?= đi| luôn| nhé|$)"
@@ -38,11 +39,13 @@ def serve_yes_or_no(turn: Turn, place: Place) -> Press | Screen | None:
         return None
     main, refusal = _find_main_action(place), _find_refusal(turn, place)
     said = Sentence.read(turn.text)
-    rest = said.drop(f"{_MILD}|{_POLITE}")
+    rest = said.drop(f"{_MILD}|{POLITE}")
     is_cancel = match_control_phrase(extract_meaningful_words(turn.text)) is Control.CANCEL
-    if refusal and (is_cancel or rest.find(_DENIAL)):
+    if refusal and (is_cancel or rest.find(_DENIAL) or ends_by_keeping(turn.text)):
         return Press(refusal.to)
-    has_other_words = said.drop(_GO_AHEAD).drop(f"{_EXPLICIT}|{_MILD}|{_POLITE}").tokens
+    if said.find(_GO_AHEAD):  # “thôi” before an order only ends the hesitating
+        said = said.drop("^(?:mà )?thôi")
+    has_other_words = said.drop(_GO_AHEAD).drop(f"{_EXPLICIT}|{_MILD}|{POLITE}").tokens
     if main and rest.find(_DENIAL):
         return place.redraw().with_notice(turn.t("All right, nothing has been done."))
     if main is None or has_other_words or not (rest.tokens or said.find(_MILD)):
@@ -80,6 +83,9 @@ def _find_main_action(place: Place) -> Button | None:
     ]
     if proposals:
         return proposals[0] if len(proposals) == 1 else None
+    if place.route.startswith("sheet.propose"):  # a doubtful one has no main button
+        saves = [action for action in place.actions if action.to.startswith("sheet.set")]
+        return saves[0] if len(saves) == 1 else None
     may_be_answer = place.is_at_item or (place.asks and not place.holds_input)
     primary = (action for action in place.actions if action.style == "primary")
     return None if may_be_answer else next(primary, None)

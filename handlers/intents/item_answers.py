@@ -7,7 +7,8 @@ from handlers.intents.intents import ITEM
 from handlers.intents.rulebook.subjects import find_item_subject
 from handlers.intents.sentence import Sentence
 from handlers.screen import Button, button
-from models.criteria.rules.worded_answers import read_worded_answer
+from models.criteria.rules.worded_answers import list_figures, read_worded_answer
+from models.criteria.rules.worded_subjects import find_other_item
 
 PROPOSING = "sheet.propose"
 _FIGURES_AT_MOST = 24
@@ -19,9 +20,29 @@ def is_correction(sentence: Sentence) -> bool:
     return bool(sentence.find(r"^(?:\S+ ){0,3}nhầm")) and not grammar.is_question(sentence)
 
 
+def is_supposed(sentence: Sentence) -> bool:
+    """Say whether a sentence only supposes its figures."""
+    return bool(sentence.find("nếu|giả sử|ví dụ"))
+
+
+def link_other_item(facts: Facts, text: str, shown: int) -> Button | None:
+    """Return the button that proposes a text's figure for another item, which it names in words."""
+    if facts.criteria is None or not facts.unsent:
+        return None
+    mention = find_other_item(facts.criteria.items.values(), text, facts.get_item(shown))
+    if mention is None:
+        return None
+    item, number = mention.item, facts.criteria.number_of[mention.item.code]
+    reading = read_worded_answer(item, text)
+    label = facts.turn.t("Enter it for %(code)s", code=item.code)
+    if reading and len(reading.figures) <= _FIGURES_AT_MOST:
+        return button(label, PROPOSING, facts.sheet, number, reading.figures, 1)
+    return button(label, "sheet.item", facts.sheet, number) if list_figures(item, text) else None
+
+
 def link_proposal(facts: Facts, sentence: Sentence, last: Exchange, intent: str) -> Button | None:
     """Return the button that proposes the sentence's answer for its item, if it has both."""
-    if intent not in ("item", "correct", "answer", "what_if") or sentence.find("nếu|giả sử|ví dụ"):
+    if intent not in ("item", "correct", "answer", "what_if") or is_supposed(sentence):
         return None
     number = _find_item(facts, sentence, last, intent)
     item = facts.get_item(number) if number else None

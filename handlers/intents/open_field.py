@@ -8,18 +8,21 @@ from dataclasses import replace
 
 from handlers.field_kinds import ForOthers, OwnDraft, OwnValue
 from handlers.intents import grammar
+from handlers.intents.confirming import POLITE
+from handlers.intents.facts import Facts
 from handlers.intents.grammar import Control
 from handlers.intents.guesses import GUESSED
-from handlers.intents.item_answers import PROPOSING, is_correction
+from handlers.intents.item_answers import PROPOSING, is_correction, is_supposed, link_other_item
 from handlers.intents.meaning import Request
 from handlers.intents.place import Place, Reply, obey_control, reply_aside
 from handlers.intents.proposals import (
+    PROPOSAL,
     SET_ASIDE,
     Proposal,
     get_kind,
     is_bare_value,
-    is_readable,
     read_draft,
+    try_text,
 )
 from handlers.intents.replies import Opening, compose_reply, keep_text, serve_requests
 from handlers.intents.reply_view import add_reply
@@ -27,9 +30,11 @@ from handlers.intents.request import CLEAR, LONGEST, extract_meaningful_words
 from handlers.intents.sentence import Sentence
 from handlers.intents.small_talk import Remark
 from handlers.intents.splitting import read_message
+from handlers.intents.unread import is_unread, reply_to_unread
 from handlers.screen import Screen, button, join_lines, to_plain_text
 from handlers.turn import Turn
 from models.criteria.rules.worded_answers import says_unknown
+from models.criteria.rules.worded_sentences import is_remark
 
 
 def catch_request(turn: Turn, place: Place) -> Reply | None:
@@ -39,7 +44,7 @@ def catch_request(turn: Turn, place: Place) -> Reply | None:
     if is_structured or place.is_ballot or is_bare_value(turn, place.asks):
         return None
     sentence = Sentence.read(text[:LONGEST])
-    is_asked = len(text) <= LONGEST and grammar.is_question(sentence)
+    is_asked = len(text) <= LONGEST and _is_question(sentence)
     kind = get_kind(place.asks)
     if not is_asked and isinstance(kind, ForOthers) and kind.claims and kind.claims(text):
         return None
@@ -48,15 +53,43 @@ def catch_request(turn: Turn, place: Place) -> Reply | None:
     first = requests[0]
     if place.is_at_sheet and (reply := _serve_at_sheet(turn, place, requests)):
         return reply
-    if not (is_asked or first.is_settled):
+    if place.is_at_item and not (is_asked or is_supposed(sentence)):
+        # A calculation that asks nothing states the result: “trừ 1 điểm, vậy còn 14”.
+        if first.intents == ("what_if",):
+            first = Request(text=text)
+        if not first.is_settled and (
+            other := link_other_item(Facts(turn), text, place.exchange.item)
+        ):
+            return Opening(other)
+    return _weigh_against_field(turn, place, [first, *requests[1:]], is_asked=is_asked)
+
+
+def _weigh_against_field(
+    turn: Turn, place: Place, requests: list[Request], *, is_asked: bool
+) -> Reply | None:
+    """Serve a text as a request or a remark, by what the field would make of it; else None."""
+    first = requests[0]
+    may_be_for_bot = is_asked or first.is_settled
+    if not (may_be_for_bot or is_remark(turn.text)):
         return None
-    if is_readable(turn, place.asks):
-        is_for_bot = _is_for_bot(turn, place, first, is_asked=is_asked)
-        if is_for_bot and not place.is_at_sheet:
-            return _set_text_aside(turn, place, first)
-    else:
-        is_for_bot = not _is_try_at_value(text, first)
-    return _reply_instead(turn, place, requests) if is_for_bot else None
+    attempt = try_text(turn, place.asks)
+    if attempt.refusal is not None:
+        if may_be_for_bot and not _is_try_at_value(turn.text, first):
+            return _reply_instead(turn, place, requests)
+        has_no_value = is_unread(turn.text, attempt.refusal)
+        return reply_to_unread(turn, place, is_asked=is_asked) if has_no_value else None
+    if not (
+        may_be_for_bot and _is_for_bot(turn, place, first, is_asked=is_asked, writes=attempt.writes)
+    ):
+        return None
+    if place.is_at_sheet:
+        return _reply_instead(turn, place, requests)
+    return _set_text_aside(turn, place, first)
+
+
+def _is_question(sentence: Sentence) -> bool:
+    """Say whether a sentence asks, also as “có … không” with a form of address after it."""
+    return grammar.is_question(sentence) or bool(sentence.drop(POLITE).find(r"có(?: \S+)+ không$"))
 
 
 def _is_try_at_value(text: str, request: Request) -> bool:
@@ -78,7 +111,9 @@ def _serve_at_sheet(turn: Turn, place: Place, requests: list[Request]) -> Reply 
     return None
 
 
-def _is_for_bot(turn: Turn, place: Place, request: Request, *, is_asked: bool) -> bool:
+def _is_for_bot(
+    turn: Turn, place: Place, request: Request, *, is_asked: bool, writes: bool
+) -> bool:
     """Say whether a text that the field could take is rather a question, a request or a pause."""
     kind, is_clear = get_kind(place.asks), request.certainty >= CLEAR
     if is_clear and (request.is_refusal or request.is_skip or request.remark is Remark.LATER):
@@ -91,9 +126,11 @@ def _is_for_bot(turn: Turn, place: Place, request: Request, *, is_asked: bool) -
         return request.is_understood and (is_clear or is_asked) and not may_be_title
     # “Họp lúc 8 giờ” reads like a command, and is what people announce or put to a vote.
     is_request = is_clear and request.is_understood and is_addressed and not request.command
+    if PROPOSAL in turn.kept and request.is_understood and not request.command:
+        return True  # a mistake here costs a press; the other way it costs the proposed text
     if kind.takes_questions:
         return is_request and bool(read_draft(turn, place.asks))
-    is_stored = isinstance(kind, OwnDraft) and kind.is_stored
+    is_stored = isinstance(kind, OwnDraft) and writes
     is_small_talk = is_clear and request.remark not in (None, Remark.CHAT)
     return is_asked or is_request or (is_stored and (is_order or is_small_talk))
 

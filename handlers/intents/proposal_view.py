@@ -5,7 +5,7 @@ from markupsafe import Markup
 from handlers.i18n import Translator
 from handlers.layout import Layout, Status
 from handlers.screen import Button, Screen, button, compose, join_lines, to_plain_text
-from handlers.words import quote
+from handlers.words import bold, quote
 
 CONFIRM, APPEND, DROP = "ask.confirm", "ask.append", "ask.drop"
 _TEXT_SHOWN = 1200
@@ -25,11 +25,13 @@ def propose_text(
     return _cover_question(question, text, prompt, choices, t)
 
 
-def offer_replace_or_append(question: Screen, text: str, digest: str, t: Translator) -> Screen:
+def offer_replace_or_append(
+    question: Screen, text: str, digest: str, t: Translator, *, is_rewrite: bool = False
+) -> Screen:
     """Ask what a further text is to do to the draft, which the question's screen shows."""
     choices = (
-        button(t("Add to it"), APPEND, digest, style="primary"),
-        button(t("Replace"), CONFIRM, digest),
+        button(t("Add to it"), APPEND, digest, style="" if is_rewrite else "primary"),
+        button(t("Replace"), CONFIRM, digest, style="primary" if is_rewrite else ""),
         button(t("No"), DROP, digest),
     )
     prompt = t("Add this to what you wrote before, or replace that?")
@@ -40,7 +42,7 @@ def _cover_question(
     question: Screen, text: str, prompt: Markup, choices: tuple[Button, ...], t: Translator
 ) -> Screen:
     shown = question.layout or Layout("", body=question.text)
-    typed = join_lines(t("You have just written:"), quote(to_plain_text(text, _TEXT_SHOWN)))
+    typed = quote(to_plain_text(text, _TEXT_SHOWN))
     layout = Layout(
         shown.title,
         shown.context,
@@ -48,7 +50,8 @@ def _cover_question(
         figure=shown.figure,
         body=shown.body,
         entries=tuple(entry for entry in shown.entries if not entry.to),
-        question=join_lines(typed, prompt),
+        question=join_lines(bold(prompt), t("You have just written:"), typed),
+        leads_with_question=True,
         section=shown.section,
         placeholder=shown.placeholder,
     )

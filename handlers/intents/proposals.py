@@ -8,6 +8,7 @@ its own has nothing to hold back, so nobody confirms twice.
 import re
 import zlib
 from dataclasses import replace
+from itertools import pairwise
 from typing import NamedTuple
 
 from handlers import on
@@ -45,6 +46,13 @@ class Proposal(NamedTuple):
         return hash_typed_text(self.asks + self.text)
 
 
+class Attempt(NamedTuple):
+    """What a field would do with a text: refuse it, store it, or only show it."""
+
+    refusal: Refusal | None = None
+    writes: bool = False
+
+
 def hash_typed_text(text: str) -> str:
     """Return a short name that ties a confirming button to the text that was read back."""
     return f"{zlib.crc32(text.encode()):08x}"
@@ -58,7 +66,9 @@ def get_kind(asks: str) -> Kind:
 def is_bare_value(turn: Turn, asks: str) -> bool:
     """Say whether the field takes the writer's own value, and the text is nothing but that."""
     kind = get_kind(asks)
-    return isinstance(kind, OwnValue) and with_args(kind.is_bare)(_address(turn, asks))
+    if isinstance(kind, ForOthers) or kind.is_bare is None:
+        return False
+    return with_args(kind.is_bare)(_address(turn, asks))
 
 
 def read_draft(turn: Turn, asks: str) -> str:
@@ -71,17 +81,23 @@ def read_draft(turn: Turn, asks: str) -> str:
     return with_args(kind.draft)(_address(turn, asks))
 
 
-def is_readable(turn: Turn, asks: str) -> bool:
-    """Say whether the field would take the text. Nothing is changed."""
+def try_text(turn: Turn, asks: str) -> Attempt:
+    """Find out what the field would do with the text. Nothing is changed."""
     try:
         with open_savepoint(turn.session) as savepoint:
             _run_handler(turn, asks)
+            writes = savepoint.has_written()
             savepoint.undo()
-    except Refusal:
-        return False
+    except Refusal as refusal:
+        return Attempt(refusal)
     finally:
         forget_sheets(turn.session)
-    return True
+    return Attempt(writes=writes)
+
+
+def is_readable(turn: Turn, asks: str) -> bool:
+    """Say whether the field would take the text. Nothing is changed."""
+    return try_text(turn, asks).refusal is None
 
 
 def submit_text(turn: Turn, route: str, asks: str, *, is_doubtful: bool = False) -> Screen:
@@ -156,12 +172,23 @@ def _resume(turn: Turn, text: str) -> Turn:
 
 def _show_proposal(turn: Turn, question: Screen, proposal: Proposal) -> Screen:
     if proposal.meets_draft:
-        screen = view.offer_replace_or_append(question, proposal.text, proposal.digest, turn.t)
+        screen = view.offer_replace_or_append(
+            question, proposal.text, proposal.digest, turn.t, is_rewrite=_is_rewrite(turn, proposal)
+        )
     else:
         is_own = not isinstance(get_kind(proposal.asks), ForOthers)
         screen = view.propose_text(question, proposal.text, proposal.digest, turn.t, is_own=is_own)
     kept = {**_resume(turn, "").kept, **question.kept, PROPOSAL: list(proposal)}
     return replace(screen, asks=proposal.asks, kept=kept)
+
+
+def _is_rewrite(turn: Turn, proposal: Proposal) -> bool:
+    """Say whether a text is likelier to correct the draft than to continue it."""
+    kind = get_kind(proposal.asks)
+    if not isinstance(kind, OwnDraft) or kind.takes_questions:
+        return True  # the screens of a reason and of a question say to type it anew
+    draft = set(pairwise(_list_words(read_draft(turn, proposal.asks))))
+    return 2 * len(draft.intersection(pairwise(_list_words(proposal.text)))) > len(draft)
 
 
 def keep_conversation(turn: Turn, screen: Screen) -> Screen:

@@ -10,6 +10,7 @@ from handlers.paging import list_neighbour_buttons, select_page
 from handlers.route import pack
 from handlers.scoring.buttons import make_back_row, make_sheet_part_button, set_button_role
 from handlers.scoring.layouts import join_with_dots, name_item
+from handlers.scoring.ruling_view import write_fewer_points
 from handlers.scoring.sheets.item_view import format_answer
 from handlers.scoring.sheets.proxy_words import (
     describe_entry_on_behalf,
@@ -146,13 +147,18 @@ def list_appraised_item(item: AppraisedItem, t: Translator, reason_limit: int = 
 
 def _explain_typing(view: AppraisalView, t: Translator) -> Markup:
     if len(view.items) == 1:
-        return t("Other points may be typed here with the reason: 90 vì chưa đủ minh chứng")
+        [item] = view.items.values()
+        points = write_fewer_points(item.state.item, item.declared, t)
+        return t(
+            "Other points may be typed here with the reason: %(points)s vì chưa đủ minh chứng",
+            points=points,
+        )
     return explain_quick_entry(t)
 
 
 def explain_quick_entry(t: Translator) -> Markup:
     """Explain how to change several items in one message."""
-    return t("Items may be typed here, a line each: 3=90 vì chưa đủ minh chứng")
+    return t("Items may be typed here, a line each: number=points vì reason")
 
 
 def describe_acceptance(view: AppraisalView, t: Translator) -> Markup:

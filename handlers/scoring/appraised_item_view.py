@@ -9,7 +9,7 @@ from markupsafe import Markup
 from handlers.i18n import Translator
 from handlers.layout import Details, Entry, Layout, Status
 from handlers.paging import find_page_number, list_neighbour_buttons
-from handlers.route import pack
+from handlers.route import pack, unpack
 from handlers.scoring.appraisal_view import (
     can_appraise,
     format_declared_points,
@@ -26,7 +26,12 @@ from handlers.scoring.explaining_view import (
     list_points,
 )
 from handlers.scoring.layouts import join_with_dots, name_item
-from handlers.scoring.ruling_view import ask_for_points, lay_out_proposal, store_ruling
+from handlers.scoring.ruling_view import (
+    ask_for_points,
+    lay_out_proposal,
+    store_ruling,
+    write_fewer_points,
+)
 from handlers.scoring.sheets.evidence_view import list_reuse_warnings
 from handlers.scoring.sheets.item_view import (
     describe_declaration,
@@ -59,6 +64,9 @@ from models.scoring.queries.evidence import Piece, Uses
 from models.scoring.queries.sheet import Change
 from models.scoring.rules.rulings import Ruling
 from models.scoring.tables import ExchangeKind
+
+REMARK = "remark"
+"""The key of a sentence without points, which a press makes their reason."""
 
 
 def render_item(
@@ -138,7 +146,10 @@ def _explain_changing(item: AppraisedItem, t: Translator) -> Markup:
         return t("The unit was not given this target: it is left out of the total.")
     if item.computed:
         return t("To change it, type the result and why. All units' points are computed anew.")
-    return t("To change it, type the points and why: 90 vì chưa đủ minh chứng")
+    return t(
+        "To change it, type the points and why: %(points)s vì chưa đủ minh chứng",
+        points=write_fewer_points(item.state.item, item.declared, t),
+    )
 
 
 def _list_buttons(view: AppraisalView, item: AppraisedItem, t: Translator) -> Rows:
@@ -202,8 +213,10 @@ def propose_points(
 ) -> Screen:
     """Show typed points and their reason above the button that saves them, or ask for it."""
     args = (*make_item_route_args(view, item), version)
-    is_complete = bool(ruling.reason) or not needs_reason
+    is_complete = bool(ruling.value and (ruling.reason or not needs_reason))
     question = "" if is_complete else t("Please type the reason, which the unit will read.")
+    if not ruling.value:
+        question = ask_for_points(item.state.item, t)
     entries = (
         *list_points(item, t),
         Entry(t("To be recognised"), ruling.value, note=ruling.reason),
@@ -219,6 +232,15 @@ def propose_points(
         asks=pack("appraisal.because", *args),
         kept=store_ruling(ruling),
     )
+
+
+def offer_as_reason(screen: Screen, text: str, t: Translator) -> Screen:
+    """Say on an item's screen that a sentence gave no points, and offer it as their reason."""
+    args = unpack(screen.asks)[1]
+    use = button(t("Use it as the reason"), "appraisal.why", *args, role="notice")
+    rows = (*screen.rows[:-1], (use,), *screen.rows[-1:]) if args[2:] else screen.rows
+    notice = t("I am not sure of any points in that, so nothing was saved.")
+    return replace(screen, rows=rows, kept={**screen.kept, REMARK: text}).with_notice(notice)
 
 
 def render_history(
@@ -288,14 +310,18 @@ def render_explanation(
     answerable = said.waits and can_appraise(view)
     layout = replace(
         lay_out_appraised_item(view, found, t),
-        body=format_exchange(said, t),
+        body=format_exchange(said, t, item=found),
         entries=list_points(found, t),
     )
     if answerable:
         layout = replace(
             layout,
             question=t("Type other points and the reason, or keep what was recognised."),
-            footnote=t("For example: 95 vì đã bổ sung quyết định"),
+            footnote=""
+            if found.computed or found.declared is None
+            else t(
+                "For example: %(points)s vì đã bổ sung quyết định", points=t.points(found.declared)
+            ),
             placeholder=t("Correction and reason"),
         )
     return compose(
@@ -342,6 +368,17 @@ def ask_reason_to_keep(
     )
 
 
+def name_verdict(item: AppraisedItem, ruling: Ruling, t: Translator) -> Markup:
+    """Say whether an answer declines an explanation, or gives back some or all of the points."""
+    if not ruling.accepts:
+        return t("The points stay as they are.")
+    given, present = ruling.points, item.judgement and item.judgement.points
+    if item.computed or given is None or present is None or item.declared is None:
+        return t("Accept the explanation")
+    is_partial = min(present, item.declared) < given < max(present, item.declared)
+    return t("Accept the explanation in part") if is_partial else t("Accept the explanation")
+
+
 def confirm_answer(
     view: AppraisalView, item: AppraisedItem, explanation: Said, ruling: Ruling, t: Translator
 ) -> Screen:
@@ -349,7 +386,7 @@ def confirm_answer(
     question = "" if ruling.reason else t("Please type the reason, which the unit will read.")
     if ruling.lacks_points:
         question = ask_for_points(item.state.item, t)
-    verdict = t("Accept the explanation") if ruling.accepts else t("The points stay as they are.")
+    verdict = name_verdict(item, ruling, t)
     reason = "" if ruling.reason == verdict else ruling.reason
     # The answer comes first: on a small phone the button covers what stands lower.
     entries = (Entry(verdict, ruling.value, note=reason), *list_points(item, t))

@@ -151,7 +151,7 @@ def format_receipt(task: TaskView, t: Translator) -> Markup:
 
 def explain_quick_entry(t: Translator) -> Markup:
     """Explain how to score several items in one message."""
-    return t("Items may be typed here, a line each: 3=80 vì chưa đủ minh chứng")
+    return t("Items may be typed here, a line each: number=points vì reason")
 
 
 def _list_parts(task: TaskView) -> list[Group]:

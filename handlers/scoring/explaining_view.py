@@ -63,29 +63,36 @@ SAID_AT_MOST = 600
 def format_questions_and_replies(item: AppraisedItem, t: Translator) -> list[Markup]:
     """Format the latest questions and explanations about an item, the newest last."""
     older = len(item.exchanges) - SHOWN
-    texts = [format_exchange(exchange, t, SAID_AT_MOST) for exchange in item.exchanges[-SHOWN:]]
+    texts = [
+        format_exchange(exchange, t, SAID_AT_MOST, item) for exchange in item.exchanges[-SHOWN:]
+    ]
     if older > 0:
         texts.insert(0, t.n("%(count)s earlier", "%(count)s earlier", older))
     return texts
 
 
-def format_exchange(said: Said, t: Translator, limit: int = 1000) -> Markup:
-    """Format a question or an explanation with its answer, each cut to `limit` characters."""
+def format_exchange(
+    said: Said, t: Translator, limit: int = 1000, item: AppraisedItem | None = None
+) -> Markup:
+    """Format a question or an explanation with its answer, each cut to `limit` characters.
+
+    While the `item` still differs from its declaration, an acceptance is called partial.
+    """
     is_question = said.kind is ExchangeKind.QUESTION
     title = t("Question of the appraiser") if is_question else t("Explanation of the unit")
     return join_lines(
         join_with_dots(bold(title), _format_author(said.by, t.moment(said.at), t)),
         quote(to_plain_text(said.said, limit)),
-        *_format_answer(said, t, limit),
+        *_format_answer(said, t, limit, is_partial=item is not None and item.mark is Mark.CHANGED),
     )
 
 
-def _format_answer(exchange: Said, t: Translator, limit: int) -> list[Markup]:
+def _format_answer(exchange: Said, t: Translator, limit: int, *, is_partial: bool) -> list[Markup]:
     if exchange.answered_at is None:
         return [t("⏳ Not answered yet.")]
     title = {
         None: t("Answer of the unit"),
-        True: t("Explanation accepted"),
+        True: t("Accept the explanation in part") if is_partial else t("Explanation accepted"),
         False: t("Kept as appraised"),
     }[exchange.accepted]
     author = _format_author(exchange.answered_by, t.moment(exchange.answered_at), t)
@@ -432,4 +439,4 @@ def _lay_out_exchange(
     view: AppraisalView, item: AppraisedItem, said: Said, t: Translator
 ) -> Layout:
     title = format_with_code(item.state.item, t)
-    return lay_out_sheet_news(title, view.sheet.status, t, body=format_exchange(said, t))
+    return lay_out_sheet_news(title, view.sheet.status, t, body=format_exchange(said, t, item=item))

@@ -1,5 +1,7 @@
 """The appraiser answers a unit's explanation: she types, reads the answer back, and sends it."""
 
+from dataclasses import replace
+
 from handlers import on
 from handlers.scoring import appraised_item_view as view
 from handlers.scoring.appraisal import describe_judged_item
@@ -44,6 +46,8 @@ def read_back_answer(turn: Turn, exchange_id: int) -> Screen:
         raise AnsweredAlready
     usual_reason = turn.t("Accept the explanation").unescape()
     ruling = read_answer(turn, describe_judged_item(appraisal, item), usual_reason)
+    if ruling.reason in (usual_reason, turn.t("Accept the explanation in part").unescape()):
+        ruling = replace(ruling, reason=view.name_verdict(item, ruling, turn.t).unescape())
     if ruling.value:
         recognition(item, ruling.value)  # refuses impossible points before any preview
     return _render_answer(turn, exchange, ruling)

@@ -9,8 +9,15 @@ from markupsafe import Markup
 from handlers.field_kinds import ForOthers
 from handlers.turn import LINES_AT_MOST, Turn
 from models.criteria.queries import Loaded
+from models.criteria.rules.worded_subjects import find_other_item
 from models.scoring.refusals import UnknownItem
-from models.scoring.rules.replies import names_points, only_keeps, read_order, split_off_address
+from models.scoring.rules.replies import (
+    ends_by_keeping,
+    names_points,
+    only_keeps,
+    read_order,
+    split_off_address,
+)
 from models.scoring.rules.rulings import JudgedItem, Ruling, amend_answer
 from models.scoring.rules.stages import Verdict, read_verdict
 from models.shared.refusals import StaleCard
@@ -25,10 +32,12 @@ class Subject(NamedTuple):
     number: int
     text: str
     corrects_saved: bool = False
+    is_worded: bool = False
+    """The sentence names the item by its wording."""
 
 
 def _decides_points(text: str) -> bool:
-    return only_keeps(text) or names_points(split_off_address(text).rest)
+    return only_keeps(text) or ends_by_keeping(text) or names_points(split_off_address(text).rest)
 
 
 def _steers_scoring(text: str) -> bool:
@@ -69,11 +78,27 @@ def find_subject(turn: Turn, loaded: Loaded, shown: int | None, just_saved: int 
         if number is None:
             raise UnknownItem(address.code)
         return Subject(number, address.rest, corrects_saved=address.corrects_last)
+    if worded := _find_worded_subject(turn, loaded, shown, address.rest):
+        return worded
     if address.corrects_last and just_saved and not is_proposing:
         return Subject(just_saved, address.rest, corrects_saved=True)
     if not shown:
         raise UnknownItem(turn.text)
     return Subject(shown, address.rest, corrects_saved=address.corrects_last)
+
+
+def _find_worded_subject(
+    turn: Turn, loaded: Loaded, shown: int | None, text: str
+) -> Subject | None:
+    """Find another item that a sentence begins with; its reason may speak of any."""
+    on_screen = loaded.item_by_number(shown) if shown else None
+    mention = find_other_item(loaded.items.values(), text, on_screen)
+    if mention is None or mention.rest == text:
+        return None
+    # Beside proposed points, a sentence without other points is their reason.
+    if load_ruling(turn).value and not names_points(mention.rest):
+        return None
+    return Subject(loaded.number_of[mention.item.code], mention.rest, is_worded=True)
 
 
 def read_answer(turn: Turn, judged: JudgedItem, usual_reason: str) -> Ruling:

@@ -1,6 +1,7 @@
 """What the screens of proposed points have in common."""
 
 from dataclasses import replace
+from decimal import Decimal
 from typing import Any
 
 from markupsafe import Markup
@@ -67,3 +68,8 @@ def ask_for_points(item: Item, t: Translator) -> Markup:
         "How many points does the item get in all (0 to %(max)s)?",
         max=format_highest_points(item, t),
     )
+
+
+def write_fewer_points(item: Item, declared: Decimal | None, t: Translator) -> str:
+    """Return points for an example of a cut, which fit the item."""
+    return t.points(max((declared or item.max) - 1, Decimal(0)))

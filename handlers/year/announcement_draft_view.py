@@ -104,7 +104,7 @@ def render_preview(
     layout = replace(
         lay_out_announcement(replace(like, said=draft.said), t, *_list_audience(audience, t)),
         status=Status(t("Not sent yet"), "waiting"),
-        footnote=t("To change the text, type it again; a file can be sent, too.")
+        footnote=t("Type on to add to it or replace it; a file can be sent, too.")
         if draft.said
         else t("To add a text, type it."),
     )

@@ -42,7 +42,7 @@ def confirm_join(found: MovementState, unit: UnitProgress, pledge: str, t: Trans
         found.name,
         context=unit.name,
         body=join_paragraphs(t("The unit registers with:"), quote(pledge)),
-        footnote=t("The head of the cluster sees it. To change it, type it again."),
+        footnote=t("The head of the cluster sees it. Type on to add to it or replace it."),
     )
     confirm = button(t("✅ Register"), "movement.register", *args, style="primary")
     return compose(

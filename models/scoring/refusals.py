@@ -476,8 +476,8 @@ class ItemsWaiting(Refusal):
 class ChangeNeedsReason(Refusal):
     code: str
     words = (
-        "Item %(code)s is given other points than declared, so a reason is needed. Please type for "
-        "example 90 vì chưa đủ minh chứng."
+        "Item %(code)s is given other points than declared, so a reason is needed. Please type the "
+        "points, then “vì” and the reason."
     )
 
 

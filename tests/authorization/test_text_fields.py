@@ -39,18 +39,11 @@ AROUND_A_VALUE = (
 )
 STORED_DRAFTS = {
     "agenda.lines": "motion",
-    "agenda.named": "reviewsession",
-    "agenda.typed": "motion",
     "consult.more": "consulteddraft",
     "meeting.place": "meeting",
-    "meeting.typed": "meeting",
-    "report.more": "unitreport",
-    "report.typed": "unitreport",
-    "rollcall.said": "meeting",
-    "sheet.noted": "entry",
     "transcript.paste": "transcription",
 }
-"""The fields whose draft is a row, with the tables that hold it."""
+"""The fields that add to something unsent and then preview it, with the tables that hold it."""
 BOOKKEEPING = {"audit", "mark", "topic"}
 
 

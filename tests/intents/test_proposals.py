@@ -41,6 +41,13 @@ async def propose_theme(stage):
     return head
 
 
+async def propose_second_note(phone):
+    await phone.tap("Ghi chú")
+    await phone.enter("Theo báo cáo số 15")
+    await phone.tap("Ghi chú")
+    await phone.send("Bản scan gửi sau")
+
+
 def test_a_field_without_a_kind_gets_the_safest(monkeypatch):
     monkeypatch.setattr(on, "ANSWERS", {})
     monkeypatch.setattr(on, "FIELD_KINDS", {})
@@ -172,9 +179,7 @@ async def test_a_further_text_is_added_to_a_draft_or_replaces_it_only_on_request
 
 async def test_a_stored_note_is_not_replaced_unasked(stage):
     phone = await at_item(stage, 1)
-    for note in ("Theo báo cáo số 15", "Bản scan gửi sau"):
-        await phone.tap("Ghi chú")
-        await phone.send(note)
+    await propose_second_note(phone)
 
     assert [row.note for row in stage.rows(Entry)] == ["Theo báo cáo số 15"]
 
@@ -198,4 +203,49 @@ async def test_a_reminder_in_zalo_neither_cancels_nor_confirms_a_proposal(stage,
 
     await chat.send("đồng ý")
 
+    assert list_saved(stage) == {"I.1.1": 85}
+
+
+async def test_a_note_is_proposed_and_a_question_about_it_is_not(stage):
+    phone = await at_item(stage, 1)
+    await phone.tap("Ghi chú")
+    await phone.send("ghi chú này thì các đơn vị khác có đọc được không cháu")
+
+    assert "Đúng, lưu" not in " ".join(phone.buttons)
+
+    await phone.send("trưa nay cơ quan mất điện")
+
+    assert not entries(stage, phone)
+
+    await phone.send("đúng rồi")
+
+    assert entries(stage, phone)["I.1.1"].note == "trưa nay cơ quan mất điện"
+
+
+async def test_a_request_leaves_the_proposed_text_in_place(stage):
+    phone = await at_item(stage, 1)
+    await propose_second_note(phone)
+    await phone.send("cho cô xin bản in để đưa giám đốc ký")
+    await phone.tap("Thêm vào")
+
+    assert entries(stage, phone)["I.1.1"].note == "Theo báo cáo số 15 Bản scan gửi sau"
+
+
+async def test_a_retyped_draft_has_replacing_as_its_main_button(stage):
+    head = await stage.head()
+    await head.tap_data("announce.new:1")
+    retyped = "Đề nghị các đơn vị gửi báo cáo trước ngày 4/12"
+    for typed in ("Đề nghị các đơn vị gửi báo cáo trước ngày 5/12", retyped, "ok"):
+        await head.send(typed)
+
+    assert retyped in head.card
+    assert "5/12" not in head.card
+
+
+async def test_leaving_it_as_it_was_drops_a_proposal(stage):
+    phone = await at_item(stage, 1)
+    for typed in ("85", "nhầm, 90 chứ", "mà thôi, cứ để như cũ"):
+        await phone.send(typed)
+
+    assert "Đã lưu: 85%" in phone.card
     assert list_saved(stage) == {"I.1.1": 85}

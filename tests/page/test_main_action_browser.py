@@ -8,6 +8,7 @@ from playwright.async_api import expect
 from models.voting.rules.motion import MotionKind
 from tests.page.look_helpers import MEASURE, lengthen_names
 from tests.page.tour import PHONE, PRIMARY, UNIT, open_tour
+from tests.scoring.sheet_helpers import at_item, sheet_of
 from tests.stage import EVERYBODY
 from tests.voting.sessions import USUAL, Sitting
 
@@ -63,3 +64,19 @@ async def test_every_option_of_a_long_ballot_can_be_reached_under_the_pinned_but
 
         await expect(tour.page.locator(".option").last).not_to_be_in_viewport()
         assert await tour.page.evaluate(MEASURE, [PRIMARY]) == []
+
+
+async def test_a_proposed_text_is_in_view_with_its_buttons_above_a_long_draft(stage):
+    phone = await at_item(stage, 1, UNIT)
+    note = f"sheet.note:{sheet_of(phone)}:1"
+    await phone.tap_data(note)
+    await phone.enter("Số liệu lấy theo báo cáo của phòng chuyên môn. " * 15)
+    async with open_tour(stage) as tour:
+        page = tour.page
+        await tour.open(note)
+        await tour.answer("Đã tổ chức 2 giải bóng chuyền và 3 đợt từ thiện")
+        question = page.locator(".ask", has_text="2 giải bóng chuyền")
+
+        await expect(question).to_be_in_viewport(ratio=0.99)
+        text, buttons = await question.bounding_box(), await page.locator(PRIMARY).bounding_box()
+        assert text["y"] + text["height"] < buttons["y"] < PHONE["height"]

@@ -200,7 +200,7 @@ async def test_a_level_is_chosen_by_button_number_or_words(stage):
 async def test_a_note_is_kept_with_the_item_and_can_be_removed(stage):
     phone = await at_item(stage, 1)
     await phone.tap("Ghi chú")
-    await phone.send("Theo Quyết định số 15/QĐ-UBND")
+    await phone.enter("Theo Quyết định số 15/QĐ-UBND")
 
     assert "Theo Quyết định số 15/QĐ-UBND" in phone.card
 

@@ -176,7 +176,7 @@ async def test_the_answer_to_an_explanation_is_read_back_before_it_is_sent(stage
     await head.send("họ tự chấm bao nhiêu")
     assert "995" in head.card
     await head.send("cộng 2 điểm vì đã có quyết định")
-    assert "Chấp nhận giải trình: 12 · đã có quyết định" in head.card
+    assert "Chấp nhận một phần giải trình: 12 · đã có quyết định" in head.card
     assert stage.rows(Exchange)[0].accepted is None
     await head.tap("Gửi trả lời")
 
@@ -229,3 +229,23 @@ async def test_an_objection_is_made_and_answered_in_sentences(stage):
     assert ": 22 · còn thiếu một biên bản" in head.card
     await head.tap("Gửi trả lời")
     assert stage.rows(Exchange)[0].answer == "còn thiếu một biên bản"
+
+
+async def test_an_order_to_save_points_to_the_button_and_is_no_reason(stage):
+    head, way = await closed(stage)
+    await to_item(head)
+    await head.send("21 vì thiếu minh chứng")
+    await head.send("thôi cứ thế, lưu đi")
+
+    assert f"bấm “{SAVE} I.1.1: 21”" in head.card
+    assert not rows(stage, way)
+
+
+async def test_a_sent_question_leads_back_to_its_item(stage):
+    head, _ = await closed(stage)
+    await to_item(head)
+    await head.tap("Hỏi đơn vị")
+    await head.enter("Số liệu lấy từ báo cáo nào?")
+
+    assert "Số liệu lấy từ báo cáo nào?" in head.card
+    assert head.buttons[0].startswith("✅ Đồng ý")

@@ -315,7 +315,7 @@ async def test_a_forged_confirmation_takes_nothing(stage):
 async def test_a_note_of_the_chat_that_looks_like_a_formula_leaves_as_text(stage):
     phone = await unit(stage)
     await phone.tap("Ghi chú")
-    await phone.send("=HYPERLINK(1)")
+    await phone.enter("=HYPERLINK(1)")
     at = await at_desk(stage, phone)
     content = phone.files[-1][1]
     cell = load_workbook(BytesIO(content)).worksheets[0][at.place("I.1.1", NOTE)]

@@ -292,7 +292,7 @@ async def test_a_session_is_named_and_given_up_once(either_stage):
     await head.tap("➕ Biểu quyết ngoài")
     await head.tap("✍️ Tự lập từng nội dung")
     await head.tap("✏️ Đổi tên")
-    await head.send("Phiên bình xét <đợt 1>")
+    await head.enter("Phiên bình xét <đợt 1>")
 
     assert "Phiên bình xét <đợt 1>" in head.card
     assert stage.rows(ReviewSession)[0].title == "Phiên bình xét <đợt 1>"

@@ -66,7 +66,7 @@ async def test_a_choice_is_put_together_by_taps_and_typed_words(either_stage):
     assert "Chưa đủ: cần từ 2 đến 30 phương án, hiện có 0" in head.card
 
     await head.tap("✏️ Nội dung")
-    await head.send("Bình chọn  đơn vị <tiêu biểu>\nnăm 2026")
+    await head.enter("Bình chọn  đơn vị <tiêu biểu>\nnăm 2026")
     await head.tap("Phương án (0)")
     for unit in ("Cục Hải quan", "Kho bạc Nhà nước", "Cục Thống kê"):
         await head.tap(f"⬜ {unit}")
@@ -102,7 +102,7 @@ async def test_a_choice_is_put_together_by_taps_and_typed_words(either_stage):
     assert "≥ 2/3 số đơn vị có quyền biểu quyết" in head.card
     assert "cần ít nhất 6/8 phiếu" in head.card
 
-    await head.send("quá bán")
+    await head.enter("quá bán")
 
     assert "> 1/2" in head.card
     assert "cần ít nhất 5/8 phiếu" in head.card
@@ -143,7 +143,7 @@ async def test_a_choice_is_put_together_by_taps_and_typed_words(either_stage):
     await head.tap("bằng văn bản")
     await head.tap("◀️ Nội dung 1")
     await head.tap("Căn cứ")
-    await head.send("Điều 7 Quy chế hoạt động của cụm")
+    await head.enter("Điều 7 Quy chế hoạt động của cụm")
 
     assert "Căn cứ · Điều 7 Quy chế hoạt động của cụm" in head.card
     assert motion(stage).form is Form.PAPER

@@ -1,5 +1,6 @@
 """The screen that asks for one item, the confirmation of an answer, and its reading back."""
 
+from collections.abc import Mapping
 from dataclasses import replace
 from decimal import Decimal
 
@@ -52,6 +53,8 @@ GUARDED = ("0", "", "1")
 """The last arguments of `sheet.typed` where a saved answer is not replaced unasked."""
 LONGEST_PROPOSAL = 32
 """The most characters of an answer that fit into a button."""
+OR = "|"
+"""Separates the figures in the route of a choice among several."""
 PRACTICES_LIMIT = 200
 """Characters of the good practices that an item names."""
 
@@ -310,10 +313,20 @@ def offer_follow_ups(view: SheetView, code: str, t: Translator, *, by_page: bool
 
 
 def propose_answer(
-    screen: Screen, view: SheetView, state: ItemState, answer: Answer, t: Translator
+    screen: Screen,
+    view: SheetView,
+    state: ItemState,
+    answer: Answer,
+    t: Translator,
+    *,
+    is_doubtful: bool = False,
+    remark: str = "",
 ) -> Screen:
-    """Ask in place of an item's `screen` whether to save an answer, naming the one it replaces."""
-    item, new = state.item, format_answer(state.item, answer, t)
+    """Ask in place of an item's `screen` whether to save an answer, naming the one it replaces.
+
+    A doubtful answer replaces none by the main button. A `remark` can be saved as the note.
+    """
+    item, new = state.item, _describe_proposed(view, state.item, answer, t)
     written = write_answer(item, answer)
     if len(written) > LONGEST_PROPOSAL:
         sentence = t("Did you mean <b>%(answer)s</b>? If so, type it once more.", answer=new)
@@ -321,7 +334,10 @@ def propose_answer(
         return replace(screen, asks=asks).with_notice(sentence)
     item_args = (view.status.sheet_id, state.number)
     label = t("Yes, save: %(answer)s", answer=new)
-    save = button(label, "sheet.set", *item_args, written, state.version, style="primary")
+    save_args = (*item_args, written, state.version)
+    is_risky = is_doubtful and state.answer is not None and state.complete
+    save = button(label, "sheet.set", *save_args, style="" if is_risky else "primary")
+    rows: Rows = ((save, button(t("No"), "sheet.item", *item_args)),)
     question = t(
         "Save <b>%(answer)s</b> as the result of %(year)s?",
         answer=new,
@@ -330,25 +346,75 @@ def propose_answer(
     if state.answer and state.complete:
         question = t(
             "Replace the saved %(old)s by <b>%(new)s</b>? Nothing has changed yet.",
-            old=format_answer(item, state.answer, t),
+            old=_describe_proposed(view, item, state.answer, t),
             new=new,
         )
+    if remark:
+        unsaved = t(
+            "“%(text)s” is kept only if you save it as the note.", text=to_plain_text(remark)
+        )
+        question = join_lines(question, unsaved)
+        rows += ((button(t("Save with the note"), "sheet.set", *save_args, 0, 1),),)
+    route = pack("sheet.propose", *item_args, written, *([1] if is_risky else []))
+    proposal = _cover_item(screen, view, state, question, rows, t)
+    return replace(
+        proposal, route=route, kept={make_remark_key(state.number): remark} if remark else {}
+    )
+
+
+def make_remark_key(number: int | str) -> str:
+    """Return the key under which a card keeps what was typed beside an item's answer."""
+    return f"remark:{number}"
+
+
+def _describe_proposed(view: SheetView, item: Item, answer: Answer, t: Translator) -> Markup:
+    """Format an answer; the points of a penalty say that they are taken away."""
+    said, penalties = format_answer(item, answer, t), view.loaded.table.deductions
+    is_in_points = item.is_given or answer.points is not None
+    is_penalty = penalties is not None and item in penalties.items
+    return t("minus %(points)s", points=said) if is_penalty and is_in_points else said
+
+
+def offer_figures(
+    screen: Screen, view: SheetView, state: ItemState, answers: Mapping[str, Answer], t: Translator
+) -> Screen:
+    """Ask in place of an item's `screen` which of a sentence's figures is its answer."""
+    item, item_args = state.item, (view.status.sheet_id, state.number)
+    choices = [
+        button(
+            figure if item.tiers else _describe_proposed(view, item, answer, t),
+            "sheet.set",
+            *item_args,
+            write_answer(item, answer),
+            state.version,
+        )
+        for figure, answer in answers.items()
+    ]
+    question = join_lines(
+        _describe_answer(view, state, t),
+        t(
+            "You named several figures. Which is the result of %(year)s?",
+            year=str(view.status.period.year),
+        ),
+    )
+    rows = (*set_button_role("choice", [choices]), (button(t("No"), "sheet.item", *item_args),))
+    route = pack("sheet.propose", *item_args, OR.join(answers))
+    return replace(_cover_item(screen, view, state, question, rows, t), route=route)
+
+
+def _cover_item(
+    screen: Screen, view: SheetView, state: ItemState, question: Markup, rows: Rows, t: Translator
+) -> Screen:
     layout = replace(
         lay_out_item(view, state, t),
         kind="question",
         status=Status(t("Not saved yet"), "waiting"),
         question=question,
-        placeholder=get_kind_view(item).hint(state, t),
+        placeholder=get_kind_view(state.item).hint(state, t),
         file_hint=name_file_target(state, t),
     )
-    return compose(
-        layout,
-        ((save, button(t("No"), "sheet.item", *item_args)), _offer_back(view, state, t)),
-        route=pack("sheet.propose", *item_args, written),
-        topic=screen.topic,
-        asks=screen.asks,
-        takes=screen.takes,
-    )
+    rows = (*rows, _offer_back(view, state, t))
+    return compose(layout, rows, topic=screen.topic, asks=screen.asks, takes=screen.takes)
 
 
 def confirm_doubtful_answer(

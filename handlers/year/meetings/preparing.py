@@ -8,7 +8,7 @@ from handlers import on
 from handlers.arguments import PageNumber
 from handlers.documents.file_names import build_file_name
 from handlers.documents.paper.letterhead import load_letterhead
-from handlers.field_kinds import OwnDraft, OwnValue, is_moment
+from handlers.field_kinds import OwnDraft, OwnValue, is_moment, is_plain_value
 from handlers.forms_view import add_form_faults
 from handlers.screen import File, Screen
 from handlers.turn import Turn
@@ -153,7 +153,12 @@ def save_form(turn: Turn, meeting_id: int) -> Screen:
     return _save_changes(turn, state, changes)
 
 
-@on.text("meeting.typed", kind=OwnDraft(is_stored=True))
+def _is_bare_time_or_link(turn: Turn, _meeting_id: int, part: Part) -> bool:
+    is_worded = part in (Part.PLACE, Part.TITLE, Part.PROGRAMME)
+    return not is_worded and (is_plain_value(turn) or is_moment(turn))
+
+
+@on.text("meeting.typed", kind=OwnDraft(is_bare=_is_bare_time_or_link))
 def save_field(turn: Turn, meeting_id: int, part: Part) -> Screen:
     """Save a typed field of a draft. For a called meeting, ask for confirmation first."""
     _, state = load_editable_meeting(turn, meeting_id)

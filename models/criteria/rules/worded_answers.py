@@ -12,7 +12,7 @@ from models.criteria.rules.kinds import RuleKind
 from models.criteria.rules.kinds.measured import Measured
 from models.criteria.rules.spoken import strip_wording
 from models.criteria.rules.table import Item
-from models.criteria.rules.worded_counts import read_count, read_points, read_violations
+from models.criteria.rules.worded_counts import FAULT, read_count, read_points, read_violations
 from models.criteria.rules.worded_idioms import standardize_name
 from models.criteria.rules.worded_levels import read_level
 from models.criteria.rules.worded_results import HALF, read_result
@@ -31,15 +31,18 @@ from models.shared.refusals import Refusal
 from models.shared.text import fold
 
 __all__ = [
+    "USUAL_WORDS",
     "Reading",
     "is_asked",
     "is_bare_answer",
+    "list_figures",
     "read_worded_answer",
     "says_unknown",
+    "split_off_remark",
     "write_example",
 ]
 
-_USUAL = frozenset(
+USUAL_WORDS = frozenset(
     re.findall(
         r"\S+",
         """
@@ -71,6 +74,8 @@ _NO_FAULT = re.compile(
 )
 _NO_FIGURE = re.compile(r"[0-9%] đâu\b\D*$|[0-9](?![hg])[a-zA-Z][0-9]")
 """A figure that is denied, or has a typing slip in it."""
+_AFTER_POINTS = re.compile(r"(diem|hay|hoac|gi do|thoi|vay)\b|$")
+_REMARK_WORDS = 3
 _YEAR = re.compile(r"\bnam 20[0-9]{2}\b")
 _LONGEST = 2 * LINE_LIMIT  # characters; a question may repeat the name of its item
 _RETORT = re.compile(r"\b(dau co|co dau|lam gi co)\b")
@@ -110,11 +115,47 @@ def read_worded_answer(item: Item, text: str, *, is_supposed: bool = False) -> R
     if not list_amounts(line) and (_UNKNOWN.search(line) or (is_question and not item.tiers)):
         return None
     reading = _read_by_kind(item, line)
-    if reading is None:
+    if reading is None or _denies_something_else(item, line, reading):
         return None
     is_doubtful = is_asked(text) or THOUSANDS.search(text) or _RETORT.search(fold(text))
     is_stated = sentence.is_whole and not is_doubtful
     return Reading(reading.figures, reading.is_sure and is_stated and _is_plain(item, line))
+
+
+def _denies_something_else(item: Item, line: str, reading: Reading) -> bool:
+    """Say whether a zero comes only from a “không” that is not about the item."""
+    if reading.figures != "0" or list_amounts(line) or not NEGATION.search(line):
+        return False
+    if item.is_given:
+        return not (_is_plain(item, line) or re.search(r"\bdiem\b", line))
+    is_about_faults = _NO_FAULT.search(line) or FAULT.search(line)
+    return not (is_about_faults or _is_about_item(item, line))
+
+
+def list_figures(item: Item, text: str) -> list[str]:
+    """Return the figures of a sentence that might each be the answer; asides are left out."""
+    try:
+        sentence = standardize_sentence(item, text[:_LONGEST], is_supposed=False)
+    except Refusal:
+        return []
+    amounts = list_amounts(sentence.line) if sentence else []
+    if item.is_given:  # “2 giải bóng chuyền” are no points
+        amounts = [each for each in amounts if _AFTER_POINTS.match(each.after)]
+    if not (item.tiers or isinstance(item.rule, Measured)):
+        amounts = [each for each in amounts if not each.is_percent and not each.is_money]
+    if item.tiers:  # a small bare number would be taken for the number of a level
+        amounts = [each for each in amounts if each.is_percent or each.value > len(item.tiers)]
+    figures = (write_figure(each.value) + PERCENT * each.is_percent for each in amounts)
+    return list(dict.fromkeys(figures))
+
+
+def split_off_remark(item: Item, text: str) -> str:
+    """Return what is said after a bare answer, as in “3 điểm, vì …”; empty if that is little."""
+    answer, *rest = re.split(r"[,;.]\s+(?:vì\s+)?|\s+vì\s+", text.strip(), maxsplit=1)
+    remark = "".join(rest)
+    if len(remark.split()) < _REMARK_WORDS or not is_bare_answer(item, answer):
+        return ""
+    return remark if set(re.findall(r"\w+", fold(remark))) - USUAL_WORDS else ""
 
 
 def is_bare_answer(item: Item, text: str) -> bool:
@@ -171,7 +212,7 @@ def _is_plain(item: Item, line: str) -> bool:
     initials = {"".join(word[0] for word in name.split()) for name in own}
     words = {word for word in line.split() if not word[0].isdigit()}
     is_hedged = _HEDGE.search(line) and (list_amounts(line) or not item.tiers)
-    is_known = words <= {*_USUAL, *initials, *" ".join(own).split()}
+    is_known = words <= {*USUAL_WORDS, *initials, *" ".join(own).split()}
     return is_known and not is_hedged and _fits_money(item, line)
 
 

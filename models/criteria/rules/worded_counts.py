@@ -26,7 +26,7 @@ _NO_COUNT = re.compile(
 _ALL_WELL = re.compile(
     r"\b(du|dung (han|gio|hen|thanh phan|quy dinh)|kip thoi|an toan|on dinh|nghiem|tot|chinh xac)\b"
 )
-_FAULT = re.compile(r"\b(bi|phai|cham|vang|thieu|sai|lam lai|xay ra)\b")
+FAULT = re.compile(r"\b(bi|phai|cham|vang|thieu|sai|lam lai|xay ra)\b")
 _EXCUSED = re.compile(
     r"(?<!khong )\b(co|da) (bao truoc|xin phep|phep|ly do)\b"
     r"|\b(xac minh|ket luan) (la )?(sai|khong)"
@@ -59,7 +59,11 @@ def read_points(item: Item, line: str) -> Reading | None:
         if Decimal(found[2]) == item.max:
             return Reading(write_figure(Decimal(found[1])), len(amounts) == len(found.groups()))
         return None
+    last = amounts[-1]
+    is_left = last.before.split()[-1:] == ["con"] and last.after in ("", "diem", "thoi")
     named = [each for each in amounts if each.after.startswith("diem")] or amounts
+    if is_left:  # “trừ 1 điểm, vậy còn 14”
+        named = [last._replace(before="")]
     if named[1:] or named[0].is_percent or _VAGUE.search(line) or _NO_COUNT.search(line):
         return None
     if re.search(r"\b(tru|mat|bot|thieu)\b", named[0].before):
@@ -100,7 +104,7 @@ def read_count(item: Item, line: str) -> Reading | None:
 def _count_faults(name: str, line: str) -> Reading | None:
     """Count one kind of fault, and not the meetings attended or the reports sent."""
     line = re.sub(r"[0-9]+ (?=(\w+ ){1,3}(, )?khong (co )?ai\b)", "", _remove_occasions(line))
-    is_faulty = _FAULT.search(line) or re.search(r"\b(khong|chua|quen)\b", line)
+    is_faulty = FAULT.search(line) or re.search(r"\b(khong|chua|quen)\b", line)
     if not list_amounts(line) or (not is_faulty and _DUTY_DONE.search(line)):
         return Reading("0", False) if re.search(r"\b(du|deu|dung han|khong)\b", line) else None
     reading = _add_up(line)
@@ -112,10 +116,10 @@ def _count_faults(name: str, line: str) -> Reading | None:
 def _remove_occasions(line: str) -> str:
     """Remove the number of occasions from “họp 4 buổi vắng 1” and “gửi 6 báo cáo, 2 cái chậm”."""
     found = _OCCASIONS.match(line)
-    if found is None or _FAULT.search(found[0]) or NEGATION.search(found[0]):
+    if found is None or FAULT.search(found[0]) or NEGATION.search(found[0]):
         return line
     rest = line[found.end() :]
-    is_followed = list_amounts(rest) and _FAULT.search(rest)
+    is_followed = list_amounts(rest) and FAULT.search(rest)
     return (
         f"{found[1]}{rest}"
         if is_followed or re.search(r"\bkhong\b", rest.partition(",")[2])
@@ -207,7 +211,7 @@ def _read_each_violation(names: Sequence[str], line: str) -> Reading | None:
 
 def _lists_duties(line: str) -> bool:
     """Say whether a line counts meetings or reports without saying that anything was wrong."""
-    is_faulty = _FAULT.search(line) or re.search(r"\b(khong|chua|quen)\b", line)
+    is_faulty = FAULT.search(line) or re.search(r"\b(khong|chua|quen)\b", line)
     return bool(list_amounts(line) and _DUTY.search(line) and not is_faulty)
 
 
@@ -232,7 +236,7 @@ def _count_by_clause(names: Sequence[str], line: str) -> dict[int, Decimal] | No
         elif place is not None and (amounts or NEGATION.search(clause) or _ALL_WELL.search(clause)):
             counts.setdefault(place, Decimal(0))
             place = None
-        elif _FAULT.search(clause) and place is not None:
+        elif FAULT.search(clause) and place is not None:
             implied.add(place)
         last = place if not amounts else None
     return dict.fromkeys(implied, Decimal(1)) | counts
@@ -245,7 +249,7 @@ def _split_counts(names: Sequence[str], clause: str) -> list[str]:
         return [clause]
     for place, (word, following) in enumerate(pairwise(words)):
         is_named = any(f"khong {following}" in name for name in names)
-        if word == "khong" and not is_named and _FAULT.match(following):
+        if word == "khong" and not is_named and FAULT.match(following):
             words[place] = "0"
     places = [place for place, word in enumerate(words) if word[0].isdigit()]
     if not places[1:]:
@@ -269,7 +273,7 @@ def _find_violation(names: Sequence[str], clause: str) -> tuple[int | None, int]
         words = name.replace("khong co", "khong co thieu").split()
         shared = (set(words) - _COMMON) & set(said)
         denials = {pair for pair in pairwise(words) if pair[0] == "khong"} & set(pairwise(said))
-        faults = [word for word in shared if _FAULT.fullmatch(word)]
+        faults = [word for word in shared if FAULT.fullmatch(word)]
         scores.append(len(shared) + len(denials) + 2 * len(faults))
     best, second, *_ = *sorted(scores, reverse=True), 0, 0
     return scores.index(best) if best > second else None, best - second

@@ -37,6 +37,7 @@ _WITH_DIACRITICS = compile_rewrites(
         ("(th[ứu]|h[ạa]ng|m[ứu]c|lo[ạa]i) nh[ấa]t", r"\1 1"),
         ("(th[ứu]|h[ạa]ng|m[ứu]c|lo[ạa]i) nh[ìi]", r"\1 2"),
         ("(th[ứu]|h[ạa]ng|m[ứu]c) t[ưu](?! [0-9])", r"\1 4"),
+        ("(gi[ảa]i) (?:ba|tư)", r"\1"),  # a prize's rank is no count
         ("(?:về|đứng|xếp) nhì", "thứ 2"),
         ("(?:về|đứng|xếp) nhất", "thứ 1"),
         ("n[ăa]m sau|sang n[ăa]m|n[ăa]m t[ớo]i", "kỳ tới"),

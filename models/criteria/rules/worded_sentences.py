@@ -30,6 +30,7 @@ from models.shared.text import fold
 FIGURE = r"[0-9]+(?:\.[0-9]+)?"
 NEGATION = re.compile(r"\b(khong|chua)\b")
 _LARGEST = 10**18
+_WORDS_AROUND_FIGURE = 3
 _MONEY = "$"
 _AMOUNT = re.compile(rf"({FIGURE})([%$]?)")
 _CLAUSE_END = re.compile(r",|\b(?:va|nhung|chu|ma)\b")
@@ -182,3 +183,9 @@ def names_item(item: Item, words: str) -> bool:
 def write_figure(value: Decimal) -> str:
     """Write a number as an official types it: “92,5”."""
     return f"{value.normalize():f}".replace(".", ",")
+
+
+def is_remark(text: str) -> bool:
+    """Say whether a text that could not be read is a sentence, and no attempt at a figure."""
+    words = re.findall(r"[^\W\d]+", text)
+    return len(words) > (_WORDS_AROUND_FIGURE if any(map(str.isdigit, text)) else 1)

@@ -135,6 +135,7 @@ _DIFFERENCE = _compile(
     rf"(?:(?P<just_half>{_any_of('nửa')} {_UNIT})|{_AMOUNT.pattern})"
     rf"(?P<more>\s+{_any_of('nữa')})?"
 )
+_GIVING_BACK = _compile(rf"{_any_of('trả lại|cho lại|cho đủ')}\s+{_AMOUNT.pattern}")
 _SECOND_THOUGHT = _compile(
     rf"^(?:\W|{_any_of('à|ơ|ấy|thôi|chết|tôi|mình|gõ|ghi|bị')})*"
     rf"(?:{_any_of('nhầm|lộn|khoan')}(?: {_any_of('rồi')})?(?=\s*(?:$|[,.;!:0-9]|{_CUE}|{_CHANGE}))"
@@ -143,6 +144,7 @@ _SECOND_THOUGHT = _compile(
 _LAST_ITEM = _compile(rf"{_any_of('mục|cái|câu')} {_any_of('vừa rồi|vừa nãy|vừa lưu|trước')}")
 _BEFORE_CODE = _compile(_any_of("mở|xem|sang|qua|đến|ở|tại|với|thẩm định"))
 _AS_BEFORE = _compile(rf"{_KEEP}|{_any_of('như cũ|như trước|như vậy|cứ|để')}")
+_UNCHANGED = _compile(_any_of("giữ|như cũ|như trước|keep"))
 _ALL_THE_REST = _compile(_any_of("còn lại|hết|tất cả|toàn bộ"))
 _SENDING = _compile(rf"{_any_of('gửi|nộp')}(?: {_any_of('luôn|lại')})?(?: {_any_of('kết quả')})?")
 _AROUND_ORDER = _compile(
@@ -227,7 +229,18 @@ def _is_ordered(said: str, difference: re.Match[str]) -> bool:
     is_quoted = _REPORTED.search(lead) or _compile(_any_of("bị")).search(lead)
     if is_reason or is_quoted or _is_denied(lead) or _OTHER_POINTS.match(after):
         return False
-    return bool(difference["unit"] or difference["just_half"] or _CLAUSE_END.match(after))
+    return bool(
+        difference["unit"] or difference.groupdict().get("just_half") or _CLAUSE_END.match(after)
+    )
+
+
+def read_change(text: str) -> Reply | None:
+    """Read the points of “trả lại 12 điểm”, which may be the new ones or a difference."""
+    said = normalize("NFC", text).strip()[:WORDS_AT_MOST]
+    ordered = [match for match in _GIVING_BACK.finditer(said) if _is_ordered(said, match)]
+    if len(ordered) != 1:
+        return None
+    return Reply(_format_amount(ordered[0]), _cut_points(said, ordered[0]), Stance.ACCEPTS)
 
 
 def names_points(text: str) -> bool:
@@ -245,6 +258,15 @@ def only_keeps(text: str, *, allows_reason: bool = True) -> bool:
     clauses = _split_clauses(normalize("NFC", text)[:WORDS_AT_MOST])
     said = " ".join(clause for clause, is_reason in clauses if not (is_reason and allows_reason))
     return bool(_AS_BEFORE.search(said)) and not _has_substance(_AS_BEFORE.sub("", said))
+
+
+def ends_by_keeping(text: str) -> bool:
+    """Say whether a text without figures concludes that nothing is to change: “…, để như cũ”."""
+    said = normalize("NFC", text)[:WORDS_AT_MOST].rstrip(_EDGE)
+    *_, (clause, is_reason) = _split_clauses(said)
+    if is_reason or any(map(str.isdigit, said)) or not _UNCHANGED.search(clause):
+        return False
+    return not _has_substance(_AROUND_ORDER.sub("", _AS_BEFORE.sub("", clause)))
 
 
 def read_order(text: str) -> Order | None:
@@ -335,5 +357,9 @@ def _cut_points(said: str, found: re.Match[str]) -> str:
     cues = rf"{_any_of('từ')} [0-9][0-9.,]*|{_CHANGE}|{_CUE}|{_FILLER}"
     before = _compile(rf"(?:(?:{cues})\s*)+$").sub("", said[: found.start()])
     after = _compile(rf"^(?:\s*{_COURTESY})*").sub("", said[found.end() :]).strip(_EDGE)
+    # What is left of the points' own clause, such as “vậy” or “cho họ”, is no part of the reason.
+    head, comma, lead = before.rpartition(", ")
+    before = head if comma and not _has_substance(lead) else before
+    after = after if _has_substance(_AROUND_ORDER.sub("", after)) else ""
     parts = [part.strip(_EDGE) for part in (before, after) if _has_substance(part)]
     return strip_because(", ".join(parts))

@@ -16,8 +16,10 @@ from models.scoring.refusals import PointsNeeded
 from models.scoring.rules.replies import (
     Reply,
     Stance,
+    ends_by_keeping,
     is_confirmation,
     only_keeps,
+    read_change,
     read_reply,
     read_spoken_verdict,
     split_off_difference,
@@ -43,6 +45,11 @@ class Ruling:
     def accepts(self) -> bool:
         """Whether, as the answer to a request, it changes the points."""
         return bool(self.value) or self.lacks_points
+
+    @property
+    def points(self) -> Decimal | None:
+        """The value as points; None if it is missing or something else."""
+        return _parse_or_none(self.value)
 
     @property
     def stamp(self) -> str:
@@ -79,7 +86,7 @@ def amend_points(ruling: Ruling, text: str, judged: JudgedItem) -> Ruling | None
     if ruling.value and is_confirmation(text):
         return ruling
     reply = _read(ruling, text, judged)
-    if only_keeps(text) and not reply.value:
+    if (only_keeps(text) or ends_by_keeping(text)) and not reply.value:
         return None
     if reply.value:
         return Ruling(reply.value, reply.reason or ruling.reason)
@@ -129,6 +136,8 @@ def _read(ruling: Ruling, text: str, judged: JudgedItem) -> Reply:
     reply = read_reply(rest, computed=judged.is_computed)
     if ruling.value and "/" in reply.value and not judged.is_computed:
         return Reply("", text)  # a reason that begins with a date
+    if difference is None and not reply.value and (total := _read_total(text, judged)):
+        return total
     if difference is None or reply.value:
         return replace(reply, reason="") if only_keeps(text, allows_reason=False) else reply
     base = _parse_or_none(ruling.value) if difference.is_further and ruling.value else judged.points
@@ -137,6 +146,15 @@ def _read(ruling: Ruling, text: str, judged: JudgedItem) -> Reply:
     value = f"{(base + difference.points).normalize():f}".replace(".", ",")
     stance = Stance.ACCEPTS if read_reply(text).stance is Stance.ACCEPTS else Stance.NONE
     return Reply(value, strip_because(reply.reason), stance)
+
+
+def _read_total(text: str, judged: JudgedItem) -> Reply | None:
+    """Read “trả lại 12 điểm” as the item's points, if so many more would exceed its maximum."""
+    reply = read_change(text)
+    points = _parse_or_none(reply.value) if reply else None
+    if points is None or judged.points is None or not judged.takes_difference:
+        return None
+    return reply if judged.points < points <= judged.item.max < judged.points + points else None
 
 
 def _parse_or_none(typed: str) -> Decimal | None:
