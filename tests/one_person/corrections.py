@@ -5,12 +5,18 @@ import json
 from hypothesis import strategies as st
 from hypothesis.stateful import initialize, invariant
 
+from bot.files.imports import import_criteria
 from models.record.tables import RecordEntry
+from models.scoring.tables import Agreed, Reopening, TableVersion
 from models.voting.rules.motion import Form
 from models.voting.tables import HonourProposal, HonourState, Motion, MotionState
+from tests.admin.clerk import CODE
+from tests.criteria.rules.criteria_tables import sample_document
 from tests.one_person.counts import CountRules
-from tests.one_person.machine import DEPUTY, SECRETARY, UNITS
+from tests.one_person.machine import DEPUTY, MEMBER, SECRETARY, UNITS
 from tests.one_person.votes import REMOTELY, draw_one, list_answers
+from tests.scoring.way import Way
+from tests.stage import MONDAY
 
 REASON = "Lý do của một người"
 
@@ -31,6 +37,7 @@ class CorrectionRules(CountRules):
         moves = {"withdraws": self._try_to_withdraw, "votes again alone": self._vote_again_alone}
         for move in data.draw(st.permutations(list(moves)), label="then"):
             moves[move](data)
+        self._try_to_correct_score()
 
     def _let_everybody_vote(self, data, kind):
         form = draw_one(data, "form", (Form.OPEN, Form.SECRET), Form.SECRET)
@@ -72,6 +79,28 @@ class CorrectionRules(CountRules):
             self._cast(self.browsers[0], revote, list(list_answers(revote))[-1])
             self._count(revote)
         self.wait(days=4)
+
+    def _try_to_correct_score(self):
+        """Ask for other points in a locked table, and answer one's own request."""
+        stage, browser = self.stage, self.browsers[0]
+        document = sample_document()
+        stage.do(lambda session: import_criteria(session, CODE, document, MONDAY, adopted=True))
+        way = Way(stage, CODE)
+        for step in (way.submit_all, way.close, way.appraise_all, way.open):
+            step()
+        self.wait(days=7)
+        way.agree()
+        self.press(browser, f"agreeing.correct:{way.sheet_of(MEMBER)}:1")
+        self.run(browser.send(f"80 vì {REASON}"))
+        if self.press_offered(browser, "agreeing.request"):
+            self.reached.add("agreeing.request")
+        for request in stage.rows(Reopening):
+            self.press(browser, f"agreeing.confirm:{way.period_id}:{request.id}")
+
+    @invariant()
+    def the_agreed_points_stand(self):
+        assert self.stage.rows(Agreed) == [], "one person has changed a locked score"
+        assert [row.version for row in self.stage.rows(TableVersion)] == [1]
 
     @invariant()
     def what_the_units_decided_stands(self):
