@@ -141,8 +141,11 @@ def _tell_report_deadline(facts: Facts) -> Answer:
 def _tell_lateness(facts: Facts) -> Answer:
     """Add to the deadline until when a late sheet is accepted, and what it costs."""
     t, status, period = facts.turn.t, facts.status, facts.latest
+    if period is None or period.stage.is_fixed:
+        sentence = t("How late a sheet may be is set when self-scoring is opened.")
+        return sentence, button(t("Calendar"), "calendar.show", facts.cluster)
     deadline, link = _tell_deadline(facts)
-    if period is None or period.stage is not Stage.SCORING:
+    if period.stage is not Stage.SCORING:
         return deadline, link
     due_at = status.due_at if status else period.due_at
     closes_at = accepted_until(due_at, period.grace_days, period.late_until)

@@ -4,6 +4,7 @@ The classifier sees only the words. What waits for the writer, an open vote and 
 of two neighbouring things she means.
 """
 
+from handlers.intents import grammar
 from handlers.intents.facts import Facts
 from handlers.intents.follow_ups import speaks_of_self
 from handlers.intents.intents import UNIT, load_matcher
@@ -26,6 +27,9 @@ def choose_neighbour(facts: Facts, sentence: Sentence, intent: str) -> str:
             return "next_stage" if may_close and not speaks_of_self(sentence) else intent
         case "deadline" if sentence.find("giải trình") and facts.told:
             return "objection_deadline"
+        case "unit" | "status" | "points" if sentence.find(f"(?:xem|mở)(?: bảng)?(?: của)? {UNIT}"):
+            is_mine = any(map(facts.waiting.find_sheet, sentence.list_values(UNIT)))
+            intent = "appraise" if is_mine and not grammar.is_question(sentence) else intent
         case "next_stage":
             return _choose_vote_or_scores(facts, sentence)
     return intent

@@ -117,7 +117,10 @@ def _continues(present: Command, said: Command) -> bool:
     """Say whether a command only adds to the one on the card."""
     if said.verb is Verb.MOVE_MEETING:
         return present.verb in (Verb.CALL_MEETING, Verb.MOVE_MEETING)
-    return said.verb is present.verb and said.units in ((), present.units)
+    is_same_matter = said.units in ((), present.units) and said.item in (0, present.item)
+    # Another person, or another kind of meeting, takes over nothing from the card.
+    is_same_name = said.name in ("", present.name) and said.title in ("", present.title)
+    return said.verb is present.verb and is_same_matter and is_same_name
 
 
 def call_off(turn: Turn, request: Request) -> Screen | None:

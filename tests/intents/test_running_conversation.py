@@ -114,6 +114,15 @@ async def test_an_objection_is_about_the_unit_that_it_names(stage, text):
     assert stage.rows(Sheet, id=objection.sheet_id)[0].unit_id == CUSTOMS
 
 
+async def test_an_objection_to_another_item_takes_over_no_unit(stage):
+    member = await stage.joins("Kho bạc")
+    await under_review(stage)
+    await member.send("khiếu nại mục I.1.1 của Hải quan vì khảo sát chỉ đạt 87%")
+    await member.send("khiếu nại mục I.1.2 vì đã nộp đủ minh chứng")
+
+    assert read_draft(stage, member)["units"] == [TREASURY]
+
+
 async def test_a_unit_that_is_only_compared_with_is_not_objected_to(stage):
     member = await stage.joins("Kho bạc")
     await under_review(stage)
@@ -140,6 +149,10 @@ async def test_the_check_before_opening_outlasts_questions_and_remarks(stage):
         await head.send(text)
 
         assert route_of(stage, head) == check, text
+
+    await head.send("nộp trễ thì sao")
+
+    assert "ở dòng “Cho nộp muộn”" in head.card
 
 
 async def test_a_further_place_is_added_to_the_new_time(stage):
@@ -208,6 +221,11 @@ async def test_agreeing_with_the_rest_leads_to_its_confirmation(stage):
     assert route_of(stage, head) == f"appraisal.sure:{way.sheet_of('Hải quan')}:0"
 
     name_schools(stage)
+    await head.send("/start")
+    await head.send("xem Y học cổ truyền trước")
+
+    assert route_of(stage, head) == f"appraisal.sheet:{way.sheet_of('Y học')}"
+
     await head.send("/start")
     await head.send("Y học cổ truyền thì tôi nhất trí hết, không sửa gì")
 

@@ -99,7 +99,8 @@ def correct_command(
 ) -> Command | None:
     """Apply “đến thứ hai thôi”, “thêm Kho bạc” or “vì …”; None if the text corrects nothing."""
     command = replace(command, remarks=())
-    if command.verb in WRITTEN and (text := _replace_figure(command.text, sentence)):
+    has_wording = command.verb in WRITTEN and Slot.TEXT in slots
+    if has_wording and (text := _replace_figure(command.text, sentence)):
         return replace(command, text=text)
     is_contrast, sentence = bool(sentence.find(_DENIED)), sentence.drop(_DENIED)
     if command.verb is Verb.OBJECT and Slot.UNITS in slots and not sentence.find(UNIT):
