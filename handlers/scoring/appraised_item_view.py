@@ -372,7 +372,7 @@ def name_verdict(item: AppraisedItem, ruling: Ruling, t: Translator) -> Markup:
     """Say whether an answer declines an explanation, or gives back some or all of the points."""
     if not ruling.accepts:
         return t("The points stay as they are.")
-    given, present = ruling.points, item.judgement and item.judgement.points
+    given, present = ruling.points, item.judgement.points if item.judgement else None
     if item.computed or given is None or present is None or item.declared is None:
         return t("Accept the explanation")
     is_partial = min(present, item.declared) < given < max(present, item.declared)

@@ -73,7 +73,7 @@ async def test_the_answer_to_a_question_may_bring_a_file(stage):
     head, _ = await closed(stage)
     await to_item(head)
     await head.tap("Hỏi đơn vị")
-    await head.send("Số liệu này theo báo cáo nào?")
+    await head.enter("Số liệu này theo báo cáo nào?")
     await unit.send("/start")
     await unit.tap("Trả lời 1 câu hỏi thẩm định")
     await unit.tap("Trả lời câu hỏi về I.1.1")

@@ -158,7 +158,7 @@ class Hall:
         await self.tap(self.head, "agenda.kinds")
         await self.tap(self.head, f"agenda.add:{self.session.id}:{kind}")
         await self.tap(self.head, "agenda.part", "Nội dung")
-        await self.head.send(title)
+        await self.head.enter(title)
 
     async def open(self, *left_out):
         """The head opens all drafts but those at these places, for half an hour."""

@@ -121,15 +121,16 @@ async def test_a_head_prepares_a_meeting_part_by_part_and_calls_it(either_stage)
     assert "08:00 ngày 15/12/2026 (thứ Ba)" in head.card
     assert "Hạn trả lời: 23:59 ngày 11/12/2026" in head.card
 
+    for part, typed in (("Giờ kết thúc", "11:30"), ("Bản đồ", "https://maps.app.goo.gl/abc")):
+        await head.tap(part)
+        await head.send(typed)
     for part, typed in (
         ("Địa điểm", "Hội trường A <tầng 2>"),
-        ("Giờ kết thúc", "11:30"),
-        ("Bản đồ", "https://maps.app.goo.gl/abc"),
         ("Chương trình", "1. Khai mạc\n2. Báo cáo tổng kết"),
         ("Tên cuộc họp", "Hội nghị tổng kết năm 2026"),
     ):
         await head.tap(part)
-        await head.send(typed)
+        await head.enter(typed)
     await head.tap("Số dự tối thiểu")
     await head.tap("3/4")
 

@@ -18,7 +18,7 @@ async def test_observers_and_guests_are_invited_and_the_agreement_is_at_hand(sta
     assert "Hội nghị phát động và ký kết giao ước thi đua năm 2027" in head.card
 
     await head.tap("Địa điểm")
-    await head.send("Hội trường A")
+    await head.enter("Hội trường A")
     await head.tap("Kiểm tra và triệu tập")
     await head.tap(CALL)
 
