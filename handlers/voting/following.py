@@ -8,6 +8,7 @@ from handlers.voting import running_view
 from handlers.voting.conference.screen import show_chair_screen
 from models.people.access import Right, has, may
 from models.people.tables import Role
+from models.voting.actions.running import is_reminded_lately
 from models.voting.queries.agenda import is_running
 from models.voting.queries.motion import motion_for, session_for
 from models.voting.queries.running import board_of, finished, run_of
@@ -40,7 +41,11 @@ def follow_session(turn: Turn, session_id: int) -> Screen:
 def show_vote(turn: Turn, motion_id: int) -> Screen:
     """Show who has voted and who has not; once the vote has ended, a button to its result."""
     state = board_of(turn.session, turn.me, motion_id, turn.now)
-    screen = running_view.render_turnout_board(state, turn.now, turn.t)
+    vote = state.progress
+    is_reminded = bool(state.may_remind and state.missing) and is_reminded_lately(
+        turn.session, vote.session_id, vote.opening, turn.now
+    )
+    screen = running_view.render_turnout_board(state, turn.now, turn.t, is_reminded=is_reminded)
     return (
         replace(screen, table=running_view.tabulate_turnout(state, turn.t))
         if turn.by_page

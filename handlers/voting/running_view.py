@@ -64,8 +64,10 @@ def make_topic(motion_id: int) -> str:
 # -- one motion -----------------------------------------------------------------------------------
 
 
-def render_turnout_board(state: Board, now: datetime, t: Translator) -> Screen:
-    """Show who has not voted, and what the head can do next."""
+def render_turnout_board(
+    state: Board, now: datetime, t: Translator, *, is_reminded: bool = False
+) -> Screen:
+    """Show who has not voted, and what the head can do next; `is_reminded`: a moment ago."""
     progress = state.progress
     if not progress.is_open:
         return render_ended_vote(state, t)
@@ -89,7 +91,7 @@ def render_turnout_board(state: Board, now: datetime, t: Translator) -> Screen:
     if not progress.takes_votes(now):
         layout = replace(layout, status=None, ends_at=None)
     rows = (
-        *list_next_steps(state, now, t),
+        *list_next_steps(state, now, t, is_reminded=is_reminded),
         *_list_other_actions(state, now, t),
         _list_board_exits(progress, t),
     )
@@ -260,7 +262,9 @@ def _describe_missing_units(state: Board, t: Translator) -> Markup:
     )
 
 
-def list_next_steps(state: Board, now: datetime, t: Translator) -> Rows:
+def list_next_steps(
+    state: Board, now: datetime, t: Translator, *, is_reminded: bool = False
+) -> Rows:
     """List what brings an open vote forward, the likeliest first."""
     progress, motion_id = state.progress, state.progress.motion_id
     if progress.form is Form.PAPER:
@@ -283,7 +287,10 @@ def list_next_steps(state: Board, now: datetime, t: Translator) -> Rows:
         by_hand = _list_hand_steps(state, t)
         steps = [*by_hand, *steps] if is_contested else [*steps, *by_hand]
         if state.may_remind and state.missing:
-            steps.append(button(t("🔔 Remind who has not voted"), "voting.remind", motion_id))
+            remind = button(t("🔔 Remind who has not voted"), "voting.remind", motion_id)
+            if is_reminded and not steps:  # it would be refused, so it is no main button
+                return ((replace(remind, role="link"),),)
+            steps.append(remind)
     first = [replace(step, style="primary") for step in steps[:1]]
     return (
         *split_into_rows(first, 1),

@@ -64,8 +64,8 @@ def _is_possible(kind, plan):
     return {
         # An agreed score changes only with a second office.
         Kind.WRONG_SCORE: plan.has_own_table and plan.joined > 1,
-        # Between tied units the hall holds a run-off, and the head chooses no honour.
-        Kind.WRONG_HONOUR: plan.lost_points.count(0) == 1,
+        # Tied units get a run-off, and the sample table suggests the government's flag itself.
+        Kind.WRONG_HONOUR: plan.has_own_table and plan.lost_points.count(0) == 1,
         # A dossier needs an honour that is left.
         Kind.UNDESERVED_HONOUR: len(plan.units) > 3,
     }.get(kind, True)

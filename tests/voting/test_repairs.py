@@ -268,6 +268,18 @@ async def test_a_new_vote_in_which_too_few_take_part_changes_nothing_and_is_home
     assert hall.action == "Mở biểu quyết lại"
 
 
+async def test_a_reminder_of_a_new_vote_is_no_main_button_while_it_would_be_refused(stage):
+    hall = await begin_election(stage)
+    await elect(hall, "Kho bạc")
+    await close(hall)
+    await hall.phone.tap_data("results.show:1")
+    await hall.tap("Bầu lại", "Nhầm đơn vị", "Hải quan", "Mở bầu lại")
+
+    await hall.follow("Nhắc đơn vị")
+
+    assert [x for row in hall.card.screen["rows"] for x in row if x.get("style") == "primary"] == []
+
+
 async def test_the_hall_is_not_led_to_the_honours_while_a_score_is_being_corrected(stage):
     hall = await reach_honours(stage, percents=DISTINCT)
     head = actor(hall.phone)
