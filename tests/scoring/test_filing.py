@@ -82,7 +82,7 @@ async def test_the_answer_to_a_question_may_bring_a_file(stage):
     assert "Đã bổ sung: bao-cao.pdf" in unit.card
     assert kept(stage) == [("I.1.1", "bao-cao.pdf", True)]
 
-    await unit.send("Theo báo cáo số 15 kèm theo")
+    await unit.enter("Theo báo cáo số 15 kèm theo")
 
     assert stage.rows(Exchange)[0].answer == "Theo báo cáo số 15 kèm theo"
 
