@@ -64,7 +64,7 @@ def serve_action_label(turn: Turn, place: Place) -> Press | Screen | None:
         action
         for action in place.actions
         # A suggested answer is read by the field itself, like any other text.
-        if not (place.asks and action.role == "choice" and not _is_own(turn, action))
+        if not (place.asks and action.role in ("choice", "option") and not _is_own(turn, action))
         and extract_meaningful_words(action.label) == words
     ]
     if len(named) != 1 or not any(map(str.isalpha, turn.text)):

@@ -1,9 +1,11 @@
 """The stored files of numbered count minutes."""
 
 import json
+from collections.abc import Sequence
 from dataclasses import replace
+from datetime import datetime
 
-from handlers.documents.editions import in_cluster_language, store_edition
+from handlers.documents.editions import in_cluster_language, load_edition, store_edition
 from handlers.documents.file_names import build_file_name
 from handlers.documents.gaps import count_dotted_blanks
 from handlers.documents.word import SUFFIXES, make_deferred_paper_file
@@ -31,8 +33,7 @@ def issue_count_minutes(turn: Turn, paper_id: int) -> Edition:
     she names the secretary, and when one of their votes or a name in them is corrected.
     """
     state, subject = count_minutes(turn.session, turn.me, paper_id), f"count:{paper_id}"
-    results = tuple(result.drop_corrections_after(turn.now) for result in state.results)
-    state, stored = replace(state, results=results), list_editions(turn.session, subject)
+    stored = list_editions(turn.session, subject)
     stored_gaps = _read_gaps(stored[-1]) if stored else None
     correction = _find_last_corrected_name(turn, state)
     is_outdated = stored_gaps is not None and _is_outdated(stored[-1], state, correction)
@@ -49,6 +50,15 @@ def issue_count_minutes(turn: Turn, paper_id: int) -> Edition:
     edition = Edition(subject, len(stored) + 1, local_date(at), redrawn, fingerprint)
     store_edition(turn, edition, files)
     return edition
+
+
+def list_count_files(turn: Turn, paper_id: int, as_of: datetime) -> Sequence[File]:
+    """Return the minutes in Word for a dossier of that moment, without any later correction."""
+    state = count_minutes(turn.session, turn.me, paper_id)
+    results = tuple(result.drop_corrections_after(as_of) for result in state.results)
+    if results == state.results:
+        return load_edition(turn, issue_count_minutes(turn, paper_id), "docx")
+    return _draft_files(turn, replace(state, results=results))[:1]
 
 
 def count_remaining_gaps(turn: Turn, paper_id: int) -> int | None:

@@ -18,7 +18,7 @@ from handlers.documents.word import make_deferred_paper_file
 from handlers.scoring.ranking import find_agreed_table, make_table_file
 from handlers.screen import File, to_plain_text
 from handlers.turn import Turn
-from handlers.voting.count_files import count_remaining_gaps, issue_count_minutes
+from handlers.voting.count_files import count_remaining_gaps, list_count_files
 from handlers.voting.dossier_progress import DossierProgress, PaperCheck
 from handlers.voting.dossier_view import name_paper
 from handlers.voting.meeting_minutes import make_minutes_files
@@ -275,8 +275,8 @@ def draft_paper(turn: Turn, snapshot: Snapshot, paper: PaperState) -> Sequence[F
             state = roll(turn.session, turn.me, paper.refs[0], then.today)
             return make_minutes_files(then, state, table)[:1]
         case PaperKind.COUNT:
-            editions = (issue_count_minutes(turn, ref) for ref in paper.refs[paper.missing :])
-            return [file for edition in editions for file in load_edition(turn, edition, "docx")]
+            numbered = paper.refs[paper.missing :]
+            return [file for ref in numbered for file in list_count_files(turn, ref, snapshot.at)]
         case _:
             return [_draft_proposals(turn, snapshot, paper.kind)]
 

@@ -27,6 +27,10 @@ from tests.voting.honours_helpers import MERIT, PROVINCE
 from tests.year.agreement_helpers import put_up
 
 REDRAWN = "Bản lập lại ngày"
+OWN_PARTS = (
+    " III. TỒN TẠI, HẠN CHẾ VÀ NGUYÊN NHÂN 1. Tồn tại, hạn chế 2. Nguyên nhân"
+    " IV. PHƯƠNG HƯỚNG, NHIỆM VỤ THỜI GIAN TỚI"
+)
 AGREEMENT = "agreement.paper:1:pdf"
 
 
@@ -206,7 +210,9 @@ async def test_older_papers_are_redrawn_as_of_their_day_and_say_so(stage, by_job
 
     note = f" {REDRAWN} 08/01/2027 theo dữ liệu ngày 11/11/2026; có thể khác bản gốc."
     assert all(note in each for each in redrawn)
-    assert [each.replace(note, "") for each in redrawn] == originals
+    # The versions that stored no dossier did not ask for the report's own parts.
+    as_then = [each.replace(OWN_PARTS, "") for each in originals]
+    assert [each.replace(note, "") for each in redrawn] == as_then
 
 
 @pytest.mark.parametrize("first", [date(2026, 12, 28), date(2027, 1, 8)])

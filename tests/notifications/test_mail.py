@@ -72,7 +72,7 @@ async def test_an_address_is_confirmed_by_the_code_that_was_sent_there(stage, ur
     assert visitor.buttons == ["Qua thư điện tử", "Để sau"]
 
     await visitor.tap("Qua thư điện tử")
-    await visitor.say("không phải địa chỉ")
+    await visitor.say("khobac.gov.vn")
 
     assert "không phải là địa chỉ" in visitor.card
 
