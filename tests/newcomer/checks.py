@@ -37,10 +37,14 @@ class Paper:
         self.name, self.rows = name, []
         if name.endswith(".pdf"):
             self.text = text_of(content)
+            self.is_dotted = bool(DOTS.search(self.text))
             return
         document = Document(BytesIO(content))
         paragraphs = document.element.xpath("//w:p")
         self.text = "\n".join("".join(each.xpath(".//w:t/text()")) for each in paragraphs)
+        # Word draws a dotted line as a tab's leader, which is no text.
+        leaders = document.element.xpath("//w:tab[@w:leader='dot']")
+        self.is_dotted = bool(leaders or DOTS.search(self.text))
         for table in document.tables:
             heading, *rows = ([cell.text for cell in row.cells] for row in table.rows)
             self.rows += [dict(zip(heading, row, strict=True)) for row in rows]
@@ -73,7 +77,7 @@ def read_dossier(cluster, year):
     assert cluster.stage.do(lambda session: list_differences(session, sent.cluster_id, year)) == []
     papers = read_archive(cluster.archives[year])
     assert sorted(papers) == list(range(7))
-    assert [paper.name for paper in papers.values() if DOTS.search(paper.text)] == []
+    assert [paper.name for paper in papers.values() if paper.is_dotted] == []
     assert [word for paper in papers.values() for word in find_software_words(paper.text)] == []
     return papers
 
@@ -86,6 +90,7 @@ def read_archive(content):
         if number in papers:
             assert number == COUNT_MINUTES, archive.namelist()
             paper.text = f"{papers[number].text}\n{paper.text}"
+            paper.is_dotted |= papers[number].is_dotted
         papers[number] = paper
     return papers
 
