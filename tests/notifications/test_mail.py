@@ -90,6 +90,7 @@ async def test_an_address_is_confirmed_by_the_code_that_was_sent_there(stage, ur
     assert "Mã không đúng" in visitor.card
 
     await visitor.say(f"Mã là {code_in(post, typed)}")
+    await visitor.tap("Đúng, lưu lại")
 
     assert "Từ nay tin báo được gửi đến đó" in visitor.card
     assert typed in visitor.card
