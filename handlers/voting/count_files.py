@@ -16,6 +16,7 @@ from models.people.queries.spelling import find_corrected_names
 from models.record.rules import digest
 from models.shared.days import local_date
 from models.shared.papers import Edition, list_editions
+from models.voting.queries.dossier import dossiers_sent
 from models.voting.queries.minutes import CountMinutes, count_minutes
 
 _GAPS = "gaps:"
@@ -30,7 +31,8 @@ def issue_count_minutes(turn: Turn, paper_id: int) -> Edition:
 
     Minutes are numbered in the hall, often before the head has given the place. Once their dots
     can be filled, a completed edition with the same number follows the dotted one. So it does when
-    she names the secretary, and when one of their votes or a name in them is corrected.
+    she names the secretary, and when one of their votes, the table that was voted on or a name in
+    them is corrected.
     """
     state, subject = count_minutes(turn.session, turn.me, paper_id), f"count:{paper_id}"
     stored = list_editions(turn.session, subject)
@@ -40,6 +42,8 @@ def issue_count_minutes(turn: Turn, paper_id: int) -> Edition:
     if stored and not stored_gaps and not is_outdated:
         return stored[-1]
     turn = in_cluster_language(turn, state.results[0].cluster_id)
+    if stored and _is_correction(turn, stored[0], state, correction):
+        state = replace(state, corrected_on=turn.today)
     files, at = _draft_files(turn, state), state.paper.at
     gaps = count_dotted_blanks(files[0])
     if stored_gaps and gaps >= stored_gaps and not is_outdated:
@@ -85,6 +89,7 @@ def _mark_secretary(state: CountMinutes) -> str:
 def _mark_corrections(state: CountMinutes) -> str:
     """Count the corrections; an undated one is older than the editions that could mention it."""
     count = sum(bool(x.correction.at) for result in state.results for x in result.corrections)
+    count += sum(len(result.table_corrections) for result in state.results)
     return f";corrections:{count}" if count else ""
 
 
@@ -95,6 +100,17 @@ def _find_last_corrected_name(turn: Turn, state: CountMinutes) -> int:
         return 0
     words = json.dumps(_draft_files(turn, state)[0].wording, ensure_ascii=False)
     return max((entry_id for entry_id, name in names.items() if name in words), default=0)
+
+
+def _is_correction(turn: Turn, first: Edition, state: CountMinutes, name_correction: int) -> bool:
+    """Tell whether a new edition corrects the first; details filled in before sending do not."""
+    fingerprint, _, known_correction = first.fingerprint.partition(_NAME)
+    sent = dossiers_sent(turn.session, state.results[0].cluster_id, [state.results[0].year])
+    return (
+        name_correction > int(known_correction or 0)
+        or not fingerprint.endswith(_mark_corrections(state))
+        or any(dossier.at >= state.paper.at for dossier in sent)
+    )
 
 
 def _is_outdated(edition: Edition, state: CountMinutes, name_correction: int) -> bool:

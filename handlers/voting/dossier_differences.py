@@ -4,8 +4,10 @@ from collections.abc import Sequence
 
 from markupsafe import Markup
 
+from handlers.documents.word import to_paper_text
 from handlers.i18n import Translator
 from handlers.layout import Entry
+from models.shared.text import is_placeholder_name
 from models.voting.queries.dossier_facts import NAME_SEPARATOR, Difference
 from models.year.rules.dossier import FactKind
 
@@ -28,9 +30,34 @@ def _describe_difference(difference: Difference, t: Translator) -> Markup:
         case FactKind.OFFICE:
             return t("The result of the election has changed since the dossier was sent.")
         case _:
-            names = [
-                (text or "").split(NAME_SEPARATOR) for text in (difference.sent, difference.now)
-            ]
-            changed = (pair for pair in zip(*names, strict=False) if pair[0] != pair[1])
-            old, new = next(changed, (difference.sent, difference.now))
+            old, new = _find_changed_name(difference)
             return t("The dossier says “%(old)s”; it is “%(new)s” now.", old=old, new=new)
+
+
+def summarise_differences(differences: Sequence[Difference], t: Translator) -> str:
+    """Return the sentence by which a submission says what it corrects; nothing if nothing differs.
+
+    A misspelling is not repeated: the paper gives only the right name.
+    """
+    kinds = {difference.kind for difference in differences}
+    decisions = {
+        FactKind.TABLE: t("the score table is corrected"),
+        FactKind.HONOUR: t("the proposed honours are changed"),
+        FactKind.OFFICE: t("the result of the election is changed"),
+    }
+    names = dict.fromkeys(_find_changed_name(each)[1] for each in differences if each.kind.is_name)
+    parts = [words for kind, words in decisions.items() if kind in kinds]
+    parts += (
+        t("the name “%(name)s” is now spelt correctly", name=name)
+        for name in names
+        if not is_placeholder_name(name)
+    )
+    sentence = t("What is corrected: %(parts)s.", parts="; ".join(map(to_paper_text, parts)))
+    return to_paper_text(sentence) if parts else ""
+
+
+def _find_changed_name(difference: Difference) -> tuple[str, str]:
+    """Return a name as it was sent and as it is now; the short name if only that has changed."""
+    sent, now = difference.sent or "", difference.now or ""
+    pairs = zip(sent.split(NAME_SEPARATOR), now.split(NAME_SEPARATOR), strict=False)
+    return next((pair for pair in pairs if pair[0] != pair[1]), (sent, now))

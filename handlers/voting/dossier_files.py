@@ -15,13 +15,15 @@ from handlers.documents.file_names import build_file_name
 from handlers.documents.gaps import count_dotted_blanks
 from handlers.documents.paper.letterhead import Letterhead, build_letterhead
 from handlers.documents.word import make_deferred_paper_file
+from handlers.scoring.papers.correction_words import describe_corrections
 from handlers.scoring.ranking import find_agreed_table, make_table_file
 from handlers.screen import File, to_plain_text
 from handlers.turn import Turn
 from handlers.voting.count_files import count_remaining_gaps, list_count_files
+from handlers.voting.dossier_differences import summarise_differences
 from handlers.voting.dossier_progress import DossierProgress, PaperCheck
 from handlers.voting.dossier_view import name_paper
-from handlers.voting.meeting_minutes import make_minutes_files
+from handlers.voting.meeting_minutes import find_minutes_sent_on, make_minutes_files
 from handlers.voting.papers import dossier_papers
 from handlers.voting.papers.cluster_report import OwnParts
 from handlers.voting.report_draft import draft_report, list_annexes
@@ -34,7 +36,7 @@ from models.scoring.queries.scores import ScoreTable
 from models.scoring.rules.stages import TableApproval
 from models.scoring.tables import PeriodCode
 from models.shared.days import end_of_day
-from models.shared.papers import Edition
+from models.shared.papers import Edition, read_storing_time
 from models.voting.actions.dossier_facts import remember_facts
 from models.voting.queries.cluster_report import ClusterReport
 from models.voting.queries.dossier import (
@@ -273,7 +275,8 @@ def draft_paper(turn: Turn, snapshot: Snapshot, paper: PaperState) -> Sequence[F
             return [make_table_file(then, table, snapshot.head())] if table else []
         case PaperKind.MINUTES:
             state = roll(turn.session, turn.me, paper.refs[0], then.today)
-            return make_minutes_files(then, state, table)[:1]
+            sent_on = find_minutes_sent_on(snapshot.dossier)
+            return make_minutes_files(then, state, table, snapshot.dated, sent_on)[:1]
         case PaperKind.COUNT:
             numbered = paper.refs[paper.missing :]
             return [file for ref in numbered for file in list_count_files(turn, ref, snapshot.at)]
@@ -310,5 +313,19 @@ def _draft_proposals(turn: Turn, snapshot: Snapshot, kind: PaperKind) -> File:
             t,
             replaces=snapshot.replaces,
             replaced_number=snapshot.find_replaced_number(dossier_papers.CODE),
+            corrections=_describe_what_is_corrected(turn, snapshot),
         )
     return make_deferred_paper_file(snapshot.name_file(kind), paper, t, turn.now)
+
+
+def _describe_what_is_corrected(turn: Turn, snapshot: Snapshot) -> str:
+    """Say what differs from the edition that was sent last, and which scores were corrected."""
+    sent, table = snapshot.dossier.sent_editions, snapshot.table
+    if not sent:
+        return ""
+    sentences = [summarise_differences(snapshot.differences, turn.t)]
+    if table is not None:
+        sent_at = read_storing_time(turn.session, sent[-1])
+        later = tuple(each for each in table.corrections if each.is_after(sent_at))
+        sentences += describe_corrections(replace(table, corrections=later), turn.t)
+    return " ".join(filter(None, sentences))

@@ -164,6 +164,7 @@ async def test_a_corrected_name_reaches_count_minutes_and_outdates_a_download(st
     for _ in range(2):
         words = await fetch_numbered_count_minutes(head, cluster_id)
         assert (wrong in words, right in words) == (False, True)
+        assert "đính chính và thay thế bản đã lập trước đó" in words
     assert [edition.number for edition in stage.do(lambda s: list_editions(s, "count:1"))] == [1, 2]
     assert stage.rows(DossierDraft)[0].downloaded != downloaded
 

@@ -39,6 +39,8 @@ from tests.scoring.correcting_helpers import (
     DEPUTY,
     REASON,
     Counted,
+    ask_from_table,
+    confirm,
     go_home,
     read_period,
     send_dossier,
@@ -46,22 +48,6 @@ from tests.scoring.correcting_helpers import (
 )
 from tests.stage import MONDAY
 from tests.voting.table_votes_helpers import Review
-
-
-async def ask_from_table(head, period_id, unit="Kho bạc", points="90"):
-    """Go from the score table to the sent request; return the taps and the preview."""
-    await show(head, f"ranking.show:{period_id}:0")
-    hand = Counted(head)
-    await hand.tap(unit, "Sửa phần I", "Sửa I.1.1")
-    await head.send(f"{points} vì {REASON}")
-    preview = head.card
-    await hand.tap("Sửa và xin xác nhận")
-    return hand.taps, preview
-
-
-async def confirm(phone):
-    assert await go_home(phone) == "Xem đề nghị sửa điểm"
-    await Counted(phone).tap("Xem đề nghị sửa điểm", "Xác nhận sửa điểm")
 
 
 @pytest.mark.by_page_too

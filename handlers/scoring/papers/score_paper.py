@@ -330,8 +330,9 @@ def _format_part_points(table: ScoreTable, row: TableRow, part: Group, t: Transl
 
 def _build_proposals(table: ScoreTable, t: Translator) -> Data:
     rows = sort_by_honour(table, [row for row in table.rows if row.honour])
+    is_decided = table.are_honours_decided
     return {
-        "title": t("Proposals by result"),
+        "title": t("Proposals as the units decided") if is_decided else t("Proposals by result"),
         "columns": [t("No."), t("Unit"), t("Proposal")],
         "rows": [
             {

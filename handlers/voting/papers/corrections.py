@@ -1,4 +1,4 @@
-"""The paragraphs by which papers mention a corrected vote or a reopened meeting."""
+"""The paragraphs by which papers mention a corrected vote or table, or a reopened meeting."""
 
 from handlers.documents.word import Official, to_paper_text
 from handlers.i18n import Translator
@@ -14,6 +14,19 @@ def add_corrections(paper: Official, t: Translator, *votes: Result) -> None:
     for vote in votes:
         for paragraph in describe_corrections(vote, t):
             paper.point(to_paper_text(t("Note on this vote:")), to_paper_text(paragraph))
+
+
+def add_table_corrections(paper: Official, vote: Result, t: Translator) -> None:
+    """Add below a vote on the score table that the table was corrected before it, or after it."""
+    for correction in vote.table_corrections:
+        day = t.date(correction.day)
+        sentence = (
+            t("After this vote, on %(day)s, the score table was corrected.", day=day)
+            if correction.is_after(vote.opened_at)
+            else t("This is the score table as corrected on %(day)s.", day=day)
+        )
+        note = " ".join(map(to_paper_text, (sentence, state_reason(correction.reason, t))))
+        paper.point(to_paper_text(t("Note on this vote:")), note)
 
 
 def add_reopenings(paper: Official, minutes: Minutes, t: Translator) -> None:

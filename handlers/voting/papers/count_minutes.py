@@ -20,7 +20,7 @@ from handlers.documents.word import (
 )
 from handlers.i18n import Translator
 from handlers.voting.outcome import results_words
-from handlers.voting.papers.corrections import add_corrections
+from handlers.voting.papers.corrections import add_corrections, add_table_corrections
 from handlers.voting.papers.resolution import (
     NO_NAMES,
     NamedVotes,
@@ -63,6 +63,7 @@ def add_question_counts(
             paper.point(name_round(votes, index, t), sticky=True)
         _add_count(paper, vote, named.get(vote.motion_id, ()), t)
         add_corrections(paper, t, vote)
+        add_table_corrections(paper, vote, t)
 
 
 def _add_count(paper: Official, result: Result, named: Sequence[NamedVote], t: Translator) -> None:
@@ -93,6 +94,8 @@ def _join_figures(figures: Sequence[str]) -> str:
 def _format_turnout(result: Result, t: Translator) -> str:
     """Give the units that took part, and of a secret vote also the valid and invalid ballots."""
     numbers = dict(results_words.list_turnout(result, t))
+    if result.is_remote:
+        numbers.pop(t("Units present"), None)
     if result.form is Form.OPEN:
         numbers.pop(t("Valid"), None)
         numbers.pop(t("Invalid"), None)
@@ -108,7 +111,7 @@ def _format_unanimous_votes(result: Result, t: Translator) -> str:
 
 def _explain_issued(result: Result, t: Translator) -> str:
     """Say why more or fewer ballots were issued than units were present."""
-    if result.count is None or result.form is Form.OPEN:
+    if result.count is None or result.form is Form.OPEN or result.is_remote:
         return ""
     surplus = result.issued - result.count.sizes.present
     if surplus > 0:
@@ -320,18 +323,29 @@ def _make_letterhead(state: CountMinutes) -> Letterhead:
 
 def _list_details(state: CountMinutes, t: Translator) -> list[tuple[str, str]]:
     """List when and where the votes were held, and who did what; nobody gets a new office."""
-    remote = to_paper_text(t("each unit voted from its own office"))
     head = t("Chair of the meeting") if state.meeting_title else _name_head(state, t)
     tellers = "; ".join(describe_member(teller, t) for teller in state.tellers)
     witnesses = dict.fromkeys(result.witness for result in state.results if result.witness)
     return [
         (t("Time of the votes"), _format_duration(state, t)),
-        (t("Venue"), state.place if state.meeting_title else remote),
+        (t("Venue"), _name_venue(state, t)),
         (head, describe_member(state.head, t)),
         (t("Secretary of the meeting"), describe_member(state.secretary, t)),
         (t("Tellers of the ballots on paper"), tellers),
         (t("Units that confirmed the count"), "; ".join(witnesses)),
     ]
+
+
+def _name_venue(state: CountMinutes, t: Translator) -> str:
+    """Give the meeting's place only for the votes that were held there."""
+    if not state.meeting_title:
+        return to_paper_text(t("each unit voted from its own office"))
+    if not any(result.is_remote for result in state.results):
+        return state.place
+    remote = to_paper_text(t("after the meeting had ended, each unit voted from its own office"))
+    if all(result.is_remote for result in state.results):
+        return remote
+    return "; ".join(filter(None, (state.place.removesuffix("."), remote)))
 
 
 def _name_head(state: CountMinutes, t: Translator) -> str:
@@ -349,6 +363,15 @@ def _format_duration(state: CountMinutes, t: Translator) -> str:
 
 def _format_closing(state: CountMinutes, t: Translator) -> str:
     when = t.moment(state.paper.at)
+    if state.corrected_on:
+        sentence = t(
+            "These minutes were first completed at %(when)s. This copy of %(day)s corrects and "
+            "replaces the earlier one of minutes No. %(number)s./.",
+            when=when,
+            day=t.date(state.corrected_on),
+            number=state.paper.full,
+        )
+        return to_paper_text(sentence)
     return to_paper_text(t("These minutes were completed at %(when)s./.", when=when))
 
 

@@ -43,6 +43,7 @@ def build_submission_paper(
     *,
     replaces: date | None = None,
     replaced_number: str = "",
+    corrections: str = "",
 ) -> Official:
     """Write the submission: its grounds, who is proposed for what, and the enclosures."""
     subject = to_paper_text(t("On proposals for honours in %(year)s", year=year))
@@ -58,6 +59,8 @@ def build_submission_paper(
     if replaces:
         replaced = cite_paper(replaced_number, replaces, t)
         paper.say(to_paper_text(t("This submission replaces the one %(cited)s.", cited=replaced)))
+    if corrections:
+        paper.say(corrections)
     paper.say(to_paper_text(t("(Enclosed: %(papers)s.)", papers="; ".join(papers))))
     closing = t("%(cluster)s respectfully submits this for consideration./.", cluster=head.issuer)
     paper.say(to_paper_text(closing), before_signing=True)

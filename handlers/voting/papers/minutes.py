@@ -1,7 +1,8 @@
 """A meeting's minutes (*biên bản*): a short body to sign, and an annex for checking it."""
 
 import re
-from collections.abc import Collection
+from collections.abc import Collection, Sequence
+from dataclasses import replace
 from datetime import datetime
 from itertools import count, zip_longest
 
@@ -27,6 +28,11 @@ from handlers.people.invitation_view import is_unnamed
 from handlers.scoring.papers import standing_words
 from handlers.scoring.papers.correction_words import describe_corrections
 from handlers.voting.conference.words import list_step_names
+from handlers.voting.papers.after_meeting import (
+    describe_replacement,
+    explain_corrected_table,
+    list_later_events,
+)
 from handlers.voting.papers.corrections import add_reopenings
 from handlers.voting.papers.resolution import (
     add_resolutions,
@@ -84,14 +90,16 @@ def build_minutes_paper(state: Minutes, t: Translator, table: ScoreTable | None 
         for line in contents:
             paper.say(line)
     if table is not None:
-        _add_agreed_points(paper, table, next(parts), t)
+        _add_agreed_points(paper, state, table, next(parts), t)
         _note_later_honours(paper, table, state.proceedings.later_honours, t)
-        for sentence in describe_corrections(table, t):
+        earlier = tuple(x for x in table.corrections if not x.is_after(roll.closed_at))
+        for sentence in describe_corrections(replace(table, corrections=earlier), t):
             paper.say(sentence)
-    if state.results:
+    results = drop_table_versions(state.results, table.version if table else 0, t)
+    held = [result for result in results if not result.is_after_meeting]
+    if held:
         paper.heading(f"{next(parts)}. {to_paper_text(t('RESULTS OF VOTES AND BALLOTS'))}")
-        results = drop_table_versions(state.results, table.version if table else 0, t)
-        add_resolutions(paper, results, t, state.named)
+        add_resolutions(paper, held, t, state.named)
     conclusions = _list_conclusions(state, t)
     lacks_conclusion = roll.kind in REVIEWS and not state.conclusion
     if conclusions or lacks_conclusion:
@@ -101,13 +109,13 @@ def build_minutes_paper(state: Minutes, t: Translator, table: ScoreTable | None 
     if lacks_conclusion:
         paper.blank(3)
     add_reopenings(paper, state, t)
-    paper.say(_format_closing(roll, t), before_signing=True)
+    _add_ending(paper, state, list_later_events(state, results, table, t), t)
     paper.signatures(_list_signers(state, t))
     paper.recipients(to_paper_text(t("Recipients:")), list_recipients(state.issuing, t))
     annex = [
         (t("Course of the meeting"), _list_timeline(state, t)),
         (t("The score table"), standing_words.list_provenance(table, t) if table else []),
-        (t("How the votes were entered"), list_vote_notes(state.results, t)),
+        (t("How the votes were entered"), list_vote_notes(held, t)),
         (
             t("Codes for checking"),
             [cite_checkpoint(checkpoint, t) for checkpoint in state.checkpoints],
@@ -191,13 +199,17 @@ def _list_conclusions(state: Minutes, t: Translator) -> list[str]:
     ]
 
 
-def _add_agreed_points(paper: Official, table: ScoreTable, part: str, t: Translator) -> None:
+def _add_agreed_points(
+    paper: Official, state: Minutes, table: ScoreTable, part: str, t: Translator
+) -> None:
     """Add the table of agreed points, with the proposed honours if there are any."""
     proposed = any(row.honour for row in table.rows)
     title = t("AGREED POINTS, PROPOSED HONOURS") if proposed else t("AGREED POINTS")
     if table.approval is TableApproval.OUTDATED:
         title = t("POINTS CHANGED AFTER THE VOTE, NOT APPROVED")
     paper.heading(f"{part}. {to_paper_text(title)}")
+    if explanation := explain_corrected_table(state, table, t):
+        paper.point(explanation, bold=False, sticky=True)
     graded = table.is_graded
     grade_width = (3.2 if proposed else 5.8) if graded else 0
     proposal_width = (4.2 if graded else 5.8) if proposed else 0
@@ -407,6 +419,21 @@ def split_programme(programme: str) -> list[str]:
     """Split a programme into its points, without their leading numbers or dashes."""
     lines = (_BULLET.sub("", line).strip() for line in programme.splitlines())
     return [line for line in lines if line]
+
+
+def _add_ending(paper: Official, state: Minutes, later: Sequence[str], t: Translator) -> None:
+    """Add when the meeting ended, and apart from it what has happened since."""
+    closing = _format_closing(state.roll, t)
+    notes = [*(f"- {event}" for event in later), *filter(None, [describe_replacement(state, t)])]
+    if not notes:
+        paper.say(closing, before_signing=True)
+        return
+    # The mark “./.” ends a paper's whole text, so it moves to the last note.
+    paper.say(closing.removesuffix("/."))
+    paper.heading(to_paper_text(t("NOTE AFTER THE MEETING")))
+    for note in notes[:-1]:
+        paper.say(note)
+    paper.say(f"{notes[-1].removesuffix('.')}./.", before_signing=True)
 
 
 def _format_closing(roll: Roll, t: Translator) -> str:

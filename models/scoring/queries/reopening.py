@@ -93,6 +93,7 @@ def list_corrections(session: Session, period_id: int) -> tuple[TableCorrection,
             row.code,
             row.old_points,
             row.new_points,
+            row.confirmed_at,
         )
         for row in session.exec(query)
         if row.confirmed_at

@@ -1,0 +1,106 @@
+"""Papers stay true when a score and a name are corrected after the dossier has gone."""
+
+from datetime import timedelta
+from io import BytesIO
+from zipfile import ZipFile
+
+from sqlalchemy import update
+
+from models.people.tables import UnitName
+from models.shared.papers import PaperFile
+from models.voting.actions.table_votes import publish_table
+from models.voting.tables import Motion
+from models.year.actions import rollcall
+from tests.documents.minutes_helpers import split_annex
+from tests.documents.plain_papers_helpers import find_software_words
+from tests.papers import text_of
+from tests.scoring.correcting_helpers import (
+    DEPUTY,
+    REASON,
+    Counted,
+    ask_from_table,
+    confirm,
+    go_home,
+    show,
+)
+from tests.voting.honours_helpers import FLAG
+from tests.voting.table_votes_helpers import Review
+
+NAME = "Kho bạc Nhà nước khu vực"
+CORRECTED = f"được điều chỉnh từ 99 thành 90. Lý do: {REASON}."
+
+
+async def read_dossier(head, review, number):
+    """Return the bodies of an edition's papers, in their order, without the table of contents."""
+    await show(head, f"dossier.zip:{review.cluster_id}:2026:{number}")
+    archive = ZipFile(BytesIO(head.files[-1][1]))
+    return [
+        text_of(archive.read(name)) if name.endswith(".pdf") else split_annex(archive.read(name))[0]
+        for name in archive.namelist()[1:]
+    ]
+
+
+async def test_every_paper_says_what_was_corrected_after_the_meeting(stage):
+    head, deputy = await stage.head(), await stage.joins(DEPUTY)
+    review = Review(stage)
+    key = f"{review.cluster_id}:2026"
+    review.lock()
+    review.decide(review.open_vote())
+    review.voted("Hải quan", FLAG)
+    review.by(publish_table, review.period_id)
+    review.by(rollcall.end, review.meeting.id)
+    await show(head, f"dossier.number:{key}")
+    await show(head, f"honours.sent:{key}")
+    sent = await read_dossier(head, review, 1)
+    stored = {row.id: row.sha256 for row in stage.rows(PaperFile) if row.sha256}
+    assert [paper for paper in sent if "đính chính" in paper or "SAU CUỘC HỌP" in paper] == []
+
+    stage.clock.advance(timedelta(days=1))
+    await ask_from_table(head, review.period_id)
+    await confirm(deputy)
+    await Counted(head).tap(await go_home(head), "Mở bỏ phiếu")
+    review.decide(stage.rows(Motion)[-1].id)
+    review.by(publish_table, review.period_id)
+    names = update(UnitName).filter_by(unit_id=review.unit("Kho bạc"))
+    stage.do(lambda session: session.execute(names.values(name=NAME)).rowcount)
+    await show(head, f"dossier.number:{key}")
+    await show(head, f"dossier.corrected:{key}:2")
+    papers = await read_dossier(head, review, 2)
+    submission, _, scores, minutes, first_count, second_count, _ = papers
+
+    meeting, note = minutes.split("\nGHI CHÚ SAU CUỘC HỌP\n")
+    assert "Bảng điểm dưới đây đã được điều chỉnh sau cuộc họp" in meeting
+    assert "theo điểm và thứ hạng trước khi điều chỉnh" in meeting
+    assert meeting.count("thống nhất thông qua bảng điểm") == 1
+    assert "\n2. Cụm thi đua số 10 thống nhất đề nghị tặng" in meeting
+    assert CORRECTED not in meeting
+    assert "./." not in meeting
+    correction, vote, replacement = note.splitlines()[:3]
+    assert correction.endswith(CORRECTED)
+    assert "lấy biểu quyết" in vote
+    assert "8/8 đơn vị đồng ý" in vote
+    assert "đính chính và thay thế biên bản cùng số đã gửi ngày" in replacement
+    assert replacement.endswith("./.")
+
+    assert "Sau lần biểu quyết này, bảng điểm đã được điều chỉnh" in first_count
+    assert "có mặt: 8" in first_count
+    assert "từ xa" not in first_count
+    assert "lập lần đầu lúc" in first_count
+    assert "đính chính và thay thế bản đã lập trước đó của Biên bản số 01/BB" in first_count
+    assert "Đây là bảng điểm đã điều chỉnh" in second_count
+    assert f"Lý do: {REASON}." in second_count
+    assert "Địa điểm: sau khi cuộc họp kết thúc, các đơn vị biểu quyết từ xa." in second_count
+    assert "có mặt" not in second_count
+    assert "đính chính" not in second_count
+
+    assert (
+        f"Nội dung đính chính: điều chỉnh bảng điểm; viết lại cho đúng tên “{NAME}”." in submission
+    )
+    assert CORRECTED in submission
+    assert "Đề nghị khen thưởng theo kết quả bình xét của các đơn vị" in scores
+    assert [word for paper in papers for word in find_software_words(paper)] == []
+
+    await show(head, f"rollcall.minutes:{review.meeting.id}")
+    assert replacement in split_annex(head.files[-2][1])[0]
+    assert await read_dossier(head, review, 1) == sent
+    assert stored.items() <= {row.id: row.sha256 for row in stage.rows(PaperFile)}.items()
