@@ -221,12 +221,11 @@ async def test_letters_to_pages_come_in_order_and_use_none_of_telegrams_limits(e
     assert limiter.get_overall_ready_time(0.0) == 0.0
 
 
-async def test_a_home_screen_that_was_read_just_after_the_opening_learns_of_the_vote(stage):
+async def test_a_home_screen_that_is_read_just_after_the_opening_shows_the_vote(stage):
     async with meeting_in(stage) as hall:
         await stage.settle()
         tab = await hall.tabs[1].press("home.show")
+        assert "ballot." not in tab.answer.text
         hall.open_vote()
-        assert "ballot." not in (await tab.open("home.show")).answer.text
-        await stage.settle()
 
-        assert "ballot." in (await tab.wait_for_news()).answer.text
+        assert "ballot." in (await tab.open("home.show")).answer.text
