@@ -18,7 +18,7 @@ DraftReader = str | Callable[..., str]
 
 The function takes the turn and, if it needs them, the handler's first parameters.
 """
-_VALUE_WORD = re.compile(r"\S*[0-9@/]\S*|[ivx]+[,;]?|[%=,;-]|diem|ngay|so")
+_VALUE_WORD = re.compile(r"\S*[0-9@/]\S*|[ivx]+[,;]?|[%=,;-]|diem|ngay|so|ma:?")
 _WORDS_OF_A_NAME = range(2, 7)
 
 

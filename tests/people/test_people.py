@@ -141,7 +141,9 @@ async def test_a_new_representative_is_named_and_invited(stage):
 async def test_a_name_that_is_none_is_refused_and_asked_again(stage, name, said):
     head = await stage.head()
     before = len(stage.rows(Person))
-    await names(head, name)
+    await to_unit(head, "Kho bạc")
+    await head.tap("Thêm Người thay thế")
+    await head.send(name)
 
     assert said in head.card
     assert "nhập đầy đủ họ và tên" in head.card
