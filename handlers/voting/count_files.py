@@ -14,6 +14,7 @@ from handlers.turn import Turn
 from handlers.voting.papers.count_minutes import build_count_minutes_paper
 from models.people.queries.spelling import find_corrected_names
 from models.record.rules import digest
+from models.scoring.queries.scores import TableCorrection
 from models.shared.days import local_date
 from models.shared.papers import Edition, list_editions
 from models.voting.queries.dossier import dossiers_sent
@@ -24,6 +25,8 @@ _GAPS = "gaps:"
 whom the head has typed and the number of corrections; up to 0.3.0 it was empty."""
 _NAME = ";name:"
 """After this mark stands the audit entry of the last corrected name that the edition has."""
+_TABLE = ";t:"
+"""This last mark counts the corrections of the score table; up to 0.4.0 there was none."""
 
 
 def issue_count_minutes(turn: Turn, paper_id: int) -> Edition:
@@ -51,6 +54,7 @@ def issue_count_minutes(turn: Turn, paper_id: int) -> Edition:
     redrawn = stored[-1].redrawn if stored else at != turn.now
     fingerprint = f"{_GAPS}{gaps}{_mark_secretary(state)}{_mark_corrections(state)}"
     fingerprint += f"{_NAME}{correction}" if correction else ""
+    fingerprint += f"{_TABLE}{len(_list_table_corrections(state))}"
     edition = Edition(subject, len(stored) + 1, local_date(at), redrawn, fingerprint)
     store_edition(turn, edition, files)
     return edition
@@ -89,7 +93,6 @@ def _mark_secretary(state: CountMinutes) -> str:
 def _mark_corrections(state: CountMinutes) -> str:
     """Count the corrections; an undated one is older than the editions that could mention it."""
     count = sum(bool(x.correction.at) for result in state.results for x in result.corrections)
-    count += sum(len(result.table_corrections) for result in state.results)
     return f";corrections:{count}" if count else ""
 
 
@@ -102,20 +105,34 @@ def _find_last_corrected_name(turn: Turn, state: CountMinutes) -> int:
     return max((entry_id for entry_id, name in names.items() if name in words), default=0)
 
 
+def _list_table_corrections(state: CountMinutes) -> list[TableCorrection]:
+    return [each for result in state.results for each in result.table_corrections]
+
+
+def _lacks_table_correction(edition: Edition, state: CountMinutes) -> bool:
+    """Tell whether the score table was corrected after the edition was stored."""
+    known, corrections = edition.fingerprint.partition(_TABLE)[2], _list_table_corrections(state)
+    if known:
+        return len(corrections) > int(known)
+    # An upgrade alone must replace no paper, and 0.4.0 could reopen a table but correct no score.
+    return any(correction.sheet_id for correction in corrections)
+
+
 def _is_correction(turn: Turn, first: Edition, state: CountMinutes, name_correction: int) -> bool:
     """Tell whether a new edition corrects the first; details filled in before sending do not."""
-    fingerprint, _, known_correction = first.fingerprint.partition(_NAME)
+    fingerprint, _, known_correction = first.fingerprint.partition(_TABLE)[0].partition(_NAME)
     sent = dossiers_sent(turn.session, state.results[0].cluster_id, [state.results[0].year])
     return (
         name_correction > int(known_correction or 0)
         or not fingerprint.endswith(_mark_corrections(state))
+        or _lacks_table_correction(first, state)
         or any(dossier.at >= state.paper.at for dossier in sent)
     )
 
 
 def _is_outdated(edition: Edition, state: CountMinutes, name_correction: int) -> bool:
-    fingerprint, _, known_correction = edition.fingerprint.partition(_NAME)
-    if name_correction > int(known_correction or 0):
+    fingerprint, _, known_correction = edition.fingerprint.partition(_TABLE)[0].partition(_NAME)
+    if name_correction > int(known_correction or 0) or _lacks_table_correction(edition, state):
         return True
     marks = f"{_mark_secretary(state)}{_mark_corrections(state)}"
     return fingerprint != f"{_GAPS}{_read_gaps(edition)}{marks}"

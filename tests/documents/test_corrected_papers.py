@@ -4,10 +4,12 @@ from datetime import timedelta
 from io import BytesIO
 from zipfile import ZipFile
 
+import pytest
 from sqlalchemy import update
 
 from models.people.tables import UnitName
-from models.shared.papers import PaperFile
+from models.scoring.actions import stage as steps
+from models.shared.papers import PaperEdition, PaperFile
 from models.voting.actions.table_votes import publish_table
 from models.voting.tables import Motion
 from models.year.actions import rollcall
@@ -104,3 +106,27 @@ async def test_every_paper_says_what_was_corrected_after_the_meeting(stage):
     assert replacement in split_annex(head.files[-2][1])[0]
     assert await read_dossier(head, review, 1) == sent
     assert stored.items() <= {row.id: row.sha256 for row in stage.rows(PaperFile)}.items()
+
+
+@pytest.mark.parametrize("is_of_old_version", [False, True])
+async def test_a_reopened_table_replaces_no_count_minutes_of_an_old_version(
+    stage, is_of_old_version
+):
+    head, review = await stage.head(), Review(stage)
+    review.lock()
+    review.decide(review.open_vote())
+    await show(head, f"results.number:{review.id}")
+    if is_of_old_version:
+        (edition,) = stage.rows(PaperEdition)
+        unmarked = update(PaperEdition).values(fingerprint=edition.fingerprint.partition(";t:")[0])
+        stage.do(lambda session: session.execute(unmarked).rowcount)
+    await show(head, "results.docx:1")
+    issued = head.files[-1][1]
+
+    review.by(steps.ask_reopening, review.period_id, REASON)
+    until = stage.clock() + timedelta(days=1)
+    review.by(steps.confirm_reopening, review.period_id, until, who=DEPUTY)
+    await show(head, "results.docx:1")
+
+    assert (head.files[-1][1] == issued) is is_of_old_version
+    assert (REASON in split_annex(head.files[-1][1])[0]) is not is_of_old_version
