@@ -131,3 +131,16 @@ async def test_a_name_near_another_units_is_offered_only_as_a_renaming(stage):
     assert "gần với tên của đơn vị khác" in head.card
     assert "Từ ngày 09/11/2026" in head.card
     assert "Sửa lỗi viết sai" not in head.buttons
+
+
+def test_a_title_is_corrected_in_any_vote_but_not_inside_another_units_name(either_stage):
+    units = Units(either_stage)
+    unit_id = units.change(ADD, name="Trường Tân An").unit_id
+    units.change(ADD, name="Trường Tân An Đông Bắc")
+    sitting = Sitting(either_stage)
+    title = "Trường Tân An Đông Bắc (thay cho Trường Tân An)"
+    motion_id = sitting.add(MotionKind.HEAD, title=title, options=sitting.unit_options("Kho bạc"))
+
+    respell(units, unit_id, "Trường Tân Ân")
+
+    assert sitting.motion(motion_id).title == "Trường Tân An Đông Bắc (thay cho Trường Tân Ân)"

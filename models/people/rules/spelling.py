@@ -43,9 +43,15 @@ def respell_short_name(short_name: str, old_name: str, new_name: str) -> str:
     return short_name
 
 
-def replace_name(text: str, wrong_names: Collection[str], name: str) -> str:
-    """Put `name` wherever a text has one of its wrong spellings as whole words."""
+def replace_name(
+    text: str, wrong_names: Collection[str], name: str, other_names: Collection[str] = ()
+) -> str:
+    """Put `name` wherever a text has a wrong spelling as whole words, outside `other_names`."""
     # The right name is among the alternatives, as a wrong one may be a part of it.
-    longest_first = sorted({*wrong_names, name}, key=len, reverse=True)
+    longest_first = sorted({*wrong_names, name, *other_names}, key=len, reverse=True)
     pattern = "|".join(map(re.escape, longest_first))
-    return re.sub(rf"(?<!\w)(?:{pattern})(?!\w)", lambda _: name, text)
+    return re.sub(
+        rf"(?<!\w)(?:{pattern})(?!\w)",
+        lambda found: name if found[0] in wrong_names else found[0],
+        text,
+    )

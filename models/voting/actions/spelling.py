@@ -12,7 +12,7 @@ from models.people.queries.members import codes_of, others
 from models.people.queries.spelling import RESPELLED, Respelling, check_respelling
 from models.people.queries.unit_changes import list_changes
 from models.people.rules.spelling import replace_name
-from models.people.tables import NAME_AT_MOST, Mandate, Person, UnitName
+from models.people.tables import NAME_AT_MOST, Mandate, Membership, Person, UnitName
 from models.record.actions import append
 from models.shared.audit import note
 from models.shared.days import local_date
@@ -30,7 +30,7 @@ def respell_unit(
     """Correct how a unit's present name is written.
 
     Who: the cluster's head. When: the typed name is nearer to the unit's own than to any other
-    unit's. Does: rewrites the name, also in the motions about the unit; adds both spellings to the
+    unit's. Does: rewrites the name, also in the motions that mention it; adds both spellings to the
     record and tells everybody. Manifests, earlier entries and stored papers stay as they are. The
     same name again changes nothing. Refuses: NotForYou, NotYourCluster, UnitIsShared, NotASpelling.
     """
@@ -70,10 +70,15 @@ def _rewrite_motions(
 ) -> None:
     unit_id, name = respelling.unit_id, respelling.name
     labels = {respelling.old_short_name: respelling.short_name} | dict.fromkeys(wrong_names, name)
+    members = select(Membership.unit_id).where(Membership.cluster_id == cluster_id)
+    other_names = session.exec(
+        select(UnitName.name).where(col(UnitName.unit_id).in_(members), UnitName.unit_id != unit_id)
+    ).all()
     for motion in session.exec(select(Motion).where(Motion.cluster_id == cluster_id)).all():
-        if unit_id not in on_ballot(motion):
+        # A vote on another unit names this one too if it takes its place.
+        title = replace_name(motion.title, wrong_names, name, other_names)
+        if title == motion.title and unit_id not in on_ballot(motion):
             continue
-        title = replace_name(motion.title, wrong_names, name)
         if len(title) <= TITLE_LIMIT:
             motion.title = title
         motion.options = [
