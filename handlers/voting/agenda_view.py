@@ -19,6 +19,7 @@ from handlers.screen import (
     join_lines,
     to_plain_text,
 )
+from handlers.voting.correction_words import name_standing_correction
 from handlers.voting.words import (
     as_links,
     describe_draft_gaps,
@@ -220,12 +221,14 @@ def _describe_motion(motion: MotionItem, t: Translator) -> Entry:
     closes_at = motion.closes_at if motion.state is MotionState.OPEN else None
     notes = (
         name_voting_form(motion.form, t),
+        name_standing_correction(motion, t),
         t("until %(when)s", when=t.moment(closes_at)) if closes_at else "",
         describe_draft_gaps(motion, t),
     )
+    tone = "neutral" if motion.standing_correction else tones.get(motion.state, "neutral")
     return Entry(
         Markup("{}. {}").format(format_vote_number(motion), title),
-        status=Status(name_motion_state(motion, t), tones.get(motion.state, "neutral")),
+        status=Status(name_motion_state(motion, t), tone),
         note=Markup(" · ").join(filter(None, notes)),
     )
 

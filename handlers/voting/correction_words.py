@@ -6,6 +6,7 @@ from markupsafe import Markup
 
 from handlers.i18n import Translator
 from handlers.voting.honour_words import format_honour_name
+from models.voting.queries.agenda import MotionItem
 from models.voting.queries.results import NamedCorrection, Result
 from models.voting.rules.corrections import CorrectionKind
 from models.voting.rules.motion import MotionKind
@@ -24,9 +25,9 @@ def describe_corrections(result: Result, t: Translator) -> list[Markup]:
     return [paragraph for paragraph in paragraphs if paragraph]
 
 
-def name_standing_correction(result: Result, t: Translator) -> Markup:
+def name_standing_correction(vote: Result | MotionItem, t: Translator) -> Markup:
     """Say in a few words that a counted vote no longer stands; empty while it does."""
-    correction = result.standing_correction
+    correction = vote.standing_correction
     if correction is None or correction.kind is CorrectionKind.CANCELLED:
         return Markup()
     if correction.kind is CorrectionKind.REPLACED:

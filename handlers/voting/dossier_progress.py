@@ -6,6 +6,7 @@ from dataclasses import dataclass
 from models.scoring.rules.stages import Stage
 from models.voting.queries.dossier import DossierState, PaperState
 from models.voting.queries.dossier_facts import Difference
+from models.voting.queries.doubtful_honours import DoubtfulHonour
 from models.year.queries.paper_details import PaperDetails
 from models.year.rules.dossier import PaperKind
 from models.year.rules.paper_details import REPORT_TEXTS, Detail
@@ -60,6 +61,7 @@ class DossierProgress:
     """The numbers of the decrees that the submission cites without their subject."""
     differences: Sequence[Difference] = ()
     """Where the edition that was sent last is no longer true."""
+    doubtful_honours: Sequence[DoubtfulHonour] = ()
 
     def check(self, kind: PaperKind) -> PaperCheck:
         """Return the check of one paper."""

@@ -1,6 +1,6 @@
 """The year's dossier on screen: its papers, what they lack, when it went and was received."""
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from datetime import date
 from typing import Any
@@ -25,7 +25,7 @@ from handlers.screen import (
 )
 from handlers.voting import dossier_steps as steps
 from handlers.voting.dossier_details_view import name_detail
-from handlers.voting.dossier_differences import warn_of_differences
+from handlers.voting.dossier_differences import WARNINGS_SHOWN, warn_of_differences
 from handlers.voting.dossier_progress import DossierProgress, PaperCheck
 from handlers.words import home_button
 from handlers.year.layout_parts import list_warnings
@@ -155,12 +155,38 @@ def _compose_papers(
     )
     columns = tuple(to_plain_text(title) for title in (t("Paper"), t("State"), t("Remarks")))
     return compose(
-        replace(layout, entries=entries, section=progress.dossier.cluster_name),
+        replace(
+            layout,
+            entries=(*_warn_of_doubtful_honours(progress, t), *entries),
+            section=progress.dossier.cluster_name,
+        ),
         rows,
         table=Table(columns, tuple(map(_tabulate_entry, entries))),
         topic=make_topic(*key),
         **fields,
     )
+
+
+def _warn_of_doubtful_honours(progress: DossierProgress, t: Translator) -> Iterator[Entry]:
+    """Warn of the proposals that no longer follow the table; each row leads to its new vote."""
+    for doubt in progress.doubtful_honours[:WARNINGS_SHOWN]:
+        label = t(
+            "%(unit)s is proposed for an honour, but no longer qualifies.", unit=doubt.unit_name
+        )
+        if doubt.rival_name:
+            label = t(
+                "%(unit)s was proposed at rank %(old)s; now it is %(new)s, below %(rival)s.",
+                unit=doubt.unit_name,
+                old=doubt.old_rank,
+                new=doubt.rank,
+                rival=doubt.rival_name,
+            )
+        action, to = t("View"), pack("honours.proposal", doubt.proposal_id)
+        # A new vote on an honour rests on the table, so the vote on the table comes first.
+        if doubt.motion_id and progress.is_in_office and not progress.needs_new_vote:
+            action, to = t("Hold the vote again"), pack("revote.ask", doubt.motion_id)
+        short = to_plain_text(action) + f": {doubt.unit_name}"
+        yield Entry(label, to=to, action=action, short=short, warns=True)
 
 
 def _tabulate_entry(entry: Entry) -> Row:
@@ -447,7 +473,7 @@ def ask_to_record_correction(progress: DossierProgress, t: Translator) -> Screen
         t("Record edition %(number)s as sent today?", number=number),
         context=name_dossier(dossier.year, t),
         body=warning,
-        entries=_list_unfinished(progress, t),
+        entries=(*_warn_of_doubtful_honours(progress, t), *_list_unfinished(progress, t)),
     )
     yes = button(
         t("✅ Record edition %(number)s", number=number), "dossier.corrected", *key, number

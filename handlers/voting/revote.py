@@ -98,7 +98,12 @@ def ask_mistake(turn: Turn, motion_id: int) -> Screen:
     """Ask what was wrong with a vote."""
     vote, t = _load_vote(turn, motion_id), turn.t
     plan, choices = plans.load_honour_plan(vote), list[Button]()
-    if vote.is_election or (plan and plans.list_other_units(vote, plan)):
+    has_other_units = bool(plan and plans.list_other_units(vote, plan))
+    if has_other_units and plans.has_rank_changed(vote):
+        choices.append(
+            button(t("The points were corrected"), "revote.choose", motion_id, Mistake.SCORE)
+        )
+    if vote.is_election or has_other_units:
         choices.append(button(t("Wrong unit"), "revote.choose", motion_id, Mistake.UNIT))
     if plan and plans.list_other_honours(vote, plan):
         choices.append(button(t("Wrong honour"), "revote.choose", motion_id, Mistake.HONOUR))
@@ -123,11 +128,9 @@ def ask_replacement(turn: Turn, motion_id: int, name: str, page: PageNumber = 0)
     choices = _list_replacements(vote, mistake)
     current_page = select_page(choices, page, _PER_PAGE, "revote.choose", motion_id, name)
     layout = Layout(
-        t("Which unit is the right one?")
-        if mistake is Mistake.UNIT
-        else t("Which honour is right?"),
+        t("Which unit is the right one?") if mistake.changes_unit else t("Which honour is right?"),
         context=t("In place of: %(earlier)s", earlier=vote.winners)
-        if mistake is Mistake.UNIT
+        if mistake.changes_unit
         else vote.winners,
         entries=tuple(
             replace(entry, to=pack("revote.preview", motion_id, name, choice))

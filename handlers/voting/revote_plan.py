@@ -18,6 +18,7 @@ from models.shared.refusals import UnknownButton
 from models.voting.actions.revoting import NewQuestion, find_revote_meeting
 from models.voting.queries.conference import find_other_winners
 from models.voting.queries.corrections import list_proposals_by, list_winners
+from models.voting.queries.doubtful_honours import find_present_rank
 from models.voting.queries.election import OFFICE_OF, term_given
 from models.voting.queries.handover import handover_of
 from models.voting.queries.honour_plan import HonourPlan, PlanRow, Stand, load_plan
@@ -40,6 +41,13 @@ class Mistake(StrEnum):
     """The question was right, and is put again as it was."""
     UNIT = "unit"
     HONOUR = "honour"
+    SCORE = "score"
+    """The unit was right until a score was corrected."""
+
+    @property
+    def changes_unit(self) -> bool:
+        """Whether the new vote is on another unit."""
+        return self in (Mistake.UNIT, Mistake.SCORE)
 
 
 @dataclass(frozen=True, slots=True)
@@ -73,6 +81,13 @@ def load_honour_plan(vote: EarlierVote) -> HonourPlan | None:
     if not (result.kind is MotionKind.HONOUR and result.honour and result.passed):
         return None
     return load_plan(vote.turn.session, result.cluster_id, result.year, suggests=False)
+
+
+def has_rank_changed(vote: EarlierVote) -> bool:
+    """Tell whether a unit that the vote proposed has another rank today."""
+    session = vote.turn.session
+    proposals = list_proposals_by(session, vote.motion)
+    return any(find_present_rank(session, row) != row.rank for row in proposals)
 
 
 def list_nominees(vote: EarlierVote) -> list[Member]:
@@ -112,7 +127,7 @@ def plan_question(vote: EarlierVote, mistake: Mistake, choice: str) -> NewQuesti
     motion = vote.motion
     same = NewQuestion(motion.title, dict(motion.subject), read_options(motion.options))
     if vote.is_election:
-        return _plan_election(vote, same, choice if mistake is Mistake.UNIT else "")
+        return _plan_election(vote, same, choice if mistake.changes_unit else "")
     return same if mistake is Mistake.COUNT else _plan_honour(vote, same, mistake, choice)
 
 
@@ -138,7 +153,7 @@ def _plan_honour(
         raise UnknownButton
     t = translator(cluster.locale)
     honour: Honour | None
-    if mistake is Mistake.UNIT:
+    if mistake.changes_unit:
         row = next((x for x in list_other_units(vote, plan) if str(x.unit_id) == choice), None)
         honour, replaced = result.honour, vote.winners
     else:
@@ -160,6 +175,7 @@ def state_usual_reason(mistake: Mistake, t: Translator) -> str:
     return {
         Mistake.COUNT: t("Votes were cast or entered by mistake"),
         Mistake.UNIT: t("The wrong unit was put to the vote"),
+        Mistake.SCORE: t("The points were corrected after the vote"),
         Mistake.HONOUR: t("The wrong honour was put to the vote"),
     }[mistake].unescape()
 

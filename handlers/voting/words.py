@@ -161,6 +161,8 @@ def name_motion_state(item: MotionItem, t: Translator) -> Markup:
     """Name a motion's state."""
     if item.state is MotionState.DRAFT:
         return t("incomplete") if item.missing else t("being prepared")
+    if item.standing_correction:
+        return t("no longer stands")
     return {
         MotionState.OPEN: t("being voted on"),
         MotionState.CLOSED: t("counted"),

@@ -4,7 +4,10 @@ from datetime import date, timedelta
 
 from models.people.tables import ConsentRequest, OfficeTerm
 from models.scoring.actions.correcting import ask_correction
+from models.scoring.tables import Reopening, Sheet
 from models.shared.days import local_date
+from models.voting.actions.spelling import respell_unit
+from models.voting.actions.table_corrections import confirm_correction
 from models.voting.tables import Handover, HonourProposal, Motion, MotionState
 from models.year.tables import Meeting
 from tests.late_starter_helpers import read_word
@@ -115,6 +118,68 @@ async def test_an_honour_for_the_wrong_unit_is_replaced_by_a_new_vote(stage):
         assert "Lý do: Đưa nhầm đơn vị ra biểu quyết." in below
     assert sees(loser, "Đưa nhầm đơn vị ra biểu quyết")
     assert "đã được thay bằng kết quả biểu quyết lại" in str(checked(stage))
+
+
+async def replace_third_honour(stage):
+    """Return the hall after Ngân hàng has got the honour that was passed for Kho bạc."""
+    hall = await pass_honours(stage)
+    await hall.tap("Biểu quyết lại", "Kho bạc", "Nhầm đơn vị", "Ngân hàng", "Mở biểu quyết lại")
+    await hall.vote(*YES)
+    return hall
+
+
+async def test_a_spelling_is_corrected_in_the_vote_that_replaced_the_unit(stage):
+    hall = await replace_third_honour(stage)
+    await close(hall)
+    head, unit_id = actor(hall.phone), hall.votes.unit("Kho bạc")
+
+    stage.do(lambda s: respell_unit(s, head, 1, unit_id, "Kho bạc Nhà Nước tỉnh", stage.clock()))
+
+    for paper in await read_papers(hall):
+        assert "Kho bạc Nhà nước tỉnh" not in paper
+    assert "(thay cho Kho bạc Nhà Nước tỉnh)" in stage.rows(Motion)[-1].title
+    assert "ĐẠT" in str(checked(stage))
+
+
+async def test_the_list_of_votes_marks_the_one_that_was_replaced(stage):
+    hall = await replace_third_honour(stage)
+
+    await hall.phone.tap_data(f"agenda.show:{stage.rows(Motion)[-1].session_id}")
+
+    shown = "\n".join((hall.text, *hall.phone.buttons))
+    (marked,) = (line for line in shown.splitlines() if "hết hiệu lực" in line.lower())
+    assert "cho Kho bạc" in marked
+    assert shown.count("đã thay bằng kết quả mới") == 1
+
+
+async def test_the_dossier_warns_of_an_honour_that_a_corrected_score_has_outranked(stage):
+    deputy = await join_deputy(stage)
+    hall = await pass_honours(stage)
+    head, second = actor(hall.phone), actor(deputy)
+    now = stage.clock()
+    (sheet,) = stage.rows(Sheet, unit_id=hall.votes.unit("Kho bạc"))
+    (proposal,) = stage.rows(HonourProposal, unit_id=sheet.unit_id)
+    await hall.phone.tap_data("dossier.show:1:2026")
+    assert "nay xuống hạng" not in hall.text
+
+    stage.do(lambda s: ask_correction(s, head, sheet.id, "I.1.1", "96,5", "cộng nhầm", now))
+    (request,) = stage.rows(Reopening)
+    stage.do(lambda s: confirm_correction(s, second, hall.period_id, request.id, stage.clock()))
+    await hall.phone.tap_data(f"honours.proposal:{proposal.id}")
+    assert "Hạng 4" in hall.text
+    await hall.show()
+    await hall.follow("hông qua")
+    await hall.vote(*YES)
+    await hall.phone.tap_data("dossier.show:1:2026")
+
+    assert "Kho bạc Nhà nước được đề nghị khen khi xếp hạng 3" in hall.text
+    assert "nay xuống hạng 4, sau Ngân hàng" in hall.text
+    assert "Biểu quyết lại" not in hall.action
+    await hall.tap("Biểu quyết lại", "Điểm đã được sửa", "Ngân hàng", "Mở biểu quyết lại")
+    assert hall.open_motions[0].replaces_why == "Điểm đã được sửa sau khi biểu quyết"
+    await hall.vote(*YES)
+    await hall.phone.tap_data("dossier.show:1:2026")
+    assert "nay xuống hạng" not in hall.text
 
 
 async def test_a_replacement_that_fails_leaves_the_honour_standing(stage):

@@ -1,6 +1,6 @@
 """What can happen to a vote afterwards, and when the head may not cancel one alone."""
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Collection, Iterable, Mapping
 from dataclasses import asdict, dataclass
 from datetime import datetime
 from enum import StrEnum
@@ -73,6 +73,15 @@ def find_standing_correction(
         if correction.unit_id in (0, unit_id):
             standing = None if correction.kind is CorrectionKind.RESTORED else correction
     return standing
+
+
+def find_whole_correction(
+    corrections: Collection[VoteCorrection], chosen_units: Collection[int]
+) -> VoteCorrection | None:
+    """Return what sets a whole decision aside. A yes-or-no vote has no `chosen_units`."""
+    units = chosen_units or {correction.unit_id for correction in corrections}
+    standing = [find_standing_correction(corrections, unit_id) for unit_id in sorted(units)]
+    return standing[0] if standing and all(standing) else None
 
 
 def can_be_foreseen(terms: Terms, entitled: int, cast: int) -> bool:
