@@ -9,6 +9,7 @@ from handlers.screen import Button, button
 from handlers.voting.dossier_differences import warn_of_differences
 from handlers.words import period_name
 from models.scoring.queries.reopening import (
+    list_awaited_confirmers,
     list_periods_in_correction,
     may_confirm,
     waiting_reopening,
@@ -84,7 +85,10 @@ def _add_request_task(
         tasks.own.append(make_task_from_button(decide, status=Status(t("New"), "waiting")))
     elif _leads(here, period.year):
         look = button(t("See the request"), "agreeing.second", period.id)
-        task = _make_task(here, period, look, t("The request waits for the second confirmation."))
+        body = t("The request waits for the second confirmation.")
+        if units := list_awaited_confirmers(turn.session, period, request, turn.today):
+            body = t("The request waits for %(units)s to confirm it.", units=t(" or ").join(units))
+        task = _make_task(here, period, look, body)
         title = t("Waiting for confirmation")
         tasks.awaited.append(replace(task, layout=replace(task.layout, title=title)))
 

@@ -37,6 +37,7 @@ from handlers.screen import Button, Rows, Screen, button, compose, join_lines, s
 from handlers.year.schedule_view import make_edit_button
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import SheetState
+from models.voting.queries.decisions import RECENT
 
 SEATS_LISTED = 1
 UNIT_SHORTCUTS = 2
@@ -60,8 +61,9 @@ def draw_home(here: Situation, seats: Mapping[int, str]) -> Screen:
     links = links[:room]
     shown = {link.to for link in links} | {entry.to for entry in first.layout.entries}
     unlisted = [task for task in others if task.action.to not in shown]
-    listed = _list_other_tasks(here, unlisted, room - len(links))
-    if here.is_head and len(links) + len(listed) < room:
+    reserved = int(_has_lately_agreed(here) and len(links) < room)  # a line for the repairs
+    listed = _list_other_tasks(here, unlisted, room - reserved - len(links))
+    if here.is_head and len(links) + len(listed) < room - reserved:
         listed += _offer_other_conference_day(here, shown)
     if here.is_head and here.period and len(links) + len(listed) < room:
         listed.append(offer_repairs(here.cluster_id, t))
@@ -89,6 +91,14 @@ def draw_home(here: Situation, seats: Mapping[int, str]) -> Screen:
     rows = (*above, *split_into_rows(personal, ceil(len(personal) / free_rows) or 1), *below)
     layout = _add_overview(here, layout, write_overview(here, first.layout, others))
     return compose(layout, rows, route="home.show", topic=f"cluster:{here.cluster_id}")
+
+
+def _has_lately_agreed(situation: Situation) -> bool:
+    """Tell whether the reader is a head whose table, and what was decided on it, is recent."""
+    period = situation.period
+    if not (situation.is_head and period and period.stage.is_fixed and period.locked_at):
+        return False
+    return situation.now - period.locked_at < RECENT
 
 
 def _list_other_tasks(situation: Situation, tasks: Sequence[Task], room: int) -> list[Button]:

@@ -41,15 +41,21 @@ class Repair(NamedTuple):
     at: datetime
     entry: Entry
     unit_ids: Collection[int | None] = ()
+    is_points: bool = False
 
 
-def offer_repairs(cluster_id: int, t: Translator, unit_id: int = 0) -> Button:
+def offer_repairs(
+    cluster_id: int, t: Translator, unit_id: int = 0, *, points_first: bool = False
+) -> Button:
     """Return the button to the list; with `unit_id`, what concerns that unit comes first."""
-    return button(t("Mend a mistake"), "repairs.list", cluster_id, unit_id, role="menu")
+    args = (cluster_id, unit_id, 0, 1) if points_first else (cluster_id, unit_id)
+    return button(t("Mend a mistake"), "repairs.list", *args, role="menu")
 
 
 @on.show("repairs.list")
-def list_repairs(turn: Turn, cluster_id: int, unit_id: int = 0, page: PageNumber = 0) -> Screen:
+def list_repairs(
+    turn: Turn, cluster_id: int, unit_id: int = 0, page: PageNumber = 0, points_first: bool = False
+) -> Screen:
     """List what the head can mend, the newest first; before all, what concerns `unit_id`."""
     seat, t = access.require(turn.me, cluster_id, Right.RUN), turn.t
     decisions = load_decisions(turn.session, cluster_id, review_year(turn.today), turn.now)
@@ -65,9 +71,11 @@ def list_repairs(turn: Turn, cluster_id: int, unit_id: int = 0, page: PageNumber
         repairs += _list_sheets(decisions, period, names, (unit_id, seat.unit_id), t)
     repairs.sort(key=lambda repair: (unit_id in repair.unit_ids, repair.at), reverse=True)
     listed = select_page(repairs, page, PER_PAGE, "repairs.list", cluster_id, unit_id)
+    # Only within the page, so that turning it neither skips nor repeats a row.
+    shown = sorted(listed.rows, key=lambda repair: not (points_first and repair.is_points))
     layout = Layout(
         t("What needs mending?"),
-        entries=tuple(repair.entry for repair in listed.rows),
+        entries=tuple(repair.entry for repair in shown),
         section=t("Mend a mistake"),
     )
     to_names = offer_name_correction(cluster_id, t)
@@ -179,7 +187,7 @@ def _list_sheets(
             label = t("Points of %(unit)s", unit=name)
             to = _find_points_screen(period, sheet, is_own=unit_id == own_id)
             entry = _make_entry(label, "", t("Edit"), to)
-            yield Repair(period.locked_at or period.opened_at, entry, [unit_id])
+            yield Repair(period.locked_at or period.opened_at, entry, [unit_id], is_points=True)
 
 
 def _find_points_screen(period: Period, sheet: Sheet, *, is_own: bool) -> str:

@@ -49,7 +49,8 @@ def find_repair(turn: Turn, request: Request) -> Opening | None:
     if _corrects_last_words(sentence) or _has_better_reading(facts, sentence, request):
         return None
     unit_id = next(iter(sentence.list_values(UNIT)), 0)
-    return Opening(offer_repairs(facts.cluster, turn.t, unit_id))
+    points_first = bool(unit_id and sentence.find("điểm"))
+    return Opening(offer_repairs(facts.cluster, turn.t, unit_id, points_first=points_first))
 
 
 def admits_mistake(sentence: Sentence) -> bool:

@@ -14,14 +14,19 @@ from handlers.turn import Turn
 from models.criteria.rules.kinds.rule import Compared
 from models.criteria.rules.table import Item
 from models.people.access import Actor, load_actor, units_of
-from models.people.queries.members import joined_people
 from models.people.tables import Person
 from models.scoring import access
 from models.scoring.access import OpenSheet
 from models.scoring.actions.agreeing import item_of, read_change
 from models.scoring.actions.correcting import ask_correction
 from models.scoring.queries.ranking import score_table
-from models.scoring.queries.reopening import list_confirming_units, may_confirm, waiting_reopening
+from models.scoring.queries.reopening import (
+    list_awaited_confirmers,
+    list_joined_confirmers,
+    may_confirm,
+    may_correct_alone,
+    waiting_reopening,
+)
 from models.scoring.queries.scores import Recognised, TableRow
 from models.scoring.reader import reader_of
 from models.scoring.refusals import PointsNeeded, PointsUnchanged, ReopeningWaits, WrongStage
@@ -59,7 +64,6 @@ def _weigh_change(
         after = score_table(*table, results={key: Recognised(None, change.result, reason or "…")})
     else:
         after = score_table(*table, {key: change.points})
-    units = list_confirming_units(session, period, asker, opened.sheet.unit_id, turn.today)
     is_year_end = period.code is PeriodCode.YEAR_END
     return view.ScoreChange(
         score_table(*table),
@@ -67,15 +71,12 @@ def _weigh_change(
         opened.sheet.id,
         item,
         reason,
-        confirmers=[
-            unit.short_name
-            for unit in units
-            if joined_people(session, period.cluster_id, turn.today, unit_id=unit.unit_id)
-        ],
+        confirmers=list_joined_confirmers(session, period, asker, opened.sheet.unit_id, turn.today),
         needs_vote=find_approval(session, period) is not TableApproval.NONE,
         has_honours=is_year_end
         and any(voted_honours(session, period.cluster_id, period.year).proposed.values()),
         is_sent=is_year_end and dossier_sent(session, period.cluster_id, period.year) is not None,
+        is_alone=may_correct_alone(session, asker, period.cluster_id),
     )
 
 
@@ -123,12 +124,21 @@ def preview_request(turn: Turn, sheet_id: int, number: int) -> Screen:
 
 @on.act("agreeing.request")
 def send_correction_request(turn: Turn, sheet_id: int, number: int) -> Screen:
-    """Ask a second office to confirm the correction on screen."""
+    """Ask a second office to confirm the correction on screen; with nobody to ask, make it."""
     opened, _, item = _load_item(turn, sheet_id, number)
     typed, reason = turn.kept_text("typed"), turn.kept_text("why")
     ask_correction(turn.session, turn.me, sheet_id, item.code, typed, reason, turn.now)
-    notice = turn.t("📨 The request has been sent. The points change once it is confirmed.")
-    return show_table(turn, opened.period.id).with_notice(notice)
+    period, t = opened.period, turn.t
+    request = waiting_reopening(turn.session, period.id)
+    if request and may_confirm(turn.session, turn.me, period, request, turn.today):
+        return confirm_requested_correction(turn, period.id, request.id)
+    notice = t("📨 The request has been sent. The points change once it is confirmed.")
+    if request and (units := list_awaited_confirmers(turn.session, period, request, turn.today)):
+        notice = t(
+            "📨 The request has been sent. The points change once %(units)s confirms it.",
+            units=t(" or ").join(units),
+        )
+    return show_table(turn, period.id).with_notice(notice)
 
 
 def weigh_request(turn: Turn, request: Reopening) -> view.ScoreChange:
@@ -157,6 +167,8 @@ def confirm_requested_correction(turn: Turn, period_id: int, request_id: int) ->
     """Confirm the correction as the second office, which makes it."""
     confirm_correction(turn.session, turn.me, period_id, request_id, turn.now)
     notice = turn.t("✅ The points are corrected; every unit is being told.")
+    if turn.session.get_one(Reopening, request_id).by == turn.me.person_id:
+        notice = turn.t("✅ The points are corrected.")  # no other unit can be told
     return show_table(turn, period_id).with_notice(notice)
 
 

@@ -40,6 +40,8 @@ class ScoreChange:
     needs_vote: bool
     has_honours: bool
     is_sent: bool
+    is_alone: bool = False
+    """No other unit has ever joined, so the head needs no confirmation."""
 
     @property
     def period_id(self) -> int:
@@ -148,9 +150,12 @@ def _name_confirmers(change: ScoreChange, t: Translator) -> Entry:
 def preview_request(change: ScoreChange, number: int, typed: str, t: Translator) -> Screen:
     """Show the head what the correction entails; further text changes its points or reason."""
     item = (change.sheet_id, number)
+    label = (
+        t("Make the correction") if change.is_alone else t("Correct it and ask for confirmation")
+    )
     return preview_correction(
-        _describe(change, t, _name_confirmers(change, t)),
-        button(t("Correct it and ask for confirmation"), "agreeing.request", *item),
+        _describe(change, t, None if change.is_alone else _name_confirmers(change, t)),
+        button(label, "agreeing.request", *item),
         pack("ranking.unit", change.sheet_id, 0),
         t,
         route=pack("agreeing.correcting", *item),

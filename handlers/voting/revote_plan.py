@@ -5,6 +5,7 @@ from dataclasses import dataclass, replace
 from enum import StrEnum
 
 from markupsafe import Markup
+from sqlmodel import Session
 
 from handlers.i18n import Translator, translator
 from handlers.turn import Turn
@@ -20,7 +21,7 @@ from models.voting.queries.conference import find_other_winners
 from models.voting.queries.corrections import list_proposals_by, list_winners
 from models.voting.queries.doubtful_honours import find_present_rank
 from models.voting.queries.election import OFFICE_OF, term_given
-from models.voting.queries.handover import handover_of
+from models.voting.queries.handover import handover_of, items_of
 from models.voting.queries.honour_plan import HonourPlan, PlanRow, Stand, load_plan
 from models.voting.queries.opening import roster
 from models.voting.queries.results import Result
@@ -28,7 +29,7 @@ from models.voting.rules.honour_plan import UNNAMED
 from models.voting.rules.honours import BARRING, judge
 from models.voting.rules.motion import MotionKind, read_options
 from models.voting.rules.templates import Member, MotionDraft, unit_option
-from models.voting.tables import Motion
+from models.voting.tables import Handover, Motion
 from models.year.queries.report import dossier_sent
 
 ALL_UNITS = "all"
@@ -208,5 +209,13 @@ def _list_term_consequences(vote: EarlierVote) -> Iterator[Markup]:
     if term is None:
         return
     yield t("The recorded term passes to the unit that is elected")
-    if term.office is Office.HEAD and handover_of(session, result.cluster_id, result.year):
+    handover = handover_of(session, result.cluster_id, result.year)
+    if term.office is Office.HEAD and handover and _has_begun(session, handover):
         yield t("With another head, the handover begins anew")
+
+
+def _has_begun(session: Session, handover: Handover) -> bool:
+    """Tell whether anybody has worked on the list, which is made along with the term."""
+    if handover.outgoing_at or handover.incoming_at:
+        return True
+    return any(item.given or item.note for item in items_of(session, handover.id))

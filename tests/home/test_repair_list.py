@@ -89,6 +89,26 @@ async def test_a_named_units_points_come_first_and_every_row_opens(either_stage)
         assert read_route(head).partition(".")[0] == name.partition(".")[0]
 
 
+async def test_points_come_before_a_later_vote_only_if_the_sentence_speaks_of_them(stage):
+    head = await stage.head()
+    review = await send_dossier(stage)
+    review.voted("Kho bạc", "BK_CTUBND")
+
+    await say(head, "điểm của Kho bạc bị sai, cần sửa lại")
+    assert head.data(head.buttons[0]).startswith("ranking.unit:")
+    await head.tap_data(f"repairs.list:1:{review.unit('Kho bạc')}")
+    assert head.data(head.buttons[0]).startswith("revote.ask:")
+
+
+async def test_home_keeps_the_repairs_after_the_conference(stage):
+    head = await stage.head()
+    await send_dossier(stage)
+
+    await go_home(head)
+
+    assert "Sửa khi lỡ nhầm" in head.buttons
+
+
 @pytest.mark.parametrize("unit", ["Kho bạc", "Cục Thuế"])
 async def test_a_named_units_row_opens_at_every_stage(stage, unit):
     head, way = await stage.head(), Way(stage)

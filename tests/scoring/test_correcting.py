@@ -67,6 +67,7 @@ async def test_a_locked_score_is_corrected_in_four_taps(stage):
     assert "thông qua lại" not in preview
     assert stage.rows(Agreed) == []
     assert await go_home(head) == "Xem đề nghị"
+    assert f"đang chờ Cục {DEPUTY} xác nhận" in head.card
 
     await confirm(deputy)
     await stage.later(minutes=1)
@@ -79,6 +80,21 @@ async def test_a_locked_score_is_corrected_in_four_taps(stage):
     assert REASON in told
     await go_home(head)
     assert "Đang sửa" not in head.card
+
+
+async def test_a_head_corrects_a_score_alone_if_no_other_unit_has_ever_joined(stage):
+    head = await stage.head()
+    way = await under_review(stage)
+    await stage.later(days=5)
+    way.agree()
+
+    await show(head, f"agreeing.correct:{way.sheet_of('Kho bạc')}:1")
+    await head.send(f"80 vì {REASON}")
+    assert "xác nhận" not in head.card
+    await head.tap("Sửa điểm")
+
+    assert [(row.code, row.points) for row in stage.rows(Agreed)] == [("I.1.1", Decimal(80))]
+    assert (read_period(stage).stage, read_period(stage).version) == (Stage.LOCKED, 2)
 
 
 async def test_a_part_of_one_item_leads_straight_to_its_correction(stage):

@@ -306,7 +306,9 @@ async def test_closing_hands_over_minutes_in_the_programmes_order(stage, electio
     await election.follow("Mở bầu")
     await election.vote(*[0] * 8)
     await election.tap("Bỏ qua bước", "Bỏ qua bước")
-    assert election.action == "Bế mạc dù còn 2 việc chưa xong"
+    assert election.action == "Bế mạc và nhận biên bản"
+    assert sum("Đã bỏ qua: " in label for label in election.phone.buttons) == 2
+    assert "chưa xong" not in election.text.lower()
     await election.tap("Bế mạc ")
     minutes, count = (read_word(x) for name, x in election.phone.files if name.endswith(".docx"))
     for paper in (minutes, count):

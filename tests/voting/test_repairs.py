@@ -50,6 +50,8 @@ async def test_a_vote_opened_by_mistake_is_cancelled_and_the_step_asks_afresh(st
     hall = await begin_election(stage)
     await hall.tap("Kho bạc")
     await hall.follow("Mở bầu")
+    routes = [x["to"].partition(":")[0] for row in hall.card.screen["rows"] for x in row]
+    assert routes.index("voting.voiding") < routes.index("voting.show")
 
     assert await repair(hall, "Hủy biểu quyết", "Mở nhầm", "Hủy biểu quyết") == 3
 
@@ -297,6 +299,32 @@ async def test_a_new_election_after_the_meeting_moves_the_term_and_the_handover(
     assert list_elected_heads(stage) == [winner]
     assert [row.incoming_id for row in stage.rows(Handover)] == [winner]
     assert "ĐẠT" in str(checked(stage))
+
+
+async def test_a_new_election_warns_of_the_handover_only_once_that_has_begun(stage):
+    hall = await begin_election(stage)
+    await elect(hall, "Kho bạc")
+    await close(hall)
+    await hall.phone.tap_data("revote.preview:1")
+    assert "bàn giao lại" not in hall.text
+
+    stage.do(lambda s: setattr(s.get_one(Handover, 1), "outgoing_at", stage.clock()))
+    await hall.phone.tap_data("revote.preview:1")
+
+    assert "bàn giao lại" in hall.text
+
+
+async def test_the_closing_names_both_offices_after_one_was_elected_again(stage):
+    hall = await begin_election(stage)
+    await elect(hall, "Kho bạc")
+    await elect(hall, "Thống kê")
+    await hall.tap("Bầu lại", "Cụm trưởng", "Nhầm đơn vị", "Hải quan", "Mở bầu lại")
+    await hall.vote(*YES)
+
+    await hall.tap("Bỏ qua bước")
+
+    assert "Cụm trưởng: Cục Hải quan" in hall.text
+    assert "Cụm phó: Cục Thống kê" in hall.text
 
 
 async def test_a_head_in_office_by_mistake_hands_over_on_the_day_after_the_new_election(stage):

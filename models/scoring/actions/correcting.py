@@ -51,10 +51,10 @@ def apply_correction(
 ) -> None:
     """Make the requested correction as the second office, and lock the table again.
 
-    Who: as for `stage.confirm_reopening`. When: that request waits. Does: records the reopening
-    with its reason and the change, then the next version as agreed; tells everybody. A vote on the
-    earlier version does not approve this one. Refuses: NotForYou, NotYourCluster, NoReopening,
-    OtherOfficeNeeded.
+    Who: as for `stage.confirm_reopening`; the head herself if no other unit has ever joined.
+    When: that request waits. Does: records the reopening with its reason and the change, then the
+    next version as agreed; tells everybody. A vote on the earlier version does not approve this
+    one. Refuses: NotForYou, NotYourCluster, NoReopening, OtherOfficeNeeded.
     """
     period, today = access.period_locked(session, me, period_id, Right.SEE_BOARD), local_date(now)
     request = waiting_reopening(session, period_id)

@@ -7,7 +7,8 @@ from sqlalchemy import and_, or_
 from sqlmodel import Session, col, select
 
 from models.people.access import Actor, Right, load_actor, may, units_of
-from models.people.queries.members import MemberUnit, member_units
+from models.people.queries.consent import has_other_people
+from models.people.queries.members import MemberUnit, joined_people, member_units
 from models.people.tables import Office
 from models.scoring.queries.scores import TableCorrection
 from models.scoring.rules.stages import Stage
@@ -68,10 +69,39 @@ def _has_handed_over(asker: Actor, period: Period) -> bool:
     return was_head and not may(asker, period.cluster_id, Right.RUN)
 
 
+def list_joined_confirmers(
+    session: Session, period: Period, asker: Actor, unit_id: int | None, today: date
+) -> list[str]:
+    """Name those of `list_confirming_units` that have somebody to confirm."""
+    return [
+        unit.short_name
+        for unit in list_confirming_units(session, period, asker, unit_id, today)
+        if joined_people(session, period.cluster_id, today, unit_id=unit.unit_id)
+    ]
+
+
+def list_awaited_confirmers(
+    session: Session, period: Period, request: Reopening, today: date
+) -> list[str]:
+    """Name the units for whose confirmation a request waits."""
+    unit_id = session.get_one(Sheet, request.sheet_id).unit_id if request.sheet_id else None
+    asker = load_actor(session, request.by, today)
+    return list_joined_confirmers(session, period, asker, unit_id, today)
+
+
+def may_correct_alone(session: Session, me: Actor, cluster_id: int) -> bool:
+    """Say whether the actor is a head with nobody to ask: no other unit has ever joined."""
+    own = units_of(me, cluster_id)
+    is_head = may(me, cluster_id, Right.RUN)
+    return is_head and not has_other_people(session, cluster_id, me.person_id, own)
+
+
 def may_confirm(
     session: Session, me: Actor, period: Period, request: Reopening, today: date
 ) -> bool:
-    """Say whether the actor can be the second office for a request."""
+    """Say whether the actor can be the second office for a request, or needs none for her own."""
+    if request.sheet_id and request.by == me.person_id:
+        return may_correct_alone(session, me, period.cluster_id)
     asker, mine = load_actor(session, request.by, today), units_of(me, period.cluster_id)
     if me.person_id == request.by or mine & units_of(asker, period.cluster_id):
         return False
