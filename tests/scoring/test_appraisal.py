@@ -121,13 +121,15 @@ async def test_points_that_the_item_cannot_have_are_refused(stage):
         ("-1 vì làm chưa tốt", "nhỏ hơn 0"),
         ("90,555 vì làm tròn số", "nhập 90555 hoặc 90,56"),
         ("1.000 vì nhầm dấu", "nhập 1000 hoặc 1"),
-        ("khá cao", "khá cao"),
         ("90 vì " + "x" * 1001, "tối đa 1000"),
     ):
         await head.send(typed)
 
         assert "⚠️" in head.card, typed
         assert words in head.card, (typed, head.card)
+    await head.send("khá cao")
+
+    assert "chưa có gì được lưu" in head.card
     assert not rows(stage, way)
 
 

@@ -135,7 +135,7 @@ async def test_a_tenth_of_the_maximum_is_an_honest_difference(stage):
 
 @pytest.mark.parametrize(
     ("typed", "said"),
-    [("40,01", "40"), ("-1", "nhỏ hơn 0"), ("rất tốt", "số"), ("99=50", "99"),
+    [("40,01", "40"), ("-1", "nhỏ hơn 0"), ("99=50", "99"),
      ("1=50", "I.1.1 không thuộc phạm vi")],
 )  # fmt: skip
 async def test_what_cannot_be_points_is_refused_and_changes_nothing(stage, typed, said):
@@ -146,6 +146,14 @@ async def test_what_cannot_be_points_is_refused_and_changes_nothing(stage, typed
     assert said in phone.card
     assert scores(stage, crossing) == {}
     assert "I.2.2. " in phone.card, "the way goes on from here"
+
+
+async def test_praise_is_no_score(stage):
+    phone, crossing = await at_item(stage)
+    await phone.send("rất tốt")
+
+    assert "chưa có gì được lưu" in phone.card
+    assert scores(stage, crossing) == {}
 
 
 async def test_several_lines_are_taken_together_or_not_at_all(stage):

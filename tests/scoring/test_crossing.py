@@ -131,7 +131,7 @@ async def test_a_conflict_keeps_two_units_apart_and_can_be_taken_back(stage):
         await head.tap("➕")
         for name in pair:
             await head.tap(name)
-        await head.send("cùng ngành dọc")
+        await head.enter("cùng ngành dọc")
         await head.tap("◀️")
     pairs = drawn(head.card)
 
@@ -456,7 +456,7 @@ async def test_a_conflict_found_later_ends_the_pairs_tasks_and_keeps_the_record(
     await head.tap_data(
         f"cross.conflict:{around.period_id}:{around.unit_id(4)}:{around.unit_id(2)}"
     )
-    await head.send("cùng một người phụ trách")
+    await head.enter("cùng một người phụ trách")
 
     assert "đã hủy 1 phân công" in head.card
     alarms = either_stage.rows(Alarm)

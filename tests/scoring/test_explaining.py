@@ -388,8 +388,8 @@ async def test_several_explanations_in_a_row_make_one_letter(stage):
 async def test_long_words_on_both_sides_still_fit_a_card(stage):
     head, unit, way = await told(stage)
     long = "Đơn vị đã rà soát & đối chiếu <số liệu> với các cơ quan có liên quan. " * 14
-    await presses(head, f"appraisal.question:{way.sheet_of(UNIT)}:1")
     for _ in range(3):
+        await presses(head, f"appraisal.question:{way.sheet_of(UNIT)}:1")
         await head.enter(long)
     for exchange in stage.rows(Exchange):
         await presses(unit, f"explaining.question:{exchange.id}")

@@ -62,7 +62,7 @@ async def test_moved_evidence_keeps_its_words_and_takes_the_points_along(either_
     await phone.send("1")
     await go_to(phone, 1)
     await phone.send_file("qd.pdf", sample.pdf(), caption="bản chụp")
-    await phone.send(DECISION)
+    await phone.enter(DECISION)
     await phone.tap("qd.pdf")
     await phone.tap("Chuyển sang mục khác")
     await phone.send("Z.9")

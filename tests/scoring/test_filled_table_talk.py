@@ -226,6 +226,8 @@ async def test_an_entry_survives_a_swap_of_tables_only_if_it_means_the_same(stag
     other["sections"][0]["children"][0]["name_vi"] = "Việc khác"
     stage.do(lambda s: import_criteria(s, CLUSTER, other, SEEDED_AT, adopted=True))
     await head.tap_data(f"swap.show:{stage.period().id}")
+    if not kept:
+        await head.tap("Tiêu chí mới")
 
     assert ("cần nhập lại" in head.card) == (not kept)
 

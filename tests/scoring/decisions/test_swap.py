@@ -94,6 +94,7 @@ async def test_another_item_under_the_same_code_inherits_nothing(stage):
     adopt_table(stage, replace_first)
     await stage.later(days=40)
     await from_board(head, *SWAP)
+    await head.tap("Tiêu chí mới")
     assert "bỏ số liệu" in line(head, "I.1.1 Mức hoàn thành")
     assert "8 bảng đã nộp" in head.card
     assert "8 kết quả thẩm định" in head.card
@@ -122,6 +123,7 @@ async def test_only_the_head_swaps_once_and_never_over_work_she_has_not_seen(sta
     as_unit(way, sheet_act.answer, way.sheet_of(UNIT), "1", "95", None)
     await head.tap("Đổi sang bảng mới")
     assert stage.period().criteria_set_id == old
+    await head.tap("Tiêu chí mới")
     assert "bỏ số liệu" in line(head, "I.1.1")
 
     press = head.data("Đổi sang bảng mới")
