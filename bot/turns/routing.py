@@ -15,7 +15,7 @@ from handlers.intents.confirming import Press
 from handlers.intents.conversation import CONVERSATION_KEYS, interpret_text, is_text_doubtful
 from handlers.intents.guesses import mark_as_guessed
 from handlers.intents.place import Place, Reply
-from handlers.intents.proposals import keep_conversation, submit_text
+from handlers.intents.proposals import join_pending_text, keep_conversation, submit_text
 from handlers.intents.replies import Opening, point_to_screen
 from handlers.intents.reply_view import render_reply
 from handlers.route import get_route_name, unpack
@@ -207,7 +207,9 @@ def _handle_text(turn: Turn, event: Event, card: Card) -> Result:
     if turn.person is None or not turn.person.everywhere or not card.asks:
         return Result(home.preview_invitation_code(replace(turn, text=event.text)), below=True)
     typed = replace(turn, text=event.text)
-    is_doubtful = is_text_doubtful(replace(typed, kept=card.kept), card.asks)
+    in_conversation = replace(typed, kept=card.kept)
+    is_doubtful = is_text_doubtful(in_conversation, card.asks)
+    typed = replace(typed, text=join_pending_text(in_conversation, card.asks))
     screen = submit_text(typed, card.route, card.asks, is_doubtful=is_doubtful)
     return Result(screen, below=False, taken=True)
 

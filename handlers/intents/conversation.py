@@ -11,7 +11,7 @@ from handlers.field_kinds import OwnDraft
 from handlers.intents import grammar
 from handlers.intents.commands import card
 from handlers.intents.commands.command import COMMAND
-from handlers.intents.confirming import Press, serve_action_label, serve_yes_or_no
+from handlers.intents.confirming import POLITE, Press, serve_action_label, serve_yes_or_no
 from handlers.intents.facts import Facts
 from handlers.intents.follow_ups import Exchange
 from handlers.intents.guesses import GUESSED
@@ -56,12 +56,13 @@ from handlers.intents.reply_view import (
     render_reply,
 )
 from handlers.intents.request import LONGEST, extract_meaningful_words, match_text_to_intent
+from handlers.intents.sentence import Sentence
 from handlers.intents.slots import mark_slots
 from handlers.intents.small_talk import Remark
 from handlers.intents.spelling import Words
 from handlers.intents.splitting import read_message
 from handlers.route import unpack
-from handlers.screen import Screen
+from handlers.screen import Button, Screen
 from handlers.turn import Turn
 from models.shared.refusals import NotUnderstood, StaleCard
 
@@ -110,7 +111,20 @@ def _serve_label(turn: Turn, place: Place, words: Words) -> Reply | Press | None
         for link in place.buttons
         if not place.asks or link.role not in ("entry", "choice", "option")
     ]
-    return find_labelled_route(links, words) or serve_action_label(turn, place)
+    return (
+        find_labelled_route(links, words)
+        or serve_action_label(turn, place)
+        or _find_by_first_clause(turn.text, links)
+    )
+
+
+def _find_by_first_clause(text: str, links: list[Button]) -> str | None:
+    """Return the route of a button such as “Hết rồi, tiếp tục” for “hết rồi cháu ạ”."""
+    halves = [replace(x, label=x.label.partition(",")[0]) for x in links if "," in x.label]
+    if not halves or "?" in text:
+        return None
+    words = extract_meaningful_words(Sentence.read(text[:LONGEST]).drop(POLITE).typed)
+    return (find_labelled_route(halves, words) or None) if words[1:] else None
 
 
 def _serve_request(turn: Turn, place: Place, words: Words, *, is_control: bool) -> Reply:

@@ -3,11 +3,15 @@
 from handlers.intents import grammar
 from handlers.intents.facts import Facts
 from handlers.intents.follow_ups import Exchange
-from handlers.intents.intents import ITEM
+from handlers.intents.intents import ITEM, UNIT
 from handlers.intents.rulebook.subjects import find_item_subject
 from handlers.intents.sentence import Sentence
+from handlers.scoring.sheets.question_view import OR
 from handlers.screen import Button, button
-from models.criteria.rules.worded_answers import list_figures, read_worded_answer
+from models.criteria.rules.table import Item
+from models.criteria.rules.worded_answers import list_choices, list_figures, read_worded_answer
+from models.criteria.rules.worded_idioms import standardize_name
+from models.criteria.rules.worded_sentences import names_item
 from models.criteria.rules.worded_subjects import find_other_item
 
 PROPOSING = "sheet.propose"
@@ -33,26 +37,51 @@ def link_other_item(facts: Facts, text: str, shown: int) -> Button | None:
     if mention is None:
         return None
     item, number = mention.item, facts.criteria.number_of[mention.item.code]
-    reading = read_worded_answer(item, text)
     label = facts.turn.t("Enter it for %(code)s", code=item.code)
-    if reading and len(reading.figures) <= _FIGURES_AT_MOST:
-        return button(label, PROPOSING, facts.sheet, number, reading.figures, 1)
+    if figures := _read_figures(item, text):
+        return button(label, PROPOSING, facts.sheet, number, figures, 1)
     return button(label, "sheet.item", facts.sheet, number) if list_figures(item, text) else None
+
+
+def link_saved_item(facts: Facts, text: str, last: Exchange) -> Button | None:
+    """Return the button that proposes a text's figure for the item that has just been saved."""
+    if not (last.answered and any(map(str.isdigit, text))):
+        return None
+    saved, shown = facts.get_item(last.answered), facts.get_item(last.item)
+    if saved is None or shown is None or names_item(shown, standardize_name(text)):
+        return None
+    figures = _read_figures(saved, text)
+    if not (figures and list_figures(saved, text)):
+        return None
+    is_plain = not (saved.tiers or saved.counted or OR in figures)
+    label = facts.turn.t("Change answer") + f" {saved.code}" + f": {figures}" * is_plain
+    return button(label, PROPOSING, facts.sheet, last.answered, figures)
+
+
+def _read_figures(item: Item, text: str) -> str:
+    """Return a text's answer, or the choices that it leaves, for a button; empty if it has none."""
+    reading = read_worded_answer(item, text)
+    figures = (OR.join(list_choices(item, text)) or reading.figures) if reading else ""
+    return figures if len(figures) <= _FIGURES_AT_MOST else ""
 
 
 def link_proposal(facts: Facts, sentence: Sentence, last: Exchange, intent: str) -> Button | None:
     """Return the button that proposes the sentence's answer for its item, if it has both."""
     if intent not in ("item", "correct", "answer", "what_if") or is_supposed(sentence):
         return None
+    if last.appraised_sheet or (
+        facts.look_up("run") and {*sentence.list_values(UNIT)} - {facts.unit}
+    ):
+        return None  # the figure is about another unit's sheet
     number = _find_item(facts, sentence, last, intent)
     item = facts.get_item(number) if number else None
     if item is None or not sentence.find(_STATES_VALUE) or not facts.unsent:
         return None
-    reading = read_worded_answer(item, remove_item_codes(sentence))
-    if reading is None or len(reading.figures) > _FIGURES_AT_MOST:
+    figures = _read_figures(item, remove_item_codes(sentence))
+    if not figures:
         return None
     label = facts.turn.t("Enter it for %(code)s", code=item.code)
-    return button(label, PROPOSING, facts.sheet, number, reading.figures)
+    return button(label, PROPOSING, facts.sheet, number, figures)
 
 
 def _find_item(facts: Facts, sentence: Sentence, last: Exchange, intent: str) -> int:

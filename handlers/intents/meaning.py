@@ -7,7 +7,7 @@ from handlers.intents.commands import card
 from handlers.intents.commands.command import Command
 from handlers.intents.commands.reading import read_command
 from handlers.intents.facts import Facts
-from handlers.intents.follow_ups import Exchange, leans_on_last, speaks_of_self
+from handlers.intents.follow_ups import OWN_UNIT, Exchange, leans_on_last, speaks_of_self
 from handlers.intents.guides import link_guide
 from handlers.intents.intents import ITEM, UNIT, Target, load_intents
 from handlers.intents.item_answers import link_proposal
@@ -178,6 +178,8 @@ def _offer_command(facts: Facts, command: Command, intent: str) -> tuple[Button,
 def _note_slots(facts: Facts, sentence: Sentence, last: Exchange, intent: str) -> None:
     """Note what the sentence names; a follow-up keeps the rest from the last exchange."""
     units, is_own = sentence.list_values(UNIT), speaks_of_self(sentence)
+    if last.appraised_sheet and intent in ("item", "correct"):
+        is_own = bool(sentence.find(OWN_UNIT))  # a mere “tôi” is the appraiser
     leans = leans_on_last(sentence)
     if intent == "late" and sentence.find(f"(?:ngoài|trừ)(?: bên)? {UNIT}"):
         units = []

@@ -12,7 +12,13 @@ from handlers.intents.confirming import POLITE
 from handlers.intents.facts import Facts
 from handlers.intents.grammar import Control
 from handlers.intents.guesses import GUESSED
-from handlers.intents.item_answers import PROPOSING, is_correction, is_supposed, link_other_item
+from handlers.intents.item_answers import (
+    PROPOSING,
+    is_correction,
+    is_supposed,
+    link_other_item,
+    link_saved_item,
+)
 from handlers.intents.meaning import Request
 from handlers.intents.place import Place, Reply, obey_control, reply_aside
 from handlers.intents.proposals import (
@@ -22,16 +28,18 @@ from handlers.intents.proposals import (
     get_kind,
     is_bare_value,
     read_draft,
+    submit_text,
     try_text,
 )
 from handlers.intents.replies import Opening, compose_reply, keep_text, serve_requests
 from handlers.intents.reply_view import add_reply
 from handlers.intents.request import CLEAR, LONGEST, extract_meaningful_words
+from handlers.intents.rulebook.questions import Topic
 from handlers.intents.sentence import Sentence
 from handlers.intents.small_talk import Remark
 from handlers.intents.splitting import read_message
 from handlers.intents.unread import is_unread, reply_to_unread
-from handlers.screen import Screen, button, join_lines, to_plain_text
+from handlers.screen import Button, Screen, button, join_lines, to_plain_text
 from handlers.turn import Turn
 from models.criteria.rules.worded_answers import says_unknown
 from models.criteria.rules.worded_sentences import is_remark
@@ -61,7 +69,26 @@ def catch_request(turn: Turn, place: Place) -> Reply | None:
             other := link_other_item(Facts(turn), text, place.exchange.item)
         ):
             return Opening(other)
+        if not (first.is_understood and first.certainty >= CLEAR) and (
+            saved := link_saved_item(Facts(turn), text, place.exchange)
+        ):
+            return _offer_both_items(turn, place, saved)
     return _weigh_against_field(turn, place, [first, *requests[1:]], is_asked=is_asked)
+
+
+def _offer_both_items(turn: Turn, place: Place, saved: Button) -> Screen | None:
+    """Ask whether a figure answers the item on screen or corrects the one just saved."""
+    refusal = try_text(turn, place.asks).refusal
+    if refusal is None:
+        screen = submit_text(turn, place.route, place.asks, is_doubtful=True)
+        rows = tuple(tuple(replace(link, style="") for link in row) for row in screen.rows)
+        screen = replace(screen, rows=rows)
+    elif is_unread(turn.text, refusal):
+        screen = reply_to_unread(turn, place, is_asked=False)
+    else:
+        return None
+    sentence = turn.t("Is that about this item, or the one just saved?")
+    return add_reply(screen, sentence, [saved])
 
 
 def _weigh_against_field(
@@ -122,6 +149,10 @@ def _is_for_bot(
     is_addressed = is_asked or grammar.is_question_or_command(turn.text, words)
     is_order = is_clear and request.is_understood and grammar.is_imperative(words)
     if isinstance(kind, OwnValue):
+        # A level that the item can take is its answer, unless something is asked about it.
+        names_level = place.is_at_item and not any(map(str.isdigit, turn.text))
+        if names_level and not is_addressed and _is_about_grades(request):
+            return False
         may_be_title = not (is_addressed or is_order or place.is_at_sheet)
         return request.is_understood and (is_clear or is_asked) and not may_be_title
     # “Họp lúc 8 giờ” reads like a command, and is what people announce or put to a vote.
@@ -133,6 +164,10 @@ def _is_for_bot(
     is_stored = isinstance(kind, OwnDraft) and writes
     is_small_talk = is_clear and request.remark not in (None, Remark.CHAT)
     return is_asked or is_request or (is_stored and (is_order or is_small_talk))
+
+
+def _is_about_grades(request: Request) -> bool:
+    return request.is_sure and request.offers[0].to.startswith(f"ask.rule:{Topic.GRADES}")
 
 
 def _reply_instead(turn: Turn, place: Place, requests: list[Request]) -> Reply | None:

@@ -46,7 +46,9 @@ def _read_period(match: re.Match[str], today: date) -> tuple[int, str]:
 
 def read_period_key(sentence: Sentence) -> str:
     """Return the key of the period that a sentence names; empty for the present one."""
-    named = sentence.list_values(PERIOD)
+    # “…, năm ngoái 91 đấy” tells a figure to compare with, and asks nothing about that year.
+    told = rf"(?<=[,;?] ){PERIOD}(?= (?:được |đạt |là )?[0-9])"
+    named = sentence.drop(told).list_values(PERIOD)
     year = max((year for year, _ in named), default=0)
     code = next((code for _, code in named if code), "")
     return BEFORE if code == BEFORE else f"{year}-{code}" if year or code else ""

@@ -187,8 +187,28 @@ def _is_rewrite(turn: Turn, proposal: Proposal) -> bool:
     kind = get_kind(proposal.asks)
     if not isinstance(kind, OwnDraft) or kind.takes_questions:
         return True  # the screens of a reason and of a question say to type it anew
-    draft = set(pairwise(_list_words(read_draft(turn, proposal.asks))))
-    return 2 * len(draft.intersection(pairwise(_list_words(proposal.text)))) > len(draft)
+    return _repeats_most(proposal.text, read_draft(turn, proposal.asks))
+
+
+def _repeats_most(text: str, earlier: str) -> bool:
+    pairs = set(pairwise(_list_words(earlier)))
+    return 2 * len(pairs.intersection(pairwise(_list_words(text)))) > len(pairs)
+
+
+def join_pending_text(turn: Turn, asks: str) -> str:
+    """Return the turn's text, below one that still waits to be added to the draft or replace it.
+
+    A text that repeats most of the waiting one takes its place.
+    """
+    kind = get_kind(asks)
+    if PROPOSAL not in turn.kept or not isinstance(kind, OwnDraft) or kind.takes_questions:
+        return turn.text
+    pending = Proposal(*turn.kept[PROPOSAL])
+    if not pending.meets_draft or pending.asks != asks:
+        return turn.text
+    lines = pending.text.splitlines()
+    is_rewrite = any(_repeats_most(turn.text, part) for part in (pending.text, *lines[:1]))
+    return turn.text if is_rewrite else f"{pending.text}\n{turn.text}"
 
 
 def keep_conversation(turn: Turn, screen: Screen) -> Screen:

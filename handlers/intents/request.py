@@ -6,7 +6,7 @@ from handlers.intents import grammar
 from handlers.intents.classifier.features import FIELDS
 from handlers.intents.classifier.models import ANSWER, classify
 from handlers.intents.classifier.network import Guess
-from handlers.intents.commands.free_text import EVERYBODY
+from handlers.intents.commands.free_text import EVERYBODY, PERSON
 from handlers.intents.facts import Facts
 from handlers.intents.follow_ups import FILLERS, Exchange, continues_last, find_follow_up
 from handlers.intents.guides import search_guides
@@ -101,7 +101,10 @@ def _guess_intents(facts: Facts, sentence: Sentence, last: Exchange) -> list[Gue
     tokens = (
         x._replace(word="tôi") if is_only_own and x.word == UNIT else x for x in sentence.tokens
     )
-    guesses = classify(replace(sentence, tokens=tuple(tokens)), last.question)
+    said = replace(sentence, tokens=tuple(tokens))
+    if pause := said.find(rf"để (?P<self>{PERSON}) .+ đã(?: nhé| ;)*$"):
+        said = said.merge(*said.locate(pause, "self"), "tôi", None)  # elders say “để chú … đã”
+    guesses = classify(said, last.question)
     factors = {last.intent: SEQUEL_WEIGHT} if continues_last(sentence, last) else {}
     if grammar.is_refusal(extract_meaningful_words(sentence.typed)) and sentence.find(_NEGATIONS):
         of_self = (
@@ -139,14 +142,17 @@ def _weigh_guesses(
         return replace(ranked[0], certainty=ranked[0].certainty / total)
     if ranked and not ranked[0].intents and last.question in FIELDS:
         return Request(text=sentence.typed)  # most likely the field's answer
-    return _offer(facts, sentence, [replace(x, certainty=x.certainty / total) for x in ranked])
+    ranked = [replace(x, certainty=x.certainty / total) for x in ranked]
+    return _offer(facts, sentence, ranked, last.appraised_sheet)
 
 
-def _offer(facts: Facts, sentence: Sentence, ranked: list[Request]) -> Request:
+def _offer(
+    facts: Facts, sentence: Sentence, ranked: list[Request], appraised_sheet: int
+) -> Request:
     """Offer the likeliest readings, an item of that title, or a passage of the guides."""
     facts.named_item, share = facts.find_title(extract_meaningful_words(sentence.typed))
     if facts.named_item:
-        item = read_as_intent(facts, sentence, Exchange(), "item")
+        item = read_as_intent(facts, sentence, Exchange(appraised_sheet=appraised_sheet), "item")
         ranked = [*ranked, replace(item, certainty=BY_TITLE * share**2)]
         ranked.sort(key=lambda request: -request.certainty)
     idle = sum(request.certainty for request in ranked if not request.intents)

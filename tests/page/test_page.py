@@ -79,8 +79,8 @@ async def test_a_talk_has_the_same_words_and_buttons_as_in_telegram(stage, visit
     await both("tự chấm điểm")
     await both("▶️")
     await both_say("92,5")
-    await both_say("không phải số")
-    assert visitor.field == "không phải số"
+    await both_say("9x2")
+    assert visitor.field == "9x2"
     await both_say("8")
     await both_say("/start")
 

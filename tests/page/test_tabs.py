@@ -243,8 +243,8 @@ async def test_two_processes_serve_one_browser_in_turn(postgresql_stage):
 
         head.wire.event_hooks["request"] = [alternate]
         await head.look("/s/sheet.item:1:1")
-        await head.say("không phải số")
-        assert head.field == "không phải số"
+        await head.say("9x2")
+        assert head.field == "9x2"
 
         await head.look("/s/criteria.show:1")
         await head.tap("Excel")

@@ -10,16 +10,16 @@ from handlers.intents.moments import DAY, TIMES
 from handlers.intents.sentence import Sentence
 from models.year.tables import MeetingKind
 
-_PERSON = "tôi|mình|em|anh|chị|cô|chú|cháu|bạn|bot|đồng chí"
+PERSON = "tôi|mình|em|anh|chị|cô|chú|bác|cháu|bạn|bot|đồng chí"
 EVERYBODY = (
     r"(?:(?:tất cả|toàn bộ|toàn thể) )?(?:các|mọi) (?:đơn vị|bên|đồng chí)(?: thành viên"
     r"| trong (?:cụm|khối))?"
     r"|mọi người|(?:cả|toàn) (?:cụm|khối|bộ)|tất cả|anh em|chung|everyone|everybody|all units"
 )
 _COURTESY = (
-    rf"(?:(?:nhé|ạ|nhỉ|với|đi|luôn|giúp(?: (?:{_PERSON}))?|(?:có )?được không|(?:xin "
-    rf"|{_PERSON} )?cảm ơn(?: \S+){{0,3}}"
-    rf"|(?:nhé|ạ) (?:{_PERSON})|,|;|:|\?)(?: |$))+$"
+    rf"(?:(?:nhé|ạ|nhỉ|với|đi|luôn|giúp(?: (?:{PERSON}))?|(?:có )?được không|(?:xin "
+    rf"|{PERSON} )?cảm ơn(?: \S+){{0,3}}"
+    rf"|(?:nhé|ạ) (?:{PERSON})|,|;|:|\?)(?: |$))+$"
 )
 _BECAUSE = (
     r"(?:lý do(?: là| vì)?|(?:bởi |tại )?vì(?<!đơn vi)|because)(?: :)? (?!sao)(?P<reason>\S+ .+)"
@@ -35,7 +35,7 @@ _NOBODY = (
     r"|đơn vị|,|:"
 )
 _SIGNS = "^(?:(?:,|;|:) ?)+|(?:(?:,|;|:)(?: |$))+$"
-_THANKS = rf"(?:(?:nhé|giúp (?:{_PERSON}))(?: (?:{_PERSON}))?(?: ;)?(?: |$))+$"
+_THANKS = rf"(?:(?:nhé|giúp (?:{PERSON}))(?: (?:{PERSON}))?(?: ;)?(?: |$))+$"
 """Words for the bot at the end of a message for others."""
 _AFTER_MEETING = (
     r"ở|tại|vào|lúc|từ|trong|để|về|bàn|vì|sáng|chiều|tối|ngày|tuần|đầu|cuối|một|lại|là|không|được"

@@ -172,11 +172,19 @@ def _quote_objection(wording: Wording) -> str:
     """Return an objection's reason with the points that it claims, which are the heart of it."""
     reason, clauses = wording.quote(Part.TEXT), wording.frame.split(",|;|:|vì")
     claim = next((clause.typed for clause in clauses if clause.find(r"[0-9]\S* điểm")), "")
+    if reason and not claim and _begins_inside_clause(wording):
+        return wording.sentence.typed
     if not (claim and reason):
         return reason
     if wording.sentence.find(":"):
         return wording.quote_message()
     return claim if reason in claim else f"{claim}: {reason}"
+
+
+def _begins_inside_clause(wording: Wording) -> bool:
+    """Say whether a reason is the mere end of a clause, which says too little by itself."""
+    before = wording.sentence.cut(0, wording.parts[Part.TEXT][0].start)
+    return bool(before.tokens) and not before.find(f",|;|:|vì|do|là|rằng|{ITEM}|{UNIT}")
 
 
 def _fill_unit_from_reason(facts: Facts, command: Command, sentence: Sentence) -> Command:

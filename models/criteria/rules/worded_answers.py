@@ -35,6 +35,7 @@ __all__ = [
     "Reading",
     "is_asked",
     "is_bare_answer",
+    "list_choices",
     "list_figures",
     "read_worded_answer",
     "says_unknown",
@@ -72,7 +73,8 @@ _YES = re.compile(
 _NO_FAULT = re.compile(
     r"\b(khong|chua) (co |bi |de )*(vi pham|khieu nai|van de|sai|xay|loi|thieu|sot|\w+ \w+ nao)"
 )
-_NO_FIGURE = re.compile(r"[0-9%] đâu\b\D*$|[0-9](?![hg])[a-zA-Z][0-9]")
+_SLIP = re.compile(r"[0-9](?![hg])[a-zA-Z][0-9]")
+_NO_FIGURE = re.compile(rf"[0-9%] đâu\b\D*$|{_SLIP.pattern}")
 """A figure that is denied, or has a typing slip in it."""
 _AFTER_POINTS = re.compile(r"(diem|hay|hoac|gi do|thoi|vay)\b|$")
 _REMARK_WORDS = 3
@@ -138,7 +140,7 @@ def list_figures(item: Item, text: str) -> list[str]:
         sentence = standardize_sentence(item, text[:_LONGEST], is_supposed=False)
     except Refusal:
         return []
-    amounts = list_amounts(sentence.line) if sentence else []
+    amounts = list_amounts(sentence.line) if sentence and not _SLIP.search(text) else []
     if item.is_given:  # “2 giải bóng chuyền” are no points
         amounts = [each for each in amounts if _AFTER_POINTS.match(each.after)]
     if not (item.tiers or isinstance(item.rule, Measured)):
@@ -147,6 +149,30 @@ def list_figures(item: Item, text: str) -> list[str]:
         amounts = [each for each in amounts if each.is_percent or each.value > len(item.tiers)]
     figures = (write_figure(each.value) + PERCENT * each.is_percent for each in amounts)
     return list(dict.fromkeys(figures))
+
+
+def list_choices(item: Item, text: str) -> list[str]:
+    """Return the figures among which a sentence leaves its answer open; none if it does not.
+
+    A sum that nobody has said comes last, and only if its parts are joined as a list.
+    """
+    reading, stated = read_worded_answer(item, text), list_figures(item, text)
+    is_count = not (item.is_given or item.tiers or isinstance(item.rule, Measured))
+    # The other kinds read several figures as one answer, such as a result and its target.
+    is_open = reading is None or (is_count and not reading.is_sure)
+    if item.counted or not (is_open and stated[1:]):
+        return []
+    if reading and reading.figures in stated:
+        return list(dict.fromkeys([reading.figures, *stated]))
+    return [*stated, reading.figures] if reading and _is_list(item, text) else stated
+
+
+def _is_list(item: Item, text: str) -> bool:
+    """Say whether a conjunction joins a text's figures, or each further one begins its clause."""
+    sentence = standardize_sentence(item, text, is_supposed=False)
+    line = sentence.line if sentence else ""
+    is_joined = re.search(r"[0-9].*\b(va|voi|them)\b.*[0-9]", line)
+    return bool(is_joined) or not any(each.before for each in list_amounts(line)[1:])
 
 
 def split_off_remark(item: Item, text: str) -> str:

@@ -66,7 +66,7 @@ def read_points(item: Item, line: str) -> Reading | None:
         named = [last._replace(before="")]
     if named[1:] or named[0].is_percent or _VAGUE.search(line) or _NO_COUNT.search(line):
         return None
-    if re.search(r"\b(tru|mat|bot|thieu)\b", named[0].before):
+    if re.search(r"\b(tru|mat|bot|thieu)\b(?!.* xuong$)", named[0].before):
         left = item.max - named[0].value
         return Reading(write_figure(left), False) if left >= 0 else None
     return Reading(write_figure(named[0].value), not amounts[1:] and not NEGATION.search(line))

@@ -51,7 +51,9 @@ def read_level(item: Item, line: str) -> Reading | None:
         worded = _SECOND.sub("thu 2", worded)
     if amounts := list_amounts(worded):
         reading = _read_numbers(item, amounts, worded, has_bands=has_bands)
-        if reading or has_bands:
+        # Beside a figure, a yes or a no counts only if the sentence begins with it.
+        is_yes_or_no = {fold(tier.vi) for tier in item.tiers} == {"co", "khong"}
+        if reading or has_bands or (is_yes_or_no and not re.match(r"(co|khong) ,", line)):
             return reading and Reading(reading.figures, reading.is_sure and worded == line)
     reading = _read_position(item.tiers, line) or _read_words(item, line)
     return reading and Reading(reading.figures, reading.is_sure and not amounts)

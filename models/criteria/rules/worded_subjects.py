@@ -13,6 +13,8 @@ from models.shared.text import WORDS_AT_MOST, fold
 
 _LEAD_WORDS = 2
 """So many words may stand before a sentence's topic: “còn cái …”."""
+_HEAD_PAIRS = 4
+"""Two words alone are a topic only if they begin this early in the name: “Tỷ lệ giải ngân …”."""
 
 
 class Mention(NamedTuple):
@@ -59,7 +61,8 @@ def find_other_item(items: Iterable[Item], text: str, shown: Item | None) -> Men
     lead = words[:start]
     clause = said[: tokens[start].start()].rpartition(",")[2]
     has_figure = any(map(str.isdigit, "".join(lead)))
-    is_topic = not has_figure and len(clause.split()) <= _LEAD_WORDS
+    is_strong = stop - start > 1 or pairs[start] in list(pairwise(_list_words(item)))[:_HEAD_PAIRS]
+    is_topic = is_strong and not has_figure and len(clause.split()) <= _LEAD_WORDS
     follows_label = lead[-1:] == ["muc"] or lead[-2:] == ["tieu", "chi"]
     if not has_figure and (is_topic or follows_label):
         return Mention(item, said[tokens[stop].end() :].lstrip(" ,;:"), is_counted=False)

@@ -135,6 +135,11 @@ _DIFFERENCE = _compile(
     rf"(?:(?P<just_half>{_any_of('nửa')} {_UNIT})|{_AMOUNT.pattern})"
     rf"(?P<more>\s+{_any_of('nữa')})?"
 )
+_GIVES = _compile(rf"{_any_of('cho|chấm|để|chốt|xuống')}\s+$")
+_GIVES_TO = _compile(rf"{_any_of('cho')}(?:\s+[^\W\d]+){{1,3}}\s+$")
+_SHORT = 5
+"""So few words around a figure are no reason."""
+_AS_DECLARED = _compile(rf"{_any_of('như')}(?: \w+){{1,2}} {_any_of('tự chấm')}")
 _GIVING_BACK = _compile(rf"{_any_of('trả lại|cho lại|cho đủ')}\s+{_AMOUNT.pattern}")
 _SECOND_THOUGHT = _compile(
     rf"^(?:\W|{_any_of('à|ơ|ấy|thôi|chết|tôi|mình|gõ|ghi|bị')})*"
@@ -170,9 +175,52 @@ def read_reply(text: str, *, computed: bool = False) -> Reply:
     values = {_format_amount(found) for found in firm}
     if len(values) == 1 and (value := values.pop()):
         return Reply(value, _cut_points(said, firm[0]), stance)
+    if not (values or computed) and (given := _read_given(said, stance)):
+        return given
     if stance is Stance.NONE and any(is_firm is not None for _, is_firm in amounts):
         stance = Stance.UNCLEAR
     return Reply("", said if _has_substance(said) or stance is Stance.DECLINES else "", stance)
+
+
+def _list_closing_amounts(said: str) -> Iterator[tuple[re.Match[str], str]]:
+    """Yield each figure that ends a clause in the writer's own voice, with the words before it."""
+    for found in _AMOUNT.finditer(said):
+        *_, (lead, is_reason) = _split_clauses(said[: found.start()])
+        is_quoted = _REPORTED.search(lead) or _compile(rf"{_KEEP}|{_any_of('bị')}").search(lead)
+        is_other = is_reason or is_quoted or _is_denied(lead) or found["percent"]
+        if not is_other and _CLAUSE_END.match(said[found.end() :]):
+            yield found, lead
+
+
+def _read_given(said: str, stance: Stance) -> Reply | None:
+    """Read points that are given among other words: “thôi nới cho 8,5”, “cho xã 9 điểm”."""
+    given = [
+        (found, lead)
+        for found, lead in _list_closing_amounts(said)
+        if _GIVES.search(lead)
+        or (found["unit"] and _GIVES_TO.search(lead) and not _DIFFERENCE.search(lead + found[0]))
+    ]
+    if len(given) != 1 or not (value := _format_amount(given[0][0])):
+        return None
+    found, lead = given[0]
+    before = said[: found.start() - len(lead)].strip(_EDGE)
+    if len(lead.split()) > _SHORT:
+        return Reply(value, _cut_points(said, found), stance)
+    after = _compile(rf"^(?:\s*{_COURTESY})*").sub("", said[found.end() :]).strip(_EDGE)
+    is_hesitation = not _has_substance(_compile(_any_of("mà")).sub("", before))
+    parts = (strip_because(part) for part in ("" if is_hesitation else before, after))
+    return Reply(value, ", ".join(filter(_has_substance, parts)), stance)
+
+
+def may_give_points(text: str) -> bool:
+    """Say whether a figure that was not read as points may still be meant so: “hay là cứ 8,5”."""
+    said = normalize("NFC", text).strip()[:WORDS_AT_MOST]
+    is_short = len(said.split()) <= _SHORT and len(_AMOUNT.findall(said)) == 1
+    return any(
+        found["unit"]
+        or (is_short and found[0][0].isdigit() and not _compile(_any_of("số")).search(lead))
+        for found, lead in _list_closing_amounts(said)
+    )
 
 
 def read_spoken_verdict(text: str, *, computed: bool = False) -> Verdict:
@@ -271,7 +319,7 @@ def ends_by_keeping(text: str) -> bool:
 
 def read_order(text: str) -> Order | None:
     """Read “các mục còn lại đồng ý hết” or “gửi kết quả cho đơn vị đi”; None for other text."""
-    said = _AROUND_ORDER.sub("", normalize("NFC", text)[:WORDS_AT_MOST])
+    said = _AROUND_ORDER.sub("", _AS_DECLARED.sub("", normalize("NFC", text)[:WORDS_AT_MOST]))
     if _ALL_THE_REST.search(said) and _compile(rf"{_ACCEPT}|{_KEEP}|\bok\b").search(said):
         rest = _AS_BEFORE.sub("", _ALL_THE_REST.sub("", said))
         return None if _has_substance(rest) else Order.AGREE_WITH_REST

@@ -18,6 +18,7 @@ from models.scoring.rules.replies import (
     Stance,
     ends_by_keeping,
     is_confirmation,
+    may_give_points,
     only_keeps,
     read_change,
     read_reply,
@@ -138,6 +139,9 @@ def _read(ruling: Ruling, text: str, judged: JudgedItem) -> Reply:
         return Reply("", text)  # a reason that begins with a date
     if difference is None and not reply.value and (total := _read_total(text, judged)):
         return total
+    is_unread = difference is None and not reply.value and reply.stance is Stance.NONE
+    if is_unread and (ruling.value or ruling.reason) and may_give_points(text):
+        return replace(reply, stance=Stance.UNCLEAR)
     if difference is None or reply.value:
         return replace(reply, reason="") if only_keeps(text, allows_reason=False) else reply
     base = _parse_or_none(ruling.value) if difference.is_further and ruling.value else judged.points
