@@ -51,7 +51,7 @@ def link_saved_item(facts: Facts, text: str, last: Exchange) -> Button | None:
     if saved is None or shown is None or names_item(shown, standardize_name(text)):
         return None
     figures = _read_figures(saved, text)
-    if not (figures and list_figures(saved, text)):
+    if not (figures and (saved.tiers or list_figures(saved, text))):
         return None
     is_plain = not (saved.tiers or saved.counted or OR in figures)
     label = facts.turn.t("Change answer") + f" {saved.code}" + f": {figures}" * is_plain

@@ -22,6 +22,7 @@ from tests.scoring.agreeing_helpers import under_review
 from tests.scoring.appraisal_helpers import closed, to_item
 from tests.scoring.explaining_helpers import told
 from tests.scoring.sheet_helpers import at_item, go_to
+from tests.year.meetings import Gathering
 
 COMMUNES = """
 TT | Nội dung tiêu chí | Điểm chuẩn | Cách chấm
@@ -164,8 +165,7 @@ async def test_a_figure_after_a_save_is_offered_for_both_items(communes):
 
 
 async def test_a_level_in_a_hedged_sentence_is_proposed(stage):
-    phone = await at_item(stage, 1)
-    await phone.send("mở mục I.2.1")
+    phone = await at_item(stage, 5)
     await phone.send("chắc là loại tốt")
 
     assert phone.buttons[0].startswith("Đúng, lưu: Hoàn thành tốt")
@@ -201,3 +201,13 @@ async def test_an_objection_is_not_cut_to_the_end_of_a_clause(stage):
     await member.send(text)
 
     assert read_draft(stage, member)["text"] == text
+
+
+async def test_a_new_place_is_taken_without_the_courtesy_after_it(stage):
+    head = await stage.head()
+    Gathering(stage)
+    await stage.settle()
+    await head.send("dời cuộc họp sang 8h30 ngày 16/12")
+    await head.send("họp ở hội trường A nhé, tầng 3 đang sửa")
+
+    assert read_draft(stage, head)["place"] == "Hội trường A"

@@ -140,6 +140,7 @@ def _change_place(facts: Facts, command: Command, sentence: Sentence) -> Command
             place, frame = named.typed, sentence.cut(0, sentence.locate(said)[0])
     if not place or sentence.find("đâu|nào"):
         return None
+    place = re.sub(r" (?:nhé|ạ)$", "", place)
     return fill_time(facts, replace(command, place=capitalise(place)), frame)
 
 
