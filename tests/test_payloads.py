@@ -13,7 +13,7 @@ from tests.architecture_helpers import ROOT, sources
 BUTTON_TABLES = ("ROUTES", "ACTS", "IDEMPOTENT_ACTS")
 TABLE_OF_FIELD = {"asks": "ANSWERS", "fills": "FORMS", "takes": "FILES"}
 ROUTE_POSITION = {"button": 1, "pack": 0}
-MAY_READ_BY_POSITION = {"handlers/arguments.py", "handlers/scoring/judging.py"}
+MAY_READ_BY_POSITION = {"handlers/arguments.py", "handlers/released/scoring.py"}
 """The first does it for all handlers; the second keeps a released function for scripts."""
 
 

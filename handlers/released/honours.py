@@ -69,7 +69,7 @@ def show_honour(found: YearHonours, card: HonourCard, t: Translator) -> Screen:
         entries=tuple(entries),
     )
     rows = split_into_rows([*buttons, _offer_back(found, t)], 1)
-    return compose(layout, rows, route=pack("honours.one", *key), topic=make_topic(*key[:2]))
+    return compose(layout, rows, route=pack("honours.one", *key[:2]), topic=make_topic(*key[:2]))
 
 
 @also_accepts(confirm_proposing_without_vote)
@@ -115,5 +115,5 @@ def ask_quota_source(found: YearHonours, card: HonourCard, count: int, t: Transl
         body=t("Places: %(count)s", count=count),
         question=t("Please type the plan or letter that gives this number."),
     )
-    route, asks = pack("honours.source", *args), pack("honours.sourced", *args)
+    route, asks = pack("honours.source", *args[:3]), pack("honours.sourced", *args)
     return compose(layout, ((_offer_back(found, t),),), route=route, asks=asks)

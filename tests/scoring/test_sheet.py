@@ -255,7 +255,6 @@ async def test_the_total_grows_with_each_answer(stage):
 
 
 BAD = {
-    "text": "nhiều lắm",
     "negative": "-5",
     "nan": "NaN",
     "huge": "1e9",
@@ -265,9 +264,18 @@ BAD = {
     "too long": "9" * 5000,
     "right-to-left marks": "\u202e92",
     "zero width": "9\u200b2",
-    "words": "đạt khá cao",
     "two numbers": "1.000",
 }
+
+
+@pytest.mark.parametrize("text", ["nhiều lắm", "đạt khá cao"])
+async def test_words_without_a_result_change_nothing_and_say_so(stage, text):
+    phone = await at_item(stage, 1)
+    await phone.send(text)
+
+    assert "chưa có gì được lưu" in phone.card
+    assert "I.1.1 · tối đa" in phone.card
+    assert not entries(stage, phone)
 
 
 @pytest.mark.parametrize("text", BAD.values(), ids=BAD)

@@ -510,7 +510,7 @@ def test_thirty_one_units_are_picked_from_page_by_page():
         assert len(options_view.ask_option_to_remove(item, page, t).rows) <= 10
     card = options_view.render_motion(item, ClusterKind.CUM, 31, 30, t)
 
-    assert "20 phương án khác" in card.text
+    assert "20 đơn vị khác" in card.text
     assert len(str(card.text)) < 4096
     assert sum(label.startswith("☑️ Đ") for label in seen) >= 30
 
@@ -523,7 +523,7 @@ async def test_the_ladder_holds_every_step_and_still_fits_its_button(stage):
     for label in ("Xét theo bảng điểm", "Bốc thăm", "Cùng được chọn"):
         await head.tap(label)
     await head.tap("Xếp lại từ đầu")
-    for label in ("Xét theo bảng điểm", "Bốc thăm", "Bỏ phiếu lại", "Cùng được chọn"):
+    for label in ("Xét theo bảng điểm", "Bốc thăm", "Bỏ phiếu thêm một vòng", "Cùng được chọn"):
         await head.tap(label)
 
     assert terms(stage, number)["ties"] == ["criteria", "lot", "run_off", "share"]
