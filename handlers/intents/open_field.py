@@ -4,6 +4,7 @@ This only makes the conversation natural. What it misses goes to the field, whos
 from taking effect (`proposals.py`).
 """
 
+import re
 from dataclasses import replace
 
 from handlers.field_kinds import ForOthers, OwnDraft, OwnValue
@@ -27,6 +28,7 @@ from handlers.intents.proposals import (
     Proposal,
     get_kind,
     is_bare_value,
+    is_readable,
     read_draft,
     submit_text,
     try_text,
@@ -102,7 +104,8 @@ def _weigh_against_field(
     attempt = try_text(turn, place.asks)
     if attempt.refusal is not None:
         if may_be_for_bot and not _is_try_at_value(turn.text, first):
-            return _reply_instead(turn, place, requests)
+            dated = _submit_date_after_pause(turn, place) if first.remark is Remark.LATER else None
+            return dated or _reply_instead(turn, place, requests)
         has_no_value = is_unread(turn.text, attempt.refusal)
         return reply_to_unread(turn, place, is_asked=is_asked) if has_no_value else None
     if not (
@@ -112,6 +115,15 @@ def _weigh_against_field(
     if place.is_at_sheet:
         return _reply_instead(turn, place, requests)
     return _set_text_aside(turn, place, first)
+
+
+def _submit_date_after_pause(turn: Turn, place: Place) -> Screen | None:
+    """Give the field the date of “để xem nào... 5h chiều 8/1”; None if no date follows."""
+    rest = "".join(re.split(r"\.\.+|…|, ", turn.text, maxsplit=1)[1:]).strip()
+    dated = replace(turn, text=rest)
+    if not (place.takes_date and any(map(str.isdigit, rest)) and is_readable(dated, place.asks)):
+        return None
+    return submit_text(dated, place.route, place.asks, is_doubtful=True)
 
 
 def _is_question(sentence: Sentence) -> bool:
@@ -176,11 +188,19 @@ def _reply_instead(turn: Turn, place: Place, requests: list[Request]) -> Reply |
     if first.is_skip:
         return obey_control(turn, place, Control.SKIP)
     # In Zalo an offer costs a further message each way.
-    may_leave = (turn.by_zalo or turn.kept.get(GUESSED) == place.asks) and not place.holds_input
+    may_leave = turn.by_zalo or turn.kept.get(GUESSED) == place.asks or _is_label(turn, first)
+    may_leave = may_leave and not place.holds_input
     goes_elsewhere = first.command or (first.is_sure and not first.is_answered)
     if may_leave and goes_elsewhere:
         return serve_requests(turn, requests)
     return reply_aside(turn, place, requests)
+
+
+def _is_label(turn: Turn, request: Request) -> bool:
+    """Say whether a text is the very label of the button that would be offered for it."""
+    if not request.is_sure or request.command:
+        return False
+    return extract_meaningful_words(turn.text) == extract_meaningful_words(request.offers[0].label)
 
 
 def _set_text_aside(turn: Turn, place: Place, request: Request) -> Screen:

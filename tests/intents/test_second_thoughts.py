@@ -15,7 +15,9 @@ from models.criteria.rules.worded_subjects import find_other_item
 from models.scoring.refusals import PointsNeeded
 from models.scoring.rules.replies import Order, read_order
 from models.scoring.rules.rulings import JudgedItem, Ruling, amend_answer, amend_points
+from models.scoring.tables import PeriodCode
 from tests.criteria.rules.own_rows import make_rows, write_document
+from tests.intents.test_commands import route_of
 from tests.intents.test_open_fields import has_main_button
 from tests.intents.test_running_conversation import read_draft
 from tests.scoring.agreeing_helpers import under_review
@@ -211,3 +213,19 @@ async def test_a_new_place_is_taken_without_the_courtesy_after_it(stage):
     await head.send("họp ở hội trường A nhé, tầng 3 đang sửa")
 
     assert read_draft(stage, head)["place"] == "Hội trường A"
+
+
+async def test_a_date_after_a_hesitation_answers_the_question(stage):
+    head = await stage.head()
+    await head.tap_data(f"period.due:1:2026:{PeriodCode.YEAR_END.value}")
+    await head.send("để xem nào... 5h chiều thứ 6 ngày 8/1 nhé")
+
+    assert route_of(stage, head).startswith("period.preview")
+    assert "17:00" in head.card
+
+
+async def test_the_label_of_a_screen_opens_it_from_a_field(stage):
+    phone = await at_item(stage, 1)
+    await phone.send("kiểm tra và nộp")
+
+    assert route_of(stage, phone).startswith("sheet.check")
