@@ -161,7 +161,7 @@ async def test_typed_days_are_read_back_or_refused(stage):
     motion = sitting.elected(MotionKind.HEAD, "Kho bạc")
     await presses(head, f"election.other:{motion}")
     for typed, said in (
-        ("hôm nào", "hôm nào"),
+        ("32/13", "32/13"),
         ("01/01/2027", "01/01/2027"),
         ("09/11/2026 - 31/12/2026", "sớm nhất từ ngày 10/11/2026"),
         ("01/01/2027 - 31/12/2028", "không quá 15 tháng"),
