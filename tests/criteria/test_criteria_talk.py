@@ -252,18 +252,18 @@ async def test_a_draft_is_read_by_part_before_it_is_adopted_and_by_nobody_else(s
     assert "I.1.1" not in officer.card
 
 
-async def test_the_adoption_is_confirmed_first_and_told_to_the_members(either_stage):
-    head = await either_stage.head()
-    officer = await either_stage.joins("Kho bạc", Role.OFFICER)
+async def test_the_adoption_is_confirmed_first_and_told_to_the_members(stage):
+    head = await stage.head()
+    officer = await stage.joins("Kho bạc", Role.OFFICER)
     await head.tap_data("criteria.show:1")
     await sends(head, LOWERED)
     await head.tap("Thông qua bản này")
 
     assert "1 người đại diện" in head.card
-    assert states(either_stage)[-1] == (2, SetState.DRAFT)
+    assert states(stage)[-1] == (2, SetState.DRAFT)
 
     await head.tap("Đồng ý, thông qua")
-    await either_stage.later(minutes=1)
+    await stage.later(minutes=1)
 
     assert sum("Đã thông qua bảng tiêu chí năm 2026 (bản 2)" in text for text in officer.texts) == 1
 

@@ -246,8 +246,7 @@ async def test_hostile_names_and_many_votes_are_set(stage):
 # -- the number -----------------------------------------------------------------------------------
 
 
-async def test_two_presses_give_one_number(either_stage):
-    stage = either_stage
+async def test_two_presses_give_one_number(stage):
     head = await stage.joins("Cục Thuế")
     sitting = Sitting(stage)
     await voted(sitting)

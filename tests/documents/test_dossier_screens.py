@@ -24,8 +24,8 @@ async def count_enclosed_minutes(year):
     return sum(name.startswith("05") for name in unpack(await year.download()))
 
 
-async def test_a_paper_sent_unfinished_keeps_its_warning_until_it_is_corrected(either_stage):
-    year = await decided_year(either_stage)
+async def test_a_paper_sent_unfinished_keeps_its_warning_until_it_is_corrected(stage):
+    year = await decided_year(stage)
     await year.act(f"honours.sending:{year.key}")
     assert "Đã gửi hồ sơ" not in year.phone.card
     await year.phone.tap("Hôm nay")

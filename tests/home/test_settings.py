@@ -13,16 +13,16 @@ async def to_settings(phone):
     await phone.seeks("Cài đặt")
 
 
-async def test_the_language_changes_cards_and_letters_and_back(either_stage):
-    phone = await either_stage.joins("Cục Hải quan")
+async def test_the_language_changes_cards_and_letters_and_back(stage):
+    phone = await stage.joins("Cục Hải quan")
     await to_settings(phone)
     await phone.tap("English")
 
     assert phone.card.startswith("Settings")
     assert "● English" in phone.buttons
 
-    either_stage.open_period()
-    await either_stage.settle()
+    stage.open_period()
+    await stage.settle()
 
     assert "Self-scoring is open\nYear-end review 2026" in phone.text
 
@@ -85,9 +85,9 @@ async def test_a_refusal_always_stays(stage):
     assert phone.person.toasts[-1].show_alert
 
 
-async def test_the_seat_at_hand_decides_what_home_shows(either_stage):
-    phone = await either_stage.joins("Cục Hải quan")
-    await phone.send(f"/start {either_stage.code_for('Liên minh', cluster=OTHER_CLUSTER)}")
+async def test_the_seat_at_hand_decides_what_home_shows(stage):
+    phone = await stage.joins("Cục Hải quan")
+    await phone.send(f"/start {stage.code_for('Liên minh', cluster=OTHER_CLUSTER)}")
     await phone.tap("Đúng")
 
     assert "Biểu quyết nhanh" not in phone.buttons

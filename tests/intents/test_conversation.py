@@ -87,8 +87,7 @@ async def test_lateness_is_answered_with_the_deadline_and_its_cost(
     assert said in phone.card
 
 
-async def test_points_of_others_are_told_only_to_who_may_see_them(either_stage):
-    stage = either_stage
+async def test_points_of_others_are_told_only_to_who_may_see_them(stage):
     head, phone, way = await stage.head(), await stage.joins("Cục Hải quan"), Way(stage)
     way.submit_all()
     await stage.settle()

@@ -31,12 +31,12 @@ async def open_vote(sitting):
     return motion
 
 
-async def test_a_change_is_counted_once_before_and_after_cards_are_redrawn(either_stage):
+async def test_a_change_is_counted_once_before_and_after_cards_are_redrawn(stage):
     for expected in (2, 4):
-        either_stage.do(lambda session: invalidate_screens(session, "a:1", "a:1", "a:2"))
-        assert either_stage.do(lambda session: count_changes(session, ["a:1"])) == expected
-        await either_stage.settle()
-        assert either_stage.do(lambda session: count_changes(session, ["a:1"])) == expected
+        stage.do(lambda session: invalidate_screens(session, "a:1", "a:1", "a:2"))
+        assert stage.do(lambda session: count_changes(session, ["a:1"])) == expected
+        await stage.settle()
+        assert stage.do(lambda session: count_changes(session, ["a:1"])) == expected
 
 
 async def test_a_letter_arrives_without_moving_the_tab(stage, member):

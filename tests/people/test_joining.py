@@ -7,18 +7,18 @@ from models.people.rules.invitation import VALID_FOR
 from models.people.tables import Account, Invitation, Role, WrongCode
 
 
-async def test_a_code_is_confirmed_before_it_is_used(either_stage):
-    phone = either_stage.stranger()
-    code = either_stage.code_for("Cục Hải quan", Role.OFFICER)
+async def test_a_code_is_confirmed_before_it_is_used(stage):
+    phone = stage.stranger()
+    code = stage.code_for("Cục Hải quan", Role.OFFICER)
     await phone.send(f"/start {code}")
 
     assert "Cục Hải quan Thanh Hóa" in phone.card
-    assert not either_stage.rows(Account)
+    assert not stage.rows(Account)
 
     await phone.tap("Đúng")
 
     assert "Hiện không có việc nào" in phone.card
-    assert len(either_stage.rows(Account)) == 1
+    assert len(stage.rows(Account)) == 1
 
 
 @pytest.mark.parametrize(

@@ -262,8 +262,8 @@ async def test_roles_beyond_the_three_cannot_be_forged(stage):
 
 
 @pytest.mark.telegram  # a chat keeps earlier codes in sight
-async def test_all_units_without_a_representative_are_invited_by_two_taps(either_stage):
-    stage, head = either_stage, await either_stage.head()
+async def test_all_units_without_a_representative_are_invited_by_two_taps(stage):
+    head = await stage.head()
     await to_unit(head, "Kho bạc")
     await head.tap("Phạm Anh Toàn")
     await head.tap("Tạo mã")

@@ -67,14 +67,14 @@ async def test_who_has_two_accounts_counts_once(either_stage, both):
 
 
 @pytest.mark.telegram  # holds both ways itself
-async def test_a_ballot_cast_here_can_be_changed_there_and_the_last_counts(either_stage, both):
+async def test_a_ballot_cast_here_can_be_changed_there_and_the_last_counts(stage, both):
     visitor, phone = both
-    sitting = Sitting(either_stage)
+    sitting = Sitting(stage)
     motion = sitting.add(title="Đề nghị tặng Cờ thi đua cho Kho bạc")
     sitting.open()
-    await either_stage.later(seconds=2)
-    letters = either_stage.rows(Letter, kind="ballot-open", state=LetterState.SENT)
-    (mine,) = {each.person_id for each in either_stage.rows(Account, channel="page")}
+    await stage.later(seconds=2)
+    letters = stage.rows(Letter, kind="ballot-open", state=LetterState.SENT)
+    (mine,) = {each.person_id for each in stage.rows(Account, channel="page")}
 
     assert [each.person_id for each in letters].count(mine) == 1
 
@@ -87,7 +87,7 @@ async def test_a_ballot_cast_here_can_be_changed_there_and_the_last_counts(eithe
     await visitor.tap("1. Đề nghị tặng Cờ")
     await visitor.tap("Không đồng ý")
     await visitor.tap("Xác nhận")
-    await either_stage.later(seconds=2)
+    await stage.later(seconds=2)
     (first,) = sitting.envelopes(motion)
 
     assert "Đã ghi nhận phiếu" in phone.card, "the other card follows"
@@ -97,7 +97,7 @@ async def test_a_ballot_cast_here_can_be_changed_there_and_the_last_counts(eithe
     await phone.tap("Bỏ phiếu lại")
     await phone.tap("Đồng ý")
     await phone.tap("Xác nhận")
-    await either_stage.later(seconds=2)
+    await stage.later(seconds=2)
     await visitor.look()
     (last,) = sitting.envelopes(motion)
 
@@ -107,18 +107,18 @@ async def test_a_ballot_cast_here_can_be_changed_there_and_the_last_counts(eithe
 
 
 @pytest.mark.telegram  # holds both ways itself
-async def test_telegram_opens_the_page_of_the_same_person(either_stage):
-    phone = await either_stage.joins("Hải quan")
-    either_stage.app.dispatcher.page = "https://thidua.example.vn"
+async def test_telegram_opens_the_page_of_the_same_person(stage):
+    phone = await stage.joins("Hải quan")
+    stage.app.dispatcher.page = "https://thidua.example.vn"
     await phone.seeks("Cài đặt")
     await phone.tap("Mở trên thiết bị khác")
 
     assert "https://thidua.example.vn/vao#" in phone.text
 
-    async with served(either_stage) as url:
-        first, again = Visitor(either_stage, url), Visitor(either_stage, url)
+    async with served(stage) as url:
+        first, again = Visitor(stage, url), Visitor(stage, url)
         await first.enter(code_of(phone.text))
-        await either_stage.settle()
+        await stage.settle()
 
         assert "Cục Hải quan" in first.card
 
@@ -126,7 +126,7 @@ async def test_telegram_opens_the_page_of_the_same_person(either_stage):
         await again.enter(code_of([each for each in phone.texts if "Mã của" in each][-1]))
 
         assert again.card == first.card
-    found = either_stage.rows(Account)
+    found = stage.rows(Account)
 
     assert sorted(each.user_id >= PAGE_NUMBERS for each in found) == [False, True]
     assert len({each.person_id for each in found}) == 1

@@ -31,18 +31,18 @@ def kinds(stage):
 # -- the chain ------------------------------------------------------------------------------------
 
 
-async def test_entries_hold_one_another_for_each_cluster_and_year(either_stage):
-    add(either_stage)
-    add(either_stage)
-    add(either_stage, year=2027)
-    add(either_stage, code=OTHER_CLUSTER)
-    rows = either_stage.rows(RecordEntry)
+async def test_entries_hold_one_another_for_each_cluster_and_year(stage):
+    add(stage)
+    add(stage)
+    add(stage, year=2027)
+    add(stage, code=OTHER_CLUSTER)
+    rows = stage.rows(RecordEntry)
 
     assert [(row.year, row.seq) for row in rows] == [(2026, 1), (2026, 2), (2027, 1), (2026, 1)]
-    assert "2 mục" in checked(either_stage, f"2:{rows[1].hash[:16]}")
-    assert "1 mục" in checked(either_stage, year=2027)
-    assert "1 mục" in checked(either_stage, code=OTHER_CLUSTER)
-    assert "0 mục" in checked(either_stage, year=2020)
+    assert "2 mục" in checked(stage, f"2:{rows[1].hash[:16]}")
+    assert "1 mục" in checked(stage, year=2027)
+    assert "1 mục" in checked(stage, code=OTHER_CLUSTER)
+    assert "0 mục" in checked(stage, year=2020)
 
 
 async def test_an_entry_says_who_acted_as_office_and_unit_never_by_name(stage):
@@ -158,16 +158,16 @@ def reopen(stage, way):
     stage.clock.advance(timedelta(days=9))
 
 
-async def test_agreeing_publishing_and_reopening_a_table_are_entries(either_stage, agreed):
+async def test_agreeing_publishing_and_reopening_a_table_are_entries(stage, agreed):
     agreed.publish()
-    reopen(either_stage, agreed)
+    reopen(stage, agreed)
     agreed.agree()
 
-    assert kinds(either_stage) == [
+    assert kinds(stage) == [
         "table-agreed", "table-published", "table-reopened", "table-agreed",
     ]  # fmt: skip
-    assert "4 mục" in checked(either_stage)
-    facts = json.loads(either_stage.rows(RecordEntry)[0].body)["facts"]
+    assert "4 mục" in checked(stage)
+    facts = json.loads(stage.rows(RecordEntry)[0].body)["facts"]
     assert [each["unit"] for each in facts["units"]] == sorted(
         each["unit"] for each in facts["units"]
     )
@@ -187,12 +187,12 @@ def letters(stage):
     return [(row.state, row.error) for row in stage.rows(Letter) if row.person_id is None]
 
 
-async def test_a_milestone_is_told_in_the_group_with_its_number_and_hash(either_stage):
-    _, group = await linked(either_stage)
+async def test_a_milestone_is_told_in_the_group_with_its_number_and_hash(stage):
+    _, group = await linked(stage)
     card = group.card
-    add(either_stage)
-    await either_stage.settle()
-    row = either_stage.rows(RecordEntry)[0]
+    add(stage)
+    await stage.settle()
+    row = stage.rows(RecordEntry)[0]
     (words,) = told(group)
     buttons = group.posts[-1].data["reply_markup"]["inline_keyboard"]
 
@@ -202,10 +202,10 @@ async def test_a_milestone_is_told_in_the_group_with_its_number_and_hash(either_
     assert [button.get("url") for line in buttons for button in line] == [
         "https://t.me/thidua_playground_bot?start"
     ]
-    assert letters(either_stage) == [(LetterState.SENT, None)]
+    assert letters(stage) == [(LetterState.SENT, None)]
     assert group.card == card
-    assert not either_stage.rows(Card, chat_id=group.chat.id)[0].buried
-    await either_stage.later(seconds=5)
+    assert not stage.rows(Card, chat_id=group.chat.id)[0].buried
+    await stage.later(seconds=5)
     assert len(told(group)) == 1
 
 
@@ -227,12 +227,12 @@ async def test_of_several_notices_that_wait_the_last_speaks_for_all(either_stage
     assert "26 mục" in checked(either_stage, f"25:{last.hash[:16]}")
 
 
-async def test_without_a_group_the_notice_is_dropped_and_the_record_stands(either_stage):
-    add(either_stage)
-    await either_stage.settle()
+async def test_without_a_group_the_notice_is_dropped_and_the_record_stands(stage):
+    add(stage)
+    await stage.settle()
 
-    assert letters(either_stage) == [(LetterState.DROPPED, None)]
-    assert "1 mục" in checked(either_stage)
+    assert letters(stage) == [(LetterState.DROPPED, None)]
+    assert "1 mục" in checked(stage)
 
 
 async def test_what_is_told_elsewhere_is_not_told_twice(stage):

@@ -22,8 +22,8 @@ from tests.voting.sessions import USUAL, Sitting
 
 
 @pytest.mark.parametrize("cast", [8, 6])
-async def test_secret_votes_of_every_method(either_stage, cast):
-    sitting = Sitting(either_stage)
+async def test_secret_votes_of_every_method(stage, cast):
+    sitting = Sitting(stage)
     yes = sitting.add()
     choice = sitting.add(MotionKind.CHOICE, options=PLAIN, terms=replace(HALF, seats=2))
     order = sitting.add(MotionKind.RANKING, options=PLAIN, terms=replace(HALF, thresholds=()))
@@ -34,9 +34,9 @@ async def test_secret_votes_of_every_method(either_stage, cast):
     await sitting.run_out(yes)
     await sitting.run_out(order)
 
-    good(either_stage, 6)
+    good(stage, 6)
     for place in (3, 4, 5):
-        assert ("ballots" in facts(either_stage, place)) == (cast == 8)
+        assert ("ballots" in facts(stage, place)) == (cast == 8)
 
 
 async def test_few_secret_ballots_do_not_tell_who_had_more(stage):
@@ -52,8 +52,8 @@ async def test_few_secret_ballots_do_not_tell_who_had_more(stage):
     good(stage, 2)
 
 
-async def test_named_votes_comments_and_a_unit_left_out(either_stage):
-    sitting = Sitting(either_stage)
+async def test_named_votes_comments_and_a_unit_left_out(stage):
+    sitting = Sitting(stage)
     document = sitting.add(form=Form.OPEN)
     question = sitting.add(MotionKind.QUESTION, Form.OPEN)
     rules = replace(USUAL, own_unit=OwnUnit.EXCLUDED)
@@ -72,27 +72,27 @@ async def test_named_votes_comments_and_a_unit_left_out(either_stage):
     await sitting.run_out(document)
     await sitting.run_out(honour)
 
-    good(either_stage, 7)  # the passed honour is proposed
-    assert "Đề nghị làm rõ" not in "".join(row.body for row in either_stage.rows(RecordEntry))
+    good(stage, 7)  # the passed honour is proposed
+    assert "Đề nghị làm rõ" not in "".join(row.body for row in stage.rows(RecordEntry))
 
 
-async def test_a_run_off_is_the_one_that_was_asked_for(either_stage):
-    sitting = Sitting(either_stage)
+async def test_a_run_off_is_the_one_that_was_asked_for(stage):
+    sitting = Sitting(stage)
     options = sitting.unit_options("Cục Hải quan", "Kho bạc", "Cục Thống kê")
     first = sitting.add(MotionKind.HEAD, options=options, terms=HALF)
     sitting.open()
     keys = [each.key for each in options]
     sitting.cast_all(first, *([keys[0]] * 3 + [keys[1]] * 3 + [keys[2]] * 2))
     await sitting.run_out(first)
-    second = either_stage.do(
+    second = stage.do(
         lambda session: running.further_round(session, sitting.actor(session, "Cục Thuế"), first)
     )
     sitting.open(second)
     sitting.cast_all(second, *([keys[0]] * 5 + [keys[1]] * 3))
     await sitting.run_out(second)
 
-    assert kinds(either_stage) == ["opened", "closed", "opened", "closed"]
-    good(either_stage, 4)
+    assert kinds(stage) == ["opened", "closed", "opened", "closed"]
+    good(stage, 4)
 
 
 async def test_a_lot_a_void_vote_and_more_time(either_stage):

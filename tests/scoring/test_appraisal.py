@@ -679,9 +679,9 @@ async def test_every_screen_says_the_same_last_day_of_the_appraisal(stage, plann
     assert in_calendar == in_duty
 
 
-async def test_seven_sheets_that_are_accepted_as_declared_take_eight_taps(either_stage):
-    unit = await either_stage.joins(UNIT)
-    head, way = await closed(either_stage)
+async def test_seven_sheets_that_are_accepted_as_declared_take_eight_taps(stage):
+    unit = await stage.joins(UNIT)
+    head, way = await closed(stage)
     await head.send("/start")
     await head.tap("Thẩm định điểm")
     await head.tap("Duyệt lần lượt 7 bảng")
@@ -695,7 +695,7 @@ async def test_seven_sheets_that_are_accepted_as_declared_take_eight_taps(either
     assert len(set(seen)) == 7, "each was on screen"
     (listed,) = (row for text in seen for row in text.splitlines() if row.startswith("I.1.1"))
     assert "95/100 · 95%" in listed, "with what an appraiser looks at"
-    assert len(rows(either_stage, way)) == 42
+    assert len(rows(stage, way)) == 42
     assert any("Đã thẩm định bảng" in text for text in unit.texts)
 
 

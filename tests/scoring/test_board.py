@@ -60,9 +60,9 @@ async def test_the_open_board_follows_by_itself(stage):
     assert head.card_id == card, "one living card"
 
 
-async def test_all_who_owe_are_reminded_once_a_day_and_nobody_else(either_stage):
-    head, half = await begun(either_stage)
-    done = either_stage.rows(Letter, kind="receipt")[0].person_id
+async def test_all_who_owe_are_reminded_once_a_day_and_nobody_else(stage):
+    head, half = await begun(stage)
+    done = stage.rows(Letter, kind="receipt")[0].person_id
     data = head.data("🔔 Nhắc")
     await head.tap("🔔 Nhắc")
 
@@ -74,14 +74,14 @@ async def test_all_who_owe_are_reminded_once_a_day_and_nobody_else(either_stage)
 
     assert "hôm nay đã được nhắc" in head.card
 
-    reminded = either_stage.rows(Letter, kind="reminder")
+    reminded = stage.rows(Letter, kind="reminder")
     assert done not in {row.person_id for row in reminded}
     assert len(reminded) == 3
 
-    await either_stage.later(days=1)
+    await stage.later(days=1)
     await presses(head, data)
 
-    assert len(either_stage.rows(Letter, kind="reminder")) == 6
+    assert len(stage.rows(Letter, kind="reminder")) == 6
 
 
 async def test_one_unit_is_reminded_from_its_own_screen(stage):

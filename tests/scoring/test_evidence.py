@@ -318,15 +318,15 @@ async def test_what_is_handed_in_is_what_was_shown_and_the_receipt_covers_the_ev
 # -- the decision -----------------------------------------------------------------------------
 
 
-async def test_a_decision_is_asked_for_and_named_in_one_message(either_stage):
-    phone = await proven(either_stage)
+async def test_a_decision_is_asked_for_and_named_in_one_message(stage):
+    phone = await proven(stage)
 
     await phone.tap(NAME_IT)
 
     assert "Tài liệu 1: số, ngày và cơ quan ban hành là gì?" in phone.card
 
     await phone.enter(DECISION)
-    row = rows(either_stage)[0]
+    row = rows(stage)[0]
 
     assert "Đã lưu: Số 123/QĐ-UBND ngày 12/03/2026, UBND tỉnh" in phone.card
     assert NAME_IT not in phone.buttons

@@ -55,8 +55,7 @@ async def test_an_implausible_answer_is_still_read_back_after_further_files(stag
     assert list_evidence(stage) == [("I.1.1", None)] * 2
 
 
-async def test_moved_evidence_keeps_its_words_and_takes_the_points_along(either_stage):
-    stage = either_stage
+async def test_moved_evidence_keeps_its_words_and_takes_the_points_along(stage):
     phone = await at_item(stage, B4)
     sheet_id = sheet_of(phone)
     await phone.send("1")

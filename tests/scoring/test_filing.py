@@ -22,18 +22,18 @@ async def with_an_unproven_bonus(stage):
     return phone
 
 
-async def test_a_file_sent_at_home_is_asked_what_it_proves(either_stage):
-    phone = await with_an_unproven_bonus(either_stage)
+async def test_a_file_sent_at_home_is_asked_what_it_proves(stage):
+    phone = await with_an_unproven_bonus(stage)
     await phone.send_file("quyet-dinh.pdf", pdf())
 
     assert WHICH in phone.card
     assert "quyet-dinh.pdf" in phone.card
     assert phone.buttons[0].startswith("B.1. "), "what lacks its evidence comes first"
-    assert kept(either_stage) == []
+    assert kept(stage) == []
 
     await phone.tap("B.1. ")
 
-    assert kept(either_stage) == [("B.1", "quyet-dinh.pdf", False)]
+    assert kept(stage) == [("B.1", "quyet-dinh.pdf", False)]
     assert "Đã nhận minh chứng" in phone.card
 
 

@@ -15,26 +15,26 @@ from tests.scoring.submission_helpers import (
 )
 
 
-async def test_the_head_returns_a_sheet_with_a_reason_and_the_unit_submits_again(either_stage):
-    head = await either_stage.head()
-    phone = await submits(either_stage)
-    await either_stage.later(days=15)
+async def test_the_head_returns_a_sheet_with_a_reason_and_the_unit_submits_again(stage):
+    head = await stage.head()
+    phone = await submits(stage)
+    await stage.later(days=15)
     await returns(head)
 
     assert "Đã trả lại" in head.card
     letter = phone.texts[-1] if "Lý do" in phone.texts[-1] else "".join(phone.texts)
     assert "Thiếu số liệu mục I.1.2" in letter
     assert "23:59 ngày 27/11/2026" in letter
-    assert state_of(either_stage, phone) == SheetState.RETURNED
+    assert state_of(stage, phone) == SheetState.RETURNED
 
     await go_to(phone, 2)
     await phone.send("80/100")
     await to_check(phone)
     await phone.tap(SUBMIT)
 
-    assert state_of(either_stage, phone) == SheetState.SUBMITTED
-    assert [row.late_days for row in submissions(either_stage, phone)] == [0, 0]
-    assert either_stage.rows(Sheet, id=sheet_of(phone))[0].returned_why == ""
+    assert state_of(stage, phone) == SheetState.SUBMITTED
+    assert [row.late_days for row in submissions(stage, phone)] == [0, 0]
+    assert stage.rows(Sheet, id=sheet_of(phone))[0].returned_why == ""
 
 
 async def test_the_head_is_offered_only_dates_that_will_hold(stage):

@@ -139,9 +139,9 @@ async def test_a_colleagues_change_is_seen_at_once_and_not_overwritten_unseen(ei
     assert entries(either_stage, phone)["I.1.1"].answer["actual"] in {"95", "95.0"}
 
 
-async def test_a_colleagues_home_card_tells_how_far_the_sheet_is(either_stage):
-    phone = await at_item(either_stage, 1)
-    colleague = await either_stage.joins("Cục Hải quan", Role.OFFICER)
+async def test_a_colleagues_home_card_tells_how_far_the_sheet_is(stage):
+    phone = await at_item(stage, 1)
+    colleague = await stage.joins("Cục Hải quan", Role.OFFICER)
 
     assert "0/32" in colleague.card
 

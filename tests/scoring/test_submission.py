@@ -232,10 +232,10 @@ async def go_to_submitted(phone):
     await phone.tap("Xem bảng đã nộp")
 
 
-async def test_a_late_sheet_is_marked_with_days_and_points(either_stage):
-    phone = await at_item(either_stage, 1)
+async def test_a_late_sheet_is_marked_with_days_and_points(stage):
+    phone = await at_item(stage, 1)
     await phone.tap("95%")
-    await either_stage.later(days=17)
+    await stage.later(days=17)
     await go_to(phone, 39)
     await to_check(phone)
 
@@ -243,7 +243,7 @@ async def test_a_late_sheet_is_marked_with_days_and_points(either_stage):
     assert phone.data("⚠️ Xin gia hạn") == f"extension.ask:{sheet_of(phone)}"
 
     await phone.tap(SUBMIT)
-    row = submissions(either_stage, phone)[0]
+    row = submissions(stage, phone)[0]
 
     assert (row.late_days, str(row.late_points)) == (3, "4.50")
     assert any("Chậm 3 ngày" in text and "Mã tiếp nhận" in text for text in phone.texts)

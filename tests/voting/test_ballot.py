@@ -42,10 +42,10 @@ def stored(stage):
 # -- the way of a secret ballot -------------------------------------------------------------------
 
 
-async def test_a_secret_ballot_takes_two_taps_and_can_be_cast_again(either_stage):
-    phone, sitting = await ready(either_stage, read=False)
+async def test_a_secret_ballot_takes_two_taps_and_can_be_cast_again(stage):
+    phone, sitting = await ready(stage, read=False)
     motion = sitting.add(title="Đề nghị tặng Cờ thi đua cho Kho bạc")
-    await opened(either_stage, phone, sitting)
+    await opened(stage, phone, sitting)
 
     assert "Đã mở bỏ phiếu" in phone.text
     await phone.tap("🗳 Bỏ phiếu")
@@ -80,8 +80,8 @@ async def test_a_secret_ballot_takes_two_taps_and_can_be_cast_again(either_stage
     assert phone.card.replace(keys.fingerprint(envelope.sealed)[:10], code) == receipt
     for name in OTHERS[:5]:
         sitting.cast(motion, name, "yes")
-    await either_stage.later(hours=2)
-    await either_stage.later(seconds=2)
+    await stage.later(hours=2)
+    await stage.later(seconds=2)
 
     assert "Đã kiểm phiếu" in living(phone)
     assert phone.buttons[0] == "📊 Xem kết quả"

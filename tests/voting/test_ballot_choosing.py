@@ -165,8 +165,8 @@ async def test_half_an_order_cannot_be_cast(stage):
     assert not sitting.envelopes(motion)
 
 
-async def test_an_open_question_is_answered_in_words(either_stage):
-    phone, sitting, motion = await at_the_paper(either_stage, MotionKind.QUESTION, Form.OPEN)
+async def test_an_open_question_is_answered_in_words(stage):
+    phone, sitting, motion = await at_the_paper(stage, MotionKind.QUESTION, Form.OPEN)
     assert "Ý kiến của đơn vị là gì" in phone.card
     await phone.send("x" * 1001)
     assert "⚠️" in phone.card

@@ -189,27 +189,27 @@ async def test_whatever_the_ladder_says_the_voter_is_among_those_it_reaches(stag
     assert {person: own for person, own in stage.do(asked).items() if own} == {voter: [True]}
 
 
-async def test_the_letter_is_edited_once_all_is_cast_and_not_sent_if_it_was(either_stage):
-    early = await either_stage.joins("Kho bạc")
-    phone = await either_stage.joins(VOTER)
-    sitting = Sitting(either_stage)
+async def test_the_letter_is_edited_once_all_is_cast_and_not_sent_if_it_was(stage):
+    early = await stage.joins("Kho bạc")
+    phone = await stage.joins(VOTER)
+    sitting = Sitting(stage)
     first, second = sitting.add(), sitting.add(MotionKind.SCORE_TABLE, Form.OPEN)
     sitting.open()
     sitting.cast(first, "Kho bạc", "yes")
     sitting.cast(second, "Kho bạc", "yes")
-    await either_stage.later(seconds=2)
+    await stage.later(seconds=2)
 
     assert not any("Đã mở bỏ phiếu" in text for text in early.texts)
     assert "Đã mở bỏ phiếu" in phone.text
     assert "1. Nội dung 1 · Bỏ phiếu kín\n2. Nội dung 2" in phone.text
     assert "Đã bỏ phiếu 0/2" in phone.text
     voter = sitting.voter(VOTER)[0].id
-    (letter,) = either_stage.rows(Letter, kind="ballot-open", person_id=voter)
+    (letter,) = stage.rows(Letter, kind="ballot-open", person_id=voter)
     assert letter.open
     assert letter.tells
     sitting.cast(first, VOTER, "yes")
     sitting.cast(second, VOTER, "yes")
-    await either_stage.later(seconds=2)
+    await stage.later(seconds=2)
     assert "Đã bỏ phiếu 2/2" in next(text for text in phone.texts if "Đã mở bỏ phiếu" in text)
 
 

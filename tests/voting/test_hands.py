@@ -185,9 +185,9 @@ async def test_a_unit_that_votes_itself_keeps_its_row_and_has_the_chairs_words(s
 
 
 @pytest.mark.parametrize("absent", [(), ("Kho bạc",)])
-async def test_the_count_minutes_say_if_a_voter_was_not_in_the_room(either_stage, absent):
+async def test_the_count_minutes_say_if_a_voter_was_not_in_the_room(stage, absent):
     terms = replace(USUAL, absent=Absent.CAST)
-    _, _, room, motion = await open_named(either_stage, *absent, terms=terms)
+    _, _, room, motion = await open_named(stage, *absent, terms=terms)
     room.cast(motion, "Kho bạc", "yes")
     room.by(enter_remaining_hands, motion, ["yes"])
     room.close_early(motion)

@@ -36,8 +36,7 @@ async def open_without_late_unit(stage, *forms):
 
 
 @pytest.mark.by_page_too
-async def test_a_late_leader_votes_in_a_named_vote_and_everybody_can_see_that(either_stage):
-    stage = either_stage
+async def test_a_late_leader_votes_in_a_named_vote_and_everybody_can_see_that(stage):
     head, sitting, (named, secret) = await open_without_late_unit(stage, Form.OPEN, Form.SECRET)
     leader = await use(stage.stranger(), stage.code_for(LATE))
     await leader.send("/start")

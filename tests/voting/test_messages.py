@@ -95,14 +95,14 @@ async def ask_for_witness(room, motion):
     await room.stage.later(seconds=2)
 
 
-async def test_a_withdrawn_request_for_a_witness_leaves_the_chat(either_stage):
-    member, room, motion = await open_named_vote(either_stage)
+async def test_a_withdrawn_request_for_a_witness_leaves_the_chat(stage):
+    member, room, motion = await open_named_vote(stage)
     messages = len(member.posts)
     await ask_for_witness(room, motion)
     assert CONFIRM in list_buttons(member)
 
     room.by(enter_hand, motion, room.unit("Kho bạc"), ["no"])
-    await either_stage.later(seconds=2)
+    await stage.later(seconds=2)
 
     assert CONFIRM not in list_buttons(member)
     assert len(member.posts) == messages
@@ -126,18 +126,18 @@ async def test_each_entry_alerts_its_unit_once_and_replaces_the_message(either_s
     assert len(member.posts) == messages
 
 
-async def test_a_hand_that_is_counted_before_any_warning_alerts_with_the_result(either_stage):
-    member, room, motion = await open_named_vote(either_stage)
+async def test_a_hand_that_is_counted_before_any_warning_alerts_with_the_result(stage):
+    member, room, motion = await open_named_vote(stage)
     called = member.card_id
-    await either_stage.joins("Kho bạc")
+    await stage.joins("Kho bạc")
     room.by(enter_remaining_hands, motion, ["yes"])
     room.count_or_ask(motion)
-    assert confirm_waiting_hands(either_stage) == [motion]
-    await either_stage.later(seconds=2)
+    assert confirm_waiting_hands(stage) == [motion]
+    await stage.later(seconds=2)
 
     assert member.card_id > called
     assert "được tính theo giơ tay" in member.card
-    assert read_checkpoint(either_stage, room) in member.card
+    assert read_checkpoint(stage, room) in member.card
 
 
 async def test_a_warning_leaves_the_call_to_a_secret_ballot_alone(stage):

@@ -93,8 +93,7 @@ def test_any_text_is_refused_or_can_be_opened():
     assert opened > 50
 
 
-async def test_at_a_meeting_it_joins_the_session_once_and_runs_for_minutes(either_stage):
-    stage = either_stage
+async def test_at_a_meeting_it_joins_the_session_once_and_runs_for_minutes(stage):
     head, _ = await stage.head(), await stage.joins("Kho bạc")
     room = Room(stage, "Kho bạc")
     await head.tap_data(f"quick.new:{room.cluster_id}")

@@ -163,8 +163,8 @@ async def test_a_further_round_is_prepared_in_one_tap_and_once(either_stage):
     assert head.data("Mở vòng tiếp theo") == f"voting.open:{sitting.id}"
 
 
-async def test_a_run_off_that_ends_equal_is_followed_by_the_next_declared_step(either_stage):
-    sitting = Sitting(either_stage)
+async def test_a_run_off_that_ends_equal_is_followed_by_the_next_declared_step(stage):
+    sitting = Sitting(stage)
     a_quarter = Threshold(Op.AT_LEAST, 1, 4, Base.ENTITLED)
     terms = replace(USUAL, thresholds=(a_quarter,), ties=(TieStep.RUN_OFF, TieStep.LOT))
     first = sitting.add(
@@ -173,9 +173,7 @@ async def test_a_run_off_that_ends_equal_is_followed_by_the_next_declared_step(e
     a, b = keys_of(sitting, "Kho bạc", "Ngân hàng")
 
     equal = await counted(sitting, first, a, a, a, a, b, b, b, b)
-    second = either_stage.do(
-        lambda s: running.further_round(s, sitting.actor(s, "Cục Thuế"), first)
-    )
+    second = stage.do(lambda s: running.further_round(s, sitting.actor(s, "Cục Thuế"), first))
     again = await counted(sitting, second, a, a, a, a, b, b, b, b)
 
     assert (equal.count.further, again.count.further) == ("run_off", "lot")

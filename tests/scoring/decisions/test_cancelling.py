@@ -37,8 +37,7 @@ from tests.scoring.way import Way
 
 
 @pytest.mark.by_page_too
-async def test_a_cancelled_period_leaves_every_screen_and_can_be_opened_again(either_stage):
-    stage = either_stage
+async def test_a_cancelled_period_leaves_every_screen_and_can_be_opened_again(stage):
     head, unit, way = await stage.head(), await stage.joins(UNIT), Way(stage)
     as_unit(way, sheet_act.answer, way.sheet_of(UNIT), "1", "95", None)
     await stage.settle()

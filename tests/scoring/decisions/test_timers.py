@@ -45,8 +45,7 @@ from tests.scoring.way import Way
 
 
 @pytest.mark.by_page_too
-async def test_the_head_gets_from_a_missing_sheet_to_an_agreed_table_in_one_day(either_stage):
-    stage = either_stage
+async def test_the_head_gets_from_a_missing_sheet_to_an_agreed_table_in_one_day(stage):
     head, unit, way = await stage.head(), await stage.joins(UNIT), Way(stage)
     way.submit_all(but=(find_place(way),))
     await stage.settle()
