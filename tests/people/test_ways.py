@@ -67,14 +67,14 @@ async def test_who_has_two_accounts_counts_once(either_stage, both):
 
 
 @pytest.mark.telegram  # holds both ways itself
-async def test_a_ballot_cast_here_can_be_changed_there_and_the_last_counts(stage, both):
+async def test_a_ballot_cast_here_can_be_changed_there_and_the_last_counts(either_stage, both):
     visitor, phone = both
-    sitting = Sitting(stage)
+    sitting = Sitting(either_stage)
     motion = sitting.add(title="Đề nghị tặng Cờ thi đua cho Kho bạc")
     sitting.open()
-    await stage.later(seconds=2)
-    letters = stage.rows(Letter, kind="ballot-open", state=LetterState.SENT)
-    (mine,) = {each.person_id for each in stage.rows(Account, channel="page")}
+    await either_stage.later(seconds=2)
+    letters = either_stage.rows(Letter, kind="ballot-open", state=LetterState.SENT)
+    (mine,) = {each.person_id for each in either_stage.rows(Account, channel="page")}
 
     assert [each.person_id for each in letters].count(mine) == 1
 
@@ -87,7 +87,7 @@ async def test_a_ballot_cast_here_can_be_changed_there_and_the_last_counts(stage
     await visitor.tap("1. Đề nghị tặng Cờ")
     await visitor.tap("Không đồng ý")
     await visitor.tap("Xác nhận")
-    await stage.later(seconds=2)
+    await either_stage.later(seconds=2)
     (first,) = sitting.envelopes(motion)
 
     assert "Đã ghi nhận phiếu" in phone.card, "the other card follows"
@@ -97,7 +97,7 @@ async def test_a_ballot_cast_here_can_be_changed_there_and_the_last_counts(stage
     await phone.tap("Bỏ phiếu lại")
     await phone.tap("Đồng ý")
     await phone.tap("Xác nhận")
-    await stage.later(seconds=2)
+    await either_stage.later(seconds=2)
     await visitor.look()
     (last,) = sitting.envelopes(motion)
 

@@ -158,16 +158,16 @@ def reopen(stage, way):
     stage.clock.advance(timedelta(days=9))
 
 
-async def test_agreeing_publishing_and_reopening_a_table_are_entries(stage, agreed):
+async def test_agreeing_publishing_and_reopening_a_table_are_entries(either_stage, agreed):
     agreed.publish()
-    reopen(stage, agreed)
+    reopen(either_stage, agreed)
     agreed.agree()
 
-    assert kinds(stage) == [
+    assert kinds(either_stage) == [
         "table-agreed", "table-published", "table-reopened", "table-agreed",
     ]  # fmt: skip
-    assert "4 mục" in checked(stage)
-    facts = json.loads(stage.rows(RecordEntry)[0].body)["facts"]
+    assert "4 mục" in checked(either_stage)
+    facts = json.loads(either_stage.rows(RecordEntry)[0].body)["facts"]
     assert [each["unit"] for each in facts["units"]] == sorted(
         each["unit"] for each in facts["units"]
     )

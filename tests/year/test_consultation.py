@@ -182,7 +182,7 @@ async def test_who_has_said_nothing_is_reminded_until_the_deadline(stage):
     assert not stage.rows(Comment)
 
     await head.tap_data("consult.time:1")
-    await head.send("30/11")
+    await head.enter("30/11")
     await stage.later(minutes=1)
     await other.tap("💬 Gửi ý kiến")
     assert len(stage.rows(Comment)) == 1

@@ -111,7 +111,7 @@ async def test_a_unit_tells_its_targets_and_the_head_sees_who_has_not(either_sta
 
     await leader.tap_data(f"report.year:{year.at('TK')}")
     await leader.tap("Lấy từ kết quả chỉ tiêu")
-    await leader.send("Không có nợ đọng.")
+    await leader.enter("Không có nợ đọng.")
     results = stage.rows(UnitReport)[0].results
     assert "khen thưởng: đã hoàn thành; 3 hội nghị quán triệt\n- Hưởng ứng" in results
     assert results.endswith("xã hội: 0,96 tỷ; 80% kế hoạch; nộp quỹ ngày 30/10\nKhông có nợ đọng.")

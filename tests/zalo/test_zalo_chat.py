@@ -96,7 +96,7 @@ async def test_an_item_is_corrected_by_naming_it_and_sending_the_value(stage):
     await chat.send("95")
     await chat.send("sửa mục 1")
 
-    assert "I.1.1: 80/100" in await chat.send("80")
+    assert "I.1.1: 80% → 80/100" in await chat.send("80")
     assert list(answered(stage)) == ["I.1.1"]
 
 
@@ -113,6 +113,8 @@ async def test_yes_and_no_are_understood_with_their_particles(stage):
         await chat.send("menu")
         await chat.send("sửa mục 12")
         await chat.send(text)
+        if text == "chưa đạt đâu":  # no bare answer, so it is proposed
+            await chat.send("đồng ý")
         (answer,) = answered(stage).values()
         assert answer["met"] is met, text
 

@@ -88,7 +88,7 @@ async def test_the_same_words_change_skip_and_explain_at_every_item(stage):
     assert chat.last.endswith("sửa · bỏ qua · chi tiết · MENU")
     assert {"A.", "sửa", "bỏ qua"} <= set(chat.messages[-1].list_bold_parts())
     assert "I.1.1 ·" in await chat.send("Sửa")
-    assert "I.1.1: 80/100" in await chat.send("80")
+    assert "I.1.1: 80% → 80/100" in await chat.send("80")
 
     brief = await chat.send("bo qua")
     full = await chat.send("chi tiết")
