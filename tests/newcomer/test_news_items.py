@@ -53,7 +53,7 @@ async def test_cluster_11_signs_an_agreement_of_nine_contents(empty_url, tmp_pat
         await check_year(cluster, 2026)
         papers = read_dossier(cluster, 2026)
         assert "5/5 đơn vị đã ký giao ước thi đua năm 2027" in papers[MINUTES].text
-        assert all(f"{n}. {text}" in papers[REPORT].text for n, text in enumerate(contents, 1))
+        assert [text for text in contents if f"- {text}" not in papers[REPORT].text] == []
 
 
 async def test_a_bloc_of_ten_proposes_two_flags_and_both_third_units(empty_url, tmp_path):
