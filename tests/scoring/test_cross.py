@@ -9,7 +9,7 @@ import pytest
 from models.criteria.rules.answers import Answer
 from models.people.tables import Role
 from models.scoring.actions import cross as act
-from models.scoring.refusals import CrossMissing, NotYourTask, OwnUnit, SheetNotHandedIn
+from models.scoring.refusals import CrossMissing, NotYourTask, OwnUnit, SheetNotHandedIn, WrongStage
 from models.scoring.tables import CrossScore, CrossTask, Sheet, SheetState
 from models.shared.audit import Audit
 from tests.scoring.cross_helpers import at_task
@@ -146,6 +146,24 @@ async def test_what_cannot_be_points_is_refused_and_changes_nothing(stage, typed
     assert said in phone.card
     assert scores(stage, crossing) == {}
     assert "I.2.2. " in phone.card, "the way goes on from here"
+
+
+def test_a_task_is_opened_only_while_the_period_is_appraised(flat):
+    crossing = Round(flat)
+    rater, task_id = crossing.actor(2), crossing.task(2, 3).id
+
+    def open_task(session):
+        return act.open_task(session, rater, task_id, flat.clock()).task.id
+
+    assert flat.do(open_task) == task_id
+
+    crossing.score_all()
+    crossing.close()
+    crossing.way.appraise_all()
+    crossing.way.open()
+
+    with pytest.raises(WrongStage):
+        flat.do(open_task)
 
 
 async def test_praise_is_no_score(stage):

@@ -2,8 +2,12 @@
 
 from decimal import Decimal
 
+import pytest
+
 from models.people.tables import Role
+from models.scoring.actions.explaining import keep
 from models.scoring.queries.appraising import waiting
+from models.scoring.refusals import AnsweredAlready
 from models.scoring.tables import Evidence, Exchange, Sheet
 from models.shared.audit import Audit
 from models.shared.post import Letter
@@ -17,6 +21,7 @@ from tests.scoring.appraisal_helpers import (
     to_item,
     to_sheet,
 )
+from tests.scoring.decisions.steps import as_head
 from tests.scoring.explaining_helpers import RESULT, explains, told
 from tests.scoring.submission_helpers import presses
 
@@ -147,7 +152,7 @@ async def test_other_points_without_a_reason_are_asked_for_it(stage):
 
 
 async def test_an_explanation_is_answered_once_whoever_comes_second(stage):
-    head, unit, _ = await told(stage)
+    head, unit, way = await told(stage)
     colleague = await stage.joins("Cục Thuế", Role.OFFICER)
     await explains(unit)
     await to_explanation(head)
@@ -157,6 +162,8 @@ async def test_an_explanation_is_answered_once_whoever_comes_second(stage):
     await colleague.send("Không có tài liệu nào mới")
 
     assert "đã được trả lời" in colleague.card
+    with pytest.raises(AnsweredAlready):
+        as_head(way, keep, stage.rows(Exchange)[0].id, "Không có tài liệu nào mới")
     assert len(stage.rows(Letter, kind="explanation-answered")) == 1
     assert stage.rows(Exchange)[0].accepted is True
 
