@@ -230,7 +230,8 @@ def open_revote(turn: Turn, motion_id: int, name: str, choice: str = "") -> Scre
     """Open the new vote that is on screen, or show what stands in its way."""
     vote, mistake = _load_vote(turn, motion_id), _read_mistake(name)
     question, reason = plans.plan_question(vote, mistake, choice), _read_reason(vote, mistake)
-    title = translator(vote.cluster.locale)("New vote of %(day)s", day=turn.t.date(turn.today))
+    t = translator(vote.cluster.locale)
+    title = t("New vote of %(day)s", day=t.date(turn.today))
     revote = draft_revote(
         turn.session, turn.me, motion_id, question, reason, title.unescape(), turn.now
     )

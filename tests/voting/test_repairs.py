@@ -8,7 +8,7 @@ from models.scoring.tables import Reopening, Sheet
 from models.shared.days import local_date
 from models.voting.actions.spelling import respell_unit
 from models.voting.actions.table_corrections import confirm_correction
-from models.voting.tables import Handover, HonourProposal, Motion, MotionState
+from models.voting.tables import Handover, HonourProposal, Motion, MotionState, ReviewSession
 from models.year.tables import Meeting
 from tests.late_starter_helpers import read_word
 from tests.people.consents import actor, sees
@@ -222,6 +222,7 @@ async def test_after_the_meeting_the_units_vote_again_on_their_phones(stage):
     await stage.later(days=3, minutes=5)
 
     assert list_proposed_ranks(stage) == [1, 2]
+    assert stage.rows(ReviewSession)[-1].title == "Biểu quyết lại ngày 16/12/2026"
     for paper in await read_papers(hall):
         assert "Lý do: Hai đơn vị bấm nhầm <b>phiếu</b>." in paper
     await hall.phone.tap_data(f"results.show:{third.motion_id}")
