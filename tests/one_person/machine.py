@@ -34,6 +34,7 @@ HEAD, DEPUTY, SECRETARY, MEMBER, SPARE = UNITS
 ROLES = ("head", "secretary", "desk", "admin")
 ORIGIN = "http://127.0.0.1"
 LONGEST_WALK = 6
+MENUS = ("menu.", "repairs.list")
 
 
 class OnePerson(RuleBasedStateMachine):
@@ -167,12 +168,12 @@ class OnePerson(RuleBasedStateMachine):
         key = (browser.user_id, self.list_seats(browser), subjects)
         self.run(browser.send("/start"))
         if key not in self._entrances:
-            entrances, menus = {}, [*read_offers(browser.at(browser.card_id), "menu.").values()]
+            entrances, menus = {}, [*read_offers(browser.at(browser.card_id), MENUS).values()]
             for menu in menus:
                 self.run(browser.tap_data(menu))
                 card = browser.at(browser.card_id)
                 entrances |= read_offers(card, subjects)
-                menus.extend(x for x in read_offers(card, "menu.").values() if x not in menus)
+                menus.extend(x for x in read_offers(card, MENUS).values() if x not in menus)
             self._entrances[key] = entrances
             self.run(browser.send("/start"))
         return self._entrances[key] | read_offers(browser.at(browser.card_id), subjects)
