@@ -20,7 +20,7 @@ from handlers.home import zalo_view as view
 from handlers.home.zalo_view import Word
 from handlers.route import get_route_name, pack
 from handlers.scoring.sheets import filing
-from handlers.scoring.sheets.sheet import MAX_TYPED_LENGTH
+from handlers.scoring.sheets.typed_lines import MAX_TYPED_LENGTH
 from handlers.screen import Screen
 from handlers.tables import ROUTES
 from handlers.turn import Turn

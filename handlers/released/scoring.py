@@ -17,7 +17,8 @@ from handlers.scoring.explaining_view import list_points
 from handlers.scoring.judging import save_typed_lines
 from handlers.scoring.layouts import lay_out_news
 from handlers.scoring.sheets.item_view import _qualify_item
-from handlers.scoring.sheets.sheet import _load_sheet, confirm_doubtful_answer
+from handlers.scoring.sheets.loading import load_sheet
+from handlers.scoring.sheets.proposals import confirm_doubtful_answer
 from handlers.scoring.sheets.submission_view import MAX_ITEM_BUTTONS
 from handlers.screen import Rows, Screen, button, join_lines, split_into_rows
 from handlers.turn import Turn
@@ -117,7 +118,7 @@ def format_item_title(view: SheetView, state: ItemState, t: Translator) -> Marku
 
 def load_sheet_from_payload(turn: Turn) -> SheetView:
     """Return the unit's own sheet that the turn's payload names."""
-    return with_args(_load_sheet)(turn)
+    return with_args(load_sheet)(turn)
 
 
 def ask_if_meant(turn: Turn, number: int, text: str, seen: int) -> Screen:

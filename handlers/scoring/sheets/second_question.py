@@ -1,8 +1,8 @@
-"""Show the questions that complete an answer; `sheet.py` saves the replies."""
+"""Show the questions that complete an answer; `typed_answers.py` saves the replies."""
 
 from handlers import on
 from handlers.scoring.sheets import second_question_view as view
-from handlers.scoring.sheets.sheet import show_item
+from handlers.scoring.sheets.item import show_item
 from handlers.screen import Screen
 from handlers.turn import Turn
 from models.criteria.rules.partial_answers import read_lone_amount, read_lone_count

@@ -1,0 +1,82 @@
+"""Show one item of a sheet, with its note and its history."""
+
+from dataclasses import replace
+
+from handlers import on
+from handlers.field_kinds import OwnDraft
+from handlers.scoring.sheets import (
+    history_view,
+    question_view,
+)
+from handlers.scoring.sheets import sheet_view as view
+from handlers.scoring.sheets.loading import get_item_code, load_sheet
+from handlers.screen import Screen
+from handlers.turn import Turn
+from models.scoring.actions import sheet as act
+from models.scoring.queries.sheet import SheetView, history
+from models.year.queries.goal_items import GoalOffer, offer_for
+
+
+@on.show("sheet.item")
+def show_item(
+    turn: Turn, sheet_id: int, number: int, answered: int = 0, is_edit: bool = False
+) -> Screen:
+    """Ask for an item; `answered` is the number of the item that was answered just before."""
+    sheet = load_sheet(turn, sheet_id)
+    return render_item(turn, sheet, get_item_code(sheet, number), answered, is_edit=is_edit)
+
+
+def render_item(
+    turn: Turn, sheet: SheetView, code: str, answered: int = 0, *, is_edit: bool = False
+) -> Screen:
+    """Render an item's question, with the result that can be copied from the year's goals."""
+    goal = find_goal_offer(turn, sheet, code)
+    return question_view.ask_item(
+        sheet, code, turn.t, answered, goal, by_page=turn.by_page, is_edit=is_edit
+    )
+
+
+def find_goal_offer(turn: Turn, sheet: SheetView, code: str) -> GoalOffer | None:
+    """Return what the year's goals or good practices can contribute to an item."""
+    status, state = sheet.status, sheet.items[code]
+    if not status.editable or state.not_assigned:
+        return None
+    key = (status.period.cluster_id, status.period.year, status.unit_id)
+    return offer_for(turn.session, turn.me, key, state.item, state.target, turn.now)
+
+
+@on.show("sheet.note")
+def ask_note(turn: Turn, sheet_id: int, number: int) -> Screen:
+    """Ask for an item's note."""
+    sheet = load_sheet(turn, sheet_id)
+    return view.ask_note(sheet, get_item_code(sheet, number), turn.t)
+
+
+def _read_note(turn: Turn, sheet_id: int, number: int) -> str:
+    sheet = load_sheet(turn, sheet_id)
+    return sheet.items[get_item_code(sheet, number)].note
+
+
+@on.text("sheet.noted", kind=OwnDraft(_read_note))
+def save_note(turn: Turn, sheet_id: int, number: int) -> Screen:
+    """Save the typed text as the item's note."""
+    sheet = load_sheet(turn, sheet_id)
+    code = get_item_code(sheet, number)
+    text = " ".join(turn.text.split())
+    act.annotate(turn.session, turn.me, sheet.status.sheet_id, code, text, turn.now)
+    return show_item(turn, sheet_id, number).with_notice(turn.t("✅ The note has been saved."))
+
+
+@on.act("sheet.unnote")
+def remove_note(turn: Turn, sheet_id: int, number: int) -> Screen:
+    """Remove the item's note."""
+    return save_note(replace(turn, text=""), sheet_id, number)
+
+
+@on.show("sheet.history")
+def show_history(turn: Turn, sheet_id: int, number: int) -> Screen:
+    """List the changes of an item."""
+    sheet = load_sheet(turn, sheet_id)
+    code = get_item_code(sheet, number)
+    changes = history(turn.session, sheet.status.sheet_id, code)
+    return history_view.render_history(sheet, code, changes, turn.t)

@@ -1,0 +1,121 @@
+"""Save or undo the answer that a button carries, and go on."""
+
+from dataclasses import replace
+
+from handlers import on
+from handlers.route import pack
+from handlers.scoring.sheets import (
+    question_view,
+    second_question_view,
+)
+from handlers.scoring.sheets import sheet_view as view
+from handlers.scoring.sheets.item import find_goal_offer, render_item
+from handlers.scoring.sheets.loading import find_state, get_item_code, load_sheet
+from handlers.scoring.sheets.next_step import find_part_to_ask
+from handlers.scoring.sheets.submission import render_checklist
+from handlers.screen import Screen
+from handlers.turn import Turn
+from models.criteria.rules import partial_answers
+from models.scoring.actions import sheet as act
+from models.scoring.queries.sheet import my_sheet
+from models.shared.refusals import StaleCard
+from models.year.actions import goal_items
+
+
+@on.act("sheet.set")
+def save_choice(
+    turn: Turn,
+    sheet_id: int,
+    key: str,
+    answer: str,
+    seen: int,
+    fault: int = 0,
+    with_note: bool = False,
+) -> Screen:
+    """Save the answer that a button carries, or the count of deduction `fault`, and go on.
+
+    `with_note` adds the remark that was typed beside the answer to the item's note.
+    """
+    if fault:
+        return save_count(turn, sheet_id, key, answer, seen, fault)
+    saved = save_answer(turn, sheet_id, key, answer, seen)
+    if not (with_note and (remark := turn.kept_text(question_view.make_remark_key(key)))):
+        return confirm_and_advance(turn, sheet_id, saved)
+    note = f"{load_sheet(turn, sheet_id).items[saved.code].note} {remark}".strip()
+    act.annotate(turn.session, turn.me, sheet_id, saved.code, note, turn.now)
+    notice = turn.t("✅ The note has been saved.")
+    return confirm_and_advance(turn, sheet_id, saved).with_notice(notice)
+
+
+@on.act("sheet.step")
+def save_plus_minus_count(turn: Turn, sheet_id: int, number: int, answer: str, seen: int) -> Screen:
+    """Save a count that a plus or minus button carries, and stay on the item."""
+    saved = save_answer(turn, sheet_id, str(number), answer, seen)
+    sheet = my_sheet(turn.session, turn.me, sheet_id, turn.now, saved.rows)
+    return render_item(turn, sheet, get_item_code(sheet, number))
+
+
+@on.act("sheet.goal")
+def copy_goal_result(turn: Turn, sheet_id: int, number: int, result: str, seen: int) -> Screen:
+    """Copy a goal's result with its comment and files, if it is still the one that was shown."""
+    sheet = load_sheet(turn, sheet_id)
+    code = get_item_code(sheet, number)
+    offer = find_goal_offer(turn, sheet, code)
+    if offer is None or offer.typed != result:
+        raise StaleCard
+    saved = goal_items.take_over(turn.session, turn.me, sheet_id, code, offer, seen, turn.now)
+    return confirm_and_advance(turn, sheet_id, saved)
+
+
+def save_count(turn: Turn, sheet_id: int, key: str, text: str, seen: int, fault: int) -> Screen:
+    """Save how often one deduction applies, then ask about the next one or go on."""
+    state = find_state(load_sheet(turn, sheet_id), key)
+    item = state.item
+    if not 0 < fault <= len(item.counted) or state.answer is None or state.answer.actual is None:
+        raise StaleCard
+    if ";" not in text:  # else it is the whole answer once more
+        violation = item.counted[fault - 1]
+        counts = {violation.code: partial_answers.read_count(item, violation, text)}
+        text = partial_answers.write_with_counts(item, state.answer, counts)
+    saved = replace(save_answer(turn, sheet_id, key, text, seen), had_one=False)
+    return confirm_and_advance(turn, sheet_id, saved, next_fault=fault + 1)
+
+
+def save_answer(turn: Turn, sheet_id: int, key: str, text: str, seen: int | None) -> act.Saved:
+    """Save an answer to the item with this number or code; `seen` is the version on screen."""
+    return act.answer(turn.session, turn.me, sheet_id, key, text, seen, turn.now)
+
+
+def confirm_and_advance(turn: Turn, sheet_id: int, saved: act.Saved, next_fault: int = 0) -> Screen:
+    """Confirm the answer and ask the next question; after a correction, show the same item."""
+    sheet = my_sheet(turn.session, turn.me, sheet_id, turn.now, saved.rows)
+    state = sheet.items[saved.code]
+    confirmation = question_view.confirm_answer(sheet, saved.code, turn.t)
+    fault = 1 if partial_answers.lacks_counts(state.item, state.answer) else next_fault
+    if 0 < fault <= len(state.item.counted):
+        question = second_question_view.ask_count(sheet, state, fault, turn.t)
+        return replace(question, unasked=True).with_notice(confirmation)
+    if saved.had_one:
+        return render_item(turn, sheet, saved.code).with_notice(confirmation)
+    if following := sheet.after(saved.code):
+        screen = render_item(turn, sheet, following.item.code, state.number)
+    else:
+        part = find_part_to_ask(sheet, saved.code)
+        screen = (
+            render_checklist(turn, sheet)
+            if part is None
+            else view.render_part(sheet, part, 0, turn.t)
+        )
+        screen = replace(screen, takes=pack("evidence.take", sheet_id, state.number))
+    *rows, back = screen.rows
+    follow_ups = question_view.offer_follow_ups(sheet, saved.code, turn.t, by_page=turn.by_page)
+    return replace(screen, rows=(*rows, *follow_ups, back), unasked=True).with_notice(confirmation)
+
+
+@on.act("sheet.undo")
+def undo_answer(turn: Turn, sheet_id: int, audit_id: int) -> Screen:
+    """Undo the person's last change, and show its item."""
+    code = act.undo(turn.session, turn.me, sheet_id, audit_id, turn.now)
+    sheet = load_sheet(turn, sheet_id)
+    screen = render_item(turn, sheet, code)
+    return screen.with_notice(turn.t("↩️ The last change of %(code)s has been undone.", code=code))

@@ -1,0 +1,109 @@
+"""Read what is typed on the screens of a sheet."""
+
+import re
+
+from handlers import on
+from handlers.field_kinds import OwnValue
+from handlers.scoring.sheets.loading import find_state, load_sheet
+from handlers.scoring.sheets.proposals import (
+    ask_before_saving,
+    ask_for_rest,
+    ask_which_figure,
+    confirm_doubtful_answer,
+)
+from handlers.scoring.sheets.saving import (
+    confirm_and_advance,
+    save_count,
+)
+from handlers.scoring.sheets.typed_lines import (
+    MAX_TYPED_LENGTH,
+    confirm_risky_lines,
+    save_lines,
+)
+from handlers.screen import Screen
+from handlers.turn import Turn
+from models.criteria.refusals import AnswerNotRead
+from models.criteria.rules import partial_answers
+from models.criteria.rules.worded_answers import (
+    is_bare_answer,
+    write_example,
+)
+from models.scoring.actions import sheet as act
+from models.scoring.refusals import UnknownItem
+from models.shared.points import shown
+from models.shared.refusals import NotANumber, Refusal, UnknownButton
+
+_FIGURES = re.compile(r"[0-9\s.,;:/%+-]*")
+
+
+def _is_bare_answer(turn: Turn, sheet_id: int, key: str = "") -> bool:
+    """Say whether the text, or each of its lines such as `3=8`, is an answer and nothing else."""
+    lines = turn.parse_pairs(MAX_TYPED_LENGTH)
+    worded = [pair for pair in lines or [(key, turn.text)] if not _FIGURES.fullmatch(pair[1])]
+    if not worded:
+        return True
+    sheet = load_sheet(turn, sheet_id)
+    items = [(sheet.loaded.find(code), text) for code, text in worded]
+    if lines:  # one that cannot be read is refused, and must not hold up the others
+        items = [
+            (item, text)
+            for item, text in items
+            if item and partial_answers.is_answer(item, text, sheet.items[item.code].target)
+        ]
+    return all(item and is_bare_answer(item, text) for item, text in items)
+
+
+@on.text("sheet.typed", kind=OwnValue(_is_bare_answer))
+def save_typed_answer(
+    turn: Turn,
+    sheet_id: int,
+    key: str | None = None,
+    seen: int | None = None,
+    fault: int = 0,
+    result: str = "",
+    is_guarded: bool = False,
+) -> Screen:
+    """Save a typed answer to the item with this number or code, or lines such as `3=8` to any.
+
+    After a second question, the text is the count of deduction `fault` or the target of `result`.
+    A sentence is only proposed. So is any answer with `is_guarded`: the item has one already,
+    which nobody chose to edit.
+    """
+    if pairs := turn.parse_pairs(MAX_TYPED_LENGTH):
+        return confirm_risky_lines(turn, sheet_id) or save_lines(turn, sheet_id, pairs)
+    if key is None:  # the overview or a part is on screen, not an item
+        raise UnknownItem(turn.text)
+    if seen is None:
+        raise UnknownButton
+    if fault:
+        return save_count(turn, sheet_id, key, turn.text, seen, fault)
+    text = turn.text
+    needs_press = is_guarded or (not result and not _is_bare_answer(turn, sheet_id, key))
+    if needs_press and not result and (question := ask_which_figure(turn, sheet_id, key)):
+        return question
+    if needs_press and (question := ask_before_saving(turn, sheet_id, key, text)):
+        return question
+    if result:
+        state = find_state(load_sheet(turn, sheet_id), key)
+        if target := partial_answers.read_lone_amount(state.item, text, None):
+            text = f"{result}/{target}"
+    return _save_or_ask(turn, sheet_id, key, text, seen)
+
+
+def _save_or_ask(turn: Turn, sheet_id: int, key: str, text: str, seen: int) -> Screen:
+    """Save a typed answer; ask first if it is only a part of one, or looks like a slip."""
+    try:
+        saved = act.answer_if_plausible(turn.session, turn.me, sheet_id, key, text, seen, turn.now)
+    except Refusal as refusal:  # raised before anything is written
+        if question := ask_for_rest(turn, sheet_id, key, text):
+            return question
+        if isinstance(refusal, NotANumber):
+            state = find_state(load_sheet(turn, sheet_id), key)
+            if (state.item.is_given and "%" in text) or any(map(str.isalpha, text)):
+                raise AnswerNotRead(shown(text), write_example(state.item, state.target)) from None
+        raise
+    if saved:
+        return confirm_and_advance(turn, sheet_id, saved)
+    if not key.isdecimal():  # screens name their item by its number
+        raise UnknownButton
+    return confirm_doubtful_answer(turn, sheet_id, int(key), text, seen)

@@ -1,0 +1,138 @@
+"""Save several answers at once: lines such as `3=8`, or the page's form of all items."""
+
+from dataclasses import replace
+
+from markupsafe import Markup
+
+from handlers import on
+from handlers.scoring.sheets import (
+    sheet_fields,
+)
+from handlers.scoring.sheets import sheet_view as view
+from handlers.scoring.sheets.loading import load_sheet
+from handlers.scoring.sheets.proposals import ask_for_rest, find_doubts
+from handlers.scoring.sheets.saving import confirm_and_advance, save_answer
+from handlers.scoring.sheets.sheet import show_sheet
+from handlers.screen import Screen, join_lines, to_plain_text
+from handlers.turn import Turn
+from models.criteria.refusals import TargetNeeded
+from models.criteria.rules import partial_answers
+from models.criteria.rules.kinds import RuleKind
+from models.scoring.actions import sheet as act
+from models.scoring.refusals import AnswerIncomplete, TargetFieldEmpty
+from models.shared.points import ZERO
+from models.shared.refusals import Refusal
+
+COUNTS_SHOWN = 8
+ERRORS_SHOWN = 5
+"""How many unreadable lines are named; a text with more is probably not a list of answers."""
+MAX_TYPED_LENGTH = 250_000
+"""Characters of lines such as `3=8`: room for an answer to every item of the largest table."""
+
+
+@on.form("sheet.filled")
+def save_form(turn: Turn, sheet_id: int) -> Screen:
+    """Save the page's form of all items, and show it again with the refused values in place."""
+    lines = sheet_fields.write_lines(load_sheet(turn, sheet_id), turn.filled, turn.t)
+    turn = replace(turn, text=lines)
+    if question := confirm_risky_lines(turn, sheet_id):
+        return replace(question, kept={**question.kept, "whole": True})
+    return save_lines(turn, sheet_id, turn.parse_pairs(MAX_TYPED_LENGTH), is_form=True)
+
+
+def confirm_risky_lines(turn: Turn, sheet_id: int) -> Screen | None:
+    """Ask before storing lines that are implausible or take points from answered items."""
+    pairs = turn.parse_pairs(MAX_TYPED_LENGTH)
+    lost = act.losses(turn.session, turn.me, sheet_id, pairs, turn.now)
+    sheet = load_sheet(turn, sheet_id)
+    doubts = find_doubts(sheet, pairs)
+    return (
+        view.confirm_doubtful_answers(sheet, lost, doubts, turn.text, turn.t)
+        if lost or doubts
+        else None
+    )
+
+
+@on.show("sheet.again")
+def show_unconfirmed_lines(turn: Turn, sheet_id: int) -> Screen:
+    """Ask again whether the typed lines are to be saved."""
+    question = confirm_risky_lines(replace(turn, text=turn.kept_text("typed")), sheet_id)
+    return replace(question, kept=turn.kept) if question else show_sheet(turn, sheet_id)
+
+
+@on.act("sheet.sure")
+def save_confirmed_lines(turn: Turn, sheet_id: int) -> Screen:
+    """Save the typed lines after the person has confirmed them."""
+    pairs = replace(turn, text=turn.kept_text("typed")).parse_pairs(MAX_TYPED_LENGTH)
+    if not pairs:
+        return show_sheet(turn, sheet_id)
+    return save_lines(turn, sheet_id, pairs, is_form=bool(turn.kept.get("whole")))
+
+
+def save_lines(
+    turn: Turn, sheet_id: int, pairs: list[tuple[str, str]], *, is_form: bool = False
+) -> Screen:
+    """Save every line that can be read, and name the others with their reasons."""
+    if len(pairs) == 1 and not is_form:
+        if question := ask_for_rest(turn, sheet_id, *pairs[0]):
+            return question
+        return confirm_and_advance(turn, sheet_id, save_answer(turn, sheet_id, *pairs[0], None))
+    refused = act.answer_many(turn.session, turn.me, sheet_id, pairs, turn.now)
+    refused = _point_to_questions(turn, sheet_id, refused, is_form=is_form)
+    saved = len(pairs) - len(refused)
+    if refused and not saved and not is_form:
+        raise refused[0][2]
+    confirmation = saved and turn.t.n(
+        "✅ Saved: %(count)s answer.", "✅ Saved: %(count)s answers.", saved
+    )
+    errors = (
+        turn.t(
+            "⚠️ Not saved: “%(line)s”. %(why)s",
+            line=to_plain_text(f"{key}={text}"),
+            why=refusal.said(turn.t),
+        )
+        for key, text, refusal in refused[:ERRORS_SHOWN]
+    )
+    saved_keys = {key for key, _ in pairs} - {key for key, _, _ in refused}
+    screen = show_sheet(turn, sheet_id).with_notice(
+        join_lines(confirmation, *_describe_counts(turn, sheet_id, saved_keys), *errors)
+    )
+    return replace(screen, fields=sheet_fields.mark_refused_fields(screen.fields, refused, turn.t))
+
+
+def _point_to_questions(
+    turn: Turn, sheet_id: int, refused: list[tuple[str, str, Refusal]], *, is_form: bool
+) -> list[tuple[str, str, Refusal]]:
+    """Reword each refusal that would teach a notation: the sheet asks for every number."""
+    if not refused:
+        return refused
+    sheet, reworded = load_sheet(turn, sheet_id), []
+    for key, text, refusal in refused:
+        item, reason = sheet.loaded.find(key), refusal
+        if isinstance(refusal, TargetNeeded):
+            reason = TargetFieldEmpty() if is_form else AnswerIncomplete(refusal.code)
+        elif item and not is_form and partial_answers.read_lone_count(item, text):
+            reason = AnswerIncomplete(item.code)
+        reworded.append((key, text, reason))
+    return reworded
+
+
+def _describe_counts(turn: Turn, sheet_id: int, keys: set[str]) -> list[Markup]:
+    """Name the points left by the faults just counted: a count is easily mistaken for points."""
+    sheet, t = load_sheet(turn, sheet_id), turn.t
+    warnings = [
+        t(
+            "⚠️ %(code)s: counted %(times)s times, which leaves %(points)s/%(max)s points.",
+            code=code,
+            times=times,
+            points=t.points(state.points or ZERO),
+            max=t.points(state.item.max),
+        )
+        for code, state in sheet.items.items()
+        if state.item.kind is RuleKind.SUBTRACT
+        and keys & {code, str(state.number)}
+        and state.answer
+        and (times := sum(state.answer.counts.values()))
+    ]
+    more = len(warnings) - COUNTS_SHOWN
+    return [*warnings[:COUNTS_SHOWN], t("… and %(more)s more", more=more)] if more > 0 else warnings
