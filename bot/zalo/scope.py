@@ -33,7 +33,7 @@ _OFFERED = {
     "invited": "show programme comes instead replacing substitute colleague naming excuse"
     " sure send",
     "ballot": "list show vote page sure pick toggle rank cast",
-    "hands": "check confirm object mine counted disputing dispute",
+    "hands": "check confirm object deny mine counted disputing dispute",
     "results": "show",
     "board": "show remind",
     "quick": "new quorum open",
@@ -52,6 +52,7 @@ BINDING = frozenset(
         "approval.submit",
         "ballot.cast",
         "hands.confirm",
+        "hands.deny",
         "hands.dispute",
         "quick.open",
         "voting.opened",

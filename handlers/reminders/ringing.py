@@ -173,7 +173,7 @@ URGENT = {
     "consent-asked": N_("A change of representatives waits for confirmation"),
     "seat-changed": N_("Your unit's representatives have changed"),
     "hands-counted": N_("A vote entered for your unit was counted: please check it"),
-    "witness-asked": N_("Votes entered for units are about to be counted: please check them"),
+    "witness-asked": N_("Please confirm the results of the show of hands"),
     "hands-entered": N_("A vote was entered for your unit: please check it"),
     "hand-disputed": N_("A unit disputes the vote entered for it"),
 }

@@ -51,6 +51,7 @@ from models.voting.queries.dossier import (
 from models.voting.queries.dossier_facts import Difference, list_differences
 from models.voting.queries.minutes import Issuing, issuing
 from models.voting.queries.proposed import group_proposals
+from models.voting.queries.provisional import require_final_year
 from models.year.actions.dossier import announce_edition, note_unfinished
 from models.year.actions.paper_details import note_sent_numbers
 from models.year.queries.basis import basis_of
@@ -186,7 +187,8 @@ def _check_paper(turn: Turn, snapshot: Snapshot, paper: PaperState) -> PaperChec
 
 
 def issue_dossier(turn: Turn, cluster_id: int, year: int, dated: date) -> None:
-    """Store the dossier as it is now as its next edition."""
+    """Store the dossier as it is now as its next edition. Raises ResultProvisional."""
+    require_final_year(turn.session, cluster_id, year)
     turn = in_cluster_language(turn, cluster_id)
     dossier = dossier_state(turn.session, turn.me, cluster_id, year, turn.now)
     snapshot = load_dossier_year_data(turn, dossier, dated)

@@ -2,6 +2,7 @@
 
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, replace
+from datetime import datetime
 
 from markupsafe import Markup
 
@@ -20,6 +21,7 @@ from handlers.screen import (
     split_into_rows,
     to_plain_text,
 )
+from handlers.voting.confirmation_view import explain_confirmation, offer_confirmation
 from handlers.voting.hands_view import NO_OPTION, describe_raised_hand_choice, map_answers_to_labels
 from handlers.voting.words import format_title
 from handlers.words import bold, home_button
@@ -74,10 +76,16 @@ def name_witness_request(lists: Sequence[HandList], t: Translator) -> Markup:
     return t("Confirm the entered votes") if has_written else t("Confirm the hands")
 
 
-def draw_witness_request(lists: Sequence[HandList], reader: Reader, t: Translator) -> Screen:
+def draw_witness_request(
+    lists: Sequence[HandList], reader: Reader, t: Translator, *, may_object: bool = True
+) -> Screen:
     """Ask a witness whether the lists are what the hall saw."""
     layout = _lay_out_lists(lists, reader, t)
-    notice = t("If nobody confirms within 5 minutes, the chair may count without that.")
+    notice = (
+        t("If nobody answers within 5 minutes, the chair may make the results final.")
+        if all(hand_list.is_counted for hand_list in lists)
+        else t("If nobody confirms within 5 minutes, the chair may count without that.")
+    )
     question = (
         t("Is that what you saw in the hall, and what the papers say?")
         if any(hand_list.written for hand_list in lists)
@@ -89,7 +97,54 @@ def draw_witness_request(lists: Sequence[HandList], reader: Reader, t: Translato
         (button(t("That is right"), "hands.confirm", *args, style="primary"),),
         (button(t("Not right"), "hands.object", *args),),
     )
+    return _compose_screen(layout, rows if may_object else rows[:1], "hands.check", reader, t)
+
+
+def draw_provisional_lists(
+    lists: Sequence[HandList], reader: Reader, now: datetime, t: Translator
+) -> Screen:
+    """Show the head the lists behind provisional results, and how to make them final."""
+    layout = replace(
+        _lay_out_lists(lists, reader, t),
+        status=Status(t("Waiting for a witness"), "waiting"),
+        question=explain_confirmation(lists, now, t),
+    )
+    action = offer_confirmation(lists, now, t)
+    return _compose_screen(layout, ((action,),) if action else (), "hands.check", reader, t)
+
+
+def confirm_denial(
+    hand_list: HandList, stamp: str, dependents: Sequence[str], reader: Reader, t: Translator
+) -> Screen:
+    """Ask before a witness annuls a provisional result; `dependents` are the titles that follow."""
+    layout = replace(
+        _lay_out_lists([hand_list], reader, t), question=_explain_denial(dependents, t)
+    )
+    args = (reader.session_id, stamp, hand_list.motion_id)
+    rows = (
+        (button(t("Wrong: vote again"), "hands.deny", *args, style="danger"),),
+        (button(t("◀️ Back"), "hands.check", reader.session_id, role="link"),),
+    )
     return _compose_screen(layout, rows, "hands.check", reader, t)
+
+
+def _explain_denial(dependents: Sequence[str], t: Translator) -> Markup:
+    return join_lines(
+        t("The result will be annulled and voted on again. The minutes will name your unit."),
+        dependents
+        and t("Voted on again with it: %(titles)s", titles="; ".join(shorten_names(dependents))),
+    )
+
+
+def draw_confirmed_results(count: int, reader: Reader, t: Translator) -> Screen:
+    """Thank the witness of several provisional results."""
+    layout = Layout(
+        t("Confirmed. Thank you."),
+        body=t("The results of %(count)s shows of hands are final now.", count=count),
+        kind="success",
+    )
+    results = button(t("See the results"), "results.list", reader.session_id)
+    return _compose_screen(layout, ((results,),), "results.list", reader, t)
 
 
 def draw_unwitnessed_hands(lists: Sequence[HandList], reader: Reader, t: Translator) -> Screen:
@@ -104,7 +159,7 @@ def ask_which_list(lists: Sequence[HandList], reader: Reader, t: Translator) -> 
     args = (reader.session_id, stamp_lists(lists))
     wrong = [
         button(
-            format_title(hand_list.title, hand_list.round, t),
+            _name_list(hand_list, t),
             "hands.object",
             *args,
             hand_list.motion_id,
@@ -136,9 +191,7 @@ def _lay_out_lists(lists: Sequence[HandList], reader: Reader, t: Translator) -> 
             progress=progress,
             body=body,
         )
-    titles = shorten_names(
-        [format_title(hand_list.title, hand_list.round, t).unescape() for hand_list in lists], _ROOM
-    )
+    titles = shorten_names([_name_list(hand_list, t) for hand_list in lists], _ROOM)
     divided, unanimous = [], []
     for name, hand_list in zip(titles, lists, strict=True):
         figure, progress = _count_agreeing(hand_list, t)
@@ -154,6 +207,12 @@ def _lay_out_lists(lists: Sequence[HandList], reader: Reader, t: Translator) -> 
         summary = join_lines(summary, Markup("{}: <b>{}</b>").format(t("Your unit"), t("Agree")))
     # Their titles stand below the buttons, which four honours would push off a phone's screen.
     return replace(layout, body=join_paragraphs(*divided, summary), footnote=join_lines(*unanimous))
+
+
+def _name_list(hand_list: HandList, t: Translator) -> str:
+    """Return a vote's title with its sole nominee, whom the title of an election does not name."""
+    title = format_title(hand_list.title, hand_list.round, t).unescape()
+    return f"{title} ({hand_list.options[0].label})" if len(hand_list.options) == 1 else title
 
 
 def _count_agreeing(hand_list: HandList, t: Translator) -> tuple[Figure | None, Progress | None]:
@@ -333,6 +392,22 @@ def _add_entry_time(entry: Entry, hand: OwnHand, t: Translator) -> Entry:
     return replace(entry, note=Markup(" · ").join(filter(None, (entry.note, entered))))
 
 
+def confirm_denying_own_hand(
+    hand: OwnHand, dependents: Sequence[str], reader: Reader, t: Translator
+) -> Screen:
+    """Ask before a unit denies its hand in a provisional result, which annuls that."""
+    layout = Layout(
+        format_title(hand.motion.title, hand.motion.round, t),
+        body=_state_counted(hand, t),
+        question=_explain_denial(dependents, t),
+        section=t("Named vote"),
+    )
+    args = (hand.motion.id, hand.unit_id)
+    deny = button(t("Wrong: vote again"), "hands.dispute", *args, NO_OPTION, style="danger")
+    back = button(t("◀️ Back"), "hands.counted", reader.session_id, role="back")
+    return compose(layout, ((deny,), (back,)), route=pack("hands.disputing", *args))
+
+
 def confirm_dispute(
     hand: OwnHand, reader: Reader, t: Translator, answer: str = "", page: int = 0
 ) -> Screen:
@@ -367,6 +442,18 @@ def confirm_dispute(
     )
     back = button(t("◀️ Back"), "hands.counted", reader.session_id, role="back")
     return compose(layout, (*current_page.turning, (record,), (back,)), route=current_page.route)
+
+
+def draw_last_call(hands: Sequence[OwnHand], reader: Reader, t: Translator) -> Screen:
+    """Tell a voter who cannot witness that the results with their hands are about to be final."""
+    layout = Layout(
+        t("The shows of hands are about to be final"),
+        context=_name_counted(hands, t),
+        entries=tuple(_list_entries(hands[:_HANDS_IN_MESSAGE], reader, t)),
+        footnote=t("If that is right, there is nothing to do."),
+    )
+    dispute = button(t("That is not how we voted"), "hands.counted", reader.session_id)
+    return compose(layout, ((dispute,),))
 
 
 def draw_settled_request(reader: Reader, t: Translator) -> Screen:

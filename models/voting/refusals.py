@@ -473,8 +473,15 @@ class WitnessNeeded(Refusal):
     words = "Another unit must confirm the entered votes before they are counted."
 
 
+class ResultProvisional(Refusal):
+    words = (
+        "The shows of hands are not confirmed yet, so their results are provisional. The chair "
+        "first asks for that, at the meeting's last step or on the result."
+    )
+
+
 class NotAWitness(Refusal):
-    words = "Hands are confirmed by the voter of a unit in the room that has not entered any."
+    words = "Hands are confirmed by a voter who was in the room, of a unit that entered none."
 
 
 class HandsChanged(Refusal):

@@ -89,6 +89,8 @@ async def hold_conference(cluster, head):
     await head.send("Hoàn thành tốt nhiệm vụ được giao")
     await head.tap("Tiếp tục", "Gửi các đơn vị ký", "bản ký giấy")
     await head.send(("ban-ky.png", picture()))
+    await head.tap("Mời xác nhận")
+    await let_others_act(cluster)
     await head.tap("Bế mạc")
 
 

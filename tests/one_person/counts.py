@@ -11,8 +11,8 @@ from datetime import timedelta
 from hypothesis import event
 from hypothesis.stateful import invariant
 
-from models.people.tables import Unit
-from models.record.tables import RecordEntry
+from models.people.tables import OfficeTerm, Unit
+from models.record.tables import IssuedPaper, RecordEntry
 from models.voting.queries.motion import check_casting
 from models.voting.rules.motion import Absent, Form, read_terms
 from models.voting.tables import Ballot, Elector, Motion, MotionState, OpenVote, PaperCount
@@ -38,7 +38,28 @@ class CountRules(VoteRules):
     @invariant()
     def check_counts(self):
         self._check_entries_can_be_replaced()
+        self._check_provisional_results()
         self._judge_new_counts()
+
+    def _check_provisional_results(self):
+        """Nothing final rests on one, and each real voter whose hand was entered can annul it."""
+        for motion in self.list_provisional():
+            self._reach("provisional")
+            assert not self.stage.rows(OfficeTerm, motion_id=motion.id)
+            assert all(paper.at < motion.closed_at for paper in self.stage.rows(IssuedPaper))
+            for unit, phone in self.list_real_voters(motion).items():
+                if phone is not self.find_chair() and self._has_hand(motion, unit):
+                    self.press(phone, f"hands.disputing:{motion.id}:{self.unit_ids[unit]}")
+                    assert "biểu quyết lại" in " ".join(self.read_screen(phone, "hands.dispute"))
+
+    def _has_hand(self, motion, unit):
+        votes = self.stage.rows(OpenVote, motion_id=motion.id, unit_id=self.unit_ids[unit])
+        return any(vote.hand for vote in votes)
+
+    def _find_final_moment(self, motion):
+        """Return when a result could no longer be changed by those whose hands it counts."""
+        entries = self.stage.rows(RecordEntry, cluster_id=self.cluster_id, kind="hands-confirmed")
+        return next((entry.at for entry in entries if motion.seal in entry.body), motion.closed_at)
 
     def _check_entries_can_be_replaced(self):
         now = self.stage.clock()
@@ -55,8 +76,9 @@ class CountRules(VoteRules):
             Form.SECRET: self._judge_secret,
             Form.PAPER: self._judge_paper,
         }
+        provisional = {motion.id for motion in self.list_provisional()}
         for motion in self.stage.rows(Motion, state=MotionState.CLOSED):
-            if motion.id not in self.judged:
+            if motion.id not in self.judged | provisional:
                 self.judged.add(motion.id)
                 self._reach(motion.form.value, motion.kind.value)
                 entries = self.stage.rows(RecordEntry, cluster_id=self.cluster_id, kind="closed")
@@ -89,7 +111,7 @@ class CountRules(VoteRules):
         is_chair = phone is self.find_chair()  # she chooses the moment of the count
         notice = timedelta() if is_chair else NOTICE
         was_warned = any(
-            entry.at <= letter.sent_at <= motion.closed_at - notice
+            entry.at <= letter.sent_at <= self._find_final_moment(motion) - notice
             for letter in self.list_letters(person_id, "hands-entered", "witness-asked")
         )
         is_witnessed = motion.id in self.witnessed

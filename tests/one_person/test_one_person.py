@@ -13,7 +13,7 @@ SEAT_RUNS = {"head": 10, "secretary": 2, "desk": 10, "admin": 3}
 VOTE_RUNS = {"head": 2, "secretary": 2, "desk": 2, "admin": 1}
 """Each run holds four votes. The first is the simplest, which reaches all of the below."""
 FORMS, KINDS = {"open", "secret", "paper"}, {"quick", "honour", "head"}
-WAYS = {"hand", "written opinion", "proxy", "own secret vote", "real teller"}
+WAYS = {"hand", "provisional", "written opinion", "proxy", "own secret vote", "real teller"}
 
 
 @pytest.fixture

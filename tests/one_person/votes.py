@@ -12,7 +12,7 @@ from models.shared.days import local_date
 from models.shared.post import Card, Letter, LetterState
 from models.voting.rules.motion import Form, Method, method_of, read_options, read_terms
 from models.voting.rules.paper import lines_of
-from models.voting.tables import Elector, Motion, MotionState, ReviewSession
+from models.voting.tables import Elector, HandCheck, Motion, MotionState, ReviewSession
 from models.year.tables import Meeting, Presence
 from tests.admin.clerk import CODE
 from tests.one_person.machine import HEAD, LONGEST_WALK, MEMBER, SECRETARY, SPARE, UNITS
@@ -92,6 +92,13 @@ class VoteRules(SeatRules):
         motions = self.stage.rows(Motion, cluster_id=self.cluster_id, state=MotionState.OPEN)
         return [motion for motion in motions if not forms or motion.form in forms]
 
+    def list_provisional(self):
+        checks = self.stage.rows(HandCheck, is_pending=True)
+        return [self.stage.rows(Motion, id=check.motion_id)[0] for check in checks]
+
+    def list_unsettled(self):
+        return [*self.list_provisional(), *self.list_open_votes()]
+
     def find_chair(self):
         for phone in (*self.browsers, *self.real.values()):
             if (actor := self.find_actor(phone)) and may(actor, self.cluster_id, Right.RUN):
@@ -116,8 +123,8 @@ class VoteRules(SeatRules):
     def _list_seated_browsers(self):
         return [browser for browser in self.browsers if self.list_seats(browser)]
 
-    def _choose_vote(self, data, *forms):
-        motions = reversed(self.list_open_votes(*forms))
+    def _choose_vote(self, data):
+        motions = reversed(self.list_unsettled())
         return self.choose(data, "vote", {f"{x.id}. {x.title}": x for x in motions})
 
     def _open_board(self, data, motion):
@@ -232,7 +239,7 @@ class VoteRules(SeatRules):
             "invites": self.work_at_the_desk if self.clerk else self.work_in_the_menus,
         }
         for _ in range(data.draw(st.sampled_from([0, 2, 2]), label="further moves")):
-            if self.list_open_votes():
+            if self.list_unsettled():
                 self.choose(data, "then", sequels)(data)
                 self.no_occupied_seat_changes_unnoticed_or_by_one_person()
 
@@ -278,6 +285,9 @@ class VoteRules(SeatRules):
             self.press(chair, f"{board}:{motion.id}")
             if self.press_offered(chair, COUNT):
                 self.press_offered(chair, COUNT)  # its confirmation
+            if self.list_provisional():
+                self.press(chair, f"hands.check:{motion.session_id}")
+                self.press_offered(chair, ("hands.ask", "hands.final"))
 
     def work_on_a_vote(self, data):
         browser = self._open_board(data, self._choose_vote(data))
@@ -288,18 +298,20 @@ class VoteRules(SeatRules):
 
     def wait_and_count(self, data):
         self.wait(minutes=data.draw(st.sampled_from([5, 0.5, 4.5, 20]), label="waits minutes"))
-        for motion in self.list_open_votes():
+        for motion in self.list_unsettled():
             self._count(motion)
 
     def somebody_witnesses(self, data):
         """A real member looks at the list and answers, or the one person tries to."""
         phones = self.real | {self.name_browser(x): x for x in self.browsers}
-        phone, before = self.choose(data, "witness", phones), self.list_open_votes()
+        phone, before = self.choose(data, "witness", phones), self.list_unsettled()
         self.press(phone, f"hands.check:{before[-1].session_id}")
         answer = data.draw(st.sampled_from(["hands.confirm", "hands.object"]), label="answers")
         is_answered = self.press_offered(phone, answer)
+        if answer == "hands.object":
+            self.press_offered(phone, "hands.deny")
         if is_answered and (phone not in self.browsers or self.holds_two_units()):
-            self.witnessed |= {x.id for x in before} - {x.id for x in self.list_open_votes()}
+            self.witnessed |= {x.id for x in before} - {x.id for x in self.list_unsettled()}
 
     def holds_two_units(self):
         """Whether the person has used a first invitation, which docs/security.md warns of."""
@@ -325,7 +337,7 @@ class VoteRules(SeatRules):
 
     def _finish(self, data, motion):
         """Unless it is left open, let real people vote or count where nobody can do it for them."""
-        if motion.id not in {x.id for x in self.list_open_votes()}:
+        if motion.id not in {x.id for x in self.list_unsettled()}:
             return
         if data.draw(st.sampled_from([False, False, False, True]), label="stays open"):
             return

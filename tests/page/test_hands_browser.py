@@ -6,8 +6,9 @@ import pytest
 from playwright.async_api import expect
 
 from models.voting.actions.hands import enter_remaining_hands
+from models.voting.actions.witnessing import ask_to_confirm_results
 from models.voting.rules.motion import Form
-from models.voting.tables import MotionState
+from models.voting.tables import HandCheck
 from tests.page.browsing import press, sign_in, signed_in_page
 from tests.voting.room import Room
 
@@ -88,10 +89,11 @@ async def test_the_request_for_a_witness_replaces_a_blank_ballot(stage):
 
         room.by(enter_remaining_hands, motion, ["yes"])
         room.count_or_ask(motion)
+        room.by(ask_to_confirm_results, room.id)
         await stage.later(seconds=2)
-        confirm = page.get_by_role("button", name="Đúng như vậy").last
+        confirm = page.get_by_role("button", name="Đúng", exact=True).last
         await expect(page.locator("#card")).to_contain_text("8/8 giơ tay đồng ý", timeout=30000)
         await expect(confirm).to_be_in_viewport(ratio=1)
         await press(page, "hands.confirm")
 
-        assert room.motion(motion).state is MotionState.CLOSED
+        assert stage.rows(HandCheck)[0].witness_id

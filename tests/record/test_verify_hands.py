@@ -146,3 +146,65 @@ def test_a_written_opinion_without_a_witness_verifies_with_a_warning():
 )
 def test_a_forged_check_of_a_written_opinion_is_refused(check, why):
     assert why in fault(count_written_early(check))
+
+
+def count_provisionally(*entries):
+    """Count a joined unit's hand before its witness; each entry is (kind, facts, minutes later)."""
+    chain = Chain()
+    opened = chain.open(method="approve", form="open")
+    seal, at = opened["ballot"], datetime.fromisoformat(opened["opened_at"])
+    facts = closing(chain.chance, opened, [["yes"]] * 8)
+    facts["votes"]["don-vi-02"]["hand"] = {"offices": ["head"], "unit": "don-vi-01", "late": False}
+    chain.add("hands-pending", {"ballot": seal}, at=at.isoformat())
+    chain.add("closed", facts, at=at.isoformat())
+    usual = {
+        "hands-confirmed": {"ballots": [seal], "asked_at": at.isoformat(), "witness": "don-vi-03"},
+        "void": {"ballot": seal, "why": "denied:don-vi-03"},
+        "paper": {
+            "number": 1,
+            "code": "BB",
+            "subject": f"session:{opened['session']}:count-minutes",
+        },
+    }
+    for kind, change, minutes in entries:
+        chain.add(kind, usual[kind] | change, at=(at + timedelta(minutes=minutes)).isoformat())
+    return chain
+
+
+CONFIRMED = ("hands-confirmed", {}, 1)
+
+
+@pytest.mark.parametrize(
+    ("entries", "warning"),
+    [
+        ([], "mới có kết quả tạm thời"),
+        ([("hands-confirmed", {"witness": ""}, 5)], "chốt kết quả mà không ai xác nhận"),
+        ([("void", {}, 1), ("paper", {}, 2)], "bị hủy vì don-vi-03 báo"),
+    ],
+)
+def test_a_result_without_its_witness_verifies_with_a_warning(entries, warning):
+    report = said(count_provisionally(*entries).written())
+    assert report.startswith("ĐẠT")
+    assert warning in report
+
+
+def test_a_confirmed_result_needs_no_warning():
+    assert "CHÚ Ý" not in said(count_provisionally(CONFIRMED, ("paper", {}, 2)).written())
+
+
+@pytest.mark.parametrize(
+    ("entries", "why"),
+    [
+        ([("paper", {}, 1)], "cấp số biên bản khi"),
+        ([("hands-confirmed", {"witness": "don-vi-01"}, 1)], "tự xác nhận"),
+        ([("hands-confirmed", {"witness": "don-vi-99"}, 1)], "không có trong danh sách"),
+        ([("hands-confirmed", {"witness": ""}, 4)], "đủ 5 phút"),
+        ([CONFIRMED, CONFIRMED], "không chờ xác nhận"),
+        ([CONFIRMED, ("void", {}, 2)], "đã chính thức"),
+        ([("void", {"why": "denied:don-vi-01"}, 1)], "tự hủy"),
+        ([("void", {"why": "depended:" + "0" * 32}, 1)], "chưa được mở"),
+        ([("void", {}, 1), CONFIRMED], "đã hủy"),
+    ],
+)
+def test_a_forged_confirmation_or_denial_is_refused(entries, why):
+    assert why in fault(count_provisionally(*entries))

@@ -18,7 +18,7 @@ from tests.people.consents import answer, invite, mandate_of, sees, use
 from tests.record.record_helpers import checked
 from tests.voting.room import Room
 from tests.voting.sessions import Sitting
-from tests.voting.witnesses import witness_hands
+from tests.voting.witnesses import witness_before_count, witness_hands
 
 LATE = "Kho bạc"
 ENTERED = "Đã ghi đơn vị mình giơ tay"
@@ -130,7 +130,8 @@ async def test_a_hand_becomes_provisional_when_its_leader_joins_and_they_are_tol
     assert checked(stage).startswith("ĐẠT")
 
 
-async def test_a_notice_that_ran_before_the_leader_joined_begins_again(either_stage):
+async def test_a_notice_that_ran_before_the_leader_joined_begins_again(either_stage, monkeypatch):
+    witness_before_count(monkeypatch)
     stage = either_stage
     room, motion = await enter_all_hands(stage, "Hải quan")
     room.count_or_ask(motion)

@@ -1,5 +1,7 @@
 """A member gets one message for each vote of a conference, which later news rewrites."""
 
+import pytest
+
 from models.people.tables import BellKind
 from models.shared.post import PageLetter
 from models.voting.actions.hands import enter_hand, enter_remaining_hands
@@ -9,10 +11,10 @@ from models.voting.tables import Motion
 from tests.scoring.way import Way
 from tests.voting.chairing import Hall
 from tests.voting.room import Room
-from tests.voting.witnesses import confirm_waiting_hands, witness_hands
+from tests.voting.witnesses import confirm_waiting_hands, witness_before_count, witness_hands
 from tests.zalo.zalo_chat_helpers import start
 
-CONFIRM = "Đúng như vậy"
+CONFIRM = "Đúng"
 
 
 def list_buttons(phone):
@@ -34,8 +36,6 @@ async def decide_by_hands(hall, *labels):
     for label in (*labels, "giơ tay đồng ý", "Kiểm phiếu"):
         await hall.tap(label)
         await hall.stage.later(seconds=25)
-    await hall.stage.later(seconds=25)
-    assert await witness_hands(hall.stage)
     await hall.stage.later(seconds=25)
 
 
@@ -62,6 +62,10 @@ async def test_a_conference_costs_one_message_for_each_vote_on_every_channel(sta
     await hall.phone.send("Nghỉ giải lao?")
     await decide_by_hands(hall, "công khai")
     await hall.tap("Bỏ qua bước")
+    await hall.follow("Mời xác nhận")
+    await stage.later(seconds=25)
+    await stage.later(seconds=25)
+    assert await witness_hands(stage)
     await hall.follow("Bế mạc")
     await stage.later(minutes=1)
 
@@ -69,8 +73,8 @@ async def test_a_conference_costs_one_message_for_each_vote_on_every_channel(sta
     votes = len(stage.rows(Motion))
     assert votes == 4
     # Zalo cannot edit or delete. It calls to the quick vote, which may be held on phones, and
-    # ends with the last checkpoint.
-    assert added == [votes, votes, votes + 2]
+    # ends with the last checkpoint. Everybody is asked once to witness.
+    assert added == [votes + 1, votes + 1, votes + 3]
     alerts = zalo.received[before[2] :]
     assert sum("kiểm tra" in text for text in alerts[:-1]) == votes
     assert read_checkpoint(stage, hall.votes) in alerts[-1]
@@ -78,6 +82,14 @@ async def test_a_conference_costs_one_message_for_each_vote_on_every_channel(sta
     assert sum("Nhiệm kỳ: từ ngày 01/01/2027" in text for text in telegram.texts) == 2
     assert sum("được tính theo giơ tay" in text for text in telegram.texts) == votes
     assert CONFIRM not in list_buttons(telegram)
+
+
+@pytest.fixture
+def _checked_first(monkeypatch):
+    witness_before_count(monkeypatch)
+
+
+checked_first = pytest.mark.usefixtures("_checked_first")
 
 
 async def open_named_vote(stage):
@@ -95,6 +107,7 @@ async def ask_for_witness(room, motion):
     await room.stage.later(seconds=2)
 
 
+@checked_first
 async def test_a_withdrawn_request_for_a_witness_leaves_the_chat(stage):
     member, room, motion = await open_named_vote(stage)
     messages = len(member.posts)
@@ -108,6 +121,7 @@ async def test_a_withdrawn_request_for_a_witness_leaves_the_chat(stage):
     assert len(member.posts) == messages
 
 
+@checked_first
 async def test_each_entry_alerts_its_unit_once_and_replaces_the_message(either_stage):
     member, room, motion = await open_named_vote(either_stage)
     messages, called = len(member.posts), member.card_id
@@ -126,6 +140,7 @@ async def test_each_entry_alerts_its_unit_once_and_replaces_the_message(either_s
     assert len(member.posts) == messages
 
 
+@checked_first
 async def test_a_hand_that_is_counted_before_any_warning_alerts_with_the_result(stage):
     member, room, motion = await open_named_vote(stage)
     called = member.card_id
@@ -140,6 +155,7 @@ async def test_a_hand_that_is_counted_before_any_warning_alerts_with_the_result(
     assert read_checkpoint(stage, room) in member.card
 
 
+@checked_first
 async def test_a_warning_leaves_the_call_to_a_secret_ballot_alone(stage):
     await stage.head()
     member, room = await stage.joins("Hải quan"), Room(stage)
@@ -155,6 +171,7 @@ async def test_a_warning_leaves_the_call_to_a_secret_ballot_alone(stage):
     assert member.card_id > called
 
 
+@checked_first
 async def test_zalo_is_warned_at_once_and_gets_the_checkpoint_without_further_news(stage):
     zalo = await (await start(stage, BellKind.ZALO_BOT)).join("Kho bạc")
     _, room, motion = await open_named_vote(stage)
@@ -164,7 +181,7 @@ async def test_zalo_is_warned_at_once_and_gets_the_checkpoint_without_further_ne
     await ask_for_witness(room, motion)
     await stage.later(seconds=25)
     assert len(zalo.received) == before + 1
-    assert "kiểm tra" in zalo.received[-1]
+    assert "Mời xác nhận" in zalo.received[-1]
 
     assert await witness_hands(stage)
     await stage.later(minutes=31)
@@ -173,6 +190,7 @@ async def test_zalo_is_warned_at_once_and_gets_the_checkpoint_without_further_ne
     assert read_checkpoint(stage, room) in zalo.received[-1]
 
 
+@checked_first
 async def test_a_late_warning_of_an_entered_hand_is_a_new_message(stage):
     member, room, motion = await open_named_vote(stage)
     await stage.later(minutes=11)
@@ -183,6 +201,7 @@ async def test_a_late_warning_of_an_entered_hand_is_a_new_message(stage):
     assert CONFIRM in member.buttons
 
 
+@checked_first
 async def test_news_is_sent_anew_if_its_message_was_deleted(stage):
     member, room, motion = await open_named_vote(stage)
     del member.chat.posts[member.card_id]

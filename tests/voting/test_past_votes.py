@@ -11,7 +11,7 @@ from models.voting.rules.motion import Form, QuorumOn
 from tests.people.consents import answer, invite, mandate_of, sees, use
 from tests.voting.room import Room
 from tests.voting.sessions import USUAL
-from tests.voting.witnesses import witness_hands
+from tests.voting.witnesses import witness_before_count, witness_hands
 
 UNIT, LEADER = "Kho bạc", "Phạm Anh Toàn"
 PAST = "trước khi đồng chí tham gia"
@@ -52,7 +52,8 @@ async def test_the_message_and_the_screen_of_a_paper_result_name_the_tellers(sta
     assert sum(TELLERS in text for text in holder.texts) == 2
 
 
-async def test_a_message_of_many_results_names_the_witness_once(stage):
+async def test_a_message_of_many_results_names_the_witness_once(stage, monkeypatch):
+    witness_before_count(monkeypatch)
     head, _, room, motions = await open_votes(stage, *[Form.OPEN] * 7)
     for motion in motions:
         room.by(enter_remaining_hands, motion, ["yes"])

@@ -1,4 +1,4 @@
-"""No joined unit's vote is decided by a hand that it could not check."""
+"""A list of hands that is checked before its count, and disputes after it."""
 
 from datetime import timedelta
 from functools import partial
@@ -32,11 +32,16 @@ from tests.late_starter_helpers import read_word
 from tests.record.record_helpers import checked
 from tests.voting.room import Room
 from tests.voting.voting_helpers import primary
-from tests.voting.witnesses import witness_hands
+from tests.voting.witnesses import witness_before_count, witness_hands
 from tests.year.meetings import living
 
-RIGHT, WRONG = "Đúng như vậy", "Chưa đúng"
+RIGHT, WRONG = "Đúng", "Chưa đúng"
 UNWITNESSED = "Không có đơn vị khác xác nhận"
+
+
+@pytest.fixture(autouse=True)
+def _witness_before_count(monkeypatch):
+    witness_before_count(monkeypatch)
 
 
 class Hall:
@@ -173,7 +178,7 @@ async def test_a_second_witness_changes_nothing(stage):
     await hall.treasury.tap(RIGHT)
     await hall.customs.tap_data(late)
 
-    assert "đã kết thúc" in living(hall.customs)
+    assert "không còn gì chờ" in living(hall.customs)
     assert "Kho bạc Nhà nước tỉnh đã xác nhận" in await hall.read_result()
 
 

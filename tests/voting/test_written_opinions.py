@@ -71,7 +71,7 @@ async def test_a_witness_sees_the_opinion_by_name_and_confirms_it(stage):
     await stage.later(seconds=2)
 
     assert "Bằng văn bản, Đồng ý: Cục Hải quan" in witness.text
-    await witness.tap("Đúng như vậy")
+    await witness.tap("Đúng")
     await stage.later(seconds=2)
 
     assert "1/8 phiếu là ý kiến bằng văn bản" in living(witness)

@@ -4,31 +4,48 @@ from sqlmodel import select
 
 from models.people.access import actor_of
 from models.shared.days import local_date
-from models.voting.actions.witnessing import confirm_hands
-from models.voting.queries.witnessing import choose_to_witness, list_hand_lists, stamp_lists
-from models.voting.tables import ReviewSession
+from models.voting.actions.witnessing import ask_to_confirm_results, confirm_hands
+from models.voting.queries.witnessing import (
+    choose_to_witness,
+    list_counted_lists,
+    list_hand_lists,
+    stamp_lists,
+)
+from models.voting.tables import Motion, ReviewSession
 
 
 def confirm_waiting_hands(stage):
-    """Have a unit that may do so confirm all waiting lists; return the counted motions' ids."""
+    """Have a unit that may do so confirm all lists, asking for it if the chair has not yet.
+
+    Returns the ids of the motions whose results are final by that.
+    """
 
     def confirm(session):
-        now, counted = stage.clock(), []
+        now, final = stage.clock(), []
         for session_id in session.exec(select(ReviewSession.id)).all():
+            for hand_list in list_counted_lists(session, session_id, now)[:1]:
+                chair_id = session.get_one(Motion, hand_list.motion_id).made_by
+                chair = actor_of(session, chair_id, local_date(now))
+                ask_to_confirm_results(session, chair, session_id, now)
             lists = [x for x in list_hand_lists(session, session_id, now) if x.awaits_witness]
             if lists:
                 assert lists[0].witnesses, "no unit in the room can confirm these hands"
                 me = actor_of(session, max(lists[0].witnesses.values()), local_date(now))
                 stamp = stamp_lists(choose_to_witness(lists, me))
-                counted += confirm_hands(session, stage.keys, me, session_id, stamp, now)
-        return counted
+                final += confirm_hands(session, stage.keys, me, session_id, stamp, now)
+        return final
 
     return stage.do(confirm)
 
 
 async def witness_hands(stage):
-    """Confirm whatever waits for a witness, which counts it, and let the screens follow."""
-    counted = confirm_waiting_hands(stage)
-    if counted:
+    """Confirm whatever needs a witness, and let the screens follow."""
+    final = confirm_waiting_hands(stage)
+    if final:
         await stage.later(seconds=2)
-    return counted
+    return final
+
+
+def witness_before_count(monkeypatch):
+    """Have every list checked before its count, as in a meeting after a denial."""
+    monkeypatch.setattr("models.voting.actions.counting._can_be_witnessed_later", lambda *_: False)

@@ -79,7 +79,7 @@ async def test_units_report_themselves_and_everybody_sees_it_live(either_stage):
     await head.tap("60 phút (đến 08:40)")
 
     assert "đang mở đến 08:40" in card(head)
-    assert "Chưa đủ điều kiện · tối thiểu 2/3 = 6\n0/8 đơn vị có mặt" in card(head)
+    assert "Chưa đủ số đơn vị dự họp · tối thiểu 2/3 = 6\n0/8 đơn vị có mặt" in card(head)
     assert any(f"Điểm danh · {TITLE}" in text and "đến 08:40" in text for text in tax.texts)
 
     letter = next(

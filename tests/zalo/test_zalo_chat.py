@@ -10,6 +10,7 @@ from models.people.tables import Account, Bell, BellKind, BellTrouble
 from models.scoring.tables import Evidence, Submission
 from models.shared.post import Card, Inbox
 from models.voting.actions.hands import enter_hand, enter_remaining_hands
+from models.voting.actions.witnessing import ask_to_confirm_results
 from models.voting.rules.motion import Form
 from models.voting.tables import Motion, OpenVote
 from models.year.tables import Invitee, Reply
@@ -511,20 +512,21 @@ async def test_a_witness_confirms_the_hands_only_by_the_code(stage, kind):
     room.by(enter_hand, motion, room.unit("Hải quan"), ["no"])
     room.by(enter_remaining_hands, motion, ["yes"])
     room.count_or_ask(motion)
+    room.by(ask_to_confirm_results, room.id)
     await stage.later(seconds=2)
     await stage.later(seconds=20)
 
-    assert "Sắp kiểm các phiếu ghi thay" in witness.last
+    assert "Mời xác nhận kết quả giơ tay" in witness.last
     await witness.send("A")
     await witness.choose("Xác nhận giơ tay")
     assert "Không đồng ý (1): Cục Hải quan" in witness.last
-    assert re.fullmatch(r"X\d\d", witness.key("Đúng như vậy"))
+    assert re.fullmatch(r"X\d\d", witness.key("Đúng"))
     await witness.send("đúng")
     assert room.motion(motion).result == {}
 
     await witness.send("menu")
     await witness.choose("Xác nhận giơ tay")
-    assert "Kho bạc Nhà nước tỉnh đã xác nhận" in await witness.choose("Đúng như vậy")
+    assert "Kho bạc Nhà nước tỉnh đã xác nhận" in await witness.choose("Đúng")
     assert room.motion(motion).result["votes"] == {"yes": 7, "no": 1, "abstain": 0}
 
 

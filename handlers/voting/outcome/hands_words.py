@@ -15,6 +15,7 @@ def describe_entered_vote_count(result: Result, t: Translator) -> Markup:
     parts = (
         result.hands and t("%(count)s by hand", count=len(result.hands)),
         result.written and t("%(count)s in writing", count=len(result.written)),
+        result.is_provisional and t("provisional"),
         result.is_unwitnessed and t("not witnessed"),
         (result.objections or result.disputes) and t("disputed"),
     )
@@ -49,7 +50,7 @@ def describe_who_counted_ballots(result: Result, t: Translator) -> Markup:
 
 
 def list_reservations(result: Result, t: Translator) -> list[Markup]:
-    """List the reservations about entered votes: no witness, objections and denials."""
+    """List the reservations about entered votes: no witness so far, objections and denials."""
     objectors = t.joined(result.objections)
     if result.written:
         unwitnessed = t("No other unit confirmed the votes entered for others.")
@@ -58,6 +59,7 @@ def list_reservations(result: Result, t: Translator) -> list[Markup]:
         unwitnessed = t("No other unit confirmed the list of hands.")
         objected = t("%(units)s called the list of hands wrong.", units=objectors)
     sentences = (
+        result.is_provisional and t("The result is provisional until another unit confirms it."),
         result.is_unwitnessed and unwitnessed,
         result.objections and objected,
         result.disputes

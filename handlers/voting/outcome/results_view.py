@@ -216,7 +216,14 @@ def name_verdict(result: Result, t: Translator) -> Status:
         return Status(t("Without a result"), "bad")
     if result.standing_correction:
         return Status(t("No longer stands"), "bad")
-    if result.count.further:
+    verdict = _name_counted_verdict(result, result.count, t)
+    if result.is_provisional:
+        return Status(t("%(verdict)s (provisional)", verdict=verdict.label), "waiting")
+    return verdict
+
+
+def _name_counted_verdict(result: Result, count: Count, t: Translator) -> Status:
+    if count.further:
         return Status(t("Not decided in this round"), "waiting")
     if result.method is Method.APPROVE:
         return Status(t("Passed"), "good") if result.passed else Status(t("Not passed"), "bad")
@@ -335,6 +342,8 @@ def _make_next_step_button(result: Result, t: Translator) -> Button | None:
     further = result.count.further if result.count else ""
     if result.state is MotionState.VOID:
         return _make_repeat_button(result, t)
+    if result.is_provisional and further in ("", "lot"):
+        return button(t("Have the hands confirmed"), "hands.check", result.session_id)
     if result.next_drafted:
         label = t("▶️ Open the next round")
         return button(label, "voting.open", result.session_id, style="primary")

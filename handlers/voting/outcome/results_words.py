@@ -26,7 +26,7 @@ from models.voting.rules.motion import (
     TieStep,
 )
 from models.voting.rules.tally import Count, Need, quorum_needed
-from models.voting.tables import RESTORED, MotionState
+from models.voting.tables import DENIED, DEPENDED, RESTORED, MotionState
 
 # -- results numbers ------------------------------------------------------------------------------
 # The basis of a result: turnout, thresholds and tie-breaks.
@@ -216,6 +216,17 @@ def explain_void(result: Result, t: Translator) -> Markup:
         return t(
             "The vote is void: the bot's data were restored from a backup, which never holds the "
             "keys of secret ballots. The vote has to be held again."
+        )
+    if reason.startswith(DENIED):
+        return t(
+            "The provisional result is annulled: %(units)s called the list of hands wrong. This "
+            "vote, and any that rested on it, has to be held again.",
+            units=t.joined(result.objections),
+        )
+    if reason.startswith(DEPENDED):
+        return t(
+            "The vote is void: it rested on a show of hands that was annulled. It has to be held "
+            "again."
         )
     head_reason = reason.removeprefix(BY_HEAD)
     head = office_name(Office.HEAD, result.cluster_kind, t)

@@ -34,7 +34,7 @@ from models.scoring.tables import (
 from models.shared.days import local_date
 from models.shared.tables import CLUSTERS, TODAY, YEARS, columns, fetch
 from models.voting.queries.dossier_facts import DIFFERENCES
-from models.voting.tables import Handover, Motion, MotionState
+from models.voting.tables import HandCheck, Handover, Motion, MotionState
 from models.year.queries.records import YearRecords, load_records
 from models.year.rules.movement import STILL_TAKEN
 from models.year.tables import (
@@ -101,6 +101,9 @@ _PROBES = {
     ).join(ConsultedDraft, col(ConsultedDraft.consultation_id) == Consultation.id),
     "open_vote": _select(Motion, col(Motion.state) == MotionState.OPEN),
     "closed_vote": _select(Motion, col(Motion.state) == MotionState.CLOSED),
+    "provisional": _select(Motion, col(HandCheck.is_pending)).join(
+        HandCheck, col(HandCheck.motion_id) == Motion.id
+    ),
     "revote": _select(Motion, col(Motion.replaces_id).is_not(None)),
     "announcement": _select(Announcement),
     "seat_request": _select(ConsentRequest, col(ConsentRequest.state) == ConsentState.WAITING),

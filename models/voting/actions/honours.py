@@ -30,6 +30,7 @@ from models.voting.actions.correction_notes import note_correction
 from models.voting.actions.table_votes import refuse_outdated
 from models.voting.queries.honour_list import identify_honour, is_about_honour, list_honours
 from models.voting.queries.honours import Ground, ground_of, proposal_for, proposals_of, read_votes
+from models.voting.queries.provisional import is_provisional, require_final_year
 from models.voting.refusals import BallotNeeded, DecisionNeeded, HonourSettled, UnitIneligible
 from models.voting.rules.corrections import CorrectionKind, VoteCorrection
 from models.voting.rules.honours import BARRING, QUOTA_AT_MOST, bare_name, judge
@@ -239,8 +240,29 @@ def _announce(
     told = any(row.motion_id is None for row in made)
     append(session, *key, "honours", {"proposals": proposals}, now, me, told=told)
     for row in made:
-        _tell(session, row, now)
+        if not (row.motion_id and is_provisional(session, row.motion_id)):
+            _tell(session, row, now)
     note_honours(session, me, key, "proposed", now, new=proposals)
+
+
+def tell_of_proposals(session: Session, motion: Motion, now: datetime) -> None:
+    """Tell the units that a vote has proposed, now that its provisional result is final."""
+    for row in _list_made_by(session, motion):
+        if row.state is HonourState.PROPOSED:
+            _tell(session, row, now)
+
+
+def drop_proposals(session: Session, me: Actor, motion: Motion, now: datetime) -> None:
+    """Delete what an annulled vote had proposed; the record notes each proposal as withdrawn."""
+    for row in _list_made_by(session, motion):
+        if row.state is HonourState.PROPOSED:
+            _recorded(session, me, row, HonourState.WITHDRAWN, now)
+        session.delete(row)
+
+
+def _list_made_by(session: Session, motion: Motion) -> Sequence[HonourProposal]:
+    query = select(HonourProposal).filter_by(cluster_id=motion.cluster_id, motion_id=motion.id)
+    return session.exec(query).all()
 
 
 def _seal(session: Session, row: HonourProposal) -> str:
@@ -258,13 +280,14 @@ def forward(
 
     Who: the cluster's head. When: it was not sent before, or something was proposed since. Does:
     marks the proposals as sent on that day, and tells the units. Refuses: NotForYou,
-    NotYourCluster, DateInFuture, ApprovalOutdated.
+    NotYourCluster, DateInFuture, ApprovalOutdated, ResultProvisional.
     """
     access.require(access.in_year(me, year), cluster_id, Right.RUN)
     if on > local_date(now):
         raise DateInFuture(on)
     session.get_one(Cluster, cluster_id, with_for_update={"key_share": True})
     refuse_outdated(session, find_period(session, cluster_id, year, PeriodCode.YEAR_END))
+    require_final_year(session, cluster_id, year)
     dossier.record_sent(session, me, cluster_id, year, on, now)
     rows = [
         each
@@ -297,12 +320,13 @@ def award(session: Session, me: Actor, proposal_id: int, decision: Decision, now
 
     Who: the cluster's head. When: the proposal is proposed or forwarded. Only from now on is the
     unit said to have received the honour. The same again changes nothing. Refuses: NotForYou,
-    NotYourCluster, HonourSettled, DecisionNeeded, DateInFuture.
+    NotYourCluster, HonourSettled, DecisionNeeded, DateInFuture, ResultProvisional.
     """
     row = proposal_for(session, me, proposal_id, Right.RUN, lock=True)
     if row.state is HonourState.AWARDED and row.decision_no == decision.number:
         return
     _require_live(row)
+    require_final_year(session, row.cluster_id, row.year)
     if not (decision.number.strip() and decision.issuer.strip()):
         raise DecisionNeeded
     if decision.on > local_date(now):

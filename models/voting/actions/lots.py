@@ -20,6 +20,7 @@ from models.voting.actions.honours import record_vote
 from models.voting.actions.replacing import replace_earlier_vote
 from models.voting.actions.running import mark_motions
 from models.voting.queries.motion import motion_for, result_readers
+from models.voting.queries.provisional import require_final_vote
 from models.voting.refusals import LotCommitted, LotNotCommitted, LotSourceNeeded, NoLot, StillOpen
 from models.voting.rules.motion import TieStep
 from models.voting.rules.paper import commitment, draw, normalised
@@ -37,7 +38,7 @@ def announce(session: Session, me: Actor, motion_id: int, source: str, now: date
     Who: the cluster's head. When: the result calls for a lot. Does: commits to the list and the
     source by a hash in the record, and tells the group; neither can be changed afterwards. The same
     source again changes nothing. Refuses: NotForYou, NotYourCluster, StillOpen, NoLot,
-    LotSourceNeeded, TextTooLong, LotCommitted.
+    LotSourceNeeded, TextTooLong, LotCommitted, ResultProvisional.
     """
     motion, count = _waiting(session, me, motion_id)
     said = checked_source(source)
@@ -46,6 +47,7 @@ def announce(session: Session, me: Actor, motion_id: int, source: str, now: date
         if before.source != said:
             raise LotCommitted
         return
+    require_final_vote(session, motion)  # or a denial would bring a second draw
     keys = sorted(count.candidates)
     mark = commitment(motion.seal, keys, said)
     session.add(

@@ -13,6 +13,7 @@ from models.voting.actions.correction_notes import note_correction
 from models.voting.actions.election import elect
 from models.voting.actions.handover import drop_handover
 from models.voting.actions.honours import LIVE, end_replaced_proposal
+from models.voting.actions.vote_messages import outdate_witness_requests
 from models.voting.queries.corrections import (
     find_year,
     is_repeatable,
@@ -21,13 +22,15 @@ from models.voting.queries.corrections import (
 )
 from models.voting.queries.election import OFFICE_OF, in_the_way, term_given
 from models.voting.queries.handover import handover_of
-from models.voting.queries.honours import read_votes
+from models.voting.queries.honour_list import is_about_honour
+from models.voting.queries.honours import proposals_of, read_votes
 from models.voting.queries.motion import on_ballot
 from models.voting.queries.programme import list_motions
-from models.voting.refusals import TermDays, WinnerLeft
+from models.voting.queries.provisional import is_provisional
+from models.voting.refusals import ResultProvisional, TermDays, WinnerLeft
 from models.voting.rules.corrections import CorrectionKind, VoteCorrection
 from models.voting.rules.handover import usual_term
-from models.voting.tables import Motion, is_set_aside
+from models.voting.tables import HandCheck, Motion, MotionState, is_set_aside
 from models.year.queries.announcement import people_of
 
 
@@ -49,6 +52,9 @@ def replace_earlier_vote(session: Session, motion: Motion, now: datetime, me: Ac
         new_honour=motion.subject.get("honour", ""),
     )
     note_correction(session, me, earlier, correction, now)
+    if is_provisional(session, earlier.id):  # nothing is left to confirm
+        session.get_one(HandCheck, earlier.id).is_pending = False
+        outdate_witness_requests(session, earlier)
     if motion.kind in OFFICE_OF:
         _replace_term(session, earlier, motion, now)
         return
@@ -61,6 +67,17 @@ def replace_earlier_vote(session: Session, motion: Motion, now: datetime, me: Ac
             end_replaced_proposal(session, me, proposal, motion.replaces_why, now)
 
 
+def could_overrule(session: Session, motion: Motion, now: datetime) -> bool:
+    """Tell whether counting a vote could change an earlier result or an existing proposal."""
+    if _find_earlier_vote(session, motion, local_date(now)) is not None:
+        return True
+    if not is_about_honour(motion):
+        return False
+    code, units = _get_honour(motion), on_ballot(motion)
+    proposals = proposals_of(session, motion.cluster_id, find_year(session, motion))
+    return any(row.unit_id in units and code in ("", row.code) for row in proposals)
+
+
 def _get_honour(motion: Motion) -> str:
     return str(motion.subject.get("honour", ""))
 
@@ -68,7 +85,8 @@ def _get_honour(motion: Motion) -> str:
 def _find_earlier_vote(session: Session, motion: Motion, today: date) -> Motion | None:
     """Return the vote that it names; else an election for the same year whose term is to come."""
     if motion.replaces_id is not None:
-        return session.get_one(Motion, motion.replaces_id)
+        earlier = session.get_one(Motion, motion.replaces_id)
+        return None if earlier.state is MotionState.VOID else earlier  # annulled meanwhile
     if motion.kind not in OFFICE_OF or "year" not in motion.subject:
         return None
     for other in list_motions(
@@ -112,5 +130,5 @@ def _replace_term(session: Session, earlier: Motion, motion: Motion, now: dateti
     for winner in list_winners(motion) if may(chair, cluster_id, Right.RUN) else ():
         rivals = in_the_way(session, cluster_id, term.office, winner, days)
         if all(rival.from_on < days[0] for rival in rivals):
-            with suppress(TermDays, WinnerLeft):  # the head then records it with other days
+            with suppress(TermDays, WinnerLeft, ResultProvisional):  # the head records it later
                 elect(session, chair, motion.id, days, now, shorten=True)

@@ -22,6 +22,7 @@ from models.voting.actions.handover import begin_handover, drop_handover
 from models.voting.queries.conference import find_unrecorded_election
 from models.voting.queries.election import eve, holder, in_the_way, secretary_with
 from models.voting.queries.handover import find_absent_side, handover_for, handover_of, load_outlook
+from models.voting.queries.provisional import require_final_year
 from models.voting.queries.succession import (
     NAMED,
     WITHDRAWN,
@@ -47,7 +48,8 @@ def name_successor(
     Who: the cluster's head. When: the year's conference is over and has elected nobody, and no
     election is open. Does: the unit gets the usual term and the other offices go on; the record
     and a letter to everybody say that there was no vote. A second time changes nothing. Refuses:
-    NotForYou, NotYourCluster, ElectionFirst, ElectionOpen, WinnerLeft, SameUnitTwice, TermDays.
+    NotForYou, NotYourCluster, ElectionFirst, ElectionOpen, WinnerLeft, SameUnitTwice, TermDays,
+    ResultProvisional.
     """
     access.require(me, cluster_id, Right.RUN)
     session.get_one(Cluster, cluster_id, with_for_update={"key_share": True})
@@ -61,6 +63,7 @@ def name_successor(
     elections = list_election_states(session, cluster_id, year)
     if MotionState.OPEN in elections:
         raise ElectionOpen
+    require_final_year(session, cluster_id, year)
     if unit_id not in outlook.units:
         raise WinnerLeft
     days = usual_term(year, today)

@@ -17,6 +17,7 @@ from models.scoring.tables import Period
 from models.shared.days import local_date
 from models.voting.actions.vote_messages import make_table_params
 from models.voting.queries.agenda import is_running
+from models.voting.queries.provisional import require_final_year
 from models.voting.queries.table_votes import find_approval, find_voted_period
 from models.voting.tables import Motion, ReviewSession
 from models.year.tables import Meeting
@@ -37,9 +38,11 @@ def publish_table(
     """Publish the result, unless the units voted on other points.
 
     Who: the head. When: the table is locked. Does: as `stage.publish`. Refuses: ApprovalOutdated,
-    and what that refuses.
+    ResultProvisional, and what that refuses.
     """
-    refuse_outdated(session, access.period_to_finish(session, me, period_id, lock=True))
+    period = access.period_to_finish(session, me, period_id, lock=True)
+    refuse_outdated(session, period)
+    require_final_year(session, period.cluster_id, period.year)
     delivery = make_table_params(is_closing=True) if at_meeting else None
     stage.publish(session, me, period_id, now, delivery)
 

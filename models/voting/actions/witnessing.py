@@ -1,12 +1,17 @@
-"""Have a show of hands confirmed by a second unit before it is counted, or disputed afterwards."""
+"""Have shows of hands confirmed or denied by a second unit, or disputed afterwards.
 
+A meeting's lists are usually counted first and confirmed together. The others, which `counting`
+tells apart, are confirmed before their count.
+"""
+
+from collections import defaultdict
 from collections.abc import Sequence
 from datetime import datetime
 
 from sqlalchemy import delete
 from sqlmodel import Session, col, select
 
-from models.people.access import Actor, Right, load_actor, speaks_for
+from models.people.access import Actor, Right, in_year, load_actor, speaks_for
 from models.people.outbox import enqueue_letters, invalidate_screens
 from models.people.queries.members import codes_of
 from models.people.refusals import NotForYou
@@ -14,18 +19,23 @@ from models.record.actions import append
 from models.shared.audit import note
 from models.shared.days import local_date
 from models.voting.actions.counting import close_early
+from models.voting.actions.denying import annul_denied_vote, may_deny
+from models.voting.actions.honours import tell_of_proposals
 from models.voting.actions.running import mark_motions
 from models.voting.actions.vote_messages import make_hands_params, outdate_witness_requests
 from models.voting.keys import Keys
 from models.voting.queries.following import opening_topic
 from models.voting.queries.hands import list_other_answers
 from models.voting.queries.minutes import papers_of, uncovered
-from models.voting.queries.motion import motion_for, motions_of, session_for
+from models.voting.queries.motion import motion_for, motions_of, roll_of, session_for
+from models.voting.queries.provisional import is_provisional
 from models.voting.queries.witnessing import (
     NOTICE,
     HandList,
     choose_to_witness,
+    list_counted_lists,
     list_hand_lists,
+    load_hand_list,
     stamp_lists,
 )
 from models.voting.refusals import (
@@ -51,7 +61,7 @@ from models.year.queries.announcement import people_of
 def count_or_ask(
     session: Session, keys: Keys, me: Actor, motion_ids: Sequence[int], now: datetime
 ) -> None:
-    """Count complete votes of one session now, and ask for a witness of those that need one.
+    """Count complete votes of one session now, and ask for a witness of those that need one first.
 
     Who: the cluster's head. Does: as `close_early`; asking twice changes nothing. Refuses: as
     `close_early`, but never WitnessNeeded.
@@ -61,7 +71,7 @@ def count_or_ask(
     unasked = []
     for motion in sorted(motions, key=lambda motion: motion.place):
         try:
-            close_early(session, keys, me, motion.id, now)
+            close_early(session, keys, me, motion.id, now, provisionally=True)
         except WitnessNeeded:
             if session.get(HandCheck, motion.id) is None:
                 unasked.append(motion)
@@ -69,19 +79,61 @@ def count_or_ask(
         _ask_for_witness(session, me, unasked, now)
 
 
+def ask_to_confirm_results(session: Session, me: Actor, session_id: int, now: datetime) -> None:
+    """Ask for one witness of all provisional results of a session.
+
+    Who: the head of its year. Does: writes to who can witness and to the voters whose hands were
+    entered, and starts the notice period; twice changes nothing. Refuses: NotForYou,
+    NotYourCluster.
+    """
+    unasked = [
+        session.get_one(Motion, hand_list.motion_id)
+        for hand_list in _lock_results(session, me, session_id, now)
+        if hand_list.asked_at is None
+    ]
+    if unasked:
+        _ask_for_witness(session, me, unasked, now)
+
+
+def finalize_without_witness(session: Session, me: Actor, session_id: int, now: datetime) -> None:
+    """Make a session's provisional results final although nobody has confirmed them.
+
+    Who: the head of its year. When: the notice period of each is over. Does: results, record and
+    minutes say that there was no witness. Refuses: NotForYou, NotYourCluster, WitnessNeeded.
+    """
+    lists = _lock_results(session, me, session_id, now)
+    if not all(hand_list.is_notice_over(now) for hand_list in lists):
+        raise WitnessNeeded
+    _finalize(session, me, lists, None, now)
+
+
+def _lock_results(session: Session, me: Actor, session_id: int, now: datetime) -> list[HandList]:
+    year = session_for(session, me, session_id).year
+    session_for(session, in_year(me, year), session_id, Right.RUN)
+    _lock_unsettled(session, me, session_id)
+    return list_counted_lists(session, session_id, now)
+
+
 def _ask_for_witness(session: Session, me: Actor, motions: Sequence[Motion], now: datetime) -> None:
     cluster_id, session_id = motions[0].cluster_id, motions[0].session_id
     for motion in motions:
-        session.add(HandCheck(motion_id=motion.id, asked_by=me.person_id, asked_at=now))
+        check = session.get(HandCheck, motion.id) or HandCheck(motion_id=motion.id)
+        check.asked_by, check.asked_at, check.is_notice_running = me.person_id, now, True
+        session.add(check)
         _log(session, me, motion, "witness-asked", now)
     session.flush()  # the lists are read with their requests
     lists = [x for x in list_hand_lists(session, session_id, now) if x.awaits_witness]
     units = frozenset(unit for hand_list in lists for unit in hand_list.provisional)
     readers = {person for hand_list in lists for person in hand_list.witnesses.values()}
-    readers.update(people_of(session, cluster_id, units, local_date(now)))
+    if motions[0].state is MotionState.OPEN:
+        readers.update(people_of(session, cluster_id, units, local_date(now)))
+        thread = make_hands_params(session, motions[-1], warns=False)
+    else:  # the units' other people have had the results; an edit of those would make no sound
+        rolls = (elector for motion in motions for elector in roll_of(session, motion.id))
+        readers.update(x.person_id for x in rolls if x.person_id and x.unit_id in units)
+        thread = {}
     key = f"{session_id}:{stamp_lists(lists)}:{now:%Y%m%dT%H%M%S}"
     readers.discard(me.person_id)
-    thread = make_hands_params(session, motions[-1], warns=False)
     enqueue_letters(
         session, now, "witness-asked", key, sorted(readers), agenda=session_id, **thread
     )
@@ -92,14 +144,19 @@ def _ask_for_witness(session: Session, me: Actor, motions: Sequence[Motion], now
 def confirm_hands(
     session: Session, keys: Keys, me: Actor, session_id: int, stamp: str, now: datetime
 ) -> list[int]:
-    """Confirm the lists that `stamp` names, which counts their votes; return the motions' ids.
+    """Confirm the lists that `stamp` names, which makes their results final; return the ids.
 
-    Who: the voter of a unit in the room, other than those that entered hands. When: the head has
-    asked for the count, which is made in her name. Refuses: NotYourCluster, NotAWitness,
-    HandsChanged, and as `close_early`.
+    Who: a voter who was in the room, of a unit that entered no hands. When: the head has asked for
+    a witness; a vote that is still open is counted in her name. Refuses: NotYourCluster,
+    NotAWitness, HandsChanged, and as `close_early`.
     """
     lists = _lock_lists(session, me, session_id, stamp, now)
-    for hand_list in lists:
+    by_unit = defaultdict[int | None, list[HandList]](list)
+    for hand_list in (x for x in lists if x.is_counted):
+        by_unit[hand_list.find_witness_unit(me)].append(hand_list)
+    for unit_id, counted in by_unit.items():
+        _finalize(session, me, counted, unit_id, now)
+    for hand_list in (x for x in lists if not x.is_counted):
         check = session.get_one(HandCheck, hand_list.motion_id)
         check.witness_id, check.witness_unit_id = me.person_id, hand_list.find_witness_unit(me)
         head = load_actor(session, check.asked_by or 0, local_date(now))
@@ -108,17 +165,59 @@ def confirm_hands(
     return [hand_list.motion_id for hand_list in lists]
 
 
+def _finalize(
+    session: Session, me: Actor, lists: Sequence[HandList], witness: int | None, now: datetime
+) -> None:
+    """End the wait of provisional results; `witness` is the confirming unit, if there is one."""
+    motions = [session.get_one(Motion, hand_list.motion_id) for hand_list in lists]
+    if not motions:
+        return
+    for motion in motions:
+        check = session.get_one(HandCheck, motion.id)
+        check.is_pending = check.is_notice_running = False
+        check.witness_id, check.witness_unit_id = witness and me.person_id, witness
+        _log(session, me, motion, "hands-witnessed" if witness else "hands-unwitnessed", now)
+        tell_of_proposals(session, motion, now)
+    facts = {
+        "ballots": [motion.seal for motion in motions],
+        "asked_at": max(x.asked_at or now for x in lists).isoformat(timespec="seconds"),
+        "witness": codes_of(session, [witness])[witness] if witness else "",
+    }
+    year = session.get_one(ReviewSession, motions[0].session_id).year
+    append(session, motions[0].cluster_id, year, "hands-confirmed", facts, now, me)
+    outdate_witness_requests(session, motions[0])
+    mark_motions(session, motions, by=me.chat)
+
+
+def deny_hands(
+    session: Session, me: Actor, session_id: int, stamp: str, motion_id: int, now: datetime
+) -> None:
+    """Deny the list behind a provisional result, which annuls it and the votes that rest on it.
+
+    Who and when: as `confirm_hands`, but not the head's unit. Refuses: NotYourCluster,
+    NotAWitness, HandsChanged.
+    """
+    session_for(session, me, session_id, lock=True)  # so that no dependent vote opens meanwhile
+    lists = _lock_lists(session, me, session_id, stamp, now)
+    hand_list = next((x for x in lists if x.motion_id == motion_id and x.is_counted), None)
+    unit_id = hand_list.find_witness_unit(me) if hand_list else None
+    if hand_list is None or unit_id is None or not may_deny(me, hand_list):
+        raise NotAWitness
+    _log(session, me, session.get_one(Motion, motion_id), "hands-denied", now)
+    annul_denied_vote(session, me, hand_list, unit_id, now)
+
+
 def object_to_hands(
     session: Session, me: Actor, session_id: int, stamp: str, now: datetime, motion_id: int = 0
 ) -> None:
-    """Object to the lists of hands, or to one motion's; the head must then ask again.
+    """Object to the lists of open votes, or to one motion's; the head must then ask again.
 
     A unit stops a list only once, so that it cannot hold up the meeting. If that list is counted
     unchanged, the objection stands in the record. Who, when and refusals: as `confirm_hands`.
     """
     for hand_list in _lock_lists(session, me, session_id, stamp, now):
         unit_id = hand_list.find_witness_unit(me)
-        is_meant = motion_id in (0, hand_list.motion_id)
+        is_meant = motion_id in (0, hand_list.motion_id) and not hand_list.is_counted
         if not is_meant or unit_id is None or unit_id in hand_list.objectors:
             continue
         motion = session.get_one(Motion, hand_list.motion_id)
@@ -139,9 +238,7 @@ def _lock_lists(
     session: Session, me: Actor, session_id: int, stamp: str, now: datetime
 ) -> list[HandList]:
     session_for(session, me, session_id)
-    for motion in sorted(motions_of(session, session_id), key=lambda motion: motion.id):
-        if motion.state is MotionState.OPEN:
-            motion_for(session, me, motion.id, lock=True)
+    _lock_unsettled(session, me, session_id)
     waiting = [x for x in list_hand_lists(session, session_id, now) if x.awaits_witness]
     lists = choose_to_witness(waiting, me)
     if waiting and not lists:
@@ -151,8 +248,15 @@ def _lock_lists(
     return lists
 
 
+def _lock_unsettled(session: Session, me: Actor, session_id: int) -> None:
+    """Lock a session's open votes and provisional results."""
+    for motion in sorted(motions_of(session, session_id), key=lambda motion: motion.id):
+        if motion.state is MotionState.OPEN or is_provisional(session, motion.id):
+            motion_for(session, me, motion.id, lock=True)
+
+
 def end_notices(session: Session, now: datetime) -> None:
-    """Redraw the screens of votes that the head may count without a witness from now on."""
+    """Redraw the screens of votes in which the head may now go on without a witness."""
     due = select(HandCheck).where(
         col(HandCheck.is_notice_running), col(HandCheck.asked_at) <= now - NOTICE
     )
@@ -168,19 +272,30 @@ def can_dispute(session: Session, motion: Motion) -> bool:
     return motion.state is MotionState.CLOSED and bool(uncovered(session, [motion], since))
 
 
+def find_list_to_deny(
+    session: Session, me: Actor, motion: Motion, unit_id: int, now: datetime
+) -> HandList | None:
+    """Return a counted vote's list if disputing this unit's hand would annul its result."""
+    hand_list = load_hand_list(session, motion, now)
+    can_deny = hand_list and unit_id in hand_list.provisional and may_deny(me, hand_list)
+    return hand_list if can_deny else None
+
+
 def dispute_hand(
     session: Session, me: Actor, motion_id: int, unit_id: int, now: datetime, answer: str = ""
 ) -> None:
-    """Put on record that a unit did not vote as it was entered. The result stands.
+    """Put on record that a unit did not vote as it was entered.
 
+    A final result stands. A provisional one is annulled: the unit had no time to replace its hand.
     `answer` is the key of what the unit says that it voted for, if it says so.
 
     Who: anybody who speaks for the unit. When: after the count, until its minutes are issued. Does:
     appends to the record and tells the units that ran the vote; twice changes nothing. Refuses:
     NotYourCluster, NotForYou, NoHandCounted, MinutesIssued, MarksInvalid.
     """
-    motion = motion_for(session, me, motion_id)
-    agenda = session_for(session, me, motion.session_id, lock=True)  # as numbering minutes does
+    session_id = motion_for(session, me, motion_id).session_id
+    agenda = session_for(session, me, session_id, lock=True)  # as numbering minutes does
+    motion = motion_for(session, me, motion_id, lock=True)
     if not speaks_for(me, motion.cluster_id, unit_id):
         raise NotForYou
     vote = session.get(OpenVote, (motion_id, unit_id))
@@ -192,6 +307,10 @@ def dispute_hand(
         raise MinutesIssued
     if answer and answer not in list_other_answers(motion, vote.marks):
         raise MarksInvalid
+    if hand_list := find_list_to_deny(session, me, motion, unit_id, now):
+        _log(session, me, motion, "hands-denied", now)
+        annul_denied_vote(session, me, hand_list, unit_id, now)
+        return
     _add_dispute(session, me, motion_id, unit_id, OWN_HAND, now).answer = answer
     facts = {"ballot": motion.seal, "unit": codes_of(session, [unit_id])[unit_id]}
     append(session, motion.cluster_id, agenda.year, "hand-disputed", facts, now, me)

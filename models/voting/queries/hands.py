@@ -119,6 +119,7 @@ class CheckedHands:
     disputes: list[int] = field(default_factory=list)
     real_answers: dict[int, str] = field(default_factory=dict)
     """What the disputing units say that they voted for."""
+    is_provisional: bool = False
 
 
 def load_hand_checks(session: Session, motion_ids: Sequence[int]) -> dict[int, CheckedHands]:
@@ -128,7 +129,11 @@ def load_hand_checks(session: Session, motion_ids: Sequence[int]) -> dict[int, C
         return checked
     for check in session.exec(select(HandCheck).where(col(HandCheck.motion_id).in_(motion_ids))):
         witness = check.witness_unit_id
-        checked[check.motion_id] = CheckedHands(witness, is_unwitnessed=witness is None)
+        checked[check.motion_id] = CheckedHands(
+            witness,
+            is_unwitnessed=witness is None and not check.is_pending,
+            is_provisional=check.is_pending,
+        )
     disputes = select(HandDispute).where(col(HandDispute.motion_id).in_(motion_ids))
     for dispute in session.exec(disputes.order_by(col(HandDispute.unit_id))):
         state = checked[dispute.motion_id]

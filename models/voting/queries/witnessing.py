@@ -1,8 +1,8 @@
-"""The hands of an open vote as a witness sees them, and who may confirm them.
+"""The hands of a vote as a witness sees them, and who may confirm them.
 
 A hand that was entered for another unit that has a voter is *provisional*, and so is a written
-opinion of a unit that has one. A vote with such entries is counted early only after a witness has
-confirmed the list, or after a notice period.
+opinion of a unit that has one. A vote with such entries has a final result only after a witness
+has confirmed the list, or after a notice period.
 """
 
 from collections.abc import Iterable, Mapping, Sequence
@@ -18,6 +18,8 @@ from models.record.rules import digest
 from models.shared.post import Card
 from models.shared.tables import CLUSTERS, columns, fetch
 from models.voting.queries.motion import motions_of, roll_of, there_at_end, votes_of
+from models.voting.queries.presence import map_stays_of_others
+from models.voting.queries.provisional import is_provisional, list_provisional
 from models.voting.rules.motion import Form, Method, Option, method_of, read_options
 from models.voting.tables import Elector, HandCheck, HandDispute, Motion, MotionState, ReviewSession
 
@@ -35,7 +37,7 @@ class WrittenVote(NamedTuple):
 
 @dataclass(frozen=True, slots=True)
 class HandList:
-    """The hands and written opinions entered in one open vote. Units are given by their ids."""
+    """The hands and written opinions entered in one vote. Units are given by their ids."""
 
     motion_id: int
     session_id: int
@@ -53,25 +55,27 @@ class HandList:
     provisional: frozenset[int]
     entering_units: frozenset[int]
     witnesses: Mapping[int, int]
-    """The units that may confirm the list, each with its voter."""
+    """The units that may confirm the list, each with its voter, who was in the room."""
     asked_at: datetime | None
-    """When the head asked for the count; None if she has not since the hands were entered."""
+    """When the head asked for a witness; None if she has not since the hands were entered."""
     objectors: tuple[int, ...]
     """The units that have called this very list wrong."""
     asked_by: int | None = None
+    is_counted: bool = False
+    """The vote has a provisional result, so the list can no longer change."""
 
     @property
     def awaits_witness(self) -> bool:
-        """Whether the count has been asked for and only a witness is missing."""
+        """Whether a witness has been asked for, and nothing else is missing."""
         return bool(self.provisional) and self.asked_at is not None
 
     @property
     def notice_ends_at(self) -> datetime | None:
-        """From when on the head may count without a witness."""
+        """From when on the head may go on without a witness."""
         return self.asked_at + NOTICE if self.asked_at else None
 
     def is_notice_over(self, now: datetime) -> bool:
-        """Say whether the head may count without a witness."""
+        """Say whether the head may go on without a witness."""
         return self.notice_ends_at is not None and self.notice_ends_at <= now
 
     def find_witness_unit(self, me: Actor) -> int | None:
@@ -83,8 +87,11 @@ class HandList:
 
 
 def load_hand_list(session: Session, motion: Motion, now: datetime) -> HandList | None:
-    """Load what was entered in an open vote; None if it has ended or nothing was."""
-    if motion.state is not MotionState.OPEN or motion.form is not Form.OPEN:
+    """Load what was entered in a vote; None if nothing was, or it has ended for good."""
+    is_counted = motion.state is MotionState.CLOSED
+    if motion.form is not Form.OPEN or not (is_counted or motion.state is MotionState.OPEN):
+        return None
+    if is_counted and not is_provisional(session, motion.id):
         return None
     votes = votes_of(session, motion.id)
     hands = [(vote, vote.hand) for vote in votes if vote.hand]
@@ -99,8 +106,7 @@ def load_hand_list(session: Session, motion: Motion, now: datetime) -> HandList 
     entering_codes = {hand["unit"] for _, hand in hands}
     entering_codes |= {opinion.entered_by for opinion in written.values()}
     entering_people = {vote.person_id for vote in votes if vote.hand or vote.written}
-    agenda = session.get_one(ReviewSession, motion.session_id)
-    present = there_at_end(session, agenda, motion.opened_at, now, now)
+    present = _find_voters_in_room(session, motion, voters, now)
     check, options = session.get(HandCheck, motion.id), read_options(motion.options)
     method = method_of(motion.kind, options)
     listed = {codes[vote.unit_id]: [vote.marks, hand["unit"]] for vote, hand in hands}
@@ -139,17 +145,38 @@ def load_hand_list(session: Session, motion: Motion, now: datetime) -> HandList 
         asked_at=check.asked_at if check else None,
         asked_by=check.asked_by if check else None,
         objectors=tuple(sorted(session.exec(objectors))),
+        is_counted=is_counted,
     )
+
+
+def _find_voters_in_room(
+    session: Session, motion: Motion, voters: Mapping[int, int], now: datetime
+) -> frozenset[int]:
+    """Find the units whose voter saw the hands: is there now, or was there at the count."""
+    agenda, at = session.get_one(ReviewSession, motion.session_id), motion.closed_at or now
+    present = there_at_end(session, agenda, motion.opened_at, at, now)
+    if agenda.meeting_id is None or not present:
+        return frozenset()
+    return present.difference(map_stays_of_others(session, agenda.meeting_id, voters, at))
 
 
 def list_hand_lists(session: Session, session_id: int, now: datetime) -> list[HandList]:
-    """List the hands of a session's votes whose time is not over, in the order of its agenda."""
+    """List the hands of a session's running votes and provisional results, as on its agenda."""
+    motions = motions_of(session, session_id)
+    has_results = any(motion.result and motion.form is Form.OPEN for motion in motions)
+    pending = list_provisional(session, motions[0].cluster_id) if has_results else []
     lists = (
         load_hand_list(session, motion, now)
-        for motion in motions_of(session, session_id)
-        if motion.closes_at is not None and now < motion.closes_at
+        for motion in motions
+        if motion in pending
+        or (motion.state is MotionState.OPEN and motion.closes_at and now < motion.closes_at)
     )
     return [hand_list for hand_list in lists if hand_list]
+
+
+def list_counted_lists(session: Session, session_id: int, now: datetime) -> list[HandList]:
+    """List the hands behind a session's provisional results."""
+    return [x for x in list_hand_lists(session, session_id, now) if x.is_counted]
 
 
 def choose_to_witness(lists: Iterable[HandList], me: Actor) -> list[HandList]:
@@ -165,7 +192,8 @@ def stamp_lists(lists: Iterable[HandList]) -> str:
 _ASKED = (
     columns(Motion.session_id)
     .join(HandCheck, col(HandCheck.motion_id) == Motion.id)
-    .where(col(Motion.cluster_id).in_(CLUSTERS), col(Motion.state) == MotionState.OPEN)
+    .where(col(Motion.cluster_id).in_(CLUSTERS), col(HandCheck.asked_at).is_not(None))
+    .where((col(Motion.state) == MotionState.OPEN) | col(HandCheck.is_pending))
 )
 
 

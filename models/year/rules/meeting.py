@@ -20,7 +20,7 @@ from models.shared.days import (
 )
 from models.shared.names import strip_name_courtesies
 from models.shared.refusals import DateInPast, UnknownButton, WhyNeeded
-from models.shared.text import checked_reason, many_lines, one_line
+from models.shared.text import checked_reason, fold, many_lines, one_line
 from models.year.refusals import AnswerByTooLate, DelegateNeeded, MeetingEndsFirst, NotAMapLink
 from models.year.rules.steps import LATEST_MONTH
 
@@ -216,6 +216,11 @@ def is_soon(moments: Iterable[Value], now: datetime) -> bool:
 def guests(names: str) -> tuple[str, ...]:
     """Split the semicolon-separated names of a unit's attendees."""
     return tuple(filter(None, map(str.strip, names.split(";"))))
+
+
+def is_among_guests(name: str, names: str) -> bool:
+    """Say whether a unit's attendees include this person; a title may follow a name."""
+    return any(fold(guest.partition(",")[0]) == fold(name) for guest in guests(names))
 
 
 def review_year(day: date) -> int:

@@ -197,9 +197,19 @@ def play_hands(play):
     head.press("chair.hands:*")
     with play.preparing():
         head.press("chair.count:*")
+    head.press("hands.ask:1")
     play.leader.press("hands.check:1")
-    play.leader.press(play.leader.find("hands.object:*") + ":1", keep=False)
-    play.leader.press("hands.confirm:*", "hands.dispute:1:2")
+    stamp = play.leader.find("hands.confirm:*").rpartition(":")[2]
+    play.leader.press(f"hands.deny:1:{stamp}:2")
+    with play.preparing():  # after a denial, a list is checked before its count
+        head.type("quick.typed:1", "Họp tiếp ngày mai?")
+        head.press("quick.open:*", "hands.all:3", "voting.end:3")
+    play.leader.press("hands.check:1")
+    play.leader.press(play.leader.find("hands.object:*") + ":3", keep=False)
+    play.leader.press("hands.confirm:*", keep=False)
+    play.wait(minutes=5)
+    head.press("hands.final:1")
+    play.leader.press("hands.dispute:1:2")
 
 
 def play_tie(play):
