@@ -133,7 +133,7 @@ class Layout:
     ends_at: datetime | None = None
     """The page counts down to it during the last hour."""
     file_hint: str = ""
-    """The page says with this where a chosen file will go, before it is sent."""
+    """The page says with this where a chosen file goes, while it is being sent."""
     file_buttons: Literal["", "file", "photo"] = ""
     """The page shows a button that sends a file; with `photo`, also one for the camera."""
     to_share: str = ""

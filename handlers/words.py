@@ -224,3 +224,10 @@ def describe_reminded(sent: Sent, t: Translator) -> Markup:
 def describe_departure(left_on: date | None, t: Translator) -> Markup:
     """Mark a unit that has left the cluster, beside its name; empty for a member."""
     return t("no longer a member from %(day)s", day=t.date(left_on)) if left_on else Markup()
+
+
+def name_report(code: PeriodCode | str, year: int, t: Translator) -> Markup:
+    """Return the official name of a mid-year or year-end report."""
+    if code == PeriodCode.MID_YEAR:
+        return t("Mid-year report %(year)s", year=year)
+    return t("Year-end report %(year)s", year=year)

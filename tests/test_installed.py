@@ -190,7 +190,7 @@ async def test_one_command_and_a_browser_lead_to_the_first_sheet(installed, tmp_
             await member.join(links[2])
             await member.tap("Bắt đầu tự chấm")
             await member.attach(word_file(fill(), year=str(today.year)))
-            await member.tap("Gửi tệp", "Ghi nhận 8", "Nộp, tổng")
+            await member.tap("Ghi nhận 8", "Nộp, tổng")
             await expect(member.page.locator("#card")).to_contain_text("Đã nộp")
             assert admin.errors + head.errors + member.errors == []
         finally:

@@ -257,5 +257,5 @@ def _find_file_handler(turn: Turn, file: FileRef | None, card: Card) -> tuple[st
     elsewhere = card.asks and not card.asks.startswith(_SHEET_QUESTIONS)
     if elsewhere or card.route.startswith(_ITEM_ROUTES):
         return "", ()
-    sheet_id = filing.find_open_sheet(turn, card.topic)
+    sheet_id = filing.find_sheet_for_file(turn, card.topic)
     return (UNASSIGNED_FILE_HANDLER, (str(sheet_id),)) if sheet_id else ("", ())

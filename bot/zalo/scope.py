@@ -25,8 +25,8 @@ _OFFERED = {
     "sheet": "show part parts item target faults which again doubt propose note history check"
     " recall goal set step sure meant unnote undo submit withdraw",
     "approval": "hand submit",
-    "evidence": "show describe",
-    "filing": "where put signed",
+    "evidence": "show describe piece drop remove where move",
+    "filing": "where put signed report",
     "sheetfiles": "show remove",
     "workbook": "preview apply",
     "report": "show part goals clear drop given",

@@ -20,6 +20,7 @@ from handlers.home import zalo_view as view
 from handlers.home.zalo_view import Word
 from handlers.route import get_route_name, pack
 from handlers.scoring.sheets import filing
+from handlers.scoring.sheets.evidence import pack_removal
 from handlers.scoring.sheets.typed_lines import MAX_TYPED_LENGTH
 from handlers.screen import Screen
 from handlers.tables import ROUTES
@@ -47,6 +48,11 @@ _ITEM = r"[\w.]{0,9}\d[\w.]{0,9} ?="
 _STARTS_WITH_ITEM = re.compile(_ITEM)
 _BEFORE_ITEM = re.compile(rf"(?:; ?|, )(?={_ITEM})")
 _SIGNED_COPY = re.compile(r"^(?:ban|bang)(?: tu cham| diem)*(?: da| co chu)? ky\b|^signed sheet")
+_REMOVE_PHOTO = re.compile(
+    r"(?:xoa|go|bo|huy) (?:anh|hinh|tep|file|minh chung)(?: nay| do| vua gui)?(?: di| nhe| a)?[.!]?"
+    r"|(?:remove|delete) (?:the )?photos?"
+)
+_UNDO = ("hoan tac", "undo")
 _CAPTION = re.compile(
     r"\s*(?:mục|muc|item)\s+([\w.]{0,19}\w)[\s.:,–-]*(.*)", re.IGNORECASE | re.DOTALL
 )
@@ -121,10 +127,27 @@ def _serve_word(turn: Turn, event: Event, card: Card, prompt: Prompt) -> Screen 
         return render_card_route(turn, card)
     if word is Word.AGREE and (prompt.was_interrupted or any(map(is_code, prompt.options))):
         return render_card_route(turn, card).with_notice(view.ask_to_confirm_anew(turn.t))
+    if route := _find_removal(turn, event, card, prompt):
+        return _press_button(turn, event, card, route, "")
     is_at_sheet = card.topic.startswith("sheet:") and (is_at_item or not card.asks)
     if word is Word.SUBMIT and is_at_sheet and (sheet := filing.find_open_sheet(turn, card.topic)):
         return _press_button(turn, event, card, pack("sheet.check", sheet), "")
     return None
+
+
+def _find_removal(turn: Turn, event: Event, card: Card, prompt: Prompt) -> str:
+    """Return the route that “xóa ảnh” asks for, or “hoàn tác” right after a photo; else empty."""
+    words, is_at_evidence = fold(event.text), get_route_name(card.route) == "evidence.show"
+    if not (
+        _REMOVE_PHOTO.fullmatch(words) or (is_at_evidence and prompt.after_photo and words in _UNDO)
+    ):
+        return ""
+    if not card.route.startswith(("sheet.", "evidence.")):
+        return ""
+    if _is_late(event, card):
+        raise LateReply
+    sheet_id = filing.find_open_sheet(turn, card.topic)
+    return pack_removal(turn, sheet_id, card.route) if sheet_id else ""
 
 
 def _press_button(turn: Turn, event: Event, card: Card, route: str, label: str) -> Screen:

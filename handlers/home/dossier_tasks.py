@@ -6,7 +6,7 @@ from handlers.home.situation import Situation
 from handlers.home.task import Task, make_task_from_button
 from handlers.screen import button
 from handlers.voting.dossier_view import name_dossier
-from handlers.year.report_view import name_report
+from handlers.words import name_report
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import PeriodCode
 from models.year.queries.paper_details import load_details

@@ -14,9 +14,8 @@ from handlers.paging import page_menu
 from handlers.scoring.cross_view import list_menu_rows as cross_rows
 from handlers.scoring.explaining_view import list_appraisal_buttons
 from handlers.screen import Button, Role, Screen, button, compose
-from handlers.words import home_button, period_name
+from handlers.words import home_button, name_report, period_name
 from handlers.year.consultation.words import name_document
-from handlers.year.report_view import name_report
 from models.people.access import Right, Seat, has
 from models.people.rules.features import Feature
 from models.scoring.queries.appraising import Told

@@ -19,10 +19,19 @@ from handlers.scoring.layouts import lay_out_news
 from handlers.scoring.sheets.item_view import _qualify_item
 from handlers.scoring.sheets.loading import load_sheet
 from handlers.scoring.sheets.proposals import confirm_doubtful_answer
-from handlers.scoring.sheets.submission_view import MAX_ITEM_BUTTONS
-from handlers.screen import Rows, Screen, button, join_lines, split_into_rows
+from handlers.scoring.sheets.submission_view import MAX_ITEM_BUTTONS, _join_first
+from handlers.screen import (
+    NO_WORDS,
+    Rows,
+    Screen,
+    button,
+    join_lines,
+    split_into_rows,
+    to_plain_text,
+)
 from handlers.turn import Turn
 from handlers.words import bold, format_highest_points, format_with_code
+from models.criteria.rules.settings import EvidenceType, PackagePiece
 from models.scoring.queries.appraisal import AppraisalView, AppraisedItem, Said
 from models.scoring.queries.cross import CrossItem, TaskView
 from models.scoring.queries.period import PeriodState
@@ -142,3 +151,40 @@ def offer_missing_evidence(view: SheetView, t: Translator) -> Rows:
         for item in incomplete
     ]
     return split_into_rows(buttons, 2)
+
+
+PAPERS_NAMED = 2
+
+
+def _name_required_papers(view: SheetView, t: Translator) -> Markup:
+    table = view.loaded.table
+    papers = [table.evidence_types[entry.evidence] for entry in table.package if entry.required]
+    return _join_first(
+        [to_plain_text(t.pick(paper.vi, paper.en), 60) for paper in papers], PAPERS_NAMED
+    )
+
+
+def warn_missing_attachments(view: SheetView, t: Translator) -> Markup:
+    """Name the required papers while a submitted sheet has no file and can still take one."""
+    papers = _name_required_papers(view, t)
+    if not papers or view.files or view.status.proxy or view.status.period.stage.is_fixed:
+        return NO_WORDS
+    return t("Not attached yet: %(papers)s", papers=papers)
+
+
+def list_accompanying_papers(view: SheetView, t: Translator) -> Markup:
+    """List the papers that the criteria table requires together with the sheet."""
+    table = view.loaded.table
+    if not table.package:
+        return NO_WORDS
+    return join_lines(
+        t("To be sent together with the sheet, by the criteria table:"),
+        *(_format_paper(piece, table.evidence_types[piece.evidence], t) for piece in table.package),
+    )
+
+
+def _format_paper(piece: PackagePiece, paper: EvidenceType, t: Translator) -> Markup:
+    line = Markup("– {}").format(t.pick(paper.vi, paper.en))
+    if piece.signed_by_vi:
+        line += t(", signed by: %(who)s", who=piece.signed_by_vi)
+    return line if piece.required else line + t(" (if there is one)")

@@ -17,11 +17,10 @@ from handlers.reminders.expected_view import (
 )
 from handlers.route import pack, url_of
 from handlers.screen import LABEL_LIMIT, Button, button, join_lines, to_plain_text
-from handlers.words import format_deadline, period_name
+from handlers.words import format_deadline, name_report, period_name
 from handlers.year.calendar_step_view import TASK_ROUTES
 from handlers.year.calendar_words import name_calendar_step
 from handlers.year.consultation.words import name_document
-from handlers.year.report_view import name_report
 from models.reminders.owed.leading import Begin
 from models.scoring.tables import PeriodCode
 from models.shared.days import days_between

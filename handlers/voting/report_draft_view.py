@@ -6,8 +6,7 @@ from handlers.i18n import Translator
 from handlers.layout import Layout, Status
 from handlers.route import pack
 from handlers.screen import Screen, button, compose, join_lines, split_into_rows
-from handlers.words import home_button
-from handlers.year.report_view import name_report
+from handlers.words import home_button, name_report
 from models.scoring.tables import PeriodCode
 from models.voting.queries.cluster_report import ClusterReport
 from models.year.queries.paper_details import PaperDetails

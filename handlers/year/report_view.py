@@ -13,10 +13,10 @@ from handlers.layout import Details, Entry, Layout, Progress, Status, warn
 from handlers.paging import select_page
 from handlers.route import pack
 from handlers.screen import Button, Screen, button, compose, join_lines, to_plain_text
-from handlers.words import format_deadline, home_button
+from handlers.words import format_deadline, home_button, name_report
 from handlers.year.layout_parts import collect, count_units, make_rows
 from handlers.year.report_form import REPORT
-from models.scoring.tables import PeriodCode, SheetState
+from models.scoring.tables import SheetState
 from models.year.queries.goal import Goal
 from models.year.queries.report import Half, Known, Reports, ReportState
 from models.year.rules.report import PART_AT_MOST
@@ -25,13 +25,6 @@ PART_PAGE_LENGTH = 3000
 """Characters of a part on one screen."""
 MOVEMENTS_SHOWN = 4
 UNITS_SHOWN = 12
-
-
-def name_report(code: PeriodCode | str, year: int, t: Translator) -> Markup:
-    """Return the official name of a mid-year or year-end report."""
-    if code == PeriodCode.MID_YEAR:
-        return t("Mid-year report %(year)s", year=year)
-    return t("Year-end report %(year)s", year=year)
 
 
 def make_topic(half: Half) -> str:
@@ -110,10 +103,12 @@ def render_report(
             found.sent_on and t("The dossier was sent on %(day)s.", day=t.date(found.sent_on)),
         ),
         details=_fold_known_facts(each.known, t),
+        file_buttons="file" if missing else "",
     )
     hand_in = button(t("📤 Hand in the report"), "report.given", *args, style="primary")
     rows = make_rows(
         is_editable and is_due and not each.empty and hand_in,
+        is_editable and _offer_sheet(each, t),
         told and button(t("Take over the targets' results"), "report.goals", *args, "results"),
         collect(
             bool(each.words.results)
@@ -133,6 +128,21 @@ def render_report(
         asks=pack("report.typed", *args, missing.name) if missing else more,
         takes=pack("report.file", *args) if is_editable else "",
     )
+
+
+def _offer_sheet(report: ReportState, t: Translator) -> Button | None:
+    """Lead to the sheet that the report goes with; it is the next step if only that is left."""
+    known = report.known
+    if known.sheet_id is None:
+        return None
+    if known.state is SheetState.SUBMITTED:
+        return button(t("📋 See the submitted sheet"), "sheet.show", known.sheet_id, role="link")
+    if report.handed_in_at and known.answered and known.answered == known.countable:
+        return button(
+            t("Check and submit the sheet"), "sheet.check", known.sheet_id, style="primary"
+        )
+    route = "sheet.check" if known.answered else "sheet.show"
+    return button(t("◀️ Back to the sheet"), route, known.sheet_id, role="link")
 
 
 def _fold_known_facts(known: Known, t: Translator) -> Details | None:

@@ -115,8 +115,8 @@ def report(name, samples):
 
 async def measure_photo(page, link, folder):
     photo = folder / "photo.jpg"
-    await page.locator("[type=file]").set_input_files(photo)
-    sample = await time_action(page, link, page.locator(".send").click, "click", "#card")
+    choose = partial(page.locator("[type=file]").set_input_files, photo)
+    sample = await time_action(page, link, choose, "change", "#card")
     await expect(page.locator("#pending")).to_be_empty()
     report(f"a photo of {photo.stat().st_size / 1e6:.1f} MB", [sample])
     preview = await page.locator('#card a[href^="/xem/"]').first.get_attribute("href")

@@ -44,8 +44,7 @@ async def begin_late(tour):
     yield "start"
     await tour.press("#card [value^=criteria]")
     file = {"name": "Bảng tiêu chí.docx", "mimeType": DOCX, "buffer": word_file()}
-    await page.set_input_files(".attach input", file)
-    await tour.press(".send")
+    await tour.attach(file)
     await expect(page.locator("#card")).to_contain_text("khớp với tệp")
     yield "criteria"
 

@@ -60,8 +60,7 @@ class Finger:
         """Send a file. Like sending a typed text, this counts as no tap."""
         await self.take_picture()
         file = {"name": name, "mimeType": mime, "buffer": content}
-        await self.page.set_input_files(".attach input", file)
-        await self.tour.press(".send")
+        await self.tour.attach(file)
 
 
 @contextlib.asynccontextmanager

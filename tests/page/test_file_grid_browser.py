@@ -20,7 +20,6 @@ async def test_the_sums_follow_each_change(stage, viewport):
         await tour.open("criteria.show:1:2026", HEAD)
         file = {"name": "bang.docx", "mimeType": DOCX, "buffer": word_file(rows)}
         await page.set_input_files(".attach input", file)
-        await page.click(".send")
         verdict = page.locator(".verdict")
         await expect(verdict).to_contain_text("Cộng được 97")
 

@@ -48,12 +48,12 @@ async def test_each_question_is_seen_with_all_its_choices_without_scrolling(stag
         assert "Chỉ tiêu được giao là bao nhiêu (%)?" in questions
 
         submit = "#card [value^='sheet.submit']"
-        papers = tour.page.locator("#card .current").get_by_text("gửi kèm:")
+        papers = tour.page.locator("#card .current").get_by_text("Báo cáo tổng kết")
         assert await papers.count() == 1
         assert await tour.page.locator(submit).evaluate_all(FIND_HIDDEN) == []
 
         await tour.press(submit)
-        assert "Chưa gửi kèm" in await papers.inner_text()
+        assert "Còn thiếu" in await papers.inner_text()
         assert await papers.evaluate_all(FIND_HIDDEN) == []
 
         Gathering(stage)

@@ -181,11 +181,10 @@ async def test_photos_with_text_survive_a_full_disk_and_a_reload(stage, page, mo
     photos = [make_photo("small.jpg"), make_photo("large.jpeg", (2400, 1800))]
     with monkeypatch.context() as patch:
         patch.setattr(stage.page.came, "put", fail)
+        await page.locator("#text").fill("92")
         await page.locator("[type=file]").set_input_files(photos[::-1])
-        await expect(note(page, "chosen")).to_contain_text("large.jpeg, small.jpg")
-        await expect(note(page, "chosen")).to_contain_text(f"Minh chứng cho {FIRST}: Mức hoàn")
-        await say(page, "92")
         await expect(note(page, "waiting")).to_have_count(2)
+        await expect(note(page, "waiting").first).to_contain_text(f"Minh chứng cho {FIRST}: Mức")
         await page.reload()
         await expect(page.locator(".pending")).to_have_count(2)
 
@@ -199,12 +198,20 @@ async def test_photos_with_text_survive_a_full_disk_and_a_reload(stage, page, mo
     assert Image.open(BytesIO(stage.store.get(large.sha256))).size == (1549, 2066)
 
 
+async def test_a_chosen_file_is_sent_without_another_press(stage, page):
+    await page.locator("[type=file]").set_input_files(make_photo("anh.jpg"))
+
+    await expect(page.locator("#card")).to_contain_text(f"Đã nhận minh chứng cho {FIRST}")
+    assert [(row.code, row.name) for row in stage.rows(Evidence)] == [(FIRST, "anh.jpg")]
+
+
 async def test_a_heic_photo_that_the_browser_cannot_convert_is_named(stage, page):
     heic = b"\0\0\0\x18ftypheic\0\0\0\0mif1heic" + bytes(200)
+    await page.locator("#text").fill("Quyết định số 5")
+    await page.locator("#text").blur()
     await page.locator("[type=file]").set_input_files(
         {"name": "IMG_1.HEIC", "mimeType": "image/heic", "buffer": heic}
     )
-    await say(page, "Quyết định số 5")
 
     await expect(page.locator("#card")).to_contain_text("dạng HEIC")
     await expect(page.locator("#text")).to_have_value("Quyết định số 5")

@@ -50,8 +50,14 @@ class Tour:
         await self.page.goto(url_of(route))
 
     async def press(self, selector):
+        await self._reach_next_screen(self.page.locator(f"{selector}:visible").first.click)
+
+    async def attach(self, files):
+        await self._reach_next_screen(lambda: self.page.set_input_files(".attach input", files))
+
+    async def _reach_next_screen(self, act):
         before = await self.page.locator("#press [name=form]").input_value()
-        await self.page.locator(f"{selector}:visible").first.click()
+        await act()
         await self.page.wait_for_selector(
             f"#press [name=form]:not([value='{before}'])", state="attached"
         )

@@ -8,7 +8,7 @@ from sqlmodel import select
 from models.people import access
 from models.people.tables import Membership, Unit, UnitName
 from models.scoring.actions import period as period_act
-from models.scoring.tables import Sheet
+from models.scoring.tables import Sheet, Submission
 from models.shared.post import Letter, LetterState
 from tests.databases import OTHER_CLUSTER
 from tests.page.phone import PagePhone
@@ -62,7 +62,7 @@ async def test_the_open_board_follows_by_itself(stage):
 
 async def test_all_who_owe_are_reminded_once_a_day_and_nobody_else(stage):
     head, half = await begun(stage)
-    done = stage.rows(Letter, kind="receipt")[0].person_id
+    done = stage.rows(Submission)[0].by
     data = head.data("🔔 Nhắc")
     await head.tap("🔔 Nhắc")
 

@@ -101,7 +101,9 @@ async def test_another_format_than_the_table_asks_for_is_told_and_taken(stage):
 
     await phone.send_photo(sample.picture())
 
-    assert phone.card.startswith("✅ Đã nhận minh chứng.\n\n"), "a photo is as good as a PDF"
+    assert phone.card.startswith("✅ Đã nhận minh chứng cho I.1.1.\n\n"), (
+        "a photo is as good as a PDF"
+    )
 
     await phone.send("https://bao.vn/tin")
 
@@ -403,7 +405,7 @@ async def test_a_file_used_for_another_item_is_told_to_the_unit(stage):
     phone = await proven(stage, B4)
 
     assert "Tệp này đã dùng ở B.1; một thành tích chỉ tính một lần" in phone.card
-    assert phone.card.startswith("✅ Đã nhận minh chứng.\n⚠️ Tệp này đã dùng ở B.1")
+    assert phone.card.startswith("✅ Đã nhận minh chứng cho B.4.\n⚠️ Tệp này đã dùng ở B.1")
 
     await phone.tap("1. qd.pdf")
 

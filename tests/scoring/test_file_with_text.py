@@ -39,7 +39,7 @@ async def test_other_text_describes_the_file(stage):
     await phone.send_file("a.pdf", sample.pdf(), caption="Số liệu <b>quý III")
 
     assert list_evidence(stage) == [("I.1.1", "Số liệu <b>quý III")]
-    assert "Số liệu <b>quý III" in phone.buttons[1]
+    assert "Số liệu <b>quý III" in "\n".join([phone.card, *phone.buttons])
 
 
 async def test_an_implausible_answer_is_still_read_back_after_further_files(stage):

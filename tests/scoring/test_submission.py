@@ -10,8 +10,8 @@ from handlers.i18n import translator
 from models.criteria.tables import CriteriaSet, SetState
 from models.people.tables import Role
 from models.scoring.tables import Sheet, SheetState
+from models.shared.post import Letter
 from tests.databases import CLUSTER
-from tests.sample_files import pdf
 from tests.scoring.sheet_helpers import at_item, entries, go_to, sheet_of
 from tests.scoring.submission_helpers import (
     SUBMIT,
@@ -46,52 +46,34 @@ async def test_the_check_list_names_what_is_missing_and_says_that_it_counts_0(st
 
 
 @pytest.mark.by_page_too
-async def test_the_receipt_says_number_time_and_total_to_everyone_of_the_unit(stage):
+async def test_everyone_of_the_unit_gets_the_receipt_once(stage):
     colleague = await stage.joins("Cục Hải quan", Role.OFFICER)
     phone = await submits(stage)
     receipt = submissions(stage, phone)[0].receipt
 
-    assert "Đã tiếp nhận bảng tự chấm điểm" in phone.card
     for each in (phone, colleague):
-        letter = next(text for text in each.texts if f"Mã tiếp nhận: {receipt}" in text)
-        assert "08:30 ngày 09/11/2026" in letter
-        assert "95 điểm tự chấm" in letter
+        (text,) = [text for text in each.texts if f"Mã tiếp nhận: {receipt}" in text]
+        assert "08:30 ngày 09/11/2026" in text
+        assert "95 điểm tự chấm" in text
+        assert "31 mục tính 0 điểm" in text
 
 
-async def test_the_papers_that_go_with_the_sheet_are_named_before_and_after(stage):
+@pytest.mark.telegram
+async def test_the_receipt_has_six_lines_however_much_is_amiss(stage):
     phone = await at_item(stage, 1)
-    await phone.tap("95%")
+    await phone.send("1=95\nB.4=2")
+    await stage.later(days=17)
     await to_check(phone)
-    papers = (
-        "Hồ sơ gửi kèm bảng tự chấm điểm theo bảng tiêu chí:\n"
-        "– Báo cáo kết quả công tác kỳ chấm điểm, người ký: Thủ trưởng cơ quan\n"
-        "– Bảng tự chấm điểm đã ký, người ký: Thủ trưởng cơ quan\n"
-        "– Giao ước thi đua và bảng đối chiếu kết quả, người ký: Thủ trưởng cơ quan (nếu có)"
-    )
-
-    assert papers in phone.card
-
     await phone.tap(SUBMIT)
+    (row,) = submissions(stage, phone)
+    title, state, total, number, zeros, owed = filter(None, phone.card.splitlines())
 
-    assert any(papers in text for text in phone.texts if "Mã tiếp nhận" in text)
-
-
-async def test_the_receipt_names_the_required_papers_until_a_file_is_attached(stage):
-    phone = await submits(stage)
-
-    assert "Chưa gửi kèm: Báo cáo kết quả công tác kỳ chấm điểm; Bảng tự chấm" in phone.card
-
-    await presses(phone, f"sheet.show:{sheet_of(phone)}")
-
-    assert "Chưa gửi kèm" in phone.card
-    assert "Tải dạng khác" in phone.buttons
-
-    await phone.tap("Gửi bản đã ký")
-    await phone.send_file("da-ky.pdf", pdf())
-    await presses(phone, f"sheet.show:{sheet_of(phone)}")
-
-    assert "Mã tiếp nhận" in phone.card
-    assert "Chưa gửi kèm" not in phone.card
+    assert title == "Tổng kết năm 2026 · Cục Hải quan Thanh Hóa"
+    assert state == "⏳ Đã nộp, chậm 3 ngày, trừ 4,5 điểm · 08:30 ngày 26/11/2026"
+    assert total == "90,5 điểm tự chấm"
+    assert number.startswith(f"Mã tiếp nhận: {row.receipt} · ")
+    assert zeros == "⚠️ 32 mục tính 0 điểm · 31 chưa chấm, 1 thiếu minh chứng"
+    assert owed == "⚠️ Còn thiếu: Báo cáo tổng kết năm 2026; Bản đã ký"
 
 
 @pytest.mark.parametrize(("meant", "is_named"), [("950%", True), ("95%", False)])
@@ -127,9 +109,9 @@ async def test_submitting_twice_gives_the_same_receipt(either_stage):
     await phone.tap(SUBMIT)
     await presses(phone, data)
 
-    assert "⚠️" not in phone.card
+    assert phone.card.startswith("Tổng kết năm 2026")
     assert len(submissions(either_stage, phone)) == 1
-    assert sum("Có thể rút lại" in text for text in phone.texts) == 1
+    assert not either_stage.rows(Letter, kind="receipt")
 
 
 async def test_two_of_a_unit_who_submit_at_once_make_one_submission(either_stage):
@@ -246,8 +228,7 @@ async def test_a_late_sheet_is_marked_with_days_and_points(stage):
     row = submissions(stage, phone)[0]
 
     assert (row.late_days, str(row.late_points)) == (3, "4.50")
-    assert any("Chậm 3 ngày" in text and "Mã tiếp nhận" in text for text in phone.texts)
-    assert not any("Có thể rút lại" in text for text in phone.texts)
+    assert "Rút lại để chỉnh sửa" not in phone.buttons
 
 
 async def test_a_table_without_a_lateness_rule_takes_no_points(stage):
@@ -316,9 +297,7 @@ async def test_a_submission_keeps_a_copy_of_the_entries(stage):
 async def test_the_total_says_which_points_are_still_to_be_computed(stage):
     phone = await at_item(stage, 1)
     await phone.send("1=95\n2=120/100\n4=110/100")
-    pending = "Chưa gồm 2 mục so với toàn cụm (tối đa 90 điểm)"
-    for step in ("Kiểm tra và nộp", SUBMIT):
-        await phone.tap(step)
+    await phone.tap("Kiểm tra và nộp")
 
-        assert phone.points == "95"
-        assert pending in phone.card
+    assert phone.points == "95"
+    assert "Chưa gồm 2 mục so với toàn cụm (tối đa 90 điểm)" in phone.card

@@ -5,23 +5,11 @@ import { readMessage, sendMessage, startMessages } from "./messages.js";
 import { visit } from "./navigation.js";
 import { removeNote, showNote } from "./notes.js";
 import { findFields, hasMouse, questionOf, talk } from "./screen.js";
-import { warnBeforeLeaving } from "./storage.js";
 
 const IME_KEY_CODE = 229;
 const MAX_LINES = 4;
-/** Files that wait for "Send", by the question for which they were chosen. */
-const chosen = new Map();
-
-export const hasChosenFiles = () => chosen.has(questionOf());
 
 const withoutText = (message) => ({ ...message, fields: { ...message.fields, text: "" } });
-
-function takeFiles(question) {
-  const files = chosen.get(question) ?? [];
-  chosen.delete(question);
-  removeNote(`files ${question}`);
-  return files;
-}
 
 /** Let the message box grow with its text. Its `rows` stay, as they tell what Enter does. */
 function fitMessageBox() {
@@ -34,9 +22,8 @@ function fitMessageBox() {
   field.style.height = `${Math.min(field.scrollHeight, tallest) + field.offsetHeight - field.clientHeight}px`;
 }
 
-function send(form) {
+function send(form, [first, ...others] = []) {
   const message = readMessage(form);
-  const [first, ...others] = form.id === "composer" ? takeFiles(questionOf()) : [];
   if (!first && message.fields.text?.trim() === "") return;
   sendMessage(message, first);
   for (const file of others) sendMessage(withoutText(message), file);
@@ -45,21 +32,13 @@ function send(form) {
   fitMessageBox();
 }
 
-function chooseFiles(input, message, hint) {
-  const { question } = message.meta;
-  const files = [...takeFiles(question), ...input.files];
+/** A chosen file goes to the outbox at once, which keeps it. Text that is already typed goes with it. */
+function sendChosenFiles(input, message) {
+  const files = [...input.files];
   input.value = "";
   if (!files.length) return;
-  chosen.set(question, files);
-  const sendFiles = () => {
-    if (question === questionOf()) send(document.getElementById("composer"));
-    else for (const file of takeFiles(question)) sendMessage(withoutText(message), file);
-  };
-  showNote(`files ${question}`, "chosen", {
-    text: files.map((file) => file.name).join(", "),
-    detail: hint,
-    actions: { send: sendFiles, discard: () => takeFiles(question) },
-  });
+  if (message.meta.question === questionOf()) send(document.getElementById("composer"), files);
+  else for (const file of files) sendMessage(withoutText(message), file);
 }
 
 /** A refused answer was sent, and the person has read why it was not taken. */
@@ -79,7 +58,7 @@ function noteUnsentText() {
   showNote(id, "draft", { text, actions: { open: () => visit(url), discard } });
 }
 
-/** The card's own file buttons send at once: its screen already says where the file goes. */
+/** The card's own file buttons send no text. */
 function bindPickers() {
   const form = document.getElementById("pickers");
   if (!form) return;
@@ -101,8 +80,7 @@ function onShown() {
   if (!input) return;
   // On the input itself, since a live update may detach it while the picker is open.
   const message = readMessage(input.form);
-  const { fileHint } = talk().dataset;
-  input.onchange = () => chooseFiles(input, message, fileHint);
+  input.onchange = () => sendChosenFiles(input, message);
 }
 
 function onKeyDown(event) {
@@ -136,6 +114,5 @@ export function startComposer() {
   document.addEventListener("click", takeOffer);
   document.addEventListener("page:leaving", noteUnsentText);
   document.addEventListener("page:shown", onShown);
-  warnBeforeLeaving(() => chosen.size > 0);
   startMessages();
 }

@@ -1,6 +1,5 @@
 // Keeps the screen current by a long poll, and brings up a vote that has just opened.
 
-import { hasChosenFiles } from "./composer.js";
 import { backOff, pause, request } from "./http.js";
 import { isSending } from "./messages.js";
 import { isNavigating, visit } from "./navigation.js";
@@ -13,7 +12,7 @@ const POLL_MS = 70000; // the server answers within 50 s; a dead connection neve
 let poll = new AbortController();
 let isPointerDown = false;
 
-const isOccupied = () => isPointerDown || isTyping() || hasChosenFiles();
+const isOccupied = () => isPointerDown || isTyping();
 const readCard = (root) => root.querySelector("#card").textContent;
 
 async function apply(fresh, signal) {
@@ -26,7 +25,7 @@ async function apply(fresh, signal) {
   noteArrival();
   if (isSameQuestion) refresh(fresh);
   else show(fresh, { replace: true });
-  if (follow && !isTyping() && !hasChosenFiles()) await visit(follow, { isUnasked: true });
+  if (follow && !isTyping()) await visit(follow, { isUnasked: true });
 }
 
 function showNewVote(fresh, signal) {

@@ -17,7 +17,8 @@ export const isSending = () => listUnsent().some((entry) => entry.state === "sen
 /** Read a form, together with the hidden fields that tie it to its question. */
 export function readMessage(form) {
   const fields = Object.fromEntries([...new FormData(form)].filter(([, value]) => typeof value === "string"));
-  return { fields, meta: { question: questionOf(), url: talk().dataset.url } };
+  const { url, fileHint } = talk().dataset;
+  return { fields, meta: { question: questionOf(), url, fileHint } };
 }
 
 export function sendMessage(message, file) {
@@ -49,7 +50,7 @@ function describe(entry, detail = entry.reply?.outcome ? entry.reply.text : "") 
   const typed = Object.entries(entry.fields).filter(([name]) => name === "text" || name.startsWith("line."));
   showNote(entry.id, entry.reply === FILE_LOST ? "file-lost" : entry.state, {
     text: [entry.fileName, ...typed.map(([, value]) => value)].filter(Boolean).join(" · "),
-    detail,
+    detail: detail || (entry.fileName && entry.state !== "refused" && entry.meta.fileHint) || "",
     progress: entry.fileName && entry.state === "sending" ? entry.progress : undefined,
     actions: { discard: () => forget(entry), open: () => visit(entry.meta.url).then(() => putBack(entry)) },
   });

@@ -1,5 +1,6 @@
 """The screens on which a unit's leader approves a sheet or returns it to the officer."""
 
+from collections.abc import Sequence
 from dataclasses import replace
 from datetime import datetime
 
@@ -8,6 +9,7 @@ from handlers.i18n import Translator
 from handlers.layout import Layout
 from handlers.route import pack
 from handlers.scoring.buttons import make_back_row, make_secondary_button
+from handlers.scoring.sheets.papers_view import list_paper_rows
 from handlers.scoring.sheets.sheet_view import render_collapsed_part_points
 from handlers.scoring.sheets.submission_view import (
     describe_lateness,
@@ -21,9 +23,12 @@ from handlers.scoring.sheets.submission_view import (
 from handlers.screen import Screen, button, compose, join_lines
 from handlers.words import format_deadline, quote, sheet_topic
 from models.scoring.queries.sheet import SheetStatus, SheetView
+from models.year.queries.papers import Paper
 
 
-def render_approval_request(view: SheetView, now: datetime, t: Translator) -> Screen:
+def render_approval_request(
+    view: SheetView, now: datetime, t: Translator, papers: Sequence[Paper] = ()
+) -> Screen:
     """Render the letter that asks the leader to approve the sheet, with its totals."""
     status, sheet_id = view.status, view.status.sheet_id
     layout = Layout(
@@ -31,7 +36,11 @@ def render_approval_request(view: SheetView, now: datetime, t: Translator) -> Sc
         context=name_sheet(status, t),
         figure=make_total_figure(view, t),
         body=join_lines(explain_total(view, t), describe_lateness(status, t)),
-        entries=(*list_answer_warnings(view, t), *list_evidence_warnings(view, t)),
+        entries=(
+            *list_answer_warnings(view, t),
+            *list_evidence_warnings(view, t),
+            *list_paper_rows(papers, status, t),
+        ),
         details=render_collapsed_part_points(view, t),
         footnote=format_deadline(status.due_at, now, t),
     )

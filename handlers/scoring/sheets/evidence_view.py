@@ -120,21 +120,6 @@ def _name_senders(shown: Sequence[tuple[int, Piece]], t: Translator) -> Markup:
     return join_lines(*senders)
 
 
-def _fold_details(
-    view: SheetView, state: ItemState, shown: Sequence[tuple[int, Piece]], t: Translator
-) -> Details:
-    row = t("Row %(number)s in the criteria table", number=state.number)
-    return Details(
-        t("Details"),
-        join_lines(
-            _name_senders(shown, t),
-            shown and name_required_evidence(view, state, t),
-            name_required_formats(view, state, t),
-            row,
-        ),
-    )
-
-
 def name_evidence(piece: Piece) -> str:
     """Return the file's name, or the link's address."""
     return piece.name or piece.url
@@ -224,20 +209,31 @@ SENT_AT_ONCE = 10
 
 
 def render_list(
-    view: SheetView, code: str, pieces: Sequence[Piece], uses: Uses, page: int, t: Translator
+    view: SheetView,
+    code: str,
+    pieces: Sequence[Piece],
+    uses: Uses,
+    page: int,
+    t: Translator,
+    fresh: Sequence[Piece] = (),
+    other: int = 0,
 ) -> Screen:
-    """List an item's evidence, with the ways to add more and to go on."""
+    """List an item's evidence, with the ways to add more and to go on.
+
+    The `fresh` pieces were just sent. One press removes them, or moves them to item `other`.
+    """
     state, status = view.items[code], view.status
     item_args = (status.sheet_id, state.number)
     current_page = select_page(pieces, page, PER_PAGE, "evidence.show", *item_args)
     shown = list(enumerate(current_page.rows, current_page.first))
-    is_open = view.takes_evidence(code)
+    is_open, other = view.takes_evidence(code), 0 if other == state.number else other
     layout = replace(
         lay_out_item(
             view,
             state,
             t,
             not pieces and name_required_evidence(view, state, t),
+            not pieces and name_required_formats(view, state, t),
             warn_no_evidence(state, t),
             explain_late_evidence(view, code, t),
         ),
@@ -246,7 +242,6 @@ def render_list(
             _make_entry(number, piece, uses, "evidence.piece", t) for number, piece in shown
         ),
         attachments=preview_files(current_page.rows),
-        details=_fold_details(view, state, shown, t),
         footnote=explain_adding_evidence(t) if is_open and not pieces else "",
         section=t("Evidence of %(code)s", code=code),
         file_hint=name_file_target(state, t) if is_open else "",
@@ -262,15 +257,42 @@ def render_list(
         layout,
         (
             *current_page.turning,
+            *_offer_mending(view, fresh, other, t),
             *set_button_role("link", [links]),
             *_offer_continuing(view, state, t, has_evidence=bool(pieces)),
             make_back_row(t("◀️ Back to the item"), "sheet.item", *item_args),
         ),
-        route=current_page.route,
+        route=pack("evidence.show", *item_args, current_page.number, other)
+        if other
+        else current_page.route,
         topic=sheet_topic(status.sheet_id),
         asks=pack("evidence.typed", *item_args) if is_open else "",
-        takes=pack("evidence.take", *item_args) if is_open else "",
+        takes=pack("evidence.take", *item_args, *((0, 0, "", other) if other else ()))
+        if is_open
+        else "",
     )
+
+
+def _offer_mending(view: SheetView, fresh: Sequence[Piece], other: int, t: Translator) -> Rows:
+    """Offer to move or remove all that was just sent."""
+    if not fresh:
+        return ()
+    first_id, last_id = fresh[0].evidence_id, fresh[-1].evidence_id
+    label = (
+        t("Remove the %(count)s just sent", count=len(fresh))
+        if fresh[1:]
+        else t("Remove the one just sent")
+    )
+    remove = button(label, "evidence.remove", last_id, first_id)
+    if not view.status.editable:
+        return set_button_role("notice", [[remove]])
+    if item := view.loaded.item_by_number(other):
+        move = button(
+            t("Move to %(code)s", code=item.code), "evidence.move", last_id, other, first_id
+        )
+    else:
+        move = button(t("Move to another item"), "evidence.where", last_id, first_id)
+    return set_button_role("notice", [[move, remove]])
 
 
 def _count_pieces(pieces: Sequence[Piece], t: Translator) -> Status:
@@ -412,20 +434,24 @@ def _offer_changes(view: SheetView, piece: Piece, t: Translator) -> Rows:
     return set_button_role("menu", ([name], [move] if view.status.editable else [], [drop]))
 
 
-def ask_item_to_move_evidence_to(view: SheetView, piece: Piece, t: Translator) -> Screen:
+def ask_item_to_move_evidence_to(
+    view: SheetView, piece: Piece, t: Translator, first_id: int = 0
+) -> Screen:
     """Ask to which item a piece is to move; a misplaced file mostly belongs to a neighbour."""
     others = [state for code, state in view.items.items() if code != piece.code]
     start = max(view.items[piece.code].number - 1 - DESTINATIONS_OFFERED // 2, 0)
     entries = tuple(
         Entry(
             to_plain_text(format_with_code(state.item, t), 2 * MAX_NAME_LENGTH),
-            to=pack("evidence.move", piece.evidence_id, state.number),
+            to=pack("evidence.move", piece.evidence_id, state.number, first_id),
         )
         for state in others[start : start + DESTINATIONS_OFFERED]
     )
+    is_single = first_id in (0, piece.evidence_id)
+    name = to_plain_text(name_evidence(piece) if is_single else t("all just sent"), MAX_NAME_LENGTH)
     layout = Layout(
         t("Move to another item"),
-        context=f"{piece.code} · {to_plain_text(name_evidence(piece), MAX_NAME_LENGTH)}",
+        context=f"{piece.code} · {name}",
         entries=entries,
         question=t("Choose the item, or type its code."),
         section=t("Self-assessment"),
@@ -433,9 +459,9 @@ def ask_item_to_move_evidence_to(view: SheetView, piece: Piece, t: Translator) -
     return compose(
         layout,
         (make_back_row(t("◀️ Back"), "evidence.piece", piece.evidence_id),),
-        route=pack("evidence.where", piece.evidence_id),
+        route=pack("evidence.where", piece.evidence_id, first_id),
         topic=sheet_topic(view.status.sheet_id),
-        asks=pack("evidence.moved", piece.evidence_id),
+        asks=pack("evidence.moved", piece.evidence_id, "", first_id),
     )
 
 

@@ -1,4 +1,4 @@
-"""The screen that asks which item an unassigned file belongs to."""
+"""The screen that asks which item or paper an unassigned file belongs to."""
 
 from collections.abc import Mapping, Sequence
 from typing import Any
@@ -7,9 +7,11 @@ from handlers.i18n import Translator
 from handlers.layout import Entry, Layout, Status
 from handlers.route import pack
 from handlers.scoring.buttons import set_button_role
+from handlers.scoring.sheets.papers_view import name_paper
 from handlers.screen import Screen, button, compose, to_plain_text
 from handlers.words import format_with_code, sheet_topic
 from models.scoring.queries.sheet import ItemState, SheetView
+from models.year.queries.papers import Paper, PaperKind
 
 ITEMS_OFFERED = 6
 """How many items get a button; any other one is typed."""
@@ -19,13 +21,35 @@ FILES_SHOWN = 5
 
 
 def ask_item(
-    view: SheetView, takers: Sequence[ItemState], files: Sequence[Mapping[str, Any]], t: Translator
+    view: SheetView,
+    takers: Sequence[ItemState],
+    files: Sequence[Mapping[str, Any]],
+    t: Translator,
+    papers: Sequence[Paper] = (),
+    part: int = 0,
+    *,
+    papers_lead: bool = False,
 ) -> Screen:
-    """List the files that were sent and ask for their item; `takers` has the likeliest first."""
+    """List the files that were sent and ask for their item; `takers` has the likeliest first.
+
+    They may also be one of the owed `papers`. `part` is the number of the part that was on screen.
+    """
     sheet_id = view.status.sheet_id
+    args = (sheet_id, part) if part else (sheet_id,)
     names = [file["name"] for file in files[:FILES_SHOWN]]
+    items = [
+        Entry(
+            to_plain_text(format_with_code(state.item, t), NAME_LENGTH),
+            to=pack("filing.put", sheet_id, state.number),
+        )
+        for state in takers[: ITEMS_OFFERED // 2 if papers_lead else ITEMS_OFFERED]
+    ]
+    owed = [
+        Entry(name_paper(paper, view.status, t), to=_pack_filing(paper, sheet_id))
+        for paper in papers[:ITEMS_OFFERED]
+    ]
     layout = Layout(
-        t("Which item does it prove?"),
+        t("What is this file?") if papers_lead else t("Which item does it prove?"),
         status=Status(t("Not saved yet"), "waiting"),
         body=t.n(
             "%(count)s file has come: %(names)s",
@@ -33,14 +57,8 @@ def ask_item(
             len(files),
             names=", ".join(names) + (", …" if files[FILES_SHOWN:] else ""),
         ),
-        entries=tuple(
-            Entry(
-                to_plain_text(format_with_code(state.item, t), NAME_LENGTH),
-                to=pack("filing.put", sheet_id, state.number),
-            )
-            for state in takers[:ITEMS_OFFERED]
-        ),
-        question=t("Choose the item, or type its code."),
+        entries=(*owed, *items) if papers_lead else (*items, *owed),
+        question=t("Choose the item, or type its code.") if items else "",
         section=t("Self-assessment"),
     )
     others = (
@@ -50,9 +68,15 @@ def ask_item(
     return compose(
         layout,
         set_button_role("link", others),
-        route=pack("filing.where", sheet_id),
+        route=pack("filing.where", *args),
         topic=sheet_topic(sheet_id),
         asks=pack("filing.typed", sheet_id),
-        takes=pack("filing.take", sheet_id),
+        takes=pack("filing.take", *args),
         kept={"filing": sheet_id, "files": [dict(file) for file in files]},
     )
+
+
+def _pack_filing(paper: Paper, sheet_id: int) -> str:
+    if paper.kind is PaperKind.REPORT:
+        return pack("filing.report", sheet_id)
+    return pack("filing.signed", sheet_id, *([paper.position] if paper.position else []))

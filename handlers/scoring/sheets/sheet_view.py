@@ -27,16 +27,14 @@ from handlers.scoring.sheets.proxy_words import (
     offer_files,
 )
 from handlers.scoring.sheets.question_view import explain_how_answer_was_read
+from handlers.scoring.sheets.receipt_view import lay_out_receipt, offer_owed_papers
 from handlers.scoring.sheets.submission_view import (
     can_ask_for_time,
     describe_approval,
-    describe_receipt,
     explain_total,
     lay_out_sheet,
-    list_attachment_warnings,
     list_evidence_warnings,
     list_lateness,
-    make_total_figure,
     offer_signed_copy,
 )
 from handlers.screen import (
@@ -58,7 +56,6 @@ from handlers.words import (
     format_standard_points,
     format_with_code,
     part_name,
-    period_of,
     quote,
     sheet_topic,
 )
@@ -67,9 +64,9 @@ from models.criteria.rules.plausibility import Doubt
 from models.criteria.rules.table import Group
 from models.scoring.queries.appraising import Told
 from models.scoring.queries.sheet import ItemState, Loss, SheetView
-from models.scoring.rules.stages import Stage
 from models.scoring.rules.totals import WHOLE
 from models.scoring.tables import SheetState
+from models.year.queries.papers import Paper
 
 
 def render_sheet(
@@ -80,11 +77,13 @@ def render_sheet(
     untold: int = 0,
     *,
     takes_tables: bool = True,
+    papers: Sequence[Paper] = (),
 ) -> Screen:
     """Render the sheet's overview: its state, its parts and the next step.
 
     `told` is the appraisal that the unit has been notified of, if any. `untold` counts the year's
-    goals whose progress the unit has yet to report; they fill in items of the sheet.
+    goals whose progress the unit has yet to report; they fill in items of the sheet. A submitted
+    sheet is shown as its receipt, which names the `papers` that are owed.
     """
     status = view.status
     steps = (
@@ -94,10 +93,12 @@ def render_sheet(
         *_offer_goals(view, untold, t),
     )
     return compose(
-        _lay_out_overview(view, now, t, takes_tables=takes_tables),
+        lay_out_receipt(view, papers, t)
+        if status.state == SheetState.SUBMITTED
+        else _lay_out_overview(view, now, t, takes_tables=takes_tables),
         (
             *lead_with_primary(steps),
-            *_offer_secondary(view, now, t),
+            *_offer_secondary(view, now, offer_owed_papers(view, papers, t), t),
             make_back_row(t("🏠 Home"), "home.show"),
         ),
         route=pack("sheet.show", status.sheet_id),
@@ -113,8 +114,6 @@ def _lay_out_overview(
     view: SheetView, now: datetime, t: Translator, *, takes_tables: bool
 ) -> Layout:
     status = view.status
-    if status.state == SheetState.SUBMITTED:
-        return _lay_out_receipt(view, t)
     return replace(
         lay_out_sheet(status, t),
         due=t("Total: %(points)s points", points=t.points(view.points)),
@@ -132,29 +131,6 @@ def _lay_out_overview(
             and takes_tables
             and not status.answered
             and t("A Word or Excel table with the column “Tự chấm” filled in can be sent here."),
-        ),
-    )
-
-
-def _lay_out_receipt(view: SheetView, t: Translator) -> Layout:
-    status, entries = view.status, list_evidence_warnings(view, t)
-    is_waiting = status.period.stage.is_running and not (status.told or status.proxy)
-    may_object = status.proxy and status.period.stage is Stage.REVIEW
-    return replace(
-        lay_out_sheet(status, t),
-        title=period_of(status.period, t),
-        context=status.unit_name,
-        kind="success" if is_waiting else "card",
-        figure=make_total_figure(view, t),
-        body=join_lines(
-            describe_receipt(view, t),
-            may_object and t("If points are wrong, object in the score table or tell the head."),
-        ),
-        entries=(*entries, *list_attachment_warnings(view, t)),
-        details=render_collapsed_part_points(view, t),
-        footnote=join_lines(
-            is_waiting and t("You will get a message once the sheet is appraised."),
-            explain_total(view, t),
         ),
     )
 
@@ -324,12 +300,14 @@ def _offer_goals(view: SheetView, unreported: int, t: Translator) -> Rows:
     return ((button(label, *to),),)
 
 
-def _offer_secondary(view: SheetView, now: datetime, t: Translator) -> Rows:
-    sheet_id = view.status.sheet_id
+def _offer_secondary(view: SheetView, now: datetime, owed: Rows, t: Translator) -> Rows:
+    """Offer files and withdrawing; on a receipt, first the buttons for the `owed` papers."""
+    sheet_id, asked = view.status.sheet_id, {paper.to for row in owed for paper in row}
     links = [
         link
         for row in (*_offer_attaching(view, t), *_offer_extension(view, now, t))
         for link in row
+        if link.to not in asked
     ]
     downloads = t("Other formats") if view.receipt else t("Downloads")
     links.append(button(downloads, "sheet.downloads", sheet_id))
@@ -339,7 +317,7 @@ def _offer_secondary(view: SheetView, now: datetime, t: Translator) -> Rows:
         return set_button_role("link", split_into_rows(links, 2))
     review = button(t("Review the whole sheet"), "sheet.parts", sheet_id)
     paper = button(t("Download the PDF"), "sheet.paper", sheet_id)
-    return ((paper,), *set_button_role("menu", split_into_rows([review, *links], 2)))
+    return (*owed, (paper,), *set_button_role("menu", split_into_rows([review, *links], 2)))
 
 
 def list_downloads(view: SheetView, t: Translator) -> Screen:

@@ -4,11 +4,11 @@ from collections.abc import Mapping
 from typing import Any
 
 from handlers import on
-from handlers.scoring.sheets import sheet_view as view
 from handlers.scoring.sheets import (
     submission_view,
 )
 from handlers.scoring.sheets.loading import load_sheet
+from handlers.scoring.sheets.receipt_view import render_receipt
 from handlers.scoring.sheets.sheet import show_sheet
 from handlers.screen import Screen
 from handlers.turn import Turn
@@ -20,6 +20,8 @@ from models.scoring.queries.sheet import SheetView
 from models.scoring.tables import SheetState
 from models.shared.points import to_hundredths
 from models.shared.refusals import UnknownButton
+from models.year.actions.papers import submit_with_report
+from models.year.queries.papers import list_papers
 
 
 @on.show("sheet.check")
@@ -27,7 +29,7 @@ def show_checklist(turn: Turn, sheet_id: int) -> Screen:
     """Show the checklist before submitting, or the overview if the sheet cannot be changed."""
     sheet = load_sheet(turn, sheet_id)
     if not sheet.status.editable:
-        return view.render_sheet(sheet, turn.now, turn.t)
+        return show_sheet(turn, sheet_id)
     return render_checklist(turn, sheet)
 
 
@@ -36,7 +38,8 @@ def render_checklist(turn: Turn, sheet: SheetView) -> Screen:
     opened = access.own_sheet(turn.session, turn.me, sheet.status.sheet_id, turn.today)
     leader = approver(turn.session, turn.me, opened, turn.now)
     uses, name = duplicates(turn.session, opened), leader.name if leader else ""
-    return submission_view.render_checklist(sheet, turn.now, turn.t, uses, name)
+    papers = list_papers(turn.session, sheet)
+    return submission_view.render_checklist(sheet, turn.now, turn.t, uses, name, papers)
 
 
 @on.act("sheet.submit")
@@ -48,8 +51,8 @@ def submit_sheet(turn: Turn, sheet_id: int, hundredths: int | None = None) -> Sc
     if to_hundredths(sheet.points) != hundredths:
         notice = turn.t("⚠️ The total has changed meanwhile. Please check again before submitting.")
         return show_checklist(turn, sheet_id).with_notice(notice)
-    submission.submit(turn.session, turn.me, sheet_id, turn.now)
-    return show_sheet(turn, sheet_id).with_notice(turn.t("✅ The sheet has been received."))
+    submit_with_report(turn.session, turn.me, sheet, turn.now)
+    return show_sheet(turn, sheet_id)
 
 
 @on.show("sheet.recall")
@@ -57,7 +60,7 @@ def confirm_withdrawal(turn: Turn, sheet_id: int) -> Screen:
     """Ask before a submitted sheet is withdrawn."""
     sheet = load_sheet(turn, sheet_id)
     if not sheet.status.withdrawable:
-        return view.render_sheet(sheet, turn.now, turn.t)
+        return show_sheet(turn, sheet_id)
     return submission_view.confirm_withdrawal(sheet, turn.t)
 
 
@@ -76,7 +79,7 @@ def write_receipt_letter(turn: Turn, params: Mapping[str, Any]) -> Screen | None
     sheet = load_sheet(turn, params["sheet"])
     if sheet.receipt is None or sheet.receipt.receipt != params["receipt"]:
         return None
-    return submission_view.render_receipt(sheet, turn.t)
+    return render_receipt(sheet, turn.t, list_papers(turn.session, sheet))
 
 
 @on.letter("withdrawn")

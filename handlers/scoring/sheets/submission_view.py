@@ -7,13 +7,14 @@ from datetime import datetime
 from markupsafe import Markup
 
 from handlers.i18n import Translator
-from handlers.layout import Details, Entry, Figure, Layout, Status, warn
+from handlers.layout import Entry, Figure, Layout, Status, warn
 from handlers.route import pack
-from handlers.scoring.buttons import make_back_row, set_button_role
+from handlers.scoring.buttons import make_back_row, make_secondary_button, set_button_role
 from handlers.scoring.decisions.timer_view import format_deadline_day
-from handlers.scoring.layouts import list_warnings
+from handlers.scoring.layouts import join_with_dots, list_warnings
 from handlers.scoring.sheets.item_view import format_answer
 from handlers.scoring.sheets.next_step import find_part_index, list_blank_extra_parts
+from handlers.scoring.sheets.papers_view import list_paper_rows
 from handlers.scoring.sheets.proxy_words import (
     describe_entry_on_behalf,
 )
@@ -26,8 +27,6 @@ from handlers.screen import (
     button,
     compose,
     join_lines,
-    join_paragraphs,
-    to_plain_text,
 )
 from handlers.words import (
     address_as_comrade,
@@ -37,18 +36,17 @@ from handlers.words import (
     sheet_topic,
 )
 from models.criteria.rules.plausibility import is_implausible
-from models.criteria.rules.settings import EvidenceType, PackagePiece
 from models.scoring.queries.evidence import Uses
 from models.scoring.queries.sheet import ItemState, SheetStatus, SheetView
 from models.scoring.tables import SheetState
 from models.shared.points import ZERO, to_hundredths
+from models.year.queries.papers import Paper
 
 # -- submission -----------------------------------------------------------------------------------
 
 
 NOT_USED_TWICE: Uses = {}
 MAX_ITEM_BUTTONS = 3
-PAPERS_NAMED = 2
 ITEMS_SHOWN = 4
 """How many items a checklist names; the rest are counted."""
 
@@ -219,8 +217,9 @@ def render_checklist(
     t: Translator,
     uses: Uses = NOT_USED_TWICE,
     leader: str = "",
+    papers: Sequence[Paper] = (),
 ) -> Screen:
-    """Render the check before submitting: the total, and a row for all that can still be added.
+    """Render the check before submitting: the total, what is amiss, and a row for each paper.
 
     `uses`: where the unit has used its evidence more than once. `leader`: who approves the sheet
     before it is submitted, if the reader may not do that alone.
@@ -231,34 +230,45 @@ def render_checklist(
         *list_evidence_warnings(view, t, uses),
         *_list_additions(view, t),
     ]
-    if entries:
-        entries[0] = replace(entries[0], heading=t("Can be added before submitting"))
-    entries.append(Entry(t("Review the whole sheet"), to=pack("sheet.parts", status.sheet_id)))
-    details = join_paragraphs(
-        view.totals.over_caps
-        and t(
-            "Points above a limit were cut to the limit: %(codes)s",
-            codes=t.joined(view.totals.over_caps),
-        ),
-        list_accompanying_papers(view, t),
-    )
     layout = replace(
         lay_out_sheet(status, t),
         title=t("Check before submitting"),
+        context=period_of(status.period, t),
         due=t("%(done)s/%(all)s items", done=status.answered, all=status.countable),
         figure=make_total_figure(view, t),
-        body=describe_approval(status, t),
-        entries=(*list_lateness(view, t), *entries),
+        body=join_lines(_count_full_marks(view, t), describe_approval(status, t)),
+        entries=(*list_lateness(view, t), *entries, *list_paper_rows(papers, status, t)),
         footnote=join_lines(
-            explain_total(view, t), not status.replaces and format_deadline(status.due_at, now, t)
+            explain_total(view, t),
+            view.totals.over_caps
+            and t(
+                "Points above a limit were cut to the limit: %(codes)s",
+                codes=t.joined(view.totals.over_caps),
+            ),
+            not status.replaces and format_deadline(status.due_at, now, t),
         ),
-        details=Details(t("Details"), details) if details else None,
     )
+    *steps, back = _offer_submission(view, leader, t)
+    review = make_secondary_button(t("Review the whole sheet"), "sheet.parts", status.sheet_id)
     return compose(
         layout,
-        _offer_submission(view, leader, t),
+        (*steps, (review,), back),
         route=pack("sheet.check", status.sheet_id),
         topic=sheet_topic(status.sheet_id),
+    )
+
+
+def _count_full_marks(view: SheetView, t: Translator) -> Markup:
+    """Say how many of the scored standard items reach their maximum, and how many do not."""
+    scored = [
+        state.points >= state.item.max
+        for code in view.loaded.table.standard_codes
+        if (state := view.items[code]).points is not None and code not in view.totals.pending
+    ]
+    full, lower = scored.count(True), scored.count(False)
+    return join_with_dots(
+        full and t.n("%(count)s item at its maximum", "%(count)s items at their maximum", full),
+        lower and t.n("%(count)s item below it", "%(count)s items below it", lower),
     )
 
 
@@ -283,7 +293,7 @@ def list_answer_warnings(view: SheetView, t: Translator) -> Iterator[Entry]:
 
 
 def _list_additions(view: SheetView, t: Translator) -> Iterator[Entry]:
-    """Yield the rows for bonuses and penalties that are not stated, and for the signed copy."""
+    """Yield the row for bonuses and penalties that are not stated."""
     table, sheet_id = view.loaded.table, view.status.sheet_id
     if blank := list_blank_extra_parts(view):
         is_bonus = table.parts[blank[0]] is table.bonus
@@ -293,15 +303,6 @@ def _list_additions(view: SheetView, t: Translator) -> Iterator[Entry]:
             note=t("not stated, so counted as none"),
             to=pack("sheet.part", sheet_id, blank[0]),
             action=t("State it"),
-        )
-    if table.package:
-        papers = _name_required_papers(view, t)
-        yield Entry(
-            t("Signed copy"),
-            note=papers and t("To be sent with it: %(papers)s", papers=papers),
-            to=pack("sheetfiles.show", sheet_id),
-            action=t("Send"),
-            short=t("Attach the signed sheet"),
         )
 
 
@@ -318,30 +319,6 @@ def _join_first(names: Sequence[str], count: int) -> Markup:
     return Markup("; ").join(names[:count]) + ("; …" if names[count:] else "")
 
 
-def _name_required_papers(view: SheetView, t: Translator) -> Markup:
-    table = view.loaded.table
-    papers = [table.evidence_types[entry.evidence] for entry in table.package if entry.required]
-    return _join_first(
-        [to_plain_text(t.pick(paper.vi, paper.en), 60) for paper in papers], PAPERS_NAMED
-    )
-
-
-def warn_missing_attachments(view: SheetView, t: Translator) -> Markup:
-    """Name the required papers while a submitted sheet has no file and can still take one."""
-    papers = _name_required_papers(view, t)
-    if not papers or view.files or view.status.proxy or view.status.period.stage.is_fixed:
-        return NO_WORDS
-    return t("Not attached yet: %(papers)s", papers=papers)
-
-
-def list_attachment_warnings(view: SheetView, t: Translator) -> tuple[Entry, ...]:
-    """Return `warn_missing_attachments` as a row that leads to sending the papers."""
-    if not (papers := warn_missing_attachments(view, t)):
-        return ()
-    to = pack("sheetfiles.show", view.status.sheet_id)
-    return (Entry(t("Attach the signed sheet"), note=papers, to=to),)
-
-
 def warn_missing(view: SheetView, t: Translator) -> Markup:
     """Say how many items have no answer; empty if all have one."""
     if not view.totals.missing:
@@ -353,31 +330,9 @@ def warn_missing(view: SheetView, t: Translator) -> Markup:
     )
 
 
-def list_accompanying_papers(view: SheetView, t: Translator) -> Markup:
-    """List the papers that the criteria table requires together with the sheet."""
-    table = view.loaded.table
-    if not table.package:
-        return NO_WORDS
-    return join_lines(
-        t("To be sent together with the sheet, by the criteria table:"),
-        *(_format_paper(piece, table.evidence_types[piece.evidence], t) for piece in table.package),
-    )
-
-
 def offer_signed_copy(view: SheetView, t: Translator) -> Button:
     """Offer the unit to attach its signed sheet."""
     return button(t("Attach the signed sheet"), "sheetfiles.show", view.status.sheet_id)
-
-
-def _offer_required_copy(view: SheetView, t: Translator) -> Rows:
-    return ((offer_signed_copy(view, t),),) if view.loaded.table.package else ()
-
-
-def _format_paper(piece: PackagePiece, paper: EvidenceType, t: Translator) -> Markup:
-    line = Markup("– {}").format(t.pick(paper.vi, paper.en))
-    if piece.signed_by_vi:
-        line += t(", signed by: %(who)s", who=piece.signed_by_vi)
-    return line if piece.required else line + t(" (if there is one)")
 
 
 def _offer_submission(view: SheetView, leader: str, t: Translator) -> Rows:
@@ -421,41 +376,23 @@ def _offer_approval(view: SheetView, leader: str, t: Translator) -> Rows:
 def confirm_withdrawal(view: SheetView, t: Translator) -> Screen:
     """Ask before a submitted sheet is withdrawn; the main button keeps it."""
     sheet_id = view.status.sheet_id
-    layout = replace(
-        lay_out_sheet(view.status, t),
-        body=describe_receipt(view, t),
-        question=t(
-            "Withdrawing makes the sheet a draft again: it then counts as not submitted until it "
-            "is submitted once more before %(when)s. Withdraw?",
+    layout = Layout(
+        t("Withdraw the sheet to change it?"),
+        context=period_of(view.status.period, t),
+        body=t(
+            "It then counts as not submitted. Please submit it again before %(when)s.",
             when=t.moment(view.status.due_at),
         ),
+        section=t("Self-assessment"),
     )
-    rows = (
-        (button(t("◀️ Keep it submitted"), "sheet.show", sheet_id, style="primary"),),
-        (button(t("↩️ Withdraw"), "sheet.withdraw", sheet_id, style="danger"),),
+    # One row, so that the page keeps both in sight however large the text is.
+    row = (
+        button(t("◀️ Keep it submitted"), "sheet.show", sheet_id, style="primary"),
+        button(t("↩️ Withdraw"), "sheet.withdraw", sheet_id, style="danger"),
     )
-    return compose(layout, rows, route=pack("sheet.recall", sheet_id), topic=sheet_topic(sheet_id))
-
-
-def render_receipt(view: SheetView, t: Translator) -> Screen:
-    """Render the letter that confirms a submission to everyone in the unit."""
-    status = view.status
-    details = join_lines(
-        describe_receipt(view, t),
-        explain_total(view, t),
-        list_accompanying_papers(view, t),
-        status.withdrawable
-        and t("It can be withdrawn and changed until %(when)s.", when=t.moment(status.due_at)),
+    return compose(
+        layout, (row,), route=pack("sheet.recall", sheet_id), topic=sheet_topic(sheet_id)
     )
-    layout = Layout(
-        t("Receipt of a self-score sheet"),
-        context=f"{status.period.cluster_name} · " + name_sheet(status, t),
-        figure=make_total_figure(view, t),
-        entries=list_attachment_warnings(view, t),
-        details=Details(t("Details"), details),
-    )
-    row = (button(t("📋 See the submitted sheet"), "sheet.show", status.sheet_id),)
-    return compose(layout, set_button_role("link", (row, *_offer_required_copy(view, t))))
 
 
 def render_withdrawal_letter(status: SheetStatus, t: Translator) -> Screen:

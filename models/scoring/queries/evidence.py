@@ -2,7 +2,8 @@
 
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
-from datetime import date, datetime
+from datetime import date, datetime, timedelta
+from itertools import takewhile
 from typing import Any
 
 from sqlalchemy import Row, Select, bindparam, func, or_
@@ -14,8 +15,10 @@ from models.people.queries.members import unit_names
 from models.people.tables import Person
 from models.scoring.access import OpenSheet
 from models.scoring.reader import Reader, reader_of
+from models.scoring.rules.evidence import PIECES_AT_MOST
 from models.scoring.rules.stages import Relation
 from models.scoring.tables import NOT_CANCELLED, Evidence, EvidenceKind, Period, PeriodCode, Sheet
+from models.shared.audit import Audit
 from models.shared.tables import columns, fetch
 
 
@@ -156,6 +159,30 @@ def pieces_of(session: Session, sheet_id: int, code: str | None = None) -> tuple
     """Return the evidence of an item, or of the whole sheet, oldest first."""
     query = _PIECES.where(col(Evidence.sheet_id) == sheet_id)
     return _read(session, query if code is None else query.where(col(Evidence.code) == code))
+
+
+JUST_SENT = timedelta(minutes=10)
+"""How long files count as just sent, unless their sender goes on with the sheet."""
+
+
+def list_just_sent(session: Session, person_id: int, sheet_id: int, now: datetime) -> list[Piece]:
+    """List the evidence that a person has added to one item as their last work on the sheet."""
+    changes = session.execute(
+        columns(Audit.verb, Audit.part, Audit.new)
+        .where(
+            col(Audit.thing) == f"sheet:{sheet_id}",
+            col(Audit.person_id) == person_id,
+            col(Audit.at) > now - JUST_SENT,
+            col(Audit.verb).not_in(("described", "removed")),  # moving logs these as well
+        )
+        .order_by(col(Audit.id).desc())
+        .limit(PIECES_AT_MOST)
+    ).all()
+    code = changes[0].part if changes else ""
+    run = takewhile(lambda row: row.part == code and row.verb in ("attached", "linked"), changes)
+    ids = {row.new["evidence"] for row in run}
+    pieces = pieces_of(session, sheet_id, code) if ids else ()
+    return [piece for piece in pieces if piece.evidence_id in ids]
 
 
 def piece_of(session: Session, evidence_id: int) -> Piece | None:

@@ -8,6 +8,8 @@ from sqlmodel import Session
 from models.people import access
 from models.people.access import Actor, units_of
 from models.people.outbox import invalidate_screens, recheck_reminders
+from models.scoring.queries.board import sheet_of
+from models.scoring.queries.period import find_period
 from models.shared.audit import note
 from models.shared.refusals import UnknownButton
 from models.shared.tables import insert_new
@@ -120,4 +122,7 @@ def _change(session: Session, me: Actor, row: UnitReport, now: datetime, **value
         [part] = values
         note(session, now, "written", thing, part=part, old=old[part], new=values[part], **facts)
     invalidate_screens(session, thing, f"cluster:{row.cluster_id}", but=me.chat)
+    period = find_period(session, row.cluster_id, row.year, row.code)
+    if period and (sheet_id := sheet_of(session, period.id, row.unit_id)):
+        invalidate_screens(session, f"sheet:{sheet_id}", but=me.chat)  # they list the report
     recheck_reminders(session, row.cluster_id, now)

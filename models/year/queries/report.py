@@ -43,6 +43,7 @@ class Known:
     signed: bool | None = None
     movements: tuple[tuple[str, int | None], ...] = ()
     """The name of each movement that the unit takes part in, with its latest percentage."""
+    sheet_id: int | None = None
 
 
 @dataclass(frozen=True, slots=True)
@@ -175,7 +176,9 @@ def _known(session: Session, half: Half, today: date) -> Mapping[int, Known]:
     sheets = {
         row.unit_id: row
         for row in session.execute(
-            columns(Sheet.unit_id, Sheet.state, Sheet.points, Sheet.answered, Sheet.countable)
+            columns(
+                Sheet.id, Sheet.unit_id, Sheet.state, Sheet.points, Sheet.answered, Sheet.countable
+            )
             .join(Period, col(Period.id) == Sheet.period_id)
             .where(
                 col(Period.cluster_id) == half.cluster_id,
@@ -198,6 +201,7 @@ def _known(session: Session, half: Half, today: date) -> Mapping[int, Known]:
             sheet.countable if sheet else 0,
             signed.get(unit.unit_id),
             tuple(moving[unit.unit_id]),
+            sheet.id if sheet else None,
         )
     return found
 

@@ -111,7 +111,7 @@ def play_sheet(play):
     leader.press("workbook.apply:*")
 
     leader.upload("filing.take:2")
-    leader.press("filing.put:2:2", "filing.signed:2", keep=False)
+    leader.press("filing.put:2:2", "filing.signed:2", "filing.report:2", keep=False)
     leader.type("filing.typed:2", "2", keep=False)
     leader.upload("evidence.take:2:2")
     leader.type("evidence.typed:2:2", "https://example.org/bao-cao")

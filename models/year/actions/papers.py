@@ -1,0 +1,25 @@
+"""Submit a sheet together with the report that waits beside it."""
+
+from datetime import datetime
+
+from sqlmodel import Session
+
+from models.people.access import Actor
+from models.scoring.actions.submission import submit
+from models.scoring.queries.sheet import SheetView
+from models.year.actions.report import hand_in
+from models.year.queries.papers import PaperState, list_papers
+from models.year.queries.report import Half
+
+
+def submit_with_report(session: Session, me: Actor, view: SheetView, now: datetime) -> None:
+    """Submit the sheet, and hand in the unit's report if it is written and still a draft.
+
+    Rights and refusals are those of `submit`. A second time changes nothing, not even a report
+    that was begun since.
+    """
+    status, period = view.status, view.status.period
+    submit(session, me, status.sheet_id, now)
+    papers = list_papers(session, view) if status.editable else ()
+    if any(paper.state is PaperState.WRITTEN for paper in papers):
+        hand_in(session, me, Half(period.cluster_id, period.year, period.code), status.unit_id, now)
