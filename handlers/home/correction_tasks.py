@@ -4,7 +4,8 @@ from dataclasses import dataclass, field, replace
 
 from handlers.home.situation import Situation
 from handlers.home.task import Task, make_task_from_button
-from handlers.layout import Layout, Status
+from handlers.layout import Entry, Layout, Status
+from handlers.scoring.doubtful_honours import warn_of_doubtful_honours
 from handlers.screen import Button, button
 from handlers.voting.dossier_differences import warn_of_differences
 from handlers.words import period_name
@@ -47,6 +48,18 @@ def list_correction_tasks(here: Situation) -> CorrectionTasks:
         dossiers = (_find_dossier_task(here, year) for year in years if _leads(here, year))
         tasks.own.extend(filter(None, dossiers))
     return tasks
+
+
+def warn_of_overtaken_honours(here: Situation) -> tuple[Entry, ...]:
+    """Warn the head of honours that a corrected score has put in doubt, until she sends them."""
+    if not here.survey.has.corrected_honour:
+        return ()
+    warnings = list[Entry]()
+    for year in (year for year in here.survey.years if _leads(here, year)):
+        is_sent = bool(here.get_records(year).dossiers) and not here.survey.has.outdated_dossier
+        if not is_sent and (period := here.find_period(year, PeriodCode.YEAR_END)):
+            warnings += warn_of_doubtful_honours(here.turn, period)
+    return tuple(warnings[:DIFFERENCES_SHOWN])
 
 
 def _leads(here: Situation, year: int) -> bool:

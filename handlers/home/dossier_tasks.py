@@ -9,11 +9,14 @@ from handlers.voting.dossier_view import name_dossier
 from handlers.words import name_report
 from models.scoring.rules.stages import Stage
 from models.scoring.tables import PeriodCode
+from models.voting.queries.dossier import has_own_minutes
+from models.voting.queries.minutes import REVIEWS
 from models.year.queries.paper_details import load_details
 from models.year.queries.report import Half
 from models.year.queries.schedule import REVIEW_OF, build_schedules
 from models.year.rules.meeting import review_year
 from models.year.rules.paper_details import Detail
+from models.year.tables import MeetingKind
 
 _MID_YEAR_MONTHS = range(5, 10)
 
@@ -35,9 +38,25 @@ def list_review_wrap_up_tasks(here: Situation) -> Iterator[Task]:
         for row in records.periods
     )
     if not records.dossiers and (is_appraised or _is_reviewed(here, year, PeriodCode.YEAR_END)):
+        if here.is_head:
+            yield from _list_conference_to_hold(here, year)
         yield make_task_from_button(
             button(name_dossier(year, t), "dossier.show", here.cluster_id, year)
         )
+
+
+def _list_conference_to_hold(situation: Situation, year: int) -> Iterator[Task]:
+    """Lead to the conference, unless it was held here or the head has enclosed its minutes."""
+    cluster_id, kind = situation.cluster_id, MeetingKind.YEAR_END
+    meetings = [row for row in situation.get_records(year).meetings if row.kind in REVIEWS]
+    is_held = any(row.closed_at for row in meetings)
+    if is_held or has_own_minutes(situation.turn.session, cluster_id, year):
+        return
+    label = situation.t("🤝 Hold the year-end conference")
+    called = [button(label, "chair.show", row.id) for row in meetings if row.kind is kind]
+    yield make_task_from_button(
+        called[-1] if called else button(label, "chair.new", cluster_id, kind.value)
+    )
 
 
 def _list_mid_year_report(situation: Situation) -> Iterator[Task]:

@@ -6,7 +6,7 @@ from math import ceil
 
 from markupsafe import Markup
 
-from handlers.home.correction_tasks import list_correction_tasks
+from handlers.home.correction_tasks import list_correction_tasks, warn_of_overtaken_honours
 from handlers.home.dossier_tasks import list_review_wrap_up_tasks
 from handlers.home.hall_tasks import list_hall_tasks
 from handlers.home.handover_tasks import list_handover_tasks
@@ -65,7 +65,8 @@ def draw_home(here: Situation, seats: Mapping[int, str]) -> Screen:
     listed = _list_other_tasks(here, unlisted, room - reserved - len(links))
     if here.is_head and len(links) + len(listed) < room - reserved:
         listed += _offer_other_conference_day(here, shown)
-    if here.is_head and here.period and len(links) + len(listed) < room:
+    may_repair = (here.is_head and here.period) or _has_lately_agreed(here)
+    if may_repair and len(links) + len(listed) < room:
         listed.append(offer_repairs(here.cluster_id, t))
     if _is_submitted(here) and not any(
         way.to.startswith("sheet.") for way in (first.action, *listed)
@@ -79,7 +80,12 @@ def draw_home(here: Situation, seats: Mapping[int, str]) -> Screen:
         first.layout,
         section=cluster,
         context=first.layout.context or " · ".join(filter(None, place)),
-        entries=(*first.layout.entries, *unreached, *contradicted),
+        entries=(
+            *first.layout.entries,
+            *warn_of_overtaken_honours(here),
+            *unreached,
+            *contradicted,
+        ),
     )
     above = (
         (replace(restyle_button(first.action, ""), style="primary"),),
@@ -94,11 +100,12 @@ def draw_home(here: Situation, seats: Mapping[int, str]) -> Screen:
 
 
 def _has_lately_agreed(situation: Situation) -> bool:
-    """Tell whether the reader is a head whose table, and what was decided on it, is recent."""
+    """Tell whether the reader leads a year whose table, and what was decided on it, is recent."""
     period = situation.period
-    if not (situation.is_head and period and period.stage.is_fixed and period.locked_at):
+    if not (period and period.stage.is_fixed and period.locked_at):
         return False
-    return situation.now - period.locked_at < RECENT
+    leads = situation.is_head or situation.seat.finishes == period.year
+    return leads and situation.now - period.locked_at < RECENT
 
 
 def _list_other_tasks(situation: Situation, tasks: Sequence[Task], room: int) -> list[Button]:

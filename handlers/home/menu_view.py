@@ -205,6 +205,7 @@ def _list_cluster_buttons(menu: Ways, t: Translator) -> list[Button]:
     buttons.append(button(t("📖 Record"), "record.show", menu.cluster_id, menu.year))
     if has(menu.seat, Right.RUN):
         buttons.append(button(t("Optional features"), "features.list", menu.cluster_id))
+    if has(menu.seat, Right.RUN) or menu.seat.finishes:
         buttons.append(offer_repairs(menu.cluster_id, t))
     return buttons
 

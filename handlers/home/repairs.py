@@ -18,18 +18,23 @@ from handlers.turn import Turn
 from handlers.voting.outcome.results_words import abbreviate_outcome
 from handlers.voting.revote_buttons import name_revote
 from handlers.voting.words import format_title
-from handlers.words import make_home_row, period_name
+from handlers.words import make_home_row, office_name, period_name
 from models.people import access
-from models.people.access import Right
+from models.people.access import Right, Seat
 from models.people.queries.members import member_units
 from models.people.rules.unit_change import UnitRequest
+from models.people.tables import Office
+from models.scoring.queries.period import find_period
 from models.scoring.rules.stages import Stage
-from models.scoring.tables import Period, Sheet, SheetState
+from models.scoring.tables import Period, PeriodCode, Sheet, SheetState
 from models.voting.queries.corrections import list_winners
 from models.voting.queries.decisions import Decisions, load_decisions
+from models.voting.queries.dossier import dossiers_sent
+from models.voting.queries.honours import proposals_of
 from models.voting.queries.results import results_of
 from models.voting.tables import MotionState
 from models.year.rules.meeting import review_year
+from models.year.tables import Dossier
 
 PER_PAGE = 6
 TITLE_SHOWN = 120
@@ -57,6 +62,9 @@ def list_repairs(
     turn: Turn, cluster_id: int, unit_id: int = 0, page: PageNumber = 0, points_first: bool = False
 ) -> Screen:
     """List what the head can mend, the newest first; before all, what concerns `unit_id`."""
+    former = access.seat_in(turn.me, cluster_id)
+    if former.was_head and not access.may(turn.me, cluster_id, Right.RUN):
+        return _list_former_heads_repairs(turn, former)
     seat, t = access.require(turn.me, cluster_id, Right.RUN), turn.t
     decisions = load_decisions(turn.session, cluster_id, review_year(turn.today), turn.now)
     units = member_units(turn.session, cluster_id, turn.today)
@@ -90,6 +98,56 @@ def list_repairs(
         make_home_row(t),
     )
     return compose(layout, rows, route=listed.route, topic=f"cluster:{cluster_id}")
+
+
+def _list_former_heads_repairs(turn: Turn, seat: Seat) -> Screen:
+    """List what a former head can mend in the year that she finishes, and who mends the rest."""
+    t, cluster_id = turn.t, seat.cluster_id
+    units = member_units(turn.session, cluster_id, turn.today)
+    head = {
+        "office": office_name(Office.HEAD, seat.cluster_kind, t),
+        "unit": t.joined([unit.name for unit in units if Office.HEAD in unit.offices]),
+    }
+    entries = tuple(_list_finished_year(turn, cluster_id, seat.finishes) if seat.finishes else ())
+    layout = Layout(
+        t("What needs mending?"),
+        entries=entries,
+        footnote=t(
+            "For a new vote, a name or anything else, ask the present %(office)s: %(unit)s.", **head
+        ),
+        section=t("Mend a mistake"),
+    )
+    if not entries:
+        body = t("Your term has ended. Please ask the present %(office)s: %(unit)s.", **head)
+        layout = Layout(t("Mend a mistake"), body=body)
+    route = pack("repairs.list", cluster_id)
+    return compose(layout, (make_home_row(t),), route=route, topic=f"cluster:{cluster_id}")
+
+
+def _list_finished_year(turn: Turn, cluster_id: int, year: int) -> Iterator[Entry]:
+    session, t = turn.session, turn.t
+    period = find_period(session, cluster_id, year, PeriodCode.YEAR_END)
+    if period and period.stage is not Stage.SCORING:
+        yield _make_points_entry(period, t)
+    if proposals_of(session, cluster_id, year):
+        label = t("Units proposed for honours in %(year)s", year=year)
+        yield _make_entry(label, "", t("Edit"), pack("honours.show", cluster_id, year))
+    yield from (
+        _make_dossier_entry(dossier, t) for dossier in dossiers_sent(session, cluster_id, [year])
+    )
+
+
+def _make_points_entry(period: Period, t: Translator) -> Entry:
+    route = "appraisal.show" if period.stage is Stage.APPRAISAL else "ranking.show"
+    label = t("Points, %(period)s", period=period_name(period.code, period.year, t))
+    return _make_entry(label, period.stage.said(t), t("Edit"), pack(route, period.id))
+
+
+def _make_dossier_entry(dossier: Dossier, t: Translator) -> Entry:
+    label = t("Dossier %(year)s", year=dossier.year)
+    note = t("Sent on %(day)s", day=t.date(dossier.sent_on))
+    to = pack("dossier.correct", dossier.cluster_id, dossier.year)
+    return _make_entry(label, note, t("Edit"), to)
 
 
 def _make_entry(label: str, note: str, action: str, to: str, subject: str = "") -> Entry:
@@ -131,10 +189,7 @@ def _list_meetings(decisions: Decisions, t: Translator) -> Iterator[Repair]:
 
 def _list_other_decisions(decisions: Decisions, t: Translator) -> Iterator[Repair]:
     if dossier := decisions.dossier:
-        label = t("Dossier %(year)s", year=dossier.year)
-        note = t("Sent on %(day)s", day=t.date(dossier.sent_on))
-        to = pack("dossier.correct", dossier.cluster_id, dossier.year)
-        yield Repair(dossier.at, _make_entry(label, note, t("Edit"), to))
+        yield Repair(dossier.at, _make_dossier_entry(dossier, t))
     if change := decisions.unit_change:
         request = UnitRequest.from_json(change.request)
         label, to = describe_unit_change(request, change.names, t), pack("units.undo", change.id)
@@ -150,9 +205,7 @@ def _list_other_decisions(decisions: Decisions, t: Translator) -> Iterator[Repai
 def _list_period(period: Period, t: Translator) -> Iterator[Repair]:
     name = period_name(period.code, period.year, t)
     if period.stage is not Stage.SCORING:
-        route = "appraisal.show" if period.stage is Stage.APPRAISAL else "ranking.show"
-        label = t("Points, %(period)s", period=name)
-        entry = _make_entry(label, period.stage.said(t), t("Edit"), pack(route, period.id))
+        entry = _make_points_entry(period, t)
         yield Repair(period.locked_at or period.closed_at or period.opened_at, entry)
     if period.stage.is_running:
         label, to = t("Period: %(period)s", period=name), pack("period.manage", period.id)

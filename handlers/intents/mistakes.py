@@ -39,9 +39,14 @@ _COMMAND_REGRETTED = r"(?:trả|trả lại|gia hạn|nhắc|giục) nhầm|^(?:
 def find_repair(turn: Turn, request: Request) -> Opening | None:
     """Return the screen that mends what a head's text is about; None for any other text."""
     facts = Facts(turn)
-    if len(turn.text) > LONGEST or not facts.look_up("run"):
+    is_head = facts.look_up("run")
+    if len(turn.text) > LONGEST or not (is_head or _has_just_handed_over(facts)):
         return None
-    if request.command and (proposal := _propose_conference_day(facts, request.command)):
+    if (
+        is_head
+        and request.command
+        and (proposal := _propose_conference_day(facts, request.command))
+    ):
         return proposal
     if not admits_mistake(Sentence.read(turn.text)):
         return None
@@ -51,6 +56,11 @@ def find_repair(turn: Turn, request: Request) -> Opening | None:
     unit_id = next(iter(sentence.list_values(UNIT)), 0)
     points_first = bool(unit_id and sentence.find("điểm"))
     return Opening(offer_repairs(facts.cluster, turn.t, unit_id, points_first=points_first))
+
+
+def _has_just_handed_over(facts: Facts) -> bool:
+    """Say whether the writer is a former head, and is not filling in a sheet as a member."""
+    return bool(facts.seat and facts.seat.was_head) and not facts.unsent
 
 
 def admits_mistake(sentence: Sentence) -> bool:

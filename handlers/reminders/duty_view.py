@@ -112,7 +112,14 @@ def _name_answer(duty: Duty, names: Names, t: Translator) -> Markup:
         return t("Answer to the appraiser's question")
     if duty.about["what"] == "explanation":
         return t("Answer to the explanation of %(unit)s", unit=unit)
+    if _needs_appraiser(duty):
+        return t("Appoint a unit to answer the objection about %(unit)s", unit=unit)
     return t("Answer to the objection about %(unit)s", unit=unit)
+
+
+def _needs_appraiser(duty: Duty) -> bool:
+    """Say whether an objection is owed by the head whose own points it disputes."""
+    return bool(duty.about["what"] == "objection" and duty.about["unit"] == duty.unit_id)
 
 
 def _name_cross_scoring(duty: Duty, names: Names, t: Translator) -> Markup:
@@ -286,10 +293,11 @@ def _find_route(duty: Duty) -> tuple[str, ...]:
     if "items" in duty.about:
         return ("sheet.item", duty.ref, str(duty.about["number"]))
     if duty.kind is DutyKind.ANSWER:
+        objections = "appraisal.team" if _needs_appraiser(duty) else "objections.objections"
         return {
             "question": ("explaining.question", str(duty.about["first"])),
             "explanation": ("appraisal.exchange", str(duty.about["first"])),
-            "objection": ("objections.objections", duty.ref),
+            "objection": (objections, duty.ref),
         }[duty.about["what"]]
     if "report" in duty.about:
         return ("report.show", str(duty.cluster_id), *duty.ref.split(":"), str(duty.unit_id))

@@ -172,7 +172,7 @@ def ask_second_office(change: ScoreChange, request_id: int, t: Translator) -> Sc
         button(t("Confirm the correction"), "agreeing.confirm", period_id, request_id),
         pack("ranking.show", period_id, 0),
         t,
-        other_rows=((button(t("I do not agree"), "agreeing.dropped", period_id),),),
+        other_rows=((button(t("I do not agree"), "agreeing.declining", period_id),),),
         route=pack("agreeing.second", period_id),
         topic=table_topic(period_id),
     )

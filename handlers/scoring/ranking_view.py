@@ -1,6 +1,6 @@
 """The score table of all units, and the words for ranks, grades and proposals."""
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from decimal import Decimal
 
@@ -61,7 +61,12 @@ def label_score_layer(layer: Layer, t: Translator) -> Markup:
 
 
 def render_table(
-    state: ScoreTable, page: int, ways: Rows, t: Translator, own_unit_id: int | None = None
+    state: ScoreTable,
+    page: int,
+    ways: Rows,
+    t: Translator,
+    own_unit_id: int | None = None,
+    warnings: Sequence[Entry] = (),
 ) -> Screen:
     """Show one page of the score table; `ways` are the buttons for the reader's next steps."""
     period_id = state.period.period_id
@@ -84,6 +89,7 @@ def render_table(
         figure=_make_own_figure(state, own, t) if own else None,
         body=_qualify_table(state, t),
         entries=(
+            *warnings,
             *list_warnings(sensitive),
             *(replace(_list_unit(row, state, t), mine=row is own) for row in listed.rows),
         ),

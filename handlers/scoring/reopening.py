@@ -101,6 +101,16 @@ def reopen_table(turn: Turn, period_id: int, until: datetime) -> Screen:
     return show_table(turn, period_id).with_notice(notice)
 
 
+@on.show("agreeing.declining")
+def confirm_declining(turn: Turn, period_id: int) -> Screen:
+    """Ask before a second office refuses the waiting request."""
+    period = access.period_for(turn.session, turn.me, period_id, Right.SEE_BOARD)
+    request = waiting_reopening(turn.session, period.id)
+    if request is None or not may_confirm(turn.session, turn.me, period, request, turn.today):
+        return ask_second_office(turn, period_id)
+    return view.confirm_declining(load_period_state(turn, period), request.why, turn.t)
+
+
 @on.act("agreeing.dropped")
 def decline_reopening_request(turn: Turn, period_id: int) -> Screen:
     """Drop the request, and leave the table as agreed."""

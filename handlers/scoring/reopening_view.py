@@ -10,6 +10,7 @@ from handlers.route import pack
 from handlers.scoring.agreeing_view import lead_to_table, offer_back_to_score_table
 from handlers.scoring.decisions.timer_view import format_deadline_day
 from handlers.scoring.layouts import lay_out_news, lay_out_period
+from handlers.scoring.ranking_view import table_topic
 from handlers.screen import Screen, button, compose, join_lines, join_paragraphs
 from handlers.words import address_as_comrade, quote
 from models.scoring.queries.period import PeriodState
@@ -75,7 +76,7 @@ def ask_second_office(
             "With the second confirmation the table is under review again, and every unit is told."
         ),
     )
-    decline = button(t("✖️ Leave it as agreed"), "agreeing.dropped", period_id)
+    decline = button(t("✖️ Leave it as agreed"), "agreeing.declining", period_id)
     rows = (*confirmations, (decline,), offer_back_to_score_table(period_id, t))
     return compose(layout, rows, route=pack("agreeing.second", period_id))
 
@@ -87,6 +88,22 @@ def render_waiting(period: PeriodState, why: str, t: Translator) -> Screen:
     drop = button(t("✖️ Leave it as agreed"), "agreeing.dropped", period.period_id, role="link")
     rows = ((drop,), offer_back_to_score_table(period.period_id, t))
     return compose(layout, rows, route=pack("agreeing.second", period.period_id))
+
+
+def confirm_declining(period: PeriodState, why: str, t: Translator) -> Screen:
+    """Ask a second office whether it really refuses the request."""
+    layout = lay_out_period(
+        t("Refuse this request?"),
+        period,
+        t,
+        body=quote(why),
+        footnote=t("The table stays as agreed, and whoever asked is told."),
+    )
+    period_id = period.period_id
+    decline = button(t("Refuse the request"), "agreeing.dropped", period_id, style="primary")
+    back = button(t("◀️ Back"), "agreeing.second", period_id, role="back")
+    route = pack("agreeing.declining", period_id)
+    return compose(layout, ((decline,), (back,)), route=route, topic=table_topic(period_id))
 
 
 def _name_request(t: Translator) -> Markup:

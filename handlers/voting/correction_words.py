@@ -7,7 +7,7 @@ from markupsafe import Markup
 from handlers.i18n import Translator
 from handlers.voting.honour_words import format_honour_name
 from models.voting.queries.agenda import MotionItem
-from models.voting.queries.results import NamedCorrection, Result
+from models.voting.queries.results import NamedCorrection, ReplacedVote, Result
 from models.voting.rules.corrections import CorrectionKind
 from models.voting.rules.motion import MotionKind
 
@@ -20,9 +20,22 @@ def describe_corrections(result: Result, t: Translator) -> list[Markup]:
         Markup(" ").join(_list_sentences(result, named, t)) for named in result.corrections
     ]
     if result.replaces_why:
-        again = t("This question was put to the vote again.")
+        again = _cite_replaced_vote(result.replaced, t)
         paragraphs.insert(0, Markup(" ").join((again, state_reason(result.replaces_why, t))))
     return [paragraph for paragraph in paragraphs if paragraph]
+
+
+def _cite_replaced_vote(earlier: ReplacedVote | None, t: Translator) -> Markup:
+    if earlier is None:
+        return t("This question was put to the vote again.")
+    params = {"title": earlier.title.rstrip("."), "day": t.date(earlier.closed_at)}
+    if not earlier.minutes_no:
+        return t("This repeats the vote of %(day)s on “%(title)s”.", **params)
+    return t(
+        "This repeats the vote of %(day)s on “%(title)s” (count minutes No. %(number)s).",
+        number=earlier.minutes_no,
+        **params,
+    )
 
 
 def name_standing_correction(vote: Result | MotionItem, t: Translator) -> Markup:

@@ -2,8 +2,9 @@
 
 import json
 from collections.abc import Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from datetime import datetime
+from typing import Self
 
 from handlers.documents.editions import in_cluster_language, load_edition, store_edition
 from handlers.documents.file_names import build_file_name
@@ -20,13 +21,43 @@ from models.shared.papers import Edition, list_editions
 from models.voting.queries.dossier import dossiers_sent
 from models.voting.queries.minutes import CountMinutes, count_minutes
 
-_GAPS = "gaps:"
-"""An edition's fingerprint says how many dotted places it has, and marks the name of a secretary
-whom the head has typed and the number of corrections; up to 0.3.0 it was empty."""
-_NAME = ";name:"
-"""After this mark stands the audit entry of the last corrected name that the edition has."""
-_TABLE = ";t:"
-"""This last mark counts the corrections of the score table; up to 0.4.0 there was none."""
+
+@dataclass(frozen=True, slots=True)
+class _Fingerprint:
+    """What an edition of count minutes knew, stored as `gaps:0;…;corrections:1;name:57;t:2`."""
+
+    gaps: int | None = None
+    """Its dotted places; None up to version 0.3.0, which stored an empty fingerprint."""
+    secretary: str = ""
+    """A digest of the secretary's name, if the head has typed one."""
+    vote_corrections: int = 0
+    corrected_name: int = 0
+    """The audit entry of the last corrected name that the edition has."""
+    table_corrections: int | None = None
+    """None up to version 0.4.0."""
+
+    @classmethod
+    def parse(cls, stored: str) -> Self:
+        """Read an edition's fingerprint, of any version."""
+        parts = [part.rpartition(":") for part in stored.split(";")]
+        numbers = {label: int(value) for label, _, value in parts if label}
+        return cls(
+            gaps=numbers.get("gaps"),
+            secretary=next((value for label, _, value in parts if not label), ""),
+            vote_corrections=numbers.get("corrections", 0),
+            corrected_name=numbers.get("name", 0),
+            table_corrections=numbers.get("t"),
+        )
+
+    def __str__(self) -> str:
+        parts = (
+            f"gaps:{self.gaps}",
+            self.secretary,
+            f"corrections:{self.vote_corrections}" if self.vote_corrections else "",
+            f"name:{self.corrected_name}" if self.corrected_name else "",
+            f"t:{self.table_corrections}",
+        )
+        return ";".join(filter(None, parts))
 
 
 def issue_count_minutes(turn: Turn, paper_id: int) -> Edition:
@@ -37,24 +68,31 @@ def issue_count_minutes(turn: Turn, paper_id: int) -> Edition:
     she names the secretary, and when one of their votes, the table that was voted on or a name in
     them is corrected.
     """
-    state, subject = count_minutes(turn.session, turn.me, paper_id), f"count:{paper_id}"
-    stored = list_editions(turn.session, subject)
-    stored_gaps = _read_gaps(stored[-1]) if stored else None
-    correction = _find_last_corrected_name(turn, state)
-    is_outdated = stored_gaps is not None and _is_outdated(stored[-1], state, correction)
-    if stored and not stored_gaps and not is_outdated:
+    return _issue_edition(turn, count_minutes(turn.session, turn.me, paper_id))
+
+
+def _issue_edition(turn: Turn, state: CountMinutes) -> Edition:
+    subject = f"count:{state.paper.paper_id}"
+    stored, current = list_editions(turn.session, subject), _take_fingerprint(turn, state)
+    last = _Fingerprint.parse(stored[-1].fingerprint if stored else "")
+    is_outdated = last.gaps is not None and (
+        last.secretary != current.secretary or _lacks_correction(last, current, state)
+    )
+    if stored and not last.gaps and not is_outdated:
         return stored[-1]
     turn = in_cluster_language(turn, state.results[0].cluster_id)
-    if stored and _is_correction(turn, stored[0], state, correction):
+    # Details that are filled in before the dossier is sent correct nothing.
+    if stored and (
+        _lacks_correction(_Fingerprint.parse(stored[0].fingerprint), current, state)
+        or _was_sent(turn, state)
+    ):
         state = replace(state, corrected_on=turn.today)
     files, at = _draft_files(turn, state), state.paper.at
     gaps = count_dotted_blanks(files[0])
-    if stored_gaps and gaps >= stored_gaps and not is_outdated:
+    if last.gaps and gaps >= last.gaps and not is_outdated:
         return stored[-1]
     redrawn = stored[-1].redrawn if stored else at != turn.now
-    fingerprint = f"{_GAPS}{gaps}{_mark_secretary(state)}{_mark_corrections(state)}"
-    fingerprint += f"{_NAME}{correction}" if correction else ""
-    fingerprint += f"{_TABLE}{len(_list_table_corrections(state))}"
+    fingerprint = str(replace(current, gaps=gaps))
     edition = Edition(subject, len(stored) + 1, local_date(at), redrawn, fingerprint)
     store_edition(turn, edition, files)
     return edition
@@ -65,14 +103,14 @@ def list_count_files(turn: Turn, paper_id: int, as_of: datetime) -> Sequence[Fil
     state = count_minutes(turn.session, turn.me, paper_id)
     results = tuple(result.drop_corrections_after(as_of) for result in state.results)
     if results == state.results:
-        return load_edition(turn, issue_count_minutes(turn, paper_id), "docx")
+        return load_edition(turn, _issue_edition(turn, state), "docx")
     return _draft_files(turn, replace(state, results=results))[:1]
 
 
 def count_remaining_gaps(turn: Turn, paper_id: int) -> int | None:
     """Return the gaps of what `issue_count_minutes` would give; None if they were not counted."""
     stored = list_editions(turn.session, f"count:{paper_id}")
-    stored_gaps = _read_gaps(stored[-1]) if stored else None
+    stored_gaps = _Fingerprint.parse(stored[-1].fingerprint).gaps if stored else None
     if stored and not stored_gaps:
         return stored_gaps
     gaps = count_dotted_blanks(
@@ -81,19 +119,16 @@ def count_remaining_gaps(turn: Turn, paper_id: int) -> int | None:
     return min(gaps, stored_gaps or gaps)
 
 
-def _read_gaps(edition: Edition) -> int | None:
-    gaps = edition.fingerprint.removeprefix(_GAPS).partition(";")[0]
-    return int(gaps) if gaps else None
-
-
-def _mark_secretary(state: CountMinutes) -> str:
-    return f";{digest([state.typed_secretary])[:16]}" if state.typed_secretary else ""
-
-
-def _mark_corrections(state: CountMinutes) -> str:
-    """Count the corrections; an undated one is older than the editions that could mention it."""
-    count = sum(bool(x.correction.at) for result in state.results for x in result.corrections)
-    return f";corrections:{count}" if count else ""
+def _take_fingerprint(turn: Turn, state: CountMinutes) -> _Fingerprint:
+    """Return what an edition of today would know. Its gaps are counted once it is drafted."""
+    corrections = (named.correction for result in state.results for named in result.corrections)
+    return _Fingerprint(
+        secretary=digest([state.typed_secretary])[:16] if state.typed_secretary else "",
+        # An undated correction is older than the editions that could mention it.
+        vote_corrections=sum(correction.at is not None for correction in corrections),
+        corrected_name=_find_last_corrected_name(turn, state),
+        table_corrections=len(_list_table_corrections(state)),
+    )
 
 
 def _find_last_corrected_name(turn: Turn, state: CountMinutes) -> int:
@@ -106,36 +141,26 @@ def _find_last_corrected_name(turn: Turn, state: CountMinutes) -> int:
 
 
 def _list_table_corrections(state: CountMinutes) -> list[TableCorrection]:
-    return [each for result in state.results for each in result.table_corrections]
+    return [correction for result in state.results for correction in result.table_corrections]
 
 
-def _lacks_table_correction(edition: Edition, state: CountMinutes) -> bool:
-    """Tell whether the score table was corrected after the edition was stored."""
-    known, corrections = edition.fingerprint.partition(_TABLE)[2], _list_table_corrections(state)
-    if known:
-        return len(corrections) > int(known)
-    # An upgrade alone must replace no paper, and 0.4.0 could reopen a table but correct no score.
-    return any(correction.sheet_id for correction in corrections)
-
-
-def _is_correction(turn: Turn, first: Edition, state: CountMinutes, name_correction: int) -> bool:
-    """Tell whether a new edition corrects the first; details filled in before sending do not."""
-    fingerprint, _, known_correction = first.fingerprint.partition(_TABLE)[0].partition(_NAME)
-    sent = dossiers_sent(turn.session, state.results[0].cluster_id, [state.results[0].year])
-    return (
-        name_correction > int(known_correction or 0)
-        or not fingerprint.endswith(_mark_corrections(state))
-        or _lacks_table_correction(first, state)
-        or any(dossier.at >= state.paper.at for dossier in sent)
-    )
-
-
-def _is_outdated(edition: Edition, state: CountMinutes, name_correction: int) -> bool:
-    fingerprint, _, known_correction = edition.fingerprint.partition(_TABLE)[0].partition(_NAME)
-    if name_correction > int(known_correction or 0) or _lacks_table_correction(edition, state):
+def _lacks_correction(stored: _Fingerprint, current: _Fingerprint, state: CountMinutes) -> bool:
+    """Tell whether a vote, a name or the score table was corrected after an edition was stored."""
+    if (
+        current.vote_corrections > stored.vote_corrections
+        or current.corrected_name > stored.corrected_name
+    ):
         return True
-    marks = f"{_mark_secretary(state)}{_mark_corrections(state)}"
-    return fingerprint != f"{_GAPS}{_read_gaps(edition)}{marks}"
+    of_table = _list_table_corrections(state)
+    if stored.table_corrections is not None:
+        return len(of_table) > stored.table_corrections
+    # An upgrade alone must replace no paper, and 0.4.0 could reopen a table but correct no score.
+    return any(correction.sheet_id for correction in of_table)
+
+
+def _was_sent(turn: Turn, state: CountMinutes) -> bool:
+    sent = dossiers_sent(turn.session, state.results[0].cluster_id, [state.results[0].year])
+    return any(dossier.at >= state.paper.at for dossier in sent)
 
 
 def _draft_files(turn: Turn, state: CountMinutes) -> list[File]:

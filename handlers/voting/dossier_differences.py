@@ -7,7 +7,11 @@ from markupsafe import Markup
 from handlers.documents.word import to_paper_text
 from handlers.i18n import Translator
 from handlers.layout import Entry
+from handlers.voting.correction_words import state_reason
+from handlers.words import office_name
+from models.people.tables import ClusterKind
 from models.shared.text import is_placeholder_name
+from models.voting.queries.changed_decisions import ChangedHonour, ChangedOffice
 from models.voting.queries.dossier_facts import NAME_SEPARATOR, Difference
 from models.year.rules.dossier import FactKind
 
@@ -34,26 +38,46 @@ def _describe_difference(difference: Difference, t: Translator) -> Markup:
             return t("The dossier says “%(old)s”; it is “%(new)s” now.", old=old, new=new)
 
 
-def summarise_differences(differences: Sequence[Difference], t: Translator) -> str:
-    """Return the sentence by which a submission says what it corrects; nothing if nothing differs.
-
-    A misspelling is not repeated: the paper gives only the right name.
-    """
-    kinds = {difference.kind for difference in differences}
-    decisions = {
-        FactKind.TABLE: t("the score table is corrected"),
-        FactKind.HONOUR: t("the proposed honours are changed"),
-        FactKind.OFFICE: t("the result of the election is changed"),
-    }
+def describe_corrected_names(differences: Sequence[Difference], t: Translator) -> list[str]:
+    """Return a submission's sentence for each corrected name, without the misspelling."""
     names = dict.fromkeys(_find_changed_name(each)[1] for each in differences if each.kind.is_name)
-    parts = [words for kind, words in decisions.items() if kind in kinds]
-    parts += (
-        t("the name “%(name)s” is now spelt correctly", name=name)
+    return [
+        to_paper_text(t("The name “%(name)s” is now spelt correctly.", name=name))
         for name in names
         if not is_placeholder_name(name)
+    ]
+
+
+def describe_changed_honour(change: ChangedHonour, t: Translator) -> str:
+    """Say in a submission which proposal is withdrawn or added, and why."""
+    params = {"unit": change.unit_name, "honour": t.pick(change.vi, change.en)}
+    if change.is_withdrawn:
+        sentence = t("The proposal of %(honour)s for %(unit)s is withdrawn.", **params)
+        return _add_reason(sentence, change.why or t("A new vote did not pass").unescape(), t)
+    if change.voted_at is None:
+        return to_paper_text(t("A proposal of %(honour)s for %(unit)s is added.", **params))
+    sentence = t(
+        "A proposal of %(honour)s for %(unit)s is added, as voted on %(day)s.",
+        day=t.date(change.voted_at),
+        **params,
     )
-    sentence = t("What is corrected: %(parts)s.", parts="; ".join(map(to_paper_text, parts)))
-    return to_paper_text(sentence) if parts else ""
+    return _add_reason(sentence, change.why, t)
+
+
+def describe_changed_office(change: ChangedOffice, kind: ClusterKind, t: Translator) -> str:
+    """Say in a submission who was elected since the dossier was sent, and why."""
+    sentence = t(
+        "The result of the election is changed: %(unit)s is elected as %(office)s.",
+        unit=change.unit_name,
+        office=office_name(change.office, kind, t),
+    )
+    return _add_reason(sentence, change.why, t)
+
+
+def _add_reason(sentence: Markup, why: str, t: Translator) -> str:
+    return to_paper_text(
+        Markup("{} {}").format(sentence, state_reason(why, t)) if why else sentence
+    )
 
 
 def _find_changed_name(difference: Difference) -> tuple[str, str]:

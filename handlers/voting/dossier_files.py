@@ -14,15 +14,19 @@ from handlers.documents.editions import (
 from handlers.documents.file_names import build_file_name
 from handlers.documents.gaps import count_dotted_blanks
 from handlers.documents.paper.letterhead import Letterhead, build_letterhead
-from handlers.documents.word import make_deferred_paper_file
+from handlers.documents.word import make_deferred_paper_file, to_paper_text
 from handlers.scoring.papers.correction_words import describe_corrections
 from handlers.scoring.ranking import find_agreed_table, make_table_file
 from handlers.screen import File, to_plain_text
 from handlers.turn import Turn
 from handlers.voting.count_files import count_remaining_gaps, list_count_files
-from handlers.voting.dossier_differences import summarise_differences
+from handlers.voting.dossier_differences import (
+    describe_changed_honour,
+    describe_changed_office,
+    describe_corrected_names,
+)
 from handlers.voting.dossier_progress import DossierProgress, PaperCheck
-from handlers.voting.dossier_view import name_paper
+from handlers.voting.dossier_view import name_paper, state_unnumbered_minutes
 from handlers.voting.meeting_minutes import find_minutes_sent_on, make_minutes_files
 from handlers.voting.papers import dossier_papers
 from handlers.voting.papers.cluster_report import OwnParts
@@ -35,9 +39,10 @@ from models.scoring.queries.period import find_period
 from models.scoring.queries.scores import ScoreTable
 from models.scoring.rules.stages import TableApproval
 from models.scoring.tables import PeriodCode
-from models.shared.days import end_of_day
+from models.shared.days import end_of_day, local_date
 from models.shared.papers import Edition, read_storing_time
 from models.voting.actions.dossier_facts import remember_facts
+from models.voting.queries.changed_decisions import list_changed_honours, list_changed_offices
 from models.voting.queries.cluster_report import ClusterReport
 from models.voting.queries.dossier import (
     DossierState,
@@ -247,9 +252,10 @@ def draft_all_dossier_papers(turn: Turn, snapshot: Snapshot) -> tuple[File, ...]
             for file in _list_enclosed(turn, snapshot, paper)
         ]
         parts += files
-        contents.append(
-            (to_plain_text(name_paper(paper.kind, t)), "\n".join(file.name for file in files))
-        )
+        names = [file.name for file in files]
+        if paper.kind is PaperKind.COUNT and dossier.unnumbered and not dossier.as_sent:
+            names.append(to_paper_text(state_unnumbered_minutes(dossier, t)))
+        contents.append((to_plain_text(name_paper(paper.kind, t)), "\n".join(names)))
     corrects = dossier.editions[-1] if dossier.editions else None
     contents_paper = dossier_papers.build_contents_paper(
         contents, dossier.year, snapshot.head(), t, corrects
@@ -315,19 +321,24 @@ def _draft_proposals(turn: Turn, snapshot: Snapshot, kind: PaperKind) -> File:
             t,
             replaces=snapshot.replaces,
             replaced_number=snapshot.find_replaced_number(dossier_papers.CODE),
-            corrections=_describe_what_is_corrected(turn, snapshot),
+            corrections=_list_what_is_corrected(turn, snapshot),
         )
     return make_deferred_paper_file(snapshot.name_file(kind), paper, t, turn.now)
 
 
-def _describe_what_is_corrected(turn: Turn, snapshot: Snapshot) -> str:
-    """Say what differs from the edition that was sent last, and which scores were corrected."""
+def _list_what_is_corrected(turn: Turn, snapshot: Snapshot) -> list[str]:
+    """Describe each score, honour, office and name that differs from the last sent edition."""
+    session, t, differences = turn.session, turn.t, snapshot.differences
     sent, table = snapshot.dossier.sent_editions, snapshot.table
     if not sent:
-        return ""
-    sentences = [summarise_differences(snapshot.differences, turn.t)]
+        return []
+    sentences, named_on = [], local_date(snapshot.dossier.sent_at or turn.now)
     if table is not None:
-        sent_at = read_storing_time(turn.session, sent[-1])
+        sent_at = read_storing_time(session, sent[-1])
         later = tuple(each for each in table.corrections if each.is_after(sent_at))
-        sentences += describe_corrections(replace(table, corrections=later), turn.t)
-    return " ".join(filter(None, sentences))
+        sentences += describe_corrections(replace(table, corrections=later), t)
+    for honour in list_changed_honours(session, differences, named_on):
+        sentences.append(describe_changed_honour(honour, t))
+    for office in list_changed_offices(session, differences, named_on):
+        sentences.append(describe_changed_office(office, snapshot.issuer.kind, t))
+    return [*sentences, *describe_corrected_names(differences, t)]

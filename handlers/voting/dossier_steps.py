@@ -6,6 +6,7 @@ from handlers.i18n import Translator
 from handlers.screen import Button, button
 from handlers.voting.dossier_progress import DossierProgress
 from models.scoring.rules.stages import Stage
+from models.voting.queries.dossier import DossierState
 from models.year.rules.dossier import PaperKind
 from models.year.rules.meeting import review_year
 from models.year.tables import MeetingKind
@@ -72,7 +73,7 @@ def offer_unfinished_work_for_paper(
         case PaperKind.MINUTES:
             return _offer_meeting(progress, today, t)
         case PaperKind.COUNT if check.paper.missing:
-            return _offer_numbering(progress, t)
+            return _offer_count(progress, t)
         case PaperKind.SUBMISSION if not progress.proposals:
             return button(t("🏅 Propose honours"), "honours.show", *key)
         case _:
@@ -106,11 +107,17 @@ def _offer_meeting(progress: DossierProgress, today: date, t: Translator) -> But
     return _offer_upload(progress, PaperKind.MINUTES, t("📎 Enclose the meeting's minutes"))
 
 
-def _offer_numbering(progress: DossierProgress, t: Translator) -> Button:
+def _offer_count(progress: DossierProgress, t: Translator) -> Button:
     if progress.open_session:
         return button(t("🗳 Finish the open vote"), "agenda.show", progress.open_session)
-    key = (progress.dossier.cluster_id, progress.dossier.year)
-    return button(t("🗳 Number the count minutes"), "dossier.number", *key)
+    return offer_numbering(progress.dossier, t)
+
+
+def offer_numbering(dossier: DossierState, t: Translator) -> Button:
+    """Return the button that numbers the count minutes which have no number yet."""
+    return button(
+        t("🗳 Number the count minutes"), "dossier.number", dossier.cluster_id, dossier.year
+    )
 
 
 def _offer_upload(progress: DossierProgress, kind: PaperKind, label: str) -> Button:

@@ -1,6 +1,6 @@
 """The year's dossier on screen: its papers, what they lack, when it went and was received."""
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Sequence
 from dataclasses import replace
 from datetime import date
 from typing import Any
@@ -11,6 +11,7 @@ from handlers.i18n import Translator
 from handlers.layout import Entry, Layout, Status
 from handlers.people.people_view import offer_name_correction
 from handlers.route import pack
+from handlers.scoring.doubtful_honours import describe_doubtful_honours
 from handlers.screen import (
     Button,
     Row,
@@ -25,7 +26,7 @@ from handlers.screen import (
 )
 from handlers.voting import dossier_steps as steps
 from handlers.voting.dossier_details_view import name_detail
-from handlers.voting.dossier_differences import WARNINGS_SHOWN, warn_of_differences
+from handlers.voting.dossier_differences import warn_of_differences
 from handlers.voting.dossier_progress import DossierProgress, PaperCheck
 from handlers.words import home_button
 from handlers.year.layout_parts import list_warnings
@@ -79,6 +80,25 @@ def describe_sending(
 def explain_why_dossier_returned(why: str, t: Translator) -> Markup:
     """Say why the standing body has returned a dossier; nothing if it has not."""
     return t("↩️ The standing body has returned the dossier: %(why)s", why=why) if why else Markup()
+
+
+def state_unnumbered_minutes(dossier: DossierState, t: Translator) -> Markup:
+    """Say how many count minutes a download lacks."""
+    return t.n(
+        "%(count)s set of count minutes is missing: it has no number yet.",
+        "%(count)s sets of count minutes are missing: they have no number yet.",
+        dossier.unnumbered,
+    )
+
+
+def warn_of_unnumbered_minutes(screen: Screen, dossier: DossierState, t: Translator) -> Screen:
+    """Say beside a downloaded draft that it lacks count minutes, and offer to number them."""
+    if not dossier.unnumbered:
+        return screen
+    number = steps.offer_numbering(dossier, t)
+    if all(offered.to != number.to for row in screen.rows for offered in row):
+        screen = replace(screen, rows=((replace(number, role="notice"),), *screen.rows))
+    return screen.with_notice(Markup("⚠️ {}").format(state_unnumbered_minutes(dossier, t)))
 
 
 def _arrange_buttons(main: Button | None, links: Iterable[Button | None], back: Button) -> Rows:
@@ -167,26 +187,9 @@ def _compose_papers(
     )
 
 
-def _warn_of_doubtful_honours(progress: DossierProgress, t: Translator) -> Iterator[Entry]:
-    """Warn of the proposals that no longer follow the table; each row leads to its new vote."""
-    for doubt in progress.doubtful_honours[:WARNINGS_SHOWN]:
-        label = t(
-            "%(unit)s is proposed for an honour, but no longer qualifies.", unit=doubt.unit_name
-        )
-        if doubt.rival_name:
-            label = t(
-                "%(unit)s was proposed at rank %(old)s; now it is %(new)s, below %(rival)s.",
-                unit=doubt.unit_name,
-                old=doubt.old_rank,
-                new=doubt.rank,
-                rival=doubt.rival_name,
-            )
-        action, to = t("View"), pack("honours.proposal", doubt.proposal_id)
-        # A new vote on an honour rests on the table, so the vote on the table comes first.
-        if doubt.motion_id and progress.is_in_office and not progress.needs_new_vote:
-            action, to = t("Hold the vote again"), pack("revote.ask", doubt.motion_id)
-        short = to_plain_text(action) + f": {doubt.unit_name}"
-        yield Entry(label, to=to, action=action, short=short, warns=True)
+def _warn_of_doubtful_honours(progress: DossierProgress, t: Translator) -> tuple[Entry, ...]:
+    may_vote_again = progress.is_in_office and not progress.needs_new_vote
+    return describe_doubtful_honours(progress.doubtful_honours, t, may_vote_again=may_vote_again)
 
 
 def _tabulate_entry(entry: Entry) -> Row:

@@ -26,7 +26,7 @@ from handlers.voting.opening import DEFAULT_DAYS, MEETING_MINUTES, open_or_warn
 from handlers.voting.outcome.results_words import abbreviate_outcome, describe_outcome
 from handlers.voting.paper_ballots import send_ballots
 from handlers.voting.revote_buttons import name_revote, offer_reopening
-from handlers.voting.revote_plan import ALL_UNITS, EarlierVote, Mistake
+from handlers.voting.revote_plan import ALL_UNITS, SAME_UNIT, EarlierVote, Mistake
 from handlers.voting.words import as_links
 from models.people.access import Right, require
 from models.shared.refusals import UnknownButton
@@ -34,6 +34,7 @@ from models.shared.text import checked_reason
 from models.voting.actions.revoting import draft_revote, find_revote_meeting
 from models.voting.actions.running import WHY_AT_MOST
 from models.voting.queries.corrections import can_vote_again, list_revotes
+from models.voting.queries.honour_plan import PlanRow
 from models.voting.queries.motion import motion_for
 from models.voting.queries.results import result_for, results_of
 from models.voting.refusals import NotRepeatable, StillOpen
@@ -99,7 +100,7 @@ def ask_mistake(turn: Turn, motion_id: int) -> Screen:
     vote, t = _load_vote(turn, motion_id), turn.t
     plan, choices = plans.load_honour_plan(vote), list[Button]()
     has_other_units = bool(plan and plans.list_other_units(vote, plan))
-    if has_other_units and plans.has_rank_changed(vote):
+    if plans.has_rank_changed(vote) and (has_other_units or plans.can_keep_unit(vote)):
         choices.append(
             button(t("The points were corrected"), "revote.choose", motion_id, Mistake.SCORE)
         )
@@ -127,11 +128,15 @@ def ask_replacement(turn: Turn, motion_id: int, name: str, page: PageNumber = 0)
     vote, mistake, t = _load_vote(turn, motion_id), _read_mistake(name), turn.t
     choices = _list_replacements(vote, mistake)
     current_page = select_page(choices, page, _PER_PAGE, "revote.choose", motion_id, name)
+    title, context = t("Which honour is right?"), vote.winners
+    if mistake is Mistake.SCORE:
+        title, context = t("Which unit is to be proposed now?"), vote.result.title
+    elif mistake.changes_unit:
+        title = t("Which unit is the right one?")
+        context = t("In place of: %(earlier)s", earlier=vote.winners)
     layout = Layout(
-        t("Which unit is the right one?") if mistake.changes_unit else t("Which honour is right?"),
-        context=t("In place of: %(earlier)s", earlier=vote.winners)
-        if mistake.changes_unit
-        else vote.winners,
+        title,
+        context=context,
         entries=tuple(
             replace(entry, to=pack("revote.preview", motion_id, name, choice))
             for choice, entry in current_page.rows
@@ -159,10 +164,19 @@ def _list_replacements(vote: EarlierVote, mistake: Mistake) -> Sequence[tuple[st
     if mistake is Mistake.HONOUR:
         honours = plans.list_other_honours(vote, plan)
         return [(abbreviate_code(x.code), Entry(format_honour_name(x, t))) for x in honours]
-    return [
-        (str(row.unit_id), Entry(row.short_name, note=t("rank %(rank)s", rank=row.rank or "–")))
+    choices = [
+        (str(row.unit_id), _list_unit(row.short_name, row, t))
         for row in plans.list_other_units(vote, plan)
     ]
+    proposed = plan.find_row(vote.motion.subject["unit"])
+    if proposed and mistake is Mistake.SCORE and plans.can_keep_unit(vote):
+        label = t("Still propose %(unit)s", unit=proposed.short_name)
+        choices.insert(0, (SAME_UNIT, _list_unit(label, proposed, t)))
+    return choices
+
+
+def _list_unit(label: str, row: PlanRow, t: Translator) -> Entry:
+    return Entry(label, note=t("rank %(rank)s", rank=row.rank or "–"))
 
 
 def _read_reason(vote: EarlierVote, mistake: Mistake) -> str:
@@ -195,7 +209,7 @@ def _render_preview(vote: EarlierVote, mistake: Mistake, choice: str, reason: st
         name_revote(vote.motion.kind, t),
         question.title,
         reason,
-        [*plans.list_consequences(vote, mistake)],
+        [*plans.list_consequences(vote, mistake, choice)],
         stays=join_lines(
             t("The earlier result stands until the new vote is counted."),
             t("To change the reason, type it again."),

@@ -32,7 +32,7 @@ from models.voting.rules.templates import Member, MotionDraft, unit_option
 from models.voting.tables import Handover, Motion
 from models.year.queries.report import dossier_sent
 
-ALL_UNITS = "all"
+ALL_UNITS, SAME_UNIT = "all", "same"
 
 
 class Mistake(StrEnum):
@@ -116,9 +116,18 @@ def _is_open_to(plan: HonourPlan, row: PlanRow, honour: Honour) -> bool:
     taken = (Stand.PROPOSED, Stand.VOTING, Stand.LEFT_OUT)
     if any(held.honour.code == honour.code and held.stand in taken for held in row.honours):
         return False
+    return _qualifies(plan, row.unit_id, honour)
+
+
+def can_keep_unit(vote: EarlierVote) -> bool:
+    """Tell whether the unit that the vote proposed could still have its honour."""
+    plan, honour = load_honour_plan(vote), vote.result.honour
+    return bool(plan and honour and _qualifies(plan, vote.motion.subject["unit"], honour))
+
+
+def _qualifies(plan: HonourPlan, unit_id: int, honour: Honour) -> bool:
     return any(
-        unit.unit_id == row.unit_id
-        and judge(plan.ground.table, honour, unit, {}).why not in BARRING
+        unit.unit_id == unit_id and judge(plan.ground.table, honour, unit, {}).why not in BARRING
         for unit in plan.ground.contenders
     )
 
@@ -129,7 +138,9 @@ def plan_question(vote: EarlierVote, mistake: Mistake, choice: str) -> NewQuesti
     same = NewQuestion(motion.title, dict(motion.subject), read_options(motion.options))
     if vote.is_election:
         return _plan_election(vote, same, choice if mistake.changes_unit else "")
-    return same if mistake is Mistake.COUNT else _plan_honour(vote, same, mistake, choice)
+    if mistake is Mistake.COUNT or (choice == SAME_UNIT and can_keep_unit(vote)):
+        return same
+    return _plan_honour(vote, same, mistake, choice)
 
 
 def _plan_election(vote: EarlierVote, same: NewQuestion, choice: str) -> NewQuestion:
@@ -181,7 +192,7 @@ def state_usual_reason(mistake: Mistake, t: Translator) -> str:
     }[mistake].unescape()
 
 
-def list_consequences(vote: EarlierVote, mistake: Mistake) -> Iterator[Markup]:
+def list_consequences(vote: EarlierVote, mistake: Mistake, choice: str) -> Iterator[Markup]:
     """List who votes when, and what a new result would change."""
     turn, t, result = vote.turn, vote.turn.t, vote.result
     if find_revote_meeting(turn.session, vote.motion, turn.now):
@@ -194,7 +205,7 @@ def list_consequences(vote: EarlierVote, mistake: Mistake) -> Iterator[Markup]:
     elif list_proposals_by(turn.session, vote.motion):
         yield (
             t("Whoever does not pass again is no longer proposed, and is told")
-            if mistake is Mistake.COUNT
+            if mistake is Mistake.COUNT or choice == SAME_UNIT
             else t("If it passes, the earlier proposal for %(unit)s ends", unit=vote.winners)
         )
     yield t("The minutes give both votes and the reason")

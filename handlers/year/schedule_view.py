@@ -107,6 +107,15 @@ def draw_proposed_deadlines(
     return _ask_for_day(layout, rows, cluster_id, route=pack("schedule.propose", *args))
 
 
+def draw_conference_today(cluster_id: int, code: PeriodCode, why: str, t: Translator) -> Screen:
+    """Say why today's conference gets no deadlines, and offer to hold it as things stand."""
+    kind = REVIEW_OF[code].kind.value
+    hold = button(t("Run today's conference"), "chair.new", cluster_id, kind, style="primary")
+    layout = Layout(t("The conference is today"), body=why)
+    rows = make_rows(hold, home_button(t))
+    return _ask_for_day(layout, rows, cluster_id, route=pack("schedule.show", cluster_id))
+
+
 def draw_adopted_deadlines_letter(
     cluster_name: str, year: int, code: PeriodCode, schedule: Schedule, t: Translator
 ) -> Screen:

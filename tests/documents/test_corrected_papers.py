@@ -11,10 +11,11 @@ from models.people.tables import UnitName
 from models.scoring.actions import stage as steps
 from models.shared.papers import PaperEdition, PaperFile
 from models.voting.actions.table_votes import publish_table
-from models.voting.tables import Motion
+from models.voting.tables import HonourProposal, Motion
 from models.year.actions import rollcall
 from tests.documents.minutes_helpers import split_annex
 from tests.documents.plain_papers_helpers import find_software_words
+from tests.late_starter_helpers import read_word
 from tests.papers import text_of
 from tests.scoring.correcting_helpers import (
     DEPUTY,
@@ -26,9 +27,11 @@ from tests.scoring.correcting_helpers import (
     show,
 )
 from tests.voting.honours_helpers import FLAG
+from tests.voting.repair_helpers import YES, close, elect, pass_honours
 from tests.voting.table_votes_helpers import Review
 
 NAME = "Kho bạc Nhà nước khu vực"
+UNNUMBERED = "Còn thiếu 1 biên bản kiểm phiếu vì chưa cấp số."
 CORRECTED = f"được điều chỉnh từ 99 thành 90. Lý do: {REASON}."
 
 
@@ -91,14 +94,11 @@ async def test_every_paper_says_what_was_corrected_after_the_meeting(stage):
     assert "đính chính và thay thế bản đã lập trước đó của Biên bản số 01/BB" in first_count
     assert "Đây là bảng điểm đã điều chỉnh" in second_count
     assert f"Lý do: {REASON}." in second_count
-    assert "Địa điểm: sau khi cuộc họp kết thúc, các đơn vị biểu quyết từ xa." in second_count
+    assert "Địa điểm: không họp tập trung, các đơn vị biểu quyết từ xa." in second_count
     assert "có mặt" not in second_count
     assert "đính chính" not in second_count
 
-    assert (
-        f"Nội dung đính chính: điều chỉnh bảng điểm; viết lại cho đúng tên “{NAME}”." in submission
-    )
-    assert CORRECTED in submission
+    assert f"{CORRECTED}\n- Viết lại cho đúng tên “{NAME}”.\n" in submission
     assert "Đề nghị khen thưởng theo kết quả bình xét của các đơn vị" in scores
     assert [word for paper in papers for word in find_software_words(paper)] == []
 
@@ -130,3 +130,57 @@ async def test_a_reopened_table_replaces_no_count_minutes_of_an_old_version(
 
     assert (head.files[-1][1] == issued) is is_of_old_version
     assert (REASON in split_annex(head.files[-1][1])[0]) is not is_of_old_version
+
+
+async def test_an_honour_voted_again_after_the_dossier_is_explained_in_every_paper(either_stage):
+    stage = either_stage
+    hall = await pass_honours(stage)
+    head, third = hall.phone, stage.rows(HonourProposal, rank=3)[0]
+    await close(hall)
+    await show(head, "honours.sent:1:2026")
+    await stage.later(days=1)
+    await show(head, f"results.show:{third.motion_id}")
+    await hall.tap("Biểu quyết lại", "Nhầm đơn vị", "Ngân hàng", "Mở biểu quyết lại")
+    hall.votes.cast_all(hall.open_motions[0].id, *YES)
+    await stage.later(days=3, minutes=5)
+
+    await show(head, "dossier.download:1:2026")
+    contents = ZipFile(BytesIO(head.files[-1][1])).read("00_muc-luc.docx")
+    assert UNNUMBERED in hall.text
+    assert UNNUMBERED in read_word(contents)
+    await hall.tap("Cấp số biên bản", "ZIP")
+    assert UNNUMBERED not in hall.text
+    await show(head, "dossier.corrected:1:2026:2")
+    submission, _, _, minutes, _, second_count, _ = await read_dossier(head, hall.votes, 2)
+
+    why = "Lý do: Đưa nhầm đơn vị ra biểu quyết."
+    withdrawn, added = submission.split("Nội dung đính chính:\n")[1].splitlines()[:2]
+    assert withdrawn == f"- Rút đề nghị tặng {third.vi} cho Kho bạc Nhà nước tỉnh. {why}"
+    assert added.startswith(f"- Bổ sung đề nghị tặng {third.vi} cho Ngân hàng")
+    assert added.endswith(f"theo kết quả biểu quyết ngày 19/12/2026. {why}")
+    meeting, note = minutes.split("\nGHI CHÚ SAU CUỘC HỌP\n")
+    assert "Cột đề nghị đã ghi theo các thay đổi sau cuộc họp" in meeting
+    assert "thay cho" not in meeting
+    assert "(thay cho Kho bạc Nhà nước tỉnh)" in note
+    assert why in note
+    assert "Địa điểm: không họp tập trung" in second_count
+    assert "ngày 15/12/2026 (Biên bản kiểm phiếu số 01/BB" in second_count
+    assert "có mặt" not in second_count
+
+
+async def test_a_corrected_submission_names_who_was_elected_again(stage):
+    hall = await pass_honours(stage)
+    await elect(hall, "Kho bạc")
+    await close(hall)
+    await show(hall.phone, "honours.sent:1:2026")
+    await show(hall.phone, f"results.show:{stage.rows(Motion)[-1].id}")
+    await hall.tap("Bầu lại", "Nhầm đơn vị", "Hải quan", "Mở bầu lại")
+    hall.votes.cast_all(hall.open_motions[0].id, *YES)
+    await stage.later(days=3, minutes=5)
+
+    await show(hall.phone, "dossier.number:1:2026")
+    await show(hall.phone, "dossier.corrected:1:2026:2")
+    submission, *_, second_count, _ = await read_dossier(hall.phone, hall.votes, 2)
+
+    assert "Cục Hải quan Thanh Hóa được bầu làm Cụm trưởng. Lý do: Đưa nhầm" in submission
+    assert "Kết luận: Các đơn vị bầu Cục Hải quan" in second_count

@@ -78,7 +78,7 @@ async def test_the_minutes_say_all_that_a_count_has_to_say(stage):
         "Tất cả phiếu được mở một lần",
         "1. Đề nghị tặng Cờ thi đua của Chính phủ\nHình thức: bỏ phiếu kín.",
         (
-            "Số liệu kiểm phiếu: Đơn vị có quyền biểu quyết: 8; có mặt: 8; phiếu phát ra: 8; "
+            "Số liệu kiểm phiếu: Đơn vị có quyền biểu quyết: 8; phiếu phát ra: 8; "
             "phiếu thu về: 8; phiếu hợp lệ: 8; phiếu không hợp lệ: 0."
         ),
         "Số đơn vị tham gia: 8/8, tối thiểu 6.",
@@ -211,7 +211,8 @@ async def test_paper_ballots_name_their_tellers(stage):
     assert ". Người kiểm phiếu giấy: đồng chí " in said
     assert "phiếu phát ra: 7; phiếu thu về: 7; phiếu hợp lệ: 6; phiếu không hợp lệ: 1" in said
     assert said.count("NGƯỜI KIỂM PHIẾU") == 2
-    assert "3. Cụm trưởng: đồng chí Phạm Thanh Sơn" in said
+    assert "2. Cụm trưởng: đồng chí Phạm Thanh Sơn" in said
+    assert "từ xa" not in said
     assert "tổ trưởng" not in said.lower()
     assert "hai người của hai đơn vị khác nhau" in said
 

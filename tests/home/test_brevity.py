@@ -70,13 +70,14 @@ async def test_duties_that_are_months_ahead_are_not_listed(stage):
     assert [each.to for each in listed] == ["agreement.year:1:2026", "home.show"]
 
 
-async def test_last_years_dossier_comes_before_preparing_the_new_year(stage):
+async def test_last_years_conference_and_dossier_come_before_preparing_the_new_year(stage):
     head = await stage.head()
     list(play_period(stage))
     stage.clock.advance(datetime(2027, 2, 2, 2, tzinfo=UTC) - stage.clock())
     home = draw(stage, head, "home.show")
 
-    assert home.layout.title == home.rows[0][0].label == "Hồ sơ đề nghị khen thưởng năm 2026"
+    assert home.layout.title == "Điều hành hội nghị tổng kết"
+    assert home.rows[1][0].label == "Hồ sơ đề nghị khen thưởng năm 2026"
     assert "Chuẩn bị năm 2027" not in home.text
 
 

@@ -17,7 +17,9 @@ from tests.scoring.correcting_helpers import go_home, send_dossier
 from tests.scoring.proxy_helpers import Absent
 from tests.scoring.way import Way
 from tests.voting.chairing import Hall
+from tests.voting.outgoing_head_helpers import hand_over
 from tests.voting.repair_helpers import begin_election, close, elect
+from tests.voting.sessions import Sitting
 from tests.zalo.zalo_chat_helpers import start
 
 TITLE = "Đồng chí cần sửa việc nào?"
@@ -210,3 +212,49 @@ async def test_a_called_conference_is_listed_with_its_time(stage):
     await hall.tap(hall.phone.buttons[0])
 
     assert read_route(hall.phone) == f"meeting.show:{stage.rows(Meeting)[0].id}"
+
+
+async def test_today_is_taken_for_the_conference_after_its_usual_hour(stage):
+    head = await stage.head()
+
+    for route, text in (
+        ("home.show", "hoãn hội nghị sang hôm nay"),
+        ("schedule.show:1", "hôm nay"),
+    ):
+        await go_home(head)
+        await head.tap_data(route)
+        await head.send(text)
+
+        assert "09:00" in head.card
+        assert head.buttons[0] == "Điều hành hội nghị"
+
+
+async def test_a_former_head_mends_her_year_and_learns_whom_to_ask_for_the_rest(stage):
+    head = await stage.head()
+    hand_over(await send_dossier(stage))
+
+    assert await say(head, "nhầm rồi") == "repairs.list"
+
+    assert "Cụm trưởng hiện nay: Cục Thống kê" in head.card
+    rows = stage.rows(Card, chat_id=head.user_id)[0].screen["rows"]
+    routes = [x["to"] for row in rows for x in row]
+    assert routes == [
+        "ranking.show:1",
+        "honours.show:1:2026",
+        "dossier.correct:1:2026",
+        "home.show",
+    ]
+    for route in routes[:-1]:
+        await head.tap_data(route)
+        assert read_route(head).startswith(route)
+
+
+async def test_a_head_who_left_during_the_year_is_told_whom_to_ask(stage):
+    head = await stage.head()
+    hand_over(Sitting(stage), first=date(2026, 9, 1))
+
+    assert await say(head, "nhầm rồi") == "repairs.list"
+
+    assert "đã hết nhiệm kỳ" in head.card
+    assert "Cụm trưởng hiện nay: Cục Thống kê" in head.card
+    assert head.buttons == ["🏠 Trang chính"]

@@ -4,6 +4,7 @@ A repair names the words that the head looks for. It knows no address and calls 
 """
 
 import re
+from abc import ABC, abstractmethod
 from datetime import timedelta
 
 from models.scoring.tables import Reopening
@@ -17,7 +18,7 @@ from tests.newcomer.user import Typed, log
 FLAG, STATE_FLAG = "Cờ thi đua của UBND tỉnh", "Cờ thi đua của Chính phủ"
 
 
-class Mistake:
+class Mistake(ABC):
     """Interrupts a newcomer twice: to make the mistake, and to mend it at its moment."""
 
     reason = ""
@@ -53,12 +54,13 @@ class Mistake:
     def is_noticed(self, user):
         return self.is_at(user, self.mishap.moment)
 
+    @abstractmethod
     async def make(self, user):
         """Make the mistake if this screen is the place for it, and say whether it was."""
-        raise NotImplementedError
 
+    @abstractmethod
     async def mend(self, user):
-        raise NotImplementedError
+        """Find the repair from the screen that shows the mistake, and make it."""
 
     def check(self, papers):
         """Check the year's latest dossier."""
@@ -70,8 +72,9 @@ class Misspelling(Mistake):
     """A name is typed with a wrong accent."""
 
     @property
+    @abstractmethod
     def right(self):
-        raise NotImplementedError
+        """The name as it should be spelt."""
 
     @property
     def wrong(self):
@@ -239,6 +242,9 @@ class UndeservedHonour(Mistake):
 
     reason = "Đơn vị có cán bộ bị kỷ luật"
     is_made = True  # by the hall, which passes what is suggested
+
+    async def make(self, _):
+        return True
 
     async def mend(self, user):
         await user.tap("khen thưởng" if self.mishap.moment is Moment.SENT else "Các đề nghị")

@@ -24,7 +24,9 @@ from tests.scoring.proxy_helpers import Absent
 from tests.scoring.way import Way
 from tests.voting.agenda_helpers import in_order, locked
 from tests.voting.chairing import Hall
+from tests.voting.honour_years import reach_honours
 from tests.voting.repair_helpers import (
+    DISTINCT,
     YES,
     begin_election,
     close,
@@ -292,3 +294,16 @@ async def test_a_trial_that_is_to_be_wiped(stage, tmp_path):
 
     assert seat(head).cluster_id != 1
     assert len(stage.rows(Sheet)) == 8
+
+
+@pytest.mark.parametrize("manner", ["Điện thoại", "Giơ tay", "Phiếu giấy"])
+async def test_a_running_vote_can_be_cancelled_without_scrolling(stage, tmp_path, manner):
+    hall = await reach_honours(stage, percents=DISTINCT)
+    await hall.tap(manner)
+    await hall.follow("Mở bình xét")
+
+    async with use_phone(stage, "home.show", tmp_path) as finger:
+        for route in (f"chair.show:{hall.meeting.id}", f"voting.show:{hall.open_motions[0].id}"):
+            await finger.open(route)
+            await finger.take_picture()
+            await expect(finger.card.get_by_text("Hủy biểu quyết")).to_be_in_viewport(ratio=0.99)

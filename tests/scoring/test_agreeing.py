@@ -428,6 +428,7 @@ async def test_the_second_office_may_leave_the_table_as_it_is(stage):
     await deputy.send("/start")
     await deputy.tap("🔓")
     await deputy.tap("✖️")
+    await deputy.tap("Từ chối đề nghị")
     await stage.settle()
 
     assert stage_of(stage) is Stage.LOCKED
@@ -534,3 +535,22 @@ async def test_without_a_deputy_the_appointed_unit_answers_about_the_heads_point
     await treasury.send("/start")
 
     assert "Trả lời ý kiến về điểm của Cục Thuế" in treasury.card
+
+
+async def test_with_nobody_to_answer_about_her_points_the_head_is_led_to_appoint_a_unit(stage):
+    customs, head = await stage.joins("Cục Hải quan"), await stage.head()
+    await under_review(stage)
+    stage.do(
+        lambda session: session.execute(delete(OfficeTerm).where(OfficeTerm.office == "deputy"))
+    )
+    await customs.send("khiếu nại mục I.1.1 của Cục Thuế vì khảo sát chỉ đạt 87%")
+    await customs.tap("Gửi ý kiến")
+    await stage.later(seconds=5)
+
+    await head.send("/start")
+    assert "Cử đơn vị trả lời ý kiến về điểm của Cục Thuế" in head.card
+    await head.tap(head.buttons[0])
+    await head.tap("Kho bạc")
+    await head.send("/start")
+
+    assert "Cử đơn vị" not in head.card

@@ -300,3 +300,17 @@ def test_a_correction_needs_a_locked_table_other_points_and_a_second_office(stag
     with pytest.raises(NoReopening):
         review.by(confirm_correction, period_id, request.id, who=DEPUTY)
     assert read_period(stage).version == 2
+
+
+async def test_the_deputy_refuses_a_correction_only_after_a_question(stage):
+    head, deputy = await stage.head(), await stage.joins(DEPUTY)
+    review = await send_dossier(stage)
+    await ask_from_table(head, review.period_id)
+    await show(head, f"agreeing.declining:{review.period_id}")
+    assert "Rút yêu cầu" in head.buttons
+
+    await Counted(deputy).tap(await go_home(deputy), "Tôi không đồng ý")
+    assert stage.rows(Reopening)[0].dropped_at is None
+    await Counted(deputy).tap("Quay lại", "Tôi không đồng ý", "Từ chối đề nghị")
+
+    assert stage.rows(Reopening)[0].dropped_at == stage.clock()

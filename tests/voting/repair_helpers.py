@@ -1,9 +1,13 @@
 """A conference in which the head has made a mistake, and the papers that come of it."""
 
 from models.people.tables import OfficeTerm
+from models.scoring.actions.correcting import ask_correction
+from models.scoring.tables import Reopening, Sheet
 from models.shared.post import Card
+from models.voting.actions.table_corrections import confirm_correction
 from models.voting.tables import HonourProposal, HonourState
 from tests.late_starter_helpers import read_word
+from tests.people.consents import actor
 from tests.voting.chairing import Hall
 from tests.voting.honour_years import reach_honours
 
@@ -41,6 +45,27 @@ async def pass_honours(stage):
     await hall.follow("Mở bình xét")
     await hall.vote(*YES)
     return hall
+
+
+async def outrank_third_honour(stage):
+    """Return the hall after Kho bạc has fallen to rank 4, and the table has passed again."""
+    deputy = await join_deputy(stage)
+    hall = await pass_honours(stage)
+    correct_points(hall, deputy)
+    await hall.show()
+    await hall.follow("hông qua")
+    await hall.vote(*YES)
+    return hall
+
+
+def correct_points(hall, deputy):
+    """Lower Kho bạc from rank 3 to rank 4, with the deputy's confirmation."""
+    stage, head, second = hall.stage, actor(hall.phone), actor(deputy)
+    (sheet,) = stage.rows(Sheet, unit_id=hall.votes.unit("Kho bạc"))
+    now = stage.clock()
+    stage.do(lambda s: ask_correction(s, head, sheet.id, "I.1.1", "96,5", "cộng nhầm", now))
+    (request,) = stage.rows(Reopening)
+    stage.do(lambda s: confirm_correction(s, second, hall.period_id, request.id, now))
 
 
 async def begin_election(stage):

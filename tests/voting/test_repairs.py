@@ -4,17 +4,15 @@ from datetime import date, timedelta
 
 from models.people.tables import ConsentRequest, OfficeTerm
 from models.scoring.actions.correcting import ask_correction
-from models.scoring.tables import Reopening, Sheet
 from models.shared.days import local_date
 from models.voting.actions.spelling import respell_unit
-from models.voting.actions.table_corrections import confirm_correction
 from models.voting.tables import Handover, HonourProposal, Motion, MotionState, ReviewSession
 from models.year.tables import Meeting
 from tests.late_starter_helpers import read_word
 from tests.people.consents import actor, sees
 from tests.people.repairs_helpers import Typed, count_taps
 from tests.record.record_helpers import checked
-from tests.voting.chairing import Hall
+from tests.voting.chairing import BACK, Hall
 from tests.voting.honour_years import reach_honours
 from tests.voting.repair_helpers import (
     DISTINCT,
@@ -23,10 +21,12 @@ from tests.voting.repair_helpers import (
     begin_election,
     close,
     confirm_from_home,
+    correct_points,
     elect,
     join_deputy,
     list_elected_heads,
     list_proposed_ranks,
+    outrank_third_honour,
     pass_honours,
     read_papers,
     repair,
@@ -154,34 +154,53 @@ async def test_the_list_of_votes_marks_the_one_that_was_replaced(stage):
     assert shown.count("đã thay bằng kết quả mới") == 1
 
 
-async def test_the_dossier_warns_of_an_honour_that_a_corrected_score_has_outranked(stage):
+async def test_home_table_and_dossier_warn_of_an_honour_that_a_corrected_score_has_outranked(
+    either_stage,
+):
+    stage = either_stage
     deputy = await join_deputy(stage)
     hall = await pass_honours(stage)
-    head, second = actor(hall.phone), actor(deputy)
-    now = stage.clock()
-    (sheet,) = stage.rows(Sheet, unit_id=hall.votes.unit("Kho bạc"))
-    (proposal,) = stage.rows(HonourProposal, unit_id=sheet.unit_id)
-    await hall.phone.tap_data("dossier.show:1:2026")
-    assert "nay xuống hạng" not in hall.text
+    (proposal,) = stage.rows(HonourProposal, unit_id=hall.votes.unit("Kho bạc"))
+    assert await list_warning_screens(hall) == []
 
-    stage.do(lambda s: ask_correction(s, head, sheet.id, "I.1.1", "96,5", "cộng nhầm", now))
-    (request,) = stage.rows(Reopening)
-    stage.do(lambda s: confirm_correction(s, second, hall.period_id, request.id, stage.clock()))
+    correct_points(hall, deputy)
     await hall.phone.tap_data(f"honours.proposal:{proposal.id}")
     assert "Hạng 4" in hall.text
     await hall.show()
     await hall.follow("hông qua")
     await hall.vote(*YES)
-    await hall.phone.tap_data("dossier.show:1:2026")
 
+    assert await list_warning_screens(hall) == ["home.show", "ranking.show", "dossier.show"]
     assert "Kho bạc Nhà nước được đề nghị khen khi xếp hạng 3" in hall.text
-    assert "nay xuống hạng 4, sau Ngân hàng" in hall.text
     assert "Biểu quyết lại" not in hall.action
     await hall.tap("Biểu quyết lại", "Điểm đã được sửa", "Ngân hàng", "Mở biểu quyết lại")
     assert hall.open_motions[0].replaces_why == "Điểm đã được sửa sau khi biểu quyết"
     await hall.vote(*YES)
-    await hall.phone.tap_data("dossier.show:1:2026")
-    assert "nay xuống hạng" not in hall.text
+    assert await list_warning_screens(hall) == []
+
+
+async def list_warning_screens(hall):
+    """Name the screens that warn that Kho bạc was overtaken; the dossier stays open."""
+    screens = []
+    for route in ("home.show", f"ranking.show:{hall.period_id}", "dossier.show:1:2026"):
+        await hall.phone.tap_data(route, hall.card.message_id)
+        if "nay xuống hạng 4, sau Ngân hàng" in hall.text:
+            screens.append(route.partition(":")[0])
+    return screens
+
+
+async def test_an_outranked_unit_keeps_its_honour_by_a_new_vote(stage):
+    hall = await outrank_third_honour(stage)
+    await hall.phone.send("/start")
+
+    taps = ("Biểu quyết lại", "Điểm đã được sửa", "Vẫn đề nghị Kho bạc", "Mở biểu quyết lại")
+    assert await repair(hall, *taps) == 4
+    await hall.show()
+    await hall.vote(*YES)
+
+    (proposal,) = stage.rows(HonourProposal, unit_id=hall.votes.unit("Kho bạc"))
+    assert (proposal.state, proposal.rank) == ("proposed", 4)
+    assert await list_warning_screens(hall) == []
 
 
 async def test_a_replacement_that_fails_leaves_the_honour_standing(stage):
@@ -299,6 +318,10 @@ async def test_a_new_election_after_the_meeting_moves_the_term_and_the_handover(
     winner = hall.votes.unit("Hải quan")
     assert list_elected_heads(stage) == [winner]
     assert [row.incoming_id for row in stage.rows(Handover)] == [winner]
+    minutes, _ = await read_papers(hall)
+    meeting, note = minutes.split("GHI CHÚ SAU CUỘC HỌP")
+    assert "Hội nghị bầu Kho bạc" in meeting
+    assert "Các đơn vị bầu Cục Hải quan Thanh Hóa làm Cụm trưởng" in note
     assert "ĐẠT" in str(checked(stage))
 
 
@@ -418,3 +441,28 @@ async def test_a_conference_is_reopened_on_its_day_and_the_minutes_say_so(stage)
     stage.clock.advance(timedelta(days=1))
     await hall.show()
     assert "Mở lại hội nghị" not in hall.phone.buttons
+
+
+async def test_a_skipped_election_of_the_deputy_is_named_alone_and_stays_skipped(stage):
+    hall = await begin_election(stage)
+    await elect(hall, "Kho bạc")
+
+    await hall.tap("Bỏ qua bước")
+    assert "Đã bỏ qua bước: Bầu Cụm phó." in hall.text
+    await hall.tap("Cả chương trình")
+    assert "Xong một phần" in str(hall.card.screen)
+    await hall.tap("Bế mạc", "Bế mạc dù còn")
+
+    assert "Đã bỏ qua: Bầu Cụm phó\nChưa xong: Ký giao ước năm 2027" in hall.text
+    await hall.tap("Mở lại hội nghị")
+    assert "Đã bỏ qua: Bầu Cụm phó\nChưa xong: Ký giao ước năm 2027" in hall.text
+
+
+async def test_no_screen_leads_back_to_chairing_a_closed_conference(stage):
+    hall = await begin_election(stage)
+    await close(hall)
+
+    for label in ("hồ sơ", "Cả chương trình"):
+        await hall.show()
+        await hall.tap(label)
+        assert [offered for offered in hall.phone.buttons if BACK in offered] == []

@@ -363,12 +363,12 @@ async def test_who_is_elected_and_who_shares_a_place(stage):
     result = await counted(sitting, head, *[a] * 6, b, c)
     assert (
         words.describe_outcome(result, VI)
-        == "Hội nghị bầu Kho bạc Nhà nước tỉnh làm Cụm trưởng năm 2027."
+        == "Các đơn vị bầu Kho bạc Nhà nước tỉnh làm Cụm trưởng năm 2027."
     )
     result = await counted(sitting, deputy, *["yes"] * 8)
     assert (
         words.describe_outcome(result, VI)
-        == "Hội nghị bầu Cục Hải quan Thanh Hóa làm Cụm phó năm 2027."
+        == "Các đơn vị bầu Cục Hải quan Thanh Hóa làm Cụm phó năm 2027."
     )
     result = await counted(sitting, two, *[a] * 4, *[b] * 4)
     assert "cùng được chọn" in words.describe_tie_break(result, VI)

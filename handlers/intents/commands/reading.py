@@ -30,6 +30,8 @@ from handlers.intents.slots import THEM
 from models.shared.days import local, local_date
 from models.shared.hours import Hour
 from models.shared.refusals import Refusal
+from models.shared.text import fold
+from models.year.rules.meeting import choose_start
 
 _DEADLINE_HOURS = {"sang": time(11, 30), "trua": time(12), "chieu": time(17)}
 _MEETING_HOURS = {"": time(8), "chieu": time(14), "toi": time(19)}
@@ -85,6 +87,8 @@ def fill_time(facts: Facts, command: Command, sentence: Sentence) -> Command:
             hours[""] = local(command.moment).time()
         elif command.verb is Verb.MOVE_MEETING and facts.coming:
             hours[""] = local(facts.coming.starts_at).time()
+        if [fold(typed) for typed in sentence.list_typed(DAY)] == ["hom nay"]:
+            hours[""] = local(choose_start(facts.turn.today, facts.turn.now, hours[""])).time()
     try:
         moment = read_moment(sentence, facts.turn.now, hours, day)
     except Refusal as refusal:

@@ -6,7 +6,7 @@ from handlers.route import pack
 from handlers.screen import Screen, button
 from handlers.turn import Turn
 from handlers.voting.conference.screen import load_meeting_step, show_chair_screen
-from handlers.voting.conference.words import name_step
+from handlers.voting.conference.words import describe_unfinished_step
 from models.people.access import Right, require
 from models.voting.rules.conference import StepState
 from models.year.actions.rollcall import reopen
@@ -32,10 +32,7 @@ def preview_reopening(turn: Turn, meeting_id: int) -> Screen:
         meeting.title,
         consequences=[
             t("The meeting goes on with the units that were present"),
-            *(
-                t("Still to do: %(step)s", step=name_step(conference, x.kind, t))
-                for x in unfinished
-            ),
+            *(describe_unfinished_step(turn.session, conference, x.kind, t) for x in unfinished),
             t(
                 "The minutes note the closing at %(time)s and the reopening",
                 time=t.time(meeting.closed_at),

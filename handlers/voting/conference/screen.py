@@ -9,7 +9,16 @@ from handlers import on
 from handlers.i18n import Translator
 from handlers.layout import Entry, Layout, Status
 from handlers.route import get_route_name, pack
-from handlers.screen import Role, Rows, Screen, button, compose, split_into_rows, to_plain_text
+from handlers.screen import (
+    Button,
+    Role,
+    Rows,
+    Screen,
+    button,
+    compose,
+    split_into_rows,
+    to_plain_text,
+)
 from handlers.turn import Turn
 from handlers.voting.conference import step_panels
 from handlers.voting.conference.criteria_panel import draw_criteria_step_panel
@@ -27,7 +36,7 @@ from handlers.voting.conference.way_back import set_meeting_to_return_to
 from handlers.voting.words import format_vote_number
 from handlers.words import home_button
 from models.people.access import Right
-from models.voting.queries.conference import Step, load_conference
+from models.voting.queries.conference import Step, find_last_vacancy, load_conference
 from models.voting.queries.motion import has_roll
 from models.voting.rules.conference import StepKind, StepState
 from models.year.queries.meeting import meeting_for
@@ -108,7 +117,7 @@ def show_steps(turn: Turn, meeting_id: int) -> Screen:
             ),
         ),
     )
-    back = button(t("Back to the conference"), "chair.show", meeting_id, role="back")
+    back = _offer_back(context)
     programme = tuple(
         entry
         for step in conference.steps
@@ -168,11 +177,17 @@ def _draw_aside(context: StepContext, panel: Panel) -> Screen:
     if step.kind.is_movable and step.state is not StepState.DONE and not step.open_motions:
         take = context.offer_act(t("Take this step now"), "chair.take")
         panel = replace(panel, layout=replace(panel.layout, footnote=""), action=take, choices=())
-    back = button(t("Back to the conference"), "chair.show", meeting_id, role="back")
+    back = _offer_back(context)
     layout = replace(panel.layout, status=panel.layout.status or _describe_state(context, step))
     route = pack("chair.show", meeting_id, step.kind)
     screen = _compose(context, layout, (*panel.list_rows(), (back,)), route)
     return replace(screen, table=panel.table)
+
+
+def _offer_back(context: StepContext) -> Button:
+    t, meeting = context.turn.t, context.conference.meeting
+    label = t("◀️ Back") if meeting.closed_at else t("Back to the conference")
+    return button(label, "chair.show", meeting.id, role="back")
 
 
 def _compose(context: StepContext, layout: Layout, rows: Rows, route: str) -> Screen:
@@ -230,6 +245,8 @@ def _describe_state(context: StepContext, step: Step) -> Status | None:
     if step.state is StepState.DONE:
         return Status(t("Step done"), "good")
     if step.state is StepState.SKIPPED:
-        return Status(t("Step skipped"))
+        session, is_election = context.turn.session, step.kind is StepKind.ELECTION
+        is_half_done = is_election and find_last_vacancy(session, context.conference)
+        return Status(t("Partly done") if is_half_done else t("Step skipped"))
     is_running = step.open_motions or step is context.conference.current
     return Status(t("Step running"), "waiting") if is_running else None

@@ -8,6 +8,7 @@ from dataclasses import replace
 
 from handlers.screen import Role, Screen, button
 from handlers.turn import Turn
+from models.year.tables import Meeting
 
 _KEY = "chair"
 
@@ -31,7 +32,7 @@ def hide_way_back(turn: Turn) -> Turn:
 
 
 def keep_way_back(turn: Turn, screen: Screen) -> Screen:
-    """Add the button to the chair's screen, if the card came from there."""
+    """Add the button to the chair's screen, if the card came from there and the meeting goes on."""
     meeting_id = get_meeting_to_return_to(turn)
     if not meeting_id or _KEY in screen.kept or screen.route.startswith("home."):
         return screen
@@ -40,8 +41,13 @@ def keep_way_back(turn: Turn, screen: Screen) -> Screen:
     back = button(turn.t("Back to the conference"), "chair.show", meeting_id, role=role)
     # A show of hands has its own way back.
     has_link = any(link.to == back.to for row in screen.rows for link in row)
-    if not (has_link or screen.route.startswith("hands.")):
+    if not (has_link or screen.route.startswith("hands.") or _is_over(turn, meeting_id)):
         secret = screen.secret_version
         secret = secret and (secret[0], keep_way_back(turn, secret[1]))
         screen = replace(screen, rows=(*screen.rows, (back,)), secret_version=secret)
     return set_meeting_to_return_to(turn, screen, meeting_id)
+
+
+def _is_over(turn: Turn, meeting_id: int) -> bool:
+    meeting = turn.session.get(Meeting, meeting_id)
+    return meeting is None or meeting.closed_at is not None

@@ -236,15 +236,9 @@ def explain_void(result: Result, t: Translator) -> Markup:
 def _describe_success(result: Result, t: Translator) -> Markup:
     cluster, names = result.cluster_name, result.by_name(result.elected)
     if result.method is Method.RANK:
-        return t("The meeting's order: %(order)s.", order=format_ranking(result, t))
+        return _describe_order(result, t)
     if result.kind in _OFFICES:
-        office = office_name(_OFFICES[result.kind], result.cluster_kind, t)
-        return t(
-            "The meeting elects %(units)s as %(office)s for %(year)s.",
-            units=t.joined(names),
-            office=office,
-            year=result.office_year,
-        )
+        return _describe_election(result, t)
     units = names if result.method is Method.CHOOSE else [result.unit.name] if result.unit else []
     if result.honour is not None and units:
         honour = name_honour(result.honour, t)
@@ -257,6 +251,24 @@ def _describe_success(result: Result, t: Translator) -> Markup:
     if result.method is Method.CHOOSE:
         return t("%(cluster)s chooses %(units)s.", cluster=cluster, units=t.joined(names))
     return _describe_adoption(result, t)
+
+
+def _describe_order(result: Result, t: Translator) -> Markup:
+    order = format_ranking(result, t)
+    if result.is_remote:
+        return t("The units' order: %(order)s.", order=order)
+    return t("The meeting's order: %(order)s.", order=order)
+
+
+def _describe_election(result: Result, t: Translator) -> Markup:
+    params = {
+        "units": t.joined(result.by_name(result.elected)),
+        "office": office_name(_OFFICES[result.kind], result.cluster_kind, t),
+        "year": result.office_year,
+    }
+    if result.is_remote:
+        return t("The units elect %(units)s as %(office)s for %(year)s.", **params)
+    return t("The meeting elects %(units)s as %(office)s for %(year)s.", **params)
 
 
 def _describe_adoption(result: Result, t: Translator) -> Markup:

@@ -18,11 +18,17 @@ from models.voting.rules.conference import StepKind
 
 def explain_corrected_table(state: Minutes, table: ScoreTable, t: Translator) -> str:
     """Say that the minutes' table is not the one that the meeting had; nothing if it is."""
-    if not any(correction.is_after(state.roll.closed_at) for correction in table.corrections):
-        return ""
-    sentences = [t("The table below was corrected after the meeting (see the note at the end).")]
-    if any(step.kind is StepKind.HONOURS for step in state.proceedings.steps):
-        sentences.append(t("The meeting decided on honours by the earlier points and ranks."))
+    closed_at, sentences = state.roll.closed_at, []
+    if any(correction.is_after(closed_at) for correction in table.corrections):
+        sentences.append(
+            t("The table below was corrected after the meeting (see the note at the end).")
+        )
+        if any(step.kind is StepKind.HONOURS for step in state.proceedings.steps):
+            sentences.append(t("The meeting decided on honours by the earlier points and ranks."))
+    corrections = (x for result in state.results if result.honour for x in result.corrections)
+    is_changed = any(named.correction.is_after(closed_at) for named in corrections)
+    if is_changed and any(row.honour for row in table.rows):
+        sentences.append(t("The proposals in the table include the changes since the meeting."))
     return " ".join(map(to_paper_text, sentences))
 
 

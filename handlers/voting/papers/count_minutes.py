@@ -44,7 +44,7 @@ from models.record.rules import SHORT
 from models.shared.days import local_date
 from models.voting.queries.minutes import CountMinutes
 from models.voting.queries.results import NamedVote, Result
-from models.voting.rules.motion import ABSTAIN, NO, YES, Form, Method, Op
+from models.voting.rules.motion import ABSTAIN, NO, YES, Base, Form, Method, Op
 
 # -- one question ---------------------------------------------------------------------------------
 
@@ -202,11 +202,14 @@ def _list_majorities(result: Result, t: Translator) -> list[str]:
     """Describe how many votes each threshold required."""
     phrases, needs = [], result.count.needs if result.count else ()
     for threshold, need in zip(result.terms.thresholds, needs, strict=False):
+        base = results_words.name_threshold_base(need.base, t)
+        if result.is_remote and need.base is Base.PRESENT:
+            base = t("units that took part")
         params = {
             "votes": format_votes(result, need.votes, t),
             "share": format_share(threshold.num, threshold.den),
             "size": need.size,
-            "base": results_words.name_threshold_base(need.base, t),
+            "base": base,
         }
         if threshold.op is Op.AT_LEAST:
             phrases.append(
@@ -338,13 +341,11 @@ def _list_details(state: CountMinutes, t: Translator) -> list[tuple[str, str]]:
 
 def _name_venue(state: CountMinutes, t: Translator) -> str:
     """Give the meeting's place only for the votes that were held there."""
-    if not state.meeting_title:
-        return to_paper_text(t("each unit voted from its own office"))
     if not any(result.is_remote for result in state.results):
         return state.place
-    remote = to_paper_text(t("after the meeting had ended, each unit voted from its own office"))
     if all(result.is_remote for result in state.results):
-        return remote
+        return to_paper_text(t("no meeting was held; the units voted remotely"))
+    remote = to_paper_text(t("questions outside the meeting were voted on remotely"))
     return "; ".join(filter(None, (state.place.removesuffix("."), remote)))
 
 

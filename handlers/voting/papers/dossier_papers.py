@@ -43,7 +43,7 @@ def build_submission_paper(
     *,
     replaces: date | None = None,
     replaced_number: str = "",
-    corrections: str = "",
+    corrections: Sequence[str] = (),
 ) -> Official:
     """Write the submission: its grounds, who is proposed for what, and the enclosures."""
     subject = to_paper_text(t("On proposals for honours in %(year)s", year=year))
@@ -60,7 +60,9 @@ def build_submission_paper(
         replaced = cite_paper(replaced_number, replaces, t)
         paper.say(to_paper_text(t("This submission replaces the one %(cited)s.", cited=replaced)))
     if corrections:
-        paper.say(corrections)
+        paper.say(to_paper_text(t("What is corrected:")))
+    for correction in corrections:
+        paper.say(f"- {correction}")
     paper.say(to_paper_text(t("(Enclosed: %(papers)s.)", papers="; ".join(papers))))
     closing = t("%(cluster)s respectfully submits this for consideration./.", cluster=head.issuer)
     paper.say(to_paper_text(closing), before_signing=True)

@@ -200,6 +200,10 @@ class _Offices:
         for row in rows:
             self._held[row.cluster_id, row.office].append(row.unit_id)
 
+    def is_head(self, cluster_id: int, unit_id: int) -> bool:
+        """Return whether a unit heads the cluster."""
+        return unit_id in self._held[cluster_id, Office.HEAD]
+
     def judges(self, cluster_id: int, unit_id: int) -> list[int]:
         """Return who appraises a unit's sheet: the head's unit, or the deputy's for the head's."""
         heads = self._held[cluster_id, Office.HEAD]
@@ -275,11 +279,14 @@ def _answerers(survey: Survey, row: Row[Any], offices: _Offices, bodies: _Bodies
     if row.kind == ExchangeKind.EXPLANATION and there:
         return (row.judge,)
     # Without a deputy, the head's own points are left to the units that she has appointed.
-    return offices.judges(row.cluster_id, row.unit_id) or [
+    judges = offices.judges(row.cluster_id, row.unit_id) or [
         named.unit_id
         for named in fetch(survey.session, _NAMED, clusters=[row.cluster_id])
         if named.period_id == row.period_id and named.unit_id != row.unit_id
     ]
+    # With none of these either, it falls to her to appoint one.
+    is_hers = row.kind == ExchangeKind.OBJECTION and offices.is_head(row.cluster_id, row.unit_id)
+    return judges or ([row.unit_id] if is_hers else [])
 
 
 def _answer(row: Row[Any], unit_id: int, count: int, schedules: Schedules) -> Duty:

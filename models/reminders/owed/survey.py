@@ -28,13 +28,14 @@ from models.scoring.tables import (
     CrossRound,
     Exchange,
     Period,
+    Reopening,
     Sheet,
     SheetState,
 )
 from models.shared.days import local_date
 from models.shared.tables import CLUSTERS, TODAY, YEARS, columns, fetch
 from models.voting.queries.dossier_facts import DIFFERENCES
-from models.voting.tables import HandCheck, Handover, Motion, MotionState
+from models.voting.tables import HandCheck, Handover, HonourProposal, Motion, MotionState
 from models.year.queries.records import YearRecords, load_records
 from models.year.rules.movement import STILL_TAKEN
 from models.year.tables import (
@@ -108,6 +109,9 @@ _PROBES = {
     "announcement": _select(Announcement),
     "seat_request": _select(ConsentRequest, col(ConsentRequest.state) == ConsentState.WAITING),
     "correction": _select(Period, col(Period.year).in_(YEARS), IS_IN_CORRECTION),
+    "corrected_honour": _select_in_periods(
+        Reopening, col(Period.year).in_(YEARS), col(Reopening.confirmed_at) >= HonourProposal.at
+    ).join(HonourProposal, col(HonourProposal.period_id) == Period.id),
     "outdated_dossier": columns(DIFFERENCES.c.year).where(bindparam("is_head", type_=Boolean)),
 }
 _PROBE = columns(*(query.exists().label(name) for name, query in _PROBES.items()))

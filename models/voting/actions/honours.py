@@ -123,7 +123,7 @@ def record_vote(session: Session, motion: Motion, now: datetime, me: Actor | Non
                 _fill(session, row, honour, motion.id, me.person_id if me else motion.made_by, now)
             )
         elif vote.passed and row.state is HonourState.PROPOSED:
-            row.motion_id = motion.id
+            renew_proposal(session, row, motion)
         elif row.state is HonourState.PROPOSED and not vote.waits and _can_overturn(motion):
             outvoted = VoteCorrection(CorrectionKind.REPLACED, now, new_motion_id=motion.id)
             _note_under_vote(session, me, row, outvoted, now)
@@ -214,15 +214,26 @@ def _fill(
     person_id: int,
     now: datetime,
 ) -> HonourProposal:
-    agreed = agreed_version(session, row.cluster_id, row.year)
-    units = json.loads(agreed[1].content)["units"] if agreed else ()
-    row.period_id = agreed[0].id if agreed else None
-    row.rank = next((unit["rank"] for unit in units if unit["unit"] == row.unit_id), None)
+    row.period_id, row.rank = _find_place(session, row)
     row.code, row.vi, row.en = honour.code, bare_name(honour.vi)[:300], bare_name(honour.en)[:300]
     row.state, row.motion_id, row.by, row.at = HonourState.PROPOSED, motion_id, person_id, now
     row.decision_no, row.decided_on, row.decided_by, row.why = "", None, "", ""
     session.add(row)
     return row
+
+
+def _find_place(session: Session, row: HonourProposal) -> tuple[int | None, int | None]:
+    """Return the period of the year's agreed table, and the proposed unit's rank in it."""
+    agreed = agreed_version(session, row.cluster_id, row.year)
+    if agreed is None:
+        return None, None
+    units = json.loads(agreed[1].content)["units"]
+    return agreed[0].id, next((unit["rank"] for unit in units if unit["unit"] == row.unit_id), None)
+
+
+def renew_proposal(session: Session, row: HonourProposal, motion: Motion) -> None:
+    """Rest a proposal on a later vote that has passed it again, at the unit's rank of today."""
+    row.motion_id, row.rank = motion.id, _find_place(session, row)[1] or row.rank
 
 
 def _announce(

@@ -12,7 +12,7 @@ from models.shared.days import local_date
 from models.voting.actions.correction_notes import note_correction
 from models.voting.actions.election import elect
 from models.voting.actions.handover import drop_handover
-from models.voting.actions.honours import LIVE, end_replaced_proposal
+from models.voting.actions.honours import LIVE, end_replaced_proposal, renew_proposal
 from models.voting.actions.vote_messages import outdate_witness_requests
 from models.voting.queries.corrections import (
     find_year,
@@ -62,7 +62,7 @@ def replace_earlier_vote(session: Session, motion: Motion, now: datetime, me: Ac
     for proposal in list_proposals_by(session, earlier):
         vote = votes.get(proposal.unit_id)
         if vote and vote.passed:
-            proposal.motion_id = motion.id
+            renew_proposal(session, proposal, motion)
         elif proposal.state in LIVE and not (vote and vote.waits):
             end_replaced_proposal(session, me, proposal, motion.replaces_why, now)
 

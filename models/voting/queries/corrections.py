@@ -1,5 +1,6 @@
 """Which votes can be held again or cancelled, and which new votes still wait for the head."""
 
+from collections.abc import Sequence
 from datetime import datetime, timedelta
 
 from sqlmodel import Session, col, select
@@ -20,6 +21,7 @@ from models.voting.tables import (
     MotionState,
     PaperCount,
     ReviewSession,
+    is_revote_of,
     is_set_aside,
 )
 
@@ -77,6 +79,24 @@ def list_revotes(session: Session, motion: Motion) -> list[Motion]:
     """List the drafts and votes that were made to replace this one, the oldest first."""
     query = select(Motion).filter_by(cluster_id=motion.cluster_id, replaces_id=motion.id)
     return list(session.exec(query.order_by(col(Motion.id))))
+
+
+def list_remote_revotes(session: Session, motions: Sequence[Motion]) -> list[Motion]:
+    """List the ended votes outside any meeting that repeat these votes, or those repetitions."""
+    if not motions:
+        return []
+    query = (
+        select(Motion)
+        .join(ReviewSession, col(ReviewSession.id) == Motion.session_id)
+        .where(Motion.cluster_id == motions[0].cluster_id, col(Motion.closed_at).is_not(None))
+        .where(col(ReviewSession.meeting_id).is_(None), col(ReviewSession.dropped_at).is_(None))
+    )
+    known, revotes = [*motions], list[Motion]()
+    for candidate in session.exec(query.order_by(col(Motion.closed_at), col(Motion.id))):
+        if any(is_revote_of(candidate, earlier) for earlier in known):
+            known.append(candidate)
+            revotes.append(candidate)
+    return revotes
 
 
 def find_waiting_revote(session: Session, cluster_id: int, now: datetime) -> Motion | None:

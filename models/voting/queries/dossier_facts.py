@@ -28,6 +28,8 @@ class Difference:
     kind: FactKind
     sent: str | None
     now: str | None
+    ref: int = 0
+    """The id of the period, proposal, term, unit or person."""
 
 
 def _select_facts(kind: FactKind, ref: Any, value: Any) -> Select[Any]:
@@ -104,6 +106,7 @@ DIFFERENCES = union_all(
         cast(DossierFact.kind, String).label("kind"),
         col(DossierFact.value).label("sent"),
         _NOW.c.value.label("now"),
+        DossierFact.ref,
     )
     .join(Dossier, _is_of_dossier(DossierFact))
     .outerjoin(_NOW, _is_same_fact(_NOW))
@@ -112,12 +115,16 @@ DIFFERENCES = union_all(
         col(DossierFact.year).in_(YEARS),
         _NOW.c.value.is_distinct_from(DossierFact.value),
     ),
-    columns(_DECIDED.c.year, _DECIDED.c.kind, cast(null(), String), _DECIDED.c.value)
+    columns(
+        _DECIDED.c.year, _DECIDED.c.kind, cast(null(), String), _DECIDED.c.value, _DECIDED.c.ref
+    )
     .outerjoin(DossierFact, _is_same_fact(_DECIDED))
     .where(col(DossierFact.ref).is_(None), _IS_REMEMBERED),
 ).subquery("differences")
 """What differs in the sent dossiers of the bound clusters and years."""
-_ALL_DIFFERENCES = columns(DIFFERENCES).order_by(DIFFERENCES.c.kind, DIFFERENCES.c.sent)
+_ALL_DIFFERENCES = columns(DIFFERENCES).order_by(
+    DIFFERENCES.c.kind, DIFFERENCES.c.sent, DIFFERENCES.c.ref
+)
 
 
 def list_facts(session: Session, cluster_id: int, year: int) -> list[Row[Any]]:
@@ -128,6 +135,6 @@ def list_facts(session: Session, cluster_id: int, year: int) -> list[Row[Any]]:
 def list_differences(session: Session, cluster_id: int, year: int) -> list[Difference]:
     """List where the dossier as it was last sent differs from today's facts."""
     rows = fetch(session, _ALL_DIFFERENCES, clusters=[cluster_id], years=[year])
-    differences = (Difference(FactKind(row.kind), row.sent, row.now) for row in rows)
+    differences = (Difference(FactKind(row.kind), row.sent, row.now, row.ref) for row in rows)
     # A person or unit that is gone leaves the spelling as it was.
     return [each for each in differences if each.now or not each.kind.is_name]

@@ -40,6 +40,10 @@ class VoteCorrection:
     new_winners: tuple[int, ...] = ()
     new_honour: str = ""
 
+    def is_after(self, moment: datetime | None) -> bool:
+        """Tell whether it was made after that moment, if there is one."""
+        return self.at is not None and moment is not None and self.at > moment
+
     def to_json(self) -> dict[str, Any]:
         """Return the correction as `Motion.corrections` stores it."""
         at = self.at.isoformat() if self.at else None

@@ -84,14 +84,23 @@ def read_part(part: Part, text: str, now: datetime, starts_at: datetime) -> str 
 
 
 def read_start(text: str, now: datetime) -> datetime:
-    """Parse a meeting's start; a day without an hour means 8:00. Raises DateInPast."""
+    """Parse a meeting's start; see `choose_start` for a day without an hour. Raises DateInPast."""
     found = parse_moment(text, now)
     day = local_date(found)
     if found == end_of_day(day):
-        found = at_hour(day)
+        found = choose_start(day, now)
     if found <= now:
         raise DateInPast(found)
     return found
+
+
+def choose_start(day: date, now: datetime, hour: time = USUAL_HOUR) -> datetime:
+    """Return the usual hour of a day; today, once that has passed, the next full hour."""
+    start = at_hour(day, hour)
+    if start > now or day != local_date(now):
+        return start
+    next_hour = now.replace(minute=0, second=0, microsecond=0) + timedelta(hours=1)
+    return min(next_hour, end_of_day(day).replace(second=0))
 
 
 def read_end(text: str, starts_at: datetime) -> datetime:

@@ -1,6 +1,6 @@
 """What a head types of a meeting, and the moments that follow from others."""
 
-from datetime import UTC, date, datetime, timedelta
+from datetime import UTC, date, datetime, time, timedelta
 
 import pytest
 from hypothesis import given
@@ -34,9 +34,24 @@ def test_a_day_without_an_hour_begins_at_eight():
     assert read_start("15/12 14:00", NOW) == STARTS + timedelta(hours=6)
 
 
+@pytest.mark.parametrize(
+    ("typed_at", "start"),
+    [
+        (time(7, 59), time(8)),
+        (time(8), time(9)),
+        (time(14, 20), time(15)),
+        (time(23, 5), time(23, 59)),
+    ],
+)
+def test_today_begins_at_the_next_full_hour_once_the_usual_one_has_passed(typed_at, start):
+    today = date(2026, 11, 9)
+
+    assert read_start("hôm nay", at_hour(today, typed_at)) == at_hour(today, start)
+
+
 def test_a_meeting_cannot_begin_in_the_past():
     with pytest.raises(DateInPast):
-        read_start("hôm nay", NOW)
+        read_start("8:00 hôm nay", NOW)
     with pytest.raises(DateInPast):
         read_start("8:00", NOW)
     with pytest.raises(DateInPast):
