@@ -67,13 +67,22 @@ def render_table(
     t: Translator,
     own_unit_id: int | None = None,
     warnings: Sequence[Entry] = (),
+    *,
+    is_head: bool = False,
 ) -> Screen:
-    """Show one page of the score table; `ways` are the buttons for the reader's next steps."""
+    """Show one page of the score table; `ways` are the buttons for the reader's next steps.
+
+    A member sees its own points first. The head comes for the whole list, which then begins higher.
+    """
     period_id = state.period.period_id
     listed = select_page(state.rows, page, PER_PAGE, "ranking.show", period_id)
     is_provisional = state.ranked and not state.stage.is_fixed
     details = join_paragraphs(
-        join_lines(*(_explain_row(row, state, t) for row in listed.rows)), format_legend(state, t)
+        join_lines(*(_explain_row(row, state, t) for row in listed.rows)),
+        join_lines(
+            format_legend(state, t),
+            any(row.honour for row in listed.rows) and t("→ marks the honour that is proposed"),
+        ),
     )
     version = t(", version %(number)s", number=state.version) if state.version else ""
     own = next((row for row in state.rows if row.unit_id == own_unit_id), None)
@@ -82,11 +91,13 @@ def render_table(
         "them before agreeing."
     )
     layout = Layout(
-        t("Score table · %(period)s", period=period_of(state.period, t)),
-        context=t("Provisional: ranks may still change.") if is_provisional else "",
+        t("The score table"),
+        context=join_with_dots(
+            period_of(state.period, t), is_provisional and t("provisional ranks")
+        ),
         status=Status(state.stage.said(t) + version, "good" if state.stage.is_fixed else "waiting"),
         due=describe_objection_time(state, t),
-        figure=_make_own_figure(state, own, t) if own else None,
+        figure=_make_own_figure(state, own, t) if own and not is_head else None,
         body=_qualify_table(state, t),
         entries=(
             *warnings,
@@ -155,14 +166,22 @@ def name_honour(state: ScoreTable, code: str, t: Translator) -> str:
 
 
 def tabulate_scores(state: ScoreTable, t: Translator, own_unit_id: int | None = None) -> Table:
-    """Return all units as one table for the page, with every layer that the reader may see."""
-    layers = [label_score_layer(layer, t).capitalize() for layer in state.layers]
-    names = (t("Unit"), t("Rank"), t("Points"), *layers, t("Grade"), t("Proposal"), t("Note"))
+    """Return all units as one table for the page; a layer is given where it is not the result."""
+    layers = [
+        layer
+        for layer in state.layers
+        if any(row.layers.get(layer, row.final) != row.final for row in state.rows)
+    ]
+    titles = [
+        t("%(layer)s, if different", layer=label_score_layer(layer, t).capitalize())
+        for layer in layers
+    ]
+    names = (t("Unit"), t("Rank"), t("Points"), *titles, t("Grade"), t("Proposal"), t("Note"))
     return Table(
         tuple(map(to_plain_text, names)),
         tuple(
             Row(
-                _list_cells(row, state, t),
+                _list_cells(row, state, layers, t),
                 pack("ranking.unit", row.sheet_id, 0) if has_details(row, state) else "",
                 mine=row.unit_id == own_unit_id,
             )
@@ -171,9 +190,11 @@ def tabulate_scores(state: ScoreTable, t: Translator, own_unit_id: int | None = 
     )
 
 
-def _list_cells(row: TableRow, state: ScoreTable, t: Translator) -> tuple[str, ...]:
+def _list_cells(
+    row: TableRow, state: ScoreTable, layers: Sequence[Layer], t: Translator
+) -> tuple[str, ...]:
     if not row.submitted:
-        return (row.listed_name, *[""] * (len(state.layers) + 4), to_plain_text(t("no sheet")))
+        return (row.listed_name, *[""] * (len(layers) + 4), to_plain_text(t("no sheet")))
     held_back = row.held_back and state.ranked and explain_lower_grade(row.held_back, t)
     notes = (
         describe_departure(row.left_on, t),
@@ -187,11 +208,17 @@ def _list_cells(row: TableRow, state: ScoreTable, t: Translator) -> tuple[str, .
         row.listed_name,
         str(row.rank or "") if state.ranked else "",
         t.points(row.final) if row.final is not None else to_plain_text(_explain_no_final(row, t)),
-        *(t.points(row.layers[layer]) if layer in row.layers else "–" for layer in state.layers),
+        *(_format_layer_cell(row, layer, t) for layer in layers),
         row.grade if state.ranked else "",
         _shorten_proposal(row, state, t) if row.honour else "",
         "; ".join(to_plain_text(note, 200) for note in notes if note),
     )
+
+
+def _format_layer_cell(row: TableRow, layer: Layer, t: Translator) -> str:
+    if layer not in row.layers:
+        return "–"
+    return "" if row.layers[layer] == row.final else t.points(row.layers[layer])
 
 
 def _qualify_table(state: ScoreTable, t: Translator) -> Markup:
@@ -219,13 +246,13 @@ def _list_unit(row: TableRow, state: ScoreTable, t: Translator) -> Entry:
         t("tied") if row.tied else "",
         row.grade if state.ranked else "",
     )
+    proposal = row.honour and f"→ {_shorten_proposal(row, state, t)}"
     return Entry(
         label,
         value="" if row.final is None else t.points(row.final),
         note=join_lines(
-            Markup(" · ").join(remark for remark in remarks if remark),
+            Markup(" ").join(filter(None, (join_with_dots(*remarks), proposal))),
             describe_departure(row.left_on, t),
-            row.honour and _describe_proposal(row, state, t),
             row.grounds and t("⛔ %(grounds)s", grounds=", ".join(row.grounds)),
             format_who_entered_sheet(row.proxy, t),
         ),
@@ -263,7 +290,7 @@ def _describe_proposal(row: TableRow, state: ScoreTable, t: Translator) -> Marku
 
 
 def _shorten_proposal(row: TableRow, state: ScoreTable, t: Translator) -> str:
-    """Name the honours without the words that their column's heading already says."""
+    """Name the honours without the words that a column's heading or the legend says."""
     return (
         to_plain_text(_describe_proposal(row, state, t), 200)
         .removeprefix("→ ")

@@ -212,12 +212,17 @@ def describe_paper(progress: DossierProgress, check: PaperCheck, t: Translator) 
     elif check.gaps is None:
         status = Status(t("Issued"))
     elif check.gaps:
-        status = Status(t("Has gaps"), "waiting")
-        if lacking := ", ".join(
-            name_detail(detail, t).lower() for detail in progress.list_lacking(kind)
-        ):
-            notes.insert(0, t("Lacks: %(details)s", details=lacking))
+        lacking = [name_detail(detail, t).lower() for detail in progress.list_lacking(kind)]
+        status = Status(_name_gaps(lacking, t), "waiting")
+        notes.insert(0, ", ".join(lacking) if lacking[1:] else "")
     return Entry(name, status=status, note=Markup(" · ").join(filter(None, notes)))
+
+
+def _name_gaps(lacking: Sequence[str], t: Translator) -> Markup:
+    """Name the one detail that a paper lacks, or count them."""
+    if lacking[1:]:
+        return t("Lacks %(count)s details", count=len(lacking))
+    return t("Lacks: %(details)s", details=lacking[0]) if lacking else t("Has gaps")
 
 
 def _describe_waiting(progress: DossierProgress, check: PaperCheck, t: Translator) -> Markup:

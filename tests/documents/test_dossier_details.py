@@ -57,7 +57,7 @@ async def test_a_paper_is_ticked_exactly_when_its_file_has_no_dots(either_stage)
     year = await close_conference(either_stage)
     head = year.phone
     assert await list_dotted(year) == [1, 2, 3, 4, 5, 6]
-    assert "Tờ trình · ⏳ Còn chỗ trống · Thiếu địa danh, số tờ trình" in head.card
+    assert "Tờ trình · ⏳ Thiếu 2 thông tin · địa danh, số tờ trình" in head.card
 
     for detail, text, dotted in (
         ("place", "Sầm Sơn", [1, 2, 4, 6]),
@@ -146,8 +146,8 @@ async def test_what_is_left_empty_is_not_asked_again_but_named_before_sending(st
     await head.tap("Tải hồ sơ để trình ký")
     await head.tap("Ghi nhận đã gửi hồ sơ")
 
-    assert "Báo cáo tổng kết · ⏳ Còn chỗ trống · Thiếu số báo cáo, tồn tại" in head.card
-    assert "Biên bản họp bình xét · ⏳ Còn chỗ trống · Thiếu kết luận" in head.card
+    assert "Báo cáo tổng kết · ⏳ Thiếu 4 thông tin · số báo cáo, tồn tại" in head.card
+    assert "Biên bản họp bình xét · ⏳ Thiếu kết luận" in head.card
     assert "Tờ trình" not in head.card
     await head.tap("Hôm nay")
     assert head.card.count("Chưa xong lúc gửi") == 2

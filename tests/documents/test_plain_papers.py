@@ -107,7 +107,7 @@ async def test_a_correction_takes_new_numbers_and_cites_the_old_ones(stage):
     year = await send_numbered(stage)
     await stage.later(days=2)
     await year.act(f"dossier.correct:{year.key}")
-    assert "Thiếu địa danh, số tờ trình" in year.phone.card
+    assert "thông tin · địa danh, số tờ trình" in year.phone.card
 
     await enter_details(year, submission_no="01")
     assert "Số 01 đã dùng cho văn bản gửi lần trước" in year.phone.text

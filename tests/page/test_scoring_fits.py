@@ -5,7 +5,7 @@ from decimal import Decimal
 import pytest
 
 from models.criteria.rules.answers import Answer
-from tests.page.tour import PC, UNIT, open_tour
+from tests.page.tour import PC, PHONE, UNIT, open_tour
 from tests.scoring.way import Way
 from tests.stage import EVERYBODY
 from tests.year.meetings import HEAD, Gathering
@@ -69,7 +69,7 @@ async def test_each_question_is_seen_with_all_its_choices_without_scrolling(stag
         assert "Chấm điểm" in await badges.inner_text()
 
 
-async def test_all_eight_units_of_the_score_table_are_seen_on_a_pc(stage):
+async def test_the_head_sees_the_whole_score_table_on_a_pc_and_its_upper_half_on_a_phone(stage):
     way = Way(stage)
     way.submit_all({place: {"I.1.1": Answer(Decimal(99 - place))} for place in range(8)})
     way.close()
@@ -82,3 +82,11 @@ async def test_all_eight_units_of_the_score_table_are_seen_on_a_pc(stage):
 
         assert await units.count() == 8
         assert await units.evaluate_all(FIND_HIDDEN) == []
+        assert "Tự chấm" not in await tour.page.inner_text("#card thead"), "it equals the result"
+
+        await tour.page.set_viewport_size(PHONE)
+        await tour.open(f"ranking.show:{way.period_id}", HEAD)
+        first_four = tour.page.locator("#card .current li:nth-child(-n+4)")
+
+        assert await first_four.count() == 4
+        assert await first_four.evaluate_all(FIND_HIDDEN) == []

@@ -447,7 +447,7 @@ async def test_a_ground_keeps_the_points_and_bars_the_honour_with_its_reason(sta
     await to_table(head)
 
     assert "1. Cục Thuế" in head.card
-    assert "→ Đề nghị tặng Cờ thi đua của Chính phủ" in head.card
+    assert "→ Cờ thi đua của Chính phủ" in head.card
 
     await head.tap_data(f"agreeing.grounds:{way.sheet_of('Cục Thuế')}")
     await head.tap("Ghi nhận K.2")

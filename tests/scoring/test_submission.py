@@ -70,7 +70,7 @@ async def test_the_receipt_has_six_lines_however_much_is_amiss(stage):
 
     assert title == "Tổng kết năm 2026 · Cục Hải quan Thanh Hóa"
     assert state == "⏳ Đã nộp, chậm 3 ngày, trừ 4,5 điểm · 08:30 ngày 26/11/2026"
-    assert total == "90,5 điểm tự chấm"
+    assert total == "95 điểm tự chấm"
     assert number.startswith(f"Mã tiếp nhận: {row.receipt} · ")
     assert zeros == "⚠️ 32 mục tính 0 điểm · 31 chưa chấm, 1 thiếu minh chứng"
     assert owed == "⚠️ Còn thiếu: Báo cáo tổng kết năm 2026; Bản đã ký"

@@ -74,7 +74,7 @@ async def test_a_dossier_is_sent_and_received_and_its_step_is_done(stage):
     await head.seeks("Văn bản, hồ sơ")
     await head.tap("Hồ sơ đề nghị khen thưởng năm 2026")
     await head.tap("Đã gửi hồ sơ")
-    assert "Báo cáo tổng kết · ⏳ Còn chỗ trống" in head.card
+    assert "Báo cáo tổng kết · ⏳ Thiếu " in head.card
     assert "Biên bản họp bình xét · ⏳ Chưa họp" in head.card
     assert "đơn vị chưa nộp báo cáo; sau khi ghi nhận, các đơn vị không nộp được nữa" in head.card
     await head.tap("Hôm nay")
