@@ -70,6 +70,10 @@ class QuotaExhausted(ChannelError):
     """The channel's monthly message quota is used up."""
 
 
+class NothingToSend(ChannelError):
+    """The channel words a notification itself, and found all of it outdated."""
+
+
 class NotConfigured(ChannelError):
     """The operator must fix the channel's settings; `words` says how."""
 
@@ -171,6 +175,8 @@ class Notification:
     key: str
     at: datetime
     bold: BoldRuns = ()
+    letters: tuple[int, ...] = ()
+    """The ids of the letters that it sums up, for a channel that can say more of them."""
 
 
 class Notifier(Protocol):

@@ -45,6 +45,16 @@ def N_(message: str) -> str:  # noqa: N802 - gettext's usual name for this mark
     return message
 
 
+class _Substituting(NullTranslations):
+    def __init__(self, catalogue: NullTranslations, substitutes: Mapping[str, str]) -> None:
+        super().__init__()
+        self.add_fallback(catalogue)
+        self._substitutes = substitutes
+
+    def gettext(self, message: str) -> str:
+        return super().gettext(self._substitutes.get(message, message))
+
+
 @dataclass(frozen=True, slots=True)
 class Translator:
     """One language: its words, and its way of writing numbers and dates."""
@@ -65,6 +75,10 @@ class Translator:
         """Translate the plural form that goes with `count`, which it may show as `%(count)s`."""
         message = self._translations.ngettext(singular, plural, count)
         return Markup(message) % {"count": count, **params}  # noqa: S704 - ids are our own
+
+    def reword(self, substitutes: Mapping[str, str]) -> "Translator":
+        """Return a translator that takes other message ids in place of some."""
+        return Translator(self.locale, _Substituting(self._translations, substitutes))
 
     def pick(self, vi: str | None, en: str | None) -> str:
         """Choose the name in this language, or else the other one."""

@@ -1,10 +1,11 @@
-"""Posts in the clusters' Zalo groups. Whatever waits for one group goes out as one message."""
+"""Posts in the clusters' Zalo groups. Waiting posts of the same batch share a message."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 from functools import partial
 from random import Random
+from typing import NamedTuple
 
 from sqlalchemy import update
 from sqlmodel import Session, col, select
@@ -25,9 +26,17 @@ from handlers.home.group_posts import Params, merge_posts, write_post
 from handlers.i18n import translator
 from handlers.turn import Turn
 from models.people.actions.zalo_group import record_posting
-from models.people.rules.group_posts import POST_RULES, PostTopic, find_daytime, read_topics
+from models.people.rules.group_posts import (
+    POST_RULES,
+    VOTE_POST_LENGTH,
+    Batch,
+    PostTopic,
+    find_daytime,
+    read_topics,
+)
 from models.people.tables import BellKind, Cluster
 from models.shared.post import GroupPost, GroupTrouble, ZaloGroup
+from models.voting.queries.agenda import find_running_meeting
 
 LONGEST = 2000
 HOLD = timedelta(minutes=2)
@@ -37,6 +46,16 @@ RETRY_AFTER = tuple(timedelta(minutes=minutes) for minutes in (1, 5, 15, 60))
 QUOTA_RETRY_AFTER = timedelta(hours=6)
 REPLY_LASTS, NEWS_LASTS = timedelta(hours=1), timedelta(days=3)
 """A post that could not be sent for this long is dropped."""
+MEETING_CHECKED_EVERY = timedelta(minutes=15)
+"""A checkpoint waits for the end of the meeting."""
+
+
+class Section(NamedTuple):
+    """A part of a message, and the queued posts that it stands for."""
+
+    text: str
+    batch: Batch
+    posts: Sequence[GroupPost]
 
 
 @dataclass(frozen=True, slots=True)
@@ -91,7 +110,11 @@ class GroupSender:
         turn = Turn(session, now, t, self._chance, "", 0, private=False, page=self._page)
         waiting = [(post.id, post.kind, post.params) for post in posts.values()]
         written = [
-            (_write_safely(turn, cluster.id, kind, params), [posts[post_id] for post_id in ids])
+            Section(
+                _write_safely(turn, cluster.id, kind, params),
+                POST_RULES[kind].batch,
+                [posts[post_id] for post_id in ids],
+            )
             for ids, kind, params in merge_posts(waiting, topics)
         ]
         sections, taken = _fill_message(written, now)
@@ -146,29 +169,36 @@ def _select_posts(
             post.due_at = None
         elif topic and morning > now:
             post.due_at = post.not_before = morning
+        elif topic is PostTopic.CHECKPOINTS and find_running_meeting(session, cluster.id, now):
+            post.due_at = now + MEETING_CHECKED_EVERY
         else:
             ready.append(post)
     return ready if _is_any_due(ready, now) else []
 
 
-def _fill_message(
-    written: Sequence[tuple[str, Sequence[GroupPost]]], now: datetime
-) -> tuple[list[str], list[GroupPost]]:
+def _fill_message(written: Sequence[Section], now: datetime) -> tuple[list[str], list[GroupPost]]:
     """Hold the posts whose texts fit one message, and return both. Those without a text end."""
-    is_due = any(text and _is_any_due(posts, now) for text, posts in written)
-    sections, taken = list[str](), list[GroupPost]()
-    for text, posts in written:
-        if not text:
-            for post in posts:
-                post.due_at = None
-        elif is_due:
-            fits = measure_markup("\n\n".join([*sections, text])) <= LONGEST
-            for post in posts:
-                post.due_at = post.not_before = now + HOLD if fits else now
-            if fits:
-                sections.append(text)
-                taken += posts
-    return sections, taken
+    for post in (post for section in written if not section.text for post in section.posts):
+        post.due_at = None
+    written = [section for section in written if section.text]
+    batch = _choose_batch(written, now)
+    room = VOTE_POST_LENGTH if batch in (Batch.VOTES, Batch.RESULTS) else LONGEST
+    texts, taken = list[str](), list[GroupPost]()
+    for section in (section for section in written if section.batch is batch):
+        fits = not texts or measure_markup("\n\n".join([*texts, section.text])) <= room
+        for post in section.posts:
+            post.due_at = post.not_before = now + HOLD if fits else now
+        if fits:
+            texts.append(section.text)
+            taken += section.posts
+    return texts, taken
+
+
+def _choose_batch(written: Sequence[Section], now: datetime) -> Batch | None:
+    """Return the batch to send. Results go before a new vote or a checkpoint, which stand last."""
+    due = next((section.batch for section in written if _is_any_due(section.posts, now)), None)
+    has_results = any(section.batch is Batch.RESULTS for section in written)
+    return Batch.RESULTS if has_results and due in (Batch.VOTES, Batch.NEWS) else due
 
 
 def _is_any_due(posts: Sequence[GroupPost], now: datetime) -> bool:

@@ -124,7 +124,7 @@ class NotificationQueue:
 
     def _prepare_alert(self, blank: Turn, ring: Ring) -> Iterator[OutgoingNotification]:
         now, session = blank.now, blank.session
-        letters = _load_letters(session, ring)
+        letters = load_letters(session, ring.letters)
         turn = make_reader_turn(blank, ring.person_id)
         alert = render_alert(turn, letters)
         if alert is None:
@@ -142,8 +142,9 @@ class NotificationQueue:
             return
         ring.due_at = now + HOLD
         key = f"ring-{ring.person_id}-{ring.number}-{ring.since:%Y%m%d%H%M%S}"
-        sound = Notification(bell.address, *alert.to_text(turn.t), key, now)
-        yield OutgoingNotification(ring.person_id, bell.kind, sound, tuple(ring.letters))
+        ids = tuple(ring.letters)
+        content = Notification(bell.address, *alert.to_text(turn.t), key, now, letters=ids)
+        yield OutgoingNotification(ring.person_id, bell.kind, content, ids)
 
     def _choose_address(self, session: Session, ring: Ring, now: datetime) -> Bell | None:
         """Choose the address that worked last, then the others, then start again."""
@@ -172,9 +173,10 @@ def make_reader_turn(blank: Turn, person_id: int) -> Turn:
     return replace(blank, t=translator(person.locale if person else "vi"), person=person)
 
 
-def _load_letters(session: Session, ring: Ring) -> Sequence[Letter]:
+def load_letters(session: Session, ids: Collection[int]) -> Sequence[Letter]:
+    """Load letters, the oldest first."""
     return session.exec(
-        select(Letter).where(col(Letter.id).in_(ring.letters)).order_by(col(Letter.id))
+        select(Letter).where(col(Letter.id).in_(ids)).order_by(col(Letter.id))
     ).all()
 
 
@@ -228,6 +230,11 @@ def record_delivery(session: Session, outgoing: OutgoingNotification, now: datet
         bell.fault, bell.fault_at = "", None
     session.flush()  # the channel's shared row is locked last
     record_traffic(session, outgoing.kind.value, "sent_at", now)
+
+
+def record_outdated(session: Session, outgoing: OutgoingNotification, now: datetime) -> None:
+    """Finish a notification that was not sent, because its letters are no longer true."""
+    rung(session.get_one(Ring, outgoing.person_id, with_for_update=True), outgoing.letters, now)
 
 
 def record_fault(

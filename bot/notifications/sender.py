@@ -10,11 +10,11 @@ from random import Random
 from sqlmodel import Session
 
 from bot.channel import (
-    ChannelError,
     ChannelUnavailable,
     ChatUnreachable,
     ConversationClosed,
     NotConfigured,
+    NothingToSend,
     Notifier,
     QuotaExhausted,
     RateLimited,
@@ -29,6 +29,7 @@ from bot.notifications.queue import (
     record_delivery,
     record_fault,
     record_no_answer,
+    record_outdated,
     record_unreachable,
     reschedule_notification,
 )
@@ -146,6 +147,8 @@ class NotificationSender:
         fault, later = NO_ANSWER, None
         try:
             await self._notifiers[kind].notify(outgoing.content)
+        except NothingToSend:
+            return partial(record_outdated, outgoing=outgoing, now=now)
         except RateLimited as error:
             later = now + timedelta(seconds=min(error.seconds, LONGEST_WAIT))
             fault = ASKED_TO_WAIT
@@ -160,8 +163,6 @@ class NotificationSender:
             fault = error.words
         except ChannelUnavailable:
             pass
-        except ChannelError as error:
-            log_trouble("bells", error)
         except Exception as error:  # noqa: BLE001 - one text must not hold up the others
             log_trouble("bells", error)
         else:

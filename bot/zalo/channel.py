@@ -1,12 +1,9 @@
-"""Zalo chats as a channel: cards are sent as plain messages, and a reminder can offer a task."""
+"""Zalo chats as a channel: cards and notifications are sent as plain messages."""
 
-import re
 from collections.abc import Mapping
-from dataclasses import replace
-from datetime import timedelta
 from functools import partial
+from random import SystemRandom
 from typing import Protocol, runtime_checkable
-from urllib.parse import unquote
 
 from markupsafe import Markup
 from sqlmodel import Session
@@ -19,6 +16,7 @@ from bot.channel import (
     MessageNotFound,
     MessageRejected,
     NotConfigured,
+    NothingToSend,
     Notification,
     Notifier,
     QuotaExhausted,
@@ -29,19 +27,17 @@ from bot.channel import (
 from bot.clock import Clock
 from bot.database import TRANSIENT, Database
 from bot.logs import LOG, log_trouble
+from bot.notifications.queue import load_letters
 from bot.sending.cards import lock_or_create_card
-from bot.zalo import scope
-from bot.zalo.prompt import LETTERS, Prompt, strip_tags
+from bot.zalo import news
+from bot.zalo.prompt import Prompt, strip_tags
 from bot.zalo.quota import Quota, find_pause, record_accepted
-from handlers.home import zalo_view as view
-from handlers.i18n import translator
+from handlers.home.zalo_wording import load_zalo_translator
+from handlers.turn import Turn
 from models.people import access
 from models.people.queries.zalo import ZaloLink, find_link, number_chat
 from models.people.tables import BellKind
 from models.shared.days import local_date
-
-AT_WORK = timedelta(minutes=10)
-"""A reminder does not close the open question of a person who has written within this time."""
 
 
 @runtime_checkable
@@ -131,46 +127,44 @@ class ZaloChats(TextOnlyChannel):
         return taken_at or int(now.timestamp() * 1000)
 
     async def remind(self, kind: BellKind, notification: Notification) -> None:
-        """Send a reminder. A person who works in Zalo also gets an option that opens its task."""
-        linked = re.search(
-            rf"{re.escape(self._page.rstrip('/'))}/s/([\w.:%-]*\w)", notification.text
-        )
-        chat, route = number_chat(kind, notification.address), unquote(linked[1]) if linked else ""
-        offer = await self._database.run(
-            partial(self._begin_task, kind=kind, chat=chat, route=route)
-        )
-        text = f"{notification.text}\n{offer}".strip()
-        await self._write(kind, notification.address, text, notification.bold)
+        """Send a notification. A person who works in Zalo gets the news itself, and can answer."""
+        chat, run = number_chat(kind, notification.address), self._database.run
+        prepare = partial(self._prepare, kind=kind, chat=chat, notification=notification)
+        try:
+            message = await run(partial(prepare, letters=notification.letters))
+        except (NothingToSend, *TRANSIENT):
+            raise
+        except Exception as error:  # noqa: BLE001 - the person must still be notified
+            log_trouble("zalo", error)
+            message = await run(partial(prepare, letters=()))
+        taken_at = await self._write(kind, notification.address, message.text, message.bold)
+        if message.prompt is None:
+            return
+        record = partial(news.record_arrival, chat=chat, sent=message.prompt, taken_at=taken_at)
+        try:
+            await run(partial(record, now=self._clock()))
+        except TRANSIENT as error:  # the first answer then counts as late, and is asked again
+            log_trouble("zalo", error)
 
-    def _begin_task(self, session: Session, kind: BellKind, chat: int, route: str) -> str:
-        """Close the chat's question, so that “ok” to a reminder answers nothing; offer the task.
-
-        Recent work and a typed proposal stay open, but are shown again before a word confirms them.
-        """
+    def _prepare(
+        self,
+        session: Session,
+        kind: BellKind,
+        chat: int,
+        notification: Notification,
+        letters: tuple[int, ...],
+    ) -> news.Outgoing:
         now = self._clock()
         person = access.actor(session, chat, local_date(now))
-        if person is None:
-            return ""
-        card, t = lock_or_create_card(session, chat), translator(person.locale)
-        is_secret = scope.invites_secret_choice(session, route)
-        is_recent = card.used_at is not None and card.used_at <= now < card.used_at + AT_WORK
-        before = Prompt.from_stored(card.screen)
-        is_at_work = is_recent and bool(card.asks or before.options)
-        was_typed = bool(card.asks) or card.route.startswith("ask.command")
-        if not is_secret and (is_at_work or (was_typed and before.awaits_confirmation)):
-            card.screen = before.interrupt().store_in(card.screen)
-            return ""
+        if person is None or not person.everywhere:
+            return news.Outgoing(notification.text, notification.bold)
+        card, t = lock_or_create_card(session, chat), load_zalo_translator(person.locale)
+        turn = Turn(session, now, t, SystemRandom(), "", chat, person=person, page=self._page)
+        items = [news.read_summary(notification.text, self._page)]
+        if rows := load_letters(session, letters):
+            items = news.collect_news(turn, rows)
         can_reply = self._quota.allows_reply(session, kind, now)
-        is_offered = can_reply and not is_secret and scope.is_offered(session, route)
-        options = {LETTERS[0]: [route, "OK"]} if is_offered else {}
-        prompt = replace(before, options=options, after_photo=False, was_interrupted=False)
-        card.screen, card.person_id = prompt.store_in({"text": "", "rows": []}), person.person_id
-        card.route = route if is_offered or is_secret else scope.HOME
-        card.asks = card.takes = card.topic = ""
-        card.shown = card.made = card.wanted  # a reply that never left is outdated now
-        if is_secret:
-            return view.warn_of_secrecy(t)
-        return view.offer_task(LETTERS[0], t) if is_offered else ""
+        return news.prepare_message(turn, card, items, can_reply=can_reply)
 
     # -- what Zalo lacks ----------------------------------------------------------------------
 

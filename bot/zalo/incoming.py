@@ -12,7 +12,7 @@ from bot.clock import Clock
 from bot.database import Database
 from bot.zalo.group import hear_in_group
 from bot.zalo.messages import Message
-from bot.zalo.prompt import Prompt, parse_option_key
+from bot.zalo.prompt import Prompt
 from bot.zalo.quota import Quota, record_sent
 from bot.zalo.scope import invites_secret_choice
 from bot.zalo.turns import WORDS
@@ -189,9 +189,11 @@ def _to_update(
 
 def _may_be_secret(session: Session, chat: int, text: str) -> bool:
     card = session.get(Card, chat)
-    if card is None or not invites_secret_choice(session, card.route):
+    if card is None:
         return False
-    return (
-        fold(text) not in WORDS
-        and parse_option_key(text) not in Prompt.from_stored(card.screen).options
-    )
+    prompt = Prompt.from_stored(card.screen)
+    routes = [card.route, *(() if card.asks else prompt.ballots_linked)]
+    if not any(invites_secret_choice(session, route) for route in routes):
+        return False
+    is_offered = prompt.find_key(text) in prompt.options or bool(prompt.find_marks(text))
+    return fold(text) not in WORDS and not is_offered

@@ -2,6 +2,7 @@
 
 import re
 from dataclasses import replace
+from urllib.parse import unquote
 
 from sqlmodel import Session
 
@@ -9,6 +10,8 @@ from handlers.home import zalo_view as view
 from handlers.route import get_route_name
 from handlers.screen import Screen
 from handlers.turn import Turn
+from models.shared.refusals import Refusal
+from models.voting.queries.ballot import ballot_state
 from models.voting.queries.secrecy import has_open_secret, is_open_secret, is_secret
 
 HOME = "home.show"
@@ -32,6 +35,7 @@ _OFFERED = {
     "report": "show part goals clear drop given",
     "invited": "show programme comes instead replacing substitute colleague naming excuse"
     " sure send",
+    "rollcall": "show here leaving leave",
     "ballot": "list show vote page sure pick toggle rank cast",
     "hands": "check confirm object deny mine counted disputing dispute",
     "results": "show",
@@ -58,7 +62,7 @@ BINDING = frozenset(
         "voting.opened",
     }
 )
-"""The actions that are confirmed by a code of their own instead of a letter."""
+"""These bind the unit. Unless one is its screen's main action, only a code of its own takes it."""
 
 _BALLOT = re.compile(r"ballot\.(\w+):([0-9]{1,9})(?::|$)")
 
@@ -82,10 +86,29 @@ def invites_secret_choice(session: Session, route: str) -> bool:
     return (has_open_secret if found[1] == "list" else is_open_secret)(session, int(found[2]))
 
 
+def list_linked_routes(text: str, page: str) -> list[str]:
+    """Return the routes of the screens to which a text links."""
+    paths = re.findall(rf"{re.escape(page.rstrip('/'))}/s/([\w.:%-]*\w)", text)
+    return [unquote(path) for path in paths]
+
+
+def refer_to_secret_ballot(turn: Turn, route: str) -> Screen:
+    """Return the link to a secret ballot, with its question and deadline while it is open."""
+    try:
+        match = _BALLOT.match(route)
+        if match and match[1] != "list":
+            state = ballot_state(turn.session, turn.me, int(match[2]), turn.now)
+            if state.takes(turn.now):
+                return Screen(view.call_to_secret_ballots([state], turn.page, turn.t), route=route)
+    except Refusal:
+        pass  # the page will say why
+    return view.refer_secret_ballot(turn.page, route, turn.t)
+
+
 def refer_to_page(turn: Turn, title: str, route: str, origin: str) -> Screen:
     """Return the link to a route; the conversation can go on at `origin`."""
     if found := is_secret_ballot(turn.session, route) and _BALLOT.match(route):
-        return view.refer_secret_ballot(turn.page, f"ballot.show:{found[2]}", turn.t)
+        return refer_to_secret_ballot(turn, f"ballot.show:{found[2]}")
     back = origin if is_offered(turn.session, origin) else HOME
     screen = view.refer_to_page(title, view.build_screen_url(turn.page, route), back, turn.t)
     return replace(screen, kept=turn.kept)

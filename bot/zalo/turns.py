@@ -1,8 +1,9 @@
 """A turn in Zalo: a message is read as a press, an answer or a photo, and gets one reply.
 
-Zalo has no buttons and no edits, and nothing says which message a reply is for. So the card is
-only ever drawn by a turn, each drawing is a new message, and the card's `message_id` is the time
-at which Zalo took that message. A reply written before that time was meant for an older question.
+Zalo has no buttons and no edits, and nothing says which message a reply is for. So each drawing of
+the card is a new message, and the card's `message_id` is the time at which Zalo took that message.
+A reply written before that time was meant for an older question. One written after a notification
+may have been, too: if it fits both, it is read back, and only a code confirms it.
 """
 
 import re
@@ -14,8 +15,10 @@ from bot.turns.events import Event
 from bot.turns.outcome import Effects
 from bot.turns.routing import handle_event, render_card_route
 from bot.zalo import scope
-from bot.zalo.prompt import Prompt, compose_prompt, is_code, parse_option_key
-from bot.zalo.words import read_word
+from bot.zalo.ballots import mark_options
+from bot.zalo.prompt import WAY_ON, Prompt, compose_prompt, is_code, parse_option_key
+from bot.zalo.questions import ANSWERS, ask_next_question, render_question
+from bot.zalo.words import Answer, read_answer, read_word
 from handlers.home import zalo_view as view
 from handlers.home.zalo_view import Word
 from handlers.route import get_route_name, pack
@@ -66,15 +69,17 @@ def handle_message(turn: Turn, event: Event, card: Card) -> Screen:
     if event.from_group:
         card.route, card.asks, card.takes, card.kept = scope.HOME, "", "", {}
     if event.withheld:
-        return view.refer_secret_ballot(turn.page, card.route, turn.t)
+        if scope.invites_secret_choice(turn.session, card.route):
+            return scope.refer_to_secret_ballot(turn, card.route)
+        return render_card_route(turn, card)
     if event.kind == "file":
         event = _route_photo(turn, event, card, prompt)
     elif route := event.kind == "text" and WORDS.get(fold(event.text)):
         return _press_button(turn, event, card, route, "")
     elif event.kind == "text" and not event.from_group:
-        if key := _find_key(event, card, prompt):
-            return _press_button(turn, event, card, *prompt.options[key])
-        if screen := _serve_word(turn, event, card, prompt):
+        if screen := _serve_choice(turn, event, card, prompt) or _serve_word(
+            turn, event, card, prompt
+        ):
             return screen
         if not card.asks or card.asks.startswith(SHEET):
             event = replace(event, text=split_answers(event.text))
@@ -89,16 +94,55 @@ def split_answers(text: str) -> str:
 
 def _is_late(event: Event, card: Card) -> bool:
     """Say whether a message was written before the card's present question had arrived."""
-    return card.made < card.wanted or event.sent_at < (card.message_id or 0)
+    is_unsent = card.made < card.wanted or Prompt.from_stored(card.screen).is_unsent
+    return is_unsent or event.sent_at < (card.message_id or 0)
+
+
+def _serve_choice(turn: Turn, event: Event, card: Card, prompt: Prompt) -> Screen | None:
+    """Serve a text that chooses among the options; None if it is meant as something else."""
+    if marks := prompt.find_marks(event.text):
+        if _is_late(event, card):
+            raise LateReply
+    elif not (key := _find_key(event, card, prompt)):
+        return None
+    key = marks[0] if marks else key
+    route, label = prompt.options[key]
+    is_contested = not is_code(key) and prompt.is_contested(event.text, route, turn.now)
+    if is_contested or is_code(key):
+        card.screen = replace(prompt, is_doubted=is_contested).store_in(card.screen)
+    if _is_ballot_option(card, route) and marks:
+        screen = mark_options(turn, event, card, [prompt.options[mark][0] for mark in marks])
+    elif is_contested and not _is_ballot_option(card, route):
+        screen = render_card_route(turn, card)
+    else:
+        screen = _follow_option(turn, event, card, route, label, is_way_on=key == WAY_ON)
+    return screen.with_notice(view.warn_of_crossing(turn.t)) if is_contested else screen
+
+
+def _is_ballot_option(card: Card, route: str) -> bool:
+    """Say whether a button only marks a ballot, which is then read back."""
+    buttons = (button for row in card.screen.get("rows", ()) for button in row)
+    return any(button.get("to") == route and button.get("role") == "option" for button in buttons)
+
+
+def _follow_option(
+    turn: Turn, event: Event, card: Card, route: str, label: str, *, is_way_on: bool
+) -> Screen:
+    """Press an option's button, and skip the screens that would only cost a message."""
+    name = get_route_name(route)
+    if name == "ballot.list" and is_way_on and (ballot := render_question(turn, route)):
+        return ballot
+    if name == "ballot.vote":  # the next letters are the whole choice
+        turn = replace(turn, kept={})
+    screen = _press_button(turn, event, card, route, label)
+    if name in ANSWERS and scope.is_offered(turn.session, route):
+        return ask_next_question(turn, route, screen, Prompt.from_stored(card.screen).waiting)
+    return screen
 
 
 def _find_key(event: Event, card: Card, prompt: Prompt) -> str:
     """Return the option that a text chooses; empty if it is meant as something else."""
-    key = (
-        parse_option_key(event.text)
-        or _find_offered_word(event.text, prompt)
-        or ("" if card.asks else prompt.find_label(event.text))
-    )
+    key = prompt.find_key(event.text)
     if not key:
         return ""
     if is_code(key):  # it belongs to one question, whenever it comes
@@ -107,17 +151,11 @@ def _find_key(event: Event, card: Card, prompt: Prompt) -> str:
     elif _is_late(event, card):
         raise LateReply
     elif key not in prompt.options:
-        if get_route_name(card.asks) != SHEET:  # there a letter may be a grade
+        # At an item a letter may be a grade; where a code is wanted, the reply says so.
+        if get_route_name(card.asks) != SHEET and not prompt.is_doubted:
             raise NoSuchChoice
         return ""
     return key
-
-
-def _find_offered_word(text: str, prompt: Prompt) -> str:
-    word = read_word(text)
-    if word is Word.SKIP and word not in prompt.options:  # an optional item has only “next”
-        word = Word.NEXT
-    return word.value if word and word in prompt.options else ""
 
 
 def _serve_word(turn: Turn, event: Event, card: Card, prompt: Prompt) -> Screen | None:
@@ -125,10 +163,14 @@ def _serve_word(turn: Turn, event: Event, card: Card, prompt: Prompt) -> Screen 
     word, is_at_item = read_word(event.text), card.asks.startswith(SHEET)
     if word is Word.DETAILS and is_at_item:
         return render_card_route(turn, card)
-    if word is Word.AGREE and (prompt.was_interrupted or any(map(is_code, prompt.options))):
+    if _agrees_in_vain(event.text, card, prompt):
         return render_card_route(turn, card).with_notice(view.ask_to_confirm_anew(turn.t))
     if route := _find_removal(turn, event, card, prompt):
         return _press_button(turn, event, card, route, "")
+    is_yes = read_answer(event.text) in (Answer.YES, Answer.ASSENT)
+    none = prompt.options.get(Answer.NO, [""])[0]
+    if is_yes and none and none == prompt.options.get(WAY_ON, [""])[0]:
+        return render_card_route(turn, card).with_notice(view.ask_for_letter(turn.t))
     is_at_sheet = card.topic.startswith("sheet:") and (is_at_item or not card.asks)
     if word is Word.SUBMIT and is_at_sheet and (sheet := filing.find_open_sheet(turn, card.topic)):
         return _press_button(turn, event, card, pack("sheet.check", sheet), "")
@@ -148,6 +190,17 @@ def _find_removal(turn: Turn, event: Event, card: Card, prompt: Prompt) -> str:
         raise LateReply
     sheet_id = filing.find_open_sheet(turn, card.topic)
     return pack_removal(turn, sheet_id, card.route) if sheet_id else ""
+
+
+def _agrees_in_vain(text: str, card: Card, prompt: Prompt) -> bool:
+    """Say whether a text is a yes at a read-back that takes another answer."""
+    is_yes = read_answer(text) in (Answer.YES, Answer.ASSENT)
+    if prompt.is_doubted:
+        return is_yes or bool(parse_option_key(text))
+    if card.route.startswith("ballot.sure"):
+        return is_yes
+    needs_more = prompt.was_interrupted or any(map(is_code, prompt.options))
+    return needs_more and read_word(text) is Word.AGREE
 
 
 def _press_button(turn: Turn, event: Event, card: Card, route: str, label: str) -> Screen:
@@ -214,9 +267,15 @@ def store_reply(
         screen = screen.with_notice(view.say_message_discarded(turn.t))
     in_full = read_word(event.text) is Word.DETAILS
     unsent = before.warnings if card.made < card.wanted else ""
+    is_doubted = before.is_doubted and _is_same_matter(screen.route, card.route)
+    before = replace(before, is_doubted=is_doubted, rivals=())
+    # One message confirms a list of hands, so a repeated answer must not be taken for that.
+    if screen.unasked and screen.route.startswith("hands."):
+        before = before.add_rival(before, "", turn.now)
     prompt = replace(
         compose_prompt(screen, before, turn.page, turn.t, unsent, in_full=in_full),
         was_interrupted=False,
+        is_unsent=False,
         heard=max(before.heard, event.sent_at),
         after_photo=event.upload is not None,
     )
@@ -230,6 +289,12 @@ def store_reply(
         delivery=delivery and replace(delivery, stored=card.screen),
         chat_id=card.chat_id,
     )
+
+
+def _is_same_matter(route: str, other: str) -> bool:
+    """Say whether two routes are of the same feature, and about the same row."""
+    first, second = (re.sub(r"\.\w+", "", each).split(":")[:2] for each in (route, other))
+    return first == second
 
 
 def replace_unsent_reply(

@@ -7,14 +7,15 @@ from typing import Any
 from markupsafe import Markup
 
 from handlers.home import group_posts_view as view
+from handlers.home import vote_posts_view
 from handlers.home.group_view import render_voting_status
 from handlers.on import GROUP_LETTERS
 from handlers.record.record_view import describe_checkpoint
 from handlers.reminders.owed_view import describe_owed, format_link
 from handlers.reminders.reminders import load_owed
-from handlers.route import pack
 from handlers.screen import join_lines, join_paragraphs
 from handlers.turn import Turn
+from handlers.voting.outcome.results import select_announced
 from models.people.rules.group_posts import PostTopic, Question
 from models.people.tables import Cluster
 from models.record.queries import find_chain_head
@@ -22,6 +23,8 @@ from models.reminders.queries import list_public_duties
 from models.reminders.rules.group import find_topic
 from models.scoring.queries.published import load_public_table, load_published_table
 from models.shared.refusals import Refusal
+from models.voting.queries.record import milestone
+from models.voting.queries.results import result_told, results_told
 from models.voting.queries.running import open_in, opened_together
 from models.voting.rules.motion import Form
 from models.year.queries.notices import list_coming_meetings, load_meeting_notice
@@ -40,17 +43,30 @@ def write_post(turn: Turn, cluster_id: int, kind: str, params: Params) -> Markup
 
 
 def _write_shared_letter(turn: Turn, kind: str, params: Params) -> Markup:
-    """Write what a Telegram group is told too, with a link in place of its button."""
-    route = ""
-    if kind == "ballot-opened":
-        votes = opened_together(turn.session, params["agenda"], params["opening"], turn.now)
-        if not any(vote.takes_votes(turn.now) and vote.form is not Form.PAPER for vote in votes):
-            return Markup()
-        route = pack("ballot.list", params["agenda"])
+    """Write what a Telegram group is told too."""
     screen = GROUP_LETTERS[kind](turn, params)
-    if screen is None:
-        return Markup()
-    return join_lines(screen.text, route and format_link(turn.page, route, turn.t))
+    return screen.text if screen else Markup()
+
+
+def _write_opening(turn: Turn, _cluster_id: int, params: Params) -> Markup:
+    votes = opened_together(turn.session, params["agenda"], params["opening"], turn.now)
+    running = [vote for vote in votes if vote.takes_votes(turn.now) and vote.form is not Form.PAPER]
+    return vote_posts_view.call_to_votes(running, turn.page, turn.t)
+
+
+def _write_results(turn: Turn, _cluster_id: int, params: Params) -> Markup:
+    results = select_announced(results_told(turn.session, params["agenda"]), params)
+    return vote_posts_view.announce_results(results, turn.page, turn.t)
+
+
+def _write_lot_result(turn: Turn, _cluster_id: int, params: Params) -> Markup:
+    result = result_told(turn.session, params["motion"])
+    return vote_posts_view.announce_results([result], turn.page, turn.t)
+
+
+def _write_checkpoint(turn: Turn, cluster_id: int, params: Params) -> Markup:
+    entry = milestone(turn.session, cluster_id, params["year"], params["seq"])
+    return vote_posts_view.state_checkpoint(entry, params["year"], turn.t) if entry else Markup()
 
 
 def _write_greeting(turn: Turn, cluster_id: int, _params: Params) -> Markup:
@@ -138,9 +154,12 @@ def merge_posts(
     year covers the earlier ones. Each result has the ids of the posts that it stands for.
     """
     merged: dict[object, tuple[list[int], str, Params]] = {}
-    for post_id, kind, params in posts:
+    for post_id, queued_kind, queued_params in posts:
+        kind, params = _treat_as_opening(queued_kind, queued_params, topics)
         same = _SAME_NEWS.get(kind)
         key = (kind, params.get(same) if same is not None else post_id)
+        if kind == "ballot-opened":
+            key = (kind, (params["agenda"], params["opening"]))
         ids, _, before = merged.get(key, ([], kind, {}))
         if kind == "due":
             things = before.get("things", [])
@@ -153,6 +172,14 @@ def merge_posts(
     return sorted(merged.values(), key=lambda post: post[1] == "checkpoint")
 
 
+def _treat_as_opening(kind: str, params: Params, topics: Sequence[PostTopic]) -> tuple[str, Params]:
+    """Turn the reminder of open votes into their call, which names their questions."""
+    subject, *numbers = params.get("thing", "").split(":")
+    if kind != "due" or subject != "ballot" or PostTopic.VOTES not in topics:
+        return kind, params
+    return "ballot-opened", {"agenda": int(numbers[0]), "opening": int(numbers[1])}
+
+
 _SAME_NEWS = {"due": "", "meeting": "meeting", "table": "period", "checkpoint": "year"}
 """For each kind, the parameter that is equal in posts of which one is enough."""
 _WRITERS: Mapping[str, Callable[[Turn, int, Params], Markup]] = {
@@ -163,4 +190,8 @@ _WRITERS: Mapping[str, Callable[[Turn, int, Params], Markup]] = {
     "meeting": _write_meeting,
     "meeting-eve": _write_meeting_eve,
     "table": _write_table,
+    "ballot-opened": _write_opening,
+    "ballot-counted": _write_results,
+    "lot-result": _write_lot_result,
+    "checkpoint": _write_checkpoint,
 }

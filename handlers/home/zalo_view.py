@@ -1,5 +1,6 @@
 """What the bot says in Zalo beyond its ordinary screens."""
 
+import re
 from collections.abc import Sequence
 from enum import StrEnum
 
@@ -7,12 +8,16 @@ from markupsafe import Markup
 
 from handlers.home.welcome_view import link_guides
 from handlers.i18n import Translator
-from handlers.route import url_of
+from handlers.route import pack, url_of
 from handlers.screen import Button, Screen, join_lines, join_paragraphs, to_plain_text
+from handlers.voting.words import format_title
+from handlers.words import bold
 from models.people.access import Seat
+from models.voting.queries.ballot import BallotState
 
 TRIAL_WORDS = "kiểm tra kết nối"
 """What an operator sends to see that messages travel both ways. It needs no account."""
+_TITLES_SHOWN, _TITLE = 3, 120
 
 
 class Word(StrEnum):
@@ -60,6 +65,81 @@ def refer_secret_ballot(page: str, route: str, t: Translator) -> Screen:
     return Screen(join_lines(warn_of_secrecy(t), build_screen_url(page, route)), route=route)
 
 
+def call_to_secret_ballots(states: Sequence[BallotState], page: str, t: Translator) -> Markup:
+    """Name secret ballots and their deadline, with the link to the first; never their options."""
+    if not states:
+        return Markup()
+    titles = (format_title(state.title, state.round, t, _TITLE) for state in states[:_TITLES_SHOWN])
+    more = len(states[_TITLES_SHOWN:])
+    closes_at = min((state.closes_at for state in states if state.closes_at), default=None)
+    return join_lines(
+        *(bold(t("🗳 Secret ballot: %(title)s", title=title)) for title in titles),
+        more and t.n("… and %(count)s more motion", "… and %(count)s more motions", more),
+        closes_at and t("Votes are taken until %(when)s.", when=t.moment(closes_at)),
+        warn_of_secrecy(t),
+        build_screen_url(page, pack("ballot.show", states[0].motion_id)),
+    )
+
+
+def invite_to_vote(uncast: int, t: Translator) -> Markup:
+    """Head a ballot that comes unasked; `uncast` counts it and those that follow."""
+    if uncast > 1:
+        return t("🗳 Please vote (%(count)s motions are left):", count=uncast)
+    return t("🗳 Please vote:")
+
+
+def invite_to_witness(t: Translator) -> Markup:
+    """Head a list of hands that comes unasked."""
+    return t("✋ Please confirm the result of the show of hands:")
+
+
+def announce_next_question(question: Screen, t: Translator) -> Markup:
+    """Name a question that is asked once the present one is answered."""
+    title = to_plain_text(question.layout.title if question.layout else "", _TITLE)
+    return t("⏭ After the question below comes: %(title)s", title=title)
+
+
+def warn_of_crossing(t: Translator) -> Markup:
+    """Say why an answer is read back, and needs its code."""
+    return t(
+        "⚠️ Nothing is recorded yet: an earlier message also awaited an answer. Is this the one?"
+    )
+
+
+def ask_for_letter(t: Translator) -> Markup:
+    """Answer a yes to “is there any of these?”."""
+    return t("Which one? Please send its letter.")
+
+
+def explain_marking(letters: Sequence[str], t: Translator, *, is_ranking: bool) -> Markup:
+    """Say how a ballot with several marks is filled in, with two of its letters as the example."""
+    if is_ranking:
+        return t("Send all letters in one message, the best first, with spaces between them.")
+    return t(
+        "Send the chosen letters in one message, such as: %(letters)s", letters=" ".join(letters)
+    )
+
+
+def introduce_part(line: Markup, t: Translator) -> Markup:
+    """Put a word before a line that begins with the code of a part."""
+    return t("Part %(line)s", line=line)
+
+
+def introduce_item(line: Markup, t: Translator) -> Markup:
+    """Put a word before a line that begins with the code of an item."""
+    return t("Item %(line)s", line=line)
+
+
+def is_checkpoint(line: str) -> bool:
+    """Say whether a line ends with a checkpoint of the record."""
+    return re.search(r"\d+:[0-9a-f]{16}$", line) is not None
+
+
+def point_to_earlier_news(page: str, t: Translator) -> Markup:
+    """Stand in for the letters that do not fit into a notification."""
+    return t("Earlier messages are on the page: %(page)s", page=page)
+
+
 def say_message_discarded(t: Translator) -> Markup:
     """Say that a message was discarded unread."""
     return t("⚠️ That message was neither kept nor counted as a vote.")
@@ -71,6 +151,7 @@ def render_zalo_help(page: str, t: Translator, seat: Seat | None = None) -> Scre
         join_lines(
             t("• Ask in your own words, for example “when is the deadline”."),
             t("• Choose by sending the letter before a line. Numbers are answers to items."),
+            t("• A always leads on. A question also takes “yes” or “no”."),
             t("• Answer several items at once, a line each: 3=95"),
             t("• Send a photo as evidence, captioned with its item: item 3"),
             t("• Send the signed sheet as photos, captioned: signed sheet"),
@@ -90,12 +171,13 @@ def format_reply_hint(
     has_code: bool,
     words: Sequence[Word] = (),
     can_agree: bool = False,
+    key: str = "",
 ) -> Markup:
-    """Return the end of a message, which says how to reply."""
+    """Return the end of a message, which says how to reply; `key` is the one that confirms."""
     listed = Markup(" · ").join([*(name_word(word, t) for word in words), Markup("<b>MENU</b>")])
     return join_lines(
-        t("To confirm, send %(word)s.", word=name_word(Word.AGREE, t))
-        if can_agree
+        t("To confirm, send %(word)s.", word=bold(key) if key else name_word(Word.AGREE, t))
+        if can_agree or key
         else has_code and t("To confirm, send the code."),
         t("Send a letter, or: %(words)s", words=listed)
         if has_letters

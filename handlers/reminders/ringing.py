@@ -1,6 +1,7 @@
 """The text of a notification by mail, Zalo or push.
 
-It gives the cluster, the subject, the deadline and a link; never names, points or choices.
+It says what has happened or is due, by when, and where to answer; never a person's name, a typed
+title, points or a choice.
 """
 
 from collections.abc import Collection, Mapping, Sequence
@@ -13,9 +14,11 @@ from markupsafe import Markup
 from handlers.i18n import N_, Translator
 from handlers.record.record_view import describe_checkpoint
 from handlers.reminders.duty_view import format_duty_deadline, link_to_duty, name_shared_duty
+from handlers.reminders.headlines import CALLS, HEADLINES
 from handlers.route import pack, url_of
 from handlers.screen import to_plain_text
 from handlers.turn import Turn
+from handlers.voting.outcome.headline import sum_up_results
 from models.people.access import Actor
 from models.reminders.queries import books, own_duties
 from models.shared.days import local_date
@@ -210,6 +213,13 @@ EVENTS = {
     "week": N_("The cluster has deadlines this week"),
 }
 """Letters that are about no duty with a deadline, and what they mean; the most pressing first."""
+_RESULTS = ("ballot-results", "hands-counted")
+_LONGEST_MATTER = 185
+
+
+def is_told_in_full(kind: str) -> bool:
+    """Say whether Zalo may carry a letter to whoever works there: it has no points or codes."""
+    return ABOUT.get(kind) in (_VOTING, _MEETING, _NEWS, _HANDOVER) or kind.startswith("inquiry")
 
 
 @dataclass(frozen=True, slots=True)
@@ -226,11 +236,12 @@ class Alert:
     def to_text(self, t: Translator) -> tuple[str, str]:
         """Return subject and text. Only the cluster's name is cut, and `also` comes on top."""
         link = t("Open: %(page)s", page=self.link) if self.link else Markup()
-        ending = ". ".join(filter(None, (self.checkpoint, to_plain_text(link, MAX_ALERT_LENGTH))))
-        room = MAX_ALERT_LENGTH - len(self.what) - len(ending) - len(": . ")
+        ending = [*filter(None, (self.checkpoint, to_plain_text(link, MAX_ALERT_LENGTH)))]
+        what = self.what if self.what.endswith((".", "…")) else f"{self.what}."
+        room = MAX_ALERT_LENGTH - len("\n".join(["", what, *ending]))
         name = to_plain_text(self.cluster, room) if self.cluster and room > 1 else ""
-        subject = f"{name}: {self.what}" if name else self.what
-        return subject, " ".join(filter(None, (f"{subject}.", self.also, ending)))
+        subject = f"{self.what} ({name})" if name else self.what
+        return subject, "\n".join(filter(None, (name, what, self.also, *ending)))
 
 
 def format_alert(turn: Turn, letters: Sequence[tuple[str, Mapping[str, Any]]]) -> tuple[str, str]:
@@ -245,13 +256,30 @@ def make_alert(
     # A letter that only edited a message gives its checkpoint, but must not hide a new one.
     news = [letter for letter in letters if "alerted_at" not in letter[1]] or letters
     what, duty, link = _choose_subject(turn, [kind for kind, _ in news], told)
+    if duty is None:
+        what = _add_particulars(turn, what, news)
     cluster = (
         _name_cluster(turn.person, duty, [params for _, params in letters]) if turn.person else ""
     )
     heads = (find_head_for_letter(turn.session, *letter) for letter in reversed(letters))
     checkpoint = describe_checkpoint(next(filter(None, heads), None), turn.t)
     also = _name_others_due(turn, duty) if duty else ""
-    return Alert(cluster, to_plain_text(what, MAX_ALERT_LENGTH), checkpoint, link, also)
+    return Alert(cluster, to_plain_text(what, _LONGEST_MATTER), checkpoint, link, also)
+
+
+def _add_particulars(
+    turn: Turn, what: Markup, letters: Sequence[tuple[str, Mapping[str, Any]]]
+) -> Markup:
+    """Add the end of a roll call, or the outcome of the last vote, to the words that name it."""
+    for kind, params in reversed(letters):
+        if what != turn.t(URGENT.get(kind) or EVENTS.get(kind) or ABOUT[kind]):
+            continue
+        if kind == "roll-open" and "until" in params:
+            when = turn.t.moment(datetime.fromisoformat(params["until"]))
+            return Markup("{}, {}").format(what, turn.t("until %(when)s", when=when))
+        if kind in _RESULTS and "agenda" in params and (outcome := sum_up_results(turn, params)):
+            return Markup("{}. {}").format(what, outcome)
+    return what
 
 
 def _name_others_due(turn: Turn, named: Duty) -> str:
@@ -279,13 +307,16 @@ def _choose_subject(
         return t(urgent), None, turn.page
     if duty := _find_own_duty(turn, kinds, duty_keys):
         what = Markup("{}, {}").format(
-            _describe_undone(duty, t), _format_due_date(duty, turn.now, t)
+            _ask_for(duty, t, is_new="opened" in kinds), _format_due_date(duty, turn.now, t)
         )
+        if news := [HEADLINES[kind] for kind in kinds if kind in HEADLINES.keys() - CALLS]:
+            what = Markup("{}. {}").format(t(news[-1]), what)
         return what, duty, link_to_duty(duty, turn.page)
     if behind := _list_behind(turn, duty_keys):
         return _sum_up_behind(turn, behind)
-    if event := next((text for kind, text in EVENTS.items() if kind in kinds), None):
-        return t(event), None, turn.page
+    sentences = (text for kind, text in (EVENTS | HEADLINES).items() if kind in kinds)
+    if sentence := next(sentences, None):
+        return t(sentence), None, turn.page
     if not kinds:
         return t("A new message"), None, turn.page
     return t("%(what)s: something new", what=t(ABOUT[kinds[0]])), None, turn.page
@@ -354,15 +385,20 @@ def _name_without_titles(duty: Duty, t: Translator) -> Markup:
     return t(untitled) if untitled else name_shared_duty(duty, t)
 
 
-def _describe_undone(duty: Duty, t: Translator) -> Markup:
-    what = _name_without_titles(duty, t)
+def _ask_for(duty: Duty, t: Translator, *, is_new: bool) -> Markup:
+    """Ask the reader for a duty; its date follows."""
     if duty.kind is DutyKind.MEETING:
-        return what
+        return t("A reminder to attend the meeting")
     if duty.kind is DutyKind.BALLOT:
-        return t("%(what)s: not voted yet", what=what)
-    if duty.kind is DutyKind.SHEET and "items" not in duty.about:
-        return t("%(what)s: not handed in", what=what)
-    return t("%(what)s: not done yet", what=what)
+        return t("You are invited to vote")
+    if duty.kind is DutyKind.INVITATION:
+        return t("Please answer the invitation to a meeting")
+    what = _name_without_titles(duty, t)
+    if duty.kind is not DutyKind.SHEET or "items" in duty.about:
+        return t("Reminder: %(what)s", what=what)
+    if is_new:
+        return t("Your unit is invited to hand in: %(what)s", what=what)
+    return t("Reminder: your unit has not handed in: %(what)s", what=what)
 
 
 def _format_due_date(duty: Duty, now: datetime, t: Translator) -> Markup:

@@ -26,6 +26,8 @@ from models.voting.rules.motion import Method
 TOKEN_LENGTH = 16
 """Characters of a button's token, as many as the key store's 96 bits have in base64."""
 NONCE_BITS = 64
+OPTIONS_IN_ZALO = 14
+"""So many options fit one message, where turning a page would cost the voter another."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -139,7 +141,9 @@ class Paper:
 
     def _finish_screen(self, shown: Screen, uncast: Uncast, route: str, asks: str = "") -> Screen:
         """Add the route and the choice; a secret ballot is stored in clear only without it."""
-        storable = shown = shown if self.turn.by_page else view.list_cut_names(shown)
+        storable = shown = (
+            shown if self.turn.by_page or self.turn.by_zalo else view.list_cut_names(shown)
+        )
         if self.state.secret:
             storable = replace(
                 render_public_ballot(self.state, self.line, self.turn.t),
@@ -164,7 +168,8 @@ class Paper:
         state, line, t = self.state, self.line, self.turn.t
         if state.method is Method.COMMENT:
             return view.ask_opinion(state, line, t)
-        pages = self.words("page", view.list_page_choices(state))
+        is_whole = self.turn.by_zalo and len(state.keys) <= OPTIONS_IN_ZALO
+        pages = {} if is_whole else self.words("page", view.list_page_choices(state))
         if state.method is Method.RANK:
             words = {**self.words("rank", list_rank_choices(state, marks)), **pages}
             return view.render_ranking(state, line, words, marks, page, t)
@@ -188,7 +193,8 @@ class Paper:
             uncast = replace(uncast, nonce=nonce)
         word = self.words(*self._describe_cast_step(uncast))[_serialise_choice(uncast)]
         state, line, t = self.state, self.line, self.turn.t
-        if is_single(state) and view.fits_one_screen(state):
+        # In Zalo the options would stand behind other letters than a moment ago.
+        if is_single(state) and view.fits_one_screen(state) and not self.turn.by_zalo:
             words = self.words("pick", list_pick_choices(state))
             screen = view.mark_choice(state, line, words, uncast.marks, word, t)
         else:

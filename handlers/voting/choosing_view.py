@@ -150,8 +150,10 @@ def _paginate_options(
     t: Translator,
     keys: Marks | None = None,
 ) -> tuple[Marks, Rows]:
-    """Return the options on a page, and the buttons to the neighbouring pages."""
+    """Return the options on a page, and the buttons to the neighbouring pages, if there are any."""
     options = state.keys if keys is None else keys
+    if encode_page(0) not in words:
+        return options, ()
     current_page = select_page_by_route(
         options,
         page,

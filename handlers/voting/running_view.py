@@ -32,6 +32,7 @@ from handlers.voting.words import (
     format_deadline,
     format_numbered_title,
     format_title,
+    format_vote_number,
     join_unit_names,
     list_agenda_and_home_links,
     list_ways_back,
@@ -595,11 +596,12 @@ def render_group_notice(
     entries = [
         Entry(
             Markup("{}. {}").format(
-                number, format_title(vote.title, vote.round, t, SHORT_TITLE if is_brief else 200)
+                format_vote_number(vote),
+                format_title(vote.title, vote.round, t, SHORT_TITLE if is_brief else 200),
             ),
             note=join_lines(not is_brief and _summarise_terms([vote], t), _format_hash(vote)),
         )
-        for number, vote in enumerate(votes[:MOTIONS_SHOWN], 1)
+        for vote in votes[:MOTIONS_SHOWN]
     ]
     if hidden := len(votes[MOTIONS_SHOWN:]):
         entries.append(

@@ -10,7 +10,8 @@ import pytest
 from bot.channel import Notification
 from bot.notifications.mail import Mail, MailServer, letter
 from bot.playground import mailbox
-from handlers.reminders.ringing import ABOUT, MAX_ALERT_LENGTH
+from handlers.reminders.headlines import HEADLINES
+from handlers.reminders.ringing import ABOUT, EVENTS, MAX_ALERT_LENGTH, URGENT
 from handlers.tables import LETTERS
 from models.people.tables import Bell, BellKind, Role
 from models.reminders.actions.ringing import GATHERED
@@ -142,7 +143,7 @@ async def test_letters_of_one_moment_ring_once_and_name_nobody(stage, url, post)
     await visitor.look()
 
     assert len(visitor.letters) == 2
-    assert mail.text.startswith("Cụm thi đua số 10: Bảng tự chấm điểm")
+    assert mail.text.startswith("Cụm thi đua số 10\nKính mời đơn vị nộp Bảng tự chấm điểm")
     assert ", hạn 23:59 ngày " in mail.text
     assert re.search(rf"Mở: {PAGE}/s/sheet\.show:\d+$", mail.text)
     assert "Kho bạc" not in mail.text
@@ -163,7 +164,9 @@ async def test_an_overdue_sheet_is_called_so_to_its_unit_and_to_the_head(stage, 
     await stage.later(seconds=GATHERED.seconds)
     to_unit, to_head = (post.arrivals.of(each)[-1].text for each in (ADDRESS, head_address))
 
-    assert ": chưa nộp, đã quá hạn từ 23:59 ngày 23/11/2026" in to_unit
+    assert re.search(
+        "Kính nhắc: đơn vị chưa nộp Bảng.*, đã quá hạn từ 23:59 ngày 23/11/2026", to_unit
+    )
     assert ": 7 đơn vị chưa xong, đã quá hạn từ 23:59 ngày 23/11/2026" in to_head
     assert f"{PAGE}/s/reminders.plan:" in to_head
 
@@ -231,6 +234,7 @@ async def test_a_server_that_wants_to_wait_is_asked_later(stage, url, post):
 
 def test_every_letter_has_words_for_its_ring():
     assert ABOUT.keys() == LETTERS.keys()
+    assert sorted([*URGENT, *EVENTS, *HEADLINES]) == sorted(LETTERS)
 
 
 def test_names_that_people_typed_add_no_line_to_the_head(stage):

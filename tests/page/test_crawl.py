@@ -1,4 +1,4 @@
-"""Every screen that the demo's people can reach keeps the rules of the design on a small phone."""
+"""Every screen of the demo keeps the rules of the design on a phone and in Zalo."""
 
 from dataclasses import replace
 
@@ -6,9 +6,11 @@ import pytest
 from markupsafe import Markup
 
 from bot.sending.stored import serialize_screen
+from bot.zalo.prompt import Prompt
 from handlers.layout import Entry, Layout
 from handlers.screen import Screen, button, compose
 from tests.browser import need_chromium
+from tests.page.crawl import zalo
 from tests.page.crawl.look import find_faults, open_page
 from tests.page.crawl.walk import Sighting, walk_demo
 
@@ -31,7 +33,8 @@ def to_sighting(screen):
 
 async def test_no_screen_of_the_demo_breaks_a_rule(tmp_path):
     need_chromium()
-    sightings = list(walk_demo(tmp_path).sightings.values())
+    walk = walk_demo(tmp_path)
+    sightings = list(walk.sightings.values())
 
     async with open_page(sightings[0]) as page:
         faults = [
@@ -40,6 +43,13 @@ async def test_no_screen_of_the_demo_breaks_a_rule(tmp_path):
             for fault in await find_faults(page, sighting)
         ]
 
+    faults += [
+        f"{message.route} in Zalo: {fault}"
+        for message in walk.in_zalo
+        for fault in zalo.list_broken_rules(message)
+    ]
+    asked = {message.route for message in walk.in_zalo if "A" in message.prompt.options}
+    assert {"letter.roll-open", "letter.ballot-open", "letter.witness-asked"} <= asked
     reached = {sighting.route.partition(":")[0] for sighting in sightings}
     assert {"sheet.check", "ballot.sure", "appraisal.item", "letter.reminder"} <= reached
     assert not faults, "\n".join(faults)
@@ -59,3 +69,28 @@ async def test_a_broken_rule_is_noticed(screen, fault):
     async with open_page(to_sighting(GOOD)) as page:
         assert await find_faults(page, to_sighting(GOOD)) == []
         assert fault in " ".join(await find_faults(page, to_sighting(screen)))
+
+
+@pytest.mark.parametrize(
+    ("text", "first", "fault"),
+    [
+        ("Tổng: 95\nA. Nộp\nNhắn A", "a.do", ""),
+        ("Tổng: 95\nA. Nộp\nNhắn A", "a.undo", "A is not the main action"),
+        (
+            "✅ B. Điểm thưởng: +0\nA. Nộp\nNhắn A",
+            "a.do",
+            "looks like a choice: ✅ B. Điểm thưởng: +0",
+        ),
+        ("Tổng: 95\nNhắn A", "a.do", "A is not printed"),
+        ("Thiết bị: có tin mới\nA. Nộp\nNhắn A", "a.do", "does not say its matter"),
+        ("Mời bấm\nA. Nộp\nNhắn A", "a.do", "speaks of buttons: Mời bấm"),
+        ("Tổng: 95\nA. Nộp", "a.do", "does not say how to answer"),
+    ],
+)
+def test_a_broken_rule_of_zalo_is_noticed(text, first, fault):
+    prompt, buttons = Prompt(text, {"A": [first, "Nộp"]}), ({"to": "a.do", "style": "primary"},)
+
+    assert (
+        "".join(zalo.list_broken_rules(zalo.Message("a.show", prompt, buttons, own_words=text)))
+        == fault
+    )

@@ -9,15 +9,12 @@ from bot.zalo.quota import Quota, count_sent
 from models.people.tables import Account, Bell, BellKind, BellTrouble
 from models.scoring.tables import Evidence, Submission
 from models.shared.post import Card, Inbox
-from models.voting.actions.hands import enter_hand, enter_remaining_hands
-from models.voting.actions.witnessing import ask_to_confirm_results
 from models.voting.rules.motion import Form
 from models.voting.tables import Motion, OpenVote
 from models.year.tables import Invitee, Reply
 from tests.notifications.mail_helpers import PAGE, opens_a_period
 from tests.page.visitor import served
 from tests.sample_files import picture
-from tests.voting.room import Room
 from tests.year.meetings import Gathering
 from tests.zalo.zalo_chat_helpers import answered, at_first_item, reminded, start
 
@@ -54,12 +51,11 @@ async def test_from_the_reminder_to_the_receipt_without_leaving_zalo(stage, kind
     for lines in PARTS:
         assert "Chưa lưu" not in await chat.send(lines)
     await chat.choose("nộp")
-    code = chat.key("ộp")
 
-    assert re.fullmatch(r"X\d\d", code)
+    assert chat.key("ộp") == "A"
     assert not stage.rows(Submission)
 
-    receipt = await chat.send(code.lower())
+    receipt = await chat.send("a")
     print(chat.transcript(reminder))
 
     (submission,) = stage.rows(Submission)
@@ -317,30 +313,22 @@ async def open_vote(stage, form):
     return head, voter
 
 
-async def test_the_head_opens_a_named_vote_and_a_code_casts_only_what_it_read_back(stage):
+async def test_the_head_opens_a_named_vote_and_only_what_was_read_back_is_cast(stage):
     head, voter = await open_vote(stage, "công khai")
 
-    assert "Họp ở đâu?" in head.received[-2]
+    assert "Họp ở đâu?" in head.last
 
-    await voter.send("A")
-    await voter.choose("Họp ở đâu")
     await voter.choose("Sầm Sơn")
-    abandoned = voter.key("Xác nhận")
-    await voter.choose("Bỉm Sơn")
 
-    assert NOT_ON_OFFER in await voter.send(abandoned)
+    assert NOT_ON_OFFER in await voter.send("X47")
 
-    for eager in ("xác nhận", "ok", "không đồng ý"):
-        await voter.send(eager)
-        assert not stage.rows(OpenVote)
-
+    await voter.send("sửa")
     await voter.send("menu")
     await voter.send("A")
-    await voter.choose("Họp ở đâu")
-    await voter.choose("Bỉm Sơn")
-    receipt = await voter.choose("Xác nhận")
+    await voter.send("bim son")
 
-    assert "Bỉm Sơn" in receipt
+    assert not stage.rows(OpenVote)
+    assert "Bỉm Sơn" in await voter.choose("Xác nhận")
     assert len(stage.rows(OpenVote)) == 1
 
 
@@ -500,34 +488,6 @@ async def test_changes_elsewhere_and_new_days_cost_no_messages(stage):
 
     assert list(answered(stage)) == ["I.1.1"]
     assert len(chat.received) == sent
-
-
-@both
-async def test_a_witness_confirms_the_hands_only_by_the_code(stage, kind):
-    witness = await (await start(stage, kind)).join("Kho bạc")
-    await stage.head()
-    room = Room(stage)
-    motion = room.add(form=Form.OPEN)
-    room.open()
-    room.by(enter_hand, motion, room.unit("Hải quan"), ["no"])
-    room.by(enter_remaining_hands, motion, ["yes"])
-    room.count_or_ask(motion)
-    room.by(ask_to_confirm_results, room.id)
-    await stage.later(seconds=2)
-    await stage.later(seconds=20)
-
-    assert "Mời xác nhận kết quả giơ tay" in witness.last
-    await witness.send("A")
-    await witness.choose("Xác nhận giơ tay")
-    assert "Không đồng ý (1): Cục Hải quan" in witness.last
-    assert re.fullmatch(r"X\d\d", witness.key("Đúng"))
-    await witness.send("đúng")
-    assert room.motion(motion).result == {}
-
-    await witness.send("menu")
-    await witness.choose("Xác nhận giơ tay")
-    assert "Kho bạc Nhà nước tỉnh đã xác nhận" in await witness.choose("Đúng")
-    assert room.motion(motion).result["votes"] == {"yes": 7, "no": 1, "abstain": 0}
 
 
 async def test_one_429_delays_a_reply_and_ends_nothing(stage):

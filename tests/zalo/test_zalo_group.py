@@ -24,6 +24,7 @@ from models.voting.rules.motion import Form
 from models.year.actions import meeting as meeting_act
 from models.year.actions import rollcall
 from models.year.rules.meeting import Part
+from models.year.tables import Meeting
 from tests.notifications.mail_helpers import PAGE
 from tests.page.visitor import Visitor, served
 from tests.reminders.reminding_helpers import until
@@ -179,21 +180,24 @@ async def test_a_year_in_which_only_the_head_has_joined(stage):
     assert any(re.search(r"🏆 .*\n1\. Cục Thuế.*\n2\. .*: 983", post) for post in group.posts)
     assert any("Chuẩn bị" in post and "2027" in post for post in group.posts)
     assert sum("Thông qua" in post for post in group.posts) == 1
-    assert len(group.posts) <= 15
+    assert len(group.posts) <= 16
     assert all(7 <= (each.at.hour + 7) % 24 < 21 for each in group.arrivals)
     assert len(stage.rows(Account)) == 1
     assert not [text for text in head.texts if BY_HAND in text]
 
 
-async def test_an_opened_vote_has_its_link_and_its_result_shares_a_post_with_the_checkpoint(stage):
+async def test_a_vote_is_posted_with_its_link_then_its_outcome_then_one_checkpoint(stage):
     _, _, group = await link_group(stage)
     sitting = Sitting(stage)
     motion = sitting.add(title="Thông qua kế hoạch")
     sitting.open()
     opened = await group.wait(seconds=1)
 
-    assert "Thông qua kế hoạch" in opened
-    assert f"{PAGE}/s/ballot.list:{sitting.id}" in opened
+    assert opened.splitlines()[1:] == [
+        "Thông qua kế hoạch",
+        "Nhận phiếu đến 09:30 ngày 09/11/2026.",
+        f"Mở: {PAGE}/s/ballot.show:{motion}",
+    ]
 
     sitting.cast(motion, "Kho bạc", "no")
     status = await group.ask("ai chưa bỏ phiếu")
@@ -209,10 +213,45 @@ async def test_an_opened_vote_has_its_link_and_its_result_shares_a_post_with_the
     before = len(group.posts)
     result = await group.wait(minutes=16)
 
-    assert "Thông qua kế hoạch" in result
-    assert "Nhật ký" in result
+    assert result.splitlines()[1:] == ["Thông qua kế hoạch → đạt, 7/8 phiếu"]
+    assert "Mốc nhật ký năm 2026: 2:" in await group.wait(hours=5)
+    assert len(group.posts) == before + 2
+
+
+async def test_a_meetings_posts_are_short_and_its_checkpoint_comes_once_after_it(either_stage):
+    stage, (_, _, group) = either_stage, await link_group(either_stage)
+    room = Room(stage)
+    await group.wait(minutes=1)
+    before = len(group.posts)
+    for count in (1, 2, 5):
+        title = "Đề nghị tặng Bằng khen của Chủ tịch Ủy ban nhân dân tỉnh " * 4
+        motions = [room.add(form=Form.OPEN, title=title) for _ in range(count)]
+        room.open()
+        await group.wait(seconds=1)
+
+        assert re.search("🗳.*Đề nghị.*Nhận phiếu đến.*ballot", group.posts[-1], re.DOTALL)
+
+        for motion in motions:
+            room.by(enter_remaining_hands, motion, ["yes"])
+            room.count_or_ask(motion)
+    await group.wait(hours=5)
+    posts = group.posts[before:]
+    print(group.transcript())
+
+    assert [post[0] for post in posts] == ["🗳", "📊"] * 3
+    assert max(map(measure_markup, posts)) <= 300
+
+    room.by(rollcall.end, stage.rows(Meeting)[0].id)
+
+    assert (await group.wait(minutes=15)).count("Mốc nhật ký") == 1
     assert await group.wait(hours=5) == ""
-    assert len(group.posts) == before + 1
+
+
+async def test_an_answer_is_not_joined_to_waiting_news(stage):
+    _, _, group = await link_group(stage)
+    Gathering(stage)
+
+    assert (await group.ask("khi nào họp")).count(TITLE) == 1
 
 
 async def test_a_show_of_hands_that_is_over_is_not_announced_as_open(stage):

@@ -5,19 +5,16 @@ import re
 import pytest
 
 from bot.zalo.prompt import Prompt, compose_prompt
-from bot.zalo.words import read_word
+from bot.zalo.words import Answer, read_word
 from handlers.home.zalo_view import Word
 from handlers.i18n import translator
 from handlers.layout import Entry, Layout
 from handlers.screen import Button, compose
 from models.people.tables import BellKind
 from models.scoring.tables import SheetFile, Submission
-from models.voting.rules.motion import Form
-from models.voting.tables import OpenVote
 from models.year.tables import UnitReport
 from tests.notifications.mail_helpers import PAGE, opens_a_period
 from tests.sample_files import pdf, picture
-from tests.voting.room import SparseSitting
 from tests.year.calendar_helpers import Year
 from tests.year.meetings import Gathering
 from tests.zalo.platforms import Group
@@ -26,10 +23,10 @@ from tests.zalo.zalo_chat_helpers import answered, at_first_item, start
 NOT_YET = "Chưa xác nhận"
 
 
-async def answer_all(chat, send=None):
+async def answer_all(chat, send=None, until="Kiểm tra trước khi nộp"):
     """Take the first choice of each question, until the sheet is checked."""
     for _ in range(80):
-        if "Kiểm tra trước khi nộp" in chat.last:
+        if until in chat.last:
             return
         choice = re.search(r"^([A-Z])\. (?!Không giao)", chat.last, re.MULTILINE)
         answer = choice[1] if choice else "110"
@@ -86,7 +83,7 @@ async def test_the_same_words_change_skip_and_explain_at_every_item(stage):
     await chat.send("95")
 
     assert chat.last.endswith("sửa · bỏ qua · chi tiết · MENU")
-    assert {"A.", "sửa", "bỏ qua"} <= set(chat.messages[-1].list_bold_parts())
+    assert {"B.", "sửa", "bỏ qua"} <= set(chat.messages[-1].list_bold_parts())
     assert "I.1.1 ·" in await chat.send("Sửa")
     assert "I.1.1: 80% → 80/100" in await chat.send("80")
 
@@ -106,7 +103,7 @@ async def test_the_same_words_change_skip_and_explain_at_every_item(stage):
 async def test_agreeing_confirms_only_the_newest_message(stage):
     chat = await ready_to_submit(stage)
     early = chat.write("đồng ý")
-    await chat.send("nộp")
+    await chat.send("X99")
 
     assert "câu hỏi trước" in await chat.deliver(early)
 
@@ -123,24 +120,29 @@ async def test_agreeing_confirms_only_the_newest_message(stage):
     assert len(stage.rows(Submission)) == 1
 
 
-async def test_agreeing_never_casts_a_vote_against(stage):
-    voter = await (await start(stage)).join("Kho bạc")
-    await stage.head()
-    sitting = SparseSitting(stage)
-    sitting.add(form=Form.OPEN)
-    sitting.open()
-    await stage.settle()
-    await stage.later(minutes=1)
-    await voter.send("A")
-    await voter.choose("Nội dung 1")
-    await voter.choose("Không đồng ý")
-    await voter.send("đồng ý")
+async def test_a_and_a_plain_no_pass_the_bonuses_and_the_penalties(stage):
+    chat = await at_first_item(stage)
+    await answer_all(chat, until="điểm thưởng nào")
+    bonuses = chat.last
 
-    assert not stage.rows(OpenVote)
+    assert "Có thì nhắn chữ cái" in bonuses
+    assert "\nA. Không có, tiếp tục" in bonuses
+    assert "nhắn chữ cái" in (await chat.send("có")).splitlines()[0]
 
-    await voter.send("đồng ý")
+    penalties = await chat.send("không có")
 
-    assert [vote.marks for vote in stage.rows(OpenVote)] == [["yes"]]
+    assert "\nA. Không có, tiếp tục" in penalties
+    assert "Mục T.1" in penalties
+    assert "Kiểm tra trước khi nộp" in await chat.send("A")
+
+
+async def test_a_buttons_own_words_work_at_an_item(stage):
+    chat = await at_first_item(stage)
+    await chat.send("95")
+    await chat.send("sửa")
+    await chat.send("hoàn tác")
+
+    assert not answered(stage)
 
 
 async def test_the_signed_sheet_comes_as_photos(stage):
@@ -166,7 +168,7 @@ async def test_a_reminder_names_the_report_of_the_same_day_which_is_sent_in_zalo
     Year(stage, 2026).in_force()
     await opens_a_period(stage)
 
-    assert re.search("Bảng tự chấm điểm.*Cùng hạn: Báo cáo", chat.last)
+    assert re.search("Bảng tự chấm điểm.*\nCùng hạn: Báo cáo", chat.last)
 
     await chat.send("việc cần làm")
     await chat.choose("Báo cáo")
@@ -202,12 +204,23 @@ def test_only_a_whole_message_is_a_word(text, word):
     assert read_word(text) is word
 
 
-def test_a_proposed_answer_takes_the_word_and_no_letter():
+def test_a_proposed_answer_is_the_way_on_and_its_refusal_a_plain_no():
     proposal = Button("Đúng, lưu: đạt", "sheet.set:1:2:1:0", style="primary")
     refusal = Button("Không", "sheet.item:1:2")
     screen = compose(Layout("Kê khai", kind="question"), ((proposal, refusal),))
 
     proposing = compose_prompt(screen, Prompt(), PAGE, translator("vi"), "")
 
-    assert proposing.options == {"A": [refusal.to, "Không"], Word.AGREE: [proposal.to, ""]}
-    assert proposing.text.count("đồng ý") == 1
+    assert [proposing.options[key][0] for key in ("A", Word.AGREE)] == [proposal.to] * 2
+    assert [proposing.options[key][0] for key in ("B", Answer.NO)] == [refusal.to] * 2
+
+
+def test_a_text_that_is_lettered_itself_is_quoted_and_a_part_is_named():
+    layout = Layout("B. Điểm thưởng", body="a) Mục đích\n✅ T.1 Nộp muộn\nI.1.1 Thu")
+    texts = [
+        compose_prompt(compose(layout, route=route), Prompt(), PAGE, translator("vi"), "").text
+        for route in ("sheet.part:1:1", "ask.reply:1")
+    ]
+
+    assert texts[0].startswith("Phần B. Điểm thưởng\n\n“a) Mục đích”\n✅ Mục T.1 Nộp muộn\nI.1.1")
+    assert texts[1].startswith("“B. Điểm thưởng”")

@@ -22,26 +22,41 @@ class PostTopic(StrEnum):
     CHECKPOINTS = "checkpoints"
 
 
+class Batch(StrEnum):
+    """Only posts of the same batch share a message."""
+
+    NEWS = "news"
+    ANSWERS = "answers"
+    VOTES = "votes"
+    RESULTS = "results"
+    LOTS = "lots"
+
+
+VOTE_POST_LENGTH = 300
+"""The characters of a message about votes or their results."""
+
+
 class PostRule(NamedTuple):
     """How a kind of post is treated. One without a topic is a reply, which is always sent."""
 
     topic: PostTopic | None
     wait: timedelta
     """How long it waits for other news, to share one message with it."""
+    batch: Batch = Batch.NEWS
 
 
 _BRIEFLY, _A_WHILE = timedelta(seconds=20), timedelta(minutes=15)
 POST_RULES = {
     "linked": PostRule(None, timedelta(seconds=3)),
-    "answer": PostRule(None, timedelta()),
+    "answer": PostRule(None, timedelta(), Batch.ANSWERS),
     "due": PostRule(PostTopic.REMINDERS, _BRIEFLY),
     "period-cancelled": PostRule(PostTopic.REMINDERS, _BRIEFLY),
     "meeting": PostRule(PostTopic.MEETINGS, _BRIEFLY),
     "meeting-eve": PostRule(PostTopic.MEETINGS, _BRIEFLY),
-    "ballot-opened": PostRule(PostTopic.VOTES, _BRIEFLY),
-    "lot-announced": PostRule(PostTopic.VOTES, _BRIEFLY),
-    "ballot-counted": PostRule(PostTopic.RESULTS, _A_WHILE),
-    "lot-result": PostRule(PostTopic.RESULTS, _A_WHILE),
+    "ballot-opened": PostRule(PostTopic.VOTES, _BRIEFLY, Batch.VOTES),
+    "lot-announced": PostRule(PostTopic.VOTES, _BRIEFLY, Batch.LOTS),
+    "ballot-counted": PostRule(PostTopic.RESULTS, _A_WHILE, Batch.RESULTS),
+    "lot-result": PostRule(PostTopic.RESULTS, _A_WHILE, Batch.RESULTS),
     "table": PostRule(PostTopic.RESULTS, _A_WHILE),
     "checkpoint": PostRule(PostTopic.CHECKPOINTS, timedelta(hours=4)),
 }

@@ -5,6 +5,7 @@ import asyncio
 import tempfile
 from pathlib import Path
 
+from tests.page.crawl import zalo
 from tests.page.crawl.look import find_faults, open_page, save_contact_sheets
 from tests.page.crawl.walk import walk_demo
 from tests.page.tour import PC, PHONE
@@ -26,14 +27,25 @@ async def report(sightings, size, pictures):
         save_contact_sheets(shots, pictures)
 
 
+def print_zalo(messages, beginnings):
+    for message in sorted(messages, key=lambda message: message.route):
+        if message.route.startswith(beginnings):
+            faults = "".join(f"\n!! {fault}" for fault in zalo.list_broken_rules(message))
+            print(f"== {message.route} ({len(message.prompt.text)}){faults}\n{message.prompt.text}")
+
+
 def main():
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--only", default="", help="beginnings of routes, separated by commas")
     parser.add_argument("--pictures", type=Path, help="a folder for the contact sheets")
     parser.add_argument("--pc", action="store_true", help="1366×768 instead of 360×640")
+    parser.add_argument("--zalo", action="store_true", help="print the messages of Zalo instead")
     options = parser.parse_args()
     with tempfile.TemporaryDirectory() as folder:
         walk = walk_demo(Path(folder))
+    if options.zalo:
+        print_zalo(walk.in_zalo, tuple(options.only.split(",")))
+        return
     seen = sorted(walk.sightings.values(), key=lambda sighting: sighting.route)
     chosen = [one for one in seen if one.route.startswith(tuple(options.only.split(",")))]
     asyncio.run(report(chosen, PC if options.pc else PHONE, options.pictures))

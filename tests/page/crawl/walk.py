@@ -28,6 +28,7 @@ from models.people.tables import PAGE_NUMBERS
 from models.shared.days import local_date
 from models.shared.post import Card, Letter, LetterState
 from models.shared.refusals import Refusal
+from tests.page.crawl import zalo
 from tests.page.look_helpers import lengthen_names
 
 ADDRESS = "https://thidua.example"
@@ -85,12 +86,12 @@ def find_shape(route, stored):
 
 
 class Walk:
-    """Collects one sighting of each shape of screen."""
+    """Collects one sighting of each shape of screen, and its message in Zalo."""
 
     def __init__(self, session, keys):
         self.session, self.keys = session, keys
         self.user_id, self.now = 0, BEGINS
-        self.sightings = {}
+        self.sightings, self.in_zalo = {}, []
         self.chance = Random(0)  # noqa: S311 - the same walk each time
         self.drawn = 0
         self.changes_tried = set()
@@ -157,11 +158,9 @@ class Walk:
                     self.explore(shown, depth + 1)
         self.session.expunge_all()  # the ids of undone rows will be given again
 
-    def respond(self, card, kind, text):
-        """Return the card after an input; None if the input is refused."""
+    def make_turn(self, kept):
         self.session.info.clear()  # what one request has cached
-        person = access.actor(self.session, self.user_id, local_date(self.now))
-        turn = Turn(
+        return Turn(
             self.session,
             self.now,
             translator("vi"),
@@ -169,12 +168,16 @@ class Walk:
             "thidua_bot",
             PAGE_NUMBERS,
             self.user_id,
-            person=person,
-            kept=card.kept,
+            person=access.actor(self.session, self.user_id, local_date(self.now)),
+            kept=kept,
             keys=self.keys,
             page=ADDRESS,
             bells={"mail": "", "push": "key", "zalo_bot": "https://zalo.example/bot"},
         )
+
+    def respond(self, card, kind, text):
+        """Return the card after an input; None if the input is refused."""
+        turn = self.make_turn(card.kept)
         savepoint = self.session.begin_nested()
         try:
             screen = handle_event(
@@ -185,12 +188,13 @@ class Walk:
             return None
         savepoint.commit()
         self.drawn += 1
-        seat = person.seat if person else None
+        seat = turn.person.seat if turn.person else None
         shown = screen.secret_version[1] if screen.secret_version else screen
         stored = serialize_screen(shown)
         names = (seat.cluster_name, seat.unit_name) if seat else ("", "")
         sighting = Sighting(screen.route, stored, *names, screen.asks, shown is not screen)
-        self.sightings.setdefault(find_shape(screen.route, stored), sighting)
+        if self.sightings.setdefault(find_shape(screen.route, stored), sighting) is sighting:
+            self.in_zalo.append(zalo.render_screen(self.make_turn({}), screen))
         return Card(
             chat_id=PAGE_NUMBERS,
             route=screen.route,
@@ -220,6 +224,8 @@ class Walk:
             route, stored = f"letter.{kinds[letter.letter_id]}", dict(letter.stored)
             self.sightings[route] = Sighting(route, stored, "", "")
             self.user_id = letter.chat_id
+            row = self.session.get_one(Letter, letter.letter_id)
+            self.in_zalo += zalo.render_letter(self.make_turn({}), row)
             self.explore(Card(chat_id=PAGE_NUMBERS, route=route, screen=stored), depth + 1)
         self.user_id = sender
 

@@ -1,0 +1,36 @@
+"""Keeps a text's own numbering, such as “B. Điểm thưởng” or “T.1”, from looking like a choice."""
+
+import re
+
+from markupsafe import Markup
+
+from handlers.home import zalo_view as view
+from handlers.i18n import Translator
+from handlers.route import get_route_name
+
+CHOICE = Markup("<key>")
+"""Begins the line of a real choice. Like any other tag, it is not sent."""
+_SIGNS = r"(?:<[^>]*>|&#?\w+;|[^\w\n<&“])*"
+_LETTERED = re.compile(rf"({_SIGNS})(?:[A-Za-z][.)](?=\s|<|$)|([A-HJ-Z]\.\d))")
+_ABOUT_CRITERIA = ("sheet", "evidence.", "filing.", "approval.", "workbook.")
+
+
+def disarm_text(text: Markup, route: str, t: Translator) -> Markup:
+    """Reword the start of each line that has a letter in front and is no choice."""
+    return Markup("\n").join(
+        line if line.startswith(CHOICE) else disarm_line(line, route, t)
+        for line in text.split("\n")
+    )
+
+
+def disarm_line(line: Markup, route: str, t: Translator) -> Markup:
+    """Put “Part” or “Item” before a code of the criteria; quote any other lettered line."""
+    match = _LETTERED.match(line)
+    if match is None:
+        return line
+    signs, rest = line[: match.end(1)], line[match.end(1) :]
+    if match[2]:
+        return signs + view.introduce_item(rest, t)
+    if rest[0].isupper() and get_route_name(route).startswith(_ABOUT_CRITERIA):
+        return signs + view.introduce_part(rest, t)
+    return Markup("“{}”").format(line)

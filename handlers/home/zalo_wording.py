@@ -1,0 +1,52 @@
+"""Zalo has no buttons, so the sentences that speak of pressing one are worded anew for it."""
+
+from functools import cache
+
+from handlers.i18n import N_, Translator, translator
+
+REWORDED = {
+    "Has the unit earned any of these bonuses? Choose it to state it.": N_(
+        "Has the unit earned any of these bonuses? If so, send its letter."
+    ),
+    "Does any of these penalties apply to the unit? Choose it to state it.": N_(
+        "Does any of these penalties apply to the unit? If so, send its letter."
+    ),
+    "Whoever represents %(unit)s is asked to press the button when there.": N_(
+        "Whoever represents %(unit)s is asked to check in when there."
+    ),
+    "Once you are at the meeting, please press the button.": N_(
+        "Once you are at the meeting, please check in."
+    ),
+    "%(unit)s left at %(when)s. If it is back, please press “Present” on this card.": N_(
+        "%(unit)s left at %(when)s. If it is back, please check in again."
+    ),
+    "Not sent yet. Press “Confirm” to send it.": N_("The vote is not sent yet."),
+    "⚠️ At most %(most)s may be chosen. Please take one back before choosing another.": N_(
+        "⚠️ At most %(most)s may be chosen. Please choose again."
+    ),
+    "If one is wrong, choose it before the minutes are issued.": N_(
+        "If one is wrong, send its letter before the minutes are issued."
+    ),
+    "Please press “Received” so that the sender knows.": N_(
+        "Please confirm on the page that you have received this."
+    ),
+    "Nothing is saved yet. If this is right, press the button.": N_("Nothing is saved yet."),
+    "To confirm, please press “%(label)s”.": N_("To confirm, please choose “%(label)s”."),
+    "That is under “%(place)s”.": N_("Please choose “%(place)s” below."),
+    "Nothing was changed. To change it, press “Change”.": N_(
+        "Nothing was changed. To change it, send “change”."
+    ),
+    "To give one unit more time, press its name on the board.": N_(
+        "One unit is given more time on the page, under its name on the board."
+    ),
+    "Press the button, or type the points, 0 to %(max)s.": N_(
+        "Send a letter, or the points, 0 to %(max)s."
+    ),
+}
+"""Maps a message id to the one that stands for it in Zalo."""
+
+
+@cache
+def load_zalo_translator(locale: str) -> Translator:
+    """Return a language's translator for Zalo."""
+    return translator(locale).reword(REWORDED)

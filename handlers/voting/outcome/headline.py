@@ -1,0 +1,29 @@
+"""The outcome of votes for a notification that passes through third parties."""
+
+from collections.abc import Mapping
+from typing import Any
+
+from markupsafe import Markup
+
+from handlers.i18n import Translator
+from handlers.turn import Turn
+from handlers.voting.outcome.results import select_announced
+from handlers.voting.outcome.results_view import name_verdict
+from handlers.voting.outcome.results_words import describe_outcome
+from handlers.voting.words import format_vote_number
+from models.voting.queries.results import Result, results_told
+from models.voting.rules.motion import MotionKind
+
+
+def sum_up_results(turn: Turn, params: Mapping[str, Any]) -> Markup:
+    """Say how a letter's votes ended, without typed titles or options: they may name anybody."""
+    results = select_announced(results_told(turn.session, params["agenda"]), params)
+    return Markup(" ").join(_sum_up_result(result, turn.t) for result in results)
+
+
+def _sum_up_result(result: Result, t: Translator) -> Markup:
+    is_election = result.kind in (MotionKind.HEAD, MotionKind.DEPUTY)
+    if is_election and result.passed and not result.standing_correction:
+        return describe_outcome(result, t)
+    verdict = name_verdict(result, t).label
+    return t("Motion %(number)s: %(verdict)s.", number=format_vote_number(result), verdict=verdict)

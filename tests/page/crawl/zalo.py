@@ -1,0 +1,120 @@
+"""Renders the walk's screens and letters as Zalo gets them, and checks its rules on them."""
+
+import re
+from dataclasses import dataclass, replace
+
+from bot.channel import NothingToSend
+from bot.notifications.queue import render_alert
+from bot.sending.stored import serialize_screen
+from bot.turns.routing import render_card_route
+from bot.zalo import news, scope
+from bot.zalo.prompt import Prompt, compose_prompt, is_code
+from handlers.home.zalo_wording import load_zalo_translator
+from handlers.reminders.ringing import MAX_ALERT_LENGTH
+from models.people.queries.zalo import number_chat
+from models.people.tables import BellKind
+from models.shared.post import Card
+
+CHAT = number_chat(BellKind.ZALO_BOT, "crawler")
+LONGEST_SCREEN, LONGEST_NOTIFICATION = 2000, 1000
+STARTS_WITH_LETTER = r"[^\w“]*(?:[A-Za-z][.)](?: |$)|[A-HJ-Z]\.\d)"
+HAS_DEADLINE = ("roll-open", "ballot-open", "ballot-remind", "invitation", "opened", "reminder")
+
+
+@dataclass(frozen=True)
+class Message:
+    """A message with the buttons that it was made from; `own_words` leaves out a page's notice."""
+
+    route: str
+    prompt: Prompt
+    buttons: tuple = ()
+    longest: int = LONGEST_SCREEN
+    own_words: str = ""
+
+
+def move_to_zalo(turn):
+    return replace(turn, t=load_zalo_translator("vi"), chat_id=CHAT, user_id=0)
+
+
+def list_buttons(stored):
+    return tuple(button for row in stored["rows"] for button in row if "to" in button)
+
+
+def render_screen(turn, screen):
+    """Return the message for a screen of the page, which is drawn anew if Zalo offers it."""
+    turn, notice = move_to_zalo(turn), screen.notice
+    if not screen.files and scope.is_offered(turn.session, screen.route):
+        card = Card(chat_id=CHAT, route=screen.route, kept=dict(screen.kept))
+        screen = render_card_route(turn, card)
+        screen = screen.with_notice(notice) if notice else screen
+    screen = scope.restrict_to_zalo(turn, screen, scope.HOME)
+    prompt = compose_prompt(screen, Prompt(), turn.page, turn.t, "")
+    lines = [line for line in prompt.text.splitlines() if line.strip("“”") not in notice.unescape()]
+    is_own = "\n".join(line for line in lines if line not in notice.striptags())
+    return Message(screen.route, prompt, list_buttons(serialize_screen(screen)), own_words=is_own)
+
+
+def render_letter(turn, letter):
+    """Return a letter's notifications: by mail, and to somebody who works in Zalo."""
+    route, messages = f"letter.{letter.kind}", []
+    if alert := render_alert(turn, [letter]):
+        text = replace(alert, also="").to_text(turn.t)[1]
+        messages.append(Message(route, Prompt(text), (), MAX_ALERT_LENGTH, text))
+    if turn.person is None or not turn.person.everywhere:
+        return messages
+    turn, card = move_to_zalo(turn), Card(chat_id=CHAT)
+    try:
+        sent = news.prepare_message(turn, card, news.collect_news(turn, [letter]), can_reply=True)
+    except NothingToSend:
+        return messages
+    buttons = list_buttons(card.screen)
+    return [*messages, Message(route, sent.prompt, buttons, LONGEST_NOTIFICATION, sent.text)]
+
+
+def list_broken_rules(message):
+    """Return what is wrong with a message."""
+    text = message.prompt.text
+    faults = [*check_way_on(message), *check_letters(message.prompt)]
+    if len(text) > message.longest:
+        faults.append(f"{len(text)} characters")
+    if pressing := re.search(r".*\b(bấm|nút)\b.*", message.own_words, re.IGNORECASE):
+        faults.append(f"speaks of buttons: {pressing[0]}")
+    if not re.search("https://|Nhắn", text):
+        faults.append("does not say how to answer")
+    if re.search("có tin mới", text, re.IGNORECASE):
+        faults.append("does not say its matter")
+    if message.route.removeprefix("letter.") in HAS_DEADLINE and not re.search(r"\d:\d\d", text):
+        faults.append("does not say by when")
+    return faults
+
+
+def check_way_on(message):
+    first = message.prompt.options.get("A", [""])[0]
+    main = next((b["to"] for b in message.buttons if b.get("style") == "primary"), "")
+    if main:
+        return [] if first == main else ["A is not the main action"]
+    ways_out = [
+        button["to"]
+        for button in message.buttons
+        if button.get("role") in ("back", "link", "notice") or button.get("style") == "danger"
+    ]
+    usual = [button["to"] for button in message.buttons if button["to"] not in ways_out]
+    return ["A is a way out"] if first in ways_out and first not in usual else []
+
+
+def check_letters(prompt):
+    letters = {key: label for key, (_, label) in prompt.options.items() if len(key) == 1}
+    for line in prompt.text.splitlines():
+        key, rest = line[:1], line[3:]
+        is_choice = line[1:3] == ". " and key in letters and letters[key][:12] in rest
+        if re.match(STARTS_WITH_LETTER, rest if is_choice else line):
+            yield f"looks like a choice: {line}"
+    for key, label in letters.items():
+        if label and not re.search(rf"(^|· ){key}\. ", prompt.text, re.MULTILINE):
+            yield f"{key} is not printed"
+        rivals = [x for k, (_, x) in prompt.options.items() if x == label and not is_code(k)]
+        is_typed = (
+            key not in prompt.field_keys and len(rivals) == 1 and re.search(r"[^\W\d]", label)
+        )
+        if is_typed and prompt.options.get(prompt.find_key(label)) != prompt.options[key]:
+            yield f"its own words do not choose {label}"

@@ -1,0 +1,384 @@
+"""A meeting by Zalo alone. `-s` prints the transcripts."""
+
+import re
+from dataclasses import replace
+
+import pytest
+
+from bot.zalo.words import Answer, read_answer, split_letters
+from models.people.tables import BellKind
+from models.shared.post import Inbox
+from models.voting.actions.hands import enter_hand, enter_remaining_hands
+from models.voting.rules.motion import Form, MotionKind, Option
+from models.voting.tables import OpenVote
+from models.year.actions import rollcall
+from models.year.tables import Presence
+from tests.notifications.mail_helpers import PAGE
+from tests.voting.room import Room, SparseSitting
+from tests.voting.sessions import USUAL, Sitting
+from tests.year.meetings import TITLE, Gathering
+from tests.zalo.zalo_chat_helpers import at_first_item, start
+
+CROSSED, LATE, NOT_YET = "Chưa ghi nhận", "câu hỏi trước", "Chưa xác nhận"
+PLAN, REPORT = "Thông qua kế hoạch năm 2027", "Thông qua báo cáo tổng kết"
+
+
+async def notified(stage):
+    """Let the waiting letters reach the page, and their notification reach Zalo."""
+    await stage.settle()
+    await stage.later(seconds=6)
+    await stage.later(seconds=25)
+
+
+async def seat_voter(stage, kind=BellKind.ZALO_BOT, **options):
+    voter = await (await start(stage, kind)).join("Kho bạc", **options)
+    await stage.head()
+    return voter, SparseSitting(stage)
+
+
+async def call_vote(sitting, title=PLAN, form=Form.OPEN, **fields):
+    motion = sitting.add(form=form, title=title, **fields)
+    sitting.open()
+    await notified(sitting.stage)
+    return motion
+
+
+def list_votes(stage):
+    return {vote.motion_id: vote.marks for vote in stage.rows(OpenVote) if not vote.hand}
+
+
+def read_code(chat):
+    return re.search(r"^(X\d\d)\. ", chat.last, re.MULTILINE)[1]
+
+
+# -- roll call ------------------------------------------------------------------------------------
+
+
+@pytest.mark.parametrize("answer", ["A", "Dạ, có mặt ạ"])
+async def test_roll_call_takes_one_message(stage, answer):
+    chat = await (await start(stage)).join("Kho bạc")
+    meeting = Gathering(stage)
+    await notified(stage)
+
+    assert TITLE in chat.last
+
+    await chat.send("A")
+    stage.clock.advance(meeting.row.starts_at - stage.clock())
+    await notified(stage)
+    meeting.by(rollcall.open_roll, meeting.id, None)
+    await notified(stage)
+
+    assert re.search(rf"{TITLE}.*\d\d:\d\d.*\nA\. ✅ Có mặt", chat.last, re.DOTALL)
+    assert "có mặt" in await chat.send(answer)
+    assert [stay.unit_id for stay in stage.rows(Presence)] == [meeting.unit("Kho bạc")]
+
+    await chat.send("A")
+    print(chat.transcript())
+
+    assert [stay.left_at for stay in stage.rows(Presence)] == [None]
+
+
+# -- a named vote ---------------------------------------------------------------------------------
+
+
+@pytest.mark.parametrize(
+    ("first", "second", "marks"),
+    [
+        ("A", "A", ["yes"]),
+        ("b", "đúng rồi", ["no"]),
+        ("Dạ, nhất trí ạ", "đồng ý", ["yes"]),
+        ("không", "xác nhận", ["no"]),
+    ],
+)
+async def test_a_named_vote_takes_two_messages(stage, first, second, marks):
+    voter, sitting = await seat_voter(stage)
+    motion = await call_vote(sitting)
+
+    assert re.search(rf"{PLAN}.*đến 09:30.*\nA\. Đồng ý\nB\. Không đồng ý", voter.last, re.DOTALL)
+    assert PLAN in await voter.send(first)
+    assert list_votes(stage) == {}
+
+    await voter.send(second)
+    print(voter.transcript())
+
+    assert list_votes(stage) == {motion: marks}
+
+
+async def test_agreeing_neither_confirms_nor_changes_a_vote_against(stage):
+    voter, sitting = await seat_voter(stage)
+    motion = await call_vote(sitting)
+    await voter.send("B")
+    for unclear in ("đồng ý", "có", "đồng ý"):
+        assert NOT_YET in await voter.send(unclear)
+
+    assert "A. Đồng ý" in await voter.send("không")
+    assert list_votes(stage) == {}
+
+    await voter.send("C")
+    await voter.send("A")
+
+    assert list_votes(stage) == {motion: ["abstain"]}
+
+
+async def test_votes_that_are_opened_together_follow_each_other(either_stage):
+    voter, sitting = await seat_voter(either_stage, BellKind.ZALO_OA)
+    first = sitting.add(form=Form.OPEN, title=REPORT)
+    second = await call_vote(sitting)
+    await voter.send("A")
+
+    assert re.search(f"{REPORT}.*Đồng ý.*{PLAN}", await voter.send("A"), re.DOTALL)
+
+    await voter.send("B")
+    await voter.send("A")
+    print(voter.transcript())
+
+    assert list_votes(either_stage) == {first: ["yes"], second: ["no"]}
+
+
+@pytest.mark.parametrize("kind", [MotionKind.CHOICE, MotionKind.RANKING])
+async def test_several_marks_come_in_one_message(stage, kind):
+    voter, sitting = await seat_voter(stage)
+    options = [Option(f"o{n}", f"Địa điểm {n}") for n in range(10)]
+    is_choice = kind is MotionKind.CHOICE
+    fields = (
+        {"options": options, "terms": replace(USUAL, seats=2)}
+        if is_choice
+        else {"options": options[:3]}
+    )
+    motion = await call_vote(sitting, kind=kind, **fields)
+
+    assert "trong một tin" in voter.last
+
+    if is_choice:
+        assert "tối đa 2" in (await voter.send("A B C")).lower()
+
+    await voter.send("b, n" if is_choice else "C A B")
+    await voter.send("A")
+    print(voter.transcript())
+
+    expected = ["o1", "o9"] if is_choice else ["o2", "o0", "o1"]
+    assert list_votes(stage) == {motion: expected}
+
+
+async def test_a_result_names_its_outcome_and_leaves_the_open_question_standing(stage):
+    voter, sitting = await (await start(stage)).join("Kho bạc"), Sitting(stage)
+    first = await call_vote(sitting, REPORT)
+    await voter.send("A")
+    await voter.send("A")
+    second = await call_vote(sitting)
+    early = voter.write("B")
+    for _, unit in sitting.units():
+        sitting.cast(first, unit, "yes")
+    sitting.close_early(first)
+    await notified(stage)
+
+    assert re.search(f"Kết quả.*{REPORT}.*thống nhất.*{PLAN}", voter.last, re.DOTALL)
+
+    await voter.deliver(early)
+    await voter.send("A")
+    print(voter.transcript())
+
+    assert list_votes(stage)[second] == ["no"]
+
+
+# -- messages that cross --------------------------------------------------------------------------
+
+
+async def test_an_answer_written_before_the_next_call_is_not_used(stage):
+    voter, sitting = await seat_voter(stage)
+    await call_vote(sitting, REPORT)
+    answer = voter.write("A")
+    await call_vote(sitting)
+
+    assert LATE in await voter.deliver(answer)
+    assert "Xác nhận" not in voter.last
+
+
+@pytest.mark.parametrize("answer", ["A", "đồng ý"])
+async def test_an_answer_that_fits_two_calls_is_cast_only_by_its_code(stage, answer):
+    voter, sitting = await seat_voter(stage)
+    first = await call_vote(sitting, REPORT)
+    second = await call_vote(sitting)
+
+    assert re.search(f"{CROSSED}.*{PLAN}", await voter.send(answer), re.DOTALL)
+
+    for blind in (answer, "A", "ok", "xác nhận"):
+        assert NOT_YET in await voter.send(blind)
+
+    assert list_votes(stage) == {}
+    assert REPORT in await voter.send(read_code(voter))
+
+    await voter.send("B")
+    await voter.send("A")
+    print(voter.transcript())
+
+    assert list_votes(stage) == {first: ["no"], second: ["yes"]}
+
+
+async def test_a_choice_that_was_read_back_is_finished_before_the_next_call(stage):
+    voter, sitting = await seat_voter(stage)
+    first = await call_vote(sitting, REPORT)
+    await voter.send("B")
+    confirmation = voter.write("A")
+    await call_vote(sitting)
+
+    assert re.search(f"{PLAN}.*{REPORT}.*\nA\\. Xác nhận", voter.last, re.DOTALL)
+    assert re.search(f"{PLAN}.*\nA\\. Đồng ý", await voter.deliver(confirmation), re.DOTALL)
+    assert list_votes(stage) == {first: ["no"]}
+
+
+async def test_a_call_that_has_not_arrived_takes_no_answer(stage):
+    voter, sitting = await seat_voter(stage)
+    await voter.send("menu")
+    voter.platform.timeouts = 1
+    await call_vote(sitting)
+
+    assert PLAN not in voter.last
+    assert LATE in await voter.send("A")
+    assert "Xác nhận" not in voter.last
+
+
+async def test_an_answer_to_an_item_is_no_vote(stage):
+    voter = await at_first_item(stage)
+    await call_vote(SparseSitting(stage))
+
+    assert CROSSED in await voter.send("có")
+    assert NOT_YET in await voter.send("có")
+    assert list_votes(stage) == {}
+
+
+# -- secret ballots, and people who have not consented ---------------------------------------------
+
+
+async def test_a_secret_ballot_beside_a_named_vote_stays_on_the_page(stage):
+    voter, sitting = await seat_voter(stage)
+    options = [Option(name, name) for name in ("Sầm Sơn", "Bỉm Sơn")]
+    secret = sitting.add(MotionKind.CHOICE, Form.SECRET, title="Họp ở đâu?", options=options)
+    named = await call_vote(sitting)
+    link = f"{PAGE}/s/ballot.show:{secret}"
+
+    assert re.search(f"Họp ở đâu.*{link}.*{PLAN}", voter.last, re.DOTALL)
+
+    await stage.app.lanes.stop()  # so that the inbox can be looked at before its turn
+    await voter.platform.post(voter.write("Bỉm Sơn"))
+
+    assert [row.body for row in stage.rows(Inbox) if row.body]
+    assert "Bỉm" not in "".join(row.body for row in stage.rows(Inbox))
+
+    await voter.zalo.restart()
+
+    assert "không tính là phiếu" in voter.last
+
+    await voter.send("A")
+
+    assert link in await voter.send("A")
+    assert list_votes(stage) == {named: ["yes"]}
+    assert "Sơn" not in "".join(voter.received)
+
+
+async def test_without_consent_a_call_and_a_result_have_no_title(stage):
+    voter, sitting = await seat_voter(stage, agrees=False)
+    await call_vote(sitting)
+
+    assert "Kính mời đồng chí bỏ phiếu, biểu quyết, hạn 09:30" in voter.last
+
+    await stage.later(minutes=61)
+    await notified(stage)
+
+    assert "Nội dung 1: Không có kết quả" in voter.last
+    assert PLAN not in "".join(voter.received)
+
+
+# -- the witness ----------------------------------------------------------------------------------
+
+
+async def ask_witness(stage, *, after_menu=False):
+    witness = await (await start(stage)).join("Kho bạc")
+    await stage.head()
+    room = Room(stage)
+    await notified(stage)
+    await witness.send("menu" if after_menu else "hướng dẫn")
+    motion = room.add(form=Form.OPEN, title=PLAN)
+    room.open()
+    room.by(enter_hand, motion, room.unit("Hải quan"), ["no"])
+    room.by(enter_remaining_hands, motion, ["yes"])
+    room.count_or_ask(motion)
+    await notified(stage)
+    return witness, room, motion
+
+
+@pytest.mark.parametrize("answer", ["A", "đúng"])
+async def test_a_witness_confirms_in_one_message(stage, answer):
+    witness, room, motion = await ask_witness(stage)
+
+    assert re.search(
+        rf"{PLAN}.*Không đồng ý \(1\): Cục Hải quan.*\nA\. Đúng", witness.last, re.DOTALL
+    )
+    assert "Kho bạc Nhà nước tỉnh đã xác nhận" in await witness.send(answer)
+    print(witness.transcript())
+
+    assert room.motion(motion).result["votes"] == {"yes": 7, "no": 1, "abstain": 0}
+
+
+async def test_a_witness_objects_by_a_plain_no(stage):
+    witness, room, motion = await ask_witness(stage)
+
+    assert "Đã báo chủ trì" in await witness.send("không đúng")
+    assert room.motion(motion).result == {}
+
+
+async def test_a_letter_that_may_be_for_the_menu_witnesses_nothing(stage):
+    witness, room, motion = await ask_witness(stage, after_menu=True)
+
+    assert CROSSED in await witness.send("A")
+    assert NOT_YET in await witness.send("A")
+    assert room.motion(motion).result == {}
+
+    await witness.send(read_code(witness))
+    print(witness.transcript())
+
+    assert room.motion(motion).result["votes"]["yes"] == 7
+
+
+async def test_a_confirmation_that_is_sent_twice_does_not_witness_what_follows(stage):
+    witness = await (await start(stage)).join("Kho bạc")
+    await stage.head()
+    room = Room(stage)
+    by_hand, own = room.add(form=Form.OPEN, title=REPORT), room.add(form=Form.OPEN, title=PLAN)
+    room.open(by_hand)
+    room.by(enter_remaining_hands, by_hand, ["yes"])
+    room.open(own)
+    await notified(stage)
+    await stage.later(minutes=3)
+    await witness.send("B")
+    room.count_or_ask(by_hand)
+    await notified(stage)
+
+    assert "Đúng như vậy" in await witness.choose("Xác nhận")
+    assert CROSSED in await witness.send("A")
+    assert list_votes(stage) == {own: ["no"]}
+    assert room.motion(by_hand).result == {}
+
+
+# -- plain words ----------------------------------------------------------------------------------
+
+
+@pytest.mark.parametrize(
+    ("text", "answer"),
+    [
+        ("Vâng ạ", Answer.YES),
+        ("dạ, đúng rồi", Answer.YES),
+        ("tôi nhất trí", Answer.ASSENT),
+        ("Không có.", Answer.NO),
+        ("chua dung", Answer.NO),
+        *((text, None) for text in ("vắng", "vang", "đừng", "dung", "đúng không", "có?", "ạ", "")),
+    ],
+)
+def test_only_a_whole_message_is_a_plain_answer(text, answer):
+    assert read_answer(text) is answer
+
+
+def test_several_letters_are_read_only_from_a_message_of_letters():
+    texts = ("a, c và d", "C>A>B", "A A", "A là tôi", "AC", "")
+
+    assert [*map(split_letters, texts)] == [[*"ACD"], [*"CAB"], ["A"], [], [], []]
