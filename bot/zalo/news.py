@@ -5,7 +5,7 @@ It becomes the chat's card, so it is stored before it is sent and marked as sent
 
 from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
-from datetime import datetime, timedelta
+from datetime import UTC, datetime, timedelta
 
 from markupsafe import Markup, escape
 from sqlmodel import Session
@@ -18,7 +18,7 @@ from bot.sending.styled import drop_middle_lines, measure_markup, split_bold
 from bot.turns.routing import render_card_route
 from bot.zalo import scope
 from bot.zalo.lookalikes import disarm_text
-from bot.zalo.prompt import WAY_ON, Prompt, compose_prompt, write_unkeyed_text
+from bot.zalo.prompt import WAY_ON, Prompt, compose_prompt, is_code, write_unkeyed_text
 from bot.zalo.questions import name_question, point_to_secret_ballots, render_question
 from bot.zalo.words import Answer
 from handlers.home import zalo_view as view
@@ -162,7 +162,8 @@ def _is_at_work(card: Card, before: Prompt, last: News, now: datetime) -> bool:
     if was_typed and before.awaits_confirmation:
         return True
     # A letter's own choices matter more than a menu.
-    is_open = before.awaits_confirmation if last.letter else bool(before.options)
+    is_confirming = before.awaits_confirmation or any(map(is_code, before.options))
+    is_open = is_confirming if last.letter else bool(before.options)
     return _is_recent(card, now) and (bool(card.asks) or is_open)
 
 
@@ -229,9 +230,11 @@ def _offer(
 def _take_card(turn: Turn, card: Card, screen: Screen, prompt: Prompt) -> Outgoing:
     """Put a message on the card. What it replaces may still be answered by a crossing reply."""
     before = Prompt.from_stored(card.screen)
+    is_shown = card.message_id and card.made >= card.wanted and not before.is_unsent
+    shown_at = datetime.fromtimestamp((card.message_id or 0) / 1000, UTC) if is_shown else turn.now
     is_new = prompt.options != before.options or screen.asks != card.asks
     prompt = replace(
-        prompt.add_rival(before, card.asks, turn.now) if is_new else prompt,
+        prompt.add_rival(before, card.asks, shown_at) if is_new else prompt,
         is_unsent=is_new or before.is_unsent or card.made < card.wanted,
         after_photo=False,
         was_interrupted=False,

@@ -92,7 +92,7 @@ class Prompt:
     is_unsent: bool = False
     """It is a notification that Zalo has not taken yet."""
     rivals: Sequence[Sequence[Any]] = ()
-    """The messages that notifications have replaced unanswered: when, and their options."""
+    """The messages that notifications have replaced unanswered: when each came, its options."""
     is_doubted: bool = False
     """An answer may have been meant for a rival, so only a code confirms."""
     waiting: Sequence[str] = ()
@@ -159,12 +159,11 @@ class Prompt:
         are_marks = all(get_route_name(route) in _MARKING for route in routes)
         return keys if are_marks else []
 
-    def add_rival(self, other: "Prompt", asks: str, now: datetime) -> Self:
+    def add_rival(self, other: "Prompt", asks: str, shown_at: datetime) -> Self:
         """Remember another message that a reply may be meant for; `asks` is its open field."""
         options = {answer.value: [asks, ""] for answer in Answer if asks} | dict(other.options)
-        since = (now - RIVAL_LASTS).timestamp()
-        rivals = [rival for rival in self.rivals if rival[0] > since and rival[1] != options]
-        rivals += [[now.timestamp(), options]] if options else []
+        rivals = [rival for rival in self.rivals if rival[1] != options]
+        rivals += [[shown_at.timestamp(), options]] if options else []
         return replace(self, rivals=rivals[-RIVALS:])
 
     def is_contested(self, text: str, route: str, now: datetime) -> bool:
@@ -175,9 +174,9 @@ class Prompt:
         keys, since = split_letters(text), (now - RIVAL_LASTS).timestamp()
         meanings = [
             options[key][0]
-            for replaced_at, options in self.rivals
+            for shown_at, options in self.rivals
             for key in keys or [Prompt(options=options).find_key(text)]
-            if replaced_at > since and key in options and options[key][0] != route
+            if shown_at > since and key in options and options[key][0] != route
         ]
         is_binding = get_route_name(route) in BINDING
         return _is_action(route) and any(is_binding or _is_action(other) for other in meanings)

@@ -18,7 +18,7 @@ from models.voting.queries.results import Result
 from models.voting.queries.running import Progress
 from models.voting.rules.motion import Form
 
-_SHOWN, _OUTCOME = 3, 110
+_SHOWN, _OUTCOME = 3, 100
 _SHORTEST_TITLE = 20
 
 
@@ -35,7 +35,7 @@ def call_to_votes(votes: Sequence[Progress], page: str, t: Translator) -> Markup
         format_link(page, route if votes[1:] else pack("ballot.show", votes[0].motion_id), t),
     )
     heading = t("🗳 Please cast your secret ballot:") if is_secret else t("🗳 Please vote:")
-    titles = [format_title(vote.title, vote.round, t) for vote in votes[:_SHOWN]]
+    titles = [format_title(vote.title, vote.round, t, len(vote.title)) for vote in votes[:_SHOWN]]
     return _fit_titles(heading, [(title, "") for title in titles], ending)
 
 
@@ -45,15 +45,19 @@ def announce_results(results: Sequence[Result], page: str, t: Translator) -> Mar
         return Markup()
     room = _OUTCOME // len(results[:_SHOWN])
     lines = [
-        (
-            results_words.format_result_title(result, t),
-            " → " + to_plain_text(results_words.abbreviate_outcome(result, t), room),
-        )
+        (results_words.format_result_title(result, t), f" → {_name_outcome(result, room, t)}")
         for result in results[:_SHOWN]
     ]
     others = _count_others(results, t)
     link = format_link(page, pack("results.list", results[0].session_id), t)
     return _fit_titles(t("📊 Result of the vote:"), lines, join_lines(others, others and link))
+
+
+def _name_outcome(result: Result, room: int, t: Translator) -> str:
+    outcome = to_plain_text(results_words.abbreviate_outcome(result, t), room)
+    if result.is_provisional:
+        return t("%(verdict)s (provisional)", verdict=outcome).unescape()
+    return outcome
 
 
 def _count_others(votes: Sequence[object], t: Translator) -> Markup:
@@ -70,12 +74,20 @@ def _fit_titles(heading: Markup, lines: Sequence[tuple[Markup, str]], ending: Ma
 
     def join(room: int) -> Markup:
         bullet = "• " if lines[1:] else ""
-        listed = (bullet + bold(to_plain_text(title, room)) + tail for title, tail in lines)
+        listed = (
+            bullet + bold(_cut_middle(title.striptags(), room)) + tail for title, tail in lines
+        )
         return join_lines(heading, *listed, ending)
 
     rooms = range(VOTE_POST_LENGTH, _SHORTEST_TITLE, -2)
     fitting = (room for room in rooms if _measure(join(room)) <= VOTE_POST_LENGTH)
     return join(next(fitting, _SHORTEST_TITLE))
+
+
+def _cut_middle(title: str, room: int) -> str:
+    """Keep a title's end too, which names the unit or the year."""
+    half = (room - 1) // 2
+    return title if len(title) <= room else f"{title[:half].rstrip()}…{title[-half:].lstrip()}"
 
 
 def _measure(post: Markup) -> int:

@@ -90,7 +90,7 @@ def invite_to_vote(uncast: int, t: Translator) -> Markup:
 
 def invite_to_witness(t: Translator) -> Markup:
     """Head a list of hands that comes unasked."""
-    return t("✋ Please confirm the result of the show of hands:")
+    return Markup("✋ {}").format(t("Please confirm the results of the show of hands"))
 
 
 def announce_next_question(question: Screen, t: Translator) -> Markup:

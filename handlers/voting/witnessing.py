@@ -82,8 +82,12 @@ def _list_contestable(turn: Turn, lists: Sequence[HandList]) -> list[HandList]:
 
 
 def _draw_request(turn: Turn, lists: Sequence[HandList], reader: view.Reader) -> Screen:
-    may_object = bool(_list_contestable(turn, lists))
-    return view.draw_witness_request(lists, reader, turn.t, may_object=may_object)
+    contestable = _list_contestable(turn, lists)
+    request = view.draw_witness_request(lists, reader, turn.t, may_object=bool(contestable))
+    if turn.by_zalo and len(lists) > 1:  # where asking which one is wrong would cost a message
+        objections = view.list_objections(contestable, stamp_lists(lists), reader, turn.t)
+        return replace(request, rows=(*request.rows, *objections))
+    return request
 
 
 @on.act("hands.ask")

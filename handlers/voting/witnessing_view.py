@@ -100,6 +100,21 @@ def draw_witness_request(
     return _compose_screen(layout, rows if may_object else rows[:1], "hands.check", reader, t)
 
 
+def list_objections(lists: Sequence[HandList], stamp: str, reader: Reader, t: Translator) -> Rows:
+    """Return a button for each list that says that this one is wrong."""
+    objections = [
+        button(
+            t("Not right: %(title)s", title=_name_list(hand_list, t)),
+            "hands.object",
+            reader.session_id,
+            stamp,
+            hand_list.motion_id,
+        )
+        for hand_list in lists
+    ]
+    return split_into_rows(objections, 1)
+
+
 def draw_provisional_lists(
     lists: Sequence[HandList], reader: Reader, now: datetime, t: Translator
 ) -> Screen:

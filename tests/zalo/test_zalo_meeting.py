@@ -9,8 +9,10 @@ from bot.zalo.words import Answer, read_answer, split_letters
 from models.people.tables import BellKind
 from models.shared.post import Inbox
 from models.voting.actions.hands import enter_hand, enter_remaining_hands
+from models.voting.actions.witnessing import ask_to_confirm_results
+from models.voting.queries.results import results_told
 from models.voting.rules.motion import Form, MotionKind, Option
-from models.voting.tables import OpenVote
+from models.voting.tables import Motion, MotionState, OpenVote
 from models.year.actions import rollcall
 from models.year.tables import Presence
 from tests.notifications.mail_helpers import PAGE
@@ -292,52 +294,72 @@ async def test_without_consent_a_call_and_a_result_have_no_title(stage):
 # -- the witness ----------------------------------------------------------------------------------
 
 
-async def ask_witness(stage, *, after_menu=False):
+async def ask_witness(stage, *titles, after_menu=False):
     witness = await (await start(stage)).join("Kho bạc")
     await stage.head()
-    room = Room(stage)
+    room, motions = Room(stage), []
+    for title in titles:
+        motions.append(room.add(form=Form.OPEN, title=title))
+        room.open()
+        room.by(enter_hand, motions[-1], room.unit("Hải quan"), ["no"])
+        room.by(enter_remaining_hands, motions[-1], ["yes"])
+        room.count_or_ask(motions[-1])
     await notified(stage)
+
+    assert re.search(f"giơ tay: Đồng ý.*{titles[-1]}.*tạm", witness.last, re.DOTALL | re.IGNORECASE)
+
     await witness.send("menu" if after_menu else "hướng dẫn")
-    motion = room.add(form=Form.OPEN, title=PLAN)
-    room.open()
-    room.by(enter_hand, motion, room.unit("Hải quan"), ["no"])
-    room.by(enter_remaining_hands, motion, ["yes"])
-    room.count_or_ask(motion)
+    room.by(ask_to_confirm_results, room.id)
     await notified(stage)
-    return witness, room, motion
+    return witness, motions
+
+
+def list_provisional(stage):
+    def load(session):
+        return [x.motion_id for x in results_told(session, 1).results if x.is_provisional]
+
+    return stage.do(load)
 
 
 @pytest.mark.parametrize("answer", ["A", "đúng"])
-async def test_a_witness_confirms_in_one_message(stage, answer):
-    witness, room, motion = await ask_witness(stage)
+async def test_a_witness_confirms_all_lists_in_one_message(stage, answer):
+    witness, motions = await ask_witness(stage, REPORT, PLAN)
 
-    assert re.search(
-        rf"{PLAN}.*Không đồng ý \(1\): Cục Hải quan.*\nA\. Đúng", witness.last, re.DOTALL
-    )
-    assert "Kho bạc Nhà nước tỉnh đã xác nhận" in await witness.send(answer)
+    assert re.search(rf"{PLAN}.*\(1\): Cục Hải quan.*\nA\. Đúng", witness.last, re.DOTALL)
+    assert list_provisional(stage) == motions
+
+    await witness.send(answer)
     print(witness.transcript())
 
-    assert room.motion(motion).result["votes"] == {"yes": 7, "no": 1, "abstain": 0}
+    assert list_provisional(stage) == []
+    assert {motion.state for motion in stage.rows(Motion)} == {MotionState.CLOSED}
 
 
-async def test_a_witness_objects_by_a_plain_no(stage):
-    witness, room, motion = await ask_witness(stage)
+@pytest.mark.parametrize("titles", [[PLAN], [REPORT, PLAN]], ids=["one", "several"])
+async def test_a_witness_denies_a_list_in_two_messages(stage, titles):
+    witness, motions = await ask_witness(stage, *titles)
+    await witness.send(witness.key(f": {PLAN}") if titles[1:] else "không đúng")
 
-    assert "Đã báo chủ trì" in await witness.send("không đúng")
-    assert room.motion(motion).result == {}
-
-
-async def test_a_letter_that_may_be_for_the_menu_witnesses_nothing(stage):
-    witness, room, motion = await ask_witness(stage, after_menu=True)
-
-    assert CROSSED in await witness.send("A")
-    assert NOT_YET in await witness.send("A")
-    assert room.motion(motion).result == {}
+    assert list_provisional(stage) == motions
+    assert not re.search(r"^A\. ", witness.last, re.MULTILINE)
 
     await witness.send(read_code(witness))
     print(witness.transcript())
 
-    assert room.motion(motion).result["votes"]["yes"] == 7
+    assert [motion.title for motion in stage.rows(Motion, state=MotionState.VOID)] == [PLAN]
+
+
+async def test_a_letter_that_may_be_for_the_menu_witnesses_nothing(stage):
+    witness, motions = await ask_witness(stage, PLAN, after_menu=True)
+
+    assert CROSSED in await witness.send("A")
+    assert NOT_YET in await witness.send("A")
+    assert list_provisional(stage) == motions
+
+    await witness.send(read_code(witness))
+    print(witness.transcript())
+
+    assert list_provisional(stage) == []
 
 
 async def test_a_confirmation_that_is_sent_twice_does_not_witness_what_follows(stage):
@@ -347,17 +369,19 @@ async def test_a_confirmation_that_is_sent_twice_does_not_witness_what_follows(s
     by_hand, own = room.add(form=Form.OPEN, title=REPORT), room.add(form=Form.OPEN, title=PLAN)
     room.open(by_hand)
     room.by(enter_remaining_hands, by_hand, ["yes"])
+    room.count_or_ask(by_hand)
     room.open(own)
     await notified(stage)
     await stage.later(minutes=3)
+    await stage.later(seconds=25)
     await witness.send("B")
-    room.count_or_ask(by_hand)
+    room.by(ask_to_confirm_results, room.id)
     await notified(stage)
 
-    assert "Đúng như vậy" in await witness.choose("Xác nhận")
+    assert "\nA. Đúng" in await witness.choose("Xác nhận")
     assert CROSSED in await witness.send("A")
     assert list_votes(stage) == {own: ["no"]}
-    assert room.motion(by_hand).result == {}
+    assert list_provisional(stage) == [by_hand]
 
 
 # -- plain words ----------------------------------------------------------------------------------

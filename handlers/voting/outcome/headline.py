@@ -23,7 +23,7 @@ def sum_up_results(turn: Turn, params: Mapping[str, Any]) -> Markup:
 
 def _sum_up_result(result: Result, t: Translator) -> Markup:
     is_election = result.kind in (MotionKind.HEAD, MotionKind.DEPUTY)
-    if is_election and result.passed and not result.standing_correction:
+    if is_election and result.passed and not (result.standing_correction or result.is_provisional):
         return describe_outcome(result, t)
     verdict = name_verdict(result, t).label
     return t("Motion %(number)s: %(verdict)s.", number=format_vote_number(result), verdict=verdict)
