@@ -72,12 +72,11 @@ async def test_a_conference_costs_one_message_for_each_vote_on_every_channel(sta
     added = [after - earlier for after, earlier in zip(count_messages(), before, strict=True)]
     votes = len(stage.rows(Motion))
     assert votes == 4
-    # Zalo cannot edit or delete. It calls to the quick vote, which may be held on phones, and
-    # ends with the last checkpoint. Everybody is asked once to witness.
-    print(zalo.transcript())
+    # Zalo cannot edit or delete. It ends with the last checkpoint.
+    # Everybody is asked once to witness.
     assert added == [votes + 1, votes + 1, votes + 2]
     alerts = zalo.received[before[2] :]
-    assert sum("được tính theo giơ tay" in text for text in alerts) == votes
+    assert sum("được tính theo giơ tay" in text for text in alerts[:-1]) == votes
     assert read_checkpoint(stage, hall.votes) in alerts[-1]
     assert sum("Trân trọng thông báo kết quả" in text for text in telegram.texts) == 1
     assert sum("Nhiệm kỳ: từ ngày 01/01/2027" in text for text in telegram.texts) == 2
