@@ -52,6 +52,7 @@ LABEL = 30
 TITLE = 80
 ABOVE_BUTTONS = 200
 """Characters of a list of units that still leave the buttons on a phone's screen."""
+_STEPS_BELOW_LIST = 2
 LATE = timedelta(minutes=2)
 """A count that is later than this is waiting for the key store."""
 _ROUND_UP = timedelta(seconds=59)
@@ -74,7 +75,9 @@ def render_turnout_board(
         return render_ended_vote(state, t)
     is_paper, entitled = progress.form is Form.PAPER, len(progress.roll)
     listed = NO_WORDS if is_paper else _describe_missing_units(state, t)
-    is_short = len(listed) <= ABOVE_BUTTONS
+    steps = list_next_steps(state, now, t, is_reminded=is_reminded)
+    # Above many steps, the list would push the cancellation off a small phone.
+    is_short = len(listed) <= ABOVE_BUTTONS and sum(map(len, steps)) <= _STEPS_BELOW_LIST
     rules = join_lines(
         describe_current_quorum(progress, state.present, t),
         describe_required_majority(progress.method, progress.terms, entitled, t),
@@ -92,7 +95,7 @@ def render_turnout_board(
     if not progress.takes_votes(now):
         layout = replace(layout, status=None, ends_at=None)
     rows = (
-        *list_next_steps(state, now, t, is_reminded=is_reminded),
+        *steps,
         *_list_other_actions(state, now, t),
         _list_board_exits(progress, t),
     )
