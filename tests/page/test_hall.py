@@ -49,7 +49,7 @@ async def projector(stage, room):
 
 
 async def test_the_chairs_code_shows_the_meeting_and_signs_nobody_in(stage, room, caplog):
-    caplog.set_level(logging.DEBUG, "bot")
+    caplog.set_level(logging.DEBUG, "thidua")
     async with served(stage) as url:
         head, projector = Visitor(stage, url), Projector(stage, url)
         head.wire.cookies.set(f"thidua-{url.rpartition(':')[2]}", room.tokens[room.head])
