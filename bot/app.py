@@ -296,7 +296,7 @@ class App:
             self.traffic.report("telegram", f"sendMessage: {' from '.join(names)}")
 
     def on_alive(self) -> None:
-        """Note that Telegram has answered a poll."""
+        """Note that Telegram has answered a poll, or the check of its webhook."""
         was_silent = self.upkeep.is_telegram_silent()
         self.upkeep.note_poll_answered()
         if was_silent:  # people whose presses were lost should not wait for the next heartbeat

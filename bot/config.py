@@ -131,8 +131,9 @@ class Config(BaseSettings):
     push_contact: str = Field(
         default="",
         pattern=r"^$|^[!-?A-~]+@[!-?A-~]+$",
-        description="The e-mail address at which push services can reach you. Empty: postmaster at "
-        "PUBLIC_URL's host, or SMTP_SENDER if that host is local, which Apple refuses.",
+        description="The operator's e-mail address, for warnings of a silent channel and for push "
+        "services. Empty: they get postmaster at PUBLIC_URL's host, or SMTP_SENDER if that is "
+        "local.",
     )
 
     smtp_host: str = Field(
@@ -279,9 +280,24 @@ class Config(BaseSettings):
 
     def choose_push_contact(self) -> str:
         """Return the contact that is configured for push services, or one that Apple accepts."""
-        host = urlsplit(self.public_url).hostname or ""
-        is_local = not re.search(r"\.[a-z]{2,}$", host) or host.endswith((".local", ".lan"))
+        is_local = _is_local(urlsplit(self.public_url).hostname or "")
         return self.push_contact or (split_sender(self.smtp_sender)[1] if is_local else "")
+
+    def lacks_push_contact(self) -> bool:
+        """Say whether push would be signed with an address at a local name, which Apple refuses."""
+        host = self.choose_push_contact().rpartition("@")[2] or urlsplit(self.public_url).hostname
+        return self.offers_push and _is_local(host or "")
+
+    def list_channels(self) -> list[str]:
+        """Return the channels that are set up, by the names of their proofs."""
+        channels = {
+            "telegram": self.telegram_token,
+            "mail": self.smtp_host,
+            "zalo-bot": self.zalo_bot_token,
+            "zalo-oa": self.zalo_oa_app_id,
+            "push": self.offers_push,
+        }
+        return [channel for channel, is_set in channels.items() if is_set]
 
     @property
     def public_url_has_path(self) -> bool:
@@ -333,6 +349,17 @@ class Config(BaseSettings):
                 "database_url": placed_database(self.database_url, folder),
             }
         )
+
+
+_LOCAL_ENDINGS = frozenset(
+    {"arpa", "corp", "home", "internal", "intranet", "lan", "local", "localdomain", "localhost"}
+)
+
+
+def _is_local(host: str) -> bool:
+    """Say whether a host is an IP address, or a name that only its own network knows."""
+    ending = re.search(r"\.([a-z]{2,})\.?$", host.lower())
+    return ending is None or ending[1] in _LOCAL_ENDINGS
 
 
 def known_database(url: str) -> str:

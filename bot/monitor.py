@@ -19,6 +19,7 @@ from bot.backups.schedule import measure_backup_age
 from bot.config import Config
 from bot.disk import Room, room
 from models.overview import Overview, overview
+from models.shared.proofs import list_silent_channels
 
 FORMAT = "text/plain; version=0.0.4; charset=utf-8"
 
@@ -37,11 +38,15 @@ def monitor_app(app: App, config: Config) -> ASGIApp:
         now = app.clock()
         try:
             found = await app.database.run(partial(overview, now=now))
+            channels = config.list_channels()
+            silent = await app.database.run(partial(list_silent_channels, channels=channels))
         except DBAPIError:
             return PlainTextResponse("the database does not answer", 503)
         lines = list(_lines(found, room(config), now.timestamp()))
         lines += _head("jobs_stalled", "Background jobs of this process that have stalled")
         lines.append(f"thidua_jobs_stalled {len(app.jobs.list_stalled_jobs())}")
+        lines += _head("channels_silent", "Channels that send, and from which nothing comes back")
+        lines.append(f"thidua_channels_silent {len(silent)}")
         if (age := measure_backup_age(config, now)) is not None:
             lines += _head("backup_age_seconds", "Age of the newest nightly backup")
             lines.append(f"thidua_backup_age_seconds {age.total_seconds():.0f}")

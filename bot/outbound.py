@@ -2,11 +2,14 @@
 
 import os
 import ssl
+from datetime import timedelta
+from email.utils import parsedate_to_datetime
 from urllib.parse import urlsplit
 from urllib.request import getproxies, proxy_bypass
 
 import httpx
 
+from bot.clock import system_clock
 from bot.logs import LOG
 
 HERE = {"127.0.0.1", "localhost", "::1"}
@@ -68,3 +71,11 @@ def make_client(
     return httpx.AsyncClient(
         base_url=base_url, timeout=timeout, transport=transport or _Network(), trust_env=False
     )
+
+
+def measure_clock_skew(answer: httpx.Response) -> timedelta | None:
+    """Return how far our clock is from the `Date` of a fresh answer; None if it has none."""
+    try:
+        return abs(system_clock() - parsedate_to_datetime(answer.headers.get("Date", "")))
+    except (ValueError, TypeError, OverflowError):  # the second: a date without a zone
+        return None

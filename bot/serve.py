@@ -6,6 +6,7 @@ from datetime import timedelta
 from functools import partial
 from typing import TYPE_CHECKING
 
+from apscheduler.triggers.cron import CronTrigger
 from sqlalchemy.exc import SQLAlchemyError
 
 from bot.admin.reloading import Bind, serve_with_stored_settings
@@ -28,12 +29,15 @@ from bot.page.site import Site
 from bot.sealing import KeyStore
 from bot.signals import listen_for_stop, pause
 from bot.telegram.interface import Callbacks, WebhookEndpoint
+from bot.timing.silence import SilenceAlarm
+from bot.timing.webhooks import store_receiving
 from bot.web import bound, served
 from bot.zalo.channel import ZaloChats
 from bot.zalo.incoming import Doorway
 from bot.zalo.quota import Quota
 from bot.zalo.service import add_webhooks, choose_zalo_webhook, select_webhook_bells
 from bot.zalo.service import listening as bells_listening
+from handlers.i18n import translator
 from models.people.tables import BellKind
 
 if TYPE_CHECKING:
@@ -44,7 +48,25 @@ RETRY_SECONDS = 3.0
 
 def make_callbacks(app: App) -> Callbacks:
     """Return the app's methods that the Telegram channel calls."""
-    return Callbacks(app.accept, app.on_alive, app.is_ready, app.on_telegram, app.on_token)
+    report = partial(store_receiving, app.database, app.clock, "telegram")
+    return Callbacks(
+        app.accept, app.on_alive, app.is_ready, app.on_telegram, app.on_token, report, app.clock
+    )
+
+
+def schedule_silence_alarm(app: App, config: Config) -> SilenceAlarm:
+    """Have the app look every hour for channels that have fallen silent."""
+    alarm = SilenceAlarm(
+        app.database,
+        app.clock,
+        app.holder,
+        config.list_channels(),
+        app.bells.get(BellKind.MAIL),
+        config.push_contact,
+        translator(config.language),
+    )
+    app.jobs.add_job("silence", alarm.warn, CronTrigger(minute=40, timezone="UTC"))
+    return alarm
 
 
 def _make_telegram(config: Config) -> "Connection | None":
@@ -160,6 +182,7 @@ async def _serve(webhook: str | None, config: Config, stop: asyncio.Event, bind:
             if config.monitor_listen:
                 await _monitored(stack, app, config)
             if await _started(app, stop):
+                schedule_silence_alarm(app, config)
                 await stack.enter_async_context(bells_listening(bells, door, zalo_webhook))
                 await stack.enter_async_context(schedule_backups(config, database, system_clock))
                 if telegram is not None:

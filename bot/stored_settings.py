@@ -20,6 +20,7 @@ GROUPS = {
     "zalo-bot": ("zalo_bot_token",),
     "zalo-oa": ("zalo_oa_app_id", "zalo_oa_secret", "zalo_oa_secret_key", "zalo_oa_refresh_token"),
     "telegram": ("telegram_token",),
+    "contact": ("push_contact",),
 }
 """Settings that belong together. If the environment has the first, it decides the whole group."""
 SERVER_ONLY = frozenset({"zalo-oa"})

@@ -3,14 +3,16 @@
 from collections.abc import Sequence
 from datetime import datetime
 
-from sqlalchemy import bindparam
+from sqlalchemy import bindparam, update
 from sqlmodel import Session, col
 
 from models.criteria.queries import Loaded
 from models.criteria.rules.origins import RULE_KEYS
 from models.criteria.rules.settings import Honour
 from models.people.access import Actor
+from models.people.actions.zalo_group import _hash_codes
 from models.people.rules.unit_change import SHORT_NAME_LIMIT
+from models.people.tables import Bell
 from models.scoring.queries.evidence import proofs_of, unproven_in
 from models.scoring.tables import Exchange, ExchangeKind
 from models.shared.tables import CLUSTERS, YEARS, columns, fetch
@@ -117,3 +119,9 @@ def held_now(session: Session, cluster_id: int, now: datetime) -> Meeting | None
     about = {"cluster": cluster_id, "soon": now + ROLL_BEFORE, "over": now - ROLL_AFTER}
     found: Meeting | None = session.scalars(_HELD, about).first()
     return found
+
+
+def end_personal_codes(session: Session, text: str) -> None:
+    """End the codes for connecting Zalo that stand in a text, and tell nobody."""
+    exposed = col(Bell.code_hash).in_(_hash_codes(text))
+    session.execute(update(Bell).where(exposed).values(code_hash="", code_until=None))

@@ -18,9 +18,11 @@ from handlers.voting import dossier, dossier_files, dossier_view, honours_view, 
 from handlers.voting.conference.screen import load_meeting_step
 from handlers.voting.outcome import tellers_view
 from handlers.year.pledges import agreement
-from models.people.access import actor
+from models.people.access import actor, load_actor
+from models.people.actions import bells, zalo_group
 from models.people.queries.features import load_features
 from models.people.rules.features import Feature
+from models.people.tables import Bell, BellKind
 from models.shared.days import local_date
 from models.shared.refusals import UnknownButton
 from models.voting.queries.dossier import dossier_state
@@ -322,3 +324,18 @@ def test_a_view_takes_its_arguments_in_the_order_of_either_release():
     assert View(*start, (), (), ["code"]).secrets == ["code"]
     assert View(*start, (), files=files).files == files
     assert View(*start, folded).folded_bubbles == folded
+
+
+def test_a_script_ends_the_personal_codes_in_a_text(flat):
+    def make_code(session):
+        me = load_actor(session, 1, local_date(flat.clock()))
+        return bells.code_for_zalo(session, me, BellKind.ZALO_BOT, flat.clock(), flat.chance)
+
+    code = flat.do(make_code)
+    flat.do(lambda session: zalo_group.end_personal_codes(session, "mã ABCD-EFGH"))
+
+    assert flat.rows(Bell)[0].code_hash
+
+    flat.do(lambda session: zalo_group.end_personal_codes(session, f"mã {code}"))
+
+    assert flat.rows(Bell)[0].code_hash == ""

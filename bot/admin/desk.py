@@ -9,12 +9,14 @@ from starlette.responses import Response
 from bot.admin.visit import Visit, attach, redirect
 from bot.backups.schedule import find_newest_backup
 from handlers.documents.file_names import build_file_name
+from handlers.home.silence_view import describe_silence
 from handlers.voting.papers.all_results import build_results_workbook
 from handlers.words import office_name, period_name
 from models.admin.actions.keys import list_keys
 from models.admin.queries.desk import list_years, load_desk
 from models.admin.queries.results import list_results
 from models.shared.days import local_date
+from models.shared.proofs import list_silent_channels
 
 
 def _choose_year(visit: Visit, session: Session) -> tuple[list[int], int]:
@@ -30,8 +32,10 @@ async def show_desk(visit: Visit) -> Response:
     if not rows:
         return redirect("/tao-cum")
     config, keys = visit.services.config, await visit.run(partial(list_keys, now=visit.now))
+    silent = await visit.run(partial(list_silent_channels, channels=config.list_channels()))
     return visit.page(
         "desk",
+        silences=[describe_silence(channel, proof, visit.t) for channel, proof in silent.items()],
         rows=[each for each in rows if not each.archived],
         archived=[each for each in rows if each.archived],
         years=years,

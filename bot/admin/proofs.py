@@ -10,11 +10,12 @@ from bot.admin.visit import Services
 from bot.channel import Notification
 from bot.config import Config
 from bot.notifiers import bells_of
+from handlers.home.silence_view import describe_silence
 from handlers.home.zalo_view import TRIAL_WORDS
 from handlers.i18n import N_, Translator
 from models.people.actions.codes import hash_of
 from models.people.tables import BellKind
-from models.shared.proofs import Proof, confirm_trial, record_trial
+from models.shared.proofs import Proof, Receiving, confirm_trial, record_trial
 
 _STEPS = {
     "mail": N_("Under Connections → E-mail, send a trial mail and type its code."),
@@ -42,6 +43,12 @@ class ProofText:
     advice: str
     report: str
     """For the program's makers, so it is in English."""
+    state: str
+    tone: str
+    """The style of `state` on the page."""
+    receiving: str
+    """Whether a bot uses its webhook or polls; empty for other channels."""
+    has_fallen_back: bool
 
 
 def describe_proof(channel: str, proof: Proof, t: Translator) -> ProofText:
@@ -57,10 +64,31 @@ def describe_proof(channel: str, proof: Proof, t: Translator) -> ProofText:
     )
     step, remedy = t(_STEPS[channel], words=TRIAL_WORDS), t(_REMEDIES[channel])
     advice = "" if proof.is_connected else f"{step.unescape()} {remedy.unescape()}"
+    state, tone = (t("Not proven yet"), "waiting") if advice else (t("Connected both ways"), "good")
+    if proof.is_silent:
+        state, tone = t("Nothing comes back"), "bad"
+        advice = f"{describe_silence(channel, proof, t)} {advice}"
     report = ""
     if proof.reported_at:
         report = f"thidua {__version__} {channel} {proof.reported_at:%F %R} UTC {proof.report}"
-    return ProofText(traffic.unescape(), advice, report)
+    receiving = _describe_receiving(proof, t), bool(proof.webhook_fault)
+    return ProofText(traffic.unescape(), advice, report, state.unescape(), tone, *receiving)
+
+
+def _describe_receiving(proof: Proof, t: Translator) -> str:
+    if proof.receiving_since is None:
+        return ""
+    since = t.moment(proof.receiving_since)
+    if proof.receiving == Receiving.WEBHOOK:
+        return t("Receiving by webhook since %(when)s.", when=since).unescape()
+    if not proof.webhook_fault:
+        return t("Receiving by polling.").unescape()
+    return t(
+        "Receiving by polling since %(when)s, because the webhook fails (%(why)s). It is tried "
+        "again by itself.",
+        when=since,
+        why=proof.webhook_fault,
+    ).unescape()
 
 
 async def send_trial_mail(services: Services, config: Config, address: str, t: Translator) -> None:

@@ -27,6 +27,7 @@ TITLES = {
     "zalo-bot": N_("Bot in Zalo"),
     "zalo-oa": N_("Zalo Official Account"),
     "telegram": N_("Telegram bot"),
+    "contact": N_("The operator's e-mail address"),
 }
 HINTS = {
     "address": N_(
@@ -39,6 +40,10 @@ HINTS = {
     ),
     "zalo-oa": N_("For a whole province. Its four ZALO_OA_ settings come from developers.zalo.me."),
     "telegram": N_("In Telegram, send /newbot to @BotFather and copy the token."),
+    "contact": N_(
+        "It gets a mail when a connection falls silent. Apple, Google and Mozilla also receive it "
+        "with each notification, as their contact."
+    ),
 }
 LABELS = {
     "public_url": N_("Public address"),
@@ -54,7 +59,9 @@ LABELS = {
     "zalo_oa_secret_key": N_("OA Secret Key"),
     "zalo_oa_refresh_token": N_("Refresh token"),
     "telegram_token": N_("Bot token"),
+    "push_contact": N_("The operator's e-mail address"),
 }
+WITHOUT_PROOF = ("address", "contact")
 SECRETS = frozenset(
     name for name in LABELS if Config.model_fields[name].annotation == SecretStr | None
 )
@@ -78,11 +85,17 @@ async def show_groups(visit: Visit) -> Response:
         lambda session: {channel: load_proof(session, channel) for channel in (*GROUPS, "push")}
     )
     groups = [
-        (group, visit.t(TITLES[group]), _is_set(config, group), proofs[group].is_connected)
+        (
+            group,
+            visit.t(TITLES[group]),
+            _is_set(config, group),
+            None if group in WITHOUT_PROOF else describe_proof(group, proofs[group], visit.t),
+        )
         for group in GROUPS
     ]
     push = describe_proof("push", proofs["push"], visit.t) if config.offers_push else None
-    return visit.page("settings", groups=groups, push=push)
+    lacks_contact = config.lacks_push_contact()
+    return visit.page("settings", groups=groups, push=push, lacks_contact=lacks_contact)
 
 
 async def show_group(visit: Visit, trial: Trial | None = None) -> Response:
@@ -93,7 +106,7 @@ async def show_group(visit: Visit, trial: Trial | None = None) -> Response:
         for name in GROUPS[group]
     ]
     proof = await visit.run(partial(load_proof, channel=group))
-    has_proof = group != "address" and _is_set(config, group)
+    has_proof = group not in WITHOUT_PROOF and _is_set(config, group)
     return visit.page(
         "setting",
         proof=describe_proof(group, proof, t) if has_proof else None,

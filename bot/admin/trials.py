@@ -31,6 +31,8 @@ async def try_group(services: Services, config: Config, group: str, t: Translato
     try:
         if group == "address":
             return await _try_address(config, t)
+        if group == "contact":
+            return _try_contact(config, t)
         if group == "telegram":
             answer = await _try_telegram(config)
         else:
@@ -75,6 +77,13 @@ async def _try_address(config: Config, t: Translator) -> Trial:
             good=False, said=t("The address fails: %(what)s; %(fix)s.", what=fault[0], fix=fault[1])
         )
     return Trial(good=True, said=t("It works: %(answer)s", answer=url))
+
+
+def _try_contact(config: Config, t: Translator) -> Trial:
+    if config.lacks_push_contact():
+        return Trial(good=False, said=t("Apple refuses an address at a local name."))
+    said = t("The settings are accepted: %(answer)s", answer=config.push_contact)
+    return Trial(good=True, said=said)
 
 
 def _is_loopback(url: str) -> bool:

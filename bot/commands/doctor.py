@@ -5,7 +5,6 @@ from collections.abc import Mapping
 from contextlib import suppress
 from dataclasses import dataclass
 from datetime import timedelta
-from email.utils import parsedate_to_datetime
 from functools import partial
 from pathlib import Path
 from urllib.parse import urlsplit
@@ -26,13 +25,13 @@ from bot.database import NEWEST, Database
 from bot.disk import LOW_BELOW, room
 from bot.home import home, is_relocating, list_endangered_folders
 from bot.notifiers import bells_of
-from bot.outbound import make_client
+from bot.outbound import make_client, measure_clock_skew
 from bot.page.public_address import find_proxy_fault
 from bot.page.visits import LOOPBACK
 from bot.refusals import NewerDatabase, PortTaken, RelocationUnfinished
 from bot.telegram.channel import make_bot, translate_errors
-from bot.telegram.interface import TokenUnknownError
-from bot.telegram.service import greet
+from bot.telegram.interface import TokenUnknownError, WebhookState
+from bot.telegram.service import fetch_webhook_state, greet
 from bot.zalo.zalo_bot import WEBHOOK_OK, ZaloBot
 from handlers.i18n import N_
 from models.people.tables import BellKind
@@ -87,6 +86,7 @@ async def examine() -> list[Finding]:
         _keys(config),
         *_backups(config),
         *await _page(config),
+        *_push_contact(config),
         *await _telegram(config),
         *await _bells(config),
         *(_proofs(config) if database.good else ()),
@@ -231,6 +231,14 @@ async def _page(config: Config) -> list[Finding]:
     return [Finding(t("page"), good=True, said=said)]
 
 
+def _push_contact(config: Config) -> list[Finding]:
+    if not config.lacks_push_contact():
+        return []
+    said = t("iPhones get no notifications from a local address until it names a contact.")
+    mend = t("enter the operator's e-mail address under Connections, or set PUSH_CONTACT")
+    return [Finding(t("Notifications in browsers"), good=True, said=said, mend=mend, is_open=True)]
+
+
 def _is_listening(config: Config) -> bool:
     try:
         with suppress(OSError):  # an address that this machine does not have
@@ -256,6 +264,7 @@ async def _telegram(config: Config) -> list[Finding]:
     try:
         with translate_errors():
             await greet(bot)
+            webhook = await fetch_webhook_state(bot)
     except TokenUnknownError:
         return [
             Finding(
@@ -276,7 +285,21 @@ async def _telegram(config: Config) -> list[Finding]:
         ]
     finally:
         await bot.shutdown()
-    return [Finding(t("token"), good=True, said=f"@{bot.username}"), await _clock(config)]
+    token = Finding(t("token"), good=True, said=f"@{bot.username}")
+    return [token, *_describe_telegram_webhook(webhook), await _clock(config)]
+
+
+def _describe_telegram_webhook(state: WebhookState) -> list[Finding]:
+    """Report the webhook's last error, which is a fault while updates wait behind it."""
+    if not state.url:
+        return []
+    said = t("updates waiting: %(count)s", count=state.pending)
+    if state.error_at:
+        when = t("last error at %(when)s", when=translator().moment(state.error_at))
+        said += f"; {when}: {state.error}"
+    is_stuck = bool(state.pending and state.error_at)
+    mend = t("check the certificate, and that the proxy forwards /telegram to WEBHOOK_LISTEN")
+    return [Finding(t("Telegram's webhook"), not is_stuck, said, mend)]
 
 
 BELLS = {
@@ -305,6 +328,9 @@ async def _bells(config: Config) -> list[Finding]:
         for bell in bells.values():
             await bell.stop()
         database.close()
+    if config.telegram_token is None:  # otherwise the clock is compared with Telegram's
+        skews = (getattr(bell, "clock_skew", None) for bell in bells.values())
+        found += [_judge_clock(skew) for skew in skews if skew is not None][:1]
     if BellKind.ZALO_OA in bells and not config.public_url.startswith("https://"):
         said = t("Zalo cannot call us")
         mend = t("put the page behind HTTPS, its address into PUBLIC_URL")
@@ -346,19 +372,20 @@ async def examine_zalo_webhook(bells: Mapping[BellKind, Notifier]) -> list[Findi
 
 def _proofs(config: Config) -> list[Finding]:
     """Say of each channel whether real messages have gone out and come back."""
-    channels = {
-        "telegram": (config.telegram_token, "Telegram"),
-        "mail": (config.smtp_host, t("mail")),
-        "zalo-bot": (config.zalo_bot_token, t("Zalo bot")),
-        "zalo-oa": (config.zalo_oa_app_id, t("Zalo account")),
-        "push": (config.offers_push, t("Notifications in browsers")),
+    names = {
+        "telegram": "Telegram",
+        "mail": t("mail"),
+        "zalo-bot": t("Zalo bot"),
+        "zalo-oa": t("Zalo account"),
+        "push": t("Notifications in browsers"),
     }
     database, findings = Database(config.database_url), []
     try:
-        for channel, (is_set, name) in channels.items():
-            if is_set:
-                proof = database.do(partial(load_proof, channel=channel))
-                findings += _describe_proof(name, describe_proof(channel, proof, translator()))
+        for channel in config.list_channels():
+            proof = describe_proof(
+                channel, database.do(partial(load_proof, channel=channel)), translator()
+            )
+            findings += _describe_proof(names[channel], proof)
     finally:
         database.close()
     return findings
@@ -367,6 +394,10 @@ def _proofs(config: Config) -> list[Finding]:
 def _describe_proof(name: str, proof: ProofText) -> list[Finding]:
     what, is_open = t("%(channel)s, out and back", channel=name), bool(proof.advice)
     findings = [Finding(what, good=True, said=proof.traffic, mend=proof.advice, is_open=is_open)]
+    if proof.receiving:
+        what = t("%(channel)s, incoming", channel=name)
+        mend = t("check the certificate and the proxy; the webhook then comes back by itself")
+        findings.append(Finding(what, not proof.has_fallen_back, proof.receiving, mend))
     if proof.report:
         mend = t("It holds no secret, name or message. You can send it to the program's makers.")
         what = t("The last unexpected reply")
@@ -386,9 +417,13 @@ async def _clock(config: Config) -> Finding:
             said=t("cannot be compared (%(kind)s)", kind=type(error).__name__),
             mend=t("check that %(url)s can be reached from here", url=config.telegram_api_url),
         )
-    said = answer.headers.get("Date")
-    server = parsedate_to_datetime(said) if said else system_clock()
-    skew = abs(system_clock() - server)
+    if (skew := measure_clock_skew(answer)) is None:
+        said = t("cannot be compared (%(kind)s)", kind="Date")
+        return Finding(t("clock"), good=True, said=said, is_open=True)
+    return _judge_clock(skew)
+
+
+def _judge_clock(skew: timedelta) -> Finding:
     return Finding(
         t("clock"),
         skew <= SKEW_AT_MOST,

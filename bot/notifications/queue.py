@@ -134,7 +134,8 @@ class NotificationQueue:
         if later > now and all(each.kind in DAYTIME_LETTERS for each in letters):
             ring.due_at = later
             return
-        bell = self._choose_address(session, ring, now)
+        doubted = {letter.params.get("doubts") for letter in letters}
+        bell = self._choose_address(session, ring, now, doubted)
         if bell is None:
             rung(ring, ring.letters, now)
             if not is_pushed(session, ring.person_id):
@@ -146,8 +147,13 @@ class NotificationQueue:
         content = Notification(bell.address, *alert.to_text(turn.t), key, now, letters=ids)
         yield OutgoingNotification(ring.person_id, bell.kind, content, ids)
 
-    def _choose_address(self, session: Session, ring: Ring, now: datetime) -> Bell | None:
-        """Choose the address that worked last, then the others, then start again."""
+    def _choose_address(
+        self, session: Session, ring: Ring, now: datetime, doubted: Collection[object]
+    ) -> Bell | None:
+        """Choose the address that worked last, then the others, then start again.
+
+        A `doubted` kind, whose silence the letters tell of, comes last.
+        """
         # By its due time, so that one which a sleeping machine has missed is still tried.
         if ring.since <= min(ring.due_at or now, now) - GIVE_UP_AFTER:
             return None
@@ -164,7 +170,7 @@ class NotificationQueue:
         fresh = [bell for bell in found if bell.kind not in ring.passed]
         if not fresh:
             ring.passed = []
-        return next(iter(fresh or found), None)
+        return min(fresh or found, key=lambda bell: bell.kind in doubted, default=None)
 
 
 def make_reader_turn(blank: Turn, person_id: int) -> Turn:

@@ -17,8 +17,10 @@ from bot.page.forms import request_of
 from bot.page.view import Bubble, Download, Letter, View
 from bot.turns.replies import RECENT
 from handlers import words
+from handlers.tables import FAREWELL_LETTERS
 from handlers.turn import Turn
 from models.shared.days import local_date
+from models.shared.post import Letter as QueuedLetter
 from models.shared.post import PageLetter
 from models.shared.tables import columns, fetch
 
@@ -33,15 +35,22 @@ _LETTERS = (
     .order_by(col(PageLetter.id).desc())
     .limit(LETTERS_SHOWN)
 )
+_FAREWELLS = _LETTERS.join(QueuedLetter, col(QueuedLetter.id) == PageLetter.letter_id).where(
+    col(QueuedLetter.kind).in_(sorted(FAREWELL_LETTERS))
+)
 
 Replies = Sequence[Row[Any]]
 
 
 def list_letters(turn: Turn, last_act: datetime | None) -> list[Letter]:
-    """Return the latest letters, oldest first; those since the person's last act are unread."""
+    """Return the latest letters, oldest first; those since the person's last act are unread.
+
+    Somebody without a seat sees only those that would still be sent to them.
+    """
+    letters = _LETTERS if turn.person and turn.person.everywhere else _FAREWELLS
     return [
         Letter(number, screen, at, unread=last_act is None or at > last_act)
-        for number, screen, at in reversed(fetch(turn.session, _LETTERS, chat=turn.chat_id))
+        for number, screen, at in reversed(fetch(turn.session, letters, chat=turn.chat_id))
         if not _warns_of_device(screen, turn.device)
     ]
 
@@ -100,6 +109,8 @@ def _to_bubbles(contents: list[dict[str, Any]]) -> list[Bubble]:
 
 def _list_exchanges(turn: Turn, replies: Replies, key: BrowserKey) -> list[Bubble]:
     """Return today's latest answers and their replies, oldest first; none from around a ballot."""
+    if turn.person and not turn.person.everywhere:  # they may tell of a former unit's work
+        return []
     todays = [
         reply
         for reply in replies

@@ -69,6 +69,8 @@ class Delivery:
         self.clock = clock
         self.webhook: Webhook | None = None
         self.first_retry = 1.0
+        self.outage = ""
+        """Why every delivery fails, such as an expired certificate; empty while they work."""
         self.on_reply: Callable[[Json], None] = lambda _: None
         self._lanes: dict[Lane, deque[Update]] = {}
         self._tasks: set[asyncio.Task[None]] = set()
@@ -124,6 +126,9 @@ class Delivery:
         webhook = self.webhook
         if webhook is None:
             return None
+        if self.outage:
+            self._note(webhook, self.outage)
+            return 0.0
         headers = {SECRET_HEADER: webhook.secret_token} if webhook.secret_token else {}
         try:
             async with self._http().post(

@@ -3,7 +3,8 @@
 import asyncio
 import itertools
 import json
-from collections import deque
+from collections import Counter, deque
+from email.utils import formatdate
 from typing import Any
 
 from starlette.applications import Starlette
@@ -16,6 +17,7 @@ from bot.playground.zalo_common import Deliver, PictureHost, Timestamps
 
 WAY = "zalo-bot"
 LONGEST = 2000
+"""UTF-16 units, of which most emoji take two."""
 A_MONTH = 3000
 SECRET_LENGTHS = range(8, 257)
 BOT_ID = "1783045120994512345"
@@ -44,14 +46,20 @@ class BotPlatform:
         """How many more calls fail with an internal server error."""
         self.timeouts = 0
         """How many more messages are not sent, and are answered with 408."""
-        self.stuck: dict[str, Any] | None = None
-        """An update with which every poll is answered at once."""
+        self.stuck: dict[str, Any] | list[dict[str, Any]] | None = None
+        """An update, or a list of them, with which every poll is answered at once."""
         self.polls = 0
         self.can_join_groups = True
         self.groups: set[str] = set()
         """The groups whose leaders have added the bot, and not removed it."""
         self.busy = 0
         """How many more messages are refused with 429, although the month has some left."""
+        self.daily_quota = A_MONTH
+        """Zalo's price list names a monthly limit, and its FAQ a daily one."""
+        self.protected: set[str] = set()
+        """The people whose texts Zalo withholds from bots."""
+        self.inactive: set[str] = set()
+        """The people who must write again before the bot may write to them."""
         self.reaches_webhooks = True
         """Whether a webhook's address is accepted at all."""
         self.webhook_outcome = WEBHOOK_OK
@@ -65,7 +73,7 @@ class BotPlatform:
         self._waiting = deque[dict[str, Any]]()
         self._news = asyncio.Event()
         self._numbers = itertools.count(1)
-        self._spent: dict[str, int] = {}
+        self._spent = Counter[str]()
         self._methods = {
             "getMe": self._get_me,
             "getUpdates": self._get_updates,
@@ -80,6 +88,7 @@ class BotPlatform:
     def compose(self, person: str, text: str = "", photo: bytes = b"") -> dict[str, Any]:
         """Record a person's text or photo (with neither, a document); return its event."""
         self._known.add(person)
+        self.inactive.discard(person)
         number, now = f"m{next(self._numbers)}", self._clock()
         self.arrivals.append(
             Arrival(WAY, person, text, now, key=number, mine=True, has_file=bool(photo))
@@ -87,6 +96,8 @@ class BotPlatform:
         name, content = ("text", {"text": text}) if text else ("unsupported", {})
         if photo:
             name, content = "image", {"photo_url": self.pictures.put(photo), "caption": text}
+        if person in self.protected:
+            name, content = "unsupported", {}
         message = {
             "message_id": number,
             "date": next(self._times),
@@ -143,10 +154,14 @@ class BotPlatform:
             result = await method(body)
         except BotError as error:
             said = {"ok": False, "error_code": error.code, "description": error.description}
-            return JSONResponse(said)
+            return self._answer(said)
         if result is None:
             return Response("", 502)
-        return JSONResponse({"ok": True, "result": result})
+        return self._answer({"ok": True, "result": result})
+
+    def _answer(self, body: dict[str, Any]) -> Response:
+        date = formatdate(self._clock().timestamp(), usegmt=True)
+        return JSONResponse(body, headers={"Date": date})
 
     async def _get_me(self, _body: dict[str, Any]) -> Any:
         names = {"account_name": "bot.thidua", "display_name": BOT_NAME}
@@ -202,9 +217,11 @@ class BotPlatform:
         person, text, now = body.get("chat_id"), body.get("text"), self._clock()
         if not isinstance(person, str) or not isinstance(text, str):
             raise BotError(400, "Bad request")
-        if not 1 <= len(text) <= LONGEST:
+        if not 1 <= len(text.encode("utf-16-le")) // 2 <= LONGEST:
             raise BotError(400, "text must have 1 to 2000 characters")
         if person not in self._known | self.groups:
+            raise BotError(410, "The chat_id is invalid")
+        if person in self.inactive:
             raise BotError(422, "the user has not interacted with the bot")
         if self.timeouts:
             self.timeouts -= 1
@@ -212,10 +229,10 @@ class BotPlatform:
         if self.busy:
             self.busy -= 1
             raise BotError(429, "Quota exceeded")
-        month = f"{now:%Y-%m}"
-        if self._spent.get(month, 0) >= self.quota:
+        limits = {f"{now:%Y-%m}": self.quota, f"{now:%F}": self.daily_quota}
+        if any(self._spent[period] >= limit for period, limit in limits.items()):
             raise BotError(429, "Quota exceeded")
-        self._spent[month] = self._spent.get(month, 0) + 1
+        self._spent.update(limits.keys())
         number = f"m{next(self._numbers)}"
         styles = body.get("text_styles", ())
         bold = tuple((run["start"], run["len"]) for run in styles if "b" in run["st"])

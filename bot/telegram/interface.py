@@ -3,15 +3,23 @@
 import socket
 from collections.abc import Awaitable, Callable, Mapping
 from dataclasses import dataclass
+from datetime import datetime
 from typing import Any
 
 from bot.channel import Channel
+from bot.clock import Clock, system_clock
+from bot.timing.webhooks import Report
+from models.shared.proofs import Receiving
 
 Accept = Callable[[list[Mapping[str, Any]]], Awaitable[None]]
 
 
 class TokenUnknownError(Exception):
     """Telegram does not know the token. Has no message, because the library's holds the token."""
+
+
+async def _report_nowhere(_receiving: Receiving, _fault: str) -> None:
+    """Do nothing."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -25,6 +33,8 @@ class Callbacks:
     """Given the channel once Telegram has answered, or None if it has not."""
     on_token: Callable[[bool], None] = lambda _valid: None
     """Told whether Telegram has accepted the token."""
+    on_receiving: Report = _report_nowhere
+    clock: Clock = system_clock
 
 
 @dataclass(frozen=True, slots=True)
@@ -33,3 +43,13 @@ class WebhookEndpoint:
 
     url: str
     listener: socket.socket
+
+
+@dataclass(frozen=True, slots=True)
+class WebhookState:
+    """What Telegram knows of a webhook. Its last error stays, even after later deliveries."""
+
+    url: str
+    pending: int
+    error_at: datetime | None
+    error: str

@@ -5,6 +5,7 @@ import hashlib
 import hmac
 import socket
 from collections.abc import Awaitable, Callable, Mapping
+from datetime import datetime
 from typing import Any
 from urllib.parse import urlparse
 
@@ -14,16 +15,21 @@ from telegram.error import BadRequest, InvalidToken, RetryAfter, TelegramError
 from bot.logs import LOG, log_trouble
 from bot.signals import pause
 from bot.telegram.channel import Telegram, read_retry_after
-from bot.telegram.interface import Callbacks, TokenUnknownError, WebhookEndpoint
+from bot.telegram.interface import Callbacks, TokenUnknownError, WebhookEndpoint, WebhookState
 from bot.telegram.receiver import Poller, webhook_app
+from bot.timing.webhooks import WebhookWatch
 from bot.turns.events import ALLOWED_UPDATES
 from bot.web import served
 from handlers.home.welcome_view import list_commands
 from handlers.i18n import LOCALES, translator
+from models.shared.proofs import Receiving
 
 RETRY_SECONDS = 3.0
 GREET_SECONDS = 8.0
-WATCH_SECONDS = 300.0
+ASK_SECONDS = 5.0
+WATCH_SECONDS = 30.0
+"""Short enough to poll before Telegram discards a waiting press, which it does after 150 s."""
+NOT_SET = "Telegram does not have this webhook"
 
 
 async def greet(bot: Bot) -> None:
@@ -107,6 +113,11 @@ async def set_commands(bot: Bot) -> None:
 
 async def listen(bot: Bot, callbacks: Callbacks, stop: asyncio.Event) -> None:
     """Connect, remove any webhook, and receive updates by long polling until told to stop."""
+    await callbacks.on_receiving(Receiving.POLLING, "")
+    await _poll_without_webhook(bot, callbacks, stop)
+
+
+async def _poll_without_webhook(bot: Bot, callbacks: Callbacks, stop: asyncio.Event) -> None:
     if await _heard(bot, callbacks, stop) and await _told(bot, stop, bot.delete_webhook):
         LOG.info("polling as @%s", bot.username)
         await poll(bot, callbacks, stop)
@@ -163,53 +174,82 @@ async def listen_at(
 ) -> None:
     """Serve the webhook on `listener`, and register its public URL, until told to stop.
 
-    If Telegram cannot deliver anything there, the bot is polled instead.
+    While Telegram cannot deliver there, the bot is polled instead.
     """
-    has_heard = asyncio.Event()
-
-    async def accept(raws: list[Mapping[str, Any]]) -> None:
-        has_heard.set()
-        await callbacks.accept(raws)
-
-    secret = webhook_secret(bot.token)
-    address = f"{url.rstrip('/')}/telegram"
-
-    async def tell() -> None:
-        await bot.set_webhook(
-            address, secret_token=secret, allowed_updates=list(ALLOWED_UPDATES), max_connections=40
-        )
-
-    async with served(webhook_app(accept, secret, callbacks.is_ready), listener):
-        if await _heard(bot, callbacks, stop) and await _told(bot, stop, tell):
-            LOG.info("webhook at %s as @%s", urlparse(address).netloc, bot.username)
-            await watch_token(bot, callbacks, stop, has_heard)
-            if not stop.is_set():
-                LOG.warning("Telegram cannot reach the webhook: polling instead")
-                await listen(bot, callbacks, stop)
+    source = TelegramSource(bot, f"{url.rstrip('/')}/telegram", callbacks, stop)
+    app = webhook_app(source.accept, webhook_secret(bot.token), callbacks.is_ready)
+    async with served(app, listener):
+        if await _heard(bot, callbacks, stop):
+            watch = WebhookWatch("Telegram", source, callbacks.clock, callbacks.on_receiving)
+            await watch.run(stop, WATCH_SECONDS)
 
 
-async def watch_token(
-    bot: Bot, callbacks: Callbacks, stop: asyncio.Event, has_heard: asyncio.Event | None = None
-) -> None:
-    """Ask now and then whether the token is valid: once it is revoked, a webhook falls silent.
+async def fetch_webhook_state(bot: Bot) -> WebhookState:
+    """Ask Telegram about the bot's webhook. Raises TelegramError."""
+    info = await bot.get_webhook_info()
+    error = info.last_error_message or "unknown"
+    return WebhookState(info.url, info.pending_update_count, info.last_error_date, error)
 
-    Returns early if updates pile up at Telegram while the webhook `has_heard` none.
-    """
-    while True:
-        await pause(stop, WATCH_SECONDS)
-        if stop.is_set():
-            return
+
+class TelegramSource:
+    """The `Source` of a Telegram bot. It compares none of Telegram's times with our clock."""
+
+    _past_error: datetime | None = None
+    """The time of the last error after which Telegram has delivered everything."""
+
+    def __init__(self, bot: Bot, url: str, callbacks: Callbacks, stop: asyncio.Event) -> None:
+        self._bot, self._url, self._callbacks, self._stop = bot, url, callbacks, stop
+        self._has_heard = False
+
+    async def accept(self, raws: list[Mapping[str, Any]]) -> None:
+        """Take the updates of a call to the webhook."""
+        self._has_heard = True
+        await self._callbacks.accept(raws)
+
+    async def register(self) -> str:
+        """Set the webhook, and return Telegram's reason if it refuses the address."""
+        fault = ""
+
+        async def set_webhook() -> None:
+            nonlocal fault
+            try:
+                await self._bot.set_webhook(
+                    self._url,
+                    secret_token=webhook_secret(self._bot.token),
+                    allowed_updates=list(ALLOWED_UPDATES),
+                    max_connections=40,
+                )
+            except BadRequest as error:
+                fault = error.message
+            else:
+                fault = ""
+
+        if await _told(self._bot, self._stop, set_webhook) and not fault:
+            LOG.info("webhook at %s as @%s", urlparse(self._url).netloc, self._bot.username)
+        return fault
+
+    async def check(self) -> str | None:
+        """Ask whether updates pile up behind an error, and so also whether the token is valid."""
         try:
-            async with asyncio.timeout(RETRY_SECONDS):
-                await bot.get_me()
-                if has_heard is not None and not has_heard.is_set():
-                    state = await bot.get_webhook_info()
-                    if state.pending_update_count and state.last_error_date:
-                        return
+            async with asyncio.timeout(ASK_SECONDS):
+                state = await fetch_webhook_state(self._bot)
         except InvalidToken:
             LOG.error("Telegram does not know this TELEGRAM_TOKEN")
-            callbacks.on_token(False)
+            self._callbacks.on_token(False)
+            return None
         except (TelegramError, TimeoutError):
-            continue
-        else:
-            callbacks.on_token(True)
+            return None
+        self._callbacks.on_token(True)
+        self._callbacks.on_alive()
+        has_heard, self._has_heard = self._has_heard, False
+        if state.url != self._url:
+            return NOT_SET
+        if not state.pending:
+            self._past_error = state.error_at
+        if has_heard or state.error_at in (None, self._past_error):
+            return ""
+        return state.error
+
+    async def poll(self, stop: asyncio.Event) -> None:
+        """Delete the webhook, and poll until told to stop."""
+        await _poll_without_webhook(self._bot, self._callbacks, stop)

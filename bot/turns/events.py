@@ -139,6 +139,20 @@ def strip_quoted_messages(raw: Mapping[str, Any]) -> Mapping[str, Any]:
     return {**raw, "callback_query": {**query, "message": message}}
 
 
+def read_group_message(raw: Mapping[str, Any]) -> tuple[int, str] | None:
+    """Return a group's id and all that its members can read in a message; None for other updates.
+
+    That includes captions, the addresses behind links, and what anonymous admins write.
+    """
+    message = raw.get("message")
+    if message is None or message["chat"]["type"] == PRIVATE:
+        return None
+    marks = [*message.get("entities", ()), *message.get("caption_entities", ())]
+    links = (mark.get("url", "") for mark in marks)
+    parts = (message.get("text", ""), message.get("caption", ""), *links)
+    return message["chat"]["id"], " ".join(parts)
+
+
 def parse_event(raw: Mapping[str, Any]) -> Event | None:
     """Return the event in a raw update; None if the bot ignores it.
 

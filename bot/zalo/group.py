@@ -11,8 +11,10 @@ from sqlmodel import Session
 from bot.zalo.messages import Message
 from handlers.home.group_posts_view import explain_linking
 from handlers.i18n import translator
+from handlers.people.exposed_codes import say_code_spent
 from models.people import access
-from models.people.actions.zalo_group import end_personal_codes, link_group
+from models.people.actions.exposed_codes import spend_exposed_codes
+from models.people.actions.zalo_group import link_group
 from models.people.outbox import enqueue_group_post
 from models.people.queries.zalo import find_link, number_chat
 from models.people.queries.zalo_group import find_group_cluster
@@ -28,20 +30,24 @@ class Heard(NamedTuple):
     """What remains to be done with a message from a group."""
 
     reply: str = ""
-    """The direct reply to a group that is not linked."""
+    """The direct reply, which a group gets even if it is not linked."""
     is_private: bool = False
     """The message goes on to its writer's private chat."""
+    is_rationed: bool = True
+    """The reply is dropped if the group has had one in this minute."""
 
 
 def hear_in_group(session: Session, message: Message, now: datetime, *, may_reply: bool) -> Heard:
-    """Link the group, or queue the answer to a question. Without `may_reply`, only link."""
+    """Link the group, spend exposed codes, or else, with `may_reply`, answer a question."""
     t = translator("vi")
-    end_personal_codes(session, message.text)
     try:
-        if link_group(session, message.group, message.text, now):
-            return Heard()
+        linking = Heard() if link_group(session, message.group, message.text, now) else None
     except GroupTaken as refusal:
-        return Heard(t(refusal.words).striptags())
+        linking = Heard(t(refusal.words).striptags())
+    if spend_exposed_codes(session, message.text, now):
+        return Heard(say_code_spent(t).striptags(), is_rationed=False)
+    if linking is not None:
+        return linking
     question = read_question(message.text, is_mention=message.is_mention)
     if question is None or not may_reply:
         return Heard()

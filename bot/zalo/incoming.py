@@ -2,14 +2,16 @@
 
 import hashlib
 from collections.abc import Awaitable, Callable, Mapping
-from datetime import datetime
+from datetime import datetime, timedelta
 from functools import partial
 from typing import Any
 
-from sqlmodel import Session, col, select
+from sqlmodel import Session
 
 from bot.clock import Clock
 from bot.database import Database
+from bot.logs import LOG
+from bot.turns.inbox import KEEP_DONE
 from bot.zalo.group import hear_in_group
 from bot.zalo.messages import Message
 from bot.zalo.prompt import Prompt
@@ -17,18 +19,20 @@ from bot.zalo.quota import Quota, record_sent
 from bot.zalo.scope import invites_secret_choice
 from bot.zalo.turns import WORDS
 from handlers.home import zalo_view
-from handlers.home.bells_view import write_zalo_reply
+from handlers.home.bells_view import point_to_other_ways, write_zalo_reply
 from handlers.i18n import translator
 from models.people.actions.bells import bind, unbind
 from models.people.queries.zalo import find_link, is_bound, number_chat
-from models.people.tables import Bell, BellKind
-from models.shared.post import Card, Inbox, ZaloGroup
-from models.shared.proofs import PRECISION, Direction, load_proof, record_traffic
+from models.people.tables import BellKind
+from models.shared.post import Card, Inbox
+from models.shared.proofs import record_traffic
 from models.shared.tables import insert_new
 from models.shared.text import fold
 
 _FIRST_ID = 1 << 61
 """Between the ids of Telegram's updates and those of the page's."""
+OLDEST = KEEP_DONE - timedelta(days=1)
+"""An older message is ignored. The day is a margin between Zalo's clock and ours."""
 
 Accept = Callable[[list[Mapping[str, Any]]], Awaitable[None]]
 
@@ -44,7 +48,7 @@ class Doorway:
         accept: Accept | None = None,
         quota: Quota | None = None,
     ) -> None:
-        self._database, self._clock, self._page = database, clock, page
+        self.database, self.clock, self._page = database, clock, page
         self._accept, self._quota = accept, quota or Quota()
 
     async def heard(self, kind: BellKind, address: str, text: str, number: str = "") -> str:
@@ -53,11 +57,9 @@ class Doorway:
 
     async def receive(self, message: Message) -> str:
         """Handle a message, ignoring repeats; return the direct reply, or empty for none."""
-        await self._record(message.kind, "heard_at")
-        is_trial = fold(message.text) == fold(zalo_view.TRIAL_WORDS)
-        sort_private = self._answer_trial if is_trial else self._sort
-        sort = self._sort_group_message if message.group else sort_private
-        outcome = await self._database.run(partial(sort, message=message, now=self._clock()))
+        outcome = await self.database.run(
+            partial(self._sort_new, message=message, now=self.clock())
+        )
         if isinstance(outcome, str):
             return outcome
         if self._accept is not None:
@@ -66,24 +68,28 @@ class Doorway:
 
     async def record_reply(self, kind: BellKind) -> None:
         """Record that Zalo has taken a direct reply."""
-        await self._record(kind, "sent_at")
-
-    async def _record(self, kind: BellKind, direction: Direction) -> None:
-        work = partial(record_traffic, channel=kind.value, direction=direction, now=self._clock())
-        await self._database.run(work)
-
-    def read_clock(self) -> datetime:
-        """Return the present time."""
-        return self._clock()
-
-    async def has_missed_a_code(self, since: datetime) -> bool:
-        """Say whether a code for the bot has run out since then, while nothing at all came in."""
-        return await self._database.run(partial(_has_missed_a_code, since, self._clock()))
+        work = partial(record_traffic, channel=kind.value, direction="sent_at", now=self.clock())
+        await self.database.run(work)
 
     async def left(self, kind: BellKind, address: str) -> None:
         """Unlink an address whose owner has unfollowed the account or withdrawn consent."""
-        work = partial(unbind, kind=kind, address=address, now=self._clock())
-        await self._database.run(work)
+        work = partial(unbind, kind=kind, address=address, now=self.clock())
+        await self.database.run(work)
+
+    def _sort_new(
+        self, session: Session, message: Message, now: datetime
+    ) -> Mapping[str, Any] | str:
+        """Sort a message and count it as traffic, unless Zalo is replaying it."""
+        if _is_replay(session, message, now):
+            return ""
+        is_trial = fold(message.text) == fold(zalo_view.TRIAL_WORDS)
+        sort_private = self._answer_trial if is_trial else self._sort
+        outcome = (self._sort_group_message if message.group else sort_private)(
+            session, message, now
+        )
+        session.flush()  # the channel's shared row is locked last
+        record_traffic(session, message.kind.value, "heard_at", now)
+        return outcome
 
     def _sort_group_message(
         self, session: Session, message: Message, now: datetime
@@ -96,7 +102,8 @@ class Doorway:
         heard = hear_in_group(session, message, now, may_reply=has_quota)
         if heard.is_private:
             return _to_update(session, message, _make_id(group, f"private {number}"), now)
-        if not heard.reply or not _is_first(session, _make_id(group, f"minute {now:%F %R}"), now):
+        minute = _make_id(group, f"minute {now:%F %R}")
+        if not heard.reply or (heard.is_rationed and not _is_first(session, minute, now)):
             return ""
         record_sent(session, message.kind, now)
         return heard.reply
@@ -120,6 +127,8 @@ class Doorway:
             reply, period = write_zalo_reply(self._page, t, bound=True), f"bound {number}"
         elif may_talk:
             reply, period = zalo_view.say_quota_spent(self._page, t), f"week {now:%G-%V}"
+        elif has_quota and not (is_known or message.text or message.photo):
+            reply, period = point_to_other_ways(self._page, t), f"no text {now:%F %R}"
         elif has_quota:
             reply, period = write_zalo_reply(self._page, t, bound=False), f"minute {now:%F %R}"
         else:
@@ -133,6 +142,8 @@ class Doorway:
 
     def _answer_trial(self, session: Session, message: Message, now: datetime) -> str:
         chat = number_chat(message.kind, message.address)
+        if message.number and not _is_first(session, _make_id(chat, message.number), now):
+            return ""
         if not self._quota.allows_reply(session, message.kind, now):
             return ""
         if not _is_first(session, _make_id(chat, f"trial {now:%F %R}"), now):
@@ -141,15 +152,13 @@ class Doorway:
         return zalo_view.say_connection_works(translator("vi"))
 
 
-def _has_missed_a_code(since: datetime, now: datetime, session: Session) -> bool:
-    heard_at = load_proof(session, BellKind.ZALO_BOT.value).heard_at
-    if heard_at is not None and heard_at >= since - PRECISION:
-        return False
-    personal = select(Bell.person_id).where(
-        Bell.kind == BellKind.ZALO_BOT, col(Bell.code_until).between(since, now)
-    )
-    of_groups = select(ZaloGroup.cluster_id).where(col(ZaloGroup.code_until).between(since, now))
-    return any(session.exec(unused).first() for unused in (personal, of_groups))
+def _is_replay(session: Session, message: Message, now: datetime) -> bool:
+    """Say whether the inbox knows a message, or might have known and forgotten it."""
+    if 0 < message.sent_at < (now - OLDEST).timestamp() * 1000:
+        LOG.warning("a message from Zalo is over a week old and ignored; is the clock right?")
+        return True
+    chat = number_chat(message.kind, message.group or message.address)
+    return bool(message.number) and session.get(Inbox, _make_id(chat, message.number)) is not None
 
 
 def _make_id(chat: int, key: str) -> int:

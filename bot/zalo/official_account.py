@@ -6,6 +6,7 @@ import hmac
 import json
 from collections import deque
 from collections.abc import Callable, Mapping
+from datetime import timedelta
 from functools import partial
 from typing import Any
 
@@ -25,7 +26,7 @@ from bot.channel import (
 from bot.clock import Clock
 from bot.database import TRANSIENT, Database
 from bot.logs import LOG, log_trouble
-from bot.outbound import make_client
+from bot.outbound import make_client, measure_clock_skew
 from bot.zalo.incoming import Doorway
 from bot.zalo.messages import Message, pick, read_id, read_json, read_text, read_time
 from bot.zalo.photos import fetch_photo
@@ -62,6 +63,8 @@ class OfficialAccount:
     """The client of an Official Account. It reaches only people who have written within a week."""
 
     pause = 0.7
+    clock_skew: timedelta | None = None
+    """How far this machine's clock was from Zalo's at the last answer."""
 
     def __init__(
         self,
@@ -134,7 +137,7 @@ class OfficialAccount:
             answer = await self._wire.request(method, self._api + path, json=body, headers=headers)
         except httpx.HTTPError:
             raise ChannelUnavailable from None
-        said = read_json(answer.content)
+        said, self.clock_skew = read_json(answer.content), measure_clock_skew(answer)
         is_expected = pick(said, "error") in (0, *TROUBLES, *OTHER_KIND, *DEAD_TOKEN)
         if not (is_expected or answer.is_server_error):
             self.reports.append(describe_reply(path, said, answer.status_code))

@@ -15,15 +15,18 @@ from starlette.types import ASGIApp
 
 from bot.channel import Notifier
 from bot.config import Config
+from bot.timing.webhooks import Report, WebhookWatch, store_receiving
 from bot.zalo.incoming import Doorway
 from bot.zalo.webhook import Webhook
 from models.people.tables import BellKind
+from models.shared.proofs import Receiving
 
 if TYPE_CHECKING:
     from bot.zalo.official_account import OfficialAccount
     from bot.zalo.zalo_bot import ZaloBot
 
 LOOKUP_SECONDS = 10
+WATCH_SECONDS = 60.0
 
 
 def _allows_zalo_webhook(config: Config) -> bool:
@@ -78,11 +81,23 @@ def add_webhooks(page: ASGIApp, bells: Mapping[BellKind, Notifier], door: Doorwa
     return page
 
 
+def make_webhook_watch(bot: "ZaloBot", door: Doorway, url: str) -> WebhookWatch:
+    """Create the watch that keeps the bot receiving, by the webhook `url` whenever that works."""
+    from bot.zalo.webhook_source import ZaloSource
+
+    return WebhookWatch("Zalo", ZaloSource(bot, door, url), door.clock, _make_report(door))
+
+
+def _make_report(door: Doorway) -> Report:
+    return partial(store_receiving, door.database, door.clock, BellKind.ZALO_BOT.value)
+
+
 async def _receive(bot: "ZaloBot", door: Doorway, webhook: str) -> None:
-    """Receive by the webhook for as long as that works, and by polling from then on."""
-    await bot.listen(door, webhook)
-    await bot.wait_for_silence(door)
-    await bot.listen(door)
+    if webhook:
+        await make_webhook_watch(bot, door, webhook).run(asyncio.Event(), WATCH_SECONDS)
+    else:
+        await _make_report(door)(Receiving.POLLING, "")
+        await bot.listen(door)
 
 
 @asynccontextmanager

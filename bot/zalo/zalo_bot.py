@@ -11,8 +11,8 @@ import re
 from collections import deque
 from collections.abc import Callable, Mapping
 from contextlib import suppress
+from datetime import timedelta
 from functools import partial
-from itertools import count
 from typing import Any
 from urllib.parse import quote
 
@@ -31,7 +31,8 @@ from bot.channel import (
 )
 from bot.database import TRANSIENT
 from bot.logs import LOG, log_trouble
-from bot.outbound import make_client
+from bot.outbound import make_client, measure_clock_skew
+from bot.signals import pause
 from bot.zalo.incoming import Doorway
 from bot.zalo.messages import Message, pick, read_id, read_json, read_text, read_time
 from bot.zalo.photos import fetch_photo
@@ -50,8 +51,8 @@ FIRST_PAUSE, LONGEST_PAUSE = 1.0, 300.0
 """Seconds from an error to the next poll; the pause doubles each time."""
 NOTHING_NEW, NO_MORE_TESTS = 408, 426
 WEBHOOK_OK = "webhook.ok"
-WATCH_SECONDS, WATCHES_PER_TEST = 60.0, 360
-"""How often a webhook's silence is checked, and how rarely Zalo's limited test is used."""
+REFUSED, NO_ANSWER = "Zalo refuses the address", "Zalo does not answer"
+TRIES = 4
 EXPECTED_ERRORS = (401, 403, 408, 410, 422, 429)
 _OUTCOME = re.compile(r"webhook(\.\w{1,20}){1,3}")
 TROUBLES: dict[object, Callable[[], ChannelError]] = {
@@ -69,6 +70,8 @@ class ZaloBot:
     """The client of a Zalo Bot. Its `contact` is empty until Zalo has answered."""
 
     pause = 1.0
+    clock_skew: timedelta | None = None
+    """How far this machine's clock was from Zalo's at the last answer."""
 
     def __init__(
         self, token: str, api: str = API, transport: httpx.AsyncBaseTransport | None = None
@@ -131,7 +134,7 @@ class ZaloBot:
             answer = await self._wire.post(method, json=body, timeout=seconds)
         except httpx.HTTPError:
             raise ChannelUnavailable from None
-        said = read_json(answer.content)
+        said, self.clock_skew = read_json(answer.content), measure_clock_skew(answer)
         if not isinstance(said, dict):
             if not answer.is_server_error:
                 self.reports.append(describe_reply(method, said, answer.status_code))
@@ -150,89 +153,78 @@ class ZaloBot:
     # -- incoming messages --------------------------------------------------------------------
 
     async def listen(self, door: Doorway, webhook: str = "") -> None:
-        """Register the URL `webhook`; if there is none or Zalo refuses it, poll until cancelled."""
-        if await self._greet(webhook):
-            return
-        long, last = f"{POLL_SECONDS}", None
-        while True:
-            try:
-                update = await self._call("getUpdates", POLL_SECONDS + 10, timeout=long)
-                self._pause = FIRST_PAUSE
-                is_repeated, last = update == last, update
-                if update:
-                    await self._take_polled(update, door)
-                if is_repeated:  # Zalo has been seen to answer every poll at once, with the same
-                    await asyncio.sleep(self.pause)
-            except ChannelError as error:
-                await self._rest(error)
-            except Exception as error:  # noqa: BLE001 - one odd update must not end the polling
-                log_trouble("zalo-bot", error)
-                await asyncio.sleep(self.pause)
+        """Register the URL `webhook`, unwatched; if there is none or it fails, poll for good."""
+        if not webhook or await self.register_webhook(webhook):
+            await self.poll(door, asyncio.Event())
 
-    async def wait_for_silence(self, door: Doorway) -> None:
-        """Return once the webhook is seen to deliver nothing, whatever its trial call found."""
-        since = door.read_clock()
-        for round_number in count(1):
-            await asyncio.sleep(WATCH_SECONDS)
-            try:
-                outcome = "" if round_number % WATCHES_PER_TEST else await self.test_webhook()
-                if outcome not in ("", WEBHOOK_OK) or await door.has_missed_a_code(since):
-                    LOG.warning(
-                        "Zalo's webhook delivers nothing (%s): polling", outcome or "silent"
-                    )
-                    return
-            except (ChannelError, *TRANSIENT) as error:
-                log_trouble("zalo-bot", error)
+    async def register_webhook(self, url: str) -> str:
+        """Set the webhook, with a few tries; return its fault, or empty if it has none.
 
-    async def _greet(self, webhook: str) -> bool:
-        """Register or delete the webhook, with retries; return True if it replaces polling."""
-        while True:
+        Zalo keeps a webhook that fails its trial call.
+        """
+        self._pause = FIRST_PAUSE
+        for _ in range(TRIES):
             try:
-                is_called = bool(webhook) and await self._register(webhook)
-                if not is_called:
-                    with suppress(MessageRejected):  # Zalo's answer if there is no webhook
-                        await self._call("deleteWebhook")
-                LOG.info("Zalo bot %s", await self.check_connection())
+                await self._greet()
+                result = await self._call("setWebhook", url=url, secret_token=self._secret)
+            except MessageRejected:
+                return REFUSED
             except ChannelError as error:
-                await self._rest(error)
+                await self._rest(error, asyncio.Event())
             else:
-                return is_called
+                trial = pick(result, "verification")
+                return _read_outcome(trial) if pick(trial, "ok") is False else ""
+        return NO_ANSWER
 
-    async def _register(self, webhook: str) -> bool:
-        try:
-            result = await self._call("setWebhook", url=webhook, secret_token=self._secret)
-        except MessageRejected:
-            LOG.warning("Zalo refuses the webhook %s: polling, which can lose messages", webhook)
-            return False
-        trial = pick(result, "verification")
-        if pick(trial, "ok") is False:  # Zalo keeps the address all the same
-            LOG.warning(
-                "Zalo cannot reach the webhook %s (%s): polling, which can lose messages",
-                webhook,
-                _read_outcome(trial),
-            )
-            return False
-        return True
+    async def poll(self, door: Doorway, stop: asyncio.Event) -> None:
+        """Delete the webhook, and poll until told to stop. A poll under way is finished first."""
+        may_have_webhook, last = True, None
+        while not stop.is_set():
+            try:
+                if may_have_webhook:
+                    with suppress(MessageRejected):  # Zalo's answer if there is none
+                        await self._call("deleteWebhook")
+                    await self._greet()
+                    may_have_webhook = False
+                update = await self._call(
+                    "getUpdates", POLL_SECONDS + 10, timeout=f"{POLL_SECONDS}"
+                )
+            except ChannelError as error:
+                await self._rest(error, stop)
+                continue
+            self._pause = FIRST_PAUSE
+            if update == last:  # Zalo has been seen to answer every poll at once, with the same
+                await pause(stop, self.pause)
+                continue
+            last = update
+            for event in _list_events(update):
+                await self._take_polled(event, door)
 
-    async def _rest(self, error: ChannelError) -> None:
+    async def _greet(self) -> None:
+        if not self.contact:
+            LOG.info("Zalo bot %s", await self.check_connection())
+
+    async def _rest(self, error: ChannelError, stop: asyncio.Event) -> None:
         """Log an error and wait, twice as long each time."""
         if isinstance(error, NotConfigured):
             LOG.error("bells kind=zalo-bot: %s", error.words)
         else:
             log_trouble("zalo-bot", error)
-        await asyncio.sleep(self._pause)
+        await pause(stop, self._pause)
         self._pause = min(self._pause * 2, LONGEST_PAUSE)
 
-    async def _take_polled(self, update: object, door: Doorway) -> None:
-        """Handle an update, retrying while the database is down: Zalo delivers it only once."""
+    async def _take_polled(self, event: object, door: Doorway) -> None:
+        """Handle an event, retrying while the database is down: Zalo may deliver it only once."""
         while True:
             try:
-                await self._take(update, door)
+                await self._take(event, door)
             except TRANSIENT as error:
                 log_trouble("zalo-bot", error)
                 await asyncio.sleep(FIRST_PAUSE)
-            else:
-                return
+                continue
+            except Exception as error:  # noqa: BLE001 - one odd event must not end the polling
+                log_trouble("zalo-bot", error)
+            return
 
     async def receive(self, body: bytes, headers: Mapping[str, str], door: Doorway) -> int:
         """Handle a webhook call, and return its status: 200 once the message is stored."""
@@ -244,22 +236,31 @@ class ZaloBot:
         except (ValueError, RecursionError):
             return 400
         try:
-            await self._take(update, door)
+            for event in _list_events(update):
+                await self._take(event, door)
         except TRANSIENT as error:
             log_trouble("zalo-bot", error)
             return 503
-        except ChannelError as error:  # the message was taken, and only our reply has failed
-            log_trouble("zalo-bot", error)
         return 200
 
-    async def _take(self, update: object, door: Doorway) -> None:
-        message = read_update(update, self._name)
+    async def _take(self, event: object, door: Doorway) -> None:
+        message = read_update(event, self._name)
         if message is None:
-            if update and pick(pick(update, "result") or update, "event_name") != STICKER:
-                self.reports.append(describe_reply("update", update))
-        elif said := await door.receive(message):
-            await self.write(message.group or message.address, said)
-            await door.record_reply(message.kind)
+            if pick(event, "event_name") != STICKER:
+                self.reports.append(describe_reply("update", event))
+        elif reply := await door.receive(message):
+            try:
+                await self.write(message.group or message.address, reply)
+            except ChannelError as error:  # the message was taken, and only our reply has failed
+                log_trouble("zalo-bot", error)
+            else:
+                await door.record_reply(message.kind)
+
+
+def _list_events(update: object) -> list[object]:
+    """Return the events of an update, which holds one or a list, bare or as its `result`."""
+    result = update.get("result", update) if isinstance(update, dict) else update
+    return [event for event in (result if isinstance(result, list) else [result]) if event]
 
 
 def _read_outcome(trial: object) -> str:

@@ -169,7 +169,7 @@ def _describe_trouble(trouble: BellTrouble, t: Translator) -> Markup:
     return {
         BellTrouble.GONE: t("takes no messages any more"),
         BellTrouble.CLOSED: t("please write a word there in Zalo, then it works again"),
-        BellTrouble.SPENT: t("this month's messages are used up"),
+        BellTrouble.SPENT: t("the day's or the month's messages are used up"),
         BellTrouble.OFF: t("switched off by the administrator"),
     }[trouble]
 
@@ -323,3 +323,14 @@ def write_zalo_reply(page: str, t: Translator, *, bound: bool) -> str:
     else:
         reply = t("Only short reminders are sent here; everything is done on the page.")
     return to_plain_text(f"{reply.striptags()} {opens}".strip(), 300)
+
+
+def point_to_other_ways(page: str, t: Translator) -> str:
+    """Reply to a message without text, as Zalo passes on all those of a protected account."""
+    reply = t(
+        "Zalo has passed on no text of this message. If you did type a code, Zalo does not let the "
+        "bot read your account. Please choose reminders by e-mail or in the browser, or follow the "
+        "cluster's group."
+    )
+    opens = t("Open: %(page)s", page=page).striptags() if page else ""
+    return f"{reply.striptags()} {opens}".strip()

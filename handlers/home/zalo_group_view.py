@@ -36,7 +36,7 @@ _TOPICS = {
 }
 _TROUBLES = {
     GroupTrouble.REFUSED: N_("Zalo refused the last post. Is the bot still in the group?"),
-    GroupTrouble.SPENT: N_("This month's Zalo messages are used up."),
+    GroupTrouble.SPENT: N_("The day's or the month's Zalo messages are used up."),
     GroupTrouble.UNANSWERED: N_("Zalo does not answer. Please tell the administrator."),
 }
 

@@ -64,6 +64,8 @@ ABOUT = {
     "unreachable": _PEOPLE,
     "missing": _PEOPLE,
     "barred": N_("The cluster's group"),
+    "code-exposed": N_("The cluster's group"),
+    "channel-silent": N_("Connections"),
     "receipt": _SHEET,
     "withdrawn": _SHEET,
     "approval": _SHEET,
@@ -209,6 +211,8 @@ EVENTS = {
     "ballot-results": N_("The results of the vote are out"),
     "announcement": _ANNOUNCED,
     "announcement-again": _ANNOUNCED,
+    "code-exposed": N_("A code was sent to a group and has been cancelled"),
+    "channel-silent": N_("Messages to the bot may not be arriving"),
     "pass-on": N_("Some people get no reminders and must be told by hand"),
     "week": N_("The cluster has deadlines this week"),
 }

@@ -187,3 +187,15 @@ async def test_mail_counts_as_connected_once_the_code_of_a_trial_mail_is_typed(a
 
         await save(admin, "mail", **MAIL, smtp_port=str(port))
         assert "Chưa kiểm chứng" in admin.words
+
+
+async def test_a_local_address_asks_for_a_contact_that_apple_accepts(stage, tmp_path):
+    async with served(stage, tmp_path, public_url="https://thidua.tinh.internal") as url:
+        admin = await Clerk(stage, url).sign_in()
+        for contact, is_saved in (("it", False), ("it@tinh.local", False), ("it@tinh.vn", True)):
+            await save(admin, "contact", push_contact=contact)
+            assert ("Đã lưu" in admin.words) is is_saved
+            await admin.open("/cai-dat")
+            assert ("iPhone" in admin.words) is not is_saved
+
+    assert stage.config.with_stored().choose_push_contact() == "it@tinh.vn"

@@ -1,7 +1,8 @@
 """A channel counts as connected once a message has gone out and one has come back."""
 
-import asyncio
 import json
+from datetime import timedelta
+from functools import partial
 
 import httpx
 import pytest
@@ -10,26 +11,35 @@ from hypothesis import strategies as st
 from starlette.responses import JSONResponse
 
 from bot.commands.doctor import examine, examine_zalo_webhook
+from bot.outbound import measure_clock_skew
 from bot.playground.acts import say
 from bot.playground.server import serve
 from bot.playground.state import DEFAULT_TOKEN, World
+from bot.playground.updates import Webhook
 from bot.playground.zalo_bot import BotPlatform
-from bot.telegram import service
-from bot.telegram.channel import make_bot
-from bot.telegram.interface import Callbacks, WebhookEndpoint
-from bot.web import bound
-from bot.zalo import zalo_bot
-from bot.zalo.incoming import Doorway
+from bot.timing.webhooks import store_receiving
 from bot.zalo.reports import describe_reply
-from bot.zalo.service import listening
-from models.people.tables import Bell, BellKind
-from models.shared.proofs import load_proof
-from tests.notifications.mail_helpers import PAGE, opens_a_period
+from bot.zalo.zalo_bot import ZaloBot
+from models.people.tables import BellKind
+from models.shared.proofs import Receiving, load_proof, record_traffic
+from tests.notifications.mail_helpers import opens_a_period
 from tests.notifications.push_helpers import pushing, report_shown, subscribe
 from tests.page.visitor import Visitor
 from tests.zalo.platforms import TOKEN, Chat
 from tests.zalo.zalo_bot_helpers import sees
 from tests.zalo.zalo_chat_helpers import start
+
+
+@pytest.fixture
+def doctor(stage, monkeypatch, tmp_path):
+    """Examines the stage's installation, and returns the findings by their subjects."""
+
+    async def ask():
+        return {finding.what: finding for finding in await examine()}
+
+    monkeypatch.chdir(tmp_path)
+    monkeypatch.setenv("DATABASE_URL", stage.url)
+    return ask
 
 
 def read_proof(stage, channel):
@@ -54,19 +64,14 @@ async def test_an_answer_that_zalo_refuses_proves_one_direction_only(stage):
     assert (proof.heard_at, proof.sent_at) == (stage.clock(), None)
 
 
-async def test_the_doctor_walks_through_telegram(stage, monkeypatch, tmp_path):
-    async def ask_doctor():
-        return [finding for finding in await examine() if "out and back" in finding.what]
-
-    monkeypatch.chdir(tmp_path)
-    monkeypatch.setenv("DATABASE_URL", stage.url)
+async def test_the_doctor_walks_through_telegram(stage, doctor, monkeypatch):
     monkeypatch.setenv("TELEGRAM_TOKEN", DEFAULT_TOKEN)
     async with serve(World()) as url:
         monkeypatch.setenv("TELEGRAM_API_URL", url)
-        (before,) = await ask_doctor()
+        before = (await doctor())["Telegram, out and back"]
         await stage.stranger().send("/start")
         await stage.later(seconds=5)
-        (after,) = await ask_doctor()
+        after = (await doctor())["Telegram, out and back"]
 
     assert before.is_open
     assert "/start" in before.mend
@@ -122,49 +127,69 @@ async def test_the_doctor_has_zalo_call_the_webhook(stage):
     assert (failed.good, failed.said) == (False, "webhook.err.tls")
 
 
-@pytest.mark.parametrize("sign", ["an unused code", "a failed test"])
-async def test_a_zalo_webhook_that_delivers_nothing_gives_way_to_polling(stage, monkeypatch, sign):
-    monkeypatch.setattr(zalo_bot, "WATCH_SECONDS", 0.01)
-    monkeypatch.setattr(zalo_bot, "WATCHES_PER_TEST", 2)
-    platform = BotPlatform(stage.clock, TOKEN, idle=0.05)
-    platform.webhook_tests = 10**6
-    bot = zalo_bot.ZaloBot(TOKEN, "http://zalo", httpx.ASGITransport(platform.app))
-    door = Doorway(stage.database, stage.clock, PAGE)
-    async with listening({BellKind.ZALO_BOT: bot}, door, f"{PAGE}/zalo/bot"):
-        await sees(lambda: platform.webhook_tests < 10**6 - 1)
-
-        assert platform.polls == 0
-
-        if sign == "a failed test":
-            platform.webhook_outcome = "webhook.err.unreachable"
-        else:
-            bell = Bell(person_id=1, kind=BellKind.ZALO_BOT, code_until=stage.clock())
-            stage.do(lambda session: session.add(bell))
-        await sees(lambda: platform.polls)
-    await bot.stop()
-
-    assert platform.webhook == ""
-
-
-async def test_a_telegram_webhook_that_delivers_nothing_gives_way_to_polling(monkeypatch):
-    monkeypatch.setattr(service, "WATCH_SECONDS", 0.05)
-    world, stop, taken = World(), asyncio.Event(), []
+async def test_the_doctor_reports_what_keeps_telegram_from_the_webhook(stage, doctor, monkeypatch):
+    world = World(stage.clock)
     person = world.person(world.add_person("An"))
-
-    async def accept(raws):
-        taken.extend(raws)
-        stop.set()
-
-    async def is_ready():
-        return True
-
-    callbacks = Callbacks(accept, lambda: None, is_ready, lambda _: None)
-    async with serve(world) as url, asyncio.timeout(60):
+    monkeypatch.setenv("TELEGRAM_TOKEN", DEFAULT_TOKEN)
+    async with serve(world) as url:
+        monkeypatch.setenv("TELEGRAM_API_URL", url)
+        world.updates.delivery.outage = "SSL error"
+        world.updates.set_webhook(webhook := Webhook("https://thidua.example.vn/telegram"))
+        before = (await doctor())["Telegram's webhook"]
         say(world, person, world.chat_for(person), "/start")
-        connection = service.Connection(make_bot(DEFAULT_TOKEN, url))
-        listener = bound("127.0.0.1:0")
-        wrong_path = f"http://127.0.0.1:{listener.getsockname()[1]}/elsewhere"
-        await connection.listen(callbacks, stop, WebhookEndpoint(wrong_path, listener))
-        await connection.close()
+        await sees(lambda: webhook.last_error_date)
+        after = (await doctor())["Telegram's webhook"]
 
-    assert [update["message"]["text"] for update in taken] == ["/start"]
+    assert (before.good, after.good) == (True, False)
+    assert after.said.startswith("updates waiting: 1; last error at")
+    assert after.said.endswith("SSL error")
+
+
+@pytest.mark.parametrize(("minutes", "good"), [(0, True), (-10, False)])
+async def test_without_telegram_the_clock_is_compared_with_zalos(
+    stage, doctor, monkeypatch, minutes, good
+):
+    platform = BotPlatform(stage.clock, TOKEN)
+    bot = ZaloBot(TOKEN, "http://zalo", httpx.ASGITransport(platform.app))
+    monkeypatch.setattr("bot.commands.doctor.bells_of", lambda *_: {BellKind.ZALO_BOT: bot})
+    monkeypatch.setattr(
+        "bot.outbound.system_clock", lambda: stage.clock() + timedelta(minutes=minutes)
+    )
+    clock = (await doctor())["clock"]
+
+    assert (clock.good, clock.said) == (good, f"{abs(minutes) * 60} s off")
+
+
+@pytest.mark.parametrize("date", ["", "soon", "Mon, 09 Nov 2026 01:30:00", "Mon, 99 Nov 2026 1:30"])
+def test_a_missing_or_odd_date_says_nothing_about_the_clock(date):
+    assert measure_clock_skew(httpx.Response(200, headers={"Date": date})) is None
+
+
+async def test_the_doctor_asks_for_a_contact_until_push_has_a_public_one(doctor, monkeypatch):
+    monkeypatch.setenv("PUBLIC_URL", "https://192.168.1.10")
+    monkeypatch.setattr("bot.commands.doctor._is_listening", lambda _: False)
+
+    assert "PUSH_CONTACT" in (await doctor())["Notifications in browsers"].mend
+
+    monkeypatch.setenv("PUSH_CONTACT", "it@tinh.gov.vn")
+
+    assert "Notifications in browsers" not in await doctor()
+
+
+async def test_the_doctor_says_that_a_bot_has_fallen_back_or_silent(stage, doctor, monkeypatch):
+    monkeypatch.setenv("ZALO_BOT_TOKEN", TOKEN)
+    monkeypatch.setattr("bot.commands.doctor.bells_of", lambda *_: {})
+    store = partial(store_receiving, stage.database, stage.clock, "zalo-bot")
+    await store(Receiving.WEBHOOK, "")
+
+    assert (await doctor())["Zalo bot, incoming"].good
+
+    await store(Receiving.POLLING, "webhook.err.tls")
+    for day in (0, 3, 6, 9):
+        now = stage.clock() + timedelta(days=day)
+        stage.do(partial(record_traffic, channel="zalo-bot", direction="sent_at", now=now))
+    findings = await doctor()
+
+    assert not findings["Zalo bot, incoming"].good
+    assert "webhook.err.tls" in findings["Zalo bot, incoming"].said
+    assert "none has come back" in findings["Zalo bot, out and back"].mend

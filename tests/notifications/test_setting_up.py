@@ -127,6 +127,8 @@ async def test_mail_greets_by_a_name_and_takes_a_comma_in_the_senders(env, stage
         ("https://thidua.tinh.gov.vn", "", ""),
         ("https://192.168.1.10", "", "a@tinh.gov.vn"),
         ("https://thidua.local", "", "a@tinh.gov.vn"),
+        ("https://thidua.tinh.internal", "", "a@tinh.gov.vn"),
+        ("https://thidua.home.arpa", "", "a@tinh.gov.vn"),
         ("https://192.168.1.10", "b@tinh.gov.vn", "b@tinh.gov.vn"),
     ],
 )

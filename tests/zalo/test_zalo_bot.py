@@ -122,7 +122,7 @@ async def test_a_month_that_is_used_up_is_seen_and_passes(stage, url, zalo):
     await opens_a_period(stage)
     await to_bells(visitor)
 
-    assert "đã hết số tin của tháng này" in visitor.card
+    assert "đã hết số tin của ngày hoặc của tháng" in visitor.card
     assert stage.rows(Bell)[0].trouble is BellTrouble.SPENT
 
 
@@ -140,6 +140,7 @@ async def test_no_token_stands_in_a_log(stage, url, zalo, caplog):
     await bound(stage, url, zalo)
     zalo.failures = 3
     await opens_a_period(stage)
+    await sees(lambda: "trouble where=" in caplog.text)  # only a failed poll is logged
     wrong = ZaloBot(TOKEN[::-1], "http://zalo", httpx.ASGITransport(zalo.app))
     with pytest.raises(Exception, match="ZALO_BOT_TOKEN") as raised:
         await wrong.check_connection()
@@ -147,6 +148,5 @@ async def test_no_token_stands_in_a_log(stage, url, zalo, caplog):
 
     told = caplog.text + "".join(traceback.format_exception(raised.value))
 
-    assert "trouble where=" in told
     assert TOKEN not in told
     assert TOKEN[::-1] not in told

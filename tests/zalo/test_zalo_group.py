@@ -12,7 +12,7 @@ from bot.sending.styled import drop_middle_lines, measure_markup, split_bold
 from bot.zalo.quota import Quota
 from models.criteria.tables import CriteriaSet
 from models.people.rules.group_posts import Question, read_question
-from models.people.tables import Account, Bell, BellKind, Cluster
+from models.people.tables import Account, BellKind, Cluster
 from models.scoring.actions import period as period_act
 from models.scoring.actions.cancelling import cancel_period
 from models.scoring.actions.proxy import enter_sheet
@@ -96,19 +96,6 @@ async def test_an_old_code_and_another_clusters_group_are_refused(stage):
     assert "mã đã hết hạn" in await Group(zalo, "other").ask(late)
     assert "cụm" in (await group.link(other_head, 2)).lower()
     assert [row.address for row in stage.rows(ZaloGroup)] == [group.address, None]
-
-
-async def test_a_personal_code_in_a_group_connects_nobody_and_ends(stage):
-    zalo, _, group = await link_group(stage)
-    async with served(stage) as url:
-        visitor = await Visitor(stage, url).joins("Kho bạc")
-        await visitor.look("/s/bells.show")
-        await visitor.tap("Qua Zalo")
-        code = visitor.secret[:9]
-    await group.ask(code, "her")
-    await zalo.platform.post(zalo.platform.compose("a reader", code))
-
-    assert stage.rows(Bell)[0].address == ""
 
 
 async def test_after_unlinking_nothing_more_is_posted(stage):

@@ -222,7 +222,10 @@ async def test_a_bot_that_never_had_a_webhook_is_polled(stage, bot):
     assert "chỉ gửi tin báo ngắn" in platform.arrivals[-1].text
 
 
-async def test_a_webhook_that_zalo_keeps_but_cannot_reach_gives_way_to_polling(stage, bot, caplog):
+async def test_a_webhook_that_zalo_keeps_but_cannot_reach_gives_way_to_polling(
+    stage, bot, caplog, monkeypatch
+):
+    monkeypatch.setattr("bot.zalo.service.WATCH_SECONDS", 0.01)
     platform, ours = bot
     platform.webhook_outcome = "webhook.err.tls"
     platform.write("a", "chào")

@@ -5,7 +5,6 @@ from datetime import datetime, timedelta
 from random import Random
 from typing import Any
 
-from sqlalchemy import update
 from sqlmodel import Session, col, select
 
 from models.people import access
@@ -21,12 +20,12 @@ from models.people.queries.members import office_people
 from models.people.queries.zalo_group import find_group_cluster, get_topic
 from models.people.refusals import GroupTaken
 from models.people.rules.group_posts import PostTopic, read_topics
-from models.people.tables import Bell
 from models.shared.audit import note
 from models.shared.days import local_date
 from models.shared.post import GroupTrouble, ZaloGroup
 from models.shared.tables import insert_new
 
+CODE_LENGTH = 8
 CODE_LASTS = timedelta(minutes=30)
 """Long enough for the group's leader to add the bot first."""
 _CODE = re.compile(rf"(?<![\w-])[{CODE_LETTERS}]{{4}}[-–]?[{CODE_LETTERS}]{{4}}(?![\w-])")
@@ -50,7 +49,7 @@ def make_link_code(
     Only the head may. Only its hash is stored, and it replaces an earlier code.
     """
     group = _lock_group(session, me, cluster_id)
-    code = "".join(chance.choice(CODE_LETTERS) for _ in range(8))
+    code = "".join(chance.choice(CODE_LETTERS) for _ in range(CODE_LENGTH))
     group.code_hash, group.code_until = hash_of(code), now + CODE_LASTS
     note(session, now, "zalo-code-made", f"cluster:{cluster_id}", **_name_actor(me, cluster_id))
     return f"{code[:4]}-{code[4:]}"
@@ -85,13 +84,6 @@ def link_group(session: Session, address: str, text: str, now: datetime) -> bool
 
 def _hash_codes(text: str) -> list[str]:
     return [hash_of(code) for code in _CODE.findall(text.upper())[:5]]
-
-
-def end_personal_codes(session: Session, text: str) -> None:
-    """End a person's code for connecting Zalo that was sent to a group, for others to copy."""
-    if hashes := _hash_codes(text):
-        exposed = col(Bell.code_hash).in_(hashes)
-        session.execute(update(Bell).where(exposed).values(code_hash="", code_until=None))
 
 
 def unlink_group(session: Session, me: Actor, cluster_id: int, now: datetime) -> None:

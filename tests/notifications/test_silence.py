@@ -1,0 +1,172 @@
+"""“Connected” expires when messages go out and none comes back; operator and head are told."""
+
+from datetime import timedelta
+from functools import partial
+
+import httpx
+import pytest
+
+from bot.config import Config
+from bot.monitor import monitor_app
+from bot.notifications.mail import Mail, MailServer
+from bot.playground import mailbox
+from bot.serve import schedule_silence_alarm
+from models.people.outbox import enqueue_letters
+from models.people.tables import Account, Bell, BellKind
+from models.reminders.actions.ringing import GATHERED
+from models.shared.post import Letter
+from models.shared.proofs import load_proof, record_traffic
+from tests.admin.clerk import Clerk, served
+from tests.zalo.platforms import TOKEN, Group
+from tests.zalo.zalo_chat_helpers import start
+
+pytestmark = pytest.mark.telegram
+OPERATOR, HEAD = "it@tinh.gov.vn", "head@tinh.gov.vn"
+WARNING = "có thể không đến nơi"
+SETTINGS = {"zalo_bot_token": TOKEN, "telegram_token": "1:a", "push_contact": OPERATOR}
+
+
+def read_proof(stage, channel):
+    return stage.do(lambda session: load_proof(session, channel))
+
+
+def send_on(stage, channel, days):
+    for day in days:
+        now = stage.clock() + timedelta(days=day)
+        stage.do(partial(record_traffic, channel=channel, direction="sent_at", now=now))
+
+
+@pytest.mark.parametrize(
+    ("channel", "days", "is_connected"),
+    [
+        ("zalo-bot", (0, 1, 3, 5, 8), False),
+        ("push", (0, 1, 30, 60, 90), False),
+        ("zalo-bot", (0, 1, 2, 3, 4, 5, 6, 7), True),  # not yet a week since the first
+        ("zalo-bot", (0, 1, 1.1, 1.2, 30, 60), True),  # too few days to expect an answer
+        ("mail", range(30), True),
+    ],
+)
+def test_a_channel_expires_after_four_unanswered_days_over_a_week(
+    flat, channel, days, is_connected
+):
+    hear = partial(record_traffic, channel=channel, direction="heard_at")
+    flat.do(partial(hear, now=flat.clock()))
+    send_on(flat, channel, days)
+
+    assert read_proof(flat, channel).is_connected is is_connected
+
+    flat.do(partial(hear, now=flat.clock() + timedelta(days=100)))
+
+    assert read_proof(flat, channel).is_connected
+
+
+async def add_mail(stage, port, person_id):
+    """Set up mail beside Zalo, and give the head an address that has never been used."""
+    mail = Mail(MailServer("127.0.0.1", port, "thidua@tinh.gov.vn", "", "", "none"))
+    mail.pause = 0.0
+    stage.bells[BellKind.MAIL] = mail
+    await stage.restart()
+    bell = Bell(person_id=person_id, kind=BellKind.MAIL, address=HEAD)
+    stage.do(lambda session: session.add(bell))
+
+
+async def remind_in_vain(stage, person_id):
+    """Send somebody a message every third day, for ten days."""
+    for day in range(4):
+        await stage.later(days=3)
+        await stage.later(minutes=1)
+        letter = {"kind": "new-way", "key": f"{stage.clock()}", "people": [person_id], "chat": day}
+        stage.do(partial(enqueue_letters, now=stage.clock(), **letter))
+        await stage.settle()
+        await stage.later(seconds=GATHERED.seconds)
+
+
+async def warn(stage):
+    await schedule_silence_alarm(stage.app, Config(_env_file=None, **SETTINGS)).warn()
+    await stage.settle()
+    await stage.later(seconds=GATHERED.seconds)
+
+
+async def test_when_zalo_falls_silent_head_and_operator_hear_of_it_by_mail(either_stage, tmp_path):
+    stage, server = either_stage, mailbox.MailServer(either_stage.clock)
+    chat = await (await start(stage)).join("Cục Thuế")
+    head = stage.rows(Account)[0].person_id
+    await remind_in_vain(stage, head)
+    async with server.listening() as port:
+        await add_mail(stage, port, head)
+        await warn(stage)
+        await stage.later(hours=1)
+        await warn(stage)
+
+    (to_head,), (to_operator,) = server.arrivals.of(HEAD), server.arrivals.of(OPERATOR)
+    assert WARNING in to_head.text
+    assert "Bot Zalo" in to_operator.text
+    assert "12/11/2026" in to_operator.text
+    assert not any(WARNING in text for text in chat.received)
+
+    config = Config(_env_file=None, **SETTINGS).placed(tmp_path)
+    monitor = httpx.AsyncClient(transport=httpx.ASGITransport(monitor_app(stage.app, config)))
+    async with monitor, served(stage, tmp_path, **SETTINGS) as url:
+        admin = await Clerk(stage, url).sign_in()
+
+        assert "Bot Zalo: đã gửi tin từ ngày 12/11/2026" in admin.words
+        assert "channels_silent 1\n" in (await monitor.get("http://here/metrics")).text
+
+        await admin.open("/cai-dat/zalo-bot")
+
+        assert "Không có tin về" in admin.words
+        assert "kiểm tra kết nối" in admin.words
+
+        await chat.send("kiểm tra kết nối")
+        await admin.open("/cai-dat/zalo-bot")
+
+        assert "Đã thông hai chiều" in admin.words
+        assert "channels_silent 0\n" in (await monitor.get("http://here/metrics")).text
+
+
+async def test_when_telegram_falls_silent_its_head_is_told_there_and_by_mail(stage):
+    server, head = mailbox.MailServer(stage.clock), await stage.head()
+    person_id = stage.rows(Account)[0].person_id
+    await remind_in_vain(stage, person_id)
+    async with server.listening() as port:
+        await add_mail(stage, port, person_id)
+        await warn(stage)
+
+    assert WARNING in head.text
+    assert "/start" in head.text
+    assert WARNING in server.arrivals.of(HEAD)[0].text
+
+
+async def test_the_operators_mail_is_tried_again_until_it_has_left(stage):
+    server = mailbox.MailServer(stage.clock)
+    send_on(stage, "zalo-bot", (-9, -6, -3, 0))
+    async with server.listening() as port:
+        await add_mail(stage, port, 1)
+    await warn(stage)
+
+    assert not read_proof(stage, "zalo-bot").is_operator_warned
+
+    async with server.listening(port):
+        await warn(stage)
+
+    assert len(server.arrivals.of(OPERATOR)) == 1
+
+
+async def test_only_a_head_whose_cluster_answers_there_is_told_of_a_channel_in_use(stage):
+    zalo, head = await start(stage), await stage.head()
+    await zalo.join("Kho bạc", agrees=False)
+    await stage.later(days=1)
+    send_on(stage, "zalo-bot", (0, 3, 6, 9))
+    send_on(stage, "zalo-oa", (0, 3, 6, 9))  # not set up any more
+    await warn(stage)
+
+    assert stage.rows(Letter, kind="channel-silent") == []
+
+    await Group(zalo).link(head)
+    send_on(stage, "zalo-bot", (12, 15, 18, 21))
+    await warn(stage)
+
+    assert [row.params["doubts"] for row in stage.rows(Letter, kind="channel-silent")] == [
+        "zalo-bot"
+    ]
+    assert "kiểm tra kết nối" in head.text

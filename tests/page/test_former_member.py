@@ -1,0 +1,38 @@
+"""The page of somebody whose last seat has ended keeps nothing of the unit's work."""
+
+from functools import partial
+
+from models.people.actions.mandates import close_mandate
+from models.people.actions.seats import Cause, tell_holder
+from models.people.tables import Account, Mandate
+from models.shared.days import local_date
+from tests.page.visitor import Visitor, served
+from tests.scoring.way import Way
+
+
+def end_seat(stage, mandate_id, session):
+    mandate, today = session.get_one(Mandate, mandate_id), local_date(stage.clock())
+    close_mandate(session, mandate, Cause(stage.clock(), None), today)
+    tell_holder(session, mandate, Cause(stage.clock(), None), today)
+
+
+async def test_a_former_members_page_keeps_only_the_farewell(either_stage):
+    stage = either_stage
+    async with served(stage) as url:
+        visitor = await Visitor(stage, url).joins("Kho bạc")
+        Way(stage).submit_all()
+        await stage.settle()
+        await visitor.look()
+
+        assert "910 điểm" in visitor.letters[-1]
+
+        await visitor.say("điểm của đơn vị tôi")
+        (seat,) = stage.rows(Mandate, person_id=stage.rows(Account)[0].person_id)
+        stage.do(partial(end_seat, stage, seat.id))
+        for days in (0, 2):
+            await stage.later(days=days)
+            await visitor.look()
+
+            assert "910 điểm" not in visitor.answer.text
+            (farewell,) = visitor.letters
+            assert "thôi đại diện" in farewell
