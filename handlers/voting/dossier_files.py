@@ -54,6 +54,7 @@ from models.voting.queries.dossier import (
     read_sent_state,
 )
 from models.voting.queries.dossier_facts import Difference, list_differences
+from models.voting.queries.honours import year_honours
 from models.voting.queries.minutes import Issuing, issuing
 from models.voting.queries.proposed import group_proposals
 from models.voting.queries.provisional import require_final_year
@@ -138,6 +139,9 @@ def load_dossier_year_data(turn: Turn, found: DossierState, dated: date) -> Snap
     then = replace(turn, now=found.sent_at or turn.now)
     report = read_report(turn.session, turn.me, found, then.now)
     key = (found.cluster_id, found.year)
+    if found.sent_at and not found.as_sent:  # a correction knows what became of each vote since
+        decided = year_honours(turn.session, turn.me, *key, then.today, turn.now)
+        report = replace(report, honours=decided.honours)
     table = find_agreed_table(then, *key, PeriodCode.YEAR_END, group_proposals(report.proposals))
     issuer = issuing(turn.session, found.cluster_id, turn.today, found.year)
     details = read_details(turn.session, report.half, turn.now).drop_sent_numbers()

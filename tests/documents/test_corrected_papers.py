@@ -151,8 +151,9 @@ async def test_an_honour_voted_again_after_the_dossier_is_explained_in_every_pap
     await hall.tap("Cấp số biên bản", "ZIP")
     assert UNNUMBERED not in hall.text
     await show(head, "dossier.corrected:1:2026:2")
-    submission, _, _, minutes, _, second_count, _ = await read_dossier(head, hall.votes, 2)
+    submission, _, _, minutes, _, second_count, listed = await read_dossier(head, hall.votes, 2)
 
+    assert "Kho bạc" not in listed
     why = "Lý do: Đưa nhầm đơn vị ra biểu quyết."
     withdrawn, added = submission.split("Nội dung đính chính:\n")[1].splitlines()[:2]
     assert withdrawn == f"- Rút đề nghị tặng {third.vi} cho Kho bạc Nhà nước tỉnh. {why}"
