@@ -4,7 +4,7 @@ from functools import partial
 
 from models.people.actions.mandates import close_mandate
 from models.people.actions.seats import Cause, tell_holder
-from models.people.tables import Account, Mandate
+from models.people.tables import Account, Mandate, Role
 from models.shared.days import local_date
 from tests.page.visitor import Visitor, served
 from tests.scoring.way import Way
@@ -19,7 +19,7 @@ def end_seat(stage, mandate_id, session):
 async def test_a_former_members_page_keeps_only_the_farewell(either_stage):
     stage = either_stage
     async with served(stage) as url:
-        visitor = await Visitor(stage, url).joins("Kho bạc")
+        visitor = await Visitor(stage, url).joins("Kho bạc", role=Role.OFFICER)
         Way(stage).submit_all()
         await stage.settle()
         await visitor.look()
