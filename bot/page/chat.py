@@ -62,9 +62,10 @@ def _warns_of_device(screen: dict[str, Any], device: str) -> bool:
 
 def add_replies(turn: Turn, view: View, replies: Replies, key: BrowserKey) -> View:
     """Add what came of the request that led to this screen; `replies` are newest first."""
-    if view.veiled:
-        return view
-    view = _add_outcome(turn, view, replies[:RECENT], key)
+    answered = _add_outcome(turn, view, replies[:RECENT], key)
+    if view.veiled:  # a secret ballot gets the document that is voted on, and nothing typed
+        return replace(view, files=answered.files)
+    view = answered
     if view.private:
         return view
     if not view.bubbles:

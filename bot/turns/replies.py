@@ -67,7 +67,8 @@ def describe_answer(event: Event, card: Card) -> str:
 
 def record_reply(session: Session, event: Event, screen: Screen, now: datetime, echo: Echo) -> None:
     """Store the outcome of a page's event; all words are encrypted for its browser."""
-    if screen.secret_version:  # even the number of steps on a ballot could reveal the choice
+    # Even the number of steps on a ballot could reveal the choice. Reading its document is no step.
+    if screen.secret_version and not screen.files:
         return
     # Handlers that take a part of what was typed do not raise: they warn on top of the screen.
     refused = screen.text.startswith("⚠️") or any(each.wrong for each in screen.fields)

@@ -332,6 +332,7 @@ async def test_a_short_choice_is_read_back_in_full(stage):
 
 
 @pytest.mark.parametrize("form", [Form.OPEN, Form.SECRET])
+@pytest.mark.by_page_too
 async def test_the_document_itself_lies_beside_the_vote(stage, form):
     head, unit, sitting = await stage.head(), await stage.joins("Cục Hải quan"), Sitting(stage)
     number = sitting.add(MotionKind.DOCUMENT, form)
