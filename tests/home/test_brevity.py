@@ -28,6 +28,7 @@ def play_period(stage):
     yield "agreed"
 
 
+@pytest.mark.telegram  # a page also reads its device, letters and replies
 async def test_home_takes_few_statements(either_stage):
     stage = either_stage
     # The head's home also reads the duties of the units that no reminder reaches.

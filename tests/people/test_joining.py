@@ -35,6 +35,7 @@ async def test_a_code_may_be_typed_by_hand_however_it_is_written(stage, shape):
     assert "Cục Hải quan" in phone.card
 
 
+@pytest.mark.telegram  # the page has a field for the code alone
 async def test_words_of_five_letters_in_a_sentence_are_no_wrong_try(stage):
     phone = stage.stranger()
     await phone.send("em xin thang nhanh a")

@@ -72,6 +72,7 @@ async def test_who_moves_to_another_unit_goes_on_there_without_a_code(stage):
 
 
 @pytest.mark.parametrize("signed", [False, True], ids=["named nowhere", "on a paper"])
+@pytest.mark.telegram  # the page has a way in of its own
 async def test_who_has_left_is_forgotten_but_for_papers_that_name_them(either_stage, signed):
     stage, head = either_stage, await either_stage.head()
     phone = await stage.joins("Kho bạc")

@@ -192,6 +192,7 @@ async def test_a_member_corrects_their_own_name_where_it_is_listed(stage):
 
 
 @pytest.mark.parametrize("is_archived_alone", [True, False])
+@pytest.mark.telegram  # the page names the cluster in its header
 async def test_a_trial_is_archived_from_home(stage, is_archived_alone):
     deputy = None if is_archived_alone else await stage.joins(DEPUTY)
     head, _ = await open_ranking(stage)

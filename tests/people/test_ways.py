@@ -196,6 +196,7 @@ async def test_a_code_of_another_way_works_once_for_five_minutes_and_not_by_gues
     assert len(stage.rows(Account)) == 2
 
 
+@pytest.mark.telegram  # the page has a field for the code alone
 async def test_greetings_of_four_and_four_letters_are_no_code(stage):
     phone = stage.stranger()
     for text in ("thay mat", "Kính gửi", "cảm ơn nhé", "xin mang sang"):

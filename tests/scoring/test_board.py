@@ -84,6 +84,7 @@ async def test_all_who_owe_are_reminded_once_a_day_and_nobody_else(stage):
     assert len(stage.rows(Letter, kind="reminder")) == 6
 
 
+@pytest.mark.telegram  # a page alone reaches nobody
 async def test_one_unit_is_reminded_from_its_own_screen(stage):
     head, half = await begun(stage)
     await head.tap("Kho bạc")
@@ -210,6 +211,7 @@ async def test_the_board_of_another_cluster_is_closed(stage):
         assert not POINTS.search(other.card)
 
 
+@pytest.mark.telegram  # a page alone reaches nobody
 async def test_the_unit_screen_tells_whom_the_bot_reaches(stage):
     head, _ = await begun(stage)
     await to_unit(head, "Kho bạc")

@@ -122,6 +122,7 @@ async def test_a_filled_table_is_put_right_on_its_grid(stage, route, save):
 
 
 @pytest.mark.parametrize(("route", "save"), [("workbook", "8 thay đổi"), ("proxy", "Lưu 86")])
+@pytest.mark.telegram  # the page shows a grid instead
 async def test_a_table_sent_in_a_chat_is_put_right_behind_its_link(stage, route, save):
     stage.address = "https://thidua.example"
     await stage.restart()
@@ -150,6 +151,7 @@ async def test_a_table_sent_in_a_chat_is_put_right_behind_its_link(stage, route,
     assert stage.rows(Sheet, id=sheet_id)[0].points == 86
 
 
+@pytest.mark.telegram  # the page shows a grid instead
 async def test_a_long_filled_table_is_previewed_on_one_page(stage):
     document = long_table(40)
     items = document["sections"][0]["children"]

@@ -2,6 +2,8 @@
 
 import re
 
+import pytest
+
 from models.criteria.queries import content_of
 from models.criteria.rules.table import read_table
 from models.criteria.tables import CriteriaSet
@@ -27,6 +29,7 @@ def read_counts(text):
     return {int(count) for count in re.findall(r"(\d+) (?:mục|nội dung)", text)}
 
 
+@pytest.mark.telegram  # the page shows an import as a grid
 async def test_all_screens_name_the_same_number_of_items(stage):
     head, shown = await stage.head(), {}
     await head.seeks("Bảng tiêu chí")

@@ -128,6 +128,7 @@ async def test_the_last_item_is_corrected_from_the_overview(stage):
     assert list_points(stage, way)["I.1.1"] == (92, "báo cáo chậm")
 
 
+@pytest.mark.telegram  # signing in on the page changes the seeded draw of pairs
 async def test_a_peer_scores_in_the_same_sentences(stage):
     peer = await stage.joins(UNIT)
     _, way = await closed(stage, {})

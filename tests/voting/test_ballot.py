@@ -132,6 +132,7 @@ async def test_a_named_vote_shows_the_present_choice(stage):
     assert not any("Phiếu kín" in label for label in phone.buttons)
 
 
+@pytest.mark.telegram  # the page also keeps which browser holds the ballot
 async def test_nothing_of_a_choice_is_stored_before_the_count(either_stage):
     """The canary: on every screen of the way, after every press."""
     phone, sitting = await ready(either_stage)
@@ -233,6 +234,7 @@ async def test_the_bot_dies_between_choosing_and_confirming(stage):
     assert len(sitting.envelopes(motion)) == 1
 
 
+@pytest.mark.telegram  # the Bot API fails
 async def test_a_card_that_could_not_be_shown_is_shown_after_a_restart(stage):
     """What waits in the database shows the choice only once the key has brought it to light."""
     phone, sitting = await ready(stage)

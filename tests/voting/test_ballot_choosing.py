@@ -122,6 +122,7 @@ def kept_readably(stage, phone):
     return card.route, card.asks, shown
 
 
+@pytest.mark.telegram  # the page cuts no label
 async def test_long_names_are_cut_on_labels_and_whole_in_the_text(stage):
     long = "Ban Quản lý Khu kinh tế Nghi Sơn và các khu công nghiệp"
     options = [Option("a", f"{long} 1"), Option("b", f"{long} 2"), Option("c", "C")]

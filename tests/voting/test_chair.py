@@ -201,6 +201,7 @@ async def test_the_screen_follows_a_vote_and_offers_a_void_one_again(stage, elec
     assert [each.state for each in stage.rows(Motion)] == ["void", "void", "open"]
 
 
+@pytest.mark.telegram  # the page sets a step's state apart from its label
 async def test_an_excused_unit_holds_up_no_count_and_votes_if_it_comes_late(stage, hall):
     _, last = hall.votes.units()[-1]
     hall.meeting.answer(last, Answer(Reply.EXCUSED, why="Đi công tác"))
@@ -214,6 +215,7 @@ async def test_an_excused_unit_holds_up_no_count_and_votes_if_it_comes_late(stag
     assert [each.result["sizes"]["cast"] for each in stage.rows(Motion)] == [7, 8]
 
 
+@pytest.mark.telegram  # the page sets a step's state apart from its label
 async def test_order_and_skipping_outlast_a_restart(stage, election):
     await election.tap("3. Ký giao ước", "Làm bước này")
     assert election.text.startswith("3. Ký giao ước năm 2027")
@@ -297,6 +299,7 @@ async def test_the_way_back_ends_at_home(election):
     assert BACK not in election.phone.buttons[-1]
 
 
+@pytest.mark.telegram  # on the page a caption is the link
 async def test_closing_hands_over_minutes_in_the_programmes_order(stage, election):
     await election.tap("bầu tự do", "Biểu quyết nhanh")  # the election is drafted first
     await election.phone.send("Đi thăm mô hình ở Sầm Sơn?")

@@ -14,6 +14,8 @@ from tests.voting.room import Room
 from tests.voting.witnesses import confirm_waiting_hands, witness_before_count, witness_hands
 from tests.zalo.zalo_chat_helpers import start
 
+pytestmark = pytest.mark.telegram  # they count and edit a chat's messages
+
 CONFIRM = "Đúng"
 
 

@@ -114,6 +114,7 @@ async def test_one_tap_of_another_unit_counts_the_vote(either_stage):
     assert "Kho bạc Nhà nước tỉnh đã xác nhận" in said_in(hall.room, numbered(hall.room))
 
 
+@pytest.mark.telegram  # it counts a chat's messages
 async def test_several_votes_take_one_press_one_tap_and_one_message(stage):
     hall = await Hall.open(stage, votes=4)
     await hall.ask_for_count()

@@ -102,6 +102,7 @@ async def test_an_agreement_is_written_put_up_and_signed(either_stage):
     assert leader.files[-1][0].startswith("giao-uoc-thi-dua")
 
 
+@pytest.mark.telegram  # the page opens the new text at once
 async def test_a_text_that_was_changed_is_signed_anew(stage):
     leader = await stage.joins("Kho bạc")
     head = await put_up(stage)

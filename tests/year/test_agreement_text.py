@@ -91,6 +91,7 @@ async def test_a_content_of_a_long_draft_is_picked_from_a_short_menu(stage):
     assert all(line in head.card for line in NINE.splitlines()[:8])
 
 
+@pytest.mark.telegram  # the page shows the whole text
 async def test_signing_is_offered_on_the_last_page_only(stage):
     head = await put_up(stage, "\n".join(line + " và việc khác" * 25 for line in NINE.splitlines()))
     assert "✍️ Ký" not in " ".join(head.buttons)

@@ -39,6 +39,7 @@ async def test_nine_contents_come_back_and_are_sent_once(either_stage):
 @pytest.mark.parametrize(
     "route", ["agreement.new:{}:2026", "announce.new:{}", "movement.new:{}", "practice.new:{}"]
 )
+@pytest.mark.telegram  # on the page a draft comes back in its form
 async def test_a_draft_comes_back_until_it_is_discarded(stage, route):
     head, route = await leave_draft(stage, route)
     await head.tap_data(route)
