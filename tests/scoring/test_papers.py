@@ -13,6 +13,7 @@ from tests.scoring.sheet_helpers import at_item, sheet_of
 from tests.scoring.submission_helpers import SUBMIT, presses, submits, to_check
 from tests.scoring.way import Way
 from tests.year.calendar_helpers import Year
+from tests.zalo.zalo_chat_helpers import at_first_item
 
 REPORT, SIGNED, AGREEMENT = "Báo cáo tổng kết năm 2026", "Bản đã ký", "Giao ước thi đua"
 MAY_FOLLOW = "chưa có, gửi sau cũng được"
@@ -66,6 +67,11 @@ async def test_each_paper_has_one_line_and_a_file_counts_only_for_its_own(either
     await phone.tap(SUBMIT)
 
     assert phone.card.endswith(f"Còn thiếu: {REPORT}")
+
+    await phone.tap("Bản gốc")
+    await phone.tap(AGREEMENT)
+
+    assert "Gỡ giao-uoc.pdf" in phone.buttons
 
 
 @pytest.mark.by_page_too
@@ -232,3 +238,21 @@ async def test_several_files_are_not_taken_as_the_report(stage):
 )
 def test_the_sheet_and_the_report_are_known_by_their_names(name, is_sheet, is_report):
     assert (names_sheet(name), names_report(name)) == (is_sheet, is_report)
+
+
+async def test_in_zalo_the_check_and_the_receipt_name_each_paper_once(stage):
+    chat = await at_first_item(stage)
+    await chat.send("1=95")
+    check = await chat.send("nộp")
+    count = len(chat.received)
+    receipt = await chat.choose("Vẫn nộp")
+    await stage.later(minutes=5)
+
+    assert [text.count(name) for text in (check, receipt) for name in (REPORT, SIGNED)] == [1] * 4
+    assert "31 mục tính 0 điểm" in receipt
+    assert len(chat.received) == count + 1
+
+    await chat.send("", picture())
+    await chat.choose(SIGNED)
+
+    assert len(stage.rows(SheetFile)) == 1

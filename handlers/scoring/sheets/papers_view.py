@@ -41,11 +41,12 @@ def pack_paper_route(paper: Paper, status: SheetStatus) -> str:
 
 
 def list_paper_rows(
-    papers: Sequence[Paper], status: SheetStatus, t: Translator
+    papers: Sequence[Paper], status: SheetStatus, t: Translator, heading: str = ""
 ) -> tuple[Entry, ...]:
     """Return a row for each paper with its state, under one heading."""
     rows = [_make_row(paper, status, t) for paper in papers]
-    return (replace(rows[0], heading=t("Handed in with it")), *rows[1:]) if rows else ()
+    heading = heading or t("Handed in with it")
+    return (replace(rows[0], heading=heading), *rows[1:]) if rows else ()
 
 
 def _make_row(paper: Paper, status: SheetStatus, t: Translator) -> Entry:
@@ -72,9 +73,13 @@ def offer_paper(paper: Paper, status: SheetStatus, t: Translator) -> Button:
 
 
 def ask_for_paper(
-    view: SheetView, paper: Paper, files: Sequence[SheetFile], t: Translator
+    view: SheetView,
+    paper: Paper,
+    files: Sequence[SheetFile],
+    others: Sequence[Paper],
+    t: Translator,
 ) -> Screen:
-    """Show the unit its files of one paper, and take more."""
+    """Show the unit its files of one paper, and take more; each of the `others` gets a row."""
     status, sheet_id = view.status, view.status.sheet_id
     is_signed_sheet, is_present = (
         paper.kind is not PaperKind.OTHER,
@@ -86,7 +91,10 @@ def ask_for_paper(
         context=t("Signed by: %(who)s", who=paper.signed_by) if paper.signed_by else "",
         status=Status(t("It is there"), "good") if is_present else None,
         body="" if is_present else _ask_to_send(view, paper, t),
-        entries=tuple(_list_file(file, view, t, names_paper=False) for file in files),
+        entries=(
+            *(_list_file(file, view, t, names_paper=False) for file in files),
+            *list_paper_rows(others, status, t, t("Other papers")),
+        ),
         file_buttons="photo",
         section=t("Self-assessment"),
     )
