@@ -13,7 +13,8 @@ from handlers.layout import Status
 
 CELL_SHOWN, GLIMPSE = 200, 40
 """Characters that are shown of a cell, and of one that does not bear on the points."""
-_CONTROL = re.compile(r"(role|kind|points)\.[0-9.]+|rule\..+|start|table")
+_CONTROL = re.compile(r"(role|kind|points|price)\.[0-9.,]+|rule\..+|start|table")
+Look = Literal["", "heading", "part", "group", "unused", "skipped"]
 Options = tuple[tuple[str, str], ...]
 
 
@@ -30,15 +31,37 @@ class Control:
 
 
 @dataclass(frozen=True, slots=True)
+class Fix:
+    """A button that gives the control `key` a value; without one it leads to that control."""
+
+    label: str
+    key: str
+    value: str = ""
+    is_shared: bool = False
+    """It answers several rows at once."""
+
+
+@dataclass(frozen=True, slots=True)
+class Question:
+    """Something that is open, with its remedies. None of them is preselected."""
+
+    text: str
+    fixes: tuple[Fix, ...] = ()
+
+
+@dataclass(frozen=True, slots=True)
 class Cell:
     """A cell of the file. `remark` follows its text; the tone says whether all is well with it."""
 
     text: str
-    role: Literal["", "name", "number", "points", "ignored", "examples"] = ""
+    role: Literal["", "name", "number", "points", "ignored", "rule"] = ""
     remark: str = ""
     tone: Literal["", "good", "waiting", "bad"] = ""
     control: Control | None = None
     span: int = 1
+    note: str = ""
+    """Words from a folded column that belong to this cell."""
+    question: Question | None = None
 
 
 @dataclass(frozen=True, slots=True)
@@ -47,8 +70,10 @@ class GridRow:
 
     kind: Control | None
     cells: tuple[Cell, ...]
-    look: Literal["", "heading", "part", "group", "unused", "skipped"] = ""
+    look: Look = ""
     depth: int = 0
+    attention: Literal["", "open", "related"] = ""
+    """A phone shows first the open rows, and those that are needed to judge them."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -57,6 +82,10 @@ class Section:
 
     columns: tuple[Control, ...]
     rows: tuple[GridRow, ...]
+    folded: tuple[Control, ...] = ()
+    """The columns that take no room: the empty ones, and those that bear on no sum."""
+    last_title: str = ""
+    """The heading of a last column that the file does not have."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -67,8 +96,11 @@ class FileGrid:
     hint: str
     sections: tuple[Section, ...]
     summary: str
-    warnings: tuple[str, ...] = ()
+    questions: tuple[Question, ...] = ()
     controls: tuple[Control, ...] = ()
+    is_compact: bool = False
+    """It is laid out to show many rows, and on a phone the open ones first."""
+    is_open: bool = False
 
 
 def offer_choice(key: str, label: str, present: str, labels: Mapping[str, str]) -> Control:
@@ -79,7 +111,9 @@ def offer_choice(key: str, label: str, present: str, labels: Mapping[str, str]) 
 
 def list_changes(filled: Mapping[str, str]) -> list[tuple[str, str]]:
     """Return the controls of a submitted grid that were changed, with their new values."""
-    return [(key, value) for key, value in filled.items() if value and _CONTROL.fullmatch(key)]
+    key, _, value = filled.get("fix", "").partition("=")
+    changes = (*filled.items(), (key, value))
+    return [(key, value) for key, value in changes if value and _CONTROL.fullmatch(key)]
 
 
 def shorten_cell(text: str, limit: int = CELL_SHOWN) -> str:

@@ -45,7 +45,7 @@ async def open_with_the_wrong_table_then_swap(head):
     await head.tap("Dùng các thời hạn", "Mời đại diện", "Tạo 7 mã")
     await head.tap(HOME, "Mở đợt", "✅ Mở đợt", HOME, "Bảng tiêu chí")
     await head.phone.send_file("bang-diem.docx", word_file())
-    await head.tap("Đúng, tiếp tục", "Đúng, dùng 2 cách tính")
+    await head.tap("Đúng, tiếp tục")
     assert "Tổng điểm khớp với tệp: 100" in head.phone.card
     await head.tap("Thông qua bản này", "Đồng ý, thông qua", "Đổi bảng cho", "Đổi sang bảng mới")
     await head.tap(HOME, "Mời họp", "Theo lịch năm", "Kiểm tra và triệu tập", "Triệu tập và gửi")

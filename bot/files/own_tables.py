@@ -17,8 +17,8 @@ from handlers.i18n import Translator
 from models.criteria.queries import Editable, OpenTranscript, understanding
 from models.criteria.rules.editing.lines import read_lines
 from models.criteria.rules.table import read_table
-from models.criteria.rules.transcript.document import document
-from models.criteria.rules.transcript.doubts import Said
+from models.criteria.rules.transcript.document import Written, write_document
+from models.criteria.rules.transcript.doubts import Doubt, Open, Said, Say
 from models.criteria.rules.transcript.proposals import list_proposals
 from models.criteria.tables import SetState
 
@@ -35,17 +35,34 @@ def own_table(
     ask: Ask | None,
     file_name: str = "",
 ) -> dict[str, Any]:
-    """Convert a cluster's own table into a criteria document. Raises UnsettledError, Refusal."""
+    """Convert a cluster's own table into a criteria document. Raises UnsettledError, Refusal.
+
+    Without `ask`, an item whose price has no direction is scored freely, and reported.
+    """
     tables = Workers().run(read_tables, content, kind)
     answers: tuple[Said, ...] = ()
     while True:
         found = understanding(tables, answers, (today.year, today.year + 1))
-        if found.doubt is None and found.table and found.draft:
+        doubt = found.doubt
+        if doubt is None and found.table and found.draft:
             year = found.draft.year or today.year
-            return document(found.draft, found.table.title, year, before, file_name)
-        if ask is None:
+            written = write_document(found.draft, found.table.title, year, before, file_name)
+            doubt = _find_open_price(written, answers)
+            if doubt is None or ask is None:
+                return written.data
+        if doubt is None or ask is None:
             raise UnsettledError(_questions(found, t))
-        answers = (*answers, _answer(found, t, ask))
+        answers = (*answers, _answer(found, doubt, t, ask))
+
+
+def _find_open_price(written: Written, answers: Sequence[Said]) -> Doubt | None:
+    """Return the question about the first price that a direction would turn into a rule."""
+    answered = {x.line for x in answers if x.what in (Say.MINUS, Say.PLUS, Say.FREE)}
+    for at in sorted(set(written.unsettled) - answered):
+        if directions := written.prices[at].directions:
+            offers = tuple(Said(Say(choice), at) for choice in (*directions, Say.FREE))
+            return Doubt(Open.DIRECTION, at, offers=offers, words=written.prices[at].words)
+    return None
 
 
 def report_import(
@@ -60,7 +77,12 @@ def report_import(
     unused = (describe_entry(table.lines[at], LISTED, t) for at in table.unused)
     parts = (describe_sums(table, t), describe_rules(table, t), *unused)
     report = [line.striptags() for part in parts for line in part.splitlines()]
-    return report + [describe_proposal(rule, t) for rule in list_proposals(data) if with_examples]
+    if not with_examples:
+        return report
+    for group in (x for part in table.table.sections for x in (part, *part.limited)):
+        ceiling = t("Count at most %(given)s", given=t.points(group.max))
+        report += [f"{group.code} {group.name_vi} · {ceiling}"] if group.has_ceiling else []
+    return report + [describe_proposal(rule, t) for rule in list_proposals(data)]
 
 
 def _questions(found: OpenTranscript, t: Translator) -> list[str]:
@@ -68,10 +90,7 @@ def _questions(found: OpenTranscript, t: Translator) -> list[str]:
     return [_said(format_question(found, each, t)) for each in doubts]
 
 
-def _answer(found: OpenTranscript, t: Translator, ask: Ask) -> Said:
-    doubt = found.doubt
-    if doubt is None:
-        raise ValueError("there is nothing to ask")
+def _answer(found: OpenTranscript, doubt: Doubt, t: Translator, ask: Ask) -> Said:
     offers = [_said(label_answer(found, doubt, each, t)) for each in doubt.offers]
     return doubt.offers[ask(_said(format_question(found, doubt, t)), offers)]
 

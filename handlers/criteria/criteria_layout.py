@@ -109,7 +109,7 @@ ITEMS = Listing(
             "ceiling",
             FLAG,
             10,
-            hint="Phần này cộng các mục con, nhưng không quá điểm tối đa của phần",
+            hint="Nhóm này cộng các mục con, nhưng không quá điểm tối đa của nhóm",
             printed=False,
             later=True,
         ),

@@ -8,7 +8,7 @@ from markupsafe import Markup
 
 from handlers.criteria.faults_view import describe_cell_fault
 from handlers.criteria.import_report_view import describe_sums, describe_unused_entries
-from handlers.criteria.proposals_view import warn_of_contradictions
+from handlers.criteria.proposals_view import CONTRADICTIONS_SHOWN, warn_of_contradictions
 from handlers.criteria.table_rules_view import (
     list_rule_entries,
     warn_of_added_rules,
@@ -69,6 +69,8 @@ class Shown:
     outdated: tuple[tuple[int, PeriodCode], ...] = ()
     """The running periods that are scored by another version than the one in force."""
     contradictions: tuple[Proposal, ...] = ()
+    codes: tuple[str, ...] = ()
+    """The codes of the adopted table's items, by which a contradicted one is found."""
     """The rules of the table in force that do not do what their words say."""
 
 
@@ -100,7 +102,7 @@ def render_table(state: Shown, t: Translator) -> Screen:
     layout = Layout(
         t("Criteria table %(year)s", year=state.year),
         body=warn_of_contradictions(state.contradictions, t),
-        entries=outdated,
+        entries=(*outdated, *_offer_rule_repairs(state, t)),
         details=Details(t("Versions"), _list_versions(state.versions, t)),
         footnote=t(
             "Send the cluster's table for %(year)s here as it is (Word, Excel or PDF), or paste "
@@ -123,6 +125,20 @@ def render_table(state: Shown, t: Translator) -> Screen:
         takes=pack("criteria.take", state.cluster_id, state.year),
         asks=pack("transcript.paste", state.cluster_id, state.year),
     )
+
+
+def _offer_rule_repairs(state: Shown, t: Translator) -> list[Entry]:
+    """Lead to the rows of the first items that may be scored wrongly."""
+    codes = [rule.item.code for rule in state.contradictions[:CONTRADICTIONS_SHOWN]]
+    return [
+        warn(
+            t("Item %(code)s", code=code),
+            t("Scoring rule"),
+            pack("outline.item", state.current.version.set_id, state.codes.index(code) + 1),
+        )
+        for code in codes
+        if state.current and code in state.codes
+    ]
 
 
 def _make_part_entry(part: Part, name: str, t: Translator) -> Entry:

@@ -33,6 +33,9 @@ KINDS: Mapping[UnusedKind, str] = {
     UnusedKind.TABLE: N_("Another table"),
     UnusedKind.HIDDEN_SHEET: N_("Hidden sheet"),
     UnusedKind.NOTE: N_("Note to the row above"),
+    UnusedKind.PRICE: N_("Not said how it counts, so points are typed"),
+    UnusedKind.DEDUCTION: N_("Deduction that is not worked out"),
+    UnusedKind.PAGE: N_("Unread page"),
 }
 
 
@@ -71,6 +74,12 @@ def _describe_lost_points(table: Editable, t: Translator) -> Markup:
         return t.n("%(count)s scored row is not used", "%(count)s scored rows are not used", rows)
     if columns := kinds.count(UnusedKind.COLUMN):
         return t.n("%(count)s column is not used", "%(count)s columns are not used", columns)
+    if prices := kinds.count(UnusedKind.PRICE):
+        return t("Prices whose direction the file does not state: %(count)s", count=prices)
+    if losses := kinds.count(UnusedKind.DEDUCTION):
+        return t("Deductions that are not worked out: %(count)s", count=losses)
+    if pages := sum(table.lines[index].unused is UnusedKind.PAGE for index in table.unused):
+        return t("Pages that could not be read: %(count)s", count=pages)
     return Markup()
 
 

@@ -64,6 +64,8 @@ MENUS: Mapping[str, Mapping[Edit, str]] = {
         Edit.LESS: N_("Points off for each violation"),
         Edit.BINARY: N_("Met or not met"),
         Edit.TARGET: N_("By the share of a target reached"),
+        Edit.CEILING: N_("Count its rows up to a limit"),
+        Edit.SUM: N_("Add up its rows without a limit"),
     },
     "place": {
         Edit.INDENT: N_("Put it inside the row above"),
@@ -79,6 +81,7 @@ _MENU_NAMES = {
 }
 QUESTIONS: Mapping[Edit, str] = {
     Edit.POINTS: N_("How many points at most?"),
+    Edit.CEILING: N_("How many points at most?"),
     Edit.WORDING: N_("Enter the row's wording."),
     Edit.CODE: N_("Enter the row's number, such as II.3."),
     Edit.ADD: N_("Enter the new items, one on each line. Example: Reports on time = 5"),
@@ -286,6 +289,10 @@ def describe_row_kind(at: Cursor, t: Translator) -> Markup:
         ]
     elif line.is_heading:
         details = [t("Sum of the rows inside"), points]
+        if line.node.get("ceiling"):
+            details[1] = t("up to %(points)s", points=points)
+        if taken := number(line.node, "taken_max"):
+            details.append(t("takes away at most %(points)s points", points=t.points(taken)))
     else:
         details = [t("Item in %(code)s", code=line.parent), points]
     return Markup(" · ").join(filter(None, details))

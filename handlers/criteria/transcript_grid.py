@@ -1,17 +1,21 @@
 """The grid on which an imported criteria table is checked and put right."""
 
+import re
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from itertools import groupby
 
 from markupsafe import Markup
 
+from handlers.criteria.issues_view import DIRECTIONS, ask_about
+from handlers.criteria.proposals_view import summarize_rule
 from handlers.file_grid import (
     GLIMPSE,
     Cell,
     Control,
     FileGrid,
     GridRow,
+    Look,
     Section,
     name_columns,
     offer_choice,
@@ -20,14 +24,16 @@ from handlers.file_grid import (
 from handlers.i18n import N_, Translator
 from handlers.layout import Status
 from models.criteria.rules.transcript.blocks import Grid
+from models.criteria.rules.transcript.columns import get_cell
 from models.criteria.rules.transcript.corrections import (
     ALL_TABLES,
     CHOSEN_KINDS,
     GROUP_KINDS,
     Role,
 )
-from models.criteria.rules.transcript.doubts import Draft
-from models.criteria.rules.transcript.model import STANDARD, Kind
+from models.criteria.rules.transcript.doubts import Draft, leaves
+from models.criteria.rules.transcript.issues import NO_ROW, Issue, find_issues
+from models.criteria.rules.transcript.model import STANDARD, SUMMING, Direction, Kind
 from models.criteria.rules.transcript.outline import IN, OUT
 from models.criteria.rules.transcript.review import Review, RowReview
 
@@ -46,7 +52,8 @@ ROLES: Mapping[Role, str] = {
 }
 KINDS: Mapping[str, str] = {
     Kind.PART: N_("A part"),
-    Kind.CEILING: N_("Part with a ceiling"),
+    Kind.CEILING: N_("With a ceiling"),
+    Kind.SUM: N_("Sum of its rows"),
     Kind.GROUP: N_("Group of items"),
     Kind.ITEM: N_("An item"),
     Kind.WHOLE: N_("One item with the rows below"),
@@ -62,7 +69,19 @@ KINDS: Mapping[str, str] = {
     OUT: N_("← Move out one level"),
     IN: N_("→ Move into the row above"),
 }
-_SUMS_NAMED = 3
+_LOOKS: Mapping[Kind, Look] = {
+    Kind.PART: "part",
+    Kind.TOTAL: "part",
+    Kind.GROUP: "group",
+    Kind.CEILING: "group",
+    Kind.UNUSED: "unused",
+    Kind.SKIP: "skipped",
+    Kind.NOTE: "skipped",
+    Kind.LEVEL: "skipped",
+}
+_NUMBER_FIRST = re.compile(r"([-−–+]? ?[0-9][0-9.,]{0,5}) ?(?:điểm|đ) ?([(/].*|)")
+_SUMMED = (Role.NUMBER, Role.GROUP, Role.NAME, Role.POINTS, Role.PLUS, Role.MINUS)
+"""The columns that take room, as far as they hold anything."""
 
 
 def build_grid(review: Review, t: Translator) -> FileGrid:
@@ -73,29 +92,32 @@ def build_grid(review: Review, t: Translator) -> FileGrid:
         grid = None if row.row.loose else grids.get(row.row.at)
         return review.table.leaders[grid.start] if grid else None
 
-    sections, seen = [], set()
+    issues = find_issues(review)
+    builder, sections, seen = _Builder(review, issues, t), [], set()
     for leader, rows in groupby(review.rows, find_leader):
         grid = None if leader is None else grids[leader]
-        sections.append(_build_section(review, grid, list(rows), t, is_first=leader not in seen))
+        sections.append(builder.build_section(grid, list(rows), is_first=leader not in seen))
         seen.add(leader)
     hint = t("Change what a column or a row is, and the sums follow at once.")
     return FileGrid(
-        describe_status(review, t),
+        describe_status(review, issues, t),
         f"{describe_numbers(review, t)} {hint.unescape()}",
         tuple(sections),
         summarize_draft(review.draft, t),
-        tuple(list_warnings(review, t)),
+        tuple(ask_about(issue, review, t) for issue in issues if issue.row == NO_ROW),
         tuple(_list_controls(review, t)),
+        is_compact=True,
+        is_open=bool(issues),
     )
 
 
-def describe_status(review: Review, t: Translator) -> Status:
-    """Say what the file's own sums confirm. There is no tick while a row or column is unused."""
+def describe_status(review: Review, issues: Sequence[Issue], t: Translator) -> Status:
+    """Say what the file's own sums confirm. There is no tick while anything is open."""
     draft = review.draft
     if fault := next(_list_faults(review, t), None):
         return Status(fault.unescape(), "bad")
-    if count := len(review.open_columns):
-        words = t.n("%(count)s column is not used", "%(count)s columns are not used", count)
+    if count := len(issues):
+        words = t.n("%(count)s place needs your choice", "%(count)s places need your choice", count)
         return Status(words.unescape(), "waiting")
     if draft.stated is None or any(line.assumed for line in review.table.transcript.lines):
         return Status(t("The file has no total to check against").unescape())
@@ -105,6 +127,8 @@ def describe_status(review: Review, t: Translator) -> Status:
 
 def _list_faults(review: Review, t: Translator) -> Iterator[Markup]:
     draft = review.draft
+    if review.faults:
+        yield t("The table cannot be used as it is")
     if count := len(review.lost):
         yield t.n("%(count)s scored row is not used", "%(count)s scored rows are not used", count)
     if draft.stated not in (None, draft.total):
@@ -142,7 +166,8 @@ def summarize_draft(draft: Draft, t: Translator) -> str:
     while waiting:
         node = waiting.pop()
         items += node.levels or not node.children
-        waiting += [] if node.levels else node.children
+        if node.children and not node.levels:
+            waiting += leaves([node]) if node.takes else node.children
     counts = (
         parts and t.n("%(count)s part", "%(count)s parts", parts),
         t.n("%(count)s item", "%(count)s items", items),
@@ -151,25 +176,6 @@ def summarize_draft(draft: Draft, t: Translator) -> str:
         draft.minus and t("with deductions"),
     )
     return " · ".join(words.unescape() for words in counts if isinstance(words, str))
-
-
-def list_warnings(review: Review, t: Translator) -> Iterator[str]:
-    """Name the first rows and columns that are unused, and the first subtotals that differ."""
-    for row in review.lost[:_SUMS_NAMED]:
-        yield t("Not used: “%(row)s”", row=shorten_cell(row.row.text)).unescape()
-    for name in list(review.open_columns.values())[:_SUMS_NAMED]:
-        yield t(
-            "The column “%(name)s” has numbers or rules, but is not used. Please say what it is.",
-            name=shorten_cell(name, GLIMPSE),
-        ).unescape()
-    for name, given, found in review.differences[:_SUMS_NAMED]:
-        sums = {"given": t.points(given), "found": t.points(found)}
-        words = t(
-            "“%(name)s” says %(given)s, but its rows add up to %(found)s.",
-            name=shorten_cell(name),
-            **sums,
-        )
-        yield words.unescape()
 
 
 def _list_controls(review: Review, t: Translator) -> Iterator[Control]:
@@ -183,43 +189,103 @@ def _list_controls(review: Review, t: Translator) -> Iterator[Control]:
             yield Control("start", str(t("Points before any deduction")), t.points(line.points))
 
 
-def _build_section(
-    review: Review, grid: Grid | None, rows: Sequence[RowReview], t: Translator, *, is_first: bool
-) -> Section:
-    if grid is None:
-        return Section((), tuple(_build_row(row, {}, t) for row in rows))
-    table, labels = review.table, {role.value: t(words) for role, words in ROLES.items()}
-    own = [x for x in table.grids if table.leaders[x.start] == grid.start]
-    names = name_columns([row.cells for x in own for row in table.rows[x.start : x.end]])
-    known = dict(enumerate(table.roles[grid.start]))
-    roles = {at: known.get(at, Role.IGNORE) for at in names}
-    columns = []
-    for at, name in names.items():
-        key = f"role.{grid.start}.{at}"
-        present = t(KINDS[Kind.UNUSED]) if key in review.open_columns else labels[roles[at]]
-        columns.append(offer_choice(key, name, present, labels))
-    shown = tuple(_build_row(row, roles, t) for row in rows)
-    return Section(tuple(columns) if is_first else (), shown)
+class _Builder:
+    """Builds the sections of a grid, with each row's rule or question in a last column."""
 
+    def __init__(self, review: Review, issues: Sequence[Issue], t: Translator) -> None:
+        self.review, self.t = review, t
+        self.issues = {issue.row: issue for issue in issues}
+        self.related = {row for issue in issues for row in issue.related}
+        lines, written = review.table.transcript.lines, review.written
+        prices = written.prices if written else {}
+        self.directions = {lines[at].row: price.directions for at, price in prices.items()}
+        codes = written.codes if written else ()
+        self.declined = {lines[at].row for at, code in codes if code in review.declined}
+        self.summed = {line.row for line in lines if line.summing == Kind.SUM}
+        self.kinds = {kind: t(words) for kind, words in KINDS.items()}
 
-def _build_row(row: RowReview, roles: Mapping[int, Role], t: Translator) -> GridRow:
-    offered = (*CHOSEN_KINDS, *((OUT, IN) if row.kind in STANDARD else ()))
-    label = t("Kind of row %(number)s", number=row.row.at + 1)
-    labels = {kind: t(KINDS[kind]) for kind in offered if kind != OUT or row.depth}
-    control = offer_choice(f"kind.{row.row.at}", label, t(KINDS[row.kind]), labels)
-    cells = tuple(_build_cells(row, roles, t))
-    match row.kind:
-        case Kind.PART | Kind.CEILING | Kind.TOTAL:
-            return GridRow(control, cells, "part")
-        case Kind.HEADING:
-            return GridRow(control, cells, "heading")
-        case Kind.GROUP:
-            return GridRow(control, cells, "group", row.depth)
-        case Kind.UNUSED:
-            return GridRow(control, cells, "unused", row.depth)
-        case Kind.SKIP | Kind.NOTE | Kind.LEVEL:
-            return GridRow(control, cells, "skipped", row.depth)
-    return GridRow(control, cells, "", row.depth)
+    def build_section(
+        self, grid: Grid | None, rows: Sequence[RowReview], *, is_first: bool
+    ) -> Section:
+        if grid is None:
+            return Section((), tuple(self._build_row(row, {}, ()) for row in rows))
+        t, table, unread = self.t, self.review.table, self.review.open_columns
+        labels = {role.value: t(words) for role, words in ROLES.items()}
+        own = [x for x in table.grids if table.leaders[x.start] == grid.start]
+        names = name_columns([row.cells for x in own for row in table.rows[x.start : x.end]])
+        samples = name_columns([row.cells for x in own for row in table.rows[x.first : x.end]])
+        known = dict(enumerate(table.roles[grid.start]))
+        roles, columns, folded = {}, [], []
+        for at, name in names.items():
+            key, role = f"role.{grid.start}.{at}", known.get(at, Role.IGNORE)
+            present = self.kinds[Kind.UNUSED] if key in unread else labels[role]
+            is_summed = role in _SUMMED and (at in samples or role is Role.POINTS)
+            if is_summed or key in unread or not self.review.draft.base:
+                roles[at] = role
+                columns.append(offer_choice(key, name, present, labels))
+            else:
+                sample = samples.get(at) or t("empty")
+                label = name if sample == name else f"{name} ({sample})"
+                folded.append(offer_choice(key, label, present, labels))
+        notes = [at for at, role in known.items() if role is Role.RULE and at not in roles]
+        # The columns' own headings stand above their roles.
+        body = (row for row in rows if row.kind is not Kind.HEADING)
+        shown = tuple(self._build_row(row, roles, notes) for row in body)
+        if not is_first:
+            return Section((), shown)
+        return Section(tuple(columns), shown, tuple(folded), str(t("Scoring rule")))
+
+    def _build_row(
+        self, row: RowReview, roles: Mapping[int, Role], notes: Sequence[int]
+    ) -> GridRow:
+        t, at = self.t, row.row.at
+        if row.kind is Kind.TOTAL and self.issues:  # the total gets no tick yet
+            row = replace(row, sums={place: x for place, x in row.sums.items() if x[0] != x[1]})
+        is_heading = row.kind in (Kind.PART, Kind.GROUP, Kind.CEILING)
+        offered: list[str] = [*CHOSEN_KINDS, *(SUMMING if is_heading else ())]
+        if is_heading or row.kind in STANDARD:
+            offered += [OUT, IN] if row.depth else [IN]
+        label = t("Kind of row %(number)s", number=at + 1)
+        labels = {kind: self.kinds[kind] for kind in offered}
+        control = offer_choice(f"kind.{at}", label, self.kinds[row.kind], labels)
+        cells = list(
+            _build_cells(replace(row, is_typed=True) if at in self.summed else row, roles, t)
+        )
+        note = shorten_cell(" ".join(get_cell(row.row.cells, column) for column in notes))
+        if named := [place for place, cell in enumerate(cells) if cell.role == "name"]:
+            cells[named[-1]] = replace(cells[named[-1]], note=note)
+        built = GridRow(
+            control, (*cells, self._build_rule(row)), _LOOKS.get(row.kind, ""), row.depth
+        )
+        if row.kind is Kind.CEILING and not row.depth:
+            built = replace(built, look="part")
+        if at in self.issues:
+            return replace(built, attention="open")
+        return replace(built, attention="related") if at in self.related else built
+
+    def _build_rule(self, row: RowReview) -> Cell:
+        """Return the row's question, or else its rule's examples with the choice of another."""
+        t, at = self.t, row.row.at
+        if at in self.issues:
+            return Cell("", "rule", question=ask_about(self.issues[at], self.review, t))
+        chosen = self.review.table.marks.get(f"price.{at}")
+        is_free = chosen == Direction.FREE or at in self.declined
+        examples = "\n".join(summarize_rule(rule, t) for rule in row.rules)
+        if row.kind is Kind.CEILING and row.points:
+            ceiling = t("Count at most %(given)s", given=t.points(row.points))
+            examples = f"{ceiling}\n{examples}".strip()
+        signs = (Direction.MINUS, Direction.PLUS)
+        directions = self.directions.get(at) or (signs if chosen in signs else ())
+        if not (row.rules or is_free or directions):
+            return Cell(examples, "rule")
+        labels = {str(x): t(DIRECTIONS[x]) for x in (*directions, Direction.FREE) if x != chosen}
+        if is_free:
+            labels[Direction.READ] = t("As the file says")
+        label = t("Rule of row %(number)s", number=at + 1)
+        control = offer_choice(f"price.{at}", label, t("Change"), labels)
+        return Cell(
+            examples or str(t("Points are typed") if is_free else ""), "rule", control=control
+        )
 
 
 def _build_cells(row: RowReview, roles: Mapping[int, Role], t: Translator) -> Iterator[Cell]:
@@ -238,7 +304,7 @@ def _build_cells(row: RowReview, roles: Mapping[int, Role], t: Translator) -> It
             if roles[places[0]] not in (Role.GROUP, Role.NAME):
                 break
             places, span = places[1:], span + 1
-        if at == scored and row.kind is not Kind.HEADING:
+        if at == scored:
             yield _build_points(row, at, text, t)
         elif at in row.groups or (at in row.sums and scored is None):
             cell = Cell(text, "name", control=_offer_group_kinds(row, at, t), span=span)
@@ -266,9 +332,11 @@ def _build_points(row: RowReview, at: int, text: str, t: Translator) -> Cell:
     is_read = row.points is not None and (row.is_typed or not text)
     shown = t.points(row.points) if is_read and row.points else text
     label = t("Points of row %(number)s", number=row.row.at + 1)
-    fits = len(shown) <= len("1.000,5")
-    control = Control(f"points.{row.row.at}", str(label), shown if fits else "")
-    cell = Cell("" if fits else shown, "points", control=control)
+    note = ""
+    if len(shown) > len("1.000,5"):  # the field gets the number, and the words follow it
+        found = _NUMBER_FIRST.fullmatch(shown)
+        shown, note = (found[1], found[2]) if found else ("", shown)
+    cell = Cell("", "points", control=Control(f"points.{row.row.at}", str(label), shown), note=note)
     if at in row.unused:
         return replace(cell, remark=str(t("not used")), tone="waiting")
     if row.is_typed and text:

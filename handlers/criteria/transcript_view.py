@@ -1,19 +1,22 @@
 """Screens of an imported table: its reading, and the questions that the command line asks."""
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
 
 from markupsafe import Markup
 
+from handlers.criteria.issues_view import DIRECTIONS, ask_about
+from handlers.criteria.proposals_view import describe_proposal
 from handlers.criteria.transcript_grid import (
     build_grid,
     describe_numbers,
     describe_status,
-    list_warnings,
     summarize_draft,
 )
+from handlers.file_grid import shorten_cell
 from handlers.i18n import N_, Translator
 from handlers.layout import Entry, Layout
+from handlers.paging import select_page
 from handlers.route import pack, url_of
 from handlers.screen import (
     Button,
@@ -22,40 +25,74 @@ from handlers.screen import (
     button,
     compose,
     join_lines,
+    join_paragraphs,
     to_plain_text,
 )
 from handlers.turn import Turn
 from handlers.words import bold, small
 from models.criteria.queries import OpenTranscript
+from models.criteria.rules.check import check_table
+from models.criteria.rules.transcript.document import document
 from models.criteria.rules.transcript.doubts import Doubt, Draft, Open, Said, Say
+from models.criteria.rules.transcript.issues import Issue, find_issues
 from models.criteria.rules.transcript.lines import Line
+from models.criteria.rules.transcript.proposals import Proposal, list_proposals
 from models.criteria.rules.transcript.review import Review
 from models.shared.points import ZERO
 
 NAME_SHOWN = 100
 MOST_LISTED = 30
+RULES_PER_PAGE, EXAMPLES_SHOWN, ISSUES_NAMED, ROWS_QUOTED = 3, 4, 3, 8
 NAMES_SHOWN, LISTED = 600, 12
 """Characters that the lines of a group share in a question about its sum, from so many lines on."""
 
 
 def render_reading(
-    found: OpenTranscript, draft: Draft, review: Review | None, turn: Turn, *, needs_code: bool
+    found: OpenTranscript,
+    draft: Draft,
+    review: Review | None,
+    turn: Turn,
+    *,
+    needs_code: bool,
+    page: int = 0,
 ) -> Screen:
-    """Ask whether the file is read correctly: on its grid, or in a chat by a summary and a link."""
+    """Ask whether the file is read correctly: on its grid, or in a chat by a summary and a link.
+
+    A chat gets a `page` of the rules. While anything is open, the main button leads there.
+    """
     t, args, route = turn.t, (found.id, found.version), pack("transcript.show", found.id)
     layout = Layout(t("Is the file read correctly?"), found.file_name, section=t("Criteria table"))
     grid = build_grid(review, t) if review and turn.by_page else None
+    issues = find_issues(review) if review else []
     has_start = any(node.line.assumed for node in draft.base)
     rows: list[tuple[Button, ...]] = []
-    if draft.base:
-        rows.append((button(t("Correct, continue"), "transcript.read", *args, style="primary"),))
+    if issues:
+        onward = button(t("Go to the open row"), "transcript.open", found.id, style="primary")
+        anyway = button(t("Use it as it is for now"), "transcript.confirm", *args, role="link")
+        is_usable = draft.base and not (review and review.faults)
+        rows += [(onward,), (anyway,)] if is_usable else [(onward,)]
+    elif draft.base:
+        rows.append((button(t("Correct, continue"), "transcript.confirm", *args, style="primary"),))
+    links = []
     if grid is None:
-        layout = _add_summary(layout, draft, review, t)
+        rules = (
+            [rule for row in review.rows for rule in row.rules] if review else _list_rules(draft)
+        )
+        paging = select_page(rules, page, RULES_PER_PAGE, "transcript.show", found.id)
+        layout = _add_summary(layout, draft, review, issues, t)
+        examples = (f"• {describe_proposal(rule, t, EXAMPLES_SHOWN)}" for rule in paging.rows)
+        if rules:
+            title = bold(t("Rules that were read (%(count)s):", count=len(rules)))
+            layout = replace(
+                layout, body=join_paragraphs(layout.body, join_lines(title, *examples))
+            )
+            links.append(button(t("Use none of them"), "transcript.skip", *args, role="link"))
+        rows += paging.turning
+        route = paging.route if paging.number else route
         if has_start:
             question = t("If units do not start from these points, please type the right number.")
             layout = replace(layout, question=question)
     rows += offer_grid_link(turn, route, needs_code=needs_code) if review else ()
-    links = []
     if found.answers or found.corrections:
         links.append(button(t("↩️ Undo the last change"), "transcript.back", *args, role="link"))
     if draft.base:
@@ -72,6 +109,45 @@ def render_reading(
     )
 
 
+def _list_rules(draft: Draft) -> list[Proposal]:
+    """List the rules of an import that an earlier version stored without the file's rows."""
+    data = document(draft, "", draft.year or 0, {})
+    return [] if check_table(data) else list_proposals(data)
+
+
+def render_issue(
+    found: OpenTranscript, review: Review, issues: Sequence[Issue], page: int, t: Translator
+) -> Screen:
+    """Ask about one open row where there is no grid to scroll: in a chat, or without scripts."""
+    paging = select_page(issues, page, 1, "transcript.open", found.id)
+    [issue], file = paging.rows, review.table.rows
+    question, args = ask_about(issue, review, t), (found.id, found.version, paging.number)
+    quoted = [at for at in dict.fromkeys((issue.row, *issue.related)) if at >= 0][:ROWS_QUOTED]
+    layout = Layout(
+        question.text,
+        found.file_name,
+        due=f"{paging.first}/{len(issues)}",
+        body=join_lines(*(shorten_cell(file[at].text) for at in quoted)),
+        section=t("Criteria table"),
+    )
+    fixes = [
+        (button(fix.label, "transcript.choose", *args, index, role="choice"),)
+        for index, fix in enumerate(question.fixes)
+        if fix.value
+    ]
+    typed = next((fix for fix in question.fixes if not fix.value), None)
+    if typed:
+        layout = replace(layout, footnote=t("Or type this row's right points."))
+    return compose(
+        layout,
+        (*fixes, *paging.turning, (button(t("◀️ Back"), "transcript.show", found.id),)),
+        route=paging.route,
+        topic=f"transcription:{found.id}",
+        asks=pack("transcript.points", *args) if typed else "",
+        takes=pack("criteria.take", *_name_table(found)),
+    )
+
+
 def offer_grid_link(turn: Turn, route: str, *, needs_code: bool) -> Rows:
     """Return a chat's link to a grid, and the way into the page for somebody who has none."""
     if turn.by_page or not turn.page:
@@ -82,20 +158,24 @@ def offer_grid_link(turn: Turn, route: str, *, needs_code: bool) -> Rows:
     return (link, code) if needs_code else (link,)
 
 
-def _add_summary(layout: Layout, draft: Draft, review: Review | None, t: Translator) -> Layout:
+def _add_summary(
+    layout: Layout, draft: Draft, review: Review | None, issues: Sequence[Issue], t: Translator
+) -> Layout:
     entries = tuple(
         Entry(to_plain_text(f"{x.line.number} {x.line.name}".strip()), t.points(x.worth or ZERO))
         for x in draft.base[:MOST_LISTED]
     )
-    warnings = [f"⚠️ {warning}" for warning in list_warnings(review, t)] if review else []
-    return replace(
-        layout,
-        status=describe_status(review, t) if review else None,
-        body=join_lines(
-            summarize_draft(draft, t), review and describe_numbers(review, t), *warnings
-        ),
-        entries=(*entries, Entry("…")) if draft.base[MOST_LISTED:] else entries,
-    )
+    entries = (*entries, Entry("…")) if draft.base[MOST_LISTED:] else entries
+    layout = replace(layout, body=summarize_draft(draft, t), entries=entries)
+    if review is None:
+        return layout
+    warnings = []
+    for issue in issues[:ISSUES_NAMED]:
+        text = review.table.rows[issue.row].text if issue.row >= 0 else ""
+        row = text and f"“{shorten_cell(text, NAME_SHOWN)}”: "
+        warnings.append(f"⚠️ {row}{ask_about(issue, review, t).text}")
+    body = join_lines(layout.body, describe_numbers(review, t), *warnings)
+    return replace(layout, status=describe_status(review, issues, t), body=body)
 
 
 def render_question(found: OpenTranscript, t: Translator) -> Screen:
@@ -150,6 +230,7 @@ _OF_ALL: Mapping[Open, str] = {
 }
 _OF_A_LINE: Mapping[Open, str] = {
     Open.NO_POINTS: N_("How many points is it worth? Please type the number, or press."),
+    Open.DIRECTION: N_("Is the price taken off or added?"),
     Open.SUM: N_(
         "It says %(given)s points, but what is inside comes to %(found)s. Which is right?"
     ),
@@ -163,7 +244,9 @@ def format_question(found: OpenTranscript, doubt: Doubt, t: Translator) -> Marku
         return t(_OF_ALL[doubt.kind], **sums)
     if doubt.kind is not Open.SUM:
         return join_lines(
-            bold(_format_line_name(found, doubt.line)), t(_OF_A_LINE[doubt.kind], **sums)
+            bold(_format_line_name(found, doubt.line)),
+            doubt.words and to_plain_text(doubt.words, NAMES_SHOWN),
+            t(_OF_A_LINE[doubt.kind], **sums),
         )
     return join_lines(
         bold(_format_line_name(found, doubt.line)),
@@ -216,6 +299,7 @@ _ANSWERS: Mapping[Say, str] = {
     Say.LEVELS: N_("Only one of these lines is chosen"),
     Say.ADD_UP: N_("In all %(points)s points"),
     Say.POINTS: N_("%(points)s points"),
+    **{answer: DIRECTIONS[answer] for answer in (Say.MINUS, Say.PLUS, Say.FREE)},
 }
 
 
@@ -231,6 +315,8 @@ def label_answer(found: OpenTranscript, doubt: Doubt, said: Said, t: Translator)
     if said.what is Say.POINTS and said.line != doubt.line:
         name = to_plain_text(str(_format_line_name(found, said.line)), NAME_SHOWN // 4)
         return t("%(name)s: %(points)s points", name=name, points=t.points(value))
+    if said.what is Say.CEILING:
+        return t("Count at most %(given)s", given=t.points(doubt.given or ZERO))
     if said.what is Say.ONE_ITEM:
         return t("Score as one item, at most %(points)s", points=t.points(doubt.given or ZERO))
     if doubt.kind is Open.TOTAL:

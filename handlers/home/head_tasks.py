@@ -66,8 +66,8 @@ def warn_of_contradicted_rules(here: Situation) -> tuple[Entry, ...]:
     for row in (row for row in newest.values() if row.year >= year):
         if codes := list_contradicted(here.turn.session, row.id, row.content_hash):
             label = here.t.n(
-                "%(count)s item is not scored as its words say",
-                "%(count)s items are not scored as their words say",
+                "%(count)s item may be scored wrongly",
+                "%(count)s items may be scored wrongly",
                 len(codes),
             )
             route = pack("criteria.show", row.cluster_id, row.year)

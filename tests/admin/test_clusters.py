@@ -140,14 +140,14 @@ async def test_an_own_table_is_corrected_on_its_grid_before_it_is_used(admin):
 
     rows = [(*row[:2], "55") if row[0] == "I" else row for row in ROWS]
     await admin.press("Đọc tệp", ("../bảng.docx", word_file(rows, year="2025")))
-    assert "ghi 55, nhưng các dòng bên trong cộng lại là 50" in admin.words
+    assert "Ghi 55, các dòng dưới cộng lại 50" in admin.words
     [field] = admin.tree.xpath("//input[@placeholder='55']/@name")
 
     await admin.press("Cập nhật", **{field.removeprefix("line."): "năm mươi"})
     assert admin.answer.status_code == 422
-    assert "ghi 55" in admin.words
+    assert "Ghi 55" in admin.words
 
-    await admin.press("Đúng, tiếp tục", **{field.removeprefix("line."): "50"})
+    await admin.press("Dùng tạm như vậy", **{field.removeprefix("line."): "50"})
     assert "Tổng 100 khớp với tệp" in admin.words, "a change is shown before it is confirmed"
     await admin.press("Đúng, tiếp tục")
     await admin.press("Dùng bảng này cho năm 2026")

@@ -1,11 +1,22 @@
 """Pasted tables in their usual forms, and what the command line reports of an import."""
 
+from datetime import date
+
 import pytest
 
-from bot.files.own_tables import report_import
+from bot.files.own_tables import own_table, report_import
 from handlers.criteria.table_text import read_tables
 from handlers.i18n import translator
-from tests.criteria.rules.own_rows import HEADINGS, PARTS, SHAPE, TOTAL, read, shape, write_document
+from tests.criteria.rules.own_rows import (
+    HEADINGS,
+    PARTS,
+    SHAPE,
+    TOTAL,
+    UNSIGNED,
+    read,
+    shape,
+    write_document,
+)
 
 
 @pytest.mark.parametrize("separator", ["\t", " | ", " ", ";", "; ", "\n"])
@@ -24,3 +35,25 @@ def test_the_report_names_what_is_unused_and_ticks_only_a_confirmed_total(total)
 
     assert "Hội thao” · 15" in report
     assert ("✅" in report) == bool(total)
+
+
+def import_unsigned(ask):
+    content, t = f"BẢNG ĐIỂM NĂM 2026{UNSIGNED}".encode(), translator("vi")
+    data = own_table(content, "txt", t, date(2026, 3, 1), {}, ask)
+    return [item["kind"] for item in data["sections"][0]["children"]], report_import(data, t)
+
+
+def test_without_a_terminal_a_price_without_a_sign_stays_free_and_is_reported():
+    kinds, report = import_unsigned(None)
+
+    assert kinds == ["points"] * 4
+    assert report[0] == "⚠️ Có 3 mức điểm chưa rõ cộng hay trừ."
+    assert "Chưa rõ cộng hay trừ, để tự nhập điểm: “Bỏ họp: 2 điểm/kỳ” · 2" in report
+
+
+def test_a_terminal_is_asked_for_each_direction():
+    wanted = ["Trừ", "Cộng", "Tự nhập điểm"]
+    kinds, report = import_unsigned(lambda _, answers: answers.index(wanted.pop(0)))
+
+    assert kinds == ["points", "subtract", "count", "points"]
+    assert report[0].startswith("✅")

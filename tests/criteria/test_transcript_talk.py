@@ -10,12 +10,13 @@ from models.criteria.rules.table import read_table
 from models.criteria.tables import CriteriaSet, SetState, Transcription
 from tests.criteria.criteria_talk_helpers import sends
 from tests.criteria.own_tables import DOCX, ROWS, excel_file, word_file
+from tests.criteria.rules.own_rows import UNSIGNED
 from tests.databases import CLUSTER, SEEDED_AT
 from tests.file_grid_helpers import correct, read_grid
 from tests.scoring.filled_tables import own_document
 from tests.stage import EVERYBODY
 
-CONFIRM = "Đúng, tiếp tục"
+CONFIRM, ANYWAY = "Đúng, tiếp tục", "Dùng tạm như vậy"
 
 
 @pytest.fixture
@@ -32,11 +33,8 @@ def draft(stage):
     return content_of(found[-1])
 
 
-async def confirm_all(head):
-    """Confirm the reading, and the rules where any are proposed."""
-    await head.tap(CONFIRM)
-    if "tính đúng chưa" in head.card:
-        await head.tap("Đúng, dùng")
+async def paste(head, text):
+    await head.send(text.strip().replace(" | ", "\t").replace(" |", "\t"))
 
 
 def list_kinds(stage):
@@ -44,25 +42,54 @@ def list_kinds(stage):
 
 
 @pytest.mark.parametrize(
-    ("taps", "kinds"),
-    [
-        (["Đúng, dùng 2"], ["tiered", "subtract"]),
-        (["Không dùng I.1", "Đúng, dùng 1"], ["subtract"]),
-        (["Không dùng I.1", "Dùng I.1", "Đúng, dùng 2"], ["tiered", "subtract"]),
-        (["Không dùng cách tính nào"], []),
-    ],
+    ("label", "kinds"), [(CONFIRM, ["tiered", "subtract"]), ("Không dùng cách tính nào", [])]
 )
-async def test_only_the_rules_that_she_accepts_are_applied(stage, head, taps, kinds):
+async def test_a_chat_shows_the_rules_with_the_reading(stage, head, label, kinds):
     await head.send_file("thang-diem.docx", word_file(), mime=DOCX)
-    await head.tap(CONFIRM)
 
     assert "0 lần → 12 điểm" in head.card
     assert "2 lần → 11 điểm" in head.card
 
-    for label in taps:
-        await head.tap(label)
+    await head.tap(label)
 
     assert list_kinds(stage) == kinds
+
+
+async def test_the_buttons_of_the_former_screen_of_rules_still_work(stage, head):
+    await head.send_file("thang-diem.docx", word_file(), mime=DOCX)
+    for data in ("transcript.read:1:1", "transcript.rules:1:0"):
+        await head.tap_data(data)
+        assert "0 lần → 12 điểm" in head.card
+    await head.tap_data("transcript.rule:1:1:0:0")
+    await head.tap_data("transcript.confirm:1:2")
+
+    assert list_kinds(stage) == ["subtract"]
+
+
+async def test_a_chat_asks_about_each_open_row(stage, head):
+    await paste(head, UNSIGNED.replace("Thu thuế | 40", "Thu thuế | 45"))
+
+    assert CONFIRM not in " ".join(head.buttons)
+
+    await head.tap("Đến dòng cần chọn")
+    assert "Xây không phép: 4 điểm/vụ" in head.card
+    first = head.data("Trừ: cả 3 dòng")
+    await head.tap_data(first)
+    await head.tap_data(first)
+    assert "Ghi 100, các phần cộng lại 105" in head.card
+    await head.send("105")
+    await head.tap(CONFIRM)
+
+    assert (list_kinds(stage), draft(stage)["scale"]["base_max"]) == (["subtract"] * 3, 105)
+
+
+async def test_open_prices_that_are_passed_over_stay_free_and_get_no_tick(stage, head):
+    await paste(head, UNSIGNED)
+    await head.tap(ANYWAY)
+
+    assert list_kinds(stage) == []
+    assert "3 mức điểm chưa rõ cộng hay trừ" in head.card
+    assert "✅" not in head.card
 
 
 async def test_the_head_is_told_of_an_adopted_rule_that_contradicts_its_words(stage, head):
@@ -72,10 +99,10 @@ async def test_the_head_is_told_of_an_adopted_rule_that_contradicts_its_words(st
     data["sections"][1]["children"][0] |= {**words, "params": {"per_unit": 2}}
     row = stage.do(lambda s: import_criteria(s, CLUSTER, data, SEEDED_AT, adopted=True).content)
     member = await stage.joins("Kho bạc")
-    assert "chưa đúng lời" not in " ".join((member.card, *member.buttons))
+    assert "có thể đang tính sai" not in " ".join((member.card, *member.buttons))
 
     await head.send("/start")
-    await head.tap("1 mục tính chưa đúng lời")
+    await head.tap("1 mục có thể đang tính sai")
 
     assert "không đúng như lời" in head.card
     assert "0 lần → 0 điểm; 1 lần → 2 điểm" in head.card
@@ -89,7 +116,7 @@ async def test_a_table_is_summarised_and_becomes_a_draft_when_it_is_confirmed(st
     assert "3 phần · 8 mục · 100 điểm" in head.card
     assert len(stage.rows(CriteriaSet, cluster_id=1)) == 1
 
-    await confirm_all(head)
+    await head.tap(CONFIRM)
 
     assert "Đã đọc xong “thang-diem.docx”" in head.card
     assert draft(stage)["source"]["total"] == 100
@@ -98,7 +125,7 @@ async def test_a_table_is_summarised_and_becomes_a_draft_when_it_is_confirmed(st
 
     await head.send("/start")
     await sends(head, excel_file(), "khoi-cac-so.xlsx")
-    await confirm_all(head)
+    await head.tap(CONFIRM)
 
     assert draft(stage)["title_vi"] == "BẢNG CHẤM ĐIỂM THI ĐUA KHỐI CÁC SỞ NĂM 2026"
 
@@ -113,7 +140,7 @@ async def test_the_grid_is_corrected_and_its_sums_follow(stage, head):
     rows = [(*row[:2], "") if row[1].startswith("Nộp báo cáo") else row for row in ROWS]
     rows.insert(11, ("3", "Việc của năm trước", "7"))
     await head.send_file("thang-diem.docx", word_file(rows), mime=DOCX)
-    old = head.data(CONFIRM)
+    old = head.data(ANYWAY)
 
     assert "Cộng được 97, tệp ghi 100" in read_grid(head)
 
@@ -135,7 +162,7 @@ async def test_the_grid_is_corrected_and_its_sums_follow(stage, head):
     await head.tap("Xem tiếp tệp đã đọc")
     assert "Tổng 100 khớp với tệp" in read_grid(head)
 
-    await confirm_all(head)
+    await head.tap(CONFIRM)
     assert [part["max"] for part in draft(stage)["sections"]] == [50, 20, 30]
 
 
@@ -143,7 +170,7 @@ async def test_a_chat_names_what_differs_and_offers_it_in_excel(head):
     rows = [row for row in ROWS if not row[1].startswith("Công đoàn")]
     await head.send_file("thang-diem.docx", word_file(rows), mime=DOCX)
 
-    assert "ghi 20, nhưng các dòng bên trong cộng lại là 10" in head.card
+    assert "Ghi 20, các dòng dưới cộng lại 10" in head.card
     assert "✅" not in head.card
 
     await head.tap("Sửa trong Excel")
@@ -174,7 +201,7 @@ async def test_the_head_types_the_points_that_a_list_of_faults_starts_from(stage
 
     await head.send("0")
     await head.send("50")
-    await confirm_all(head)
+    await head.tap(CONFIRM)
 
     assert draft(stage)["scale"]["base_max"] == 50
     assert len(draft(stage)["deductions"]["items"]) == 3
@@ -189,7 +216,7 @@ async def test_a_file_without_a_table_is_told_so(head):
 async def test_last_years_file_becomes_the_table_of_the_year_on_screen(stage, head):
     await head.tap("2027")
     await head.send_file("nam-ngoai.docx", word_file(), mime=DOCX)
-    await confirm_all(head)
+    await head.tap(CONFIRM)
 
     assert "Tệp ghi năm 2026; dự thảo này dùng cho năm 2027" in head.card
     assert [(row.year, row.version) for row in stage.rows(CriteriaSet, cluster_id=1)] == [
@@ -210,7 +237,7 @@ async def test_the_year_is_asked_where_neither_file_nor_screen_gives_one(stage, 
     assert head.files[-1][0].endswith(".xlsx")
 
     await head.tap("Năm 2027")
-    await confirm_all(head)
+    await head.tap(CONFIRM)
 
     assert draft(stage)["title_vi"].endswith("NĂM 2027")
 
@@ -220,7 +247,7 @@ async def test_a_pasted_table_becomes_a_draft(either_stage):
     head = await either_stage.head()
     await head.seeks("Bảng tiêu chí")
     await head.send("\n".join(map("\t".join, ROWS)))
-    await confirm_all(head)
+    await head.tap(CONFIRM)
 
     assert [each["max"] for each in draft(either_stage)["sections"]] == [50, 20, 30]
     assert "✅" in head.card
@@ -235,7 +262,7 @@ MISCOUNTED = [
 
 async def test_the_draft_shows_what_still_differs(stage, head):
     await head.send_file("lech.docx", word_file(MISCOUNTED), mime=DOCX)
-    await confirm_all(head)
+    await head.tap(ANYWAY)
 
     assert [each["max"] for each in draft(stage)["sections"]] == [9] * 7
     assert "⚠️" in head.card
@@ -245,7 +272,7 @@ async def test_the_draft_shows_what_still_differs(stage, head):
 async def test_only_the_head_confirms_the_reading(stage, head):
     member = await stage.joins("Kho bạc")
     await head.send_file("lech.docx", word_file(MISCOUNTED), mime=DOCX)
-    confirm = head.data(CONFIRM)
+    confirm = head.data(ANYWAY)
     await member.tap_data(confirm)
 
     assert [row.answers for row in stage.rows(Transcription)] == ["[]"]
@@ -268,12 +295,12 @@ async def test_a_text_without_a_table_is_told_so(stage, head):
 
 async def test_the_preview_says_that_a_bonus_counts_on_top(head):
     await head.send_file("thang-diem.docx", word_file(), mime=DOCX)
-    await confirm_all(head)
+    await head.tap(CONFIRM)
     assert "cộng ngoài điểm chuẩn" not in head.card
 
     bonus = [("IV", "ĐIỂM THƯỞNG", "5"), ("1", "Có sáng kiến cấp tỉnh", "5")]
     await head.seeks("Bảng tiêu chí")
     await head.send_file("thuong.docx", word_file([*ROWS, *bonus]), mime=DOCX)
-    await confirm_all(head)
+    await head.tap(CONFIRM)
 
     assert "cộng ngoài điểm chuẩn" in head.card

@@ -72,8 +72,8 @@ async def test_a_wrong_table(stage, tmp_path):
 
     async with use_phone(stage, "criteria.table:1", tmp_path) as finger:
         await finger.send_file("Bảng tiêu chí.docx", DOCX, word_file())
-        steps = ("Đúng, tiếp tục", "Đúng, dùng", "Dùng cho", "Tiêu chí mới", "Đổi sang bảng mới")
-        assert await finger.repair(*steps) == 5
+        steps = ("Đúng, tiếp tục", "Dùng cho", "Tiêu chí mới", "Đổi sang bảng mới")
+        assert await finger.repair(*steps) == 4
 
     assert stage.period().criteria_set_id == stage.rows(CriteriaSet, cluster_id=1)[-1].id
     assert {sheet.state for sheet in stage.rows(Sheet)} == {SheetState.RETURNED}

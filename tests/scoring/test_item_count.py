@@ -36,7 +36,6 @@ async def test_all_screens_name_the_same_number_of_items(stage):
     await head.send_file("thang-diem.docx", word_file((*ROWS, *EXTRAS)), mime=DOCX)
     shown["import"] = head.card
     await head.tap("Đúng, tiếp tục")
-    await head.tap("Không dùng cách tính nào")
     shown["draft"] = head.card
     await head.tap("Thông qua bản này")
     await head.tap("Đồng ý, thông qua")

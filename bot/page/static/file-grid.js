@@ -5,8 +5,13 @@ import { request } from "./http.js";
 import { announce, parse, refresh, show, talk } from "./screen.js";
 
 const FORM = "form.file-grid";
-/** Changes go one after the other: each needs the hidden fields that the last one brought. */
+const DOUBLE_TAP_MS = 600;
+/**
+ * Changes go one after the other: each needs the hidden fields that the last one brought.
+ * @type {Promise<unknown>}
+ */
 let sending = Promise.resolve();
+let fixedAt = 0;
 
 /**
  * @param {HTMLFormElement} form
@@ -21,16 +26,45 @@ function readChange(form, name, value) {
   return body;
 }
 
-/** @param {HTMLElement} fresh */
-function showGrid(fresh) {
+/**
+ * @param {HTMLElement} fresh
+ * @param {string} changed The id of the control that was changed.
+ */
+function showGrid(fresh, changed) {
   const focused = document.activeElement?.id ?? "";
+  if (document.querySelector("#whole-grid:checked")) fresh.querySelector("#whole-grid")?.setAttribute("checked", "");
   if (!talk()) document.querySelector("main > .card")?.replaceWith(fresh.querySelector("main > .card") ?? "");
   else if (fresh.querySelector('#card [role="alert"]')) show(fresh);
   else refresh(fresh);
   // On a phone the focus would open the list that was just closed.
   if (matchMedia("(pointer: fine)").matches) document.getElementById(focused)?.focus({ preventScroll: true });
   else if (document.activeElement instanceof HTMLSelectElement) document.activeElement.blur();
+  // On a phone other rows appear or go when a question is settled.
+  if (!matchMedia("(min-width: 56em)").matches) document.getElementById(changed)?.scrollIntoView({ block: "center" });
   document.querySelector(".trouble")?.scrollIntoView({ block: "nearest" });
+}
+
+/** Bring the first open question into sight; tell whether there is one. */
+function showQuestion() {
+  const question = document.querySelector(`${FORM} .question`);
+  if (!(question instanceof HTMLElement)) return false;
+  (question.closest("tr") ?? question).scrollIntoView({ block: "center" });
+  question.focus({ preventScroll: true });
+  return true;
+}
+
+/** @param {MouseEvent} event */
+function onClick(event) {
+  const { target } = event;
+  if (!(target instanceof Element)) return;
+  const fix = target.closest(`${FORM} button.fix`);
+  if (fix instanceof HTMLButtonElement) {
+    event.preventDefault();
+    // The next row's buttons move under the finger, so a double tap must not answer that row too.
+    if (event.detail > 1 && performance.now() - fixedAt < DOUBLE_TAP_MS) return;
+    fixedAt = performance.now();
+    sending = sending.then(() => sendChange(fix.name, fix.value)).then(showQuestion);
+  } else if (target.closest('[value^="transcript.open:"], [href="#open"]') && showQuestion()) event.preventDefault();
 }
 
 /**
@@ -46,7 +80,7 @@ async function sendChange(name, value) {
   const reply = await request(form.action, readChange(form, name, value));
   const fresh = parse(reply.text);
   if (!document.querySelector(FORM)) return;
-  if (fresh?.querySelector(FORM)) return showGrid(fresh);
+  if (fresh?.querySelector(FORM)) return showGrid(fresh, name);
   // The change is still in its control, and the form's own button can send it again.
   form.removeAttribute("aria-busy");
   document.documentElement.classList.remove("corrects-at-once");
@@ -74,5 +108,6 @@ function onKeyDown(event) {
 export function startFileGrid() {
   document.documentElement.classList.add("corrects-at-once");
   document.addEventListener("change", onChange);
+  document.addEventListener("click", onClick, true);
   document.addEventListener("keydown", onKeyDown);
 }

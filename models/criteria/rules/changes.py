@@ -65,7 +65,7 @@ def _headings(table: CriteriaTable) -> list[Any]:
         node = waiting.pop()
         if isinstance(node, Item):
             continue
-        found.append((node.code, node.name_vi, node.name_en, node.max))
+        found.append((node.code, node.name_vi, node.name_en, node.max, node.taken_max))
         found.append([each.code for each in node.children if not isinstance(each, Item)])
         waiting += reversed(node.children)
     return found

@@ -60,7 +60,8 @@ def check_tree(data: Data) -> Iterator[Fault]:
         yield fault(("sections",), "too_many_rows", count=len(nodes), limit=MOST_ROWS)
     yield from repeated(nodes)
     for path, node in nodes:
-        yield from _sum(path, node, "children", "sum_differs")
+        if path[0] == "sections":
+            yield from _sum(path, node, "children", "sum_differs")
         yield from _worth(path, node)
         for agrees in _AGREEMENTS.get(as_text(node.get("kind")), _EVERY_AGREEMENT):
             yield from agrees(path, node)
@@ -83,7 +84,8 @@ def _nodes(data: Data) -> Iterator[Placed]:
     for name in ("bonus", "deductions"):
         if isinstance(data.get(name), Mapping):
             yield (name,), data[name]
-        yield from placed(data, name, "items")
+        for path, row in placed(data, name, "items"):
+            yield from _below(path, row, 2)
 
 
 def _below(path: Path, node: Data, depth: int) -> Iterator[Placed]:

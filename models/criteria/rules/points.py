@@ -1,11 +1,10 @@
 """From answers to the points of a whole sheet, its grade, and what lateness costs."""
 
 from collections.abc import Collection, Iterable, Iterator, Mapping
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
 from decimal import ROUND_DOWN, Decimal
 from fractions import Fraction
-from itertools import repeat
 
 from models.criteria.rules.answers import Answer
 from models.criteria.rules.items import NOTHING, UNANSWERED, work_out
@@ -43,6 +42,8 @@ class Sums:
     bonus: Decimal
     deductions: Decimal
     final: Decimal
+    by_group: Points = field(default_factory=dict, kw_only=True)
+    """The points of each group inside a part that has a limit of its own."""
 
 
 def sum_points(
@@ -62,8 +63,10 @@ def sum_points(
     """
     left_out = _left_out(table, points, optional_parts) if optional_parts else NO_CODES
     unassigned = not_assigned - left_out
-    earned = earned_by_part(table, points, unassigned)
-    by_part = {code: rounded(min(earned[code], cap)) for code, cap in table.caps.items()}
+    counted = {**points, **_unassigned(table, unassigned)} if unassigned else points
+    by_part = {
+        part.code: rounded(min(part.add_up(counted), table.caps[part.code])) for part in table.parts
+    }
     reachable = {
         part.code: _reachable(table, part, unassigned) if left_out.isdisjoint(part.codes) else ZERO
         for part in table.sections
@@ -82,6 +85,7 @@ def sum_points(
         bonus=bonus,
         deductions=deductions,
         final=_final(table.scale, rescaled + bonus - deductions),
+        by_group={x.code: rounded(x.add_up(counted)) for part in table.parts for x in part.limited},
     )
 
 
@@ -91,7 +95,7 @@ def earned_by_part(
     """Map each part's code to the sum of its items' points, before the part's cap."""
     if not not_assigned.isdisjoint(table.by_code):
         points = {**points, **_unassigned(table, not_assigned)}
-    return {part.code: sum(map(points.get, part.codes, repeat(ZERO)), ZERO) for part in table.parts}
+    return {part.code: part.add_rows(points) for part in table.parts}
 
 
 def counts_in_full(table: CriteriaTable, code: str) -> bool:
@@ -119,8 +123,10 @@ def _unassigned(table: CriteriaTable, codes: frozenset[str]) -> dict[str, Decima
 def _reachable(table: CriteriaTable, part: Group, not_assigned: frozenset[str]) -> Decimal:
     """Return the most that a unit can get in `part`, less unassigned items under rescaling."""
     gone = (part.codes & not_assigned) if not_assigned else NO_CODES
-    lost = (table.by_code[code].max for code in gone if not counts_in_full(table, code))
-    return min(part.worth - sum(lost, ZERO), part.standard)
+    lost = {code for code in gone if not counts_in_full(table, code)}
+    if not lost:
+        return part.standard
+    return part.add_up({item.code: item.max for item in part.items if item.code not in lost})
 
 
 def _rescaled(base: Decimal, assigned_max: Decimal, base_max: Decimal) -> Decimal:
@@ -277,7 +283,7 @@ class Totals(Sums):
     """A sheet's sums and its progress.
 
     `answered` of `countable` items are done; `missing` are the others, `pending` wait for the
-    whole cluster (0.00 until then), `over_caps` are the counted items and the parts whose cap took
+    whole cluster (0.00 until then), `over_caps` are the counted items and the groups whose cap took
     something away.
     """
 
@@ -384,23 +390,26 @@ def _totals(
         bonus=sums.bonus,
         deductions=sums.deductions,
         final=sums.final,
+        by_group=sums.by_group,
         answered=len(asked) - len(missing),
         countable=len(asked),
         missing=missing,
         pending=tuple(code for code in asked if workings[code].pending),
-        over_caps=tuple(_over_caps(table, workings, earned_by_part(table, points))),
+        over_caps=tuple(_over_caps(table, workings, points)),
         workings=workings,
     )
 
 
 def _over_caps(
-    table: CriteriaTable, workings: Mapping[str, Working], earned: Mapping[str, Decimal]
+    table: CriteriaTable, workings: Mapping[str, Working], points: Points
 ) -> Iterator[str]:
+    earned = earned_by_part(table, points)
     for part in table.parts:
         for item in part.items:
             working = workings[item.code]
             if working.capped and not working.unproven and item.kind in COUNTING:
                 yield item.code
+        yield from (x.code for x in part.limited if x.add_rows(points) > x.add_up(points))
         if earned[part.code] > table.caps[part.code]:
             yield part.code
 

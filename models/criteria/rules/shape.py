@@ -121,7 +121,7 @@ _LEAVES: Mapping[str, Check] = {
 
 
 def _group(depth: int) -> Check:
-    own = {"stated_max": any_number, **({"ceiling": flag} if depth == 1 else {})}
+    own = {"stated_max": any_number, "ceiling": flag, "taken_max": MOST}
     return record(
         {"code": _CODE, **_ASKED, "max": POINTS, "children": listing(_node(depth + 1), least=1)},
         {**_ASKED_TOO, **_SCORED_BY, "kind": choice({RuleKind.GROUP}), **own},
@@ -152,17 +152,31 @@ def _node(depth: int) -> Check:
     return check
 
 
+def _added_node(kind: RuleKind, depth: int) -> Check:
+    """Build the check for a bonus or deduction, or for a group of them."""
+
+    def check(path: Path, value: object) -> Iterator[Fault]:
+        own = value.get("kind") if isinstance(value, Mapping) else None
+        if own in (None, kind):
+            yield from _LEAVES[kind](path, value)
+        elif own != RuleKind.GROUP:
+            yield fault((*path, "kind"), "kind_not_here", kind=brief(own))
+        elif depth > DEEPEST:
+            yield fault(path, "too_deep", limit=DEEPEST)
+        else:
+            rows = listing(_added_node(kind, depth + 1), least=1)
+            yield from record(
+                {"code": _CODE, **_ASKED, "kind": anything, "children": rows},
+                {**_ASKED_TOO, **_SCORED_BY, "max": MOST, "ceiling": flag},
+            )(path, value)
+
+    return check
+
+
 def _part(kind: RuleKind) -> Check:
     """Build the check for the bonus or deductions part, which holds only items of that kind."""
-
-    def item(path: Path, value: object) -> Iterator[Fault]:
-        if isinstance(value, Mapping) and value.get("kind") not in (None, kind):
-            yield fault((*path, "kind"), "kind_not_here", kind=brief(value["kind"]))
-        else:
-            yield from _LEAVES[kind](path, value)
-
     return record(
-        {"code": _CODE, **_NAMED, "items": listing(item, least=1)},
+        {"code": _CODE, **_NAMED, "items": listing(_added_node(kind, 2), least=1)},
         {**_NAMED_TOO, **_SCORED_BY, "rules_vi": listing(_NAME), "max": MOST},
     )
 

@@ -44,6 +44,9 @@ class UnusedKind(StrEnum):
     TABLE = "table"
     HIDDEN_SHEET = "hidden_sheet"
     NOTE = "note"
+    PRICE = "price"  # the file does not say how it counts, so its item is scored freely
+    DEDUCTION = "deduction"
+    PAGE = "page"
 
 
 @dataclass(frozen=True, slots=True)

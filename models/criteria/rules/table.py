@@ -9,6 +9,7 @@ from dataclasses import dataclass, replace
 from datetime import date
 from decimal import Decimal
 from functools import cached_property
+from itertools import repeat
 from typing import Any
 
 from models.criteria.rules import settings
@@ -82,13 +83,15 @@ class Item(Terms):
 
 @dataclass(frozen=True)
 class Group:
-    """A heading. Its max is the sum of its children, or their cap in a part that has one."""
+    """A heading at any depth. Its rows add or take away; `max` is their sum, or their ceiling."""
 
     code: str
     name_vi: str
     name_en: str
     max: Decimal
     children: "tuple[Group | Item, ...]"
+    taken_max: Decimal | None = None
+    """The most that its rows take away together."""
 
     @cached_property
     def items(self) -> tuple[Item, ...]:
@@ -102,13 +105,57 @@ class Group:
 
     @cached_property
     def worth(self) -> Decimal:
-        """What all leaves together could give, before the cap."""
+        """What all leaves together could give, before any ceiling."""
         return sum((item.max for item in self.items), ZERO)
 
-    @property
+    @cached_property
+    def added(self) -> Decimal:
+        """What its rows give together, each up to its own ceiling."""
+        rows = (row.standard if isinstance(row, Group) else row.max for row in self.children)
+        return sum(rows, ZERO)
+
+    @cached_property
     def standard(self) -> Decimal:
-        """What the leaves give together, up to its max: a section's max may be a ceiling."""
-        return min(self.max or self.worth, self.worth)
+        """What its rows give together, up to its ceiling."""
+        return min(self.max or self.added, self.added)
+
+    @property
+    def has_ceiling(self) -> bool:
+        """Whether its rows could give more than it counts."""
+        return self.standard < self.added
+
+    @property
+    def is_limited(self) -> bool:
+        """Whether it limits what its rows add or take away."""
+        return self.has_ceiling or self.taken_max is not None
+
+    @cached_property
+    def limited(self) -> "tuple[Group, ...]":
+        """The groups with a limit at any depth below it."""
+        groups = [row for row in self.children if isinstance(row, Group)]
+        return tuple(x for group in groups for x in (group, *group.limited) if x.is_limited)
+
+    @cached_property
+    def excess(self) -> Decimal:
+        """How far its items can go above its standard points; no way under a ceiling."""
+        rows = (x.excess if isinstance(x, Group) else x.highest - x.max for x in self.children)
+        return ZERO if self.has_ceiling else sum(rows, ZERO)
+
+    def add_rows(self, points: Mapping[str, Decimal]) -> Decimal:
+        """Add up its items' points within the limits of the groups below, but not its own."""
+        if not self.limited:
+            return sum(map(points.get, self.codes, repeat(ZERO)), ZERO)
+        rows = (
+            row.add_up(points) if isinstance(row, Group) else points.get(row.code, ZERO)
+            for row in self.children
+        )
+        return sum(rows, ZERO)
+
+    def add_up(self, points: Mapping[str, Decimal]) -> Decimal:
+        """Add up its items' points within all limits; an item without points adds none."""
+        total = self.add_rows(points)
+        total = total if self.taken_max is None else max(total, -self.taken_max)
+        return min(total, self.max) if self.has_ceiling else total
 
     @cached_property
     def highest(self) -> Decimal:
@@ -155,16 +202,8 @@ class CriteriaTable:
     @cached_property
     def caps(self) -> Mapping[str, Decimal]:
         """Part code -> the most it counts: a section's items may go above their standard points."""
-        above = {
-            part.code: sum((item.highest - item.max for item in part.items), ZERO)
-            if part.standard == part.worth
-            else ZERO
-            for part in self.sections
-        }
-        return {
-            part.code: part.max + above[part.code] if part.code in above else part.highest
-            for part in self.parts
-        }
+        sections = {part.code: part.max + part.excess for part in self.sections}
+        return {part.code: sections.get(part.code, part.highest) for part in self.parts}
 
     @cached_property
     def items(self) -> tuple[Item, ...]:
@@ -259,7 +298,8 @@ def _group(data: Data) -> Group:
         _group(child) if child["kind"] == RuleKind.GROUP else _item(child)
         for child in data["children"]
     )
-    return Group(data["code"], *_names(data), number(data, "max") or ZERO, children)
+    most, taken_max = number(data, "max") or ZERO, number(data, "taken_max")
+    return Group(data["code"], *_names(data), most, children, taken_max)
 
 
 def _part(data: Data | None) -> Group | None:
@@ -271,10 +311,18 @@ def _part(data: Data | None) -> Group | None:
     if data is None:
         return None
     cap = number(data, "max")
-    items = tuple(_added_item(each, cap) for each in data["items"])
-    part = Group(data["code"], *_names(data), cap or ZERO, items)
-    bounded = all(item.max for item in items)
-    return replace(part, max=part.worth) if cap is None and bounded else part
+    rows = tuple(_added_row(each, cap) for each in data["items"])
+    part = Group(data["code"], *_names(data), cap or ZERO, rows)
+    bounded = all(item.max for item in part.items)
+    return replace(part, max=part.added) if cap is None and bounded else part
+
+
+def _added_row(data: Data, cap: Decimal | None) -> Group | Item:
+    if data["kind"] != RuleKind.GROUP:
+        return _added_item(data, cap)
+    own = number(data, "max")
+    rows = tuple(_added_row(child, own or cap) for child in data["children"])
+    return Group(data["code"], *_names(data), own or ZERO, rows)
 
 
 def _added_item(data: Data, cap: Decimal | None) -> Item:

@@ -80,6 +80,8 @@ def read_points(item: Item, text: str) -> Answer:
     figure = _strip_figure(text, item.max)
     if item.rule.part == DEDUCTIONS:
         figure = figure.lstrip("".join(MINUS))
+    elif item.lowest < item.highest == 0 and _read_figure(figure):
+        figure = "-" + figure.lstrip("".join(MINUS))  # a deduction, with or without its sign
     points = given_points(item, figure)
     return Answer(actual=points) if item.is_given else Answer(points=points)
 
@@ -296,8 +298,8 @@ class _Matcher:
         return code is not None
 
     def _take_total(self, texts: Sequence[Words], cell: str) -> bool:
-        label = " ".join(texts[0]) if texts else ""
-        if not cell or not _TOTAL.fullmatch(label):
+        label = next(filter(_TOTAL.fullmatch, map(" ".join, texts)), "")
+        if not cell or not label:
             return False
         part = self.table.part_of(self.nodes[self.at].code)
         is_last = part not in self.table.sections[:-1]

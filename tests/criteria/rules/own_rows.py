@@ -80,3 +80,54 @@ def find(data, code):
 def list_unused(data, kind):
     entries = data["source"]["unused"]
     return [(each["text"], each.get("points")) for each in entries if each["kind"] == kind]
+
+
+UNSIGNED = """
+TT | Nội dung | Điểm chuẩn | Cách chấm
+1 | Thu thuế | 40 |
+2 | Trật tự đô thị | 20 | Xây không phép: 4 điểm/vụ
+3 | An toàn điện | 20 | Để chập cháy: 5 điểm/vụ
+4 | Họp chi đoàn | 20 | Bỏ họp: 2 điểm/kỳ
+ | Tổng cộng | 100 |
+"""
+CAPPED_GROUP = """
+TT | Nội dung | Điểm chuẩn
+I | Đoàn thể | 30
+1 | Dự các cuộc thi (tối đa 20 điểm) | 20
+1.1 | Thi hát | 10
+1.2 | Thi kéo co | 10
+1.3 | Thi tay nghề | 10
+2 | Đăng ký thi đua | 10
+II | Nghiệp vụ | 70
+1 | Thu thuế | 40
+2 | Quyết toán | 30
+ | Tổng cộng | 100
+"""
+SILENT_GROUP = CAPPED_GROUP.replace(" (tối đa 20 điểm)", "")
+BLOCKS = """
+Nội dung | Thang điểm
+1. Đoàn thể |
+1.1 Điểm cộng | +40 điểm (tối đa)
+1.1.1 Đăng ký thi đua | 10 điểm (tối đa)
+1.1.2 Mở cuộc thi | 10 điểm/lần
+1.1.3 Tin trên báo | 5 điểm/tin
+1.2 Điểm trừ | - 40 điểm (tối đa)
+1.2.1 Bỏ giao ban | -5 điểm/lần
+Tổng điểm phần 1 | 40 điểm (tối đa)
+2. Nghiệp vụ |
+2.1 Điểm cộng | +60 điểm (tối đa)
+2.1.1 Thu thuế | 35 điểm (tối đa)
+2.1.2 Quyết toán | 25 điểm (tối đa)
+2.2 Điểm trừ | - 10 điểm (tối đa)
+2.2.1 Gửi số liệu trễ | -3 điểm/lần
+2.2.2 Sai biểu mẫu | -1 điểm/lần
+Tổng điểm phần 2 | 60 điểm (tối đa)
+Tổng cộng | 100 điểm
+"""
+CAPPED_BONUS = """
+III | Điểm thưởng | 10
+1 | Sáng kiến | 4
+1.1 | Sáng kiến cơ sở | 1 điểm/sáng kiến
+1.2 | Sáng kiến của tỉnh | 3 điểm/sáng kiến
+2 | Mô hình mới | 2 điểm/mô hình
+"""

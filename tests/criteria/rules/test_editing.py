@@ -116,6 +116,7 @@ def test_tie_breakers_follow_a_part_that_is_renumbered_or_dropped():
 
 TYPED = {
     Edit.POINTS: "7,5",
+    Edit.CEILING: "12",
     Edit.WORDING: "Tên mới",
     Edit.CODE: "Z",
     Edit.ADD: "Thêm = 1",

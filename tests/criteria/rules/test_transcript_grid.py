@@ -18,11 +18,21 @@ from models.criteria.rules.transcript.corrections import (
 )
 from models.criteria.rules.transcript.document import document
 from models.criteria.rules.transcript.doubts import Say
+from models.criteria.rules.transcript.model import SUMMING, Direction
 from models.criteria.rules.transcript.outline import IN, OUT
 from models.criteria.rules.transcript.review import review_file
 from models.shared.refusals import NotANumber, OutOfRange, UnknownButton
 from tests.criteria.drawn_tables import draw_table
-from tests.criteria.rules.own_rows import HEADINGS, PARTS, SHAPE, TOTAL, make_rows, shape
+from tests.criteria.rules.own_rows import (
+    BLOCKS,
+    HEADINGS,
+    PARTS,
+    SHAPE,
+    TOTAL,
+    UNSIGNED,
+    make_rows,
+    shape,
+)
 from tests.tiers import list_seeds
 
 T = translator("vi")
@@ -132,7 +142,8 @@ def test_an_unread_column_with_numbers_or_rules_withholds_the_tick(heading, cell
     [section] = grid.sections
 
     assert grid.status.tone == tone
-    assert (section.rows[3].cells[3].remark == "chưa dùng") == (tone == "waiting")
+    assert (section.rows[2].cells[3].remark == "chưa dùng") == (tone == "waiting")
+    assert len(section.folded) == (tone == "good")
     if tone != "good":
         assert "ignore" in dict(section.columns[3].options)
     assert review(rows, "role.0.3=ignore")[0].tone == "good"
@@ -223,9 +234,12 @@ def test_a_correction_that_the_grid_does_not_offer_is_refused(correction, refusa
 @pytest.mark.parametrize("seed", list_seeds(60))
 def test_any_corrections_leave_a_grid_and_a_valid_table(seed):
     chance = Random(seed)  # noqa: S311 - the same corrections on every run
-    rows = make_rows("Bảng điểm", chance.choice([MERGED, HEADINGS + PARTS + TOTAL, PLAIN]))
+    rows = make_rows(
+        "Bảng điểm", chance.choice([MERGED, HEADINGS + PARTS + TOTAL, PLAIN, BLOCKS, UNSIGNED])
+    )
     choices = (
-        lambda: f"kind.{chance.randrange(14)}={chance.choice([*CHOSEN_KINDS, IN, OUT])}",
+        lambda: f"kind.{chance.randrange(14)}={chance.choice([*CHOSEN_KINDS, *SUMMING, IN, OUT])}",
+        lambda: f"price.{chance.randrange(14)}={chance.choice(list(Direction))}",
         lambda: f"kind.{chance.randrange(14)}={chance.choice(CHOSEN_KINDS[:5])}",
         lambda: f"kind.{chance.randrange(14)}.{chance.randrange(2)}={chance.choice(GROUP_KINDS)}",
         lambda: f"points.{chance.randrange(14)}={chance.randrange(30)}",

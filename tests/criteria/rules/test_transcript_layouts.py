@@ -124,10 +124,11 @@ def test_a_subtotal_beside_a_merged_name_is_no_item():
 
 
 def test_a_bonus_that_fills_its_part_is_not_counted_twice():
-    part = """III | Sáng kiến | 10\n1 | Điểm cộng | 10\n1.1 | Đề tài | 8
+    part = """III | Sáng kiến | 10\n1 | Điểm cộng | 10\n1.1 | Đề tài (tối đa 8 điểm) | 8
               a | Viết | 5\nb | Bảo vệ | 6\n1.2 | Mô hình | 8"""
     data = read(HEADINGS, PARTS, part)
     assert (data["scale"]["base_max"], "bonus" in data) == (110, False)
+    assert shape(data)[-1] == [[[5, 6], 8]]
 
 
 def test_a_bonus_as_large_as_its_item_stays_a_bonus():

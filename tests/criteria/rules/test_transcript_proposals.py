@@ -37,8 +37,9 @@ def list_examples(data):
         ("Mỗi 01 lần muộn trừ 2 điểm, tối đa 3 điểm", [(0, 10), (2, 7)]),
         ("Cứ 5 bài được đăng được 1 điểm", [(0, 0), (5, 1), (10, 2)]),
         ("Cứ ba bài được 1 điểm", [(0, 0), (3, 1), (6, 2)]),
-        ("Mỗi năm (05) bài được tính 1 điểm", [(0, 0), (5, 1), (10, 2)]),
-        ("1 điểm/5 bài", [(0, 0), (5, 1), (10, 2)]),
+        ("Mỗi năm (05) bài được 1 điểm", [(0, 0), (5, 1), (10, 2)]),
+        ("+1 điểm/5 bài", [(0, 0), (5, 1), (10, 2)]),
+        ("1 điểm/5 bài", []),
         ("Mỗi năm có một bài được 2 điểm", [(0, 0), (1, 2), (2, 4)]),
         ("Cứ 3 lượt đi muộn trừ 1 điểm", [(0, 10), (6, 8)]),
         ("Cứ giảm 5% trừ 1 điểm", []),
@@ -74,7 +75,7 @@ def test_more_violations_never_give_more_points(sentence):
             item, checked = proposal.item, checked + 1
             points = [work_out(item, parse_answer(item, str(n))).points for n in range(6)]
             assert all(fewer >= more for fewer, more in pairwise(points)), words
-    assert bool(checked) is not sentence.startswith("{price}"), "a leading price is not read"
+    assert checked
 
 
 def test_declined_rules_leave_a_valid_table_with_their_words():

@@ -126,7 +126,7 @@ def test_a_wrong_subtotal_is_not_explained_away_by_a_coincidence():
 
 def test_a_group_whose_points_are_a_cap_can_be_scored_as_one_item():
     (table,) = transcripts(make_rows(HEADINGS, PARTS.replace("| 15", "| 35"), TOTAL))
-    answer = write_document(table)[1][0].offers[-1]
+    answer = write_document(table)[1][0].offers[-2]
     data, doubts = write_document(table, [answer])
 
     assert (answer.what, doubts, shape(data)) == (Say.ONE_ITEM, (), [[40, 20], [40]])

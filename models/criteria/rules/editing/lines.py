@@ -96,7 +96,7 @@ def read_lines(data: Data) -> list[Line]:
 
 
 def _flatten(node: Data, area: str, depth: int, parent: str) -> Iterator[Line]:
-    inside = "children" if area == SECTIONS else "items"
+    inside = "children" if area == SECTIONS or depth else "items"
     yield Line({key: value for key, value in node.items() if key != inside}, area, depth, parent)
     for child in as_list(node.get(inside)):
         yield from _flatten(child, area, depth + 1, node["code"])
@@ -122,38 +122,38 @@ def write_lines(data: Data, lines: Sequence[Line]) -> Node:
 
 def _drop_empty_headings(lines: Sequence[Line]) -> None:
     filled = {line.area for line in lines if not line.is_heading}
-    next_depth = 0
+    next_depth: dict[str, int] = defaultdict(int)
     for line in reversed(lines):
-        empty = line.depth >= next_depth if line.area == SECTIONS else line.area not in filled
+        is_nested = line.area == SECTIONS or line.depth
+        empty = line.depth >= next_depth[line.area] if is_nested else line.area not in filled
         if line.is_heading and empty:
             line.area = ""
-        if line.area == SECTIONS:
-            next_depth = line.depth
+        next_depth[line.area] = line.depth
 
 
 def _build(lines: Sequence[Line], inside: str, taken: set[str]) -> list[Node]:
     """Nest lines by depth, each under the nearest heading above it that is less deep."""
-    root: Node = {"code": "", inside: []}
-    open_headings = [(-1, root)]
+    parts: list[Node] = []
+    open_headings = [(-1, "", parts)]
     for line in lines:
         while open_headings[-1][0] >= line.depth:
             open_headings.pop()
-        parent = open_headings[-1][1]
-        if line.parent != parent["code"]:
+        _, parent, rows = open_headings[-1]
+        if line.parent != parent:
             # A row that moved is numbered by its new place; an unused one keeps the file's number.
             own = as_code(line.code).rpartition(".")[2] if line.parent is None else ""
-            line.node["code"] = _take_code(parent["code"], own, len(parent[inside]) + 1, taken)
+            line.node["code"] = _take_code(parent, own, len(rows) + 1, taken)
         node = dict(line.node)
-        if parent is not root or not line.is_heading or inside != "children":
-            node.pop("ceiling", None)  # only a section has one
         if line.is_heading:
-            node[inside] = []
-            open_headings.append((line.depth, node))
-        elif parent is root:  # a part cannot be scored itself, so it holds a single item
+            below = node["children" if parent else inside] = list[Node]()
+            open_headings.append((line.depth, line.code, below))
+        else:
+            node.pop("ceiling", None)
+        if not line.is_heading and not parent:  # a part cannot be scored itself
             item = {**node, "code": _take_code(line.code, "", 1, taken)}
             node = {"code": line.code, "name_vi": line.name, "kind": "group", inside: [item]}
-        parent[inside].append(node)
-    return list(root[inside])
+        rows.append(node)
+    return parts
 
 
 def _take_code(parent: str, own: str, place: int, taken: set[str]) -> str:
@@ -188,9 +188,10 @@ def _write_added_part(edited: Node, area: str, lines: Sequence[Line], taken: set
         return
     code, name = _NEW_PARTS[area]
     new_heading = Line({"code": code, "name_vi": name}, area)
-    heading = next((line for line in lines if line.is_heading), new_heading)
+    heading = next((line for line in lines if line.is_heading and not line.depth), new_heading)
     items = [line for line in lines if line is not heading]
-    items.sort(key=lambda line: line.parent not in (heading.code, None))  # newcomers go last
+    known = {None, heading.code, *(line.code for line in items if line.is_heading)}
+    items.sort(key=lambda line: line.parent not in known)  # newcomers go last
     if heading.points:
         edited["scale"][_CAP_KEYS[area]] = heading.node["max"]
         for line in items:

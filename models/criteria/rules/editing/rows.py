@@ -1,6 +1,6 @@
 """The edits of one row of a criteria table: what it is, its depth, points, wording and rule."""
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from decimal import Decimal
 from enum import StrEnum
@@ -23,14 +23,16 @@ from models.criteria.rules.editing.values import (
     read_name,
     read_points,
     require_valid,
+    require_valid_item,
 )
 from models.criteria.rules.kinds import RuleKind
 from models.criteria.rules.kinds.rule import BONUS, DEDUCTIONS, SECTIONS
 from models.criteria.rules.numbering import LONGEST, as_code, rename_parts
 from models.criteria.rules.source import UnusedKind, write_number
+from models.criteria.rules.transcript.wording import note_gain, note_loss
 from models.shared.documents import as_list, number
 from models.shared.points import MINUS, ZERO
-from models.shared.refusals import UnknownButton
+from models.shared.refusals import Refusal, UnknownButton
 
 _ADDED_KINDS = {BONUS: RuleKind.BONUS, DEDUCTIONS: RuleKind.DEDUCTION}
 
@@ -59,6 +61,12 @@ class Edit(StrEnum):
     LEVELS = "levels"
     EACH = "each"
     LESS = "less"
+    CEILING = "ceiling"
+    SUM = "sum"
+
+
+_RULE_EDITS = (Edit.FREE, Edit.BINARY, Edit.TARGET, Edit.LEVELS, Edit.EACH, Edit.LESS)
+_OPEN_PRICES = (UnusedKind.PRICE, UnusedKind.DEDUCTION)
 
 
 @dataclass(frozen=True, slots=True)
@@ -76,19 +84,22 @@ class Cursor:
 
     def find_above(self, area: str = "", depth: int | None = None) -> Line | None:
         """Find the nearest scored line above, optionally of that area and at most that deep."""
-        for line in reversed(self.lines[: self.index]):
+        for line in (self.lines[index] for index in reversed(range(self.index))):
             if line.area and area in ("", line.area) and (depth is None or line.depth <= depth):
                 return line
         return None
 
     def list_following(self, area: str, depth: int) -> list[Line]:
         """List the area's next lines, for as long as they are deeper than `depth`."""
-        following = (line for line in self.lines[self.index + 1 :] if line.area == area)
+        following = (line for line in self._walk_below() if line.area == area)
         return list(takewhile(lambda line: line.depth > depth, following))
 
     def list_unused_below(self) -> list[Line]:
         """List the unused lines between this one and the next that is scored."""
-        return list(takewhile(lambda line: not line.area, self.lines[self.index + 1 :]))
+        return list(takewhile(lambda line: not line.area, self._walk_below()))
+
+    def _walk_below(self) -> Iterator[Line]:
+        return (self.lines[index] for index in range(self.index + 1, len(self.lines)))
 
     def list_inside(self) -> list[Line]:
         """List the lines under a heading; none for any other line."""
@@ -115,6 +126,8 @@ def list_edits(at: Cursor) -> frozenset[Edit]:
         Edit.POINTS: not (in_base and inside),
         Edit.UNCAP: line.area in _ADDED_KINDS and line.points and not line.node.get("tiers"),
         Edit.WORDING: True,
+        Edit.CEILING: in_base and inside,
+        Edit.SUM: in_base and inside and (line.node.get("ceiling") or line.node.get("taken_max")),
         **dict.fromkeys((Edit.CODE, Edit.ADD), line.area),
         **dict.fromkeys((Edit.FREE, Edit.LEVELS, Edit.EACH), is_item),
         **dict.fromkeys((Edit.BINARY, Edit.TARGET, Edit.LESS), is_item and in_base),
@@ -132,12 +145,33 @@ def edit_row(data: Data, index: int, edit: Edit, typed: str = "") -> tuple[Node,
         raise UnknownButton
     old_code = at.line.code
     _EDITS[edit](at)
+    if edit in _RULE_EDITS:  # the head has now said how the row's prices count
+        settled = [line for line in at.list_unused_below() if line.unused in _OPEN_PRICES]
+        at.lines[:] = [line for line in at.lines if line not in settled]
     if edit is Edit.CODE:
         data = rename_parts(data, {old_code: at.line.code})
     edited = write_lines(data, at.lines)
     require_valid(edited)
     same = (n for n, line in enumerate(read_lines(edited)) if _key(line) == _key(at.line))
     return edited, min(same, key=lambda n: abs(n - index), default=0)
+
+
+def edit_cells(at: Cursor, wording: str | None, points: str | None) -> None:
+    """Change a line's wording or points in place and check that line alone, as one of many.
+
+    A refused line stays as it was. `write_lines` and `require_valid` follow the last one.
+    """
+    line, before = at.line, dict(at.line.node)
+    try:
+        if points is not None:
+            _set_points(Cursor(at.lines, at.index, points))
+        if wording is not None:
+            _set_wording(Cursor(at.lines, at.index, wording))
+        if line.area and not line.is_heading:
+            require_valid_item(line.node)
+    except Refusal:
+        line.node = before
+        raise
 
 
 def _key(line: Line) -> tuple[str, str, str]:
@@ -162,7 +196,11 @@ def _make_part(at: Cursor) -> None:
         line.set_rule(RuleKind.GROUP)
         for each in inside:
             each.node["max"] = each.node.get("max") or line.node.get("max")
-            _move_item(each, SECTIONS, 1)
+            if each.is_heading:
+                each.area, each.depth = SECTIONS, each.depth - line.depth
+                each.node["ceiling"] = True
+            else:
+                _move_item(each, SECTIONS, each.depth - line.depth)
     elif not rest:
         _move_item(line, SECTIONS, 0)
     if rest:
@@ -219,6 +257,9 @@ def _move_item(line: Line, area: str, depth: int) -> None:
     elif values.get("per_unit"):
         kind = RuleKind.COUNT
         rule = {key: values[key] for key in ("per_unit", "every", "unit") if key in values}
+    elif area == DEDUCTIONS and not points and len(losses := values.get("violations", ())) == 1:
+        points = number(losses[0], "cap") or ZERO
+        rule = {"per_unit": losses[0]["points"], "every": losses[0].get("every", 1)}
     if area == SECTIONS and not points:
         raise refusals.PointsNeeded
     line.set_rule(_ADDED_KINDS.get(area, kind), max=write_number(points or None), **rule)
@@ -323,6 +364,18 @@ def _set_points(at: Cursor) -> None:
     node["max"] = write_number(points)
 
 
+def _set_ceiling(at: Cursor) -> None:
+    """Limit what a heading's rows add or, if they only take away, what they take."""
+    points = write_number(_read_points_for(at, at.typed))
+    limit = {"ceiling": True, "stated_max": points} if at.line.points else {"taken_max": points}
+    at.line.node |= limit
+
+
+def _drop_limits(at: Cursor) -> None:
+    for key in ("ceiling", "stated_max", "taken_max"):
+        at.line.node.pop(key, None)
+
+
 def _uncap(at: Cursor) -> None:
     del at.line.node["max"]
 
@@ -368,6 +421,8 @@ def _set_price(at: Cursor) -> None:
     old = at.line.values
     kept = old.keys() & {"every", "unit", "highest"} if old.get("per_unit") else set()
     _set_kind(RuleKind.COUNT, at, per_unit=price, **{key: old[key] for key in kept})
+    if at.line.area == SECTIONS:
+        at.line.node["name_vi"] = note_gain(at.line.name)
 
 
 def _set_levels(at: Cursor) -> None:
@@ -389,7 +444,8 @@ def _set_violations(at: Cursor) -> None:
     free = (f"v{n}" for n in count(1) if f"v{n}" not in used)
     violations = [
         {
-            **(old.get(name) or {"code": next(free), "vi": name}),
+            **(old.get(name) or {"code": next(free)}),
+            "vi": note_loss(name),
             "points": write_number(_read_points_for(at, points.lstrip(MINUS))),
         }
         for name, points in read_entries(at.typed)
@@ -412,6 +468,8 @@ _EDITS: Mapping[Edit, Callable[[Cursor], None]] = {
     Edit.OUTDENT: _outdent,
     Edit.POINTS: _set_points,
     Edit.UNCAP: _uncap,
+    Edit.CEILING: _set_ceiling,
+    Edit.SUM: _drop_limits,
     Edit.WORDING: _set_wording,
     Edit.CODE: _set_code,
     Edit.ADD: _add_items,

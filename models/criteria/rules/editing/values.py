@@ -1,14 +1,16 @@
 """Read what the head types into the editor, and refuse an edit that leaves a faulty table."""
 
 import re
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from decimal import Decimal
 from typing import Any
 
 from models.criteria import refusals
 from models.criteria.rules.check import MOST_PARTS, MOST_ROWS, check_table
+from models.criteria.rules.kinds import RuleKind
 from models.criteria.rules.shape import DEEPEST
 from models.criteria.rules.terms import UNCAPPED
+from models.shared.documents import Fault
 from models.shared.points import parse_points, shown
 from models.shared.refusals import NothingTyped, OutOfRange, TextTooLong
 from models.shared.text import fold, one_line
@@ -53,7 +55,17 @@ def require_valid(edited: Mapping[str, Any]) -> None:
     """Raise the refusal that explains the first fault of an edited table, if it has one."""
     if not edited["scale"]["base_max"]:
         raise refusals.LastItemNeeded
-    for fault in check_table(edited):
+    _refuse_first(check_table(edited))
+
+
+def require_valid_item(item: Mapping[str, Any]) -> None:
+    """Refuse an item whose rule does not fit its points."""
+    checks = RuleKind(item["kind"]).rule.agreements
+    _refuse_first(fault for check in checks for fault in check((), item))
+
+
+def _refuse_first(faults: Iterable[Fault]) -> None:
+    for fault in faults:
         match fault.code:
             case "too_deep" | "too_many_parts" | "too_many_rows" | "too_large":
                 raise refusals.TableTooLarge(MOST_PARTS, MOST_ROWS, DEEPEST)

@@ -4,10 +4,16 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from decimal import Decimal
 
-from models.criteria.rules.transcript.scoring import find_points, sound_like_levels, split_rules
+from models.criteria.rules.transcript.model import Direction
+from models.criteria.rules.transcript.scoring import (
+    find_loss,
+    find_points,
+    sound_like_levels,
+    split_rules,
+)
 from models.criteria.rules.transcript.tree import ZERO, Node
 from models.criteria.rules.transcript.wording import (
-    given_each,
+    has_other_numbers,
     is_beside,
     is_bonus,
     is_each,
@@ -15,6 +21,8 @@ from models.criteria.rules.transcript.wording import (
     limits_losses,
     mentions,
     most_in,
+    price_each,
+    states_gain,
     taken_off,
 )
 
@@ -31,7 +39,8 @@ def lift_beside(root: Node) -> tuple[list[Node], list[Node]]:
 
 def _lift(node: Node, bonus: list[Node], minus: list[Node], *, is_last: bool) -> None:
     scored = [each for each in node.children if not each.is_aside and each.worth]
-    is_item = node.at >= 0 and (not scored or any(each.worth == node.stated for each in scored))
+    is_repeated = any(each.worth == node.stated and not each.children for each in scored)
+    is_item = node.at >= 0 and (not scored or is_repeated) and not node.holds_prices
     context = [node.line.name] if node.at >= 0 else []
     kept: list[Node] = []
     rewards: list[Node] = []
@@ -39,8 +48,9 @@ def _lift(node: Node, bonus: list[Node], minus: list[Node], *, is_last: bool) ->
     for child in node.children:
         line = child.line
         closes_table = is_last and not line.number and bool(child.children)
-        if child.is_aside and is_item and not is_bonus(line.name) and not closes_table:
-            kept.append(_mark_as_losses(child))
+        is_own_loss = child.is_aside and is_item and not is_bonus(line.name) and not closes_table
+        if child.takes or is_own_loss:
+            kept.append(mark_as_losses(child))
         elif child.is_aside and (child.children or child.line.written or not _is_cap(child)):
             child.notes = [] if is_last else context
             _sort_aside(child, bonus, minus)
@@ -85,9 +95,10 @@ def _only_takes(node: Node, *, in_column: bool) -> bool:
     return any((each.points or 0) < 0 or (in_column and each.minus) for each in lines)
 
 
-def _mark_as_losses(node: Node) -> Node:
-    """Make all points under an item's heading “Điểm trừ” negative, even without a sign."""
+def mark_as_losses(node: Node) -> Node:
+    """Make all points under a heading “Điểm trừ” negative, even without a sign."""
     for each in node.walk():
+        each.line = replace(each.line, direction=each.line.direction or Direction.MINUS)
         if each.line.points:
             each.line = replace(each.line, points=-abs(each.line.points))
     return node
@@ -99,6 +110,8 @@ def _sort_aside(node: Node, bonus: list[Node], minus: list[Node]) -> None:
     own: list[Node] = []
     for child in node.children:
         name = child.line.name
+        if adds and takes and _is_priced(child) and not _has_sign(child):
+            child.line = replace(child.line, is_unsigned=True)
         if child.children and (is_minus(name) if adds else is_bonus(name)):
             _sort_aside(child, bonus, minus)
         elif adds and _is_loss(child):
@@ -112,10 +125,21 @@ def _sort_aside(node: Node, bonus: list[Node], minus: list[Node]) -> None:
         (bonus if adds else minus).append(node)
 
 
+def _has_sign(node: Node) -> bool:
+    line = node.line
+    is_gain = line.plus or line.written.lower().startswith(("+", "cộng")) or states_gain(line.text)
+    is_loss = (line.points or 0) < 0 or line.minus or find_loss(line.text)
+    return bool(is_gain or is_loss or is_beside(line.name) or _is_cap(node))
+
+
 def _is_loss(node: Node) -> bool:
     line = node.line
     if line.plus:
         return False
+    if line.is_unsigned:
+        return line.direction == Direction.MINUS
+    if find_loss(line.more) and not states_gain(line.text) and not line.is_scored:
+        return True
     return bool((line.points or 0) < 0 or line.minus or is_minus(line.name) or taken_off(line.name))
 
 
@@ -155,7 +179,10 @@ def _add_caps(caps: Sequence[Decimal | None]) -> Decimal | None:
 
 
 def leaves(nodes: Sequence[Node]) -> list[Node]:
-    """Return the lines that give or take points by themselves, with their details or levels."""
+    """Return the lines that give or take points by themselves, with their details or levels.
+
+    Lines that share a cap come inside their heading, which is marked as a `ceiling`.
+    """
     return [leaf for node in nodes for leaf in _list_items(node, is_part=len(nodes) == 1)]
 
 
@@ -188,8 +215,12 @@ def _list_items(node: Node, *, is_part: bool = False) -> Iterator[Node]:
     items = [leaf for each in priced for leaf in _list_items(replace(each, notes=context))]
     together = _add_caps([own_cap(each) for each in items])
     if cap and not is_part and (together is None or together > cap):
-        # The document has no cap for some items together, so they become one item.
-        yield replace(whole, line=replace(node.line, points=cap, up_to=True), whole=len(items) > 1)
+        line = replace(node.line, points=cap, up_to=True)
+        if items[1:]:
+            rows = [replace(item, notes=item.notes[len(context) :]) for item in items]
+            yield replace(node, line=line, children=rows, whole=True, ceiling=True)
+        else:
+            yield replace(whole, line=line)
     else:
         yield from items
 
@@ -216,13 +247,29 @@ def price(node: Node) -> Decimal:
         return ZERO
     prices = {_get_cell_points(each) for each in node.details if not each.line.up_to}
     for rule in _list_rules(node):
-        found = taken_off(rule) or given_each(rule)
+        found = taken_off(rule) or price_each(rule)
         if found or not node.line.up_to:
             prices |= {found.points} if found else set(find_points(rule)) - {most_in(rule)}
     prices -= {ZERO}
     if prices:
         return prices.pop() if len(prices) == 1 else ZERO
     return ZERO if node.line.up_to else _get_cell_points(node)
+
+
+def find_exact_price(node: Node) -> Decimal:
+    """Return the price of one occasion; 0 unless it uses every number of its sentence."""
+    has_others = any(has_other_numbers(rule) for rule in _list_rules(node) if is_each(rule))
+    return ZERO if has_others else price(node)
+
+
+def are_counted(nodes: Sequence[Node]) -> bool:
+    """Tell whether all that these `leaves` take follows from how often something has happened."""
+    return all(
+        are_counted(node.children)
+        if node.ceiling
+        else find_exact_price(node) and node.line.direction != Direction.FREE
+        for node in nodes
+    )
 
 
 def has_rule(node: Node) -> bool:

@@ -8,9 +8,9 @@ from itertools import pairwise
 
 from models.criteria.rules.source import Unused, UnusedKind
 from models.criteria.rules.transcript.columns import Cells, Columns, get_cell
-from models.criteria.rules.transcript.model import Line, Row
+from models.criteria.rules.transcript.model import Direction, Line, Row
 from models.criteria.rules.transcript.places import NUMBERED, Number, are_linked, leading, number_in
-from models.criteria.rules.transcript.scoring import split_rules
+from models.criteria.rules.transcript.scoring import find_loss, split_rules
 from models.criteria.rules.transcript.wording import (
     cell_points,
     clean,
@@ -21,6 +21,7 @@ from models.criteria.rules.transcript.wording import (
     mentions,
     own_points,
     taken_off,
+    unsigned_each,
 )
 from models.shared.text import fold
 
@@ -106,8 +107,11 @@ def report_row(row: Row, columns: Columns = PROSE) -> Unused:
     """Describe a row that is left out."""
     kind = UnusedKind.HIDDEN_ROW if row.hidden else UnusedKind.PARAGRAPH
     points = cell_points(get_cell(row.cells, columns.points))
+    if row.is_unread_page:
+        return Unused(UnusedKind.PAGE, row.text)
     if points is None:
-        return Unused(kind, row.text)
+        loss = None if row.hidden else find_loss(row.text)
+        return Unused(UnusedKind.DEDUCTION if loss else kind, row.text, points=loss)
     kind = kind if row.hidden or row.loose else UnusedKind.ROW
     rest = (cell for at, cell in enumerate(row.cells) if at not in (columns.number, columns.points))
     number = get_cell(row.cells, columns.number)
@@ -231,8 +235,12 @@ def _read_prices(entry: Entry, cells: Cells, columns: Columns) -> list[Entry]:
                 bonuses.append(Entry(line, Number(), entry.row, entry.column + 1))
         elif found is None or entry.line.minus:
             if has_words(cell):
+                # The column's heading speaks only of the prices in it.
+                has_others = any(map(unsigned_each, split_rules(entry.line.text)))
+                direction = "" if has_others or at == columns.plus else Direction.MINUS
                 _explain(entry, cell)
-                entry.line = replace(entry.line, minus=entry.line.minus or Decimal(0))
+                minus = entry.line.minus or Decimal(0)
+                entry.line = replace(entry.line, minus=minus, direction=direction)
         elif found.points:
             line = entry.line
             if line.points is None:

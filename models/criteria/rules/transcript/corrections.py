@@ -1,12 +1,13 @@
 """Read a criteria table again with the corrections that the file's owner has made in its grid.
 
-A correction is a key and a value: `role.<grid>.<column>`, `kind.<row>`, `points.<row>`, `start` or
-`table`. Keys name places in the file, so each stays valid whatever else is corrected. With
-`rule.<code>` she accepts or declines an item's rule.
+A correction is a key and a value: `role.<grid>.<column>`, `kind.<row>`, `points.<row>`,
+`price.<row>`, `start` or `table`. Keys name places in the file, so each stays valid whatever else
+is corrected. One key may list several rows, as `price.3,5`, and is then taken back as one. Imports
+that version 0.4.0 began may also decline an item's rule by `rule.<code>`.
 """
 
 import re
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from decimal import Decimal
 from enum import StrEnum
@@ -29,7 +30,16 @@ from models.criteria.rules.transcript.lines import (
     tidy_rows,
     transcribe,
 )
-from models.criteria.rules.transcript.model import ASIDE, STANDARD, Kind, Line, Row, Transcript
+from models.criteria.rules.transcript.model import (
+    ASIDE,
+    STANDARD,
+    SUMMING,
+    Direction,
+    Kind,
+    Line,
+    Row,
+    Transcript,
+)
 from models.criteria.rules.transcript.outline import IN, OUT, Outline
 from models.criteria.rules.transcript.places import Number
 from models.criteria.rules.transcript.totals import Body, read_body
@@ -43,9 +53,10 @@ Corrections = Sequence[tuple[str, str]]
 ALL_TABLES = "all"
 ACCEPT, DECLINE = "yes", "no"
 CHOSEN_KINDS = (*STANDARD, Kind.NOTE, *ASIDE, Kind.TOTAL, Kind.SKIP)
-GROUP_KINDS = (Kind.PART, Kind.CEILING, Kind.GROUP, Kind.WHOLE, *ASIDE)
+GROUP_KINDS = (Kind.PART, Kind.GROUP, Kind.WHOLE, *SUMMING, *ASIDE)
 """What a cell can be that heads the items beside it; its key is `kind.<row>.<column>`."""
 _FEWEST_ROWS = 3
+_STILL = ("price.", "rule.")
 
 
 class Role(StrEnum):
@@ -66,7 +77,8 @@ class Role(StrEnum):
 
 _VALUES = {
     r"role\.[0-9]{1,5}\.[0-9]{1,3}": "|".join(Role),
-    r"kind\.[0-9]{1,5}": "|".join([*CHOSEN_KINDS, OUT, IN]),
+    r"kind\.[0-9]{1,5}": "|".join([*CHOSEN_KINDS, *SUMMING, OUT, IN]),
+    r"price\.[0-9]{1,5}(\.[0-9]{1,3})?": "|".join(Direction),
     r"kind\.[0-9]{1,5}\.[0-9]{1,3}": "|".join(GROUP_KINDS),
     r"rule\.[\w.-]{1,40}": f"{ACCEPT}|{DECLINE}",
     "table": f"[0-9]{{1,2}}|{ALL_TABLES}",
@@ -102,9 +114,15 @@ def check_correction(key: str, value: str) -> tuple[str, str]:
         if not (ZERO < points <= MOST_POINTS or (points == 0 and key != "start")):
             raise OutOfRange(Decimal(MOST_POINTS))
         return key, str(points)
-    if not any(re.fullmatch(k, key) and re.fullmatch(v, value) for k, v in _VALUES.items()):
-        raise UnknownButton
+    for single in _split_key(key):
+        if not any(re.fullmatch(k, single) and re.fullmatch(v, value) for k, v in _VALUES.items()):
+            raise UnknownButton
     return key, value
+
+
+def _split_key(key: str) -> list[str]:
+    name, dot, places = key.partition(".")
+    return [f"{name}{dot}{place}" for place in places.split(",")]
 
 
 def list_declined(corrections: Corrections) -> set[str]:
@@ -120,8 +138,8 @@ def read_corrected(
     rows, hidden = tidy_rows(file)
     # What was corrected in another table says nothing about this one.
     start = max((at for at, (key, _) in enumerate(corrections) if key == "table"), default=0)
-    corrections = [pair for pair in corrections[start:] if not pair[0].startswith("rule.")]
-    marks = {key: value for key, value in corrections if value not in (OUT, IN)}
+    corrections = [(single, x) for key, x in corrections[start:] for single in _split_key(key)]
+    marks = {key: value for key, value in corrections if value not in (OUT, IN, *SUMMING)}
     tables = find_tables(rows) or [_take_fullest_grid(rows)]
     longest = max(range(len(tables)), key=lambda at: len(tables[at][0].entries))
     named = marks.get("table", str(longest if chosen is None else chosen))
@@ -144,17 +162,52 @@ def read_corrected(
         is_asked = is_marked or grid in joined or (changes and leaders[grid.start] == grid.start)
         if changes if is_inside else is_asked:
             block = change_columns(block, rows, grids[at])
-    if corrections:
+    # A ceiling or a direction is applied to the finished nesting, so that it moves no row.
+    moving = [(k, x) for k, x in corrections if x not in SUMMING and not k.startswith(_STILL)]
+    if moving:
         block = _mark_entries(block, rows, grids, marks)
-        body = _read_marked(block, rows, corrections)
+        body = _read_marked(block, rows, moving)
     others = [other for other in others if not block.start <= other.start < block.end]
     transcript = transcribe(block, body, rows, [block, *others], hidden)
+    left_out = {row.text for row in rows if marks.get(f"kind.{row.at}") == Kind.SKIP}
+    transcript = _apply_choices(transcript, dict(corrections), left_out)
     inside, elsewhere = range(block.start, block.end), [range(x.start, x.end) for x in others]
     names = [x.entries[0].line.name if x.entries else "" for x, _ in tables]
     sums = dict(body.sums)
     return FileTable(
         rows, grids, roles, leaders, inside, elsewhere, transcript, sums, marks, names, named
     )
+
+
+def _apply_choices(
+    transcript: Transcript, chosen: Mapping[str, str], left_out: Collection[str]
+) -> Transcript:
+    """Give lines their ceilings and directions; what the owner has left out is no longer open."""
+
+    def settle(unused: Sequence[Unused]) -> tuple[Unused, ...]:
+        return tuple(
+            Unused(UnusedKind.PARAGRAPH, entry.text)
+            if entry.kind in (UnusedKind.DEDUCTION, UnusedKind.PAGE) and entry.text in left_out
+            else entry
+            for entry in unused
+        )
+
+    lines = []
+    for line, key in zip(transcript.lines, list_kind_keys(transcript.lines), strict=True):
+        summing = chosen[key] if chosen.get(key) in SUMMING else ""
+        direction = chosen.get(key.replace("kind", "price"), line.direction)
+        unused = settle(line.unused)
+        lines.append(replace(line, summing=summing, direction=direction, unused=unused))
+    return replace(transcript, lines=tuple(lines), unused=settle(transcript.unused))
+
+
+def list_kind_keys(lines: Sequence[Line]) -> list[str]:
+    """Return the key of each line's kind: that of its row, or of its cell if it heads others."""
+    innermost = {line.row: line.cell for line in lines if line.cell >= 0}
+    return [
+        f"kind.{line.row}" if line.cell in (-1, innermost.get(line.row)) else _name_cell(line)
+        for line in lines
+    ]
 
 
 def _take_fullest_grid(rows: Sequence[Row]) -> tuple[Block, Body]:

@@ -2,8 +2,8 @@
 
 import re
 from collections import Counter, defaultdict
-from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import replace
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
 from decimal import ROUND_DOWN, Decimal
 from itertools import count
 from textwrap import wrap
@@ -16,34 +16,47 @@ from models.criteria.rules.origins import DEFAULT_GRADES, GRADES, complete_rules
 from models.criteria.rules.settings import REVIEWS
 from models.criteria.rules.shape import DEEPEST
 from models.criteria.rules.source import Unused, UnusedKind, write_source
-from models.criteria.rules.transcript.beside import has_rule, leaves, own_cap, price
+from models.criteria.rules.transcript.beside import (
+    find_exact_price,
+    find_stated_cap,
+    has_rule,
+    leaves,
+    own_cap,
+    price,
+)
 from models.criteria.rules.transcript.doubts import Draft
-from models.criteria.rules.transcript.model import Grade, Line, Transcript
+from models.criteria.rules.transcript.item_rules import (
+    LoosePrice,
+    find_direction,
+    find_loose_price,
+    list_details,
+    list_words,
+    read_scoring,
+)
+from models.criteria.rules.transcript.model import Direction, Grade, Kind, Transcript
 from models.criteria.rules.transcript.scoring import (
     SAID_AT_MOST,
     Scoring,
     find_points,
     levels_of,
     plain,
-    scoring_of,
     shorten,
     split_rules,
     write_every,
 )
 from models.criteria.rules.transcript.tree import ZERO, Node, describe, steps
 from models.criteria.rules.transcript.wording import (
-    Priced,
-    clean,
-    find_reference,
-    has_other_numbers,
     is_beside,
     is_each,
-    limits_losses,
     most_in,
+    note_gain,
+    note_loss,
 )
 from models.shared.documents import as_list
 
 NAME_AT_MOST = 1000
+IMPORTED = "bang-tieu-chi-"
+"""How the id of a table begins that was read from a cluster's own file."""
 _CONTEXT_AT_MOST = 120
 _LINE = "line"
 """A key that ties an entry to its line until the entry has its final code."""
@@ -52,17 +65,37 @@ _YEARS = re.compile(r"(?<=năm )(?:học )?20[0-9]{2}(?: ?[-–] ?20[0-9]{2})?",
 Entry = dict[str, Any]
 
 
+@dataclass(frozen=True, slots=True)
+class Written:
+    """A draft's document. The other fields go by the indexes of the transcript's lines."""
+
+    data: dict[str, Any]
+    codes: Sequence[tuple[int, str]]
+    """The entries that each line has become."""
+    prices: Mapping[int, LoosePrice]
+    """The prices that need a direction or count nowhere."""
+    unsettled: Collection[int]
+    """The lines of those prices about which nothing has been chosen."""
+
+
 def document(
     draft: Draft, title: str, year: int, before: Mapping[str, Any], file_name: str = ""
 ) -> dict[str, Any]:
     """Build a draft's complete document; `before` is the cluster's last table, or empty."""
+    return write_document(draft, title, year, before, file_name).data
+
+
+def write_document(
+    draft: Draft, title: str, year: int, before: Mapping[str, Any], file_name: str = ""
+) -> Written:
+    """Build what `document` returns, and say what has become of each line."""
     source = draft.source or Transcript(title, year, None, ())
     title = _move_year(title, year - (source.year or year)) or f"Bảng tiêu chí năm {year}"
     writer = _Writer(source)
     grades = _write_grades(source.grades, draft.stated or draft.total)
     data: Entry = {
         "schema_version": 1,
-        "id": f"bang-tieu-chi-{year}",
+        "id": f"{IMPORTED}{year}",
         "title_vi": title,
         "year": year,
         "scale": {"base_max": plain(draft.total), "may_exceed_base": bool(draft.bonus)},
@@ -80,6 +113,8 @@ def document(
             data[key]["max"] = data["scale"][f"{kind.value}_max"] = plain(cap)
     if writer.proofs:
         data["evidence_types"] = {code: {"vi": words} for words, code in writer.proofs.items()}
+    if draft.frame:
+        writer.leave_out(draft.frame)
     data = _assign_codes(data)
     unused = list(writer.report(data))
     if not grades:
@@ -88,7 +123,8 @@ def document(
         ]
     if source.total != draft.stated:
         unused.append(Unused(UnusedKind.NUMBER, "Tổng kể cả điểm thưởng", points=source.total))
-    return {**data, "source": write_source(file_name, draft.stated, unused)}
+    data["source"] = write_source(file_name, draft.stated, unused)
+    return Written(data, writer.codes, writer.prices, writer.unsettled)
 
 
 def _move_year(title: str, years: int) -> str:
@@ -161,6 +197,10 @@ class _Writer:
         self.proofs: dict[str, str] = {}
         self.used: set[int] = set()
         self.unused: dict[int, list[Unused]] = defaultdict(list)
+        self.codes: list[tuple[int, str]] = []
+        self.prices: dict[int, LoosePrice] = {}
+        self.unsettled: set[int] = set()
+        self.free: set[int] = set()
 
     def write_sections(self, base: Sequence[Node], title: str) -> list[Entry]:
         """Write each part as a group; a plain list of items becomes a single part."""
@@ -183,35 +223,77 @@ class _Writer:
 
     def _write_entries(self, nodes: Sequence[Node], depth: int) -> Iterator[Entry]:
         for node in nodes:
-            if node.ceiling and depth > 1:  # only a part can have a ceiling
-                yield self._write_item(
-                    replace(node, children=[], details=node.children, whole=True)
-                )
+            if node.takes:
+                yield self._write_losses(node, depth)
             elif not _is_group(node):
                 yield self._write_item(node)
-            elif depth > DEEPEST:
-                yield from self._write_entries(node.children, depth)
+            elif depth <= DEEPEST:
+                yield self._write_group(node, depth)
+            elif node.ceiling:
+                yield self._write_item(_fold(node))
             else:
-                entry = self._write_words(node, Scoring(RuleKind.GROUP, {}, kept=_list_words(node)))
-                entry["children"] = list(self._write_entries(node.children, depth + 1))
-                if self.source.lines and (line := self.source.lines[node.at]).is_scored:
-                    entry["stated_max"] = plain(line.points or ZERO)
-                yield {**entry, "max": plain(node.added), **_write_ceiling(node, entry)}
+                yield from self._write_entries(node.children, depth)
+
+    def _write_group(self, node: Node, depth: int) -> Entry:
+        entry = self._write_words(node, Scoring(RuleKind.GROUP, {}, kept=list_words(node)))
+        entry["children"] = list(self._write_entries(node.children, depth + 1))
+        self._note_price(node, find_loose_price(node, is_group=True), node.line.direction)
+        if node.line.direction == Direction.MINUS:
+            scoring = read_scoring(node, Direction.MINUS)
+            losses = {"code": "", "name_vi": "Điểm trừ", "max": 0, _LINE: node.at}
+            losses |= {"kind": scoring.kind.value, **scoring.values}
+            entry["children"] += [losses] if scoring.kind is RuleKind.SUBTRACT else []
+        line = self.source.lines[node.at] if self.source.lines else None
+        if line and line.is_scored and line.summing != Kind.SUM:
+            entry["stated_max"] = plain(line.points or ZERO)
+        ceiling = _write_ceiling(node.worth or ZERO, entry) if node.ceiling else {}
+        return {**entry, "max": plain(node.added), **ceiling}
 
     def _write_item(self, node: Node) -> Entry:
-        worth = node.worth or ZERO
+        direction = find_direction(node)
         if node.levels:
-            scoring = Scoring(RuleKind.TIERED, levels_of(steps(node)), kept=_list_words(node))
+            scoring = Scoring(RuleKind.TIERED, levels_of(steps(node)), kept=list_words(node))
         else:
-            scoring = _read_scoring(node, worth)
-        return {**self._write_words(node, scoring), "max": plain(worth)}
+            scoring = read_scoring(node, direction)
+        price = find_loose_price(node, is_group=False)
+        if scoring.kind is RuleKind.POINTS and direction in (Direction.MINUS, Direction.PLUS):
+            direction = ""  # a heading or a column has given one that makes no rule
+        self._note_price(node, price, direction)
+        entry = {**self._write_words(node, scoring), "max": plain(node.worth or ZERO)}
+        if scoring.kind is RuleKind.COUNT:
+            entry["name_vi"] = shorten(note_gain(entry["name_vi"]), NAME_AT_MOST)
+        return free_entry(entry) if node.line.direction == Direction.FREE else entry
+
+    def _note_price(self, node: Node, price: LoosePrice | None, direction: str) -> None:
+        """Remember a price that the file leaves open, and report it unless it has a direction."""
+        if price is None:
+            return
+        self.prices[node.at] = price
+        if direction not in (Direction.FREE, Direction.READ, *price.directions):
+            self.unsettled.add(node.at)
+            kind = UnusedKind.DEDUCTION if price.is_deduction else UnusedKind.PRICE
+            self.unused[node.at].append(Unused(kind, price.words, points=price.points))
+
+    def _write_losses(self, node: Node, depth: int) -> Entry:
+        """Write a deduction or a block of them as rows of the heading that they take from."""
+        rows, cap = leaves([node]), find_stated_cap([node])
+        entries = self._write_beside_rows(rows, RuleKind.DEDUCTION, cap, depth + 1)
+        if rows[0].at == node.at:
+            return _convert_deduction(entries[0])
+        block = self._write_words(node, Scoring(RuleKind.GROUP, {}))
+        self.unused[node.at] = [x for x in self.unused[node.at] if abs(x.points or ZERO) != cap]
+        return _convert_deduction({**block, "max": cap and plain(cap), "children": entries})
 
     def write_beside(self, nodes: Sequence[Node], kind: RuleKind, cap: Decimal | None) -> Entry:
         """Write the part of bonuses or of deductions."""
         code, name = ("DT", "Điểm thưởng") if kind is RuleKind.BONUS else ("TR", "Điểm trừ")
-        caps = [own_cap(leaf) or ZERO for leaf in leaves(nodes)]
-        are_caps = len(caps) > 1 and all(caps) and sum(caps) == cap
-        items = [self._write_beside_item(x, kind, cap, is_capped=are_caps) for x in leaves(nodes)]
+        for row in (row for node in nodes for row in node.walk() if row.line.is_unsigned):
+            points = price(row) or own_cap(row) or ZERO
+            loose = LoosePrice(describe(row.line), points, (Direction.MINUS, Direction.PLUS))
+            self._note_price(row, loose, row.line.direction)
+            if row.line.direction not in loose.directions:
+                self.free.update(inner.at for inner in row.walk())
+        items = self._write_beside_rows(leaves(nodes), kind, cap, 2)
         head = nodes[0]
         if len(nodes) > 1 or not is_beside(head.line.name):
             return {"code": code, "name_vi": name, "items": items}
@@ -222,6 +304,28 @@ class _Writer:
             self.used.add(head.at)
         code = code if head.line.level else head.line.number or code
         return {"code": code, "name_vi": shorten(head.line.name), "items": items, _LINE: head.at}
+
+    def _write_beside_rows(
+        self, rows: Sequence[Node], kind: RuleKind, cap: Decimal | None, depth: int
+    ) -> list[Entry]:
+        """Write the `leaves` under a cap; those that share a cap of their own make a group."""
+        caps = [own_cap(row) or ZERO for row in rows]
+        are_caps = len(caps) > 1 and all(caps) and sum(caps) == cap
+        entries = []
+        for row, own in zip(rows, caps, strict=True):
+            if row.ceiling and depth <= DEEPEST:
+                most = min(own, cap or own)
+                scoring = Scoring(RuleKind.GROUP, {"max": plain(most)}, kept=list_words(row))
+                entry = self._write_words(row, scoring)
+                self.unused[row.at] = [x for x in self.unused[row.at] if x.points != own]
+                entry["children"] = self._write_beside_rows(row.children, kind, most, depth + 1)
+                entries.append(entry | _write_ceiling(most, entry))
+            else:
+                node = _fold(row) if row.ceiling else row
+                entry = self._write_beside_item(node, kind, cap, is_capped=are_caps)
+                is_free = row.at in self.free or row.line.direction == Direction.FREE
+                entries.append(free_entry(entry) if is_free else entry)
+        return entries
 
     def _write_beside_item(
         self, node: Node, kind: RuleKind, cap: Decimal | None, *, is_capped: bool
@@ -237,15 +341,11 @@ class _Writer:
             values |= levels_of(steps(node))
         elif node.levels:
             node = replace(node, children=[], details=node.children)
-        elif (once := price(node)) and (kind is RuleKind.DEDUCTION or has_rule(node)):
+        elif (once := find_exact_price(node)) and (kind is RuleKind.DEDUCTION or has_rule(node)):
             # A deduction's bare number is the price of a fault; a bonus's is only its maximum.
             rules = [x for inner in node.walk() for x in split_rules(inner.line.text) if is_each(x)]
-            if not any(map(has_other_numbers, rules)):
-                values |= {
-                    "per_unit": plain(min(once, most or once)),
-                    **write_every(" ".join(rules)),
-                }
-        return self._write_words(node, Scoring(kind, values, kept=_list_words(node)))
+            values |= {"per_unit": plain(min(once, most or once)), **write_every(" ".join(rules))}
+        return self._write_words(node, Scoring(kind, values, kept=list_words(node)))
 
     def _write_words(self, node: Node, scoring: Scoring) -> Entry:
         """Write an entry but for its standard points, and note what its rule does not cover."""
@@ -257,7 +357,7 @@ class _Writer:
         entry |= {"kind": scoring.kind.value, **scoring.values}
         if line.scorer:
             entry["scored_by"] = line.scorer
-        inside = [*_list_details(node), *(node.children if node.levels else ())]
+        inside = [*list_details(node), *(node.children if node.levels else ())]
         # A row with points in two columns is written twice: as an item, then as its bonus.
         counted = (
             self.source.lines[node.at].points
@@ -272,9 +372,20 @@ class _Writer:
         cut = [each.words for each in steps(node) if node.levels and len(each.words) > SAID_AT_MOST]
         if len(name) > NAME_AT_MOST:
             cut += wrap(name[name.rfind(" ", 0, NAME_AT_MOST - 1) + 1 :], NAME_AT_MOST)
-        self.unused[node.at] += _report_rules(node, scoring, counted)
+        noted = {(entry.text, entry.points) for entry in self.unused[node.at]}
+        left = _report_rules(node, scoring, counted)
+        self.unused[node.at] += [x for x in left if (x.text, x.points) not in noted]
         self.unused[node.at] += [Unused(UnusedKind.PARAGRAPH, text) for text in (*cut, *proofs)]
         return entry
+
+    def leave_out(self, frame: Node) -> None:
+        """Report the heading around all parts as mere words, if its points are theirs."""
+        line = self.source.lines[frame.at] if self.source.lines else None
+        if line and line.points in (None, frame.added):
+            self.used.add(frame.at)
+            self.unused[frame.at].append(
+                Unused(UnusedKind.PARAGRAPH, f"{describe(line)} {line.proof}")
+            )
 
     def _register_proof(self, words: str) -> str:
         return self.proofs.setdefault(shorten(words), f"M{len(self.proofs) + 1:02}")
@@ -282,7 +393,8 @@ class _Writer:
     def report(self, data: Entry) -> Iterator[Unused]:
         """Yield all that is unused in the order of the file, and untie the entries from it."""
         entries = (each for siblings in _list_siblings(data) for each in siblings)
-        codes = {each.pop(_LINE, None): each["code"] for each in entries}
+        self.codes = [(each.pop(_LINE), each["code"]) for each in entries if _LINE in each]
+        codes = dict(self.codes)
         yield from self.source.unused
         code = ""
         for at, line in enumerate(self.source.lines):
@@ -303,60 +415,56 @@ def _is_group(node: Node) -> bool:
     return bool(node.children) and not node.levels
 
 
-def _write_ceiling(part: Node, entry: Entry) -> Entry:
-    """Cap a part. Its name says so, because every screen and paper shows the name."""
-    if not part.ceiling:
-        return {}
-    name, most = entry["name_vi"], plain(part.worth or ZERO)
+def _fold(group: Node) -> Node:
+    """Make one freely scored item of a ceiling that lies deeper than a table can nest."""
+    return replace(group, children=[], details=[*group.details, *group.children], whole=True)
+
+
+def _write_ceiling(points: Decimal, entry: Entry) -> Entry:
+    """Cap a group. Its name says so, because every screen and paper shows the name."""
+    name, most = entry["name_vi"], plain(points)
     said = "" if most_in(name) else f" (tối đa {most:g} điểm)".replace(".", ",")
     return {"max": most, "ceiling": True, "name_vi": shorten(name, NAME_AT_MOST - len(said)) + said}
 
 
-def _list_details(node: Node) -> list[Node]:
-    return list(replace(node, children=[]).walk())[1:]
+def _convert_deduction(entry: Entry) -> Entry:
+    """Turn a priced deduction, or a group of them, into a row without standard points."""
+    row = {key: entry[key] for key in entry.keys() - {"max", "ceiling", "per_unit", "every"}}
+    if "children" in entry:
+        limit = {"taken_max": entry["max"]} if entry["max"] else {}
+        return {
+            **row,
+            "max": 0,
+            **limit,
+            "children": list(map(_convert_deduction, row["children"])),
+        }
+    loss = {"code": "v1", "vi": shorten(note_loss(entry["name_vi"])), "points": entry["per_unit"]}
+    loss |= {new: entry[old] for old, new in (("max", "cap"), ("every", "every")) if old in entry}
+    return {**row, "kind": RuleKind.SUBTRACT.value, "max": 0, "violations": [loss]}
 
 
-def _list_words(node: Node) -> tuple[str, ...]:
-    texts = (node.line.more, *(describe(each.line) for each in _list_details(node)))
-    return tuple(split_rules("\n".join(texts)))
+def free_entry(entry: Entry) -> Entry:
+    """Let an item be scored freely, in place; its rule stays in its words."""
 
+    def write(points: float) -> str:
+        return f"{points:g} điểm".replace(".", ",")
 
-def _read_scoring(node: Node, worth: Decimal) -> Scoring:
-    """Read an item's rule from its words and from the prices in the rows below it."""
-    free = Scoring(RuleKind.POINTS, {}, kept=_list_words(node))
-    losses, texts, remarks = [], [node.line.more], []
-    for each in _list_details(node):
-        line, loss = each.line, _get_loss(each.line)
-        is_nested = any(inner.children and inner.line.number for inner in each.children)
-        if is_nested or (loss and (each.children or _is_range(line))):
-            return free
-        if loss and not line.plus and not (line.points and line.minus):
-            words = clean(line.text)
-            losses.append(Priced(words, loss, most_in(words)))
-        elif limits_losses(line.text) and _names_other_row(line, node.line):
-            remarks += split_rules(line.text)
-        else:
-            texts.append(describe(line))
-    scoring = scoring_of(node.line.name, "\n".join(texts), worth, losses)
-    if node.whole or scoring.kind is RuleKind.POINTS:
-        return free
-    long = (each.words for each in losses if len(each.words) > SAID_AT_MOST)
-    return replace(scoring, kept=(*scoring.kept, *remarks, *long))
-
-
-def _is_range(line: Line) -> bool:
-    return line.up_to and not most_in(line.text)
-
-
-def _names_other_row(note: Line, item: Line) -> bool:
-    """Tell whether a note below an item refers to another row, such as the whole part."""
-    named = find_reference(note.text).replace(".", "")
-    return named not in ("", item.number.replace(".", ""))
-
-
-def _get_loss(line: Line) -> Decimal:
-    """Return what one occasion costs by a line's cells."""
-    return line.minus or -min(line.points or ZERO, ZERO)
+    words = []
+    for tier in entry.pop("tiers", ()):
+        worth = write(tier["points"])
+        words.append(tier["vi"] if tier["vi"].endswith(f" {worth}") else f"{tier['vi']}: {worth}")
+    for loss in entry.pop("violations", ()):
+        is_priced = find_points(loss["vi"])
+        words.append(loss["vi"] if is_priced else f"{loss['vi']}: trừ {write(loss['points'])}")
+    price = {**entry.pop("params", {}), **entry}.get("per_unit")
+    if price and price != entry.get("max") and not find_points(entry["name_vi"]):
+        words.append(f"{write(price)}/lần")
+    for key in ("per_unit", "every"):
+        entry.pop(key, None)
+    if missing := [rule for rule in words if rule not in entry["name_vi"]]:
+        entry["name_vi"] = shorten(f"{entry['name_vi']} ({'; '.join(missing)})", NAME_AT_MOST)
+    entry["kind"] = entry["kind"] if entry["kind"] in ADDED else RuleKind.POINTS.value
+    return entry
 
 
 def _report_rules(node: Node, scoring: Scoring, counted: Decimal | None) -> Iterator[Unused]:
@@ -381,7 +489,7 @@ def _report_rules(node: Node, scoring: Scoring, counted: Decimal | None) -> Iter
             is_read = is_added or (label == "Điểm" and each.line.is_scored)
             if points and not (is_read and abs(points) in applied):
                 yield Unused(UnusedKind.NUMBER, f"{label}: {each.line.name}", points=points)
-    for each in _list_details(node):
+    for each in list_details(node):
         if rules := [rule for rule in split_rules(describe(each.line)) if rule in kept]:
             points = find_unused(rules)
             yield Unused(UnusedKind.NOTE, "; ".join(rules), "", each.line.number, points)

@@ -4,7 +4,7 @@ Lines are identified by their position in the file, so an answer stays valid wha
 answered. The table is rebuilt from all answers each time, so the last one can be taken back.
 """
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass, replace
 from decimal import Decimal
 from enum import StrEnum
@@ -18,7 +18,15 @@ from models.criteria.rules.transcript.beside import (
     own_cap,
     price,
 )
-from models.criteria.rules.transcript.model import ASIDE, STANDARD, Kind, Line, Transcript
+from models.criteria.rules.transcript.model import (
+    ASIDE,
+    STANDARD,
+    Direction,
+    Kind,
+    Line,
+    Transcript,
+)
+from models.criteria.rules.transcript.nesting import place_prices, states_ceiling
 from models.criteria.rules.transcript.scoring import are_ordered
 from models.criteria.rules.transcript.tree import ZERO, Node, steps
 from models.criteria.rules.transcript.wording import is_bonus, is_degree, is_minus
@@ -57,6 +65,10 @@ class Say(StrEnum):
     TABLE = "table"  # of several in the file, this one
     ONE_ITEM = "item"  # a group keeps its points, given freely; what is inside explains it
     ENOUGH = "enough"  # no more questions
+    CEILING = "ceiling"  # a group counts what is inside up to its own points
+    MINUS = "minus"  # the three directions of a price
+    PLUS = "plus"
+    FREE = "free"
 
 
 @dataclass(frozen=True, slots=True)
@@ -77,6 +89,7 @@ class Open(StrEnum):
     SUM = "sum"
     CAP = "cap"
     TOTAL = "total"
+    DIRECTION = "direction"
 
 
 @dataclass(frozen=True, slots=True)
@@ -88,6 +101,8 @@ class Doubt:
     given: Decimal | None = None
     found: Decimal | None = None
     offers: tuple[Said, ...] = ()
+    words: str = ""
+    """The sentence that it is about."""
 
 
 @dataclass(slots=True)
@@ -105,6 +120,10 @@ class Draft:
     source: Transcript | None = None
     stated: Decimal | None = None
     """The standard points by the file's total, which may have included the bonus."""
+    unsettled: tuple[Doubt, ...] = ()
+    """All doubts about points, also those beyond the few that are asked one by one."""
+    frame: Node | None = None
+    """The single heading that holds all parts, and is none itself."""
 
 
 def understood(found: Transcript, answers: Sequence[Said], years: Sequence[int]) -> Draft:
@@ -116,11 +135,11 @@ def understood(found: Transcript, answers: Sequence[Said], years: Sequence[int])
     root = _build_tree(found, answers)
     stated = _uncount_bonus(root, found.total)
     marked = list(_take_marked(root))
+    place_prices(root)
     bonus, minus = lift_beside(root)
     for node in marked:
         (bonus if node.line.marked == Kind.BONUS else minus).append(node)
     missing = None if stated is None else stated - root.added
-    _find_ceilings(_without_frame(root.children), do_add_up=not missing)
     doubts = list(_settle_children(root, missing))
     total = root.added
     if not doubts and Say.ADD_UP not in said and stated not in (None, total):
@@ -128,13 +147,15 @@ def understood(found: Transcript, answers: Sequence[Said], years: Sequence[int])
     doubts = [] if Say.ENOUGH in said else doubts
     if _has_unused_rows(found):
         doubts = list(map(_drop_corrections, doubts))
+    unsettled = tuple(doubts)
     year = int(said.get(Say.YEAR) or 0) or _choose_year(found, years)
     if year not in years:
         offers = tuple(Said(Say.YEAR, value=Decimal(each)) for each in years)
         doubts.insert(0, Doubt(Open.YEAR, offers=offers))
     allowed = max(MOST_QUESTIONS - len(answers), year not in years)
+    base = _without_frame(root.children)
     return Draft(
-        _without_frame(root.children),
+        base,
         bonus,
         minus,
         said.get(Say.CAP) or find_cap(bonus),
@@ -144,6 +165,8 @@ def understood(found: Transcript, answers: Sequence[Said], years: Sequence[int])
         tuple(doubts[:allowed]),
         found,
         stated,
+        unsettled,
+        None if base is root.children else root.children[0],
     )
 
 
@@ -188,8 +211,9 @@ def _build_tree(found: Transcript, answers: Sequence[Said]) -> Node:
     for each in answers:
         said.setdefault(each.line, {})[each.what] = each.value
     path = [Node(WHOLE, Line(-1, "", found.title))]
-    for at, line in enumerate(found.lines):
+    for at, written in enumerate(found.lines):
         own = said.get(at, {})
+        line = _apply_choices(written, own)
         node = Node(at, line, levels=line.levels or Say.LEVELS in own, whole=Say.ONE_ITEM in own)
         node.levels = line.marked == Kind.LEVELS if line.marked else node.levels
         node.whole |= line.marked == Kind.WHOLE
@@ -206,6 +230,17 @@ def _build_tree(found: Transcript, answers: Sequence[Said]) -> Node:
     return path[0]
 
 
+def _apply_choices(line: Line, said: Collection[Say]) -> Line:
+    """Give a line the ceiling and the direction that were chosen for it."""
+    if Say.CEILING in said:
+        line = replace(line, summing=Kind.CEILING)
+    for answer in {Say.MINUS, Say.PLUS, Say.FREE}.intersection(said):
+        line = replace(line, direction=Direction(answer.value))
+    if line.is_unsigned and line.direction == Direction.MINUS:
+        return replace(line, plus=None, minus=line.plus)
+    return line
+
+
 def _take_marked(node: Node) -> Iterator[Node]:
     """Take out of the tree what the file's owner has called a bonus or a deduction."""
     children, node.children = node.children, []
@@ -220,7 +255,7 @@ def _take_marked(node: Node) -> Iterator[Node]:
 def _is_marked_group(node: Node) -> bool:
     """Tell whether the file's owner has made it a heading, or an item of a line inside."""
     _, *inside = node.walk()
-    is_heading = node.line.marked in (Kind.PART, Kind.CEILING, Kind.GROUP)
+    is_heading = node.line.marked in (Kind.PART, Kind.GROUP) or bool(node.line.summing)
     has_items = not node.line.marked and any(inner.line.marked in STANDARD for inner in inside)
     return bool(node.added) and (is_heading or has_items)
 
@@ -249,70 +284,55 @@ def _without_frame(base: list[Node]) -> list[Node]:
 # -- what is in doubt -----------------------------------------------------------------------------
 
 
-def _find_ceilings(parts: Sequence[Node], *, do_add_up: bool) -> None:
-    """Mark the parts whose points cap their rows: by their words, their rows, or the head's mark.
+def _find_ceilings(rows: Sequence[Node], *, do_add_up: bool) -> None:
+    """Mark the headings whose points cap their rows.
 
-    One overfull part may be a typing error; several, whose points add up, are capped by design.
+    One overfull heading may be a typing error; several, whose points add up, suggest ceilings.
     """
-    priced = {part.at for part in parts if _make_items_of_prices(part)}
-    overfull = [x for x in parts if x.stated and x.added > x.stated and not _has_levels(x)]
-    for part in overfull:
-        is_read = part.line.up_to or part.at in priced or (do_add_up and len(overfull) > 1)
-        is_read &= not part.line.counted and not part.levels
-        part.ceiling = is_read and not part.whole and not part.line.marked
-    for part in parts:
-        if part.line.marked == Kind.CEILING and part.stated:
-            part.ceiling = part.added > part.stated
+    silent = []
+    for node in (row for row in rows if row.stated and row.added > row.stated and not row.whole):
+        if node.holds_prices or node.line.summing == Kind.CEILING:
+            node.ceiling = True
+        elif not node.levels and not _has_levels(node):
+            node.ceiling = states_ceiling(node)
+            silent += [] if node.ceiling or node.line.counted or _is_listed(node) else [node]
+    for node in silent if do_add_up and silent[1:] else ():
+        node.ceiling = node.is_guess = True
 
 
-def _make_items_of_prices(part: Node) -> bool:
-    """Make an item, worth at most its part, of each numbered row that only has a price."""
-    has_items = any(child.stated and child.line.number for child in part.children)
-    priced = [child for child in part.children if _is_numbered_price(child)]
-    for child in priced if has_items and part.stated else ():
-        more = f"{child.line.more}\n{child.line.written.lstrip('+ ')}".strip()
-        child.line = replace(child.line, points=part.stated, each=False, more=more)
-    return bool(priced and has_items and part.stated)
+def _is_listed(node: Node) -> bool:
+    """Tell whether the lines inside are an unnumbered list, such as may explain an item."""
+    scored = [each for each in node.children if each.worth]
+    are_plain = not any(each.added or each.line.number for each in scored)
+    fit = all((each.worth or ZERO) <= (node.worth or ZERO) for each in scored)
+    return are_plain and fit and node.line.level > 0
 
 
-def _is_numbered_price(node: Node) -> bool:
-    line = node.line
-    return bool(line.number) and line.each and (line.points or 0) > 0 and not node.children
-
-
-def _settle(node: Node, *, is_capped: bool) -> Iterator[Doubt]:
-    """Decide whether a line is a group, an item with levels, or an item with explanations.
-
-    `is_capped`: its points are taken for a cap on those inside, until the head says otherwise.
-    """
+def _settle(node: Node) -> Iterator[Doubt]:
+    """Decide whether a line is a group, an item with levels, or an item with explanations."""
     if node.line.assumed:
         yield Doubt(Open.NO_POINTS, node.at, offers=(Said(Say.POINTS, node.at, node.worth),))
     scored = [each for each in node.children if each.worth]
-    worth, stated = node.worth, node.stated
-    flat = not any(each.added for each in scored)
-    if node.ceiling:
-        yield from _settle_children(node, ZERO)
-        return
-    is_group = _is_marked_group(node)
+    stated, flat = node.stated, not any(each.added for each in scored)
+    is_group = node.ceiling or (node.holds_prices and bool(scored)) or _is_marked_group(node)
     if flat and not node.whole and not is_group and (node.levels or _has_levels(node)):
         node.make_item(levels=True)
         return
-    differs = stated is not None and node.added != stated
-    is_listed = flat and not any(each.line.number for each in scored) and node.line.level > 0
-    is_listed &= all((each.worth or ZERO) <= (worth or ZERO) for each in scored)
+    differs = stated is not None and node.added != stated and not node.ceiling
     repeats = flat and len(scored) == 1 and not differs and node.line.level > 0
     is_item = not scored or node.whole or node.levels
-    is_item |= differs and (is_listed or node.line.counted)
-    is_item |= repeats and (is_listed or len(node.children) > 1)
-    doubts = [_ask_sum(node)] if differs and not is_item else []
-    if (is_item or is_capped) and not is_group:
+    is_item |= differs and (_is_listed(node) or (node.line.counted and not states_ceiling(node)))
+    is_item |= repeats and (_is_listed(node) or len(node.children) > 1)
+    if is_item and not is_group:
         node.make_item()
-    else:
-        node.levels = False
-        missing = None if stated is None else stated - node.added
-        doubts = list(_settle_children(node, missing)) or doubts
+        return
+    doubts = [_ask_sum(node)] if differs or (node.is_guess and node.line.level) else []
+    missing = None if stated is None else ZERO if node.ceiling else stated - node.added
+    node.levels = False
+    yield from list(_settle_children(node, missing)) or doubts
+    node.ceiling &= node.added > (stated or ZERO)
+    if not node.ceiling:
         node.line = replace(node.line, points=node.added, each=False)
-    yield from doubts
 
 
 def _settle_children(node: Node, missing: Decimal | None) -> Iterator[Doubt]:
@@ -324,19 +344,16 @@ def _settle_children(node: Node, missing: Decimal | None) -> Iterator[Doubt]:
             items.append(child)
         elif child.line.number and not child.is_rule:
             blank.append(child)
-        elif not (_is_numbered_price(child) and items and items[-1].line.number):
+        elif not child.takes:
             (items or [node])[-1].details.append(child)
-    node.children = items
+    node.children = [child for child in node.children if child.worth or child.takes]
     if missing is None:  # a gap in a list is asked about, but not the headings around it
         blank = [each for each in blank if items and items[0].at < each.at < items[-1].at]
     if missing is None or missing > 0:
         yield from (_ask_points(each, missing if len(blank) == 1 else None) for each in blank)
-    # One overfull group may be a typing error; several, whose points add up, are capped by design.
-    overfull = {each.at for each in items if each.stated and each.added > each.stated}
-    overfull -= {each.at for each in items if _has_levels(each) or each.ceiling}
-    capped = overfull if not missing and len(overfull) > 1 else set()
+    _find_ceilings(items, do_add_up=not missing)
     for child in items:
-        yield from _settle(child, is_capped=child.at in capped)
+        yield from _settle(child)
 
 
 def _has_levels(node: Node) -> bool:
@@ -367,4 +384,5 @@ def _ask_sum(node: Node) -> Doubt:
         if right > 0:
             offers.append(Said(Say.POINTS, each.at, right))
     offers += [Said(Say.ADD_UP, node.at), Said(Say.ONE_ITEM, node.at)]
+    offers += [Said(Say.CEILING, node.at)] if found > given else []
     return Doubt(Open.SUM, node.at, given, found, tuple(offers))

@@ -26,13 +26,15 @@ def add_starting_points(body: Body, above: Sequence[Row]) -> Body | None:
     unsigned = [at for at in scored if not lines[at].written.startswith("+")]
     if len(faults) < _FEWEST_FAULTS * max(len(unsigned), 1) or body.reading.confirmed:
         return None
-    # Standard points come before their faults; a few points after them all are bonuses.
+    # Standard points come before their faults; a few points after them all are asked about.
     if unsigned and unsigned[0] <= faults[-1]:
         return None
     named = (each for row in above for each in mentions(row.text) if each and not each % 10)
     points = body.total or max(named, default=_USUAL_START)
     rest = list(lines)
     for at in scored:
-        rest[at] = replace(lines[at], points=None, plus=lines[at].points)
+        rest[at] = replace(
+            lines[at], points=None, plus=lines[at].points, is_unsigned=at in unsigned
+        )
     start = Line(0, "", "Điểm ban đầu, trước khi trừ", points, assumed=True)
     return replace(body, reading=Reading([start, *rest], 0, 0, points))

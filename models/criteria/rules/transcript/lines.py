@@ -223,7 +223,7 @@ def transcribe(
     grades, used = find_grades([*below, *above], body.total or body.reading.worth)
     points = {each.row: each.line.points for each in body.tail}
     after = [
-        replace(report_row(row), points=points.get(row))
+        replace(left := report_row(row), points=points.get(row) or left.points)
         for at, row in enumerate(below)
         if at not in used
     ]

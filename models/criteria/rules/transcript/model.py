@@ -13,7 +13,8 @@ class Kind(StrEnum):
     """What a row of the file is in the criteria table."""
 
     PART = "part"
-    CEILING = "ceiling"  # a part that counts its rows up to its own points
+    CEILING = "ceiling"  # a heading at any depth counts its rows up to its own points
+    SUM = "sum"  # or is worth their sum, whatever points it states
     GROUP = "group"
     ITEM = "item"
     WHOLE = "whole"  # one item, which the rows inside explain
@@ -29,8 +30,21 @@ class Kind(StrEnum):
     UNUSED = "unused"
 
 
-STANDARD = (Kind.PART, Kind.CEILING, Kind.GROUP, Kind.ITEM, Kind.WHOLE, Kind.LEVELS)
+STANDARD = (Kind.PART, Kind.GROUP, Kind.ITEM, Kind.WHOLE, Kind.LEVELS)
 ASIDE = (Kind.BONUS, Kind.DEDUCTION)
+SUMMING = (Kind.CEILING, Kind.SUM)
+"""These say how a heading counts its rows, and never move one."""
+UNREAD_PAGE = "Trang {number} (ảnh quét, không đọc được)"
+"""Stands in the document's text for a scanned page, and so is in the document's language."""
+
+
+class Direction(StrEnum):
+    """How the prices of a row count where their own sentences do not say it."""
+
+    MINUS = "minus"
+    PLUS = "plus"
+    FREE = "free"  # no rule applies: units type the points
+    READ = "read"  # the row stays as it is read
 
 
 @dataclass(frozen=True, slots=True)
@@ -53,6 +67,11 @@ class Row:
     def text(self) -> str:
         """The filled cells, separated by bars."""
         return " | ".join(filter(None, self.cells))
+
+    @property
+    def is_unread_page(self) -> bool:
+        """Whether it stands for a page that could not be read."""
+        return self.hidden and self.text.endswith(UNREAD_PAGE.partition("}")[2])
 
 
 @dataclass(frozen=True, slots=True)
@@ -87,6 +106,12 @@ class Line:
     """The row and the column of the file in which its name stands."""
     marked: str = ""
     """The `Kind` that the file's owner has given it."""
+    summing: str = ""
+    """Which of `SUMMING` the file's owner has chosen for it."""
+    direction: str = ""
+    """The `Direction` that its column, its heading or the file's owner gives it."""
+    is_unsigned: bool = False
+    """It stands with the bonuses only until its direction is chosen."""
 
     @property
     def is_scored(self) -> bool:

@@ -29,7 +29,7 @@ class Outline:
             self._shift(self._list_inside(at) if has_items else (), -1)
             while self._is_aside(find_parents(self.levels)[at]):
                 self._move_out(at)
-        elif mark in (Kind.PART, Kind.CEILING) and self.levels[at]:
+        elif mark == Kind.PART and self.levels[at]:
             self.levels[at] = 0
         elif mark in STANDARD and not has_items:
             self._take_following(at)
@@ -60,9 +60,7 @@ class Outline:
         """Put inside a line those that add up to its points, or else all up to the next heading."""
         beside, following = [], self._list_inside(at).stop
         while following < len(self.levels) and self.levels[following] == self.levels[at]:
-            if self.lines[following].marked in (Kind.PART, Kind.CEILING, *ASIDE) or self._is_aside(
-                following
-            ):
+            if self.lines[following].marked in (Kind.PART, *ASIDE) or self._is_aside(following):
                 break
             beside.append(following)
             following = self._list_inside(following).stop

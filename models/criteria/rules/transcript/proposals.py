@@ -11,11 +11,17 @@ from typing import Any
 
 from models.criteria.rules.answers import Answer
 from models.criteria.rules.items import work_out
-from models.criteria.rules.kinds import ADDED, RuleKind
+from models.criteria.rules.kinds import RuleKind
 from models.criteria.rules.table import CriteriaTable, Item, read_table
-from models.criteria.rules.transcript.document import NAME_AT_MOST
-from models.criteria.rules.transcript.scoring import find_points, shorten
-from models.criteria.rules.transcript.wording import clauses, count_per_price, taken_off
+from models.criteria.rules.transcript.document import IMPORTED, free_entry
+from models.criteria.rules.transcript.scoring import find_points
+from models.criteria.rules.transcript.wording import (
+    clauses,
+    count_per_price,
+    lacks_gain,
+    lacks_loss,
+    taken_off,
+)
 from models.shared.points import ZERO
 
 _TIMES = 2
@@ -71,40 +77,27 @@ def decline_rules(data: Mapping[str, Any], codes: Collection[str]) -> dict[str, 
         entry = waiting.pop()
         inside = entry.get("children") or entry.get("items") or []
         waiting += inside
-        if entry.get("code") in codes and not inside:
-            _free_entry(entry)
+        # A deduction inside a part has no points that could be given freely.
+        if entry.get("code") in codes and not inside and entry.get("max") != 0:
+            free_entry(entry)
     return changed
 
 
-def _free_entry(entry: dict[str, Any]) -> None:
-    def write(points: float) -> str:
-        return f"{points:g} điểm".replace(".", ",")
-
-    words = []
-    for tier in entry.pop("tiers", ()):
-        worth = write(tier["points"])
-        words.append(tier["vi"] if tier["vi"].endswith(f" {worth}") else f"{tier['vi']}: {worth}")
-    for loss in entry.pop("violations", ()):
-        is_priced = find_points(loss["vi"])
-        words.append(loss["vi"] if is_priced else f"{loss['vi']}: trừ {write(loss['points'])}")
-    price = {**entry.pop("params", {}), **entry}.get("per_unit")
-    if price and price != entry.get("max") and not find_points(entry["name_vi"]):
-        words.append(f"{write(price)}/lần")
-    for key in ("per_unit", "every"):
-        entry.pop(key, None)
-    if missing := [rule for rule in words if rule not in entry["name_vi"]]:
-        entry["name_vi"] = shorten(f"{entry['name_vi']} ({'; '.join(missing)})", NAME_AT_MOST)
-    entry["kind"] = entry["kind"] if entry["kind"] in ADDED else RuleKind.POINTS.value
-
-
 def find_contradictions(table: CriteriaTable) -> list[Proposal]:
-    """List the rules that contradict their own words, as earlier versions could read them.
+    """List the rules that go beyond their own words, as earlier versions could read them.
 
-    These are a penalty that earns points, and a price for several events that is paid for each.
+    These are a penalty that earns points, a price for several events that is paid for each, and
+    in an imported table a price whose direction was guessed.
     """
-    return [
-        Proposal(item, tuple(_work_examples(item))) for item in table.items if _contradicts(item)
-    ]
+    is_imported = table.id.startswith(IMPORTED)
+    found = (x for x in table.items if _contradicts(x) or (is_imported and _is_guessed(x)))
+    return [Proposal(item, tuple(_work_examples(item))) for item in found]
+
+
+def _is_guessed(item: Item) -> bool:
+    if item.kind is RuleKind.COUNT:
+        return lacks_gain(item.name_vi)
+    return any(lacks_loss(loss.vi) for loss in item.violations)
 
 
 def _contradicts(item: Item) -> bool:

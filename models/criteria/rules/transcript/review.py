@@ -5,18 +5,24 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from decimal import Decimal
 
+from models.criteria.rules.check import check_table
 from models.criteria.rules.transcript.columns import get_cell
 from models.criteria.rules.transcript.corrections import (
     Corrections,
     FileTable,
     Role,
+    list_declined,
     read_corrected,
 )
+from models.criteria.rules.transcript.document import Written, write_document
 from models.criteria.rules.transcript.doubts import Draft, understood
+from models.criteria.rules.transcript.item_rules import list_details
 from models.criteria.rules.transcript.model import ASIDE, STANDARD, Kind, Line, Row
-from models.criteria.rules.transcript.scoring import are_ordered
+from models.criteria.rules.transcript.proposals import Proposal, decline_rules, list_proposals
+from models.criteria.rules.transcript.scoring import are_ordered, find_loss
 from models.criteria.rules.transcript.tree import ZERO, Node
 from models.criteria.rules.transcript.wording import cell_points, mentions
+from models.shared.documents import Fault
 
 _IGNORED = (Role.SELF, Role.IGNORE)
 _UNREAD = (*_IGNORED, Role.PROOF, Role.SCORER)
@@ -47,6 +53,9 @@ class RowReview:
     is_explained: bool = False
     """Its points repeat or divide those of the item that it explains."""
     is_typed: bool = False
+    explains: int = -1
+    """The index of the line that it explains."""
+    rules: list[Proposal] = field(default_factory=list)
 
 
 @dataclass(frozen=True, slots=True)
@@ -60,6 +69,12 @@ class Review:
     """How many numbers stand in columns that are not read."""
     open_columns: Mapping[str, str]
     """Unread columns with numbers or rules, until they get a role: their names by their keys."""
+    written: Written | None = None
+    """The draft as a document; None while it has no items."""
+    faults: Sequence[Fault] = ()
+    """Why that document cannot be stored, such as a limit that it passes."""
+    declined: frozenset[str] = frozenset()
+    """The items whose rules were declined by their codes."""
 
     @property
     def lost(self) -> list[RowReview]:
@@ -112,9 +127,25 @@ def review_file(
                     name = get_cell(grid.columns.labels, column) or review.row.cells[column]
                     open_columns.setdefault(key, name)
             ignored += _count_ignored(review, roles if at in table.inside else ())
-        if at in table.inside or (review.unused and not any(at in x for x in table.elsewhere)):
+        is_priced = review.unused or (not review.row.hidden and find_loss(review.row.text))
+        if at in table.inside or (is_priced and not any(at in x for x in table.elsewhere)):
             shown.append(review)
-    return Review(table, draft, shown, ignored, open_columns)
+    read = Review(table, draft, shown, ignored, open_columns)
+    return _add_rules(read, reviews, list_declined(corrections), year) if draft.base else read
+
+
+def _add_rules(read: Review, rows: Sequence[RowReview], declined: set[str], year: int) -> Review:
+    """Write the draft, and give each row the rules of the items that it has become."""
+    written, lines = write_document(read.draft, "", year, {}), read.table.transcript.lines
+    if faults := check_table(written.data):
+        return replace(read, written=written, faults=faults)
+    declined -= {code for at, code in written.codes if f"price.{lines[at].row}" in read.table.marks}
+    data = decline_rules(written.data, declined) if declined else written.data
+    rules = {rule.item.code: rule for rule in list_proposals(data)}
+    for at, code in written.codes:
+        if code in rules and lines[at].row >= 0:
+            rows[lines[at].row].rules.append(rules[code])
+    return replace(read, written=written, declined=frozenset(declined))
 
 
 def _count_ignored(review: RowReview, roles: Sequence[Role]) -> int:
@@ -143,14 +174,19 @@ def _read_kinds(reviews: Sequence[RowReview], table: FileTable, draft: Draft) ->
         if line.row < 0:
             continue
         review = reviews[line.row]
-        if kind in (Kind.PART, Kind.CEILING, Kind.GROUP) and line.is_scored:
+        is_heading = kind in (Kind.PART, Kind.CEILING, Kind.GROUP)
+        if is_heading and line.is_scored and line.summing != Kind.SUM:
             review.sums[line.cell] = line.points or ZERO, node.worth or ZERO
+        for inner in list_details(node) if kind in (Kind.ITEM, Kind.LEVELS) or is_heading else ():
+            if lines[inner.at].row >= 0:
+                reviews[lines[inner.at].row].explains = node.at
         is_outer = innermost.get(line.row, line.cell) != line.cell
         if is_outer and line.cell >= 0:
             review.groups.setdefault(line.cell, Kind.WHOLE if kind is Kind.ITEM else kind)
         if not is_outer and not (review.kind in STANDARD and kind in ASIDE):
             review.kind, review.depth, review.cell = kind, depth, line.cell
-            review.points = line.points or line.plus or line.minus or node.worth
+            own = None if line.summing == Kind.SUM else line.points
+            review.points = own or line.plus or line.minus or node.worth
             review.is_explained = is_explained
     for at, points in table.sums.items():
         reviews[at].kind, reviews[at].points = Kind.TOTAL, points or None
@@ -162,9 +198,12 @@ def _walk(draft: Draft, lines: Sequence[Line]) -> Iterator[tuple[Node, Kind, int
     """Yield each node with its kind, its depth, and whether its item accounts for its points."""
 
     def visit(node: Node, depth: int) -> Iterator[tuple[Node, Kind, int, bool]]:
+        if node.takes:
+            yield from _walk_aside(node, Kind.DEDUCTION, depth)
+            return
         if node.children and not node.levels:
-            part = Kind.CEILING if node.ceiling else Kind.PART
-            yield node, Kind.GROUP if depth else part, depth, False
+            heading = Kind.GROUP if depth else Kind.PART
+            yield node, Kind.CEILING if node.ceiling else heading, depth, False
             for child in node.children:
                 yield from visit(child, depth + 1)
         else:
@@ -182,13 +221,19 @@ def _walk(draft: Draft, lines: Sequence[Line]) -> Iterator[tuple[Node, Kind, int
                 is_explained,
             )
 
+    if draft.frame:
+        yield draft.frame, Kind.PART, 0, False
     for part in draft.base:
         yield from visit(part, 0)
     for kind, nodes in ((Kind.BONUS, draft.bonus), (Kind.DEDUCTION, draft.minus)):
         for node in nodes:
-            for inner in node.walk():
-                is_priced = inner is node or inner.is_rule or inner.line.plus
-                yield inner, kind if is_priced else Kind.NOTE, int(inner is not node), False
+            yield from _walk_aside(node, kind, 0)
+
+
+def _walk_aside(node: Node, kind: Kind, depth: int) -> Iterator[tuple[Node, Kind, int, bool]]:
+    for inner in node.walk():
+        is_priced = inner is node or inner.is_rule or inner.line.plus
+        yield inner, kind if is_priced else Kind.NOTE, depth + (inner is not node), False
 
 
 def _sort_numbers(review: RowReview, roles: Sequence[Role], table: FileTable) -> None:

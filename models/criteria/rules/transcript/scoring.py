@@ -8,19 +8,23 @@ from itertools import pairwise
 from typing import Any
 
 from models.criteria.rules.kinds import RuleKind
-from models.criteria.rules.transcript.model import Line
+from models.criteria.rules.transcript.model import Direction, Line
 from models.criteria.rules.transcript.wording import (
     Priced,
     clauses,
     count_per_price,
-    given_each,
     has_other_numbers,
     is_degree,
     level,
     limits_losses,
     mentions,
     most_in,
+    note_loss,
+    price_each,
+    states_gain,
+    strip_marks,
     taken_off,
+    unsigned_each,
 )
 from models.shared.text import fold
 
@@ -31,6 +35,7 @@ _FORMULA = re.compile(
 )
 _LOWER_BOUND = re.compile(r"\btừ [1-9](?!.{0,40}trở (?:xuống|lên))", re.IGNORECASE)
 _ON_TOP = re.compile(r"\b(?:cộng|thưởng|thêm):? [0-9]", re.IGNORECASE)
+_BEYOND = re.compile(r"\b(?:thêm|vượt|thưởng)\b|[;.] ", re.IGNORECASE)
 _NOTHING = re.compile(r"(?::| thì)? không (?:được |có |cho |tính |chấm ){1,2}điểm$", re.IGNORECASE)
 _EVERYTHING = re.compile(r"(?::| thì)? (?:đạt|được|cho|chấm) điểm tối đa$", re.IGNORECASE)
 
@@ -80,9 +85,9 @@ def split_rules(text: str) -> list[str]:
     rules = []
     for line in text.splitlines():
         parts = clauses(line)
-        readers = (taken_off, level, given_each, _NOTHING.search, _EVERYTHING.search)
+        readers = (taken_off, level, price_each, _NOTHING.search, _EVERYTHING.search)
         prices = sum(any(read(each) for read in readers) for each in parts)
-        rules += parts if prices > 1 or len(parts) <= 1 else [line.strip(" -–+•*;.")]
+        rules += parts if prices > 1 or len(parts) <= 1 else [strip_marks(line.strip(), " -–+•*;.")]
     return rules
 
 
@@ -92,27 +97,36 @@ def find_points(rule: str) -> list[Decimal]:
     return [priced.points] if priced else [each for each in mentions(rule) if each is not None]
 
 
-def scoring_of(name: str, more: str, most: Decimal, losses: Sequence[Priced] = ()) -> Scoring:
+def find_loss(text: str) -> Decimal | None:
+    """Return the first price that a text says is taken off."""
+    return next((loss.points for rule in split_rules(text) if (loss := taken_off(rule))), None)
+
+
+def scoring_of(
+    name: str, more: str, most: Decimal, losses: Sequence[Priced] = (), direction: str = ""
+) -> Scoring:
     """Return the kind that an item's words give it; free points unless every price is understood.
 
-    `losses` are prices that stand in a column.
+    `losses` are prices that stand in a column. A price without a sign has the `direction`.
     """
     explained = split_rules(more)
     named = [each for each in clauses(name) if set(find_points(each)) - {most} or not explained]
     rules = [*named, *explained]
-    found = _read_losses(rules, most, losses)
+    found = _read_losses(rules, most, losses, direction)
     if not losses and not any(map(_FORMULA.search, rules)):
-        found = found or _read_levels(rules, most) or _read_count(rules, most)
+        found = found or _read_levels(rules, most) or _read_count(rules, most, name, direction)
     found = found or Scoring(RuleKind.POINTS, {}, kept=tuple(rules))
     left = set(found.kept)
     kept = tuple(each for each in explained if each in left or len(each) > SAID_AT_MOST)
     return replace(found, left="; ".join(kept), kept=kept)
 
 
-def _read_losses(rules: Sequence[str], most: Decimal, given: Sequence[Priced]) -> Scoring | None:
+def _read_losses(
+    rules: Sequence[str], most: Decimal, given: Sequence[Priced], direction: str
+) -> Scoring | None:
     losses, caps, rest = list(given), [], []
     for rule in rules:
-        if loss := taken_off(rule):
+        if loss := taken_off(rule) or (direction == Direction.MINUS and unsigned_each(rule)):
             losses.append(loss)
         elif limits_losses(rule):
             caps.append(most_in(rule) or most)
@@ -143,14 +157,16 @@ def _read_levels(rules: Sequence[str], most: Decimal) -> Scoring | None:
     return None
 
 
-def _read_count(rules: Sequence[str], most: Decimal) -> Scoring | None:
+def _read_count(rules: Sequence[str], most: Decimal, name: str, direction: str) -> Scoring | None:
     priced = [each for each in rules if set(find_points(each)) - {most} or level(each)]
-    gain = given_each(priced[0]) if len(priced) == 1 else None
+    gain = price_each(priced[0]) if len(priced) == 1 else None
     if gain is None or gain.points >= most or gain.cap not in (None, most):
         return None
-    if _ON_TOP.search(gain.words) and most not in map(most_in, rules):
-        return None  # it may come on top of the item's points
-    if has_other_numbers(gain.words):
+    # “Cộng” may come on top of the item's points, unless the price is all that the item says.
+    is_whole_item = gain.words in name and not _BEYOND.search(name)
+    is_on_top = _ON_TOP.search(gain.words) and not is_whole_item and most not in map(most_in, rules)
+    is_stated = states_gain(gain.words) and not is_on_top
+    if has_other_numbers(gain.words) or not (is_stated or direction == Direction.PLUS):
         return None
     params = {"per_unit": plain(gain.points), **write_every(gain.words)}
     return Scoring(RuleKind.COUNT, {"params": params}, kept=tuple(rules))
@@ -164,7 +180,8 @@ def write_every(rule: str) -> dict[str, int]:
 def _violations(losses: Sequence[Priced]) -> Mapping[str, Any]:
     entries = []
     for at, each in enumerate(losses, 1):
-        entry = {"code": f"v{at}", "vi": shorten(each.words), "points": plain(each.points)}
+        words = shorten(note_loss(each.words))
+        entry = {"code": f"v{at}", "vi": words, "points": plain(each.points)}
         if each.cap is not None and each.cap >= each.points:
             entry["cap"] = plain(each.cap)
         entries.append(entry | write_every(each.words))

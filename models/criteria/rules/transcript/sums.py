@@ -149,7 +149,7 @@ class _Search:
     def _is_standard(self, at: int) -> bool:
         """Tell whether a heading called a bonus or deduction really holds standard points.
 
-        It does if it opens a part and is worth all of it, or opens a table that has no total.
+        It does if it opens a heading and is worth all of it, or opens a table that has no total.
         """
         parent, points = self.parents[at], self.stated.get(at)
         if not points or self.children[parent][0] != at:
@@ -157,7 +157,8 @@ class _Search:
         is_alone = self.beside.issuperset(self.children[parent])
         if parent == ROOT:
             return not is_alone and not self.stated[ROOT] and bool(self.lines[at].number)
-        fills_part = self.parents[parent] == ROOT and points == self.stated.get(parent)
+        is_block = self.parents[parent] == ROOT or at in self.hinted[at + 1 : at + 2]
+        fills_part = is_block and points == self.stated.get(parent)
         return is_alone and fills_part and is_bonus(self.lines[at].name)
 
     def _find_active_parents(self) -> dict[int, int]:

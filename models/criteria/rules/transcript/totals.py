@@ -139,12 +139,18 @@ def _hint_levels(items: Sequence[Entry], after_sums: set[int]) -> None:
     first_beside = next((at for at, x in enumerate(items) if is_beside(x.line.name)), 0)
     # Bonuses that come only after the last numbered row belong to the table, not to that row.
     closes_table = not any(each.line.number for each in items[first_beside:])
+    has_blocks = any(x.line.number in ("II", "B") for x in items[first_beside:]) and first_beside
     for at, entry in enumerate(items):
         number, beside = entry.number, is_beside(entry.line.name)
         following = items[at + 1] if at + 1 < len(items) else entry
         heads_list = following.line.number in ("1", "a") and following.column <= entry.column
+        above = columns.get(entry.column, Levels()).open
+        is_block = heads_list or entry.line.name.isupper() or Number("", BOLD) in above[1:2]
         if beside and closes_table and not mentions(entry.line.name):
             number = Number("", HEADING)
+        elif beside and has_blocks and is_block and not number.style and at not in after_sums:
+            number = Number("", BOLD)  # parts follow, so it is a block of the present one
+            del above[1:]
         elif not number.style:
             if entry.line.name.isupper() or (beside and (heads_list or at in after_sums)):
                 number = Number("", HEADING)
@@ -195,7 +201,8 @@ def _assign_sums(
             total, end = points, place if place > first and (is_last or ends_here) else end
         elif points and (fitting or blank) and (total is None or points < total):
             heading = items[(fitting or blank)[0]]
-            heading.line = replace(heading.line, points=heading.line.points or points)
+            is_cap = heading.line.up_to or entry.line.up_to or "toi da" in fold(entry.line.name)
+            heading.line = replace(heading.line, points=heading.line.points or points, up_to=is_cap)
         else:
             above.unused.append(Unused(UnusedKind.PARAGRAPH, entry.row.text, points=points or None))
             taken[-1] = entry.row.at, ZERO

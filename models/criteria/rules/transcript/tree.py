@@ -1,5 +1,6 @@
 """The lines of a transcript as a tree."""
 
+import re
 from collections.abc import Iterator
 from dataclasses import dataclass, field, replace
 from decimal import Decimal
@@ -29,6 +30,12 @@ class Node:
     """The head has said that it is one item, whatever stands inside."""
     ceiling: bool = False
     """It counts the sum of its children up to its own points."""
+    is_guess: bool = False
+    """Only the sums above it suggest that ceiling."""
+    holds_prices: bool = False
+    """Some of its rows count for each occasion, as far as its own points allow."""
+    takes: bool = False
+    """It is a deduction of the heading above it, or a block of such deductions."""
 
     @property
     def stated(self) -> Decimal | None:
@@ -111,7 +118,8 @@ def describe(line: Line) -> str:
     prices = []
     if line.points is not None and (abs(line.points) not in said or line.each):
         unit = "" if "đ" in line.written.lower() or line.each else " điểm"
-        prices.append(f"{line.written or _write(line.points)}{unit}")
+        written = re.sub(r"(?<=[0-9]) ?/", " điểm/", line.written) if line.each else line.written
+        prices.append(f"{written or _write(line.points)}{unit}")
     for verb, points in (("cộng", line.plus), ("trừ", line.minus)):
         if points and points not in said:
             prices.append(f"{verb} {_write(points)} điểm")

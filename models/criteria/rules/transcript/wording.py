@@ -28,22 +28,26 @@ _AT_MOST = re.compile(
     re.IGNORECASE,
 )
 _TAKEN = re.compile(
-    r"(?:\btrừ\s*(?:đi\s*|thêm\s*|ngay\s*)?[:(]?|[:(] ?[-−–])"
+    r"(?:\btrừ\s*(?:đi\s*|thêm\s*|ngay\s*)?[:(]?|[:(] ?[-−–]|^[-−–](?=[0-9]))"
     rf"\s*{_N}\s*(?:(?:điểm|đ)(?!\w)|(?=/\D)|$)",
     re.IGNORECASE,
 )
 _TAKEN_EACH = re.compile(
-    rf"(?:\b(?:trừ|phạt|giảm|mất)\b(?:[^0-9;]|\b0?1 (?!điểm|đ\b)){{0,60}}?|\s[-−–])"
-    rf"{_POINTS}(?! nóng| đen)",
+    r"(?:\b(?:(?<!xử )phạt|giảm|mất)(?: đi| thêm)? |\s[-−–]"
+    r"|\b(?:trừ điểm|điểm trừ|(?:bị|mức) (?:trừ|phạt|giảm):"
+    r"|(?:trừ|(?<!xử )phạt|bị giảm|bị mất) (?=(?:cho |đối với )?(?:mỗi|từng)\b))"
+    rf"(?:[^0-9;]|\b0?1 (?!điểm|đ\b)){{0,60}}?){_POINTS}(?! nóng| đen)",
     re.IGNORECASE,
 )
 """Further wordings of a deduction, which are certain only beside “mỗi” or “/lần”."""
-_AWARDED = re.compile(r"\b(?:được|cộng|thưởng|thêm|tính|đạt|cho)\W*[0-9]|\+ ?[0-9]", re.IGNORECASE)
-_FAULT = re.compile(
-    r"\b(?:trừ|giảm|phạt|mất|bị|vi phạm|chậm|muộn|trễ|thiếu|vắng|sai|lỗi|không|chưa|quá hạn"
-    r"|kỷ luật|để xảy ra|tồn đọng|khiếu)\b",
+_GIVEN = re.compile(
+    r"(?:(?<!không )(?<!chưa )\b(?:được(?: hưởng)?|(?<!công )(?<!tổng )cộng|(?<!khen )thưởng)"
+    rf"(?: thêm)? |\+ ?){_POINTS}"
+    r"|(?:^|\bđược )(?:cộng|thưởng)(?::| (?:mỗi|cho)\b)|\bđiểm (?:cộng|thưởng)\b|\bcộng điểm\b",
     re.IGNORECASE,
 )
+"""A verb or sign that belongs to the price itself. What is priced says nothing of its direction."""
+_SIGNED = re.compile(rf"[-−–+]{_POINTS} ?(?:/|mỗi|cho mỗi)", re.IGNORECASE)
 _NUMBER_WORDS = {"hai": 2, "ba": 3, "bốn": 4, "năm": 5, "sáu": 6, "bảy": 7, "tám": 8, "mười": 10}
 _PER = re.compile(
     r"(?:\b(?:mỗi|(?<!căn )cứ)(?: có| đủ| thêm)? |(?<=[mđ]) ?/ ?)(?:\w+ \((?=[0-9]+\)))?"
@@ -145,7 +149,7 @@ def cell_points(cell: str) -> Amount | None:
     each = any(map(str.isalpha, found[4] or ""))
     if found[4] and not each:  # 8/10 is a score or a date
         return None
-    return Amount(-points if is_taken else points, each, up_to=bool(found[1]))
+    return Amount(-points if is_taken else points, each, bool(found[1]) or "tối đa" in said.lower())
 
 
 def own_points(text: str) -> tuple[str, Decimal | None]:
@@ -176,13 +180,18 @@ def find_closing_points(text: str) -> Decimal | None:
 
 def clauses(text: str) -> list[str]:
     """Split an explanation into its sentences."""
-    return [each for part in _CLAUSES.split(text) if (each := clean(part).strip(_EDGES))]
+    return [each for part in _CLAUSES.split(text) if (each := strip_marks(clean(part)))]
+
+
+def strip_marks(text: str, marks: str = _EDGES) -> str:
+    """Strip bullets and punctuation from a sentence, but not the sign of “-2 điểm/lần”."""
+    return text.rstrip(marks) if _SIGNED.match(text) else text.strip(marks)
 
 
 def taken_off(clause: str) -> Priced | None:
     """Parse a deduction and its price: “Mỗi báo cáo chậm trừ 2 điểm”."""
     found = _TAKEN.search(clause)
-    if found is None and is_each(clause) and not _AWARDED.search(clause):
+    if found is None and is_each(clause) and not states_gain(clause):
         found = _TAKEN_EACH.search(_AT_MOST.sub("", clause))
     points = amount(found[1]) if found else None
     if found is None or not points or len(_MENTION.findall(clause)) > 1 + _capped(clause):
@@ -190,20 +199,48 @@ def taken_off(clause: str) -> Priced | None:
     return Priced(clause, points, most_in(clause))
 
 
-def given_each(clause: str) -> Priced | None:
-    """Parse points for each event: “Mỗi mô hình được 2 điểm, tối đa 10 điểm”."""
-    if _TAKEN.search(clause) or not _EACH.search(clause):
+def price_each(clause: str) -> Priced | None:
+    """Parse a price for each event that is not said to be taken off: “Hội thi: 2 điểm/lần”."""
+    if _TAKEN.search(clause) or not _EACH.search(clause) or taken_off(clause):
         return None
-    without_cap = _AT_MOST.sub("", clause)
-    if taken_off(clause) or (_FAULT.search(without_cap) and not _is_award(without_cap)):
-        return None  # it may be a penalty
-    found = _MENTION.findall(without_cap)
+    found = _MENTION.findall(_AT_MOST.sub("", clause))
     points = amount(found[0]) if len(found) == 1 else None
     return Priced(clause, points, most_in(clause)) if points else None
 
 
-def _is_award(clause: str) -> bool:
-    return re.search(r"\b(?:được|cộng|thưởng)\W*[0-9]", clause, re.IGNORECASE) is not None
+def given_each(clause: str) -> Priced | None:
+    """Parse points that are said to be given: “Mỗi mô hình được 2 điểm, tối đa 10 điểm”."""
+    return price_each(clause) if states_gain(clause) else None
+
+
+def unsigned_each(clause: str) -> Priced | None:
+    """Parse a price whose sentence does not say whether it is given or taken off."""
+    return None if states_gain(clause) else price_each(clause)
+
+
+def states_gain(text: str) -> bool:
+    """Tell whether a text says that its points are given."""
+    return _GIVEN.search(text) is not None
+
+
+def lacks_gain(name: str) -> bool:
+    """Tell whether an item's wording has a price, and nowhere says that it is given."""
+    return any(map(unsigned_each, clauses(name))) and not states_gain(name)
+
+
+def lacks_loss(words: str) -> bool:
+    """Tell whether a violation's wording has a price, and nowhere says that it is taken off."""
+    return unsigned_each(words) is not None and "trừ" not in words.lower()
+
+
+def note_gain(name: str) -> str:
+    """Let an item's wording say that its price is given, which its heading or a person has said."""
+    return f"{name} (điểm cộng)" if lacks_gain(name) else name
+
+
+def note_loss(words: str) -> str:
+    """Let a violation's wording say that its price is taken off."""
+    return f"{words} (điểm trừ)" if lacks_loss(words) else words
 
 
 def count_per_price(clause: str) -> int:

@@ -1,0 +1,91 @@
+"""Word what is open about an imported table, and its remedies."""
+
+from collections.abc import Mapping
+from decimal import Decimal
+
+from markupsafe import Markup
+
+from handlers.criteria.faults_view import describe_fault
+from handlers.file_grid import GLIMPSE, Fix, Question, shorten_cell
+from handlers.i18n import N_, Translator
+from models.criteria.rules.transcript.corrections import Role
+from models.criteria.rules.transcript.issues import Issue, Remedy, Trouble
+from models.criteria.rules.transcript.model import Direction, Kind
+from models.criteria.rules.transcript.review import Review
+
+DIRECTIONS: Mapping[str, str] = {
+    Direction.MINUS: N_("Take off"),
+    Direction.PLUS: N_("Add on"),
+    Direction.FREE: N_("Points are typed"),
+    Direction.READ: N_("Leave it as it is"),
+}
+_KINDS: Mapping[str, str] = {
+    Kind.CEILING: N_("Count at most %(given)s"),
+    Kind.SUM: N_("Take the sum, %(found)s"),
+    Kind.LEVELS: N_("Choose one level"),
+    Kind.WHOLE: N_("The rows only explain it"),
+    Kind.ITEM: N_("Score it as an item"),
+    Kind.BONUS: N_("Bonus points"),
+    Kind.DEDUCTION: N_("Deducted points"),
+    Kind.SKIP: N_("Leave it out"),
+}
+_SHARED: Mapping[str, str] = {
+    Kind.CEILING: N_("Count up to the ceiling"),
+    Kind.SUM: N_("Take the sum"),
+}
+_ROLES: Mapping[str, str] = {
+    Role.RULE: N_("How it is scored"),
+    Role.POINTS: N_("Maximum points"),
+    Role.MINUS: N_("Deducted points"),
+    Role.IGNORE: N_("Not read"),
+}
+_QUESTIONS: Mapping[Trouble, str] = {
+    Trouble.PAGE: N_("%(words)s. If it has criteria, please send the Word or Excel file instead."),
+    Trouble.COLUMN: N_("The column “%(words)s” has numbers or rules. What is it?"),
+    Trouble.NAMELESS: N_("Please choose the columns that hold the items' names and their points."),
+    Trouble.START: N_("The file only lists faults. From how many points are they taken?"),
+    Trouble.SUM: N_("It says %(given)s; its rows add up to %(found)s."),
+    Trouble.TOTAL: N_("It says %(given)s; the parts add up to %(found)s."),
+    Trouble.NO_POINTS: N_("This row has no points."),
+    Trouble.LOST: N_("These points count nowhere."),
+    Trouble.PRICE: N_("Is the price taken off or added?"),
+    Trouble.DEDUCTION: N_("This deduction is not worked out."),
+}
+
+
+def ask_about(issue: Issue, review: Review, t: Translator) -> Question:
+    """Return an issue as a question with a button for each remedy."""
+    fixes = tuple(
+        Fix(_label_remedy(issue, remedy, t).unescape(), remedy.key, remedy.value, remedy.rows > 1)
+        for remedy in issue.remedies
+    )
+    if issue.trouble is Trouble.LIMIT:
+        return Question(describe_fault(review.faults[0], t).striptags())
+    offered = {remedy.value for remedy in issue.remedies if remedy.rows == 1}
+    if issue.trouble is Trouble.PRICE and Direction.MINUS not in offered:
+        return Question(t("Does it start from 0 and add for each time?").unescape(), fixes)
+    words = shorten_cell(issue.words, GLIMPSE if issue.trouble is Trouble.COLUMN else 2 * GLIMPSE)
+    return Question(
+        t(_QUESTIONS[issue.trouble], words=words, **_write_sums(issue, t)).unescape(), fixes
+    )
+
+
+def _write_sums(issue: Issue, t: Translator) -> dict[str, str]:
+    return {"given": t.points(issue.given), "found": t.points(issue.found)}
+
+
+def _label_remedy(issue: Issue, remedy: Remedy, t: Translator) -> Markup:
+    name = remedy.key.partition(".")[0]
+    if not remedy.value:
+        return t("Correct the points")
+    if issue.trouble is Trouble.PAGE:
+        return t("Go on without this page")
+    if issue.trouble is Trouble.TOTAL:
+        return t(_KINDS[Kind.SUM], **_write_sums(issue, t))
+    if name in ("points", "start"):
+        return t("%(points)s points", points=t.points(Decimal(remedy.value)))
+    words = {"kind": _KINDS, "price": DIRECTIONS, "role": _ROLES}[name][remedy.value]
+    if remedy.rows == 1:
+        return t(words, **_write_sums(issue, t))
+    remedy_name = t(_SHARED.get(remedy.value, words))
+    return t("%(remedy)s: all %(count)s rows", remedy=remedy_name, count=remedy.rows)

@@ -1,0 +1,197 @@
+"""List what is still open about a file's reading, each at its row and with its remedies."""
+
+from collections import defaultdict
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, replace
+from decimal import Decimal
+from enum import Enum, auto
+from typing import NamedTuple
+
+from models.criteria.rules.transcript.corrections import Role, list_kind_keys
+from models.criteria.rules.transcript.doubts import Doubt, Open, Say
+from models.criteria.rules.transcript.model import Direction, Kind
+from models.criteria.rules.transcript.review import Review, RowReview
+from models.criteria.rules.transcript.scoring import find_loss
+from models.criteria.rules.transcript.tree import ZERO, Node
+from models.criteria.rules.transcript.wording import is_each
+
+NO_ROW = -1
+
+
+class Trouble(Enum):
+    """Why something is open. The first five concern the whole file."""
+
+    LIMIT = auto()
+    PAGE = auto()
+    COLUMN = auto()
+    NAMELESS = auto()
+    START = auto()
+    SUM = auto()
+    TOTAL = auto()
+    NO_POINTS = auto()
+    LOST = auto()
+    PRICE = auto()
+    DEDUCTION = auto()
+
+
+class Remedy(NamedTuple):
+    """A correction. Without a value it is for the owner to type one."""
+
+    key: str
+    value: str = ""
+    rows: int = 1
+
+
+@dataclass(frozen=True, slots=True)
+class Issue:
+    """Something open. `given` is the file's number, `found` the computed one."""
+
+    trouble: Trouble
+    row: int = NO_ROW
+    remedies: tuple[Remedy, ...] = ()
+    words: str = ""
+    given: Decimal = ZERO
+    found: Decimal = ZERO
+    related: tuple[int, ...] = ()
+    """The rows that are needed to judge it."""
+
+
+def find_issues(review: Review) -> list[Issue]:
+    """List the issues of the whole file, then the first one of each row, from the top."""
+    finder = _Finder(review)
+    found = [*finder.check_file(), *finder.check_lost_rows(), *finder.check_prices()]
+    found += finder.check_sums(is_explained=bool(found))
+    by_row = {issue.row: issue for issue in reversed(found) if issue.row != NO_ROW}
+    issues = [issue for issue in found if issue.row == NO_ROW]
+    return _share_remedies([*issues, *(by_row[row] for row in sorted(by_row))])
+
+
+def _share_remedies(issues: Sequence[Issue]) -> list[Issue]:
+    """Give the first of several like issues the remedies that answer them together."""
+    places: dict[tuple[Trouble, str, str], list[str]] = defaultdict(list)
+    for issue in issues:
+        for key, value, _ in issue.remedies:
+            name, _, place = key.partition(".")
+            if name in ("kind", "price"):
+                places[issue.trouble, name, value].append(place)
+    shared: dict[Trouble, list[Remedy]] = defaultdict(list)
+    for (trouble, name, value), rows in places.items():
+        if rows[1:]:
+            shared[trouble].append(Remedy(f"{name}.{','.join(rows)}", value, len(rows)))
+    return [replace(x, remedies=(*x.remedies, *shared.pop(x.trouble, ()))) for x in issues]
+
+
+class _Finder:
+    def __init__(self, review: Review) -> None:
+        self.review, self.marks = review, review.table.marks
+        self.lines = review.table.transcript.lines
+        self.keys = list_kind_keys(self.lines)
+        parts = [review.draft.frame] if review.draft.frame else review.draft.base
+        self.nodes = {node.at: node for part in parts for node in part.walk()}
+
+    def check_file(self) -> Iterator[Issue]:
+        review = self.review
+        if review.faults:
+            yield Issue(Trouble.LIMIT)
+        for row in review.table.rows:
+            if row.is_unread_page and f"kind.{row.at}" not in self.marks:
+                skip = Remedy(f"kind.{row.at}", Kind.SKIP)
+                yield Issue(Trouble.PAGE, remedies=(skip,), words=row.text)
+        for key, name in review.open_columns.items():
+            roles = (Role.RULE, Role.POINTS, Role.MINUS, Role.IGNORE)
+            yield Issue(Trouble.COLUMN, remedies=tuple(Remedy(key, x) for x in roles), words=name)
+        if review.nameless or not review.draft.base:
+            yield Issue(Trouble.NAMELESS)
+
+    def check_lost_rows(self) -> Iterator[Issue]:
+        """Yield the rows with points that count nowhere; those below an item, as that item."""
+        owners = set()
+        for row in self.review.rows:
+            key, owner = f"kind.{row.row.at}", self.nodes.get(row.explains)
+            is_left = row.kind in (Kind.SKIP, Kind.UNUSED) and not row.row.hidden
+            if is_left and key not in self.marks and find_loss(row.row.text):
+                kinds = (Kind.DEDUCTION, Kind.SKIP)
+                yield Issue(Trouble.DEDUCTION, row.row.at, tuple(Remedy(key, x) for x in kinds))
+            elif row.kind is not Kind.UNUSED:
+                continue
+            elif owner and not owner.children and any(inner.stated for inner in owner.details):
+                if owner.at not in owners and self.lines[owner.at].row != NO_ROW:
+                    yield self._compare(owner, owner.details)
+                owners.add(owner.at)
+            else:
+                yield Issue(Trouble.LOST, row.row.at, _offer_kinds(row))
+
+    def check_prices(self) -> Iterator[Issue]:
+        written = self.review.written
+        if written is None:
+            return
+        ruled = {row.row.at for row in self.review.rows if row.rules}
+        for at in sorted(written.unsettled):
+            price, node, row = written.prices[at], self.nodes.get(at), self.lines[at].row
+            is_item = row not in ruled and not (node and node.children)
+            choices = (*price.directions, Direction.FREE if is_item else Direction.READ)
+            key = self.keys[at].replace("kind", "price")
+            yield Issue(
+                Trouble.DEDUCTION if price.is_deduction else Trouble.PRICE,
+                row,
+                tuple(Remedy(key, choice) for choice in choices),
+                price.words,
+                related=self._list_rows(node.details if node else ()),
+            )
+
+    def check_sums(self, *, is_explained: bool) -> Iterator[Issue]:
+        """Yield the innermost sums that differ; the total only if nothing else may explain it."""
+        for node in self.nodes.values():
+            if node.is_guess and node.ceiling:
+                yield self._compare(node, node.children)
+        for doubt in self.review.draft.unsettled:
+            if doubt.kind is Open.SUM:
+                node = self.nodes[doubt.line]
+                issue = self._compare(node, node.children, doubt.given)
+                yield replace(issue, found=doubt.found or issue.found)
+            elif doubt.kind is Open.NO_POINTS:
+                yield from self._ask_points(doubt)
+            elif not is_explained:
+                yield self._compare_total(doubt.given or ZERO, doubt.found or ZERO)
+
+    def _compare(self, node: Node, rows: Sequence[Node], given: Decimal | None = None) -> Issue:
+        """Offer the ways in which a heading's points and those of its rows can both be right."""
+        given, points = given or node.worth or ZERO, [row.worth for row in rows if row.worth]
+        key, found, at = self.keys[node.at], sum(points, ZERO), self.lines[node.at].row
+        kinds = [Kind.CEILING] if found > given else []
+        if points[1:] and max(points) == given and key == f"kind.{at}":
+            kinds.append(Kind.LEVELS)
+        kinds += [Kind.SUM] if node.children else [Kind.SUM, Kind.WHOLE]
+        remedies = (*(Remedy(key, kind) for kind in kinds), Remedy(f"points.{at}"))
+        related = self._list_rows(rows)
+        return Issue(Trouble.SUM, at, remedies if at >= 0 else (), "", given, found, related)
+
+    def _ask_points(self, doubt: Doubt) -> Iterator[Issue]:
+        line = self.lines[doubt.line]
+        rest = next((offer.value for offer in doubt.offers if offer.what is Say.POINTS), None)
+        key = "start" if line.assumed else f"points.{line.row}"
+        remedies = (*([Remedy(key, str(rest))] if rest else []), Remedy(key))
+        if not line.assumed:
+            skip = Remedy(self.keys[doubt.line], Kind.SKIP)
+            is_own_row = skip.key == f"kind.{line.row}"
+            yield Issue(Trouble.NO_POINTS, line.row, (*remedies, *[skip] * is_own_row))
+        elif key not in self.marks:
+            yield Issue(Trouble.START, remedies=remedies)
+
+    def _compare_total(self, given: Decimal, found: Decimal) -> Issue:
+        table = self.review.table
+        total = table.transcript.total or given
+        row = max((at for at, points in table.sums.items() if points == total), default=NO_ROW)
+        key = f"points.{row}"
+        remedies = (Remedy(key, str(total + found - given)), Remedy(key)) if row >= 0 else ()
+        related = self._list_rows(self.review.draft.base)
+        return Issue(Trouble.TOTAL, row, remedies, "", given, found, related)
+
+    def _list_rows(self, nodes: Sequence[Node]) -> tuple[int, ...]:
+        return tuple(self.lines[node.at].row for node in nodes)
+
+
+def _offer_kinds(row: RowReview) -> tuple[Remedy, ...]:
+    kinds = (Kind.DEDUCTION, Kind.BONUS, Kind.SKIP)
+    offered = kinds if is_each(row.row.text) else (Kind.ITEM, *kinds)
+    return tuple(Remedy(f"kind.{row.row.at}", kind) for kind in offered)

@@ -1,0 +1,141 @@
+"""Read an item's rule from its words and from the rows below it, and say what stays open."""
+
+from dataclasses import dataclass, replace
+from decimal import Decimal
+
+from models.criteria.rules.kinds import RuleKind
+from models.criteria.rules.transcript.model import Direction, Line
+from models.criteria.rules.transcript.nesting import may_add_up
+from models.criteria.rules.transcript.scoring import (
+    SAID_AT_MOST,
+    Scoring,
+    find_loss,
+    scoring_of,
+    split_rules,
+)
+from models.criteria.rules.transcript.tree import ZERO, Node, describe
+from models.criteria.rules.transcript.wording import (
+    Priced,
+    clean,
+    find_reference,
+    is_minus,
+    limits_losses,
+    most_in,
+    price_each,
+    unsigned_each,
+)
+
+
+@dataclass(frozen=True, slots=True)
+class LoosePrice:
+    """A price that no rule applies as the file has it, and the `directions` that would make one."""
+
+    words: str
+    points: Decimal
+    directions: tuple[Direction, ...]
+    is_deduction: bool = False
+    """The file says that it is taken off, but not in a way that can be counted."""
+
+
+def list_details(node: Node) -> list[Node]:
+    """List the lines that explain a node, at any depth."""
+    return list(replace(node, children=[]).walk())[1:]
+
+
+def list_words(node: Node) -> tuple[str, ...]:
+    """List the sentences that explain a node."""
+    texts = (node.line.more, *(describe(each.line) for each in list_details(node)))
+    return tuple(split_rules("\n".join(texts)))
+
+
+def read_scoring(node: Node, direction: str) -> Scoring:
+    """Read an item's rule, in which a price without a sign has this direction."""
+    free = Scoring(RuleKind.POINTS, {}, kept=list_words(node))
+    losses, texts, remarks = [], [node.line.more], []
+    for each in list_details(node):
+        line, loss = each.line, _get_loss(each.line)
+        is_nested = any(inner.children and inner.line.number for inner in each.children)
+        if loss and each.children and is_minus(line.name) and not is_nested:
+            texts += [f"{line.name}: tối đa {loss:f} điểm".replace(".", ","), line.more]
+        elif is_nested or (loss and (each.children or _is_range(line))):
+            return free
+        elif loss and not line.plus and not (line.points and line.minus):
+            words = clean(line.text)
+            losses.append(Priced(words, loss, most_in(words)))
+        elif limits_losses(line.text) and _names_other_row(line, node.line):
+            remarks += split_rules(line.text)
+        else:
+            texts.append(describe(line))
+    worth, text = node.worth or ZERO, "\n".join(texts)
+    scoring = scoring_of(node.line.name, text, worth, losses, direction)
+    if scoring.kind is RuleKind.POINTS and direction == Direction.MINUS and node.line.minus:
+        losses.append(Priced(node.line.name, node.line.minus))
+        scoring = scoring_of(node.line.name, text, worth, losses, direction)
+    if node.whole or scoring.kind is RuleKind.POINTS:
+        return free
+    long = (each.words for each in losses if len(each.words) > SAID_AT_MOST)
+    return replace(scoring, kept=(*scoring.kept, *remarks, *long))
+
+
+def find_direction(node: Node) -> str:
+    """Return an item's direction: its own, or that of the heading above its unsigned prices."""
+    lines = (row.line for row in list_details(node))
+    below = {line.direction for line in lines if any(map(unsigned_each, _list_rules(line)))}
+    is_headed = below == {Direction.MINUS} and not any(map(unsigned_each, _list_rules(node.line)))
+    return Direction.MINUS if is_headed else node.line.direction
+
+
+def find_loose_price(node: Node, *, is_group: bool) -> LoosePrice | None:
+    """Find a price of an item or a heading that counts nowhere, unless a direction is given."""
+    lines = [node.line, *(row.line for row in list_details(node))]
+    rules = [rule for line in lines for rule in _list_rules(line)]
+    price = next((x for rule in rules if (x := price_each(rule)) and x.points != node.worth), None)
+    priced = lines[1:] if is_group else lines  # a heading's cell sums up those below it
+    losses = [(line.name, _get_loss(line)) for line in priced if _get_loss(line)]
+    losses += [(rule, points) for rule in rules if (points := find_loss(rule))]
+    if node.whole or not (price or losses):
+        return None
+    stated = read_scoring(node, "")
+    if not is_group and not node.levels and stated.kind is not RuleKind.POINTS:
+        return _find_unread_cell(node.line, stated)
+    directions = []
+    if not node.levels and read_scoring(node, Direction.MINUS).kind is RuleKind.SUBTRACT:
+        directions.append(Direction.MINUS)
+    is_count = read_scoring(node, Direction.PLUS).kind is RuleKind.COUNT
+    if not is_group and (is_count or may_add_up(node.details)):
+        directions.append(Direction.PLUS)
+    if price and directions:
+        return LoosePrice(price.words, price.points, tuple(directions))
+    return LoosePrice(*losses[0], tuple(directions), is_deduction=True) if losses else None
+
+
+def _find_unread_cell(line: Line, scoring: Scoring) -> LoosePrice | None:
+    """Return the number in an item's own column of deductions, unless its rule has that number."""
+    violations = scoring.values.get("violations", ())
+    applied = [loss.get(key) for loss in violations for key in ("points", "cap")]
+    applied += [
+        scoring.values.get("params", {}).get("taken_max"),
+        line.points and float(line.points),
+    ]
+    if not line.minus or float(line.minus) in applied:
+        return None
+    return LoosePrice(line.name, line.minus, (), is_deduction=True)
+
+
+def _list_rules(line: Line) -> list[str]:
+    return split_rules(describe(line) if line.each else line.text)
+
+
+def _is_range(line: Line) -> bool:
+    return line.up_to and not most_in(line.text)
+
+
+def _names_other_row(note: Line, item: Line) -> bool:
+    """Tell whether a note below an item refers to another row, such as the whole part."""
+    named = find_reference(note.text).replace(".", "")
+    return named not in ("", item.number.replace(".", ""))
+
+
+def _get_loss(line: Line) -> Decimal:
+    """Return what one occasion costs by a line's cells."""
+    return line.minus or -min(line.points or ZERO, ZERO)

@@ -1,0 +1,270 @@
+"""Where the file is silent its row asks, and one of the row's remedies puts it right."""
+
+from dataclasses import replace
+from random import Random
+
+import pytest
+
+from handlers.criteria.transcript_grid import build_grid
+from handlers.i18n import translator
+from models.criteria.rules.editing.lines import read_lines
+from models.criteria.rules.editing.rows import Edit, edit_row
+from models.criteria.rules.table import read_table
+from models.criteria.rules.transcript.corrections import check_correction
+from models.criteria.rules.transcript.issues import Trouble, find_issues
+from models.criteria.rules.transcript.model import UNREAD_PAGE
+from models.criteria.rules.transcript.proposals import find_contradictions
+from models.criteria.rules.transcript.review import review_file
+from tests.criteria.rules.own_rows import (
+    HEADINGS,
+    PARTS,
+    SILENT_GROUP,
+    TOTAL,
+    UNSIGNED,
+    find,
+    make_rows,
+    shape,
+)
+from tests.tiers import list_seeds
+
+T = translator("vi")
+
+
+class Owner:
+    """Looks at the grid of a file, and presses its remedies by their labels."""
+
+    def __init__(self, *texts, rows=None):
+        self.rows, self.corrections = rows or make_rows(*texts), []
+        self.correct()
+
+    def correct(self, *corrections):
+        self.corrections += [check_correction(*pair) for pair in corrections]
+        self.review = review_file(self.rows, self.corrections, 2026)
+        self.grid, self.data = build_grid(self.review, T), self.review.written.data
+        return self
+
+    @property
+    def fixes(self):
+        cells = (x for section in self.grid.sections for row in section.rows for x in row.cells)
+        questions = [*self.grid.questions, *filter(None, (cell.question for cell in cells))]
+        return [fix for question in questions for fix in question.fixes]
+
+    @property
+    def troubles(self):
+        return [issue.trouble for issue in find_issues(self.review)]
+
+    @property
+    def is_ticked(self):
+        return self.grid.status.tone == "good" and not self.grid.is_open
+
+    def press(self, label):
+        fix = next(fix for fix in self.fixes if fix.label == label)
+        return self.correct((fix.key, fix.value))
+
+    def list_kinds(self):
+        return [item.kind for item in read_table(self.data).items]
+
+
+def test_a_price_without_a_sign_is_asked_about_and_stays_free_until_then():
+    owner = Owner(UNSIGNED)
+
+    assert (owner.troubles, owner.is_ticked) == ([Trouble.PRICE] * 3, False)
+    assert [fix.label for fix in owner.fixes[:3]] == ["Trừ", "Cộng", "Tự nhập điểm"]
+    assert owner.list_kinds() == ["points"] * 4
+
+    owner.press("Trừ").press("Cộng").press("Tự nhập điểm")
+
+    assert (owner.list_kinds(), owner.is_ticked) == (
+        ["points", "subtract", "count", "points"],
+        True,
+    )
+    assert [row.cells[-1].text for row in owner.grid.sections[0].rows[1:4]] == [
+        "0 lần → 20; 2 lần → 12",
+        "0 lần → 0; 2 lần → 10",
+        "Tự nhập điểm",
+    ]
+    assert find_contradictions(read_table(owner.data)) == []
+
+
+def test_like_rows_are_answered_by_one_correction():
+    owner = Owner(UNSIGNED).press("Trừ: cả 3 dòng")
+
+    assert (owner.list_kinds()[1:], owner.is_ticked) == (["subtract"] * 3, True)
+    assert len(owner.corrections) == 1
+
+
+@pytest.mark.parametrize(
+    ("words", "kind"),
+    [
+        ("Mỗi mô hình giảm nghèo: 2 điểm", "points"),
+        ("Mỗi vụ gây rối nơi công cộng 2 điểm", "points"),
+        ("Mỗi lần dạy thêm 2 điểm", "points"),
+        ("Mỗi vụ xử phạt 2 điểm", "points"),
+        ("Mỗi chỉ tiêu không đạt được: 2 điểm", "points"),
+        ("Mỗi lần vi phạm tính 2 điểm", "points"),
+        ("Mất trật tự: 2 điểm/lần", "points"),
+        ("Mỗi sáng kiến cộng 2 điểm", "points"),
+        ("-2 điểm/lần", "subtract"),
+        ("Trừ điểm với mỗi hồ sơ trễ: 2 điểm", "subtract"),
+        ("+2 điểm/bài", "count"),
+        ("Mỗi lần phát hiện sai phạm được 2 điểm", "count"),
+    ],
+)
+def test_only_a_sign_or_a_verb_of_the_price_itself_gives_it_a_direction(words, kind):
+    owner = Owner(f"{HEADINGS} | Cách chấm", f"1 | Việc một | 10 | {words}\n2 | Khác | 90 |", TOTAL)
+
+    assert (owner.list_kinds()[0], owner.is_ticked) == (kind, kind != "points")
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        f"{HEADINGS} | Điểm trừ\n1 | Họp | 10 | Vắng: 2 điểm/lần\n2 | Khác | 90 |",
+        f"{HEADINGS}\n1 | Họp | 10\n1.1 | Điểm trừ |\n- | Vắng: 2 điểm/lần |\n2 | Khác | 90",
+    ],
+)
+def test_a_column_or_a_heading_gives_the_direction(text):
+    owner = Owner(text, TOTAL)
+
+    assert (owner.list_kinds(), owner.is_ticked) == (["subtract", "points"], True)
+
+
+@pytest.mark.parametrize("heading", ["III | Điểm cộng, điểm trừ |\n1", "III"])
+@pytest.mark.parametrize(("label", "part"), [("Trừ", "deductions"), ("Cộng", "bonus")])
+def test_a_price_beside_the_parts_asks_too(heading, label, part):
+    owner = Owner(HEADINGS, PARTS, f"{heading} | Đơn thư | 2 điểm/lần", TOTAL)
+
+    assert owner.troubles == [Trouble.PRICE]
+    assert "per_unit" not in owner.data["bonus"]["items"][0]
+
+    owner.press(label)
+
+    assert (owner.data[part]["items"][0]["per_unit"], owner.is_ticked) == (2, True)
+
+
+def test_the_head_is_told_of_a_stored_guess_until_she_has_chosen_the_rule():
+    data = Owner(UNSIGNED).data
+    find(data, "I.2").update(kind="count", params={"per_unit": 4})
+    index = next(at for at, line in enumerate(read_lines(data)) if line.code == "I.2")
+
+    assert [rule.item.code for rule in find_contradictions(read_table(data))] == ["I.2"]
+    assert find_contradictions(read_table(data | {"id": "typed-by-hand"})) == []
+    for edit, typed in ((Edit.EACH, "4"), (Edit.LESS, "Xây không phép = 4"), (Edit.FREE, "")):
+        assert find_contradictions(read_table(edit_row(data, index, edit, typed)[0])) == []
+
+
+@pytest.mark.parametrize(
+    ("labels", "points"),
+    [(["Tính tối đa 20"], 100), (["Lấy tổng 30", "Lấy tổng 40", "Lấy tổng 110"], 110)],
+)
+def test_a_sum_that_differs_is_mended_at_its_row_and_no_row_moves(labels, points):
+    owner = Owner(SILENT_GROUP)
+    before = shape(owner.data)
+
+    assert (owner.troubles, owner.grid.status.label) == (
+        [Trouble.SUM],
+        "Cộng được 110, tệp ghi 100",
+    )
+
+    for label in labels:
+        assert not owner.is_ticked
+        owner.press(label)
+
+    assert (owner.is_ticked, owner.data["scale"]["base_max"]) == (True, points)
+    assert shape(owner.data) == before
+
+
+def test_an_unnumbered_list_that_differs_is_asked_about_at_its_item():
+    text = SILENT_GROUP.replace("1.1 |", "- |").replace("1.2 |", "- |").replace("1.3 |", "- |")
+
+    assert shape(Owner(text).press("Tính tối đa 20").data) == [[[10, 10, 10], 10], [40, 30]]
+    assert Owner(text).press("Chỉ là diễn giải").is_ticked
+
+
+def test_a_row_without_points_is_offered_what_is_missing():
+    owner = Owner(HEADINGS, PARTS.replace("| 15", "|"), TOTAL)
+
+    assert owner.troubles == [Trouble.NO_POINTS]
+    assert owner.press("15 điểm").is_ticked
+
+
+@pytest.mark.parametrize(
+    ("text", "label", "kind"),
+    [
+        (PARTS + TOTAL + "\nLưu ý: mỗi ngày nộp muộn trừ 1 điểm", "Điểm trừ", "deduction"),
+        (
+            PARTS.replace("Phong trào", "Phong trào (mỗi lần vắng trừ 1 điểm)") + TOTAL,
+            "Trừ",
+            "subtract",
+        ),
+        (
+            PARTS + " | Chậm từ 3 đến 5 ngày, mỗi lần trừ 2 điểm |\n" + TOTAL,
+            "Tự nhập điểm",
+            "points",
+        ),
+    ],
+)
+def test_a_deduction_that_counts_nowhere_is_open(text, label, kind):
+    owner = Owner(HEADINGS, text)
+
+    assert (owner.troubles, owner.is_ticked) == ([Trouble.DEDUCTION], False)
+    assert owner.press(label).is_ticked
+    assert owner.list_kinds()[-1] == kind
+
+
+def test_an_unread_page_is_open_until_it_is_left_out():
+    *rows, page = make_rows(HEADINGS, PARTS, TOTAL, UNREAD_PAGE.format(number=2))
+    owner = Owner(rows=[*rows, replace(page, hidden=True)])
+
+    assert "Trang 2" in owner.grid.questions[0].text
+    assert not owner.is_ticked
+    assert owner.press("Bỏ qua trang này").is_ticked
+
+
+def test_a_table_beyond_the_limit_says_so_on_its_grid(monkeypatch):
+    monkeypatch.setattr("models.criteria.rules.check.MOST_ROWS", 5)
+    owner = Owner(HEADINGS, PARTS, TOTAL)
+
+    assert (owner.troubles, owner.grid.status.tone) == ([Trouble.LIMIT], "bad")
+    assert "5" in owner.grid.questions[0].text
+
+
+def test_a_heading_around_all_parts_is_held_against_them():
+    owner = Owner(HEADINGS, "A | ĐIỂM CHUẨN | 90", PARTS)
+
+    assert owner.troubles == [Trouble.SUM]
+    assert owner.press("Lấy tổng 100").troubles == []
+
+
+CELLS = (
+    ("I", "II", "1", "2", "3", "1.1", "a", "b", "-", "", "A"),
+    (
+        *["Việc tốt"] * 4,
+        "Điểm cộng",
+        "Điểm trừ",
+        "Điểm cộng, điểm trừ",
+        "Việc (tối đa 20 điểm)",
+        "Tổng cộng",
+        "Mỗi lần chậm trừ 2 điểm",
+    ),
+    ("", "", "10", "20", "5", "-2", "0", "0-5", "2 điểm/lần", "+3", "+1đ/bài", "-1/lần", "10¶5"),
+    (*[""] * 5, "Tốt: 10 điểm; khá: 5 điểm", "Mỗi lỗi trừ 1 điểm", "Vắng: 1 điểm/lần"),
+)
+
+
+@pytest.mark.parametrize("seed", list_seeds(100))
+def test_any_rows_and_any_remedies_leave_a_grid_and_a_valid_table(seed):
+    chance = Random(seed)  # noqa: S311 - a table that can be made again
+    lines = (" | ".join(map(chance.choice, CELLS)) for _ in range(chance.randint(3, 16)))
+    rows = make_rows(f"{HEADINGS} | Cách chấm", PARTS, *lines)
+    corrections = []
+    for _ in range(4):
+        review = review_file(rows, corrections, 2026)
+        grid, issues = build_grid(review, T), find_issues(review)
+        cells = (x for section in grid.sections for row in section.rows for x in row.cells)
+
+        assert list(review.faults) == []
+        assert len(grid.questions) + sum(bool(cell.question) for cell in cells) == len(issues)
+
+        remedies = [x for issue in issues for x in issue.remedies if x.value]
+        corrections += [check_correction(*x[:2]) for x in chance.sample(remedies, bool(remedies))]

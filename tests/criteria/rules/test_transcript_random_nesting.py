@@ -1,0 +1,162 @@
+"""Random tables with ceilings, blocks and unsigned prices are read right, or get no tick."""
+
+from dataclasses import dataclass, field
+from itertools import count
+from random import Random
+
+import pytest
+
+from handlers.criteria.transcript_grid import describe_status
+from handlers.i18n import translator
+from models.criteria.rules.items import parse_answer
+from models.criteria.rules.points import total
+from models.criteria.rules.table import read_table
+from models.criteria.rules.transcript.issues import find_issues
+from models.criteria.rules.transcript.review import review_file
+from tests.criteria.rules.own_rows import make_rows
+from tests.tiers import list_seeds
+
+T = translator("vi")
+MOST_TAPS = 15
+SENTENCES = {
+    "minus": ("Mỗi lần trừ {} điểm", "-{} điểm/lần", "{} điểm/lần", "Mỗi vụ: {} điểm"),
+    "plus": ("Mỗi lần được {} điểm", "+{} điểm/lần", "{} điểm/lần", "Mỗi vụ: {} điểm"),
+}
+
+
+@dataclass
+class Row:
+    """What a row means. `meant` is the remedy that its writer would press."""
+
+    name: str
+    points: int = 0
+    meant: str = ""
+    price: int = 0
+    rows: list["Row"] = field(default_factory=list)
+    cell: str = ""
+    rule: str = ""
+
+    def score(self, answers):
+        if self.rows:
+            added = sum(row.score(answers) for row in self.rows)
+            return max(added, -self.price) if self.price else min(added, self.points)
+        given = answers[self.name]
+        if self.meant == "minus":
+            left = self.points - given * self.price
+            return max(left, 0) if self.points else left
+        return min(given * self.price, self.points) if self.price else given
+
+    def walk(self):
+        yield self
+        for row in self.rows:
+            yield from row.walk()
+
+
+class Writer:
+    def __init__(self, seed):
+        self.chance = Random(seed)  # noqa: S311 - the same tables on every run
+        self.names = (f"Việc {chr(97 + n // 26)}{chr(97 + n % 26)}x" for n in count())
+        self.parts = [self.write_heading(3) for _ in range(self.chance.randint(2, 3))]
+
+    def write_item(self):
+        points, meant = self.chance.choice((10, 15, 20)), self.chance.choice(("", "", *SENTENCES))
+        price = self.chance.randint(1, 4) if meant else 0
+        rule = self.chance.choice(SENTENCES[meant]).format(price) if meant else ""
+        return Row(next(self.names), points, meant, price, cell=str(points), rule=rule)
+
+    def write_price(self, meant, limit, *, is_signed):
+        price, sign = self.chance.randint(1, 4), {"minus": "-", "plus": "+"}[meant] * is_signed
+        return Row(next(self.names), limit, meant, price, cell=f"{sign}{price} điểm/lần")
+
+    def write_heading(self, depth):
+        chance, name = self.chance, next(self.names)
+        if depth > 1 and chance.random() < 0.3:
+            return self.write_blocks(name)
+        rows = [
+            self.write_heading(depth - 1)
+            if depth > 1 and chance.random() < 0.3
+            else self.write_item()
+            for _ in range(chance.randint(2, 3))
+        ]
+        points, meant = sum(row.points for row in rows), ""
+        cell = str(points)
+        if chance.random() < 0.4:
+            points, meant = points - 3, "ceiling"
+            cell = chance.choice((f"{points}", f"{points} (tối đa)", f"Tối đa {points} điểm"))
+            name += chance.choice(("", f" (tối đa {points} điểm)"))
+            if chance.random() < 0.3:
+                rows.append(self.write_price("plus", points, is_signed=False))
+        if chance.random() < 0.2:
+            rows.append(self.write_price("minus", 0, is_signed=chance.random() < 0.5))
+        return Row(name, points, meant, rows=rows, cell=cell)
+
+    def write_blocks(self, name):
+        chance = self.chance
+        points, cap = chance.choice((30, 40)), chance.choice((5, 30))
+        gains = [Row(next(self.names), 10, cell="10")] * chance.randint(0, 1)
+        gains += [self.write_price("plus", points, is_signed=chance.random() < 0.5) for _ in "ab"]
+        losses = [self.write_price("minus", 0, is_signed=chance.random() < 0.5) for _ in "ab"]
+        blocks = [
+            Row("Điểm cộng", points, "ceiling", rows=gains, cell=f"+{points} điểm (tối đa)"),
+            Row("Điểm trừ", 0, price=cap, rows=losses, cell=f"-{cap} điểm (tối đa)"),
+        ]
+        return Row(name, points, rows=blocks, cell=str(points))
+
+    def lay_out(self):
+        """Return the rows of the file, and what each of them means."""
+        is_dotted = self.chance.random() < 0.5
+        styles = (("I", "II", "III"), "12345", ("a)", "b)", "c)", "d)", "đ)"), "12345")
+
+        def write(rows, above):
+            for at, row in enumerate(rows):
+                path = (*above, str(at + 1))
+                number = ".".join(path) if is_dotted else styles[len(above)][at]
+                number = (
+                    f"{styles[2][int(path[2]) - 1][0]}.{number}"
+                    if path[3:] and not is_dotted
+                    else number
+                )
+                yield f"{number} | {row.name} | {row.cell} | {row.rule}"
+                yield from write(row.rows, path)
+
+        points = sum(part.points for part in self.parts)
+        lines = [
+            "TT | Nội dung | Điểm | Cách chấm",
+            *write(self.parts, ()),
+            f" | Tổng cộng | {points} |",
+        ]
+        meanings = [Row(""), *(row for part in self.parts for row in part.walk()), Row("")]
+        return make_rows(*lines), meanings
+
+    def compare_scores(self, data):
+        table = read_table(data)
+        leaves = [row for part in self.parts for row in part.walk() if not row.rows]
+        items = {x.name: next(y for y in table.items if x.name in y.name_vi) for x in leaves}
+        for _ in range(5):
+            given = {row.name: self.chance.choice((0, 1, 3, 9)) for row in leaves}
+            answers = {x.code: parse_answer(x, str(given[name])) for name, x in items.items()}
+            totals = total(table, answers)
+            assert list(totals.by_part.values()) == [part.score(given) for part in self.parts]
+
+
+@pytest.mark.parametrize("seed", list_seeds(40))
+def test_a_table_is_right_once_it_is_ticked_and_its_remedies_lead_there(seed):
+    writer, corrections = Writer(seed), []
+    rows, meanings = writer.lay_out()
+    review = review_file(rows, corrections, 2026)
+    while issues := find_issues(review):
+        assert describe_status(review, issues, T).tone != "good"
+        right = (
+            x
+            for issue in issues
+            for x in issue.remedies
+            if x.rows == 1 and x.value == meanings[issue.row].meant != ""
+        )
+        remedy = next(right, None)
+        assert remedy, issues
+        corrections.append(remedy[:2])
+        assert len(corrections) <= MOST_TAPS
+        review = review_file(rows, corrections, 2026)
+
+    assert describe_status(review, [], T).tone == "good"
+    writer.compare_scores(review.written.data)
