@@ -106,6 +106,8 @@ def format_highest_points(item: Terms | Group, t: Translator) -> str:
 
 def format_standard_points(item: Terms | Group, t: Translator) -> str:
     """Format the standard points (the 100 of 118,4/100), or else the highest points."""
+    if not item.max and item.taken_max:
+        return f"−{t.points(item.taken_max)}"
     return t.points(item.max) if item.max else format_highest_points(item, t)
 
 

@@ -11,7 +11,9 @@ from handlers.scoring.scorebook.book import build_score_workbook
 from handlers.scoring.scorebook.parts import FIRST_COLUMN, MIN_PRINT_SCALE, plan_printing
 from models.criteria.rules.points import sum_points
 from models.criteria.rules.settings import Layer
+from models.criteria.rules.table import read_table
 from models.shared.points import ZERO
+from tests.criteria.rules.own_rows import CAPPED_GROUP, read
 from tests.office import convert, need_soffice, recalculated
 from tests.papers import EN, HOSTILE, SECRETS, VI, secretive
 from tests.scoring.score_tables import NOW, sample_table, score_table
@@ -83,6 +85,13 @@ def test_totals_are_formulas_and_bring_their_values_along():
 def test_libreoffice_comes_to_the_same(seed, tmp_path):
     need_soffice()
     table = score_table(8, seed=seed)
+
+    assert not differing(build_score_workbook(table, VI, NOW), tmp_path)
+
+
+def test_libreoffice_comes_to_the_same_within_the_limits_of_groups(tmp_path):
+    need_soffice()
+    table = score_table(4, table=read_table(read(CAPPED_GROUP)))
 
     assert not differing(build_score_workbook(table, VI, NOW), tmp_path)
 

@@ -21,7 +21,15 @@ from tests.criteria.rules.criteria_tables import (
     sample_document,
     small_document,
 )
-from tests.criteria.rules.own_rows import CEILINGS, HEADINGS, read
+from tests.criteria.rules.own_rows import (
+    BLOCKS,
+    CAPPED_BONUS,
+    CAPPED_GROUP,
+    CEILINGS,
+    HEADINGS,
+    PARTS,
+    read,
+)
 from tests.office import convert, need_soffice, recalculated
 from tests.scoring.workbooks import NOW, Desk, any_answers, view_of
 
@@ -69,6 +77,8 @@ def views():
     above = {"DT.1": Answer(count=300), "DT.2": Answer(tier=2), "DT.3": Answer(Decimal(7))}
     yield "open bonus", view_of(imported(bonus=OPEN_BONUS), above)
     yield "ceiling", view_of(CEILING, CEILING_ANSWERS)
+    for name, (text, answers) in NESTED.items():
+        yield name, view_of(read(text), answers)
     yield from _small_views()
     yield from _edges()
 
@@ -99,6 +109,20 @@ CEILING_ANSWERS = {
     "I.3": Answer(Decimal(10)),
     "II.1": Answer(Decimal(20)),
     "II.3": Answer(count=2),
+}
+
+
+NESTED = {
+    "capped group": (CAPPED_GROUP, {f"I.1.{n}": Answer(Decimal(9)) for n in (1, 2, 3)}),
+    "blocks": (
+        BLOCKS,
+        {"1.1.2": Answer(count=4), "1.1.3": Answer(count=1), "2.2.1": Answer(counts={"v1": 3})}
+        | {"1.2.1": Answer(counts={"v1": 1}), "2.2.2": Answer(counts={"v1": 4})},
+    ),
+    "capped bonus": (
+        HEADINGS + PARTS + CAPPED_BONUS,
+        {"III.1.1": Answer(count=2), "III.1.2": Answer(count=1)},
+    ),
 }
 
 

@@ -1,11 +1,14 @@
 """Build the formulas and validations of an item's cells in a self-score workbook."""
 
+from collections.abc import Callable, Sequence
 from decimal import Decimal
+from itertools import groupby
 from typing import Any
 
 from handlers.criteria.sheetbook.layout import RESULT, Block, strip_markup
 from handlers.i18n import Translator
 from models.criteria.rules.answers import MOST_TIMES
+from models.criteria.rules.table import Group, Item
 from models.criteria.rules.terms import Violation
 
 # -- formulas -------------------------------------------------------------------------------------
@@ -24,6 +27,29 @@ def format_formula_number(value: Decimal | None) -> str:
 def wrap_if_number(cell: str, formula: str) -> str:
     """Wrap a formula so that it applies only to a number, and gives "?" for other content."""
     return f'IF(ISNUMBER({cell}),{formula},IF({cell}="","","?"))'
+
+
+def build_sum_formula(group: Group, add_rows: Callable[[Sequence[Group | Item]], str]) -> str:
+    """Build the formula of `Group.add_rows`; `add_rows` sums neighbouring rows without limits."""
+    terms = []
+    for has_limits, rows in groupby(group.children, _has_limits):
+        if has_limits:
+            groups = (row for row in rows if isinstance(row, Group))
+            terms += [limit_formula(row, build_sum_formula(row, add_rows)) for row in groups]
+        else:
+            terms.append(add_rows(list(rows)))
+    return "+".join(terms)
+
+
+def _has_limits(row: Group | Item) -> bool:
+    return isinstance(row, Group) and (row.is_limited or bool(row.limited))
+
+
+def limit_formula(group: Group, added: str) -> str:
+    """Keep the formula of a group's sum within the group's own limits."""
+    if group.taken_max is not None:
+        added = f"MAX({added},-{format_formula_number(group.taken_max)})"
+    return f"MIN({added},{format_formula_number(group.max)})" if group.has_ceiling else added
 
 
 def build_deduction_formula(block: Block) -> str:

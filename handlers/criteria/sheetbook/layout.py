@@ -114,6 +114,12 @@ class Layout:
         return max((heading.last for heading in self.headings), default=HEADER)
 
     @cached_property
+    def spans(self) -> dict[str, tuple[int, int]]:
+        """The first and last row of each group and item, by its code."""
+        groups = {heading.group.code: (heading.row, heading.last) for heading in self.headings}
+        return groups | {x.item.code: (x.row, x.row + len(x.below)) for x in self.blocks}
+
+    @cached_property
     def parts(self) -> dict[str, Heading]:
         """Part code -> its row."""
         return {heading.group.code: heading for heading in self.headings if heading.top}

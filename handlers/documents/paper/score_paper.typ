@@ -120,7 +120,10 @@
             text(size: 8.5pt, weight: "bold", name))),
         ),
         ..for row in sheet.rows {
-          if row.kind == "group" {
+          if row.kind == "group" and "cells" in row {
+            (strong(row.code), strong(row.name), strong(row.max),
+              ..row.cells.map(cell => strong(cell.points)))
+          } else if row.kind == "group" {
             (strong(row.code), strong(row.name), strong(row.max),
               table.cell(colspan: units)[])
           } else if row.kind == "sum" {

@@ -84,7 +84,7 @@ class AppraisalGrid(SheetGrid):
             ),
             Figure(t.points(sums.total), t("provisional")),
             tuple(links),
-            self.write_subtotals(sums.by_part),
+            self.write_subtotals({**sums.by_part, **sums.by_group}),
         )
 
     def read_item(self, item: Item) -> Row:

@@ -72,7 +72,7 @@ class ProxyGrid(SheetGrid):
             t("Fill in the total, or the parts, or the items."),
             Figure(t.points(view.points), f"/{t.points(self.table.scale.base_max)}"),
             (button(t("Check and save"), "proxy.show", self.subject_id, style="primary"),),
-            self.write_subtotals(view.totals.by_part),
+            self.write_subtotals({**view.totals.by_part, **view.totals.by_group}),
         )
 
     def list_keys(self) -> Iterable[str]:

@@ -103,7 +103,7 @@ class OwnGrid(SheetGrid):
             ),
             Figure(t.points(view.points), f"/{t.points(self.table.scale.base_max)}"),
             tuple(links),
-            self.write_subtotals(view.totals.by_part),
+            self.write_subtotals({**view.totals.by_part, **view.totals.by_group}),
             "" if is_submitted else self._write_warning(),
         )
 

@@ -7,11 +7,12 @@ from handlers.criteria.criteria_view import list_table_differences
 from handlers.documents.paper.letterhead import Letterhead, format_letterhead, list_signers
 from handlers.documents.word import Column, Official, render_pdf, to_paper_text
 from handlers.i18n import Translator
+from handlers.scoring.papers.score_paper import walk_nodes
 from handlers.scoring.papers.standing_words import format_maximum_points
 from handlers.scoring.reading_view import describe_scoring
 from handlers.words import format_standard_points
 from models.criteria.rules.changes import Comparison
-from models.criteria.rules.table import CriteriaTable
+from models.criteria.rules.table import CriteriaTable, Group, Item
 from models.criteria.rules.terms import UNCAPPED
 
 Changes = tuple[int, Comparison] | None
@@ -43,18 +44,8 @@ def build_criteria_paper(
         capped = t("%(points)s points", points=format_standard_points(part, t))
         points = to_paper_text(t("No limit").lower() if part.highest == UNCAPPED else capped)
         paper.heading(f"{part.code}. {t.pick(part.name_vi, part.name_en)} ({points})")
-        rows = [
-            [
-                item.code,
-                t.pick(item.name_vi, item.name_en),
-                format_maximum_points(item, t),
-                to_paper_text(
-                    describe_scoring(item, part.code, t).replace("\n• ", "; ").removeprefix("• ")
-                ),
-            ]
-            for item in part.items
-        ]
-        paper.table(columns, rows)
+        shown = (row for row in walk_nodes(part) if isinstance(row, Item) or row.is_limited)
+        paper.table(columns, [_build_row(row, part, t) for row in shown])
     if changes is not None:
         year, comparison = changes
         paper.heading(to_paper_text(t("What changes since %(year)s", year=year)))
@@ -67,3 +58,17 @@ def build_criteria_paper(
     paper.say(to_paper_text(closing), before_signing=True)
     paper.signatures(list_signers(head, t))
     return paper
+
+
+def _build_row(row: Group | Item, part: Group, t: Translator) -> list[str]:
+    if isinstance(row, Item):
+        rule = describe_scoring(row, part.code, t).replace("\n• ", "; ").removeprefix("• ")
+    else:
+        rule = t(
+            "Items %(first)s to %(last)s together count at most %(points)s points.",
+            first=row.items[0].code,
+            last=row.items[-1].code,
+            points=format_standard_points(row, t),
+        )
+    name = t.pick(row.name_vi, row.name_en)
+    return [row.code, name, format_maximum_points(row, t), to_paper_text(rule)]

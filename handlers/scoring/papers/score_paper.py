@@ -17,6 +17,7 @@ from handlers.i18n import Translator
 from handlers.scoring.papers import standing_words
 from handlers.scoring.run_offs import sort_by_honour
 from handlers.words import explain_lower_grade
+from models.criteria.rules.points import counts_in_full
 from models.criteria.rules.settings import Layer
 from models.criteria.rules.table import Group, Item
 from models.scoring.queries.scores import ScoreTable, TableItem, TableRow
@@ -152,7 +153,20 @@ def _build_annex_row(
     }
     if isinstance(node, Item):
         line["cells"] = [_build_annex_cell(table, row.items.get(node.code), t) for row in rows]
+    elif node.is_limited:
+        line["cells"] = [{"points": _format_group_points(table, node, row, t)} for row in rows]
     return line
+
+
+def _format_group_points(table: ScoreTable, group: Group, row: TableRow, t: Translator) -> str:
+    """Format what a group with a limit counts, since its rows may add up to something else."""
+    points = {}
+    for code in group.codes & row.items.keys():
+        if row.items[code].not_assigned and counts_in_full(table.table, code):
+            points[code] = table.table.item(code).max
+        elif not row.items[code].not_assigned and (final := row.items[code].final) is not None:
+            points[code] = final
+    return standing_words.format_points(group.add_up(points) if points else None, t)
 
 
 def _build_annex_cell(table: ScoreTable, item: TableItem | None, t: Translator) -> Data:

@@ -95,7 +95,8 @@ def _list_node_rows(view: SheetView, node: Group | Item, t: Translator) -> Itera
     if isinstance(node, Item):
         yield _build_item_row(view, view.items[node.code], t)
         return
-    yield _build_heading("group", node, "", t)
+    points = view.totals.by_group.get(node.code)
+    yield _build_heading("group", node, "" if points is None else t.points2(points), t)
     for child in node.children:
         yield from _list_node_rows(view, child, t)
 

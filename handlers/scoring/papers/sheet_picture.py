@@ -3,7 +3,6 @@
 Single items would be too small to read in a chat; the paper and the workbook have them.
 """
 
-from collections.abc import Iterable
 from datetime import datetime
 from decimal import Decimal
 
@@ -90,7 +89,7 @@ def _build_part(view: SheetView, part: Group, t: Translator) -> Data:
 
 
 def _build_group_row(view: SheetView, node: Group | Item, t: Translator) -> Data:
-    points = _sum_points(view, [node] if isinstance(node, Item) else node.items)
+    points = _sum_points(view, node)
     return {
         "name": f"{node.code}. {t.pick(node.name_vi, node.name_en)}",
         "points": t.points2(points),
@@ -99,8 +98,11 @@ def _build_group_row(view: SheetView, node: Group | Item, t: Translator) -> Data
     }
 
 
-def _sum_points(view: SheetView, items: Iterable[Item]) -> Decimal:
-    return sum((view.totals.workings[item.code].points or ZERO for item in items), ZERO)
+def _sum_points(view: SheetView, node: Group | Item) -> Decimal:
+    workings = view.totals.workings
+    if isinstance(node, Item):
+        return workings[node.code].points or ZERO
+    return node.add_up({code: workings[code].points or ZERO for code in node.codes})
 
 
 def _describe_missing(view: SheetView, part: Group, t: Translator) -> str:

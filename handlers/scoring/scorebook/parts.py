@@ -1,14 +1,20 @@
 """One worksheet of the score workbook: a part's criteria as rows, each unit's layers as columns."""
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from decimal import Decimal
+from functools import partial
 
 from xlsxwriter import Workbook
 from xlsxwriter.format import Format
 from xlsxwriter.utility import xl_rowcol_to_cell
 from xlsxwriter.worksheet import Worksheet
 
+from handlers.criteria.sheetbook.cells import (
+    build_sum_formula,
+    format_formula_number,
+    limit_formula,
+)
 from handlers.criteria.sheetbook.layout import compute_row_height, write_max_points
 from handlers.documents.paper.typesetting import unescape_text
 from handlers.i18n import Translator
@@ -132,6 +138,7 @@ class PartWriter:
     ) -> None:
         self.sheet, self.look, self.table, self.part, self.t = sheet, look, table, part, t
         self.nodes = tuple(walk_nodes(part))
+        self.lines = {node.code: line for line, node in enumerate(self.nodes, start=FIRST_ROW)}
         self.sum_row = FIRST_ROW + len(self.nodes)
         pairs = [(row.sheet_id, column) for row in table.rows for column in list_columns(table)]
         self.columns = {pair: index for index, pair in enumerate(pairs, start=FIRST_COLUMN)}
@@ -249,7 +256,8 @@ class PartWriter:
         if known != value:  # the reader may know the part without its items
             self.sheet.write_number(self.sum_row, index, float(known), look)
             return
-        formula = f"ROUND(SUM({self._format_range(index)}),2)"
+        added = build_sum_formula(self.part, lambda rows: f"SUM({self._format_range(index, rows)})")
+        formula = f"ROUND({limit_formula(self.part, added)},2)"
         if self.table.table.caps[self.part.code] == self.part.max:
             formula = f"MIN({formula},{self._format_max_address()})"
         self.sheet.write_formula(self.sum_row, index, f"={formula}", look, float(value))
@@ -263,15 +271,22 @@ class PartWriter:
         elif not value:  # an optional part left blank is left out
             self.sheet.write_number(self.sum_row + 1, index, 0, look)
         else:
-            cells, maxima = self._format_range(index), self._format_range(MAX, fixed=True)
-            unassigned = f'SUMIF({cells},"{unescape_text(self.t("n/a"))}",{maxima})'
-            formula = f"={self._format_max_address()}-{unassigned}"
+            added = build_sum_formula(self.part, partial(self._add_assigned, index))
+            formula = f"={limit_formula(self.part, added)}"
             self.sheet.write_formula(self.sum_row + 1, index, formula, look, float(value))
 
-    def _format_range(self, index: int, *, fixed: bool = False) -> str:
-        first = xl_rowcol_to_cell(FIRST_ROW, index, col_abs=fixed)
-        last = xl_rowcol_to_cell(self.sum_row - 1, index, col_abs=fixed)
-        return f"{first}:{last}"
+    def _add_assigned(self, index: int, rows: Sequence[Group | Item]) -> str:
+        worth = sum((row.worth if isinstance(row, Group) else row.max for row in rows), Decimal(0))
+        cells, maxima = self._format_range(index, rows), self._format_range(MAX, rows, fixed=True)
+        unassigned = f'SUMIF({cells},"{unescape_text(self.t("n/a"))}",{maxima})'
+        return f"{format_formula_number(worth)}-{unassigned}"
+
+    def _format_range(
+        self, index: int, rows: Sequence[Group | Item], *, fixed: bool = False
+    ) -> str:
+        end = rows[-1].items[-1] if isinstance(rows[-1], Group) else rows[-1]
+        first = xl_rowcol_to_cell(self.lines[rows[0].code], index, col_abs=fixed)
+        return f"{first}:{xl_rowcol_to_cell(self.lines[end.code], index, col_abs=fixed)}"
 
     def _format_max_address(self) -> str:
         return str(xl_rowcol_to_cell(self.sum_row, MAX, col_abs=True))

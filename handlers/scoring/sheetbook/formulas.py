@@ -5,11 +5,16 @@ are no points. Sums leave words out by themselves. SUBTOTAL does not add up othe
 a group inside a part is not counted twice.
 """
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 
 from handlers.criteria.kinds import get_kind_view
-from handlers.criteria.sheetbook.cells import format_formula_number, quote_text
+from handlers.criteria.sheetbook.cells import (
+    build_sum_formula,
+    format_formula_number,
+    limit_formula,
+    quote_text,
+)
 from handlers.criteria.sheetbook.layout import (
     BEGUN,
     MARK,
@@ -25,6 +30,7 @@ from handlers.criteria.sheetbook.layout import (
 )
 from handlers.i18n import Translator
 from models.criteria.rules.points import counts_in_full
+from models.criteria.rules.table import Group, Item
 from models.scoring.queries.evidence import unproven_in
 from models.scoring.queries.sheet import SheetView
 from models.shared.points import ZERO
@@ -90,8 +96,8 @@ class Formulas:
     # -- sums ---------------------------------------------------------------------------------
 
     def heading(self, heading: Heading) -> str:
-        """Return the formula of a group's sum, or of a part's sum up to its cap."""
-        subtotal = f"SUBTOTAL(9,{_format_range(POINTS, heading.row + 1, heading.last)})"
+        """Return the formula of a group's sum within its limits, or a part's up to its cap."""
+        subtotal = limit_formula(heading.group, build_sum_formula(heading.group, self._add_points))
         caps = self.view.loaded.table.caps
         if not heading.top:
             return f"={subtotal}"
@@ -104,8 +110,23 @@ class Formulas:
         if heading.top:
             return float(self.view.totals.by_part[heading.group.code])
         workings = self.view.totals.workings
-        points = (workings[code].points for code in heading.group.codes)
-        return float(sum(value for value in points if value is not None))
+        points = {code: workings[code].points or ZERO for code in heading.group.codes}
+        return float(heading.group.add_up(points))
+
+    def _format_rows(self, column: str, rows: Sequence[Group | Item]) -> str:
+        spans = self.layout.spans
+        return _format_range(column, spans[rows[0].code][0], spans[rows[-1].code][1])
+
+    def _add_points(self, rows: Sequence[Group | Item]) -> str:
+        return f"SUBTOTAL(9,{self._format_rows(POINTS, rows)})"
+
+    def _add_assigned(self, rows: Sequence[Group | Item]) -> str:
+        items = [item for row in rows for item in (row.items if isinstance(row, Group) else [row])]
+        maximum = format_formula_number(sum((item.max for item in items), ZERO))
+        if any(counts_in_full(self.view.loaded.table, item.code) for item in items):
+            return maximum
+        marks, maxima = self._format_rows(MARK, rows), self._format_rows(MOST, rows)
+        return f'({maximum}-SUMIF({marks},"{NOT_ASSIGNED}",{maxima}))'
 
     def optional(self, heading: Heading) -> bool:
         """Whether the part may be left wholly blank in this period."""
@@ -141,14 +162,8 @@ class Formulas:
         return "=" + "+".join(self._format_reachable(section) for section in self._list_sections())
 
     def _format_reachable(self, heading: Heading) -> str:
-        maximum = format_formula_number(heading.group.worth)
-        table = self.view.loaded.table
-        if not any(counts_in_full(table, code) for code in heading.group.codes):
-            marks = _format_range(MARK, heading.row + 1, heading.last)
-            maxima = _format_range(MOST, heading.row + 1, heading.last)
-            maximum = f'({maximum}-SUMIF({marks},"{NOT_ASSIGNED}",{maxima}))'
-        if heading.group.standard < heading.group.worth:
-            maximum = f"MIN({maximum},{format_formula_number(heading.group.standard)})"
+        added = build_sum_formula(heading.group, self._add_assigned)
+        maximum = limit_formula(heading.group, f"({added})" if heading.group.limited else added)
         return f"{BEGUN}{heading.row}*{maximum}" if self.optional(heading) else maximum
 
     def rescaled(self, base: str, assigned: str) -> str:

@@ -1,7 +1,7 @@
 """The total of a sheet while it is being appraised."""
 
 from collections.abc import Mapping
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from decimal import Decimal
 
 from sqlmodel import Session
@@ -20,6 +20,7 @@ class AppraisedSums:
 
     by_part: Mapping[str, Decimal]
     total: Decimal
+    by_group: Mapping[str, Decimal] = field(default_factory=dict)
 
 
 def sum_appraised(session: Session, view: AppraisalView) -> AppraisedSums:
@@ -42,7 +43,7 @@ def sum_appraised(session: Session, view: AppraisalView) -> AppraisedSums:
         optional_parts=blank,
     )
     late_points = sheet.totals.final - sheet.points
-    return AppraisedSums(sums.by_part, max(sums.final - late_points, ZERO))
+    return AppraisedSums(sums.by_part, max(sums.final - late_points, ZERO), sums.by_group)
 
 
 def sum_appraised_for_unit(session: Session, view: AppraisalView) -> Decimal:

@@ -1,0 +1,40 @@
+"""Papers show what a group with a limit counts, since its rows add up to something else."""
+
+from decimal import Decimal
+
+from handlers.documents.formats.rows import read_rows
+from handlers.documents.paper.letterhead import Letterhead
+from handlers.i18n import translator
+from handlers.scoring.papers.criteria_paper import build_criteria_pdf
+from handlers.scoring.papers.score_paper import build_score_pdf
+from handlers.scoring.papers.sheet_paper import build_sheet_paper_data
+from models.criteria.rules.answers import Answer
+from models.criteria.rules.table import read_table
+from tests.criteria.rules.own_rows import BLOCKS, CAPPED_GROUP, read
+from tests.scoring.score_tables import score_table
+from tests.scoring.workbooks import NOW, view_of
+
+VI = translator("vi")
+
+
+def find_row(pdf, code):
+    return next(row.cells for row in read_rows(pdf, "pdf") if row.cells[0] == code)
+
+
+def test_a_sheet_shows_the_points_of_each_block():
+    answers = {"1.1.2": Answer(count=3), "1.1.3": Answer(count=3)}
+    answers["2.2.1"] = Answer(counts={"v1": 5})
+    rows = build_sheet_paper_data(view_of(read(BLOCKS), answers), VI, NOW)["rows"]
+    shown = {row["code"]: (row["max"], row["points"]) for row in rows}
+
+    assert shown["1.1"] == ("40", "40,00")
+    assert shown["2.2"] == ("−10", VI.points2(Decimal(-10)))
+
+
+def test_the_criteria_name_a_ceiling_and_the_score_table_applies_it():
+    table = read_table(read(CAPPED_GROUP))
+    criteria = build_criteria_pdf(table, Letterhead("Cụm 1"), None, VI, NOW)
+    scores = build_score_pdf(score_table(3, table=table), VI, NOW)
+
+    assert "tính tối đa 20 điểm" in " ".join(find_row(criteria, "I.1")[-1].split())
+    assert "20,00" in find_row(scores, "I.1")[3:]
