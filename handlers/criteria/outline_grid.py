@@ -1,6 +1,6 @@
 """The outline of a criteria table as a grid: wording and points are edited in place."""
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from functools import cached_property
 
 from handlers.criteria import outline_view as view
@@ -12,6 +12,7 @@ from handlers.grid import (
     Detail,
     Edit,
     Grid,
+    NotSavedError,
     Row,
     Summary,
     make_change_digest,
@@ -22,9 +23,14 @@ from handlers.screen import button, join_lines
 from handlers.turn import Turn
 from models.criteria.queries import Editable, require_version
 from models.criteria.refusals import TableChanged
+from models.criteria.rules.check import MOST_ROWS
 from models.criteria.rules.editing import rows
+from models.criteria.rules.editing.lines import write_lines
+from models.criteria.rules.editing.values import require_valid
 from models.criteria.rules.kinds.rule import SECTIONS
+from models.criteria.rules.source import MOST_UNUSED
 from models.criteria.tables import SetState
+from models.shared.refusals import Refusal
 
 DIFFERENCES_SHOWN = 3
 
@@ -34,7 +40,7 @@ class OutlineGrid(Grid):
 
     subtotal_column = "maximum"
     may_move = True
-    rows_at_once = 1  # each edit checks and stores the whole table, and is a step of undo
+    rows_at_once = MOST_ROWS + MOST_UNUSED  # a paste of any size is one step of undo
 
     def open(self, *, lock: bool) -> None:
         require_version(self.turn.session, self.turn.me, self.subject_id, lock=lock)
@@ -123,10 +129,18 @@ class OutlineGrid(Grid):
         return Detail(self.t("How it is scored"), screen.text, tuple(menus))
 
     def write(self, edit: Edit, values: Mapping[str, str]) -> None:
-        data, index = self.table.data, self._find_index(edit.key)
-        if "name" in edit.values:
-            data, index = rows.edit_row(data, index, rows.Edit.WORDING, values["name"])
-        if "points" in edit.values:
-            data, index = rows.edit_row(data, index, rows.Edit.POINTS, values["points"])
+        at = rows.Cursor(self.table.lines, self._find_index(edit.key))
+        wording, points = (values[x] if x in edit.values else None for x in ("name", "points"))
+        rows.edit_cells(at, wording, points)
+
+    def finish_writing(self) -> None:
+        data = write_lines(self.table.data, self.table.lines)
+        require_valid(data)
         self.table = save_table(self.turn, self.table, data)
         self.subject_id = self.table.set_id
+
+    def save_all(self, edits: Sequence[Edit]) -> dict[str, NotSavedError | Refusal]:
+        try:
+            return super().save_all(edits)
+        except Refusal as refusal:  # of the table as a whole, such as too large a total
+            return dict.fromkeys((edit.key for edit in edits), refusal)

@@ -7,7 +7,8 @@ import * as outbox from "./outbox.js";
 import * as storage from "./storage.js";
 
 const { words } = dom;
-const ROWS_PER_POST = dom.main.hasAttribute("data-may-move") ? 20 : 400;
+// In the outline each post is a step of undo, so a paste must not be divided.
+const ROWS_PER_POST = dom.main.hasAttribute("data-may-move") ? Infinity : 400;
 const TOPIC = "grid";
 
 const edits = new Map();
@@ -62,7 +63,8 @@ export function send() {
 
 function post(keys) {
   // Refused cells go along, as they may need this one: changed points need their reason.
-  const batch = keys.flatMap(editsOf).filter((edit) => edit.finished);
+  const rows = new Set(keys);
+  const batch = [...edits.values()].filter((edit) => edit.finished && rows.has(keyOf(edit)));
   const fields = {};
   for (const edit of batch) {
     fields[edit.name] = edit.value;
