@@ -188,6 +188,18 @@ def test_a_watermark_is_no_part_of_a_cell():
     assert list_cells(read_rows(make_pdf(CRITERIA, page), "pdf")) == CRITERIA
 
 
+@pytest.mark.parametrize("angle", [90, 180, 270])
+@pytest.mark.parametrize("is_drawn_turned", [False, True])
+def test_a_turned_page_is_read_upright(angle, is_drawn_turned):
+    out, writer = BytesIO(), PdfWriter(clone_from=BytesIO(make_pdf(CRITERIA)))
+    page = writer.pages[0].rotate(angle)
+    if is_drawn_turned:
+        page.transfer_rotation_to_content()
+    writer.write(out)
+
+    assert list_cells(read_rows(out.getvalue(), "pdf")) == CRITERIA
+
+
 def test_a_protected_pdf_is_taken_and_its_scanned_page_is_reported():
     out, writer = BytesIO(), PdfWriter(clone_from=BytesIO(make_pdf(CRITERIA)))
     writer.append(BytesIO(sample.picture("PDF")))

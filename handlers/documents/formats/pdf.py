@@ -17,13 +17,18 @@ from handlers.documents.formats.cells import BULLET, LABEL, NUMBER, find_name_ce
 from handlers.documents.formats.fonts import Decoder, normalize_text
 from handlers.documents.formats.limits import MOST_PAGES, check_limit
 from handlers.documents.formats.pasted import split_rows
-from handlers.documents.formats.pdf_page import TOLERANCE, Cell, Line, Table, read_pdf_page
-from models.criteria.rules.transcript.lines import Row
+from handlers.documents.formats.pdf_page import (
+    TOLERANCE,
+    Cell,
+    Line,
+    Table,
+    read_pdf_page,
+    turn_upright,
+)
+from models.criteria.rules.transcript.model import UNREAD_PAGE, Row
 from models.shared.refusals import FileDamaged, FileLocked, PdfWithoutText, Refusal
 
 Blocks = list[Line | Table]
-UNREAD_PAGE = "Trang {number} (ảnh quét, không đọc được)"
-"""Stands in the document's text for a scanned page, and so is in the document's language."""
 _PAGE_NUMBER = re.compile(
     r"(?:trang|page|-)? ?[0-9]{1,3}(?: ?(?:/|of) ?[0-9]+| ?-)?", re.IGNORECASE
 )
@@ -61,7 +66,7 @@ def _read_pages(content: bytes) -> list[Blocks | None]:
         with pypdfium2.PdfDocument(content) as counted:  # counts without parsing the pages
             check_limit(len(counted), MOST_PAGES)
         with pdfplumber.open(BytesIO(content)) as document:
-            return [_read_legible(page) for page in document.pages]
+            return [_read_legible(turn_upright(page)) for page in document.pages]
     except pypdfium2.PdfiumError as error:
         locked = error.err_code == pypdfium2.raw.FPDF_ERR_PASSWORD
         raise (FileLocked if locked else FileDamaged) from None

@@ -2,9 +2,10 @@
 
 import re
 from bisect import bisect
-from collections import defaultdict
+from collections import Counter, defaultdict
 from dataclasses import dataclass
 from itertools import groupby, pairwise, product
+from math import atan2, degrees
 from operator import itemgetter
 from typing import Any
 
@@ -52,6 +53,20 @@ class Table:
     rows: list[list[Cell]]
 
 
+def turn_upright(page: Page) -> Page:
+    """Return the page turned so that most of its letters stand upright."""
+    matrices = (char["matrix"] for char in page.chars if not _is_diagonal(char))
+    angles = Counter(round(degrees(atan2(b, a)) / 90) % 4 * 90 for a, b, *_ in matrices)
+    angle = max(angles, key=angles.__getitem__, default=0)
+    if not angle:
+        return page
+    page.close()
+    source = page.page_obj
+    # The parser reads the attribute, and pdfplumber the entry, for the page's size.
+    source.rotate = source.attrs["Rotate"] = (source.rotate + angle) % 360
+    return Page(page.pdf, source, page.page_number, page.initial_doctop)
+
+
 def read_pdf_page(page: Page) -> list[Line | Table]:
     """Return the tables and the lines outside them, from top to bottom."""
     # Bold is sometimes imitated by printing twice; watermarks run diagonally.
@@ -79,10 +94,17 @@ def _is_border(shape: Shape) -> bool:
     return bool(shape["stroke"] and not blends_in)
 
 
+def _level_edge(edge: Shape) -> Shape:
+    """Make a horizontal line exactly so; turning a page may leave it off by a rounding error."""
+    if edge["height"] < _SLANT < edge["width"]:
+        return {**edge, "bottom": edge["top"], "height": 0, "orientation": "h"}
+    return edge
+
+
 def _find_tables(page: Page) -> list[list[Box]]:
     """Return the cells of each table."""
     edges = [
-        edge
+        _level_edge(edge)
         for shape in (*page.lines, *page.rects, *page.curves)
         if _is_border(shape)
         for edge in obj_to_edges(shape)

@@ -1,6 +1,7 @@
 """Find the self-score column of a filled table, and read each row's words and its cell in it."""
 
 import re
+from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from itertools import groupby, pairwise
 from typing import NamedTuple
@@ -71,9 +72,11 @@ def _scan(
     typed: Mapping[str, str],
 ) -> Iterator[ScannedRow]:
     column, table, extras, spanned = None, None, list[int](), list[int]()
-    starts = find_table_starts(rows)
+    starts, wordiest = find_table_starts(rows), _find_wordiest_columns(rows)
     for at, (row, below) in enumerate(pairwise([*rows, Row(())])):
-        named = [n for n, cell in enumerate(row.cells) if n and _is_heading(cell, heading)]
+        named = [n for n, cell in enumerate(row.cells) if _is_heading(cell, heading)]
+        if named == [0] and sum(map(bool, row.cells)) < len("ab"):
+            named = []  # a title
         # Inside a table a criterion or a remark may mention self-scoring too.
         is_new = (row.sheet, row.table) != table or column in named
         if named and is_new and not any(cell.strip().isdigit() for cell in row.cells):
@@ -84,7 +87,8 @@ def _scan(
         own = roles.get(str(starts[at]), {})
         chosen = [n for n, role in own.items() if role == SCORE]
         place = chosen[-1] if chosen else column
-        if place is None or (found := _read_row(at, row, place, own)) is None:
+        last = wordiest.get(starts[at], 0)
+        if place is None or (found := _read_row(at, row, place, own, last)) is None:
             continue
         yield found._replace(
             cell=typed.get(f"points.{at}", found.cell if own.get(place, SCORE) == SCORE else "")
@@ -94,15 +98,30 @@ def _scan(
                 yield found._replace(column=other, cell=cell, is_extra=True)
 
 
-def _read_row(at: int, row: Row, column: int, roles: Mapping[int, str]) -> ScannedRow | None:
+def _find_wordiest_columns(rows: Sequence[Row]) -> dict[int, int]:
+    """Map each table's first row to its column with the most different texts: that of the names."""
+    texts: dict[int, dict[int, set[str]]] = defaultdict(lambda: defaultdict(set))
+    for row, start in zip(rows, find_table_starts(rows), strict=True):
+        for at, cell in enumerate(row.cells):
+            if _has_words(cell) and not cell_points(cell):
+                texts[start][at].add(cell)
+    return {start: min((-len(x), at) for at, x in own.items())[1] for start, own in texts.items()}
+
+
+def _read_row(
+    at: int, row: Row, column: int, roles: Mapping[int, str], wordiest: int
+) -> ScannedRow | None:
     """Read a row; None for a second row of headings, and for the row “(1) (2) (3)”."""
     cell = get_cell(row.cells, column).strip()
     places = [n for n in range(len(row.cells)) if n != column]
-    names = [n for n in places if roles.get(n, NAME if n < column else SKIP) == NAME]
+    names = [
+        n for n in places if roles.get(n, NAME if n <= max(column, wordiest) else SKIP) == NAME
+    ]
     if not roles and not any(_has_words(row.cells[n]) for n in names) and column < len("ab"):
         names = places  # the scores stand before the names
     labels = [row.cells[n] for n in names if _has_words(row.cells[n])]
-    if not any(row.cells[:2]) and not re.search("[0-9]", "".join(row.cells[2 : column + 1])):
+    is_named = any(row.cells[:2]) or (wordiest > column and get_cell(row.cells, wordiest))
+    if not is_named and not re.search("[0-9]", "".join(row.cells[2 : column + 1])):
         return None
     if not labels and all(len(text.strip("() ")) == 1 for text in row.cells[: column + 1]):
         return None

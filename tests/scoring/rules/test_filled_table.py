@@ -1,6 +1,7 @@
 """Reading the self-score column of a cluster's own table."""
 
 from decimal import Decimal
+from itertools import permutations
 from random import Random
 from unicodedata import normalize
 
@@ -201,3 +202,15 @@ def test_a_row_that_contradicts_its_item_is_reported():
 
 def test_a_row_without_points_is_no_loss():
     assert read([*fill(), ("9", "Việc khác", "5", "0")]).unmatched == []
+
+
+def test_the_columns_may_stand_in_any_order():
+    expected = read(fill()).answers
+    headings = ("TT", "Nội dung", "Điểm chuẩn", "Tự chấm", "Ghi chú")
+    body = ((*(*row, "")[:4], "Có báo cáo" * (at % 2)) for at, row in enumerate(fill()))
+    rows = [headings, *body]
+
+    for order in list(permutations(range(len(headings))))[::3]:
+        found = read_self_scores([Row(tuple(row[at] for at in order)) for row in rows], TABLE)
+
+        assert (found.answers, found.unmatched, found.totals[WHOLE]) == (expected, [], 86), order
