@@ -6,10 +6,13 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 
 from handlers.file_grid import (
+    GLIMPSE,
     Cell,
     Control,
     FileGrid,
+    Fix,
     GridRow,
+    Question,
     Section,
     list_changes,
     name_columns,
@@ -26,6 +29,8 @@ from models.admin.rules.unit_list import (
     Cells,
     ListedUnit,
     add_short_names,
+    find_stated_count,
+    list_divisions,
     list_roles,
     read_list,
 )
@@ -33,7 +38,7 @@ from models.people.rules.roster_check import FEWEST_UNITS, MOST_UNITS
 from models.shared.refusals import UnknownButton
 
 MOST_ROWS = 4 * MOST_UNITS
-_UNIT = "unit"
+_UNIT, _WHOLE, _DIVIDE = "unit", "whole", "divide"
 
 
 @dataclass(slots=True)
@@ -44,6 +49,7 @@ class Line:
     cells: list[str]
     name: str
     is_doubtful: bool = False
+    """It may be a unit although it is left out, or several although it is one."""
 
 
 @dataclass(slots=True)
@@ -63,7 +69,12 @@ class UnitForm:
         order = sorted(range(len(listed)), key=lambda at: not listed[at].is_unit)
         slots = {at: slot for slot, at in enumerate(order)}
         lines = [
-            Line(slots[at], [*map(shorten_cell, row.cells)], row.unit.name, row.is_doubtful)
+            Line(
+                slots[at],
+                [*map(shorten_cell, row.cells)],
+                row.unit.name,
+                row.is_doubtful or row.is_unit,
+            )
             for at, row in enumerate(listed)
         ]
         units = {slots[at]: row.unit for at, row in enumerate(listed) if row.is_unit}
@@ -88,6 +99,8 @@ class UnitForm:
             )
             if name:
                 form.units[slot] = ListedUnit(name, short, person, offices.get(str(slot), ""))
+        for line in form.lines:  # a unit whose name was cleared is no row that may be one
+            line.is_doubtful &= line.slot in form.units or line.slot not in slots
         return form
 
     @property
@@ -103,13 +116,15 @@ class UnitForm:
     def apply_changes(self, typed: Mapping[str, str]) -> bool:
         """Apply the changed kinds and roles, and add a unit; say whether there was any of that."""
         changes = dict(list_changes(typed))
-        for line in self.lines:
+        for line in list(self.lines):
             kind = changes.get(f"kind.{line.slot}")
             line.is_doubtful &= kind is None
             if kind == _UNIT:
                 self._add(line.slot, line.name or " ".join(line.cells))
             elif kind == SKIP:
                 self.units.pop(line.slot, None)
+            elif kind and kind.startswith(_DIVIDE) and line.slot in self.units:
+                self._divide(line, kind.removeprefix(_DIVIDE))
         width = max((len(line.cells) for line in self.lines), default=0)
         for at in range(width):
             if (role := changes.get(f"role.{at}")) in (NAME, PERSON, OFFICE, SKIP):
@@ -125,6 +140,50 @@ class UnitForm:
         slot = max((line.slot for line in self.lines), default=-1) + 1
         self.lines.append(Line(slot, [], name))
         self._add(slot, name)
+
+    def _divide(self, line: Line, place: str) -> None:
+        """Make two units of one; the first keeps its office and its representative."""
+        unit = self.units[line.slot]
+        halves = {
+            str(len(first)): (first, x) for first, x in list_divisions(unit.name, is_short=True)
+        }
+        if place not in halves:
+            return
+        first, second = halves[place]
+        added = Line(max(x.slot for x in self.lines) + 1, [second], second, is_doubtful=True)
+        line.cells, line.name, line.is_doubtful = [first], first, True
+        self.lines.insert(self.lines.index(line) + 1, added)
+        self.units |= {
+            line.slot: replace(unit, name=first, short_name=""),
+            added.slot: ListedUnit(second),
+        }
+        slots = [x.slot for x in self.lines if x.slot in self.units]
+        self.units = dict(zip(slots, add_short_names([self.units[x] for x in slots]), strict=True))
+
+    @property
+    def stated(self) -> int | None:
+        """How many units the list itself says it has."""
+        return find_stated_count([line.cells for line in self.lines])
+
+    def _ask_to_divide(self, line: Line, t: Translator) -> Question | None:
+        """Offer to divide a name at each comma, and at “và” while units are missing."""
+        unit, key = self.units.get(line.slot), f"kind.{line.slot}"
+        is_short = len(self.units) < (self.stated or 0)
+        divisions = (
+            list_divisions(unit.name, is_short=is_short) if unit and line.is_doubtful else []
+        )
+        if not divisions:
+            return None
+        fixes = [
+            Fix(
+                t("Divide before “%(name)s”", name=shorten_cell(second, GLIMPSE)).unescape(),
+                key,
+                f"{_DIVIDE}{len(first)}",
+            )
+            for first, second in divisions
+        ]
+        whole = Fix(str(t("It is one unit")), key, _WHOLE)
+        return Question(str(t("Is this one unit, or several?")), (*fixes, whole))
 
     def _change_role(self, column: int, role: str) -> None:
         """Read the rows again by their columns; units that were added by hand stay."""
@@ -159,11 +218,20 @@ class UnitForm:
         doubts = sum(line.is_doubtful and line.slot not in self.units for line in self.lines)
         count = t.n("%(count)s unit", "%(count)s units", len(self.units)).unescape()
         doubt = t.n("%(count)s row may be a unit", "%(count)s rows may be units", doubts)
+        status = Status(doubt.unescape(), "waiting") if doubts else Status(count)
+        if joined := sum(row.attention == "open" for row in rows):
+            doubt = t.n("%(count)s name may be several", "%(count)s names may be several", joined)
+            status = Status(doubt.unescape(), "waiting")
+        if self.stated not in (None, len(self.units)):
+            counts = {"found": len(self.units), "given": self.stated}
+            status = Status(
+                str(t("%(found)s units were read; the list says %(given)s", **counts)), "bad"
+            )
         return FileGrid(
-            Status(doubt.unescape(), "waiting") if doubts else Status(count),
+            status,
             t("A representative who is not named types their name on joining.").unescape(),
             (Section(columns if columns[1:] else (), rows),),
-            count if doubts else "",
+            count if status.tone == "waiting" else "",
         )
 
     def _build_row(self, line: Line, columns: Sequence[int], t: Translator) -> GridRow:
@@ -181,7 +249,11 @@ class UnitForm:
             ("short", t("Short name"), unit.short_name),
             ("person", t("Representative"), unit.person),
         )
+        question = self._ask_to_divide(line, t)
         for field, words, value in fields:
             control = Control(f"{field}.{line.slot}", str(words), value, is_text=True)
-            cells.append(Cell("", "name", control=control))
-        return GridRow(offer_choice(key, label, labels[_UNIT], labels), tuple(cells))
+            cells.append(
+                Cell("", "name", control=control, question=question if field == "name" else None)
+            )
+        kind = offer_choice(key, label, labels[_UNIT], labels)
+        return GridRow(kind, tuple(cells), attention="open" if question else "")

@@ -30,6 +30,15 @@ _BODY = (
 """Words with which the name of a public body begins."""
 _NEXT_BODY = re.compile(rf"(?:, |(?<!HĐND) và )(?:và )?(?=(?:[Cc]ác )?{_BODY})")
 _INTRODUCTION = re.compile(rf"(?:[^:]*(?::| gồm(?: có)?:?) ?|{_LABEL.pattern})?(?={_BODY})")
+_COUNT = re.compile(
+    r"\b(?:gồm|có|là)(?: có)?:? ([0-9]{1,2})(?: \(\w+(?: \w+)?\))?"
+    r" (?:đơn vị|cơ quan|thành viên|sở)\b",
+    re.IGNORECASE,
+)
+_LIST_BEGINS = re.compile(r"[^:]*: ?|.*? (?:gồm(?: có)?|là) ")
+_NEXT_SENTENCE = re.compile(r"(?<=\w[a-zà-ỹ])\. ")
+_PLURAL = re.compile(r"[Cc]ác (sở|ban|phòng|xã|phường|huyện|trường|tỉnh|cục):? ", re.IGNORECASE)
+_DIVIDER = re.compile(r", (?:và )?| và ")
 _NO_UNIT = re.compile(
     r"(?:[ivx]+\W+)?(?:(?:cum|khoi)(?: thi dua| so| \d| [ivx]+\b| cac )|danh sach|tong (?:cong|so)"
     r"|noi nhan|(?:gom|giao(?! duc| thong)|phan cong)\b|dieu \d|cac (?:don vi|thanh vien))"
@@ -63,13 +72,15 @@ class ListedRow:
 def split_pasted(text: str) -> list[Cells]:
     """Split pasted text into rows of cells. A single line is a list with semicolons."""
     lines = [line for line in text.splitlines() if line.strip()]
-    if len(lines) == 1:
+    if len(lines) == 1 and not _split_counted(_clean(lines[0])):
         lines = lines[0].split(";")
     rows: list[Cells] = []
     for line in lines:
         cells = re.split(r"[\t|;]", line)
         names = (cell.rpartition(":")[2] for cell in cells)
         is_list = "\t" not in line and sum(map(_sounds_like_unit, names)) > 1
+        if "\t" not in line and _split_counted(_clean(line)):
+            cells = [line]
         rows += [[cell] for cell in cells] if is_list else [cells]
     return rows
 
@@ -124,12 +135,64 @@ def _split_sentences(rows: Sequence[Cells]) -> list[Cells]:
         start = _INTRODUCTION.match(text) if sum(map(bool, row)) == 1 else None
         names = _NEXT_BODY.split(text[start.end() :]) if start else []
         is_introduced = start and not _LABEL.fullmatch(start[0] or "-")
-        if start and len(names) > (1 if is_introduced or not rows[1:] else 2):
+        if sum(map(bool, row)) == 1 and (counted := _split_counted(text)):
+            split += [[line] for line in counted]
+        elif start and len(names) > (1 if is_introduced or not rows[1:] else 2):
             office = start[0] if find_office(start[0]) else ""
             split += [[f"- {office}{name}" if rows[1:] else name] for name in names]
         else:
             split.append(row)
     return split
+
+
+def find_stated_count(rows: Sequence[Cells]) -> int | None:
+    """Return how many units the list says it has: “Cụm gồm 5 đơn vị”. None unless it says one."""
+    counts = {int(count) for row in rows for count in _COUNT.findall(" ".join(row))}
+    return counts.pop() if len(counts) == 1 else None
+
+
+def _split_counted(text: str) -> list[str]:
+    """Split a sentence that counts and names the units into its opening and a line for each.
+
+    Every comma divides if that gives the stated count; otherwise only one before a known word.
+    """
+    count = _COUNT.search(text)
+    begins = _LIST_BEGINS.match(text, count.end()) if count else None
+    if not count or not begins:
+        return []
+    listed, *rest = _NEXT_SENTENCE.split(text[begins.end() :], maxsplit=1)
+    parts = [part.strip(" .").removeprefix("và ") for part in listed.split(";")]
+    certain = [name for part in parts if part for name in _NEXT_BODY.split(part)]
+    # In “Sở Văn hóa, Thể thao và Du lịch” the last two belong to the first.
+    likely = [name for part in certain for name in _spread_kind(re.split(r", (?![^,]* và )", part))]
+    names = likely if len(likely) == int(count[1]) else certain
+    opening = text[: begins.end()].rstrip(": ") + ":"
+    return (
+        [opening, *(f"- {name}" for name in names), *rest]
+        if _DIVIDER.search(listed) or names[1:]
+        else []
+    )
+
+
+def _spread_kind(names: Sequence[str]) -> list[str]:
+    """Write out “các sở Y tế, Xây dựng” as “Sở Y tế” and “Sở Xây dựng”."""
+    plural = _PLURAL.match(names[0])
+    if plural is None:
+        return list(names)
+    return [f"{plural[1].capitalize()} {name}" for name in (names[0][plural.end() :], *names[1:])]
+
+
+def list_divisions(name: str, *, is_short: bool = False) -> list[tuple[str, str]]:
+    """List the ways to make two names of one: at a comma and, if units are missing, at “và”."""
+    divisions = []
+    for divider in _DIVIDER.finditer(name):
+        halves = [name[: divider.start()], name[divider.end() :]]
+        if all(map(_has_letters, halves)) and (is_short or "," in divider[0]):
+            first, second = halves if _sounds_like_unit(halves[1]) else _spread_kind(halves)
+            if (plural := _PLURAL.match(name)) and _DIVIDER.search(second):
+                second = plural[0] + halves[1]
+            divisions.append((first, second))
+    return divisions
 
 
 def _find_headings(rows: Sequence[Cells]) -> tuple[int, dict[int, str]]:

@@ -2,10 +2,13 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
+from bot.admin.unit_grid import UnitForm
+from handlers.i18n import translator
 from models.admin.rules.unit_list import describe_cluster, make_slug, read_units, split_pasted
 from models.people.rules.unit_change import read_unit_names, restore_cut_name
 from models.shared.text import has_hidden
 
+T = translator("vi")
 NAMES = ["Sở Nội vụ", "Phòng Giao dịch số 2", "Trường Cao đẳng Y tế"]
 
 
@@ -176,3 +179,62 @@ def test_any_text_gives_clean_names(text):
         assert not has_hidden(each.name)
         assert 0 < len(each.short_name) <= len(each.name)
         assert each.short_name.count("…") <= each.name.count("…")
+
+
+@pytest.mark.parametrize(
+    ("text", "names"),
+    [
+        (
+            "Cụm gồm 4 đơn vị: Chi cục Thuế, Hạt Kiểm lâm, Đồn Biên phòng và Sở Y tế.",
+            ["Chi cục Thuế", "Hạt Kiểm lâm", "Đồn Biên phòng", "Sở Y tế"],
+        ),
+        (
+            "Khối có 04 đơn vị, gồm: các sở Nội vụ, Tư pháp; Thành đoàn, Ban Dân vận.",
+            ["Sở Nội vụ", "Sở Tư pháp", "Thành đoàn", "Ban Dân vận"],
+        ),
+        (
+            "Cụm có 3 thành viên là Sở Văn hóa, Thể thao và Du lịch, Thành đoàn, Sở Y tế",
+            ["Sở Văn hóa, Thể thao và Du lịch", "Thành đoàn", "Sở Y tế"],
+        ),
+        (
+            "Cụm gồm 9 đơn vị: Sở Y tế, Thành đoàn, Sở Nội vụ. Giao Sở Nội vụ làm Cụm trưởng.",
+            ["Sở Y tế, Thành đoàn", "Sở Nội vụ"],
+        ),
+    ],
+)
+def test_every_comma_of_a_sentence_divides_if_that_gives_its_own_count(text, names):
+    assert [unit.name for unit in read_units(split_pasted(text))] == names
+
+
+def press(form, label):
+    """Submit the grid of units as it is shown, by one of its remedies."""
+    cells = [cell for row in form.build_grid(T).sections[0].rows for cell in row.cells]
+    fix = next(
+        x for cell in cells if cell.question for x in cell.question.fixes if x.label == label
+    )
+    typed = {cell.control.key: cell.control.present for cell in cells if cell.control}
+    typed |= form.write_hidden() | {"fix": f"{fix.key}={fix.value}"}
+    changed = UnitForm.restore(typed)
+    changed.apply_changes(typed)
+    return changed
+
+
+def test_another_count_is_pointed_out_and_one_press_divides_a_name():
+    text = "Cụm gồm 4 đơn vị: Sở Y tế, Thành đoàn, Sở Văn hóa, Thể thao, Sở Nội vụ."
+    form = UnitForm.read(split_pasted(text))
+
+    assert form.build_grid(T).status.label == "Đọc được 3 đơn vị, danh sách ghi 4"
+
+    form = press(form, "Tách riêng “Thành đoàn”")
+
+    assert form.build_grid(T).status.label == "1 tên có thể gồm nhiều đơn vị"
+
+    form = press(form, "Là một đơn vị")
+
+    assert form.build_grid(T).status.label == "4 đơn vị"
+    assert [unit.name for unit in form.units.values()] == [
+        "Sở Y tế",
+        "Thành đoàn",
+        "Sở Văn hóa, Thể thao",
+        "Sở Nội vụ",
+    ]
