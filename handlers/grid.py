@@ -53,6 +53,14 @@ class Cell:
 
 
 @dataclass(frozen=True, slots=True)
+class Press:
+    """A button in a row. `Grid.press` gets its payload, which names what the person has seen."""
+
+    label: str
+    payload: str
+
+
+@dataclass(frozen=True, slots=True)
 class Row:
     """An item or a heading. Its key stops matching once the row means something else."""
 
@@ -67,6 +75,8 @@ class Row:
     takes_files: bool = False
     target: Cell | None = None
     """A second cell in the column `answer`."""
+    presses: tuple[Press, ...] | None = None
+    """None where the grid never has any."""
 
     @property
     def stamp(self) -> str:
@@ -112,6 +122,8 @@ class Edit:
     seen: dict[str, str] = field(default_factory=dict)
     confirmed: bool = False
     """The person stands by a value that looked like a slip."""
+    pressed: str = ""
+    """The payload of the row's button that was pressed."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -199,6 +211,14 @@ class Grid(ABC):
     def finish_writing(self) -> None:  # noqa: B027 - a grid need not leave anything for the end
         """Do once what all writes need, such as adding up; later reads then show them."""
 
+    def press(self, _key: str, _payload: str) -> None:
+        """Do what a row's button stands for; later reads show it."""
+        raise UnknownButton
+
+    def list_affected(self, keys: Iterable[str]) -> set[str]:
+        """Return the rows that may look different once these have been saved."""
+        return set(keys)
+
     def attach(self, _key: str, _upload: Upload) -> None:
         """Add a file to a row."""
         raise FileNotExpected
@@ -217,7 +237,7 @@ class Grid(ABC):
         """
         faults: dict[str, NotSavedError | Refusal] = {}
         written = []
-        for edit in edits:
+        for edit in (edit for edit in edits if edit.values or not edit.pressed):
             try:
                 written.append((edit, self._write_row(edit)))
             except (NotSavedError, Refusal) as fault:
@@ -227,6 +247,11 @@ class Grid(ABC):
         for edit, before in written:
             if conflict := self._find_conflict(edit, before):
                 faults[edit.key] = conflict
+        for edit in (edit for edit in edits if edit.pressed):
+            try:
+                self.press(edit.key, edit.pressed)
+            except (NotSavedError, Refusal) as fault:
+                faults[edit.key] = fault
         return faults
 
     def _write_row(self, edit: Edit) -> Row:

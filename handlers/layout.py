@@ -68,6 +68,8 @@ class Entry:
     """Whether the row is ticked, in a list from which one chooses."""
     warns: bool = False
     """See `warn`."""
+    falls_short: bool = False
+    """The page tints the row; its value says by how much."""
 
     @property
     def sign(self) -> str:
@@ -140,6 +142,8 @@ class Layout:
     """A text for another messenger. The page offers to copy and to share it."""
     leads_with_question: bool = False
     """The page puts the question above the body, which could push it off a small screen."""
+    confirms_list: bool = False
+    """The main action answers for all entries, so it stands below them and is not pinned."""
 
     @property
     def lists_by_buttons(self) -> bool:

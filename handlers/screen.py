@@ -73,7 +73,7 @@ class Field:
     hint: str = ""
     present: str = ""
     """The stored value, as text for display."""
-    kind: Literal["line", "lines", "date", "moment"] = "line"
+    kind: Literal["line", "lines", "date", "moment", "amount"] = "line"
     value: str = ""
     """The input's content, as it would be typed."""
     wrong: str = ""
@@ -205,6 +205,7 @@ def compose(layout: Layout, rows: Rows = (), **fields: Any) -> Screen:
         )
         rows = tuple(filter(None, kept))
         start = int(any(button.style == "primary" for row in rows[:1] for button in row))
+        start = 0 if layout.confirms_list else start
         listed = _make_entry_buttons(links, says_all=layout.lists_by_buttons)
         rows = (*rows[:start], *listed, *rows[start:])
     return Screen(layout.to_text(), rows, layout=layout, **fields)

@@ -10,6 +10,7 @@ from pathlib import Path
 import psycopg
 import pytest
 from psycopg import sql
+from sqlalchemy import update
 from sqlmodel import select
 
 from bot.database import Database
@@ -17,7 +18,7 @@ from bot.files.imports import SAMPLES, import_cluster, import_criteria, read_clu
 from handlers.i18n import translator
 from models.people.actions.features import set_features
 from models.people.rules.features import Feature
-from models.people.tables import Cluster
+from models.people.tables import Cluster, Person
 
 POSTGRES = os.environ.get("THIDUA_TEST_POSTGRES", "postgresql://postgres@127.0.0.1:5432/postgres")
 CLUSTER = "cum-10-thanh-hoa"
@@ -76,6 +77,8 @@ def fill(database):
             )
             import_criteria(session, code, table, SEEDED_AT, adopted=True)
         switch_everything_on(session)
+        # Most conversations are about one answer and the next; `by_parts` takes the usual way.
+        session.execute(update(Person).values(item_by_item=True))
 
     database.do(work)
 

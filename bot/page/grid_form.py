@@ -1,7 +1,7 @@
 """Read a worksheet's form. Scripts post the same fields as the plain form, but fewer.
 
 A cell is `v.<row>.<cell>`, the stamp of what it showed is `s.<row>.<cell>`, and `sure.<row>`
-confirms a doubtful value.
+confirms a doubtful value. A row's button sends `press` with the value `<row>.<payload>`.
 """
 
 from collections.abc import Mapping
@@ -20,4 +20,7 @@ def read_edits(form: Mapping[str, object]) -> list[Edit]:
         if make_change_digest(value) != seen:
             edit = edits.setdefault(key, Edit(key, confirmed=f"sure.{key}" in form))
             edit.values[name], edit.seen[name] = value, seen
+    key, _, payload = str(form.get("press", "")).partition(".")
+    if payload:
+        edits.setdefault(key, Edit(key)).pressed = payload
     return list(edits.values())

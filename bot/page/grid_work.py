@@ -87,7 +87,7 @@ def save_edits(turn: Turn, route: str, edits: Sequence[Edit]) -> Snapshot:
         raise RowsNotSavedError(faults)
     if grid.draft_route:
         _keep_draft(turn, grid)
-    snapshot = take_snapshot(grid, route, {edit.key for edit in edits})
+    snapshot = take_snapshot(grid, route, grid.list_affected(edit.key for edit in edits))
     return replace(snapshot, previous_revision=revision, replaced=grid.replaced)
 
 
@@ -105,7 +105,9 @@ def attach_file(turn: Turn, route: str, key: str, upload: Upload) -> Snapshot:
     grid = open_grid(turn, route, lock=True)
     revision = grid.read_revision()
     grid.attach(key, upload)
-    return replace(take_snapshot(grid, route, {key}), previous_revision=revision)
+    return replace(
+        take_snapshot(grid, route, grid.list_affected([key])), previous_revision=revision
+    )
 
 
 def _outdate_card(turn: Turn) -> None:

@@ -12,9 +12,11 @@ from typing import Any
 from markupsafe import Markup
 
 from bot.sending.stored import decrypt_screen
+from handlers.intents.sheet_orders import BUTTONS
 from handlers.route import get_route_name
 from handlers.screen import Screen
 from handlers.tables import ACTS, ROUTES
+from models.scoring.rules.sheet_words import read_sheet_order
 from models.shared.post import Card
 from models.voting.keys import Keys
 
@@ -60,6 +62,13 @@ def is_double_tap(pressed: str, card: Card, now: datetime, reading: timedelta, k
         return False
     # An encrypted screen hides its buttons.
     return pressed in _list_payloads(card.screen) or "veiled" in card.screen
+
+
+def find_typed_press(text: str, card: Card) -> str:
+    """Return the payload of the card's button for which a text such as “đạt hết” stands, if any."""
+    order = read_sheet_order(text)
+    name = BUTTONS.get(order) if order else None
+    return next((to for to in _list_payloads(card.screen) if get_route_name(to) == name), "")
 
 
 def mark_button_under_finger(screen: Screen, pressed: str, card: Card, keys: Keys) -> Screen:

@@ -170,7 +170,8 @@ def _serve_word(turn: Turn, event: Event, card: Card, prompt: Prompt) -> Screen 
     is_yes = read_answer(event.text) in (Answer.YES, Answer.ASSENT)
     none = prompt.options.get(Answer.NO, [""])[0]
     if is_yes and none and none == prompt.options.get(WAY_ON, [""])[0]:
-        return render_card_route(turn, card).with_notice(view.ask_for_letter(turn.t))
+        ask = view.ask_for_number if is_at_item else view.ask_for_letter
+        return render_card_route(turn, card).with_notice(ask(turn.t))
     is_at_sheet = card.topic.startswith("sheet:") and (is_at_item or not card.asks)
     if word is Word.SUBMIT and is_at_sheet and (sheet := filing.find_open_sheet(turn, card.topic)):
         return _press_button(turn, event, card, pack("sheet.check", sheet), "")

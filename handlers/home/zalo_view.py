@@ -111,6 +111,11 @@ def ask_for_letter(t: Translator) -> Markup:
     return t("Which one? Please send its letter.")
 
 
+def ask_for_number(t: Translator) -> Markup:
+    """Answer a yes to “is there any of these?” on a sheet, whose rows have numbers."""
+    return t("To open an item, reply with its number.")
+
+
 def explain_marking(letters: Sequence[str], t: Translator, *, is_ranking: bool) -> Markup:
     """Say how a ballot with several marks is filled in, with two of its letters as the example."""
     if is_ranking:

@@ -197,7 +197,7 @@ def _make_sheet_button(status: SheetStatus, t: Translator) -> Button:
         return button(t("Open the sheet"), "sheet.show", status.sheet_id)
     if status.answered >= status.countable:
         return button(t("Check and hand in"), "sheet.check", status.sheet_id)
-    return button(t("Go on scoring"), "sheet.show", status.sheet_id)
+    return button(t("Go on scoring"), "sheet.next", status.sheet_id)
 
 
 def _tell_status(facts: Facts) -> Answer:

@@ -86,7 +86,8 @@ def _find_main_action(place: Place) -> Button | None:
     if place.route.startswith("sheet.propose"):  # a doubtful one has no main button
         saves = [action for action in place.actions if action.to.startswith("sheet.set")]
         return saves[0] if len(saves) == 1 else None
-    may_be_answer = place.is_at_item or (place.asks and not place.holds_input)
+    is_list = any(action.to.startswith("sheet.rest") for action in place.actions)
+    may_be_answer = place.is_at_item or (place.asks and not place.holds_input and not is_list)
     primary = (action for action in place.actions if action.style == "primary")
     return None if may_be_answer else next(primary, None)
 

@@ -57,6 +57,7 @@ from handlers.intents.reply_view import (
 )
 from handlers.intents.request import LONGEST, extract_meaningful_words, match_text_to_intent
 from handlers.intents.sentence import Sentence
+from handlers.intents.sheet_orders import serve_sheet_order
 from handlers.intents.slots import mark_slots
 from handlers.intents.small_talk import Remark
 from handlers.intents.spelling import Words
@@ -75,7 +76,8 @@ def interpret_text(turn: Turn, place: Place) -> Reply | Press | None:
 
     Raises NotUnderstood for what can only be meant for the screen, which asks for nothing.
     """
-    if confirmed := serve_yes_or_no(turn, place) or choose_duration(turn, place):
+    confirmed = serve_sheet_order(turn, place) or serve_yes_or_no(turn, place)
+    if confirmed := confirmed or choose_duration(turn, place):
         return confirmed
     words = extract_meaningful_words(turn.text)
     control = grammar.match_control_phrase(words)

@@ -68,7 +68,7 @@ class Place:
     @property
     def is_at_item(self) -> bool:
         """Whether an item of the own sheet waits for its answer."""
-        return self.is_at_sheet and len(unpack(self.asks)[1]) > 1
+        return self.is_at_sheet and any(unpack(self.asks)[1][1:2])
 
     @property
     def exchange(self) -> Exchange:

@@ -331,7 +331,7 @@ def _find_step_route(duty: Duty) -> tuple[str, ...]:
 
 
 _ROUTES = {
-    DutyKind.SHEET: "sheet.show",
+    DutyKind.SHEET: "sheet.next",
     DutyKind.APPRAISAL: "appraisal.show",
     DutyKind.CROSS: "cross.task",
     DutyKind.MOVEMENT: "movement.show",

@@ -11,7 +11,7 @@ from handlers.route import pack
 from handlers.scoring.buttons import make_back_row, make_sheet_part_button, set_button_role
 from handlers.scoring.layouts import join_with_dots, name_item
 from handlers.scoring.ruling_view import write_fewer_points
-from handlers.scoring.sheets.item_view import format_answer
+from handlers.scoring.sheets.item_view import format_answer, mark_confirmed_together
 from handlers.scoring.sheets.proxy_words import (
     describe_entry_on_behalf,
     offer_files,
@@ -361,6 +361,7 @@ def _list_item(item: AppraisedItem, t: Translator) -> Entry:
         to_plain_text(format_points(item, t), SAID) + highest,
         status=make_mark_status(item, t),
         note=join_with_dots(
+            mark_confirmed_together(item.state, t),
             pieces and t("Evidence: %(count)s", count=pieces),
             any(exchange.waits for exchange in item.exchanges) and t("waiting"),
         ),

@@ -384,7 +384,7 @@ def _offer_sheet_or_board(
     period: PeriodState, sheet_id: int | None, label: Markup, t: Translator
 ) -> tuple[tuple[Button, ...], ...]:
     if sheet_id is not None:
-        return ((button(label, "sheet.show", sheet_id, style="primary"),),)
+        return ((button(label, "sheet.next", sheet_id, style="primary"),),)
     return ((button(t("📊 Progress board"), "board.show", period.period_id),),)
 
 

@@ -75,6 +75,8 @@ class Actor:
     """Seats in outside bodies. They open only the part scored; all other checks use `seats`."""
     body: Seat | None = None
     """The selected seat of `outside`; None while one of `seats` is selected."""
+    item_by_item: bool = False
+    """The person has chosen to be asked a sheet's items one after the other."""
 
     @property
     def everywhere(self) -> tuple[Seat, ...]:
@@ -155,6 +157,7 @@ _SEATS = (
         Person.name,
         Person.locale,
         Person.loud,
+        Person.item_by_item,
         Person.seat_id,
         col(Mandate.id).label("mandate_id"),
         Mandate.cluster_id,
@@ -259,6 +262,7 @@ def _actor(rows: Sequence[Row[Any]], chat: int = 0) -> Actor | None:
         chat=chat,
         outside=outside,
         body=body,
+        item_by_item=first.item_by_item,
     )
 
 

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from datetime import date
 from decimal import Decimal
 
-from sqlalchemy import bindparam
+from sqlalchemy import bindparam, exists
 from sqlalchemy.orm import aliased
 from sqlmodel import Session, col
 
@@ -37,6 +37,7 @@ from models.scoring.tables import (
     CrossTask,
     Entry,
     Period,
+    PeriodCode,
     ProxySheet,
     Sheet,
     SheetState,
@@ -107,6 +108,10 @@ class OpenSheet:
     """Item code -> the unit's assigned target (none: *không giao chỉ tiêu*)."""
     entry: ProxyEntry | None = None
     """The proxy entry made on the unit's behalf, which counts in place of its own answers."""
+    item_by_item: bool = False
+    """The cluster requires each item to be answered by itself."""
+    midyear_id: int | None = None
+    """For a year-end sheet: the sheet that its unit has itself submitted at mid-year."""
 
     @property
     def entry_number(self) -> int:
@@ -129,8 +134,32 @@ _NAME_TODAY = (
     .limit(1)
     .scalar_subquery()
 )
+_EARLIER_SHEET, _EARLIER_PERIOD = aliased(Sheet), aliased(Period)
+_MIDYEAR_ID = (
+    columns(_EARLIER_SHEET.id)
+    .join(_EARLIER_PERIOD, col(_EARLIER_PERIOD.id) == _EARLIER_SHEET.period_id)
+    .where(
+        col(Period.code) == PeriodCode.YEAR_END,
+        col(_EARLIER_PERIOD.code) == PeriodCode.MID_YEAR,
+        col(_EARLIER_PERIOD.cluster_id) == Period.cluster_id,
+        col(_EARLIER_PERIOD.year) == Period.year,
+        col(_EARLIER_PERIOD.stage) != Stage.CANCELLED,
+        col(_EARLIER_SHEET.unit_id) == Sheet.unit_id,
+        col(_EARLIER_SHEET.state) == SheetState.SUBMITTED,
+        ~exists().where(col(ProxySheet.sheet_id) == _EARLIER_SHEET.id),
+    )
+    .scalar_subquery()
+)
 _SHEET = (
-    columns(Sheet, Period, Cluster.name, CriteriaSet.content_hash, _NAME_TODAY)
+    columns(
+        Sheet,
+        Period,
+        Cluster.name,
+        CriteriaSet.content_hash,
+        _NAME_TODAY,
+        Cluster.item_by_item,
+        _MIDYEAR_ID,
+    )
     .join(Period, col(Period.id) == Sheet.period_id)
     .join(Cluster, col(Cluster.id) == Period.cluster_id)
     .join(CriteriaSet, col(CriteriaSet.id) == Period.criteria_set_id)
@@ -182,7 +211,7 @@ def _open(session: Session, sheet_id: int, today: date, *, lock: bool = False) -
     row = session.execute(_SHEET_LOCKED if lock else _SHEET, values).first()
     if row is None:
         return None
-    sheet, period, cluster_name, content_hash, unit_name = row
+    sheet, period, cluster_name, content_hash, unit_name, item_by_item, midyear_id = row
     _uncancelled(period)
     if sheet.excused_at:
         raise UnitLeft
@@ -192,7 +221,15 @@ def _open(session: Session, sheet_id: int, today: date, *, lock: bool = False) -
         targets = period.read_targets(sheet.unit_id)
     entry = _find_entry(session, sheet)
     opened[sheet_id] = OpenSheet(
-        sheet, period, cluster_name, content_hash, unit_name, targets, entry
+        sheet,
+        period,
+        cluster_name,
+        content_hash,
+        unit_name,
+        targets,
+        entry,
+        item_by_item,
+        midyear_id,
     )
     return opened[sheet_id]
 
@@ -200,6 +237,7 @@ def _open(session: Session, sheet_id: int, today: date, *, lock: bool = False) -
 def forget_sheets(session: Session) -> None:
     """Clear the transaction's cache of sheets, after a proxy entry has changed."""
     session.info.pop("sheets", None)
+    session.info.pop("midyear", None)
 
 
 def _is_mine(me: Actor, found: OpenSheet) -> bool:

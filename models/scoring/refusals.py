@@ -204,6 +204,10 @@ class NothingToUndo(Refusal):
     )
 
 
+class ItemByItemRequired(Refusal):
+    words = "In this cluster each item is answered by itself. Nothing was saved."
+
+
 class NobodyOwes(Refusal):
     words = "No unit is to be reminded: all have submitted, or the time is over."
 

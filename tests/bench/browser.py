@@ -162,8 +162,8 @@ async def measure_chat(page, link, sheet, folder, repeats):
     await page.evaluate("navigator.serviceWorker.ready")
     print(f"first visit: {link.carried / 1000:.0f} KB, loaded in {seconds:.1f} s", flush=True)
 
-    await page.goto(f"/s/sheet.show:{sheet}")
-    await press(page, "sheet.item")
+    await page.goto(f"/s/sheet.part:{sheet}:0")
+    await press(page, "sheet.singly")
     tap = page.locator('#card [value^="sheet.set"]').first.click
     taps = [await time_action(page, link, tap, "click", "h1") for _ in range(repeats)]
     report("tap to next question", taps)

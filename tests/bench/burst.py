@@ -4,7 +4,7 @@ import asyncio
 import time
 from datetime import datetime
 
-from tests.bench.scripts import go
+from tests.bench.scripts import go_item_by_item
 from tests.bench.talk import spread
 from tests.bench.wire import Wire
 
@@ -74,7 +74,7 @@ async def to_item(people, number=1):
         await person.quiet(0.1)
         await person.send("/start")
         await person.answered()
-        await go(person, "sheet.show")
+        await go_item_by_item(person)
         part = person.payloads("sheet.part")[0]
         await person.press(person.card["message_id"], part)
         await person.answered()

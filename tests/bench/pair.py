@@ -21,7 +21,7 @@ class Answering:
         self.desk = Desk(url, person=person)
         self.desk.take("/start")
         self.desk.settle()
-        for prefix in ("sheet.show", "sheet.part", "sheet.item"):
+        for prefix in ("sheet.next", "sheet.part", "sheet.item"):
             if found := self.desk.payloads(prefix):
                 self.desk.take(found[0])
         self.item = found[0]

@@ -34,8 +34,7 @@ class SheetText(EchoText):
     async def prepare(self, person):
         """Open the chat, the sheet and its first item."""
         await super().prepare(person)
-        for prefix in ("sheet.show", "sheet.item"):
-            await go(person, prefix)
+        await go_item_by_item(person)
 
 
 class SheetPress(SheetText):
@@ -71,6 +70,13 @@ def onwards(person, card):
         if found:
             return found[-1]
     raise LookupError(f"nowhere to go from {card}")
+
+
+async def go_item_by_item(person):
+    """Go from the home card to the first open item, and on from there without lists."""
+    await go(person, "sheet.next")
+    if person.payloads("sheet.singly", person.card):
+        await go(person, "sheet.singly")
 
 
 async def go(person, prefix):

@@ -163,7 +163,7 @@ async def a_cluster_is_played_to_the_deadline(stage, tmp_path):
     await expect(card(head)).to_contain_text("Kho bạc Nhà nước · ⏳ chưa bắt đầu")
 
     await press(officer, "Bắt đầu tự chấm điểm")
-    await press(officer, "Bắt đầu từ I.1.1")
+    await press(officer, "Chấm từng mục")
     await press(officer, "95%")
     await expect(card(officer)).to_contain_text("✓ I.1.1")
     await types(officer, "80/100")
@@ -227,6 +227,7 @@ async def a_bonus_is_proved_and_evidence_looked_at(stage):
     officer = await phone(stage, "đang tự chấm điểm")
     observer = await phone(stage, "Quan sát viên")
     await press(officer, "Tiếp tục")
+    await press(officer, "Toàn bảng")
     await expect(card(officer)).to_contain_text("chưa có minh chứng")
     await press(officer, "Minh chứng B.4")
     await officer.get_by_test_id("file-input").set_input_files(
@@ -297,7 +298,7 @@ async def others_need_no_telegram(stage):
     """One fills in the sheet in a browser, which the head's board shows; Zalo tells the other."""
     by_mail = await phone(stage, "không dùng Telegram", "thư điện tử")
     page = by_mail.frame_locator("iframe")
-    for name in ("Bắt đầu tự chấm điểm", "Bắt đầu từ I.1.1", "95%"):
+    for name in ("Bắt đầu tự chấm điểm", "Chấm từng mục", "95%"):
         await clicks(page.get_by_role("button", name=name, exact=name == "95%"))
     await expect(page.locator("#card")).to_contain_text("✓ I.1.1")
 

@@ -16,7 +16,7 @@ from models.scoring.tables import Sheet, SheetState
 from models.shared.post import Letter, LetterState
 from tests.bot.letters_helpers import owe_all, person_of
 from tests.people.consents import do_with_consent
-from tests.scoring.sheet_helpers import at_item, sheet_of
+from tests.scoring.sheet_helpers import at_item, open_overview, sheet_of
 
 
 async def test_a_letter_that_is_no_longer_its_readers_business_is_dropped(either_stage):
@@ -79,7 +79,7 @@ async def test_what_came_in_time_is_in_time_however_long_it_waited(stage):
     phone = await at_item(stage, 1)
     await phone.tap("95%")
     await phone.send("/start")
-    await phone.tap("tự chấm điểm")
+    await open_overview(phone)
     await phone.tap("Kiểm tra và nộp")
     due = stage.period().due_at
     stage.clock.set(due - timedelta(seconds=2))

@@ -81,7 +81,7 @@ async def test_the_state_stands_above_the_button_that_does_it(stage):
 
     await phone.tap("Bắt đầu tự chấm điểm")
 
-    assert "Bảng tự chấm điểm" in phone.card
+    assert "I.1.1 · tối đa" in phone.card
 
 
 async def test_late_units_are_reminded_by_one_press(stage):

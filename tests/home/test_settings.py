@@ -4,7 +4,7 @@ import pytest
 
 from models.people.tables import Person
 from tests.databases import CLUSTER, OTHER_CLUSTER
-from tests.scoring.sheet_helpers import at_item, go_to
+from tests.scoring.sheet_helpers import at_item, go_to, open_overview
 from tests.scoring.submission_helpers import presses
 
 
@@ -137,7 +137,7 @@ async def test_a_letters_button_works_whatever_seat_is_at_hand(stage):
     await stage.head()
     stage.open_period()
     await stage.settle()
-    await phone.tap("Bắt đầu tự chấm điểm")
+    await open_overview(phone)
 
     assert "Cục Hải quan Thanh Hóa" in phone.card
 

@@ -320,6 +320,7 @@ async def test_a_saved_answer_is_replaced_unasked_only_after_a_press_on_change(s
 
     assert read_saved() == 90
 
+    await go_to(phone, 1)
     await phone.send("70")
 
     assert read_saved() == 90

@@ -33,10 +33,10 @@ class Robot:
     async def begin(self):
         """Open the chat and the first item."""
         await self.person.send("/start")
-        while not self.person.payloads("sheet.show"):
+        while not self.person.payloads("sheet.next"):
             await self.person.look(wait=5)
         card = self.person.card
-        await self.person.press(card["message_id"], self.person.payloads("sheet.show")[0])
+        await self.person.press(card["message_id"], self.person.payloads("sheet.next")[0])
         await self.shown()
 
     async def storm(self, stop):

@@ -119,7 +119,6 @@ async def at_work(stage):
     stage.open_period()
     await phone.send("/start")
     await phone.tap("tự chấm điểm")
-    await phone.tap("▶️")
     return phone
 
 

@@ -91,6 +91,11 @@ class Browser:
         return self.card.xpath(f".//div[{_CLASS('current')}]//button[@name][not({light})]")
 
     @property
+    def rows_to_confirm(self):
+        """The rows of a list for all of which the main button answers."""
+        return self.card.xpath(f"./div[div[{_CLASS('after-list')}]]//li/button")
+
+    @property
     def options(self):
         """The options of a ballot."""
         return self.card.xpath(f".//button[{_CLASS('option')}]")

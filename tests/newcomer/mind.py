@@ -67,11 +67,20 @@ class Mind:
                 and choice.get("aria-pressed") != "true"
             ):
                 return choice
+        for row in browser.rows_to_confirm:
+            if self._falls_short(read_text(row)):
+                return row
         for unit, honour in self.plan.honours if "Bình xét khen thưởng" in browser.title else ():
             for row in browser.choices:
                 if re.match(rf"\d+\. {unit} ", read_text(row)) and honour not in read_text(row):
                     return row
         return None
+
+    def _falls_short(self, row):
+        """Say whether a row claims the fifteen points of the item in which the unit loses some."""
+        return bool(
+            self._count_lost(self.unit) and re.fullmatch(r"[^✓]*phong trào thi đua 15", row)
+        )
 
     def choose(self, browser):
         """Return one of the choices that a question offers."""
@@ -106,8 +115,8 @@ class Mind:
             *((f"{unit} hạng .*hình thức", lambda _, x=x: x) for unit, x in plan.honours),
             ("nhập chỉ tiêu riêng", lambda _: "Trồng cây xanh: 500 cây"),
             ("nhập kết quả thực hiện|^Kết quả$", lambda _: "Đơn vị hoàn thành 12/12 nhiệm vụ."),
-            ("Chỉ tiêu được giao là bao nhiêu", lambda _: "100"),
-            ("Kết quả là bao nhiêu", lambda _: str(100 - 5 * self._count_lost(self.unit))),
+            ("Chỉ tiêu được giao là bao nhiêu|^Chỉ tiêu$", lambda _: "100"),
+            ("Kết quả là bao nhiêu", lambda _: self.achieved),
             ("Gõ các số, cách nhau bằng dấu cách: (.*, Phiếu không hợp lệ)$", self._count_slips),
             ("– Đồng ý: bao nhiêu", lambda _: f"{len(plan.units)} 0 0"),
             ("^Địa danh", lambda _: "Thanh Hóa"),
@@ -123,6 +132,11 @@ class Mind:
             if match := re.search(pattern, question, re.IGNORECASE):
                 return recall(match)
         return None
+
+    @property
+    def achieved(self):
+        """The unit's result wherever its target is 100."""
+        return str(100 - 5 * self._count_lost(self.unit))
 
     def _count_lost(self, unit):
         return self.plan.lost_points[self.plan.units.index(unit)]

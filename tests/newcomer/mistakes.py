@@ -149,6 +149,11 @@ class WrongScore(Mistake):
             r"(?:Bảng tự chấm điểm|Nhập thay:) .*?((Sơ|Tổng) kết.*?\d{4})", text
         ):
             self.is_in_period = period[1] == f"Tổng kết năm {self.mishap.year}"
+        if self.is_in_period and user.mind.unit == unit:
+            for row in user.browser.rows_to_confirm:  # even if the item has full marks
+                if re.fullmatch("[^✓]* 15", read_text(row)):
+                    await user.press(row)
+                    text = user.browser.text
         is_own = user.mind.unit == unit and re.search("tối đa 15 điểm.*bao nhiêu điểm", text)
         is_on_paper = re.search(f"Nhập thay: ({unit}|{misspell(unit)}) .*Tổng điểm của đơn", text)
         if not (self.is_in_period and (is_own or is_on_paper)):

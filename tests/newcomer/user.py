@@ -101,7 +101,8 @@ class Newcomer:
         for label, field in self.browser.list_fields(button):
             if (field.value or "").strip():
                 continue
-            answer = self.mind.answer(label)
+            is_result = field.get("inputmode") == "decimal" and label == "Kết quả"
+            answer = self.mind.achieved if is_result else self.mind.answer(label)
             if field.tag == "select":
                 options = field.xpath("./option[@value != '']")
                 named = [each for each in options if answer and answer in _read_label(each)]

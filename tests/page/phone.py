@@ -113,7 +113,7 @@ class PagePhone(Phone):
             return answer
         if self.tree is None:
             await self.look()
-        if (asked := self.tree.xpath("//form[@class='asked']")) and not file[1]:
+        if (asked := self.tree.xpath("//form[@class='asked'][.//*[@data-asked]]")) and not file[1]:
             return await self._fill(asked[0], text)
         fields = hidden_fields(self.tree) | {"text": text}
         return await self.wire.post("/gui", data=fields, files={"file": file})

@@ -77,7 +77,6 @@ async def test_a_talk_has_the_same_words_and_buttons_as_in_telegram(stage, visit
     await visitor.look()
     await both_say("/start")
     await both("tự chấm điểm")
-    await both("▶️")
     await both_say("92,5")
     await both_say("9x2")
     assert visitor.field == "9x2"
@@ -135,7 +134,6 @@ async def test_a_press_on_a_page_that_shows_something_old_changes_nothing(stage,
         await each.look()
     await visitor.say("/start")
     await visitor.tap("tự chấm điểm")
-    await visitor.tap("▶️")
     await pc.say("95")
 
     assert not [each for each in stage.rows(Audit) if each.verb == "answered"]
@@ -158,7 +156,7 @@ async def test_a_whole_sheet_is_one_table_and_a_wrong_line_stays_in_its_field(st
     stage.open_period()
     await stage.settle()
     await visitor.say("/start")
-    await visitor.tap("tự chấm điểm")
+    await visitor.look("/s/section.sheet")
     fields = visitor.tree.xpath("//*[starts-with(@name, 'line.')]")
     numbers = [each.get("name").removeprefix("line.") for each in fields]
     good = {
@@ -230,7 +228,7 @@ async def test_files_go_both_ways(stage, url, visitor):
     stage.open_period()
     await stage.settle()
     await visitor.say("/start")
-    await visitor.tap("tự chấm điểm")
+    await visitor.look("/s/section.sheet")
     await visitor.tap("Tải về")
     label = next(each for each in visitor.buttons if "Excel" in each)
     await visitor.tap(label)

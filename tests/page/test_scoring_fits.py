@@ -28,7 +28,9 @@ async def test_each_question_is_seen_with_all_its_choices_without_scrolling(stag
     async with open_tour(stage) as tour:
         await tour.open(f"sheet.item:{sheet_id}:1")
         answers = "#card [value^='sheet.set']"
-        wanted = tour.page.locator(f"#card h1, #card .ask, {answers}, [value^='sheet.step']")
+        wanted = tour.page.locator(
+            f"#card h1, #card .ask, {answers}, [value^='sheet.step'], .amount input"
+        )
         questions = []
         while await tour.page.locator("#card .ask").count():
             questions.append(await tour.page.inner_text("#card .ask"))
@@ -40,9 +42,8 @@ async def test_each_question_is_seen_with_all_its_choices_without_scrolling(stag
             else:
                 await tour.press(answers)
 
-        for part in ("điểm thưởng", "điểm trừ"):
-            assert f"Đơn vị có {part} nào" in await tour.page.inner_text("#card .current")
-            await tour.press("#card .primary")
+        assert "Đơn vị có khoản nào" in await tour.page.inner_text("#card .current")
+        await tour.press("#card .primary")
 
         assert "32/32 mục" in await tour.page.inner_text("#card")
         assert "Chỉ tiêu được giao là bao nhiêu (%)?" in questions

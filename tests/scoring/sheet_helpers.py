@@ -1,6 +1,8 @@
 """Helpers and values that `test_sheet.py` shares with other tests."""
 
-from models.people.tables import Role
+from sqlalchemy import update
+
+from models.people.tables import Person, Role
 from models.scoring.tables import Entry
 from tests.stage import Phone
 
@@ -19,6 +21,17 @@ async def go_to(phone: Phone, number):
     await phone.send("/start")
     await phone.tap("tự chấm điểm")
     await phone.tap_data(f"sheet.item:{sheet_of(phone)}:{number}")
+
+
+async def open_overview(phone):
+    """Go from the home card to the sheet's overview, past the first open question."""
+    await phone.tap("tự chấm điểm")
+    await phone.tap_data(f"sheet.show:{sheet_of(phone)}")
+
+
+def by_parts(stage):
+    """Let everybody go a part at a time, as people do who have not chosen otherwise."""
+    stage.do(lambda session: session.execute(update(Person).values(item_by_item=False)))
 
 
 def sheet_of(phone):

@@ -2,7 +2,7 @@
 
 from models.people.tables import Role
 from models.scoring.tables import Sheet, Submission
-from tests.scoring.sheet_helpers import at_item, sheet_of
+from tests.scoring.sheet_helpers import at_item, open_overview, sheet_of
 
 SUBMIT = "📤 Vẫn nộp"
 
@@ -10,7 +10,7 @@ SUBMIT = "📤 Vẫn nộp"
 async def to_check(phone):
     """The check list, from wherever the phone is."""
     await phone.send("/start")
-    await phone.tap("tự chấm điểm")
+    await open_overview(phone)
     await phone.tap("Kiểm tra và nộp")
 
 

@@ -30,7 +30,7 @@ from tests.scoring.appraisal_helpers import (
     to_sheet,
 )
 from tests.scoring.returning_helpers import returns
-from tests.scoring.sheet_helpers import go_to
+from tests.scoring.sheet_helpers import go_to, open_overview
 from tests.scoring.submission_helpers import presses
 from tests.scoring.way import Way
 
@@ -440,7 +440,7 @@ async def test_a_returned_sheet_is_not_appraised_and_what_changed_waits_again(st
     await unit.send("80")
     await unit.tap("Đúng, lưu")
     await unit.send("/start")
-    await unit.tap("tự chấm điểm")
+    await open_overview(unit)
     await unit.tap("Kiểm tra và nộp")
     await unit.tap("📤")
 

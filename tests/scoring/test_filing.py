@@ -5,7 +5,7 @@ from tests.sample_files import pdf, picture
 from tests.scoring.appraisal_helpers import UNIT, closed, to_item
 from tests.scoring.evidence_helpers import B1
 from tests.scoring.explaining_helpers import RESULT, explains, told
-from tests.scoring.sheet_helpers import at_item
+from tests.scoring.sheet_helpers import at_item, open_overview
 
 WHICH = "minh chứng cho nội dung nào"
 
@@ -39,7 +39,7 @@ async def test_a_file_sent_at_home_is_asked_what_it_proves(stage):
 
 async def test_photos_that_come_together_are_kept_together(stage):
     phone = await with_an_unproven_bonus(stage)
-    await phone.tap("tự chấm điểm")
+    await open_overview(phone)
     album = stage.world.next_album()
     await phone.send_photo(picture(), album=album, settle=False)
     await phone.send_photo(picture(size=(31, 17)), album=album)

@@ -17,6 +17,7 @@ from models.scoring.tables import Entry, Period, PeriodCode, Sheet, SheetState, 
 from models.shared.post import Letter
 from tests.criteria.rules.criteria_tables import document_of
 from tests.databases import CLUSTER, OTHER_CLUSTER, SEEDED_AT
+from tests.scoring.sheet_helpers import open_overview
 from tests.scoring.submission_helpers import presses
 
 DUE_15 = datetime(2026, 11, 15, 16, 59, 59, tzinfo=UTC)
@@ -238,7 +239,7 @@ async def test_moving_the_deadline_tells_everybody_and_changes_their_cards(eithe
     member = await either_stage.joins("Cục Hải quan")
     head = await opens(either_stage)
     await member.send("/start")
-    await member.tap("tự chấm điểm")
+    await open_overview(member)
     card = member.card_id
     await move(head, "20/11")
 

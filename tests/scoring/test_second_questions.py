@@ -141,18 +141,15 @@ async def test_bonuses_and_penalties_are_asked_for_after_the_last_item(stage):
     await go_to(phone, 1)
     await phone.tap("95%")
 
-    assert "Đơn vị có điểm thưởng nào" in phone.card
+    assert "Đơn vị có khoản nào dưới đây không?" in phone.card
+    assert "T.5" in phone.card
 
     await phone.tap("B.5")
     await phone.send("1")
     await phone.tap("Hết rồi, tiếp tục")
 
-    assert "Đơn vị có điểm trừ nào" in phone.card
-
-    await phone.tap("Không có, tiếp tục")
-
-    assert "Kiểm tra trước khi nộp" in phone.card
-    assert "Điểm trừ · chưa khai" in phone.card
+    assert "32/32 mục" in phone.card
+    assert "chưa khai" not in phone.card
 
 
 def test_an_answer_that_is_put_together_reads_back_as_its_parts():

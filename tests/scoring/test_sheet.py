@@ -194,7 +194,7 @@ async def test_a_level_is_chosen_by_button_number_or_words(stage):
     await phone.send("2")
     await phone.tap("Đúng, lưu")
 
-    assert "● 2." in " ".join(phone.buttons)
+    assert entries(stage, phone)["I.2.1"].answer == {"tier": 2}
 
 
 async def test_a_note_is_kept_with_the_item_and_can_be_removed(stage):

@@ -43,7 +43,6 @@ async def test_a_whole_sheet_takes_little_more_than_one_act_an_item(stage):
     hands = Hands(stage, phone)
     await phone.send("/start")
     await hands.tap("Bắt đầu tự chấm điểm")
-    await hands.tap("Bắt đầu từ I.1.1")
     for done in range(1, ITEMS + 1):
         await hands.answer()
         if done == 3:  # its deduction
@@ -53,8 +52,7 @@ async def test_a_whole_sheet_takes_little_more_than_one_act_an_item(stage):
 
         assert stage.rows(Sheet, id=sheet)[0].answered == done, phone.card
 
-    for _part in ("bonuses", "penalties"):
-        await hands.tap("Không có, tiếp tục")
+    await hands.tap("Không có, tiếp tục")
 
     assert "32/32 mục" in phone.card
 

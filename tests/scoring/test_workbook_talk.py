@@ -15,7 +15,7 @@ from models.scoring.queries.sheet import sheet_view
 from models.scoring.tables import Entry, Evidence, Sheet
 from models.shared.audit import Audit
 from models.shared.days import local_date
-from tests.scoring.sheet_helpers import at_item, entries, sheet_of
+from tests.scoring.sheet_helpers import at_item, entries, open_overview, sheet_of
 from tests.scoring.workbooks import Desk, any_answers
 
 VI = translator("vi")
@@ -32,7 +32,7 @@ def view_on(stage, phone):
 async def at_desk(stage, phone):
     """The workbook, fetched from the sheet's front page and opened."""
     await phone.send("/start")
-    await phone.tap("tự chấm điểm")
+    await open_overview(phone)
     await phone.tap("Tải dạng khác" if "Mã tiếp nhận" in phone.card else "Tải về")
     await phone.tap("Bản Excel")
     return Desk(phone.files[-1][1], view_on(stage, phone))

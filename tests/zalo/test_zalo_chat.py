@@ -45,7 +45,6 @@ async def test_from_the_reminder_to_the_receipt_without_leaving_zalo(stage, kind
     assert "Nhắn A để làm ngay tại đây" in chat.last
     assert "Excel" not in await chat.send("a")
 
-    await chat.choose("Bắt đầu")
     await chat.send("95")
     await chat.send("mục I.1.1: Báo cáo số 12", picture())
     for lines in PARTS:
@@ -62,7 +61,7 @@ async def test_from_the_reminder_to_the_receipt_without_leaving_zalo(stage, kind
     assert submission.receipt in receipt
     assert len(answered(stage)) == 32
     assert [(x.code, x.caption) for x in stage.rows(Evidence)] == [("I.1.1", "Báo cáo số 12")]
-    assert [each.mine for each in chat.messages[reminder:]] == [False, *[True, False] * 9]
+    assert [each.mine for each in chat.messages[reminder:]] == [False, *[True, False] * 8]
     assert stage.do(lambda session: count_sent(session, kind, stage.clock())) == len(chat.received)
 
     await stage.later(minutes=1)
@@ -190,8 +189,6 @@ async def test_questions_are_answered_and_keep_the_place(stage, kind):
     chat = await reminded(stage, kind)
 
     assert "⚠️" not in await chat.send("ok")
-
-    await chat.choose("Bắt đầu")
 
     assert "23/11" in await chat.send("han nop khi nao")
     assert "✓ I.1.1" in await chat.send("đạt 95%")
@@ -462,7 +459,7 @@ async def test_the_last_fifth_of_the_month_is_kept_for_reminders(stage):
         assert "MENU" in await chat.send("menu")
     await opens_a_period(stage)
 
-    assert "sheet.show" in chat.last
+    assert "sheet.next" in chat.last
     assert "Nhắn A" not in chat.last
     assert "chưa được xử lý" in await chat.send("1=95")
 

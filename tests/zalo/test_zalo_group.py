@@ -410,7 +410,6 @@ async def test_a_personal_question_is_answered_in_private_and_answers_no_item(st
     stage.open_period()
     await group.wait(minutes=1)
     await chat.send("A")
-    await chat.choose("Bắt đầu")
 
     assert "tin nhắn riêng" in await group.ask("95", chat.address)
 

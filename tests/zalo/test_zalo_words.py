@@ -90,8 +90,8 @@ async def test_the_same_words_change_skip_and_explain_at_every_item(stage):
     brief = await chat.send("bo qua")
     full = await chat.send("chi tiết")
 
-    assert "I.1.2 ·" in brief
-    assert "I.1.2 ·" in full
+    assert "I.1.3 ·" in brief
+    assert "I.1.3 ·" in full
     assert len(brief) < len(full)
     assert "ghi chú" in full
     assert "Vẫn nộp" in await chat.send("nộp")
@@ -120,20 +120,16 @@ async def test_agreeing_confirms_only_the_newest_message(stage):
     assert len(stage.rows(Submission)) == 1
 
 
-async def test_a_and_a_plain_no_pass_the_bonuses_and_the_penalties(stage):
+async def test_a_plain_no_passes_the_bonuses_and_the_penalties(stage):
     chat = await at_first_item(stage)
-    await answer_all(chat, until="điểm thưởng nào")
+    await answer_all(chat, until="khoản nào")
     bonuses = chat.last
 
-    assert "Có thì nhắn chữ cái" in bonuses
+    assert "nhắn số của khoản đó" in bonuses
     assert "\nA. Không có, tiếp tục" in bonuses
-    assert "nhắn chữ cái" in (await chat.send("có")).splitlines()[0]
-
-    penalties = await chat.send("không có")
-
-    assert "\nA. Không có, tiếp tục" in penalties
-    assert "Mục T.1" in penalties
-    assert "Kiểm tra trước khi nộp" in await chat.send("A")
+    assert "nhắn số" in (await chat.send("có")).splitlines()[0]
+    assert "\n38. Không gửi báo cáo" in bonuses
+    assert "Kiểm tra trước khi nộp" in await chat.send("không có")
 
 
 async def test_a_buttons_own_words_work_at_an_item(stage):

@@ -21,7 +21,6 @@ async def reminded(stage, kind=BellKind.ZALO_BOT):
 async def at_first_item(stage, kind=BellKind.ZALO_BOT):
     chat = await reminded(stage, kind)
     await chat.send("a")
-    await chat.choose("Bắt đầu")
     return chat
 
 

@@ -1,11 +1,12 @@
 // The worksheet: keyboard, clicks, and colleagues' changes. Without this it is a plain form.
 
 import { closeDetail, followRow, hasUnsentFiles, refreshDetail, showDetail } from "./grid-detail.js";
-import { FIELD, fieldsOf, form, gridUrl, main, mergePatch, rowOf, rows } from "./grid-dom.js";
+import { FIELD, fieldsOf, form, gridUrl, main, make, mergePatch, rowOf, rows, words } from "./grid-dom.js";
 import * as edits from "./grid-edits.js";
 import "./grid-paste.js";
 import { pause, request } from "./http.js";
 import { flush, watch } from "./outbox.js";
+import { person } from "./storage.js";
 
 const REST_MS = 500;
 const RETRY_MS = 3000;
@@ -52,8 +53,7 @@ function handleKey(event) {
   event.preventDefault();
 }
 
-/** Follow a button of the summary once everything is sent. Handing in also needs it accepted. */
-async function leave(button) {
+async function finishSaving() {
   edits.finish(document.activeElement);
   main.setAttribute("aria-busy", "true");
   do {
@@ -61,9 +61,35 @@ async function leave(button) {
     await pause(0); // a reply may release edits that waited for it
   } while (edits.isSending() && !edits.isWaiting());
   main.removeAttribute("aria-busy");
+}
+
+function pointToUnsaved() {
+  document.getElementById("held").hidden = false;
+  (form.querySelector('[aria-invalid="true"]') ?? main.querySelector(".fault button"))?.focus();
+}
+
+/** Post a row's button after the cells typed before it. Unlike a cell, it is never sent later. */
+async function press(button) {
+  const body = new FormData();
+  body.set("press", button.value);
+  body.set("person", person);
+  const row = rowOf(button);
+  await finishSaving();
+  if (edits.hasUnsaved()) return pointToUnsaved();
+  const reply = await request(gridUrl(), body);
+  const patch = [200, 422].includes(reply.status) && JSON.parse(reply.text);
+  if (patch) mergePatch(patch, edits.isEdited);
+  edits.paint();
+  const why = patch ? patch.faults[row.dataset.key]?.why : words.pressAgain;
+  row.querySelector(".presses .wrong")?.remove();
+  if (why) row.querySelector(".presses").append(make("small", { className: "wrong", role: "alert" }, `${words.notSaved} ${why}`));
+}
+
+/** Follow a button of the summary once everything is sent. Handing in also needs it accepted. */
+async function leave(button) {
+  await finishSaving();
   if (button.matches(".primary") && (edits.hasUnsaved() || hasUnsentFiles())) {
-    document.getElementById("held").hidden = false;
-    (form.querySelector('[aria-invalid="true"]') ?? main.querySelector(".fault button"))?.focus();
+    pointToUnsaved();
   } else {
     // The replies may have redrawn the button with another address.
     location.assign((main.querySelector(`[name="next"][value="${button.value}"]`) ?? button).dataset.url);
@@ -72,6 +98,7 @@ async function leave(button) {
 
 const ACTIONS = {
   leave,
+  press,
   close: closeDetail,
   open(link) {
     showDetail(rowOf(link));
@@ -179,6 +206,8 @@ for (const name of ["keydown", "input", "pointerdown"]) main.addEventListener(na
 form.addEventListener("focusin", ({ target }) => rowOf(target) && followRow(rowOf(target)));
 form.addEventListener("submit", (event) => event.preventDefault());
 main.addEventListener("click", handleClick);
+// Taking the focus would save a cell, and redraw the button between the press and the release.
+form.addEventListener("mousedown", (event) => event.target.matches('[name="press"]') && event.preventDefault());
 // An open panel names the row's values, and its links carry the table's stamp.
 watch("grid", { onReply: () => main.hasAttribute("data-may-move") && pause(0).then(refreshDetail) });
 main.classList.add("scripted");

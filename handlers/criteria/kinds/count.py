@@ -9,9 +9,10 @@ from handlers.criteria.kinds.view import (
     KindView,
     Offer,
     Offers,
+    ask_result,
     format_count,
-    format_unit_of_measure,
 )
+from handlers.criteria.kinds.wording import find_counted_noun
 from handlers.criteria.sheetbook.cells import (
     Check,
     allow_count,
@@ -80,9 +81,13 @@ class CountView(KindView):
         )
 
     def question(self, state: ItemState, t: Translator) -> Markup:
-        if state.item.every > 1 or state.item.unit:
-            return t("What was the result%(unit)s?", unit=format_unit_of_measure(state.item))
-        return t("How many times?")
+        item = state.item
+        if item.every > 1:
+            return ask_result(item, t)
+        if item.unit:
+            return t("How many does the unit have (%(unit)s)?", unit=item.unit)
+        noun = find_counted_noun(t.pick(item.name_vi, item.name_en))
+        return t("How many are there (%(noun)s)?", noun=noun) if noun else t("How many times?")
 
     def hint(self, state: ItemState, t: Translator) -> Markup:
         return t("Or type another number")

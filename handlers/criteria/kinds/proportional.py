@@ -10,8 +10,8 @@ from handlers.criteria.kinds.view import (
     TAKING,
     Offer,
     Offers,
+    ask_result,
     describe_deduction_limits,
-    format_unit_of_measure,
     format_unit_suffix,
     get_target,
 )
@@ -57,11 +57,11 @@ class ProportionalView(MeasuredView):
         item = state.item
         if item.unit == PERCENT:
             return t("How many per cent were reached?")
-        return t("What was the result%(unit)s?", unit=format_unit_of_measure(item))
+        return ask_result(item, t)
 
     def hint(self, state: ItemState, t: Translator) -> Markup:
         if get_target(state) is None:
-            return t("For example 120")
+            return t("Type the number, for example 120")
         if state.item.unit == PERCENT:
             return t("Another number, such as 92,5")
         return t("Or type another number")

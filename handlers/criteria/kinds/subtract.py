@@ -3,6 +3,7 @@
 from markupsafe import Markup
 
 from handlers.criteria.kinds.view import TAKING, KindView, Offer, Offers, describe_deduction_limits
+from handlers.criteria.kinds.wording import name_fault
 from handlers.criteria.sheetbook.cells import (
     Check,
     allow_count,
@@ -47,7 +48,7 @@ class SubtractView(KindView):
             times = (
                 f"({counts[index]}) " if counts[index] else ""
             )  # first: a chat cuts a long label
-            label = f"➕ {times}{t.pick(violation.vi, violation.en)}"
+            label = f"➕ {times}{name_fault(t.pick(violation.vi, violation.en))}"
             row = (_offer_count(label, counts, index, counts[index] + 1),)
             rows.append(
                 (*row, _offer_count("➖", counts, index, counts[index] - 1))

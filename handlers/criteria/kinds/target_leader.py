@@ -3,7 +3,7 @@
 from markupsafe import Markup
 
 from handlers.criteria.kinds.measured import MeasuredView
-from handlers.criteria.kinds.view import Offers, format_unit_of_measure
+from handlers.criteria.kinds.view import Offers, ask_result
 from handlers.criteria.sheetbook.cells import format_formula_number, quote_text
 from handlers.criteria.sheetbook.layout import RESULT, Block, label_pending_points
 from handlers.documents.listbook.layout import SHARE, Column, make_choice_kind
@@ -32,10 +32,10 @@ class TargetLeaderView(MeasuredView):
         )
 
     def question(self, state: ItemState, t: Translator) -> Markup:
-        return t("What was the result%(unit)s?", unit=format_unit_of_measure(state.item))
+        return ask_result(state.item, t)
 
     def hint(self, state: ItemState, t: Translator) -> Markup:
-        return t("For example 120")
+        return t("Type the number, for example 120")
 
     def offers(self, state: ItemState, t: Translator) -> Offers:
         """Offer nothing, since no result is more likely than another."""

@@ -122,6 +122,13 @@ def get_target(state: ItemState) -> Decimal | None:
     return state.target or state.item.target
 
 
+def ask_result(item: Item, t: Translator) -> Markup:
+    """Ask for an item's result in its unit of measure."""
+    if item.unit in ("", "%"):
+        return t("What was the result%(unit)s?", unit=format_unit_of_measure(item))
+    return t("What was the result, in %(unit)s?", unit=item.unit)
+
+
 def format_unit_of_measure(item: Item) -> str:
     """Return the unit of measure in brackets, for a question; empty if there is none."""
     return f" ({item.unit})" if item.unit else ""

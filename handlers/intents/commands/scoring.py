@@ -224,7 +224,7 @@ class AskTime(_OfPeriod):
             reason = t("%(why)s (asks for time until %(when)s)", why=reason, when=when).unescape()
         extension.ask_for_time(turn.session, turn.me, facts.sheet or 0, reason, turn.now)
         receipt = t("✅ The request has been sent. The answer comes as a message.")
-        return receipt, button(t("Go on scoring"), "sheet.show", facts.sheet)
+        return receipt, button(t("Go on scoring"), "sheet.next", facts.sheet)
 
 
 class Remind(_OfPeriod):

@@ -11,6 +11,7 @@ from handlers.scoring.grids.cells import format_answer_for_cell
 from handlers.scoring.sheets.item_view import (
     describe_declaration,
     explain_scoring,
+    mark_confirmed_together,
     name_required_evidence,
 )
 from handlers.screen import button, join_lines
@@ -100,6 +101,7 @@ class AppraisalGrid(SheetGrid):
         columns["note"] = Cell("note", reason) if is_open else reason
         columns["evidence"] = self.count_evidence(appraised.state)
         hint = join_lines(
+            mark_confirmed_together(appraised.state, t),
             appraised.computed and t("Enter the result; points follow once the unit is told."),
             appraised.scored_by and t("🏛 Scored by %(body)s", body=appraised.scored_by),
             appraised.waits and t("A question or an explanation awaits its answer."),

@@ -1,21 +1,37 @@
 """A unit's own sheet as a grid."""
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
+from dataclasses import replace
 from decimal import Decimal
 from functools import cached_property
 
 from handlers.criteria.kinds.view import format_unit_suffix, get_target
-from handlers.grid import Cell, Column, Correction, Detail, Edit, NotSavedError, Row, Summary
+from handlers.grid import (
+    Cell,
+    Column,
+    Correction,
+    Detail,
+    Edit,
+    NotSavedError,
+    Row,
+    Summary,
+    write_number,
+)
 from handlers.layout import Figure, Status
 from handlers.scoring.grids.base import SheetGrid, make_key
 from handlers.scoring.grids.cells import combine_cells_into_answer, make_cells
+from handlers.scoring.grids.presses import list_presses, serve_press
+from handlers.scoring.layouts import join_with_dots
 from handlers.scoring.sheets.evidence import convert_upload
+from handlers.scoring.sheets.item import find_known_target_of
 from handlers.scoring.sheets.item_view import (
     describe_violation,
     explain_scoring,
     format_answer,
+    mark_confirmed_together,
     name_required_evidence,
 )
+from handlers.scoring.sheets.known_view import KnownTarget, describe_known_target, describe_midyear
 from handlers.scoring.sheets.question_view import explain_how_answer_was_read
 from handlers.scoring.sheets.submission_view import describe_approval, describe_lateness
 from handlers.screen import button, join_lines, to_plain_text
@@ -24,12 +40,13 @@ from handlers.words import period_of, quote
 from models.criteria.refusals import UnknownLevel, YesOrNoNeeded
 from models.criteria.rules.answers import PERCENT
 from models.criteria.rules.kinds import RuleKind
-from models.criteria.rules.partial_answers import read_lone_amount
+from models.criteria.rules.partial_answers import lacks_target, read_lone_amount, write_amount
 from models.criteria.rules.plausibility import find_doubt, replace_result
 from models.criteria.rules.table import CriteriaTable, Item
 from models.scoring import access
 from models.scoring.actions import evidence
 from models.scoring.actions import sheet as act
+from models.scoring.queries.claims import find_claim
 from models.scoring.queries.evidence import duplicates
 from models.scoring.queries.sheet import ItemState, SheetRows, SheetView, sheet_view
 from models.scoring.tables import SheetState
@@ -45,6 +62,7 @@ class OwnGrid(SheetGrid):
 
     def open(self, *, lock: bool) -> None:
         turn = self.turn
+        self._pressed: set[str] = set()
         if lock:  # in the order in which attaching and handing in take their locks
             access.hold_period(turn.session, self.subject_id)
         self.found = access.own_sheet(turn.session, turn.me, self.subject_id, turn.today, lock=lock)
@@ -134,6 +152,9 @@ class OwnGrid(SheetGrid):
         hint, cells = self._write_hint(state), make_cells(state, t) if is_editable else {}
         if is_editable:
             columns["answer"] = cells.get("result", "")
+            if known := self._find_known_target(state):
+                cells["target"] = replace(cells["target"], placeholder=write_number(known.value, t))
+                hint = hint or describe_known_target(state, known, t)
             if item.tiers and len(cells["result"].label) > CHOICE_FITS:
                 hint = hint or cells["result"].label
             below = tuple(
@@ -149,12 +170,31 @@ class OwnGrid(SheetGrid):
             make_key(item),
             item.code,
             columns,
-            hint=hint,
+            hint=join_with_dots(
+                self._describe_claim(state), hint, describe_midyear(self.view, state, t)
+            ),
             below=below,
             changed_by=state.by,
             takes_files=takes_files,
             target=cells.get("target"),
+            presses=tuple(list_presses(self.view, state, t)) if is_editable else None,
         )
+
+    def _describe_claim(self, state: ItemState) -> str:
+        """Say what the part's button would store, or that it has stored this answer."""
+        t, claim = self.t, find_claim(self.view, state)
+        if claim is None:
+            return mark_confirmed_together(state, t)
+        return t(
+            "If left blank and confirmed: %(answer)s",
+            answer=format_answer(state.item, claim.answer, t),
+        )
+
+    def _find_known_target(self, state: ItemState) -> KnownTarget | None:
+        """Return the target that an empty cell stands for."""
+        if state.answer is not None or not lacks_target(state.item, state.target):
+            return None
+        return find_known_target_of(self.turn, self.view, state)
 
     def _write_hint(self, state: ItemState) -> str:
         t, item, target = self.t, state.item, get_target(state)
@@ -189,6 +229,8 @@ class OwnGrid(SheetGrid):
     def write(self, edit: Edit, values: Mapping[str, str]) -> None:
         state = self.view.items[self.find_item(edit.key).code]
         if answered := [value for name, value in edit.values.items() if name != "note"]:
+            if values.get("target") == "" and (known := self._find_known_target(state)):
+                values = {**values, "target": write_amount(known.value)}
             text = combine_cells_into_answer(state.item, values)
             if not text and any(answered):
                 raise NotSavedError(self.t("Enter the result too."))
@@ -209,6 +251,20 @@ class OwnGrid(SheetGrid):
     def finish_writing(self) -> None:
         if self._has_changed:
             self.view = self._load_view(act.finish_entering(self.desk))
+
+    def press(self, key: str, payload: str) -> None:
+        serve_press(self.turn, self.subject_id, self.find_item(key).code, payload)
+        self._pressed.add(key)
+        self.view = self._load_view()
+
+    def list_affected(self, keys: Iterable[str]) -> set[str]:
+        """Add the row with each part's buttons, and after a press all rows of its part."""
+        affected = set(keys)
+        for part in self.table.parts:
+            rows = [make_key(item) for item in part.items]
+            if not affected.isdisjoint(rows):
+                affected.update(rows[-1:] if self._pressed.isdisjoint(rows) else rows)
+        return affected
 
     def _ask_for_target(self, item: Item) -> str:
         if item.kind is RuleKind.TARGET_LEADER:

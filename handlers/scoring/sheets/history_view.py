@@ -112,4 +112,6 @@ def _describe_change(item: Item, change: Change, t: Translator) -> Markup:
         for answer in (change.old, change.new)
     )
     text = Markup("{} → {}").format(old, new)
+    if change.is_together:
+        text += Markup(" ({})").format(t("confirmed with its part"))
     return t("Undo") + ": " + text if change.verb == "undid" else text

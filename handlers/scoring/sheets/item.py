@@ -9,11 +9,12 @@ from handlers.scoring.sheets import (
     question_view,
 )
 from handlers.scoring.sheets import sheet_view as view
+from handlers.scoring.sheets.known_view import KnownTarget, find_known_target
 from handlers.scoring.sheets.loading import get_item_code, load_sheet
 from handlers.screen import Screen
 from handlers.turn import Turn
 from models.scoring.actions import sheet as act
-from models.scoring.queries.sheet import SheetView, history
+from models.scoring.queries.sheet import ItemState, SheetView, history
 from models.year.queries.goal_items import GoalOffer, offer_for
 
 
@@ -43,6 +44,11 @@ def find_goal_offer(turn: Turn, sheet: SheetView, code: str) -> GoalOffer | None
         return None
     key = (status.period.cluster_id, status.period.year, status.unit_id)
     return offer_for(turn.session, turn.me, key, state.item, state.target, turn.now)
+
+
+def find_known_target_of(turn: Turn, sheet: SheetView, state: ItemState) -> KnownTarget | None:
+    """Return the target that the unit has stated for an item before, here or elsewhere."""
+    return find_known_target(sheet, state, find_goal_offer(turn, sheet, state.item.code), turn.t)
 
 
 @on.show("sheet.note")

@@ -161,7 +161,7 @@ def describe_violation(item: Item, index: int, t: Translator) -> Markup:
 
 FILE_TARGET_LIMIT = 30
 """Characters of an item's name beside a file that waits to be sent."""
-ITEMS_PER_PAGE = 12
+ITEMS_PER_PAGE = 15
 DOCUMENT_TYPES_SHOWN = 3
 """How many types of documents an item's screen names."""
 
@@ -239,11 +239,17 @@ def describe_declaration(
         state.answer
         and state.answer.points is not None
         and t("Points as written in the unit's table; no result was stated."),
+        mark_confirmed_together(state, t).capitalize(),
         *list_note_lines(state, t),
         t("📎 Evidence: %(count)s", count=state.proof.pieces),
         asked,
         warn_no_evidence(state, t),
     )
+
+
+def mark_confirmed_together(state: ItemState, t: Translator) -> Markup:
+    """Say that the unit has confirmed the answer with its part; empty for a single answer."""
+    return t("confirmed with its part") if state.batch else NO_WORDS
 
 
 def name_required_evidence(view: SheetView, state: ItemState, t: Translator) -> Markup:

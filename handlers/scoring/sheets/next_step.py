@@ -1,7 +1,26 @@
-"""The order in which a sheet is asked: its items, then bonuses and penalties, then the check."""
+"""The order in which a sheet is asked: part by part, then bonuses and penalties, then the check.
+
+A part begins with its list, where full marks are confirmed together; the items that need a figure
+follow one by one. Going item by item only leaves out the lists.
+"""
+
+from typing import NamedTuple
 
 from handlers.route import pack
+from handlers.scoring.sheets.item_view import ITEMS_PER_PAGE
+from models.scoring.queries.claims import list_claims
 from models.scoring.queries.sheet import ItemState, SheetView
+
+
+class PartPage(NamedTuple):
+    """A page of a part's list. Bonuses and penalties share one list, at the first one's index."""
+
+    part_index: int
+    page: int = 0
+
+
+Step = ItemState | PartPage | None
+"""An item's question, a list, or the check (None)."""
 
 
 def list_extra_parts(view: SheetView) -> list[int]:
@@ -15,12 +34,13 @@ def list_extra_parts(view: SheetView) -> list[int]:
 
 
 def list_blank_extra_parts(view: SheetView) -> list[int]:
-    """Return those of `list_extra_parts` that have no answer at all."""
+    """Return those of `list_extra_parts` about which the unit has said nothing, not even "none"."""
     parts = view.loaded.table.parts
     return [
         index
         for index in list_extra_parts(view)
-        if not any(state.answer for state in view.in_part(parts[index].code))
+        if not view.extras_declared
+        and not any(state.answer for state in view.in_part(parts[index].code))
     ]
 
 
@@ -33,26 +53,75 @@ def find_part_index(view: SheetView, code: str) -> int:
     return [part.code for part in view.loaded.table.parts].index(view.items[code].part)
 
 
-def find_part_to_ask(view: SheetView, code: str) -> int | None:
-    """Return the bonus or deduction part that follows an item once no answer is missing."""
-    own = find_part_index(view, code)
-    return own if own in list_extra_parts(view) else next(iter(list_blank_extra_parts(view)), None)
+def is_extra(view: SheetView, part_index: int) -> bool:
+    """Say whether the part at this position holds bonuses or penalties."""
+    return part_index >= len(view.loaded.table.sections)
 
 
-def pack_route_after_item(view: SheetView, code: str) -> str:
-    """Return the route to the next unanswered item, or else towards the check."""
+def list_part_items(view: SheetView, part_index: int) -> list[ItemState]:
+    """Return the items on all pages of a part's list."""
+    table = view.loaded.table
+    is_shared = is_extra(view, part_index)
+    parts = table.parts[len(table.sections) :] if is_shared else [table.parts[part_index]]
+    return [state for part in parts for state in view.in_part(part.code)]
+
+
+def list_page_items(view: SheetView, place: PartPage) -> list[ItemState]:
+    """Return the items on one page of a part's list."""
+    return list_part_items(view, place.part_index)[place.page * ITEMS_PER_PAGE :][:ITEMS_PER_PAGE]
+
+
+def find_page(view: SheetView, code: str) -> PartPage:
+    """Return the page of the list on which an item stands."""
+    part_index = min(find_part_index(view, code), len(view.loaded.table.sections))
+    codes = [state.item.code for state in list_part_items(view, part_index)]
+    return PartPage(part_index, codes.index(code) // ITEMS_PER_PAGE)
+
+
+def list_missing(view: SheetView, place: PartPage) -> list[ItemState]:
+    """Return the items on a page that still need an answer."""
+    return [
+        state for state in list_page_items(view, place) if state.item.code in view.totals.missing
+    ]
+
+
+def offers_claims(view: SheetView, place: PartPage) -> bool:
+    """Say whether the reader goes by parts, and a page has items that wait to be confirmed."""
+    return view.goes_by_parts and bool(list_claims(view, list_page_items(view, place)))
+
+
+def _lead_to(view: SheetView, state: ItemState | None) -> Step:
+    """Return the step that deals with an unanswered item; without one, what is left at the end."""
+    if state is None:
+        return PartPage(len(view.loaded.table.sections)) if list_blank_extra_parts(view) else None
+    place = find_page(view, state.item.code)
+    return place if offers_claims(view, place) else state
+
+
+def find_first_step(view: SheetView) -> Step:
+    """Return the first thing that is still open."""
+    return _lead_to(view, next(iter(view.missing()), None))
+
+
+def find_step_after_item(view: SheetView, code: str) -> Step:
+    """Return the step after an item was answered or skipped: its list, while that is open."""
+    place = find_page(view, code)
+    if is_extra(view, place.part_index) or offers_claims(view, place):
+        return place
+    return _lead_to(view, view.after(code))
+
+
+def find_step_after_page(view: SheetView, place: PartPage) -> Step:
+    """Return the step after a list: its items that need a figure, then whatever is open."""
+    if missing := list_missing(view, place):
+        return missing[0]
+    listed = list_page_items(view, place)
+    return _lead_to(view, view.after(listed[-1].item.code)) if listed else find_first_step(view)
+
+
+def pack_step(view: SheetView, step: Step) -> str:
+    """Return the route that shows a step."""
     sheet_id = view.status.sheet_id
-    if following := view.after(code):
-        return pack("sheet.item", sheet_id, following.number)
-    # Whoever mends an earlier item has been asked about bonuses and penalties already.
-    is_at_end = view.items[code].number >= len(view.loaded.table.standard_codes)
-    if is_at_end and (part := find_part_to_ask(view, code)) is not None:
-        return pack("sheet.part", sheet_id, part)
-    return pack("sheet.check", sheet_id)
-
-
-def pack_route_after_part(view: SheetView, index: int) -> str:
-    """Return the route from a bonus or deduction part to the next one, or to the check."""
-    later = [other for other in list_extra_parts(view) if other > index]
-    sheet_id = view.status.sheet_id
-    return pack("sheet.part", sheet_id, later[0]) if later else pack("sheet.check", sheet_id)
+    if isinstance(step, PartPage):
+        return pack("sheet.part", sheet_id, *step)
+    return pack("sheet.item", sheet_id, step.number) if step else pack("sheet.check", sheet_id)

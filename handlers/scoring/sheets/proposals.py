@@ -10,6 +10,7 @@ from handlers.scoring.sheets import (
     second_question_view,
 )
 from handlers.scoring.sheets.item import (
+    find_known_target_of,
     render_item,
     show_item,
 )
@@ -61,7 +62,8 @@ def ask_for_rest(turn: Turn, sheet_id: int, key: str, text: str) -> Screen | Non
     # The question for the target shows the result, so an unsure one is read back there.
     lone = reading.figures if reading else text
     if result := partial_answers.read_lone_amount(state.item, lone, state.target):
-        return second_question_view.ask_target(sheet, state, result, turn.t)
+        known = find_known_target_of(turn, sheet, state)
+        return second_question_view.ask_target(sheet, state, result, turn.t, known)
     if times := partial_answers.read_lone_count(state.item, text):
         return second_question_view.ask_which_fault(sheet, state, times, turn.t)
     return None

@@ -7,14 +7,13 @@ from decimal import Decimal
 from markupsafe import Markup
 
 from handlers.criteria.kinds import get_kind_view
-from handlers.criteria.kinds.view import Offer, format_unit_suffix
+from handlers.criteria.kinds.view import Offer, format_unit_suffix, get_target
 from handlers.i18n import Translator
 from handlers.layout import Details, Progress, Status
-from handlers.paging import find_page_number
 from handlers.route import pack
 from handlers.scoring.buttons import make_back_row, make_secondary_button, set_button_role
+from handlers.scoring.sheets.item_fields import list_item_fields
 from handlers.scoring.sheets.item_view import (
-    ITEMS_PER_PAGE,
     explain_late_evidence,
     explain_points,
     explain_scoring,
@@ -22,11 +21,24 @@ from handlers.scoring.sheets.item_view import (
     format_calculation,
     lay_out_item,
     list_note_lines,
+    mark_confirmed_together,
     name_file_target,
     name_required_evidence,
     warn_no_evidence,
 )
-from handlers.scoring.sheets.next_step import find_part_index, pack_route_after_item
+from handlers.scoring.sheets.known_view import (
+    KnownTarget,
+    describe_known_target,
+    describe_midyear,
+    find_known_target,
+    offer_midyear,
+)
+from handlers.scoring.sheets.next_step import (
+    find_page,
+    find_step_after_item,
+    list_missing,
+    pack_step,
+)
 from handlers.screen import (
     NO_WORDS,
     Button,
@@ -83,9 +95,14 @@ def ask_item(
         name_required_evidence(view, state, t),
         goal and goal.name and _name_goal(goal, t),
         _name_author(state, t),
+        mark_confirmed_together(state, t).capitalize(),
     )
+    known = find_known_target(view, state, goal, t) if status.editable else None
+    fields = list_item_fields(state, known, t) if by_page and status.editable else ()
     stored = (
         _describe_answer(view, state, t),
+        describe_midyear(view, state, t),
+        _name_target(state, known, t, has_fields=bool(fields)),
         *list_note_lines(state, t),
         warn_no_evidence(state, t),
     )
@@ -97,20 +114,13 @@ def ask_item(
     )
     choices: Rows = ()
     if status.editable:
-        offers = kind.offers(state, t)
-        if state.item.na_allowed:
-            chosen = state.answer is not None and state.answer.not_assigned
-            offers = (*offers, (Offer(t("Not assigned"), "na", chosen=chosen),))
-        choices = (
-            *_offer_goal(view, state, goal, t),
-            *(tuple(_offer_answer(view, state, offer) for offer in row) for row in offers),
-        )
+        choices = _offer_choices(view, state, goal, t)
         hint = kind.hint(state, t)
         layout = replace(
             layout,
             progress=Progress(status.answered, status.countable),
             question=join_lines(kind.question(state, t), not by_page and hint),
-            placeholder=hint,
+            placeholder=t("Ask or write…") if fields else hint,
             footnote=t("📎 A photo or file sent now is kept with %(code)s.", code=previous.code)
             if previous and not by_page
             else "",
@@ -118,13 +128,17 @@ def ask_item(
     file_target = (status.sheet_id, answered) if previous else item_args
     origin = (answered, 1) if is_edit else (answered,) if previous else ()
     guard = GUARDED if state.complete and state.answer and not is_edit else ()
+    links = _offer_links(view, state, t)
     return compose(
         layout,
+        # The fields bring the main button with them.
         (
-            *set_button_role("choice", choices),
-            *_offer_links(view, state, t),
+            *choices,
+            *(set_button_role("link", links) if fields else links),
             _offer_back(view, state, t),
         ),
+        fields=fields,
+        fills=pack("sheet.entered", *item_args) if fields else "",
         route=pack("sheet.item", *item_args, *origin),
         topic=sheet_topic(status.sheet_id),
         asks=pack("sheet.typed", *item_args, state.version, *guard) if status.editable else "",
@@ -132,6 +146,34 @@ def ask_item(
         if view.takes_evidence(code)
         else "",
     )
+
+
+def _name_target(
+    state: ItemState, known: KnownTarget | None, t: Translator, *, has_fields: bool
+) -> Markup:
+    """Name the target that a result is set against, unless the screen says it already."""
+    if known:
+        is_said = not known.source or (has_fields and state.answer is not None)
+        return NO_WORDS if is_said else describe_known_target(state, known, t)
+    given = get_target(state) if has_fields else None
+    return describe_known_target(state, KnownTarget(given), t) if given else NO_WORDS
+
+
+def _offer_choices(
+    view: SheetView, state: ItemState, goal: GoalOffer | None, t: Translator
+) -> Rows:
+    """Offer what is known and the likely answers. Alone, "not assigned" would look like the way."""
+    offers = get_kind_view(state.item).offers(state, t)
+    answers = (tuple(_offer_answer(view, state, offer) for offer in row) for row in offers)
+    rows = (
+        *offer_midyear(view, state, t),
+        *set_button_role("choice", (*_offer_goal(view, state, goal, t), *answers)),
+    )
+    if not state.item.na_allowed:
+        return rows
+    chosen = state.answer is not None and state.answer.not_assigned
+    unassigned = _offer_answer(view, state, Offer(t("Not assigned"), "na", chosen=chosen))
+    return (*rows, *set_button_role("choice" if offers else "link", [[unassigned]]))
 
 
 def _explain_file_target(state: ItemState, previous: Item | None, t: Translator) -> Markup:
@@ -232,7 +274,7 @@ def _offer_links(view: SheetView, state: ItemState, t: Translator) -> Rows:
     usual.append(button(t("Note"), "sheet.note", sheet_id, state.number))
     if state.item.counted and state.answer and state.answer.actual is not None:
         rare.append(button(t("Change deductions"), "sheet.faults", sheet_id, state.number))
-    if view.undo and view.undo.code == code:
+    if view.undo and view.undo.code == code and not view.undo.batch:
         rare.append(button(t("Undo"), "sheet.undo", sheet_id, view.undo.audit_id))
     if state.version:
         rare.append(button(t("History"), "sheet.history", sheet_id, state.number))
@@ -251,6 +293,11 @@ def _offer_next(view: SheetView, state: ItemState, t: Translator) -> Button:
     sheet_id, code = view.status.sheet_id, state.item.code
     if view.status.editable and code in view.totals.missing:
         return offer_next_unanswered(view, code, t("Skip for now"))
+    place = find_page(view, code)
+    if view.goes_by_parts and not list_missing(view, place):
+        return Button(to_plain_text(t("Finished")), pack_step(view, place))
+    if view.goes_by_parts:
+        return offer_next_unanswered(view, code, t("Finished"))
     if view.status.editable and state.number >= len(view.loaded.table.standard_codes):
         return offer_next_unanswered(view, code, t("Next item"))
     if state.number < len(view.items):
@@ -259,15 +306,15 @@ def _offer_next(view: SheetView, state: ItemState, t: Translator) -> Button:
 
 
 def offer_next_unanswered(view: SheetView, code: str, label: str) -> Button:
-    """Return a button to the next unanswered item, or towards the check if none is left."""
-    return Button(to_plain_text(label), pack_route_after_item(view, code))
+    """Return a button to the next open item or list, or towards the check if none is left."""
+    return Button(to_plain_text(label), pack_step(view, find_step_after_item(view, code)))
 
 
 def _offer_back(view: SheetView, state: ItemState, t: Translator) -> tuple[Button]:
-    part = find_part_index(view, state.item.code)
-    page = find_page_number(state, view.in_part(state.part), ITEMS_PER_PAGE)
     label = "◀️ " + t("Part %(code)s", code=state.part)
-    return make_back_row(label, "sheet.part", view.status.sheet_id, part, page)
+    return make_back_row(
+        label, "sheet.part", view.status.sheet_id, *find_page(view, state.item.code)
+    )
 
 
 def confirm_answer(view: SheetView, code: str, t: Translator) -> Markup:

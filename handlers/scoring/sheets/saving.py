@@ -8,16 +8,22 @@ from handlers.scoring.sheets import (
     question_view,
     second_question_view,
 )
-from handlers.scoring.sheets import sheet_view as view
 from handlers.scoring.sheets.item import find_goal_offer, render_item
 from handlers.scoring.sheets.loading import find_state, get_item_code, load_sheet
-from handlers.scoring.sheets.next_step import find_part_to_ask
-from handlers.scoring.sheets.submission import render_checklist
+from handlers.scoring.sheets.next_step import (
+    Step,
+    find_page,
+    find_step_after_item,
+    list_missing,
+)
+from handlers.scoring.sheets.part import add_follow_ups, render_step
 from handlers.screen import Screen
 from handlers.turn import Turn
 from models.criteria.rules import partial_answers
+from models.criteria.rules.plausibility import is_implausible
+from models.scoring.actions import midyear
 from models.scoring.actions import sheet as act
-from models.scoring.queries.sheet import my_sheet
+from models.scoring.queries.sheet import ItemState, SheetView, my_sheet
 from models.shared.refusals import StaleCard
 from models.year.actions import goal_items
 
@@ -67,6 +73,23 @@ def copy_goal_result(turn: Turn, sheet_id: int, number: int, result: str, seen: 
     return confirm_and_advance(turn, sheet_id, saved)
 
 
+@on.act("sheet.midyear")
+def copy_midyear_answer(turn: Turn, sheet_id: int, number: int, seen: int) -> Screen:
+    """Answer an item as at mid-year, with its note and evidence, and go on."""
+    code = get_item_code(load_sheet(turn, sheet_id), number)
+    saved = midyear.copy_answer(turn.session, turn.me, sheet_id, code, seen, turn.now)
+    return confirm_and_advance(turn, sheet_id, saved)
+
+
+@on.act("sheet.reuse")
+def copy_midyear_attachments(turn: Turn, sheet_id: int, number: int) -> Screen:
+    """Give an item its mid-year note and evidence, and leave its answer alone."""
+    code = get_item_code(load_sheet(turn, sheet_id), number)
+    midyear.copy_attachments(turn.session, turn.me, sheet_id, code, turn.now)
+    screen = render_item(turn, load_sheet(turn, sheet_id), code)
+    return screen.with_notice(turn.t("✅ The mid-year note and evidence have been taken over."))
+
+
 def save_count(turn: Turn, sheet_id: int, key: str, text: str, seen: int, fault: int) -> Screen:
     """Save how often one deduction applies, then ask about the next one or go on."""
     state = find_state(load_sheet(turn, sheet_id), key)
@@ -87,7 +110,7 @@ def save_answer(turn: Turn, sheet_id: int, key: str, text: str, seen: int | None
 
 
 def confirm_and_advance(turn: Turn, sheet_id: int, saved: act.Saved, next_fault: int = 0) -> Screen:
-    """Confirm the answer and ask the next question; after a correction, show the same item."""
+    """Confirm the answer and go on; after a correction, go back to where it was begun."""
     sheet = my_sheet(turn.session, turn.me, sheet_id, turn.now, saved.rows)
     state = sheet.items[saved.code]
     confirmation = question_view.confirm_answer(sheet, saved.code, turn.t)
@@ -95,21 +118,25 @@ def confirm_and_advance(turn: Turn, sheet_id: int, saved: act.Saved, next_fault:
     if 0 < fault <= len(state.item.counted):
         question = second_question_view.ask_count(sheet, state, fault, turn.t)
         return replace(question, unasked=True).with_notice(confirmation)
-    if saved.had_one:
-        return render_item(turn, sheet, saved.code).with_notice(confirmation)
-    if following := sheet.after(saved.code):
-        screen = render_item(turn, sheet, following.item.code, state.number)
-    else:
-        part = find_part_to_ask(sheet, saved.code)
-        screen = (
-            render_checklist(turn, sheet)
-            if part is None
-            else view.render_part(sheet, part, 0, turn.t)
-        )
+    step = _find_step_after(sheet, saved)
+    screen = render_step(turn, sheet, step, state.number)
+    if not isinstance(step, ItemState):
         screen = replace(screen, takes=pack("evidence.take", sheet_id, state.number))
-    *rows, back = screen.rows
     follow_ups = question_view.offer_follow_ups(sheet, saved.code, turn.t, by_page=turn.by_page)
-    return replace(screen, rows=(*rows, *follow_ups, back), unasked=True).with_notice(confirmation)
+    return add_follow_ups(screen, follow_ups).with_notice(confirmation)
+
+
+def _find_step_after(sheet: SheetView, saved: act.Saved) -> Step:
+    """Return the next open step, or the screen from which a correction must have been opened.
+
+    The latest answer is corrected from the step that followed it, a slip from the check's warning,
+    and any other answer of a finished part from that part's list.
+    """
+    state, place = sheet.items[saved.code], find_page(sheet, saved.code)
+    if not saved.had_one or saved.corrects_last or list_missing(sheet, place):
+        return find_step_after_item(sheet, saved.code)
+    was_slip = saved.replaced and is_implausible(state.item, saved.replaced, state.target)
+    return None if was_slip and not sheet.missing() else place
 
 
 @on.act("sheet.undo")

@@ -2,7 +2,7 @@
 
 from handlers import on
 from handlers.scoring.sheets import second_question_view as view
-from handlers.scoring.sheets.item import show_item
+from handlers.scoring.sheets.item import find_known_target_of, show_item
 from handlers.screen import Screen
 from handlers.turn import Turn
 from models.criteria.rules.partial_answers import read_lone_amount, read_lone_count
@@ -25,7 +25,7 @@ def ask_target(turn: Turn, sheet_id: int, number: int, result: str) -> Screen:
     amount = read_lone_amount(state.item, result, state.target)
     if amount is None or not sheet.status.editable:
         return show_item(turn, sheet_id, number)
-    return view.ask_target(sheet, state, amount, turn.t)
+    return view.ask_target(sheet, state, amount, turn.t, find_known_target_of(turn, sheet, state))
 
 
 @on.show("sheet.faults")

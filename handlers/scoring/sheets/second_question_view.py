@@ -4,11 +4,13 @@ from dataclasses import replace
 from decimal import Decimal
 
 from handlers.criteria.kinds.view import format_unit_of_measure, format_unit_suffix
+from handlers.criteria.kinds.wording import name_fault
 from handlers.i18n import Translator
 from handlers.layout import Layout, Progress
 from handlers.route import pack
 from handlers.scoring.buttons import make_back_row, make_secondary_button, set_button_role
 from handlers.scoring.sheets.item_view import describe_violation, lay_out_item, name_file_target
+from handlers.scoring.sheets.known_view import KnownTarget
 from handlers.scoring.sheets.question_view import TO_EDIT
 from handlers.screen import Button, Screen, button, compose
 from handlers.words import sheet_topic
@@ -32,12 +34,14 @@ def _lay_out_question(
     )
 
 
-def ask_target(view: SheetView, state: ItemState, result: str, t: Translator) -> Screen:
+def ask_target(
+    view: SheetView, state: ItemState, result: str, t: Translator, known: KnownTarget | None = None
+) -> Screen:
     """Ask against which target `result` was reached; nothing is saved before the reply."""
     item, args = state.item, (view.status.sheet_id, state.number)
     suffix = format_unit_suffix(item)
     usual = Decimal(100) if item.unit == PERCENT else Decimal(result)
-    likely = {usual, state.answer.target if state.answer else None}
+    likely = {usual, known.value if known else None}
     offers = [(t.points(target) + suffix, target) for target in sorted(filter(None, likely))]
     if item.kind is RuleKind.TARGET_LEADER:
         offers.append((t("No target was set"), Decimal(0)))
@@ -95,7 +99,7 @@ def ask_which_fault(view: SheetView, state: ItemState, times: int, t: Translator
     choices = [
         [
             button(
-                t.pick(violation.vi, violation.en),
+                name_fault(t.pick(violation.vi, violation.en)),
                 "sheet.step",
                 *args,
                 write_with_counts(item, state.answer or Answer(), {violation.code: times}),

@@ -1,4 +1,4 @@
-"""The sheet: its overview, a part's items, downloads and notes."""
+"""The sheet: its overview, downloads and notes."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
@@ -8,7 +8,6 @@ from markupsafe import Markup
 
 from handlers.i18n import Translator
 from handlers.layout import Details, Entry, Layout, Status
-from handlers.paging import list_neighbour_buttons, select_page
 from handlers.route import pack
 from handlers.scoring.buttons import (
     lead_with_primary,
@@ -17,12 +16,11 @@ from handlers.scoring.buttons import (
     set_button_role,
 )
 from handlers.scoring.explaining_view import list_appraisal_buttons
-from handlers.scoring.sheets.item_view import ITEMS_PER_PAGE, lay_out_item, list_note_lines
+from handlers.scoring.sheets.item_view import lay_out_item, list_note_lines
 from handlers.scoring.sheets.next_step import (
-    list_blank_extra_parts,
-    list_extra_parts,
-    pack_route_after_part,
+    find_first_step,
 )
+from handlers.scoring.sheets.part_view import offer_step
 from handlers.scoring.sheets.proxy_words import (
     offer_files,
 )
@@ -38,7 +36,6 @@ from handlers.scoring.sheets.submission_view import (
     offer_signed_copy,
 )
 from handlers.screen import (
-    NAMES_SHOWN,
     NO_WORDS,
     Button,
     Rows,
@@ -47,23 +44,18 @@ from handlers.screen import (
     compose,
     join_lines,
     split_into_rows,
-    to_plain_text,
 )
 from handlers.words import (
-    bold,
     format_deadline,
-    format_highest_points,
     format_standard_points,
-    format_with_code,
     part_name,
     quote,
     sheet_topic,
 )
-from models.criteria.rules.kinds import ADDED
 from models.criteria.rules.plausibility import Doubt
 from models.criteria.rules.table import Group
 from models.scoring.queries.appraising import Told
-from models.scoring.queries.sheet import ItemState, Loss, SheetView
+from models.scoring.queries.sheet import Loss, SheetView
 from models.scoring.rules.totals import WHOLE
 from models.scoring.tables import SheetState
 from models.year.queries.papers import Paper
@@ -241,25 +233,10 @@ def _offer_main_steps(view: SheetView, t: Translator) -> Rows:
     status = view.status
     if not status.editable:
         return ()
-    unanswered = view.missing()
-    check = button(
-        t("📤 Check and submit"),
-        "sheet.check",
-        status.sheet_id,
-        style="" if unanswered else "primary",
-    )
-    if not unanswered:
-        return ((check,),)
-    go_on = button(
-        t("▶️ Continue with %(code)s", code=unanswered[0].item.code)
-        if status.answered
-        else t("▶️ Begin with %(code)s", code=unanswered[0].item.code),
-        "sheet.item",
-        status.sheet_id,
-        unanswered[0].number,
-        style="primary",
-    )
-    return ((go_on,), (check,))
+    check = button(t("📤 Check and submit"), "sheet.check", status.sheet_id)
+    if not view.missing():
+        return ((replace(check, style="primary"),),)
+    return ((replace(offer_step(view, find_first_step(view), t), style="primary"),), (check,))
 
 
 def _offer_proxy_steps(view: SheetView, t: Translator) -> Rows:
@@ -339,97 +316,6 @@ def list_downloads(view: SheetView, t: Translator) -> Screen:
         takes=pack("workbook.take", sheet_id) if status.editable else "",
         topic=sheet_topic(sheet_id),
     )
-
-
-def render_part(view: SheetView, number: int, page: int, t: Translator) -> Screen:
-    """List a page of a part's items with their points, and a button for each."""
-    status, parts = view.status, view.loaded.table.parts
-    part = parts[number]
-    items = select_page(
-        view.in_part(part.code), page, ITEMS_PER_PAGE, "sheet.part", status.sheet_id, number
-    )
-    numbers = join_lines(
-        t(
-            "Type a line for each item, with its code or number: %(code)s=95",
-            code=next(iter(view.items)),
-        ),
-        " · ".join(f"{state.number}) {state.item.code}" for state in items.rows),
-    )
-    layout = Layout(
-        format_with_code(part, t),
-        context=t(
-            "Part %(number)s of %(all)s · at most %(max)s points",
-            number=number + 1,
-            all=len(parts),
-            max=format_standard_points(part, t),
-        ),
-        entries=tuple(_list_item(state, view, t) for state in items.rows),
-        details=Details(t("Quick entry"), numbers) if status.editable else None,
-        section=t("Self-assessment"),
-    )
-    onward = set_button_role("link", [_offer_adjacent_parts(view, number, t)])
-    if status.editable and number in list_extra_parts(view):
-        is_blank = number in list_blank_extra_parts(view)
-        label = t("None, go on") if is_blank else t("That is all, go on")
-        onward = (
-            (Button(to_plain_text(label), pack_route_after_part(view, number), style="primary"),),
-        )
-        question = (
-            t("Has the unit earned any of these bonuses? Choose it to state it.")
-            if part is view.loaded.table.bonus
-            else t("Does any of these penalties apply to the unit? Choose it to state it.")
-        )
-        layout = replace(layout, body=bold(question), details=None)
-    return compose(
-        layout,
-        (
-            *set_button_role("link", items.turning),
-            *onward,
-            make_back_row(t("📋 Sheet"), "sheet.show", status.sheet_id),
-        ),
-        route=items.route,
-        topic=sheet_topic(status.sheet_id),
-        asks=pack("sheet.typed", status.sheet_id) if status.editable else "",
-    )
-
-
-def _list_item(state: ItemState, view: SheetView, t: Translator) -> Entry:
-    item = state.item
-    name = to_plain_text(t.pick(item.name_vi, item.name_en), NAMES_SHOWN // ITEMS_PER_PAGE)
-    return Entry(
-        f"{item.code} {name}",
-        note=_describe_points(state, view, t),
-        to=pack("sheet.item", view.status.sheet_id, state.number),
-        short=f"{'✅' if state.complete else '⬜'} {item.code}",
-    )
-
-
-def _describe_points(item: ItemState, view: SheetView, t: Translator) -> Markup:
-    highest = format_highest_points(item.item, t)
-    if item.answer is not None and item.answer.not_assigned:
-        return t("not assigned")
-    if item.item.code in view.totals.pending:
-        return t("computed later, at most %(max)s", max=highest)
-    if item.unproven:
-        return t("📎 no evidence yet, 0/%(max)s points", max=highest)
-    if item.points is None and item.item.kind in ADDED:
-        return t("at most %(max)s", max=highest)
-    if item.points is None:
-        return t("no answer") + ", " + t("at most %(max)s", max=highest)
-    return t(
-        "<b>%(points)s</b>/%(max)s points",
-        points=t.points(item.points),
-        max=format_standard_points(item.item, t),
-    )
-
-
-def _offer_adjacent_parts(view: SheetView, number: int, t: Translator) -> tuple[Button, ...]:
-    sheet_id, parts = view.status.sheet_id, view.loaded.table.parts
-    links = [
-        (to_plain_text(t("Part %(code)s", code=part.code)), pack("sheet.part", sheet_id, index))
-        for index, part in enumerate(parts)
-    ]
-    return list_neighbour_buttons(links, number)
 
 
 LOSSES_SHOWN = 60

@@ -4,7 +4,9 @@ import re
 
 from handlers import on
 from handlers.field_kinds import OwnValue
-from handlers.scoring.sheets.loading import find_state, load_sheet
+from handlers.scoring.sheets.item import find_known_target_of, render_item
+from handlers.scoring.sheets.item_fields import read_item_fields
+from handlers.scoring.sheets.loading import find_state, get_item_code, load_sheet
 from handlers.scoring.sheets.proposals import (
     ask_before_saving,
     ask_for_rest,
@@ -22,7 +24,7 @@ from handlers.scoring.sheets.typed_lines import (
 )
 from handlers.screen import Screen
 from handlers.turn import Turn
-from models.criteria.refusals import AnswerNotRead
+from models.criteria.refusals import AnswerNotRead, TargetNeeded
 from models.criteria.rules import partial_answers
 from models.criteria.rules.worded_answers import (
     is_bare_answer,
@@ -34,6 +36,7 @@ from models.shared.points import shown
 from models.shared.refusals import NotANumber, Refusal, UnknownButton
 
 _FIGURES = re.compile(r"[0-9\s.,;:/%+-]*")
+_ITEM_WORD = re.compile(r"^\s*(?:mục|muc|số|so|item)\s+", re.IGNORECASE)
 
 
 def _is_bare_answer(turn: Turn, sheet_id: int, key: str = "") -> bool:
@@ -71,8 +74,12 @@ def save_typed_answer(
     """
     if pairs := turn.parse_pairs(MAX_TYPED_LENGTH):
         return confirm_risky_lines(turn, sheet_id) or save_lines(turn, sheet_id, pairs)
-    if key is None:  # the overview or a part is on screen, not an item
-        raise UnknownItem(turn.text)
+    if not key:  # the overview or a part is on screen, where a number opens its item
+        sheet = load_sheet(turn, sheet_id)
+        item = sheet.loaded.find(_ITEM_WORD.sub("", turn.text).strip(" ."))
+        if item is None:
+            raise UnknownItem(turn.text)
+        return render_item(turn, sheet, item.code, is_edit=True)
     if seen is None:
         raise UnknownButton
     if fault:
@@ -87,14 +94,36 @@ def save_typed_answer(
         state = find_state(load_sheet(turn, sheet_id), key)
         if target := partial_answers.read_lone_amount(state.item, text, None):
             text = f"{result}/{target}"
-    return _save_or_ask(turn, sheet_id, key, text, seen)
+    return _save_or_ask(turn, sheet_id, key, text, seen, fills_target=not needs_press)
 
 
-def _save_or_ask(turn: Turn, sheet_id: int, key: str, text: str, seen: int) -> Screen:
+@on.form("sheet.entered")
+def save_fields(turn: Turn, sheet_id: int, number: int) -> Screen:
+    """Save the result and the target that were entered in an item's card."""
+    get_item_code(load_sheet(turn, sheet_id), number)
+    text, seen = read_item_fields(turn.filled)
+    return _save_or_ask(turn, sheet_id, str(number), text, seen, fills_target=False)
+
+
+def _add_known_target(turn: Turn, sheet_id: int, key: str, text: str) -> str | None:
+    """Complete a lone result with the target that its question has named, if it named one."""
+    sheet = load_sheet(turn, sheet_id)
+    state = find_state(sheet, key)
+    result = partial_answers.read_lone_amount(state.item, text, state.target)
+    known = find_known_target_of(turn, sheet, state)
+    return f"{result}/{partial_answers.write_amount(known.value)}" if result and known else None
+
+
+def _save_or_ask(
+    turn: Turn, sheet_id: int, key: str, text: str, seen: int, *, fills_target: bool
+) -> Screen:
     """Save a typed answer; ask first if it is only a part of one, or looks like a slip."""
     try:
         saved = act.answer_if_plausible(turn.session, turn.me, sheet_id, key, text, seen, turn.now)
     except Refusal as refusal:  # raised before anything is written
+        may_fill = fills_target and isinstance(refusal, TargetNeeded)
+        if may_fill and (whole := _add_known_target(turn, sheet_id, key, text)):
+            return _save_or_ask(turn, sheet_id, key, whole, seen, fills_target=False)
         if question := ask_for_rest(turn, sheet_id, key, text):
             return question
         if isinstance(refusal, NotANumber):

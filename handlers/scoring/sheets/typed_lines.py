@@ -9,7 +9,9 @@ from handlers.scoring.sheets import (
     sheet_fields,
 )
 from handlers.scoring.sheets import sheet_view as view
-from handlers.scoring.sheets.loading import load_sheet
+from handlers.scoring.sheets.loading import find_state, load_sheet
+from handlers.scoring.sheets.next_step import find_page, offers_claims
+from handlers.scoring.sheets.part import render_step
 from handlers.scoring.sheets.proposals import ask_for_rest, find_doubts
 from handlers.scoring.sheets.saving import confirm_and_advance, save_answer
 from handlers.scoring.sheets.sheet import show_sheet
@@ -94,10 +96,22 @@ def save_lines(
         for key, text, refusal in refused[:ERRORS_SHOWN]
     )
     saved_keys = {key for key, _ in pairs} - {key for key, _, _ in refused}
-    screen = show_sheet(turn, sheet_id).with_notice(
+    screen = (None if is_form else _find_open_list(turn, sheet_id, saved_keys)) or show_sheet(
+        turn, sheet_id
+    )
+    screen = screen.with_notice(
         join_lines(confirmation, *_describe_counts(turn, sheet_id, saved_keys), *errors)
     )
     return replace(screen, fields=sheet_fields.mark_refused_fields(screen.fields, refused, turn.t))
+
+
+def _find_open_list(turn: Turn, sheet_id: int, keys: set[str]) -> Screen | None:
+    """Show the list that holds all these items, if its other items wait to be confirmed."""
+    sheet = load_sheet(turn, sheet_id)
+    places = {find_page(sheet, find_state(sheet, key).item.code) for key in keys}
+    if len(places) != 1 or not offers_claims(sheet, place := places.pop()):
+        return None
+    return render_step(turn, sheet, place)
 
 
 def _point_to_questions(

@@ -48,7 +48,9 @@ def render_whole_sheet(
         return _render_without_items(view, following, t)
     waiting, outside = view.to_agree(), view.from_outside
     below = [item for item in view.items.values() if outside or _needs_attention(item)]
+    together = sum(bool(item.state.batch) for item in view.items.values())
     body = (
+        together and t("Confirmed with their parts: %(count)s items", count=together),
         t(
             "📎 Evidence: %(count)s",
             count=sum(state.proof.pieces for state in sheet.items.values()),

@@ -89,13 +89,28 @@ def play_period(play):
     head.press("swap.draft:3", "swap.adopt:*")
 
 
+def play_midyear(play):
+    periods = [{"code": code, "name_vi": code, "ranked": True} for code in ("SK6", "TK")]
+    adopt(play, make_criteria(periods=periods))
+    open_period(play, "SK6")
+    with play.preparing():
+        play.leader.type("sheet.noted:2:2")
+    submit_sheets(play, [2])
+    open_period(play)
+    play.leader.press("sheet.midyear:8:2:0", "sheet.reuse:8:2", keep=False)
+
+
 def play_sheet(play):
     leader, officer = play.leader, play.officer
     open_period(play)
     play.database.do(share_unit)
     leader.press("sheet.set:2:2:10:0", "sheet.step:2:2:10:0", "workbook.get:2", keep=False)
     leader.fill("sheet.filled:2", {"I.2": "30"}, keep=False)
-    leader.type("sheet.typed:2:2:0", "30")
+    leader.fill("sheet.entered:2:1", {"result-0": "90"}, keep=False)
+    leader.press("sheet.none:2", "sheet.singly:2:0:0", keep=False)
+    play.head.press("features.singly:1:1", keep=False)
+    leader.press("sheet.part:2:0", "sheet.rest:*", "sheet.unrest:*")
+    leader.type("sheet.typed:2:2:2", "30")
     leader.press("sheet.item:2:2")
     leader.press("sheet.undo:*", keep=False)
     with play.preparing():

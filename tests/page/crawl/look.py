@@ -20,6 +20,7 @@ ORIGIN = "http://127.0.0.1"
 SHOW = """async (html) => {
   const { parse, show } = await import("/look/screen.js");
   show(parse(html), { replace: true });
+  if (document.querySelector("#card .after-list")) return []; // its list is read first
   return document.querySelector("#card .primary") ? ["#card .primary"] : [];
 }"""
 LIST_BROKEN_RULES = "import('/rules.js').then((rules) => rules.listBrokenRules())"

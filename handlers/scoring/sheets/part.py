@@ -1,0 +1,142 @@
+"""Go through a sheet a part at a time: show its lists, confirm them, and lead to what is open."""
+
+from dataclasses import replace
+
+from handlers import on
+from handlers.arguments import PageNumber
+from handlers.route import pack
+from handlers.scoring.sheets import part_view as view
+from handlers.scoring.sheets.item import render_item
+from handlers.scoring.sheets.loading import load_sheet
+from handlers.scoring.sheets.next_step import (
+    PartPage,
+    Step,
+    find_first_step,
+    find_page,
+    find_step_after_page,
+    is_extra,
+    list_page_items,
+)
+from handlers.scoring.sheets.sheet import show_sheet
+from handlers.scoring.sheets.submission import render_checklist
+from handlers.screen import Rows, Screen, button
+from handlers.turn import Turn
+from models.scoring.actions import parts as act
+from models.scoring.queries.claims import identify_batch, list_claims
+from models.scoring.queries.sheet import SheetView
+from models.shared.refusals import UnknownButton
+
+
+def render_step(turn: Turn, sheet: SheetView, step: Step, answered: int = 0) -> Screen:
+    """Render a step; `answered` is the number of the item that was answered just before."""
+    if isinstance(step, PartPage):
+        return view.render_part(sheet, *step, turn.t, by_zalo=turn.by_zalo)
+    if step is None:
+        return render_checklist(turn, sheet)
+    return render_item(turn, sheet, step.item.code, answered)
+
+
+def add_follow_ups(screen: Screen, follow_ups: Rows) -> Screen:
+    """Mark a screen as one that came by itself, and add buttons for the step before it."""
+    *rows, back = screen.rows
+    return replace(screen, rows=(*rows, *follow_ups, back), unasked=True)
+
+
+@on.show("sheet.next")
+def show_first_step(turn: Turn, sheet_id: int) -> Screen:
+    """Show the first thing that is still open; the overview, if that has something to say."""
+    sheet = load_sheet(turn, sheet_id)
+    status = sheet.status
+    if not status.editable or status.returned_why or status.handed_back_why or status.handed_up_at:
+        return show_sheet(turn, sheet_id)
+    step = find_first_step(sheet)
+    screen = render_step(turn, sheet, step)
+    return replace(screen, grid=pack("grid.sheet", sheet_id)) if sheet.missing() else screen
+
+
+@on.show("sheet.part")
+def show_part(turn: Turn, sheet_id: int, part_index: int, page: PageNumber = 0) -> Screen:
+    """List a page of the items in one part of the sheet."""
+    sheet = load_sheet(turn, sheet_id)
+    return render_step(turn, sheet, _check_place(sheet, part_index, page))
+
+
+def _check_place(sheet: SheetView, part_index: int, page: int) -> PartPage:
+    table = sheet.loaded.table
+    if not 0 <= part_index < len(table.parts):
+        raise UnknownButton
+    items = table.parts[part_index].items
+    if is_extra(sheet, part_index - 1) and items:  # the penalties go on in the list of bonuses
+        first = find_page(sheet, items[0].code)
+        return first._replace(page=first.page + page)
+    return PartPage(part_index, page)
+
+
+@on.act("sheet.rest")
+def confirm_rest(
+    turn: Turn, sheet_id: int, part_index: int, page: PageNumber, batch: int
+) -> Screen:
+    """Store the claims of a list if they are still the `batch` that it showed, and go on."""
+    t, sheet = turn.t, load_sheet(turn, sheet_id)
+    place = _check_place(sheet, part_index, page)
+    claims = list_claims(sheet, list_page_items(sheet, place))
+    seen = [claim.stamp for claim in claims] if identify_batch(claims) == batch else []
+    if stored := act.confirm_together(turn.session, turn.me, sheet_id, seen, turn.now):
+        batch = identify_batch(stored)  # a colleague may have been quicker at one of them
+        turn = _choose_way(turn, sheet_id, item_by_item=False)
+    sheet = load_sheet(turn, sheet_id)
+    # A repeated press finds its batch stored, and leads where the first one did.
+    count = sum(state.batch == batch for state in sheet.items.values())
+    if not count:
+        notice = t("⚠️ This part has just been changed, so nothing was saved. Please look again.")
+        return replace(render_step(turn, sheet, place), unasked=True).with_notice(notice)
+    code = sheet.loaded.table.parts[place.part_index].code
+    notice = t.n(
+        "✓ Part %(code)s: %(count)s item confirmed.",
+        "✓ Part %(code)s: %(count)s items confirmed.",
+        count,
+        code=code,
+    )
+    undo = button(t("Undo"), "sheet.unrest", sheet_id, batch, role="notice")
+    screen = render_step(turn, sheet, find_step_after_page(sheet, place))
+    return add_follow_ups(screen, ((undo,),)).with_notice(notice)
+
+
+@on.act("sheet.unrest")
+def undo_rest(turn: Turn, sheet_id: int, batch: int) -> Screen:
+    """Take back the answers that one press has confirmed, and show their list again."""
+    codes = act.undo_batch(turn.session, turn.me, sheet_id, batch, turn.now)
+    sheet = load_sheet(turn, sheet_id)
+    place = min(find_page(sheet, code) for code in codes)
+    notice = turn.t.n(
+        "↩️ Undone: %(count)s item has no answer again.",
+        "↩️ Undone: %(count)s items have no answer again.",
+        len(codes),
+    )
+    return replace(render_step(turn, sheet, place), unasked=True).with_notice(notice)
+
+
+@on.act("sheet.singly")
+def go_item_by_item(turn: Turn, sheet_id: int, part_index: int, page: PageNumber) -> Screen:
+    """Ask the items one after the other, from this list on."""
+    turn = _choose_way(turn, sheet_id, item_by_item=True)
+    sheet = load_sheet(turn, sheet_id)
+    place = _check_place(sheet, part_index, page)
+    blank = (state for state in list_page_items(sheet, place) if state.answer is None)
+    return render_step(turn, sheet, next(blank, None) or find_step_after_page(sheet, place))
+
+
+def _choose_way(turn: Turn, sheet_id: int, *, item_by_item: bool) -> Turn:
+    """Remember the way that the person has just taken, and return the turn that knows it."""
+    if turn.me.item_by_item == item_by_item:
+        return turn
+    act.choose_way(turn.session, turn.me, sheet_id, turn.now, item_by_item=item_by_item)
+    return replace(turn, person=replace(turn.me, item_by_item=item_by_item))
+
+
+@on.act("sheet.none")
+def declare_extras(turn: Turn, sheet_id: int) -> Screen:
+    """Remember that there are no further bonuses or penalties, and go on."""
+    act.declare_extras(turn.session, turn.me, sheet_id, turn.now)
+    sheet = load_sheet(turn, sheet_id)
+    return replace(render_step(turn, sheet, find_first_step(sheet)), unasked=True)

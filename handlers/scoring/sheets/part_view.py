@@ -1,0 +1,342 @@
+"""A part's list: what each item has or would claim, and the one press that confirms the rest."""
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
+
+from markupsafe import Markup
+
+from handlers.i18n import Translator
+from handlers.layout import Entry, Layout
+from handlers.paging import Page, list_neighbour_buttons, select_page
+from handlers.route import pack
+from handlers.scoring.buttons import make_back_row, set_button_role
+from handlers.scoring.layouts import join_with_dots
+from handlers.scoring.sheets.item_view import ITEMS_PER_PAGE, format_answer
+from handlers.scoring.sheets.next_step import (
+    PartPage,
+    Step,
+    find_first_step,
+    find_step_after_page,
+    is_extra,
+    list_part_items,
+    pack_step,
+)
+from handlers.screen import (
+    NAMES_SHOWN,
+    NO_WORDS,
+    Button,
+    Rows,
+    Screen,
+    button,
+    compose,
+    shorten_names,
+    to_plain_text,
+)
+from handlers.words import (
+    format_highest_points,
+    format_standard_points,
+    format_with_code,
+    part_name,
+    sheet_topic,
+)
+from models.criteria.rules.answers import Answer
+from models.criteria.rules.table import Group, Item
+from models.scoring.queries.claims import Claim, find_latest_batch, identify_batch, list_claims
+from models.scoring.queries.sheet import ItemState, SheetView
+
+NAMES_IN_ZALO = 600
+"""Characters that the names share in Zalo, where a longer message would lose its last rows."""
+NOTE_LENGTH, NOTE_IN_ZALO, TITLE_IN_ZALO = 70, 32, 80
+
+
+def render_part(
+    view: SheetView, number: int, page: int, t: Translator, *, by_zalo: bool = False
+) -> Screen:
+    """List a page of a part's items; `number` is the part's position.
+
+    In Zalo a row is opened by its item's number, which leaves the letters to the buttons.
+    """
+    status = view.status
+    items = list_part_items(view, number)
+    listed = select_page(items, page, ITEMS_PER_PAGE, "sheet.part", status.sheet_id, number)
+    claims = list_claims(view, listed.rows)
+    if is_extra(view, number):
+        layout, rows = _ask_for_extras(view, listed, t, by_zalo=by_zalo)
+    else:
+        place = PartPage(number, listed.number)
+        layout = _lay_out_part(view, number, claims, t, by_zalo=by_zalo)
+        rows = _offer_part_steps(view, place, listed, claims, t)
+    pages = listed.last and t("page %(page)s/%(all)s", page=listed.number + 1, all=listed.last + 1)
+    later = _list_asked_later(view, listed.rows, claims)
+    shown = [state for state in listed.rows if state not in later]
+    layout = replace(
+        layout,
+        context=join_with_dots(layout.context, pages),
+        entries=(
+            *_list_rows(view, shown, claims, t, by_zalo=by_zalo),
+            *_sum_up_later(view, later, t, by_zalo=by_zalo),
+        ),
+        section=t("Self-assessment"),
+    )
+    # With the batch in it, a text that was typed below other claims counts as an old answer.
+    batch = ("", identify_batch(claims)) if claims else ()
+    return compose(
+        layout,
+        (*rows, make_back_row(t("📋 Sheet"), "sheet.show", status.sheet_id)),
+        route=listed.route,
+        topic=sheet_topic(status.sheet_id),
+        asks=pack("sheet.typed", status.sheet_id, *batch) if status.editable else "",
+        takes=pack("workbook.take", status.sheet_id) if status.editable and not by_zalo else "",
+    )
+
+
+def _lay_out_part(
+    view: SheetView, number: int, claims: Sequence[Claim], t: Translator, *, by_zalo: bool
+) -> Layout:
+    sections = view.loaded.table.sections
+    part, title = sections[number], format_with_code(sections[number], t)
+    layout = Layout(
+        to_plain_text(t("Part %(code)s", code=title), TITLE_IN_ZALO) if by_zalo else title,
+        context=t(
+            "Part %(number)s of %(all)s · at most %(max)s points",
+            number=number + 1,
+            all=len(sections),
+            max=format_standard_points(part, t),
+        ),
+        confirms_list=bool(claims),
+        placeholder=t("Ask or write…"),
+    )
+    if by_zalo and claims:
+        question = t("Reply <b>all achieved</b>, or the number of an item that falls short.")
+        return replace(layout, question=question)
+    if by_zalo:
+        return replace(layout, question=t("To open an item, reply with its number."))
+    if view.status.editable and not view.status.answered:
+        hint = t("A Word or Excel table with the column “Tự chấm” filled in can be sent here.")
+        layout = replace(layout, footnote=hint)
+    return (
+        replace(layout, body=t("Open any item that falls short, then confirm at the end."))
+        if claims
+        else layout
+    )
+
+
+def _offer_part_steps(
+    view: SheetView,
+    place: PartPage,
+    listed: Page[ItemState],
+    claims: Sequence[Claim],
+    t: Translator,
+) -> Rows:
+    sheet_id = view.status.sheet_id
+    elsewhere = (*listed.turning, _offer_adjacent_parts(view, place.part_index, t))
+    if not view.status.editable:
+        return set_button_role("link", elsewhere)
+    links = []
+    if claims:
+        label = name_confirmation(claims, t, is_whole=len(claims) == len(listed.rows))
+        main = button(label, "sheet.rest", sheet_id, *place, identify_batch(claims))
+        links.append(button(t("Score item by item"), "sheet.singly", sheet_id, *place))
+    else:
+        main = offer_step(view, find_step_after_page(view, place), t)
+    if batch := find_latest_batch(listed.rows):
+        links.append(button(t("Undo"), "sheet.unrest", sheet_id, batch))
+    return ((replace(main, style="primary"),), *set_button_role("link", (links, *elsewhere)))
+
+
+def name_confirmation(claims: Sequence[Claim], t: Translator, *, is_whole: bool) -> Markup:
+    """Word the button that confirms these claims; `is_whole` if they are the whole list."""
+    if any(claim.answer.not_assigned for claim in claims):
+        return t("Confirm %(count)s items as shown", count=len(claims))
+    if is_whole and claims[1:]:
+        return t("All %(count)s items have full marks", count=len(claims))
+    return t.n(
+        "The %(count)s other item has full marks",
+        "The %(count)s other items have full marks",
+        len(claims),
+    )
+
+
+def offer_step(view: SheetView, step: Step, t: Translator) -> Button:
+    """Return a button that names the step to which it leads."""
+    if step is None:
+        label = t("📤 Check and submit")
+    elif isinstance(step, PartPage) and is_extra(view, step.part_index):
+        label = t("Bonuses, penalties")
+    else:
+        name = (
+            t("part %(code)s", code=view.loaded.table.parts[step.part_index].code)
+            if isinstance(step, PartPage)
+            else step.item.code
+        )
+        label = (
+            t("▶️ Continue with %(code)s", code=name)
+            if view.status.answered
+            else t("▶️ Begin with %(code)s", code=name)
+        )
+    return Button(to_plain_text(label), pack_step(view, step))
+
+
+def _offer_adjacent_parts(view: SheetView, number: int, t: Translator) -> tuple[Button, ...]:
+    table = view.loaded.table
+    links = [
+        (to_plain_text(t("Part %(code)s", code=part.code)), pack_step(view, PartPage(index)))
+        for index, part in enumerate(table.parts[: len(table.sections) + 1])
+    ]
+    return list_neighbour_buttons(links, number)
+
+
+def _ask_for_extras(
+    view: SheetView, listed: Page[ItemState], t: Translator, *, by_zalo: bool
+) -> tuple[Layout, Rows]:
+    """Ask for bonuses and penalties at once; "none" is offered below the last of them."""
+    table = view.loaded.table
+    extras = table.parts[len(table.sections) :]
+    title = t("Bonuses, penalties") if extras[1:] else part_name(extras[0], table, t)
+    layout = Layout(title, placeholder=t("Ask or write…"), confirms_list=view.status.editable)
+    if not view.status.editable:
+        return layout, set_button_role("link", listed.turning)
+    if by_zalo:
+        layout = replace(
+            layout, question=t("Does any of these apply? Reply its number, or “none”.")
+        )
+    else:
+        layout = replace(layout, body=t("Does any of these apply? Open it to state it."))
+    if listed.on:
+        main = replace(listed.on[0], label=to_plain_text(t("See the others")))
+    elif view.extras_declared:
+        main = offer_step(view, find_first_step(view), t)
+    else:
+        stated = list_part_items(view, len(table.sections))
+        has_any = any(state.points or state.unproven for state in stated)
+        label = t("That is all, go on") if has_any else t("None, go on")
+        main = button(label, "sheet.none", view.status.sheet_id)
+    return layout, ((replace(main, style="primary"),), *set_button_role("link", [listed.back]))
+
+
+def _list_asked_later(
+    view: SheetView, states: Sequence[ItemState], claims: Sequence[Claim]
+) -> list[ItemState]:
+    """Return the items that follow the confirmation. One row for all keeps the list short."""
+    if not (claims and view.goes_by_parts):
+        return []
+    claimed = {claim.code for claim in claims}
+    return [s for s in states if s.item.code in view.totals.missing and s.item.code not in claimed]
+
+
+def _sum_up_later(
+    view: SheetView, later: Sequence[ItemState], t: Translator, *, by_zalo: bool
+) -> tuple[Entry, ...]:
+    if not later:
+        return ()
+    row = Entry(
+        t.n("%(count)s item is asked next", "%(count)s items are asked next", len(later)),
+        note=", ".join(state.item.code for state in later),
+        to="" if by_zalo else pack("sheet.item", view.status.sheet_id, later[0].number),
+        heading=t("In need of a figure or evidence"),
+    )
+    return (row,)
+
+
+def _list_rows(
+    view: SheetView,
+    states: Sequence[ItemState],
+    claims: Sequence[Claim],
+    t: Translator,
+    *,
+    by_zalo: bool,
+) -> tuple[Entry, ...]:
+    by_code, headings = {claim.code: claim for claim in claims}, _find_headings(view, states, t)
+    names = [t.pick(state.item.name_vi, state.item.name_en) for state in states]
+    cut = shorten_names([*names, *headings.values()], NAMES_IN_ZALO if by_zalo else NAMES_SHOWN)
+    headings = dict(zip(headings, cut[len(names) :], strict=True))
+    rows = []
+    for state, name in zip(states, cut, strict=False):
+        code, tick = state.item.code, "✓ " if state.complete else ""
+        value, note = _describe_row(view, state, by_code.get(code), t)
+        row = Entry(
+            f"{state.number}. {tick}{name}" if by_zalo else f"{tick}{code} {name}",
+            value,
+            note=to_plain_text(note, NOTE_IN_ZALO if by_zalo else NOTE_LENGTH),
+            to="" if by_zalo else pack("sheet.item", view.status.sheet_id, state.number),
+            heading=headings.get(code, ""),
+            short=f"{tick}{code}",
+            falls_short=_falls_short(view, state),
+        )
+        rows.append(row)
+    return tuple(rows)
+
+
+def _find_headings(
+    view: SheetView, states: Sequence[ItemState], t: Translator
+) -> Mapping[str, str]:
+    """Name the group that begins at an item, by the item's code: a row may mean nothing alone."""
+    table = view.loaded.table
+    parents = {item.code: group for part in table.parts for group, item in _pair_with_parents(part)}
+    headings = {}
+    # The screen's title names a section, but not where bonuses end and penalties begin.
+    previous = states[0].part if states and states[0].item.code in table.standard_codes else ""
+    for state in states:
+        parent = parents[state.item.code]
+        if parent.code != previous:
+            headings[state.item.code] = t.pick(parent.name_vi, parent.name_en)
+        previous = parent.code
+    return headings
+
+
+def _pair_with_parents(group: Group) -> Iterator[tuple[Group, Item]]:
+    for child in group.children:
+        if isinstance(child, Group):
+            yield from _pair_with_parents(child)
+        else:
+            yield group, child
+
+
+def _falls_short(view: SheetView, state: ItemState) -> bool:
+    if state.item.code not in view.loaded.table.standard_codes or state.answer is None:
+        return False
+    return (
+        not state.answer.not_assigned and state.points is not None and state.points < state.item.max
+    )
+
+
+def _describe_row(
+    view: SheetView, state: ItemState, claim: Claim | None, t: Translator
+) -> tuple[str, Markup]:
+    """Return the points that an item has or would claim, and the words that go with them."""
+    item, answer = state.item, claim.answer if claim else state.answer
+    points = claim.points if claim else state.points
+    if answer and answer.not_assigned:
+        return "", t("not assigned")
+    if state.unproven:
+        return "0", t("no evidence yet")
+    if answer is None or not (claim or state.complete):
+        return "", _describe_open_item(view, state, t)
+    if points is None:
+        return "", join_with_dots(format_answer(item, answer, t), t("points follow later"))
+    table, value = view.loaded.table, t.points(points)
+    if item.code not in table.standard_codes:
+        is_bonus = table.bonus is not None and state.part == table.bonus.code
+        value = ("+" if is_bonus else "−") + value if points else value
+    elif points < item.max:
+        value += f"/{format_standard_points(item, t)}"
+    midyear = claim and _recall_midyear(view, state, t, unless=answer)
+    is_in_points = item.is_given or answer.points is not None
+    return value, join_with_dots(not is_in_points and format_answer(item, answer, t), midyear)
+
+
+def _describe_open_item(view: SheetView, state: ItemState, t: Translator) -> Markup:
+    highest = t("at most %(max)s", max=format_highest_points(state.item, t))
+    is_needed = state.item.code in view.loaded.table.standard_codes
+    return join_with_dots(
+        t("no answer") + ", " + highest if is_needed else highest, _recall_midyear(view, state, t)
+    )
+
+
+def _recall_midyear(
+    view: SheetView, state: ItemState, t: Translator, unless: Answer | None = None
+) -> Markup:
+    midyear = view.midyear.get(state.item.code)
+    if midyear is None or midyear.answer == unless:
+        return NO_WORDS
+    return t("mid-year: %(answer)s", answer=format_answer(state.item, midyear.answer, t))

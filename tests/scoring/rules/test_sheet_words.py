@@ -1,0 +1,62 @@
+"""Sentences that mean a whole list, and the claims that such a list makes."""
+
+from dataclasses import replace
+from random import Random
+
+import pytest
+
+from bot.files.imports import SAMPLES, read_criteria
+from handlers.i18n import translator
+from models.criteria.rules.items import work_out
+from models.criteria.rules.kinds import COUNTING, MEASURED
+from models.criteria.rules.table import read_table
+from models.scoring.rules.claims import propose_full_marks
+from models.scoring.rules.sheet_words import SheetOrder, read_sheet_order
+from models.shared.text import fold
+
+SAID = {
+    SheetOrder.ALL_MET: (
+        "đạt hết|đạt cả|Đạt hết rồi|các mục còn lại đều đạt tối đa|còn lại đạt hết|tất cả đều đạt"
+        "|7 mục còn lại đạt tối đa|đơn vị tôi đạt hết|đạt tối đa hết|các mục khác đủ điểm"
+        "|Cả 5 mục đạt tối đa|all achieved"
+    ),
+    SheetOrder.NONE: "không|không có|ko có gì|Không có, tiếp tục|hết rồi|không còn khoản nào nữa",
+    SheetOrder.AS_MIDYEAR: "lấy như sơ kết|như sơ kết|giữ nguyên như 6 tháng đầu năm",
+    SheetOrder.UNDO: "hoàn tác|Hoàn tác bước vừa rồi",
+}
+CASES = [(text, order) for order, texts in SAID.items() for text in texts.split("|")]
+
+
+@pytest.mark.parametrize(("text", "order"), CASES)
+def test_an_order_is_read_with_courtesies_and_without_accents(text, order):
+    assert {read_sheet_order(x) for x in (text, fold(text), f"Dạ, {text} ạ.")} == {order}
+
+
+@pytest.mark.parametrize("text", ["đạt", "đạt tối đa", "100%", "đạt hết chưa", "chưa đạt hết", ""])
+def test_an_items_own_answer_is_no_order(text):
+    assert read_sheet_order(text) is None
+
+
+def test_a_question_or_an_exception_never_confirms():
+    chance = Random(1)  # noqa: S311
+    doubts = ["không", "chưa", "trừ mục 3", "?", "à", "hả", "nếu", "gần", "95%"]
+    for _ in range(500):
+        words = chance.choice(SAID[SheetOrder.ALL_MET].split("|")).split()
+        words.insert(chance.randint(0, len(words)), chance.choice(doubts))
+
+        assert read_sheet_order(" ".join(words)) is not SheetOrder.ALL_MET, words
+
+
+def test_a_claim_is_worth_the_standard_points_and_never_a_figure():
+    path = SAMPLES / "criteria" / "co-quan-trung-uong.yaml"
+    table = read_table(read_criteria(path, translator("vi")))
+    claims = {item.code: propose_full_marks(item) for item in table.items}
+    asked = {item.code for item in table.items if item.kind in MEASURED | COUNTING}
+
+    assert {code for code, claim in claims.items() if claim is None} == asked
+    assert len(claims) - len(asked) == 19
+    for code in claims.keys() - asked:
+        assert work_out(table.item(code), claims[code]).points == table.item(code).max
+
+    beyond = replace(table.item("I.2.1"), parameters={"highest": 70})
+    assert propose_full_marks(beyond) is None
