@@ -55,13 +55,23 @@ class Buttons:
 
     @property
     def leading(self) -> list[tuple[str, Row]]:
-        """The row with the filled button, if there is one, and the setting just above it."""
+        """The filled button's row, with the setting above it or an invitation's other answers."""
         for position, (_, row) in enumerate(self.rows):
             if any(action.style == "primary" for action in row):
                 role, above = self.rows[position - 1] if position else ("", [])
                 is_setting = role == "choice" and any(action.selected for action in above)
-                return self.rows[position - is_setting : position + 1]
+                below = self.rows[position + 1 : position + 2]
+                has_answers = any(
+                    role == "choice" and all(each.to.startswith("invited.") for each in answers)
+                    for role, answers in below
+                )
+                return self.rows[position - is_setting : position + 1 + has_answers]
         return []
+
+    @property
+    def is_chairing(self) -> bool:
+        """Whether the menu is a meeting's programme, which a PC shows beside the card."""
+        return any(action.to.startswith("chair.steps:") for action in self.menu)
 
     @property
     def in_sidebar(self) -> list[str]:

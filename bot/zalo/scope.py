@@ -34,7 +34,7 @@ _OFFERED = {
     "sheetfiles": "show remove",
     "workbook": "preview apply",
     "report": "show part goals clear drop given",
-    "invited": "show programme comes instead replacing substitute colleague naming excuse"
+    "invited": "show programme comes instead replacing substitute colleague naming excuse vote"
     " sure send",
     "rollcall": "show here leaving leave",
     "ballot": "list show vote page sure pick toggle rank cast",

@@ -20,14 +20,14 @@ MAX_NAMED = 8
 
 
 def tell_turnout(facts: Facts) -> Answer:
-    """Describe the open vote. Only who may see its board learns which units have not voted."""
+    """Describe the open vote, and name the units that have not voted."""
     t = facts.turn.t
     if not facts.votes:
         return t("No vote is open now."), button(
             t("Scoring, ballots"), "agenda.list", facts.cluster
         )
     vote, sees_board = facts.votes[0], facts.look_up("see_board")
-    waiting = [voter.short_name for voter in vote.waiting] if sees_board else []
+    waiting = [voter.short_name for voter in vote.waiting]
     own = next((voter for voter in vote.roll if voter.unit_id == facts.unit), None)
     sentence = join_lines(
         t(
@@ -35,8 +35,7 @@ def tell_turnout(facts: Facts) -> Answer:
             title=to_plain_text(vote.title, 120),
             when=t.moment(vote.closes_at),
         ),
-        sees_board
-        and t("%(count)s/%(all)s units have voted.", count=vote.voted, all=len(vote.roll)),
+        t("%(count)s/%(all)s units have voted.", count=vote.voted, all=len(vote.roll)),
         waiting and t("Not voted yet: %(names)s.", names=join_first_names(waiting, t)),
         own
         and not (sees_board or own.excluded)

@@ -305,7 +305,8 @@ def _find_route(duty: Duty) -> tuple[str, ...]:
         return find_expected_route(duty) if duty.is_expected else _find_step_route(duty)
     if duty.kind in (DutyKind.INVITATION, DutyKind.MEETING):
         return ("invited.show", duty.ref, "0", str(duty.unit_id))  # at any version, for that unit
-    return (_ROUTES[duty.kind], duty.ref)
+    motion = duty.about.get("motion") if duty.kind is DutyKind.BALLOT else None
+    return ("ballot.show", str(motion)) if motion else (_ROUTES[duty.kind], duty.ref)
 
 
 _TEXTS = {"agreement": "agreement.show", "consultation": "consult.show"}

@@ -60,6 +60,7 @@ HEADLINES = {
         N_("A meeting that you may attend was called, changed or cancelled"),
     ),
     "delegate-named": N_("Your unit sends you to a meeting in its leader's place"),
+    "delegate-votes": N_("A substitute votes for your unit"),
     "delegate-released": N_("Your unit no longer sends you to the meeting"),
     "agreement": N_("The emulation agreement waits for your unit's signature"),
     "agreement-signed": N_("All units have signed the emulation agreement"),

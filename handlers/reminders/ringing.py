@@ -128,6 +128,7 @@ ABOUT = {
     "meeting-observed-soon": _MEETING,
     "delegate-named": _MEETING,
     "delegate-released": _MEETING,
+    "delegate-votes": _MEETING,
     "roll-open": _MEETING,
     "announcement": _NEWS,
     "announcement-again": _NEWS,

@@ -65,7 +65,8 @@ def describe_ballot(state: BallotState, line: Line, t: Translator) -> Layout:
         describe_motion(state, t),
         kind="ballot",
         context=t("Ballot of %(unit)s", unit=line.name),
-        footnote=join_lines(privacy, until),
+        due=until or "",
+        footnote=privacy,
         ends_at=state.closes_at,
     )
 
@@ -138,9 +139,8 @@ def render_receipt(
     layout = replace(
         describe_motion(state, t),
         kind="success",
-        status=Status(t("Vote cast"), "good"),
         body=join_lines(
-            _describe_recording(state, line, t),
+            bold(_describe_recording(state, line, t)),
             _describe_vote(state, line, t),
             len(votes) > 1 and _count_votes(votes, t),
         ),

@@ -278,9 +278,7 @@ def mark_choice(
     rows = _list_picks(state, line, words, state.keys, t, marks or (NONE,))
     ballot = describe_ballot(state, line, t)
     unsent = bold(t("Not sent yet. Press “Confirm” to send it."))
-    layout = replace(
-        ballot, question=_ask_for_one(state, t), footnote=join_lines(unsent, ballot.footnote)
-    )
+    layout = replace(ballot, question=_ask_for_one(state, t), footnote=unsent)
     return compose(
         layout,
         (

@@ -22,6 +22,7 @@ from handlers.screen import (
     split_into_rows,
     to_plain_text,
 )
+from handlers.voting.absent_voters_view import list_absent_voter_rows, list_handover_buttons
 from handlers.voting.voters_view import list_voter_lines
 from handlers.voting.words import (
     as_links,
@@ -87,7 +88,7 @@ def _list_warning_rows(
         pack("agenda.show", state.session_id, 0),
         pack("agenda.voters", state.session_id, 0),
     )
-    rows = []
+    rows = list_absent_voter_rows(state.absent_voters, t)
     for sentence in list_warnings(state, chosen, now, t):
         row = Entry(sentence.removeprefix("⚠️ "), warns=True)
         if sentence in (*_warn_of_incomplete(state, t), *_warn_of_expired_rules(chosen, now, t)):
@@ -289,7 +290,7 @@ def render_preview(
         if needs_roll_call(state, chosen)
         else [draft for draft in chosen if state.is_short(draft)]
     )
-    layout = _lay_out_plan(state, plan, now, t)
+    layout = _lay_out_plan(state, plan, now, t, is_short=bool(short))
     if short:
         layout, rows = _add_warning(layout, state, short, t), _list_remedies(state, plan, short, t)
     else:
@@ -309,7 +310,9 @@ def render_preview(
     )
 
 
-def _lay_out_plan(state: Opening, plan: Plan, now: datetime, t: Translator) -> Layout:
+def _lay_out_plan(
+    state: Opening, plan: Plan, now: datetime, t: Translator, *, is_short: bool
+) -> Layout:
     chosen, entitled = plan.list_chosen(state), len(state.units)
     listed, hidden = chosen[:MOTIONS_SHOWN], len(chosen) - MOTIONS_SHOWN
     entries = [
@@ -334,7 +337,7 @@ def _lay_out_plan(state: Opening, plan: Plan, now: datetime, t: Translator) -> L
             for draft in listed
         ),
         *_describe_quorums(state, chosen, t),
-        not _is_all_paper(chosen) and _count_voters(state, t),
+        not (is_short or _is_all_paper(chosen)) and _count_voters(state, t),
     )
     return Layout(
         t("To be opened: %(count)s/%(all)s motions", count=len(chosen), all=len(state.drafts))
@@ -374,7 +377,8 @@ def _add_warning(
 def _list_remedies(
     state: Opening, plan: Plan, short: Sequence[MotionToOpen], t: Translator
 ) -> Rows:
-    session_id, remedies = state.session_id, []
+    session_id = state.session_id
+    remedies = [x for absent in state.absent_voters for x in list_handover_buttons(absent, t)][:1]
     if any(map(state.needs_paper, short)):
         remedies.append(button(t("Change to paper and open"), "voting.paper", session_id, 1))
     if all(map(state.needs_hands, short)):

@@ -447,6 +447,7 @@ def ask_later_closing_time(state: Board, now: datetime, t: Translator) -> Screen
         footnote=join_lines(
             t("A closing time can be typed, too: 17:00, or 17:00 28/11."),
             t("The closing time can only be made later; it is recorded and posted in the group."),
+            progress.form is not Form.PAPER and t("Units that have not voted are told."),
         ),
     )
     choices = tuple(
@@ -571,6 +572,8 @@ def render_reminder(
     votes: Sequence[Progress],
     now: datetime,
     t: Translator,
+    *,
+    is_extended: bool = False,
 ) -> Screen:
     """Remind a voter of the motions that still wait for their unit's vote."""
     layout = Layout(
@@ -582,6 +585,9 @@ def render_reminder(
         context=f"{title} · {cluster}",
         due=format_deadline(min(vote.closes_at for vote in votes), now, t),
     )
+    if is_extended:
+        title = t("Voting has been extended until %(when)s", when=t.moment(votes[0].closes_at))
+        layout = replace(layout, title=title, body=layout.title, due="")
     cast = button(t("🗳 Cast the vote"), "ballot.list", session_id, style="primary")
     return compose(layout, ((cast,),))
 

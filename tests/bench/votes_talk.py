@@ -110,8 +110,7 @@ class Ballot:
 
     async def prepare(self, person):
         await person.send("/start")
-        for step in ("ballot.list", "ballot.show"):
-            await person.chooses(step)
+        await person.chooses("ballot.show")
         await person.sees("ballot.pick")
 
 

@@ -257,7 +257,6 @@ async def the_provinces_end_a_vote(stage):
     await expect(card(head)).to_contain_text("6/9 đơn vị đã bỏ phiếu")
 
     await press(member, "Bỏ phiếu")
-    await press(member, "3.3")
     for label in (
         "Không đồng ý",
         "Xác nhận",

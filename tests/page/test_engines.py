@@ -105,5 +105,5 @@ async def test_she_hands_in_with_a_photo_and_votes_secretly(stage, open_engine, 
 
     assert "Mã tiếp nhận" in receipt
     assert len(stage.rows(Evidence)) == 1
-    assert "Đã bỏ phiếu" in cast
+    assert "Đã ghi nhận" in cast
     assert len(stage.rows(Envelope)) == 1

@@ -307,7 +307,6 @@ async def test_telegram_added_during_a_vote_casts_no_secret_ballot(stage, url, h
     await owner.look()
     phone = await adds_telegram(stage, owner)
     await phone.tap("Bỏ phiếu")
-    await phone.tap("1. ")
 
     assert "sau khi mở bỏ phiếu" in phone.card
     assert not sitting.envelopes(motion)
@@ -328,7 +327,6 @@ async def test_an_old_browser_that_becomes_the_voters_during_a_vote_asks_for_the
     await spare.say("/start " + code_of(owner.words))
     await spare.tap("Đúng, là tôi")
     await spare.tap("Bỏ phiếu")
-    await spare.tap("1. ")
 
     assert "Trình duyệt này mới được dùng" in spare.words
 
@@ -460,13 +458,13 @@ async def test_inside_zalo_a_secret_ballot_says_who_could_read_it(stage, url):
 
     await voter.say("/start")
     await voter.tap("Bỏ phiếu")
+    await voter.tap("Các nội dung")
     await voter.tap("2. ")
 
     assert not voter.tree.xpath("//*[@id='zalo']"), "it is no secret"
 
     await voter.say("/start")
     await voter.tap("Bỏ phiếu")
-    await voter.tap("1. ")
     lengths = set()
     for choice in ("Đồng ý", "Không đồng ý"):
         await voter.tap(choice)

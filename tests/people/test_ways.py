@@ -80,11 +80,9 @@ async def test_a_ballot_cast_here_can_be_changed_there_and_the_last_counts(eithe
 
     await phone.send("/start")
     await phone.tap("Bỏ phiếu")
-    await phone.tap("1. Đề nghị tặng Cờ")
     await phone.tap("Đồng ý")  # not cast yet
     await visitor.say("/start")
     await visitor.tap("Bỏ phiếu")
-    await visitor.tap("1. Đề nghị tặng Cờ")
     await visitor.tap("Không đồng ý")
     await visitor.tap("Xác nhận")
     await either_stage.later(seconds=2)

@@ -196,7 +196,7 @@ class Hall:
         place = self.stage.rows(Motion, id=int(card.route.split(":")[1]))[0].place
         await self.tap(phone, "ballot.pick", choices.get(place, "Đồng ý"))
         await self.tap(phone, "ballot.cast")
-        assert "✅ Đã bỏ phiếu" in phone.card, phone.card
+        assert "Đã ghi nhận" in phone.card, phone.card
 
     def leads(self, phone, route):
         """Whether the one obvious next step of the card leads there."""

@@ -66,7 +66,7 @@ async def test_a_secret_ballot_takes_two_taps_and_can_be_cast_again(stage):
     first = sitting.envelopes(motion)[0].sealed
     receipt = phone.card
     assert "Đã ghi nhận phiếu của Cục Hải quan Thanh Hóa" in receipt
-    assert receipt.splitlines()[1] == "✅ Đã bỏ phiếu"
+    assert receipt.count("Đã ghi nhận") == 1
     assert "ồng ý" not in receipt
     code = keys.fingerprint(first)[:10]
     assert code in receipt
@@ -191,7 +191,6 @@ async def test_two_quick_presses_do_everything_once(either_stage):
     await phone.tap("Xác nhận", settle=False)
     await phone.tap("Xác nhận")
 
-    assert phone.toast == "✅ Đã ghi nhận phiếu."
     assert "Đã ghi nhận phiếu" in phone.card
     assert "⚠️" not in phone.card
     assert len(sitting.envelopes(motion)) == 1

@@ -141,7 +141,7 @@ async def test_home_says_it_first_and_leads_to_it(stage):
     assert "Bỏ phiếu: còn 3/6 nội dung" in phone.card.splitlines()[0]
     assert phone.buttons[0] == "Bỏ phiếu"
     await phone.tap("Bỏ phiếu")
-    assert "Đã bỏ phiếu 3/6 nội dung" in phone.card
+    assert phone.data("Đồng ý").startswith(f"ballot.pick:{motions[3]}:")
 
 
 async def test_the_person_on_the_roll_is_reminded_and_nobody_else_of_the_unit(stage):

@@ -154,7 +154,7 @@ async def test_a_hand_that_is_counted_before_any_warning_alerts_with_the_result(
 
     assert member.card_id > called
     assert "được tính theo giơ tay" in member.card
-    assert read_checkpoint(stage, room) in member.card
+    assert read_checkpoint(stage, room) not in member.card
 
 
 @checked_first

@@ -98,7 +98,7 @@ async def hold_secret_vote(members, keys):
     for member, (unit, _, choice) in zip(members, VOTERS, strict=True):
         await member.wait_at_home_for("Bỏ phiếu")
         await member.press(member.main_button)
-        for label in (QUESTION, choice, f"Xác nhận: {choice}"):
+        for label in (choice, f"Xác nhận: {choice}"):
             await member.tap(label)
         assert f"Đã ghi nhận phiếu của {unit}" in member.text, member.text
     await head.go_home()

@@ -22,6 +22,7 @@ from handlers.words import bold
 from handlers.year.meetings.meeting_letters_view import propose_title
 from models.shared.days import local_date
 from models.shared.text import fold
+from models.voting.actions.substitutes import answer_invitation
 from models.year.actions import invited, meeting
 from models.year.queries.meeting import begins, colleagues, invitees, meeting_for
 from models.year.rules.meeting import Part, Value, at_hour, checked_text
@@ -217,7 +218,7 @@ class Attend(_OfMeeting):
             facts.turn,
             invited.Answer(self.reply, command.name, command.title, command.text),
         )
-        invited.answer(
+        answer_invitation(
             turn.session,
             turn.me,
             command.subject,

@@ -20,6 +20,7 @@ from handlers.screen import (
     to_plain_text,
 )
 from handlers.turn import Turn
+from handlers.voting.absent_voters_view import list_absent_voter_rows, make_absent_units_row
 from handlers.voting.conference import step_panels
 from handlers.voting.conference.criteria_panel import draw_criteria_step_panel
 from handlers.voting.conference.election_panel import draw_election
@@ -36,6 +37,7 @@ from handlers.voting.conference.way_back import set_meeting_to_return_to
 from handlers.voting.words import format_vote_number
 from handlers.words import home_button
 from models.people.access import Right
+from models.voting.queries.absent_voters import list_absent_voters
 from models.voting.queries.conference import Step, find_last_vacancy, load_conference
 from models.voting.queries.motion import has_roll
 from models.voting.rules.conference import StepKind, StepState
@@ -139,6 +141,7 @@ def draw_step(context: StepContext) -> Screen:
         panel = replace(panel, links=(*panel.links, skip))
     if step is not conference.current:
         return _draw_aside(context, panel)
+    panel = _warn_of_absent_voters(context, panel)
     position = conference.steps.index(step)
     before, after = conference.steps[:position], conference.steps[position + 1 :]
     if conference.meeting.closed_at is not None:
@@ -162,6 +165,20 @@ def draw_step(context: StepContext) -> Screen:
     return (
         replace(screen.with_notice(announce_results(context, ended)), toast="") if ended else screen
     )
+
+
+def _warn_of_absent_voters(context: StepContext, panel: Panel) -> Panel:
+    """Where the next press opens a vote, name the units whose voter is not in the room."""
+    if panel.action is None or get_route_name(panel.action.to) != "chair.open":
+        return panel
+    turn, conference = context.turn, context.conference
+    absent = list_absent_voters(
+        turn.session, turn.me, conference.meeting, conference.voters, turn.now
+    )
+    rows = list_absent_voter_rows(absent, turn.t)
+    if names := [unit.short_name for unit in conference.units if unit.here is None]:
+        rows.append(make_absent_units_row(conference.meeting_id, names, turn.t))
+    return replace(panel, layout=replace(panel.layout, entries=(*rows, *panel.layout.entries)))
 
 
 def _move_revote_to_notice(rows: Rows) -> Rows:

@@ -112,7 +112,7 @@ def _list_export_buttons(results: SessionResults, reader: Reader, t: Translator)
     minutes = button(t("📄 Count minutes"), "results.papers", results.session_id)
     links = (
         button(t("🖼 Picture"), "results.picture", results.session_id),
-        _make_share_button(results, t),
+        _make_share_button(results, t) if reader.prepares else None,
     )
     if reader.prepares and len(results.ended) == len(results.results):
         return ((replace(minutes, style="primary"),), *as_links(*links))
@@ -462,16 +462,17 @@ REASON = 140
 
 
 def render_results_letter(
-    found: SessionResults, results: Sequence[Result], t: Translator
+    found: SessionResults, results: Sequence[Result], t: Translator, *, shares: bool = False
 ) -> Screen:
-    """Render one letter for all votes that were opened together."""
+    """Render one letter for all votes that were opened together; `shares`: for an organiser."""
     only = results[0] if len(results) == 1 else None
     link = (
         button(t("📊 See the result"), "results.show", only.motion_id, style="primary")
         if only
         else button(t("📊 See the results"), "results.list", found.session_id, 0, style="primary")
     )
-    return compose(_announce_results(found, results, t), ((link,), (_make_share_button(found, t),)))
+    rows = ((link,), (_make_share_button(found, t),)) if shares else ((link,),)
+    return compose(_announce_results(found, results, t), rows)
 
 
 def render_results_group_letter(

@@ -28,6 +28,7 @@ from handlers.year.meetings.meeting_letters_view import (
     make_answer_rows,
     make_paper_rows,
     make_topic,
+    make_vote_button,
     split_programme,
 )
 from handlers.year.meetings.meeting_view import mark_cancelled
@@ -44,6 +45,7 @@ def render_meeting(
     *,
     office: bool,
     there: bool = False,
+    is_leader: bool = False,
 ) -> Screen:
     """Render the meeting for a unit's member: as an invitation, or a summary if not invited.
 
@@ -52,6 +54,7 @@ def render_meeting(
     meeting_id, can_answer = state.meeting_id, state.stands(now) and not there
     rows = make_rows(
         *(make_answer_rows(state, own, t) if own and can_answer else ()),
+        make_vote_button(state, own, t) if own and can_answer and is_leader else None,
         *(() if state.is_cancelled else make_paper_rows(state, t)),
         not state.is_cancelled and _make_roll_button(state, now, t),
         (
@@ -276,8 +279,14 @@ def confirm_invitation_answer(
     )
     question = "" if said.why or said.file else _ask_for_proof(t)
     send = button(t("✅ Send this answer"), "invited.send", *args, style="primary")
+    layout = _lay_out_question(state, own, t, question, *entries)
+    if not (said.why or own.leader_votes):
+        hint = t(
+            "A substitute who has joined also casts the unit's votes, unless the leader keeps them."
+        )
+        layout = replace(layout, footnote=hint)
     return compose(
-        _lay_out_question(state, own, t, question, *entries),
+        layout,
         ((send,), _make_back_row(state, own, t)),
         route=pack("invited.sure", *args),
         takes="" if said.why else _pack_proof_route(state, own),

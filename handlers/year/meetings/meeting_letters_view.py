@@ -180,9 +180,32 @@ def list_answer_entries(invitee: Invited, t: Translator) -> tuple[Entry, ...]:
     )
     return collect(
         Entry(t("The unit has answered"), format_reply(invitee, t), note=author),
+        invitee.reply is Reply.SUBSTITUTE and _describe_voter(invitee, t),
         bool(invitee.why) and fact(t("Reason"), invitee.why),
         bool(invitee.proof) and fact(t("Authorisation"), invitee.proof_name),
     )
+
+
+def _describe_voter(invitee: Invited, t: Translator) -> Entry:
+    """Return the row that says who casts the votes of a unit that sends a substitute."""
+    label = t("Votes for the unit")
+    if invitee.proxy_id:
+        return Entry(label, address_as_comrade(invitee.delegate, t))
+    if invitee.leader_votes:
+        return Entry(label, t("the unit's leader"))
+    note = t(
+        "The substitute can raise a hand or use a paper ballot. To let him or her vote on a "
+        "phone, please ask the head of the cluster."
+    )
+    return Entry(label, t("the unit's leader"), note=note)
+
+
+def make_vote_button(state: MeetingState, own: Invited, t: Translator) -> Button | None:
+    """Make the leader's button that takes the vote back from the substitute, or hands it over."""
+    if own.reply is not Reply.SUBSTITUTE or not (own.proxy_id or own.leader_votes):
+        return None
+    label = t("Let the substitute vote") if own.leader_votes else t("I keep the vote")
+    return button(label, "invited.vote", state.meeting_id, own.unit_id, int(not own.leader_votes))
 
 
 def find_reply_status(invitee: Invited, t: Translator) -> Status:
@@ -343,12 +366,25 @@ def render_delegate_named(state: MeetingState, own: Invited, t: Translator) -> S
         ),
         entries=collect(
             *list_time_and_place(state, t),
+            _describe_voter(own, t),
             bool(own.proof) and fact(t("Authorisation"), own.proof_name),
         ),
         details=fold_programme(state, t),
         footnote=t("At the meeting, please report your presence here when the roll is called."),
     )
     return compose(layout, (*make_paper_rows(state, t), _make_open_row(t, state.meeting_id)))
+
+
+def render_proxy_letter(state: MeetingState, own: Invited, t: Translator) -> Screen:
+    """Render the letter to a leader whose colleague has named the substitute."""
+    layout = Layout(
+        t("A substitute votes for your unit"),
+        context=state.title,
+        entries=(*list_time_and_place(state, t), *list_answer_entries(own, t)),
+        footnote=t("If you agree, there is nothing to do."),
+    )
+    rows = make_rows(_make_open_row(t, state.meeting_id), make_vote_button(state, own, t))
+    return compose(layout, rows)
 
 
 def render_delegate_released(state: MeetingState, own: Invited, t: Translator) -> Screen:

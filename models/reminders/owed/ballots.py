@@ -28,6 +28,7 @@ _SAID = (
 )
 _ASKED = (
     columns(
+        Motion.id,
         Motion.cluster_id,
         Motion.session_id,
         Motion.opening,
@@ -83,7 +84,7 @@ def _duty(rows: Sequence[Row[Any]]) -> Duty:
         unit_id=first.unit_id,
         due_at=first.closes_at,
         until=max(row.closes_at for row in left),
-        about={"title": first.title, "left": len(left), "all": len(rows)},
+        about={"title": first.title, "left": len(left), "all": len(rows), "motion": first.id},
         since=min(row.opened_at for row in rows),
         person_id=first.person_id,
     )

@@ -14,7 +14,7 @@ from models.people.outbox import enqueue_letters
 from models.people.tables import Account
 from models.shared.post import Letter, LetterState
 from models.shared.tables import columns, write
-from models.voting.actions.vote_messages import make_opening_params
+from models.voting.actions.vote_messages import has_voter_news, make_opening_params
 from models.voting.queries.following import list_followed_sessions
 from models.voting.tables import Motion, ReviewSession
 
@@ -35,7 +35,7 @@ def enqueue_opening_letters(
     Those who are `raising_hands` hear the chair's call, and get theirs without a sound.
     """
     waiting = set[int]()
-    says_more = any(motion.voter_notes for motion in opened)  # a ballot names no changed voters
+    says_more = has_voter_news(session, opened[0])  # a ballot names no changed voters
     if not says_more and agenda.id in list_followed_sessions(session, [agenda.cluster_id], now):
         waiting = _find_page_readers(session, voters)
     key, quiet = f"{agenda.id}:{agenda.openings}", {*raising_hands}

@@ -46,10 +46,31 @@ def make_opening_params(
 
     A letter that names changed voters is in no thread, so that nothing overwrites it.
     """
-    if any(motion.voter_notes for motion in opened):
+    if has_voter_news(session, opened[0]):
         return {}
     delay = {"notify_within": _HANDS_NOTIFIED_WITHIN} if is_quiet else {}
     return _name_thread(session, opened[0], **delay)
+
+
+def has_voter_news(session: Session, motion: Motion) -> bool:
+    """Say whether an opening has notes on its voters that the session's last one had not."""
+    if not motion.voter_notes:
+        return False
+    last = select(Motion.voter_notes).where(
+        Motion.session_id == motion.session_id, Motion.opening == motion.opening - 1
+    )
+    return session.exec(last).first() != motion.voter_notes
+
+
+def outdate_opening_letters(session: Session, motion: Motion, people: Sequence[int]) -> None:
+    """Have these people's sent letters about a motion's opening rewritten."""
+    keys = [f"ballot-open:{motion.session_id}:{motion.opening}:{person}" for person in people]
+    session.execute(
+        update(Letter)
+        .where(col(Letter.key).in_(keys), col(Letter.message_id).is_not(None))
+        .values(stale=True)
+        .execution_options(synchronize_session=False)
+    )
 
 
 def make_hands_params(session: Session, motion: Motion, *, warns: bool) -> dict[str, Any]:

@@ -55,7 +55,7 @@ def answer(
     NotYourCluster, NotInvited, MeetingNotCalled, MeetingCancelled, AnswerAfterMeeting, MeetingMoved
     (the screen showed another time), DelegateNeeded, WhyNeeded, TextTooLong, HiddenCharacters.
     """
-    meeting, row = _open(session, me, meeting_id, unit_id, now)
+    meeting, row = lock_invitation(session, me, meeting_id, unit_id, now)
     if version < meeting.time_version:
         raise MeetingMoved(meeting.starts_at)
     wanted = _values(given, row)
@@ -103,7 +103,7 @@ def require_answerable(
 
     Raises NotYourCluster, NotInvited, MeetingNotCalled, MeetingCancelled, AnswerAfterMeeting.
     """
-    _open(session, me, meeting_id, unit_id, now)
+    lock_invitation(session, me, meeting_id, unit_id, now)
 
 
 def authorise(
@@ -121,7 +121,7 @@ def authorise(
     head can fetch the file. The same file again changes nothing. Refuses: NotYourCluster,
     NotInvited, MeetingNotCalled, MeetingCancelled, AnswerAfterMeeting, DelegateNeeded.
     """
-    meeting, row = _open(session, me, meeting_id, unit_id, now)
+    meeting, row = lock_invitation(session, me, meeting_id, unit_id, now)
     if row.reply is not Reply.SUBSTITUTE:
         raise DelegateNeeded
     if row.authorisation == proof.sha256:
@@ -132,7 +132,7 @@ def authorise(
     invalidate_screens(session, f"meeting:{meeting_id}", but=me.chat)
 
 
-def _open(
+def lock_invitation(
     session: Session, me: Actor, meeting_id: int, unit_id: int | None, now: datetime
 ) -> tuple[Meeting, Invitee]:
     """Share-lock the meeting, then lock the unit's invitation, always in this order."""

@@ -1,5 +1,9 @@
 """A conference that is run from the chair's screen."""
 
+from sqlmodel import select
+
+from models.people.tables import Mandate, Person, Role
+from models.year.tables import Presence
 from tests.authorization.scenarios import scoring
 from tests.authorization.scenarios.voting import cast_votes, list_motions
 from tests.voting.honour_years import edit_honours, tie_all_units
@@ -18,6 +22,14 @@ def waive_votes(honours):
     return [{**honour, "needs_ballot": False} for honour in honours]
 
 
+def send_officer(session):
+    """Put the unit's officer on the roll call in its leader's place; return the person's id."""
+    query = select(Person).join(Mandate, Mandate.person_id == Person.id)
+    officer = session.exec(query.filter_by(unit_id=2, role=Role.OFFICER, to_on=None)).first()
+    session.exec(select(Presence).filter_by(unit_id=2)).one().name = officer.name
+    return officer.id
+
+
 def play_chair(play):
     head = play.head
     play.database.do(lambda session: edit_honours(session, waive_votes))
@@ -32,7 +44,12 @@ def play_chair(play):
     head.press("chair.show:1", "chair.start:*")
     head.press("hall.link:1", "hall.make:1", "hall.revoke:1", "chair.show:1")
     head.press("chair.tick:*", keep=False)
-    head.press("chair.all:*", "chair.present:*")
+    head.press("chair.all:*")
+    officer = play.database.do(send_officer)
+    head.press(f"absent.give:1:2:{officer}", "absent.here:1:2", keep=False)
+    with play.preparing():
+        head.press("absent.here:1:2")
+    head.press("chair.present:*")
     head.press("chair.manner:*", keep=False)
     head.press("chair.rules:*", keep=False)
     head.press("chair.lock:*", keep=False)

@@ -1,0 +1,116 @@
+"""An answer to an invitation also says who casts the unit's votes at the meeting."""
+
+from datetime import datetime
+
+from sqlalchemy import delete
+from sqlmodel import Session, col, select
+
+from models.people.access import Actor
+from models.people.actions.seats import Cause, record_voter
+from models.people.outbox import enqueue_letters, invalidate_screens
+from models.people.queries.members import speakers
+from models.people.refusals import NotForYou
+from models.people.tables import Role
+from models.shared.days import local_date
+from models.voting.actions.agenda import is_second_vote, leads
+from models.voting.queries.motion import find_voting_leader
+from models.voting.tables import ReviewSession, Substitute
+from models.year.actions import invited
+from models.year.actions.meeting import record
+from models.year.queries.meeting import find_unit_person
+from models.year.refusals import DelegateNeeded
+from models.year.tables import Invitee, Meeting, Reply
+
+
+def answer_invitation(
+    session: Session,
+    me: Actor,
+    meeting_id: int,
+    given: invited.Answer,
+    version: int,
+    now: datetime,
+    *,
+    unit_id: int | None = None,
+) -> None:
+    """Answer an invitation, and give a substitute the unit's vote unless the leader keeps it.
+
+    Who, when, refuses: as `invited.answer`. Does: also tells the leader if somebody else named the
+    substitute. Somebody who speaks for another unit, too, gets the vote only from the leader.
+    """
+    meeting, row = invited.lock_invitation(session, me, meeting_id, unit_id, now)
+    delegate = row.delegate
+    invited.answer(session, me, meeting_id, given, version, now, unit_id=row.unit_id)
+    if row.delegate != delegate or row.proxy_id is None:
+        _assign_vote(session, me, meeting, row, now)
+
+
+def keep_or_give_vote(
+    session: Session,
+    me: Actor,
+    meeting_id: int,
+    unit_id: int,
+    now: datetime,
+    *,
+    keeps: bool,
+) -> None:
+    """Say whether the leader keeps the unit's vote while a substitute attends.
+
+    Who: the unit's leader. When: the unit sends somebody, and may still answer. Does: tells the
+    substitute. The choice outlasts later answers. The same again changes nothing. Refuses:
+    NotForYou, DelegateNeeded, and what `invited.require_answerable` does.
+    """
+    meeting, row = invited.lock_invitation(session, me, meeting_id, unit_id, now)
+    if not leads(me, meeting.cluster_id, unit_id):
+        raise NotForYou
+    if row.reply is not Reply.SUBSTITUTE:
+        raise DelegateNeeded
+    before, row.leader_votes = row.proxy_id, keeps
+    _assign_vote(session, me, meeting, row, now)
+    if row.proxy_id != before:
+        key, told = f"{meeting.id}:{unit_id}:{now.isoformat()}", [before or row.proxy_id or 0]
+        about = {"meeting": meeting.id, "unit": unit_id, "name": row.delegate}
+        enqueue_letters(session, now, "delegate-named", f"{key}:{keeps:d}", told, **about)
+    invalidate_screens(session, f"meeting:{meeting_id}", but=me.chat)
+
+
+def _assign_vote(
+    session: Session, me: Actor, meeting: Meeting, row: Invitee, now: datetime
+) -> None:
+    proxy, cluster_id, today = (
+        _choose_proxy(session, me, meeting, row, now),
+        meeting.cluster_id,
+        local_date(now),
+    )
+    if proxy == row.proxy_id:
+        return
+    record(
+        session, me, meeting, "voter-named", now, unit_id=row.unit_id, old=row.proxy_id, new=proxy
+    )
+    row.proxy_id = proxy
+    sessions = select(ReviewSession.id).where(ReviewSession.meeting_id == meeting.id)
+    session.execute(
+        delete(Substitute).where(
+            col(Substitute.unit_id) == row.unit_id, col(Substitute.session_id).in_(sessions)
+        )
+    )
+    how, cause = "proxy" if proxy else "proxy-ended", Cause(now, me.person_id, None)
+    record_voter(session, cluster_id, row.unit_id, how, today, cause)
+    invalidate_screens(session, f"chair:{cluster_id}", but=me.chat)
+    if proxy and not leads(me, cluster_id, row.unit_id):
+        people = speakers(session, cluster_id, today, unit_id=row.unit_id)
+        leaders = [each.person_id for each in people if each.role == Role.LEADER and each.joined]
+        key = f"{meeting.id}:{row.unit_id}:{now.isoformat()}"
+        about = {"meeting": meeting.id, "unit": row.unit_id, "name": row.delegate}
+        enqueue_letters(session, now, "delegate-votes", key, leaders, **about)
+
+
+def _choose_proxy(
+    session: Session, me: Actor, meeting: Meeting, row: Invitee, now: datetime
+) -> int | None:
+    if row.leader_votes or not row.delegate:
+        return None
+    cluster_id, unit_id = meeting.cluster_id, row.unit_id
+    person_id = find_unit_person(session, meeting, unit_id, row.delegate, local_date(now))
+    if person_id is None or person_id == find_voting_leader(session, cluster_id, unit_id, now):
+        return None
+    return None if is_second_vote(session, me, cluster_id, unit_id, person_id, now) else person_id

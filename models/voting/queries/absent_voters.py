@@ -1,0 +1,72 @@
+"""The units that are at a meeting without the person who would cast their vote."""
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+from datetime import datetime
+
+from sqlmodel import Session, col, select
+
+from models.people.access import Actor
+from models.people.queries.members import speakers, unit_names
+from models.shared.days import local_date
+from models.year.rules.meeting import is_among_guests
+from models.year.tables import Invitee, Meeting, Presence
+
+
+@dataclass(frozen=True, slots=True)
+class AbsentVoter:
+    """A unit for which only others than its voter are in the room."""
+
+    meeting_id: int
+    unit_id: int
+    unit_name: str
+    voter_name: str
+    """Empty if the unit has no voter."""
+    stay_id: int
+    guests: str
+    attendees: Mapping[int, str]
+    """The names of the guests who have joined and so could vote, by their ids."""
+    is_kept: bool
+    """The leader has chosen to vote although she does not attend."""
+
+
+def list_absent_voters(
+    session: Session, me: Actor, meeting: Meeting, voters: Mapping[int, int], now: datetime
+) -> list[AbsentVoter]:
+    """List the units present whose voter is not. The actor, who chairs, counts as present.
+
+    A unit ticked in without a name counts as represented by its voter. One without a voter is
+    listed only if somebody in the room could be it.
+    """
+    rows = session.exec(
+        select(Presence, Invitee.leader_votes)
+        .join(Invitee, col(Invitee.unit_id) == Presence.unit_id)
+        .where(Presence.meeting_id == meeting.id, Invitee.meeting_id == meeting.id)
+        .where(col(Presence.left_at).is_(None), Presence.name != "")
+        .order_by(col(Presence.unit_id))
+    ).all()
+    doubtful = [
+        (stay, is_kept)
+        for stay, is_kept in rows
+        if voters.get(stay.unit_id, 0) not in (stay.person_id, me.person_id)
+    ]
+    if not doubtful:
+        return []
+    today = local_date(now)
+    people = [each for each in speakers(session, meeting.cluster_id, today) if each.joined]
+    names = {each.person_id: each.name for each in people}
+    units = unit_names(session, [stay.unit_id for stay, _ in doubtful], today)
+    absent = []
+    for stay, is_kept in doubtful:
+        voter = voters.get(stay.unit_id, 0)
+        attendees = {
+            each.person_id: each.name
+            for each in people
+            if each.unit_id == stay.unit_id and is_among_guests(each.name, stay.name)
+        }
+        if voter not in attendees and (voter or attendees):
+            unit = (meeting.id, stay.unit_id, units[stay.unit_id][1], names.get(voter, ""))
+            absent.append(
+                AbsentVoter(*unit, stay.id, stay.name, attendees, is_kept and bool(voter))
+            )
+    return absent

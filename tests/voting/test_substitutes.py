@@ -1,0 +1,174 @@
+"""A substitute votes at the meeting, and the chair sees whose voter is not in the room."""
+
+from datetime import timedelta
+
+import pytest
+
+from models.people.refusals import NotForYou
+from models.people.tables import Role
+from models.voting.actions import running
+from models.voting.actions.agenda import appoint
+from models.voting.actions.substitutes import answer_invitation, keep_or_give_vote
+from models.voting.queries.motion import map_meeting_voters
+from models.voting.rules.motion import Form
+from models.voting.tables import Elector
+from models.year.actions import rollcall
+from models.year.actions.invited import Answer
+from models.year.refusals import DelegateNeeded
+from models.year.tables import Meeting, Reply
+from tests.voting.chairing import Hall
+from tests.voting.room import SparseSitting
+from tests.voting.sessions import Sitting
+from tests.year.meetings import COMES, Gathering, living
+
+UNIT, LEADER, OFFICER = "Kho bạc", "Phạm Anh Toàn", "Đặng Xuân Phong"
+SENDS = Answer(Reply.SUBSTITUTE, OFFICER)
+
+
+async def invite(stage):
+    phones = await stage.joins(UNIT), await stage.joins(UNIT, Role.OFFICER)
+    return Gathering(stage), *phones
+
+
+def answer(meeting, given=SENDS, role=Role.LEADER):
+    meeting.by(answer_invitation, meeting.id, given, meeting.row.version, who=UNIT, role=role)
+
+
+def find_voter(meeting):
+    def work(session):
+        row = session.get_one(Meeting, meeting.id)
+        people = {meeting.actor(session, UNIT, x).person_id: x for x in (Role.LEADER, Role.OFFICER)}
+        return people[map_meeting_voters(session, row, meeting.stage.clock())[unit_id]]
+
+    unit_id = meeting.unit(UNIT)
+    return meeting.stage.do(work)
+
+
+async def test_the_vote_follows_the_answer_and_ends_with_the_meeting(either_stage):
+    meeting, *_ = await invite(either_stage)
+    for given, voter in (
+        (SENDS, Role.OFFICER),
+        (Answer(Reply.SUBSTITUTE, "Lê Văn An"), Role.LEADER),
+        (SENDS, Role.OFFICER),
+        (COMES, Role.LEADER),
+        (SENDS, Role.OFFICER),
+    ):
+        answer(meeting, given)
+        assert find_voter(meeting) is voter
+
+    either_stage.clock.advance(meeting.row.starts_at - either_stage.clock())
+    meeting.by(rollcall.end, meeting.id)
+    assert find_voter(meeting) is Role.LEADER
+
+
+async def test_a_leader_is_told_of_her_officers_answer_and_may_keep_the_vote(stage):
+    meeting, leader, officer = await invite(stage)
+    answer(meeting, role=Role.OFFICER)
+    await stage.settle()
+    await leader.tap("Tôi giữ quyền")
+    await stage.settle()
+    assert "Người biểu quyết: thủ trưởng" in officer.text
+
+    answer(meeting, COMES, Role.OFFICER)
+    answer(meeting, role=Role.OFFICER)
+    assert find_voter(meeting) is Role.LEADER
+
+    await leader.tap("Giao quyền", message_id=leader.card_id)
+    assert find_voter(meeting) is Role.OFFICER
+
+
+async def test_only_the_leader_of_a_unit_that_sends_somebody_keeps_the_vote(stage):
+    meeting, *_ = await invite(stage)
+
+    def keep(session, me, now):
+        keep_or_give_vote(session, me, meeting.id, unit_id, now, keeps=True)
+
+    unit_id = meeting.unit(UNIT)
+    with pytest.raises(DelegateNeeded):
+        meeting.by(keep, who=UNIT)
+    answer(meeting)
+    with pytest.raises(NotForYou):
+        meeting.by(keep, who=UNIT, role=Role.OFFICER)
+
+
+async def test_nobody_takes_a_second_units_vote_by_naming_himself(stage):
+    meeting, *_ = await invite(stage)
+    await stage.head()
+    meeting.also_speaks("Cục Thuế", UNIT)
+    given, unit_id = Answer(Reply.SUBSTITUTE, meeting.person("Cục Thuế")), meeting.unit(UNIT)
+    meeting.by(
+        lambda s, me, now: answer_invitation(s, me, meeting.id, given, 9, now, unit_id=unit_id)
+    )
+
+    assert meeting.invitee(UNIT).delegate == given.delegate
+    assert find_voter(meeting) is Role.LEADER
+
+
+async def test_the_chair_returns_the_vote_to_a_leader_who_came_after_all(stage):
+    meeting, *_ = await invite(stage)
+    answer(meeting)
+    meeting.by(appoint, SparseSitting(stage, meeting_id=meeting.id).id, meeting.unit(UNIT), None)
+
+    assert find_voter(meeting) is Role.LEADER
+
+
+async def seat_officer(stage):
+    """Begin a meeting to which an officer has come unannounced, with a secret vote ahead."""
+    await stage.joins(UNIT)
+    await stage.joins(UNIT, Role.OFFICER)
+    hall = Hall(stage, await stage.head())
+    motion, meeting = hall.votes.add(form=Form.SECRET), hall.meeting
+    await hall.arrive()
+    meeting.by(rollcall.open_roll, meeting.id, None)
+    meeting.by(rollcall.come, meeting.id, meeting.unit(UNIT), 0, who=UNIT, role=Role.OFFICER)
+    for unit_id, _ in hall.votes.units():
+        meeting.by(rollcall.tick_in, meeting.id, unit_id, 0)
+    await hall.phone.tap_data(f"voting.open:{hall.votes.id}", hall.card.message_id)
+    return hall, motion
+
+
+@pytest.mark.parametrize(
+    ("taps", "role"),
+    [(["Giao quyền cho"], Role.OFFICER), (["Giao quyền:", "cũng có mặt"], Role.LEADER)],
+)
+async def test_a_secret_vote_warns_of_an_absent_voter_and_offers_the_remedy(stage, taps, role):
+    hall, motion = await seat_officer(stage)
+    assert f"{LEADER} chưa có mặt" in hall.text
+    assert "đã có người bỏ phiếu" not in hall.text
+
+    await hall.tap(*taps)
+    await hall.follow("Mở bỏ phiếu")
+
+    (elector,) = stage.rows(Elector, motion_id=motion, unit_id=hall.meeting.unit(UNIT))
+    assert elector.person_id == stage.do(lambda s: hall.meeting.actor(s, UNIT, role).person_id)
+
+
+async def test_units_that_have_not_voted_are_told_once_of_an_extension(stage):
+    waiting, done = await stage.joins(UNIT), await stage.joins("Hải quan")
+    sitting = Sitting(stage)
+    motions = [sitting.add(form=Form.OPEN) for _ in range(2)]
+    sitting.open()
+    for motion in motions:
+        sitting.cast(motion, "Hải quan", "yes")
+    await stage.settle()
+    closes_at = sitting.motion(motions[0]).closes_at + timedelta(hours=1)
+    for motion in motions:
+        sitting.by(running.extend, motion, closes_at)
+    await stage.later(seconds=5)
+
+    assert sum("gia hạn bỏ phiếu đến 10:30" in text for text in waiting.texts) == 1
+    assert "Nhận phiếu đến 10:30" in next(text for text in waiting.texts if "Đã mở" in text)
+    assert not any("gia hạn" in text for text in done.texts)
+
+
+async def test_a_member_is_told_who_has_not_voted_and_goes_from_home_to_her_ballot(stage):
+    member, sitting = await stage.joins(UNIT), Sitting(stage)
+    first, second = (sitting.add(form=Form.OPEN) for _ in range(2))
+    sitting.open()
+    sitting.cast(first, UNIT, "yes")
+    await member.send("ai chưa bỏ phiếu")
+    assert "Hải quan" in living(member)
+    assert "Đơn vị mình" in living(member)
+
+    await member.send("/start")
+    assert member.data("Bỏ phiếu") == f"ballot.show:{second}"
