@@ -212,6 +212,31 @@ def test_a_deduction_that_counts_nowhere_is_open(text, label, kind):
     assert owner.list_kinds()[-1] == kind
 
 
+@pytest.mark.parametrize(
+    "text",
+    [
+        f"{PARTS} | Ghi chú: mỗi lỗi trong phần II trừ 2 điểm |\n{TOTAL}",
+        f"{PARTS}{TOTAL}\nGửi báo cáo muộn: 2 điểm/ngày.",
+    ],
+)
+def test_a_price_in_a_remark_is_no_rule_of_the_item_above(text):
+    owner = Owner(HEADINGS, text)
+
+    assert (owner.list_kinds(), owner.is_ticked) == (["points"] * 4, False)
+    assert owner.press("Điểm trừ").is_ticked
+    assert owner.data["deductions"]["items"][0]["per_unit"] == 2
+
+
+@pytest.mark.parametrize(("label", "kinds"), [("Trừ", ["subtract"]), ("Cộng", ["count"] * 2)])
+def test_unsigned_prices_below_an_item_are_asked_about_once(label, kinds):
+    prices = "- | Đơn thư | 2 điểm/đơn\n- | Phản ánh | 1 điểm/lần"
+    owner = Owner(HEADINGS, PARTS, prices, TOTAL)
+
+    assert owner.troubles == [Trouble.PRICE]
+    assert owner.press(label).is_ticked
+    assert owner.list_kinds()[3:] == kinds
+
+
 def test_an_unread_page_is_open_until_it_is_left_out():
     *rows, page = make_rows(HEADINGS, PARTS, TOTAL, UNREAD_PAGE.format(number=2))
     owner = Owner(rows=[*rows, replace(page, hidden=True)])

@@ -37,6 +37,7 @@ from models.criteria.rules.transcript.model import Direction, Grade, Kind, Trans
 from models.criteria.rules.transcript.scoring import (
     SAID_AT_MOST,
     Scoring,
+    find_loss,
     find_points,
     levels_of,
     plain,
@@ -401,7 +402,9 @@ class _Writer:
             code = codes.get(at, code)
             if at not in self.used:
                 text = describe(replace(line, points=None))
-                yield Unused(UnusedKind.ROW, f"{text} {line.proof}", code, line.number, line.points)
+                loss = find_loss(text) if line.points is None else None
+                kind = UnusedKind.DEDUCTION if loss else UnusedKind.ROW
+                yield Unused(kind, f"{text} {line.proof}", code, line.number, loss or line.points)
             yield from (replace(each, after=code) for each in (*self.unused[at], *line.unused))
 
 

@@ -11,9 +11,9 @@ from models.criteria.rules.transcript.corrections import Role, list_kind_keys
 from models.criteria.rules.transcript.doubts import Doubt, Open, Say
 from models.criteria.rules.transcript.model import Direction, Kind
 from models.criteria.rules.transcript.review import Review, RowReview
-from models.criteria.rules.transcript.scoring import find_loss
+from models.criteria.rules.transcript.scoring import find_loss, split_rules
 from models.criteria.rules.transcript.tree import ZERO, Node
-from models.criteria.rules.transcript.wording import is_each
+from models.criteria.rules.transcript.wording import is_each, price_each
 
 NO_ROW = -1
 
@@ -112,6 +112,8 @@ class _Finder:
             if is_left and key not in self.marks and find_loss(row.row.text):
                 kinds = (Kind.DEDUCTION, Kind.SKIP)
                 yield Issue(Trouble.DEDUCTION, row.row.at, tuple(Remedy(key, x) for x in kinds))
+            elif is_left and key not in self.marks and self._names_price(row.row.text):
+                yield Issue(Trouble.LOST, row.row.at, _offer_kinds(row))
             elif row.kind is not Kind.UNUSED:
                 continue
             elif owner and not owner.children and any(inner.stated for inner in owner.details):
@@ -120,6 +122,11 @@ class _Finder:
                 owners.add(owner.at)
             else:
                 yield Issue(Trouble.LOST, row.row.at, _offer_kinds(row))
+
+    def _names_price(self, text: str) -> bool:
+        """Tell whether a text prices an occasion; “mỗi đơn vị có 100 điểm” does not."""
+        prices = filter(None, map(price_each, split_rules(text)))
+        return any(2 * price.points < self.review.draft.total for price in prices)
 
     def check_prices(self) -> Iterator[Issue]:
         written = self.review.written

@@ -5,6 +5,7 @@ that takes away is a deduction of that heading. Where no heading has points, bot
 whole table. A price below an item is left there: it is that item's rule.
 """
 
+import re
 from collections.abc import Sequence
 from dataclasses import replace
 from decimal import Decimal
@@ -15,6 +16,7 @@ from models.criteria.rules.transcript.model import Direction, Kind, Line
 from models.criteria.rules.transcript.scoring import find_loss, find_points, split_rules
 from models.criteria.rules.transcript.tree import ZERO, Node, describe
 from models.criteria.rules.transcript.wording import (
+    find_reference,
     is_bonus,
     is_degree,
     is_minus,
@@ -23,11 +25,14 @@ from models.criteria.rules.transcript.wording import (
     states_gain,
 )
 
+_REMARK = re.compile(r"\W*(?:ghi chú|lưu ý|chú ý)\b", re.IGNORECASE)
 _SIGNS = (Direction.MINUS, Direction.PLUS)
 
 
 def place_prices(root: Node) -> None:
     """Turn the rows that only name a price into items, deductions or bonuses."""
+    for node in list(root.walk()):
+        node.children = [row for row in node.children if not _deducts_elsewhere(row, node)]
     parts = [part for part in root.children if part.worth and not part.is_aside]
     _place_rows(root, None, is_table=True)
     for part in parts:
@@ -51,6 +56,14 @@ def may_add_up(rows: Sequence[Node]) -> bool:
     priced = [row.line for row in rows if row.is_rule]
     are_prices = all(_find_price(line) and _find_sign(line) != Direction.MINUS for line in priced)
     return len(priced) > 1 and are_prices and not any(line.plus for line in priced)
+
+
+def _deducts_elsewhere(row: Node, above: Node) -> bool:
+    """Tell whether a remark names a deduction of another row than the one that it follows."""
+    line = row.line
+    if row.children or line.marked or not _REMARK.match(line.name) or not find_loss(line.text):
+        return False
+    return find_reference(line.text) not in ("", above.line.number)
 
 
 def _is_plus_block(node: Node) -> bool:

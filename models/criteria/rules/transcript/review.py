@@ -247,6 +247,7 @@ def _sort_numbers(review: RowReview, roles: Sequence[Role], table: FileTable) ->
     else:
         counts = review.kind in ASIDE or (review.kind is not Kind.SKIP and bool(review.points))
     is_lost = False
+    is_item_price = is_note and any(x and x.each for x in map(cell_points, row.cells))
     for at, cell in enumerate(row.cells):
         role = roles[at] if roles else Role.NAME
         found = cell_points(cell.partition("\n")[0])
@@ -256,7 +257,7 @@ def _sort_numbers(review: RowReview, roles: Sequence[Role], table: FileTable) ->
             (review.used if is_used else review.unused).append(at)
             is_lost |= not is_used and not (is_note and found is None)
         elif role is not Role.NUMBER and role not in _IGNORED and not counts:
-            is_stated = at == review.cell and (review.points or 0) > 0
+            is_stated = at == review.cell and (review.points or 0) > 0 and not is_item_price
             if is_stated or (at and found and found.points > 0 and not (is_note and found.each)):
                 review.unused.append(at)
                 is_lost = True
