@@ -52,8 +52,7 @@ async def test_a_talk_has_the_same_words_and_buttons_as_in_telegram(stage, visit
         # Only a chat names the item just answered; the page has its hint in the composer.
         labels = {each: each.removesuffix(" I.1.1") for each in phone.buttons}
         rows = [[{"label": label, "to": phone.data(each)} for each, label in labels.items()]]
-        text = phone.card.replace("📎 Ảnh, tệp gửi lúc này được lưu vào I.1.1.", "")
-        text = text.removesuffix(visitor.tree.xpath("string(//*[@id='text']/@placeholder)"))
+        text = phone.card.removesuffix(visitor.tree.xpath("string(//*[@id='text']/@placeholder)"))
         card = visitor.tree.get_element_by_id("card")
         assert_shows(card, {"text": text, "rows": rows}, "press")
         compared += 1

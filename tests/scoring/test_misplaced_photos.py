@@ -5,10 +5,13 @@ import pytest
 from models.people.tables import Role
 from models.scoring.tables import Evidence
 from tests.sample_files import picture
-from tests.scoring.evidence_helpers import at_evidence
-from tests.scoring.sheet_helpers import at_item
+from tests.scoring.evidence_helpers import B4, at_evidence
+from tests.scoring.parts_helpers import at_first_part
+from tests.scoring.sheet_helpers import at_item, by_parts, go_to
 from tests.zalo.zalo_chat_helpers import answered, at_first_item
 
+GRADE = 5
+"""I.2.1, which is answered by a choice."""
 PAGES = [picture(size=(40, 40 + page)) for page in range(3)]
 
 
@@ -73,6 +76,53 @@ async def test_older_evidence_is_not_removed_by_one_press(stage):
     await at_evidence(stage, 1)
 
     assert route not in map(phone.data, phone.buttons)
+
+
+@pytest.mark.by_page_too
+async def test_a_parts_list_asks_among_its_own_items(stage):
+    phone = await at_first_part(stage)
+    await phone.tap("Phần II")
+    for page in PAGES[:2]:
+        await phone.send_photo(page)
+    offered = [label for label in phone.buttons if phone.data(label).startswith("filing.put")]
+
+    assert {label.split(".")[0] for label in offered} == {"II"}
+    assert list_codes(stage) == []
+
+    await phone.tap("II.1.1")
+
+    assert list_codes(stage) == ["II.1.1"] * 2
+
+
+async def test_a_list_that_follows_an_answer_offers_that_item_first(stage):
+    phone = await at_first_part(stage)
+    await go_to(phone, GRADE)
+    await phone.tap(phone.buttons[0])
+    await phone.send_photo(PAGES[0])
+
+    assert phone.buttons[0].startswith("I.2.1")
+    assert list_codes(stage) == []
+
+
+async def test_an_answer_that_counts_nothing_without_evidence_takes_the_photo_unasked(stage):
+    phone = await at_first_part(stage)
+    await go_to(phone, B4)
+    await phone.send("2")
+    await phone.send_photo(PAGES[0])
+
+    assert list_codes(stage) == ["B.4"]
+
+
+async def test_in_zalo_a_photo_at_a_parts_list_is_filed_by_the_rows_number(stage):
+    chat = await at_first_item(stage)
+    by_parts(stage)
+    await chat.send("quay lại")
+
+    assert "minh chứng cho nội dung nào" in await chat.send("", PAGES[0])
+
+    await chat.send(str(GRADE))
+
+    assert list_codes(stage) == ["I.2.1"]
 
 
 async def test_in_zalo_a_letter_moves_an_album_and_a_word_removes_it(stage):

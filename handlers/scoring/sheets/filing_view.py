@@ -1,7 +1,7 @@
 """The screen that asks which item or paper an unassigned file belongs to."""
 
 from collections.abc import Mapping, Sequence
-from typing import Any
+from typing import Any, NamedTuple
 
 from handlers.i18n import Translator
 from handlers.layout import Entry, Layout, Status
@@ -15,9 +15,36 @@ from models.year.queries.papers import Paper, PaperKind
 
 ITEMS_OFFERED = 6
 """How many items get a button; any other one is typed."""
-NAME_LENGTH = 100
+PART_ITEMS_OFFERED = 15
+"""The same, for a file that was sent to a part's list."""
+NAME_LENGTH = 70
 FILES_SHOWN = 5
 """How many files are listed by name."""
+
+
+class Origin(NamedTuple):
+    """Where a file was sent: the numbers of the part on screen and of the item just answered.
+
+    Both count from 1; 0 stands for none.
+    """
+
+    part: int = 0
+    answered: int = 0
+
+
+NOWHERE = Origin()
+
+
+def pack_file_route(view: SheetView, part_index: int | None, answered: ItemState | None) -> str:
+    """Return the route for a file that is sent to a part's list, or to the check after an answer.
+
+    Many items are possible there, so it asks, unless the answer counts nothing without the file.
+    """
+    sheet_id = view.status.sheet_id
+    if answered and answered.unproven:
+        return pack("evidence.take", sheet_id, answered.number)
+    origin = Origin(0 if part_index is None else part_index + 1, answered.number if answered else 0)
+    return pack("filing.take", sheet_id, *origin)
 
 
 def ask_item(
@@ -26,23 +53,27 @@ def ask_item(
     files: Sequence[Mapping[str, Any]],
     t: Translator,
     papers: Sequence[Paper] = (),
-    part: int = 0,
+    origin: Origin = NOWHERE,
     *,
     papers_lead: bool = False,
 ) -> Screen:
     """List the files that were sent and ask for their item; `takers` has the likeliest first.
 
-    They may also be one of the owed `papers`. `part` is the number of the part that was on screen.
+    They may also be one of the owed `papers`.
     """
     sheet_id = view.status.sheet_id
-    args = (sheet_id, part) if part else (sheet_id,)
+    args = (sheet_id, *origin) if any(origin) else (sheet_id,)
+    count = ITEMS_OFFERED // 2 if papers_lead else ITEMS_OFFERED
+    for part in view.loaded.table.parts[origin.part - 1 : origin.part]:
+        near = [s for s in takers if s.part == part.code or s.number == origin.answered]
+        count = min(len(near), PART_ITEMS_OFFERED) or count
     names = [file["name"] for file in files[:FILES_SHOWN]]
     items = [
         Entry(
             to_plain_text(format_with_code(state.item, t), NAME_LENGTH),
             to=pack("filing.put", sheet_id, state.number),
         )
-        for state in takers[: ITEMS_OFFERED // 2 if papers_lead else ITEMS_OFFERED]
+        for state in takers[:count]
     ]
     owed = [
         Entry(name_paper(paper, view.status, t), to=_pack_filing(paper, sheet_id))

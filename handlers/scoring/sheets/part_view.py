@@ -11,6 +11,7 @@ from handlers.paging import Page, list_neighbour_buttons, select_page
 from handlers.route import pack
 from handlers.scoring.buttons import make_back_row, set_button_role
 from handlers.scoring.layouts import join_with_dots
+from handlers.scoring.sheets.filing_view import pack_file_route
 from handlers.scoring.sheets.item_view import ITEMS_PER_PAGE, format_answer
 from handlers.scoring.sheets.next_step import (
     PartPage,
@@ -86,7 +87,7 @@ def render_part(
         route=listed.route,
         topic=sheet_topic(status.sheet_id),
         asks=pack("sheet.typed", status.sheet_id, *batch) if status.editable else "",
-        takes=pack("workbook.take", status.sheet_id) if status.editable and not by_zalo else "",
+        takes=pack_file_route(view, number, None) if status.editable else "",
     )
 
 

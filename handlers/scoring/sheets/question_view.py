@@ -121,9 +121,6 @@ def ask_item(
             progress=Progress(status.answered, status.countable),
             question=join_lines(kind.question(state, t), not by_page and hint),
             placeholder=t("Ask or write…") if fields else hint,
-            footnote=t("📎 A photo or file sent now is kept with %(code)s.", code=previous.code)
-            if previous and not by_page
-            else "",
         )
     file_target = (status.sheet_id, answered) if previous else item_args
     origin = (answered, 1) if is_edit else (answered,) if previous else ()

@@ -3,11 +3,11 @@
 from dataclasses import replace
 
 from handlers import on
-from handlers.route import pack
 from handlers.scoring.sheets import (
     question_view,
     second_question_view,
 )
+from handlers.scoring.sheets.filing_view import pack_file_route
 from handlers.scoring.sheets.item import find_goal_offer, render_item
 from handlers.scoring.sheets.loading import find_state, get_item_code, load_sheet
 from handlers.scoring.sheets.next_step import (
@@ -121,7 +121,8 @@ def confirm_and_advance(turn: Turn, sheet_id: int, saved: act.Saved, next_fault:
     step = _find_step_after(sheet, saved)
     screen = render_step(turn, sheet, step, state.number)
     if not isinstance(step, ItemState):
-        screen = replace(screen, takes=pack("evidence.take", sheet_id, state.number))
+        part_index = step.part_index if step else None
+        screen = replace(screen, takes=pack_file_route(sheet, part_index, state))
     follow_ups = question_view.offer_follow_ups(sheet, saved.code, turn.t, by_page=turn.by_page)
     return add_follow_ups(screen, follow_ups).with_notice(confirmation)
 
