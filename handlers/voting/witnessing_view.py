@@ -159,7 +159,7 @@ def draw_confirmed_results(count: int, reader: Reader, t: Translator) -> Screen:
         kind="success",
     )
     results = button(t("See the results"), "results.list", reader.session_id)
-    return _compose_screen(layout, ((results,),), "results.list", reader, t)
+    return _compose_screen(layout, ((results,),), "hands.counted", reader, t)
 
 
 def draw_unwitnessed_hands(lists: Sequence[HandList], reader: Reader, t: Translator) -> Screen:

@@ -117,7 +117,7 @@ async def test_a_conference_with_substitutes_and_zalo(stage):
     await chair.tap("Bỏ qua bước")
     await chair.follow("Mời xác nhận")
     await chair.wait_for("witness")
-    await chats["Ngân hàng"].send("A")
+    assert "làm trên trang" not in await chats["Ngân hàng"].send("A")
     await stage.later(seconds=2)
     await chair.follow("Bế mạc")
     await deliver(stage)
