@@ -132,7 +132,9 @@ class ZaloChats(TextOnlyChannel):
         prepare = partial(self._prepare, kind=kind, chat=chat, notification=notification)
         try:
             message = await run(partial(prepare, letters=notification.letters))
-        except (NothingToSend, *TRANSIENT):
+        except NothingToSend:
+            raise
+        except TRANSIENT:
             raise
         except Exception as error:  # noqa: BLE001 - the person must still be notified
             log_trouble("zalo", error)

@@ -132,7 +132,7 @@ def _render_questions(
     A choice that was just read back stays first. Then comes the witness, for whom the hall waits,
     then the newest call, and then what the chat had asked before.
     """
-    screens = {}
+    screens: dict[str, Screen] = {}
     if card.route.startswith("ballot.sure") and _is_recent(card, turn.now):
         read_back = render_card_route(turn, card)
         if read_back.route == card.route:
@@ -215,7 +215,7 @@ def _offer(
 ) -> Outgoing:
     """Close the chat's question, so that “ok” to a reminder answers nothing; offer the task."""
     is_secret = scope.invites_secret_choice(turn.session, route)
-    options = {}
+    options: dict[str, list[str]] = {}
     if is_offered and not is_secret:
         options = {key: [route, ""] for key in (WAY_ON, Answer.YES.value, Answer.ASSENT.value)}
         text = join_lines(text, view.offer_task(WAY_ON, turn.t))

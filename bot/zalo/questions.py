@@ -19,7 +19,13 @@ from handlers.voting.voters_view import list_voter_lines
 from handlers.voting.witnessing import show_hands_to_witness
 from handlers.year.meetings.rollcall_view import render_roll_letter
 from models.shared.refusals import Refusal
-from models.voting.queries.ballot import Vote, list_ballots_beside, session_ballots, votes_to_cast
+from models.voting.queries.ballot import (
+    BallotState,
+    Vote,
+    list_ballots_beside,
+    session_ballots,
+    votes_to_cast,
+)
 from models.voting.queries.following import list_followed_sessions
 from models.voting.queries.voters import find_opening_notes
 from models.year.queries.rollcall import roll
@@ -96,7 +102,7 @@ def _list_uncast(turn: Turn, question: str) -> list[Vote]:
 
 def point_to_secret_ballots(turn: Turn, questions: Iterable[str]) -> Markup:
     """Name the secret ballots that the reader has yet to cast beside these votes, with a link."""
-    states = {}
+    states: dict[int, BallotState] = {}
     for question in questions:
         try:
             votes = _list_uncast(turn, question) if question.startswith("ballot.") else []

@@ -122,3 +122,11 @@ CALLS = frozenset(
     }
 )
 """The kinds that only call to a duty. The duty and its deadline are named in their place."""
+TABLE_STEPS = {
+    "closed": N_("Self-scoring has ended, and the sheets are being appraised"),
+    "opened-table": N_("Please check the score table, and object if need be"),
+    "reopened": N_("The score table has been reopened for objections"),
+    "agreed": N_("The score table has been agreed"),
+    "published": N_("The scores and ranks have been published"),
+}
+"""What a letter of the kind `stage` says, by its step."""

@@ -14,7 +14,7 @@ from markupsafe import Markup
 from handlers.i18n import N_, Translator
 from handlers.record.record_view import describe_checkpoint
 from handlers.reminders.duty_view import format_duty_deadline, link_to_duty, name_shared_duty
-from handlers.reminders.headlines import CALLS, HEADLINES
+from handlers.reminders.headlines import CALLS, HEADLINES, TABLE_STEPS
 from handlers.route import pack, url_of
 from handlers.screen import to_plain_text
 from handlers.turn import Turn
@@ -275,15 +275,20 @@ def make_alert(
 def _add_particulars(
     turn: Turn, what: Markup, letters: Sequence[tuple[str, Mapping[str, Any]]]
 ) -> Markup:
-    """Add the end of a roll call, or the outcome of the last vote, to the words that name it."""
+    """Add what the last letter of the named kind holds: its step, deadline or outcome."""
+    t = turn.t
+    sentences = {**HEADLINES, **EVENTS, **URGENT}
     for kind, params in reversed(letters):
-        if what != turn.t(URGENT.get(kind) or EVENTS.get(kind) or ABOUT[kind]):
+        if kind not in sentences or what != t(sentences[kind]):
             continue
-        if kind == "roll-open" and "until" in params:
-            when = turn.t.moment(datetime.fromisoformat(params["until"]))
-            return Markup("{}, {}").format(what, turn.t("until %(when)s", when=when))
         if kind in _RESULTS and "agenda" in params and (outcome := sum_up_results(turn, params)):
             return Markup("{}. {}").format(what, outcome)
+        if kind == "stage" and params.get("step") in TABLE_STEPS:
+            what = t(TABLE_STEPS[params["step"]])
+        if kind in ("roll-open", "stage") and "until" in params:
+            when = t.moment(datetime.fromisoformat(params["until"]))
+            return Markup("{}, {}").format(what, t("until %(when)s", when=when))
+        break
     return what
 
 

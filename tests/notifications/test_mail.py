@@ -10,9 +10,11 @@ import pytest
 from bot.channel import Notification
 from bot.notifications.mail import Mail, MailServer, letter
 from bot.playground import mailbox
+from handlers.i18n import translator
 from handlers.reminders.headlines import HEADLINES
-from handlers.reminders.ringing import ABOUT, EVENTS, MAX_ALERT_LENGTH, URGENT
+from handlers.reminders.ringing import ABOUT, EVENTS, MAX_ALERT_LENGTH, URGENT, make_alert
 from handlers.tables import LETTERS
+from handlers.turn import Turn
 from models.people.tables import Bell, BellKind, Role
 from models.reminders.actions.ringing import GATHERED
 from models.scoring.tables import PeriodCode
@@ -230,6 +232,23 @@ async def test_a_server_that_wants_to_wait_is_asked_later(stage, url, post):
     await stage.later(minutes=5)
 
     assert len(post.arrivals) == before + 1
+
+
+@pytest.mark.parametrize(
+    ("kind", "params", "words"),
+    [
+        ("stage", {"step": "published"}, "Đã công bố điểm và xếp hạng"),
+        ("stage", {"step": "reopened", "until": "2026-11-30T10:00+00:00"}, "ý kiến, hạn 17:00"),
+        ("roll-open", {"until": "2026-11-30T02:00+00:00"}, "báo có mặt, hạn 09:00"),
+        ("new-way", {}, "Có thiết bị mới đăng nhập"),
+    ],
+)
+def test_a_notification_says_its_matter(stage, kind, params, words):
+    def write(session):
+        turn = Turn(session, stage.clock(), translator("vi"), stage.chance, "", 0)
+        return make_alert(turn, [(kind, params)]).what
+
+    assert words in stage.do(write)
 
 
 def test_every_letter_has_words_for_its_ring():

@@ -81,7 +81,8 @@ def test_a_message_fits_and_holds_every_choice_that_it_takes(text, times, labels
 
     assert count_utf16_units(prompt.text) <= LONGEST
     assert "X47" in prompt.options
-    assert all(f"{key}. " in prompt.text and parse_option_key(key) == key for key in prompt.options)
+    keys = prompt.options.keys() - {"no"}  # a label may happen to be a refusal
+    assert all(f"{key}. " in prompt.text and parse_option_key(key) == key for key in keys)
 
 
 def test_a_letter_that_is_an_answer_itself_is_no_key_and_a_code_is_not_soon_used_again():
