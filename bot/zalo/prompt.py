@@ -214,7 +214,8 @@ def compose_prompt(
     An item's question is kept short, unless it is wanted `in_full`.
     """
     is_brief = not in_full and screen.layout is not None and screen.layout.kind == "question"
-    every, url = _list_buttons(screen), view.build_screen_url(page, screen.route)
+    every = [view.name_arrow(button, t) for button in _list_buttons(screen)]
+    url = view.build_screen_url(page, screen.route)
     buttons = [each for each in every if len(every) <= FEW or _deserves_key(each)]
     prompt, keyed = _assign_keys(buttons, before, screen, t)
     listed = _list_entry_routes(screen)

@@ -198,10 +198,9 @@ def _agrees_in_vain(text: str, card: Card, prompt: Prompt) -> bool:
     is_yes = read_answer(text) in (Answer.YES, Answer.ASSENT)
     if prompt.is_doubted:
         return is_yes or bool(parse_option_key(text))
-    if card.route.startswith("ballot.sure"):
+    if card.route.startswith("ballot.sure") or any(map(is_code, prompt.options)):
         return is_yes
-    needs_more = prompt.was_interrupted or any(map(is_code, prompt.options))
-    return needs_more and read_word(text) is Word.AGREE
+    return prompt.was_interrupted and read_word(text) is Word.AGREE
 
 
 def _press_button(turn: Turn, event: Event, card: Card, route: str, label: str) -> Screen:

@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Sequence
+from dataclasses import replace
 from enum import StrEnum
 
 from markupsafe import Markup
@@ -123,6 +124,12 @@ def explain_marking(letters: Sequence[str], t: Translator, *, is_ranking: bool) 
     return t(
         "Send the chosen letters in one message, such as: %(letters)s", letters=" ".join(letters)
     )
+
+
+def name_arrow(button: Button, t: Translator) -> Button:
+    """Give words to a button that turns a page and is only an arrow."""
+    names = {"◀️": t("Previous page"), "▶️": t("Next page")}
+    return replace(button, label=names[button.label]) if button.label in names else button
 
 
 def introduce_part(line: Markup, t: Translator) -> Markup:

@@ -42,6 +42,9 @@ REWORDED = {
     "Press the button, or type the points, 0 to %(max)s.": N_(
         "Send a letter, or the points, 0 to %(max)s."
     ),
+    "Ask a delegate of another unit to press <b>That is right</b> on their phone.": N_(
+        "Ask a delegate of another unit to confirm on their phone."
+    ),
 }
 """Maps a message id to the one that stands for it in Zalo."""
 

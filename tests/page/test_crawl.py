@@ -88,7 +88,10 @@ async def test_a_broken_rule_is_noticed(screen, fault):
     ],
 )
 def test_a_broken_rule_of_zalo_is_noticed(text, first, fault):
-    prompt, buttons = Prompt(text, {"A": [first, "Nộp"]}), ({"to": "a.do", "style": "primary"},)
+    prompt, buttons = (
+        Prompt(text, {"A": [first, "Nộp"]}),
+        ({"label": "Nộp", "to": "a.do", "style": "primary"},),
+    )
 
     assert (
         "".join(zalo.list_broken_rules(zalo.Message("a.show", prompt, buttons, own_words=text)))

@@ -220,3 +220,9 @@ def test_a_text_that_is_lettered_itself_is_quoted_and_a_part_is_named():
 
     assert texts[0].startswith("Phần B. Điểm thưởng\n\n“a) Mục đích”\n✅ Mục T.1 Nộp muộn\nI.1.1")
     assert texts[1].startswith("“B. Điểm thưởng”")
+
+
+def test_an_arrow_that_turns_a_page_is_named():
+    screen = compose(Layout("Phần I"), ((Button("▶️", "sheet.part:1:0:1", role="link"),),))
+
+    assert "\nB. Trang sau" in compose_prompt(screen, Prompt(), PAGE, translator("vi"), "").text

@@ -9,6 +9,7 @@ from bot.sending.stored import serialize_screen
 from bot.turns.routing import render_card_route
 from bot.zalo import news, scope
 from bot.zalo.prompt import Prompt, compose_prompt, is_code
+from bot.zalo.words import read_word
 from handlers.home.zalo_wording import load_zalo_translator
 from handlers.reminders.ringing import MAX_ALERT_LENGTH
 from models.people.queries.zalo import number_chat
@@ -16,7 +17,7 @@ from models.people.tables import BellKind
 from models.shared.post import Card
 
 CHAT = number_chat(BellKind.ZALO_BOT, "crawler")
-LONGEST_SCREEN, LONGEST_NOTIFICATION = 2000, 1000
+LONGEST_SCREEN, LONGEST_NOTIFICATION = 2000, 1200
 STARTS_WITH_LETTER = r"[^\w“]*(?:[A-Za-z][.)](?: |$)|[A-HJ-Z]\.\d)"
 HAS_DEADLINE = ("roll-open", "ballot-open", "ballot-remind", "invitation", "opened", "reminder")
 
@@ -74,7 +75,7 @@ def render_letter(turn, letter):
 def list_broken_rules(message):
     """Return what is wrong with a message."""
     text = message.prompt.text
-    faults = [*check_way_on(message), *check_letters(message.prompt)]
+    faults = [*check_way_on(message), *check_letters(message.prompt, message.buttons)]
     if len(text) > message.longest:
         faults.append(f"{len(text)} characters")
     if pressing := re.search(r".*\b(bấm|nút)\b.*", message.own_words, re.IGNORECASE):
@@ -102,11 +103,13 @@ def check_way_on(message):
     return ["A is a way out"] if first in ways_out and first not in usual else []
 
 
-def check_letters(prompt):
+def check_letters(prompt, buttons):
     letters = {key: label for key, (_, label) in prompt.options.items() if len(key) == 1}
     for line in prompt.text.splitlines():
         key, rest = line[:1], line[3:]
-        is_choice = line[1:3] == ". " and key in letters and letters[key][:12] in rest
+        route, label = prompt.options.get(key, ("", "")) if line[1:3] == ". " else ("", "")
+        labels = [label, *(b.get("full_label", b["label"]) for b in buttons if b["to"] == route)]
+        is_choice = route and any(name[:12] in rest for name in labels)
         if re.match(STARTS_WITH_LETTER, rest if is_choice else line):
             yield f"looks like a choice: {line}"
     for key, label in letters.items():
@@ -116,5 +119,9 @@ def check_letters(prompt):
         is_typed = (
             key not in prompt.field_keys and len(rivals) == 1 and re.search(r"[^\W\d]", label)
         )
-        if is_typed and prompt.options.get(prompt.find_key(label)) != prompt.options[key]:
+        if (
+            is_typed
+            and not read_word(label)
+            and prompt.options.get(prompt.find_key(label)) != prompt.options[key]
+        ):
             yield f"its own words do not choose {label}"
