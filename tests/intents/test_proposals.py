@@ -114,10 +114,8 @@ async def test_a_slip_corrects_the_item_just_saved(stage, is_on_list):
         await phone.send(typed)
 
     assert list_saved(stage) == {"I.1.1": 36}
-
-    await phone.send("36")
-
     assert "✓ I.1.1: 36%" in phone.card
+    assert "I.1.2 · tối đa" in phone.card
 
 
 async def test_having_no_figure_leaves_the_item_for_later(stage):
