@@ -83,3 +83,16 @@ async def test_a_member_who_has_opened_a_notice_is_not_told_of_it_again(stage):
         await expect(page.locator("a.unread")).to_be_hidden()
         await notify("second")
         await expect(page.locator("a.unread")).to_be_visible()
+
+
+async def test_one_press_divides_units_that_ran_together(page):
+    await page.goto(f"{ROOT}/tao-cum")
+    await page.get_by_label("Tên cụm").fill(NAME)
+    text = "Cụm gồm 4 đơn vị: Sở Y tế, Thành đoàn, Sở Văn hóa, Thể thao, Sở Nội vụ."
+    await page.get_by_label("Các đơn vị").fill(text)
+    await press(page, "Tiếp tục")
+    await expect(page.locator(".verdict")).to_contain_text("Đọc được 3 đơn vị, danh sách ghi 4")
+
+    await page.get_by_role("button", name="Tách riêng “Thành đoàn”").click()
+
+    await expect(page.locator("h1")).to_contain_text("4 đơn vị")
