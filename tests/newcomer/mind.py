@@ -25,6 +25,8 @@ TABLE = (
     ("1", "Tổ chức phong trào thi đua", "15"),
     ("", "Tổng cộng", "100"),
 )
+CLAIMS_FIFTEEN = r"[^✓]*Tổ chức phong trào thi đua 15\b"
+"""The row of that table's last item, while it has no answer."""
 SLIPS = {
     "Cục Thuế": "Cục Thuể",
     "Cục Thống kê": "Cục Thồng kê",
@@ -78,9 +80,7 @@ class Mind:
 
     def _falls_short(self, row):
         """Say whether a row claims the fifteen points of the item in which the unit loses some."""
-        return bool(
-            self._count_lost(self.unit) and re.fullmatch(r"[^✓]*phong trào thi đua 15", row)
-        )
+        return bool(self._count_lost(self.unit) and re.match(CLAIMS_FIFTEEN, row))
 
     def choose(self, browser):
         """Return one of the choices that a question offers."""
@@ -116,7 +116,7 @@ class Mind:
             ("nhập chỉ tiêu riêng", lambda _: "Trồng cây xanh: 500 cây"),
             ("nhập kết quả thực hiện|^Kết quả$", lambda _: "Đơn vị hoàn thành 12/12 nhiệm vụ."),
             ("Chỉ tiêu được giao là bao nhiêu|^Chỉ tiêu$", lambda _: "100"),
-            ("Kết quả là bao nhiêu", lambda _: self.achieved),
+            ("Kết quả là bao nhiêu|Đơn vị có bao nhiêu", lambda _: self.achieved),
             ("Gõ các số, cách nhau bằng dấu cách: (.*, Phiếu không hợp lệ)$", self._count_slips),
             ("– Đồng ý: bao nhiêu", lambda _: f"{len(plan.units)} 0 0"),
             ("^Địa danh", lambda _: "Thanh Hóa"),

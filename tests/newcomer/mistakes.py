@@ -11,7 +11,7 @@ from models.scoring.tables import Reopening
 from models.voting.tables import HonourProposal
 from tests.newcomer.browser import read_text
 from tests.newcomer.checks import COUNT_MINUTES, MINUTES, REPORT, SUBMISSION, read_archive
-from tests.newcomer.mind import Mind, misspell
+from tests.newcomer.mind import CLAIMS_FIFTEEN, Mind, misspell
 from tests.newcomer.mishaps import Kind, Moment
 from tests.newcomer.user import Typed, log
 
@@ -145,13 +145,11 @@ class WrongScore(Mistake):
 
     async def make(self, user):
         text, unit = user.browser.text, self.mishap.unit
-        if period := re.search(
-            r"(?:Bảng tự chấm điểm|Nhập thay:) .*?((Sơ|Tổng) kết.*?\d{4})", text
-        ):
+        if period := re.search(r"(?:[Tt]ự chấm điểm|Nhập thay:).*?((Sơ|Tổng) kết.*?\d{4})", text):
             self.is_in_period = period[1] == f"Tổng kết năm {self.mishap.year}"
         if self.is_in_period and user.mind.unit == unit:
             for row in user.browser.rows_to_confirm:  # even if the item has full marks
-                if re.fullmatch("[^✓]* 15", read_text(row)):
+                if re.match(CLAIMS_FIFTEEN, read_text(row)):
                     await user.press(row)
                     text = user.browser.text
         is_own = user.mind.unit == unit and re.search("tối đa 15 điểm.*bao nhiêu điểm", text)
