@@ -5,12 +5,6 @@ from functools import cache
 from handlers.i18n import N_, Translator, translator
 
 REWORDED = {
-    "Has the unit earned any of these bonuses? Choose it to state it.": N_(
-        "Has the unit earned any of these bonuses? If so, send its letter."
-    ),
-    "Does any of these penalties apply to the unit? Choose it to state it.": N_(
-        "Does any of these penalties apply to the unit? If so, send its letter."
-    ),
     "Whoever represents %(unit)s is asked to press the button when there.": N_(
         "Whoever represents %(unit)s is asked to check in when there."
     ),

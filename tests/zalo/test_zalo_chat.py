@@ -352,9 +352,8 @@ async def test_a_secret_ballot_is_neither_shown_taken_kept_nor_echoed(stage):
     assert "Bỉm" not in str([(each.kept, each.drafts) for each in stage.rows(Card)])
 
     await voter.send("menu")
-    await voter.send("A")
 
-    assert f"{PAGE}/s/ballot.show:{motion.id}" in await voter.choose("Họp ở đâu")
+    assert f"{PAGE}/s/ballot.show:{motion.id}" in await voter.send("A")
     assert "không tính là phiếu" in await voter.send("Bỉm Sơn", picture())
 
     (account,) = (x for x in stage.rows(Account, channel="zalo") if x.person_id != 1)

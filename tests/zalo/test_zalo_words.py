@@ -7,6 +7,7 @@ import pytest
 from bot.zalo.prompt import Prompt, compose_prompt
 from bot.zalo.words import Answer, read_word
 from handlers.home.zalo_view import Word
+from handlers.home.zalo_wording import REWORDED
 from handlers.i18n import translator
 from handlers.layout import Entry, Layout
 from handlers.screen import Button, compose
@@ -226,3 +227,9 @@ def test_an_arrow_that_turns_a_page_is_named():
     screen = compose(Layout("Phần I"), ((Button("▶️", "sheet.part:1:0:1", role="link"),),))
 
     assert "\nB. Trang sau" in compose_prompt(screen, Prompt(), PAGE, translator("vi"), "").text
+
+
+def test_every_reworded_sentence_is_still_in_use():
+    translate = translator("vi")._translations.gettext
+
+    assert [message for message in REWORDED if translate(message) == message] == []
