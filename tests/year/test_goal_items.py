@@ -131,9 +131,8 @@ async def test_the_share_of_the_agreement_that_is_carried_out_is_offered(stage):
         await head.tap(said)
     await go_to(head, 1)
     await head.tap("Phần I")
-    await head.tap("▶️")
-    await head.tap("▶️")
-    await head.tap("▶️")
+    await head.tap("Phần II")
+    await head.tap("Phần III")
     await head.tap("III.3.3")
     await head.tap("🎯 Lấy từ chỉ tiêu: 66,67%")
 
