@@ -132,7 +132,7 @@ async def test_one_receipt_despite_repeated_late_and_lost_events_and_a_restart(e
     await chat.deliver(first, first)
 
     assert "I.1.2" in chat.last
-    assert len(chat.received) == 5  # binding, reminder, sheet, two questions
+    assert len(chat.received) == 4  # binding, reminder, two questions
     assert LATE in await chat.deliver(impatient)
     assert list(answered(stage)) == ["I.1.1"]
 
@@ -145,7 +145,7 @@ async def test_one_receipt_despite_repeated_late_and_lost_events_and_a_restart(e
 
     await chat.send("menu")
     await chat.choose("Tiếp tục")
-    await chat.choose("nộp")
+    await chat.send("nộp")
     confirmation = chat.write(chat.key("Vẫn nộp"))
     await stage.app.lanes.stop()  # the process dies after it has stored the message
     await chat.platform.post(confirmation)
