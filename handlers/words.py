@@ -13,7 +13,7 @@ from models.people.tables import ClusterKind, Office, Role
 from models.reminders.rules.plan import Sent
 from models.scoring.queries.period import PeriodState
 from models.scoring.tables import PeriodCode
-from models.shared.days import days_between
+from models.shared.days import days_between, local_date
 
 
 def bold(words: str | Markup) -> Markup:
@@ -178,7 +178,7 @@ def describe_outage(t: Translator, since: datetime, until: datetime) -> Markup:
     return t(
         "⚠️ The system was interrupted from %(since)s to %(until)s. If a button was pressed in that "
         "time, please check the content below.",
-        since=t.time(since),
+        since=t.time(since) if local_date(since) == local_date(until) else t.moment(since),
         until=t.moment(until),
     )
 
