@@ -44,6 +44,7 @@ def list_kinds(stage):
 @pytest.mark.parametrize(
     ("label", "kinds"), [(CONFIRM, ["tiered", "subtract"]), ("Không dùng cách tính nào", [])]
 )
+@pytest.mark.telegram  # the page shows a grid instead
 async def test_a_chat_shows_the_rules_with_the_reading(stage, head, label, kinds):
     await head.send_file("thang-diem.docx", word_file(), mime=DOCX)
 
@@ -55,6 +56,7 @@ async def test_a_chat_shows_the_rules_with_the_reading(stage, head, label, kinds
     assert list_kinds(stage) == kinds
 
 
+@pytest.mark.telegram  # the page shows a grid instead
 async def test_the_buttons_of_the_former_screen_of_rules_still_work(stage, head):
     await head.send_file("thang-diem.docx", word_file(), mime=DOCX)
     for data in ("transcript.read:1:1", "transcript.rules:1:0"):
@@ -66,6 +68,7 @@ async def test_the_buttons_of_the_former_screen_of_rules_still_work(stage, head)
     assert list_kinds(stage) == ["subtract"]
 
 
+@pytest.mark.telegram  # the page shows a grid instead
 async def test_a_chat_asks_about_each_open_row(stage, head):
     await paste(head, UNSIGNED.replace("Thu thuế | 40", "Thu thuế | 45"))
 
@@ -83,6 +86,7 @@ async def test_a_chat_asks_about_each_open_row(stage, head):
     assert (list_kinds(stage), draft(stage)["scale"]["base_max"]) == (["subtract"] * 3, 105)
 
 
+@pytest.mark.telegram  # the page shows a grid instead
 async def test_open_prices_that_are_passed_over_stay_free_and_get_no_tick(stage, head):
     await paste(head, UNSIGNED)
     await head.tap(ANYWAY)
@@ -109,6 +113,7 @@ async def test_the_head_is_told_of_an_adopted_rule_that_contradicts_its_words(st
     assert stage.rows(CriteriaSet, state=SetState.ADOPTED, cluster_id=1)[0].content == row
 
 
+@pytest.mark.telegram  # the page shows a grid instead
 async def test_a_table_is_summarised_and_becomes_a_draft_when_it_is_confirmed(stage, head):
     await head.send_file("thang-diem.docx", word_file(), mime=DOCX)
 
@@ -166,6 +171,7 @@ async def test_the_grid_is_corrected_and_its_sums_follow(stage, head):
     assert [part["max"] for part in draft(stage)["sections"]] == [50, 20, 30]
 
 
+@pytest.mark.telegram  # the page shows a grid instead
 async def test_a_chat_names_what_differs_and_offers_it_in_excel(head):
     rows = [row for row in ROWS if not row[1].startswith("Công đoàn")]
     await head.send_file("thang-diem.docx", word_file(rows), mime=DOCX)
@@ -193,6 +199,7 @@ async def test_an_import_that_an_earlier_version_began_is_finished_by_its_button
     assert [part["max"] for part in draft(stage)["sections"]] == [10, 9]
 
 
+@pytest.mark.telegram  # the page shows a grid instead
 async def test_the_head_types_the_points_that_a_list_of_faults_starts_from(stage, head):
     faults = (("1", "Nộp chậm", "-2"), ("2", "Vắng họp", "-1"), ("3", "Sai mẫu", "-1"))
     await head.send_file("loi.docx", word_file(faults), mime=DOCX)

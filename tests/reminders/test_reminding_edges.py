@@ -195,6 +195,7 @@ async def test_what_is_done_while_its_reminder_is_being_worded_is_said_to_be_don
     assert stage.rows(Letter, id=letter.letter_id)[0].stale
 
 
+@pytest.mark.telegram  # the page names the cluster in its header
 async def test_the_home_card_says_in_which_other_cluster_the_next_thing_waits(stage):
     phone = await stage.joins("Kho bạc")
     await phone.send(f"/start {stage.code_for('Kho bạc', cluster=OTHER_CLUSTER)}")
