@@ -6,7 +6,7 @@ from handlers.route import pack
 from handlers.screen import Screen, button
 from handlers.turn import Turn
 from handlers.voting.conference.screen import load_meeting_step, show_chair_screen
-from handlers.voting.conference.words import describe_unfinished_step
+from handlers.voting.conference.unfinished_steps import describe_unfinished_step
 from models.people.access import Right, require
 from models.voting.rules.conference import StepState
 from models.year.actions.rollcall import reopen

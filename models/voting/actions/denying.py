@@ -41,8 +41,14 @@ def annul_denied_vote(
             declare_void(session, dependent, DEPENDED + motion.seal, now, me)
         elif dependent.state is MotionState.CLOSED:
             _annul(session, me, dependent, DEPENDED + motion.seal, now)
-    denial = {"list_hash": hand_list.list_hash, "person_id": me.person_id, "at": now}
-    session.add(HandDispute(motion_id=motion.id, unit_id=unit_id, **denial))
+    denial = HandDispute(
+        motion_id=motion.id,
+        unit_id=unit_id,
+        list_hash=hand_list.list_hash,
+        person_id=me.person_id,
+        at=now,
+    )
+    session.add(denial)
     _drop_further_rounds(session, [motion, *dependents])
     outdate_witness_requests(session, motion)
     mark_motions(session, [motion, *dependents], by=None)

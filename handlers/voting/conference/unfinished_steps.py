@@ -1,0 +1,30 @@
+"""Names the steps of a meeting that were skipped or are still to do."""
+
+from markupsafe import Markup
+from sqlmodel import Session
+
+from handlers.i18n import Translator
+from handlers.voting.conference.words import name_step
+from handlers.words import office_name
+from models.voting.queries.conference import Conference, find_last_vacancy
+from models.voting.rules.conference import StepKind
+
+
+def name_rest_of_step(
+    session: Session, conference: Conference, kind: StepKind, t: Translator
+) -> Markup:
+    """Name what an unfinished step has left to do: of two elections, perhaps only one."""
+    office = find_last_vacancy(session, conference) if kind is StepKind.ELECTION else None
+    if office is None:
+        return name_step(conference, kind, t)
+    return t("Election of %(offices)s", offices=office_name(office, conference.cluster.kind, t))
+
+
+def describe_unfinished_step(
+    session: Session, conference: Conference, kind: StepKind, t: Translator
+) -> Markup:
+    """Say that the chair has skipped a step, or else that it is still to do."""
+    name = name_rest_of_step(session, conference, kind, t)
+    if kind in conference.meeting.skipped_steps:
+        return t("Left out: %(step)s", step=name)
+    return t("Still to do: %(step)s", step=name)
