@@ -94,7 +94,7 @@ def _find_main_action(place: Place) -> Button | None:
 
 def _find_refusal(turn: Turn, place: Place) -> Button | None:
     """Return the button that drops a proposal."""
-    if PROPOSAL not in turn.kept and not place.route.startswith("sheet.propose"):
+    if PROPOSAL not in turn.kept and not place.route.startswith(("sheet.propose", "sheet.again")):
         return None
     label = to_plain_text(turn.t("No"))
     return next((link for link in (*place.actions, *place.buttons) if link.label == label), None)

@@ -18,6 +18,7 @@ from handlers.intents.guesses import GUESSED
 from handlers.intents.intents import UNIT
 from handlers.intents.meaning import Request
 from handlers.intents.mistakes import find_repair
+from handlers.intents.named_items import propose_named_items
 from handlers.intents.open_command import (
     DONE,
     call_off,
@@ -77,7 +78,7 @@ def interpret_text(turn: Turn, place: Place) -> Reply | Press | None:
     Raises NotUnderstood for what can only be meant for the screen, which asks for nothing.
     """
     confirmed = serve_sheet_order(turn, place) or serve_yes_or_no(turn, place)
-    if confirmed := confirmed or choose_duration(turn, place):
+    if confirmed := confirmed or choose_duration(turn, place) or propose_named_items(turn, place):
         return confirmed
     words = extract_meaningful_words(turn.text)
     control = grammar.match_control_phrase(words)

@@ -13,6 +13,7 @@ from models.criteria.rules.worded_answers import list_choices, list_figures, rea
 from models.criteria.rules.worded_idioms import standardize_name
 from models.criteria.rules.worded_sentences import names_item
 from models.criteria.rules.worded_subjects import find_other_item
+from models.scoring.rules.sheet_words import drop_rest_clause
 
 PROPOSING = "sheet.propose"
 _FIGURES_AT_MOST = 24
@@ -38,7 +39,7 @@ def link_other_item(facts: Facts, text: str, shown: int) -> Button | None:
         return None
     item, number = mention.item, facts.criteria.number_of[mention.item.code]
     label = facts.turn.t("Enter it for %(code)s", code=item.code)
-    if figures := _read_figures(item, text):
+    if figures := read_figures(item, text):
         return button(label, PROPOSING, facts.sheet, number, figures, 1)
     return button(label, "sheet.item", facts.sheet, number) if list_figures(item, text) else None
 
@@ -50,7 +51,7 @@ def link_saved_item(facts: Facts, text: str, last: Exchange) -> Button | None:
     saved, shown = facts.get_item(last.answered), facts.get_item(last.item)
     if saved is None or shown is None or names_item(shown, standardize_name(text)):
         return None
-    figures = _read_figures(saved, text)
+    figures = read_figures(saved, text)
     if not (figures and (saved.tiers or list_figures(saved, text))):
         return None
     is_plain = not (saved.tiers or saved.counted or OR in figures)
@@ -58,8 +59,9 @@ def link_saved_item(facts: Facts, text: str, last: Exchange) -> Button | None:
     return button(label, PROPOSING, facts.sheet, last.answered, figures)
 
 
-def _read_figures(item: Item, text: str) -> str:
+def read_figures(item: Item, text: str) -> str:
     """Return a text's answer, or the choices that it leaves, for a button; empty if it has none."""
+    text = drop_rest_clause(text)
     reading = read_worded_answer(item, text)
     figures = (OR.join(list_choices(item, text)) or reading.figures) if reading else ""
     return figures if len(figures) <= _FIGURES_AT_MOST else ""
@@ -77,7 +79,7 @@ def link_proposal(facts: Facts, sentence: Sentence, last: Exchange, intent: str)
     item = facts.get_item(number) if number else None
     if item is None or not sentence.find(_STATES_VALUE) or not facts.unsent:
         return None
-    figures = _read_figures(item, remove_item_codes(sentence))
+    figures = read_figures(item, remove_item_codes(sentence))
     if not figures:
         return None
     label = facts.turn.t("Enter it for %(code)s", code=item.code)

@@ -73,6 +73,48 @@ async def test_the_rest_is_never_read_as_one_items_figure(stage):
     assert set(read_answers(stage)) == PLAIN_IN_FIRST_PART
 
 
+@pytest.mark.parametrize(
+    ("opened", "text"),
+    [
+        ("", "II.2.2 chỉ đạt loại tốt, các mục còn lại đều đạt tối đa"),
+        ("", "Đạt hết, riêng II.2.2 loại tốt"),
+        ("II.2.2", "chỉ đạt loại tốt, các mục còn lại đều đạt tối đa"),
+    ],
+)
+async def test_an_item_is_read_without_the_clause_about_the_rest(stage, opened, text):
+    phone = await at_first_part(stage)
+    await phone.tap("Phần II")
+    if opened:
+        await phone.tap(opened)
+    await phone.send(text)
+
+    assert read_answers(stage) == {}
+
+    await phone.tap("Đúng, lưu: Tốt")
+
+    assert read_answers(stage) == {"II.2.2": {"tier": 2}}
+    assert "6 mục còn lại đạt tối đa" in phone.buttons
+
+
+@pytest.mark.by_page_too
+@pytest.mark.parametrize("rest", ["", ", còn lại tối đa"])
+async def test_several_named_items_are_proposed_together(stage, rest):
+    phone = await at_first_part(stage)
+    await phone.send(f"II.2.1 và II.2.2 loại tốt, II.1.3 không đạt, II.9.9 tốt{rest}")
+
+    assert "“II.9.9 tốt”" in phone.card
+    assert read_answers(stage) == {}
+
+    await phone.send("đúng")
+
+    assert read_answers(stage) == {
+        "II.1.3": {"met": False},
+        "II.2.1": {"tier": 2},
+        "II.2.2": {"tier": 2},
+    }
+    assert "4 mục còn lại đạt tối đa" in phone.buttons
+
+
 @pytest.mark.parametrize("text", ["ok", "đạt hết chưa?", "chưa đạt hết", "đạt hết trừ mục 5"])
 async def test_other_words_confirm_nothing(stage, text):
     phone = await at_first_part(stage)

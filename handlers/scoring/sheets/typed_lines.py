@@ -19,8 +19,10 @@ from handlers.screen import Screen, join_lines, to_plain_text
 from handlers.turn import Turn
 from models.criteria.refusals import TargetNeeded
 from models.criteria.rules import partial_answers
+from models.criteria.rules.items import parse_answer
 from models.criteria.rules.kinds import RuleKind
 from models.scoring.actions import sheet as act
+from models.scoring.queries.sheet import SheetView
 from models.scoring.refusals import AnswerIncomplete, TargetFieldEmpty
 from models.shared.points import ZERO
 from models.shared.refusals import Refusal
@@ -55,10 +57,26 @@ def confirm_risky_lines(turn: Turn, sheet_id: int) -> Screen | None:
     )
 
 
+def propose_lines(turn: Turn, sheet: SheetView, lines: str) -> Screen | None:
+    """Ask whether the lines that were read from a sentence are to be saved; None without any."""
+    answers = {
+        item.code: parse_answer(item, text, sheet.items[item.code].target)
+        for key, text in replace(turn, text=lines).parse_pairs(MAX_TYPED_LENGTH)
+        if (item := sheet.loaded.find(key))
+        and partial_answers.is_answer(item, text, sheet.items[item.code].target)
+    }
+    return view.propose_answers(sheet, answers, lines, turn.t) if answers else None
+
+
 @on.show("sheet.again")
-def show_unconfirmed_lines(turn: Turn, sheet_id: int) -> Screen:
-    """Ask again whether the typed lines are to be saved."""
-    question = confirm_risky_lines(replace(turn, text=turn.kept_text("typed")), sheet_id)
+def show_unconfirmed_lines(turn: Turn, sheet_id: int, is_proposal: bool = False) -> Screen:
+    """Ask again whether the typed lines, or those read from a sentence, are to be saved."""
+    lines = turn.kept_text("typed")
+    question = (
+        propose_lines(turn, load_sheet(turn, sheet_id), lines)
+        if is_proposal
+        else confirm_risky_lines(replace(turn, text=lines), sheet_id)
+    )
     return replace(question, kept=turn.kept) if question else show_sheet(turn, sheet_id)
 
 

@@ -13,3 +13,8 @@ _ITEM_CODE = re.compile(
 def find_item_code(text: str) -> re.Match[str] | None:
     """Find “mục 3”, “tiêu chí 2.1” or “I.3.2”; the match's last group is the code."""
     return _ITEM_CODE.search(text)
+
+
+def list_item_codes(text: str) -> list[re.Match[str]]:
+    """Find all the codes in a text, each as `find_item_code` does."""
+    return list(_ITEM_CODE.finditer(text))

@@ -48,6 +48,21 @@ _PATTERNS = {
 }
 _ORDERS = {order: re.compile(rf"(?:{pattern})(?: roi)?") for order, pattern in _PATTERNS.items()}
 
+_OTHERS = (
+    r"(?:(?:con|va|tat ca|toan bo|cac|nhung|moi|may) |(?<=[,;] )[0-9]+ )*"
+    r"(?:(?:muc|tieu chi|noi dung|phan|cai) (?:con lai|khac)|con lai)"
+)
+_FULL_MARKS = (
+    r"(?:(?:thi|deu|da|cung|la|van|cu|cho|cham|ghi|duoc|dat|hoan thanh|xep|loai|muc|diem) )*"
+    r"(?:dat|toi da|cao nhat|du|xuat sac|tot|100 ?%|ok)(?: (?:het|ca|diem|toi da|roi|nhe|nha|a))*"
+)
+_ITEM = r"(?:(?:muc|tieu chi) |[a-z]{1,4}\.[0-9])"
+_EXCEPT = rf"[,;.]? (?:ngoai tru|tru|chi tru|rieng|chi co|chi|con) (?={_ITEM})"
+_REST_CLAUSE = re.compile(
+    rf"\b{_OTHERS} {_FULL_MARKS}(?:{_EXCEPT}|(?= ?(?:$|[,;.!]|{_ITEM})))"
+    rf"|^(?:(?:tat ca|toan bo|cac muc|ca phan) )*{_FULL_MARKS}{_EXCEPT}"
+)
+
 
 def read_sheet_order(text: str) -> SheetOrder | None:
     """Return what a whole message asks for; None for a question, or if it says anything more."""
@@ -56,3 +71,18 @@ def read_sheet_order(text: str) -> SheetOrder | None:
         return None
     words = " ".join(re.findall(r"\w+|[%=/]", fold(_COURTESY.sub(" ", typed))))
     return next((order for order, pattern in _ORDERS.items() if pattern.fullmatch(words)), None)
+
+
+def drop_rest_clause(text: str) -> str:
+    """Return a text without its “các mục còn lại đều đạt tối đa”, if it says anything else.
+
+    Left in, those words would be read as the answer of the item that falls short.
+    """
+    typed = re.sub(r"[^\S\n]+", " ", normalize("NFC", text)).strip()
+    # Folded letter by letter, so that a match has the same place in both.
+    plain = "".join(fold(letter)[:1] or " " for letter in typed.replace("\n", ";"))
+    match = _REST_CLAUSE.search(plain)
+    if match is None:
+        return text
+    halves = (half.strip(" \n,;.!") for half in (typed[: match.start()], typed[match.end() :]))
+    return ", ".join(filter(None, halves)) or text

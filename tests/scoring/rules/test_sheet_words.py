@@ -11,7 +11,7 @@ from models.criteria.rules.items import work_out
 from models.criteria.rules.kinds import COUNTING, MEASURED
 from models.criteria.rules.table import read_table
 from models.scoring.rules.claims import propose_full_marks
-from models.scoring.rules.sheet_words import SheetOrder, read_sheet_order
+from models.scoring.rules.sheet_words import SheetOrder, drop_rest_clause, read_sheet_order
 from models.shared.text import fold
 
 SAID = {
@@ -45,6 +45,27 @@ def test_a_question_or_an_exception_never_confirms():
         words.insert(chance.randint(0, len(words)), chance.choice(doubts))
 
         assert read_sheet_order(" ".join(words)) is not SheetOrder.ALL_MET, words
+
+
+def test_the_clause_about_the_rest_is_taken_off_wherever_it_stands():
+    chance = Random(2)  # noqa: S311
+    for _ in range(300):
+        own = chance.choice(["II.2.2 chỉ đạt loại tốt", "mục 3 được 8", "I.1.1 đạt 92,5%"])
+        subject = chance.choice(["các mục còn lại", "còn lại", "còn những tiêu chí khác"])
+        marks = chance.choice(["đều đạt tối đa", "đạt hết", "thì đủ điểm ạ", "xuất sắc cả"])
+        clauses = chance.sample([own, f"{subject} {marks}"], 2)
+        text = chance.choice([", ", "; ", ". ", " ", "\n"]).join(clauses)
+
+        assert drop_rest_clause(text) == own, text
+        assert drop_rest_clause(fold(text)) == fold(own), text
+
+
+@pytest.mark.parametrize(
+    "text",
+    ["còn lại đạt hết", "2 hồ sơ trễ, còn lại đạt 80%", "chọn mức khác", "đạt hết, trừ 2 điểm"],
+)
+def test_other_words_about_a_rest_stay(text):
+    assert drop_rest_clause(text) == text
 
 
 def test_a_claim_is_worth_the_standard_points_and_never_a_figure():
