@@ -27,7 +27,7 @@ _OFFERED = {
     "ways": "show code",
     "sheet": "show part parts item target faults which again doubt propose note history check"
     " recall goal set step sure meant unnote undo submit withdraw"
-    " next rest unrest singly none midyear reuse",
+    " next rest unrest singly none short midyear reuse",
     "approval": "hand submit",
     "evidence": "show describe piece drop remove where move",
     "filing": "where put signed report",

@@ -51,7 +51,7 @@ def serve_yes_or_no(turn: Turn, place: Place) -> Press | Screen | None:
     if main is None or has_other_words or not (rest.tokens or said.find(_MILD)):
         return None
     if place.is_interrupted:  # the “ok” may be meant for the reminder
-        return _point_to_button(turn, place, main)
+        return point_to_button(turn, place, main)
     return _press_or_point(turn, place, main)
 
 
@@ -110,10 +110,11 @@ def _is_own(turn: Turn, action: Button) -> bool:
 
 
 def _press_or_point(turn: Turn, place: Place, action: Button) -> Press | Screen:
-    return Press(action.to) if _is_own(turn, action) else _point_to_button(turn, place, action)
+    return Press(action.to) if _is_own(turn, action) else point_to_button(turn, place, action)
 
 
-def _point_to_button(turn: Turn, place: Place, action: Button) -> Screen:
+def point_to_button(turn: Turn, place: Place, action: Button) -> Screen:
+    """Say that nothing is done before this button is pressed."""
     sentence = (
         turn.t("Nothing is done yet. To go ahead, reply as written below.")
         if turn.by_zalo

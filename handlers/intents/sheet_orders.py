@@ -3,7 +3,7 @@
 The first three only press a button that is on screen, so they claim nothing that was not shown.
 """
 
-from handlers.intents.confirming import Press
+from handlers.intents.confirming import Press, point_to_button
 from handlers.intents.place import Place, Reply
 from handlers.intents.replies import Opening
 from handlers.route import get_route_name, pack, unpack
@@ -48,14 +48,15 @@ def serve_sheet_order(turn: Turn, place: Place) -> Reply | Press | None:
 
 
 def _undo(turn: Turn, place: Place, sheet: SheetView) -> Reply | Press:
-    offered = [a for a in place.actions if get_route_name(a.to) in ("sheet.undo", "sheet.unrest")]
+    """Undo the last change. An earlier confirmation is taken back only by its own button."""
     sheet_id, last = sheet.status.sheet_id, sheet.undo
     if last and last.batch:
         return Press(pack("sheet.unrest", sheet_id, last.batch))
     if last:
         return Press(pack("sheet.undo", sheet_id, last.audit_id))
-    if offered:
-        return Press(offered[0].to)
+    for action in place.actions:
+        if get_route_name(action.to) == "sheet.unrest":
+            return point_to_button(turn, place, action)
     return place.redraw().with_notice(turn.t("There is nothing to undo."))
 
 

@@ -165,6 +165,47 @@ async def test_undoing_keeps_what_a_colleague_has_answered_since(stage):
     assert "Không hoàn tác được" in phone.card
 
 
+async def test_undo_takes_back_the_correction_and_not_the_earlier_confirmation(stage):
+    adopt_free_table(stage, [3, 2])
+    phone = await at_first_part(stage)
+    await phone.send("đạt hết")
+    confirmed, listed = read_answers(stage), f"sheet.part:{sheet_of(phone)}:0"
+    await phone.tap_data(listed)
+    await phone.tap("P1.2")
+    await phone.tap("7,5 điểm")
+
+    assert [label for label in phone.buttons if "Hoàn tác" in label] == [
+        "Hoàn tác",
+        "Hoàn tác 2 mục đã xác nhận",
+    ]
+
+    await phone.tap("Hoàn tác")
+    await phone.tap_data(listed)
+    await phone.send("hoàn tác")
+
+    assert "“Hoàn tác 3 mục đã xác nhận”" in phone.card
+    assert read_answers(stage) == confirmed
+
+
+@pytest.mark.by_page_too
+async def test_the_check_names_the_greatest_losses_and_leads_to_all(stage):
+    phone = await at_first_part(stage)
+    await phone.send("I.1.1=9,5\nI.2.1=2\nII.2.1=3\nII.2.2=2\nII.2.3=1")
+    await phone.tap_data(f"sheet.check:{sheet_of(phone)}")
+
+    assert "1 mục đạt tối đa" in phone.card
+    assert "I.1.1 (0/100), II.2.1 (25/50), I.2.1 (50/60), …" in phone.card
+
+    await phone.tap("4 mục dưới mức tối đa")
+
+    assert phone.buttons[:4] == ["I.1.1", "II.2.1", "I.2.1", "II.2.2"]
+
+    await phone.tap("I.1.1")
+    await phone.send("95")
+
+    assert "✓ I.1.1: 95%" in phone.card
+
+
 async def test_a_long_part_is_confirmed_page_by_page(stage):
     adopt_free_table(stage, [17])
     phone = await at_first_part(stage)

@@ -31,7 +31,7 @@ async def test_the_check_list_names_what_is_missing_and_says_that_it_counts_0(st
     assert "1/32 mục" in phone.card
     assert "31 mục chưa chấm, sẽ tính 0 điểm" in phone.card
     assert "I.1.2, I.1.3, I.1.4, I.2.1, …" in phone.card
-    assert "I.1.1" not in phone.card
+    assert "1 mục dưới mức tối đa · I.1.1 (95/100)" in phone.card
     assert "Điểm thưởng, điểm trừ · chưa khai" in phone.card
 
     await phone.tap("Điểm thưởng")

@@ -19,7 +19,7 @@ from handlers.scoring.sheets.next_step import (
 )
 from handlers.scoring.sheets.sheet import show_sheet
 from handlers.scoring.sheets.submission import render_checklist
-from handlers.screen import Rows, Screen, button
+from handlers.screen import Rows, Screen
 from handlers.turn import Turn
 from models.scoring.actions import parts as act
 from models.scoring.queries.claims import identify_batch, list_claims
@@ -97,7 +97,7 @@ def confirm_rest(
         count,
         code=code,
     )
-    undo = button(t("Undo"), "sheet.unrest", sheet_id, batch, role="notice")
+    undo = replace(view.offer_undoing_batch(sheet, batch, t), role="notice")
     screen = render_step(turn, sheet, find_step_after_page(sheet, place))
     return add_follow_ups(screen, ((undo,),)).with_notice(notice)
 

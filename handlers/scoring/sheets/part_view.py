@@ -17,6 +17,7 @@ from handlers.scoring.sheets.next_step import (
     PartPage,
     Step,
     find_first_step,
+    find_page,
     find_step_after_page,
     is_extra,
     list_part_items,
@@ -140,9 +141,19 @@ def _offer_part_steps(
         links.append(button(t("Score item by item"), "sheet.singly", sheet_id, *place))
     else:
         main = offer_step(view, find_step_after_page(view, place), t)
-    if batch := find_latest_batch(listed.rows):
-        links.append(button(t("Undo"), "sheet.unrest", sheet_id, batch))
-    return ((replace(main, style="primary"),), *set_button_role("link", (links, *elsewhere)))
+    last = view.undo
+    if last and not last.batch and find_page(view, last.code) == place:
+        links.append(button(t("Undo"), "sheet.undo", sheet_id, last.audit_id))
+    batch = find_latest_batch(listed.rows)
+    undo = [offer_undoing_batch(view, batch, t)] if batch else []
+    return ((replace(main, style="primary"),), *set_button_role("link", (links, undo, *elsewhere)))
+
+
+def offer_undoing_batch(view: SheetView, batch: int, t: Translator) -> Button:
+    """Return the button that takes a confirmation back, and says so."""
+    count = sum(state.batch == batch for state in view.items.values())
+    label = t("Undo the %(count)s confirmed items", count=count)
+    return button(label, "sheet.unrest", view.status.sheet_id, batch)
 
 
 def name_confirmation(claims: Sequence[Claim], t: Translator, *, is_whole: bool) -> Markup:

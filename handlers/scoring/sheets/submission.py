@@ -4,12 +4,14 @@ from collections.abc import Mapping
 from typing import Any
 
 from handlers import on
+from handlers.arguments import PageNumber
 from handlers.scoring.sheets import (
     submission_view,
 )
 from handlers.scoring.sheets.loading import load_sheet
 from handlers.scoring.sheets.receipt_view import render_receipt
 from handlers.scoring.sheets.sheet import show_sheet
+from handlers.scoring.sheets.shortfall_view import render_shortfalls
 from handlers.screen import Screen
 from handlers.turn import Turn
 from models.scoring import access
@@ -40,6 +42,12 @@ def render_checklist(turn: Turn, sheet: SheetView) -> Screen:
     uses, name = duplicates(turn.session, opened), leader.name if leader else ""
     papers = list_papers(turn.session, sheet)
     return submission_view.render_checklist(sheet, turn.now, turn.t, uses, name, papers)
+
+
+@on.show("sheet.short")
+def show_shortfalls(turn: Turn, sheet_id: int, page: PageNumber = 0) -> Screen:
+    """List the items that are scored below their maximum."""
+    return render_shortfalls(load_sheet(turn, sheet_id), page, turn.t)
 
 
 @on.act("sheet.submit")

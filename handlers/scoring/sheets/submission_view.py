@@ -11,7 +11,7 @@ from handlers.layout import Entry, Figure, Layout, Status, warn
 from handlers.route import pack
 from handlers.scoring.buttons import make_back_row, make_secondary_button, set_button_role
 from handlers.scoring.decisions.timer_view import format_deadline_day
-from handlers.scoring.layouts import join_with_dots, list_warnings
+from handlers.scoring.layouts import list_warnings
 from handlers.scoring.sheets.item_view import format_answer
 from handlers.scoring.sheets.next_step import find_part_index, list_blank_extra_parts
 from handlers.scoring.sheets.papers_view import list_paper_rows
@@ -19,6 +19,7 @@ from handlers.scoring.sheets.proxy_words import (
     describe_entry_on_behalf,
 )
 from handlers.scoring.sheets.question_view import TO_EDIT
+from handlers.scoring.sheets.shortfall_view import list_scored, list_shortfalls, sum_up_shortfalls
 from handlers.screen import (
     NO_WORDS,
     Button,
@@ -229,6 +230,7 @@ def render_checklist(
         *list_answer_warnings(view, t),
         *list_evidence_warnings(view, t, uses),
         *_list_additions(view, t),
+        *sum_up_shortfalls(view, t),
     ]
     layout = replace(
         lay_out_sheet(status, t),
@@ -259,17 +261,10 @@ def render_checklist(
 
 
 def _count_full_marks(view: SheetView, t: Translator) -> Markup:
-    """Say how many of the scored standard items reach their maximum, and how many do not."""
-    scored = [
-        state.points >= state.item.max
-        for code in view.loaded.table.standard_codes
-        if (state := view.items[code]).points is not None and code not in view.totals.pending
-    ]
-    full, lower = scored.count(True), scored.count(False)
-    return join_with_dots(
-        full and t.n("%(count)s item at its maximum", "%(count)s items at their maximum", full),
-        lower and t.n("%(count)s item below it", "%(count)s items below it", lower),
-    )
+    full = len(list_scored(view)) - len(list_shortfalls(view))
+    if not full:
+        return NO_WORDS
+    return t.n("%(count)s item at its maximum", "%(count)s items at their maximum", full)
 
 
 def list_answer_warnings(view: SheetView, t: Translator) -> Iterator[Entry]:
