@@ -8,9 +8,11 @@ from typing import Any
 from handlers import on
 from handlers.arguments import PageNumber
 from handlers.field_kinds import ForOthers
+from handlers.layout import Entry
 from handlers.scoring import board_view as view
 from handlers.scoring.decisions.common import cap_deadlines_to_schedule, read_own_status, show_board
 from handlers.scoring.sheets import submission_view
+from handlers.scoring.sheets.receipt_view import warn_of_papers
 from handlers.screen import Screen, button, join_lines
 from handlers.turn import Turn
 from models.people.queries.members import speakers
@@ -27,6 +29,7 @@ from models.scoring.tables import SheetState
 from models.shared.days import end_of_day
 from models.shared.duties import key_of
 from models.shared.text import checked_reason
+from models.year.queries.papers import list_papers
 from models.year.rules.schedule import Milestone
 
 RETURN_DAYS = (3, 5, 7, 14)
@@ -53,7 +56,20 @@ def show_unit(turn: Turn, sheet_id: int) -> Screen:
     row = next(row for row in state.rows if row.sheet_id == sheet.id)
     people = speakers(turn.session, period.cluster_id, turn.today, unit_id=sheet.unit_id)
     undoable = find_undoable_return(turn.session, sheet) is not None
-    return view.render_unit(state, row, people, turn.t, undoable=undoable)
+    warnings = _warn_of_owed_papers(turn, opened)
+    return view.render_unit(state, row, people, turn.t, undoable=undoable, warnings=warnings)
+
+
+def _warn_of_owed_papers(
+    turn: Turn, opened: access.OpenSheet, sheet: SheetView | None = None
+) -> tuple[Entry, ...]:
+    """Repeat the receipt's warning of missing papers to a reader who may see the sheet's files."""
+    if opened.sheet.state != SheetState.SUBMITTED:
+        return ()
+    if not reader_of(turn.session, turn.me, opened.period, turn.today).sees_evidence(opened.sheet):
+        return ()
+    sheet = sheet or sheet_view(turn.session, opened, turn.now)
+    return warn_of_papers(sheet, list_papers(turn.session, sheet), turn.t)
 
 
 @on.show("board.sheet")
@@ -62,7 +78,8 @@ def show_sheet(turn: Turn, sheet_id: int, page: PageNumber) -> Screen:
     opened = access.readable_sheet(turn.session, turn.me, sheet_id, turn.today)
     sheet = sheet_view(turn.session, opened, turn.now)
     reader = reader_of(turn.session, turn.me, opened.period, turn.today)
-    return view.render_sheet(sheet, page, turn.t, proven=reader.sees_evidence(opened.sheet))
+    proven, warnings = reader.sees_evidence(opened.sheet), _warn_of_owed_papers(turn, opened, sheet)
+    return view.render_sheet(sheet, page, turn.t, proven=proven, warnings=warnings)
 
 
 @on.act("board.remind")

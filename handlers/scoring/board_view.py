@@ -18,7 +18,7 @@ from handlers.scoring.buttons import (
     set_button_role,
 )
 from handlers.scoring.layouts import lay_out_sheet_news, name_item
-from handlers.scoring.sheets.item_view import format_answer
+from handlers.scoring.sheets.item_view import format_answer, format_stated_answer
 from handlers.scoring.sheets.proxy_words import (
     format_who_entered_sheet,
     offer_files,
@@ -229,10 +229,12 @@ def render_unit(
     t: Translator,
     *,
     undoable: bool = False,
+    warnings: tuple[Entry, ...] = (),
 ) -> Screen:
     """Show one unit's progress, its representatives and what can be done for it.
 
-    `undoable`: its sheet was returned, and that can be taken back.
+    `undoable`: its sheet was returned, and that can be taken back. `warnings`: what its
+    submitted sheet lacks.
     """
     layout = Layout(
         row.name,
@@ -242,8 +244,9 @@ def render_unit(
             not people and t("This unit has no representative."),
             row.reminded_today and t("Reminded today already."),
         ),
-        entries=tuple(
-            Entry(speaker.name, status=_describe_speaker(speaker, t)) for speaker in people
+        entries=(
+            *warnings,
+            *(Entry(speaker.name, status=_describe_speaker(speaker, t)) for speaker in people),
         ),
         section=t("Progress of the units"),
     )
@@ -309,10 +312,17 @@ def _list_decisions(row: UnitRow, t: Translator, *, undoable: bool) -> list[Butt
     return [button(label, "extension.date", row.sheet_id), *([undo] if undoable else [])]
 
 
-def render_sheet(view: SheetView, page: int, t: Translator, *, proven: bool = False) -> Screen:
+def render_sheet(
+    view: SheetView,
+    page: int,
+    t: Translator,
+    *,
+    proven: bool = False,
+    warnings: tuple[Entry, ...] = (),
+) -> Screen:
     """Show one page of a unit's sheet with its answers, points and notes.
 
-    `proven`: the reader may also open the evidence.
+    `proven`: the reader may also open the evidence. `warnings`: what the submitted sheet lacks.
     """
     status, items = view.status, list(view.items.values())
     is_submitted = status.state == SheetState.SUBMITTED
@@ -323,7 +333,7 @@ def render_sheet(view: SheetView, page: int, t: Translator, *, proven: bool = Fa
         figure=make_total_figure(view, t),
         status=None if is_submitted else Status(t("Not submitted"), "waiting"),
         body=describe_receipt(view, t) if is_submitted else describe_lateness(status, t),
-        entries=tuple(_list_item(view, state, t, proven=proven) for state in listed.rows),
+        entries=(*warnings, *(_list_item(view, state, t, proven=proven) for state in listed.rows)),
         section=t("Progress of the units"),
     )
     rows = (
@@ -345,7 +355,7 @@ def _list_item(view: SheetView, state: ItemState, t: Translator, *, proven: bool
         short=f"📎 {item.code} ({pieces})",
     )
     if state.answer is None:
-        return replace(entry, status=Status(t("no answer")))
+        return replace(entry, status=Status(format_stated_answer(state, t)))
     note = join_lines(
         format_answer(item, state.answer, t),
         state.note and t("Note: %(note)s", note=to_plain_text(state.note, 120)),

@@ -256,3 +256,20 @@ async def test_in_zalo_the_check_and_the_receipt_name_each_paper_once(stage):
     await chat.choose(SIGNED)
 
     assert len(stage.rows(SheetFile)) == 1
+
+
+async def test_the_head_sees_what_the_receipt_says_is_owed(stage):
+    phone, head = await at_check(stage), await stage.head()
+    sheet_id = sheet_of(phone)
+    await phone.tap(SIGNED)
+    await phone.send_photo(picture())
+    await phone.tap("Xong")
+    await phone.tap(SUBMIT)
+    await resubmit(phone, sheet_id, "1=100")
+    owed = f"Còn thiếu: {REPORT}; bản ký mới (tổng điểm đã đổi)"
+
+    assert owed in phone.card
+    for route in (f"board.unit:{sheet_id}", f"board.sheet:{sheet_id}:0"):
+        await head.tap_data(route)
+
+        assert owed in head.card

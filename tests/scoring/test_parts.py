@@ -250,6 +250,19 @@ async def test_none_is_remembered_and_a_correction_returns_to_where_it_began(sta
     assert phone.points == "37,5"
 
 
+@pytest.mark.parametrize(("says_none", "shown"), [(True, "không có"), (False, "chưa chấm")])
+async def test_the_head_sees_that_the_unit_has_said_none(stage, says_none, shown):
+    adopt_free_table(stage, [2])
+    phone, head = await at_first_part(stage), await stage.head()
+    sheet_id = sheet_of(phone)
+    await phone.send("đạt hết")
+    await (phone.send("không có") if says_none else phone.tap_data(f"sheet.check:{sheet_id}"))
+    await phone.tap("Nộp, tổng")
+    await head.tap_data(f"board.sheet:{sheet_id}:0")
+
+    assert f"B.1 Điểm thưởng · {shown}\nT.1 Điểm trừ · {shown}" in head.card
+
+
 async def test_correcting_the_last_answer_returns_to_the_next_question(stage):
     phone = await at_item(stage, 1)
     await phone.tap("95%")

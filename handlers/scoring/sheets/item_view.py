@@ -50,6 +50,13 @@ def format_answer(item: Item, answer: Answer, t: Translator) -> Markup:
     return _format_counts(item, answer, t)
 
 
+def format_stated_answer(state: ItemState, t: Translator) -> Markup:
+    """Format what the unit has said about an item: its answer, "none", or nothing yet."""
+    if state.answer:
+        return format_answer(state.item, state.answer, t)
+    return t("none") if state.declared_none else t("no answer")
+
+
 def _format_result(item: Item, answer: Answer, t: Translator) -> Markup:
     suffix = format_unit_suffix(item)
     actual = t.points(answer.actual or answer.points or ZERO)
@@ -232,7 +239,7 @@ def describe_declaration(
     state: ItemState, working: Working, asked: Markup, t: Translator
 ) -> Markup:
     """Describe the unit's answer for a reviewer; `asked` names the evidence that is required."""
-    answer = format_answer(state.item, state.answer, t) if state.answer else t("no answer")
+    answer = format_stated_answer(state, t)
     return join_lines(
         t("Declared: <b>%(answer)s</b>", answer=answer),
         working.answered and format_calculation(state.item, working, t),

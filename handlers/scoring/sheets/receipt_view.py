@@ -32,7 +32,7 @@ def lay_out_receipt(view: SheetView, papers: Sequence[Paper], t: Translator) -> 
     """Return the receipt: state, total and number, what counts 0, and which papers are owed."""
     status, receipt = view.status, view.receipt
     is_waiting = status.period.stage.is_running and not (status.told or status.proxy)
-    warnings = (*_warn_of_zeros(view, t), *_warn_of_papers(view, papers, t))
+    warnings = (*_warn_of_zeros(view, t), *warn_of_papers(view, papers, t))
     layout = replace(
         lay_out_sheet(status, t),
         title=name_sheet(status, t),
@@ -96,7 +96,8 @@ def _warn_of_zeros(view: SheetView, t: Translator) -> tuple[Entry, ...]:
     return (Entry(label, note=note, warns=True),)
 
 
-def _warn_of_papers(view: SheetView, papers: Sequence[Paper], t: Translator) -> tuple[Entry, ...]:
+def warn_of_papers(view: SheetView, papers: Sequence[Paper], t: Translator) -> tuple[Entry, ...]:
+    """Name in one row the papers that the unit still owes; no row if there are none."""
     names = [
         t("a new signature, as the total has changed")
         if paper.state is PaperState.OUTDATED

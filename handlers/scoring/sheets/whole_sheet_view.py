@@ -14,7 +14,7 @@ from handlers.scoring.appraisal_view import (
     warn_unreachable,
 )
 from handlers.scoring.buttons import make_back_row, set_button_role
-from handlers.scoring.sheets.item_view import format_answer
+from handlers.scoring.sheets.item_view import format_stated_answer
 from handlers.scoring.sheets.proxy_words import (
     offer_files,
 )
@@ -133,7 +133,7 @@ def _needs_attention(item: AppraisedItem) -> bool:
 def _list_item(item: AppraisedItem, sheet_id: int, t: Translator) -> Entry:
     state, pieces = item.state, item.state.proof.pieces
     points = "–" if item.declared is None else t.points(item.declared or ZERO)
-    answer = format_answer(state.item, state.answer, t) if state.answer else t("no answer")
+    answer = format_stated_answer(state, t)
     files = pieces and t.n("%(count)s attachment", "%(count)s attachments", pieces)
     return Entry(
         to_plain_text(format_with_code(state.item, t), NAME_LENGTH),
