@@ -24,6 +24,19 @@ RECENT = 24
 HISTORY = 150
 """How many are read for the chat, including those to presses that only led somewhere."""
 BUBBLE_LIMIT = 500
+_AMENDING = frozenset(
+    {
+        "sheet.undo",
+        "sheet.unrest",
+        "sheet.unnote",
+        "sheet.withdraw",
+        "evidence.move",
+        "evidence.remove",
+        "filing.put",
+        "sheetfiles.remove",
+    }
+)
+"""Presses that change what an earlier bubble has told, and so need one of their own."""
 
 _NEW = new_row(PageReply)
 _ALL = columns(*_NEW.table.columns)
@@ -58,11 +71,28 @@ def describe_answer(event: Event, card: Card) -> str:
             if may_be_pin or looks_like_invitation_code(event.text)
             else to_plain_text(event.text, BUBBLE_LIMIT)
         )
-    if get_route_name(event.text) not in ACTS:
+    if event.kind == "filled":
+        return _describe_amounts(event, card)
+    name = get_route_name(event.text)
+    if name not in ACTS:
         return ""
-    buttons = (each for row in card.screen.get("rows", ()) for each in row)
-    answers = (x for x in buttons if x.get("role") == "choice" or x.get("style") == "primary")
+    answers = (
+        button
+        for row in card.screen.get("rows", ())
+        for button in row
+        if name in _AMENDING or button.get("role") == "choice" or button.get("style") == "primary"
+    )
     return next((each["label"] for each in answers if each.get("to") == event.text), "")
+
+
+def _describe_amounts(event: Event, card: Card) -> str:
+    """Name the figures in a card's fields. Other forms are too long for a bubble."""
+    amounts = (
+        f"{field['title']}: {value}"
+        for field in card.screen.get("fields", ())
+        if field.get("kind") == "amount" and (value := event.filled.get(field["key"], "").strip())
+    )
+    return to_plain_text(" · ".join(amounts), BUBBLE_LIMIT)
 
 
 def record_reply(session: Session, event: Event, screen: Screen, now: datetime, echo: Echo) -> None:

@@ -174,6 +174,27 @@ async def test_text_that_a_file_has_no_use_for_stays_in_the_field(head):
     assert (tab.outcome, tab.field) == ("saved", "Bản đã ký")
 
 
+async def test_the_chat_keeps_fields_and_what_was_taken_back(head):
+    tab = await Tab(head).open("sheet.part:1:0")
+    await tab.tap("mục còn lại")
+    await tab.tap("Hoàn tác")
+    await tab.open("sheet.item:1:2")
+    result, target = tab.tree.xpath("//*[@id='card']//input[@id]/@name")
+    await tab.say(**{result: "105", target: "100"})
+    await tab.open("evidence.show:1:2:0:3")
+    await tab.say(files=[("a.pdf", sample.pdf())])
+    await tab.tap("Chuyển tệp sang")
+    await tab.open("home.show")
+
+    assert tab.texts("mine")[-4:] == [
+        "Hoàn tác 7 mục đã xác nhận",
+        "Kết quả: 105 · Chỉ tiêu: 100",
+        "📎 a.pdf",
+        "Chuyển tệp sang I.1.3",
+    ]
+    assert "7 mục trở lại chưa chấm" in tab.tree.get_element_by_id("earlier").text_content()
+
+
 async def test_the_chat_keeps_todays_exchanges(head):
     tab = await Tab(head).open("sheet.item:1:1")
     await tab.say("92")

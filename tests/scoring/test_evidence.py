@@ -95,7 +95,7 @@ async def test_a_photo_right_after_an_answer_proves_what_was_answered(stage):
 async def test_another_format_than_the_table_asks_for_is_told_and_taken(stage):
     phone = await at_evidence(stage, PLAIN)
 
-    assert "Định dạng cần có: pdf, xlsx." in phone.card
+    assert "Định dạng cần có: pdf hoặc ảnh chụp, xlsx." in phone.card
 
     await phone.send_photo(sample.picture())
 

@@ -63,7 +63,7 @@ async def test_moved_evidence_keeps_its_words_and_takes_the_points_along(stage):
     await phone.send_file("qd.pdf", sample.pdf(), caption="bản chụp")
     await phone.enter(DECISION)
     await phone.tap("qd.pdf")
-    await phone.tap("Chuyển sang mục khác")
+    await phone.tap("Chuyển tệp sang mục khác")
     await phone.send("Z.9")
 
     assert phone.card.startswith("⚠️")
@@ -76,7 +76,7 @@ async def test_moved_evidence_keeps_its_words_and_takes_the_points_along(stage):
     assert stage.rows(Sheet, id=sheet_id)[0].points > 0
 
     await phone.tap("qd.pdf")
-    await phone.tap("Chuyển sang mục khác")
+    await phone.tap("Chuyển tệp sang mục khác")
     await phone.tap("B.3")
 
     assert stage.rows(Sheet, id=sheet_id)[0].points == 0

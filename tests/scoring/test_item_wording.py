@@ -24,7 +24,8 @@ def table():
     [
         ("III.1.2", Answer(count=4), "4 phong trào"),
         ("III.1.3", Answer(count=2), "2 đợt"),
-        ("B.4", Answer(count=2), "2 lần"),
+        ("B.4", Answer(count=2), "2 sáng kiến"),
+        ("T.1", Answer(count=2), "2 lần"),
         ("I.1.2", Answer(Decimal(105), Decimal(100)), "đạt 105% chỉ tiêu"),
         ("I.1.2", Answer(Decimal(12), Decimal(15)), "12 so với chỉ tiêu 15"),
     ],

@@ -6,8 +6,8 @@ from models.people.tables import Role
 from models.scoring.tables import Evidence
 from tests.sample_files import picture
 from tests.scoring.evidence_helpers import B4, at_evidence
-from tests.scoring.parts_helpers import at_first_part
-from tests.scoring.sheet_helpers import at_item, by_parts, go_to
+from tests.scoring.parts_helpers import adopt_free_table, at_first_part
+from tests.scoring.sheet_helpers import at_item, by_parts, go_to, sheet_of
 from tests.zalo.zalo_chat_helpers import answered, at_first_item
 
 GRADE = 5
@@ -33,12 +33,12 @@ async def test_all_pages_move_to_the_item_that_was_asked_and_back(stage):
 
     assert "Đã nhận minh chứng cho I.1.1" in phone.card
 
-    await phone.tap("Chuyển sang I.1.2")
+    await phone.tap("Chuyển ảnh sang I.1.2")
     await phone.send_photo(PAGES[2])
 
     assert list_codes(stage) == ["I.1.2"] * 3
 
-    await phone.tap("Chuyển sang I.1.1")
+    await phone.tap("Chuyển ảnh sang I.1.1")
 
     assert list_codes(stage) == ["I.1.1"] * 3
 
@@ -63,7 +63,7 @@ async def test_pages_move_together_to_an_item_that_is_typed(stage):
     phone = await at_evidence(stage, 1)
     for page in PAGES[:2]:
         await phone.send_photo(page)
-    await phone.tap("Chuyển sang mục khác")
+    await phone.tap("Chuyển ảnh sang mục khác")
     await phone.send("B.4")
 
     assert list_codes(stage) == ["B.4"] * 2
@@ -113,6 +113,23 @@ async def test_an_answer_that_counts_nothing_without_evidence_takes_the_photo_un
     assert list_codes(stage) == ["B.4"]
 
 
+@pytest.mark.parametrize(
+    ("is_settled", "title"), [(True, "Kiểm tra trước khi nộp"), (False, "khoản nào")]
+)
+async def test_after_a_bonus_is_proven_its_list_returns_only_while_open(stage, is_settled, title):
+    adopt_free_table(stage, [2])
+    phone = await at_first_part(stage)
+    await phone.send("đạt hết")
+    await phone.send("B.1=5")
+    if is_settled:
+        await phone.tap("Hết rồi")
+    await phone.tap_data(f"evidence.show:{sheet_of(phone)}:3")
+    await phone.send_photo(PAGES[0])
+    await phone.tap("Xong")
+
+    assert title in phone.card
+
+
 async def test_in_zalo_a_photo_at_a_parts_list_is_filed_by_the_rows_number(stage):
     chat = await at_first_item(stage)
     by_parts(stage)
@@ -134,7 +151,7 @@ async def test_in_zalo_a_letter_moves_an_album_and_a_word_removes_it(stage):
     assert "KB" not in reply
     assert "trong bảng tiêu chí" not in reply
 
-    await chat.choose("Chuyển sang I.1.2")
+    await chat.choose("Chuyển ảnh sang I.1.2")
 
     assert list_codes(stage) == ["I.1.2"] * 2
 

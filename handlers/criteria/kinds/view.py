@@ -7,6 +7,7 @@ from typing import ClassVar
 
 from markupsafe import Markup
 
+from handlers.criteria.kinds.wording import find_counted_noun
 from handlers.criteria.sheetbook.cells import Check
 from handlers.criteria.sheetbook.file import ItemRows
 from handlers.criteria.sheetbook.layout import Block
@@ -111,10 +112,12 @@ def format_unit_suffix(item: Item) -> str:
 
 
 def format_count(item: Item, count: int, t: Translator) -> Markup:
-    """Format a number of events in the item's unit, or else as times."""
-    if not item.unit:
+    """Format a number of events in the item's unit, in the word of its question, or as times."""
+    noun = find_counted_noun(t.pick(item.name_vi, item.name_en)) if item.every == 1 else ""
+    suffix = format_unit_suffix(item) or (noun and f" {noun}")
+    if not suffix:
         return t.n("%(count)s time", "%(count)s times", count)
-    return Markup("{}{}").format(t.points(Decimal(count)), format_unit_suffix(item))
+    return Markup("{}{}").format(t.points(Decimal(count)), suffix)
 
 
 def get_target(state: ItemState) -> Decimal | None:

@@ -19,7 +19,7 @@ from handlers.scoring.sheets.item_view import (
     name_required_evidence,
     warn_no_evidence,
 )
-from handlers.scoring.sheets.question_view import offer_next_unanswered
+from handlers.scoring.sheets.next_step import find_step_after_evidence, pack_step
 from handlers.screen import (
     NO_WORDS,
     Button,
@@ -287,12 +287,20 @@ def _offer_mending(view: SheetView, fresh: Sequence[Piece], other: int, t: Trans
     if not view.status.editable:
         return set_button_role("notice", [[remove]])
     if item := view.loaded.item_by_number(other):
-        move = button(
-            t("Move to %(code)s", code=item.code), "evidence.move", last_id, other, first_id
-        )
+        move = button(_name_move(fresh, t, item.code), "evidence.move", last_id, other, first_id)
     else:
-        move = button(t("Move to another item"), "evidence.where", last_id, first_id)
+        move = button(_name_move(fresh, t), "evidence.where", last_id, first_id)
     return set_button_role("notice", [[move, remove]])
+
+
+def _name_move(pieces: Sequence[Piece], t: Translator, code: str = "") -> Markup:
+    """Say what moves: without that, the Vietnamese label also means "go to"."""
+    place = code or t("another item")
+    if all(piece.kind is EvidenceKind.IMAGE for piece in pieces):
+        return t("Move the photo to %(place)s", place=place)
+    if any(piece.is_file for piece in pieces):
+        return t("Move the file to %(place)s", place=place)
+    return t("Move the link to %(place)s", place=place)
 
 
 def _count_pieces(pieces: Sequence[Piece], t: Translator) -> Status:
@@ -325,7 +333,9 @@ def explain_adding_evidence(t: Translator) -> Markup:
 
 def name_required_formats(view: SheetView, state: ItemState, t: Translator) -> Markup:
     """Name the formats that the criteria table requires for the evidence; otherwise empty."""
-    formats = asked_formats(view.loaded.table, state.item)
+    formats = list(asked_formats(view.loaded.table, state.item))
+    if "pdf" in formats and "image" not in formats:
+        formats[formats.index("pdf")] = t("pdf or a photo")
     return (
         t("Asked for as: %(formats)s.", formats=_join_formats(formats, t)) if formats else NO_WORDS
     )
@@ -373,7 +383,9 @@ def _offer_continuing(
     elif lacks_counts(state.item, state.answer):
         onward = button(t("Done, score this item"), "sheet.faults", *item_args)
     else:
-        onward = offer_next_unanswered(view, code, t("Done, on to the next item"))
+        step = find_step_after_evidence(view, code)
+        label = t("Done, on to the next item") if step else t("Finished")
+        onward = Button(to_plain_text(label), pack_step(view, step))
     if not view.takes_evidence(code):
         return ()
     if has_evidence:
@@ -430,7 +442,7 @@ def _offer_changes(view: SheetView, piece: Piece, t: Translator) -> Rows:
         return ()
     name = button(t("✏️ Number, date, issuer"), "evidence.describe", piece.evidence_id)
     drop = button(t("🗑 Remove"), "evidence.drop", piece.evidence_id)
-    move = button(t("Move to another item"), "evidence.where", piece.evidence_id)
+    move = button(_name_move([piece], t), "evidence.where", piece.evidence_id)
     return set_button_role("menu", ([name], [move] if view.status.editable else [], [drop]))
 
 
@@ -450,7 +462,7 @@ def ask_item_to_move_evidence_to(
     is_single = first_id in (0, piece.evidence_id)
     name = to_plain_text(name_evidence(piece) if is_single else t("all just sent"), MAX_NAME_LENGTH)
     layout = Layout(
-        t("Move to another item"),
+        _name_move([piece], t),
         context=f"{piece.code} · {name}",
         entries=entries,
         question=t("Choose the item, or type its code."),

@@ -111,6 +111,13 @@ def find_step_after_item(view: SheetView, code: str) -> Step:
     return _lead_to(view, view.after(code))
 
 
+def find_step_after_evidence(view: SheetView, code: str) -> Step:
+    """Return the step after an item's evidence. Bonuses that are settled are not asked again."""
+    if view.extras_declared and is_extra(view, find_part_index(view, code)):
+        return find_first_step(view)
+    return find_step_after_item(view, code)
+
+
 def find_step_after_page(view: SheetView, place: PartPage) -> Step:
     """Return the step after a list: its items that need a figure, then whatever is open."""
     if missing := list_missing(view, place):
