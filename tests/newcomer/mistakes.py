@@ -107,7 +107,7 @@ class MisspeltUnit(Misspelling):
 
     def is_noticed(self, user):
         if self.mishap.moment is Moment.REVIEW:  # the table may be opened in any month
-            return bool(re.search(f"{Moment.REVIEW.value} · Tổng kết", user.browser.text))
+            return bool(re.search(f"{Moment.REVIEW.value} ?Tổng kết", user.browser.text))
         return super().is_noticed(user)
 
     async def mend(self, user):
