@@ -3,7 +3,7 @@
 import asyncio
 from dataclasses import dataclass
 
-from tests.bench.scripts import meaning
+from tests.bench.scripts import go_item_by_item, meaning
 from tests.bench.wire import Refused
 
 CARD = ("sheet.item", "sheet.part", "sheet.set")
@@ -35,9 +35,7 @@ class Robot:
         await self.person.send("/start")
         while not self.person.payloads("sheet.next"):
             await self.person.look(wait=5)
-        card = self.person.card
-        await self.person.press(card["message_id"], self.person.payloads("sheet.next")[0])
-        await self.shown()
+        await go_item_by_item(self.person)
 
     async def storm(self, stop):
         """Act until told to stop."""
@@ -80,7 +78,9 @@ class Robot:
         card = self._card()
         found = [data for data in self.person.payloads("sheet.set", card) if self._new(data)]
         if not found:
-            pages = self.person.payloads("sheet.item", card) or self.person.payloads("sheet.", card)
+            pages = self.person.payloads("sheet.item", card) or self.person.payloads(
+                "sheet.part", card
+            )
             await self.person.press(card["message_id"], self.chance.choice(pages))
         else:
             data = self.chance.choice(found)
