@@ -76,6 +76,8 @@ def load_proof(session: Session, channel: str) -> Proof:
 
 def list_silent_channels(session: Session, channels: Collection[str]) -> dict[str, Proof]:
     """Load the proofs of those of the channels that are silent."""
+    if not channels:
+        return {}
     rows = select(ChannelProof).where(col(ChannelProof.channel).in_(channels))
     proofs = {row.channel: _to_proof(row) for row in session.exec(rows)}
     return {channel: proofs[channel] for channel in sorted(proofs) if proofs[channel].is_silent}
