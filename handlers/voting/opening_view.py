@@ -378,14 +378,16 @@ def _list_remedies(
     state: Opening, plan: Plan, short: Sequence[MotionToOpen], t: Translator
 ) -> Rows:
     session_id = state.session_id
-    remedies = [x for absent in state.absent_voters for x in list_handover_buttons(absent, t)][:1]
+    handovers = [x for absent in state.absent_voters for x in list_handover_buttons(absent, t)]
+    remedies = handovers[:1]
     if any(map(state.needs_paper, short)):
         remedies.append(button(t("Change to paper and open"), "voting.paper", session_id, 1))
     if all(map(state.needs_hands, short)):
         remedies.append(
             button(t("Change to hands and open"), "voting.hands", session_id, plan.stamp)
         )
-    if state.meeting_id and state.present < len(state.units):
+    # One remedy for attendance at a time keeps the menu short.
+    if state.meeting_id and state.present < len(state.units) and not handovers:
         remedies.append(button(t("📝 Roll call"), "rollcall.show", state.meeting_id))
     if any(unit.must_join for unit in state.units):
         remedies.append(button(t("Invite the rest by QR code"), "voting.missing", session_id))
